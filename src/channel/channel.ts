@@ -182,8 +182,9 @@ export function createChannel(end: 'page' | 'server', socket: { send(text: strin
     },
     close,
     receive(text) {
+      if (isLost) return;
       const frame = read(text);
-      if (frame === undefined) return close();
+      if (frame === undefined || ('open' in frame && lines.has(frame.line))) return close();
       const { line } = frame;
       if ('open' in frame) answer(line, frame.open, frame.greeting);
       else if ('end' in frame) {
@@ -197,9 +198,11 @@ export function createChannel(end: 'page' | 'server', socket: { send(text: strin
   };
 }
 
+/** undefined: the text is not a JSON object with a line number. */
 function read(text: string): Frame | undefined {
   try {
-    return JSON.parse(text) as Frame; // the other end is ours
+    const frame: Frame | null = JSON.parse(text);
+    return Number.isInteger(frame?.line) ? (frame ?? undefined) : undefined;
   } catch {
     return undefined;
   }

@@ -1,11 +1,15 @@
 // A page's way to the server that has served it: who gets a key, who gets a socket, and what becomes of the lines over it. The page is played by
 // a request and a WebSocket that say what a browser would say.
+
+import { once } from 'node:events';
 import { type IncomingMessage, request } from 'node:http';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { connect as connectTcp } from 'node:net';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { WebSocket } from 'ws';
-import { CHANNEL_PATH, type Channel, createChannel, LOST, type Service, UNKNOWN } from '../../src/channel/index.ts';
+import { CHANNEL_PATH, type Channel, createChannel, LOST, type Service, TAB, UNKNOWN } from '../../src/channel/index.ts';
 import { isOwnPage } from '../../src/cli/page/guard.ts';
 import { type Server, serve } from '../../src/cli/page/serve.ts';
+import { tabPorts } from '../../src/cli/serve/tab.ts';
 
 /** Says everything back, and ends when it is told to. */
 const echo: Service = (greeting, line) => {
@@ -18,9 +22,14 @@ const echo: Service = (greeting, line) => {
 /** Why lines of the server ended. */
 const heard: (string | undefined)[] = [];
 
+function onPage(page: Channel): void {
+  page.offer('echo', echo);
+  page.offer(TAB, tabPorts(page, 0));
+}
+
 let server: Server;
 beforeAll(async () => {
-  server = await serve({ root: 'public', base: '/some/where/', onPage: (page) => page.offer('echo', echo) });
+  server = await serve({ root: 'public', base: '/some/where/', onPage });
 });
 afterAll(() => server.close());
 
@@ -145,5 +154,44 @@ describe('lines', () => {
     await expect.poll(() => heard).toEqual([LOST]);
     // Whoever asks later hears it at once.
     expect(await collect(page, 'echo', ['late'])).toEqual([{ why: LOST }]);
+  });
+});
+
+describe('malformed input', () => {
+  const greet = (greeting: unknown) => JSON.stringify({ line: 1, open: TAB, greeting });
+  const news = (message: unknown) => [greet({ ports: [], cluster: ['up'] }), JSON.stringify({ line: 1, message })];
+
+  it.each([
+    [['{']],
+    [['null']],
+    [['7']],
+    [['{"line":"1"}']],
+    [['{"line":1,"open":"echo"}', '{"line":1,"open":"echo"}']],
+    [[greet(null)]],
+    [[greet({ ports: [], cluster: [] })]],
+    [[greet({ ports: ['a.sock'], cluster: ['up'] })]],
+    [news(null)],
+    [news({ cluster: 5 })],
+    [news({ member: -1, state: 'up' })],
+  ])('%j closes that channel only', async (texts) => {
+    const stderr = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+    const other = await ownPage();
+    const socket = new WebSocket(`ws://${own().host}${own().pathname}${CHANNEL_PATH}?key=${(await askKey()).key}`, {
+      origin: own().origin,
+    });
+    await once(socket, 'open');
+    for (const text of texts) socket.send(text);
+    await once(socket, 'close');
+    stderr.mockRestore();
+    expect(await collect(other, 'echo', ['end'])).toEqual(['hello', { why: 'asked' }]);
+    other.close();
+  });
+
+  it.each(['websocket', 'h2c', 'unknown'])('a refused upgrade to %s may be reset', async (protocol) => {
+    const socket = connectTcp(server.port, '127.0.0.1');
+    await once(socket, 'connect');
+    socket.write(`GET /x HTTP/1.1\r\nHost: x\r\nConnection: Upgrade\r\nUpgrade: ${protocol}\r\n\r\n`);
+    socket.resetAndDestroy();
+    expect((await askKey()).status).toBe(200);
   });
 });

@@ -1,8 +1,9 @@
 // Serves a small folder and asks for what is there, what is not, and what lies outside. Paths go over a raw request: `fetch` would tidy them.
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { type IncomingHttpHeaders, request } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type Server, serve, serveNear } from '../../src/cli/page/serve.ts';
 
@@ -22,6 +23,7 @@ beforeAll(async () => {
   writeFileSync(join(folder, 'dist/icon.svg'), '<svg/>');
   writeFileSync(join(folder, 'dist/assets/a b-1.js'), 'let x;');
   writeFileSync(join(folder, 'dist/assets/style-1.css'), 'p{}');
+  symlinkSync(join(folder, 'dist/loop'), join(folder, 'dist/loop'), 'junction');
   server = await serve({ root: join(folder, 'dist') });
   below = await serve({ root: join(folder, 'dist'), base: '/some/where/' });
 });
@@ -110,8 +112,41 @@ describe('what is not there', () => {
     '/%00',
     '/%',
     '/.vite/manifest.json',
+    '/index.html/assets/x.js',
+    '/icon.svg/x',
+    '/assets/style-1.css/a/b/',
+    '/loop',
+    `/${'a'.repeat(300)}`,
+    `/assets/${'%E4%B8%AD'.repeat(100)}.js`,
+    '/ab'.repeat(3_000),
   ])('%s', async (path) => {
     expect(await ask(server, path)).toMatchObject({ status: 404, body: 'Not found\n' });
+  });
+
+  it('answers random paths with 404 or a file of the page', { tags: 'long' }, async () => {
+    const names = [
+      '/',
+      '/',
+      '\\',
+      '.',
+      '..',
+      '%',
+      '%00',
+      '%2f',
+      '%ff',
+      '?',
+      '#',
+      ':',
+      'assets',
+      'index.html',
+      'loop',
+      'secret.txt',
+    ];
+    const paths = fc.array(fc.constantFrom(...names, 'a'.repeat(260)), { maxLength: 8 }).map((parts) => `/${parts.join('')}`);
+    const isAnswered = async (path: string) => {
+      expect(['Not found\n', '<title>page</title>']).toContain((await ask(server, path)).body);
+    };
+    await fc.assert(fc.asyncProperty(paths, isAnswered), { seed: 1, numRuns: 200 });
   });
 });
 

@@ -11,6 +11,9 @@ import { isKey, isOwnPage, newKey } from './guard.ts';
  */
 const MOST_WAITING = 512 * 1024 * 1024;
 
+/** WebSocket close code (RFC 6455, 7.4.1). */
+const POLICY_VIOLATION = 1008;
+
 export interface Channels {
   /** Gives the server's own page the key. @returns false: the request is about something else */
   answer(request: IncomingMessage, response: ServerResponse): boolean;
@@ -26,9 +29,11 @@ export function openChannels(server: Server, base: string, onPage: OnPage): Chan
   const key = newKey();
   const sockets = new WebSocketServer({ noServer: true });
   server.on('upgrade', (request: IncomingMessage, socket: Duplex, head: Buffer) => {
+    // Node removes its own error listener from an upgraded socket; without one, a connection reset ends the process.
+    socket.on('error', () => undefined);
     const [asked, given = ''] = (request.url ?? '').split('?key=');
     if (asked !== path || !isOwnPage(request) || !isKey(given, key))
-      socket.end('HTTP/1.1 403 Forbidden\r\nConnection: close\r\nContent-Length: 0\r\n\r\n');
+      socket.end('HTTP/1.1 403 Forbidden\r\nConnection: close\r\nContent-Length: 0\r\n\r\n', () => socket.destroy());
     else sockets.handleUpgrade(request, socket, head, (page) => void begin(page, onPage));
   });
   return {
@@ -49,8 +54,19 @@ export function openChannels(server: Server, base: string, onPage: OnPage): Chan
 async function begin(page: WebSocket, onPage: OnPage): Promise<void> {
   const channel = channelOver(page);
   page.pause();
-  await onPage(channel);
+  try {
+    await onPage(channel);
+  } catch (error) {
+    fail(page, channel, error);
+  }
   page.resume();
+}
+
+/** Closes one page's channel; the server and the other pages go on. */
+function fail(page: WebSocket, channel: Channel, error: unknown): void {
+  process.stderr.write(`closed the channel to a page: ${String(error)}\n`);
+  page.close(POLICY_VIOLATION);
+  channel.close();
 }
 
 function channelOver(page: WebSocket): Channel {
@@ -61,7 +77,13 @@ function channelOver(page: WebSocket): Channel {
     },
     close: () => page.close(),
   });
-  page.on('message', (text) => channel.receive(String(text)));
+  page.on('message', (text) => {
+    try {
+      channel.receive(String(text));
+    } catch (error) {
+      fail(page, channel, error); // a service throws on a message of the wrong shape
+    }
+  });
   page.on('close', channel.lose);
   page.on('error', () => undefined); // it closes
   return channel;

@@ -1,5 +1,5 @@
 /** A server for the built page: its files, and a channel to each page that it has served to this machine. */
-import { createReadStream, statSync } from 'node:fs';
+import { createReadStream, type Stats, statSync } from 'node:fs';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import { extname, join, resolve, sep } from 'node:path';
 import { pipeline } from 'node:stream';
@@ -91,10 +91,10 @@ function answer(folder: string, base: string, request: IncomingMessage, response
   else send(folder, file, request.method === 'HEAD', response);
 }
 
-function send(folder: string, file: string, isHead: boolean, response: ServerResponse): void {
+function send(folder: string, { file, size }: Found, isHead: boolean, response: ServerResponse): void {
   response.writeHead(200, {
     'Content-Type': TYPES[extname(file)] ?? 'application/octet-stream',
-    'Content-Length': statSync(file).size,
+    'Content-Length': size,
     // Names under assets/ carry a hash of what is in them.
     'Cache-Control': file.startsWith(join(folder, 'assets') + sep) ? 'public, max-age=31536000, immutable' : 'no-cache',
     'X-Content-Type-Options': 'nosniff',
@@ -103,8 +103,13 @@ function send(folder: string, file: string, isHead: boolean, response: ServerRes
   else pipeline(createReadStream(file), response, () => undefined); // a visitor who leaves half-way is no error
 }
 
+interface Found {
+  readonly file: string;
+  readonly size: number;
+}
+
 /** The file that a path below the base names, or undefined if there is none inside the folder. Hidden files are none. */
-function fileAt(folder: string, encoded: string): string | undefined {
+function fileAt(folder: string, encoded: string): Found | undefined {
   let path: string;
   try {
     path = decodeURIComponent(encoded);
@@ -113,12 +118,20 @@ function fileAt(folder: string, encoded: string): string | undefined {
   }
   const parts = path.split(/[/\\]/);
   if (path.includes('\0') || parts.some((part) => part.startsWith('.'))) return undefined;
-  const file = resolve(folder, ...parts);
+  const file = resolve(folder, parts.filter((part) => part !== '').join(sep));
   if (file !== folder && !file.startsWith(folder + sep)) return undefined;
-  const found = statSync(file, { throwIfNoEntry: false });
-  if (found?.isFile()) return file;
-  const index = join(file, 'index.html');
-  return found?.isDirectory() && statSync(index, { throwIfNoEntry: false })?.isFile() ? index : undefined;
+  const found = statsOf(file)?.isDirectory() ? join(file, 'index.html') : file;
+  const stats = statsOf(found);
+  return stats?.isFile() ? { file: found, size: stats.size } : undefined;
+}
+
+/** Any failure means "no such file": the client chooses the path, and can provoke ENOTDIR, ENAMETOOLONG, ELOOP or EACCES. */
+function statsOf(path: string): Stats | undefined {
+  try {
+    return statSync(path);
+  } catch {
+    return undefined;
+  }
 }
 
 function refuse(response: ServerResponse, status: number, text: string, headers: Readonly<Record<string, string>> = {}): void {

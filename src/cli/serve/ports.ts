@@ -4,7 +4,7 @@ import { type MemberPort, openPort } from './port.ts';
 import type { MemberSource, Visitor } from './source.ts';
 
 /** The highest there is. */
-const LAST_PORT = 65_535;
+export const LAST_PORT = 65_535;
 
 export interface Ports {
   /** By ordinal - 1, also of members that have yet to join. */

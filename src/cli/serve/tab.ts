@@ -13,13 +13,15 @@ import {
   VISITOR,
 } from '../../channel/index.ts';
 import { MAX_MEMBERS } from '../../sim/index.ts';
-import { openPorts, portsFrom } from './ports.ts';
+import { LAST_PORT, openPorts, portsFrom } from './ports.ts';
 import type { MemberSource } from './source.ts';
 
 /** @param page whose cluster it is @param first port of the first member, where the page has had none; 0: any */
 export function tabPorts(page: Channel, first: number): Service {
   return (greeting, line) => {
-    const { ports: before, cluster } = greeting as TabGreeting; // the page greets so
+    const { ports: before, cluster } = greeting as TabGreeting; // checked below
+    if (!isCluster(cluster) || !before.every((port) => Number.isInteger(port) && port >= 0 && port <= LAST_PORT))
+      throw new TypeError('malformed list of members or ports');
     const wanted = before.length > 0 ? before : portsFrom(first, cluster.length);
     let source = openSource(page, cluster);
     const opened = openPorts(wanted, cluster.length, MAX_MEMBERS, (message) => process.stderr.write(`${message}\n`));
@@ -32,15 +34,27 @@ export function tabPorts(page: Channel, first: number): Service {
     );
     return {
       take(message) {
-        const news = message as TabNews; // the page says nothing else
+        const news = message as TabNews; // checked below
+        if ('state' in news ? !isMember(news.member) || !STATES.includes(news.state) : !isCluster(news.cluster))
+          throw new TypeError('malformed member state');
         if ('state' in news) return source.tell(news.member, news.state);
         source = openSource(page, news.cluster);
         const next = source;
-        void opened.then((ports) => ports.serve(next));
+        void opened.then((ports) => ports.serve(next)).catch(() => undefined); // the line has ended with the reason
       },
       ended: () => void opened.then((ports) => ports.close()).catch(() => undefined), // there are none to close
     };
   };
+}
+
+const STATES: readonly MemberState[] = ['up', 'paused', 'down'];
+
+function isMember(ordinal: number): boolean {
+  return Number.isInteger(ordinal) && ordinal >= 1 && ordinal <= MAX_MEMBERS;
+}
+
+function isCluster(states: readonly MemberState[]): boolean {
+  return Array.isArray(states) && isMember(states.length) && states.every((state) => STATES.includes(state));
 }
 
 interface TabSource extends MemberSource {
