@@ -27,6 +27,16 @@ function callIn(request: ApiRequest): string | undefined {
   return /cli\.(?!Close)\w+\(.*\)/.exec(goProgram(request) ?? '')?.[0];
 }
 
+test.each([
+  [['put', 'k', 'context.Background()'], ''],
+  [['get', 'a context.Background() b', '--prefix'], ''],
+  [['del', 'a', 'context.Background()'], ''],
+  [['txn'], 'value("k") = "context.Background()"\n\nput k v\n\n\n'],
+])('declares ctx whatever the keys and values contain: %j', (args, stdin) => {
+  const program = goProgram(requestOf(args, stdin));
+  expect(program).toContain('\tctx, cancel := context.WithTimeout(');
+});
+
 test('a whole program, as gofmt leaves it', () => {
   expect(goProgram(requestOf(['put', 'name', 'etcd']))).toBe(`package main
 

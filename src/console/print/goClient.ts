@@ -20,9 +20,10 @@ import { prefixEnd } from '../program/keyRange.ts';
 export function goProgram(request: ApiRequest): string | undefined {
   const lines = bodyOf(request);
   if (lines === undefined) return undefined;
-  const isEndless = lines.some((line) => line.includes('context.Background()'));
+  // Streams run until the program is interrupted, so they get no deadline.
+  const isStream = request.type === 'watch' || request.type === 'leaseKeepAlive';
   const deadline = ['ctx, cancel := context.WithTimeout(context.Background(), 5*time.Second)', 'defer cancel()'];
-  const main = [...CONNECT, '', ...(isEndless ? [] : deadline), ...lines];
+  const main = [...CONNECT, '', ...(isStream ? [] : deadline), ...lines];
   return `${HEAD}func main() {\n${main.map((line) => (line === '' ? '' : `\t${line}`)).join('\n')}\n}\n`;
 }
 
