@@ -15,4 +15,5 @@ export * from './prng.ts';
 export * from './protobuf.ts';
 export * from './result.ts';
 export * from './same.ts';
+export * from './spelling.ts';
 export * from './text.ts';

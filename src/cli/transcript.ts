@@ -23,6 +23,7 @@ process.exitCode = runCommand(
     if (file === undefined) throw new UsageError('no session file given');
     if (rest.length > 0) throw new UsageError(`one session file at a time, not also ${rest[0]}`);
     const session = readSession(file);
+    for (const warning of session.warnings) process.stderr.write(`transcript: ${warning}\n`);
     const isTerminal = process.stderr.isTTY === true;
     const transcript = playSession(session, (done) => {
       if (isTerminal) process.stderr.write(`\rstep ${done + 1} of ${session.steps.length}`);

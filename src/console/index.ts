@@ -45,6 +45,7 @@ export { commandIn, plainName } from './words/called.ts';
 export { hintForFailed, hintForProgram, isElsewhere, sayMissing } from './words/elsewhere.ts';
 export { endlessCommand } from './words/endless.ts';
 export { type HelpKey, type HelpWords, helpKeys } from './words/help.ts';
+export { lookalikeIn } from './words/lookalikes.ts';
 export { inLines, inOneLine } from './words/oneLine.ts';
 export { openQuoteIn } from './words/open.ts';
 export { keyOfLine } from './words/subject.ts';

@@ -38,8 +38,9 @@ export function sayRunRefusal({ runs = english }: Words, refusal: RunRefusal): S
 
 function sayProblem(runs: LateWords['runs'], problem: Problem): string {
   switch (problem.code) {
-    case 'missing':
     case 'unknown':
+      return problem.suggestion === undefined ? runs.unknown : runs.misspelled(problem.suggestion);
+    case 'missing':
     case 'order':
     case 'latency':
     case 'logs':

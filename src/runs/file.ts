@@ -6,12 +6,14 @@ import { MOST_FILE_BYTES, MOST_THINGS } from './kept/limits.ts';
 import type { RunRefusal } from './kept/refusal.ts';
 import { findInJson, parseJson } from './shape/parse.ts';
 import { print } from './shape/print.ts';
-import { keysOf, pathOf } from './shape/shape.ts';
+import { type Flaw, keysOf, pathOf } from './shape/shape.ts';
 
 export interface ReadRun {
   readonly run: KeptRun;
-  /** Fields that this release does not know, as `consoles.colour`: they were left out. */
+  /** Unknown fields that were ignored, for display: `consoles.colour`, or `jornal (journal?)` for a likely misspelling. */
   readonly ignored: readonly string[];
+  /** The first ignored field that is a likely misspelling, as an error for callers that reject such a file. */
+  readonly misspelling?: RunRefusal;
 }
 
 /**
@@ -57,10 +59,21 @@ export function readRunText(text: string): Result<ReadRun, RunRefusal> {
     return fail({ code: 'syntax', line, column, found: String.fromCodePoint(text.codePointAt(at) ?? 0).replace('\0', '') });
   }
   const run = readRun(json.value);
-  if (run.ok) return ok({ run: run.value.run, ignored: run.value.ignored.map(pathOf) });
-  if (run.error.code !== 'content') return fail(run.error);
-  const { trail, problem } = run.error;
-  return fail({ code: 'content', path: pathOf(trail), line: lineOf(text, findInJson(text, keysOf(trail))), problem });
+  if (!run.ok) return fail(run.error.code === 'content' ? locate(run.error, text) : run.error);
+  const ignored = run.value.ignored.map((flaw) => {
+    const suggestion = suggestionOf(flaw);
+    return suggestion === undefined ? pathOf(flaw.trail) : `${pathOf(flaw.trail)} (${suggestion}?)`;
+  });
+  const misspelled = run.value.ignored.find((flaw) => suggestionOf(flaw) !== undefined);
+  return ok({ run: run.value.run, ignored, ...(misspelled && { misspelling: locate(misspelled, text) }) });
+}
+
+function suggestionOf({ problem }: Flaw): string | undefined {
+  return problem.code === 'unknown' ? problem.suggestion : undefined;
+}
+
+function locate({ trail, problem }: Flaw, text: string): RunRefusal {
+  return { code: 'content', path: pathOf(trail), line: lineOf(text, findInJson(text, keysOf(trail))), problem };
 }
 
 function lineOf(text: string, at: number): number {

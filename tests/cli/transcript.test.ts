@@ -199,6 +199,17 @@ describe('every form of step', () => {
   });
 });
 
+test('warns about fields and steps that have no effect, and still reads the session', () => {
+  const steps = [{ args: ['get', 'k'], waitMs: 5, note: 'n' }, { http: { path: '/', colour: 1 } }, { await: 'w' }];
+  const path = fileOf(JSON.stringify({ members: 1, seed: 7, head: {}, records: [], steps }));
+  expect(readSession(path).warnings.map((warning) => warning.replace(`${path}: `, ''))).toEqual([
+    'seed has no effect here and is ignored',
+    'steps[0].waitMs has no effect here and is ignored',
+    'steps[1].http.colour has no effect here and is ignored',
+    'steps[2] has no effect: no earlier step starts "w" in the background',
+  ]);
+});
+
 describe('a broken file', () => {
   test.each<[string, string]>([
     ['', ':1:1: not JSON: it ends too early'],
@@ -229,6 +240,11 @@ describe('a broken file', () => {
     ['{"members": 1, "steps": [{"member": 0, "do": "burn"}]}', ': steps[0].do is none of pause, resume, kill, start'],
     ['{"members": 1, "steps": [{"member": 1, "do": "kill"}]}', ': steps[0].member is none of "leader", "followers", an index'],
     ['{"members": 1, "steps": [{"http": {}}]}', ': steps[0].http.path is missing'],
+    ['{"membres": 1, "steps": []}', ': membres is an unknown field: did you mean "members"?'],
+    ['{"members": 1, "qouta": 9, "steps": []}', ': qouta is an unknown field: did you mean "quota"?'],
+    ['{"members": 1, "steps": [{"args": [], "timeout": 1}]}', ': steps[0].timeout is an unknown field: did you mean "timeoutMs"?'],
+    ['{"members": 1, "steps": [{"Args": []}]}', ': steps[0].Args is an unknown field: did you mean "args"?'],
+    ['{"members": 1, "steps": [{"http": {"path": "/", "metod": "GET"}}]}', ': steps[0].http.metod is an unknown field'],
   ])('%s', (text, message) => {
     const path = fileOf(text);
     expect(() => readSession(path)).toThrow(UsageError);

@@ -118,7 +118,7 @@ describe('a file is refused', () => {
   });
 
   it.each<[string, string, Problem]>([
-    ['"scenario": { "seeds": 1 }', 'scenario.seeds', { code: 'unknown' }],
+    ['"scenario": { "seeds": 1 }', 'scenario.seeds', { code: 'unknown', suggestion: 'seed' }],
     ['"scenario": { "members": 10 }', 'scenario.members', { code: 'range', least: 1, most: 9 }],
     ['"scenario": { "latency": 0.001 }', 'scenario.latency', { code: 'latency' }],
     ['"scenario": { "boot": "fast" }', 'scenario.boot', { code: 'word', words: ['lean', 'etcd'] }],

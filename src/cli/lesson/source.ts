@@ -196,7 +196,7 @@ export function readPart(place: Place, part: JsonObject, steps: number): KeptRun
   const read = readRun({ format: 'etcdscope run 1', ...part });
   if (read.ok) {
     const [stranger] = read.value.ignored;
-    return stranger === undefined ? read.value.run : place.refuse(`has ${pathOf(stranger)}, which nobody knows`);
+    return stranger === undefined ? read.value.run : place.refuse(`has ${pathOf(stranger.trail)}, which nobody knows`);
   }
   if (read.error.code !== 'content') return place.refuse('is no part of a run');
   const { trail, problem } = read.error;

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import type { Bytes } from '../../base/index.ts';
 import type { ServerOptions as MemberOptions } from '../../engine/server/index.ts';
 import { ENGLISH, sayRunRefusal } from '../../i18n/index.ts';
-import { type KeptRun, readRunFile } from '../../runs/index.ts';
+import { type KeptRun, type RunRefusal, readRunFile } from '../../runs/index.ts';
 import {
   advanceInline,
   createInlineRun,
@@ -51,9 +51,15 @@ export function foundRun({ members, seed, clientPorts, options = {}, snapshot }:
 /** A run that was kept. Throws {@link UsageError} where the file is none. */
 export function readRun(path: string): KeptRun {
   const read = readRunFile(readBytes(path));
-  if (read.ok) return read.value.run;
-  const { why, where } = sayRunRefusal(ENGLISH, read.error);
-  throw new UsageError([path, where, why].filter((part) => part !== '').join(': '));
+  const refuse = (refusal: RunRefusal): never => {
+    const { why, where } = sayRunRefusal(ENGLISH, refusal);
+    throw new UsageError([path, where, why].filter((part) => part !== '').join(': '));
+  };
+  if (!read.ok) return refuse(read.error);
+  const { run, ignored, misspelling } = read.value;
+  if (misspelling !== undefined) return refuse(misspelling);
+  if (ignored.length > 0) process.stderr.write(`serve: ${path}: ignoring unknown fields: ${ignored.join(', ')}\n`);
+  return run;
 }
 
 /** That run at the moment at which it opens. */

@@ -1,4 +1,5 @@
 /** A session file as data (tests/recorded/etcdctl/README.md), checked field by field, so that a mistake is told with its place. */
+import { suggestName } from '../../base/index.ts';
 import { optionsError } from '../../engine/server/index.ts';
 import { readJson, UsageError } from '../words/options.ts';
 
@@ -72,27 +73,50 @@ export interface Session {
   /** As etcd's flag --auth-token, but for the key (`ServerOptions.authToken`); undefined: the default. */
   readonly authToken: string | undefined;
   readonly steps: readonly Step[];
+  /** One line for each field or step that has no effect. */
+  readonly warnings: readonly string[];
 }
 
 /** Longer than any session waits, and far from what a number can hold. */
 const LONGEST_MS = 24 * 3_600_000;
 
+/** Documentation and recorded results: accepted anywhere, and not needed to play a session. */
+const INERT_FIELDS = ['note', 'head', 'records'];
+const SESSION_FIELDS = ['name', 'members', 'quota', 'authToken', 'steps'];
+const STEP_FIELDS = [
+  ...['args', 'stdin', 'stdinRepeat', 'env', 'endpoints', 'capture', 'timed', 'timeoutMs', 'retry'],
+  ...['background', 'name', 'stdinOpen', 'waitMs', 'write', 'stop', 'signal', 'closeStdin', 'await'],
+  ...['sleepMs', 'member', 'do', 'http'],
+];
+const HTTP_FIELDS = ['method', 'path', 'body', 'raw', 'headers', 'token', 'streamMs'];
+
 /** Reads a session file. Throws {@link UsageError} with the file and the place of what is wrong. */
 export function readSession(path: string): Session {
-  const fields = new Fields(readJson(path), path, '');
+  const fields = new Fields(readJson(path), path, '', SESSION_FIELDS);
   const members = fields.integer('members', undefined, 1, 9);
-  const steps = fields.list('steps').map((step, i) => readStep(new Fields(step, path, `steps[${i}]`), members));
+  const warnings: string[] = [];
+  const started = new Set<string>();
+  const steps = fields.list('steps').map((json, i) => {
+    const stepFields = new Fields(json, path, `steps[${i}]`, STEP_FIELDS);
+    const step = readStep(stepFields, members);
+    warnings.push(...stepFields.unusedFieldWarnings());
+    if (step.type === 'start') started.add(step.name);
+    else if ('name' in step && !started.has(step.name))
+      warnings.push(`${path}: steps[${i}] has no effect: no earlier step starts "${step.name}" in the background`);
+    return step;
+  });
   const quota = fields.has('quota') ? fields.integer('quota', undefined, 1, Number.MAX_SAFE_INTEGER) : undefined;
   const authToken = fields.has('authToken') ? fields.text('authToken') : undefined;
   const fault = optionsError(authToken === undefined ? {} : { authToken });
   if (fault !== undefined) fields.refuse('authToken', `is not what --auth-token takes: ${fault}`);
-  return { file: path, name: fields.text('name', ''), members, quota, authToken, steps };
+  const name = fields.text('name', '');
+  return { file: path, name, members, quota, authToken, steps, warnings: [...fields.unusedFieldWarnings(), ...warnings] };
 }
 
 function readStep(step: Fields, members: number): Step {
   if (step.has('sleepMs')) return { type: 'sleep', ms: step.integer('sleepMs', undefined, 0, LONGEST_MS) };
   if (step.has('member')) return readFault(step, members);
-  if (step.has('http')) return readHttp(step.record('http'), readCapture(step));
+  if (step.has('http')) return readHttp(step.record('http', HTTP_FIELDS), readCapture(step));
   if (step.has('write')) {
     const waitMs = step.integer('waitMs', 300, 0, LONGEST_MS);
     return { type: 'write', name: step.text('write'), stdin: step.text('stdin'), waitMs };
@@ -207,20 +231,38 @@ class Fields {
   readonly #record: Readonly<Record<string, unknown>>;
   readonly #file: string;
   readonly #place: string;
+  readonly #used = new Set(INERT_FIELDS);
+  readonly #children: Fields[] = [];
 
-  constructor(value: unknown, file: string, place: string) {
+  /** Rejects a likely misspelling of one of the `known` names. */
+  constructor(value: unknown, file: string, place: string, known: readonly string[]) {
     this.#file = file;
     this.#place = place;
     if (typeof value !== 'object' || value === null || Array.isArray(value)) this.refuse('', 'is not an object');
-    this.#record = value as Readonly<Record<string, unknown>>; // an object, and no list
+    this.#record = value as Readonly<Record<string, unknown>>; // checked above
+    const absent = known.filter((name) => !Object.hasOwn(this.#record, name));
+    for (const name of this.names()) {
+      const suggestion = known.includes(name) || INERT_FIELDS.includes(name) ? undefined : suggestName(name, absent);
+      if (suggestion !== undefined) this.refuse(name, `is an unknown field: did you mean "${suggestion}"?`);
+    }
+  }
+
+  /** Call after reading: reports the fields of this object and of nested ones that were never read. */
+  unusedFieldWarnings(): readonly string[] {
+    const unused = this.names().filter((name) => !this.#used.has(name));
+    return [
+      ...unused.map((name) => `${this.#file}: ${this.#pathOf(name)} has no effect here and is ignored`),
+      ...this.#children.flatMap((child) => child.unusedFieldWarnings()),
+    ];
   }
 
   refuse(name: string, why: string): never {
-    const place = [this.#place, name].filter((part) => part !== '').join('.');
+    const place = this.#pathOf(name);
     throw new UsageError(`${this.#file}: ${place === '' ? 'the whole' : place} ${why}`);
   }
 
   get(name: string): unknown {
+    this.#used.add(name);
     return Object.hasOwn(this.#record, name) ? this.#record[name] : undefined;
   }
 
@@ -255,15 +297,21 @@ class Fields {
 
   textsByName(name: string): Readonly<Record<string, string>> {
     if (!this.has(name)) return {};
-    const record = this.record(name);
+    const record = this.record(name, []);
     return Object.fromEntries(record.names().map((key) => [key, record.text(key)]));
   }
 
-  record(name: string): Fields {
-    return new Fields(this.get(name), this.#file, [this.#place, name].filter((part) => part !== '').join('.'));
+  record(name: string, known: readonly string[]): Fields {
+    const child = new Fields(this.get(name), this.#file, this.#pathOf(name), known);
+    this.#children.push(child);
+    return child;
   }
 
   names(): readonly string[] {
     return Object.keys(this.#record);
+  }
+
+  #pathOf(name: string): string {
+    return [this.#place, name].filter((part) => part !== '').join('.');
   }
 }

@@ -1,5 +1,5 @@
 /** From words to a command, as etcdctl's command library does it (github.com/spf13/cobra, with prefix matching on). */
-import { type Bytes, fail, ok, type Result } from '../../base/index.ts';
+import { type Bytes, editDistance, fail, ok, type Result } from '../../base/index.ts';
 import type { FlagSpec } from './flags.ts';
 import { type CommandSpec, ROOT } from './table.ts';
 
@@ -112,17 +112,4 @@ function takesNext(word: Bytes, specs: readonly FlagSpec[]): boolean {
   if (word.includes('=')) return false;
   if (word.startsWith('--')) return specs.find((spec) => spec.name === word.slice(2))?.kind !== 'bool';
   return word.startsWith('-') && word.length === 2 && specs.find((spec) => spec.shorthand === word.charAt(1))?.kind !== 'bool';
-}
-
-function editDistance(a: string, b: string): number {
-  let row = Array.from({ length: b.length + 1 }, (_, column) => column);
-  for (let i = 1; i <= a.length; i++) {
-    const next = [i];
-    for (let j = 1; j <= b.length; j++) {
-      const replace = (row[j - 1] ?? 0) + (a.charAt(i - 1) === b.charAt(j - 1) ? 0 : 1);
-      next.push(Math.min((row[j] ?? 0) + 1, (next[j - 1] ?? 0) + 1, replace));
-    }
-    row = next;
-  }
-  return row[b.length] ?? 0;
 }

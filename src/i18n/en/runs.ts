@@ -19,6 +19,7 @@ export const runs = {
   byte: (line: number, byte: number) => `Line ${line}, byte ${byte.toLocaleString('en')}`,
   missing: 'This is missing.',
   unknown: 'This version has nothing of that name, and without it the run would be another.',
+  misspelled: (suggestion: string) => `Unknown field. Did you mean “${suggestion}”?`,
   kind: {
     number: 'A number is expected here.',
     integer: 'A whole number is expected here.',

@@ -18,6 +18,7 @@ export const runs: typeof english = {
   byte: (line, byte) => `第 ${line} 行，第 ${byte} 字节`,
   missing: '缺少这一项。',
   unknown: '这个版本不认识这个名字；略去它，运行就会不同。',
+  misspelled: (suggestion) => `未知字段。是不是想写“${suggestion}”？`,
   kind: {
     number: '这里应是数字。',
     integer: '这里应是整数。',

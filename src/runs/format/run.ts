@@ -11,7 +11,7 @@ import {
 } from '../kept/keptRun.ts';
 import { MOST_LINES, MOST_MARKS, MOST_TABS, MOST_TITLE } from '../kept/limits.ts';
 import { list, needed, perhaps, record, usually } from '../shape/groups.ts';
-import { type Flaw, flawAt, inside, isObject, type Json, type Spot, type Trail } from '../shape/shape.ts';
+import { type Flaw, flawAt, inside, isObject, type Json, type Spot } from '../shape/shape.ts';
 import { flag, integer, text, word } from '../shape/values.ts';
 import { JOURNAL } from './journal.ts';
 import { CONSOLE_LINES, MOST_CALLS } from './lines.ts';
@@ -92,7 +92,7 @@ export function writeRun(run: KeptRun, schema?: string): Json {
 }
 
 /** @returns with the ways to what it did not know and left out */
-export function readRun(json: Json): Result<{ readonly run: KeptRun; readonly ignored: readonly Trail[] }, FormatRefusal> {
+export function readRun(json: Json): Result<{ readonly run: KeptRun; readonly ignored: readonly Flaw[] }, FormatRefusal> {
   const format = isObject(json) && typeof json.format === 'string' ? FORMAT.exec(json.format) : null;
   if (format === null) return fail({ code: 'foreign' });
   const version = Number(format[1]);

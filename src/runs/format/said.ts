@@ -3,7 +3,7 @@ import type { Bytes } from '../../base/index.ts';
 import type { ApiRequest } from '../../engine/server/index.ts';
 import { type CutCause, MAX_MEMBERS, type SimTime } from '../../sim/index.ts';
 import { list, needed, perhaps, record, usually } from '../shape/groups.ts';
-import { flawAt, isObject, type Json, type Shape } from '../shape/shape.ts';
+import { flawAt, inside, isObject, type Json, type Shape, unknownField } from '../shape/shape.ts';
 import { flag, fraction, integer, pattern } from '../shape/values.ts';
 import { type ShortWord, shortly } from './asked.ts';
 import { LINKS, type Links } from './links.ts';
@@ -100,6 +100,10 @@ export const SAID: Shape<Said> = {
   check(json, spot) {
     if (!isObject(json)) return flawAt(spot, { code: 'kind', expected: 'object' });
     const [word, another] = WORDS.filter((each) => json[each] !== undefined);
+    for (const name of word === undefined ? Object.keys(json) : []) {
+      const problem = unknownField(name, json, WORDS);
+      if (problem.suggestion !== undefined) return flawAt(inside(spot, name), problem);
+    }
     if (word === undefined || another !== undefined) return flawAt(spot, { code: 'act', words: WORDS });
     return ACTS[word].check(json, spot);
   },

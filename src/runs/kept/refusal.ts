@@ -20,8 +20,8 @@ export type RunRefusal =
 /** What cannot be about one thing. */
 export type Problem =
   | { readonly code: 'missing' }
-  /** Nothing of this name is known here, and to leave it out would make another run. */
-  | { readonly code: 'unknown' }
+  /** An unknown field that cannot be ignored. `suggestion` is the field that it is probably a misspelling of. */
+  | { readonly code: 'unknown'; readonly suggestion?: string }
   /** Something else is expected. */
   | { readonly code: 'kind'; readonly expected: Kind }
   | { readonly code: 'range'; readonly least: number; readonly most: number }

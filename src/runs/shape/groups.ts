@@ -1,5 +1,5 @@
 /** Shapes of things that hold others. */
-import { flawAt, inside, isObject, type Json, type JsonObject, type Shape, type Spot } from './shape.ts';
+import { flawAt, inside, isObject, type Json, type JsonObject, type Shape, type Spot, unknownField } from './shape.ts';
 
 export function list<T>(
   each: Shape<T>,
@@ -63,11 +63,14 @@ export function record<T extends object>(fields: Fields<T>, others: 'refused' | 
   return {
     check(json, spot) {
       if (!isObject(json)) return flawAt(spot, { code: 'kind', expected: 'object' });
-      const stranger = Object.keys(json).filter((name) => !known.has(name));
-      for (const name of stranger) {
-        const there = inside(spot, name);
-        if (others === 'refused') return flawAt(there, { code: 'unknown' });
-        if (there.trail !== undefined) spot.ignored.push(there.trail);
+      for (const name of Object.keys(json)) {
+        if (known.has(name)) continue;
+        const problem = unknownField(name, json, [...known]);
+        const flaw = flawAt(inside(spot, name), problem);
+        // A misspelled required field is reported as the misspelling, not as missing.
+        const isRequired = entries.some(([other, { usual }]) => other === problem.suggestion && usual === undefined);
+        if (others === 'refused' || isRequired) return flaw;
+        spot.ignored.push(flaw);
       }
       for (const [name, field] of entries) {
         const item = json[name];

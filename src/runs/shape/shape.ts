@@ -1,6 +1,7 @@
 /**
  * How something stands in a file: one declaration checks, reads and writes it, and says it to editors (JSON Schema, draft 7).
  */
+import { suggestName } from '../../base/index.ts';
 import type { Problem } from '../kept/refusal.ts';
 
 export type Json = null | boolean | number | string | readonly Json[] | JsonObject;
@@ -23,8 +24,8 @@ export interface Flaw {
 /** Where a check stands. */
 export interface Spot {
   readonly trail: Trail | undefined;
-  /** Takes the ways to fields that nobody knows, where these do no harm. */
-  readonly ignored: Trail[];
+  /** Collects the unknown fields that can be ignored without changing the simulation. */
+  readonly ignored: Flaw[];
 }
 
 export interface Shape<T> {
@@ -42,6 +43,15 @@ export function inside(spot: Spot, key: string | number): Spot {
 
 export function flawAt({ trail }: Spot, problem: Problem): Flaw {
   return { trail, problem };
+}
+
+/** The problem of an unknown field, with a suggestion if its name is close to that of a known field that `json` lacks. */
+export function unknownField(name: string, json: JsonObject, known: readonly string[]): Extract<Problem, { code: 'unknown' }> {
+  const suggestion = suggestName(
+    name,
+    known.filter((other) => json[other] === undefined),
+  );
+  return { code: 'unknown', ...(suggestion !== undefined && { suggestion }) };
 }
 
 /** `journal[3].put[0]`; '' = the whole. */
