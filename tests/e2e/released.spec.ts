@@ -1,41 +1,109 @@
-// What people made with a release goes on working on the page (tests/released/README.md): scripts for its console, remembered settings, a
-// saved snapshot, and the command that starts it.
+// Scripts, files, links and browser storage of earlier releases keep working on the page (tests/released/README.md).
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { createInterface } from 'node:readline';
-import { expect, test } from '@playwright/test';
-import { advanceBy, drop, inPage, pause, SECOND } from './page.ts';
+import { type Browser, expect, type Page, test } from '@playwright/test';
+import { advanceBy, consoleLines, drop, inPage, openPage, pause, ready, SECOND } from './page.ts';
 
-const fileOf = (name: string) => readFileSync(new URL(`../released/recorded/fed9a07/${name}`, import.meta.url));
+const fileOf = (path: string) => readFileSync(new URL(`../released/recorded/${path}`, import.meta.url));
+const jsonOf = (path: string) => JSON.parse(fileOf(path).toString());
 
-/** What `page.js` returns: fields are listed with their types. */
+/** The result of `page.js`: fields are listed with their types. */
 interface Answer {
   readonly fields: Readonly<Record<string, readonly string[]>>;
 }
 
-test('a script for window.etcdscope finds all that it used, and the same run', async ({ page }) => {
-  await page.goto('./?seed=7');
-  await page.waitForFunction(() => window.etcdscope !== undefined);
-  const { fields: had, ...saw } = JSON.parse(fileOf('page.json').toString()) as Answer;
-  const { fields: has, ...sees } = await page.evaluate<Answer>(fileOf('page.js').toString());
-  expect(sees).toMatchObject(saw);
-  const missing = Object.entries(had).flatMap(([of, fields]) =>
-    fields.filter((field) => !has[of]?.includes(field)).map((field) => `${of}: ${field}`),
-  );
-  expect(missing).toEqual([]);
+for (const release of readdirSync(new URL('../released/recorded', import.meta.url))) {
+  test(`${release}: a script for window.etcdscope finds all that it used, and the same run`, async ({ page }) => {
+    await page.goto('./?seed=7');
+    await page.waitForFunction(() => window.etcdscope !== undefined);
+    const { fields: had, ...saw }: Answer = jsonOf(`${release}/page.json`);
+    const { fields: has, ...sees } = await page.evaluate<Answer>(fileOf(`${release}/page.js`).toString());
+    expect(sees).toMatchObject(saw);
+    const missing = Object.entries(had).flatMap(([of, fields]) =>
+      fields.filter((field) => !has[of]?.includes(field)).map((field) => `${of}: ${field}`),
+    );
+    expect(missing).toEqual([]);
+  });
+}
+
+test.describe('7237d82', () => {
+  const { hash, current, otherBranch } = jsonOf('7237d82/run.json');
+
+  async function expectRun(page: Page, expected: object): Promise<void> {
+    await ready(page);
+    await expect.poll(() => inPage(page, (run) => ({ live: run.live(), traceHash: run.traceHash() }))).toEqual(expected);
+  }
+
+  async function expectConsole(page: Page): Promise<void> {
+    await expect
+      .poll(async () => (await consoleLines(page)).map(({ text }) => text))
+      .toEqual(['n1 $ put mine 123', 'OK', 'n1 $ get mine', 'mine', '123']);
+  }
+
+  async function expectBothBranches(page: Page): Promise<void> {
+    await expectRun(page, current);
+    await expectConsole(page);
+    await page.getByRole('button', { name: 'n4 not stopped', exact: true }).click();
+    await expectRun(page, otherBranch);
+  }
+
+  /** Opens the page in a browser that has the recorded IndexedDB databases and web storage. */
+  async function openWithStorage(browser: Browser, baseURL: string | undefined, file: string, isSameTab: boolean): Promise<Page> {
+    const { sessionStorage: session, ...stored } = jsonOf(`7237d82/${file}`);
+    const origins = [{ ...stored, origin: new URL(baseURL ?? '').origin }];
+    const page = await browser.newPage({ storageState: { cookies: [], origins } });
+    await page.goto('./THIRD-PARTY-NOTICES.txt');
+    if (isSameTab) await page.evaluate((items) => void Object.assign(sessionStorage, items), session);
+    await page.goto('./');
+    return page;
+  }
+
+  test('a link and a run file open with their console', async ({ page }) => {
+    await page.goto(`./${hash}`);
+    await expectRun(page, current);
+    await expectConsole(page);
+    await openPage(page, { seed: 3 });
+    await drop(page, 'run.etcdscope.json', fileOf('7237d82/run.etcdscope.json'));
+    await expectRun(page, current);
+    await expectConsole(page);
+  });
+
+  test('an autosaved run continues with its branches', async ({ browser, baseURL }) => {
+    const page = await openWithStorage(browser, baseURL, 'storage.json', true);
+    await expectBothBranches(page);
+    await page.close();
+  });
+
+  test('a saved run opens with its branches', async ({ browser, baseURL }) => {
+    const page = await openWithStorage(browser, baseURL, 'storage.json', false);
+    await page.getByRole('button', { name: /^Cluster:/ }).click();
+    await page.getByRole('menuitem', { name: 'My runs' }).click();
+    await page.getByRole('button', { name: /^Saved 了 \d/ }).click();
+    await expectBothBranches(page);
+    await page.close();
+  });
+
+  test('a tab that was in a lesson continues it, and returns to the run before it', async ({ browser, baseURL }) => {
+    const page = await openWithStorage(browser, baseURL, 'storage-in-lesson.json', true);
+    await expect(page.getByRole('region', { name: /^Lesson 2/ })).toBeVisible();
+    await page.getByRole('button', { name: 'Leave the lesson' }).click();
+    await expectBothBranches(page);
+    await page.close();
+  });
 });
 
 test('remembered settings are taken over, and a dropped snapshot becomes a cluster with its keys', async ({ page }) => {
-  await page.addInitScript((kept) => localStorage.setItem('etcdscope.settings', kept), fileOf('settings.json').toString());
+  await page.addInitScript((kept) => localStorage.setItem('etcdscope.settings', kept), fileOf('fed9a07/settings.json').toString());
   await page.goto('./');
   const root = page.locator('html');
   await expect(root).toHaveAttribute('lang', 'zh-CN');
   await expect(root).toHaveAttribute('data-theme', 'dark');
   await expect(root).toHaveAttribute('data-mode', 'projector');
 
-  await drop(page, 'store.snapshot', fileOf('store.snapshot'), '放下保存的运行即可打开；放下快照文件则用它启动新集群');
+  await drop(page, 'store.snapshot', fileOf('fed9a07/store.snapshot'), '放下保存的运行即可打开；放下快照文件则用它启动新集群');
   const dialog = page.getByRole('dialog');
   await dialog.getByRole('button', { name: '启动集群' }).click();
   await expect(dialog).toBeHidden();

@@ -1,5 +1,8 @@
 /** Lines of a shell with what they answered, as `commands.txt` has them: `$ ` is typed, `| ` printed, `! ` said on standard error. */
 import { spawnSync } from 'node:child_process';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 
 export interface Answer {
   readonly exit: number | null;
@@ -16,13 +19,15 @@ const FILES = 'FILES/';
 
 /** Types a line into a shell. @param checkout where it is typed @param files the release's folder, absolute, with a slash at its end */
 export function runLine(line: string, checkout: string, files: string): Answer {
+  const scratch = mkdtempSync(join(tmpdir(), 'etcdscope-released-'));
   const { status, stdout, stderr } = spawnSync(line.replaceAll(FILES, files), {
     shell: true,
     cwd: checkout,
     encoding: 'utf8',
-    // What npm and Vitest set for their own children is not what somebody's shell has.
-    env: { PATH: process.env.PATH, HOME: process.env.HOME },
+    // A user's shell lacks the variables that npm and Vitest set for their children.
+    env: { PATH: process.env.PATH, HOME: process.env.HOME, SCRATCH: scratch },
   });
+  rmSync(scratch, { recursive: true });
   return { exit: status, stdout: stdout.replaceAll(files, FILES), stderr: stderr.replaceAll(files, FILES) };
 }
 
