@@ -11,6 +11,7 @@ export default defineConfig({
           include: ['tests/**/*.test.{ts,tsx}'],
           exclude: ['tests/sim/**', 'tests/e2e/**'],
           environment: 'node',
+          setupFiles: ['tests/setup.ts'],
           testTimeout: 120_000,
         },
       },
@@ -19,6 +20,7 @@ export default defineConfig({
           name: 'sim',
           include: ['tests/sim/**/*.test.{ts,tsx}'],
           environment: 'node',
+          setupFiles: ['tests/setup.ts'],
           // Swarms of seeds: long on two shared cores, never endless.
           testTimeout: 300_000,
         },

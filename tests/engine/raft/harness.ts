@@ -1,5 +1,4 @@
 /** A member for unit tests, and what a test does to it. Its writes reach its storage at once (`settle`). */
-import fc from 'fast-check';
 import { toId64, ZERO_ID } from '../../../src/base/index.ts';
 import {
   advance,
@@ -41,10 +40,6 @@ import {
   takeLogLines,
   tick,
 } from '../../../src/engine/raft/index.ts';
-
-/** The same cases every time: a property that fails must fail again. RAFT_SEED draws others. */
-export const propertySeed = Number(process.env.RAFT_SEED ?? 1);
-fc.configureGlobal({ seed: propertySeed });
 
 export const id = (number: number): MemberId => (number === 0 ? ZERO_ID : toId64(number));
 export const ids = (numbers: readonly number[]): MemberId[] => numbers.map(id);

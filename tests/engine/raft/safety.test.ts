@@ -1,7 +1,7 @@
 /**
  * Raft's promises under random scripts: Election Safety, Log Matching, Leader Completeness, State Machine Safety, equal committed
  * prefixes, reads that miss nothing (promises.ts), while members, disks and links fail (chaos.ts). A script that breaks one is
- * shortened and printed. RAFT_SCRIPTS plays so many times as many of them, RAFT_SEED others.
+ * shortened and printed. RAFT_SCRIPTS plays so many times as many of them, PROPERTY_SEED others.
  *
  * @module-tag long
  */
@@ -10,7 +10,6 @@ import { describe, expect, test } from 'vitest';
 import { ZERO_ID } from '../../../src/base/index.ts';
 import { etcdRules, type Raft, type RaftRules } from '../../../src/engine/raft/index.ts';
 import { type Action, createWorld, describeScript, LEADER, MEMBERS, play, type Scenario } from './chaos.ts';
-import { propertySeed } from './harness.ts';
 
 const SCRIPTS = 4000 * Number(process.env.RAFT_SCRIPTS ?? 1);
 
@@ -70,7 +69,7 @@ function report(run: fc.RunDetails<[Scenario, Action[]]>): void {
   if (!run.failed) return;
   const [scenario, script] = run.counterexample ?? [];
   if (scenario === undefined || script === undefined) throw new Error('a script failed that is not known');
-  const which = `script ${run.numRuns} of RAFT_SEED=${run.seed}, shortened ${run.numShrinks} times`;
+  const which = `script ${run.numRuns} of PROPERTY_SEED=${run.seed}, shortened ${run.numShrinks} times`;
   throw new Error(`${which}\n${describeScript(scenario, script)}`, { cause: run.errorInstance });
 }
 
@@ -93,7 +92,7 @@ describe('whatever fails', () => {
     const wrong = { ...etcdRules, isVoteFree: () => true };
     const property = fc.property(scenarios, scripts, (scenario, script) => void play(createWorld(scenario, wrong), script));
     const failing = () => fc.assert(property, { numRuns: SCRIPTS, reporter: report });
-    expect(failing).toThrow(/^script \d+ of RAFT_SEED=\d+, shortened \d+ times\n\{"voters":3.*\}(\n\{"do":".*\}){2,25}$/);
+    expect(failing).toThrow(/^script \d+ of PROPERTY_SEED=\d+, shortened \d+ times\n\{"voters":3.*\}(\n\{"do":".*\}){2,25}$/);
   });
 });
 
@@ -172,7 +171,7 @@ test.each(mistakes)('it is noticed if $name', ({ broken, rules, sabotage }) => {
       scripts,
       (scenario, script) => void play(createWorld(scenario, { ...etcdRules, ...rules }, sabotage), script),
     ),
-    { numRuns: 20_000, endOnFailure: true, seed: propertySeed },
+    { numRuns: 20_000, endOnFailure: true },
   );
   expect(run.failed).toBe(true);
   expect(String(run.errorInstance)).toMatch(broken);
