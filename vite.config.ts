@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto';
-import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import react from '@vitejs/plugin-react';
 import { build, defineConfig, type InlineConfig, type Plugin, runnerImport } from 'vite';
 import project from './package.json' with { type: 'json' };
 import { engineIdOfSources } from './scripts/engineId.ts';
+import { thirdPartyNotices } from './scripts/vite/notices.ts';
 import { offline } from './scripts/vite/offline.ts';
 import { oneScript } from './scripts/vite/oneScript.ts';
 
@@ -52,20 +52,6 @@ function publishedAddress(): Plugin {
     name: 'published-address',
     transformIndexHtml: () =>
       address === '' ? [] : [{ tag: 'link', attrs: { rel: 'canonical', href: address }, injectTo: 'head' }],
-  };
-}
-
-/** The licence of the fonts asks that its text goes where they go. */
-function fontLicences(): Plugin {
-  return {
-    name: 'font-licences',
-    apply: 'build',
-    generateBundle() {
-      for (const font of ['inter', 'jetbrains-mono']) {
-        const source = readFileSync(new URL(`node_modules/@fontsource-variable/${font}/LICENSE`, import.meta.url), 'utf8');
-        this.emitFile({ type: 'asset', fileName: `assets/${font}-LICENSE.txt`, source });
-      }
-    },
   };
 }
 
@@ -171,6 +157,8 @@ const page = (): InlineConfig => ({
   build: { target: TARGET },
 });
 
+const notices = thirdPartyNotices();
+
 export default defineConfig({
   ...page(),
   // Relative addresses: the build is static files that work under any sub-path.
@@ -180,12 +168,13 @@ export default defineConfig({
     oneScript(page),
     contentSecurityPolicy(),
     publishedAddress(),
-    fontLicences(),
+    notices.collect(),
+    notices.emit,
     firstPicture(),
     offline(pathOf('src/ui/offline/serviceWorker.ts'), TARGET),
   ],
   // With the default format a worker's dynamic imports are silently inlined.
-  worker: { format: 'es', plugins: () => [workedOut()] },
+  worker: { format: 'es', plugins: () => [workedOut(), notices.collect()] },
   build: {
     target: TARGET,
     // A file inlined as a data: address would be refused by the policy.

@@ -5,14 +5,17 @@
  */
 import { pathToFileURL } from 'node:url';
 import { build } from 'vite';
+import { thirdPartyNotices } from './vite/notices.ts';
 
 const input = { etcdscope: 'src/cli/etcdscope.ts', raft: 'src/cli/bench/measured/raft.ts', kv: 'src/cli/bench/measured/kv.ts' };
 
 export async function buildProgram(): Promise<void> {
+  const notices = thirdPartyNotices();
   await build({
     configFile: false,
     publicDir: false,
     logLevel: 'warn',
+    plugins: [notices.collect(), notices.emit],
     ssr: { noExternal: true },
     build: {
       ssr: true,

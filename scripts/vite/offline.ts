@@ -1,7 +1,7 @@
 /** Puts the service worker beside the built page, with the names of all that belongs to it. */
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
-import { join, sep } from 'node:path';
+import { join, resolve, sep } from 'node:path';
 import { build, type Plugin } from 'vite';
 
 /** @param source the worker's @param target browsers */
@@ -11,7 +11,7 @@ export function offline(source: string, target: readonly string[]): Plugin {
     name: 'offline',
     apply: 'build',
     configResolved({ root, build: { outDir } }) {
-      folder = join(root, outDir);
+      folder = resolve(root, outDir);
     },
     async closeBundle() {
       const files = readdirSync(folder, { recursive: true, encoding: 'utf8' })

@@ -2,7 +2,7 @@
 // the commands.
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
@@ -16,6 +16,12 @@ const npm = (folder: string, ...words: string[]) =>
     encoding: 'utf8',
     stdio: ['ignore', 'pipe', 'inherit'],
   });
+
+/** Of each kind: direct and indirect dependencies, code in workers and lazy chunks, fonts, and a library inside just-bash. */
+const BUNDLED = {
+  dist: ['react', 'scheduler', 'comlink', '@noble/hashes', 'uqr', 'just-bash', 're2js', '@fontsource-variable/inter'],
+  bin: ['ws', '@noble/hashes', 'just-bash', 'minimatch', 're2js'],
+};
 
 let folder: string;
 let server: ChildProcess | undefined;
@@ -47,6 +53,10 @@ for (const way of ['a tarball', 'the git address']) {
     npm(folder, 'install', way === 'a tarball' ? pack() : published());
     expect(readdirSync(join(folder, 'node_modules')).filter((name) => !name.startsWith('.'))).toEqual(['etcdscope']);
 
+    for (const [part, libraries] of Object.entries(BUNDLED)) {
+      const notices = readFileSync(join(folder, 'node_modules/etcdscope', part, 'THIRD-PARTY-NOTICES.txt'), 'utf8');
+      expect([...notices.matchAll(/^==== ([^ ,]+)/gm)].map(([, name]) => name)).toEqual(expect.arrayContaining(libraries));
+    }
     expect(run('--version')).toMatch(/^\d+\.\d+\.\d+\n$/);
     expect(run('shell')).toBe('OK\na\n1\n');
     expect(JSON.parse(run('sim', '--duration', '2s', '--json'))).toMatchObject({ seed: 1, ok: true });
