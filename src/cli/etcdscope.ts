@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { type Channel, TAB } from '../channel/index.ts';
 import { openBrowser } from './page/openBrowser.ts';
-import { addressesOf } from './page/reach.ts';
+import { isWildcard } from './page/reach.ts';
 import { LOOPBACK, type Server, serve, serveNear } from './page/serve.ts';
 import { integerOption, type ParsedWords, runCommand, tellMistake, UsageError } from './words/options.ts';
 import { callOf, homeFolder, PROGRAM } from './words/program.ts';
@@ -92,10 +92,10 @@ async function offer(page: Channel): Promise<void> {
   page.offer(TAB, tabPorts(page, FIRST_PORT));
 }
 
-function tell({ url, port }: Server, host: string, base: string, isOpening: boolean): void {
-  const addresses = addressesOf(host).map((address) => `http://${address}:${port}${base}`);
-  process.stdout.write(`${(addresses.length === 0 ? [url] : addresses).join('\n')}\n`);
-  if (isOpening) openBrowser(addresses[0] ?? url);
+function tell({ url, port, networkUrls }: Server, host: string, base: string, isOpening: boolean): void {
+  const own = isWildcard(host) ? `http://localhost:${port}${base}` : url;
+  process.stdout.write(`${[own, ...networkUrls()].join('\n')}\n`);
+  if (isOpening) openBrowser(own);
 }
 
 function sayRefused({ code, message }: NodeJS.ErrnoException, port: number, host: string): string {

@@ -4,6 +4,7 @@ import { createServer, type IncomingMessage, type ServerResponse } from 'node:ht
 import { extname, join, resolve, sep } from 'node:path';
 import { pipeline } from 'node:stream';
 import { type Channels, type OnPage, openChannels } from './channel.ts';
+import { isWildcard, networkAddresses } from './reach.ts';
 
 export interface ServeOptions {
   /** Folder whose files are served. */
@@ -22,6 +23,8 @@ export interface Server {
   /** Address of the page, with a slash at its end. */
   readonly url: string;
   readonly port: number;
+  /** The page's URLs for other machines, as of now; empty unless it listens on all interfaces. */
+  readonly networkUrls: () => readonly string[];
   readonly close: () => Promise<void>;
 }
 
@@ -46,18 +49,23 @@ const TYPES: Readonly<Record<string, string>> = {
 export function serve({ root, port = 0, host = LOOPBACK, base = '/', onPage }: ServeOptions): Promise<Server> {
   const folder = resolve(root);
   let channels: Channels | undefined;
+  let bound = port;
+  const networkUrls = () => (isWildcard(host) ? networkAddresses() : []).map((address) => `http://${address}:${bound}${base}`);
   const server = createServer((request, response) => {
-    if (channels?.answer(request, response) !== true) answer(folder, base, request, response);
+    // The share dialog in the teacher's own tab asks for this (`src/ui/send/networkUrls.ts`).
+    if (request.url === `${base}network-addresses.txt`) sendText(response, 200, networkUrls().join('\n'));
+    else if (channels?.answer(request, response) !== true) answer(folder, base, request, response);
   });
   if (onPage !== undefined) channels = openChannels(server, base, onPage);
   return new Promise((fulfil, reject) => {
     server.once('error', reject);
     server.listen(port, host, () => {
       const address = server.address();
-      const bound = typeof address === 'object' && address !== null ? address.port : port;
+      bound = typeof address === 'object' && address !== null ? address.port : port;
       fulfil({
         url: `http://${host.includes(':') ? `[${host}]` : host}:${bound}${base}`,
         port: bound,
+        networkUrls,
         close: () =>
           new Promise((closed) => {
             server.close(() => closed());
@@ -84,10 +92,10 @@ export async function serveNear(port: number, options: Omit<ServeOptions, 'port'
 function answer(folder: string, base: string, request: IncomingMessage, response: ServerResponse): void {
   const path = (request.url ?? '/').replace(/[?#].*$/, '');
   const file = path.startsWith(base) ? fileAt(folder, path.slice(base.length)) : undefined;
-  if (request.method !== 'GET' && request.method !== 'HEAD') refuse(response, 405, 'Method not allowed', { Allow: 'GET, HEAD' });
+  if (request.method !== 'GET' && request.method !== 'HEAD') sendText(response, 405, 'Method not allowed', { Allow: 'GET, HEAD' });
   // Without the slash the page's relative addresses would point beside it.
-  else if (`${path}/` === base) refuse(response, 308, 'Moved', { Location: base });
-  else if (file === undefined) refuse(response, 404, 'Not found');
+  else if (`${path}/` === base) sendText(response, 308, 'Moved', { Location: base });
+  else if (file === undefined) sendText(response, 404, 'Not found');
   else send(folder, file, request.method === 'HEAD', response);
 }
 
@@ -134,7 +142,7 @@ function statsOf(path: string): Stats | undefined {
   }
 }
 
-function refuse(response: ServerResponse, status: number, text: string, headers: Readonly<Record<string, string>> = {}): void {
+function sendText(response: ServerResponse, status: number, text: string, headers: Readonly<Record<string, string>> = {}): void {
   response.writeHead(status, { 'Content-Type': 'text/plain; charset=utf-8', 'X-Content-Type-Options': 'nosniff', ...headers });
   response.end(`${text}\n`);
 }

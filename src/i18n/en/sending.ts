@@ -21,6 +21,8 @@ export const sending = {
   tooLong: 'So much has happened that no link can hold it. Send the file: whoever drops it on this page has this moment.',
   local:
     'This page is only on this machine, and so the link works on this machine only. Others can open the file, in a page of their own.',
+  network: (host: string) => `The link opens on any device in your network that can reach ${host}, while etcdscope runs here.`,
+  networkAddress: 'Network address',
   published: (host: string) => `This page is only on this machine. The link leads to the published one at ${host}.`,
   /** @param clock up to where it is known to be the same; '' = nowhere */
   departs: (clock: string) =>

@@ -20,6 +20,8 @@ export const sending: typeof english = {
   picture: '生成图片',
   tooLong: '发生的事情太多，链接装不下。请发送文件：对方把它拖到本页上，就能得到这一刻。',
   local: '本页只在这台机器上，所以链接也只在这台机器上有效。别人可以在自己的页面里打开文件。',
+  network: (host) => `只要本机的 etcdscope 还在运行，同一网络中能访问 ${host} 的设备都可以打开此链接。`,
+  networkAddress: '网络地址',
   published: (host) => `本页只在这台机器上。链接指向 ${host} 上公开的页面。`,
   departs: (clock) => `${clock === '' ? '' : `${clock} 之后，`}这次运行与保存时不同：etcdscope 后来有了改动。`,
   close: '关闭',

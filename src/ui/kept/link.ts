@@ -20,5 +20,5 @@ export function runIn(hash: string): string | undefined {
 
 /** Whether no other machine reaches this name. */
 export function isLocal(hostname: string): boolean {
-  return hostname === '' || hostname === '[::1]' || /(^|\.)localhost$/.test(hostname) || /^127\./.test(hostname);
+  return ['', '[::1]', '[::]', '0.0.0.0'].includes(hostname) || /(^|\.)localhost$/.test(hostname) || /^127\./.test(hostname);
 }

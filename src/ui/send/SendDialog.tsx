@@ -14,6 +14,7 @@ import { momentOf, wholeOf } from '../kept/moment.ts';
 import { contentOf, fileNameOf } from '../kept/runFile.ts';
 import { download } from '../stores/download.ts';
 import { formatClock } from '../units/format.ts';
+import { fetchNetworkUrls } from './networkUrls.ts';
 import { QrCode } from './QrCode.tsx';
 import styles from './SendDialog.module.css';
 import { MOST_CODED, MOST_FROM_AFAR, shortLink } from './shortLink.ts';
@@ -35,11 +36,16 @@ export function SendDialog() {
   const fromStart = useMemo(() => ({ ...whole, place: { at: 0, isPlaying: true } }), [whole]);
   const moment = isWhole ? fromStart : now;
   const [link, setLink] = useState<string | 'tooLong'>();
+  const [networkUrls, setNetworkUrls] = useState<readonly string[]>();
+  const [chosenUrl, chooseUrl] = useState<string>();
+  const networkUrl = chosenUrl ?? networkUrls?.[0];
+  useEffect(() => void fetchNetworkUrls().then(setNetworkUrls), []);
   const close = () => arrivals.getState().open(undefined);
   useEffect(() => {
+    if (networkUrls === undefined) return;
     Promise.all([loadRunFormat(), withMeaning(run, moment, PATIENCE.link)]).then(
       ([format, meant]) => {
-        const linkWith = (address: string) => linkTo(window.location, address, publishedAt(document));
+        const linkWith = (address: string) => linkTo(window.location, address, networkUrl ?? publishedAt(document));
         setLink(shortLink(format, meant, linkWith) ?? 'tooLong');
       },
       () => {
@@ -47,7 +53,7 @@ export function SendDialog() {
         acts.missPart();
       },
     );
-  }, [run, moment, acts, arrivals]);
+  }, [run, moment, acts, arrivals, networkUrls, networkUrl]);
   return (
     <Dialog labelledBy="send-title" size="room" onClose={close}>
       <DialogHead id="send-title" title={title} close={words.close} onClose={close} />
@@ -60,7 +66,11 @@ export function SendDialog() {
               <input type="checkbox" checked={isWhole} onChange={(event) => setWhole(event.target.checked)} /> {words.whole}
             </label>
             {hasFutures && <p>{words.oneFuture}</p>}
-            {isLocal(window.location.hostname) && <Local />}
+            {networkUrl === undefined ? (
+              isLocal(window.location.hostname) && <Local />
+            ) : (
+              <NetworkChoice urls={networkUrls ?? []} chosen={networkUrl} onChoose={chooseUrl} />
+            )}
             {link !== 'tooLong' && <Link link={link} />}
             <Save moment={isWhole ? fromStart : whole} />
             <button type="button" className={controls.button} onClick={() => arrivals.getState().open('picture')}>
@@ -112,6 +122,34 @@ function Local() {
     <p className={styles.local} data-published={published}>
       {published === undefined ? words.local : words.published(new URL(published).host)}
     </p>
+  );
+}
+
+interface NetworkChoiceProps {
+  readonly urls: readonly string[];
+  readonly chosen: string;
+  readonly onChoose: (url: string) => void;
+}
+
+/** Names the address in the link, and offers the others where the machine is on several networks. */
+function NetworkChoice({ urls, chosen, onChoose }: NetworkChoiceProps) {
+  const words = useSending();
+  return (
+    <div className={styles.local}>
+      <p>{words.network(new URL(chosen).host)}</p>
+      {urls.length > 1 && (
+        <label>
+          {words.networkAddress}{' '}
+          <select value={chosen} onChange={(event) => onChoose(event.target.value)}>
+            {urls.map((url) => (
+              <option key={url} value={url}>
+                {new URL(url).hostname}
+              </option>
+            ))}
+          </select>
+        </label>
+      )}
+    </div>
   );
 }
 

@@ -81,6 +81,16 @@ test('a link is to this page, whatever its path, and says where it works', () =>
     'file:///home/a.html#run=1abc',
   );
   expect([runIn(new URL(link).hash), runIn('#top'), runIn('')]).toEqual(['1abc', undefined, undefined]);
-  const names = ['localhost', '127.0.0.1', '[::1]', 'a.localhost', '192.168.0.7', 'example.org', 'localhost.org'];
-  expect(names.filter(isLocal)).toEqual(names.slice(0, 4));
+  const names = [
+    'localhost',
+    '127.0.0.1',
+    '[::1]',
+    'a.localhost',
+    '0.0.0.0',
+    '[::]',
+    '192.168.0.7',
+    'example.org',
+    'localhost.org',
+  ];
+  expect(names.filter(isLocal)).toEqual(names.slice(0, 6));
 });

@@ -1,0 +1,30 @@
+// A classroom on plain http: links made in the teacher's own tab carry an address that other machines can reach.
+import { expect, test } from '@playwright/test';
+import { networkAddresses } from '../../src/cli/page/reach.ts';
+import { serve } from '../../src/cli/page/serve.ts';
+import { openPlainly } from './page.ts';
+
+test('a server on all interfaces lists its network URLs, and one on loopback lists none', async ({ request }) => {
+  const server = await serve({ root: 'dist', host: '0.0.0.0', base: '/class/' });
+  const listed = await (await request.get(`http://127.0.0.1:${server.port}/class/network-addresses.txt`)).text();
+  await server.close();
+  expect(listed).toBe(
+    networkAddresses()
+      .map((address) => `http://${address}:${server.port}/class/`)
+      .join('\n'),
+  );
+  expect(await (await request.get('./network-addresses.txt')).text()).toBe('');
+});
+
+test('the share dialog uses the first network URL, and offers the others', async ({ page }) => {
+  await page.route('**/network-addresses.txt', (route) =>
+    route.fulfill({ body: 'http://192.0.2.5:8080/\nhttp://192.0.2.6:8080/' }),
+  );
+  await openPlainly(page);
+  await page.getByRole('button', { name: 'Send this moment' }).click();
+  const link = page.getByRole('textbox', { name: 'Link' });
+  await expect(link).toHaveValue(/^http:\/\/192\.0\.2\.5:8080\/#run=1/);
+  await expect(page.getByText('on this machine only')).toHaveCount(0);
+  await page.getByRole('combobox', { name: 'Network address' }).selectOption('192.0.2.6');
+  await expect(link).toHaveValue(/^http:\/\/192\.0\.2\.6:8080\/#run=1/);
+});
