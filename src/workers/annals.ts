@@ -1,6 +1,6 @@
 /**
- * A history that could begin a page: beside the members it keeps what a page would show and what clients have heard, so that a checkpoint can
- * be written of any moment.
+ * Writes a checkpoint for any moment of a run. Next to the simulation's history it tracks the state that a page needs to resume:
+ * the folded view state, client notifications and member exceptions.
  */
 import { type Chunks, chunkPush, chunkSlice, cloneChunks, createChunks } from '../base/index.ts';
 import {
@@ -23,48 +23,55 @@ import { type Checkpoint, readCheckpoint, type ToldPart, writeCheckpoint } from 
 
 export interface Annals {
   readonly history: History;
-  /** Copies of what was told, at the history's own checkpoints. */
-  readonly copies: Map<SimTime, Told>;
-  /** The whole run as it was just before `time`. @param calls whose commands will go on */
+  /** Copies of the page state, one for each of the history's own checkpoints. */
+  readonly copies: Map<SimTime, PageState>;
+  /**
+   * The whole run just before `time`.
+   *
+   * @param calls the calls whose console commands will be resumed
+   */
   checkpointAt(time: SimTime, calls: readonly number[]): Checkpoint;
 }
 
-interface Told {
+interface PageState {
   readonly picture: Picture;
   readonly news: Chunks<ClientNews>;
   readonly thrown: Chunks<Thrown>;
 }
 
-/** @param from where they begin; left out: at the start @param heard of everything that becomes known */
-export function openAnnals(scenario: Scenario, from?: Checkpoint, heard?: (released: Released) => void): Annals {
+/**
+ * @param from the checkpoint to start from; omitted: the start of the run
+ * @param onRelease receives all output that the kernel releases
+ */
+export function openAnnals(scenario: Scenario, from?: Checkpoint, onRelease?: (released: Released) => void): Annals {
   const parts = from && readCheckpoint(from);
-  const told = toldOf(parts?.told() ?? { picture: createPicture(scenario.members), news: [], thrown: [] });
-  const context = createPictureContext(told.picture, (order) => history.run.kernel.journal[order]?.action);
-  const copies = new Map<SimTime, Told>();
-  const witness: Witness = {
+  const pageState = pageStateOf(parts?.told() ?? { picture: createPicture(scenario.members), news: [], thrown: [] });
+  const context = createPictureContext(pageState.picture, (order) => history.run.kernel.journal[order]?.action);
+  const copies = new Map<SimTime, PageState>();
+  const observer: Witness = {
     take(released) {
-      grow(told, released);
-      heard?.(released);
+      applyReleased(pageState, released);
+      onRelease?.(released);
     },
-    mark: (at) => void copies.set(at, cloneTold(told)),
+    mark: (at) => void copies.set(at, clonePageState(pageState)),
   };
-  const history = begin();
+  const history = startHistory();
 
-  function begin(): History {
-    if (from === undefined || parts === undefined) return createHistory(scenario, witness);
+  function startHistory(): History {
+    if (from === undefined || parts === undefined) return createHistory(scenario, observer);
     const hosts = new Map(from.members.map((member) => [member, parts.host(member)]));
     const { watchCalls, endedWatches } = parts.history();
     const run = runOf({ kernel: parts.kernel(), hosts }, scenario, []);
-    return historyFrom({ run, watchCalls, endedWatches: [...endedWatches] }, witness);
+    return historyFrom({ run, watchCalls, endedWatches: [...endedWatches] }, observer);
   }
 
-  function grow({ picture, news, thrown }: Told, released: Released): void {
+  function applyReleased({ picture, news, thrown }: PageState, released: Released): void {
     growPicture(picture, released, context);
     for (const each of released.news) chunkPush(news, each);
     for (const each of released.thrown) chunkPush(thrown, each);
   }
 
-  function write(run: InlineRun, { picture, news, thrown }: Told, calls: readonly number[]): Checkpoint {
+  function write(run: InlineRun, { picture, news, thrown }: PageState, calls: readonly number[]): Checkpoint {
     const { watchCalls, endedWatches } = history;
     return writeCheckpoint(
       run,
@@ -81,30 +88,34 @@ export function openAnnals(scenario: Scenario, from?: Checkpoint, heard?: (relea
     history,
     copies,
     checkpointAt(time, calls) {
-      if (time === history.run.kernel.now) return write(history.run, told, calls);
+      if (time === history.run.kernel.now) return write(history.run, pageState, calls);
       const { run, checkpoint, since } = copyAt(history, time);
       const copy = copies.get(checkpoint);
-      if (copy === undefined) throw new Error('what was told is copied with each checkpoint');
-      const then = cloneTold(copy);
-      grow(then, since);
-      return write(run, then, calls);
+      if (copy === undefined) throw new Error('the page state is copied with each checkpoint');
+      const stateAtTime = clonePageState(copy);
+      applyReleased(stateAtTime, since);
+      return write(run, stateAtTime, calls);
     },
   };
 }
 
-/** Puts the past before annals that began in the middle. @param earlier others that have repeated the run up to there */
-export function completeAnnals(annals: Annals, earlier: Annals): void {
-  completeHistory(annals.history, earlier.history);
-  for (const [at, told] of earlier.copies) annals.copies.set(at, told);
+/**
+ * Prepends the history before the checkpoint that `writer` started from.
+ *
+ * @param earlier a writer that has replayed up to that checkpoint
+ */
+export function completeAnnals(writer: Annals, earlier: Annals): void {
+  completeHistory(writer.history, earlier.history);
+  for (const [at, pageState] of earlier.copies) writer.copies.set(at, pageState);
 }
 
-function toldOf({ picture, news, thrown }: ToldPart): Told {
-  const told = { picture, news: createChunks<ClientNews>(), thrown: createChunks<Thrown>() };
-  for (const each of news) chunkPush(told.news, each);
-  for (const each of thrown) chunkPush(told.thrown, each);
-  return told;
+function pageStateOf({ picture, news, thrown }: ToldPart): PageState {
+  const pageState = { picture, news: createChunks<ClientNews>(), thrown: createChunks<Thrown>() };
+  for (const each of news) chunkPush(pageState.news, each);
+  for (const each of thrown) chunkPush(pageState.thrown, each);
+  return pageState;
 }
 
-function cloneTold({ picture, news, thrown }: Told): Told {
+function clonePageState({ picture, news, thrown }: PageState): PageState {
   return { picture: clonePicture(picture), news: cloneChunks(news), thrown: cloneChunks(thrown) };
 }

@@ -1,4 +1,4 @@
-/** The bus worker: the kernel, with a worker for each member behind it. It does one thing at a time. */
+/** The bus worker: runs the simulation kernel and drives one worker per member. It serves requests one at a time, in order. */
 import { expose } from 'comlink';
 import { unpack } from '../base/index.ts';
 import {
@@ -40,23 +40,26 @@ import {
 } from './protocol.ts';
 import { refuseAction, refuseAdvance } from './refusals.ts';
 
-/** So long after its first rows a page has begun to live, ms: whatever else reads its code before that delays it. */
-const CALM = 1_000;
+/** Delay from the first batch to the start of the member workers, ms. Loading their code earlier would slow the page's startup. */
+const MEMBER_WORKER_DELAY_MS = 1_000;
 
-/** @param startWorker makes a worker of the same entry @returns takes the greeting */
+/**
+ * @param startWorker starts another worker from the same entry
+ * @returns the handler of the init message
+ */
 export function startBus(startWorker: (role: WorkerRole) => Worker): (greeting: Greeting) => void {
-  const fleet = createFleet((member) => startWorker(`member:${member}`));
+  const pool = createFleet((member) => startWorker(`member:${member}`));
   let kernel: Kernel | undefined;
   let pacing: Pacing = 'horizons';
-  let hasTold = false;
-  let letBegin = () => {};
-  /** The end of what is being done: whatever comes meanwhile waits for it, and at first for the start. */
-  let turn: Promise<unknown> = new Promise<void>((resolve) => {
-    letBegin = resolve;
+  let hasSentBatch = false;
+  let markStarted = () => {};
+  /** Tail of the task queue. A new task waits for it, and the first one waits for `start`. */
+  let queue: Promise<unknown> = new Promise<void>((resolve) => {
+    markStarted = resolve;
   });
 
-  /** @param from goes on from there */
-  async function begin(scenario: Scenario, journal: readonly JournalEntry[], from: Beginning | undefined): Promise<Kernel> {
+  /** @param from the state to resume from */
+  async function startKernel(scenario: Scenario, journal: readonly JournalEntry[], from: Beginning | undefined): Promise<Kernel> {
     if (from === undefined) {
       const fresh = createKernel(scenario);
       loadJournal(fresh, journal);
@@ -64,34 +67,34 @@ export function startBus(startWorker: (role: WorkerRole) => Worker): (greeting: 
     }
     if (from === FIRST_TOLD) {
       const read = unpack(FIRST_BEGUN);
-      for (let member = 1; member <= scenario.members; member++) fleet.take(hostOf(read(member) as StoredHost));
+      for (let member = 1; member <= scenario.members; member++) pool.take(hostOf(read(member) as StoredHost));
       return kernelOf(read(0) as StoredKernel, scenario, journal);
     }
-    const members = from.members.map((member) => fleet.goOn(member, from));
+    const members = from.members.map((member) => pool.goOn(member, from));
     const read = async () => readCheckpoint(from).kernel();
     const [stored] = await Promise.all([read(), ...members]);
     return kernelOf(stored, scenario, journal);
   }
 
-  function inTurn<T>(task: (kernel: Kernel) => T | Promise<T>): Promise<T> {
-    const mine = turn.then(() => {
+  function enqueue<T>(task: (kernel: Kernel) => T | Promise<T>): Promise<T> {
+    const result = queue.then(() => {
       if (kernel === undefined) throw new Error('a bus that was started has a run');
       return task(kernel);
     });
-    turn = mine.catch(() => undefined);
-    return mine;
+    queue = result.catch(() => undefined);
+    return result;
   }
 
-  async function carryOn(kernel: Kernel, until: SimTime, stop?: StopAt): Promise<void> {
+  async function advanceKernel(kernel: Kernel, until: SimTime, stop?: StopAt): Promise<void> {
     const steps = advance(kernel, until, pacing, stop);
     let step = steps.next();
-    while (step.done !== true) step = steps.next(await Promise.all(step.value.map((work) => fleet.carryOut(work))));
+    while (step.done !== true) step = steps.next(await Promise.all(step.value.map((work) => pool.carryOut(work))));
   }
 
-  async function run(kernel: Kernel, request: AdvanceRequest): Promise<Batch> {
-    const refusal = refuseAdvance(request, kernel.now);
-    if (refusal !== undefined) throw new Error(refusal);
-    await carryOn(kernel, request.until, request.stop);
+  async function handleAdvance(kernel: Kernel, request: AdvanceRequest): Promise<Batch> {
+    const problem = refuseAdvance(request, kernel.now);
+    if (problem !== undefined) throw new Error(problem);
+    await advanceKernel(kernel, request.until, request.stop);
     const { rows: released, ...rest } = takeReleased(kernel);
     return { now: kernel.now, rows: packRows(released), hash: traceDigest(kernel.hash), ...rest };
   }
@@ -99,28 +102,28 @@ export function startBus(startWorker: (role: WorkerRole) => Worker): (greeting: 
   const control: BusControl = {
     async start(scenario, journal, chosen, from) {
       pacing = chosen;
-      kernel = await begin(scenario, journal, from);
-      letBegin();
+      kernel = await startKernel(scenario, journal, from);
+      markStarted();
       return foundingStore(scenario);
     },
     act: (action) =>
-      inTurn((kernel) => {
-        const refusal = refuseAction(action, MAX_MEMBERS);
-        if (refusal !== undefined) throw new Error(refusal);
+      enqueue((kernel) => {
+        const problem = refuseAction(action, MAX_MEMBERS);
+        if (problem !== undefined) throw new Error(problem);
         return act(kernel, action);
       }),
-    withdrawCalls: (upTo) => inTurn((kernel) => withdrawCalls(kernel, upTo)),
-    digests: () => inTurn((kernel) => Promise.all(Array.from({ length: memberCount(kernel) }, (_, i) => fleet.digest(i + 1)))),
+    withdrawCalls: (upTo) => enqueue((kernel) => withdrawCalls(kernel, upTo)),
+    digests: () => enqueue((kernel) => Promise.all(Array.from({ length: memberCount(kernel) }, (_, i) => pool.digest(i + 1)))),
   };
 
   return ({ rows, control: port }) => {
     if (rows === undefined) throw new Error('a bus is greeted with a port for its rows');
     rows.onmessage = (event: MessageEvent<AdvanceRequest>) => {
-      inTurn((kernel) => run(kernel, event.data)).then(
+      enqueue((kernel) => handleAdvance(kernel, event.data)).then(
         (batch) => {
           rows.postMessage(batch, batchBuffers(batch.rows));
-          if (!hasTold) setTimeout(() => fleet.land(), CALM);
-          hasTold = true;
+          if (!hasSentBatch) setTimeout(() => pool.land(), MEMBER_WORKER_DELAY_MS);
+          hasSentBatch = true;
         },
         (error: unknown) => rows.postMessage(failureOf(error)),
       );

@@ -1,4 +1,4 @@
-/** The page's line to the bus: advances, one at a time, and what people do, at once. */
+/** Main-thread RPC client of the bus worker. Advances are queued and sent one at a time; user actions are sent immediately. */
 import { type Remote, releaseProxy, wrap } from 'comlink';
 import type { Action, FoundingStore, JournalEntry, Pacing, Scenario, SimTime, StopAt } from '../sim/index.ts';
 import { actWithoutExamples } from './examples.ts';
@@ -6,64 +6,66 @@ import { failureOf, failureOfEvent } from './failure.ts';
 import type { AdvanceRequest, Batch, Beginning, BusControl, Greeting, WorkerFailure } from './protocol.ts';
 
 export interface BusLine {
-  /** As of {@link BusControl}. */
+  /** See {@link BusControl.start}. */
   readonly start: (
     scenario: Scenario,
     journal: readonly JournalEntry[],
     pacing: Pacing,
     from?: Beginning,
   ) => Promise<FoundingStore>;
-  /** Resolves when the bus has come there, and its batch was taken. */
+  /** Resolves when the bus has advanced and the listener has processed the batch. */
   advance(until: SimTime, stop?: StopAt): Promise<void>;
   act(action: Action): void;
-  /** Resolves when everything that was done so far has its place in the journal. */
+  /** Resolves when every action sent so far has been recorded in the journal. */
   acted(): Promise<unknown>;
-  /** Something is outstanding. */
+  /** Whether an advance or an action is outstanding. */
   isBusy(): boolean;
   readonly digests: () => Promise<readonly string[]>;
-  /** The run has failed: nobody waits any longer for what will not come. */
+  /** Resolves all pending advances after the run has failed, so that no caller waits forever. */
   giveUp(): void;
   end(): void;
 }
 
-/** Who hears of what comes. */
 interface Listener {
-  take(batch: Batch): void;
-  failed(failure: WorkerFailure): void;
-  /** Nothing may be outstanding any more. */
-  answered(): void;
+  onBatch(batch: Batch): void;
+  onFailure(failure: WorkerFailure): void;
+  /** Called after each response; the client may now be idle. */
+  onResponse(): void;
 }
 
-/** @param worker of the bus, which has just been started @param examples calls up to this number are the page's own */
-export function openBusLine(worker: Worker, examples: number, { take, failed, answered }: Listener): BusLine {
+/**
+ * @param worker the bus worker, just started
+ * @param examples calls up to this number write the page's example data
+ */
+export function openBusLine(worker: Worker, examples: number, { onBatch, onFailure, onResponse }: Listener): BusLine {
   const control = new MessageChannel();
   const rows = new MessageChannel();
   const bus: Remote<BusControl> = wrap<BusControl>(control.port1);
   const act = actWithoutExamples(bus, examples);
   const advances: { readonly request: AdvanceRequest; resolve(): void }[] = [];
-  let acts: Promise<unknown> = Promise.resolve();
-  let actsUnderWay = 0;
-  /** The answer to the start, which comes by the other channel: no rows are taken before it. */
-  let begun: Promise<unknown> = Promise.resolve();
-  worker.onerror = (event) => failed(failureOfEvent('bus', event));
-  worker.onmessage = (event: MessageEvent<WorkerFailure>) => failed(event.data); // all else comes by the channels
+  let lastAction: Promise<unknown> = Promise.resolve();
+  let actionsInFlight = 0;
+  /** The response to `start`. It arrives on the control channel, and no batch is processed before it. */
+  let started: Promise<unknown> = Promise.resolve();
+  worker.onerror = (event) => onFailure(failureOfEvent('bus', event));
+  worker.onmessage = (event: MessageEvent<WorkerFailure>) => onFailure(event.data); // everything but failures arrives on the channels
   worker.postMessage({ control: control.port2, rows: rows.port2 } satisfies Greeting, [control.port2, rows.port2]);
   rows.port1.onmessage = (event: MessageEvent<Batch | WorkerFailure>) => {
-    const answer = () => takeAnswer(event.data);
-    begun.then(answer, answer);
+    const response = () => handleResponse(event.data);
+    started.then(response, response);
   };
 
-  function takeAnswer(answer: Batch | WorkerFailure): void {
+  function handleResponse(response: Batch | WorkerFailure): void {
     try {
-      if ('failure' in answer) failed(answer);
-      else take(answer);
+      if ('failure' in response) onFailure(response);
+      else onBatch(response);
     } catch (error) {
-      // A picture that cannot be made is a bug of ours: it is shown, and nobody waits for the next one for ever.
-      failed(failureOf(error));
+      // Failing to build a frame is a bug: report it, and still resolve the advance so that no caller waits forever.
+      onFailure(failureOf(error));
     }
     advances.shift()?.resolve();
     sendNext();
-    answered();
+    onResponse();
   }
 
   function sendNext(): void {
@@ -74,7 +76,7 @@ export function openBusLine(worker: Worker, examples: number, { take, failed, an
   return {
     start(scenario, journal, pacing, from) {
       const store = bus.start(scenario, journal, pacing, from);
-      begun = store;
+      started = store;
       return store;
     },
     advance(until, stop) {
@@ -84,17 +86,17 @@ export function openBusLine(worker: Worker, examples: number, { take, failed, an
       });
     },
     act(action) {
-      actsUnderWay++;
-      acts = act(action).then(
+      actionsInFlight++;
+      lastAction = act(action).then(
         () => {
-          actsUnderWay--;
-          answered();
+          actionsInFlight--;
+          onResponse();
         },
-        (error: unknown) => failed(failureOf(error)),
+        (error: unknown) => onFailure(failureOf(error)),
       );
     },
-    acted: () => acts,
-    isBusy: () => advances.length > 0 || actsUnderWay > 0,
+    acted: () => lastAction,
+    isBusy: () => advances.length > 0 || actionsInFlight > 0,
     digests: () => bus.digests(),
     giveUp() {
       for (const { resolve } of advances.splice(0)) resolve();

@@ -1,4 +1,4 @@
-/** A run in the middle of its life, written down: whoever goes on with it reads his own part. */
+/** Serializes a run in mid-execution as a checkpoint. It is packed in parts, so that each thread deserializes only its own. */
 import { type Packed, pack, unpack } from '../base/index.ts';
 import {
   type ClientNews,
@@ -15,42 +15,42 @@ import {
 import type { Picture } from '../view/index.ts';
 import { ENGINE_ID } from './engineId.ts';
 
-/** Data that can be stored and sent. To begin a run with: `Opening.from`. */
+/** Plain data that can be stored and posted. A run resumes from it through `RunSetup.from`. */
 export interface Checkpoint {
-  /** No other engine can read it. */
+  /** The `ENGINE_ID` of the build that wrote it; no other build can read it. */
   readonly engine: string;
-  /** Everything before it has happened. */
+  /** Every event before this time has happened. */
   readonly at: SimTime;
-  /** So many entries of the journal have. */
+  /** Number of journal entries that have been executed. */
   readonly done: number;
-  /** Digest of the trace up to there. */
+  /** Digest of the trace up to `at`. */
   readonly hash: string;
-  /** Ordinals of the members that run. */
+  /** Ordinals of the running members. */
   readonly members: readonly number[];
   readonly parts: Packed;
 }
 
-/** What the page has shown and heard. */
+/** The main thread's part. */
 export interface ToldPart {
   readonly picture: Picture;
-  /** What came of the calls whose commands will go on. */
+  /** Client notifications of the calls whose console commands will be resumed. */
   readonly news: readonly ClientNews[];
   readonly thrown: readonly Thrown[];
 }
 
-/** What a history knows beside the members. */
+/** The historian's part: the state that it tracks besides the members. */
 export interface HistoryPart {
   readonly watchCalls: History['watchCalls'];
   readonly endedWatches: readonly EndedWatch[];
 }
 
-/** Places of the parts; members come behind. */
-const TOLD = 0;
+/** Indexes of the parts. The members follow the fixed parts. */
+const PAGE = 0;
 const KERNEL = 1;
 const HISTORY = 2;
 const FIRST_MEMBER = 3;
 
-export function writeCheckpoint(run: InlineRun, told: ToldPart, history: HistoryPart): Checkpoint {
+export function writeCheckpoint(run: InlineRun, page: ToldPart, history: HistoryPart): Checkpoint {
   const { kernel, hosts } = storedRun(run);
   return {
     engine: ENGINE_ID,
@@ -58,15 +58,15 @@ export function writeCheckpoint(run: InlineRun, told: ToldPart, history: History
     done: kernel.done,
     hash: traceDigest(kernel.hash),
     members: [...hosts.keys()],
-    parts: pack([told, kernel, history, ...hosts.values()]),
+    parts: pack([page, kernel, history, ...hosts.values()]),
   };
 }
 
-/** Reads parts, each when it is asked for: only what {@link writeCheckpoint} of the same engine has made holds them. */
+/** Deserializes each part on demand. The casts hold because {@link writeCheckpoint} of the same build wrote the parts. */
 export function readCheckpoint({ parts, members }: Checkpoint) {
   const read = unpack(parts);
   return {
-    told: () => read(TOLD) as ToldPart,
+    told: () => read(PAGE) as ToldPart,
     kernel: () => read(KERNEL) as StoredKernel,
     history: () => read(HISTORY) as HistoryPart,
     host: (member: number) => read(FIRST_MEMBER + members.indexOf(member)) as StoredHost,

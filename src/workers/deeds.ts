@@ -1,59 +1,62 @@
-/** What people do while time stands: the bus hears of it when time goes on, and until then it can be taken back. */
+/**
+ * Tracks user actions that the simulation has not executed yet. Actions made while paused are held, and can be undone, until
+ * playback resumes.
+ */
 import type { Action, JournalEntry } from '../sim/index.ts';
 
 export interface Deeds {
-  /** What was held and has not happened yet, in order. */
+  /** Actions that were held and have not been executed yet, in order. */
   waiting(): readonly Action[];
-  /** The same, and what was done while time ran. */
+  /** All actions that have not been executed yet, including those sent during playback. */
   undone(): readonly Action[];
   hold(action: Action): void;
-  /** It is done at once. */
+  /** Tracks an action that is sent immediately. */
   pass(action: Action): void;
-  /** What was held, to be done now: it still waits until it has happened. */
+  /** Returns the held actions for sending. They still count as waiting until they are executed. */
   release(): readonly Action[];
-  /** False where one of them was released: then nothing is taken back. */
+  /** Removes held actions. Returns false, and removes none, if any of them has been released. */
   takeBack(actions: readonly Action[]): boolean;
-  /** Takes out what has happened. */
+  /** Removes the actions that these journal entries record as executed. */
   happened(entries: readonly JournalEntry[]): void;
 }
 
 export function createDeeds(): Deeds {
   const held: Action[] = [];
   let waiting: readonly Action[] = [];
-  let undone: readonly Action[] = [];
+  let unexecuted: readonly Action[] = [];
   return {
     waiting: () => waiting,
-    undone: () => undone,
+    undone: () => unexecuted,
     hold(action) {
       held.push(action);
       waiting = [...waiting, action];
-      undone = [...undone, action];
+      unexecuted = [...unexecuted, action];
     },
     pass(action) {
-      undone = [...undone, action];
+      unexecuted = [...unexecuted, action];
     },
     release: () => held.splice(0),
     takeBack(actions) {
       if (!actions.every((action) => held.includes(action))) return false;
       for (const action of actions) held.splice(held.indexOf(action), 1);
       waiting = waiting.filter((action) => !actions.includes(action));
-      undone = undone.filter((action) => !actions.includes(action));
+      unexecuted = unexecuted.filter((action) => !actions.includes(action));
       return true;
     },
     happened(entries) {
-      const past = new Set<Action>();
+      const executed = new Set<Action>();
       for (const { action } of entries) {
-        const own = undone.find((other) => !past.has(other) && isSame(other, action));
-        if (own !== undefined) past.add(own);
+        const match = unexecuted.find((other) => !executed.has(other) && isSame(other, action));
+        if (match !== undefined) executed.add(match);
       }
-      if (past.size === 0) return;
-      undone = undone.filter((action) => !past.has(action));
-      if (waiting.some((action) => past.has(action))) waiting = waiting.filter((action) => !past.has(action));
+      if (executed.size === 0) return;
+      unexecuted = unexecuted.filter((action) => !executed.has(action));
+      if (waiting.some((action) => executed.has(action))) waiting = waiting.filter((action) => !executed.has(action));
     },
   };
 }
 
-/** What waits and what happened were cloned on the way: they are compared by what they say. */
+/** Compares by value, because actions are cloned on their way to the bus and back. */
 function isSame(a: Action, b: Action): boolean {
   if (a.type === 'call' && b.type === 'call') return a.call === b.call;
   return JSON.stringify(a) === JSON.stringify(b);

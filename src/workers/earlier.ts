@@ -1,6 +1,6 @@
 /**
- * A page that goes on from a checkpoint: it shows that moment at once, and what was before comes back meanwhile, repeated by the historian. A chunk
- * of its own: most pages begin at the start.
+ * Resumes a run from a checkpoint: shows that moment immediately, then backfills the earlier trace while the historian replays it.
+ * Lazy-loaded, because most runs begin at time 0.
  */
 import type { JournalEntry } from '../sim/index.ts';
 import { type Chronicle, complete, createRetraced, type Projector, recall, retrace } from '../view/index.ts';
@@ -10,34 +10,35 @@ import { ENGINE_ID } from './engineId.ts';
 import type { Opening } from './opening.ts';
 import type { Past } from './past.ts';
 
-/** Virtual time that is repeated in one go, µs: at first, and at most. */
-const STRIDE = 1_000_000;
-const LONGEST_STRIDE = 10_000_000;
-/** Rows that the page takes in at once without a frame being late. */
-const MANY_ROWS = 2_000;
+/** Virtual time replayed per request, µs: the initial value and the maximum. */
+const INITIAL_STRIDE = 1_000_000;
+const MAX_STRIDE = 10_000_000;
+/** Rows that the main thread can process at once without dropping a frame. */
+const ROWS_PER_REQUEST = 2_000;
 
-/** A page that has not begun. */
-interface Page {
-  readonly opening: Opening;
-  readonly line: BusLine;
-  readonly past: Past;
+/** The parts of a run that has not started yet. */
+interface RunParts {
+  readonly setup: Opening;
+  readonly bus: BusLine;
+  readonly historian: Past;
   readonly projector: Projector;
   readonly history: Chronicle;
 }
 
 export interface Resumed extends Pick<ToldPart, 'news' | 'thrown'> {
   readonly from: Checkpoint;
-  /** What people had done before. */
+  /** The journal entries executed before the checkpoint. */
   readonly happened: readonly JournalEntry[];
   /**
-   * Brings the past back, in the historian's spare time. Resolves when the recording has the whole run; false: it was not wanted.
+   * Backfills the trace before the checkpoint, leaving the historian idle half of the time. Resolves to true when the recording
+   * covers the whole run, and to false if cancelled.
    *
-   * @param reached is told how far it has come, and answers whether it is still wanted
+   * @param onProgress receives the progress and returns false to cancel
    */
-  bringBack(reached: (percent: number) => boolean): Promise<boolean>;
+  bringBack(onProgress: (percent: number) => boolean): Promise<boolean>;
 }
 
-/** Written by this very engine, of a moment on the opening's way. */
+/** Whether this engine build wrote the checkpoint, at a point of this journal no later than `openAt`. */
 export function fits(from: Checkpoint, engine: string, { journal, openAt }: Pick<Opening, 'journal' | 'openAt'>): boolean {
   if (from.engine === '' || from.engine !== engine || from.at > openAt || from.done > journal.length) return false;
   const last = journal[from.done - 1];
@@ -45,33 +46,39 @@ export function fits(from: Checkpoint, engine: string, { journal, openAt }: Pick
   return (last === undefined || last.at < from.at) && (next === undefined || next.at >= from.at);
 }
 
-/** Begins in the run's middle. Undefined: the checkpoint is none of this run's. Rejects where it cannot be read; then nothing has begun. */
-export async function resume(from: Checkpoint, { opening, line, past, projector, history }: Page): Promise<Resumed | undefined> {
-  if (!fits(from, ENGINE_ID, opening)) return undefined;
-  const { scenario, journal, pacing } = opening;
-  const happened = journal.slice(0, from.done);
+/**
+ * Starts the run at the checkpoint. Returns undefined if it does not match this run. Rejects, with nothing started, if it is
+ * unreadable.
+ */
+export async function resume(
+  from: Checkpoint,
+  { setup, bus, historian, projector, history }: RunParts,
+): Promise<Resumed | undefined> {
+  if (!fits(from, ENGINE_ID, setup)) return undefined;
+  const { scenario, journal, pacing } = setup;
+  const executed = journal.slice(0, from.done);
   const read = async () => readCheckpoint(from).told();
-  const [begun, told] = await Promise.all([line.start(scenario, journal.slice(from.done), pacing, from), read()]);
-  projector.recording.begun = begun;
-  recall(projector, history, told.picture, happened, from.at);
-  past.goOnFrom(from);
+  const [initialStore, page] = await Promise.all([bus.start(scenario, journal.slice(from.done), pacing, from), read()]);
+  projector.recording.begun = initialStore;
+  recall(projector, history, page.picture, executed, from.at);
+  historian.goOnFrom(from);
 
-  async function bringBack(reached: (percent: number) => boolean): Promise<boolean> {
+  async function backfill(onProgress: (percent: number) => boolean): Promise<boolean> {
     const retraced = createRetraced(projector.recording.members);
     let now = 0;
-    let given = 0;
-    for (let stride = STRIDE; now < from.at; ) {
-      if (!reached(Math.floor((100 * now) / from.at))) return false;
+    let replayedCount = 0;
+    for (let stride = INITIAL_STRIDE; now < from.at; ) {
+      if (!onProgress(Math.floor((100 * now) / from.at))) return false;
       const until = Math.min(from.at, now + stride);
-      let next = given;
-      while (next < happened.length && (happened[next] as JournalEntry).at < until) next++; // next < length
+      let next = replayedCount;
+      while (next < executed.length && (executed[next] as JournalEntry).at < until) next++; // next < length
       const startedAt = performance.now();
-      const rows = await past.retrace(happened.slice(given, next), until);
+      const rows = await historian.retrace(executed.slice(replayedCount, next), until);
       retrace(retraced, rows, projector);
-      given = next;
+      replayedCount = next;
       now = until;
-      if (rows.count > MANY_ROWS) stride = Math.max(STRIDE / 10, stride / 2);
-      else if (rows.count < MANY_ROWS / 2) stride = Math.min(LONGEST_STRIDE, stride * 2);
+      if (rows.count > ROWS_PER_REQUEST) stride = Math.max(INITIAL_STRIDE / 10, stride / 2);
+      else if (rows.count < ROWS_PER_REQUEST / 2) stride = Math.min(MAX_STRIDE, stride * 2);
       const tookMs = performance.now() - startedAt;
       await new Promise((resolve) => setTimeout(resolve, tookMs));
     }
@@ -79,5 +86,5 @@ export async function resume(from: Checkpoint, { opening, line, past, projector,
     return true;
   }
 
-  return { from, happened, news: told.news, thrown: told.thrown, bringBack };
+  return { from, happened: executed, news: page.news, thrown: page.thrown, bringBack: backfill };
 }

@@ -1,24 +1,24 @@
 /**
- * The bus of the page's first run. The first picture starts it, so that it reads its code while the page still reads its own; whoever opens the run
- * finds it here.
+ * Prestarts the bus worker of the page's first run. The first-paint script calls it, so that the worker loads its code in parallel
+ * with the main bundle; `openRun` then takes the worker over.
  */
 import { trustOwnWorkers } from './trust.ts';
 
 declare global {
   interface Window {
-    /** Gone as soon as somebody has taken it, or it has failed. */
+    /** Cleared when the worker is taken or fails. */
     etcdscopeBus?: Worker | undefined;
   }
 }
 
-/** @param address of the worker entry */
+/** @param address URL of the worker entry */
 export function startEarly(address: string): void {
   trustOwnWorkers();
   const worker = new Worker(address, { type: 'module', name: 'bus' });
   const forget = () => {
     window.etcdscopeBus = undefined;
   };
-  // It says nothing unless it is asked, but that it cannot begin: then the page starts another one, and hears why.
+  // The only unsolicited message is a startup failure. The page then starts another worker, which reports the cause.
   worker.onerror = forget;
   worker.onmessage = forget;
   window.etcdscopeBus = worker;

@@ -1,5 +1,5 @@
-/** Put in by a build: a digest of its sources (`vite.config.ts`). */
+/** Injected by the build: a digest of the sources (`vite.config.ts`). */
 declare const __ENGINE_ID__: string | undefined;
 
-/** Which engine this is; '' = it cannot be told, as while its sources are being worked on. */
+/** Identifies the engine build, which decides whether a checkpoint is readable. '' if unknown, as in development. */
 export const ENGINE_ID = typeof __ENGINE_ID__ === 'undefined' ? '' : __ENGINE_ID__;

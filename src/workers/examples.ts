@@ -1,9 +1,9 @@
-/** Whoever acts first has the cluster to themselves: an example that came later would write over what they wrote. */
+/** Cancels the remaining example puts at the user's first action, because a later one could overwrite the user's data. */
 import type { Remote } from 'comlink';
 import type { Action } from '../sim/index.ts';
 import type { BusControl } from './protocol.ts';
 
-/** @param examples calls up to this number are the page's own; those that have not begun at the first act never do */
+/** @param examples calls up to this number are examples; those that have not started by the first action are withdrawn */
 export function actWithoutExamples(bus: Remote<BusControl>, examples: number): (action: Action) => Promise<unknown> {
   let withdrawn: Promise<void> | undefined;
   return (action) => {

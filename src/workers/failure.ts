@@ -1,22 +1,25 @@
-/** How whoever starts a worker hears that it cannot go on. A rejection inside a worker raises nothing outside it: it is told as a message. */
+/**
+ * Converts errors and worker `error` events to `WorkerFailure` messages. A rejection inside a worker raises no event in its parent,
+ * so it is posted as a message.
+ */
 import type { WorkerFailure, WorkerRole } from './protocol.ts';
 
-/** A failure by what was thrown: a bug of ours. */
+/** The failure for a thrown error, which is always a bug. */
 export function failureOf(error: unknown): WorkerFailure {
   const failure = error instanceof Error ? (error.stack ?? error.message) : String(error);
   return { failure, isMissing: false };
 }
 
-/** What an `error` event at a worker says. One without a message: its script could not be loaded. */
+/** The failure for a worker's `error` event. An event without a message means that the script could not be loaded. */
 export function failureOfEvent(role: WorkerRole, event: Event): WorkerFailure {
-  event.preventDefault(); // it is told here, not once more by whoever started the starter
+  event.preventDefault(); // reported here, so it must not propagate to the parent's parent
   const message = 'message' in event && typeof event.message === 'string' ? event.message : '';
   return message === ''
     ? { failure: `${role}: the worker could not be loaded`, isMissing: true }
     : { failure: message, isMissing: false };
 }
 
-/** Whether a worker's message is its last. */
+/** Whether a worker's message reports a failure, after which it sends nothing more. */
 export function isFailure(message: unknown): message is WorkerFailure {
   return typeof message === 'object' && message !== null && 'failure' in message;
 }

@@ -1,15 +1,15 @@
 /**
- * The run that a first visit shows, where its opening ends: the bus begins there, for the page was told of the opening beforehand
- * (`firstOpening.ts`). A build puts the outcome in the place of this file, so that no visit has to play it.
+ * The bus state at the end of the default run's opening sequence. The bus resumes from it, because the page already has the rows up
+ * to there (`src/workers/firstOpening.ts`). The build replaces this module with its evaluated exports, so no visit simulates it.
  */
 import { type Packed, pack } from '../base/index.ts';
 import { advanceInline, createInlineRun, storedRun } from '../sim/index.ts';
 import { FIRST_RUN, openingOf } from './opening.ts';
 
-/** The kernel, and behind it each member's host. */
-export const FIRST_BEGUN: Packed = playOpening();
+/** The kernel, followed by each member's host. */
+export const FIRST_BEGUN: Packed = simulateOpening();
 
-function playOpening(): Packed {
+function simulateOpening(): Packed {
   const { scenario, journal, openAt, pacing } = openingOf(FIRST_RUN.members, FIRST_RUN.seed);
   const run = createInlineRun(scenario, { journal, pacing });
   advanceInline(run, openAt);

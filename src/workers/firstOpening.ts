@@ -1,14 +1,14 @@
 /**
- * What the bus will tell of the opening of the run that a first visit shows. The page has it before there is any worker, and shows it at
- * once. A build puts the outcome in the place of this file (`vite.config.ts`), so that the page needs no engine for it.
+ * The batch that the bus would send for the default run's opening sequence. The page shows it before any worker has started. The
+ * build replaces this module with its evaluated exports (`vite.config.ts`), so the main thread needs no engine for it.
  */
 import { advanceInline, createInlineRun, packRows, traceDigest } from '../sim/index.ts';
 import { FIRST_RUN, openingOf } from './opening.ts';
 import type { Batch } from './protocol.ts';
 
-export const FIRST_OPENING: Batch = tellOpening();
+export const FIRST_OPENING: Batch = simulateOpening();
 
-function tellOpening(): Batch {
+function simulateOpening(): Batch {
   const { scenario, journal, openAt, pacing } = openingOf(FIRST_RUN.members, FIRST_RUN.seed);
   const run = createInlineRun(scenario, { journal, pacing });
   const { rows, ...rest } = advanceInline(run, openAt);

@@ -1,7 +1,7 @@
 /**
- * The workers of a bus's members: started at a boot, really terminated at a stop, asked by numbered orders. A worker takes longer to read its
- * code than a cluster to come to a leader: the members of a new run begin aboard, in the bus itself, and go over when their workers can take
- * them. They do the same in either place.
+ * The bus's pool of member workers. A worker is started when its member boots and terminated when it stops; requests are matched to
+ * responses by number. Loading a worker takes longer than electing a leader, so the members of a new run start inline in the bus
+ * and migrate when their workers are ready. A member behaves identically in both places.
  */
 import { pack } from '../base/index.ts';
 import { bootHost, type Host, type HostResult, hostDigest, runHost, storedHost, type Work } from '../sim/index.ts';
@@ -9,124 +9,126 @@ import type { Checkpoint } from './checkpoint.ts';
 import { failureOfEvent, isFailure } from './failure.ts';
 import type { MemberAnswer, MemberOrder, SentHostConfig, WorkerFailure } from './protocol.ts';
 
-/** A worker whose code could not be had, which has nothing to do with its member. */
-class WorkerLost extends Error {}
+/** A worker's code could not be loaded. This is not a failure of its member. */
+class WorkerLoadError extends Error {}
 
-interface Sailor {
+interface MemberWorker {
   readonly worker: Worker;
-  readonly waiting: Map<number, { resolve(answer: MemberAnswer): void; reject(error: Error): void }>;
-  /** Why it answers no more. */
-  lost: Error | undefined;
-  /** It has read its code and can take a member over. */
-  isManned: boolean;
+  readonly waiting: Map<number, { resolve(response: MemberAnswer): void; reject(error: Error): void }>;
+  /** Set when the worker has failed. */
+  error: Error | undefined;
+  /** The worker has loaded its code and can take over a member. */
+  isReady: boolean;
 }
 
 type Unnumbered<T> = T extends unknown ? Omit<T, 'number'> : never;
 
 export interface Fleet {
-  /** Does one piece of work. A worker that fails is a member that threw; one that cannot be loaded leaves its member in the bus. */
+  /** Executes one work item. If a worker fails, its member counts as having thrown; if it cannot load, the member runs inline. */
   carryOut(work: Work): Promise<HostResult | undefined>;
-  /** Takes a member aboard that has run elsewhere. */
+  /** Adds an already running member as an inline member. */
   take(host: Host): void;
-  /** Starts a member where a checkpoint has it. Rejects where it cannot be. */
+  /** Starts a member in a worker from its state in a checkpoint. Rejects if that fails. */
   goOn(member: number, from: Checkpoint): Promise<void>;
-  /** '' for a member that does not run. */
+  /** '' for a member that is not running. */
   digest(member: number): Promise<string>;
-  /** The page lives: members get workers of their own from now on, those aboard as soon as theirs can take them. */
+  /** Call after page startup: members now boot in workers, and inline members migrate as their workers become ready. */
   land(): void;
 }
 
-/** @param start makes the worker of a member */
+/** @param start starts the worker of a member */
 export function createFleet(start: (member: number) => Worker): Fleet {
-  const sailors = new Map<number, Sailor>();
-  const aboard = new Map<number, Host>();
-  let isOpening = true;
-  let count = 0;
+  const workers = new Map<number, MemberWorker>();
+  const inline = new Map<number, Host>();
+  let isStartingUp = true;
+  let requestCount = 0;
 
-  function launch(member: number): Sailor {
-    const sailor: Sailor = { worker: start(member), waiting: new Map(), lost: undefined, isManned: false };
-    const lose = ({ failure, isMissing }: WorkerFailure) => {
-      const error = isMissing ? new WorkerLost(failure) : new Error(failure);
-      sailor.lost = error;
-      for (const waiting of sailor.waiting.values()) waiting.reject(error);
-      sailor.waiting.clear();
+  function launch(member: number): MemberWorker {
+    const handle: MemberWorker = { worker: start(member), waiting: new Map(), error: undefined, isReady: false };
+    const fail = ({ failure, isMissing }: WorkerFailure) => {
+      const error = isMissing ? new WorkerLoadError(failure) : new Error(failure);
+      handle.error = error;
+      for (const waiting of handle.waiting.values()) waiting.reject(error);
+      handle.waiting.clear();
     };
-    sailor.worker.onmessage = (event: MessageEvent<MemberAnswer | WorkerFailure>) => {
-      if (isFailure(event.data)) return lose(event.data);
+    handle.worker.onmessage = (event: MessageEvent<MemberAnswer | WorkerFailure>) => {
+      if (isFailure(event.data)) return fail(event.data);
       const { number } = event.data;
-      const waiting = sailor.waiting.get(number);
-      sailor.waiting.delete(number);
+      const waiting = handle.waiting.get(number);
+      handle.waiting.delete(number);
       waiting?.resolve(event.data);
     };
-    sailor.worker.onerror = (event) => lose(failureOfEvent(`member:${member}`, event));
-    sailors.set(member, sailor);
-    return sailor;
+    handle.worker.onerror = (event) => fail(failureOfEvent(`member:${member}`, event));
+    workers.set(member, handle);
+    return handle;
   }
 
-  function dismiss(member: number): void {
-    const sailor = sailors.get(member);
-    sailors.delete(member);
-    sailor?.worker.terminate();
-    for (const waiting of sailor?.waiting.values() ?? []) waiting.reject(new Error('the member was stopped'));
+  function terminate(member: number): void {
+    const handle = workers.get(member);
+    workers.delete(member);
+    handle?.worker.terminate();
+    for (const waiting of handle?.waiting.values() ?? []) waiting.reject(new Error('the member was stopped'));
   }
 
-  function ask(sailor: Sailor, order: Unnumbered<MemberOrder>): Promise<MemberAnswer> {
-    const number = ++count;
-    if (sailor.lost !== undefined) return Promise.reject(sailor.lost);
+  function send(handle: MemberWorker, request: Unnumbered<MemberOrder>): Promise<MemberAnswer> {
+    const number = ++requestCount;
+    if (handle.error !== undefined) return Promise.reject(handle.error);
     return new Promise((resolve, reject) => {
-      sailor.waiting.set(number, { resolve, reject });
-      sailor.worker.postMessage({ ...order, number });
+      handle.waiting.set(number, { resolve, reject });
+      handle.worker.postMessage({ ...request, number });
     });
   }
 
-  async function result(sailor: Sailor, order: Unnumbered<MemberOrder>, at: number): Promise<HostResult> {
+  async function result(handle: MemberWorker, request: Unnumbered<MemberOrder>, at: number): Promise<HostResult> {
     try {
-      const answer = await ask(sailor, order);
-      if (answer.type === 'result') return answer.result;
-      return failedResult(answer.type === 'refused' ? answer.reason : `an answer of type ${answer.type}`, '', at);
+      const response = await send(handle, request);
+      if (response.type === 'result') return response.result;
+      return failedResult(response.type === 'refused' ? response.reason : `an answer of type ${response.type}`, '', at);
     } catch (error) {
-      if (error instanceof WorkerLost) throw error;
+      if (error instanceof WorkerLoadError) throw error;
       const thrown = error instanceof Error ? error : new Error(String(error));
       return failedResult(thrown.message, thrown.stack ?? '', at);
     }
   }
 
-  /** Boots a member in a worker of its own. Undefined: there is none to be had. */
-  async function bootAway({ config, records, at }: Extract<Work, { type: 'boot' }>): Promise<HostResult | undefined> {
+  /** Boots a member in its own worker. Returns undefined if the worker cannot be loaded. */
+  async function bootInWorker({ config, records, at }: Extract<Work, { type: 'boot' }>): Promise<HostResult | undefined> {
     try {
       return await result(launch(config.ordinal), { type: 'boot', config: withoutRules(config), records, at }, at);
     } catch {
-      dismiss(config.ordinal);
+      terminate(config.ordinal);
       return undefined;
     }
   }
 
-  /** A member goes over once its worker can take it, and stays where that fails. @returns the one that is still aboard */
-  async function stillAboard(member: number): Promise<Host | undefined> {
-    const host = aboard.get(member);
-    const sailor = sailors.get(member);
-    if (host === undefined || sailor?.isManned !== true) return host;
+  /**
+   * Migrates an inline member if its worker is ready. Returns the host if the member stays inline, as it does when migration fails.
+   */
+  async function migrateIfReady(member: number): Promise<Host | undefined> {
+    const host = inline.get(member);
+    const handle = workers.get(member);
+    if (host === undefined || handle?.isReady !== true) return host;
     try {
-      const answer = await ask(sailor, { type: 'takeOver', host: pack([storedHost(host)]) });
-      if (answer.type !== 'ready') throw new Error(`a worker did not take its member over: ${answer.type}`);
+      const response = await send(handle, { type: 'takeOver', host: pack([storedHost(host)]) });
+      if (response.type !== 'ready') throw new Error(`a worker did not take its member over: ${response.type}`);
     } catch {
-      sailor.isManned = false;
+      handle.isReady = false;
       return host;
     }
-    aboard.delete(member);
+    inline.delete(member);
     return undefined;
   }
 
-  /** Workers for those aboard, one after another: where there are two cores, five that read their code leave nothing for the page. */
-  function manNext(): void {
-    const member = [...aboard.keys()].find((one) => !sailors.has(one));
+  /** Starts workers for the inline members one at a time: on two cores, five loading at once would starve the main thread. */
+  function startNextWorker(): void {
+    const member = [...inline.keys()].find((one) => !workers.has(one));
     if (member === undefined) return;
-    const sailor = launch(member);
-    const man = () => {
-      sailor.isManned = true;
-      manNext();
+    const handle = launch(member);
+    const markReady = () => {
+      handle.isReady = true;
+      startNextWorker();
     };
-    ask(sailor, { type: 'digest' }).then(man, manNext); // without a worker it stays aboard
+    send(handle, { type: 'digest' }).then(markReady, startNextWorker); // without a worker the member stays inline
   }
 
   return {
@@ -134,47 +136,48 @@ export function createFleet(start: (member: number) => Worker): Fleet {
       switch (work.type) {
         case 'boot': {
           const { config, records, at } = work;
-          aboard.delete(config.ordinal);
-          dismiss(config.ordinal);
-          if (!isOpening) {
-            const booted = await bootAway(work);
+          inline.delete(config.ordinal);
+          terminate(config.ordinal);
+          if (!isStartingUp) {
+            const booted = await bootInWorker(work);
             if (booted !== undefined) return booted;
           }
           const { host, result } = bootHost(config, records, at);
-          if (host !== undefined) aboard.set(config.ordinal, host);
+          if (host !== undefined) inline.set(config.ordinal, host);
           return result;
         }
         case 'run': {
-          const host = await stillAboard(work.member);
+          const host = await migrateIfReady(work.member);
           if (host !== undefined) return runHost(host, work.until, work.deliveries);
-          const sailor = sailors.get(work.member);
-          if (sailor === undefined) return failedResult('a member without a worker is run', '', work.until - 1);
+          const handle = workers.get(work.member);
+          if (handle === undefined) return failedResult('a member without a worker is run', '', work.until - 1);
           const { until, deliveries } = work;
-          return result(sailor, { type: 'run', until, deliveries }, until - 1);
+          return result(handle, { type: 'run', until, deliveries }, until - 1);
         }
         case 'stop':
-          aboard.delete(work.member);
-          dismiss(work.member);
+          inline.delete(work.member);
+          terminate(work.member);
           return undefined;
       }
     },
-    take: (host) => void aboard.set(host.config.ordinal, host),
+    take: (host) => void inline.set(host.config.ordinal, host),
     async goOn(member, from) {
-      dismiss(member);
-      const answer = await ask(launch(member), { type: 'goOn', member, from });
-      if (answer.type !== 'ready') throw new Error(answer.type === 'refused' ? answer.reason : `an answer of type ${answer.type}`);
+      terminate(member);
+      const response = await send(launch(member), { type: 'goOn', member, from });
+      if (response.type !== 'ready')
+        throw new Error(response.type === 'refused' ? response.reason : `an answer of type ${response.type}`);
     },
     land() {
-      isOpening = false;
-      manNext();
+      isStartingUp = false;
+      startNextWorker();
     },
     async digest(member) {
-      const host = aboard.get(member);
+      const host = inline.get(member);
       if (host !== undefined) return hostDigest(host);
-      const sailor = sailors.get(member);
-      if (sailor === undefined) return '';
-      const answer = await ask(sailor, { type: 'digest' });
-      return answer.type === 'digest' ? answer.digest : '';
+      const handle = workers.get(member);
+      if (handle === undefined) return '';
+      const response = await send(handle, { type: 'digest' });
+      return response.type === 'digest' ? response.digest : '';
     },
   };
 }

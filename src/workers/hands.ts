@@ -1,47 +1,47 @@
-/** What somebody does on the page, on its way to the bus: at once while time runs, and on play or step while it stands. */
+/** Sends user actions to the bus: immediately during playback, and on the next play or step while paused. */
 import type { Action, JournalEntry } from '../sim/index.ts';
 import type { BusLine } from './busLine.ts';
 import { brake, type Clock } from './clock.ts';
 import { createDeeds } from './deeds.ts';
 import type { Teller } from './teller.ts';
 
-interface Place {
+interface Dependencies {
   readonly clock: Clock;
-  readonly teller: Teller;
-  readonly line: BusLine;
-  /** Before it has been opened the bus knows no cluster. */
+  readonly publisher: Teller;
+  readonly bus: BusLine;
+  /** Defers a callback until the run has opened; before that the bus has no cluster. */
   readonly afterOpening: (act: () => void) => void;
 }
 
 export interface Hands {
-  /** False while the playhead is in the past: nobody acts there. */
+  /** Returns false, and does nothing, while the playhead is in the past or after the run has failed. */
   perform(action: Action): boolean;
-  /** Does what waited for time to go on. */
+  /** Sends the actions that were held while paused. */
   release(): void;
-  /** False where it has been done already. */
+  /** Removes held actions. Returns false if any of them has already been sent. */
   takeBack(actions: readonly Action[]): boolean;
   happened(entries: readonly JournalEntry[]): void;
   waiting(): readonly Action[];
   undone(): readonly Action[];
-  /** Whoever has acted sees no more of the example. */
+  /** Whether an action has been sent, which cancels the remaining example puts. */
   hasActed(): boolean;
 }
 
-export function createHands({ clock, teller, line, afterOpening }: Place): Hands {
-  const { state, update } = teller;
-  const deeds = createDeeds();
+export function createHands({ clock, publisher, bus, afterOpening }: Dependencies): Hands {
+  const { state, update } = publisher;
+  const pending = createDeeds();
   let hasActed = false;
 
   function send(action: Action): void {
     hasActed = true;
-    if (state().phase === 'starting') afterOpening(() => line.act(action));
-    else line.act(action);
+    if (state().phase === 'starting') afterOpening(() => bus.act(action));
+    else bus.act(action);
   }
 
   function takeBack(actions: readonly Action[]): boolean {
-    const isBack = deeds.takeBack(actions);
-    if (isBack) update({ waiting: deeds.waiting() });
-    return isBack;
+    const isRemoved = pending.takeBack(actions);
+    if (isRemoved) update({ waiting: pending.waiting() });
+    return isRemoved;
   }
 
   return {
@@ -50,26 +50,26 @@ export function createHands({ clock, teller, line, afterOpening }: Place): Hands
       if (!atLive || phase === 'failed') return false;
       brake(clock);
       if (playing) {
-        deeds.pass(action);
+        pending.pass(action);
         send(action);
         return true;
       }
-      // A call that is given up before time goes on has never been made.
-      const asked = deeds
+      // A call that is cancelled while still held is dropped, together with its cancellation.
+      const heldCalls = pending
         .waiting()
         .filter((other) => action.type === 'cancel' && other.type === 'call' && other.call === action.call);
-      if (asked.length > 0 && takeBack(asked)) return true;
-      deeds.hold(action);
-      update({ waiting: deeds.waiting() });
+      if (heldCalls.length > 0 && takeBack(heldCalls)) return true;
+      pending.hold(action);
+      update({ waiting: pending.waiting() });
       return true;
     },
     release() {
-      for (const action of deeds.release()) send(action);
+      for (const action of pending.release()) send(action);
     },
     takeBack,
-    happened: deeds.happened,
-    waiting: deeds.waiting,
-    undone: deeds.undone,
+    happened: pending.happened,
+    waiting: pending.waiting,
+    undone: pending.undone,
     hasActed: () => hasActed,
   };
 }

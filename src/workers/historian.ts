@@ -1,4 +1,4 @@
-/** The historian's worker: the same run inline, which answers for the past (`sim/history.ts`). */
+/** The historian worker: replays the run inline and answers queries about past states (`sim/history.ts`). */
 import { expose, transfer } from 'comlink';
 import { type Bytes, formatHex, utf8Decode, utf8Encode, ZERO_ID } from '../base/index.ts';
 import type { WatchRequest } from '../engine/server/index.ts';
@@ -25,70 +25,70 @@ import { createMeaning, type Meaning } from './meaning.ts';
 import type { Greeting, HistorianControl } from './protocol.ts';
 import { refuseTime } from './refusals.ts';
 
-/** What a page can show: more keys are found by their prefix. */
-const MOST_KEYS = 400;
-const MOST_VERSIONS = 400;
-/** Characters of a value; whoever wants all of it reads the key. */
-const MOST_TEXT = 400;
+/** Limit on the keys in a response; the user finds others by prefix. */
+const MAX_KEYS = 400;
+const MAX_VERSIONS = 400;
+/** Values are truncated to this length; a `get` returns the whole value. */
+const MAX_VALUE_LENGTH = 400;
 
-const MOST_LEASE_KEYS = 20;
-const MOST_LINES = 300;
+const MAX_LEASE_KEYS = 20;
+const MAX_LINES = 300;
 
-/** Waits for what the page asks. */
-export function startHistorian(greeting: Greeting): void {
-  let annals: Annals | undefined;
-  /** Of what was before the checkpoint that it began with: as far as it has been repeated. */
+/** Exposes the historian's RPC interface on the control port. */
+export function startHistorian(init: Greeting): void {
+  let writer: Annals | undefined;
+  /** Replays the part before the starting checkpoint; undefined once that is complete, or without a checkpoint. */
   let earlier: Annals | undefined;
-  let retraced: Row[] = [];
-  /** What clients have been told since, until it is known what they were told before. */
-  let later: (readonly ClientNews[])[] = [];
-  /** With lines of level debug, from when somebody asks for them first. */
+  let backfilledRows: Row[] = [];
+  /** Client notifications after the checkpoint, buffered until the earlier ones have been replayed. */
+  let bufferedEvents: (readonly ClientNews[])[] = [];
+  /** A second history with debug-level log lines, created on the first request for them. */
   let detailed: History | undefined;
-  let meaning: Meaning = createMeaning();
-  const begun = (): History => {
-    if (annals === undefined) throw new Error('a historian is started before it is asked for anything');
-    return annals.history;
+  let digests: Meaning = createMeaning();
+  const startedHistory = (): History => {
+    if (writer === undefined) throw new Error('a historian is started before it is asked for anything');
+    return writer.history;
   };
-  const called = () => new Map([...memberNames(begun())].map(([id, name]) => [formatHex(id), name]));
+  const namesById = () => new Map([...memberNames(startedHistory())].map(([id, name]) => [formatHex(id), name]));
   const control: HistorianControl = {
     start(scenario, from) {
-      const mine = createMeaning();
-      meaning = mine;
-      later = [];
-      annals = openAnnals(scenario, from, ({ news }) => (earlier === undefined ? mine.take(news) : later.push(news)));
+      const tracker = createMeaning();
+      digests = tracker;
+      bufferedEvents = [];
+      writer = openAnnals(scenario, from, ({ news }) => (earlier === undefined ? tracker.take(news) : bufferedEvents.push(news)));
       earlier =
         from &&
         openAnnals(scenario, undefined, ({ rows, news }) => {
-          retraced = retraced.concat(rows);
-          mine.take(news);
+          backfilledRows = backfilledRows.concat(rows);
+          tracker.take(news);
         });
       detailed = undefined;
     },
     follow(entries, until) {
-      const refusal = refuseTime(until, begun().run.kernel.now);
-      if (refusal !== undefined) throw new Error(refusal);
-      return followRun(begun(), entries, until);
+      const problem = refuseTime(until, startedHistory().run.kernel.now);
+      if (problem !== undefined) throw new Error(problem);
+      return followRun(startedHistory(), entries, until);
     },
     retrace(entries, until) {
-      if (annals === undefined || earlier === undefined) throw new Error('only what was left out is repeated');
+      if (writer === undefined || earlier === undefined) throw new Error('only what was left out is repeated');
       const hash = followRun(earlier.history, entries, until);
-      const rows = packRows(retraced);
-      retraced = [];
-      if (until === annals.history.checkpoints[0]?.kernel.now) {
-        completeAnnals(annals, earlier);
+      const rows = packRows(backfilledRows);
+      backfilledRows = [];
+      if (until === writer.history.checkpoints[0]?.kernel.now) {
+        completeAnnals(writer, earlier);
         earlier = undefined;
-        for (const news of later.splice(0)) meaning.take(news);
+        for (const news of bufferedEvents.splice(0)) digests.take(news);
       }
       return transfer({ rows, hash }, batchBuffers(rows));
     },
     checkpointAt(time, calls) {
-      begun();
-      const checkpoint = (annals as Annals).checkpointAt(time, calls); // it has begun
+      startedHistory();
+      const checkpoint = (writer as Annals).checkpointAt(time, calls); // `startedHistory` has checked it
       const { bytes, ends } = checkpoint.parts;
       return transfer(checkpoint, [bytes.buffer, ends.buffer]);
     },
     memberAt(member, time) {
-      const { isUp, revision, pairs, digest } = memberAt(begun(), member, time);
+      const { isUp, revision, pairs, digest } = memberAt(startedHistory(), member, time);
       return {
         isUp,
         revision,
@@ -102,8 +102,8 @@ export function startHistorian(greeting: Greeting): void {
       };
     },
     storeAt(member, time, prefix) {
-      const limits = { prefix: utf8Encode(prefix), mostKeys: MOST_KEYS, mostVersions: MOST_VERSIONS };
-      const { histories, ...store } = storeAt(begun(), member, time, limits);
+      const limits = { prefix: utf8Encode(prefix), maxKeys: MAX_KEYS, maxVersions: MAX_VERSIONS };
+      const { histories, ...store } = storeAt(startedHistory(), member, time, limits);
       const keys = histories.map(({ key, versions, isCut }) => ({
         key: utf8Decode(key),
         versions: versions.map(
@@ -111,7 +111,7 @@ export function startHistorian(greeting: Greeting): void {
             createRevision,
             modRevision,
             version,
-            value: utf8Decode(value.slice(0, MOST_TEXT)),
+            value: utf8Decode(value.slice(0, MAX_VALUE_LENGTH)),
             lease: lease === ZERO_ID ? '' : formatHex(lease),
           }),
         ),
@@ -120,11 +120,11 @@ export function startHistorian(greeting: Greeting): void {
       return { ...store, keys };
     },
     watchesAt(time) {
-      const { open, away, ended } = watchesAt(begun(), time);
-      return { open: open.map(shownWatch), away: away.map(shownWatch), ended: ended.map(shownWatch) };
+      const { open, away, ended } = watchesAt(startedHistory(), time);
+      return { open: open.map(displayWatch), away: away.map(displayWatch), ended: ended.map(displayWatch) };
     },
     leasesAt(time) {
-      const { clock, leases } = leasesAt(begun(), time);
+      const { clock, leases } = leasesAt(startedHistory(), time);
       return {
         clock,
         leases: leases.map(({ id, ttl, endsAt, isExtended, keys }) => ({
@@ -132,41 +132,44 @@ export function startHistorian(greeting: Greeting): void {
           ttl,
           endsAt,
           isExtended,
-          keys: keys.slice(0, MOST_LEASE_KEYS).map(utf8Decode),
+          keys: keys.slice(0, MAX_LEASE_KEYS).map(utf8Decode),
           keyCount: keys.length,
         })),
       };
     },
     namesAt(member, time, prefix) {
-      const { keys, leases, members, users, roles } = namesAt(begun(), member, time, utf8Encode(prefix), MOST_KEYS);
+      const { keys, leases, members, users, roles } = namesAt(startedHistory(), member, time, utf8Encode(prefix), MAX_KEYS);
       return {
         keys: keys.map(utf8Decode),
-        // As etcdctl prints them: those of leases with their zeros.
+        // Formatted as etcdctl prints them: lease ids keep their leading zeros.
         leases: [...leases],
         members: members.map(formatHex),
-        memberNames: called(),
+        memberNames: namesById(),
         users: users.map(utf8Decode),
         roles: roles.map(utf8Decode),
       };
     },
     linesAt(member, time, filter) {
-      let from = begun();
+      let from = startedHistory();
       if (filter.level === 'debug') {
         detailed = detailedHistory(from, detailed);
         from = detailed;
       }
-      const names = called();
+      const names = namesById();
       const passing = linesAt(from, member, time).filter((line) => passesFilter(line, filter, names));
-      return { lines: passing.slice(-MOST_LINES), earlier: Math.max(0, passing.length - MOST_LINES), names };
+      return { lines: passing.slice(-MAX_LINES), earlier: Math.max(0, passing.length - MAX_LINES), names };
     },
-    digestsAt: (time) => digestsAt(begun(), time),
-    meaningAt: (time) => meaning.at(begun(), time),
+    digestsAt: (time) => digestsAt(startedHistory(), time),
+    meaningAt: (time) => digests.at(startedHistory(), time),
   };
-  expose(control, greeting.control);
+  expose(control, init.control);
 }
 
-/** The same with texts for reading. */
-function shownWatch<W extends { readonly request: WatchRequest }>({ request, ...watch }: W): Omit<W, 'request'> & WatchWords {
+/** Replaces a watch's request with display fields. */
+function displayWatch<W extends { readonly request: WatchRequest }>({
+  request,
+  ...watch
+}: W): Omit<W, 'request'> & WatchDisplayFields {
   const { key, rangeEnd, startRevision, noPut, noDelete, prevKv } = request;
   return {
     ...watch,
@@ -180,9 +183,9 @@ function shownWatch<W extends { readonly request: WatchRequest }>({ request, ...
   };
 }
 
-type WatchWords = Pick<PastWatch, 'key' | 'range' | 'rangeEnd' | 'startRevision' | 'noPut' | 'noDelete' | 'prevKv'>;
+type WatchDisplayFields = Pick<PastWatch, 'key' | 'range' | 'rangeEnd' | 'startRevision' | 'noPut' | 'noDelete' | 'prevKv'>;
 
-/** How a person names a range: etcd itself has only a key and an end. */
+/** Classifies a range as etcdctl's flags express it; etcd itself only has a key and a range end. */
 function rangeKind(key: Bytes, rangeEnd: Bytes): PastWatch['range'] {
   if (rangeEnd === '') return 'key';
   if (rangeEnd === '\0') return key === '\0' || key === '' ? 'all' : 'from';

@@ -1,3 +1,4 @@
+/** Public API of `workers` for the main thread. */
 export type { RestoreOptions } from '../engine/server/index.ts';
 export { readRestoreOptions } from '../engine/server/index.ts';
 export type { ConsoleLine as KeptLine, ConsoleTab as KeptTab, KeptRun, Mark, ReadRun, RunRefusal, Saying } from '../runs/index.ts';
@@ -14,14 +15,14 @@ export type { PastMember } from './protocol.ts';
 export type { Pace, Run, RunState } from './run.ts';
 export type { EditedAs, SavedStore, SnapshotRefusal } from './snapshot.ts';
 
-/** Reads what `snapshot save` wrote: a chunk of its own. */
+/** Lazy-loads the reader for files written by `snapshot save`. */
 export const loadSnapshotReader = () => import('./snapshot.ts');
 
-/** Reads and writes runs, as files and as links: a chunk of its own. */
+/** Lazy-loads the run format, for files and links. */
 export const loadRunFormat = () => import('../runs/index.ts');
 
-/** The way to the local server behind the page, if there is one: a chunk of its own. */
+/** Lazy-loads the connection to the local server that served the page, if there is one. */
 export const loadLocal = () => import('./local.ts');
 
-/** Lets programs outside ask a run: a chunk of its own. */
+/** Lazy-loads the bridge that connects external clients to a run. */
 export const loadOutside = () => import('./outside.ts');

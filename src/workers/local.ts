@@ -1,38 +1,38 @@
-/** The page's end of the channel (`src/channel/channel.ts`): to the local server that has served it, if there is one. */
+/** Opens the page's WebSocket channel (`src/channel/channel.ts`) to the local server that served it, if there is one. */
 import { CHANNEL_PATH, type Channel, createChannel } from '../channel/index.ts';
 
-/** Where the socket is, with its key. */
-let found: Promise<string | undefined> | undefined;
-let open: Promise<Channel | undefined> | undefined;
+/** The socket's URL, including its access key. */
+let socketUrl: Promise<string | undefined> | undefined;
+let connection: Promise<Channel | undefined> | undefined;
 
-/** Whether a local server is behind this page that opens a channel to it: whoever came from another machine gets none. */
+/** Whether a local server offers this page a channel. It offers none to a browser on another machine. */
 export async function hasLocal(): Promise<boolean> {
-  return (await find()) !== undefined;
+  return (await findSocketUrl()) !== undefined;
 }
 
-/** The page's one channel: it is opened for whoever asks first, and anew when it was lost. Undefined: it cannot be had. */
+/** The page's single channel, opened on first use and reopened after it is lost. Undefined if the connection fails. */
 export function reachLocal(): Promise<Channel | undefined> {
-  open ??= find().then(async (address) => {
+  connection ??= findSocketUrl().then(async (address) => {
     const channel = address === undefined ? undefined : await connect(address);
-    // Whoever asks again may be luckier.
-    if (channel === undefined) open = undefined;
+    // A failure is not cached, so the next call retries.
+    if (channel === undefined) connection = undefined;
     return channel;
   });
-  return open;
+  return connection;
 }
 
-function find(): Promise<string | undefined> {
-  found ??= ask(new URL(CHANNEL_PATH, document.baseURI)).catch(() => {
-    found = undefined;
+function findSocketUrl(): Promise<string | undefined> {
+  socketUrl ??= requestSocketUrl(new URL(CHANNEL_PATH, document.baseURI)).catch(() => {
+    socketUrl = undefined;
     return undefined;
   });
-  return found;
+  return socketUrl;
 }
 
-/** Any server but ours refuses, or says something else. */
-async function ask(address: URL): Promise<string | undefined> {
-  const answer = await fetch(address, { method: 'POST' });
-  const { key } = (await answer.json()) as { readonly key?: string }; // of our own server
+/** Any other server rejects this request or returns no key. */
+async function requestSocketUrl(address: URL): Promise<string | undefined> {
+  const response = await fetch(address, { method: 'POST' });
+  const { key } = (await response.json()) as { readonly key?: string }; // the shape of our own server's response
   return key === undefined ? undefined : `${address.href.replace(/^http/, 'ws')}?key=${key}`;
 }
 
@@ -43,9 +43,9 @@ function connect(address: string): Promise<Channel | undefined> {
     socket.onopen = () => resolve(channel);
     socket.onmessage = ({ data }) => channel.receive(String(data));
     socket.onclose = () => {
-      // The server may have begun anew, with another key.
-      found = undefined;
-      open = undefined;
+      // The server may have restarted with a different key.
+      socketUrl = undefined;
+      connection = undefined;
       channel.lose();
       resolve(undefined);
     };

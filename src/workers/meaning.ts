@@ -1,44 +1,44 @@
-/** What a run means at any moment that has been repeated, as `runs` digests it: for comparison with another release. */
+/** Computes a run's state digest (defined in `runs`) at any replayed moment, for comparing a run across releases. */
 import { type Answers, meaningOf, noteAnswers } from '../runs/index.ts';
 import { type ClientNews, copyAt, type History, type SimTime } from '../sim/index.ts';
 
 export interface Meaning {
-  /** Takes what clients are told, from the run's start on and in its order. */
+  /** Records client notifications. They must arrive in order, from the start of the run. */
   take(news: readonly ClientNews[]): void;
   /** The digest just before `time`. */
   at(history: History, time: SimTime): string;
 }
 
 export function createMeaning(): Meaning {
-  const told: ClientNews[] = [];
-  const known = new Map<SimTime, string>();
-  /** Answers up to a moment: whoever asks in order of time has each taken in once. */
-  let answers: Answers = new Map();
-  let taken = 0;
+  const events: ClientNews[] = [];
+  const cache = new Map<SimTime, string>();
+  /** Responses up to `upTo`. Queries in increasing time order process each event only once. */
+  let responses: Answers = new Map();
+  let processed = 0;
   let upTo = 0;
 
-  function answersBefore(time: SimTime): Answers {
+  function responsesBefore(time: SimTime): Answers {
     if (time < upTo) {
-      answers = new Map();
-      taken = 0;
+      responses = new Map();
+      processed = 0;
     }
     upTo = time;
-    const first = taken;
-    while ((told[taken]?.time ?? time) < time) taken++;
-    noteAnswers(answers, told.slice(first, taken));
-    return answers;
+    const first = processed;
+    while ((events[processed]?.time ?? time) < time) processed++;
+    noteAnswers(responses, events.slice(first, processed));
+    return responses;
   }
 
   return {
     take(news) {
-      for (const each of news) told.push(each);
+      for (const each of news) events.push(each);
     },
     at(history, time) {
-      const before = known.get(time);
-      if (before !== undefined) return before;
+      const cached = cache.get(time);
+      if (cached !== undefined) return cached;
       const run = time === history.run.kernel.now ? history.run : copyAt(history, time).run;
-      const digest = meaningOf(run, answersBefore(time));
-      known.set(time, digest);
+      const digest = meaningOf(run, responsesBefore(time));
+      cache.set(time, digest);
       return digest;
     },
   };

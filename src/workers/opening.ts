@@ -1,4 +1,7 @@
-/** How a fresh run begins: a leader has been elected, one key has a few versions, the next put is about to fly. */
+/**
+ * Builds the `RunSetup` from which a run is opened: fresh, restored from a snapshot, or saved. A fresh run opens with an elected
+ * leader, two keys written and one more example put about to start.
+ */
 import { type Bytes, utf8Encode, ZERO_ID } from '../base/index.ts';
 import type { RestoreOptions } from '../engine/server/index.ts';
 import type { KeptRun, Place } from '../runs/index.ts';
@@ -20,31 +23,31 @@ export interface Opening {
   readonly journal: readonly JournalEntry[];
   /** Virtual time at which the page opens. */
   readonly openAt: SimTime;
-  /** The first call number that is free. */
+  /** The first unused call number. */
   readonly nextCall: number;
   /** Calls up to this number write example data. */
   readonly exampleCalls: number;
-  /** How its bus carries it on; a run is the same either way. */
+  /** How the bus schedules work. It does not affect the result. */
   readonly pacing: Pacing;
-  /** What is said of a run that was kept. Left out: nothing. */
+  /** Title and annotations of a saved run. */
   readonly about?: About;
-  /** Where a run that was kept goes on. Left out: at its end, playing. */
+  /** Playback position of a saved run. Omitted: at its end, playing. */
   readonly place?: Place;
-  /** What had been done when it was kept, and had not happened yet. Left out: nothing. */
+  /** Actions that were pending when the run was saved. */
   readonly undone?: readonly Action[];
-  /** Calls whose commands will be begun again. Left out: none. */
+  /** Calls whose console commands will be resumed. */
   readonly resumed?: readonly number[];
-  /** The same run's in its middle: it goes on from there, and nothing before it is played first. Where it does not fit, all is. */
+  /** A checkpoint of the same run to resume from. If it does not match, the run is replayed from the start. */
   readonly from?: Checkpoint | undefined;
-  /** What the bus will tell of it, where that is known beforehand: it is shown until the bus is there. */
+  /** The prebuilt batch up to `openAt`, if there is one. It is shown while the bus starts. */
   readonly told?: Batch | undefined;
 }
 
-/** The run of everybody who asks for no other. */
+/** The run shown when the URL selects no other. */
 export const FIRST_RUN = { members: 5, seed: 1 } as const;
 
-/** What is put, when, and through which member; the last put flies just after the page has opened. */
-const PUTS: readonly { readonly at: SimTime; readonly key: string; readonly value: string }[] = [
+/** The example puts. The last one starts just after the page opens. */
+const EXAMPLE_PUTS: readonly { readonly at: SimTime; readonly key: string; readonly value: string }[] = [
   { at: 3_000 * MILLISECOND, key: 'name', value: 'etcd' },
   { at: 3_400 * MILLISECOND, key: 'color', value: 'red' },
   { at: 4_150 * MILLISECOND, key: 'color', value: 'green' },
@@ -53,7 +56,7 @@ const OPEN_AT = 4_100 * MILLISECOND;
 
 /** @param members 1 … 9 @param quotaBytes of each member's store; 0 = etcd's default */
 export function openingOf(members: number, seed: number, quotaBytes = 0): Opening {
-  const journal = PUTS.map(
+  const journal = EXAMPLE_PUTS.map(
     ({ at, key, value }, i): JournalEntry => ({
       at,
       order: i,
@@ -81,13 +84,17 @@ export function openingOf(members: number, seed: number, quotaBytes = 0): Openin
     scenario: { ...freshScenario(members, seed), boot: 'etcd', quotaBytes },
     journal,
     openAt: OPEN_AT,
-    nextCall: PUTS.length + 1,
-    exampleCalls: PUTS.length,
+    nextCall: EXAMPLE_PUTS.length + 1,
+    exampleCalls: EXAMPLE_PUTS.length,
     pacing: 'horizons',
   };
 }
 
-/** Opens when the members have just started, so that it can be seen what they begin with. @param snapshot a readable file */
+/**
+ * Opens just after the members have started, so that their initial state is visible.
+ *
+ * @param snapshot a valid snapshot file
+ */
 export function restoredOpening(
   members: number,
   seed: number,
@@ -99,27 +106,35 @@ export function restoredOpening(
   return { scenario, journal: [], openAt: 1, nextCall: 1, exampleCalls: 0, pacing: 'horizons' };
 }
 
-/** What is said about a run, and is no part of it. */
+/** A run's title and annotations. They do not affect the simulation. */
 export type About = Pick<KeptRun, 'title' | 'marks'>;
 
-/** What a page knows of its run besides: the example that it wrote there itself. */
+/** The example puts that the page itself added to a run. */
 export interface Examples {
   readonly exampleCalls: number;
-  /** Those that have yet to come. */
+  /** Those that have not been executed yet. */
   readonly planned: readonly JournalEntry[];
 }
 
-/** What an opening still has to come at `now`. @param hasActed somebody has: the example ends there */
+/**
+ * The setup's journal entries at or after `now`.
+ *
+ * @param hasActed the user has acted, which cancels the remaining example puts
+ */
 export function plannedOf(
   { journal, exampleCalls }: Pick<Opening, 'journal' | 'exampleCalls'>,
   now: SimTime,
   hasActed: boolean,
 ): readonly JournalEntry[] {
-  const isOver = (action: Action) => hasActed && action.type === 'call' && action.call <= exampleCalls;
-  return journal.filter(({ at, action }) => at >= now && !isOver(action));
+  const isWithdrawn = (action: Action) => hasActed && action.type === 'call' && action.call <= exampleCalls;
+  return journal.filter(({ at, action }) => at >= now && !isWithdrawn(action));
 }
 
-/** Goes on where a run was kept: everything that was done in it is done again. @param from as of {@link Opening} */
+/**
+ * The setup that reopens a saved run by replaying its journal.
+ *
+ * @param from see {@link RunSetup.from}
+ */
 export function keptOpening(
   { title, marks, scenario, journal, end, place, consoles }: KeptRun,
   { exampleCalls, planned }: Examples = { exampleCalls: 0, planned: [] },

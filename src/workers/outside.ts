@@ -1,6 +1,6 @@
 /**
- * Programs outside ask the run on the page, by ports that the local server opens for its members (`src/cli/serve/tab.ts`). Each connection is a
- * client of the run like those of the page's consoles: what it asks is in the journal, and in the picture.
+ * Connects external clients to the run in the page, through ports that the local server opens for the members
+ * (`src/cli/serve/tab.ts`). Each connection becomes a simulated client, like a console: its requests are journaled and drawn.
  */
 import {
   type Channel,
@@ -17,92 +17,102 @@ import { openOutsideTime } from './outsideTime.ts';
 import type { Pace, Run } from './run.ts';
 import { openVisitor, type Visitor } from './visitor.ts';
 
-/** Consoles count from 1. */
+/** Client numbers below this are left to the consoles, which count from 1. */
 const FIRST_CLIENT = 100;
 
 export interface OutsideState {
-  /** By ordinal - 1, also of members that have yet to join; none: they are being opened. */
+  /** By ordinal - 1, including members that have yet to join. Empty while the ports are being opened. */
   readonly ports: readonly number[];
-  /** Somebody is connected. How many programs that are nobody knows: etcdctl alone has two connections to each member. */
+  /** Whether any client is connected. The number of programs is unknown: etcdctl alone opens two connections to each member. */
   readonly isVisited: boolean;
-  /** What somebody has chosen for the time with programs, `auto` to see their requests; undefined: nothing, and it goes as the wall clock. */
+  /** The speed that the user chose for external clients (`auto` to watch their requests); undefined = real time. */
   readonly pace: Pace | undefined;
-  /** Requests that wait until time runs. */
+  /** Number of requests that are waiting for playback to resume. */
   readonly waiting: number;
-  /** For more of them in this run: where there is none they wait until another one is on the page. */
+  /** How much of the run's request budget is left. At `none`, requests wait until the page shows another run. */
   readonly room: Room;
-  /** Nobody listens any more, without being told to stop: the local server has gone. */
+  /** The connection to the local server was lost unexpectedly. */
   readonly isLost: boolean;
 }
 
 export interface Outside {
-  /** From now on this is the run on the page: whoever was connected to another is so no more. */
+  /** Switches to another run and disconnects the clients of the previous one. */
   serve(run: Run): void;
-  /** Somebody may act now, or no longer. */
+  /** Call when the result of `isOpen` may have changed. */
   look(): void;
-  /** Lets time go so slowly that requests are seen on their way, or no longer. */
+  /** Turns automatic speed on or off; it slows time enough to watch requests in flight. */
   watch(isWatched: boolean): void;
   /** Closes the ports. */
   close(): void;
 }
 
 export interface OutsideNeeds {
-  /** At which the members were before the page was loaded anew; none: any. */
+  /** The members' ports before the page was reloaded; empty = any free ports. */
   readonly ports: readonly number[];
-  /** What `OutsideState` said of it before the page was loaded anew. */
+  /** The `pace` of the state before the page was reloaded. */
   readonly pace: Pace | undefined;
-  /** Whether somebody may act in this run now: nobody does in the past. */
+  /** Whether the run accepts actions now, which it does not while the playhead is in the past. */
   readonly isOpen: (run: Run) => boolean;
-  /** Sets the page's loop in motion. */
+  /** Restarts the page's animation loop. */
   readonly wake: () => void;
   readonly tell: (state: OutsideState) => void;
 }
 
-export function openOutside(channel: Channel, first: Run, { ports: before, pace, isOpen, wake, tell }: OutsideNeeds): Outside {
-  const visitors = new Map<number, Visitor>();
+export function openOutside(
+  channel: Channel,
+  first: Run,
+  { ports: previousPorts, pace, isOpen, wake, tell: onChange }: OutsideNeeds,
+): Outside {
+  const proxies = new Map<number, Visitor>();
   let state: OutsideState = { ports: [], isVisited: false, pace, waiting: 0, room: 'ample', isLost: false };
   let run = first;
-  let members = openMembers(run);
-  let room = openRoom(run.journal);
-  let cluster = members();
+  let memberStates = trackMemberStates(run);
+  let budget = openRoom(run.journal);
+  let cluster = memberStates();
   let time = openOutsideTime(run, wake, pace);
-  /** Calls that nobody waits for any more; undefined: it is not known yet. */
-  let forsaken: number[] | undefined;
-  let unsubscribe = run.subscribe(look);
-  let isOver = false;
+  /** Open calls whose clients have disconnected; undefined until they have been looked up. */
+  let orphanedCalls: number[] | undefined;
+  let unsubscribe = run.subscribe(refresh);
+  let isClosed = false;
 
-  const line = channel.open(TAB, { ports: before, cluster } satisfies TabGreeting, {
-    take: (message) => update({ ports: (message as TabPorts).ports }), // it says nothing else
+  const line = channel.open(TAB, { ports: previousPorts, cluster } satisfies TabGreeting, {
+    take: (message) => update({ ports: (message as TabPorts).ports }), // the server sends nothing else on this line
     ended: () => {
-      visitors.clear();
+      proxies.clear();
       update({ isLost: true, isVisited: false, waiting: 0 });
       end();
     },
   });
-  const say = (news: TabNews) => line.send(news);
+  const send = (news: TabNews) => line.send(news);
 
   channel.offer(VISITOR, (_greeting, connection) => {
-    const mine = run;
+    const servedRun = run;
     const client = freeClient();
-    const visitor = openVisitor(mine.target(client), mine.scenario, state.ports, () => isOpen(mine) && room() !== 'none', changed);
-    const { take, ended } = serveTarget(visitor.target, connection);
-    visitors.set(client, visitor);
+    const proxy = openVisitor(
+      servedRun.target(client),
+      servedRun.scenario,
+      state.ports,
+      () => isOpen(servedRun) && budget() !== 'none',
+      changed,
+    );
+    const { take, ended } = serveTarget(proxy.target, connection);
+    proxies.set(client, proxy);
     changed();
     return {
       take,
       ended(why) {
-        if (visitors.get(client) === visitor) visitors.delete(client);
-        // A run that has left the page stands: what was asked of it is given up when it comes back.
-        if (mine === run) ended(why);
+        if (proxies.get(client) === proxy) proxies.delete(client);
+        // A run that is no longer shown is paused. Its open calls are cancelled when it is shown again.
+        if (servedRun === run) ended(why);
         changed();
       },
     };
   });
 
-  /** Numbers are used again: a run has few clients, and each is drawn. */
+  /** Client numbers are reused, because every client is drawn on the stage. */
   function freeClient(): number {
     let client = FIRST_CLIENT;
-    while (visitors.has(client)) client++;
+    while (proxies.has(client)) client++;
     return client;
   }
 
@@ -110,72 +120,72 @@ export function openOutside(channel: Channel, first: Run, { ports: before, pace,
     const next = { ...state, ...changes };
     if (Object.entries(next).every(([key, value]) => state[key as keyof OutsideState] === value)) return;
     state = next;
-    tell(next);
+    onChange(next);
   }
 
   function changed(): void {
-    if (isOver) return;
-    const left = room();
-    // What is there stays as it is, leases too, until somebody has decided how it goes on.
+    if (isClosed) return;
+    const left = budget();
+    // Pause when the budget runs out, so that nothing changes (no lease expires) until the user decides how to continue.
     if (left === 'none' && state.room !== 'none') run.pause();
-    const stands = !run.state().playing || !isOpen(run) || left === 'none';
-    const asked = [...visitors.values()].reduce((sum, visitor) => sum + visitor.asked(), 0);
-    time.heed(visitors.size > 0, asked > 0);
-    update({ isVisited: visitors.size > 0, pace: time.chosen(), waiting: stands ? asked : 0, room: left });
+    const isBlocked = !run.state().playing || !isOpen(run) || left === 'none';
+    const pending = [...proxies.values()].reduce((sum, proxy) => sum + proxy.asked(), 0);
+    time.heed(proxies.size > 0, pending > 0);
+    update({ isVisited: proxies.size > 0, pace: time.chosen(), waiting: isBlocked ? pending : 0, room: left });
   }
 
-  function look(): void {
-    if (isOver || run.state().phase !== 'ready') return;
-    if (run.state().atLive) tellMembers();
+  function refresh(): void {
+    if (isClosed || run.state().phase !== 'ready') return;
+    if (run.state().atLive) sendMemberStates();
     if (isOpen(run)) {
-      giveUpForsaken();
-      for (const visitor of visitors.values()) visitor.goOn();
+      cancelOrphanedCalls();
+      for (const proxy of proxies.values()) proxy.goOn();
     }
     changed();
   }
 
-  function tellMembers(): void {
-    const now = members();
-    for (const [i, member] of now.entries()) if (member !== cluster[i]) say({ member: i + 1, state: member });
+  function sendMemberStates(): void {
+    const now = memberStates();
+    for (const [i, member] of now.entries()) if (member !== cluster[i]) send({ member: i + 1, state: member });
     cluster = now;
   }
 
-  /** What was under way when the page was left, or this run: whoever asked has gone. */
-  function giveUpForsaken(): void {
-    forsaken ??= run
+  /** Cancels the calls that were open when the user left the page or this run, because their clients are gone. */
+  function cancelOrphanedCalls(): void {
+    orphanedCalls ??= run
       .frame()
       .calls.filter(({ client, state }) => client >= FIRST_CLIENT && state === 'open')
       .map(({ id }) => id);
     if (!run.state().playing) return;
-    for (const call of forsaken.splice(0)) run.act({ type: 'cancel', call });
+    for (const call of orphanedCalls.splice(0)) run.act({ type: 'cancel', call });
   }
 
-  function leave(): void {
+  function detachRun(): void {
     unsubscribe();
     time.end();
   }
 
   function end(): void {
-    isOver = true;
-    leave();
+    isClosed = true;
+    detachRun();
   }
 
   return {
     serve(next) {
       const isWatched = time.chosen() === 'auto';
-      leave();
+      detachRun();
       run = next;
-      forsaken = undefined;
-      visitors.clear();
-      members = openMembers(run);
-      room = openRoom(run.journal);
-      cluster = members();
+      orphanedCalls = undefined;
+      proxies.clear();
+      memberStates = trackMemberStates(run);
+      budget = openRoom(run.journal);
+      cluster = memberStates();
       time = openOutsideTime(run, wake, isWatched ? 'auto' : undefined);
-      unsubscribe = run.subscribe(look);
-      say({ cluster });
-      look();
+      unsubscribe = run.subscribe(refresh);
+      send({ cluster });
+      refresh();
     },
-    look,
+    look: refresh,
     watch(isWatched) {
       time.watch(isWatched);
       changed();
@@ -187,10 +197,10 @@ export function openOutside(channel: Channel, first: Run, { ports: before, pace,
   };
 }
 
-/** Says how the members are at the newest moment. On its way to where it opens, a cluster is there and answers later. */
-function openMembers(run: Run): () => readonly MemberState[] {
+/** Returns a getter for the members' states at live. While the run is still opening, members count as up and respond later. */
+function trackMemberStates(run: Run): () => readonly MemberState[] {
   const paused = new Set<number>();
-  /** Entries of the journal that have been read. */
+  /** Number of journal entries processed. */
   let read = 0;
   return () => {
     const journal = run.journal();
@@ -199,9 +209,9 @@ function openMembers(run: Run): () => readonly MemberState[] {
       if (action?.type === 'pause') paused.add(action.member);
       else if (action?.type === 'resume' || action?.type === 'crash') paused.delete(action.member);
     }
-    const isThere = run.state().phase === 'ready';
+    const isReady = run.state().phase === 'ready';
     return run.frame().members.map(({ health, ordinal }) => {
-      if (isThere && health !== 'up') return 'down';
+      if (isReady && health !== 'up') return 'down';
       return paused.has(ordinal) ? 'paused' : 'up';
     });
   };

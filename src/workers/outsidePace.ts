@@ -1,72 +1,72 @@
 /**
- * How fast time goes for programs outside: as the wall clock while one is connected, by which it gives up. What somebody has chosen by hand
- * stays, and so does *Auto* where it was chosen in front of a program: then its requests are to be seen.
+ * Switches playback to real time while an external client is connected, because its timeouts run on the wall clock. A speed that
+ * the user chose is kept. So is *Auto* if it was chosen with a client connected, in order to watch the requests.
  */
 import type { Pace, RunState } from './run.ts';
 
 export interface OutsidePace {
-  /** The clock of somebody outside begins to count. */
+  /** Call when the first client connects. */
   begin(): void;
-  /** Nobody is there any more. */
+  /** Call when no client is connected any more. */
   end(): void;
-  /** Shows requests on their way, or no longer. */
+  /** Turns automatic speed on or off, for watching requests in flight. */
   watch(isWatched: boolean): void;
-  /** What somebody has chosen for the time with programs; undefined: nothing. */
+  /** The speed that the user chose for external clients; undefined if none. */
   chosen(): Pace | undefined;
 }
 
-interface Paced {
+interface SpeedControl {
   state(): Pick<RunState, 'pace'>;
   setPace(pace: Pace): void;
 }
 
-/** @param before what somebody had chosen for the page that was here before */
-export function openOutsidePace(run: Paced, before: Pace | undefined): OutsidePace {
+/** @param before the user's choice before the page was reloaded */
+export function openOutsidePace(run: SpeedControl, before: Pace | undefined): OutsidePace {
   let isWatched = before === 'auto';
-  let isSomebody = false;
-  /** The run goes as the wall clock for those outside, and nobody has asked for it. */
-  let isOurs = false;
+  let hasClients = false;
+  /** The current speed of 1 was set here, not by the user. */
+  let isOverridden = false;
   if (typeof before === 'number') run.setPace(before);
 
-  function keepUp(): void {
-    if (!isSomebody || isWatched || run.state().pace !== 'auto') return;
-    isOurs = true;
+  function applyRealTime(): void {
+    if (!hasClients || isWatched || run.state().pace !== 'auto') return;
+    isOverridden = true;
     run.setPace(1);
   }
 
-  /** Somebody may have chosen another pace on the page since. */
-  function notice(): void {
+  /** Detects a speed that the user has chosen since the last call. */
+  function detectUserChoice(): void {
     const { pace } = run.state();
-    if (isOurs && pace !== 1) {
-      isOurs = false;
+    if (isOverridden && pace !== 1) {
+      isOverridden = false;
       isWatched = pace === 'auto';
     } else if (pace !== 'auto') isWatched = false;
   }
 
   return {
     begin() {
-      notice();
-      isSomebody = true;
-      keepUp();
+      detectUserChoice();
+      hasClients = true;
+      applyRealTime();
     },
     end() {
-      notice();
-      isSomebody = false;
-      const wasOurs = isOurs;
-      // Before the run tells of it: whoever hears that looks here.
-      isOurs = false;
-      if (wasOurs) run.setPace('auto');
+      detectUserChoice();
+      hasClients = false;
+      const wasOverridden = isOverridden;
+      // Cleared before `setPace` notifies subscribers, because they call back into this object.
+      isOverridden = false;
+      if (wasOverridden) run.setPace('auto');
     },
     watch(next) {
-      isOurs = false;
+      isOverridden = false;
       isWatched = next;
       if (next) run.setPace('auto');
-      else keepUp();
+      else applyRealTime();
     },
     chosen() {
-      notice();
+      detectUserChoice();
       const { pace } = run.state();
-      if (isOurs) return undefined;
+      if (isOverridden) return undefined;
       return pace !== 'auto' || isWatched ? pace : undefined;
     },
   };

@@ -1,55 +1,57 @@
-/** Time for those outside, who have a wall clock and give up by it: the run goes on while somebody is there, also in a page that nobody sees. */
+/**
+ * Keeps virtual time advancing while an external client is connected, even in a hidden tab, because the client's timeouts run on
+ * the wall clock.
+ */
 import { type OutsidePace, openOutsidePace } from './outsidePace.ts';
 import type { Pace, Run } from './run.ts';
 
-/** Somebody who types one command after the other is there all the time, ms. */
-const LINGERS = 2_000;
-/** So many ticks are a frame. */
-const FRAME = 4;
+/** Real time continues this long after the last disconnect, so that consecutive commands count as one session; ms. */
+const LINGER_MS = 2_000;
+const TICKS_PER_FRAME = 4;
 
 export interface OutsideTime extends Pick<OutsidePace, 'watch' | 'chosen'> {
-  /** Somebody is there, or nobody is any more. @param isAwaited an answer is */
-  heed(isSomebody: boolean, isAwaited: boolean): void;
-  /** The run has its own pace again. */
+  /** Reports whether any client is connected, and whether any awaits a response. */
+  heed(hasClients: boolean, isResponseAwaited: boolean): void;
+  /** Stops the ticker and restores the run's own speed. */
   end(): void;
 }
 
 /**
- * @param wake sets the page's own loop in motion
- * @param before the pace that somebody had chosen for those outside
+ * @param wake restarts the page's animation loop
+ * @param before the speed that the user had chosen for external clients
  */
 export function openOutsideTime(run: Run, wake: () => void, before: Pace | undefined): OutsideTime {
   const pace = openOutsidePace(run, before);
-  let leaving: ReturnType<typeof setTimeout> | undefined;
+  let lingerTimer: ReturnType<typeof setTimeout> | undefined;
   let ticker: Worker | undefined;
   let ticks = 0;
-  let isAwaited = false;
+  let isResponseAwaited = false;
 
-  /** The page's frames are too few for an answer that could be there before the next one. */
+  /** Advances time between animation frames while a response is awaited, and replaces the frames in a hidden tab. */
   function tick(): void {
     ticks++;
-    if (!isAwaited && ticks % FRAME !== 0) return;
+    if (!isResponseAwaited && ticks % TICKS_PER_FRAME !== 0) return;
     if (document.hidden) run.animate(performance.now());
-    else if (isAwaited) run.passTime(performance.now());
+    else if (isResponseAwaited) run.passTime(performance.now());
   }
 
   function end(): void {
-    clearTimeout(leaving);
-    leaving = undefined;
+    clearTimeout(lingerTimer);
+    lingerTimer = undefined;
     ticker?.terminate();
     ticker = undefined;
     pace.end();
   }
 
   return {
-    heed(isSomebody, isAsked) {
-      isAwaited = isAsked;
-      if (!isSomebody) {
-        if (ticker !== undefined) leaving ??= setTimeout(end, LINGERS);
+    heed(hasClients, hasPending) {
+      isResponseAwaited = hasPending;
+      if (!hasClients) {
+        if (ticker !== undefined) lingerTimer ??= setTimeout(end, LINGER_MS);
         return;
       }
-      clearTimeout(leaving);
-      leaving = undefined;
+      clearTimeout(lingerTimer);
+      lingerTimer = undefined;
       if (ticker === undefined) {
         ticker = new Worker(new URL('./ticker.ts', import.meta.url), { type: 'module' });
         ticker.onmessage = tick;

@@ -1,4 +1,7 @@
-/** A run on the page: its workers, its clock, what they have told (`reel.ts`), and what is done in it (`hands.ts`). */
+/**
+ * Implements `Run` on the main thread. It connects the bus and historian clients, the clock, the trace buffer
+ * (`src/workers/reel.ts`) and the action sender (`src/workers/hands.ts`).
+ */
 import { memberAt } from '../console/index.ts';
 import type { Action, FoundingStore, JournalEntry } from '../sim/index.ts';
 import { addressOf, createCallers, MAX_MEMBERS } from '../sim/index.ts';
@@ -16,141 +19,145 @@ import type { Run } from './run.ts';
 import { placeAfter, placeBefore } from './steps.ts';
 import { stopAfter, stopBefore } from './stops.ts';
 
-/** Virtual time in one advance on the way to where a run opens: so often it is known how far it has come. */
+/** Virtual µs per advance while fast-forwarding to `openAt`; progress is updated after each. */
 const OPENING_STRIDE = 5_000_000;
-/** Virtual time in one advance while a scripted scene, or a test, goes to a moment: programs answer in between. */
+/** Virtual µs per advance in `advanceTo`; console programs react between advances. */
 const SCRIPT_STRIDE = 20_000;
-/** A step looks no further ahead than this, virtual µs: there is a tick every tenth of a second. */
-const STEP_REACH = 10_000_000;
+/** Maximum virtual µs that one step advances. Members tick every 100 ms. */
+const MAX_STEP = 10_000_000;
 
-/** Starts the workers of a run. @param startWorker makes a worker of the entry, by its role */
-export function openPageRun(opening: Opening, startWorker: (role: WorkerRole) => Worker): Run {
-  const { scenario } = opening;
-  // Also of those who have yet to join.
+/**
+ * Starts the workers of a run.
+ *
+ * @param startWorker starts a worker with the given role
+ */
+export function openPageRun(setup: Opening, startWorker: (role: WorkerRole) => Worker): Run {
+  const { scenario } = setup;
+  // Includes members that have yet to join.
   const addresses = Array.from({ length: MAX_MEMBERS }, (_, i) => addressOf(scenario, i + 1));
   const names = addresses.map(({ name }) => name);
   const clock = createClock();
-  const reel = createReel(opening, names, clock);
-  const { recording, projector, history, movePlayhead, show, stand, haltAtMark } = reel;
+  const trace = createReel(setup, names, clock);
+  const { recording, projector, history, movePlayhead, show: seekTo, stand: pause, haltAtMark: pauseAtMark } = trace;
   const journal: JournalEntry[] = [];
-  const { state, tell, update } = reel.teller;
+  const { state, tell: publish, update } = trace.teller;
   let traceHash = '';
   let isDisposed = false;
-  /** The page shows an opening that its bus has yet to go on from. */
-  let isAhead = false;
-  /** A frame has found the bus at work: time that is owed passes as soon as it can, and not with the next frame. */
-  let isOwed = false;
-  /** Who waits until nothing is outstanding, and who waits for a worker that may be gone. */
-  const idle: (() => void)[] = [];
-  const unsettled = new Set<() => void>();
+  /** The page shows the prebuilt batch, and the bus has not started yet. */
+  let isAwaitingBus = false;
+  /** A frame found the bus busy. The skipped time passes as soon as the bus responds, not in the next frame. */
+  let hasSkippedFrame = false;
+  /** Resolvers of `whenIdle`, and of promises that wait for a worker that may fail. */
+  const idleWaiters: (() => void)[] = [];
+  const workerWaiters = new Set<() => void>();
 
-  const line = openBusLine(startWorker('bus'), opening.exampleCalls, {
-    take: takeBatch,
-    failed: fail,
-    answered() {
+  const bus = openBusLine(startWorker('bus'), setup.exampleCalls, {
+    onBatch: handleBatch,
+    onFailure: fail,
+    onResponse() {
       settleIdle();
-      if (isOwed && !line.isBusy()) passTime(performance.now());
+      if (hasSkippedFrame && !bus.isBusy()) passTime(performance.now());
     },
   });
   const callers = createCallers({
-    firstCall: opening.nextCall,
-    resumed: opening.resumed,
+    firstCall: setup.nextCall,
+    resumed: setup.resumed,
     live: () => recording.live,
     act: (action) => perform(action),
     ordinalOf: (endpoint) => memberAt(endpoint, names),
     memberAdded({ peerUrls }) {
-      // Its machine is switched on at once, where it has a place here.
+      // Start the new member immediately if its peer URL belongs to a simulated machine.
       const place = 1 + addresses.findIndex((address) => address.peerUrls.some((url) => peerUrls.includes(url)));
       if (place > 0) perform({ type: 'restart', member: place });
     },
   });
-  const past = openPast(scenario, () => startWorker('historian'), {
-    compared: (proof) => update({ proof }),
-    failed: fail,
+  const historian = openPast(scenario, () => startWorker('historian'), {
+    onCompared: (proof) => update({ proof }),
+    onFailure: fail,
   });
-  const hands = createHands({ clock, line, teller: reel.teller, afterOpening: (act) => void opened.then(act) });
-  const { release } = hands;
-  const perform = (action: Action) => !isDisposed && hands.perform(action);
+  const actions = createHands({ clock, bus, publisher: trace.teller, afterOpening: (act) => void opened.then(act) });
+  const { release } = actions;
+  const perform = (action: Action) => !isDisposed && actions.perform(action);
   const opened = open().catch((error: unknown) => fail(failureOf(error)));
 
   async function open(): Promise<void> {
-    if (opening.told !== undefined) return openTold(opening.told);
-    const isThere = await goOn().catch(() => false);
-    const begun = isThere ? undefined : line.start(scenario, opening.journal, opening.pacing).then(begin);
-    // Asked for at once: by the time that the answer to the start is read, the page is busy with its first frame.
-    do await Promise.all([begun, line.advance(Math.min(opening.openAt, recording.live + OPENING_STRIDE))]);
-    while (recording.live < opening.openAt && state().phase === 'starting');
+    if (setup.told !== undefined) return openPrebuilt(setup.told);
+    const isResumed = await tryResume().catch(() => false);
+    const started = isResumed ? undefined : bus.start(scenario, setup.journal, setup.pacing).then(setInitialStore);
+    // Request the advance without awaiting `start`: by the time its response is read, the page is busy with its first frame.
+    do await Promise.all([started, bus.advance(Math.min(setup.openAt, recording.live + OPENING_STRIDE))]);
+    while (recording.live < setup.openAt && state().phase === 'starting');
     if (state().phase !== 'starting') return;
-    // Whatever somebody looked at on the way.
-    if (opening.place !== undefined) show(opening.openAt);
+    // Reset the playhead, which the user may have moved while the run was opening.
+    if (setup.place !== undefined) seekTo(setup.openAt);
     update({ phase: 'ready' });
-    for (const action of opening.undone ?? []) perform(action);
-    if (opening.place !== undefined && opening.place.at < opening.openAt) show(opening.place.at);
-    haltAtMark(-1);
+    for (const action of setup.undone ?? []) perform(action);
+    if (setup.place !== undefined && setup.place.at < setup.openAt) seekTo(setup.place.at);
+    pauseAtMark(-1);
     settleIdle();
   }
 
-  /** The page has all of the opening. Its bus goes on from there, and has what is asked meanwhile when it can. */
-  async function openTold(told: Batch): Promise<void> {
-    isAhead = true;
-    takeBatch(told);
+  /** Opens with the prebuilt batch. The bus resumes from its end and queues the requests made in the meantime. */
+  async function openPrebuilt(prebuilt: Batch): Promise<void> {
+    isAwaitingBus = true;
+    handleBatch(prebuilt);
     update({ phase: 'ready' });
-    begin(await line.start(scenario, opening.journal, opening.pacing, FIRST_TOLD));
-    isAhead = false;
+    setInitialStore(await bus.start(scenario, setup.journal, setup.pacing, FIRST_TOLD));
+    isAwaitingBus = false;
   }
 
-  function begin(store: FoundingStore): void {
+  function setInitialStore(store: FoundingStore): void {
     recording.begun = store;
   }
 
-  /** Begins in the run's middle. False where there is nothing to begin with, or it cannot be read. */
-  async function goOn(): Promise<boolean> {
-    if (opening.from === undefined) return false;
+  /** Resumes from the setup's checkpoint. Returns false if there is none or it does not match; rejects if it is unreadable. */
+  async function tryResume(): Promise<boolean> {
+    if (setup.from === undefined) return false;
     const { resume } = await import('./earlier.ts');
-    const resumed = await resume(opening.from, { opening, line, past, projector, history });
+    const resumed = await resume(setup.from, { setup, bus, historian, projector, history });
     if (resumed === undefined) return false;
     for (const entry of resumed.happened) journal.push(entry);
     traceHash = resumed.from.hash;
     update({ thrown: resumed.thrown, missing: { until: resumed.from.at, percent: 0 } });
     callers.take(resumed.news, recording.live);
-    void opened.then(() => bringBack(resumed)).catch((error: unknown) => fail(failureOf(error)));
+    void opened.then(() => backfill(resumed)).catch((error: unknown) => fail(failureOf(error)));
     return true;
   }
 
-  /** Whoever was in the past goes there, if nobody has gone elsewhere. */
-  async function bringBack({ from, bringBack: bring }: Resumed): Promise<void> {
-    const isWhole = await bring((percent) => {
+  /** Backfills the earlier trace, then seeks to the saved position in it unless the user has moved the playhead. */
+  async function backfill({ from, bringBack: runBackfill }: Resumed): Promise<void> {
+    const isComplete = await runBackfill((percent) => {
       if (percent !== state().missing?.percent) update({ missing: { until: from.at, percent } });
       return !isDisposed && state().phase !== 'failed';
     });
-    if (!isWhole) return;
+    if (!isComplete) return;
     update({ missing: undefined });
-    if (opening.place !== undefined && opening.place.at < reel.playhead() && reel.playhead() === from.at && !state().atLive)
-      show(opening.place.at);
-    tell();
+    if (setup.place !== undefined && setup.place.at < trace.playhead() && trace.playhead() === from.at && !state().atLive)
+      seekTo(setup.place.at);
+    publish();
   }
 
-  /** The first failure is the cause of those that follow. Nobody waits any longer for what will not come. */
+  /** Reports only the first failure, which causes the later ones, and resolves everything that waits for a worker. */
   function fail({ failure, isMissing }: WorkerFailure): void {
     if (state().phase === 'failed' || isDisposed) return;
-    // What was shown beforehand has not happened.
-    if (state().phase === 'starting' || isAhead) {
+    // Discard what was shown before the run had started.
+    if (state().phase === 'starting' || isAwaitingBus) {
       recording.live = 0;
       movePlayhead(0);
     }
     update({ phase: 'failed', failure, isPartMissing: isMissing, playing: false });
-    line.giveUp();
-    for (const resolve of unsettled) resolve();
+    bus.giveUp();
+    for (const resolve of workerWaiters) resolve();
     settleIdle();
   }
 
-  /** Ends with `work`, or when the run fails: a worker that is gone answers nothing. */
+  /** Resolves when `work` settles or the run fails, because a failed worker never responds. */
   function settled(work: Promise<unknown>): Promise<void> {
     return new Promise((resolve) => {
       if (state().phase === 'failed') return resolve();
-      unsettled.add(resolve);
+      workerWaiters.add(resolve);
       const end = () => {
-        unsettled.delete(resolve);
+        workerWaiters.delete(resolve);
         resolve();
       };
       work.then(end, end);
@@ -159,67 +166,67 @@ export function openPageRun(opening: Opening, startWorker: (role: WorkerRole) =>
 
   function settleIdle(): void {
     const { phase } = state();
-    if (phase !== 'failed' && (line.isBusy() || phase === 'starting')) return;
-    for (const resolve of idle.splice(0)) resolve();
+    if (phase !== 'failed' && (bus.isBusy() || phase === 'starting')) return;
+    for (const resolve of idleWaiters.splice(0)) resolve();
   }
 
-  function takeBatch(batch: Batch): void {
-    const before = reel.take(batch);
+  function handleBatch(batch: Batch): void {
+    const before = trace.take(batch);
     journal.push(...batch.actions);
     traceHash = batch.hash;
-    past.note(batch);
-    hands.happened(batch.actions);
-    // Requests are seen on their way at once, and programs send hundreds.
-    if (batch.actions.some(({ action }) => action.type !== 'call')) reel.teller.hurry();
-    tell({
-      waiting: hands.waiting(),
+    historian.note(batch);
+    actions.happened(batch.actions);
+    // Calls do not force a publish: they are animated immediately anyway, and programs send hundreds.
+    if (batch.actions.some(({ action }) => action.type !== 'call')) trace.teller.hurry();
+    publish({
+      waiting: actions.waiting(),
       ...(batch.thrown.length > 0 ? { thrown: [...state().thrown, ...batch.thrown] } : {}),
     });
     callers.take(batch.news, batch.now);
-    haltAtMark(before);
+    pauseAtMark(before);
   }
 
-  /** Not beyond the next instant at which a program wants to be woken. */
-  function untilWake(goal: number): number {
+  /** Limits `goal` to the next instant at which a console program's timer fires. */
+  function clampToNextWake(goal: number): number {
     return Math.min(goal, callers.nextWake(recording.live));
   }
 
-  /** Lets the time pass that the browser's frame is worth. What the bus has not come to yet is made up for by the next one. */
+  /** Advances by this frame's share of virtual time. If the bus is busy, the next call makes up the difference. */
   function passTime(nowMs: number): void {
     const { atLive, about, playing, phase } = state();
-    isOwed = playing && atLive && line.isBusy();
-    if (!playing || phase !== 'ready' || isOwed) return;
+    hasSkippedFrame = playing && atLive && bus.isBusy();
+    if (!playing || phase !== 'ready' || hasSkippedFrame) return;
     const budget = frameBudget(clock, nowMs, projector.frame);
     update({ factor: shownFactor(clock) });
     if (budget === 0) return;
-    const before = reel.playhead();
+    const before = trace.playhead();
     const goal = Math.min(stopAfter(about.marks, before), clampToDeadline(clock, before, before + budget, projector.frame));
-    if (atLive) void line.advance(untilWake(goal));
+    if (atLive) void bus.advance(clampToNextWake(goal));
     else {
-      show(goal);
-      haltAtMark(before);
+      seekTo(goal);
+      pauseAtMark(before);
     }
   }
 
   return {
     scenario,
-    exampleCalls: opening.exampleCalls,
-    openAt: opening.openAt,
-    isKept: opening.place !== undefined,
+    exampleCalls: setup.exampleCalls,
+    openAt: setup.openAt,
+    isKept: setup.place !== undefined,
     state,
-    subscribe: reel.teller.subscribe,
-    playhead: reel.playhead,
+    subscribe: trace.teller.subscribe,
+    playhead: trace.playhead,
     live: () => recording.live,
     rows: () => recording.count,
     frame: () => projector.frame,
-    told: reel.teller.told,
-    beats: reel.teller.beats,
+    told: trace.teller.told,
+    beats: trace.teller.beats,
     timeline: () => history.timeline,
     animate(nowMs) {
-      reel.teller.frame(nowMs);
+      trace.teller.frame(nowMs);
       passTime(nowMs);
-      if (state().playing && state().phase === 'ready') past.visitSometimes(nowMs);
-      return reel.hasMoved();
+      if (state().playing && state().phase === 'ready') historian.visitSometimes(nowMs);
+      return trace.hasMoved();
     },
     passTime,
     play() {
@@ -227,41 +234,41 @@ export function openPageRun(opening: Opening, startWorker: (role: WorkerRole) =>
       release();
       update({ playing: true });
     },
-    pause: stand,
+    pause: pause,
     step(unit) {
-      stand();
+      pause();
       const { atLive, phase, waiting, about } = state();
-      const mark = stopAfter(about.marks, reel.playhead());
-      // In the past the next decision is known, and a way back comes by the same places.
-      if (!atLive) show(Math.min(mark, placeAfter(history.timeline, recording, reel.playhead(), unit)));
+      const mark = stopAfter(about.marks, trace.playhead());
+      // In the past the next decision is already recorded, and stepping back stops at the same times.
+      if (!atLive) seekTo(Math.min(mark, placeAfter(history.timeline, recording, trace.playhead(), unit)));
       else if (phase === 'ready') {
-        // What waits for play may be decided at once.
+        // A pending action may lead to a decision immediately.
         const isQuiet = unit === 'decision' && waiting.length === 0;
         const { stop, until } = isQuiet ? strideOf(projector.frame) : { stop: unit, until: Number.POSITIVE_INFINITY };
         release();
-        // What happens at that instant is before the end of an advance.
-        void line.acted().then(() => line.advance(Math.min(mark, until + 1, recording.live + STEP_REACH), stop));
+        // An advance excludes its end time, hence `until + 1`.
+        void bus.acted().then(() => bus.advance(Math.min(mark, until + 1, recording.live + MAX_STEP), stop));
       }
     },
     stepBack() {
-      stand();
+      pause();
       const { atLive, about } = state();
-      const before = reel.playhead() - (atLive ? 1 : 0);
-      show(Math.max(stopBefore(about.marks, before), placeBefore(history.timeline, recording, before)));
+      const before = trace.playhead() - (atLive ? 1 : 0);
+      seekTo(Math.max(stopBefore(about.marks, before), placeBefore(history.timeline, recording, before)));
     },
     seek(time) {
-      stand();
-      show(Math.round(time));
+      pause();
+      seekTo(Math.round(time));
     },
     describe: (about) => update({ about }),
-    backToLive: () => show(recording.live),
+    backToLive: () => seekTo(recording.live),
     setPace(pace) {
       clock.pace = pace;
       if (pace !== 'auto') clock.factor = pace;
       update({ pace, factor: shownFactor(clock) });
     },
     act: perform,
-    takeBack: hands.takeBack,
+    takeBack: actions.takeBack,
     target: callers.of,
     resume(client, calls, begin) {
       const first = journal.find(({ action }) => action.type === 'call' && action.call === calls[0]);
@@ -269,36 +276,36 @@ export function openPageRun(opening: Opening, startWorker: (role: WorkerRole) =>
     },
     whenIdle() {
       return new Promise((resolve) => {
-        idle.push(resolve);
+        idleWaiters.push(resolve);
         settleIdle();
       });
     },
     async advanceTo(time) {
-      stand();
+      pause();
       await settled(opened);
       while (recording.live < time && state().phase !== 'failed') {
         release();
-        await settled(line.acted());
-        await line.advance(untilWake(Math.min(time, recording.live + SCRIPT_STRIDE)));
+        await settled(bus.acted());
+        await bus.advance(clampToNextWake(Math.min(time, recording.live + SCRIPT_STRIDE)));
       }
     },
-    digests: line.digests,
-    ...past.questions,
+    digests: bus.digests,
+    ...historian.questions,
     journal: () => journal,
-    undone: hands.undone,
-    planned: () => plannedOf(opening, recording.live, hands.hasActed()),
-    hasActed: hands.hasActed,
+    undone: actions.undone,
+    planned: () => plannedOf(setup, recording.live, actions.hasActed()),
+    hasActed: actions.hasActed,
     traceHash: () => traceHash,
     async prove() {
-      await past.whenWhole();
-      await past.visitNow();
+      await historian.whenWhole();
+      await historian.visitNow();
     },
-    again: () => openPageRun(opening, startWorker),
+    again: () => openPageRun(setup, startWorker),
     dispose() {
       isDisposed = true;
       update({ playing: false });
-      past.end();
-      line.end();
+      historian.end();
+      bus.end();
     },
   };
 }

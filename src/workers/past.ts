@@ -1,4 +1,7 @@
-/** The past of a run, as the page asks for it: the historian repeats the run in a worker of its own, and proves on the way that it is the same. */
+/**
+ * Main-thread RPC client of the historian worker. It forwards the journal for replay, compares the two trace digests to verify
+ * determinism, and sends queries about past states.
+ */
 import { type Remote, releaseProxy, wrap } from 'comlink';
 import type { JournalEntry, RowBatch, Scenario, SimTime } from '../sim/index.ts';
 import type { Checkpoint } from './checkpoint.ts';
@@ -6,76 +9,79 @@ import { failureOf, failureOfEvent } from './failure.ts';
 import type { Batch, Greeting, HistorianControl, WorkerFailure } from './protocol.ts';
 import type { Run, RunState } from './run.ts';
 
-/** Real time between two visits of the historian, ms. */
-const FOLLOW_EVERY = 500;
+/** Real time between two syncs with the historian, ms. */
+const SYNC_INTERVAL_MS = 500;
 
-type Questions = Pick<
+type Queries = Pick<
   Run,
   'checkpointAt' | 'memberAt' | 'storeAt' | 'watchesAt' | 'leasesAt' | 'namesAt' | 'linesAt' | 'digestsAt' | 'meaningAt'
 >;
 
 export interface Past {
-  /** Before everything else: the historian begins there as well. */
+  /** Makes the historian start from a checkpoint. Call before any other method. */
   goOnFrom(checkpoint: Checkpoint): void;
-  /** Resolves when what was before the checkpoint has been repeated; at once where there was none. */
+  /** Resolves when the part before the checkpoint has been replayed; immediately if there is no checkpoint. */
   whenWhole(): Promise<void>;
-  /** What the historian will repeat when it is visited next. */
+  /** Queues a batch's journal entries for the next sync. */
   note(batch: Batch): void;
-  /** Lets it repeat everything that was noted. */
+  /** Has the historian replay everything queued so far. */
   visitNow(): Promise<void>;
-  /** The same, if the last time was a while ago. @param nowMs of the browser */
+  /**
+   * Syncs, throttled to once per `SYNC_INTERVAL_MS`.
+   *
+   * @param nowMs a browser timestamp
+   */
   visitSometimes(nowMs: number): void;
-  /** Repeats a piece of what was before the checkpoint, which is asked for in order. */
+  /** Replays the next slice of the run before the checkpoint. Slices must be requested in order. */
   retrace(entries: readonly JournalEntry[], until: SimTime): Promise<RowBatch>;
-  /** Each is asked after a visit, so that the newest past is known as well. */
-  readonly questions: Questions;
+  /** Each query syncs first, so it also covers the latest events. */
+  readonly questions: Queries;
   end(): void;
 }
 
-interface Historian {
+interface Connection {
   readonly worker: Worker;
   readonly control: Remote<HistorianControl>;
   readonly started: Promise<void>;
 }
 
-/** Who hears of what comes out. */
 interface Listener {
-  /** The two digests of everything that was repeated so far have been compared. */
-  compared(proof: Exclude<RunState['proof'], 'pending'>): void;
-  failed(failure: WorkerFailure): void;
+  /** Called with the result of comparing the bus's trace digest with the historian's. */
+  onCompared(proof: Exclude<RunState['proof'], 'pending'>): void;
+  onFailure(failure: WorkerFailure): void;
 }
 
-/** @param startWorker makes the historian's, when there is first something to repeat: the members' come before it */
-export function openPast(scenario: Scenario, startWorker: () => Worker, { compared, failed }: Listener): Past {
-  /** Where the historian begins; undefined: at the start. What was before is proven once it was repeated. */
+/** @param startWorker starts the historian; called lazily, so that the members' workers load first */
+export function openPast(scenario: Scenario, startWorker: () => Worker, { onCompared, onFailure }: Listener): Past {
+  /** The historian's starting checkpoint, if any. The run counts as verified only after the part before it has been replayed. */
   let from: Checkpoint | undefined;
-  let isProven = true;
+  let isVerified = true;
   let wasSame = true;
-  let whole: Promise<void> = Promise.resolve();
-  let endWhole = (): void => {};
-  const unanswered = new Set<(error: Error) => void>();
-  let lost: Error | undefined;
-  let opened: Historian | undefined;
+  let backfilled: Promise<void> = Promise.resolve();
+  let markBackfilled = (): void => {};
+  const pendingRejects = new Set<(error: Error) => void>();
+  let workerError: Error | undefined;
+  let opened: Connection | undefined;
 
-  function lose(failure: WorkerFailure): void {
-    failed(failure);
-    lost = new Error(failure.failure);
-    for (const reject of unanswered) reject(lost);
+  function fail(failure: WorkerFailure): void {
+    onFailure(failure);
+    workerError = new Error(failure.failure);
+    for (const reject of pendingRejects) reject(workerError);
   }
 
-  function open(): Historian {
+  function open(): Connection {
     const channel = new MessageChannel();
     const worker = startWorker();
-    worker.onerror = (event) => lose(failureOfEvent('historian', event));
-    worker.onmessage = (event: MessageEvent<WorkerFailure>) => lose(event.data); // all else comes by the channel
+    worker.onerror = (event) => fail(failureOfEvent('historian', event));
+    worker.onmessage = (event: MessageEvent<WorkerFailure>) => fail(event.data); // everything but failures arrives on the channel
     worker.postMessage({ control: channel.port2 } satisfies Greeting, [channel.port2]);
     const control: Remote<HistorianControl> = wrap<HistorianControl>(channel.port1);
-    const started = answered(control.start(scenario, from));
-    started.catch(() => undefined); // it has been told
+    const started = unlessFailed(control.start(scenario, from));
+    started.catch(() => undefined); // the failure is reported elsewhere
     return { worker, control, started };
   }
 
-  function historian(): Historian {
+  function historian(): Connection {
     if (hasEnded) throw new Error('a run that has ended has no historian');
     opened ??= open();
     return opened;
@@ -84,98 +90,98 @@ export function openPast(scenario: Scenario, startWorker: () => Worker, { compar
   let entries: JournalEntry[] = [];
   let newest: { readonly now: number; readonly hash: string } | undefined;
   let followed = 0;
-  let busy: Promise<void> | undefined;
-  let lastVisit: number | undefined;
+  let syncing: Promise<void> | undefined;
+  let lastSyncMs: number | undefined;
   let hasEnded = false;
 
-  /** An answer, or a rejection when the worker fails first. A race with one promise for all would keep every answer for ever. */
-  function answered<T>(answer: Promise<T>): Promise<T> {
+  /** Rejects if the worker fails first. `Promise.race` against one shared promise would retain every response forever. */
+  function unlessFailed<T>(response: Promise<T>): Promise<T> {
     return new Promise((resolve, reject) => {
-      if (lost !== undefined) return reject(lost);
-      unanswered.add(reject);
-      answer.then(resolve, reject).finally(() => unanswered.delete(reject));
+      if (workerError !== undefined) return reject(workerError);
+      pendingRejects.add(reject);
+      response.then(resolve, reject).finally(() => pendingRejects.delete(reject));
     });
   }
 
-  /** Repeats what has happened since, and compares the two digests. */
+  /** Replays the events since the last sync and compares the two digests. */
   async function follow(): Promise<void> {
     const goal = newest;
     if (goal === undefined || goal.now <= followed) return;
-    const given = entries;
+    const replayed = entries;
     entries = [];
     const { control, started } = historian();
     await started;
-    const hash = await answered(control.follow(given, goal.now));
+    const hash = await unlessFailed(control.follow(replayed, goal.now));
     followed = goal.now;
-    if (!hasEnded) tellProof(hash === goal.hash);
+    if (!hasEnded) reportProof(hash === goal.hash);
   }
 
-  function tellProof(isSame: boolean): void {
+  function reportProof(isSame: boolean): void {
     wasSame = isSame;
-    if (!isSame) compared('differs');
-    else if (isProven) compared('same');
+    if (!isSame) onCompared('differs');
+    else if (isVerified) onCompared('same');
   }
 
-  function visitNow(): Promise<void> {
-    busy = (busy ?? Promise.resolve()).then(follow).catch((error: unknown) => failed(failureOf(error)));
-    return busy;
+  function sync(): Promise<void> {
+    syncing = (syncing ?? Promise.resolve()).then(follow).catch((error: unknown) => onFailure(failureOf(error)));
+    return syncing;
   }
 
-  /** Asks about a moment that the historian has come to. */
-  async function ask<T>(time: number, question: (control: Remote<HistorianControl>, time: number) => Promise<T>): Promise<T> {
-    await visitNow();
-    if (from !== undefined && time < from.at) await whole;
-    return answered(question(historian().control, Math.min(time, followed)));
+  /** Syncs, then runs a query at `time`, clamped to the time that the historian has reached. */
+  async function query<T>(time: number, send: (control: Remote<HistorianControl>, time: number) => Promise<T>): Promise<T> {
+    await sync();
+    if (from !== undefined && time < from.at) await backfilled;
+    return unlessFailed(send(historian().control, Math.min(time, followed)));
   }
 
   return {
     goOnFrom(checkpoint) {
       from = checkpoint;
       followed = from.at;
-      isProven = false;
-      whole = new Promise((resolve) => {
-        endWhole = resolve;
+      isVerified = false;
+      backfilled = new Promise((resolve) => {
+        markBackfilled = resolve;
       });
     },
-    async retrace(given, until) {
+    async retrace(replayed, until) {
       const { control, started } = historian();
       await started;
-      const { rows, hash } = await answered(control.retrace(given, until));
+      const { rows, hash } = await unlessFailed(control.retrace(replayed, until));
       if (until === from?.at) {
-        isProven = true;
-        tellProof(wasSame && hash === from.hash);
-        endWhole();
+        isVerified = true;
+        reportProof(wasSame && hash === from.hash);
+        markBackfilled();
       }
       return rows;
     },
-    whenWhole: () => whole,
+    whenWhole: () => backfilled,
     note(batch) {
       entries.push(...batch.actions);
       newest = { now: batch.now, hash: batch.hash };
     },
-    visitNow,
+    visitNow: sync,
     visitSometimes(nowMs) {
-      lastVisit ??= nowMs; // the cluster has just begun to live
-      if (nowMs - lastVisit < FOLLOW_EVERY) return;
-      lastVisit = nowMs;
-      void visitNow();
+      lastSyncMs ??= nowMs; // skip the first interval, while the page is starting
+      if (nowMs - lastSyncMs < SYNC_INTERVAL_MS) return;
+      lastSyncMs = nowMs;
+      void sync();
     },
     questions: {
-      checkpointAt: (time, calls = []) => ask(time, (control, at) => control.checkpointAt(at, calls)),
-      memberAt: (member, time) => ask(time, (control, at) => control.memberAt(member, at)),
-      storeAt: (member, time, prefix) => ask(time, (control, at) => control.storeAt(member, at, prefix)),
-      watchesAt: (time) => ask(time, (control, at) => control.watchesAt(at)),
-      leasesAt: (time) => ask(time, (control, at) => control.leasesAt(at)),
-      namesAt: (member, time, prefix) => ask(time, (control, at) => control.namesAt(member, at, prefix)),
+      checkpointAt: (time, calls = []) => query(time, (control, at) => control.checkpointAt(at, calls)),
+      memberAt: (member, time) => query(time, (control, at) => control.memberAt(member, at)),
+      storeAt: (member, time, prefix) => query(time, (control, at) => control.storeAt(member, at, prefix)),
+      watchesAt: (time) => query(time, (control, at) => control.watchesAt(at)),
+      leasesAt: (time) => query(time, (control, at) => control.leasesAt(at)),
+      namesAt: (member, time, prefix) => query(time, (control, at) => control.namesAt(member, at, prefix)),
       async linesAt(member, time, filter) {
-        // With more lines from each of them a run is another one: it is repeated from its start.
-        if (filter.level === 'debug') await whole;
-        return ask(time, (control, at) => control.linesAt(member, at, filter));
+        // Debug lines need a separate replay from the start of the run.
+        if (filter.level === 'debug') await backfilled;
+        return query(time, (control, at) => control.linesAt(member, at, filter));
       },
-      digestsAt: (time) => ask(time, (control, at) => control.digestsAt(at)),
+      digestsAt: (time) => query(time, (control, at) => control.digestsAt(at)),
       async meaningAt(time) {
-        await whole; // what clients were answered from the start on is a part of it
-        return ask(time, (control, at) => control.meaningAt(at));
+        await backfilled; // the digest covers all client responses since the start
+        return query(time, (control, at) => control.meaningAt(at));
       },
     },
     end() {

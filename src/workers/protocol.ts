@@ -1,4 +1,4 @@
-/** The whole conversation between page, bus, members and historian: structured-clone-safe data, in one place. */
+/** All messages between the main thread, the bus, the members and the historian. They must survive structured cloning. */
 import type { Packed } from '../base/index.ts';
 import type { Known } from '../console/index.ts';
 import type { DiskRecord } from '../engine/server/index.ts';
@@ -23,21 +23,21 @@ import type {
 import type { LineFilter, PastLeases, PastLines, PastStore, PastWatches } from '../view/index.ts';
 import type { Checkpoint } from './checkpoint.ts';
 
-/** What a worker is, given to it as its name. */
+/** A worker's role, passed as its name. */
 export type WorkerRole = 'bus' | 'historian' | `member:${number}`;
 
-/** The first message to every worker but a member's: its ends of the channels. */
+/** The first message to the bus and to the historian; it transfers their ports. */
 export interface Greeting {
-  /** comlink's end. */
+  /** The port for comlink RPC. */
   readonly control: MessagePort;
-  /** Rows, without comlink: buses only. */
+  /** The raw port for advances and batches; bus only. */
   readonly rows?: MessagePort;
 }
 
-/** The end of the first run's opening, of which the page was told beforehand. */
+/** Tells the bus to resume from the prebuilt state of the default run. */
 export const FIRST_TOLD = 'first told';
 
-/** Where a bus begins, if not at the start of its run. */
+/** The state that a bus resumes from, if it does not start at time 0. */
 export type Beginning = Checkpoint | typeof FIRST_TOLD;
 
 /** Page → bus, on the raw port: one at a time, each answered by one {@link Batch}. */
@@ -46,9 +46,9 @@ export interface AdvanceRequest {
   readonly stop: StopAt | undefined;
 }
 
-/** Bus → page: everything that became known. The columns are transferred. */
+/** Bus → page: everything that an advance released. The row columns are transferred, not copied. */
 export interface Batch {
-  /** Everything before it has happened. */
+  /** Every event before this time has happened. */
   readonly now: SimTime;
   readonly rows: RowBatch;
   readonly actions: readonly JournalEntry[];
@@ -64,14 +64,15 @@ export interface Batch {
 /** Page → bus, by comlink. */
 export interface BusControl {
   /**
-   * Before everything else. @returns what the members begin with
+   * Must be called first. If it rejects with `from`, it can be called again without.
    *
-   * @param from goes on from there; the journal then has what came later. Where it rejects, it can be started without
+   * @param from the state to resume from; `journal` then holds only the later entries
+   * @returns the members' initial store
    */
   start(scenario: Scenario, journal: readonly JournalEntry[], pacing: Pacing, from?: Beginning): Promise<FoundingStore>;
-  /** Does something as soon as the advance under way, if any, has ended. @returns where it stands in the journal */
+  /** Submits an action as soon as the current advance, if any, has ended. Returns its journal entry. */
   act(action: Action): Promise<JournalEntry>;
-  /** Of the calls up to this number, those that have not begun never do. */
+  /** Withdraws the calls up to this number that have not started yet. */
   withdrawCalls(upTo: number): Promise<void>;
   /** Each running member's digest, by ordinal - 1; '' for a stopped one. */
   digests(): Promise<readonly string[]>;
@@ -79,43 +80,49 @@ export interface BusControl {
 
 /** Page → historian, by comlink. */
 export interface HistorianControl {
-  /** @param from the past before it is repeated by {@link retrace} */
+  /** @param from the checkpoint to start from; {@link backfill} replays the part before it */
   start(scenario: Scenario, from?: Checkpoint): void;
   /**
-   * Repeats what the bus has done. @param entries of the journal, those after the ones given before
-   * @returns the digest of the trace up to `until`: the bus's own, or the run is not the run
+   * Replays the run up to `until`.
+   *
+   * @param entries the journal entries since the previous call
+   * @returns the trace digest up to `until`, which equals the bus's unless determinism is broken
    */
   follow(entries: readonly JournalEntry[], until: SimTime): string;
-  /** Repeats what was before the checkpoint that it began with, bit by bit. As {@link follow}, up to that checkpoint. */
+  /** Like {@link follow}, but replays the next slice of the part before the starting checkpoint. */
   retrace(entries: readonly JournalEntry[], until: SimTime): { readonly rows: RowBatch; readonly hash: string };
-  /** The whole run just before `time`. @param calls whose commands will go on */
+  /**
+   * The whole run just before `time`.
+   *
+   * @param calls the calls whose console commands will be resumed
+   */
   checkpointAt(time: SimTime, calls: readonly number[]): Checkpoint;
-  /** What a member was at any time that has been followed. */
+  /** A member's state at any time that has been replayed. */
   memberAt(member: number, time: SimTime): PastMember;
-  /** A member's store with its readable past, just before `time`: keys that begin with `prefix`. */
+  /** A member's keys that start with `prefix`, with their uncompacted versions, just before `time`. */
   storeAt(member: number, time: SimTime, prefix: string): PastStore;
   /** The watches of all members just before `time`, and those that had ended. */
   watchesAt(time: SimTime): PastWatches;
   /** The leases just before `time`. */
   leasesAt(time: SimTime): PastLeases;
-  /** What has a name at a member just before `time`; keys that begin with `prefix`. */
+  /** The keys that start with `prefix`, leases, members, users and roles that a member knows just before `time`. */
   namesAt(member: number, time: SimTime, prefix: string): PastNames;
-  /** The newest lines of a member's log just before `time`, those that pass. */
+  /** The latest lines of a member's server log that pass the filter, just before `time`. */
   linesAt(member: number, time: SimTime, filter: LineFilter): PastLines;
   /** Each member's digest just before `time`, by ordinal - 1; '' for a stopped one. */
   digestsAt(time: SimTime): readonly string[];
-  /** What the run means just before `time`: as `meaningOf` of `runs` says it. */
+  /** The run's state digest just before `time`, as `runs` defines it. */
   meaningAt(time: SimTime): string;
 }
 
-/** Names of what there was at a moment of the past, each kind in order; ids as etcdctl prints them. */
+/** The names that existed at a past moment, each list sorted; ids are formatted as etcdctl prints them. */
 export type PastNames = Omit<Known, 'endpoints' | 'peerUrls'>;
 
-/** A member's store at a moment of the past. */
+/** A member's store at a past moment. */
 export interface PastMember {
   readonly isUp: boolean;
   readonly revision: number;
-  /** In byte order of the key; texts are decoded for reading. */
+  /** In byte order of the key; keys and values are decoded as UTF-8. */
   readonly pairs: readonly {
     readonly key: string;
     readonly value: string;
@@ -125,12 +132,12 @@ export interface PastMember {
   readonly digest: string;
 }
 
-/** A host's config as it crosses to its worker: rules are functions and stay; a worker runs etcd's own. */
+/** A host's config without its rules, which are functions and cannot be cloned. A worker always uses etcd's rules. */
 export type SentHostConfig = Omit<HostConfig, 'member'> & {
   readonly member: Omit<HostConfig['member'], 'raftRules' | 'serverRules'>;
 };
 
-/** Bus → member; each is answered by one {@link MemberAnswer} with the same number. */
+/** Bus → member; each is answered by one {@link MemberResponse} with the same number. */
 export type MemberOrder =
   | {
       readonly type: 'boot';
@@ -140,9 +147,9 @@ export type MemberOrder =
       readonly at: SimTime;
     }
   | { readonly type: 'run'; readonly number: number; readonly until: SimTime; readonly deliveries: readonly Delivery[] }
-  /** Goes on from where a checkpoint has it. */
+  /** Resumes from the member's state in a checkpoint. */
   | { readonly type: 'goOn'; readonly number: number; readonly member: number; readonly from: Checkpoint }
-  /** Goes on from where its bus has it: packed, one part. */
+  /** Takes over a member that ran inline in the bus; `host` is packed as a single part. */
   | { readonly type: 'takeOver'; readonly number: number; readonly host: Packed }
   | { readonly type: 'digest'; readonly number: number };
 
@@ -150,12 +157,12 @@ export type MemberAnswer =
   | { readonly type: 'result'; readonly number: number; readonly result: HostResult }
   | { readonly type: 'digest'; readonly number: number; readonly digest: string }
   | { readonly type: 'ready'; readonly number: number }
-  /** The order made no sense: a bug of ours, shown with its member. */
+  /** The request was malformed. This is a bug, and is shown as that member's exception. */
   | { readonly type: 'refused'; readonly number: number; readonly reason: string };
 
-/** Bus → page, on the raw port, instead of a batch; and the last message of any worker to whoever started it. */
+/** Bus → page on the raw port, instead of a batch. Also the last message of any failed worker to its parent. */
 export interface WorkerFailure {
   readonly failure: string;
-  /** A part of the page could not be loaded. Otherwise it is a bug of ours. */
+  /** A code chunk could not be loaded. Otherwise the failure is a bug. */
   readonly isMissing: boolean;
 }

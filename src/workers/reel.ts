@@ -1,4 +1,4 @@
-/** What the bus has told of a run, and the picture of it at the playhead. */
+/** Buffers the trace received from the bus, and projects it to the frame at the playhead. */
 import {
   type Chronicle,
   chronicle,
@@ -23,43 +23,46 @@ export interface Reel {
   readonly history: Chronicle;
   readonly teller: Teller;
   playhead(): number;
-  /** Who looks at the newest goes on to it. @returns where the playhead was */
+  /** Appends a batch; a playhead at live follows it. Returns the previous playhead. */
   take(batch: Batch): number;
   movePlayhead(time: number): void;
-  /** Goes to a moment that is there, and says so. */
+  /** Moves the playhead, clamped to the recorded range, and publishes the change. */
   show(time: number): void;
-  /** Stops the clock. */
   stand(): void;
-  /** Time that has just come to a mark stands there. @param before where the playhead was */
+  /**
+   * Pauses if playback has just reached an annotation.
+   *
+   * @param before the previous playhead
+   */
   haltAtMark(before: number): void;
-  /** Whether the picture has to be drawn again, asked once. */
+  /** Whether the playhead has moved since the last call, so that the frame must be redrawn. */
   hasMoved(): boolean;
 }
 
-/** @param names of all who may ever be there, by ordinal - 1 */
-export function createReel(opening: Opening, names: readonly string[], clock: Clock): Reel {
-  const { members } = opening.scenario;
+/** @param names the names of all possible members, by ordinal - 1 */
+export function createReel(setup: Opening, names: readonly string[], clock: Clock): Reel {
+  const { members } = setup.scenario;
   const recording = createRecording(members);
   const projector = createProjector(recording, names);
   const history = createChronicle(members);
-  const teller = createTeller(
+  const publisher = createTeller(
     {
       phase: 'starting',
       failure: '',
       isPartMissing: false,
-      playing: opening.place?.isPlaying ?? true,
+      playing: setup.place?.isPlaying ?? true,
       atLive: true,
       pace: 'auto',
       factor: shownFactor(clock),
       waiting: [],
       thrown: [],
       proof: 'pending',
-      about: opening.about ?? { title: '', marks: [] },
+      about: setup.about ?? { title: '', marks: [] },
       revision: 0,
     },
     () => ({ frame: projector.frame, revision: projectorRevision(projector) }),
   );
-  const { state } = teller;
+  const { state } = publisher;
   let playhead = 0;
   let isStale = true;
 
@@ -69,34 +72,34 @@ export function createReel(opening: Opening, names: readonly string[], clock: Cl
     isStale = true;
   }
 
-  function stand(): void {
+  function pause(): void {
     restClock(clock);
-    teller.stand();
+    publisher.stand();
   }
 
   return {
     recording,
     projector,
     history,
-    teller,
+    teller: publisher,
     playhead: () => playhead,
     take(batch) {
       record(recording, batch, batch.now);
       chronicle(history, recording);
       const before = playhead;
-      // On the way to where a run opens nothing is shown: it would flicker past.
-      if (state().atLive && batch.now >= opening.openAt) movePlayhead(batch.now);
+      // Nothing is shown while fast-forwarding to `openAt`, because it would only flicker.
+      if (state().atLive && batch.now >= setup.openAt) movePlayhead(batch.now);
       return before;
     },
     movePlayhead,
     show(time) {
       movePlayhead(Math.max(state().missing?.until ?? 0, Math.min(recording.live, time)));
-      teller.tell({ atLive: playhead >= recording.live });
+      publisher.tell({ atLive: playhead >= recording.live });
     },
-    stand,
+    stand: pause,
     haltAtMark(before) {
       const { phase, playing, about } = state();
-      if (phase === 'ready' && playing && playhead > before && stopAfter(about.marks, playhead - 1) === playhead) stand();
+      if (phase === 'ready' && playing && playhead > before && stopAfter(about.marks, playhead - 1) === playhead) pause();
     },
     hasMoved() {
       const moved = isStale;

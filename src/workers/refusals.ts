@@ -1,21 +1,21 @@
 /**
- * What a worker does not do, and why. A scripting handle, or a page of another version, may send anything: what makes no sense is refused
- * before it gets into the journal, where it could be neither done nor taken back.
+ * Validates messages to workers. The scripting API or a page of another version can send anything, and an invalid action must be
+ * rejected before it enters the journal, where it could be neither executed nor removed. Each validator returns an error message,
+ * or undefined for valid input.
  */
 import { type Action, SECOND, type SimTime } from '../sim/index.ts';
 
-/** One advance goes no further than this; a run may take as many as it likes. */
-const LONGEST_ADVANCE: SimTime = 3_600 * SECOND;
+/** Limit on a single advance. The number of advances is unlimited. */
+const MAX_ADVANCE: SimTime = 3_600 * SECOND;
 
-/** Why nobody goes there; undefined = one goes. @param now everything before it has happened */
+/** Validates the end time of an advance that starts at `now`. */
 export function refuseTime(until: unknown, now: SimTime): string | undefined {
   if (!Number.isSafeInteger(until) || (until as number) < 0)
     return `a time is a whole number of microseconds from 0, not ${show(until)}`;
-  if ((until as number) > now + LONGEST_ADVANCE) return `an advance goes an hour at most, from ${now} not to ${show(until)}`;
+  if ((until as number) > now + MAX_ADVANCE) return `an advance goes an hour at most, from ${now} not to ${show(until)}`;
   return undefined;
 }
 
-/** Why a bus does not advance; undefined = it does. */
 export function refuseAdvance(message: unknown, now: SimTime): string | undefined {
   if (!isRecord(message)) return `an advance says how far, not ${show(message)}`;
   const { stop } = message;
@@ -25,25 +25,25 @@ export function refuseAdvance(message: unknown, now: SimTime): string | undefine
 }
 
 /**
- * Why an action is not done; undefined = it is. What a call asks for is its member's to judge.
+ * Validates an action's shape. The content of a call's request is left to the member that receives it.
  *
- * @param places of members that there are, or may yet be
+ * @param maxMembers the highest ordinal that a member can have
  */
-export function refuseAction(given: unknown, places: number): string | undefined {
+export function refuseAction(given: unknown, maxMembers: number): string | undefined {
   if (!isRecord(given)) return `an action is a record, not ${show(given)}`;
-  const isPlace = (value: unknown) => Number.isInteger(value) && (value as number) >= 1 && (value as number) <= places;
-  const { type } = given as { readonly type: Action['type'] }; // one of these, or it is refused below
+  const isOrdinal = (value: unknown) => Number.isInteger(value) && (value as number) >= 1 && (value as number) <= maxMembers;
+  const { type } = given as { readonly type: Action['type'] }; // any other value reaches the default case
   switch (type) {
     case 'crash':
     case 'restart':
     case 'pause':
     case 'resume':
-      return isPlace(given.member) ? undefined : `a member is a number from 1 to ${places}, not ${show(given.member)}`;
+      return isOrdinal(given.member) ? undefined : `a member is a number from 1 to ${maxMembers}, not ${show(given.member)}`;
     case 'electionTimeout': {
       const { members } = given;
-      return Array.isArray(members) && members.every(isPlace)
+      return Array.isArray(members) && members.every(isOrdinal)
         ? undefined
-        : `members are numbers from 1 to ${places}, not ${show(members)}`;
+        : `members are numbers from 1 to ${maxMembers}, not ${show(members)}`;
     }
     case 'cut':
     case 'heal':
@@ -53,14 +53,14 @@ export function refuseAction(given: unknown, places: number): string | undefined
         return `a latency is a number of microseconds from 1, not ${show(latency)}`;
       if (type !== 'slow' && typeof cause !== 'string') return `a ${type} has a cause, not ${show(cause)}`;
       const isLink = (link: unknown) =>
-        Array.isArray(link) && link.length === 2 && isPlace(link[0]) && isPlace(link[1]) && link[0] !== link[1];
+        Array.isArray(link) && link.length === 2 && isOrdinal(link[0]) && isOrdinal(link[1]) && link[0] !== link[1];
       return Array.isArray(links) && links.every(isLink) ? undefined : `links are pairs of two members, not ${show(links)}`;
     }
     case 'call': {
       const { client, call, endpoints, request, timeout } = given;
       if (!isCount(client) || !isCount(call)) return `a client and its call have numbers from 1, not ${show([client, call])}`;
-      if (!Array.isArray(endpoints) || !endpoints.every((endpoint) => endpoint === 0 || isPlace(endpoint)))
-        return `endpoints are numbers from 0 to ${places}, not ${show(endpoints)}`;
+      if (!Array.isArray(endpoints) || !endpoints.every((endpoint) => endpoint === 0 || isOrdinal(endpoint)))
+        return `endpoints are numbers from 0 to ${maxMembers}, not ${show(endpoints)}`;
       if (!isRecord(request) || typeof request.type !== 'string') return `a request has a type, not ${show(request)}`;
       for (const field of BYTES_FIELDS) {
         if (field in request && !isBytes(request[field])) return `a request's ${field} is bytes, not ${show(request[field])}`;
@@ -71,12 +71,12 @@ export function refuseAction(given: unknown, places: number): string | undefined
     case 'cancel':
       return isCount(given.call) ? undefined : `a call has a number from 1, not ${show(given.call)}`;
     default:
-      return refuseType(type);
+      return unknownType(type);
   }
 }
 
-/** A further kind of action that nobody judges does not compile. */
-function refuseType(type: never): string {
+/** Takes `never`, so that an action type without a case above fails to compile. */
+function unknownType(type: never): string {
   return `an action of a type that there is, not ${show(type)}`;
 }
 
@@ -88,18 +88,18 @@ function isCount(value: unknown): boolean {
   return Number.isSafeInteger(value) && (value as number) >= 1;
 }
 
-/** A value as text, however odd it is. */
+/** Formats any value for an error message, in at most 120 characters. */
 export function show(value: unknown): string {
   try {
     const text =
       typeof value === 'string' ? JSON.stringify(value) : typeof value === 'object' ? JSON.stringify(value) : String(value);
     return text.length > 120 ? `${text.slice(0, 119)}…` : text;
   } catch {
-    return `something of type ${typeof value}`; // a circle, or a bigint inside
+    return `something of type ${typeof value}`; // a circular reference or a nested bigint
   }
 }
 
-/** Fields that hold bytes in whatever request has them: a store and its size are made of their lengths. */
+/** Fields that hold byte strings in every request that has them. The store computes its size from their lengths. */
 const BYTES_FIELDS = ['key', 'value', 'rangeEnd'] as const;
 
 function isBytes(value: unknown): boolean {

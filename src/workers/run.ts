@@ -1,4 +1,4 @@
-/** A run as the page holds it: the clock, the trace that came in, and the hands on the cluster. What UI code sees of the simulation. */
+/** The `Run` interface, through which the UI and the scripting API control playback, act on the cluster and query its history. */
 import type { ConsoleTarget } from '../console/index.ts';
 import type { Action, JournalEntry, Scenario } from '../sim/index.ts';
 import type { Frame, LineFilter, PastLeases, PastLines, PastStore, PastWatches, Timeline } from '../view/index.ts';
@@ -6,18 +6,18 @@ import type { Checkpoint } from './checkpoint.ts';
 import type { About } from './opening.ts';
 import type { PastMember, PastNames } from './protocol.ts';
 
-/** 'auto' chooses by what goes on; a number fixes virtual seconds per real second (1/1000 … 10). */
+/** Playback speed: 'auto' adapts to the cluster's activity; a number is virtual seconds per real second (1/1000 … 10). */
 export type Pace = 'auto' | number;
 
-/** What changes in steps: React may render from it. */
+/** The run state that changes in discrete steps, suitable for rendering with React. */
 export interface RunState {
   readonly phase: 'starting' | 'ready' | 'failed';
-  /** Why it failed: a worker's message. '' otherwise. */
+  /** The worker's error message if the run failed; otherwise ''. */
   readonly failure: string;
-  /** It failed because a part of the page could not be loaded: to load the page anew helps. */
+  /** The run failed because a code chunk could not be loaded; reloading the page helps. */
   readonly isPartMissing: boolean;
   readonly playing: boolean;
-  /** The playhead stands at the newest instant. Actions are only possible then. */
+  /** The playhead is at the latest instant. Actions are only possible then. */
   readonly atLive: boolean;
   readonly pace: Pace;
   /** Virtual seconds per real second right now. */
@@ -26,11 +26,11 @@ export interface RunState {
   readonly waiting: readonly Action[];
   /** Members that threw: their message and stack. */
   readonly thrown: readonly { readonly member: number; readonly message: string; readonly stack: string }[];
-  /** Whether the historian, who repeats the run from seed and journal, came to the same trace. */
+  /** Whether the historian's replay from seed and journal produced the same trace. */
   readonly proof: 'pending' | 'same' | 'differs';
-  /** What is said about it: time stands still at its marks. */
+  /** Title and annotations. Playback pauses at each annotation. */
   readonly about: About;
-  /** The page has begun in the run's middle: nothing before `until` can be shown yet, and so many percent of it have come back. Left out: all can. */
+  /** Set while a run resumed from a checkpoint is being backfilled: nothing before `until` can be shown yet. */
   readonly missing?: { readonly until: number; readonly percent: number } | undefined;
   /** Counts discrete changes of the frame at the playhead (role, term, commit, links, calls, …): a cheap dependency. */
   readonly revision: number;
@@ -38,105 +38,108 @@ export interface RunState {
 
 export interface Run {
   readonly scenario: Scenario;
-  /** Calls up to this number were the page's own, for an example; 0 = there was none. */
+  /** Calls up to this number are the page's example puts; 0 = none. */
   readonly exampleCalls: number;
-  /** Virtual time at which it opens, µs: what was done before is played first. */
+  /** Virtual time at which the run opens, µs. Everything earlier is fast-forwarded. */
   readonly openAt: number;
-  /** It was kept, and goes on at its moment. */
+  /** Whether this is a saved run, reopened at its saved position. */
   readonly isKept: boolean;
   /** Current state; the same object until something in it changes. */
   state(): RunState;
-  /** Called after every change of {@link RunState}. Returns the way to stop it. */
+  /** Calls the listener after every change of {@link RunState}. Returns the unsubscribe function. */
   subscribe(listener: () => void): () => void;
   /** Virtual time shown, µs. Changes every frame while playing. */
   playhead(): number;
-  /** Newest virtual time there is, µs. */
+  /** The latest simulated virtual time, µs. */
   live(): number;
-  /** Counts what has happened: what a reload has to repeat. */
+  /** Number of trace rows so far, a measure of how much a reload has to replay. */
   rows(): number;
-  /** The picture at the playhead. Parts that did not change are the same objects. */
+  /** The frame at the playhead. Unchanged parts keep their object identity. */
   frame(): Frame;
-  /** The picture that listeners were told of last: what can be read is drawn from it, and stands still between two words. */
+  /** The frame last published to subscribers. Text is rendered from it, so that it is stable between two publishes. */
   told(): Frame;
-  /** Counts the moments at which what can be read changes: several times a second while time runs, in every frame while it stands. */
+  /** Counts publish ticks: several per second during playback, one per animation frame while paused. */
   beats(): number;
   /** The whole run up to live; the same object until it grows. */
   timeline(): Timeline;
 
-  /** One animation frame: moves the clock and asks for the next rows. True when anything on screen may have changed. */
+  /** Call once per animation frame: advances the clock and requests rows. True if anything on screen may have changed. */
   animate(nowMs: number): boolean;
 
-  /** Lets time pass between two frames, for somebody who waits. */
+  /** Advances the clock between two animation frames, for an external client that awaits a response. */
   passTime(nowMs: number): void;
   play(): void;
   pause(): void;
   /**
-   * Forward to the next decision, in a quiet cluster to the next heartbeat, or with 'row' to the next thing that happens at all. In the
-   * past: through what is known, and to where somebody did something.
+   * Steps to the next decision, or to the next heartbeat in an idle cluster; with 'row', to the next trace row. In the past it
+   * steps through the recorded trace and also stops at user actions.
    */
   step(unit: 'decision' | 'row'): void;
-  /** Back to the decision before, or to where a write or another act begins. */
+  /** Steps back to the previous decision, or to the start of a write or another action. */
   stepBack(): void;
   /** Shows any moment between 0 and live; pauses. */
   seek(time: number): void;
   backToLive(): void;
   setPace(pace: Pace): void;
-  /** Says something else about it. The run stays the same. */
+  /** Sets the title and annotations, without affecting the simulation. */
   describe(about: About): void;
 
-  /** Does something to the cluster, now. False while the playhead is in the past (nothing happens then). */
+  /** Performs an action at live. Returns false, and does nothing, while the playhead is in the past. */
   act(action: Action): boolean;
-  /** Takes back what waits for play, as if it had never been done. False where one of them has happened: then nothing is taken back. */
+  /** Removes actions that are waiting for playback. Returns false, and removes none, if any of them has already been sent. */
   takeBack(actions: readonly Action[]): boolean;
-  /** Console sessions ask the cluster through this. One for each session. */
+  /** The target through which a console session sends its requests; one per client. */
   target(client: number): ConsoleTarget;
   /**
-   * Begins a command again that was under way when the run was kept. @param calls that it had made @param begin makes it ask
-   * @returns false where it has not asked for all of them: it cannot go on
+   * Resumes a console command that was running when the run was saved.
+   *
+   * @param calls the calls that the command had made
+   * @param begin restarts the command
+   * @returns false if the command did not repeat all of those calls, and so cannot continue
    */
   resume(client: number, calls: readonly number[], begin: () => void): boolean;
-  /** Resolves when what was asked so far has been answered and nothing is outstanding: for tests. */
+  /** Resolves when no request to the bus is outstanding; for tests. */
   whenIdle(): Promise<void>;
-  /** Paused: runs up to `time` and stops there: for tests and scripted scenes. */
+  /** Pauses, then advances to `time`; for tests and scripted scenes. */
   advanceTo(time: number): Promise<void>;
   /** Each running member's digest of its whole state at live, by ordinal - 1 ('' for a stopped one). */
   digests(): Promise<readonly string[]>;
-  /** What a member was just before `time`, a dead one too: asked of the historian. */
+  /** A member's state just before `time`, even if it is down. The historian answers this and the queries below. */
   memberAt(member: number, time: number): Promise<PastMember>;
-  /** A member's store with what can still be read of its past, just before `time`: keys that begin with `prefix`. */
+  /** A member's keys that start with `prefix`, with their uncompacted versions, just before `time`. */
   storeAt(member: number, time: number, prefix: string): Promise<PastStore>;
   /** The watches that all members hold just before `time`, and those that had ended. */
   watchesAt(time: number): Promise<PastWatches>;
-  /** The leases just before `time`, by the clock of the member that leads. */
+  /** The leases just before `time`, by the leader's clock. */
   leasesAt(time: number): Promise<PastLeases>;
-  /** What has a name at a member just before `time`; keys that begin with `prefix`. */
+  /** The keys that start with `prefix`, leases, members, users and roles that a member knows just before `time`. */
   namesAt(member: number, time: number, prefix: string): Promise<PastNames>;
-  /** The newest lines of a member's own log just before `time`: of the process that ran then. */
+  /** The latest lines of a member's server log just before `time`, from the process that was running then. */
   linesAt(member: number, time: number, filter: LineFilter): Promise<PastLines>;
   /**
-   * The whole run as it was just before `time`: another one begins with it where its opening says so (`Opening.from`).
+   * The whole run just before `time`. Another run can resume from it (`RunSetup.from`).
    *
-   * @param calls whose commands will go on there
+   * @param calls the calls whose console commands will be resumed
    */
   checkpointAt(time: number, calls?: readonly number[]): Promise<Checkpoint>;
-  /** Each running member's digest just before `time`, as the historian has it. */
+  /** Each running member's digest just before `time`, according to the historian. */
   digestsAt(time: number): Promise<readonly string[]>;
-  /** What the run means just before `time`, for comparison with what it meant to another release. */
+  /** The run's state digest just before `time`, for comparing a run across releases. */
   meaningAt(time: number): Promise<string>;
-  /** Everything that people did up to live, in order: with the scenario it repeats the run anywhere. */
+  /** All actions executed up to live, in order. With the scenario, they reproduce the run on any machine. */
   journal(): readonly JournalEntry[];
-  /** What was done and has not happened yet, in order. */
+  /** Actions that were accepted but have not been executed yet, in order. */
   undone(): readonly Action[];
-  /** What the page itself will still do, for an example. */
+  /** The example puts that the page has yet to perform. */
   planned(): readonly JournalEntry[];
-  /** Whether somebody has done anything: the page's example ends there. */
+  /** Whether the user has acted, which cancels the remaining example puts. */
   hasActed(): boolean;
   /** Digest of the whole trace up to live: equal for every driver of the same scenario and journal. */
   traceHash(): string;
-  /** Lets the historian repeat everything up to live, and compare; the outcome is in {@link RunState.proof}. */
+  /** Has the historian replay up to live and compares the digests; the result is in {@link RunState.proof}. */
   prove(): Promise<void>;
-  /** Another run that opens as this one did. */
+  /** Opens a new run from the same setup. */
   again(): Run;
-  /** Ends all workers. */
+  /** Terminates all workers. */
   dispose(): void;
 }

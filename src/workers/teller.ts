@@ -1,46 +1,46 @@
-/** What the page is told of a run, and when. */
+/** Publishes run state to subscribers, throttled to 10 Hz during playback. */
 import type { Frame } from '../view/index.ts';
 import type { RunState } from './run.ts';
 
 /**
- * While time runs, what can be read changes in beats, ms; what moves is drawn in every frame. To lay the page out anew costs the same for one
- * word as for twenty, and nobody reads faster.
+ * Interval between publish ticks during playback, ms. Animation still runs every frame. A layout costs the same for one changed
+ * word as for twenty, and text cannot be read faster.
  */
-const BEAT = 100;
-/** A page that takes long over a beat has a longer one: at least so many times what it took. On a slow machine the rest stays smooth. */
-const REST = 4;
-const LONGEST_BEAT = 600;
+const MIN_INTERVAL_MS = 100;
+/** The interval is at least this multiple of the last tick's render time, which keeps animation smooth on a slow machine. */
+const RENDER_TIME_MULTIPLE = 4;
+const MAX_INTERVAL_MS = 600;
 
 export interface Teller {
   /** The same object until something in it changes. */
   state(): RunState;
-  /** The picture that listeners were told of last. */
+  /** The frame last published to subscribers. */
   told(): Frame;
   subscribe(listener: () => void): () => void;
-  /** Says at once what changed, and nothing of the picture. */
+  /** Publishes state changes immediately, without the frame. */
   update(changes: Partial<RunState>): void;
-  /** Says what changed; of the picture at the next beat, or at once where time stands. */
+  /** Publishes state changes immediately, and the frame at the next tick (immediately while paused). */
   tell(changes?: Partial<RunState>): void;
-  /** Time stands: says how things are at that moment. */
+  /** Sets `playing` to false and publishes the current frame. */
   stand(): void;
-  /** Somebody waits to see what came of a deed: the next frame has a beat. */
+  /** Forces a tick in the next animation frame, because the user is waiting for the result of an action. */
   hurry(): void;
-  /** A new frame of the browser's has begun. */
+  /** Call at the start of every animation frame. */
   frame(nowMs: number): void;
-  /** Counts the beats. */
+  /** Number of ticks so far. */
   beats(): number;
 }
 
-/** @param picture of the playhead, and the count of its discrete changes */
-export function createTeller(first: RunState, picture: () => { readonly frame: Frame; readonly revision: number }): Teller {
+/** @param current returns the frame at the playhead and its revision */
+export function createTeller(initial: RunState, current: () => { readonly frame: Frame; readonly revision: number }): Teller {
   const listeners = new Set<() => void>();
-  let state = first;
-  let told = picture().frame;
-  /** Browser time of the newest beat, how many there were, and how long the next one waits. */
-  let beatAt = Number.NEGATIVE_INFINITY;
-  let beats = 0;
-  let wait = 0;
-  let isFirstSince = false;
+  let state = initial;
+  let published = current().frame;
+  /** Browser timestamp of the latest tick, the number of ticks, and the interval until the next one. */
+  let lastTickMs = Number.NEGATIVE_INFINITY;
+  let ticks = 0;
+  let intervalMs = 0;
+  let isFirstFrameAfterTick = false;
 
   function update(changes: Partial<RunState>): void {
     const keys = Object.keys(changes) as (keyof RunState)[];
@@ -49,37 +49,38 @@ export function createTeller(first: RunState, picture: () => { readonly frame: F
     for (const listener of listeners) listener();
   }
 
-  function tellNow(changes: Partial<RunState>): void {
-    const { frame, revision } = picture();
-    told = frame;
+  function publishNow(changes: Partial<RunState>): void {
+    const { frame, revision } = current();
+    published = frame;
     update({ ...changes, revision });
   }
 
   return {
     state: () => state,
-    told: () => told,
+    told: () => published,
     subscribe(listener) {
       listeners.add(listener);
       return () => void listeners.delete(listener);
     },
     update,
-    // What a page opens with stands at once.
-    tell: (changes = {}) => (state.playing && state.phase === 'ready' ? update(changes) : tellNow(changes)),
-    stand: () => tellNow({ playing: false }),
+    // While the run is opening, the frame is published without throttling.
+    tell: (changes = {}) => (state.playing && state.phase === 'ready' ? update(changes) : publishNow(changes)),
+    stand: () => publishNow({ playing: false }),
     hurry() {
-      beatAt = Number.NEGATIVE_INFINITY;
-      isFirstSince = false;
+      lastTickMs = Number.NEGATIVE_INFINITY;
+      isFirstFrameAfterTick = false;
     },
     frame(nowMs) {
-      // The first frame after a beat begins when the page is done with it.
-      if (isFirstSince) wait = Math.max(BEAT, Math.min(LONGEST_BEAT, REST * (nowMs - beatAt)));
-      isFirstSince = false;
-      if (state.playing && nowMs - beatAt < wait) return;
-      beatAt = nowMs;
-      beats++;
-      isFirstSince = true;
-      if (picture().revision !== state.revision) tellNow({});
+      // The first animation frame after a tick starts when the page has finished rendering that tick.
+      if (isFirstFrameAfterTick)
+        intervalMs = Math.max(MIN_INTERVAL_MS, Math.min(MAX_INTERVAL_MS, RENDER_TIME_MULTIPLE * (nowMs - lastTickMs)));
+      isFirstFrameAfterTick = false;
+      if (state.playing && nowMs - lastTickMs < intervalMs) return;
+      lastTickMs = nowMs;
+      ticks++;
+      isFirstFrameAfterTick = true;
+      if (current().revision !== state.revision) publishNow({});
     },
-    beats: () => beats,
+    beats: () => ticks,
   };
 }

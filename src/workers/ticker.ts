@@ -1,2 +1,4 @@
-/** A hidden page has no animation frames, and timers once a second or less: a worker's go on. */
+/**
+ * A worker that ticks every 4 ms. A hidden tab gets no animation frames and at most one timer a second; workers are not throttled.
+ */
 setInterval(() => postMessage(0), 4);

@@ -1,8 +1,8 @@
 /**
- * A site may demand `require-trusted-types-for 'script'`: then a worker starts only from an address that a policy has passed. The page
- * hands nothing but its workers' addresses to the browser as script, so the default policy passes those of its own site.
+ * Installs a default Trusted Types policy. Under `require-trusted-types-for 'script'`, a worker starts only from a URL that a
+ * policy has approved. Worker URLs are the page's only script URLs, so the policy approves all same-origin ones.
  */
-interface TrustingScope {
+interface TrustedTypesScope {
   readonly location: { readonly href: string; readonly origin: string };
   readonly trustedTypes?: {
     readonly defaultPolicy: unknown;
@@ -14,11 +14,12 @@ interface TrustingScope {
 }
 
 export function trustOwnWorkers(): void {
-  const { location, trustedTypes } = globalThis as unknown as TrustingScope; // of a page or a worker; the DOM library lacks it
+  // A window or a worker; the DOM library lacks `trustedTypes`.
+  const { location, trustedTypes } = globalThis as unknown as TrustedTypesScope;
   if (trustedTypes === undefined || trustedTypes.defaultPolicy !== null) return;
   trustedTypes.createPolicy('default', {
     createScriptURL: (address) => (new URL(address, location.href).origin === location.origin ? address : undefined),
-    // A library of the shell's tries as it loads whether the browser can parse: nothing.
+    // A dependency of the shell parses an empty string on load, as a feature test.
     createHTML: (text) => (text === '' ? text : undefined),
   });
 }

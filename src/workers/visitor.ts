@@ -1,4 +1,7 @@
-/** A client of the run for somebody outside, who cannot see that time stands: where nobody can act, what is asked waits. */
+/**
+ * The console target for one external connection. It queues requests while the run accepts no actions, which the client cannot see,
+ * and translates between local ports and simulated addresses.
+ */
 import type { ConsoleTarget, TargetHandle } from '../console/index.ts';
 import { addressOf, MAX_MEMBERS, type Scenario } from '../sim/index.ts';
 
@@ -6,15 +9,17 @@ type Outcome = Parameters<Parameters<ConsoleTarget['request']>[1]>[0];
 
 export interface Visitor {
   readonly target: ConsoleTarget;
-  /** Requests without an answer. A watch asks for none. */
+  /** Number of requests without a response. Watch streams do not count. */
   asked(): number;
-  /** Asks what has waited. */
+  /** Sends the queued requests if the run accepts actions. */
   goOn(): void;
 }
 
 /**
- * @param client of the run @param ports at which its members are reached, by ordinal - 1
- * @param isOpen whether somebody may act now @param changed hears when something was asked or answered
+ * @param client the simulated client
+ * @param ports the members' local ports, by ordinal - 1
+ * @param isOpen whether the run accepts actions now
+ * @param changed called when a request starts or ends
  */
 export function openVisitor(
   client: ConsoleTarget,
@@ -23,23 +28,23 @@ export function openVisitor(
   isOpen: () => boolean,
   changed: () => void,
 ): Visitor {
-  const names = createNames(scenario, ports);
-  const asked = new Set<object>();
-  const waiting = new Set<() => void>();
+  const addresses = createAddressMap(scenario, ports);
+  const pending = new Set<object>();
+  const queued = new Set<() => void>();
 
   function whenOpen(begin: () => TargetHandle): TargetHandle {
     if (isOpen()) return begin();
     let handle: TargetHandle | undefined;
-    const go = () => {
+    const start = () => {
       handle = begin();
     };
-    waiting.add(go);
+    queued.add(start);
     return {
       get id() {
         return handle?.id;
       },
       cancel() {
-        waiting.delete(go);
+        queued.delete(start);
         handle?.cancel();
       },
     };
@@ -49,18 +54,18 @@ export function openVisitor(
     target: {
       now: client.now,
       request(call, onReply, onFailed) {
-        const question = {};
+        const token = {};
         const settle = () => {
-          asked.delete(question);
+          pending.delete(token);
           changed();
         };
-        asked.add(question);
+        pending.add(token);
         const handle = whenOpen(() =>
           client.request(
-            { ...call, endpoints: call.endpoints.map(names.inside) },
+            { ...call, endpoints: call.endpoints.map(addresses.inside) },
             (outcome) => {
               settle();
-              onReply(names.outside(outcome));
+              onReply(addresses.outside(outcome));
             },
             onFailed,
           ),
@@ -77,18 +82,18 @@ export function openVisitor(
         };
       },
       openStream: (stream, onEvent, onFailed) =>
-        whenOpen(() => client.openStream({ ...stream, endpoints: stream.endpoints.map(names.inside) }, onEvent, onFailed)),
+        whenOpen(() => client.openStream({ ...stream, endpoints: stream.endpoints.map(addresses.inside) }, onEvent, onFailed)),
       sleep: client.sleep,
     },
-    asked: () => asked.size,
+    asked: () => pending.size,
     goOn() {
-      for (const go of [...waiting]) if (isOpen() && waiting.delete(go)) go();
+      for (const start of [...queued]) if (isOpen() && queued.delete(start)) start();
     },
   };
 }
 
-/** The members have names in the run, and ports of this machine outside. */
-function createNames(scenario: Scenario, ports: readonly number[]) {
+/** Maps between the members' simulated addresses and their ports on this machine. */
+function createAddressMap(scenario: Scenario, ports: readonly number[]) {
   const byPort = new Map<string, string>();
   const byUrl = new Map<string, string>();
   for (let ordinal = 1; ordinal <= MAX_MEMBERS; ordinal++) {
@@ -97,19 +102,19 @@ function createNames(scenario: Scenario, ports: readonly number[]) {
     byPort.set(outside, `${name}:2379`);
     for (const url of clientUrls) byUrl.set(url, `http://${outside}`);
   }
-  const seen = <T extends { readonly clientUrls: readonly string[] }>(member: T): T => ({
+  const withLocalUrls = <T extends { readonly clientUrls: readonly string[] }>(member: T): T => ({
     ...member,
     clientUrls: member.clientUrls.map((url) => byUrl.get(url) ?? url),
   });
   return {
     inside: (endpoint: string) => byPort.get(endpoint) ?? endpoint,
-    /** As somebody outside reaches them. */
+    /** Rewrites the client URLs in a member list to the local ports. */
     outside(outcome: Outcome): Outcome {
       if (!outcome.ok || !('members' in outcome.response)) return outcome;
       const { response } = outcome;
-      const members = response.members.map(seen);
+      const members = response.members.map(withLocalUrls);
       return 'member' in response
-        ? { ok: true, response: { ...response, members, member: seen(response.member) } }
+        ? { ok: true, response: { ...response, members, member: withLocalUrls(response.member) } }
         : { ok: true, response: { ...response, members } };
     },
   };
