@@ -1,6 +1,6 @@
 /**
- * Whoever asks the simulated cluster from outside, in the page or inline: requests become actions, what clients learn becomes answers, at
- * the exact instant. By its shape alone a {@link Caller} is what a console runs its programs against.
+ * Callback API through which consoles use the simulated cluster, in the page or inline. Requests become journal actions, and client
+ * notifications become callbacks at their exact virtual time. A {@link Caller} structurally matches the console's `ConsoleTarget`.
  */
 import type { Bytes } from '../base/index.ts';
 import type {
@@ -18,8 +18,8 @@ import type { Action } from './run/command.ts';
 import type { SimTime } from './run/scenario.ts';
 import type { FailedAttempt } from './world/client/state.ts';
 
-/** Who is asked, and by whom; as of the action `call`. */
-interface Asking {
+/** Endpoints and credentials, as in the `call` action. */
+interface CallOptions {
   /** Addresses, in the order in which they are tried. */
   readonly endpoints: readonly string[];
   readonly token: Bytes | undefined;
@@ -30,33 +30,33 @@ interface Asking {
 /** An attempt that failed, with the address that the client is, or was, connected to. */
 interface FailedAt {
   readonly attempt: number;
-  /** undefined: it never was connected. */
+  /** undefined if it never connected. */
   readonly peer: string | undefined;
   readonly error: ApiError;
   readonly of: FailedAttempt['of'] | undefined;
 }
 
-/** What is told of a call that did not fail on its way. */
-type Heard = Exclude<ClientNews, { type: 'failed' }>;
+/** A client notification other than a failed attempt. */
+type Delivered = Exclude<ClientNews, { type: 'failed' }>;
 
-type StreamNews =
+type StreamEvent =
   | { readonly type: 'message'; readonly response: StreamResponse }
   | { readonly type: 'end'; readonly error: ApiError | undefined };
 
 interface Handle {
-  /** The call's number in the run; undefined where nothing was asked. */
+  /** The call's number in the run; undefined if no call was made. */
   readonly id: number | undefined;
-  /** No callback comes any more. */
+  /** Stops all further callbacks. */
   cancel(): void;
 }
 
 /** One client of the cluster. */
 export interface Caller {
-  /** Virtual time, µs: while news are handed out, the instant at which they came. */
+  /** Virtual time, µs. Inside a callback, the time of the notification that triggered it. */
   now(): SimTime;
-  /** @param call its timeout: µs, undefined = none */
+  /** @param call its `timeout` is in µs; undefined = none */
   request(
-    call: Asking & {
+    call: CallOptions & {
       readonly request: UnaryRequest;
       readonly timeout: SimTime | undefined;
       readonly requireLeader?: boolean | undefined;
@@ -65,80 +65,85 @@ export interface Caller {
     onFailed?: (failed: FailedAt) => void,
   ): Handle;
   openStream(
-    stream: Asking & { readonly request: StreamRequest; readonly requireLeader: boolean },
-    onEvent: (event: StreamNews) => void,
+    stream: CallOptions & { readonly request: StreamRequest; readonly requireLeader: boolean },
+    onEvent: (event: StreamEvent) => void,
     onFailed?: (failed: FailedAt) => void,
   ): Handle;
   sleep(duration: SimTime, onDone: () => void): Handle;
 }
 
-/** The run that they ask. */
-interface Needs {
-  /** Newest virtual time. */
+/** The run that the callers act on. */
+interface Dependencies {
+  /** The latest simulated virtual time. */
   live(): SimTime;
-  /** False: nothing can be done now. */
+  /** Returns false if the run accepts no actions now. */
   act(action: Action): boolean;
-  /** The ordinal of the member that listens at an address; 0 = nobody does. */
+  /** The ordinal of the member that listens at an address; 0 = none. */
   ordinalOf(endpoint: string): number;
-  /** The first call number that is free. */
+  /** The first unused call number. */
   readonly firstCall: number;
-  /** Calls whose programs will be begun again: what comes of them is kept until then. Left out: none. */
+  /** Calls whose commands will be resumed; their notifications are buffered until then. */
   readonly resumed?: readonly number[] | undefined;
-  /** Somebody told the cluster of a new member. */
+  /** Called when a response names a newly added member. */
   memberAdded?(member: MemberInfo): void;
 }
 
 export interface Callers {
   /** The same object for the same client. */
   of(client: number): Caller;
-  /** Whether anybody waits for news. */
+  /** Whether any call is open. */
   isWaiting(): boolean;
-  /** The first instant behind `after` at which somebody wants to be woken; Infinity: nobody sleeps. */
+  /** The earliest time later than `after` at which a `sleep` ends; Infinity if there is none. */
   nextWake(after: SimTime): SimTime;
-  /** Hands news to whoever asked, then wakes those whose time has come. */
+  /** Delivers notifications to their calls' callbacks, then ends the sleeps that are due. */
   take(news: readonly ClientNews[], now: SimTime): void;
   /**
-   * Begins a program again that was under way when its run was kept. What it asks first are the calls that it had made, in their order: they are
-   * not made anew, and it hears all that came of them, each at its own instant.
+   * Resumes a command that was running when its run was saved. Its first requests are matched, in order, to the calls that it had
+   * already made. These are not sent again; their notifications are replayed, each at its original time.
    *
-   * @param since when it began @param begin makes it ask, before it returns
-   * @returns whether it has asked for all of them; those that it has not are cancelled
+   * @param since when the command started
+   * @param begin restarts the command, which must issue its requests synchronously
+   * @returns whether the command repeated all of the calls; the others are cancelled
    */
   resume(client: number, calls: readonly number[], since: SimTime, begin: () => void): boolean;
 }
 
-/** One of these serves all clients of a run. */
-export function createCallers({ live, act, ordinalOf, firstCall, resumed = [], memberAdded }: Needs): Callers {
+/** One instance serves all clients of a run. */
+export function createCallers({ live, act, ordinalOf, firstCall, resumed = [], memberAdded }: Dependencies): Callers {
   const open = new Map<number, (news: ClientNews) => void>();
   const sleepers = new Set<{ readonly at: SimTime; readonly wake: () => void }>();
-  const made = new Map<number, Caller>();
+  const callers = new Map<number, Caller>();
   let nextCall = firstCall;
-  /** While something is handed out: the instant at which it happened. */
+  /** During a callback, the time of its notification. */
   let instant: SimTime | undefined;
   const now = () => instant ?? live();
-  /** Calls that nobody has asked for again, and what came of them so far. */
+  /** Calls of commands that have not been resumed yet, and their buffered notifications. */
   const unclaimed = new Set(resumed);
-  let missed: ClientNews[] = [];
-  /** While a program is begun again: the calls that it had made and has not asked for yet. */
-  let again: { readonly client: number; readonly calls: number[] } | undefined;
+  let buffered: ClientNews[] = [];
+  /** During `resume`, the earlier calls that the command has not repeated yet. */
+  let resuming: { readonly client: number; readonly calls: number[] } | undefined;
 
-  /** Asks. @param onNews hears no more once the call has ended @returns undefined where nothing can be asked now */
+  /**
+   * Starts a call. Returns undefined if the run accepts no actions now.
+   *
+   * @param onNotification is not called after the call has ended
+   */
   function begin(
     client: number,
-    { endpoints, token, login, once }: Asking,
-    what: { readonly request: ApiRequest; readonly timeout: SimTime | undefined; readonly requireLeader: boolean },
-    onNews: (news: Heard) => void,
+    { endpoints, token, login, once }: CallOptions,
+    spec: { readonly request: ApiRequest; readonly timeout: SimTime | undefined; readonly requireLeader: boolean },
+    onNotification: (news: Delivered) => void,
     onFailed: ((failed: FailedAt) => void) | undefined,
   ): Handle | undefined {
-    const known = again?.client === client ? again.calls.shift() : undefined;
+    const known = resuming?.client === client ? resuming.calls.shift() : undefined;
     const call = known ?? nextCall++;
-    const text = callText(what.request);
+    const text = callText(spec.request);
     const ordinals = endpoints.map(ordinalOf);
-    const isMade =
-      known !== undefined || act({ type: 'call', client, call, text, endpoints: ordinals, ...what, token, login, once });
-    if (!isMade) return undefined;
+    const isStarted =
+      known !== undefined || act({ type: 'call', client, call, text, endpoints: ordinals, ...spec, token, login, once });
+    if (!isStarted) return undefined;
     open.set(call, (news) => {
-      if (news.type !== 'failed') return onNews(news);
+      if (news.type !== 'failed') return onNotification(news);
       const { attempt, peer, error, of } = news;
       onFailed?.({ attempt, peer: peer > 0 ? endpoints[ordinals.indexOf(peer)] : undefined, error, of });
     });
@@ -153,10 +158,10 @@ export function createCallers({ live, act, ordinalOf, firstCall, resumed = [], m
   function callerOf(client: number): Caller {
     return {
       now,
-      request(asking, onReply, onFailed) {
-        const { request, timeout, requireLeader = false } = asking;
-        const what = { request, timeout, requireLeader };
-        const onNews = (news: Heard) => {
+      request(options, onReply, onFailed) {
+        const { request, timeout, requireLeader = false } = options;
+        const spec = { request, timeout, requireLeader };
+        const onNotification = (news: Delivered) => {
           if (news.type !== 'end') return;
           const { outcome } = news;
           if (outcome.type === 'ok') {
@@ -165,19 +170,19 @@ export function createCallers({ live, act, ordinalOf, firstCall, resumed = [], m
           } else if (outcome.type === 'error') onReply({ ok: false, error: outcome.error });
           else onReply({ ok: false, error: { code: outcome.type === 'timeout' ? 'deadlineExceeded' : 'canceled' } });
         };
-        const handle = begin(client, asking, what, onNews, onFailed);
+        const handle = begin(client, options, spec, onNotification, onFailed);
         if (handle === undefined) onReply({ ok: false, error: { code: 'canceled' } });
-        return handle ?? NOTHING;
+        return handle ?? NULL_HANDLE;
       },
-      openStream(asking, onEvent, onFailed) {
-        const what = { request: asking.request, timeout: undefined, requireLeader: asking.requireLeader };
-        const onNews = (news: Heard) => {
+      openStream(options, onEvent, onFailed) {
+        const spec = { request: options.request, timeout: undefined, requireLeader: options.requireLeader };
+        const onNotification = (news: Delivered) => {
           if (news.type === 'message') onEvent({ type: 'message', response: news.response });
           else onEvent({ type: 'end', error: news.outcome.type === 'error' ? news.outcome.error : undefined });
         };
-        const handle = begin(client, asking, what, onNews, onFailed);
+        const handle = begin(client, options, spec, onNotification, onFailed);
         if (handle === undefined) onEvent({ type: 'end', error: { code: 'canceled' } });
-        return handle ?? NOTHING;
+        return handle ?? NULL_HANDLE;
       },
       sleep(duration, onDone) {
         const sleeper = { at: now() + duration, wake: onDone };
@@ -189,8 +194,8 @@ export function createCallers({ live, act, ordinalOf, firstCall, resumed = [], m
 
   return {
     of(client) {
-      const caller = made.get(client) ?? callerOf(client);
-      made.set(client, caller);
+      const caller = callers.get(client) ?? callerOf(client);
+      callers.set(client, caller);
       return caller;
     },
     isWaiting: () => open.size > 0,
@@ -200,44 +205,44 @@ export function createCallers({ live, act, ordinalOf, firstCall, resumed = [], m
       return next;
     },
     take(news, until) {
-      for (const item of news) hand(item);
+      for (const item of news) deliver(item);
       wake(until);
       instant = undefined;
     },
     resume(client, calls, since, begin) {
-      again = { client, calls: [...calls] };
+      resuming = { client, calls: [...calls] };
       instant = since;
       begin();
-      const mine = new Set(calls);
-      const came = missed.filter(({ call }) => mine.has(call));
-      missed = missed.filter(({ call }) => !mine.has(call));
+      const own = new Set(calls);
+      const replayed = buffered.filter(({ call }) => own.has(call));
+      buffered = buffered.filter(({ call }) => !own.has(call));
       for (const call of calls) unclaimed.delete(call);
-      for (const item of came) {
+      for (const item of replayed) {
         wake(item.time - 1);
-        hand(item);
+        deliver(item);
       }
       wake(live());
       instant = undefined;
-      const left = again.calls;
-      again = undefined;
-      const ended = new Set(came.filter(({ type }) => type === 'end').map(({ call }) => call));
+      const left = resuming.calls;
+      resuming = undefined;
+      const ended = new Set(replayed.filter(({ type }) => type === 'end').map(({ call }) => call));
       for (const call of left) if (!ended.has(call)) act({ type: 'cancel', call });
       return left.length === 0;
     },
   };
 
-  function hand(item: ClientNews): void {
+  function deliver(item: ClientNews): void {
     if (unclaimed.has(item.call)) {
-      missed.push(item);
+      buffered.push(item);
       return;
     }
     instant = item.time;
-    const onNews = open.get(item.call);
+    const onNotification = open.get(item.call);
     if (item.type === 'end') open.delete(item.call);
-    onNews?.(item);
+    onNotification?.(item);
   }
 
-  /** Wakes those whose time has come, the earliest first. */
+  /** Ends the sleeps that are due, earliest first. */
   function wake(until: SimTime): void {
     for (const sleeper of [...sleepers].sort((a, b) => a.at - b.at)) {
       if (sleeper.at > until || !sleepers.delete(sleeper)) continue;
@@ -247,4 +252,4 @@ export function createCallers({ live, act, ordinalOf, firstCall, resumed = [], m
   }
 }
 
-const NOTHING: Handle = { id: undefined, cancel: () => {} };
+const NULL_HANDLE: Handle = { id: undefined, cancel: () => {} };

@@ -1,7 +1,7 @@
 /**
- * The past: the same run, repeated inline from (scenario, seed, journal), with a copy of the whole cluster every few virtual
- * seconds on shared structure. What any member was at any time, dead ones included, is asked of it; its trace's digest
- * beside the live one's proves that the run is the run.
+ * Replays a run inline from (scenario, seed, journal) and answers queries about any member at any past time, including members that
+ * are down. It clones the cluster every 10 virtual seconds, with structural sharing, and replays from the nearest clone. Comparing
+ * its trace digest with the live run's verifies determinism.
  */
 import { assert, type Bytes, byText, type Id64 } from '../base/index.ts';
 import {
@@ -26,23 +26,23 @@ import { traceDigest } from './run/trace.ts';
 import { watchesOf } from './world/client/state.ts';
 
 /** Virtual time between two checkpoints. */
-const CHECKPOINT_EVERY = 10 * SECOND;
+const CHECKPOINT_INTERVAL = 10 * SECOND;
 
 export interface History {
   readonly run: InlineRun;
-  /** Copies, by time, ascending; the first is of the start. */
+  /** Clones of the run in ascending time; the first is of the history's start. */
   readonly checkpoints: InlineRun[];
-  /** Everybody who ever watched, by call. */
+  /** Every watch request so far, by call number. */
   readonly watchCalls: Map<number, WatchCall>;
-  /** Watches that are over, in the order in which their clients heard it. */
+  /** Ended watches, in the order in which their clients were notified. */
   readonly endedWatches: EndedWatch[];
   readonly witness: Witness | undefined;
 }
 
-/** Whoever keeps something beside a history, with copies at the same moments. */
+/** Maintains additional state alongside a history, and can copy it at the same checkpoints. */
 export interface Witness {
   take(released: Released): void;
-  /** There is a checkpoint of this moment. */
+  /** Called when the history takes a checkpoint. */
   mark(at: SimTime): void;
 }
 
@@ -52,7 +52,7 @@ interface WatchCall {
   readonly text: string;
 }
 
-/** What a watch was asked for, and by whom. */
+/** A watch's request and the client that sent it. */
 export interface WatchAsked extends WatchCall {
   readonly call: number;
 }
@@ -61,38 +61,37 @@ export interface WatchAsked extends WatchCall {
 export interface WatchThen extends WatchAsked {
   /** Ordinal. */
   readonly member: number;
-  /** Of that member's store. */
+  /** The current revision of that member's store. */
   readonly revision: number;
   readonly state: WatcherState;
-  /** Nothing below it is left to be sent; a synced one's moves only with what it is sent, and may lie behind. */
+  /** Nothing below this revision is left to send. For a synced watcher it only advances with events, so it may lag. */
   readonly minRevision: number;
-  /** Changes that it has not been sent yet; counted up to {@link MOST_MISSED}. */
+  /** Changes not sent to it yet, counted up to {@link MAX_MISSED}. */
   readonly missed: number;
 }
 
-/** A watch that no member holds: its client looks for one. */
+/** A watch that no member holds, because its client is connecting. */
 export interface WatchAway extends WatchAsked {
-  /** Where it will go on; 0 = it was not created yet. */
+  /** The revision from which it will resume; 0 = not created yet. */
   readonly nextRevision: number;
 }
 
-/** A watch that is over. */
 export interface EndedWatch extends WatchAsked {
   readonly time: SimTime;
-  /** > 0: its start was compacted; the oldest revision that can be read. */
+  /** If > 0, the start revision was compacted, and this is the oldest readable one. */
   readonly compactRevision: number;
-  /** The server's words; '' when the client itself ended it. */
+  /** The server's message; '' if the client cancelled the watch. */
   readonly reason: string;
 }
 
-/** A member's store with what can still be read of its past. */
+/** A member's store with its uncompacted versions. */
 export interface StoreThen {
   readonly isUp: boolean;
   readonly revision: number;
   /** -1: never compacted. */
   readonly compactRevision: number;
   readonly histories: readonly KeyHistory[];
-  /** Keys with the prefix, those left out included. */
+  /** Number of keys with the prefix, including those beyond the limit. */
   readonly keyCount: number;
 }
 
@@ -101,36 +100,36 @@ export interface LeaseThen {
   readonly id: Id64;
   /** Seconds, as granted. */
   readonly ttl: number;
-  /** Virtual µs; 0 = this member does not count. */
+  /** Expiry in virtual µs; 0 if this member does not track expiry. */
   readonly endsAt: SimTime;
-  /** The leader is new and gave it its whole time again, and an election timeout more; nobody has renewed it since. */
+  /** A new leader has extended it to its full TTL plus an election timeout, and no client has renewed it since. */
   readonly isExtended: boolean;
   /** In byte order. */
   readonly keys: readonly Bytes[];
 }
 
-/** A line of a member's log, for reading. */
+/** A formatted line of a member's server log. */
 export interface LineThen extends ServerLine {
-  /** Counts the lines of its process. */
+  /** Line number within its process. */
   readonly number: number;
   readonly time: SimTime;
 }
 
-/** Watches that are kept after their end. */
-const MOST_ENDED = 256;
-/** Of what a watcher missed so much is counted. */
-const MOST_MISSED = 1000;
+/** Number of ended watches that are retained. */
+const MAX_ENDED_WATCHES = 256;
+/** Limit when counting a watcher's missed changes. */
+const MAX_MISSED = 1000;
 
-/** A past member, for reading. */
+/** A member's state at a past time. */
 export interface MemberThen {
   readonly isUp: boolean;
-  /** The store's, 0 for a member that did not run. */
+  /** The store's revision; 0 if the member was down. */
   readonly revision: number;
   readonly pairs: readonly KeyValue[];
   readonly digest: string;
 }
 
-/** Names of what there was, each kind in order. */
+/** The names that a member knew at a past time, each list sorted. */
 export interface NamesThen {
   readonly keys: readonly Bytes[];
   readonly leases: readonly Id64[];
@@ -139,12 +138,12 @@ export interface NamesThen {
   readonly roles: readonly Bytes[];
 }
 
-/** The history of a run that has not begun. */
+/** The history of a run at time 0. */
 export function createHistory(scenario: Scenario, witness?: Witness): History {
   return historyFrom({ run: createInlineRun(scenario), watchCalls: new Map(), endedWatches: [] }, witness);
 }
 
-/** A history that begins in the middle of a run. It takes over what it is given. */
+/** A history that starts in the middle of a run. It takes ownership of its arguments. */
 export function historyFrom(
   { run, watchCalls, endedWatches }: Pick<History, 'run' | 'watchCalls' | 'endedWatches'>,
   witness?: Witness,
@@ -153,7 +152,11 @@ export function historyFrom(
   return { run, checkpoints: [cloneInlineRun(run)], watchCalls, endedWatches, witness };
 }
 
-/** Puts the past before a history that began in the middle. @param earlier another one that has repeated the run up to there */
+/**
+ * Prepends the earlier part to a history that started mid-run.
+ *
+ * @param earlier a history that has been replayed up to that start
+ */
 export function completeHistory({ run, checkpoints }: History, earlier: History): void {
   const { now, done, journal } = earlier.run.kernel;
   assert(checkpoints[0]?.kernel.now === now, 'the past ends where a history begins', { end: now });
@@ -162,9 +165,9 @@ export function completeHistory({ run, checkpoints }: History, earlier: History)
 }
 
 /**
- * Repeats the run up to `until`.
+ * Replays the run up to `until`.
  *
- * @param entries of the journal, those after the ones given before
+ * @param entries the journal entries since the previous call
  * @returns the digest of the trace so far
  */
 export function followRun(history: History, entries: readonly JournalEntry[], until: SimTime): string {
@@ -177,17 +180,17 @@ export function followRun(history: History, entries: readonly JournalEntry[], un
   }
   while (run.kernel.now < until) {
     const last = checkpoints.at(-1)?.kernel.now ?? 0;
-    const released = advanceInline(run, Math.min(until, last + CHECKPOINT_EVERY));
-    for (const item of released.news) noteEnd(history, item);
+    const released = advanceInline(run, Math.min(until, last + CHECKPOINT_INTERVAL));
+    for (const item of released.news) recordWatchEnd(history, item);
     history.witness?.take(released);
-    if (run.kernel.now < last + CHECKPOINT_EVERY) continue;
+    if (run.kernel.now < last + CHECKPOINT_INTERVAL) continue;
     checkpoints.push(cloneInlineRun(run));
     history.witness?.mark(run.kernel.now);
   }
   return traceDigest(run.kernel.hash);
 }
 
-/** What a member was just before `time`. */
+/** A member's state just before `time`. */
 export function memberAt(history: History, member: number, time: SimTime): MemberThen {
   const host = runAt(history, time).hosts.get(member);
   if (host === undefined) return { isUp: false, revision: 0, pairs: [], digest: '' };
@@ -198,25 +201,25 @@ export function memberAt(history: History, member: number, time: SimTime): Membe
 }
 
 /**
- * A member's store just before `time`, by keys that begin with `prefix`.
+ * A member's keys that start with `prefix`, just before `time`.
  *
- * @param mostKeys in the answer
- * @param mostVersions newest ones of each key
+ * @param maxKeys limit on the keys returned
+ * @param maxVersions limit on the versions of each key; the latest are returned
  */
 export function storeAt(
   history: History,
   member: number,
   time: SimTime,
-  { prefix, mostKeys, mostVersions }: { readonly prefix: Bytes; readonly mostKeys: number; readonly mostVersions: number },
+  { prefix, maxKeys, maxVersions }: { readonly prefix: Bytes; readonly maxKeys: number; readonly maxVersions: number },
 ): StoreThen {
   const kv = runAt(history, time).hosts.get(member)?.member.kv;
   if (kv === undefined) return { isUp: false, revision: 0, compactRevision: -1, histories: [], keyCount: 0 };
   const keys = { key: prefix === '' ? '\0' : prefix, rangeEnd: prefixEnd(prefix) };
-  const found = keyHistories(kv, keys, mostKeys, mostVersions);
+  const found = keyHistories(kv, keys, maxKeys, maxVersions);
   return { isUp: true, revision: currentRevision(kv), compactRevision: compactRevision(kv), ...found };
 }
 
-/** The watches that were open just before `time`, by member and call; and those that had ended, the newest last. */
+/** The watches just before `time`: open ones by member and call, detached ones, and ended ones with the latest last. */
 export function watchesAt(
   history: History,
   time: SimTime,
@@ -227,27 +230,27 @@ export function watchesAt(
     const { kv, calls } = host.member;
     for (const call of [...calls.watches.keys()].sort((a, b) => a - b)) {
       const watcher = getWatcher(kv, call);
-      const asked = history.watchCalls.get(call);
-      if (watcher === undefined || asked === undefined) continue;
-      const { from, count } = missedChanges(kv, watcher, MOST_MISSED);
+      const origin = history.watchCalls.get(call);
+      if (watcher === undefined || origin === undefined) continue;
+      const { from, count } = missedChanges(kv, watcher, MAX_MISSED);
       const position = { revision: currentRevision(kv), state: watcher.state, minRevision: from, missed: count };
-      open.push({ ...asked, call, member, ...position });
+      open.push({ ...origin, call, member, ...position });
     }
   }
   const ended = history.endedWatches.filter((watch) => watch.time < time);
-  const told = new Set([...open, ...ended].map(({ call }) => call));
+  const accounted = new Set([...open, ...ended].map(({ call }) => call));
   const away: WatchAway[] = [];
   for (const { client } of run.kernel.clients.values())
     for (const { call, nextRevision } of watchesOf(client)) {
-      const asked = history.watchCalls.get(call);
-      if (asked !== undefined && !told.has(call)) away.push({ ...asked, call, nextRevision });
+      const origin = history.watchCalls.get(call);
+      if (origin !== undefined && !accounted.has(call)) away.push({ ...origin, call, nextRevision });
     }
   return { open, away, ended };
 }
 
 /**
- * The leases just before `time`, by id: as the leader knows them, whose clock ends them; while nobody counts, as the running
- * member that has applied most.
+ * The leases just before `time`, sorted by id. They come from the leader, whose clock expires them, or without a leader from the
+ * running member with the highest applied index.
  */
 export function leasesAt(history: History, time: SimTime): { readonly clock: number; readonly leases: readonly LeaseThen[] } {
   let best: Host | undefined;
@@ -270,22 +273,22 @@ export function leasesAt(history: History, time: SimTime): { readonly clock: num
 }
 
 /**
- * What has a name at a member just before `time`.
+ * The keys, leases, members, users and roles that a member knows just before `time`.
  *
- * @param prefix of the keys
- * @param mostKeys in the answer
+ * @param prefix filters the keys
+ * @param maxKeys limit on the keys returned
  */
-export function namesAt(history: History, member: number, time: SimTime, prefix: Bytes, mostKeys: number): NamesThen {
-  return namesOf(runAt(history, time).hosts.get(member), prefix, mostKeys);
+export function namesAt(history: History, member: number, time: SimTime, prefix: Bytes, maxKeys: number): NamesThen {
+  return namesOf(runAt(history, time).hosts.get(member), prefix, maxKeys);
 }
 
-/** What has a name at a member now; nothing where it does not run. @param prefix, mostKeys as of {@link namesAt} */
-export function namesOf(host: Host | undefined, prefix: Bytes, mostKeys: number): NamesThen {
+/** Like {@link namesAt}, for a host's current state. All lists are empty if the member is down. */
+export function namesOf(host: Host | undefined, prefix: Bytes, maxKeys: number): NamesThen {
   const found = host?.member;
   if (found === undefined) return { keys: [], leases: [], members: [], users: [], roles: [] };
   const { kv, leases, auth, membership } = found;
   const keys = { key: prefix === '' ? '\0' : prefix, rangeEnd: prefixEnd(prefix) };
-  const everything = range(kv, { ...PLAIN_RANGE, ...keys, limit: mostKeys, keysOnly: true });
+  const everything = range(kv, { ...PLAIN_RANGE, ...keys, limit: maxKeys, keysOnly: true });
   assert(everything.ok, 'the current revision can always be read');
   return {
     keys: everything.value.kvs.map(({ key }) => key),
@@ -296,25 +299,25 @@ export function namesOf(host: Host | undefined, prefix: Bytes, mostKeys: number)
   };
 }
 
-/** What people call the members that there ever were, by their ids. */
+/** The display name of every member that has ever existed, by id. */
 export function memberNames({ run }: History): ReadonlyMap<Id64, string> {
   const { places, scenario } = run.kernel;
   return new Map([...places].map(([id, place]) => [id, addressOf(scenario, place).name]));
 }
 
-/** The lines that a member's process has written before `time`, as far back as they are kept, in the words of etcd 3.6. */
+/** The retained log lines that a member's process wrote before `time`, formatted as in etcd 3.6. */
 export function linesAt(history: History, member: number, time: SimTime): readonly LineThen[] {
   const host = runAt(history, time).hosts.get(member);
   if (host === undefined) return [];
   const { start } = host.lines;
-  return hostLines(host, 0, time).map((line, at) => ({ number: start + at, time: line.time, ...wordsOf(line.line) }));
+  return hostLines(host, 0, time).map((line, at) => ({ number: start + at, time: line.time, ...toServerLine(line.line) }));
 }
 
 /**
- * The same run as far as it has been followed, by members with --log-level debug. Another history, for at that level etcd also says some
- * things otherwise; nothing but lines differs.
+ * Replays the same run, as far as this history has, with --log-level debug. It needs a separate history, because at that level etcd
+ * also words some other lines differently. Only the log lines differ.
  *
- * @param before what this returned last, to go on from
+ * @param before the previous result, which is continued
  */
 export function detailedHistory({ run: { kernel } }: History, before: History | undefined): History {
   const { scenario, journal, now } = kernel;
@@ -329,40 +332,40 @@ export function digestsAt(history: History, time: SimTime): string[] {
   return digestsInline(runAt(history, time));
 }
 
-/** Two may count for a while: of a leader that does not know yet, and its successor, the later term. */
+/** A deposed leader and its successor can both be primary lessors for a while; the higher term wins. */
 function knowsLeasesBetter({ member: a }: Host, { member: b }: Host): boolean {
   if (a.lessor.isPrimary !== b.lessor.isPrimary) return a.lessor.isPrimary;
   return a.lessor.isPrimary ? a.raft.term > b.raft.term : a.appliedIndex > b.appliedIndex;
 }
 
-function wordsOf(line: HostLine['line']): ServerLine {
+function toServerLine(line: HostLine['line']): ServerLine {
   if ('message' in line) return line;
   return { level: RAFT_LEVELS[line.level], logger: 'raft', message: formatLogLine(line, 'v3.6'), fields: [] };
 }
 
-/** Raft ends a process that it finds in a state that cannot be; etcd's own lines know no such level. */
+/** Raft logs FATAL when it aborts on an impossible state; etcd's own lines have no such level. */
 const RAFT_LEVELS = { DEBUG: 'debug', INFO: 'info', WARN: 'warn', ERROR: 'error', FATAL: 'error', NONE: 'error' } as const;
 
-function noteEnd(history: History, news: ClientNews): void {
-  const asked = history.watchCalls.get(news.call);
-  if (asked === undefined) return;
+function recordWatchEnd(history: History, news: ClientNews): void {
+  const origin = history.watchCalls.get(news.call);
+  if (origin === undefined) return;
   const { time, call } = news;
   if (news.type === 'message') {
     const { response } = news;
     if (response.type !== 'watch' || !response.canceled) return;
-    keepEnd(history, { ...asked, call, time, compactRevision: response.compactRevision, reason: response.cancelReason });
+    addEndedWatch(history, { ...origin, call, time, compactRevision: response.compactRevision, reason: response.cancelReason });
   } else if (news.type === 'end' && history.endedWatches.findLast((watch) => watch.call === call) === undefined) {
     const reason = news.outcome.type === 'error' ? describeApiError(news.outcome.error).text : '';
-    keepEnd(history, { ...asked, call, time, compactRevision: 0, reason });
+    addEndedWatch(history, { ...origin, call, time, compactRevision: 0, reason });
   }
 }
 
-function keepEnd(history: History, watch: EndedWatch): void {
+function addEndedWatch(history: History, watch: EndedWatch): void {
   history.endedWatches.push(watch);
-  if (history.endedWatches.length > MOST_ENDED) history.endedWatches.shift();
+  if (history.endedWatches.length > MAX_ENDED_WATCHES) history.endedWatches.shift();
 }
 
-/** The first key behind all that begin with `prefix`; '\0' = no end. etcd-io/etcd:client/v3/op.go, `getPrefix`. */
+/** The first key after all keys with `prefix`; '\0' = no end. etcd-io/etcd:client/v3/op.go, `getPrefix`. */
 function prefixEnd(prefix: Bytes): Bytes {
   for (let i = prefix.length - 1; i >= 0; i--) {
     const byte = prefix.charCodeAt(i);
@@ -371,18 +374,18 @@ function prefixEnd(prefix: Bytes): Bytes {
   return '\0';
 }
 
-/** A run that stands at `time`, for reading: the history's own at its end, otherwise a copy, so that the history goes on undisturbed. */
+/** The run at `time`, for reading only: the history's own run if `time` is its end, otherwise a copy. */
 function runAt(history: History, time: SimTime): InlineRun {
   return time === history.run.kernel.now ? history.run : copyAt(history, time).run;
 }
 
-/** A copy that stands at `time`, with what has become known since the checkpoint before. */
+/** A copy of the run at `time`, with the output released since the preceding checkpoint. */
 export function copyAt({ run, checkpoints }: History, time: SimTime): { run: InlineRun; checkpoint: SimTime; since: Released } {
   assert(time <= run.kernel.now, 'only what has been followed is past', { time, now: run.kernel.now });
   const before = checkpoints.findLast((checkpoint) => checkpoint.kernel.now <= time);
   assert(before !== undefined, 'there is a checkpoint of where a history begins', { time });
   const copy = cloneInlineRun(before);
-  // A checkpoint knows the journal up to its own time; what was done later is taken from the run.
+  // A checkpoint holds the journal up to its own time; later entries come from the current run.
   loadJournal(
     copy.kernel,
     run.kernel.journal.slice(copy.kernel.journal.length).filter((entry) => entry.at < time),

@@ -1,3 +1,4 @@
+/** Public API of the simulation. */
 export { type Caller, type Callers, createCallers } from './callers.ts';
 export * from './checkers/index.ts';
 export {

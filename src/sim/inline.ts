@@ -1,4 +1,4 @@
-/** The run in one thread: the short driver for Node, for tests, and for the historian. */
+/** The single-threaded driver of the kernel, used in Node, in tests and by the historian. */
 import { assert } from '../base/index.ts';
 import { bootHost, cloneHost, type Host, type HostResult, hostDigest, runHost } from './host/index.ts';
 import {
@@ -25,7 +25,11 @@ export interface InlineRun {
   readonly pacing: Pacing;
 }
 
-/** A run before its first instant. @param journal what will be done in it; more can be done as it goes on */
+/**
+ * A run at time 0.
+ *
+ * @param options `journal` holds scheduled actions; more can be added as the run proceeds
+ */
 export function createInlineRun(
   scenario: Scenario,
   options: { readonly journal?: readonly JournalEntry[]; readonly rules?: KernelRules; readonly pacing?: Pacing } = {},
@@ -35,15 +39,15 @@ export function createInlineRun(
   return { kernel, hosts: new Map(), pacing: options.pacing ?? 'horizons' };
 }
 
-/** Lets everything before `until` happen, or ends just after what `stop` asks for. @returns what has become known */
+/** Simulates every event before `until`, or ends just after the first row that matches `stop`. Returns the released output. */
 export function advanceInline(run: InlineRun, until: SimTime, stop?: StopAt): Released {
   const steps = advance(run.kernel, until, run.pacing, stop);
   let step = steps.next();
-  while (step.done !== true) step = steps.next(step.value.map((work) => carryOut(run, work)));
+  while (step.done !== true) step = steps.next(step.value.map((work) => execute(run, work)));
   return takeReleased(run.kernel);
 }
 
-/** Does something now. */
+/** Submits an action at the current time. */
 export function actInline(run: InlineRun, action: Action): JournalEntry {
   return act(run.kernel, action);
 }
@@ -56,7 +60,7 @@ export function digestsInline(run: InlineRun): string[] {
   });
 }
 
-/** The ordinal of the member that leads in the highest term; 0 = nobody leads. */
+/** The ordinal of the leader with the highest term; 0 = no leader. */
 export function leaderInline(run: InlineRun): number {
   let leader = 0;
   let term = 0;
@@ -68,7 +72,7 @@ export function leaderInline(run: InlineRun): number {
   return leader;
 }
 
-/** A copy that goes on exactly as the original would, on shared structure. */
+/** A copy that behaves exactly as the original would, with structural sharing. */
 export function cloneInlineRun(run: InlineRun): InlineRun {
   return {
     kernel: cloneKernel(run.kernel),
@@ -77,7 +81,7 @@ export function cloneInlineRun(run: InlineRun): InlineRun {
   };
 }
 
-function carryOut(run: InlineRun, work: Work): HostResult | undefined {
+function execute(run: InlineRun, work: Work): HostResult | undefined {
   switch (work.type) {
     case 'boot': {
       const { host, result } = bootHost(work.config, work.records, work.at);

@@ -1,6 +1,6 @@
 /**
- * A run in the middle of its life, as plain data that goes on elsewhere exactly as it would have here. Left out is what everybody has who goes
- * on with it: the scenario, the journal, and etcd's own rules, which are functions.
+ * Serializes a run in mid-execution as plain data, from which it continues identically elsewhere. It omits what the receiver
+ * already has: the scenario, the journal, and etcd's rules, which are functions.
  */
 import { assert, isSameData } from '../base/index.ts';
 import type { DiskRecord } from '../engine/server/index.ts';
@@ -13,14 +13,14 @@ import type { Disk } from './world/disk.ts';
 
 export type StoredKernel = Omit<Kernel, 'scenario' | 'rules' | 'journal'>;
 
-type Ruleless<T> = Omit<T, 'raftRules' | 'serverRules' | 'rules'>;
+type WithoutRules<T> = Omit<T, 'raftRules' | 'serverRules' | 'rules'>;
 
 export interface StoredHost extends Omit<Host, 'config' | 'member'> {
-  readonly config: Omit<Host['config'], 'member'> & { readonly member: Ruleless<Host['config']['member']> };
-  readonly member: Omit<Host['member'], 'config' | 'raft'> & { readonly raft: Ruleless<Host['member']['raft']> };
+  readonly config: Omit<Host['config'], 'member'> & { readonly member: WithoutRules<Host['config']['member']> };
+  readonly member: Omit<Host['member'], 'config' | 'raft'> & { readonly raft: WithoutRules<Host['member']['raft']> };
 }
 
-/** Only between two advances. What it holds is the kernel's own: it is packed, or sent, before that goes on. */
+/** Call only between two advances. The result shares the kernel's state, so pack or post it before the kernel continues. */
 export function storedKernel(kernel: Kernel): StoredKernel {
   const { scenario: _scenario, rules, journal: _journal, ...stored } = kernel;
   assert(rules === ETCD_RULES, 'only what goes by the rules of etcd itself can go on elsewhere');
@@ -30,10 +30,10 @@ export function storedKernel(kernel: Kernel): StoredKernel {
 
 type SnapshotRecord = Extract<DiskRecord, { type: 'snapshot' }>;
 
-/** Members that have taken a snapshot at the same entry have written the same: one stands for all, which is most of what disks hold. */
+/** Deduplicates identical snapshots that members took at the same index, because snapshots are most of what disks hold. */
 function sharedSnapshots(): (disk: Disk) => Disk {
   const known: SnapshotRecord[] = [];
-  // Before a disk's first record there may be places without any.
+  // A chunk may have holes before the disk's first record.
   const isSnapshot = (record: DiskRecord | undefined): record is SnapshotRecord => record?.type === 'snapshot';
   const shared = (record: DiskRecord): DiskRecord => {
     if (!isSnapshot(record)) return record;
@@ -47,32 +47,32 @@ function sharedSnapshots(): (disk: Disk) => Disk {
   };
 }
 
-/** @param journal the whole, or all that had not happened yet */
+/** @param journal the whole journal, or only the entries that have not been executed */
 export function kernelOf(stored: StoredKernel, scenario: Scenario, journal: readonly JournalEntry[]): Kernel {
-  // What has happened is there by its number alone, unless it is given.
+  // Executed entries that are not given remain holes, so that `order` stays valid.
   const whole = new Array<JournalEntry>(stored.done);
   for (const entry of journal) whole[entry.order] = entry;
   return { ...stored, scenario, rules: ETCD_RULES, journal: whole };
 }
 
-/** As {@link storedKernel}. */
+/** The result shares the host's state, as with {@link serializeKernel}. */
 export function storedHost({ config, member, ...host }: Host): StoredHost {
-  const { raftRules: _raft, serverRules: _server, ...told } = config.member;
+  const { raftRules: _raft, serverRules: _server, ...memberConfig } = config.member;
   const { config: _config, raft, ...rest } = member;
   const { rules: _rules, ...consensus } = raft;
-  return { ...host, config: { ...config, member: told }, member: { ...rest, raft: consensus } };
+  return { ...host, config: { ...config, member: memberConfig }, member: { ...rest, raft: consensus } };
 }
 
 export function hostOf({ config, member, ...host }: StoredHost): Host {
-  const told = { ...config.member, raftRules: ETCD_RULES.raft, serverRules: ETCD_RULES.server };
+  const memberConfig = { ...config.member, raftRules: ETCD_RULES.raft, serverRules: ETCD_RULES.server };
   return {
     ...host,
-    config: { ...config, member: told },
-    member: { ...member, config: told, raft: { ...member.raft, rules: ETCD_RULES.raft } },
+    config: { ...config, member: memberConfig },
+    member: { ...member, config: memberConfig, raft: { ...member.raft, rules: ETCD_RULES.raft } },
   };
 }
 
-/** The kernel, and the host that runs in each place, by ordinal. */
+/** The kernel and the running hosts, by ordinal. */
 export interface StoredRun {
   readonly kernel: StoredKernel;
   readonly hosts: ReadonlyMap<number, StoredHost>;
@@ -82,7 +82,7 @@ export function storedRun({ kernel, hosts }: InlineRun): StoredRun {
   return { kernel: storedKernel(kernel), hosts: new Map([...hosts].map(([ordinal, host]) => [ordinal, storedHost(host)])) };
 }
 
-/** @param journal as of {@link kernelOf} */
+/** @param journal see {@link deserializeKernel} */
 export function runOf({ kernel, hosts }: StoredRun, scenario: Scenario, journal: readonly JournalEntry[]): InlineRun {
   return {
     kernel: kernelOf(kernel, scenario, journal),

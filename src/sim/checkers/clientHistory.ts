@@ -1,4 +1,7 @@
-/** What clients asked and what they were told, from the journal and the news alone; and whether it could have been one store. */
+/**
+ * Records client requests and responses from the journal and the client notifications alone, and checks that history for
+ * linearizability and revision order.
+ */
 
 import { ZERO_ID } from '../../base/index.ts';
 import type { ClientNews } from '../kernel/index.ts';
@@ -26,15 +29,19 @@ export interface ClientHistory {
   readonly calls: Map<number, ClientCall>;
 }
 
-/** Nobody has asked anything. @param logs that were there before the run: others have written them, and were answered what is committed */
+/**
+ * An empty history.
+ *
+ * @param logs preset logs, whose entries count as earlier puts; the committed ones count as acknowledged
+ */
 export function createClientHistory(logs: Scenario['logs'] = {}): ClientHistory {
   const calls = new Map<number, ClientCall>();
   const committed = committedIn(logs);
   for (const { terms } of Object.values(logs)) {
     for (const [i, term] of terms.entries()) {
-      const call = -(i * LATE_TERM + term); // nobody else's
+      const call = -(i * TERM_LIMIT + term); // negative, so that it cannot collide with a real call
       const isAnswered = committed[i] === term;
-      const header = { clusterId: ZERO_ID, memberId: ZERO_ID, revision: i + 2, raftTerm: term }; // an empty store stands at 1
+      const header = { clusterId: ZERO_ID, memberId: ZERO_ID, revision: i + 2, raftTerm: term }; // an empty store is at revision 1
       calls.set(call, {
         call,
         called: -2,
@@ -47,10 +54,10 @@ export function createClientHistory(logs: Scenario['logs'] = {}): ClientHistory 
   return { calls };
 }
 
-/** Later than any term of a preset log. */
-const LATE_TERM = 1_000_000;
+/** Greater than any term in a preset log. */
+const TERM_LIMIT = 1_000_000;
 
-/** Takes in what was done and what clients learned. */
+/** Records new calls and their outcomes. */
 export function noteClients(history: ClientHistory, actions: readonly JournalEntry[], news: readonly ClientNews[]): void {
   for (const { at, action } of actions) {
     if (action.type !== 'call' || action.request.type === 'watch') continue;
@@ -65,7 +72,7 @@ export function noteClients(history: ClientHistory, actions: readonly JournalEnt
   }
 }
 
-/** Every key's reads and writes could have happened one after another. @returns also how many keys were too hard to decide */
+/** Checks each key's reads and writes for linearizability. `undecided` counts the keys on which the search gave up. */
 export function checkLinearizability(history: ClientHistory): { readonly violations: Violation[]; readonly undecided: number } {
   const byKey = new Map<string, RegisterOperation[]>();
   for (const call of history.calls.values()) {
@@ -83,8 +90,8 @@ export function checkLinearizability(history: ClientHistory): { readonly violati
 }
 
 /**
- * The order that the revisions claim, verified: each read returns the newest write of its key at the revision that it was
- * answered at. Costs no search, so it decides where that one gives up.
+ * Checks that each read returns the latest write of its key at the response's revision. It needs no search, so it also covers the
+ * keys on which {@link checkLinearizability} gives up.
  */
 export function checkReadsByRevision(history: ClientHistory): Violation[] {
   const violations: Violation[] = [];
@@ -122,8 +129,8 @@ export function checkReadsByRevision(history: ClientHistory): Violation[] {
 }
 
 /**
- * The store's revision tells the order of everything, keys aside: whoever is called after an answer was returned sees at
- * least its revision, and each write has one of its own.
+ * Checks that revisions respect real time across all keys: a call that starts after a response sees at least that response's
+ * revision, and each write has its own.
  */
 export function checkRevisionOrder(history: ClientHistory): Violation[] {
   const violations: Violation[] = [];
@@ -150,7 +157,7 @@ export function checkRevisionOrder(history: ClientHistory): Violation[] {
   return violations;
 }
 
-/** Undefined for what is no operation on exactly one key, or may be answered from an old store. */
+/** Undefined unless the call is a linearizable operation on exactly one key. */
 function operationOf({ request, called, returned, outcome }: ClientCall): RegisterOperation | undefined {
   const response = outcome?.type === 'ok' ? outcome.response : undefined;
   const end = response === undefined ? Number.POSITIVE_INFINITY : returned;
@@ -173,12 +180,12 @@ function operationOf({ request, called, returned, outcome }: ClientCall): Regist
   }
 }
 
-/** The revision at which an answered call took effect; undefined where it did not, or promised nothing. */
+/** The revision at which a successful call took effect; undefined for failed calls and serializable reads. */
 function strictRevisionOf({ request, outcome }: ClientCall): number | undefined {
   if (outcome?.type !== 'ok') return undefined;
   if (request.type === 'range' && request.serializable) return undefined;
   const { revision } = outcome.response.header;
-  return revision === 0 ? undefined : revision; // what is about members says nothing of the store
+  return revision === 0 ? undefined : revision; // membership responses carry no revision
 }
 
 function isEffective({ outcome }: ClientCall): boolean {
@@ -187,7 +194,7 @@ function isEffective({ outcome }: ClientCall): boolean {
   return response.type === 'put' || (response.type === 'deleteRange' && response.deleted > 0);
 }
 
-/** '' for a request without one. */
+/** '' for a request without a key. */
 function keyOf({ request }: ClientCall): string {
   return 'key' in request ? request.key : '';
 }

@@ -1,3 +1,4 @@
+/** Public API of the invariant checkers. */
 export {
   type ClientCall,
   type ClientHistory,

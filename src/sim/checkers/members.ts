@@ -1,4 +1,4 @@
-/** Members side by side: their logs and their stores, entry by entry and pair by pair. */
+/** Checks that the members' logs and stores are consistent with each other, by comparing their contents. */
 import { digestOf } from '../../base/index.ts';
 import { kvState } from '../../engine/kv/index.ts';
 import { raftEntryAt, raftFirstIndex, raftLastIndex } from '../../engine/raft/index.ts';
@@ -6,7 +6,7 @@ import type { Member } from '../../engine/server/index.ts';
 import type { SimTime } from '../run/scenario.ts';
 import { makeViolation, type Violation } from './violation.ts';
 
-/** Members that run, by ordinal. */
+/** The running members, by ordinal. */
 export type RunningMembers = ReadonlyMap<number, Member>;
 
 /** Log Matching with contents: entries of the same index and term are the same entry. Holds at any time. */
@@ -29,7 +29,7 @@ export function checkLogs(members: RunningMembers, time: SimTime): Violation[] {
   return violations;
 }
 
-/** Two members that have applied the same have the same store. Holds at any time. */
+/** Members with the same applied index have the same store. Holds at any time. */
 export function checkStores(members: RunningMembers, time: SimTime): Violation[] {
   const violations: Violation[] = [];
   const known = new Map<number, { readonly ordinal: number; readonly digest: string }>();
@@ -44,18 +44,18 @@ export function checkStores(members: RunningMembers, time: SimTime): Violation[]
   return violations;
 }
 
-/** Healed and left alone: everybody runs, has applied the same, and has the same store and log. */
+/** After healing and settling, all members are running and agree on term, leader, last index, applied index and store. */
 export function checkAgreement(members: RunningMembers, count: number, time: SimTime): Violation[] {
-  const pictures = new Map<string, number>();
+  const states = new Map<string, number>();
   for (const [ordinal, { kv, raft, appliedIndex }] of members) {
-    const picture = `${appliedIndex} ${raftLastIndex(raft)} ${raft.term} ${raft.lead} ${storeDigest(kv)}`;
-    if (!pictures.has(picture)) pictures.set(picture, ordinal);
+    const state = `${appliedIndex} ${raftLastIndex(raft)} ${raft.term} ${raft.lead} ${storeDigest(kv)}`;
+    if (!states.has(state)) states.set(state, ordinal);
   }
-  const isOne = pictures.size === 1 && members.size === count;
-  return isOne ? [] : [makeViolation('agreement', time, { members: [...pictures.values()] })];
+  const isAgreed = states.size === 1 && members.size === count;
+  return isAgreed ? [] : [makeViolation('agreement', time, { members: [...states.values()] })];
 }
 
-/** Watchers are a member's own affair; what it stores is everybody's. */
+/** Digest of the replicated part of the store; watchers are local to a member. */
 function storeDigest(kv: Member['kv']): string {
   const { revision, compactRevision, versions } = kvState(kv);
   return digestOf({ revision, compactRevision, versions });

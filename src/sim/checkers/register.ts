@@ -1,19 +1,19 @@
 /**
- * Linearizability of one key (Wing and Gong 1993, with Lowe's memory of states already seen): is there an order of all
- * operations that respects who returned before whom was called, and in which each answer is the right one?
+ * Linearizability checker for one key (Wing and Gong 1993, with Lowe's cache of visited states). It searches for an order of all
+ * operations that respects real time and explains every response.
  */
 import type { SimTime } from '../run/scenario.ts';
 
-/** What a client asked of one key, and what it was told. */
+/** One operation on the key, with its response. */
 export type RegisterOperation = {
   readonly called: SimTime;
-  /** Infinity: it was never answered, and may take effect at any time after its call, or never. */
+  /** Infinity if there was no response: the operation may take effect at any time after its call, or never. */
   readonly returned: SimTime;
 } & (
   | { readonly type: 'put'; readonly value: string }
-  /** `value` undefined: there was none. */
+  /** `value` is undefined if the key did not exist. */
   | { readonly type: 'get'; readonly value: string | undefined }
-  /** `found` undefined: not answered. */
+  /** `found` is undefined if there was no response. */
   | { readonly type: 'delete'; readonly found: boolean | undefined }
 );
 
@@ -25,41 +25,41 @@ interface Event {
   next: Event | undefined;
 }
 
-/** States looked at before the search gives up: unanswered operations can make it exponential. */
+/** The search gives up after this many states, because operations without a response can make it exponential. */
 const MAX_STATES = 100_000;
 
 /**
- * Whether the operations can be put in order; the key begins without a value. Two operations of which one returns at the
- * instant at which the other is called count as overlapping.
+ * Whether the operations are linearizable, starting from an absent key. An operation that returns at the instant at which another
+ * is called counts as concurrent with it.
  *
- * @returns undefined: the search was given up
+ * @returns undefined if the search gave up
  */
 export function isLinearizable(all: readonly RegisterOperation[]): boolean | undefined {
-  // What was answered comes first, so that the part of a state that is still in flux stays short.
-  const operations = relevant(all).sort((a, b) => compareTimes(a.returned, b.returned) || a.called - b.called);
+  // Sorting by return time keeps the undecided part of a state key short.
+  const operations = relevantOperations(all).sort((a, b) => compareTimes(a.returned, b.returned) || a.called - b.called);
   const head: Event = { operation: -1, isCall: false, time: -1, previous: undefined, next: undefined };
   const returns = linkEvents(operations, head);
   const taken: boolean[] = operations.map(() => false);
   const seen = new Set<string>();
   const stack: { readonly call: Event; readonly value: string | undefined; readonly firstOpen: number }[] = [];
   let value: string | undefined;
-  /** Everything before it is taken. */
+  /** All operations before this index have been linearized. */
   let firstOpen = 0;
   let event = head.next;
   while (head.next !== undefined) {
     if (event === undefined) return false;
     if (!event.isCall) {
-      // Somebody returned whose operation could not be placed before: the last choice was wrong.
+      // An operation returned before it could be linearized: backtrack.
       const last = stack.pop();
       if (last === undefined) return false;
       ({ value, firstOpen } = last);
       taken[last.call.operation] = false;
-      putBack(returns[last.call.operation]);
-      putBack(last.call);
+      relink(returns[last.call.operation]);
+      relink(last.call);
       event = last.call.next;
       continue;
     }
-    const effect = perform(operations[event.operation] as RegisterOperation, value); // events are made of operations
+    const effect = applyOperation(operations[event.operation] as RegisterOperation, value); // every event refers to an operation
     taken[event.operation] = true;
     let open = firstOpen;
     while (taken[open] === true) open++;
@@ -74,8 +74,8 @@ export function isLinearizable(all: readonly RegisterOperation[]): boolean | und
     stack.push({ call: event, value, firstOpen });
     value = effect.value;
     firstOpen = open;
-    takeOut(event);
-    takeOut(returns[event.operation]);
+    unlink(event);
+    unlink(returns[event.operation]);
     event = head.next;
   }
   return true;
@@ -88,11 +88,10 @@ function stateKey(taken: readonly boolean[], firstOpen: number, value: string | 
 }
 
 /**
- * Without what proves nothing: reads without an answer, and unanswered writes of a value that nobody ever saw. Such a write
- * may still have been what a delete found, so then what deletes say of it is not held against them: with every unanswered
- * write in play the search would be exponential in their number.
+ * Drops reads without a response, and unacknowledged puts whose value was never read; keeping those puts would make the search
+ * exponential in their number. A delete may still have found such a value, so if there are any, the results of deletes are ignored.
  */
-function relevant(all: readonly RegisterOperation[]): RegisterOperation[] {
+function relevantOperations(all: readonly RegisterOperation[]): RegisterOperation[] {
   const read = new Set(all.flatMap((operation) => (operation.type === 'get' ? [operation.value] : [])));
   const isUnseen = (operation: RegisterOperation) =>
     operation.type === 'put' && operation.returned === Number.POSITIVE_INFINITY && !read.has(operation.value);
@@ -104,7 +103,7 @@ function relevant(all: readonly RegisterOperation[]): RegisterOperation[] {
   });
 }
 
-function perform(
+function applyOperation(
   operation: RegisterOperation,
   value: string | undefined,
 ): { readonly fits: boolean; readonly value: string | undefined } {
@@ -118,7 +117,7 @@ function perform(
   }
 }
 
-/** Links calls and returns in order of time behind `head`; at one instant calls come first. @returns the return of each operation */
+/** Links call and return events after `head` in time order, calls first at equal times. Returns each operation's return event. */
 function linkEvents(operations: readonly RegisterOperation[], head: Event): Event[] {
   const events: Event[] = [];
   const returns: Event[] = [];
@@ -138,16 +137,16 @@ function linkEvents(operations: readonly RegisterOperation[], head: Event): Even
 }
 
 function compareTimes(a: SimTime, b: SimTime): number {
-  return a === b ? 0 : a < b ? -1 : 1; // a difference of two infinities is no number
+  return a === b ? 0 : a < b ? -1 : 1; // subtracting two infinities would give NaN
 }
 
-function takeOut(event: Event | undefined): void {
+function unlink(event: Event | undefined): void {
   if (event?.previous !== undefined) event.previous.next = event.next;
   if (event?.next !== undefined) event.next.previous = event.previous;
 }
 
-/** Its neighbours are still noted in it: what was taken out later has been put back before. */
-function putBack(event: Event | undefined): void {
+/** Undoes `unlink`. The event still points to its neighbours, because events are relinked in reverse order. */
+function relink(event: Event | undefined): void {
   if (event?.previous !== undefined) event.previous.next = event;
   if (event?.next !== undefined) event.next.previous = event;
 }

@@ -1,12 +1,12 @@
 /**
- * Raft's promises (Raft Figure 3), from the rows of the trace alone: each member's log is followed as the terms of its
- * entries, in memory and on disk, through crashes. Plain data.
+ * Checks Raft's safety properties (Raft Figure 3) from the trace rows alone. Each member's log is modelled as the terms of its
+ * entries, in memory and on disk, across crashes. The state is plain data.
  */
 import { committedIn, MAX_MEMBERS, type Scenario } from '../run/scenario.ts';
 import { MESSAGE_CODE, ROLE_CODE, ROW_KIND, type Row } from '../run/trace.ts';
 import { makeViolation, type Violation } from './violation.ts';
 
-/** Whose disks decide, as a member has applied it: bits of ordinals - 1, and how many more there are without a place. */
+/** A member's applied configuration: bit n - 1 stands for member n, and `unplaced` counts the voters without a slot. */
 interface VoterSets {
   readonly voters: number;
   readonly unplaced: number;
@@ -16,14 +16,14 @@ interface VoterSets {
 
 interface MemberModel {
   readonly ordinal: number;
-  /** Another member than before in the same place has another life. */
+  /** Incremented when a new member takes over the slot. */
   life: number;
   config: VoterSets;
-  /** The configuration before, and when it changed: what is committed at that instant may be so by either. */
+  /** The previous configuration and the time of the change. A commit at that instant may rely on either. */
   configBefore: VoterSets;
   configAt: number;
   isUp: boolean;
-  /** Term of the entry at index i + 1; while the process is gone, what its disk surely holds. */
+  /** Term of the entry at index i + 1. While the member is down, only the entries known to be on disk. */
   log: number[];
   /** Last index on disk. */
   durable: number;
@@ -31,13 +31,13 @@ interface MemberModel {
   applied: number;
   term: number;
   role: number;
-  /** What a booting process has to find on its disk; undefined once compared. */
+  /** The log that a booting process must find on its disk; undefined once compared. */
   expected: number[] | undefined;
-  /** A truncation while it was leader, which is none if it is not leader any more in the same instant. */
+  /** A truncation while leader. It is no violation if the member steps down in the same instant. */
   suspect: Row | undefined;
 }
 
-/** What has been seen of a run, and every promise that was broken in it. */
+/** The model of a run so far, with the violations found. */
 export interface SafetyChecker {
   readonly members: readonly MemberModel[];
   /** Term → its leader. */
@@ -49,7 +49,7 @@ export interface SafetyChecker {
   /** Committed entries by index - 1: their own term, and the term in which they were first known to be committed. */
   readonly committed: { readonly term: number; readonly inTerm: number }[];
   readonly violations: Violation[];
-  /** What happened at all: a check of nothing proves nothing. */
+  /** Event counts, with which a test can show that the checks were exercised. */
   readonly seen: {
     leaderChanges: number;
     crashes: number;
@@ -59,19 +59,23 @@ export interface SafetyChecker {
     snapshots: number;
   };
   lastLeader: number;
-  /** When a leader's log was cut that may turn out to be no leader any more; Infinity = never. */
+  /** Time of the pending `suspect` truncations; Infinity = none. */
   suspectAt: number;
 }
 
-/** Before the first row. @param logs that were there before the run */
+/**
+ * A checker before the first row.
+ *
+ * @param logs the scenario's preset logs
+ */
 export function createSafetyChecker(members: number, logs: Scenario['logs'] = {}): SafetyChecker {
-  const founders: VoterSets = { voters: (1 << members) - 1, unplaced: 0, outgoing: 0, unplacedOutgoing: 0 };
+  const initialVoters: VoterSets = { voters: (1 << members) - 1, unplaced: 0, outgoing: 0, unplacedOutgoing: 0 };
   return {
     members: Array.from({ length: MAX_MEMBERS }, (_, i) => ({
       ordinal: i + 1,
       life: 0,
-      config: founders,
-      configBefore: founders,
+      config: initialVoters,
+      configBefore: initialVoters,
       configAt: -1,
       isUp: false,
       log: [...(logs[i + 1]?.terms ?? [])],
@@ -94,7 +98,7 @@ export function createSafetyChecker(members: number, logs: Scenario['logs'] = {}
   };
 }
 
-/** Takes in rows, in their order. */
+/** Processes rows in trace order. */
 export function checkRows(checker: SafetyChecker, rows: readonly Row[]): void {
   for (const row of rows) checkRow(checker, row);
 }
@@ -104,7 +108,7 @@ function checkRow(checker: SafetyChecker, row: Row): void {
   if (row.time > checker.suspectAt) settleSuspects(checker);
   switch (row.kind) {
     case ROW_KIND.send:
-      if (row.p === MESSAGE_CODE.voteGranted) noteVote(checker, row, row.a, row.b);
+      if (row.p === MESSAGE_CODE.voteGranted) recordVote(checker, row, row.a, row.b);
       return;
     case ROW_KIND.lost:
       checker.seen.lost++;
@@ -132,7 +136,7 @@ function checkMemberRow(checker: SafetyChecker, member: MemberModel, row: Row): 
   switch (row.kind) {
     case ROW_KIND.boot:
       member.isUp = true;
-      // Who joins has nothing to find.
+      // A joining member starts with an empty disk.
       member.expected = row.q === 1 ? undefined : member.log;
       if (row.q === 1) member.life++;
       member.log = [];
@@ -140,7 +144,7 @@ function checkMemberRow(checker: SafetyChecker, member: MemberModel, row: Row): 
       member.applied = 0;
       return;
     case ROW_KIND.stop:
-      if (row.p !== 2) checker.seen.crashes++; // who was removed ends by itself
+      if (row.p !== 2) checker.seen.crashes++; // a removed member exits by itself
       member.isUp = false;
       member.role = ROLE_CODE.StateFollower;
       member.log.length = Math.min(member.log.length, member.durable);
@@ -164,7 +168,7 @@ function checkMemberRow(checker: SafetyChecker, member: MemberModel, row: Row): 
       apply(checker, member, row);
       return;
     case ROW_KIND.snapshot:
-      beginBehind(checker, member, row);
+      installSnapshot(checker, member, row);
       return;
     case ROW_KIND.config:
       if (member.configAt !== row.time) member.configBefore = member.config;
@@ -182,7 +186,7 @@ function changeRole(checker: SafetyChecker, member: MemberModel, row: Row): void
   }
   member.term = row.term;
   member.role = row.p;
-  if (row.q !== 0) noteVote(checker, row, member.ordinal, row.q);
+  if (row.q !== 0) recordVote(checker, row, member.ordinal, row.q);
   if (row.p !== ROLE_CODE.StateLeader || wasLeader) return;
   const other = checker.leaders.get(row.term);
   if (other !== undefined && other !== member.ordinal) {
@@ -235,7 +239,7 @@ function commit(checker: SafetyChecker, member: MemberModel, row: Row): void {
     }
     if (known !== undefined) continue;
     if (index !== checker.committed.length + 1) {
-      // Somebody committed past an entry that nobody had committed.
+      // The commit skipped an entry that no member had committed.
       report(checker, 'stateMachineSafety', row, { members: [member.ordinal], term, index });
       break;
     }
@@ -265,8 +269,8 @@ function requireQuorum(checker: SafetyChecker, row: Row, index: number, term: nu
   if (!configs.some(isQuorum)) report(checker, 'quorumCommit', row, { members: [row.a], term, index });
 }
 
-/** A log that begins behind a snapshot stands for what was committed before. */
-function beginBehind(checker: SafetyChecker, member: MemberModel, row: Row): void {
+/** Replaces the member's log with the committed entries that its snapshot covers. */
+function installSnapshot(checker: SafetyChecker, member: MemberModel, row: Row): void {
   const covered = checker.committed.slice(0, row.index).map(({ term }) => term);
   if (covered.length < row.index || covered.at(-1) !== row.term) {
     report(checker, 'stateMachineSafety', row, { members: [member.ordinal], term: row.term, index: row.index });
@@ -288,14 +292,14 @@ function apply(checker: SafetyChecker, member: MemberModel, row: Row): void {
   member.applied = row.index;
 }
 
-function noteVote(checker: SafetyChecker, row: Row, voter: number, candidate: number): void {
+function recordVote(checker: SafetyChecker, row: Row, voter: number, candidate: number): void {
   const key = `${voter} ${checker.members[voter - 1]?.life ?? 0} ${row.term}`;
   const known = checker.votes.get(key);
   if (known === undefined) checker.votes.set(key, candidate);
   else if (known !== candidate) report(checker, 'oneVote', row, { members: [voter, known, candidate], term: row.term });
 }
 
-/** The log that a process read back begins with everything that was safe. */
+/** The log read back at boot must start with every entry that was durable. */
 function compareRestored(checker: SafetyChecker, member: MemberModel, row: Row): void {
   const expected = member.expected ?? [];
   member.expected = undefined;

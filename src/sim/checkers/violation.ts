@@ -1,10 +1,10 @@
-/** A broken promise, as data. */
+/** The invariants that the checkers verify, and the record of a violation. */
 import type { SimTime } from '../run/scenario.ts';
 
 export type CheckedRule =
   /** At most one leader can be elected in a given term. Raft Figure 3. */
   | 'electionSafety'
-  /** A member votes for at most one candidate in a term, crashes or not. Raft §5.2. */
+  /** A member votes for at most one candidate in a term, even across crashes. Raft §5.2. */
   | 'oneVote'
   /** A leader never overwrites or deletes entries in its log; it only appends. Raft Figure 3. */
   | 'leaderAppendOnly'
@@ -12,32 +12,32 @@ export type CheckedRule =
   | 'logMatching'
   /** An entry committed in a term is in the logs of the leaders of all later terms. Raft Figure 3. */
   | 'leaderCompleteness'
-  /** No two members apply, or hold for committed, different entries at one index. Raft Figure 3. */
+  /** No two members apply or commit different entries at the same index. Raft Figure 3. */
   | 'stateMachineSafety'
-  /** What a leader commits is on the disks of a majority. Raft §5.3. */
+  /** An entry that a leader commits is on the disks of a majority. Raft §5.3. */
   | 'quorumCommit'
-  /** A member never cuts off what it knows to be committed. */
+  /** A member never truncates entries that it knows to be committed. */
   | 'committedStays'
-  /** A restarted member has everything that it had said to be on its disk. */
+  /** A restarted member has every entry that it had reported as durable. */
   | 'durability'
-  /** A member applies what is committed, and nothing else. */
+  /** A member applies only committed entries. */
   | 'applyCommitted'
   /** A member does not throw. */
   | 'threw'
   /** Reads and writes of a key take effect at one instant between call and return. */
   | 'linearizability'
-  /** Revisions order answers as real time does, and no two writes share one. */
+  /** Revisions respect the real-time order of responses, and no two writes share one. */
   | 'revisionOrder'
-  /** A read returns the newest write of its key at the revision that it was answered at. */
+  /** A read returns the latest write of its key at the response's revision. */
   | 'readsByRevision'
-  /** What was answered is still there afterwards, on every member. */
+  /** Acknowledged writes can be read back from every member. */
   | 'readBack'
-  /** Healed and left alone, all members are the same. */
+  /** After healing and settling, all members have the same state. */
   | 'agreement'
-  /** Healed and left alone, a cluster answers. */
+  /** After healing and settling, the cluster serves requests. */
   | 'recovery';
 
-/** Where a rule was broken; 0 and '' for what does not apply. */
+/** Where an invariant was violated. Fields that do not apply are 0 or ''. */
 export interface Violation {
   readonly rule: CheckedRule;
   readonly time: SimTime;
@@ -49,7 +49,7 @@ export interface Violation {
   readonly call: number;
 }
 
-/** A violation with nothing for what is not given. */
+/** A violation with defaults for the omitted fields. */
 export function makeViolation(rule: CheckedRule, time: SimTime, fields: Partial<Omit<Violation, 'rule' | 'time'>> = {}): Violation {
   return { rule, time, members: [], term: 0, index: 0, key: '', call: 0, ...fields };
 }

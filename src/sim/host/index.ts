@@ -1,3 +1,4 @@
+/** Public API of the host, which runs one member. */
 export { bootHost, cloneHost, hostDigest, hostLines, runHost } from './run.ts';
 export type {
   ChangeNote,

@@ -1,4 +1,6 @@
-/** Entries in words, for reading. */
+/**
+ * Builds notes: display data that travels next to the numeric trace rows. They summarize log entries, key changes and store alarms.
+ */
 import { formatHex, isSameData, utf8Decode, ZERO_ID } from '../../base/index.ts';
 import type { KeyValue } from '../../engine/kv/index.ts';
 import { decodeConfChange, type Entry, type Raft, raftEntryAt, raftLastIndex } from '../../engine/raft/index.ts';
@@ -13,16 +15,19 @@ export function noteEntries(raft: Raft, from: number, to: number, notes: EntryNo
   }
 }
 
-/** Bytes of a value that are worth telling: what is shown of it beside a member is shorter. */
-const TOLD_BYTES = 128;
+/** Values in change notes are truncated to this length, which is more than the stage shows. */
+const MAX_VALUE_BYTES = 128;
 
 export function noteChanges(index: number, changes: readonly KeyValue[], notes: ChangeNote[]): void {
   for (const { key, version, value } of changes) {
-    notes.push({ index, key: utf8Decode(key), value: version === 0 ? undefined : utf8Decode(value.slice(0, TOLD_BYTES)) });
+    notes.push({ index, key: utf8Decode(key), value: version === 0 ? undefined : utf8Decode(value.slice(0, MAX_VALUE_BYTES)) });
   }
 }
 
-/** Compares what stands in the way of writes with what was told, and notes the difference. To measure a store takes a look at all that it has. */
+/**
+ * Adds a note if the member's alarm or store size has changed. It measures only during an alarm, because that scans the whole
+ * store.
+ */
 export function noteStore({ config, member, told }: Host, time: SimTime, notes: StoreNote[]): void {
   const alarm = (['corrupt', 'nospace'] as const).find((type) => member.alarms.some((raised) => raised.alarm === type));
   const { file } = member.disk;
@@ -72,7 +77,7 @@ export function noteOf(entry: Entry): EntryNote {
   }
 }
 
-/** A conf change: what is done, and the peer URL that it concerns, or the member's id in hex. */
+/** Summarizes a configuration change as its type and the member's id in hex. */
 function noteOfChange(entry: Entry): EntryNote {
   const { term, index } = entry;
   const change = decodeConfChange(entry);

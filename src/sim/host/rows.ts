@@ -1,4 +1,4 @@
-/** Facts of a member for the rows of the trace: told when they have changed. */
+/** Emits a member's trace rows by comparing its state with the values last emitted (`Host.told`). */
 import { assert, ZERO_ID } from '../../base/index.ts';
 import { currentRevision } from '../../engine/kv/index.ts';
 import {
@@ -23,7 +23,7 @@ export function tell(host: Host, effects: Effects, row: Row): void {
   effects.rows.push({ sequence: host.sequence++, row });
 }
 
-/** The log that a process read back from its disk, as one row per stretch of equal terms. */
+/** Emits the log that a process read back from its disk, as one row per run of equal terms. */
 export function tellRestoredLog(host: Host, effects: Effects, time: SimTime): void {
   const { raft } = host.member;
   const a = host.config.ordinal;
@@ -34,7 +34,7 @@ export function tellRestoredLog(host: Host, effects: Effects, time: SimTime): vo
     host.told.snapshot = compactedIndex;
     host.told.compacted = compactedIndex;
   }
-  tellStretches(raft, compactedIndex + 1, last, (index, count, term) => {
+  forEachTermRun(raft, compactedIndex + 1, last, (index, count, term) => {
     tell(host, effects, makeRow(time, ROW_KIND.append, { a, term, index, p: count, q: 1 }));
   });
   host.told.last = last;
@@ -43,41 +43,41 @@ export function tellRestoredLog(host: Host, effects: Effects, time: SimTime): vo
   if (last > 0) tell(host, effects, makeRow(time, ROW_KIND.durable, { a, index: last }));
 }
 
-/** Compares what a member is with what has been told, and tells the difference. */
+/** Emits a row for every part of the member's state that has changed since the last call. */
 export function tellFacts(host: Host, effects: Effects, time: SimTime): void {
   const { member, told } = host;
   const { raft } = member;
   const a = host.config.ordinal;
-  tellLog(host, effects, time);
-  tellConfig(host, effects, time);
+  emitLog(host, effects, time);
+  emitConfig(host, effects, time);
   const isOtherBallot = raft.term !== told.term || raft.role !== told.role;
-  const isNews = isOtherBallot || raft.vote !== told.vote || raft.lead !== told.lead;
+  const isChanged = isOtherBallot || raft.vote !== told.vote || raft.lead !== told.lead;
   const q = ordinalOf(host, raft.vote);
   const r = ordinalOf(host, raft.lead);
-  // A member that was added may lead, or be voted for, before this one has heard what its place is.
-  if (isNews || q !== told.votePlace || r !== told.leadPlace) {
+  // A newly added member may be the leader, or get this member's vote, before its slot is known here.
+  if (isChanged || q !== told.votePlace || r !== told.leadPlace) {
     told.term = raft.term;
     told.role = raft.role;
     told.vote = raft.vote;
     told.lead = raft.lead;
     told.votePlace = q;
     told.leadPlace = r;
-    const ref = isNews ? 0 : AGAIN;
+    const ref = isChanged ? 0 : AGAIN;
     tell(host, effects, makeRow(time, ROW_KIND.role, { a, term: raft.term, p: ROLE_CODE[raft.role], q, r, ref }));
   }
-  tellVotes(host, effects, time, isOtherBallot);
-  tellRefusals(host, effects, time);
+  emitVotes(host, effects, time, isOtherBallot);
+  emitRefusals(host, effects, time);
   if (raft.log.committed !== told.commit) {
     told.commit = raft.log.committed;
     tell(host, effects, makeRow(time, ROW_KIND.commit, { a, index: told.commit }));
   }
-  tellApplied(host, effects, time);
-  tellTimer(host, effects, time);
-  tellProgress(host, effects, time);
+  emitApplied(host, effects, time);
+  emitTimer(host, effects, time);
+  emitProgress(host, effects, time);
 }
 
-/** One row for each run of entries that all moved the revision by one, so that every revision's entry can be told from the rows. */
-function tellApplied(host: Host, effects: Effects, time: SimTime): void {
+/** Emits one row per run of entries that each raised the revision by one, so that the rows map every revision to its entry. */
+function emitApplied(host: Host, effects: Effects, time: SimTime): void {
   const { member, told } = host;
   const a = host.config.ordinal;
   const steps = effects.steps.splice(0);
@@ -95,7 +95,7 @@ function tellApplied(host: Host, effects: Effects, time: SimTime): void {
   tell(host, effects, makeRow(time, ROW_KIND.apply, { a, index: told.applied, p: currentRevision(member.kv) }));
 }
 
-function tellLog(host: Host, effects: Effects, time: SimTime): void {
+function emitLog(host: Host, effects: Effects, time: SimTime): void {
   const { told } = host;
   const { raft } = host.member;
   const a = host.config.ordinal;
@@ -115,12 +115,12 @@ function tellLog(host: Host, effects: Effects, time: SimTime): void {
   const last = raftLastIndex(raft);
   if (last > told.last) {
     if (raft.role === 'StateLeader') noteEntries(raft, told.last + 1, last, effects.notes);
-    tellStretches(raft, told.last + 1, last, (index, count, term) => {
+    forEachTermRun(raft, told.last + 1, last, (index, count, term) => {
       tell(host, effects, makeRow(time, ROW_KIND.append, { a, term, index, p: count }));
     });
     told.last = last;
   }
-  // An old tail on the disk that is about to be overwritten does not count: what is not stable begins at the offset.
+  // A stale tail on disk that is about to be overwritten is not durable: the unstable log begins at the offset.
   const durable = pending === undefined ? Math.min(told.last, raft.log.unstable.offset - 1) : 0;
   if (durable !== told.durable) {
     told.durable = durable;
@@ -132,22 +132,27 @@ function tellLog(host: Host, effects: Effects, time: SimTime): void {
   tell(host, effects, makeRow(time, ROW_KIND.compact, { a, index: compacted }));
 }
 
-/** Who is in the cluster, as this member has applied it; members without a place are only counted. */
-function tellConfig(host: Host, effects: Effects, time: SimTime): void {
+/** Emits the configuration that this member has applied. Members without a slot are only counted. */
+function emitConfig(host: Host, effects: Effects, time: SimTime): void {
   const { told } = host;
   const { config } = host.member.raft.tracker;
   if (config === told.config) return;
   told.config = config;
-  const places = (ids: readonly MemberId[]) => ids.reduce((mask, id) => mask | (1 << ordinalOf(host, id)), 0) >> 1;
-  const lost = (ids: readonly MemberId[]) => ids.filter((id) => ordinalOf(host, id) === 0).length;
+  const slotMask = (ids: readonly MemberId[]) => ids.reduce((mask, id) => mask | (1 << ordinalOf(host, id)), 0) >> 1;
+  const countSlotless = (ids: readonly MemberId[]) => ids.filter((id) => ordinalOf(host, id) === 0).length;
   const { voters, votersOutgoing, learners, learnersNext } = config;
-  const fields = { a: host.config.ordinal, b: lost(voters), term: lost(votersOutgoing), index: host.member.appliedIndex };
-  const masks = { p: places(voters), q: places(votersOutgoing), r: places(learners), ref: places(learnersNext) };
+  const fields = {
+    a: host.config.ordinal,
+    b: countSlotless(voters),
+    term: countSlotless(votersOutgoing),
+    index: host.member.appliedIndex,
+  };
+  const masks = { p: slotMask(voters), q: slotMask(votersOutgoing), r: slotMask(learners), ref: slotMask(learnersNext) };
   tell(host, effects, makeRow(time, ROW_KIND.config, { ...fields, ...masks }));
 }
 
-/** @param isOtherBallot what was told of the one before does not count: each vote is told, also one that looks the same */
-function tellVotes(host: Host, effects: Effects, time: SimTime, isOtherBallot: boolean): void {
+/** @param isOtherBallot a new term or role has begun, so every vote is emitted, even if it equals the previous one */
+function emitVotes(host: Host, effects: Effects, time: SimTime, isOtherBallot: boolean): void {
   const { told, config } = host;
   const { raft } = host.member;
   const isCampaigning = raft.role === 'StateCandidate' || raft.role === 'StatePreCandidate';
@@ -161,22 +166,22 @@ function tellVotes(host: Host, effects: Effects, time: SimTime, isOtherBallot: b
     if (ordinal > 0) votes[ordinal - 1] = vote ? 1 : 2;
   }
   votes.forEach((p, i) => {
-    const isNews = p !== told.votes[i];
-    if (p === 0 || !(isNews || isOtherBallot)) return;
-    tell(host, effects, makeRow(time, ROW_KIND.tally, { a: config.ordinal, b: i + 1, p, ref: isNews ? 0 : AGAIN }));
+    const isChanged = p !== told.votes[i];
+    if (p === 0 || !(isChanged || isOtherBallot)) return;
+    tell(host, effects, makeRow(time, ROW_KIND.tally, { a: config.ordinal, b: i + 1, p, ref: isChanged ? 0 : AGAIN }));
   });
   told.votes = votes;
 }
 
-function tellRefusals(host: Host, effects: Effects, time: SimTime): void {
+function emitRefusals(host: Host, effects: Effects, time: SimTime): void {
   const a = host.config.ordinal;
   for (const refusal of takeRefusals(host.member.raft)) {
-    const who = { a, b: ordinalOf(host, refusal.candidate), p: REFUSAL_CODE[refusal.type], ref: refusal.isAnswered ? 1 : 0 };
-    tell(host, effects, makeRow(time, ROW_KIND.refusal, { ...who, ...decidedBy(host, refusal, time) }));
+    const fields = { a, b: ordinalOf(host, refusal.candidate), p: REFUSAL_CODE[refusal.type], ref: refusal.isAnswered ? 1 : 0 };
+    tell(host, effects, makeRow(time, ROW_KIND.refusal, { ...fields, ...refusalFields(host, refusal, time) }));
   }
 }
 
-function decidedBy(host: Host, refusal: VoteRefusal, time: SimTime): Partial<Row> {
+function refusalFields(host: Host, refusal: VoteRefusal, time: SimTime): Partial<Row> {
   switch (refusal.type) {
     case 'newerLog':
       return { term: refusal.lastTerm, index: refusal.lastIndex, q: refusal.candidateTerm, r: refusal.candidateIndex };
@@ -189,12 +194,12 @@ function decidedBy(host: Host, refusal: VoteRefusal, time: SimTime): Partial<Row
   }
 }
 
-/** The instant of the tick at which patience ends, if nothing is heard until then. Raft §5.2. */
-function tellTimer(host: Host, effects: Effects, time: SimTime): void {
+/** Emits the time of the tick at which the election timer will expire unless it is reset. Raft §5.2. */
+function emitTimer(host: Host, effects: Effects, time: SimTime): void {
   const { told } = host;
   const { raft } = host.member;
   const left = Math.max(1, raft.randomizedElectionTimeout - raft.electionElapsed);
-  const owed = host.member.clock.owesTick ? 1 : 0; // it comes as soon as the disk is done
+  const owed = host.member.clock.owesTick ? 1 : 0; // a deferred tick runs as soon as the disk write ends
   const timerAt = raft.role === 'StateLeader' ? 0 : host.nextTick + (left - 1 - owed) * tickOf(host.config.member.options);
   if (timerAt === told.timerAt) return;
   const isRestart = timerAt > 0 && raft.electionElapsed === 0;
@@ -208,7 +213,7 @@ function tellTimer(host: Host, effects: Effects, time: SimTime): void {
   );
 }
 
-function tellProgress(host: Host, effects: Effects, time: SimTime): void {
+function emitProgress(host: Host, effects: Effects, time: SimTime): void {
   const { told, config } = host;
   const { raft } = host.member;
   if (raft.role !== 'StateLeader') {
@@ -229,18 +234,18 @@ function tellProgress(host: Host, effects: Effects, time: SimTime): void {
   told.progress = progress;
 }
 
-function tellStretches(raft: Raft, from: number, to: number, stretch: (index: number, count: number, term: number) => void): void {
+function forEachTermRun(raft: Raft, from: number, to: number, onRun: (index: number, count: number, term: number) => void): void {
   for (let index = from; index <= to; ) {
     const term = raftTermAt(raft, index);
     assert(term !== undefined, 'the log has a term for each of its entries', { index });
     let end = index + 1;
     while (end <= to && raftTermAt(raft, end) === term) end++;
-    stretch(index, end - index, term);
+    onRun(index, end - index, term);
     index = end;
   }
 }
 
-/** 0 = nobody. */
+/** 0 = no member, or one without a slot. */
 function ordinalOf(host: Host, id: MemberId): number {
   if (id === ZERO_ID) return 0;
   return host.added.get(id) ?? host.config.ids.indexOf(id) + 1;

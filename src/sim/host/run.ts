@@ -1,6 +1,6 @@
 /**
- * One member with what is its own affair: its ticks, its disk's delay, and the facts that its rows tell. It runs ahead up to
- * a horizon, merging what is delivered to it with its own events in the order (time, source, sequence).
+ * A host runs one member with its local events (ticks and disk syncs) and emits its trace rows. It runs up to a horizon, merging
+ * deliveries with its local events in the order (time, source, sequence).
  */
 import { assert, below, chunkDrop, chunkPush, chunkSlice, cloneChunks, createChunks, createPrng } from '../../base/index.ts';
 import {
@@ -20,10 +20,10 @@ import { foundingEntries, noteChanges, noteOf, noteStore } from './notes.ts';
 import { tell, tellFacts, tellRestoredLog } from './rows.ts';
 import { createEffects, type Delivery, type Effects, type Host, type HostConfig, type HostLine, type HostResult } from './state.ts';
 
-/** So many lines of a member's log are kept. */
-const MOST_LINES = 2_000;
+/** Number of server log lines retained per member. */
+const MAX_LINES = 2_000;
 
-/** Starts a member's process at `now` from what its disk holds. */
+/** Boots a member's process at `now` from its disk records. */
 export function bootHost(
   config: HostConfig,
   records: readonly DiskRecord[],
@@ -35,7 +35,7 @@ export function bootHost(
     const phases = createPrng(config.member.seed, `phase ${config.ordinal} ${config.incarnation}`);
     const member = bootMember(config.member, records, now);
     const isJoining = config.member.isJoining && records.length === 0;
-    const readBack = member.raft.storage.hardState.commit; // what a founder begins with is not read back
+    const readBack = member.raft.storage.hardState.commit; // excludes the bootstrap entries of an initial member
     host = {
       config,
       member,
@@ -70,10 +70,10 @@ export function bootHost(
     };
     tell(host, effects, makeRow(now, ROW_KIND.boot, { a: config.ordinal, p: readBack, q: isJoining ? 1 : 0 }));
     tellRestoredLog(host, effects, now);
-    take(host, effects, takeOutputs(member), now);
+    handleOutputs(host, effects, takeOutputs(member), now);
     tellFacts(host, effects, now);
     noteStore(host, now, effects.stores);
-    // What a founder's log begins with was appended by nobody.
+    // No leader appends the bootstrap entries, so their notes are added here.
     if (config.incarnation === 1 && !isJoining) for (const entry of foundingEntries(member.raft)) effects.notes.push(noteOf(entry));
     return { host, result: resultOf(host, effects, 0, {}) };
   } catch (error) {
@@ -85,9 +85,9 @@ export function bootHost(
 }
 
 /**
- * Runs a member's own events and the deliveries that come before `until`.
+ * Processes the member's local events and the deliveries before `until`.
  *
- * @param deliveries in order; all of them before `until`
+ * @param deliveries in order, all before `until`
  */
 export function runHost(host: Host, until: SimTime, deliveries: readonly Delivery[]): HostResult {
   const effects = createEffects();
@@ -108,15 +108,15 @@ export function runHost(host: Host, until: SimTime, deliveries: readonly Deliver
       if (!isLocal) {
         handled++;
         const { input } = delivery;
-        take(host, effects, handleInput(host.member, input, time), time);
+        handleOutputs(host, effects, handleInput(host.member, input, time), time);
         if (input.type === 'message' && input.message.from === host.member.raft.lead) host.leaderHeardAt = time;
       } else if (host.sync !== undefined && host.sync.doneAt === time) {
         const position = endSync(host, time);
         effects.outputs.push({ time, sequence: host.sequence++, output: { type: 'safe', position } });
-        take(host, effects, handleInput(host.member, { type: 'synced', position }, time), time);
+        handleOutputs(host, effects, handleInput(host.member, { type: 'synced', position }, time), time);
       } else {
         host.nextTick += tickOf(host.config.member.options);
-        take(host, effects, handleInput(host.member, { type: 'tick' }, time), time);
+        handleOutputs(host, effects, handleInput(host.member, { type: 'tick' }, time), time);
       }
       tellFacts(host, effects, time);
       noteStore(host, time, effects.stores);
@@ -129,23 +129,23 @@ export function runHost(host: Host, until: SimTime, deliveries: readonly Deliver
   return resultOf(host, effects, handled, {});
 }
 
-/** The digest of everything this member is, its clockwork included. */
+/** Digest of the member's whole state, including its tick and sync schedule. */
 export function hostDigest(host: Host): string {
   return `${memberDigest(host.member)}.${host.nextTick}.${host.sync?.doneAt ?? 0}.${host.nextSync ?? 0}`;
 }
 
-/** A copy that goes on exactly as the original would. */
+/** A copy that behaves exactly as the original would. */
 export function cloneHost(host: Host): Host {
   return { ...host, member: cloneMember(host.member), lines: cloneChunks(host.lines), told: { ...host.told } };
 }
 
-/** The lines that a member has written in [from, to), as far back as they are kept. */
+/** The retained server log lines that the member wrote in [from, to). */
 export function hostLines(host: Host, from: SimTime, to: SimTime): HostLine[] {
   const { lines } = host;
   return chunkSlice(lines, lines.start, lines.end).filter(({ time }) => time >= from && time < to);
 }
 
-/** When this member's next own event is due. */
+/** Time of the member's next local event. */
 function nextLocalOf(host: Host): SimTime {
   return host.sync === undefined ? host.nextTick : Math.min(host.sync.doneAt, host.nextTick);
 }
@@ -156,7 +156,7 @@ function skipPause(host: Host, now: SimTime): void {
   if (host.sync !== undefined && host.sync.doneAt < now) host.sync = { ...host.sync, doneAt: now };
 }
 
-/** @param host undefined: the process is gone */
+/** @param host undefined if the process has ended */
 function resultOf(
   host: Host | undefined,
   effects: Effects,
@@ -178,17 +178,17 @@ function resultOf(
   };
 }
 
-function take(host: Host, effects: Effects, outputs: readonly MemberOutput[], time: SimTime): void {
+function handleOutputs(host: Host, effects: Effects, outputs: readonly MemberOutput[], time: SimTime): void {
   for (const output of outputs) {
     if (output.type === 'log') {
-      keepLine(host, { time, line: output.line }); // log lines are asked for, they do not travel
+      appendLine(host, { time, line: output.line }); // log lines stay in the host until they are queried
       continue;
     }
     if (output.type === 'exit') {
       effects.hasExited = true;
       continue;
     }
-    if (output.type === 'members') learnMembers(host, output.members);
+    if (output.type === 'members') recordAddedMembers(host, output.members);
     if (output.type === 'applied') {
       effects.steps.push(output);
       noteChanges(output.index, output.changes, effects.changes);
@@ -204,28 +204,28 @@ function take(host: Host, effects: Effects, outputs: readonly MemberOutput[], ti
   }
 }
 
-/** The sync under way has ended, and the next begins if one is wanted. Returns up to where the disk is safe. */
+/** Ends the current sync and starts the next one, if one is queued. Returns the position up to which the disk is durable. */
 function endSync(host: Host, time: SimTime): number {
   const { sync, nextSync } = host;
   assert(sync !== undefined, 'only a sync under way can end');
   host.nextSync = undefined;
   host.sync = nextSync === undefined ? undefined : { doneAt: time + host.config.diskSync, position: nextSync };
-  // What was written since and need not be synced is as safe as if no sync had been under way.
+  // Later writes that need no sync count as durable, as they would have without a sync in progress.
   return nextSync === undefined ? host.member.disk.position : sync.position;
 }
 
-function keepLine({ lines }: Host, line: HostLine): void {
+function appendLine({ lines }: Host, line: HostLine): void {
   chunkPush(lines, line);
-  if (lines.end - lines.start > MOST_LINES) chunkDrop(lines, lines.start + 1);
+  if (lines.end - lines.start > MAX_LINES) chunkDrop(lines, lines.start + 1);
 }
 
-/** Who was added since: rows name it by its place. */
-function learnMembers(host: Host, members: readonly MemberInfo[]): void {
+/** Records the slots of newly added members, by which rows refer to them. */
+function recordAddedMembers(host: Host, members: readonly MemberInfo[]): void {
   const { ids, peerUrls } = host.config;
   const unknown = members.filter(({ id }) => !ids.includes(id) && !host.added.has(id));
   if (unknown.length === 0) return;
-  const places = unknown.map(({ id, peerUrls: urls }) => [id, 1 + peerUrls.findIndex((url) => urls.includes(url))] as const);
-  host.added = new Map([...host.added, ...places]);
+  const slots = unknown.map(({ id, peerUrls: urls }) => [id, 1 + peerUrls.findIndex((url) => urls.includes(url))] as const);
+  host.added = new Map([...host.added, ...slots]);
 }
 
 function describeThrown(error: unknown, time: SimTime): NonNullable<HostResult['thrown']> {

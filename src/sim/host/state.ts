@@ -1,25 +1,25 @@
-/** What a host knows, what reaches it and what comes of it. */
+/** The state of a host, and the types of its inputs and results. */
 import type { Chunks } from '../../base/index.ts';
 import type { MemberId, Raft, TrackerConfig } from '../../engine/raft/index.ts';
 import type { Member, MemberConfig, MemberInput, MemberOutput, PutRoom } from '../../engine/server/index.ts';
 import type { SimTime } from '../run/scenario.ts';
 import type { Row } from '../run/trace.ts';
 
-/** Everything a member's process is started with. */
+/** The configuration with which a member's process is started. */
 export interface HostConfig {
   readonly ordinal: number;
-  /** How many processes this member has had before. */
+  /** Counts the processes started in this slot, from 1. */
   readonly incarnation: number;
   readonly member: MemberConfig;
-  /** Ids by ordinal - 1; `ZERO_ID` in a place of which the cluster knows nothing. */
+  /** Ids by ordinal - 1; `ZERO_ID` for an unused slot. */
   readonly ids: readonly MemberId[];
-  /** The peer URL of each place, by ordinal - 1: members that are added later are known by it. */
+  /** The peer URL of each slot, by ordinal - 1. It identifies members that are added later. */
   readonly peerUrls: readonly string[];
-  /** What a synced write takes, µs. */
+  /** Duration of a disk sync, µs. */
   readonly diskSync: SimTime;
 }
 
-/** Something that reaches a member from outside. Ordered by (time, source, sequence). */
+/** An external input to a member. Ordered by (time, source, sequence). */
 export interface Delivery {
   readonly time: SimTime;
   readonly source: number;
@@ -27,53 +27,53 @@ export interface Delivery {
   readonly input: MemberInput | Resumption;
 }
 
-/** The process goes on after a pause: ticks that it missed are gone, and a sync that has ended is noticed now. */
+/** Resumes a paused process. Missed ticks are skipped, and a sync that ended during the pause completes now. */
 export interface Resumption {
   readonly type: 'resume';
 }
 
-/** An output with its place in the member's own order, which it shares with the member's rows. */
+/** An output with its sequence number. Outputs and rows share one sequence per member. */
 export interface TimedOutput {
   readonly time: SimTime;
   readonly sequence: number;
   readonly output: MemberOutput | { readonly type: 'safe'; readonly position: number };
 }
 
-/** A row with its place in the member's own order. */
+/** A row with its sequence number. */
 export interface TimedRow {
   readonly sequence: number;
   readonly row: Row;
 }
 
-/** An entry as a leader appended it, for reading. */
+/** Display summary of an entry as a leader appended it. */
 export interface EntryNote {
   readonly term: number;
   readonly index: number;
-  /** 'conf': key and value are the kind of change and the id of the member, in hex; 'other': the request's type, and a word. */
+  /** For 'conf', `key` is the change type and `value` the member id in hex. For 'other', `key` is the request type. */
   readonly kind: 'noop' | 'put' | 'delete' | 'txn' | 'lease' | 'conf' | 'compact' | 'other';
   readonly key: string;
   readonly value: string;
-  /** '' for an entry that no client asked for. */
+  /** '' for an entry that no client requested. */
   readonly requestId: string;
 }
 
-/** What an applied entry did to a key, for reading: the same on every member. */
+/** Display summary of an applied entry's change to one key. It is the same on every member. */
 export interface ChangeNote {
   readonly index: number;
   readonly key: string;
-  /** Its beginning; undefined = the key was deleted. */
+  /** The start of the value; undefined = the key was deleted. */
   readonly value: string | undefined;
 }
 
 /**
- * What a member says of its store while an alarm stands in it, and once none does any more. No row tells of it: a trace is the same whether
- * anybody is told or not.
+ * The state of a member's store, reported while an alarm is raised and once when it clears. It has no row, so it does not affect
+ * the trace digest.
  */
 export interface StoreNote extends PutRoom {
   readonly time: SimTime;
   /** Ordinal. */
   readonly member: number;
-  /** Why it refuses writes; undefined = it does not. */
+  /** The alarm that blocks writes; undefined = none. */
   readonly alarm: 'nospace' | 'corrupt' | undefined;
 }
 
@@ -81,16 +81,16 @@ export interface HostResult {
   readonly outputs: readonly TimedOutput[];
   readonly rows: readonly TimedRow[];
   readonly notes: readonly EntryNote[];
-  /** Of the entries that it applied, in their order; of those that it applies again after a restart as well. */
+  /** In apply order, including entries that are applied again after a restart. */
   readonly changes: readonly ChangeNote[];
   readonly stores: readonly StoreNote[];
-  /** When the member's next own event is due. */
+  /** Time of the member's next local event. */
   readonly nextLocal: SimTime;
-  /** Deliveries that were handled: all, unless it threw. */
+  /** Number of deliveries processed: all of them, unless the process ended. */
   readonly handled: number;
-  /** The process ended by itself at that time: it was removed from the cluster. */
+  /** When the process exited because the member was removed from the cluster. */
   readonly exitedAt: SimTime | undefined;
-  /** The member threw at that time and is no more. */
+  /** The exception that ended the process. */
   readonly thrown: { readonly time: SimTime; readonly message: string; readonly stack: string } | undefined;
 }
 
@@ -98,40 +98,40 @@ export interface Host {
   readonly config: HostConfig;
   readonly member: Member;
   nextTick: SimTime;
-  /** The sync under way: a disk makes one at a time. */
+  /** The sync in progress; a disk performs one at a time. */
   sync: { readonly doneAt: SimTime; readonly position: number } | undefined;
-  /** How far the next has to reach: what is to be synced meanwhile is, all of it, by the one after. */
+  /** The position that the next sync must reach. It covers all syncs requested during the current one. */
   nextSync: number | undefined;
   sequence: number;
-  /** When the member whom it follows last wrote to it. */
+  /** When it last received a message from its leader. */
   leaderHeardAt: SimTime;
-  /** Ordinals of members that were added later, by id; replaced, never changed. */
+  /** Ordinals of members that were added later, by id. Replaced, never mutated. */
   added: ReadonlyMap<MemberId, number>;
-  /** The last lines of its log. */
+  /** The latest lines of its server log. */
   readonly lines: Chunks<HostLine>;
-  /** What the rows have told so far. */
-  told: Told;
+  /** The values last emitted in rows and notes. */
+  told: EmittedState;
 }
 
-/** A line of a member's log with its time. */
+/** A server log line with its time. */
 export interface HostLine {
   readonly time: SimTime;
   readonly line: Extract<MemberOutput, { type: 'log' }>['line'];
 }
 
-interface Told {
+interface EmittedState {
   term: number;
   role: Raft['role'];
   vote: MemberId;
   lead: MemberId;
-  /** Ordinals of these two. */
+  /** Ordinals of `vote` and `lead`. */
   votePlace: number;
   leadPlace: number;
   commit: number;
   applied: number;
   last: number;
   durable: number;
-  /** Last index that is not in memory any more. */
+  /** Last index that has been compacted out of memory. */
   compacted: number;
   /** Index of the last snapshot from a leader. */
   snapshot: number;
@@ -141,15 +141,15 @@ interface Told {
   /** By ordinal - 1: match, next, state. */
   progress: readonly (readonly [number, number, number] | undefined)[];
   votes: readonly number[];
-  /** Of the store, while an alarm stands. */
+  /** The last store note, while an alarm is raised. */
   store: Omit<StoreNote, 'time' | 'member'> | undefined;
-  /** The database's file at that time. */
+  /** The database file at the time of that note. */
   file: Member['disk']['file'] | undefined;
 }
 
 export interface Effects {
   hasExited: boolean;
-  /** Entries that moved the store's revision and that no row has told yet, in order. */
+  /** Applied entries that raised the store's revision and have no row yet, in order. */
   readonly steps: { readonly index: number; readonly revision: number }[];
   readonly outputs: TimedOutput[];
   readonly rows: TimedRow[];

@@ -1,7 +1,7 @@
 /**
- * The deterministic world: it plans deliveries that cannot affect each other, somebody carries them out, and it commits what
- * comes of them in its own order (ARCHITECTURE.md, rule 2). It never calls a member. Between two calls of
- * {@link advance} its state is plain data.
+ * The kernel's main loop. It plans deliveries that cannot affect each other, yields them to a driver, and commits the results in
+ * its own deterministic order (ARCHITECTURE.md, rule 2). It never calls a member. Between two calls of {@link advance} its state is
+ * plain data.
  */
 import type { JournalEntry } from '../run/command.ts';
 import type { SimTime } from '../run/scenario.ts';
@@ -17,13 +17,13 @@ import { hasStopRow, releaseRows } from './rows.ts';
 import { CLIENT_SOURCE, type Kernel } from './state.ts';
 import type { Work, Working } from './work.ts';
 
-/** How a driver carries a run on: horizons, or one microsecond at a time. Both give the same run. */
+/** How work is scheduled: each node up to its horizon, or one microsecond at a time. Both produce the same run. */
 export type Pacing = 'horizons' | 'oneByOne';
 
 /**
- * Lets everything before `until` happen. Yields work, wants its results in the same order, and is done when it returns.
+ * Simulates every event before `until`. Yields work, and expects the results in the same order.
  *
- * @returns the virtual time reached: `until`, or just after the instant of the row that `stop` asks for
+ * @returns the virtual time reached: `until`, or just after the first row that matches `stop`
  */
 export function* advance(kernel: Kernel, until: SimTime, pacing: Pacing, stop?: StopAt): Working<SimTime> {
   if (!kernel.hasStarted) {
@@ -43,8 +43,9 @@ export function* advance(kernel: Kernel, until: SimTime, pacing: Pacing, stop?: 
       kernel.now = bound;
       if (action !== undefined && action.at < until) {
         const released = kernel.released.rows.length;
-        while (kernel.journal[kernel.done]?.at === bound) yield* happen(kernel, kernel.journal[kernel.done] as JournalEntry); // it is there: its time was compared
-        // An instant is over when nothing of it is left: what people did at `bound` and what members do then are one instant.
+        // The loop condition has read this entry.
+        while (kernel.journal[kernel.done]?.at === bound) yield* happen(kernel, kernel.journal[kernel.done] as JournalEntry);
+        // User actions at `bound` and member events at `bound` form one instant, so stop only if no such event is left.
         if (stop !== undefined && nextEvent(kernel) > bound) {
           releaseRows(kernel, bound + 1);
           if (hasStopRow(kernel, released, stop)) {
@@ -68,7 +69,7 @@ export function* advance(kernel: Kernel, until: SimTime, pacing: Pacing, stop?: 
   return kernel.now;
 }
 
-/** One set of deliveries that cannot affect each other. */
+/** Runs one set of deliveries that cannot affect each other. */
 function* round(kernel: Kernel, next: SimTime, bound: SimTime, isOneByOne: boolean): Working {
   const horizons = isOneByOne ? undefined : planHorizons(kernel, bound);
   const horizonOf = (source: number) => horizons?.get(source) ?? next + 1;

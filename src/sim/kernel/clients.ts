@@ -1,4 +1,4 @@
-/** Clients: what reaches them, and what they do about it. */
+/** Runs the simulated clients: feeds them their queued events, and turns their effects into deliveries, timers and trace rows. */
 import { assert } from '../../base/index.ts';
 import type { SimTime } from '../run/scenario.ts';
 import { makeRow, OUTCOME_CODE, ROW_KIND } from '../run/trace.ts';
@@ -7,7 +7,7 @@ import { clientEvent } from '../world/client.ts';
 import { addRow } from './rows.ts';
 import { CLIENT_SOURCE, type ClientNews, enqueue, insertOrdered, type Kernel, type KernelClient, memberOf } from './state.ts';
 
-/** Lets a client react to everything that reaches it before `until`. */
+/** Processes a client's queued events before `until`. */
 export function runClient(kernel: Kernel, client: KernelClient, until: SimTime): void {
   for (let head = client.inbox[0]; head !== undefined && head.time < until; head = client.inbox[0]) {
     client.inbox.shift();

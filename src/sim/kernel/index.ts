@@ -1,3 +1,4 @@
+/** Public API of the simulation kernel. */
 export { advance, type Pacing } from './advance.ts';
 export { nextEvent } from './horizons.ts';
 export { act, forgetJournal, loadJournal, withdrawCalls } from './journal.ts';

@@ -1,25 +1,29 @@
-/** What people did, and will do where a run is repeated. */
+/** Maintains the journal: the ordered list of executed and scheduled user actions. */
 import { assert } from '../../base/index.ts';
 import type { Action, JournalEntry } from '../run/command.ts';
 import type { Kernel } from './state.ts';
 
 /**
- * Adds something that somebody does now. What is planned for later comes after it and counts on by one: only what has happened
- * has its place for good.
+ * Inserts an action at the current time. Actions scheduled for later are renumbered after it; only executed entries have a final
+ * `order`.
  *
- * @returns its place in the journal
+ * @returns the new journal entry
  */
 export function act(kernel: Kernel, action: Action): JournalEntry {
   const { journal } = kernel;
   let order = journal.length;
-  while (order > kernel.done && (journal[order - 1] as JournalEntry).at > kernel.now) order--; // order - 1 is inside
+  while (order > kernel.done && (journal[order - 1] as JournalEntry).at > kernel.now) order--; // order - 1 is in range
   const entry: JournalEntry = { at: kernel.now, order, action };
   const later = journal.splice(order).map((planned) => ({ ...planned, order: planned.order + 1 }));
   journal.push(entry, ...later);
   return entry;
 }
 
-/** Takes back calls that are planned and have not begun; what is planned behind them counts back. @param upTo the highest call of them */
+/**
+ * Removes scheduled calls that have not started, and renumbers the later entries.
+ *
+ * @param upTo the highest call number to remove
+ */
 export function withdrawCalls(kernel: Kernel, upTo: number): void {
   const planned = kernel.journal.splice(kernel.done);
   for (const entry of planned) {
@@ -27,7 +31,7 @@ export function withdrawCalls(kernel: Kernel, upTo: number): void {
   }
 }
 
-/** Gives a run what was, or is to be, done in it. Nothing may lie in the past. */
+/** Appends entries to replay or to schedule. None may be earlier than the current time. */
 export function loadJournal(kernel: Kernel, entries: readonly JournalEntry[]): void {
   for (const entry of entries) {
     const last = kernel.journal.at(-1);
@@ -40,9 +44,9 @@ export function loadJournal(kernel: Kernel, entries: readonly JournalEntry[]): v
   }
 }
 
-/** Lets go of what has happened: whoever repeats the run later has kept it. Its places stay counted. */
+/** Frees the executed entries from index `from` on, leaving holes so that `order` stays valid. Returns the next `from`. */
 export function forgetJournal(kernel: Kernel, from: number): number {
-  // Nobody reads what has happened, but for who repeats the run.
+  // Executed entries are only needed for a replay, and a caller that replays keeps its own copy.
   for (let order = from; order < kernel.done; order++) delete kernel.journal[order];
   return kernel.done;
 }

@@ -1,4 +1,4 @@
-/** Messages between members: sent, lost on a link that is cut, refused where nobody listens. */
+/** Transports messages between members. A message is delivered, lost on a cut link, or refused if no process is listening. */
 import type { MemberId } from '../../engine/raft/index.ts';
 import type { MemberOutput } from '../../engine/server/index.ts';
 import type { Delivery } from '../host/index.ts';
@@ -11,9 +11,9 @@ import { tellClient } from './clients.ts';
 import { addRow } from './rows.ts';
 import { ADDRESS_SOURCE, enqueue, type Kernel, type KernelMember, memberOf, notify, type Queued } from './state.ts';
 
-const MESSAGE_IDS = 1_000_000_000;
-/** In no process's life: who is sent something under an id that has gone from its place is refused. */
-const NOT_THERE = -1;
+const MESSAGE_IDS_PER_MEMBER = 1_000_000_000;
+/** Matches no process, so that a message for a member that no longer occupies its slot is refused. */
+const NO_INCARNATION = -1;
 
 export function sendMessage(
   kernel: Kernel,
@@ -29,11 +29,11 @@ export function sendMessage(
   const arrival =
     size === undefined ? drawArrival(network, link, time) : drawSnapshotArrival(network, link, time, size, scenario.bandwidth);
   const input: Delivery['input'] = state === undefined ? { type: 'message', message } : { type: 'message', message, state };
-  const said = { term: message.term, index: messageIndex(message), p: messageCode(message), q: message.entries.length };
-  launch(kernel, member, target, { link, time, sequence, arrival, to: message.to, input }, said);
+  const fields = { term: message.term, index: messageIndex(message), p: messageCode(message), q: message.entries.length };
+  transmit(kernel, member, target, { link, time, sequence, arrival, to: message.to, input }, fields);
 }
 
-/** What members say to each other beside Raft takes the same link. */
+/** Sends a non-Raft peer message, over the same link as Raft's. */
 export function sendPeer(
   kernel: Kernel,
   member: KernelMember,
@@ -46,10 +46,10 @@ export function sendPeer(
   const link = linkOf(kernel.network, member.ordinal, target.ordinal);
   const arrival = drawArrival(kernel.network, link, time);
   const input: Delivery['input'] = { type: 'peerMessage', from: member.id, message };
-  launch(kernel, member, target, { link, time, sequence, arrival, to, input }, {});
+  transmit(kernel, member, target, { link, time, sequence, arrival, to, input }, {});
 }
 
-interface Launch {
+interface Transmission {
   readonly link: Link;
   readonly time: SimTime;
   readonly sequence: number;
@@ -58,24 +58,28 @@ interface Launch {
   readonly input: Delivery['input'];
 }
 
-/** On its way, or lost on a link that is cut. @param said what its row says beside its way */
-function launch(
+/**
+ * Emits the send row and queues the message, or loses it if the link is cut.
+ *
+ * @param fields the message-specific columns of the row
+ */
+function transmit(
   kernel: Kernel,
   member: KernelMember,
   target: KernelMember,
-  { link, time, sequence, arrival, to, input }: Launch,
-  said: Partial<Row>,
+  { link, time, sequence, arrival, to, input }: Transmission,
+  fields: Partial<Row>,
 ): void {
   const isCut = isSevered(link);
-  const ref = member.ordinal * MESSAGE_IDS + member.sent++;
-  const way = { a: member.ordinal, b: target.ordinal, ref, r: isCut ? time - arrival : arrival - time };
-  addRow(kernel, member.ordinal, sequence, makeRow(time, ROW_KIND.send, { ...said, ...way }));
+  const ref = member.ordinal * MESSAGE_IDS_PER_MEMBER + member.sent++;
+  const route = { a: member.ordinal, b: target.ordinal, ref, r: isCut ? time - arrival : arrival - time };
+  addRow(kernel, member.ordinal, sequence, makeRow(time, ROW_KIND.send, { ...fields, ...route }));
   const queued: Queued = {
     time: arrival,
     source: member.ordinal,
     sequence,
     input,
-    incarnation: target.id === to ? target.incarnation : NOT_THERE,
+    incarnation: target.id === to ? target.incarnation : NO_INCARNATION,
     from: member.ordinal,
     client: 0,
     attempt: 0,
@@ -85,10 +89,10 @@ function launch(
   else enqueue(target, queued);
 }
 
-/** Where a message goes; where there is no place, its sender hears that nobody is there. */
+/** The recipient of a message. If the id has no slot, the sender is notified that the peer is unreachable. */
 function targetOf(kernel: Kernel, member: KernelMember, to: MemberId, time: SimTime): KernelMember | undefined {
-  const place = kernel.places.get(to) ?? 0;
-  if (place > 0 && place !== member.ordinal) return memberOf(kernel, place);
+  const slot = kernel.places.get(to) ?? 0;
+  if (slot > 0 && slot !== member.ordinal) return memberOf(kernel, slot);
   notify(member, {
     time: time + 2 * kernel.scenario.latency,
     source: ADDRESS_SOURCE + member.ordinal,
@@ -98,7 +102,7 @@ function targetOf(kernel: Kernel, member: KernelMember, to: MemberId, time: SimT
   return undefined;
 }
 
-/** What reaches a member before `until`. Whatever finds no process, or another one than it was sent to, is lost here. */
+/** Dequeues a member's deliveries before `until`. Those addressed to a process that is no longer running are refused here. */
 export function takeDeliveries(kernel: Kernel, member: KernelMember, until: SimTime): Queued[] {
   if (member.isPaused) return [];
   let count = 0;
@@ -115,7 +119,7 @@ export function takeDeliveries(kernel: Kernel, member: KernelMember, until: SimT
   });
 }
 
-/** Nobody listens: the sender hears of it when the refusal has travelled back. */
+/** Refuses a delivery because no process is listening. The sender is notified when the refusal has travelled back. */
 function refuseDelivery(kernel: Kernel, member: KernelMember, delivery: Queued): void {
   const { time, from, ref } = delivery;
   const source = ADDRESS_SOURCE + member.ordinal;
@@ -146,10 +150,7 @@ function addresseeOf({ input }: Queued): MemberId | undefined {
   return input.type === 'message' ? input.message.to : undefined;
 }
 
-/**
- * A snapshot that will not arrive, or whose receipt will not: its sender's transport gives up on it after a while. Nothing for
- * any other message.
- */
+/** If a lost message is a snapshot or its receipt, notifies the snapshot's sender after a timeout, as its transport would. */
 export function loseSnapshot(kernel: Kernel, { input, from }: Queued, target: KernelMember, time: SimTime, after: SimTime): void {
   let sender: KernelMember;
   let peer: MemberId;
@@ -161,7 +162,7 @@ export function loseSnapshot(kernel: Kernel, { input, from }: Queued, target: Ke
     peer = input.message.to;
   } else return;
   notify(sender, {
-    // Not before a round trip: the sender may have run ahead that far.
+    // At least a round trip later, because the sender may have run ahead that far.
     time: time + Math.max(after, 2 * kernel.scenario.latency),
     source: ADDRESS_SOURCE + sender.ordinal,
     sequence: sender.addressSequence++,

@@ -1,4 +1,4 @@
-/** What people do to the world. */
+/** Executes user actions from the journal: crashes, restarts, pauses, election timeouts, link faults and client calls. */
 
 import type { JournalEntry } from '../run/command.ts';
 import type { SimTime } from '../run/scenario.ts';
@@ -17,7 +17,6 @@ import { addRow } from './rows.ts';
 import { type Kernel, type KernelMember, memberOf, notify, type Queued } from './state.ts';
 import type { Working } from './work.ts';
 
-/** Somebody does something. */
 export function* happen(kernel: Kernel, entry: JournalEntry): Working {
   const { action, at } = entry;
   kernel.done++;
@@ -50,7 +49,7 @@ export function* happen(kernel: Kernel, entry: JournalEntry): Working {
       const member = memberOf(kernel, action.member);
       if (!member.isPaused) return;
       resumeProcess(kernel, member, at);
-      // It comes before everything else of this instant: its source is that of people.
+      // Source 0, that of user actions, orders it before everything else at this instant.
       notify(member, { time: at, source: 0, sequence: kernel.actionSequence++, input: { type: 'resume' } });
       return;
     }
@@ -67,7 +66,7 @@ export function* happen(kernel: Kernel, entry: JournalEntry): Working {
         if (!cutLink(linkOf(kernel.network, from, to), action.cause)) continue;
         row(ROW_KIND.link, { a: from, b: to, p: 1 });
         const target = memberOf(kernel, to);
-        // What has arrived at a paused process is not on the link any more.
+        // A message that has already reached a paused process is no longer on the link.
         const isLost = (queued: Queued) => queued.from === from && queued.time >= at;
         for (const lost of target.inbox.filter(isLost)) {
           row(ROW_KIND.lost, { a: from, b: to, ref: lost.ref });
@@ -99,7 +98,7 @@ export function* happen(kernel: Kernel, entry: JournalEntry): Working {
   }
 }
 
-/** Just after the last message has arrived that is under way to a member from one that does not run; 0 = there is none. */
+/** The time just after the last in-flight message from a stopped member reaches this member; 0 if there is none. */
 function quietFrom(kernel: Kernel, member: KernelMember): SimTime {
   const last = member.inbox.findLast(({ from }) => from > 0 && !memberOf(kernel, from).isUp);
   return last === undefined ? 0 : last.time + 1;

@@ -1,4 +1,4 @@
-/** Work that somebody carries out, and what comes of it, committed in the order of the members. */
+/** Yields work to the driver and commits the results (rows, messages, disk writes, responses) in member order. */
 import { assert, type Id64 } from '../../base/index.ts';
 import type { ChangeNote, Delivery, HostResult, TimedOutput } from '../host/index.ts';
 import { makeRow, ROW_KIND } from '../run/trace.ts';
@@ -12,7 +12,6 @@ import { addRow } from './rows.ts';
 import { enqueue, type Kernel, type KernelMember, memberOf, type Queued } from './state.ts';
 import type { Work, Working } from './work.ts';
 
-/** Yields work and commits its results, in the order of the members. */
 export function* perform(kernel: Kernel, work: readonly Work[]): Working {
   const results = yield work;
   for (const [i, item] of work.entries()) {
@@ -24,19 +23,19 @@ export function* perform(kernel: Kernel, work: readonly Work[]): Working {
     commit(kernel, member, result);
     const endedAt = result.thrown?.time ?? result.exitedAt;
     if (endedAt !== undefined) {
-      const left = item.type === 'run' ? item.deliveries.slice(result.handled) : [];
+      const unhandled = item.type === 'run' ? item.deliveries.slice(result.handled) : [];
       loseProcess(kernel, member, endedAt);
       settleConnections(kernel, endedAt);
       const stopped = makeRow(endedAt, ROW_KIND.stop, { a: ordinal, p: result.thrown === undefined ? 2 : 1 });
-      addRow(kernel, ordinal, Number.MAX_SAFE_INTEGER, stopped); // the last thing that it did
-      for (const delivery of left) if (isQueued(delivery)) enqueue(member, delivery);
+      addRow(kernel, ordinal, Number.MAX_SAFE_INTEGER, stopped); // ordered after everything else that it did
+      for (const delivery of unhandled) if (isQueued(delivery)) enqueue(member, delivery);
       if (result.thrown !== undefined) kernel.released.thrown.push({ member: ordinal, ...result.thrown });
       yield [{ type: 'stop', member: ordinal }];
     }
   }
 }
 
-/** Every delivery of a round came out of an inbox, where it was queued. */
+/** Always true for a round's deliveries, which come from an inbox; narrows the type. */
 function isQueued(delivery: Delivery): delivery is Queued {
   return 'incarnation' in delivery;
 }
@@ -46,20 +45,20 @@ function commit(kernel: Kernel, member: KernelMember, result: HostResult): void 
   for (const { sequence, row } of result.rows) addRow(kernel, member.ordinal, sequence, row);
   for (const timed of result.outputs) commitOutput(kernel, member, timed);
   for (const note of result.notes) {
-    const { requestId, ...said } = note;
-    const call = kernel.calls.get(requestId as Id64) ?? 0; // '' is no id and finds nothing
+    const { requestId, ...summary } = note;
+    const call = kernel.calls.get(requestId as Id64) ?? 0; // '' is not an id and matches nothing
     kernel.calls.delete(requestId as Id64);
-    kernel.released.entries.push({ ...said, call });
+    kernel.released.entries.push({ ...summary, call });
   }
-  tellChanges(kernel, result.changes);
+  releaseChanges(kernel, result.changes);
   kernel.released.stores.push(...result.stores);
 }
 
-/** What others have told already is not told again. */
-function tellChanges(kernel: Kernel, changes: readonly ChangeNote[]): void {
-  const told = kernel.changesTold;
+/** Releases each key change once, when the first member applies its entry. */
+function releaseChanges(kernel: Kernel, changes: readonly ChangeNote[]): void {
+  const releasedIndex = kernel.changesTold;
   for (const change of changes) {
-    if (change.index <= told) continue;
+    if (change.index <= releasedIndex) continue;
     kernel.released.changes.push(change);
     kernel.changesTold = change.index;
   }
@@ -99,7 +98,7 @@ function commitOutput(kernel: Kernel, member: KernelMember, { time, sequence, ou
       tellClient(kernel, owner.client, arrival, member.ordinal, sequence, { ...output, attempt: owner.attempt });
       return;
     }
-    case 'applied': // told by rows
+    case 'applied': // already covered by rows
     case 'exit':
     case 'log':
       return;

@@ -1,4 +1,4 @@
-/** Processes: begun, stopped as by SIGSTOP, lost with everything that was in their memory. */
+/** The lifecycle of a member's process: boot, pause (SIGSTOP), resume and crash. */
 import { ZERO_ID } from '../../base/index.ts';
 import type { HostConfig } from '../host/index.ts';
 import { clusterOf } from '../run/founding.ts';
@@ -47,7 +47,7 @@ export function bootWork(kernel: Kernel, member: KernelMember, at: SimTime): Wor
   return { type: 'boot', config, records: diskRecords(member.disk), at };
 }
 
-/** Everything that was in a process's memory, and every connection to it, is gone. */
+/** Ends a process, losing its memory, its unsynced writes and its client connections. */
 export function loseProcess(kernel: Kernel, member: KernelMember, time: SimTime): void {
   unpause(member, time);
   member.isUp = false;
@@ -62,7 +62,7 @@ export function loseProcess(kernel: Kernel, member: KernelMember, time: SimTime)
   }
 }
 
-/** Stops it as by SIGSTOP: whoever is connected to it hears nothing any more, and gives up in the end. */
+/** Pauses a process as SIGSTOP does. Connected clients get no response, and eventually hit their keepalive timeout. */
 export function pauseProcess(kernel: Kernel, member: KernelMember, time: SimTime): void {
   if (member.isPaused) return;
   member.isPaused = true;
@@ -76,15 +76,15 @@ export function pauseProcess(kernel: Kernel, member: KernelMember, time: SimTime
   }
 }
 
-/** It goes on with what has reached it meanwhile. */
+/** Resumes a paused process, which then handles the input that arrived during the pause. */
 export function resumeProcess(kernel: Kernel, member: KernelMember, time: SimTime): void {
   unpause(member, time);
   for (const client of kernel.clients.values())
     client.inbox = client.inbox.filter(({ event }) => event.type !== 'silent' || event.member !== member.ordinal);
-  member.inbox = withoutGivenUp(member.inbox);
+  member.inbox = withoutCancelled(member.inbox);
 }
 
-/** What has reached a paused process is there for it, or refused, from now on. */
+/** Moves the input that arrived during the pause to `time`, when it is handled or refused. */
 function unpause(member: KernelMember, time: SimTime): void {
   if (!member.isPaused) return;
   member.isPaused = false;
@@ -92,16 +92,16 @@ function unpause(member: KernelMember, time: SimTime): void {
   member.inbox = member.inbox.map((queued) => (queued.time < time ? { ...queued, time } : queued)).sort(compareOrder);
 }
 
-/** Without what clients asked a paused process and gave up before it went on: their connections never came to be. */
-function withoutGivenUp(inbox: readonly Queued[]): Queued[] {
-  const asked = new Map<number, Queued>();
-  const nothing = new Set<Queued>();
+/** Drops requests that were sent and cancelled during the pause, because their connections were never established. */
+function withoutCancelled(inbox: readonly Queued[]): Queued[] {
+  const requests = new Map<number, Queued>();
+  const dropped = new Set<Queued>();
   for (const queued of inbox) {
-    if (queued.input.type === 'request') asked.set(queued.ref, queued);
-    const request = queued.input.type === 'cancel' ? asked.get(queued.ref) : undefined;
+    if (queued.input.type === 'request') requests.set(queued.ref, queued);
+    const request = queued.input.type === 'cancel' ? requests.get(queued.ref) : undefined;
     if (request === undefined) continue;
-    asked.delete(queued.ref);
-    nothing.add(request).add(queued);
+    requests.delete(queued.ref);
+    dropped.add(request).add(queued);
   }
-  return inbox.filter((queued) => !nothing.has(queued));
+  return inbox.filter((queued) => !dropped.has(queued));
 }

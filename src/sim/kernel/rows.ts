@@ -1,4 +1,4 @@
-/** Rows of the trace: they wait until nothing can come before them any more, and are hashed in their order. */
+/** Buffers trace rows until no earlier row can appear, then releases and hashes them in order. */
 import type { SimTime } from '../run/scenario.ts';
 import { endsStep, hashRow, hashSeen, type Row, type StopAt } from '../run/trace.ts';
 import { type ClientNews, compareOrder, type Kernel, type PendingRow } from './state.ts';
@@ -7,7 +7,7 @@ export function addRow(kernel: Kernel, source: number, sequence: number, row: Ro
   kernel.pendingRows.push({ source, sequence, time: row.time, row, news });
 }
 
-/** Rows before `bound` are final: nothing can come before them any more. */
+/** Releases the rows before `bound`. The caller guarantees that no earlier row can still appear. */
 export function releaseRows(kernel: Kernel, bound: SimTime): void {
   const due: PendingRow[] = [];
   const rest: PendingRow[] = [];
@@ -26,7 +26,7 @@ export function releaseRows(kernel: Kernel, bound: SimTime): void {
   }
 }
 
-/** Whether an advance that ends early ends now: after the microsecond in which such a row appeared. */
+/** Whether a released row at position `from` or later matches `stop`. */
 export function hasStopRow(kernel: Kernel, from: number, stop: StopAt): boolean {
   const rows = kernel.released.rows;
   for (let i = from; i < rows.length; i++) if (endsStep(rows[i] as Row, stop)) return true; // i < length

@@ -1,4 +1,4 @@
-/** What a kernel knows: plain data between two advances. Queues are in the order of time, then of source, then of what it did. */
+/** The kernel's state, which is plain data between two advances. All queues are ordered by (time, source, sequence). */
 import { assert, type Id64, ZERO_ID } from '../../base/index.ts';
 import { etcdRules, type MemberId, type RaftRules } from '../../engine/raft/index.ts';
 import { type DiskRecord, etcdServerRules, type MemberInfo, type ServerRules } from '../../engine/server/index.ts';
@@ -19,13 +19,13 @@ import { cloneDisk, createDisk, type Disk, diskSynced, diskWrite } from '../worl
 import { linkTable } from '../world/links.ts';
 import { cloneNetwork, createNetwork, type Network } from '../world/network.ts';
 
-/** An entry as a leader appended it, for reading, with the call that asked for it. */
+/** Display summary of an appended entry, with the call that proposed it. */
 export type EntryRecord = Omit<EntryNote, 'requestId'> & {
   /** 0 = none. */
   readonly call: number;
 };
 
-/** What a client learned, for whoever asked. */
+/** A client's report to its caller: a stream message, a failed attempt, or the end of a call. */
 export type ClientNews =
   | {
       readonly type: 'message';
@@ -39,7 +39,7 @@ export type ClientNews =
 
 type StreamMessage = Extract<ClientEffect, { type: 'deliver' }>['response'];
 
-/** A member that stopped by itself. */
+/** An exception that ended a member's process. */
 export interface Thrown {
   readonly member: number;
   readonly time: SimTime;
@@ -47,15 +47,15 @@ export interface Thrown {
   readonly stack: string;
 }
 
-/** Everything that has become known since the last time: rows in their order, and what belongs beside them. */
+/** The kernel's output since the last {@link takeReleased}: rows in order, and the data that accompanies them. */
 export interface Released {
   readonly rows: readonly Row[];
-  /** What people did: the rows name it by its order. */
+  /** Executed user actions. Rows refer to them by `order`. */
   readonly actions: readonly JournalEntry[];
   readonly entries: readonly EntryRecord[];
-  /** What entries did to keys, as they were first applied anywhere: by ascending index. */
+  /** Key changes, from the first member that applied each entry, by ascending index. */
   readonly changes: readonly ChangeNote[];
-  /** Of each member in the order of time. */
+  /** In time order for each member. */
   readonly stores: readonly StoreNote[];
   readonly news: readonly ClientNews[];
   readonly thrown: readonly Thrown[];
@@ -66,7 +66,7 @@ export interface KernelRules {
   readonly server: ServerRules;
 }
 
-/** What etcd itself goes by; a worker, which cannot be sent functions, always does. */
+/** etcd's own rules. Workers always use these, because functions cannot be posted to them. */
 export const ETCD_RULES: KernelRules = { raft: etcdRules, server: etcdServerRules };
 
 export interface Queued {
@@ -74,24 +74,24 @@ export interface Queued {
   readonly source: number;
   readonly sequence: number;
   readonly input: Delivery['input'];
-  /** Of the process it was sent to; another process at that address does not get it. */
+  /** The process that it was sent to; a later process at the same address does not receive it. */
   readonly incarnation: number;
-  /** For what is lost: 0 = a client sent it. */
+  /** The sender's ordinal, for reporting a loss; 0 = not sent by a member. */
   readonly from: number;
   readonly client: number;
   readonly attempt: number;
-  /** Message id, or call. */
+  /** Message id, or call number. */
   readonly ref: number;
-  /** News of a silent connection: dropped if it has changed since. */
+  /** Set on a connection's timeout notification, which is dropped if the connection has changed since. */
   readonly connection?: { readonly index: number; readonly version: number };
 }
 
 export interface KernelMember {
   readonly ordinal: number;
-  /** `ZERO_ID`: nobody has ever run in this place. */
+  /** `ZERO_ID` if no member has ever run in this slot. */
   id: MemberId;
   isUp: boolean;
-  /** Stopped as by SIGSTOP: what reaches it stays in its inbox. */
+  /** Paused as by SIGSTOP: input stays in its inbox. */
   isPaused: boolean;
   incarnation: number;
   /** In order. */
@@ -100,16 +100,16 @@ export interface KernelMember {
   nextLocal: SimTime;
   /** Messages sent so far. */
   sent: number;
-  /** Order of what happens at its address while nobody is there. */
+  /** Sequence counter for events that its address generates without a process, such as refusals. */
   addressSequence: number;
 }
 
-/** Two members' transport: members are told when it comes and goes, and its traffic is Raft's messages. */
+/** The transport connection between two members, which are notified when it is established or lost. */
 export interface Connection {
   readonly isUp: boolean;
-  /** Counts its changes: that it went silent is no news if it carries again. */
+  /** Incremented on every change, which invalidates a pending timeout notification. */
   readonly version: number;
-  /** When the ends hear of its last change; news do not overtake each other. */
+  /** When both ends learn of the last change. Notifications never overtake each other. */
   readonly newsAt: SimTime;
 }
 
@@ -130,32 +130,32 @@ export interface PendingRow {
   readonly source: number;
   readonly sequence: number;
   readonly time: SimTime;
-  /** undefined: nothing but the news. */
+  /** undefined for a notification without a row. */
   readonly row: Row | undefined;
-  /** What a client learned at that instant. */
+  /** The client notification at that instant, if any. */
   readonly news: ClientNews | undefined;
 }
 
 export interface Kernel {
   readonly scenario: Scenario;
   readonly rules: KernelRules;
-  /** Everything before it has happened. */
+  /** Every event before this time has happened. */
   now: SimTime;
-  /** By ordinal - 1: those that found the cluster, and places behind them as soon as somebody has to do with them. */
+  /** By ordinal - 1: the initial members, then further slots, which are created on first use. */
   readonly members: KernelMember[];
-  /** Who belongs to the cluster, as the member knows it that has applied most. */
+  /** The cluster's membership, according to the member with the highest applied index. */
   roster: { readonly index: number; readonly members: readonly MemberInfo[] };
-  /** The place of each member that was ever told of, by id; 0 = it has none. */
+  /** The slot of every member that has ever been in the roster, by id; 0 = it has none. */
   readonly places: Map<MemberId, number>;
-  /** Connections between members, as a table over links: each stands at the one from the lower ordinal to the higher. */
+  /** Connections between members, as a link table. Each is stored at the link from the lower ordinal to the higher. */
   readonly connections: Connection[];
   readonly network: Network;
   readonly clients: Map<number, KernelClient>;
-  /** Everything that people did, and will do where a run is repeated. */
+  /** All user actions, executed and scheduled. */
   readonly journal: JournalEntry[];
-  /** Entries of the journal that have happened. */
+  /** Number of journal entries that have been executed. */
   done: number;
-  /** Calls by the id that their entry carries. */
+  /** Call numbers by the request id in their log entry. */
   readonly calls: Map<Id64, number>;
   pendingRows: PendingRow[];
   released: {
@@ -167,21 +167,21 @@ export interface Kernel {
     news: ClientNews[];
     thrown: Thrown[];
   };
-  /** Index of the last entry whose changes were told. */
+  /** Index of the last entry whose changes were released. */
   changesTold: number;
   actionSequence: number;
   readonly hash: TraceHash;
   hasStarted: boolean;
 }
 
-/** Sources, in the order in which they come at one instant: people, members by ordinal, clients, addresses without a process. */
+/** Source numbers break ties within an instant: user actions (0), members by ordinal, clients, then addresses without a process. */
 export const CLIENT_SOURCE = 100;
 export const ADDRESS_SOURCE = 1_000;
 
-/** A cluster before its first instant. */
+/** A cluster at time 0. */
 export function createKernel(scenario: Scenario, rules: KernelRules = ETCD_RULES): Kernel {
   const cluster = clusterOf(scenario);
-  const found = foundingRecords(scenario);
+  const initialRecords = foundingRecords(scenario);
   return {
     scenario,
     rules,
@@ -189,14 +189,14 @@ export function createKernel(scenario: Scenario, rules: KernelRules = ETCD_RULES
     roster: { index: 0, members: cluster.members },
     places: new Map(cluster.members.map((member, i) => [member.id, i + 1])),
     connections: linkTable(() => ({ isUp: false, version: 0, newsAt: 0 })),
-    members: cluster.members.map((member, i) => createMember(i + 1, member.id, found[i] ?? [])),
+    members: cluster.members.map((member, i) => createMember(i + 1, member.id, initialRecords[i] ?? [])),
     network: createNetwork(scenario),
     clients: new Map(),
     journal: [],
     done: 0,
     calls: new Map(),
     pendingRows: [],
-    released: nothingReleased(),
+    released: emptyOutput(),
     changesTold: 0,
     actionSequence: 0,
     hash: createTraceHash(),
@@ -204,7 +204,7 @@ export function createKernel(scenario: Scenario, rules: KernelRules = ETCD_RULES
   };
 }
 
-/** A copy that goes on exactly as the original would. Only between two advances. */
+/** A copy that behaves exactly as the original would. Call only between two advances. */
 export function cloneKernel(kernel: Kernel): Kernel {
   return {
     ...kernel,
@@ -234,18 +234,18 @@ export function cloneKernel(kernel: Kernel): Kernel {
   };
 }
 
-/** Takes what has become known. */
+/** Returns and clears the released output. */
 export function takeReleased(kernel: Kernel): Released {
   const released = kernel.released;
-  kernel.released = nothingReleased();
+  kernel.released = emptyOutput();
   return released;
 }
 
-function nothingReleased(): Kernel['released'] {
+function emptyOutput(): Kernel['released'] {
   return { rows: [], actions: [], entries: [], changes: [], stores: [], news: [], thrown: [] };
 }
 
-/** Places in which somebody has ever run, counted up to the last of them. */
+/** The highest ordinal of a slot in which a member has ever run. */
 export function memberCount(kernel: Kernel): number {
   return kernel.members.findLastIndex((member) => member.id !== ZERO_ID) + 1;
 }
@@ -253,7 +253,7 @@ export function memberCount(kernel: Kernel): number {
 export function memberOf(kernel: Kernel, ordinal: number): KernelMember {
   assert(Number.isInteger(ordinal) && ordinal >= 1 && ordinal <= MAX_MEMBERS, 'a member has a place of its own', { ordinal });
   while (kernel.members.length < ordinal) kernel.members.push(createMember(kernel.members.length + 1, ZERO_ID, []));
-  return kernel.members[ordinal - 1] as KernelMember; // it was just made, if it was not there
+  return kernel.members[ordinal - 1] as KernelMember; // the loop above has created it
 }
 
 function createMember(ordinal: number, id: MemberId, records: readonly DiskRecord[]): KernelMember {
@@ -277,7 +277,7 @@ export function enqueue(member: KernelMember, queued: Queued): void {
   insertOrdered(member.inbox, queued);
 }
 
-/** Tells a member something that nobody sent. */
+/** Queues an input that comes from the simulation itself, not from a member or a client. */
 export function notify(
   member: KernelMember,
   {
@@ -300,7 +300,7 @@ export function insertOrdered<T extends { readonly time: SimTime; readonly sourc
   item: T,
 ): void {
   let at = queue.length;
-  while (at > 0 && compareOrder(queue[at - 1] as T, item) > 0) at--; // at - 1 is inside
+  while (at > 0 && compareOrder(queue[at - 1] as T, item) > 0) at--; // at - 1 is in range
   queue.splice(at, 0, item);
 }
 

@@ -1,8 +1,8 @@
-/** Calls in etcdctl's words. */
+/** Formats a request as a short etcdctl command. */
 import { readableKey, utf8Decode, visible } from '../../base/index.ts';
 import type { ApiRequest } from '../../engine/server/index.ts';
 
-/** How the timeline names a call. */
+/** The label of a call on the timeline. */
 export function callText(request: ApiRequest): string {
   switch (request.type) {
     case 'put':
@@ -14,12 +14,12 @@ export function callText(request: ApiRequest): string {
     case 'watch':
       return `watch ${readableKey(request.key)}`;
     default:
-      return COMMAND_WORDS[request.type];
+      return COMMAND_NAMES[request.type];
   }
 }
 
-/** etcdctl's own words for what is not about one key. */
-const COMMAND_WORDS: Readonly<Record<Exclude<ApiRequest['type'], 'put' | 'range' | 'deleteRange' | 'watch'>, string>> = {
+/** The etcdctl command for each request that has no single key. */
+const COMMAND_NAMES: Readonly<Record<Exclude<ApiRequest['type'], 'put' | 'range' | 'deleteRange' | 'watch'>, string>> = {
   txn: 'txn',
   compaction: 'compaction',
   leaseGrant: 'lease grant',
@@ -35,7 +35,7 @@ const COMMAND_WORDS: Readonly<Record<Exclude<ApiRequest['type'], 'put' | 'range'
   memberPromote: 'member promote',
   memberReplace: 'member replace',
   status: 'endpoint status',
-  // A member's own pages.
+  // A member's HTTP endpoints.
   inspect: 'curl',
   health: 'curl',
   hash: 'hash',

@@ -1,4 +1,4 @@
-/** What people do to a cluster, as data: the journal holds nothing else. */
+/** The user actions on a cluster, as plain data. The journal consists of these alone. */
 import type { Bytes } from '../../base/index.ts';
 import type { ApiRequest } from '../../engine/server/index.ts';
 import type { SimTime } from './scenario.ts';
@@ -6,7 +6,7 @@ import type { SimTime } from './scenario.ts';
 /** Why a directed link is cut. A link carries messages again when its last cause is gone. */
 export type CutCause = 'hand' | `isolate:${number}` | `wall:${number}`;
 
-/** A wall on the stage, in fractions of its width and height: only for drawing. */
+/** The line that draws a partition on the stage, in fractions of its width and height. It does not affect the simulation. */
 export interface WallLine {
   readonly x1: number;
   readonly y1: number;
@@ -15,58 +15,60 @@ export interface WallLine {
 }
 
 export type Action =
-  /** The process dies: memory is gone, what was synced stays. Nothing happens to a member that is not running. */
+  /** Kills the process: memory is lost, synced writes remain. No effect on a member that is not running. */
   | { readonly type: 'crash'; readonly member: number }
   /**
-   * A new process boots: from the disk, or as a new member that the cluster has been told of (`member add` with that place's
-   * peer URL). Nothing happens to a member that runs, and in a place of which the cluster knows nothing.
+   * Boots a process, either from its disk or as a new member (after `member add` with that slot's peer URL). No effect on a running
+   * member or on a slot that the cluster does not know.
    */
   | { readonly type: 'restart'; readonly member: number }
-  /** The process stops as by SIGSTOP: what reaches it waits. Nothing happens to a member that does not run. */
+  /** Pauses the process as SIGSTOP does; its input queues up. No effect on a member that is not running. */
   | { readonly type: 'pause'; readonly member: number }
-  /** A paused process goes on with what has reached it meanwhile; ticks that it missed are gone. */
+  /** Resumes a paused process with its queued input. Missed ticks are skipped. */
   | { readonly type: 'resume'; readonly member: number }
   /**
-   * The election timers of these members run out, all in one moment: at once, or as soon as what a stopped member had still sent
-   * them has arrived, for that would start them anew. What comes of it is Raft's affair. Nothing happens to a member that leads,
-   * is a learner or does not run.
+   * Expires the election timers of these members at the same instant. If messages from a stopped member are still in flight to
+   * them, it waits for those, which would reset the timers. No effect on a leader, a learner or a member that is not running.
    */
   | { readonly type: 'electionTimeout'; readonly members: readonly number[] }
-  /** Directed links [from, to] lose everything that is on them and that is sent on them from now on. */
+  /** Cuts directed links [from, to]. Messages in flight on them, and all later ones, are lost. */
   | {
       readonly type: 'cut';
       readonly cause: CutCause;
       readonly links: readonly (readonly [number, number])[];
       readonly wall?: WallLine;
     }
-  /** Takes one cause away from the links; `'all'` takes every cause. */
+  /** Removes one cause from the links; `'all'` removes every cause. */
   | { readonly type: 'heal'; readonly cause: CutCause | 'all'; readonly links: readonly (readonly [number, number])[] }
-  /** What is sent on these directed links takes so long from now on, ± the scenario's jitter. Left out: as long as the scenario says. */
+  /** Sets the latency of these directed links, ± the scenario's jitter. Omitted: resets it to the scenario's latency. */
   | { readonly type: 'slow'; readonly links: readonly (readonly [number, number])[]; readonly latency?: SimTime }
-  /** A client asks. `endpoints` are member ordinals in the order of its list (0 = an address where nobody is); `timeout` µs, undefined = it waits for ever. */
+  /**
+   * A client request. `endpoints` are member ordinals in the client's order (0 = an address without a member). `timeout` is in µs;
+   * undefined = none.
+   */
   | {
       readonly type: 'call';
       readonly client: number;
-      /** Chosen by who asks; unique in a run. */
+      /** Chosen by the caller; unique in a run. */
       readonly call: number;
       readonly endpoints: readonly number[];
       readonly request: ApiRequest;
       readonly timeout: SimTime | undefined;
-      /** Streams: the member ends it when it has had no leader for three election timeouts. */
+      /** For streams: the member ends the stream after three election timeouts without a leader. */
       readonly requireLeader: boolean;
-      /** Of the user who asks, from an `authenticate`; left out: nobody. */
+      /** The auth token from an `authenticate` call. Omitted: unauthenticated. */
       readonly token?: Bytes | undefined;
-      /** Who that is: the client logs in again where his token is no longer taken; left out: it does not. */
+      /** Credentials with which the client logs in again if its token is rejected. Omitted: it does not. */
       readonly login?: { readonly name: Bytes; readonly password: Bytes } | undefined;
-      /** Asked of each endpoint at most once; left out: as etcd's client library asks. */
+      /** Try each endpoint at most once. Omitted: retry as etcd's client library does. */
       readonly once?: boolean | undefined;
-      /** The words that were typed, for the timeline; '' where it stays unnamed. */
+      /** The command as typed, for the timeline; '' leaves the call unlabelled. */
       readonly text: string;
     }
-  /** The client no longer waits (Ctrl-C, or a watch is ended). */
+  /** The client cancels a call (Ctrl-C, or the end of a watch). */
   | { readonly type: 'cancel'; readonly call: number };
 
-/** Actions of one instant come in `order`, before the members' events of that time. */
+/** Actions of the same instant are executed by `order`, before the members' events of that time. */
 export interface JournalEntry {
   readonly at: SimTime;
   /** Counts from 0 through the whole journal. */

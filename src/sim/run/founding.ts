@@ -1,4 +1,4 @@
-/** Who founds a run's cluster, and what their disks hold: what a scenario comes to. */
+/** Derives the initial cluster from a scenario: member identities, disk contents and the initial store. */
 import { assert, utf8Decode, ZERO_ID } from '../../base/index.ts';
 import { makeEntry } from '../../engine/raft/index.ts';
 import {
@@ -15,24 +15,24 @@ import {
 } from '../../engine/server/index.ts';
 import { addressOf, type PresetLog, type Scenario } from './scenario.ts';
 
-/** Names, addresses and ids of the members that found a scenario's cluster, by ordinal - 1. */
+/** Names, addresses and ids of a scenario's initial members, by ordinal - 1. */
 export function clusterOf(scenario: Scenario): ClusterIdentity {
   const addresses = Array.from({ length: scenario.members }, (_, i) => addressOf(scenario, i + 1));
   return identifyCluster(addresses, clusterToken(scenario));
 }
 
-/** What etcd calls --initial-cluster-token: a restored cluster must never be taken for the one that was saved. */
+/** etcd's --initial-cluster-token. A restored cluster gets a different one, so that it is never mistaken for the original. */
 export function clusterToken({ naming, snapshot }: Pick<Scenario, 'naming' | 'snapshot'>): string {
   const token = naming === 'explorer' ? 'etcd-cluster' : 'golden';
   return snapshot === undefined ? token : `${token}-${snapshotFileId(snapshot)}`;
 }
 
-/** What the disk of each founder holds before the run's first instant, by ordinal - 1. */
+/** The records on each initial member's disk at time 0, by ordinal - 1. */
 export function foundingRecords(scenario: Scenario): readonly (readonly DiskRecord[])[] {
   const saved = savedState(scenario);
   const { members } = clusterOf(scenario);
   if (saved === undefined) return members.map((_, i) => presetRecords(members, scenario.logs?.[i + 1]));
-  // In a lean cluster nobody says where it listens: it is known.
+  // Members of a lean cluster do not publish their client URLs, so these are preset.
   const known = scenario.boot === 'lean' ? members : members.map((member) => ({ ...member, clientUrls: [] }));
   const records = restoredRecords(saved, known, scenario.restoreOptions);
   return members.map(() => records);
@@ -44,7 +44,7 @@ function presetRecords(members: readonly MemberInfo[], log: PresetLog | undefine
   const hardState = { term, vote: members[vote - 1]?.id ?? ZERO_ID, commit };
   const entries = terms.map((each, i) => {
     const request = presetPut(each, i + 1);
-    // Nobody waits for it.
+    // No request id, because no client waits for it.
     return makeEntry(each, i + 1, 'EntryNormal', encodeCommand({ requestId: ZERO_ID, request, auth: { user: '', revision: 0 } }));
   });
   return [
@@ -53,32 +53,31 @@ function presetRecords(members: readonly MemberInfo[], log: PresetLog | undefine
   ];
 }
 
-/** What an entry of a preset log does: `put i3 t2`. */
+/** The request in an entry of a preset log, such as `put i3 t2`. */
 export function presetPut(term: number, index: number): Extract<LoggedRequest, { type: 'put' }> {
   const [key, value] = [`i${index}`, `t${term}`];
   return { type: 'put', key, value, lease: ZERO_ID, prevKv: false, ignoreValue: false, ignoreLease: false };
 }
 
-/** The store that the members of a run begin with, for reading. */
+/** The members' initial store, for display. */
 export interface FoundingStore {
-  /** Of the log: the store stands there. 0 = it is empty. */
+  /** The log index that the store corresponds to; 0 = the store is empty. */
   readonly index: number;
-  /** By key; what was written last comes last. Long values are cut. */
+  /** By key, in order of last modification. Long values are truncated. */
   readonly values: ReadonlyMap<string, string>;
 }
 
-/** Characters of a value; whoever wants all of it reads the key. */
-const MOST_TEXT = 400;
+/** Values are truncated to this length; a `get` returns the whole value. */
+const MAX_VALUE_LENGTH = 400;
 
-/** The store that a run begins with. */
 export function foundingStore(scenario: Scenario): FoundingStore {
   const saved = savedState(scenario);
   const values = new Map<string, string>();
   for (const { kv } of saved?.kv.versions ?? []) {
-    if (kv.key === '') continue; // a revision that was raised
+    if (kv.key === '') continue; // a placeholder for a bumped revision
     const key = utf8Decode(kv.key);
     values.delete(key);
-    if (kv.version > 0) values.set(key, utf8Decode(kv.value.slice(0, MOST_TEXT)));
+    if (kv.version > 0) values.set(key, utf8Decode(kv.value.slice(0, MAX_VALUE_LENGTH)));
   }
   return { index: saved === undefined ? 0 : scenario.members, values };
 }

@@ -1,4 +1,4 @@
-/** What a person sees of a Raft message: the drawing it gets and the index that stands on it. */
+/** Classifies a Raft message for its send row: the code that selects how it is drawn, and the index on its label. */
 import { unreachable } from '../../base/index.ts';
 import type { Message } from '../../engine/raft/index.ts';
 import { MESSAGE_CODE } from './trace.ts';
@@ -49,7 +49,7 @@ export function messageCode(message: Message): number {
   }
 }
 
-/** Appends: the last entry carried, or the one before; acknowledgements: what is acknowledged or refused; 0 otherwise. */
+/** For MsgApp, the last entry (or the preceding one if it has none); for MsgAppResp and MsgSnap, their index; otherwise 0. */
 export function messageIndex(message: Message): number {
   if (message.type === 'MsgApp') return message.entries.at(-1)?.index ?? message.index;
   return message.type === 'MsgAppResp' || message.type === 'MsgSnap' ? (message.snapshot?.index ?? message.index) : 0;

@@ -1,12 +1,12 @@
 /**
- * What happened, as rows of numbers: fixed width, columnar, cheap to transfer. Texts travel beside them.
- * A row is ordered by (time, source, the source's own sequence); the meaning of the columns depends on the kind.
+ * The trace format: events as fixed-width rows of numbers, packed into columns for cheap transfer, with their digest. Text travels
+ * separately. Rows are ordered by (time, source, sequence), and the meaning of the columns depends on the kind.
  */
 import { createHash, type Hash, hashDigest, hashNumber, hashText } from '../../base/index.ts';
 import type { SimTime } from './scenario.ts';
 
 /**
- * Columns by kind (a, b: ordinals; p, q, r, ref: see below; what is not named is 0).
+ * Columns by kind (a, b: ordinals; p, q, r, ref: see below; empty cells are 0).
  *
  * | kind | a | b | term | index | p | q | r | ref |
  * | --- | --- | --- | --- | --- | --- | --- | --- | --- |
@@ -17,23 +17,23 @@ import type { SimTime } from './scenario.ts';
  * | role | member | | term | | role code | vote | leader | |
  * | timer | member | | | | µs until it fires; 0 = none | µs it was set for | | |
  * | append | member | | term | first index | entries of that term | 1 = read back from disk at boot | | |
- * | truncate | member | | | first index cut off | | | | |
+ * | truncate | member | | | first index removed | | | | |
  * | durable | member | | | last index on disk | | | | |
  * | commit | member | | | index | | | | |
  * | apply | member | | | index | the store's revision then | newest entries up to it that moved the revision by one each | | |
- * | progress | leader | peer | | match | next | feed code | | |
+ * | progress | leader | peer | | match | next | progress state code | | |
  * | tally | candidate | voter | | | 1 granted, 2 refused | | | |
- * | send | from | to | term | see {@link MESSAGE_CODE} | message code | entries | µs under way; negative: the link was cut already | message id |
+ * | send | from | to | term | see {@link MESSAGE_CODE} | message code | entries | µs in flight; negative: the link was cut already | message id |
  * | lost | from | to | | | | | | message id |
- * | call | client | member | | | | | µs under way | call |
- * | answer | client | member | | | 1 ok, 0 error, 2 stream goes on | | µs under way | call |
+ * | call | client | member | | | | | µs in flight | call |
+ * | answer | client | member | | | 1 ok, 0 error, 2 stream message | | µs in flight | call |
  * | drop | client | member | | | 1 = the answer was lost, 0 = the request was | | | call |
  * | end | client | | | | outcome code | | | call |
  * | receive | client | | | | | | | call: a message of its stream |
- * | snapshot | member | | term of that entry | its log begins behind this index | 1 = from a leader, 0 = read back from disk at boot | | | |
+ * | snapshot | member | | term of that entry | its log begins after this index | 1 = from a leader, 0 = read back from disk at boot | | | |
  * | compact | member | | | last index that is no longer in memory | | | | |
- * | config | member | voters without a place | outgoing voters without one | | voters, bit n - 1 for member n | outgoing voters | learners | learners to be |
- * | refusal | voter | candidate | see {@link REFUSAL_CODE} | | refusal code | | | 1 = it answered no, 0 = it ignored the request |
+ * | config | member | voters without a slot | outgoing voters without one | | voters, bit n - 1 for member n | outgoing voters | learners | next learners |
+ * | refusal | voter | candidate | see {@link REFUSAL_CODE} | | refusal code | | | 1 = rejected, 0 = ignored |
  */
 export const ROW_KIND = {
   action: 1,
@@ -69,8 +69,8 @@ export const ROLE_CODE = { StateFollower: 0, StatePreCandidate: 1, StateCandidat
 export const FEED_CODE = { StateProbe: 0, StateReplicate: 1, StateSnapshot: 2 } as const;
 
 /**
- * `p` of a send row, as a person tells messages apart: an append with entries (`index` = last of them) from one without,
- * an acknowledgement (`index` = what is acknowledged) from a refusal, a heartbeat that carries a read request from a plain one.
+ * `p` of a send row. It is finer than Raft's message types: it distinguishes an append with entries (`index` = the last one) from
+ * an empty one, an acknowledgement (`index` = the acknowledged index) from a rejection, and a ReadIndex heartbeat from a plain one.
  */
 export const MESSAGE_CODE = {
   other: 0,
@@ -96,13 +96,13 @@ export const MESSAGE_CODE = {
 } as const;
 
 /**
- * `p` of a refusal row, and what decided. Such a row explains what others tell, and is not part of the trace's digest: that stays as it
- * was before there were such rows.
+ * `p` of a refusal row: why a vote was refused. These rows only explain other rows, and are excluded from the trace digest so that
+ * released digests stay valid.
  *
  * - newerLog: `term` and `index` of the voter's last entry, `q` and `r` of the candidate's
- * - voted: in `term` its vote is given to `q`
- * - hearsLeader: in `term` it hears `q`, the last time `r` µs ago; `q` may be the voter itself
- * - laterTerm: it is in `term`, and the candidate asks for `q`
+ * - voted: in `term` it has already voted for `q`
+ * - hearsLeader: in `term` it has leader `q`, last heard `r` µs ago; `q` may be the voter itself
+ * - laterTerm: it is in `term`, and the candidate campaigns for term `q`
  */
 export const REFUSAL_CODE = { newerLog: 1, voted: 2, hearsLeader: 3, laterTerm: 4 } as const;
 
@@ -138,7 +138,7 @@ export interface RowBatch {
   readonly ref: Float64Array;
 }
 
-/** A row with zeroes for all that is not given. */
+/** A row with 0 in every omitted column. */
 export function makeRow(time: SimTime, kind: number, fields: Partial<Omit<Row, 'time' | 'kind'>>): Row {
   return {
     time,
@@ -209,7 +209,7 @@ export function batchBuffers(batch: RowBatch): ArrayBuffer[] {
   return columns.map((column) => column.buffer as ArrayBuffer); // made by packRows, never shared memory
 }
 
-/** A running hash over everything that a run shows: equal for every driver, or the run is not the run. */
+/** A running hash of a run's observable events. Determinism requires it to be equal for every driver. */
 export interface TraceHash {
   readonly hash: Hash;
   rows: number;
@@ -220,16 +220,16 @@ export function createTraceHash(): TraceHash {
   return { hash: createHash(), rows: 0 };
 }
 
-/** `ref` of a role or tally that the picture needs anew, though nothing has changed at its member. */
+/** `ref` of a role or tally row that is emitted again for the view, although the member's state has not changed. */
 export const AGAIN = 1;
 
-function isAgain({ kind, ref }: Row): boolean {
+function isRepeated({ kind, ref }: Row): boolean {
   return ref === AGAIN && (kind === ROW_KIND.role || kind === ROW_KIND.tally);
 }
 
-/** Takes in one row: what explains and repeats is left out, so that a digest stays that of the run. */
+/** Hashes one row. Explanatory and repeated rows are skipped, so that the digest depends on the run alone. */
 export function hashRow(trace: TraceHash, row: Row): void {
-  if (row.kind === ROW_KIND.refusal || isAgain(row)) return;
+  if (row.kind === ROW_KIND.refusal || isRepeated(row)) return;
   const { hash } = trace;
   hashNumber(hash, row.time);
   hashNumber(hash, row.kind | (row.a << 8) | (row.b << 16));
@@ -242,7 +242,7 @@ export function hashRow(trace: TraceHash, row: Row): void {
   trace.rows++;
 }
 
-/** Takes in a text that a person may see (an answer, an exception). */
+/** Hashes text that the user can see, such as a response. */
 export function hashSeen(trace: TraceHash, text: string): void {
   hashText(trace.hash, text);
 }
@@ -253,10 +253,10 @@ export function traceDigest(trace: TraceHash): string {
 }
 
 /**
- * A message that passes something on, or answers it. Heartbeats and empty appends go out whatever happens; what an acknowledgement says
- * anew is that a disk has it, which is a row of its own.
+ * Messages that count as decisions. Heartbeats and empty appends are sent regardless of what happens, and an acknowledgement only
+ * repeats the `durable` row before it.
  */
-const TELLING_MESSAGES: readonly number[] = [
+const DECISION_MESSAGES: readonly number[] = [
   MESSAGE_CODE.forward,
   MESSAGE_CODE.append,
   MESSAGE_CODE.reject,
@@ -271,24 +271,24 @@ const TELLING_MESSAGES: readonly number[] = [
   MESSAGE_CODE.readIndexAnswer,
 ];
 
-/** What ends a step, which shows something new each time: a decision; where nothing is decided, a heartbeat as well; or anything that happens. */
+/** Where a step ends: at a decision; at a decision or a heartbeat (for an idle cluster); or at any row. */
 export type StopAt = 'decision' | 'heartbeat' | 'row';
 
 export function endsStep(row: Row, stop: StopAt): boolean {
-  const beats = row.kind === ROW_KIND.send && row.p === MESSAGE_CODE.heartbeat;
-  return stop === 'row' || (stop === 'heartbeat' && beats) || isDecision(row);
+  const isHeartbeat = row.kind === ROW_KIND.send && row.p === MESSAGE_CODE.heartbeat;
+  return stop === 'row' || (stop === 'heartbeat' && isHeartbeat) || isDecision(row);
 }
 
 /**
- * A request was passed on, an entry sent or written, a vote or an append answered, a commit advanced, a role changed, a process began or
- * ended, a client was answered.
+ * A decision is a forwarded request, an entry sent or made durable, a vote response, a rejected append, a commit, a change of role
+ * or configuration, a snapshot, a process starting or ending, or a response to a client.
  */
 function isDecision(row: Row): boolean {
   switch (row.kind) {
     case ROW_KIND.send:
-      return TELLING_MESSAGES.includes(row.p);
+      return DECISION_MESSAGES.includes(row.p);
     case ROW_KIND.role:
-      return !isAgain(row);
+      return !isRepeated(row);
     case ROW_KIND.durable:
     case ROW_KIND.commit:
     case ROW_KIND.answer:

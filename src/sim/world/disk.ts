@@ -1,7 +1,7 @@
 /**
- * A member's disk: append-only records with a synced mark. A crash keeps what was synced and loses the rest, so what
- * stands on it is a function of what the member wrote and of when its syncs ended. The bus keeps it, so it outlives the
- * member's worker.
+ * A member's simulated disk: append-only records with a synced position. A crash keeps the synced records and loses the rest, so
+ * the contents depend only on what the member wrote and when its syncs ended. The kernel owns it, so it outlives the member's
+ * worker.
  */
 import {
   assert,
@@ -17,9 +17,9 @@ import type { DiskRecord } from '../../engine/server/index.ts';
 
 export interface Disk {
   readonly records: Chunks<DiskRecord>;
-  /** Records before this position are safe. */
+  /** Records before this position are durable. */
   synced: number;
-  /** Records written in [start, end) replace all before `start`, as soon as they are safe; undefined: nothing is being replaced. */
+  /** Once the records in [start, end) are durable, all records before `start` are dropped. */
   replacing: { readonly start: number; readonly end: number } | undefined;
 }
 
@@ -29,9 +29,9 @@ export function createDisk(): Disk {
 }
 
 /**
- * Adds records behind the others; they are not safe yet. Returns the position behind them.
+ * Appends records, which are not durable yet. Returns the position after them.
  *
- * @param replaces once they are safe, nothing before them is needed
+ * @param replaces drop all earlier records once these are durable
  */
 export function diskWrite(disk: Disk, records: readonly DiskRecord[], replaces: boolean): number {
   const start = disk.records.end;
@@ -40,7 +40,7 @@ export function diskWrite(disk: Disk, records: readonly DiskRecord[], replaces: 
   return disk.records.end;
 }
 
-/** Everything before `position` is safe from now on. */
+/** Marks everything before `position` as durable. */
 export function diskSynced(disk: Disk, position: number): void {
   assert(position <= disk.records.end, 'only what was written can be synced', { position, end: disk.records.end });
   disk.synced = Math.max(disk.synced, position);
@@ -49,13 +49,13 @@ export function diskSynced(disk: Disk, position: number): void {
   disk.replacing = undefined;
 }
 
-/** The process died: what was not synced is gone. */
+/** Drops the unsynced records. */
 export function diskCrash(disk: Disk): void {
   chunkTruncate(disk.records, disk.synced);
   disk.replacing = undefined;
 }
 
-/** All records that are there, for a boot. */
+/** All current records, for a boot. */
 export function diskRecords(disk: Disk): DiskRecord[] {
   return chunkSlice(disk.records, disk.records.start, disk.records.end);
 }

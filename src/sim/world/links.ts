@@ -1,23 +1,23 @@
 /**
- * Who is connected with whom: the one place that knows how a table over pairs of members is laid out, and what a table of links that
- * are cut says.
+ * Link tables: flat arrays with one item per directed pair of members. Defines their layout, and connectivity queries on a table of
+ * cut links.
  */
 import { MAX_MEMBERS, SECOND, type SimTime } from '../run/scenario.ts';
 
-/** etcd's transport notices a connection that carries nothing after 5 s, and gives a snapshot's answer as long. */
+/** etcd's peer transport detects a silent connection after 5 s, and waits as long for the response to a snapshot. */
 export const SILENCE: SimTime = 5 * SECOND;
 
-/** Where a table over directed links has the one from a member to another. @param from @param to ordinals, 1 … {@link MAX_MEMBERS} */
+/** Position of a directed link in a link table. Both ordinals are 1 … {@link MAX_MEMBERS}. */
 export function linkIndex(from: number, to: number): number {
   return (from - 1) * MAX_MEMBERS + (to - 1);
 }
 
-/** The same of both directions between two members. */
+/** One position for both directions between two members. */
 export function pairIndex(a: number, b: number): number {
   return linkIndex(Math.min(a, b), Math.max(a, b));
 }
 
-/** A table over the links between all places, also those of members that have yet to join; read by {@link linkIndex}. */
+/** A link table over all slots, including members that have yet to join. Index it with {@link linkIndex}. */
 export function linkTable<T>(value: (from: number, to: number) => T): T[] {
   const table: T[] = [];
   for (let from = 1; from <= MAX_MEMBERS; from++) {
@@ -26,17 +26,21 @@ export function linkTable<T>(value: (from: number, to: number) => T): T[] {
   return table;
 }
 
-/** Whether messages from one member to another are lost. @param cut a table over links, true where one is cut */
+/**
+ * Whether messages from one member to another are lost.
+ *
+ * @param cut a link table, true for a cut link
+ */
 export function isCut(cut: readonly boolean[], from: number, to: number): boolean {
   return cut[linkIndex(from, to)] === true;
 }
 
-/** Whether messages between two members get through in both directions: only then can they work together. */
+/** Whether messages get through in both directions, which two members need in order to cooperate. */
 export function isLinked(cut: readonly boolean[], a: number, b: number): boolean {
   return !isCut(cut, a, b) && !isCut(cut, b, a);
 }
 
-/** The parts into which members fall, each reached from within over whole links; in order of their lowest ordinal, as are its members. */
+/** Groups members that are connected over two-way links. Groups, and the members in each, are sorted by ordinal. */
 export function connectedParts(cut: readonly boolean[], members: readonly number[]): number[][] {
   const left = new Set([...members].sort((a, b) => a - b));
   const parts: number[][] = [];

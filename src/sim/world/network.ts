@@ -1,4 +1,4 @@
-/** Directed links between members: latency, jitter, cut or not. Every link has a random stream of its own. */
+/** The simulated network: directed links between members, with latency, jitter and cuts. Each link has its own random stream. */
 import { assert, between, clonePrng, createPrng, type Prng } from '../../base/index.ts';
 import type { CutCause } from '../run/command.ts';
 import { MAX_MEMBERS, type Scenario, type SimTime } from '../run/scenario.ts';
@@ -10,28 +10,28 @@ export interface Link {
   /** One way, without its jitter. */
   latency: SimTime;
   readonly prng: Prng;
-  /** Jitter alone never reorders a link: nothing arrives before what was sent earlier. */
+  /** Keeps a link FIFO: jitter never lets a message arrive before an earlier one. */
   lastArrival: SimTime;
-  /** Why it is cut, in the order in which it happened; empty = it carries. */
+  /** Why it is cut, in chronological order; empty = not cut. */
   causes: readonly CutCause[];
 }
 
 export interface Network {
   readonly jitter: SimTime;
-  /** A table over links; those from a member to itself are unused. */
+  /** A link table; links from a member to itself are unused. */
   readonly links: readonly Link[];
-  /** Shortest paths of minimum latencies over members alone, µs, as a table over links; from a member to itself: its round trip. */
+  /** Link table of the shortest minimum latencies via members only, µs. From a member to itself, the shortest round trip. */
   memberPaths: readonly SimTime[];
-  /** The same where a client that reacts may be on the way. */
+  /** The same, when paths may also lead through an active client. */
   clientPaths: readonly SimTime[];
 }
 
-/** All links between all places, whole: also those of members that have yet to join. */
+/** Uncut links between all slots, including members that have yet to join. */
 export function createNetwork(scenario: Scenario): Network {
   const links = linkTable<Link>((from, to) => ({
     from,
     to,
-    latency: usualLatency(scenario, from, to),
+    latency: scenarioLatency(scenario, from, to),
     prng: createPrng(scenario.seed, `link ${from}>${to}`),
     lastArrival: 0,
     causes: [],
@@ -39,23 +39,28 @@ export function createNetwork(scenario: Scenario): Network {
   return { jitter: scenario.jitter, links, ...pathsOver(scenario, links) };
 }
 
-/** What is sent on a link takes so long from now on. @param latency undefined: as the scenario has it */
+/**
+ * Sets a link's latency for later messages.
+ *
+ * @param latency undefined resets it to the scenario's
+ */
 export function setLatency(network: Network, scenario: Scenario, from: number, to: number, latency: SimTime | undefined): void {
   // No message may arrive in the microsecond in which it was sent.
-  linkOf(network, from, to).latency = Math.max(latency ?? usualLatency(scenario, from, to), scenario.jitter + 1);
+  linkOf(network, from, to).latency = Math.max(latency ?? scenarioLatency(scenario, from, to), scenario.jitter + 1);
   Object.assign(network, pathsOver(scenario, network.links));
 }
 
-function usualLatency({ uneven, latency }: Scenario, from: number, to: number): SimTime {
+function scenarioLatency({ uneven, latency }: Scenario, from: number, to: number): SimTime {
   return uneven[`${from}>${to}`] ?? latency;
 }
 
 function pathsOver(scenario: Scenario, links: readonly Link[]): Pick<Network, 'memberPaths' | 'clientPaths'> {
-  // Whoever sends to nobody, or a snapshot that is lost, hears of it after two latencies of the scenario, whatever its links take.
-  const news = 2 * (scenario.latency - scenario.jitter);
+  // An unknown peer or a lost snapshot is reported to the sender after twice the scenario's latency, however slow its links are.
+  const failureNoticeDelay = 2 * (scenario.latency - scenario.jitter);
   return {
-    memberPaths: shortestPaths(scenario, links, news),
-    clientPaths: shortestPaths(scenario, links, Math.min(news, 2 * scenario.clientLatency)), // a client that reacts is a path of two wires
+    memberPaths: shortestPaths(scenario, links, failureNoticeDelay),
+    // A path through a client takes two client latencies.
+    clientPaths: shortestPaths(scenario, links, Math.min(failureNoticeDelay, 2 * scenario.clientLatency)),
   };
 }
 
@@ -66,18 +71,21 @@ export function linkOf(network: Network, from: number, to: number): Link {
   return link;
 }
 
-/** The soonest that an event at one member can be felt at another, µs; at itself: after a round trip. @param mayReact a client may be on the way */
+/**
+ * The minimum time before an event at one member can affect another, µs; for the same member, a round trip.
+ *
+ * @param mayReact the path may lead through an active client
+ */
 export function lookahead(network: Network, from: number, to: number, mayReact: boolean): SimTime {
   const paths = mayReact ? network.clientPaths : network.memberPaths;
   return paths[linkIndex(from, to)] ?? Number.POSITIVE_INFINITY;
 }
 
-/** Whether it loses what is sent on it. */
 export function isSevered({ causes }: Link): boolean {
   return causes.length > 0;
 }
 
-/** When something sent now would arrive. Draws from the link's stream. */
+/** The arrival time of a message sent at `sentAt`. Draws from the link's random stream. */
 export function drawArrival(network: Network, link: Link, sentAt: SimTime): SimTime {
   const jitter = network.jitter === 0 ? 0 : between(link.prng, -network.jitter, network.jitter);
   link.lastArrival = Math.max(link.lastArrival, sentAt + link.latency + jitter);
@@ -85,41 +93,44 @@ export function drawArrival(network: Network, link: Link, sentAt: SimTime): SimT
 }
 
 /**
- * When a snapshot sent now would have arrived. It has a connection of its own, as etcd's has: it does not hold up what is sent
- * after it.
+ * The time at which a snapshot has fully arrived. As in etcd, it uses its own connection and does not delay later messages.
  *
- * @param bytes its size
+ * @param bytes the snapshot's size
  */
 export function drawSnapshotArrival(network: Network, link: Link, sentAt: SimTime, bytes: number, bandwidth: number): SimTime {
   const jitter = network.jitter === 0 ? 0 : between(link.prng, -network.jitter, network.jitter);
   return sentAt + link.latency + jitter + Math.ceil((bytes * 1_000_000) / bandwidth);
 }
 
-/** Adds a cause. True when the link carried until now. */
+/** Adds a cause. Returns true if the link was not cut before. */
 export function cutLink(link: Link, cause: CutCause): boolean {
   if (link.causes.includes(cause)) return false;
   link.causes = [...link.causes, cause];
   return link.causes.length === 1;
 }
 
-/** Takes a cause away, or all. True when the link carries again. */
+/** Removes one cause, or all. Returns true if that restores the link. */
 export function healLink(link: Link, cause: CutCause | 'all'): boolean {
   if (link.causes.length === 0) return false;
   link.causes = cause === 'all' ? [] : link.causes.filter((other) => other !== cause);
   return link.causes.length === 0;
 }
 
-/** A copy that goes on from the same point. */
+/** A copy that behaves exactly as the original would. */
 export function cloneNetwork(network: Network): Network {
   return { ...network, links: network.links.map((link) => ({ ...link, prng: clonePrng(link.prng) })) };
 }
 
-/** @param most a way that there is between any two, also from a member to itself */
-function shortestPaths(scenario: Scenario, links: readonly Link[], most: SimTime): SimTime[] {
+/**
+ * Floyd-Warshall.
+ *
+ * @param limit an upper bound on every path, including from a member to itself
+ */
+function shortestPaths(scenario: Scenario, links: readonly Link[], limit: SimTime): SimTime[] {
   const best = links.map((link) =>
-    Math.min(most, link.from === link.to ? Number.POSITIVE_INFINITY : link.latency - scenario.jitter),
+    Math.min(limit, link.from === link.to ? Number.POSITIVE_INFINITY : link.latency - scenario.jitter),
   );
-  const between = (from: number, to: number) => best[linkIndex(from, to)] as number; // all are places
+  const between = (from: number, to: number) => best[linkIndex(from, to)] as number; // the table covers all slots
   for (let via = 1; via <= MAX_MEMBERS; via++) {
     for (let from = 1; from <= MAX_MEMBERS; from++) {
       for (let to = 1; to <= MAX_MEMBERS; to++) {
