@@ -1,10 +1,8 @@
 /** A cluster for real clients: `etcdscope serve`, `npm run serve --`. */
-import { fstatSync } from 'node:fs';
-import { resolve } from 'node:path';
-import { createInterface } from 'node:readline';
-import { checkWritable, saveRun } from './serve/files.ts';
+import { checkWritable, FileError, isSameFile } from './serve/files.ts';
 import { FLAGS, memberOptionsOf } from './serve/flags.ts';
-import { type Server, type ServerOptions, startServer } from './serve/server.ts';
+import { report, runUntilExit } from './serve/lifecycle.ts';
+import { type ServerOptions, startServer } from './serve/server.ts';
 import { WORDS } from './serve/words.ts';
 import { integerOption, type ParsedWords, runCommand, tellMistake, UsageError } from './words/options.ts';
 import { callOf } from './words/program.ts';
@@ -56,57 +54,15 @@ function main(words: ParsedWords): number {
     run: words.values.get('run'),
   };
   const save = words.values.get('save');
-  if (save !== undefined) checkWritable(save);
-  if (save !== undefined && options.keep !== undefined && resolve(save) === resolve(options.keep))
+  for (const path of [save, options.keep]) if (path !== undefined) checkWritable(path);
+  if (save !== undefined && options.keep !== undefined && isSameFile(save, options.keep))
     throw new UsageError('--save and --keep are two files');
-  startServer(options).then(
-    (server) => converse(server, save),
+  startServer({ ...options, warn: report }).then(
+    (server) => runUntilExit(server, save),
     (error: unknown) => {
-      process.exitCode = tellMistake('serve', error);
+      if (error instanceof FileError) report(error.message);
+      process.exitCode = error instanceof FileError ? 2 : tellMistake('serve', error);
     },
   );
   return 0;
-}
-
-/**
- * Until somebody interrupts it, or who has started it is gone: then its input ends, where that is a pipe. npx passes no signal on, so that a pipe
- * is how a test ends it.
- */
-function converse(server: Server, save: string | undefined): void {
-  let isEnding = false;
-  /** One line after the other. */
-  let before = Promise.resolve();
-  const end = async () => {
-    if (isEnding) return;
-    isEnding = true;
-    await before;
-    const trouble = save === undefined ? undefined : keepRun(server.save(), save);
-    if (trouble !== undefined) process.stderr.write(`serve: ${trouble}\n`);
-    await server.close();
-    process.exit(trouble === undefined ? 0 : 1);
-  };
-  process.on('SIGINT', () => void end());
-  process.on('SIGTERM', () => void end());
-  const input = createInterface({ input: process.stdin });
-  input.on('line', (line) => {
-    if (line.trim() === '') return;
-    before = before.then(async () => {
-      process.stdout.write(`${JSON.stringify(await server.obey(line))}\n`);
-    });
-  });
-  input.on('close', () => {
-    if (isPipe()) void end();
-  });
-  process.stdout.write(`ETCDCTL_ENDPOINTS=${server.endpoints.join(',')}\nETCDSCOPE_CONTROL=${server.control}\n`);
-}
-
-/** @param run a text says why there is none @returns what is to be said of it */
-function keepRun(run: Buffer | string, path: string): string | undefined {
-  return typeof run === 'string' ? `no run was saved: ${run}` : saveRun(path, run);
-}
-
-/** Who runs it in the background gives it nothing to read, and means it to go on. */
-function isPipe(): boolean {
-  const input = fstatSync(0);
-  return input.isFIFO() || input.isSocket();
 }

@@ -1,7 +1,8 @@
-/** The run with which a served cluster begins. */
+/** Creates the run that a served cluster starts from: a new cluster, a restored store, or a run file. */
 import { readFileSync } from 'node:fs';
-import type { Bytes } from '../../base/index.ts';
-import type { ServerOptions as MemberOptions } from '../../engine/server/index.ts';
+import { type Bytes, chunkPush, chunkSlice, chunkTruncate } from '../../base/index.ts';
+import { createKv, snapshotKv } from '../../engine/kv/index.ts';
+import { encodeSnapshotFile, type ServerOptions as MemberOptions, type StateSnapshot } from '../../engine/server/index.ts';
 import { ENGLISH, sayRunRefusal } from '../../i18n/index.ts';
 import { type KeptRun, type RunRefusal, readRunFile } from '../../runs/index.ts';
 import {
@@ -15,11 +16,12 @@ import {
   TICK,
 } from '../../sim/index.ts';
 import { UsageError } from '../words/options.ts';
+import { exceedsRunFile } from './runFile.ts';
 
-/** Virtual time before the ports open: there is a leader, and members have known each other for long enough to be changed. */
+/** Virtual time before the ports open: a leader is elected, and members have been connected long enough to allow reconfiguration. */
 const HEAD_START = 10 * SECOND;
 
-/** One machine's own network and disk: an answer takes as long as it takes to compute. µs */
+/** Latencies of loopback and a fast disk, in µs: a response takes about as long as its computation. */
 const QUICK = { latency: 50, jitter: 10, clientLatency: 1, diskSync: 50 } as const;
 
 export interface Founding {
@@ -27,10 +29,10 @@ export interface Founding {
   readonly seed: number;
   /** By ordinal - 1. */
   readonly clientPorts: readonly number[];
-  /** Flags of the members' processes; left out: etcd's defaults. */
+  /** Server flags of all members; omitted: etcd's defaults. */
   readonly options?: MemberOptions;
-  /** The store that it begins with; undefined: none. */
-  readonly snapshot: Bytes | undefined;
+  /** The store to restore; undefined: an empty one. */
+  readonly snapshot: StateSnapshot | undefined;
 }
 
 export function foundRun({ members, seed, clientPorts, options = {}, snapshot }: Founding): InlineRun {
@@ -41,14 +43,30 @@ export function foundRun({ members, seed, clientPorts, options = {}, snapshot }:
     advanceInline(run, HEAD_START);
     return run;
   }
-  const run = createInlineRun({ ...scenario, snapshot });
-  // No longer than it takes: leases run out meanwhile.
+  const run = createRestoredRun(scenario, snapshot);
+  // Advances only until there is a leader, because this time counts against the leases.
   while (leaderInline(run) === 0 && run.kernel.now < HEAD_START) advanceInline(run, run.kernel.now + TICK);
   advanceInline(run, run.kernel.now + TICK);
   return run;
 }
 
-/** A run that was kept. Throws {@link UsageError} where the file is none. */
+/**
+ * A store that is too large for a scenario goes directly onto the members' disks. The scenario's snapshot then lacks the keys,
+ * so the scenario alone does not replay the run.
+ */
+function createRestoredRun(scenario: Scenario, state: StateSnapshot): InlineRun {
+  if (!exceedsRunFile(state)) return createInlineRun({ ...scenario, snapshot: encodeSnapshotFile(state) });
+  const run = createInlineRun({ ...scenario, snapshot: encodeSnapshotFile({ ...state, kv: snapshotKv(createKv()) }) });
+  for (const { disk } of run.kernel.members) {
+    const records = chunkSlice(disk.records, 0, disk.records.end);
+    chunkTruncate(disk.records, 0);
+    for (const record of records)
+      chunkPush(disk.records, record.type === 'snapshot' ? { ...record, state: { ...record.state, kv: state.kv } } : record);
+  }
+  return run;
+}
+
+/** Reads a run file. Throws {@link UsageError} if it is invalid. */
 export function readRun(path: string): KeptRun {
   const read = readRunFile(readBytes(path));
   const refuse = (refusal: RunRefusal): never => {
@@ -62,7 +80,7 @@ export function readRun(path: string): KeptRun {
   return run;
 }
 
-/** That run at the moment at which it opens. */
+/** Replays a run up to the moment at which it opens. */
 export function repeatRun({ scenario, journal, place }: KeptRun, clientPorts: readonly number[]): InlineRun {
   const run = createInlineRun({ ...scenario, clientPorts }, { journal: journal.filter(({ at }) => at <= place.at) });
   advanceInline(run, place.at + 1);

@@ -1,54 +1,55 @@
 /**
- * One process writes a file, as a real etcd locks its data folder. Node knows no lock that ends with its process, so that each process puts a
- * claim of its own beside the file, which names it, and only then looks for those of others: of two that come at once, never both go on. A claim
- * of a process that is gone does not count. Nobody else ever has its name, so that to remove it takes nobody's place.
+ * Locks a keep file for one process, as etcd locks its data directory. Node.js has no lock that ends with its process, so each process creates
+ * a lock file with its own id and start time, and only then looks for other lock files: of two that start at once, at most one continues.
+ * The lock file of a dead process is removed, which is safe because no other process can ever use that name.
  */
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { UsageError } from '../words/options.ts';
+import { FileError } from './files.ts';
 
-/** When a process began, in whatever unit: who has the same number later began at another time. undefined: there is no such process. */
-type Birth = (pid: number) => string | undefined;
+/** A process's start time in any unit, which tells it from a later process with the same id. undefined: there is no such process. */
+type StartTime = (pid: number) => string | undefined;
 
-/** Throws {@link UsageError} where another process has the file, or nothing can be written beside it. @returns gives it back */
-export function claimFile(path: string, self = process.pid, birthOf: Birth = birthOfProcess): () => void {
+/** Throws {@link FileError} if another process holds the lock, or the lock file cannot be created. @returns releases the lock */
+export function claimFile(path: string, self = process.pid, startTimeOf: StartTime = processStartTime): () => void {
   const folder = dirname(path);
-  const nameOf = (pid: number, birth: string) => `${basename(path)}.${pid}-${birth}.lock`;
-  const own = nameOf(self, birthOf(self) ?? '');
+  const nameOf = (pid: number, startTime: string) => `${basename(path)}.${pid}-${startTime}.lock`;
+  const own = nameOf(self, startTimeOf(self) ?? '');
   const release = () => rmSync(join(folder, own), { force: true });
   try {
     writeFileSync(join(folder, own), '', { flag: 'wx' });
   } catch (error) {
-    const { code, message } = error as NodeJS.ErrnoException; // a file throws nothing else
-    if (code === 'EEXIST') throw taken(path, self, own);
-    throw new UsageError(`${path}: ${message}`);
+    const { code, message } = error as NodeJS.ErrnoException; // node:fs throws nothing else
+    if (code === 'EEXIST') throw lockedError(path, self, own);
+    throw new FileError(`${path}: ${message}`);
   }
   for (const name of readdirSync(folder)) {
     const pid = Number(/\.(\d+)-\w*\.lock$/.exec(name)?.[1]);
     if (name === own || !name.startsWith(`${basename(path)}.${pid}-`)) continue;
-    if (name === nameOf(pid, birthOf(pid) ?? 'gone')) {
+    if (name === nameOf(pid, startTimeOf(pid) ?? 'gone')) {
       release();
-      throw taken(path, pid, name);
+      throw lockedError(path, pid, name);
     }
     rmSync(join(folder, name), { force: true });
   }
   return release;
 }
 
-function taken(path: string, pid: number, claim: string): UsageError {
-  return new UsageError(`${path} is kept by process ${pid} (${claim} beside it says so)`);
+function lockedError(path: string, pid: number, lockFile: string): FileError {
+  return new FileError(`${path} is kept by process ${pid} (lock file ${lockFile})`);
 }
 
-function birthOfProcess(pid: number): string | undefined {
+function processStartTime(pid: number): string | undefined {
   try {
     process.kill(pid, 0); // sends nothing
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ESRCH') return undefined;
   }
   try {
-    // Its name, in brackets, may have blanks; the start is the twentieth field behind it.
-    return readFileSync(`/proc/${pid}/stat`, 'latin1').split(') ').at(-1)?.split(' ')[19];
+    // The name, in parentheses, may contain spaces. After it come the state and, as the twentieth field, the start time.
+    const fields = readFileSync(`/proc/${pid}/stat`, 'latin1').split(') ').at(-1)?.split(' ');
+    return fields?.[0] === 'Z' ? undefined : fields?.[19]; // a zombie was killed, but its parent has not reaped it yet
   } catch {
-    return ''; // not on Linux: the number alone must do
+    return ''; // not Linux: only the process id is compared
   }
 }

@@ -1,4 +1,4 @@
-/** A cluster in this process whose virtual time follows the wall clock. */
+/** Drives an in-process cluster so that its virtual time follows the wall clock, and connects real clients to it. */
 import { ZERO_ID } from '../../base/index.ts';
 import type { MemberState } from '../../channel/index.ts';
 import { isLeaderless, type MemberInfo, maxMessageBytes } from '../../engine/server/index.ts';
@@ -17,41 +17,41 @@ import {
 } from '../../sim/index.ts';
 import type { MemberSource, Visitor } from './source.ts';
 
-/** Clients by number: the page has as many colours and places as this. Connections beyond share them. */
-const MOST_CLIENTS = 100;
-/** A machine that slept, or is too slow, slows the cluster's time: this much is made up for. */
-const MOST_BEHIND = 1 * SECOND;
-/** Node's timers are no finer than a millisecond: who waits for an answer has it up to so much too early, and nobody waits awake. */
+/** Client numbers, for which the page has colours and positions. Further connections share them. */
+const MAX_CLIENTS = 100;
+/** After a suspend or under overload, virtual time catches up by at most this much; the rest is skipped. */
+const MAX_CATCH_UP = 1 * SECOND;
+/** Node's timers resolve milliseconds. While a response is pending, virtual time may run this far ahead, to avoid busy waiting. */
 const LEAD_MS = 2;
-/** Virtual time of one step on the way to an answer. */
+/** Virtual time of one step while running ahead. */
 const STRIDE: SimTime = 50;
 
 export interface LiveCluster extends MemberSource {
   readonly run: InlineRun;
-  /** Does these things now, and returns when they are done. */
+  /** Carries out the actions now, synchronously. */
   act(actions: readonly Action[]): void;
-  /** Virtual seconds in one second; 0: time stands still, and clients wait. What somebody does by {@link act} is done all the same. */
+  /** Virtual seconds per second. At 0 time stands still and clients wait, but {@link act} still works. */
   setPace(pace: number): void;
   pace(): number;
-  /** Lets all that is due happen, and then no more. */
+  /** Processes the events that are due, then stops for good. */
   stop(): void;
 }
 
 export interface LiveOptions {
-  /** The ordinal of the member that listens at an address; 0: nobody does. */
+  /** The ordinal of the member that listens at an address; 0: none. */
   readonly ordinalOf: (endpoint: string) => number;
-  /** Place of a member that the cluster has been told of; 0: it has none. */
+  /** The ordinal of a member that was added to the cluster; 0: it has none. */
   readonly placeOf: (member: MemberInfo) => number;
-  /** Hears what has become known, before any client does. */
-  readonly onReleased?: (released: Released) => void;
+  /** Called after every advance, before its responses go to clients. Returning false withholds them and stops the cluster. */
+  readonly onReleased?: (released: Released) => boolean;
   readonly firstCall?: number;
 }
 
-/** @param run how far it has come is where it goes on, now */
+/** @param run continues from its current time */
 export function startCluster(run: InlineRun, { ordinalOf, placeOf, onReleased, firstCall = 1 }: LiveOptions): LiveCluster {
   const { kernel } = run;
   let pace = 1;
-  /** A moment at which virtual and wall time were compared. */
+  /** The reference point that maps wall time to virtual time. */
   let since = { wall: performance.now(), virtual: kernel.now };
   let timer: NodeJS.Timeout | undefined;
   let soon: NodeJS.Immediate | undefined;
@@ -61,11 +61,11 @@ export function startCluster(run: InlineRun, { ordinalOf, placeOf, onReleased, f
   const free: number[] = [];
   let clients = 0;
   let shared = 0;
-  /** Who wants to hear that a member has no leader, and which. */
-  const led = new Map<() => void, number>();
-  /** Calls whose answer somebody waits for; a stream is none. */
+  /** Callbacks for the loss of a leader, each with the ordinal of its member. */
+  const leaderlessListeners = new Map<() => void, number>();
+  /** Calls with a pending response, except watches. */
   const awaited = new Set<number>();
-  /** What clients did while time stood: each act would let it go on by a microsecond. */
+  /** Client actions queued while time stands still: each would advance it by a microsecond. */
   const held: Action[] = [];
 
   const callers: Callers = createCallers({
@@ -79,7 +79,7 @@ export function startCluster(run: InlineRun, { ordinalOf, placeOf, onReleased, f
     ordinalOf,
     firstCall,
     memberAdded(member) {
-      // Its machine is switched on at once, as on the page.
+      // A new member starts at once, as on the page.
       const place = placeOf(member);
       if (place > 0) act({ type: 'restart', member: place });
     },
@@ -93,13 +93,13 @@ export function startCluster(run: InlineRun, { ordinalOf, placeOf, onReleased, f
   }
 
   function hold(action: Action): void {
-    const given = action.type === 'cancel' ? held.findIndex((other) => other.type === 'call' && other.call === action.call) : -1;
-    // Who gives up before time goes on has asked nothing.
-    if (given < 0) held.push(action);
-    else held.splice(given, 1);
+    const queued = action.type === 'cancel' ? held.findIndex((other) => other.type === 'call' && other.call === action.call) : -1;
+    // A call that is cancelled while time stands still is never sent.
+    if (queued < 0) held.push(action);
+    else held.splice(queued, 1);
   }
 
-  /** What time it is. */
+  /** The virtual time that corresponds to the wall clock. */
   function due(): SimTime {
     return since.virtual + Math.floor((performance.now() - since.wall) * 1_000 * pace);
   }
@@ -108,30 +108,34 @@ export function startCluster(run: InlineRun, { ordinalOf, placeOf, onReleased, f
     if (soon !== undefined) clearImmediate(soon);
     soon = undefined;
     let until = due();
-    if (until - kernel.now > MOST_BEHIND * Math.max(1, pace)) {
-      until = kernel.now + MOST_BEHIND;
+    if (until - kernel.now > MAX_CATCH_UP * Math.max(1, pace)) {
+      until = kernel.now + MAX_CATCH_UP;
       since = { wall: performance.now(), virtual: until };
     }
-    pass(until);
+    advanceTo(until);
     const end = until + LEAD_MS * 1_000 * pace;
-    for (let next = nextEvent(kernel); awaited.size > 0 && next < end; next = nextEvent(kernel)) pass(Math.min(end, next + STRIDE));
-    tellMembers();
-    plan();
+    for (let next = nextEvent(kernel); awaited.size > 0 && next < end && !isStopped; next = nextEvent(kernel))
+      advanceTo(Math.min(end, next + STRIDE));
+    notifyMemberStates();
+    schedule();
   }
 
-  function pass(until: SimTime): void {
-    // What somebody does now happens with the next microsecond.
+  function advanceTo(until: SimTime): void {
+    // A pending action needs an advance of at least one microsecond.
     const end = Math.max(until, kernel.now + (kernel.done < kernel.journal.length ? 1 : 0));
-    while (kernel.now < end) {
+    while (kernel.now < end && !isStopped) {
       const released = advanceInline(run, Math.min(end, Math.max(kernel.now, callers.nextWake(Number.NEGATIVE_INFINITY))));
-      onReleased?.(released);
+      if (onReleased?.(released) === false) {
+        isStopped = true;
+        return;
+      }
       for (const item of released.news) if (item.type === 'end') awaited.delete(item.call);
       callers.take(released.news, kernel.now);
     }
   }
 
-  /** As soon as something is due that somebody waits for. */
-  function plan(): void {
+  /** Schedules the next pump for the next event. */
+  function schedule(): void {
     if (isStopped || soon !== undefined) return;
     clearTimeout(timer);
     if (pace === 0) return;
@@ -142,39 +146,39 @@ export function startCluster(run: InlineRun, { ordinalOf, placeOf, onReleased, f
     else timer = setTimeout(pump, Math.min(wait - early, 1_000));
   }
 
-  function tellMembers(): void {
+  function notifyMemberStates(): void {
     for (let ordinal = 1; ordinal <= memberCount(kernel); ordinal++) {
       const member = kernel.members[ordinal - 1];
       const process = run.hosts.get(ordinal)?.member;
-      if (process !== undefined && isLeaderless(process)) tellLeaderless(ordinal);
-      // Until a quorum knows its name, etcd listens and serves nobody: a client goes on to another endpoint.
+      if (process !== undefined && isLeaderless(process)) notifyLeaderless(ordinal);
+      // Until its attributes are published, etcd listens but does not serve, so a client tries another endpoint.
       const isWaiting = process?.changes.publication !== undefined;
       const state = member?.isUp !== true ? 'down' : member.isPaused || isWaiting ? 'paused' : 'up';
       if (states[ordinal] === state) continue;
       states[ordinal] = state;
-      for (const hear of listeners) hear(ordinal, state);
+      for (const listener of listeners) listener(ordinal, state);
     }
   }
 
-  function tellLeaderless(ordinal: number): void {
-    for (const [hear, of] of led) {
+  function notifyLeaderless(ordinal: number): void {
+    for (const [listener, of] of leaderlessListeners) {
       if (of !== ordinal) continue;
-      led.delete(hear);
-      hear();
+      leaderlessListeners.delete(listener);
+      listener();
     }
   }
 
   function connect(): Visitor {
-    const isShared = free.length === 0 && clients >= MOST_CLIENTS;
-    const client = isShared ? (shared++ % MOST_CLIENTS) + 1 : (free.pop() ?? ++clients);
+    const isShared = free.length === 0 && clients >= MAX_CLIENTS;
+    const client = isShared ? (shared++ % MAX_CLIENTS) + 1 : (free.pop() ?? ++clients);
     return {
       target: callers.of(client),
       maxMessage: maxMessageBytes(kernel.scenario.options),
-      whenLeaderless(endpoint, hear) {
+      whenLeaderless(endpoint, listener) {
         const ordinal = ordinalOf(endpoint);
-        if (run.hosts.get(ordinal)?.member.raft.lead === ZERO_ID) hear();
-        else led.set(hear, ordinal);
-        return () => led.delete(hear);
+        if (run.hosts.get(ordinal)?.member.raft.lead === ZERO_ID) listener();
+        else leaderlessListeners.set(listener, ordinal);
+        return () => leaderlessListeners.delete(listener);
       },
       leave() {
         if (!isShared) free.push(client);
@@ -182,8 +186,8 @@ export function startCluster(run: InlineRun, { ordinalOf, placeOf, onReleased, f
     };
   }
 
-  tellMembers();
-  plan();
+  notifyMemberStates();
+  schedule();
   return {
     run,
     act(actions) {
@@ -191,23 +195,23 @@ export function startCluster(run: InlineRun, { ordinalOf, placeOf, onReleased, f
       pump();
     },
     connect,
-    onMember(hear) {
-      listeners.push(hear);
-      for (const [ordinal, state] of states.entries()) if (state !== undefined) hear(ordinal, state);
+    onMember(listener) {
+      listeners.push(listener);
+      for (const [ordinal, state] of states.entries()) if (state !== undefined) listener(ordinal, state);
     },
     pace: () => pace,
     setPace(next) {
-      pump(); // what is due until now happens before anybody hears that time stands
+      pump(); // events due so far happen at the old pace
       since = { wall: performance.now(), virtual: kernel.now };
       pace = next;
       if (pace > 0) for (const action of held.splice(0)) act(action);
-      plan();
+      schedule();
     },
     stop() {
       clearTimeout(timer);
       if (soon !== undefined) clearImmediate(soon);
       soon = undefined;
-      pass(due());
+      advanceTo(due());
       isStopped = true;
     },
   };

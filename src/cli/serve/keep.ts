@@ -1,136 +1,155 @@
 /**
- * What survives the process: every committed entry is in a file before any client hears of it. Whoever starts again with that file gets a new
- * cluster with the same keys, revisions, leases and users, as `etcdutl snapshot restore` makes one.
- *
- * The file has a line of JSON for each thing: the scenario first, then records as a member's disk has them. A last line that was cut short was
- * never acknowledged. It is written anew, from a member's own snapshot, where it would become long.
+ * Writes the keep file of `serve --keep`: every applied entry is appended before any client gets a response. When the log has outgrown the
+ * store, the file is replaced atomically by a snapshot of the applied state. docs/durability.md has the format and the guarantees.
  */
-import { closeSync, existsSync, fsyncSync, openSync, readFileSync, renameSync, writeSync } from 'node:fs';
-import { type Bytes, chunkPush, createChunks } from '../../base/index.ts';
-import { type Entry, raftEntryAt, raftFirstIndex } from '../../engine/raft/index.ts';
-import { type DiskRecord, encodeSnapshotFile, takeState } from '../../engine/server/index.ts';
-import { advanceInline, createInlineRun, type Host, type InlineRun, MILLISECOND, type Scenario } from '../../sim/index.ts';
-import { UsageError } from '../words/options.ts';
+import { closeSync, fsyncSync, ftruncateSync, openSync, writeSync } from 'node:fs';
+import { assert } from '../../base/index.ts';
+import { confStateOf, type Entry, raftEntryAt, raftTermAt } from '../../engine/raft/index.ts';
+import { type Member, takeState } from '../../engine/server/index.ts';
+import type { InlineRun } from '../../sim/index.ts';
+import { attempt, FileError, followLinks, messageOf, replaceFile } from './files.ts';
+import { encodeHeader, encodeLine, entryRecord, type KeepRecord, snapshotRecords, snapshotSize } from './keepFormat.ts';
 
-const FORMAT = 'etcdscope kept 1';
-/** Entries behind the snapshot with which a file begins, at most. */
-const MOST_ENTRIES = 50_000;
+/** Entries after the snapshot, at most: bounds the replay at startup. */
+const MAX_ENTRIES = 50_000;
+/** The file has at most twice the bytes of a snapshot of the store, plus this many. */
+const SLACK_BYTES = 1024 * 1024;
+/** A measurement of the store leads to a rewrite from this share of the limit on, so that measurements stay far apart. */
+const REWRITE_SHARE = 0.75;
+/** Lines are collected up to this size for one write. */
+const WRITE_BYTES = 1024 * 1024;
 
-interface Head {
-  readonly format: typeof FORMAT;
-  readonly scenario: Scenario;
-}
-
+/** Both methods throw {@link FileError}. After a failure the keeper is closed, and the file holds all that was persisted before. */
 export interface Keeper {
-  /** Writes down what was committed since the last time. */
-  keep(run: InlineRun): void;
+  /** Persists what the member has applied since the last call. The first call replaces the file. */
+  keep(member: Member): void;
   close(): void;
 }
 
-/** The store that a file holds, as `snapshot save` writes one; undefined: there is no file yet. Throws {@link UsageError} where it is another. */
-export function readKept(path: string): Bytes | undefined {
-  if (!existsSync(path)) return undefined;
-  const lines = readFileSync(path, 'utf8').split('\n').slice(0, -1);
-  let head: Head;
-  let records: DiskRecord[];
-  try {
-    const [first, ...rest] = lines.map((line) => JSON.parse(line) as unknown);
-    head = first as Head; // its format is looked at below
-    records = rest as DiskRecord[]; // of a file of this format
-  } catch {
-    throw new UsageError(`${path} is not what --keep writes`);
-  }
-  if (head?.format !== FORMAT) throw new UsageError(`${path} is not what --keep writes`);
-  return storeAfter(head.scenario, records);
+/** The end of the file: its size in bytes, its number of lines, and the checksum of the last one. */
+interface Tail {
+  readonly size: number;
+  readonly lines: number;
+  readonly crc: number;
 }
 
-/** What a member makes of its disk when it boots. */
-function storeAfter(scenario: Scenario, records: readonly DiskRecord[]): Bytes {
-  const run = createInlineRun(scenario);
-  const last = records.at(-1);
-  const entry = last?.type === 'entries' ? last.entries.at(-1) : undefined;
-  for (const { disk } of run.kernel.members) {
-    if (records[0]?.type === 'snapshot') Object.assign(disk, { records: createChunks<DiskRecord>(), synced: 0 });
-    for (const record of records) chunkPush(disk.records, record);
-    // All of it was committed.
-    if (entry !== undefined)
-      chunkPush(disk.records, { type: 'hardState', hardState: { term: entry.term, vote: '' as never, commit: entry.index } });
-    disk.synced = disk.records.end;
-  }
-  // Long before anybody asks for votes.
-  advanceInline(run, 100 * MILLISECOND);
-  const host = newestHost(run);
-  if (host === undefined) throw new UsageError('what was kept holds no member');
-  return encodeSnapshotFile(takeState(host.member));
-}
-
-/** The member that has committed most. */
-export function newestHost({ hosts }: InlineRun): Host | undefined {
-  let newest: Host | undefined;
-  for (const host of hosts.values())
-    if (newest === undefined || host.member.raft.log.committed > newest.member.raft.log.committed) newest = host;
+/** The running member that has applied the most entries. Every response so far came from a state no newer than its own. */
+export function newestMember({ hosts }: InlineRun): Member | undefined {
+  let newest: Member | undefined;
+  for (const { member } of hosts.values()) if (newest === undefined || member.appliedIndex > newest.appliedIndex) newest = member;
   return newest;
 }
 
-/** Begins a file anew. */
-export function openKeeper(path: string, scenario: Scenario): Keeper {
-  let file = 0;
+export function createKeeper(path: string): Keeper {
+  const target = followLinks(path);
+  let file: number | undefined;
+  let tail: Tail = { size: 0, lines: 0, crc: 0 };
+  let snapshotIndex = 0;
   let keptIndex = 0;
-  let entries = 0;
+  /** The size limit, and the compaction that had finished when the store was measured for it. */
+  let limit = { bytes: 0, compaction: 0 };
 
-  /** In one piece: there is always a whole file. */
-  function begin(records: readonly DiskRecord[]): void {
-    const next = `${path}.next`;
-    const written = openSync(next, 'w');
-    writeLines(written, [{ format: FORMAT, scenario } satisfies Head, ...records]);
-    fsyncSync(written);
-    renameSync(next, path);
-    if (file !== 0) closeSync(file);
-    file = written;
-    entries = 0;
+  function keep(member: Member): void {
+    if (member.appliedIndex < keptIndex) return; // the members that were ahead have stopped
+    const entries = file === undefined ? undefined : appliedEntriesAfter(member, keptIndex);
+    if (file !== undefined && entries !== undefined && entries.length > 0) append(file, entries);
+    if (entries === undefined || member.appliedIndex - snapshotIndex > MAX_ENTRIES || hasOutgrownStore(member)) rewrite(member);
+    keptIndex = member.appliedIndex;
   }
 
-  begin([]);
+  function append(open: number, entries: readonly Entry[]): void {
+    try {
+      tail = writeRecords(open, tail, entries.map(entryRecord));
+    } catch (error) {
+      attempt(() => ftruncateSync(open, tail.size)); // if this fails too, the next start drops the torn line
+      throw error;
+    }
+  }
+
+  /** Measuring costs O(versions), so it happens only when the file has reached its limit or a compaction has shrunk the store. */
+  function hasOutgrownStore(member: Member): boolean {
+    if (tail.size <= limit.bytes && member.kv.finishedCompactRevision === limit.compaction) return false;
+    measure(member);
+    return tail.size > limit.bytes * REWRITE_SHARE;
+  }
+
+  function measure(member: Member): void {
+    limit = { bytes: 2 * snapshotSize(takeState(member)) + SLACK_BYTES, compaction: member.kv.finishedCompactRevision };
+  }
+
+  function rewrite(member: Member): void {
+    const { raft, appliedIndex: index } = member;
+    const term = raftTermAt(raft, index);
+    assert(term !== undefined, 'the term of the last applied entry is known', { index });
+    const snapshot = { index, term, confState: confStateOf(raft), data: '' };
+    const records = snapshotRecords({ type: 'snapshot', snapshot, state: takeState(member) }, member.config.options ?? {});
+    release(); // Windows cannot rename over an open file
+    replaceFile(target, `${target}.next`, (next) => {
+      tail = writeRecords(next, { size: encodeHeader(0).length, lines: 1, crc: 0 }, records);
+    });
+    file = openSync(target, 'r+');
+    snapshotIndex = index;
+    measure(member);
+  }
+
+  function release(): void {
+    const open = file;
+    file = undefined;
+    if (open !== undefined) closeSync(open);
+  }
+
+  function guarded(operation: () => void): void {
+    try {
+      operation();
+    } catch (error) {
+      attempt(release);
+      const isSystemError = error instanceof Error && 'code' in error;
+      throw isSystemError ? new FileError(`cannot write ${path}: ${messageOf(error)}`) : error;
+    }
+  }
+
   return {
-    keep(run) {
-      const host = newestHost(run);
-      if (host === undefined) return;
-      const { raft } = host.member;
-      const { committed } = raft.log;
-      if (committed <= keptIndex) return;
-      const snapshot = snapshotOf(run, host);
-      if (snapshot !== undefined && (entries > MOST_ENTRIES || raftFirstIndex(raft) > keptIndex + 1)) {
-        begin([snapshot]);
-        keptIndex = snapshot.snapshot.index;
-      }
-      const added = entriesBetween(raft, Math.max(keptIndex + 1, raftFirstIndex(raft)), committed);
-      writeLines(file, [{ type: 'entries', entries: added } satisfies DiskRecord]);
-      entries += added.length;
-      keptIndex = committed;
-    },
-    close() {
-      fsyncSync(file);
-      closeSync(file);
-    },
+    keep: (member) => guarded(() => keep(member)),
+    close: () =>
+      guarded(() => {
+        if (file !== undefined) fsyncSync(file);
+        release();
+      }),
   };
 }
 
-function snapshotOf({ kernel }: InlineRun, { config }: Host): Extract<DiskRecord, { type: 'snapshot' }> | undefined {
-  const { records } = kernel.members[config.ordinal - 1]?.disk ?? {};
-  const found = records?.chunks.flat().findLast((record) => record?.type === 'snapshot');
-  return found?.type === 'snapshot' ? found : undefined;
-}
-
-function entriesBetween(raft: Host['member']['raft'], from: number, to: number): readonly Entry[] {
+/** @returns undefined if the member's log no longer has all of them */
+function appliedEntriesAfter({ raft, appliedIndex }: Member, index: number): readonly Entry[] | undefined {
   const entries: Entry[] = [];
-  for (let index = from; index <= to; index++) {
-    const entry = raftEntryAt(raft, index);
-    if (entry !== undefined) entries.push(entry);
+  for (let next = index + 1; next <= appliedIndex; next++) {
+    const entry = raftEntryAt(raft, next);
+    if (entry === undefined) return undefined;
+    entries.push(entry);
   }
   return entries;
 }
 
-function writeLines(file: number, lines: readonly object[]): void {
-  const text = Buffer.from(lines.map((line) => `${JSON.stringify(line)}\n`).join(''));
-  for (let at = 0; at < text.length; ) at += writeSync(file, text, at);
+/** Writes records at the tail, then the new line count into the header: a crash in between leaves the count too low, which is harmless. */
+function writeRecords(file: number, tail: Tail, records: Iterable<KeepRecord>): Tail {
+  let { size, lines, crc } = tail;
+  let pending = '';
+  for (const record of records) {
+    const encoded = encodeLine(record, crc);
+    pending += encoded.line;
+    crc = encoded.crc;
+    lines++;
+    if (pending.length < WRITE_BYTES) continue;
+    size += writeAt(file, pending, size);
+    pending = '';
+  }
+  size += writeAt(file, pending, size);
+  writeAt(file, encodeHeader(lines), 0);
+  return { size, lines, crc };
+}
+
+/** @returns the number of bytes */
+function writeAt(file: number, text: string, position: number): number {
+  const bytes = Buffer.from(text);
+  for (let done = 0; done < bytes.length; ) done += writeSync(file, bytes, done, bytes.length - done, position + done);
+  return bytes.length;
 }

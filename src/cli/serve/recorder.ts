@@ -1,84 +1,110 @@
 /**
- * The run so far, for the page. A run that goes on for long is kept in chapters: of each there is the store with which it began, and the oldest
- * are let go. What is left of it then begins in a new cluster with that store.
+ * Records the actions of a served run for `--save`, in bounded memory. The journal is split into segments, each with the store that it
+ * started from, and only the last two stay. A recording that lacks the first segment starts from a new cluster with that store.
  */
-import { encodeSnapshotFile, type StateSnapshot, takeState } from '../../engine/server/index.ts';
-import type { KeptRun } from '../../runs/index.ts';
-import { type Action, forgetJournal, type InlineRun, type JournalEntry, SECOND, type SimTime } from '../../sim/index.ts';
-import { newestHost } from './keep.ts';
+import { type Member, type StateSnapshot, takeState } from '../../engine/server/index.ts';
+import {
+  type Action,
+  forgetJournal,
+  type InlineRun,
+  type JournalEntry,
+  type Scenario,
+  SECOND,
+  type SimTime,
+} from '../../sim/index.ts';
+import { newestMember } from './keep.ts';
 import { isSlowedLink } from './scene.ts';
 
-/** Acts of a chapter, and what they put, in characters. Two chapters are kept. */
-const MOST_ACTS = 25_000;
-const MOST_PUT = 16_000_000;
-/** Of a run that begins with a store: until its cluster has a leader. */
+/** A segment ends at this many actions, or when its requests carry this many bytes. */
+const MAX_SEGMENT_ACTIONS = 25_000;
+const MAX_SEGMENT_BYTES = 16_000_000;
+/** Time for a cluster that starts from a store to elect a leader. */
 const HEAD_START: SimTime = 10 * SECOND;
 
-interface Chapter {
+interface Segment {
   readonly from: SimTime;
-  /** undefined: it is the run's own beginning. */
+  /** undefined: the store that the scenario starts with. */
   readonly state: StateSnapshot | undefined;
-  /** What had been done to members and links, and was not undone. */
+  /** Actions that reproduce the faults in effect at `from`. */
   readonly faults: readonly Action[];
-  readonly acts: JournalEntry[];
+  readonly actions: JournalEntry[];
+}
+
+/** The run from some moment until now. */
+export interface Recording {
+  /** When it starts, in the time of the served run. */
+  readonly from: SimTime;
+  readonly scenario: Scenario;
+  /** The store to start from, in place of the scenario's. */
+  readonly state: StateSnapshot | undefined;
+  readonly journal: readonly JournalEntry[];
+  readonly end: SimTime;
 }
 
 export interface Recorder {
-  /** Takes in what was done. */
-  note(acts: readonly JournalEntry[]): void;
-  /** Since when the run can be repeated, µs; 0: from its start. */
+  /** Call after every advance, with the actions that it carried out. */
+  note(actions: readonly JournalEntry[]): void;
+  /** The time from which the run can be replayed; 0: from its start. */
   since(): SimTime;
-  keptRun(title: string): KeptRun;
+  /** One recording from the start of each segment, the longest first. */
+  recordings(): readonly Recording[];
+  /** The current store and faults, without requests; undefined if no member has ever run. */
+  current(): Recording | undefined;
 }
 
-export function createRecorder(run: InlineRun): Recorder {
+/** @param initialState the store that the run started from, if it is too large to be in the scenario */
+export function createRecorder(run: InlineRun, initialState?: StateSnapshot): Recorder {
   const { kernel } = run;
-  let chapters: readonly Chapter[] = [{ from: 0, state: undefined, faults: [], acts: kernel.journal.slice(0, kernel.done) }];
+  let segments: readonly Segment[] = [{ from: 0, state: initialState, faults: [], actions: kernel.journal.slice(0, kernel.done) }];
   let forgotten = forgetJournal(kernel, 0);
-  let put = 0;
+  let segmentBytes = 0;
+  /** Stays referenced after it has crashed, so that the store is known while all members are down. */
+  let newest: Member | undefined = newestMember(run);
 
-  function turnPage(): void {
-    const host = newestHost(run);
-    if (host === undefined) return; // nobody runs: nothing is put either
-    const state = takeState(host.member);
-    chapters = [...chapters.slice(-1), { from: kernel.now, state, faults: faultsOf(run), acts: [] }];
-    put = 0;
+  function segmentFromNow(): Segment | undefined {
+    return newest && { from: kernel.now, state: takeState(newest), faults: faultsOf(run), actions: [] };
+  }
+
+  function recordingOf({ from, state, faults }: Segment, actions: readonly JournalEntry[]): Recording {
+    const shift = state === undefined ? 0 : HEAD_START - from;
+    const all = [...faults.map((action) => ({ at: from, action })), ...actions];
+    const journal = all.map(({ at, action }, order) => ({ at: at + shift, order, action }));
+    return { from, scenario: kernel.scenario, state, journal, end: kernel.now + shift };
   }
 
   return {
-    note(acts) {
-      if (acts.length === 0) return;
-      const chapter = chapters.at(-1);
-      for (const entry of acts) {
-        chapter?.acts.push(entry);
-        put += weightOf(entry.action);
+    note(actions) {
+      const running = newestMember(run);
+      if (running !== undefined && running.appliedIndex >= (newest?.appliedIndex ?? 0)) newest = running;
+      const segment = segments.at(-1);
+      if (actions.length === 0 || segment === undefined) return;
+      for (const entry of actions) {
+        segment.actions.push(entry);
+        if (entry.action.type === 'call') segmentBytes += payloadSize(entry.action.request);
       }
       forgotten = forgetJournal(kernel, forgotten);
-      if ((chapter?.acts.length ?? 0) >= MOST_ACTS || put >= MOST_PUT) turnPage();
+      const isFull = segment.actions.length >= MAX_SEGMENT_ACTIONS || segmentBytes >= MAX_SEGMENT_BYTES;
+      const next = isFull ? segmentFromNow() : undefined;
+      if (next === undefined) return;
+      segments = [segment, next];
+      segmentBytes = 0;
     },
-    since: () => chapters[0]?.from ?? 0,
-    keptRun(title) {
-      const [{ from, state, faults } = { from: 0, state: undefined, faults: [] }] = chapters;
-      const { scenario } = kernel;
-      const shift = state === undefined ? 0 : HEAD_START - from;
-      const done = [...faults.map((action) => ({ at: from, action })), ...chapters.flatMap(({ acts }) => acts)];
-      const journal = done.map(({ at, action }, order) => ({ at: at + shift, order, action }));
-      const end = kernel.now + shift;
-      return {
-        title,
-        scenario: state === undefined ? scenario : { ...scenario, snapshot: encodeSnapshotFile(state) },
-        journal,
-        end,
-        place: { at: end, isPlaying: false },
-        consoles: { tabs: [], front: 0 },
-        marks: [],
-        digests: [],
-      };
+    since: () => segments[0]?.from ?? 0,
+    recordings: () =>
+      segments.map((segment, i) =>
+        recordingOf(
+          segment,
+          segments.slice(i).flatMap(({ actions }) => actions),
+        ),
+      ),
+    current() {
+      const segment = segmentFromNow();
+      return segment && recordingOf(segment, []);
     },
   };
 }
 
-/** Acts that bring members and links of a whole cluster to where they are. */
+/** Actions that bring the members and links of a healthy cluster into their current condition. */
 function faultsOf({ kernel }: InlineRun): readonly Action[] {
   const faults: Action[] = [];
   for (const { ordinal, isUp, isPaused } of kernel.members) {
@@ -96,11 +122,9 @@ function faultsOf({ kernel }: InlineRun): readonly Action[] {
   return faults;
 }
 
-/** About how much of the memory an act holds. */
-function weightOf(action: Action): number {
-  if (action.type !== 'call') return 0;
-  const { request } = action;
-  if (request.type === 'put') return request.key.length + request.value.length;
-  if (request.type !== 'txn') return 0;
-  return [...request.success, ...request.failure].reduce((sum, each) => sum + (each.type === 'put' ? each.value.length : 0), 0);
+/** The total length of all strings in a request, including compares and nested transactions. */
+function payloadSize(value: unknown): number {
+  if (typeof value === 'string') return value.length;
+  if (typeof value !== 'object' || value === null) return 0;
+  return Object.values(value).reduce((sum: number, field) => sum + payloadSize(field), 0);
 }

@@ -1,17 +1,17 @@
-/** A served cluster, put together: ports, control, and what is kept of the run. */
-import type { ServerOptions as MemberOptions } from '../../engine/server/index.ts';
-import { ENGLISH, sayRunRefusal } from '../../i18n/index.ts';
-import { toRunFile } from '../../runs/index.ts';
+/** Assembles a served cluster: member ports, the control port, the keep file and the recording of the run. */
+import type { ServerOptions as MemberOptions, StateSnapshot } from '../../engine/server/index.ts';
 import { type InlineRun, MAX_MEMBERS, SECOND } from '../../sim/index.ts';
 import { UsageError } from '../words/options.ts';
 import { foundRun, readRun, repeatRun } from './beginning.ts';
 import { claimFile } from './claim.ts';
 import { type LiveCluster, startCluster } from './cluster.ts';
 import { type Answer, openControl } from './control.ts';
-import { checkWritable } from './files.ts';
-import { type Keeper, openKeeper, readKept } from './keep.ts';
+import { checkWritable, FileError, followLinks, isRegularOrMissing, messageOf } from './files.ts';
+import { createKeeper, type Keeper, newestMember } from './keep.ts';
+import { readKept } from './keepReader.ts';
 import { endpointAt, openPorts, portsFrom } from './ports.ts';
 import { createRecorder, type Recorder } from './recorder.ts';
+import { encodeRun, exceedsRunFile } from './runFile.ts';
 import { sceneOf } from './scene.ts';
 import { readOrder } from './words.ts';
 
@@ -20,44 +20,46 @@ export interface ServerOptions {
   /** Of the first member; 0: any. */
   readonly port: number;
   readonly seed: number;
-  /** Flags of the members' processes; left out: etcd's defaults. */
+  /** Server flags of all members; omitted: etcd's defaults. */
   readonly options?: MemberOptions;
   /** File in which committed writes survive the process. */
   readonly keep?: string | undefined;
-  /** File of a kept run to begin with: it says how many members there are. */
+  /** A run file to start from; it sets the number of members and the seed. */
   readonly run?: string | undefined;
+  /** Receives warnings about the keep file; omitted: they go to standard error. */
+  readonly warn?: (message: string) => void;
 }
 
 export interface Server {
-  /** `host:port` of each founder. */
+  /** `host:port` of each initial member. */
   readonly endpoints: readonly string[];
-  /** Takes lines of a script; its address has a key. */
+  /** The URL of the control port, including its secret key. */
   readonly control: string;
-  /** Carries out one line of a script. */
+  /** Carries out one control line. */
   obey(line: string): Promise<Answer>;
-  /** The run so far, as a file that the page opens; a text says why there is none. */
-  save(): Buffer | string;
+  /** The run so far as a run file, or the reason why there is none. @param warn called if the run had to be shortened */
+  save(warn?: (message: string) => void): Buffer | string;
+  /** Resolves with the error if the keep file cannot be written. The cluster has then stopped, and acknowledges nothing more. */
+  readonly failure: Promise<unknown>;
   close(): Promise<void>;
 }
 
-/** One life of the cluster, up to a reset. */
-interface Life {
+/** The cluster between two resets. */
+interface Instance {
   readonly cluster: LiveCluster;
   readonly recorder: Recorder;
   readonly keeper: Keeper | undefined;
 }
 
-/** Throws {@link UsageError} where a file is not what it should be, or another process keeps it. */
+/** Throws {@link UsageError} if a file is invalid, cannot be written, or is locked by another process. */
 export async function startServer(options: ServerOptions): Promise<Server> {
-  if (options.keep !== undefined) checkWritable(options.keep);
-  const release = options.keep === undefined ? () => undefined : claimFile(options.keep);
+  const release = options.keep === undefined ? () => undefined : lockKeepFile(options.keep);
   try {
     const server = await openServer(options);
     return {
       ...server,
       async close() {
-        await server.close();
-        release();
+        await server.close().finally(release);
       },
     };
   } catch (error) {
@@ -66,78 +68,109 @@ export async function startServer(options: ServerOptions): Promise<Server> {
   }
 }
 
+/** @returns releases the lock */
+function lockKeepFile(path: string): () => void {
+  checkWritable(path);
+  if (!isRegularOrMissing(path)) throw new FileError(`${path} is not a regular file`);
+  return claimFile(followLinks(path));
+}
+
 async function openServer(options: ServerOptions): Promise<Server> {
   const { members: wanted, port, seed: firstSeed, options: memberOptions = {}, keep, run: path } = options;
-  const kept = keep === undefined ? undefined : readKept(keep);
-  if (kept !== undefined && path !== undefined) throw new UsageError(`${keep} is there already: a cluster begins with one thing`);
+  const print = (message: string) => void process.stderr.write(`${message}\n`);
+  const kept = keep === undefined ? undefined : readKept(keep, options.warn ?? print);
+  if (kept !== undefined && path !== undefined)
+    throw new UsageError(`${keep} already holds a store: --run needs a new --keep file`);
   const repeated = path === undefined ? undefined : readRun(path);
   const members = repeated?.scenario.members ?? wanted;
-  const ports = await openPorts(portsFrom(port, members), members, MAX_MEMBERS, (message) => process.stderr.write(`${message}\n`));
+  const ports = await openPorts(portsFrom(port, members), members, MAX_MEMBERS, print);
   const endpoints = ports.numbers.map(endpointAt);
   let seed = repeated?.scenario.seed ?? firstSeed;
-  const found = (snapshot?: string) => foundRun({ members, seed, clientPorts: ports.numbers, options: memberOptions, snapshot });
-  let life = begin(repeated === undefined ? found(kept) : repeatRun(repeated, ports.numbers));
+  const found = (snapshot?: StateSnapshot) =>
+    foundRun({ members, seed, clientPorts: ports.numbers, options: memberOptions, snapshot });
+  let fail: (error: unknown) => void;
+  const failure = new Promise<unknown>((resolve) => {
+    fail = resolve;
+  });
+  let instance: Instance;
+  try {
+    instance = begin(repeated === undefined ? found(kept) : repeatRun(repeated, ports.numbers), kept);
+  } catch (error) {
+    await ports.close();
+    throw error;
+  }
   await ports.settled();
 
-  function begin(run: InlineRun): Life {
-    const recorder = createRecorder(run);
-    const keeper = keep === undefined ? undefined : openKeeper(keep, run.kernel.scenario);
-    keeper?.keep(run);
-    const calls =
-      run.kernel.done === 0 ? [] : recorder.keptRun('').journal.map(({ action }) => (action.type === 'call' ? action.call : 0));
+  function begin(run: InlineRun, restored?: StateSnapshot): Instance {
+    const lastCall = run.kernel.journal.reduce((last, { action }) => Math.max(last, action.type === 'call' ? action.call : 0), 0);
+    const recorder = createRecorder(run, restored !== undefined && exceedsRunFile(restored) ? restored : undefined);
+    const keeper = keep === undefined ? undefined : createKeeper(keep);
+    const persist = () => {
+      const member = keeper && newestMember(run);
+      if (member !== undefined) keeper?.keep(member);
+    };
+    persist();
     const cluster = startCluster(run, {
       ordinalOf: (endpoint) => endpoints.indexOf(endpoint) + 1,
       placeOf: ({ id }) => run.kernel.places.get(id) ?? 0,
-      firstCall: calls.reduce((most, call) => Math.max(most, call), 0) + 1,
+      firstCall: lastCall + 1,
       onReleased({ actions }) {
-        keeper?.keep(run);
         recorder.note(actions);
+        try {
+          persist();
+          return true;
+        } catch (error) {
+          fail(error);
+          return false;
+        }
       },
     });
     ports.serve(cluster);
     return { cluster, recorder, keeper };
   }
 
-  function end({ cluster, keeper }: Life): void {
+  function end({ cluster, keeper }: Instance): void {
     cluster.stop();
     keeper?.close();
   }
 
   async function obey(line: string): Promise<Answer> {
-    const order = readOrder(line, sceneOf(life.cluster.run));
+    const order = readOrder(line, sceneOf(instance.cluster.run));
     if (!order.ok) return { ok: false, error: order.error };
     const { value } = order;
     switch (value.type) {
       case 'act':
-        life.cluster.act(value.actions);
+        instance.cluster.act(value.actions);
         break;
       case 'time':
-        life.cluster.setPace(value.pace);
+        instance.cluster.setPace(value.pace);
         break;
       case 'reset': {
-        const pace = life.cluster.pace();
+        const pace = instance.cluster.pace();
         seed = value.seed ?? seed;
-        end(life);
-        life = begin(found());
-        life.cluster.setPace(pace);
+        try {
+          end(instance);
+          instance = begin(found());
+        } catch (error) {
+          fail(error);
+          return { ok: false, error: messageOf(error) };
+        }
+        instance.cluster.setPace(pace);
         break;
       }
       case 'status':
-        return { ...now(), ...statusOf(life, endpoints) };
+        return { ...now(), ...statusOf(instance, endpoints) };
     }
     await ports.settled();
     return now();
   }
 
   function now(): Answer & { readonly ok: true } {
-    return { ok: true, at: life.cluster.run.kernel.now / SECOND };
+    return { ok: true, at: instance.cluster.run.kernel.now / SECOND };
   }
 
-  function save(): Buffer | string {
-    const file = toRunFile(life.recorder.keptRun('etcdscope serve'));
-    if (file.ok) return Buffer.from(file.value, 'latin1');
-    const { why, where } = sayRunRefusal(ENGLISH, file.error);
-    return [where, why].filter((part) => part !== '').join(': ');
+  function save(warn: (message: string) => void = () => undefined): Buffer | string {
+    return encodeRun(instance.recorder, warn);
   }
 
   const control = await openControl(obey, save);
@@ -146,19 +179,23 @@ async function openServer(options: ServerOptions): Promise<Server> {
     control: control.url,
     obey,
     save,
+    failure,
     async close() {
-      end(life);
-      await Promise.all([control.close(), ports.close()]);
+      try {
+        end(instance);
+      } finally {
+        await Promise.all([control.close(), ports.close()]);
+      }
     },
   };
 }
 
-function statusOf({ cluster, recorder }: Life, endpoints: readonly string[]) {
+function statusOf({ cluster, recorder }: Instance, endpoints: readonly string[]) {
   const { run } = cluster;
   const { leader, members: places } = sceneOf(run);
-  // Others have a place as soon as somebody has to do with it.
-  const there = run.kernel.members.filter(({ ordinal }) => places.includes(ordinal));
-  const members = there.map(({ ordinal, isUp, isPaused }) => ({
+  // The kernel also has slots for ordinals that an action only mentioned.
+  const current = run.kernel.members.filter(({ ordinal }) => places.includes(ordinal));
+  const members = current.map(({ ordinal, isUp, isPaused }) => ({
     name: `n${ordinal}`,
     endpoint: endpoints[ordinal - 1],
     state: !isUp ? 'stopped' : isPaused ? 'paused' : 'running',

@@ -30,5 +30,6 @@ export { restoredRecords } from './restore/restore.ts';
 export { type RestoreOptions, readRestoreOptions } from './restore/restoreOptions.ts';
 export { decodeSnapshotFile, encodeSnapshotFile, type SnapshotFileError, snapshotFileId } from './restore/snapshotFile.ts';
 export { countKeys, snapshotStatus } from './restore/snapshotStatus.ts';
+export { findFlaw } from './restore/stateShape.ts';
 export { type PutRoom, roomForPut } from './state/quota.ts';
 export { cloneMember, type Member, memberDigest } from './state/state.ts';

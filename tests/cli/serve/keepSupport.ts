@@ -1,0 +1,70 @@
+/** A simulated cluster with a keep file and without sockets. */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll } from 'vitest';
+import { ZERO_ID } from '../../../src/base/index.ts';
+import { foundRun } from '../../../src/cli/serve/beginning.ts';
+import { createKeeper, newestMember } from '../../../src/cli/serve/keep.ts';
+import { type Member, type StateSnapshot, takeState } from '../../../src/engine/server/index.ts';
+import { type Action, actInline, advanceInline, type InlineRun, MILLISECOND } from '../../../src/sim/index.ts';
+
+type Request = Extract<Action, { type: 'call' }>['request'];
+
+/** @returns creates an empty folder, which is removed after the test file */
+export function temporaryFolders(): () => string {
+  const root = mkdtempSync(join(tmpdir(), 'etcdscope-keep-'));
+  afterAll(() => rmSync(root, { recursive: true }));
+  return () => mkdtempSync(join(root, 'case-'));
+}
+
+export function put(key: string, value: string): Request {
+  return { type: 'put', key, value, lease: ZERO_ID, prevKv: false, ignoreValue: false, ignoreLease: false };
+}
+
+export function compaction(revision: number): Request {
+  return { type: 'compaction', revision, physical: false };
+}
+
+export function newRun(members = 1, snapshot?: StateSnapshot): InlineRun {
+  return foundRun({ members, seed: 1, clientPorts: Array.from({ length: 9 }, (_, i) => i + 1), snapshot });
+}
+
+export function memberOf(run: InlineRun): Member {
+  const member = newestMember(run);
+  if (member === undefined) throw new Error('no member runs');
+  return member;
+}
+
+export function stateOf(run: InlineRun): StateSnapshot {
+  return takeState(memberOf(run));
+}
+
+/** Sends a request to n1, and advances until it is applied. @returns the actions that were carried out */
+export function send(run: InlineRun, request: Request) {
+  actInline(run, {
+    type: 'call',
+    call: run.kernel.journal.length + 1,
+    client: 1,
+    endpoints: [1],
+    request,
+    timeout: undefined,
+    requireLeader: false,
+    text: '',
+  });
+  return advanceInline(run, run.kernel.now + 5 * MILLISECOND).actions;
+}
+
+/** A run whose requests are persisted before `write` returns, as in `serve`. */
+export function keptRun(path: string, run = newRun()) {
+  const keeper = createKeeper(path);
+  keeper.keep(memberOf(run));
+  return {
+    run,
+    keeper,
+    write(request: Request): void {
+      send(run, request);
+      keeper.keep(memberOf(run));
+    },
+  };
+}
