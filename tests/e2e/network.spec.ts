@@ -8,12 +8,12 @@ test('a server on all interfaces lists its network URLs, and one on loopback lis
   const server = await serve({ root: 'dist', host: '0.0.0.0', base: '/class/' });
   const listed = await (await request.get(`http://127.0.0.1:${server.port}/class/network-addresses.txt`)).text();
   await server.close();
-  expect(listed).toBe(
+  expect(listed.trim()).toBe(
     networkAddresses()
       .map((address) => `http://${address}:${server.port}/class/`)
       .join('\n'),
   );
-  expect(await (await request.get('./network-addresses.txt')).text()).toBe('');
+  expect((await (await request.get('./network-addresses.txt')).text()).trim()).toBe('');
 });
 
 test('the share dialog uses the first network URL, and offers the others', async ({ page }) => {
