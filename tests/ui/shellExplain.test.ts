@@ -1,6 +1,6 @@
 /**
- * The statement's facts over hand-made runs: each scene at its moment, and moments on the way of a put and of an election. Then the
- * words: every picture of every scene gets a sentence and a reason in both languages, with no hole in it.
+ * The headline's facts for scripted runs: each scene at its key moment, and the steps of a put and of an election. Then its texts:
+ * every frame of every scene gets a complete sentence and explanation in both languages.
  */
 import { describe, expect, it } from 'vitest';
 import { ENGLISH, loadWords } from '../../src/i18n/index.ts';
@@ -17,7 +17,7 @@ describe('explain', () => {
     expect(why).toEqual({ type: 'counting', leader: 'n1', counted: 1, needed: 3, spare: 2 });
   });
 
-  it('follows a put from the prompt to its answer', () => {
+  it('follows a put from the prompt to its response', () => {
     const run = createFakeRun('open', 1);
     const notes: string[] = [];
     for (let time = 12.2; time < 12.26; time += 0.0002) {
@@ -29,14 +29,14 @@ describe('explain', () => {
     expect(notes).toEqual(['asked', 'copied', 'answered', 'calm']);
   });
 
-  it('says who asks for votes, and whose are on the way', () => {
+  it('names the candidate and the votes in flight', () => {
     const { said, note, why } = explain(createFakeRun('election', 1).frame());
     expect(said).toEqual({ type: 'nobody', stopped: 'n1', isPaused: false });
     expect(note).toEqual({ type: 'campaigns', candidate: 'n4', term: 3 });
     expect(why).toEqual({ type: 'votes', candidate: 'n4', granted: 2, needed: 3, coming: ['n2', 'n3'], unaware: [] });
   });
 
-  it('goes from waiting timers over the rehearsal to the vote', { tags: 'long' }, () => {
+  it('goes from election timers through PreVote to the vote', { tags: 'long' }, () => {
     const run = createFakeRun('election', 1);
     const notes: string[] = [];
     for (let time = 10.6; time < 11.9; time += 0.001) {
@@ -48,20 +48,20 @@ describe('explain', () => {
     expect(notes).toEqual(['timersRun', 'rehearses', 'campaigns', 'firstEntry', 'stopped']);
   });
 
-  it('tells two leaders apart, and how long the old one has been deaf', () => {
+  it('distinguishes two leaders, and reports how long the stale one has had no contact', () => {
     const { said, note, why } = explain(createFakeRun('partition', 1).frame());
     expect(said).toEqual({ type: 'twoLeaders', leaders: 2, current: 'n4', able: true });
     expect(note).toBeUndefined();
     expect(why).toEqual({ type: 'resigns', old: 'n1', silence: 1_400_000, soon: true, current: 'n4' });
   });
 
-  it('knows that a healed link ends the older term', () => {
+  it('reports that a healed link ends the older term', () => {
     const run = createFakeRun('healed', 1);
     run.seek(12_301_000);
     expect(explain(run.frame()).why).toEqual({ type: 'learns', old: 'n1', from: 'n4', term: 3 });
   });
 
-  it('sees a leader that reaches too few before anybody else is elected', () => {
+  it('reports a leader without a quorum before another is elected', () => {
     const run = createFakeRun('partition', 1);
     run.seek(10_900_000);
     const { said, note, why } = explain(run.frame());
@@ -70,7 +70,7 @@ describe('explain', () => {
     expect(why).toMatchObject({ type: 'silent', leader: 'n1', reached: 2, needed: 3 });
   });
 
-  it('sees the entries that a healed leader replaces', () => {
+  it('reports the entries that are overwritten after a heal', () => {
     const run = createFakeRun('healed', 1);
     const seen = new Set<string>();
     for (let time = 12_300_000; time < 12_420_000; time += 500) {
@@ -87,7 +87,7 @@ describe('explain', () => {
     expect(why).toEqual({ type: 'tooFew', reached: 2, members: 5, needed: 3 });
   });
 
-  it('counts who may still fail', () => {
+  it('counts how many more members may fail', () => {
     const run = createFakeRun('stopped', 1);
     run.seek(11_000_000);
     const { note, why } = explain(run.frame());
@@ -99,21 +99,21 @@ describe('explain', () => {
     expect(explain(createFakeRun('threw', 1).frame()).note).toEqual({ type: 'threw', members: ['n2'] });
   });
 
-  it('knows that before the first election nobody leads yet', () => {
+  it('reports no leader before the first election', () => {
     const run = createFakeRun('open', 1);
     run.seek(500_000);
     expect(explain(run.frame())).toMatchObject({ said: { type: 'nobodyYet' }, note: { type: 'timersRun' }, why: { member: 'n3' } });
   });
 });
 
-describe('words of the statement', () => {
-  it('count no members where none run', async () => {
+describe('headline texts', () => {
+  it('count no members when none is running', async () => {
     const why = { type: 'tooFew', reached: 0, members: 3, needed: 2 } as const;
     expect(ENGLISH.explain.why(why)).toContain('Two of three must agree, but none of them runs.');
     expect((await loadWords('zh')).explain.why(why)).toContain('三个成员中需要两个同意，但它们都没有运行。');
   });
 
-  it('are whole in both languages at every moment of every scene', { tags: 'long' }, async () => {
+  it('are complete in both languages at every moment of every scene', { tags: 'long' }, async () => {
     const chinese = await loadWords('zh');
     let sentences = 0;
     for (const scene of SCENES) {

@@ -1,6 +1,6 @@
 /**
- * The timeline's geometry: words never lie on each other or on a mark that matters, whatever there is to say; the window keeps the
- * playhead in sight; time and place are each other's inverse. And numbers of the top bar as text.
+ * Timeline geometry: labels never overlap each other or a marker of equal or higher rank, the span keeps the playhead visible, and
+ * times and positions are inverse. Also the formats of the top bar's numbers.
  */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
@@ -18,8 +18,8 @@ const wish = fc.record({
   gap: fc.constant(8),
 });
 
-describe('placeWords', () => {
-  it('lets no two words touch, and none leave the line', () => {
+describe('label placement', () => {
+  it('keeps labels apart and inside the row', () => {
     fc.assert(
       fc.property(fc.array(wish, { maxLength: 25 }), fc.integer({ min: 0, max: WIDTH - 90 }), (wishes, head) => {
         const taken = [head, head + 80] as const;
@@ -34,21 +34,21 @@ describe('placeWords', () => {
     );
   });
 
-  it('covers only marks of a lower rank, and says which', () => {
+  it('covers only markers of a lower rank, and reports which', () => {
     fc.assert(
       fc.property(fc.array(wish, { maxLength: 25 }), (wishes) => {
         for (const { wish: mine, x, text, covers } of placeWords(wishes, measure, 0, WIDTH, [])) {
           wishes.forEach((other, i) => {
             if (i === mine || other.x < x || other.x > x + measure(text)) return;
             expect(covers).toContain(i);
-            expect(other.rank).toBeLessThan((wishes[mine] as Wish).rank); // placed words have a wish
+            expect(other.rank).toBeLessThan((wishes[mine] as Wish).rank); // every placed label has a request
           });
         }
       }),
     );
   });
 
-  it('shortens, then changes sides, before it gives up', () => {
+  it('tries shorter texts and the other side before omitting a label', () => {
     const crowded: Wish[] = [
       { x: 100, texts: ['fourteen chars', 'seven!!'], rank: 1, side: 'right', gap: 8 },
       { x: 180, texts: ['one'], rank: 1, side: 'right', gap: 8 },
@@ -64,7 +64,7 @@ describe('placeWords', () => {
 });
 
 describe('spanFor', () => {
-  it('keeps the playhead in sight wherever it goes', () => {
+  it('keeps the playhead visible wherever it goes', () => {
     const moments = fc.array(fc.tuple(fc.nat(120_000_000), fc.option(fc.integer({ min: 50_000, max: 60_000_000 }))), {
       maxLength: 20,
     });
@@ -82,7 +82,7 @@ describe('spanFor', () => {
     );
   });
 
-  it('shows a short run whole, and walks with a long one', () => {
+  it('shows a short run whole, and scrolls with a long one', () => {
     expect(spanFor(4_000_000, 4_000_000, undefined, undefined).from).toBe(0);
     expect(spanFor(600_000_000, 600_000_000, undefined, undefined).from).toBeGreaterThan(550_000_000);
   });
@@ -96,7 +96,7 @@ describe('spanFor', () => {
 describe('axis and numbers', () => {
   const plot: Plot = { from: 1_000_000, to: 13_000_000, left: 36, right: 1236 };
 
-  it('places and times are inverse', () => {
+  it('positions and times are inverse', () => {
     fc.assert(
       fc.property(fc.integer({ min: 0, max: 20_000_000 }), (time) => {
         expect(timeOf(plot, xOf(plot, time))).toBeCloseTo(time, 3);
@@ -104,14 +104,14 @@ describe('axis and numbers', () => {
     );
   });
 
-  it('ticks stand apart and are round', () => {
+  it('ticks are round and spaced apart', () => {
     const { times, step } = ticksOf(plot, 84);
     expect(step).toBe(1_000_000);
     expect(times.map((time) => tickText(time, step)).slice(0, 2)).toEqual(['1 s', '2 s']);
     expect(tickText(250_000, 50_000)).toBe('0.25 s');
   });
 
-  it('clock and factor read as people say them', () => {
+  it('formats the clock and the speed factor', () => {
     expect(formatClock(12_222_900)).toBe('00:12.222');
     expect(formatClock(3_661_005_000)).toBe('61:01.005');
     expect([1 / 50, 1 / 1000, 1 / 10, 1, 10, 0.0233].map(formatFactor)).toEqual(['1/50', '1/1000', '1/10', '1', '10', '1/43']);

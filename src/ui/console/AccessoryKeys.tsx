@@ -1,4 +1,4 @@
-/** Keys that a phone's keyboard hides, above it. They keep the focus in the line. */
+/** A row of keys above a phone's keyboard, for symbols and shell keys that it lacks or hides. They leave the focus in the input. */
 import type { TypingShell } from '../../console/index.ts';
 import { useWords } from '../frame/context.tsx';
 import styles from './AccessoryKeys.module.css';

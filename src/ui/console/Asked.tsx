@@ -1,4 +1,4 @@
-/** On a phone, where the stage is covered: which member is asked, and whether its side can commit. */
+/** Shows the session's member and whether it can reach a quorum. Used on a phone, where the open console covers the stage. */
 import { troubleOf, votersReached } from '../../view/index.ts';
 import { useWords } from '../frame/context.tsx';
 import { useFrame } from '../frame/hooks.ts';
@@ -10,13 +10,13 @@ import { roleName, type Standing } from './RoleGlyph.tsx';
 export function Asked({ standing, member }: { readonly standing: Standing | undefined; readonly member: number }) {
   const words = useWords();
   const side = useFrame((frame) => {
-    const asked = frame.members[member - 1];
-    if (asked?.health !== 'up') return undefined;
-    return { have: votersReached(frame, asked), needed: frame.quorum, canCommit: troubleOf(frame, member)?.is === 'over' };
+    const endpoint = frame.members[member - 1];
+    if (endpoint?.health !== 'up') return undefined;
+    return { have: votersReached(frame, endpoint), needed: frame.quorum, canCommit: troubleOf(frame, member)?.is === 'over' };
   }, same);
   if (standing === undefined) return undefined;
   return (
-    <p className={styles.asked} data-quorum={side?.canCommit ?? false}>
+    <p className={styles.endpointStatus} data-quorum={side?.canCommit ?? false}>
       <b>
         {standing.name}, {roleName(words, standing)}
       </b>

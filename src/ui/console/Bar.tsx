@@ -1,4 +1,4 @@
-/** Above the line: the sessions, what the present one waits for, and the button that folds the console. */
+/** The console's toolbar: session tabs, the pending request, the Go code button and the collapse button. */
 import { useHouse, useWords } from '../frame/context.tsx';
 import { PHONE, useMedia } from '../frame/hooks.ts';
 import { Icon } from '../frame/Icon.tsx';
@@ -8,20 +8,20 @@ import type { Standing } from './RoleGlyph.tsx';
 import { Tabs } from './Tabs.tsx';
 import { WaitingCall } from './WaitingCall.tsx';
 
-interface BarProps {
+interface ConsoleToolbarProps {
   readonly store: ConsoleStore;
   readonly tabs: readonly ConsoleTab[];
-  /** Client of the session in front. */
+  /** Client id of the active session. */
   readonly active: number;
   readonly open: boolean;
   readonly standings: readonly Standing[];
-  /** Id of what the tabs show. */
+  /** DOM id of the tab panel. */
   readonly panel: string;
   readonly onPick: () => void;
-  readonly onFold: () => void;
+  readonly onCollapse: () => void;
 }
 
-export function Bar({ store, tabs, active, open, standings, panel, onPick, onFold }: BarProps) {
+export function Bar({ store, tabs, active, open, standings, panel, onPick, onCollapse }: ConsoleToolbarProps) {
   const words = useWords().console;
   const { arrivals } = useHouse();
   const phone = useMedia(PHONE);
@@ -43,7 +43,7 @@ export function Bar({ store, tabs, active, open, standings, panel, onPick, onFol
           </button>
         )}
         {phone && open ? (
-          <button type="button" className={styles.done} onClick={onFold}>
+          <button type="button" className={styles.done} onClick={onCollapse}>
             {words.done}
           </button>
         ) : (
@@ -53,7 +53,7 @@ export function Bar({ store, tabs, active, open, standings, panel, onPick, onFol
             data-turn={!open || undefined}
             aria-label={open ? words.fold : words.open}
             aria-expanded={open}
-            onClick={() => (open ? onFold() : store.getState().setOpen(true))}
+            onClick={() => (open ? onCollapse() : store.getState().setOpen(true))}
           >
             <Icon name="down" />
           </button>

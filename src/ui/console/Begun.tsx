@@ -1,22 +1,22 @@
-/** Lines of a command that goes on, where they will stand when it has run: one with what is typed below them. */
+/** The lines entered so far of an unfinished multi-line command, shown at the end of the scrollback. */
 import styles from './Lines.module.css';
 
-interface BegunProps {
+interface ContinuationLinesProps {
   readonly id: string;
-  /** Each line with its end. */
+  /** The lines, each ending in a newline. */
   readonly begun: string;
-  /** Of the first of them. */
+  /** The prompt of the first line; the others get `> `. */
   readonly prompt: string;
 }
 
-export function Begun({ id, begun, prompt }: BegunProps) {
+export function Begun({ id, begun, prompt }: ContinuationLinesProps) {
   return (
     <div id={id}>
       {begun
         .slice(0, -1)
         .split('\n')
         .map((line, at) => (
-          // biome-ignore lint/suspicious/noArrayIndexKey: lines only come behind others
+          // biome-ignore lint/suspicious/noArrayIndexKey: lines are only appended
           <div key={at} className={styles.line}>
             <span className={styles.prompt} aria-hidden="true">
               {at === 0 ? prompt : '> '}

@@ -1,4 +1,4 @@
-/** The line with what stands around it: the sign of a prompt, and what can be done now. */
+/** The console's bottom row: the prompt sign, the input and the buttons beside it. */
 import { useWords } from '../frame/context.tsx';
 import { PHONE, useDesk, useMedia, useRun, useRunState } from '../frame/hooks.ts';
 import { type ConsoleStore, type ConsoleTab, unreadError } from '../stores/consoles.ts';
@@ -17,9 +17,9 @@ interface CommandLineProps {
   readonly tab: ConsoleTab;
   readonly open: boolean;
   readonly standings: readonly Standing[];
-  /** Of the member that is asked. */
+  /** Name of the session's member. */
   readonly name: string;
-  /** Id of the lines that a begun command has so far. */
+  /** DOM id of the lines entered so far of a multi-line command. */
   readonly begunId: string;
   readonly onOffer: (offer: Offer | undefined) => void;
 }
@@ -31,14 +31,14 @@ export function CommandLine({ inputRef, store, tab, open, standings, name, begun
   const atLive = useRunState((state) => state.atLive);
   const removed = useRemoved(tab.member);
   const followedKey = useDesk((state) => state.followedKey);
-  const stands = useRunState((state) => !state.playing);
+  const isPaused = useRunState((state) => !state.playing);
   const busy = atLive && tab.session.running !== undefined;
 
   const placeholder = (): string => {
     if (removed !== undefined && atLive && !busy) return phone ? words.console.removedShort : words.console.removed(name);
-    const wrong = open || busy || !atLive ? undefined : unreadError(tab);
-    const time = !atLive ? 'past' : stands ? 'stands' : 'live';
-    return wrong ?? placeholderOf(words, tab, time, followedKey, phone ? (open ? 'sheet' : 'line') : 'desk');
+    const error = open || busy || !atLive ? undefined : unreadError(tab);
+    const time = !atLive ? 'past' : isPaused ? 'stands' : 'live';
+    return error ?? placeholderOf(words, tab, time, followedKey, phone ? (open ? 'sheet' : 'line') : 'desk');
   };
 
   return (

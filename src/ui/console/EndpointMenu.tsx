@@ -1,4 +1,4 @@
-/** Which member a session asks: the members with their roles. */
+/** The menu that selects the member to which a console session sends its requests. */
 import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react';
 import { useWords } from '../frame/context.tsx';
 import { useDismiss } from '../frame/dismiss.ts';
@@ -17,7 +17,7 @@ interface EndpointMenuProps {
 export function EndpointMenu({ standings, member, onChoose }: EndpointMenuProps) {
   const words = useWords();
   const [open, setOpen] = useState(false);
-  const holder = useRef<HTMLDivElement>(null);
+  const container = useRef<HTMLDivElement>(null);
   const opener = useRef<HTMLButtonElement>(null);
   const list = useRef<HTMLDivElement>(null);
   const id = useId();
@@ -25,27 +25,27 @@ export function EndpointMenu({ standings, member, onChoose }: EndpointMenuProps)
 
   useEffect(() => {
     if (!open) return;
-    holder.current?.querySelector<HTMLElement>('[aria-checked="true"]')?.focus();
+    container.current?.querySelector<HTMLElement>('[aria-checked="true"]')?.focus();
   }, [open]);
 
   const close = () => {
     setOpen(false);
     opener.current?.focus();
   };
-  useDismiss(open, holder, close);
+  useDismiss(open, container, close);
 
   const onKeyDown = (event: KeyboardEvent) => {
-    const items = [...(holder.current?.querySelectorAll<HTMLElement>('[role="menuitemradio"]') ?? [])];
+    const items = [...(container.current?.querySelectorAll<HTMLElement>('[role="menuitemradio"]') ?? [])];
     const at = document.activeElement instanceof HTMLElement ? items.indexOf(document.activeElement) : -1;
     const to = { ArrowDown: at + 1, ArrowUp: at - 1, Home: 0, End: items.length - 1 }[event.key];
     if (to !== undefined) items.at(to % items.length)?.focus();
     else if (event.key === 'Tab') setOpen(false);
     if (to !== undefined) event.preventDefault();
-    event.stopPropagation(); // The console's own keys stay asleep while the menu is open.
+    event.stopPropagation(); // Suppresses the console's shortcuts while the menu is open.
   };
 
   return (
-    <div className={styles.holder} ref={holder}>
+    <div className={styles.holder} ref={container}>
       <button
         ref={opener}
         type="button"
@@ -68,9 +68,9 @@ export function EndpointMenu({ standings, member, onChoose }: EndpointMenuProps)
           aria-label={words.console.endpoints}
           onKeyDown={onKeyDown}
         >
-          {standings.map((standing, at) => (
+          {standings.map((status, at) => (
             <button
-              key={standing.name}
+              key={status.name}
               type="button"
               role="menuitemradio"
               aria-checked={at + 1 === member}
@@ -82,9 +82,9 @@ export function EndpointMenu({ standings, member, onChoose }: EndpointMenuProps)
                 close();
               }}
             >
-              <RoleGlyph standing={standing} />
-              <b>{standing.name}</b>
-              <span className={styles.role}>{roleName(words, standing)}</span>
+              <RoleGlyph standing={status} />
+              <b>{status.name}</b>
+              <span className={styles.role}>{roleName(words, status)}</span>
               <span className={styles.check}>{at + 1 === member && <Icon name="check" />}</span>
             </button>
           ))}

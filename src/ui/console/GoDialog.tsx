@@ -1,4 +1,4 @@
-/** What was asked last, as a program for etcd's Go library: what is typed here is written there. */
+/** A dialog that shows the console's last request as a Go program for etcd's client library. */
 import { useEffect, useRef, useState } from 'react';
 import { goProgram } from '../../console/index.ts';
 import { goCodeWords } from '../../i18n/index.ts';
@@ -10,21 +10,21 @@ import { useRun } from '../frame/hooks.ts';
 import styles from './GoDialog.module.css';
 import { lastAsked } from './lastAsked.ts';
 
-const START = 'go mod init example && go get go.etcd.io/etcd/client/v3';
+const SETUP_COMMAND = 'go mod init example && go get go.etcd.io/etcd/client/v3';
 
 export function GoDialog() {
   const words = goCodeWords(useWords());
   const { arrivals, sessions } = useHouse();
   const run = useRun();
-  // Time may go on behind it.
-  const [asked] = useState(() => lastAsked(run, sessions(run)?.active));
-  const program = asked && goProgram(asked.request);
+  // Captured once, because playback may continue behind the dialog.
+  const [call] = useState(() => lastAsked(run, sessions(run)?.active));
+  const program = call && goProgram(call.request);
   const close = () => arrivals.getState().open(undefined);
   return (
     <Dialog labelledBy="go-title" size="page" onClose={close}>
       <DialogHead id="go-title" title={words.title} close={words.close} onClose={close} />
       <p className={styles.lead}>
-        {asked === undefined ? words.nothing : (program === undefined ? words.noProgram : words.lead)(asked.text)}
+        {call === undefined ? words.nothing : (program === undefined ? words.noProgram : words.lead)(call.text)}
       </p>
       {program !== undefined && <Program text={program} />}
     </Dialog>
@@ -37,7 +37,7 @@ function Program({ text }: { readonly text: string }) {
   const first = useRef<HTMLButtonElement>(null);
   useEffect(() => {
     first.current?.focus();
-    // Every program connects the same way: what it asks is at its end.
+    // Scrolls past the connection boilerplate to the request at the end.
     field.current?.scrollTo(0, field.current.scrollHeight);
   }, []);
   return (
@@ -55,7 +55,7 @@ function Program({ text }: { readonly text: string }) {
       <div className={styles.foot}>
         <CopyButton ref={first} field={field} words={words} />
         <p>
-          {words.start} <code>{START}</code>
+          {words.start} <code>{SETUP_COMMAND}</code>
         </p>
       </div>
     </>

@@ -1,4 +1,4 @@
-/** The line that is typed. Keys as in a shell; Enter and a paste of several lines run. */
+/** The console's text input, with shell key bindings, history and Tab completion. Enter or a multi-line paste runs the command. */
 import { type ClipboardEvent, type KeyboardEvent, useEffect, useLayoutEffect, useRef } from 'react';
 import {
   type Completion,
@@ -18,11 +18,11 @@ export function InputLine(props: InputLineProps) {
   const { inputRef, tab, shell, label, above, placeholder, onOpen, onOffer, known, namesOf } = props;
   const { session, client, begun } = tab;
   const isTabbing = useTabbing();
-  /** Where the caret goes, or what is marked, once React has written the text. */
+  /** The caret or selection to restore once React has rendered the text. */
   const caret = useRef<Pick<Line, 'from' | 'to'> | undefined>(undefined);
   const found = useRef<Found | undefined>(undefined);
 
-  // biome-ignore lint/correctness/useExhaustiveDependencies: after each change of the text
+  // biome-ignore lint/correctness/useExhaustiveDependencies: runs after each change of the text
   useLayoutEffect(() => {
     const element = inputRef.current;
     if (element === null || caret.current === undefined) return;
@@ -37,31 +37,31 @@ export function InputLine(props: InputLineProps) {
     inputRef.current?.setSelectionRange(line.from, line.to);
   };
 
-  const take = (line: Line, completion: Completion): void => {
+  const acceptCompletion = (line: Line, completion: Completion): void => {
     const next = applyCompletion(line, completion);
     if (next !== line) write(next);
     onOffer(completion.candidates.length > 1 ? { client, text: next.text, completion: { ...completion, to: next.to } } : undefined);
   };
 
-  const completeLine = (line: Line, what: Known): Completion => {
-    // Behind a backslash the line is one with those above it.
+  const completeLine = (line: Line, names: Known): Completion => {
+    // After a trailing backslash, the line continues those above it.
     const above = begun.endsWith('\\\n') ? begun : '';
-    const { from, to, ...offered } = complete(above + line.text, above.length + line.to, what);
-    return { ...offered, from: from - above.length, to: to - above.length };
+    const { from, to, ...completion } = complete(above + line.text, above.length + line.to, names);
+    return { ...completion, from: from - above.length, to: to - above.length };
   };
 
-  const offerFor = (line: Line): void => {
-    const offered = completeLine(line, known);
-    if (offered.wanted === undefined || offered.candidates.length > 0) {
-      take(line, offered);
+  const completeAtCaret = (line: Line): void => {
+    const completion = completeLine(line, known);
+    if (completion.wanted === undefined || completion.candidates.length > 0) {
+      acceptCompletion(line, completion);
       return;
     }
-    namesOf(offered.wanted.prefix).then(
+    namesOf(completion.wanted.prefix).then(
       (names) => {
-        // An answer to a line that has changed meanwhile is too late.
-        if (shell?.state().input === line.text) take(line, completeLine(line, { ...known, ...names }));
+        // Discards the result if the line has changed meanwhile.
+        if (shell?.state().input === line.text) acceptCompletion(line, completeLine(line, { ...known, ...names }));
       },
-      // Nobody knows the names now: nothing is offered.
+      // The lookup failed, so there are no completions.
       () => onOffer(undefined),
     );
   };
@@ -70,12 +70,12 @@ export function InputLine(props: InputLineProps) {
     const next = wantsInput(session) ? undefined : findEarlier(session.history, session.input, found.current);
     if (next === undefined) return;
     found.current = next;
-    // Where nothing was asked for, what is typed now takes its place, and can be looked for.
+    // After an empty search the match is selected, so that typing replaces it with a new search term.
     write({ text: next.text, from: next.wanted === '' ? 0 : next.text.length, to: next.text.length });
   };
 
   const onKeyDown = (event: KeyboardEvent<HTMLInputElement>) => {
-    // Whoever came by Tab may only be passing.
+    // Opens on the first real key, since a user who arrived by Tab may just be passing through.
     if (event.key.length === 1 || event.key === 'Enter' || event.key.startsWith('Arrow')) onOpen();
     if (event.nativeEvent.isComposing) return;
     const element = event.currentTarget;
@@ -91,11 +91,11 @@ export function InputLine(props: InputLineProps) {
       return;
     }
     if (event.metaKey || event.altKey) return;
-    // Without a line, and backwards, Tab moves the focus as everywhere.
+    // Tab on an empty line, and Shift-Tab, move the focus as usual.
     if (event.key === 'Tab') {
       if (event.shiftKey || element.value === '' || wantsInput(session)) return;
       event.preventDefault();
-      offerFor(lineOf(element));
+      completeAtCaret(lineOf(element));
       return;
     }
     if (event.key === 'Enter') void shell?.enter(lineOf(element).text);
@@ -131,7 +131,7 @@ export function InputLine(props: InputLineProps) {
       enterKeyHint="send"
       data-waiting={session.running !== undefined || undefined}
       onChange={(event) => {
-        // Whoever types has a caret of their own.
+        // Typing overrides a pending caret position.
         caret.current = undefined;
         shell?.edit(lineOf(event.currentTarget).text);
       }}
@@ -143,7 +143,7 @@ export function InputLine(props: InputLineProps) {
   );
 }
 
-/** Whether the Tab key is down: then it is that which moves the focus. */
+/** Whether the Tab key is down, which tells that a focus event came from tabbing. */
 function useTabbing(): () => boolean {
   const isDown = useRef(false);
   useEffect(() => {
@@ -165,20 +165,20 @@ interface InputLineProps {
   readonly tab: Pick<ConsoleTab, 'client' | 'session' | 'begun'>;
   readonly shell: TypingShell | undefined;
   readonly label: string;
-  /** Id of the lines that it goes on from. */
+  /** DOM id of the earlier lines of a multi-line command. */
   readonly above: string | undefined;
   readonly placeholder: string;
-  /** Somebody is about to type. */
+  /** Called when the user is about to type. */
   readonly onOpen: () => void;
-  /** Several things may be meant; undefined: nothing is offered any more. */
+  /** Called with the candidates of an ambiguous completion, or with undefined to hide them. */
   readonly onOffer: (offer: Offer | undefined) => void;
-  /** Addresses, which need no asking. */
+  /** Completion data that needs no lookup: the members' addresses. */
   readonly known: Known;
-  /** What exists at the member that is asked; keys that begin with `prefix`. */
+  /** Looks up completion data at the session's member, with the keys that start with `prefix`. */
   readonly namesOf: (prefix: string) => Promise<Omit<Known, 'endpoints' | 'peerUrls'>>;
 }
 
-/** Ctrl-C that does not copy something. */
+/** Whether this is Ctrl-C with no text selected to copy. */
 export function isInterrupt(event: KeyboardEvent): boolean {
   return event.key === 'c' && event.ctrlKey && !event.metaKey && !event.altKey && (getSelection()?.isCollapsed ?? true);
 }

@@ -1,4 +1,4 @@
-/** What can be done now beside the line: for whoever has no Ctrl key at hand. */
+/** Buttons beside the console's input: on-screen Ctrl-C and Ctrl-D, back to live, and a switch away from a removed member. */
 import { wantsInput } from '../../console/index.ts';
 import { useHouse, useWords } from '../frame/context.tsx';
 import type { ConsoleStore, ConsoleTab } from '../stores/consoles.ts';
@@ -9,9 +9,9 @@ interface LineButtonsProps {
   readonly store: ConsoleStore;
   readonly open: boolean;
   readonly atLive: boolean;
-  /** A member that would answer, where the asked one was removed. */
+  /** A member to use instead, if the session's member has been removed. */
   readonly instead: { readonly member: number; readonly name: string } | undefined;
-  /** The line has the focus again. */
+  /** Returns the focus to the input. */
   readonly onDone: () => void;
 }
 

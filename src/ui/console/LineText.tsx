@@ -1,15 +1,15 @@
-/** What stands in one line of a scrollback, and how it breaks. */
+/** Renders the text of one scrollback line, and classifies lines by how they wrap. */
 import type { CSSProperties } from 'react';
 import type { SessionLine } from '../../console/index.ts';
 import { sayHint, type Words } from '../../i18n/index.ts';
 import styles from './Lines.module.css';
 
-/** Lines that break in a way of their own: a row, or a rule, of etcdctl's tables; JSON; a name and its description, in help. */
-const FORMS = { table: /^(\|.*\||\+[-+]+\+)$/, json: /^[[{]"/, help: /^ +(\S.*?)\t+\S/ } as const;
-/** Between the columns of help. */
+/** Lines with their own wrapping rules: rows and borders of etcdctl tables, JSON, and name-description pairs in help output. */
+const FORMATS = { table: /^(\|.*\||\+[-+]+\+)$/, json: /^[[{]"/, help: /^ +(\S.*?)\t+\S/ } as const;
+/** Separates the columns of help output. */
 const TABS = /(\t+)/;
 
-/** @param prompt behind which it was typed; '': a command has read it */
+/** @param prompt the prompt at which the line was typed; '' if a running command read it as input */
 export function LineText({ line, prompt, words }: { readonly line: SessionLine; readonly prompt: string; readonly words: Words }) {
   switch (line.kind) {
     case 'echo':
@@ -31,7 +31,7 @@ export function LineText({ line, prompt, words }: { readonly line: SessionLine; 
   }
 }
 
-/** Between a name and its description stand tabs, which a narrow console does not draw. */
+/** Wraps the tabs between a name and its description in a span, which a narrow console collapses. */
 function Help({ text }: { readonly text: string }) {
   const [name, tabs, ...description] = text.split(TABS);
   return (
@@ -43,22 +43,22 @@ function Help({ text }: { readonly text: string }) {
   );
 }
 
-/** Where a description begins, in columns, as a terminal's tabs have it. */
+/** The hanging indent of a help line: the column at which a terminal's tab stops would start its description. */
 export function hangOf(line: SessionLine): CSSProperties | undefined {
   if (formOf(line) !== 'help' || !('text' in line)) return undefined;
   const [name = '', tabs = ''] = line.text.split(TABS);
   const column = 8 * (Math.floor(name.length / 8) + tabs.length);
-  return { '--hang': `${column}ch` } as CSSProperties; // React passes variables on, its types do not know them
+  return { '--hang': `${column}ch` } as CSSProperties; // React passes custom properties through, but its types omit them
 }
 
-export function formOf(line: SessionLine): keyof typeof FORMS | undefined {
+export function formOf(line: SessionLine): keyof typeof FORMATS | undefined {
   if (line.kind !== 'stdout' && line.kind !== 'stderr') return undefined;
-  if (FORMS.json.test(line.text)) return 'json';
+  if (FORMATS.json.test(line.text)) return 'json';
   return line.kind === 'stderr'
     ? undefined
-    : FORMS.table.test(line.text)
+    : FORMATS.table.test(line.text)
       ? 'table'
-      : FORMS.help.test(line.text)
+      : FORMATS.help.test(line.text)
         ? 'help'
         : undefined;
 }

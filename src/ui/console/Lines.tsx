@@ -1,4 +1,4 @@
-/** The scrollback of one session, as far as the playhead. It stays at its end unless somebody has scrolled up. */
+/** The scrollback of one console session up to the playhead. It follows new output unless the user has scrolled up. */
 import { type KeyboardEvent, useLayoutEffect, useRef, useState } from 'react';
 import { isAside, type SessionLine, type SessionState } from '../../console/index.ts';
 import { useHouse, useWords } from '../frame/context.tsx';
@@ -11,22 +11,22 @@ import { Begun } from './Begun.tsx';
 import styles from './Lines.module.css';
 import { formOf, hangOf, LineText } from './LineText.tsx';
 
-/** Lines drawn at first, and added each time somebody asks for earlier ones. */
+/** Number of lines rendered at first, and added each time the user asks for earlier ones. */
 const PAGE = 400;
-/** px from the end that still count as the end. */
+/** Within this distance of the bottom, the scrollback follows new output; px. */
 const AT_END = 24;
 
-interface LinesProps {
+interface ScrollbackProps {
   readonly tab: ConsoleTab;
   readonly names: readonly string[];
   /** Virtual µs up to which lines are shown. */
   readonly until: number;
   readonly label: string;
-  /** Of the lines that the prompt goes on from. */
+  /** DOM id for the lines entered so far of a multi-line command. */
   readonly begunId: string;
 }
 
-export function Lines({ tab, names, until, label, begunId }: LinesProps) {
+export function Lines({ tab, names, until, label, begunId }: ScrollbackProps) {
   const words = useWords();
   const { selection } = useHouse();
   const log = useRef<HTMLDivElement>(null);
@@ -34,10 +34,10 @@ export function Lines({ tab, names, until, label, begunId }: LinesProps) {
   const atEnd = useRef(true);
   const lit = useLit();
   const selected = useSelection((state) => state.selected);
-  /** Number of the line to which the arrow keys have come. */
-  const [walked, setWalked] = useState<number | undefined>(undefined);
+  /** Number of the line that the arrow keys have reached. */
+  const [cursor, setCursor] = useState<number | undefined>(undefined);
 
-  /** Numbers of the asides that are shown whole. */
+  /** Numbers of the muted stderr lines that the user has expanded. */
   const [opened, setOpened] = useState<ReadonlySet<number>>(new Set());
   const toggle = (line: number) =>
     setOpened(new Set(opened.has(line) ? [...opened].filter((one) => one !== line) : [...opened, line]));
@@ -45,39 +45,39 @@ export function Lines({ tab, names, until, label, begunId }: LinesProps) {
   const known = shownLines(tab.session, until);
   const shown = known.slice(-pages * PAGE);
   const newest = shown.at(-1);
-  const answers = linesReadByCommands(known);
-  const open = shown.filter(isOpen);
-  const became = useFrame((frame) => open.map(({ hint }) => becameOf(frame, hint)), shallow);
+  const inputLines = linesReadByCommands(known);
+  const unknownOutcomes = shown.filter(isUnknownOutcome);
+  const outcomes = useFrame((frame) => unknownOutcomes.map(({ hint }) => becameOf(frame, hint)), shallow);
 
   const typed = shown.findLast((line) => line.kind === 'echo')?.number;
-  // Whoever enters a line wants to see what comes of it, wherever the scrollback stood.
-  // biome-ignore lint/correctness/useExhaustiveDependencies: after each line that was entered
+  // Entering a command resumes following, wherever the user had scrolled.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: runs after each entered line
   useLayoutEffect(() => {
     atEnd.current = true;
   }, [typed, tab.begun]);
 
-  // biome-ignore lint/correctness/useExhaustiveDependencies: follows what is shown
+  // biome-ignore lint/correctness/useExhaustiveDependencies: scrolls whenever the content changes
   useLayoutEffect(() => {
     const element = log.current;
-    // What helps on stands at the end of what was wrong.
-    const isHelp =
+    // A hint follows the error that it explains, so it is always scrolled into view.
+    const isHint =
       newest?.kind === 'hint' && newest.command === tab.session.lines.findLast((line) => line.kind === 'echo')?.command;
-    if (element === null || !(atEnd.current || isHelp)) return;
-    const begins = isHelp ? undefined : longAnswer(element, tab.session);
-    // It is read from its beginning; the next line that is typed goes to the end again.
+    if (element === null || !(atEnd.current || isHint)) return;
+    const begins = isHint ? undefined : longOutputStart(element, tab.session);
+    // Long output is shown from its start. The next command scrolls to the end again.
     atEnd.current = begins === undefined;
     element.scrollTop = begins ?? element.scrollHeight;
     element.scrollLeft = 0;
   }, [newest, tab.client, tab.begun]);
 
-  // An old line that says more now must not push the newest out of sight.
-  // biome-ignore lint/correctness/useExhaustiveDependencies: after each write whose fate was decided
+  // An earlier hint that grows must not push the newest line out of view.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: runs whenever a write's outcome becomes known
   useLayoutEffect(() => {
     const element = log.current;
     if (element !== null && atEnd.current) element.scrollTop = element.scrollHeight;
-  }, [became]);
+  }, [outcomes]);
 
-  // Offers, and the keyboard of a phone, take room from it.
+  // Completions and a phone's keyboard shrink the scrollback.
   useLayoutEffect(() => {
     const element = log.current;
     if (element === null) return;
@@ -88,30 +88,30 @@ export function Lines({ tab, names, until, label, begunId }: LinesProps) {
     return () => observer.disconnect();
   }, []);
 
-  const choose = (thing: Thing | undefined) => {
+  const choose = (target: Thing | undefined) => {
     const { select } = selection.getState();
-    if (thing !== undefined) select(sameThing(selected, thing) ? undefined : thing);
+    if (target !== undefined) select(sameThing(selected, target) ? undefined : target);
   };
-  const walk = (event: KeyboardEvent) => {
+  const onKeyDown = (event: KeyboardEvent) => {
     if (event.key === 'Enter')
       choose(
-        thingOf(
+        targetOf(
           tab.session,
-          shown.find((line) => line.number === walked),
+          shown.find((line) => line.number === cursor),
         ),
       );
     else if (event.key === 'Escape' && selected !== undefined) {
-      // It leaves what was chosen before it leaves the console.
+      // The first Esc clears the selection; only the next one closes the console.
       selection.getState().clear();
       event.stopPropagation();
     } else if (event.key === 'ArrowUp' || event.key === 'ArrowDown') {
-      const telling = shown.filter((line) => thingOf(tab.session, line) !== undefined);
-      const at = telling.findIndex((line) => line.number === walked);
-      const to = event.key === 'ArrowUp' ? (at < 0 ? telling.length - 1 : at - 1) : at < 0 ? -1 : at + 1;
-      const line = telling[to];
+      const selectable = shown.filter((line) => targetOf(tab.session, line) !== undefined);
+      const at = selectable.findIndex((line) => line.number === cursor);
+      const to = event.key === 'ArrowUp' ? (at < 0 ? selectable.length - 1 : at - 1) : at < 0 ? -1 : at + 1;
+      const line = selectable[to];
       if (line === undefined) return;
-      setWalked(line.number);
-      selection.getState().hover(thingOf(tab.session, line));
+      setCursor(line.number);
+      selection.getState().hover(targetOf(tab.session, line));
       log.current?.querySelector(`[data-line="${line.number}"]`)?.scrollIntoView({ block: 'nearest' });
     } else return;
     event.preventDefault();
@@ -132,9 +132,9 @@ export function Lines({ tab, names, until, label, begunId }: LinesProps) {
         const { scrollTop, scrollHeight, clientHeight } = event.currentTarget;
         atEnd.current = scrollHeight - clientHeight - scrollTop < AT_END;
       }}
-      onKeyDown={walk}
+      onKeyDown={onKeyDown}
       onBlur={() => {
-        setWalked(undefined);
+        setCursor(undefined);
         leave();
       }}
       onPointerLeave={leave}
@@ -146,10 +146,10 @@ export function Lines({ tab, names, until, label, begunId }: LinesProps) {
       )}
       {shown.length === 0 && until === Number.POSITIVE_INFINITY && <p className={styles.empty}>{words.console.empty}</p>}
       {shown.map((line) => {
-        const thing = thingOf(tab.session, line);
+        const target = targetOf(tab.session, line);
         const aside = line.kind === 'stderr' && isAside(line.text);
         return (
-          // biome-ignore lint/a11y/useKeyWithClickEvents: the scrollback has the keys, and walks its lines by arrows
+          // biome-ignore lint/a11y/useKeyWithClickEvents: the scrollback handles the arrow keys and Enter for its lines
           // biome-ignore lint/a11y/noStaticElementInteractions: as above
           <div
             key={line.number}
@@ -159,21 +159,23 @@ export function Lines({ tab, names, until, label, begunId }: LinesProps) {
             data-line={line.number}
             data-form={formOf(line)}
             style={hangOf(line)}
-            data-revision={thing?.type === 'revision' ? thing.revision : undefined}
-            data-lit={isLit(lit, tab.session, line) || undefined}
-            data-selected={(thing !== undefined && sameThing(thing, selected)) || undefined}
-            data-walked={line.number === walked || undefined}
-            onPointerEnter={() => selection.getState().hover(thing)}
+            data-revision={target?.type === 'revision' ? target.revision : undefined}
+            data-lit={isLineHighlighted(lit, tab.session, line) || undefined}
+            data-selected={(target !== undefined && sameThing(target, selected)) || undefined}
+            data-walked={line.number === cursor || undefined}
+            onPointerEnter={() => selection.getState().hover(target)}
             onClick={() => {
-              // Whoever marks text to copy it chooses nothing.
+              // A drag that selected text is not a click.
               if (window.getSelection()?.isCollapsed === false) return;
               if (aside) toggle(line.number);
-              else choose(thing);
+              else choose(target);
             }}
           >
             <LineText
-              line={isOpen(line) ? { ...line, hint: withBecame(line.hint, became[open.indexOf(line)]) } : line}
-              prompt={answers.has(line.number) ? '' : `${names[askedAt(tab, line.number) - 1] ?? ''} $ `}
+              line={
+                isUnknownOutcome(line) ? { ...line, hint: withBecame(line.hint, outcomes[unknownOutcomes.indexOf(line)]) } : line
+              }
+              prompt={inputLines.has(line.number) ? '' : `${names[askedAt(tab, line.number) - 1] ?? ''} $ `}
               words={words}
             />
           </div>
@@ -184,8 +186,10 @@ export function Lines({ tab, names, until, label, begunId }: LinesProps) {
   );
 }
 
-/** Where the newest command was typed, if it has said more at once than can be seen; what comes bit by bit is followed. */
-function longAnswer(log: HTMLElement, { lines, running }: SessionState): number | undefined {
+/**
+ * The scroll offset of the last command, if it printed more at once than fits. Undefined for streamed output, which is followed.
+ */
+function longOutputStart(log: HTMLElement, { lines, running }: SessionState): number | undefined {
   const typed = lines.findLastIndex((line) => line.kind === 'echo');
   const [echo, first, ...more] = lines.slice(typed);
   if (echo === undefined || first === undefined || running?.waiting !== undefined || more.some(({ at }) => at !== first.at))
@@ -196,32 +200,32 @@ function longAnswer(log: HTMLElement, { lines, running }: SessionState): number 
   return log.scrollHeight - top > log.clientHeight ? top : undefined;
 }
 
-/** What is to be seen: nothing later than `until`, and of the ends of commands only those by Ctrl-C. */
+/** The lines up to `until`. Exit lines are shown only for commands ended by Ctrl-C. */
 function shownLines(session: SessionState, until: number): readonly SessionLine[] {
   return session.lines.filter((line) => line.at <= until && (line.kind !== 'exit' || line.exit.signal !== undefined));
 }
 
 type HintLine = Extract<SessionLine, { readonly kind: 'hint' }>;
 
-/** It tells of a write whose fate nobody knew. */
-function isOpen(line: SessionLine): line is HintLine & { readonly hint: OpenHint } {
+/** Whether the line is a hint about a write whose outcome was unknown. */
+function isUnknownOutcome(line: SessionLine): line is HintLine & { readonly hint: OpenHint } {
   return line.kind === 'hint' && isOpenHint(line.hint);
 }
 
-/** What a line tells of: a change that a watch saw, or else the command that it belongs to. */
-function thingOf(session: SessionState, line: SessionLine | undefined): Thing | undefined {
+/** The item that a line selects: the revision of a watch event, or else its command's call. */
+function targetOf(session: SessionState, line: SessionLine | undefined): Thing | undefined {
   if (line === undefined) return undefined;
   if (line.kind === 'stdout' && line.revision !== undefined) return { type: 'revision', revision: line.revision };
   const call = callOf(session, line.command);
   return call === 0 ? undefined : { type: 'call', call };
 }
 
-function isLit(lit: Lit, session: SessionState, line: SessionLine): boolean {
+function isLineHighlighted(lit: Lit, session: SessionState, line: SessionLine): boolean {
   if (line.kind === 'stdout' && line.revision !== undefined && lit.revisions.includes(line.revision)) return true;
-  return lit.calls.includes(callOf(session, line.command)); // no call has the number 0
+  return lit.calls.includes(callOf(session, line.command)); // no call has the id 0
 }
 
-/** The newest call of a command, as the trace numbers it; 0 = none. */
+/** The trace id of a command's latest call; 0 = none. */
 function callOf(session: SessionState, command: number): number {
   if (session.running?.command === command) return session.running.calls.at(-1) ?? 0;
   return session.finished.findLast((each) => each.command === command)?.calls.at(-1) ?? 0;

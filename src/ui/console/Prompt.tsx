@@ -1,4 +1,4 @@
-/** The console under the stage: sessions as tabs, one line to type in, and a scrollback that unfolds above it. */
+/** The etcdctl console below the stage: session tabs, the input line and a collapsible scrollback. */
 import { type KeyboardEvent, useCallback, useEffect, useId, useRef, useState } from 'react';
 import { useWords } from '../frame/context.tsx';
 import { Edge } from '../frame/Edge.tsx';
@@ -37,24 +37,24 @@ export function Prompt() {
   useSlashKey(input);
   useSheetHeight(root, phone && open);
 
-  const fold = useCallback(() => {
+  const collapse = useCallback(() => {
     store.getState().setOpen(false);
     input.current?.blur();
   }, [store]);
 
-  // Whoever takes a tool of the stage needs all of it.
+  // The Cut and Split tools need the whole stage, so they collapse the console.
   const mode = useVerbs((verbs) => verbs.mode);
   useEffect(() => {
-    if (mode !== 'none') fold();
-  }, [mode, fold]);
+    if (mode !== 'none') collapse();
+  }, [mode, collapse]);
 
   if (tab === undefined) return undefined;
   const shell = store.getState().shell(tab.client);
   const standing = standings[tab.member - 1];
   const name = standing?.name ?? `n${tab.member}`;
   const begunId = `${id}-begun`;
-  // What was offered for another line is not offered any more.
-  const offered = offer?.client === tab.client && offer.text === tab.session.input ? offer : undefined;
+  // Completions expire when the input changes.
+  const currentOffer = offer?.client === tab.client && offer.text === tab.session.input ? offer : undefined;
 
   const pick = ({ text, completion }: Offer, candidate: string): void => {
     const line = applyCompletion({ text, from: completion.to, to: completion.to }, { ...completion, candidates: [candidate] });
@@ -63,18 +63,18 @@ export function Prompt() {
   };
 
   const onKeyDown = (event: KeyboardEvent): void => {
-    if (event.key === 'Escape' && offered !== undefined) {
+    if (event.key === 'Escape' && currentOffer !== undefined) {
       event.stopPropagation();
       setOffer(undefined);
     } else if (event.key === 'Escape' && open) {
       event.stopPropagation();
-      fold();
+      collapse();
     } else if (isInterrupt(event) && !event.defaultPrevented) {
-      // Also from a tab or the scrollback, as in a terminal.
+      // Ctrl-C also works with the focus on a tab or the scrollback, as in a terminal.
       event.preventDefault();
       shell?.interrupt();
     } else if (isTypedIntoLog(event)) {
-      // What is typed after a look at the scrollback goes to the line, not to the page.
+      // Typing in the scrollback goes to the input instead of triggering page shortcuts.
       event.stopPropagation();
       input.current?.focus();
     }
@@ -83,7 +83,7 @@ export function Prompt() {
   return (
     <section
       ref={root}
-      className={styles.ask}
+      className={styles.console}
       aria-label={words.sessions}
       data-region="prompt"
       data-open={open || undefined}
@@ -100,7 +100,7 @@ export function Prompt() {
         standings={standings}
         panel={id}
         onPick={() => requestAnimationFrame(() => input.current?.focus())}
-        onFold={fold}
+        onCollapse={collapse}
       />
       <div className={styles.panel} role="tabpanel" id={id} aria-labelledby={`${id}-${tab.client}`}>
         {phone && open && <Asked standing={standing} member={tab.member} />}
@@ -115,8 +115,12 @@ export function Prompt() {
           />
         )}
         {open && <Slow session={tab.session} />}
-        {offered !== undefined && (
-          <Offers completion={offered.completion} most={phone ? 10 : 24} onPick={(candidate) => pick(offered, candidate)} />
+        {currentOffer !== undefined && (
+          <Offers
+            completion={currentOffer.completion}
+            max={phone ? 10 : 24}
+            onPick={(candidate) => pick(currentOffer, candidate)}
+          />
         )}
         <CommandLine
           inputRef={input}
@@ -134,7 +138,7 @@ export function Prompt() {
   );
 }
 
-/** A letter, with which every command begins. */
+/** Whether a letter, with which every command begins, was typed in the scrollback. */
 function isTypedIntoLog({ key, target, ctrlKey, metaKey, altKey }: KeyboardEvent): boolean {
   const isLetter = /^[A-Za-z]$/.test(key) && !ctrlKey && !metaKey && !altKey;
   return isLetter && target instanceof Element && target.getAttribute('role') === 'log';

@@ -1,4 +1,7 @@
-/** A member in small, by the grammar of the stage: disc with a crown leads, ring follows, split ring campaigns, dashed ghost is stopped. */
+/**
+ * A member's role as a small icon in the stage's shapes: crowned disc (leader), ring (follower), split ring (candidate), dashes
+ * (down).
+ */
 import type { Words } from '../../i18n/index.ts';
 import type { Crown, Health, MemberState, Role } from '../../view/index.ts';
 import { termHue } from '../frame/hue.ts';
@@ -27,7 +30,7 @@ export function RoleGlyph({ standing }: { readonly standing: Standing }) {
   );
 }
 
-/** What a member is, in the visitor's language. */
+/** The translated name of a member's role or state. */
 export function roleName({ shell: { roles } }: Words, { state, crown }: Standing): string {
   return roles[state === 'leader' && crown === 'hollow' ? 'stale' : state];
 }

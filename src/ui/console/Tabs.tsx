@@ -1,4 +1,4 @@
-/** Sessions as tabs: which member each asks, what it watches, and whether it has said something since it was looked at. */
+/** The console's session tabs, each with its member or watch command and an indicator of unread output. */
 import type { KeyboardEvent } from 'react';
 import { useWords } from '../frame/context.tsx';
 import { useRunState } from '../frame/hooks.ts';
@@ -8,7 +8,7 @@ import { EndpointMenu } from './EndpointMenu.tsx';
 import styles from './Prompt.module.css';
 import { RoleGlyph, type Standing } from './RoleGlyph.tsx';
 
-export function Tabs({ store, tabs, active, standings, panel, onPick }: TabsProps) {
+export function Tabs({ store, tabs, active, standings, panel, onPick }: SessionTabsProps) {
   const words = useWords().console;
   const atLive = useRunState((state) => state.atLive);
   const onKeyDown = (event: KeyboardEvent) => {
@@ -22,7 +22,7 @@ export function Tabs({ store, tabs, active, standings, panel, onPick }: TabsProp
   };
   return (
     <div className={styles.tabs}>
-      {/* A list of tabs may hold nothing but tabs: chooser and cross stand beside them. */}
+      {/* A tablist may contain only tabs, so it owns them by id and the menu and close buttons stay outside it. */}
       <div role="tablist" aria-label={words.sessions} aria-owns={tabs.map((tab) => `${panel}-${tab.client}`).join(' ')} />
       {tabs.map((tab) => {
         const standing = standings[tab.member - 1];
@@ -42,14 +42,14 @@ export function Tabs({ store, tabs, active, standings, panel, onPick }: TabsProp
               data-busy={tab.session.running !== undefined || undefined}
               onClick={(event) => {
                 store.getState().activate(tab.client);
-                if (event.detail > 0) onPick(); // by pointer: who picks a session wants to type there
+                if (event.detail > 0) onPick(); // a pointer click also focuses the input
               }}
               onKeyDown={onKeyDown}
             >
               {standing !== undefined && <RoleGlyph standing={standing} />}
               <span className={styles.tabName}>{name}</span>
               {atLive && tab.session.nextLine > tab.seen && (
-                <span className={styles.news}>
+                <span className={styles.unread}>
                   <span className="visually-hidden">{words.news}</span>
                 </span>
               )}
@@ -92,7 +92,7 @@ export function Tabs({ store, tabs, active, standings, panel, onPick }: TabsProp
   );
 }
 
-interface TabsProps {
+interface SessionTabsProps {
   readonly store: ConsoleStore;
   readonly tabs: readonly ConsoleTab[];
   readonly active: number;
@@ -101,14 +101,14 @@ interface TabsProps {
   readonly onPick: () => void;
 }
 
-/** A watch names its tab by what it watches; every other session by its member. */
+/** A session that streams, such as a watch, is named after its command; any other after its member. */
 function tabName(tab: ConsoleTab, standing: Standing | undefined): string {
   const { running } = tab.session;
   if (running?.waiting?.for === 'stream') return plainLine(running.line);
   return standing?.name ?? '';
 }
 
-/** A line without the word that may be left out; of several, the first. */
+/** A command without the optional `etcdctl` prefix, cut to its first line. */
 export function plainLine(text: string): string {
   return text
     .trim()

@@ -1,4 +1,6 @@
-/** What still waits, with the disks that it has and its virtual time. The clock is written outside React. */
+/**
+ * The oldest pending request, with its progress towards a quorum and its elapsed virtual time. The clock is updated outside React.
+ */
 import { useRef } from 'react';
 import { callWords, countedDisks, type Frame, isDoomed, replacedBy } from '../../view/index.ts';
 import { useHouse, useWords } from '../frame/context.tsx';
@@ -8,24 +10,24 @@ import { Dots } from '../log/marks.tsx';
 import { same } from '../log/same.ts';
 import styles from './WaitingCall.module.css';
 
-/** Shorter waits are told by the dots alone. Virtual µs. */
-const WORTH_TELLING = 400_000;
+/** Shorter waits show no clock; virtual µs. */
+const MIN_SHOWN_WAIT = 400_000;
 
 interface Wait {
   readonly call: number;
   readonly text: string;
   readonly have: number;
   readonly needed: number;
-  /** Its entry was replaced: nobody will answer. */
+  /** Its entry has been overwritten, so no response will come. */
   readonly isLost: boolean;
-  /** It will be, as soon as who holds it hears the leader. */
+  /** Its entry will be overwritten as soon as its holder hears from the leader. */
   readonly isDoomed: boolean;
   readonly term: number;
   readonly begunAt: number;
   readonly deadline: number;
 }
 
-/** @param client whose calls go before the others' */
+/** @param client this client's requests are shown in preference to others */
 export function WaitingCall({ client }: { readonly client: number }) {
   const words = useWords().console;
   const { selection } = useHouse();
@@ -55,14 +57,14 @@ export function WaitingCall({ client }: { readonly client: number }) {
   );
 }
 
-/** `1.6 of 5 s`; '' for what is quickly over. */
+/** Formats the elapsed time as `1.6 of 5 s`; '' for a short wait. */
 export function sayClock(
   words: { readonly of: (seconds: string, all: string) => string; readonly since: (seconds: string) => string },
   now: number,
   wait: Pick<Wait, 'begunAt' | 'deadline'>,
 ): string {
   const waited = now - wait.begunAt;
-  if (waited < WORTH_TELLING) return '';
+  if (waited < MIN_SHOWN_WAIT) return '';
   const seconds = (waited / 1_000_000).toFixed(1);
   return wait.deadline === 0
     ? words.since(seconds)

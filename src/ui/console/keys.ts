@@ -1,14 +1,14 @@
-/** Keys of a prompt as a shell has them. Pure: what a key does to a line and its caret. */
+/** Shell-style line editing as pure functions of text and selection: Ctrl-A, E, U, K and the Ctrl-R history search. */
 import { inLines } from '../../console/index.ts';
 
 export interface Line {
   readonly text: string;
-  /** Selection; a caret where both are equal. */
+  /** The selection; a caret if both ends are equal. */
   readonly from: number;
   readonly to: number;
 }
 
-/** What a key with Ctrl does to the line: a, e, u, k as in a shell; undefined for every other key. */
+/** Applies Ctrl-A, E, U or K as a shell does; undefined for any other key. */
 export function editByControl(key: string, line: Line): Line | undefined {
   const { text, from, to } = line;
   switch (key.toLowerCase()) {
@@ -25,15 +25,15 @@ export function editByControl(key: string, line: Line): Line | undefined {
   }
 }
 
-/** An earlier line that was looked for, and the search that found it. */
+/** A match of a history search, with its search term. */
 export interface Found {
   readonly wanted: string;
-  /** Where in the history it stands. */
+  /** Its index in the history. */
   readonly at: number;
   readonly text: string;
 }
 
-/** What Ctrl-R finds: the newest earlier line that has what is typed in it, and then the one before. @param last what it found before */
+/** Ctrl-R: the newest history line that contains the typed text. Repeating it finds older ones. @param last the previous match */
 export function findEarlier(history: readonly string[], typed: string, last: Found | undefined): Found | undefined {
   const { wanted, at: before } = last?.text === typed ? last : { wanted: typed, at: history.length };
   const at = history.findLastIndex((line, i) => i < before && line !== typed && line.includes(wanted));
@@ -41,13 +41,13 @@ export function findEarlier(history: readonly string[], typed: string, last: Fou
   return text === undefined ? undefined : { wanted, at, text };
 }
 
-/** The line after `inserted` took the selection's place. */
+/** Replaces the selection with `inserted`. */
 export function insert(line: Line, inserted: string): Line {
   const at = line.from + inserted.length;
   return { text: line.text.slice(0, line.from) + inserted + line.text.slice(line.to), from: at, to: at };
 }
 
-/** What a field holds, and what of it is marked. */
+/** The text and selection of an input element. */
 export function lineOf({ value, selectionStart, selectionEnd }: HTMLInputElement): Line {
   return { text: inLines(value), from: selectionStart ?? value.length, to: selectionEnd ?? value.length };
 }

@@ -1,12 +1,12 @@
-/** What was asked last, as data. */
+/** Finds the user's most recent request in a run's journal. */
 import type { Action, JournalEntry, Run } from '../../workers/index.ts';
 
 export type Call = Extract<Action, { readonly type: 'call' }>;
 
 /**
- * Up to the moment that is shown, with what waits for play.
+ * The last request up to the playhead, including those queued until play.
  *
- * @param client of the session in front; where nobody has typed there it is whoever asked last
+ * @param client the active session; if it has sent nothing, any client's last request is returned
  */
 export function lastAsked(
   run: Pick<Run, 'journal' | 'undone' | 'playhead' | 'state'>,
@@ -14,7 +14,7 @@ export function lastAsked(
 ): Call | undefined {
   const happened = run.journal().filter(({ at }: JournalEntry) => at <= run.playhead());
   const actions = [...happened.map(({ action }) => action), ...(run.state().atLive ? run.undone() : [])];
-  // The page's own look-ups have no words.
+  // The page's own lookups have no command text.
   const calls = actions.filter((action) => action.type === 'call').filter(({ text }) => text !== '');
   return calls.findLast((call) => call.client === client) ?? calls.at(-1);
 }

@@ -1,10 +1,10 @@
-/** What stands in the line while nobody has typed: an example, or what is under way. */
+/** Chooses the placeholder of the console's input: an example command, or the status of the running one. */
 import { openQuoteIn, wantsInput, wantsSecret } from '../../console/index.ts';
 import type { Words } from '../../i18n/index.ts';
 import type { ConsoleTab } from '../stores/consoles.ts';
 import { plainLine } from './Tabs.tsx';
 
-/** @param room a phone has little of it; in its closed 'line' there is none for the sign before it either */
+/** @param room the available space: a phone's 'sheet' needs short texts, and its closed 'line' has no prompt sign either */
 export function placeholderOf(
   words: Words,
   { session, begun }: Pick<ConsoleTab, 'session' | 'begun'>,
@@ -25,7 +25,7 @@ export function placeholderOf(
   const line = plainLine(running.line);
   const isStream = running.waiting?.for === 'stream';
   if (time === 'stands' && !isStream) {
-    // What a command will read is no line of its own, and may be a password.
+    // Omits queued input for a command, which is not a command itself and may be a password.
     const next = queue.filter((entry) => entry.is !== 'input').map(({ text }) => plainLine(text));
     return console.standsWith([line, ...next]);
   }

@@ -1,4 +1,6 @@
-/** The sessions of the run that is shown, in the visitor's language. */
+/**
+ * Subscribes to the console sessions of the current run. Creates the console registry on first use and keeps its language current.
+ */
 import { useEffect, useSyncExternalStore } from 'react';
 import { useHouse, useWords } from '../frame/context.tsx';
 import { hamperedAt } from '../frame/hampered.ts';
@@ -8,14 +10,14 @@ import { createConsoleShelf } from '../stores/shelf.ts';
 
 export function useConsoles(): { readonly store: ConsoleStore; readonly consoles: Consoles } {
   const words = useWords();
-  const { branches, consoles: shelf, desk, restoring, runs, scheduler, sessions } = useHouse();
+  const { branches, consoles: getRegistry, desk, restoring, runs, scheduler, sessions } = useHouse();
   const run = useRun();
-  const all = shelf(() =>
+  const registry = getRegistry(() =>
     createConsoleShelf({
       followKey: (key) => desk.getState().followKey(key),
       wake: () => scheduler.wake(),
-      keeps: (asked) => desk.getState().guide?.keeps(asked) === true,
-      isPaused: (asked, member) => hamperedAt(asked, asked.live()).paused.has(member),
+      keeps: (target) => desk.getState().guide?.keeps(target) === true,
+      isPaused: (target, member) => hamperedAt(target, target.live()).paused.has(member),
       goOn: (act) =>
         void branches
           .getState()
@@ -25,7 +27,7 @@ export function useConsoles(): { readonly store: ConsoleStore; readonly consoles
       kept: sessions,
     }),
   );
-  useEffect(() => all.speak(words), [all, words]);
-  const store = all.of(run);
+  useEffect(() => registry.speak(words), [registry, words]);
+  const store = registry.of(run);
   return { store, consoles: useSyncExternalStore(store.subscribe, store.getState) };
 }

@@ -1,4 +1,4 @@
-/** What the rest of the page may ask of the prompt: lines of its buttons run there, and it takes the focus. */
+/** Registers the handle through which the rest of the page focuses the console, selects its member and runs commands in it. */
 import { useEffect } from 'react';
 import { useHouse } from '../frame/context.tsx';
 import { type ConsoleStore, onceFailed } from '../stores/consoles.ts';
@@ -6,7 +6,7 @@ import { type ConsoleStore, onceFailed } from '../stores/consoles.ts';
 export function usePromptHandle(store: ConsoleStore, input: React.RefObject<HTMLInputElement | null>): void {
   const { desk } = useHouse();
   useEffect(() => {
-    let opening = 0;
+    let focusRequest = 0;
     const handle = {
       focus: () => input.current?.focus(),
       takeFree: () => {
@@ -14,10 +14,10 @@ export function usePromptHandle(store: ConsoleStore, input: React.RefObject<HTML
         const { tabs, active: client } = store.getState();
         return tabs.find((each) => each.client === client)?.member ?? 1;
       },
-      submit: (line: string, onFailed?: (said: string) => void) => {
-        // A put by a verb is watched on the stage: the console stays folded.
-        cancelAnimationFrame(opening);
-        // Behind a command that waits, or a watch, the line would only be queued.
+      submit: (line: string, onFailed?: (message: string) => void) => {
+        // The console stays collapsed, so that the user can watch a button's command on the stage.
+        cancelAnimationFrame(focusRequest);
+        // Switches to an idle session, since a busy one would only queue the command.
         store.getState().bringFree();
         const { tabs, active: client } = store.getState();
         const command = tabs.find((each) => each.client === client)?.session.nextCommand;
@@ -26,12 +26,12 @@ export function usePromptHandle(store: ConsoleStore, input: React.RefObject<HTML
       },
       follow: (member: number) => {
         store.getState().bringFree(member);
-        opening = requestAnimationFrame(() => input.current?.focus());
+        focusRequest = requestAnimationFrame(() => input.current?.focus());
       },
     };
     desk.getState().setPrompt(handle);
     return () => {
-      cancelAnimationFrame(opening);
+      cancelAnimationFrame(focusRequest);
       if (desk.getState().prompt === handle) desk.getState().setPrompt(undefined);
     };
   }, [desk, store, input]);

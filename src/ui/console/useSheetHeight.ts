@@ -1,7 +1,7 @@
-/** A phone's sheet ends above the keyboard: it is no higher than the part of the window that can be seen. */
+/** Fits the console's sheet on a phone to the visual viewport, so that it ends above the on-screen keyboard. */
 import { useLayoutEffect } from 'react';
 
-/** Above the keyboard of a phone that lies on its side an answer needs all the room there is, px. */
+/** Below this viewport height, as in landscape with the keyboard open, the sheet uses its compact layout; px. */
 const LOW_SHEET = 300;
 
 export function useSheetHeight(root: React.RefObject<HTMLElement | null>, sheet: boolean): void {

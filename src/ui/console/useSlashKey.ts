@@ -1,8 +1,8 @@
-/** `/` anywhere on the page goes to the line, but where somebody types. */
+/** The `/` shortcut, which focuses the console's input unless the user is typing in another field. */
 import { useLayoutEffect } from 'react';
 
 export function useSlashKey(input: React.RefObject<HTMLInputElement | null>): void {
-  // Before the page is seen: who types at once is heard.
+  // A layout effect, so that the shortcut works from the first paint.
   useLayoutEffect(() => {
     const onKey = (event: KeyboardEvent) => {
       if (event.key !== '/' || event.ctrlKey || event.metaKey || event.altKey || isTyping(event.target)) return;

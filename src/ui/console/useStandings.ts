@@ -1,4 +1,4 @@
-/** Roles and addresses of all members, for glyphs and for Tab. */
+/** The roles and addresses of all members, for role icons and Tab completion. */
 import { type Known, NOTHING_KNOWN } from '../../console/index.ts';
 import { crownOf, memberState } from '../../view/index.ts';
 import { useFrame } from '../frame/hooks.ts';
@@ -20,9 +20,9 @@ export function useStandings(): readonly Standing[] {
   );
 }
 
-/** Where members listen, and where one more would. */
-export function addressesOf(standings: readonly Standing[]): Known {
-  const names = standings.map(({ name }) => name);
+/** The members' client and peer addresses, plus the peer URL of the next member to be added. */
+export function addressesOf(statuses: readonly Standing[]): Known {
+  const names = statuses.map(({ name }) => name);
   return {
     ...NOTHING_KNOWN,
     endpoints: names.map((name) => `${name}:2379`),

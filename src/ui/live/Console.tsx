@@ -120,7 +120,7 @@ export function Console({ live }: PartProps) {
           ))}
       </div>
       {offered !== undefined && (
-        <Offers completion={offered.completion} most={12} onPick={(candidate) => pick(offered, candidate)} />
+        <Offers completion={offered.completion} max={12} onPick={(candidate) => pick(offered, candidate)} />
       )}
       <div className={styles.line}>
         <span aria-hidden="true">{begun !== '' ? '>' : session.running === undefined ? '$' : '·'}</span>

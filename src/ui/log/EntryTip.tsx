@@ -1,4 +1,6 @@
-/** The command of a cell in full, above the rows: it covers none of them. What it says is the cell's label already: screen readers pass it by. */
+/**
+ * Tooltip with a log cell's full command, placed clear of the rows. Hidden from screen readers, since it repeats the cell's label.
+ */
 import { useLayoutEffect, useRef } from 'react';
 import type { LogCell } from '../../view/index.ts';
 import { useWords } from '../frame/context.tsx';
@@ -6,22 +8,22 @@ import { useRun } from '../frame/hooks.ts';
 import styles from './EntryTip.module.css';
 import { describeEntry, sayFill } from './LogCell.tsx';
 
-/** A cell and where it stands in the window. */
+/** A cell and its position in the window. */
 export interface TipPlace {
   readonly member: number;
   readonly index: number;
-  readonly box: TipBox;
+  readonly box: TooltipBox;
 }
 
-/** px of the window: the cell from side to side, and all rows from top to bottom. */
-interface TipBox {
+/** In viewport px: the horizontal extent of the cell and the vertical extent of all rows. */
+interface TooltipBox {
   readonly left: number;
   readonly width: number;
   readonly top: number;
   readonly bottom: number;
 }
 
-export function tipBoxOf(cell: HTMLElement): TipBox {
+export function tipBoxOf(cell: HTMLElement): TooltipBox {
   const { left, width, top, bottom } = cell.getBoundingClientRect();
   const groups = [...(cell.closest('table')?.tBodies ?? [])].map((group) => group.getBoundingClientRect());
   return {
@@ -32,9 +34,9 @@ export function tipBoxOf(cell: HTMLElement): TipBox {
   };
 }
 
-const SPACE = 8;
+const MARGIN = 8;
 
-export function EntryTip({ name, cell, box }: { readonly name: string; readonly cell: LogCell; readonly box: TipBox }) {
+export function EntryTip({ name, cell, box }: { readonly name: string; readonly cell: LogCell; readonly box: TooltipBox }) {
   const words = useWords();
   const { exampleCalls } = useRun();
   const ref = useRef<HTMLDivElement>(null);
@@ -42,10 +44,10 @@ export function EntryTip({ name, cell, box }: { readonly name: string; readonly 
     const tip = ref.current;
     if (tip === null) return;
     const { width, height } = tip.getBoundingClientRect();
-    const left = Math.max(SPACE, Math.min(window.innerWidth - width - SPACE, box.left + box.width / 2 - width / 2));
-    const above = box.top - height - SPACE;
+    const left = Math.max(MARGIN, Math.min(window.innerWidth - width - MARGIN, box.left + box.width / 2 - width / 2));
+    const above = box.top - height - MARGIN;
     tip.style.left = `${left}px`;
-    tip.style.top = `${above >= SPACE ? above : box.bottom + SPACE}px`;
+    tip.style.top = `${above >= MARGIN ? above : box.bottom + MARGIN}px`;
   });
   return (
     <div ref={ref} className={styles.tip} aria-hidden="true">

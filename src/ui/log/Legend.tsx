@@ -1,4 +1,4 @@
-/** The grammar in two lines: what colour, shape, red and fill mean. In ink, so that it is no term's. */
+/** The two-line legend of colours, shapes and cell fills. Drawn in the text colour, so that it suggests no particular term. */
 import { useWords } from '../frame/context.tsx';
 import styles from './Legend.module.css';
 

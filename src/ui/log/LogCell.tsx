@@ -1,4 +1,4 @@
-/** One place of one member: the entry that stands there, drawn as this member knows it. */
+/** One cell of the replicated log: a member's entry at one index, with the texts that describe it. */
 import { memo } from 'react';
 import type { Words } from '../../i18n/index.ts';
 import type { LogCell as Cell } from '../../view/index.ts';
@@ -13,15 +13,15 @@ export interface LogCellProps {
   readonly cell: Cell;
   readonly member: number;
   readonly name: string;
-  /** Lit up, because the same entry (or what caused it) is selected or pointed at anywhere. */
+  /** Highlighted because this entry, or something related to it, is selected or hovered anywhere on the page. */
   readonly lit: boolean;
   readonly selected: boolean;
-  /** The one cell of the grid that Tab reaches. */
+  /** This cell is the grid's tab stop. */
   readonly tabbable: boolean;
   readonly column: number;
 }
 
-/** A grid cell: its events are handled by the grid. */
+/** Has no event handlers: the grid handles events by delegation. */
 export const LogCell = memo(function LogCell({ cell, member, name, lit, selected, tabbable, column }: LogCellProps) {
   const words = useWords();
   return (
@@ -43,7 +43,7 @@ export const LogCell = memo(function LogCell({ cell, member, name, lit, selected
       data-lit={lit || undefined}
     >
       {cell.term !== 0 && (
-        <CellFace
+        <CellContent
           term={cell.term}
           kind={cell.kind}
           text={cellText(words, cell)}
@@ -56,7 +56,7 @@ export const LogCell = memo(function LogCell({ cell, member, name, lit, selected
   );
 }, same);
 
-/** The same face outside the grid, where an entry is spoken of. */
+/** An entry drawn like a cell, for use outside the grid. */
 export function EntryFace({
   term,
   kind,
@@ -71,7 +71,7 @@ export function EntryFace({
   const words = useWords();
   return (
     <span className={styles.cell} data-fill={fill} data-hue={termHue(term)} data-term={term} aria-hidden="true">
-      <CellFace
+      <CellContent
         term={term}
         kind={kind}
         text={cellText(words, { kind, key: entryKey })}
@@ -82,7 +82,7 @@ export function EntryFace({
   );
 }
 
-function CellFace({
+function CellContent({
   term,
   kind,
   text,
@@ -113,12 +113,12 @@ function CellFace({
 }
 
 function cellText(words: Words, { kind, key }: Pick<Cell, 'kind' | 'key'>): string {
-  if (kind === 'other') return isOwn(key) ? words.log.own[key] : words.log.short.other;
+  if (kind === 'other') return isInternal(key) ? words.log.own[key] : words.log.short.other;
   return kind === 'put' || kind === 'delete' ? keyTail(key) : words.log.short[kind];
 }
 
-/** What members tell each other through the log: etcd's own entries, which no client asked for. */
-function isOwn(key: string): key is keyof Words['log']['own'] {
+/** Whether `key` names one of etcd's internal entries, which no client requested. */
+function isInternal(key: string): key is keyof Words['log']['own'] {
   return key === 'memberAttributes' || key === 'clusterVersion';
 }
 
@@ -133,22 +133,22 @@ export function describeEntry(words: Words, { kind, key, value, term }: Pick<Cel
     case 'noop':
       return entry.noop(term);
     case 'other':
-      return isOwn(key) ? entry[key](value) : entry.other;
+      return isInternal(key) ? entry[key](value) : entry.other;
     default:
       return entry[kind];
   }
 }
 
-/** What its member knows of an entry, and what applying it did to the store. */
+/** Describes the entry's state on this member, and its effect on the store once applied. */
 export function sayFill({ log }: Words, name: string, { fill, kind, revision }: Pick<Cell, 'fill' | 'kind' | 'revision'>): string {
   if (fill === undefined) return '';
-  const said = log.fill[fill](name);
-  if (fill !== 'applied') return said;
-  if (revision > 0) return `${said} · ${log.madeRevision(revision)}`;
-  return kind === 'put' || kind === 'delete' || kind === 'txn' ? `${said} · ${log.changedNothing}` : said;
+  const text = log.fill[fill](name);
+  if (fill !== 'applied') return text;
+  if (revision > 0) return `${text} · ${log.madeRevision(revision)}`;
+  return kind === 'put' || kind === 'delete' || kind === 'txn' ? `${text} · ${log.changedNothing}` : text;
 }
 
-/** All that a cell says, for who does not see it. */
+/** The accessible label of a cell. */
 export function describeCell(words: Words, name: string, cell: Cell): string {
   if (cell.compacted !== 'no') return words.log.compacted(name, cell.index, cell.snapshot);
   if (cell.fill === undefined) return words.log.absent(name, cell.index);

@@ -1,4 +1,4 @@
-/** One member's row of the log: its name and role, what is older in short, and its cells. */
+/** One member's row of the replicated log: its name and role, a compact strip of older entries, and its cells. */
 import type { LogRow } from '../../view/index.ts';
 import { useHouse, useWords } from '../frame/context.tsx';
 import type { Thing } from '../stores/selection.ts';
@@ -83,14 +83,14 @@ interface MemberRowProps {
 
 function roleOf(row: LogRow, words: ReturnType<typeof useWords>['log']): string {
   if (row.standing !== 'voter') return words.standing[row.standing];
-  return row.catchingUp === undefined ? words.roles[roleWord(row)] : words.catchingUp;
+  return row.catchingUp === undefined ? words.roles[roleKey(row)] : words.catchingUp;
 }
 
-function roleWord(row: LogRow) {
+function roleKey(row: LogRow) {
   if (row.health !== 'up') return 'stopped' as const;
   return row.crown === 'hollow' ? ('stale' as const) : row.role;
 }
 
-function isSelected(thing: Thing | undefined, cell: { readonly term: number; readonly index: number }): boolean {
-  return thing?.type === 'entry' && thing.term === cell.term && thing.index === cell.index;
+function isSelected(target: Thing | undefined, cell: { readonly term: number; readonly index: number }): boolean {
+  return target?.type === 'entry' && target.term === cell.term && target.index === cell.index;
 }

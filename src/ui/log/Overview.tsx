@@ -1,4 +1,4 @@
-/** The whole log as one bar, a stretch per term, with the window that is shown: drag it, or use the arrow keys. */
+/** The log's scrollbar: the whole log as one bar coloured by term, with the visible range as a thumb for dragging or arrow keys. */
 import { type KeyboardEvent, type PointerEvent, useRef } from 'react';
 import { termRuns } from '../../view/index.ts';
 import { useWords } from '../frame/context.tsx';
@@ -7,23 +7,23 @@ import { termHue } from '../frame/hue.ts';
 import styles from './Overview.module.css';
 import { same } from './same.ts';
 
-interface OverviewProps {
+interface LogScrollbarProps {
   readonly first: number;
   readonly last: number;
   /** Last index that can be shown. */
   readonly end: number;
   readonly flag: number;
-  /** Somebody scrolled away from the commit line. */
+  /** The user has scrolled away from the commit line. */
   readonly away: boolean;
-  /** Makes `last` the last column. */
+  /** Scrolls so that `last` is the index of the last column. */
   readonly onScroll: (last: number) => void;
 }
 
-export function Overview({ first, last, end, flag, away, onScroll }: OverviewProps) {
+export function Overview({ first, last, end, flag, away, onScroll }: LogScrollbarProps) {
   const words = useWords();
   const runs = useFrame((frame) => termRuns(frame, 60), same);
   const track = useRef<HTMLDivElement>(null);
-  const grip = useRef(0);
+  const dragOffset = useRef(0);
   const columns = last - first + 1;
 
   const indexAt = (event: PointerEvent): number => {
@@ -35,14 +35,14 @@ export function Overview({ first, last, end, flag, away, onScroll }: OverviewPro
     if (event.button !== 0) return;
     event.currentTarget.setPointerCapture(event.pointerId);
     const at = indexAt(event);
-    // Taken inside the window it keeps its place under the pointer; elsewhere the window comes to it.
+    // A press on the thumb keeps its offset to the pointer; a press elsewhere centres the thumb there.
     const inside = at >= first - 1 && at <= last;
-    grip.current = inside ? last - at : columns / 2;
-    if (!inside) onScroll(Math.round(at + grip.current));
+    dragOffset.current = inside ? last - at : columns / 2;
+    if (!inside) onScroll(Math.round(at + dragOffset.current));
   };
 
   const onPointerMove = (event: PointerEvent) => {
-    if (event.currentTarget.hasPointerCapture(event.pointerId)) onScroll(Math.round(indexAt(event) + grip.current));
+    if (event.currentTarget.hasPointerCapture(event.pointerId)) onScroll(Math.round(indexAt(event) + dragOffset.current));
   };
 
   const onKeyDown = (event: KeyboardEvent) => {

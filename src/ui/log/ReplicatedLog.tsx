@@ -1,4 +1,4 @@
-/** The replicated log: members by indexes, round the commit line, with a way back to the first entry. */
+/** The replicated log as a grid of members by indexes. It follows the commit line and can be scrolled back to the first entry. */
 import {
   type FocusEvent,
   type KeyboardEvent,
@@ -23,23 +23,22 @@ import { activePlace, movePlace, type Place } from './places.ts';
 import styles from './ReplicatedLog.module.css';
 import { same } from './same.ts';
 
-/** A member's name with its crown; with its role below it where there is room for no strip. px */
+/** Width of a row's header in px: name and crown, or with the role below where there is no strip of older entries. */
 const LABEL = 40;
 const LABEL_WITH_ROLE = 72;
-/** From the last row of a hall. px */
+/** Cells wider than this occur in presentation mode, px. */
 const LARGE_CELL = 100;
-/** More rows than that are drawn lower. */
-const ROOMY_ROWS = 5;
-const MANY_ROWS = 7;
+/** Above each of these numbers of rows, the rows get denser. */
+const DENSE_ROWS = 5;
+const DENSEST_ROWS = 7;
 
-/** The column's first region. */
 export function ReplicatedLog() {
   const words = useWords();
   const { selection } = useHouse();
   const phone = useMedia(PHONE);
   const body = useRef<HTMLDivElement>(null);
   const { width, cell } = useSize(body);
-  const [last, setLast] = useState<number | undefined>(undefined); // undefined: stays at the commit line
+  const [last, setLast] = useState<number | undefined>(undefined); // undefined: follows the commit line
   const label = phone || cell > LARGE_CELL ? LABEL_WITH_ROLE : LABEL;
   const end = useFrame((frame) => Math.max(newestIndex(frame), frame.flag + 1));
   const layout = layoutLog(width, label, cell, end, !phone);
@@ -55,7 +54,7 @@ export function ReplicatedLog() {
   const scrollable = end > columns;
   const tabbable = activePlace(active, rows, grid);
   const wantsFocus = useRef(false);
-  /** Where a finger took hold of the columns. */
+  /** The pointer position and last visible index at the start of a touch pan. */
   const pan = useRef<{ readonly x: number; readonly last: number } | undefined>(undefined);
 
   const scrollTo = useCallback(
@@ -67,14 +66,14 @@ export function ReplicatedLog() {
   );
 
   useEffect(() => {
-    // After the keyboard moved to another cell, possibly in a column that has only just been drawn.
+    // Focuses the cell that the keyboard moved to, whose column may only just have been rendered.
     if (!wantsFocus.current || tabbable === undefined) return;
     wantsFocus.current = false;
     const target = body.current?.querySelector(`td[data-member="${tabbable.member}"][data-index="${tabbable.index}"]`);
     if (target instanceof HTMLElement) target.focus();
   });
 
-  /** The cell under an event, with what stands in it. */
+  /** The cell that contains an event's target, and its entry. */
   const cellOf = (
     target: EventTarget,
   ): { readonly element: HTMLElement; readonly place: Place; readonly thing: Thing | undefined } | undefined => {
@@ -86,7 +85,7 @@ export function ReplicatedLog() {
   };
 
   const onPointerMove = (event: PointerEvent) => {
-    // What opens or closes under a pointer that rests was not asked for.
+    // Ignores events without movement, which fire when the layout changes under a resting pointer.
     if (event.pointerType === 'touch' || (event.movementX === 0 && event.movementY === 0)) return;
     const found = cellOf(event.target);
     if (found === undefined || (tip?.member === found.place.member && tip.index === found.place.index)) return;
@@ -141,7 +140,7 @@ export function ReplicatedLog() {
       data-last={grid.last}
       data-flag={grid.flag}
       data-phone={phone || undefined}
-      data-dense={rows.length > MANY_ROWS ? 'most' : rows.length > ROOMY_ROWS || undefined}
+      data-dense={rows.length > DENSEST_ROWS ? 'most' : rows.length > DENSE_ROWS || undefined}
     >
       <header className={styles.header}>
         <h2 id={titleId} className={styles.title}>
@@ -172,7 +171,7 @@ export function ReplicatedLog() {
         }}
       >
         <table
-          // biome-ignore lint/a11y/noNoninteractiveElementToInteractiveRole: its cells are walked by arrow keys and chosen: a grid (WAI-ARIA APG)
+          // biome-ignore lint/a11y/noNoninteractiveElementToInteractiveRole: a WAI-ARIA grid, with arrow keys and selection
           role="grid"
           aria-labelledby={titleId}
           aria-rowcount={rows.length + 1}
@@ -212,15 +211,15 @@ export function ReplicatedLog() {
             </tbody>
           ))}
         </table>
-        <FlagLine grid={grid} layout={layout} cell={cell} />
+        <CommitLine grid={grid} layout={layout} cell={cell} />
         {grid.beyond > 0 && grid.flag <= grid.last && <span className={styles.beyond}>{words.log.beyond(grid.beyond)}</span>}
       </div>
-      {tip !== undefined && <Tip tip={tip} rows={rows} />}
+      {tip !== undefined && <CellTooltip tip={tip} rows={rows} />}
     </section>
   );
 }
 
-/** The indexes above the columns. */
+/** The header row of indexes. */
 function Axis({ grid, layout, end }: { readonly grid: LogGrid; readonly layout: LogLayout; readonly end: number }) {
   const words = useWords();
   const strip = layout.older > 0 && grid.first > 1;
@@ -252,8 +251,8 @@ function Axis({ grid, layout, end }: { readonly grid: LogGrid; readonly layout: 
   );
 }
 
-/** The highest commit that anybody ever knew: its line runs through all rows. */
-function FlagLine({ grid, layout, cell }: { readonly grid: LogGrid; readonly layout: LogLayout; readonly cell: number }) {
+/** The commit line across all rows, after the highest commit index that any member has ever known. */
+function CommitLine({ grid, layout, cell }: { readonly grid: LogGrid; readonly layout: LogLayout; readonly cell: number }) {
   const words = useWords();
   const pitch = cell + CELL_GAP;
   const at = Math.max(grid.first - 1, Math.min(grid.last, grid.flag));
@@ -265,13 +264,13 @@ function FlagLine({ grid, layout, cell }: { readonly grid: LogGrid; readonly lay
   );
 }
 
-function Tip({ tip, rows }: { readonly tip: TipPlace; readonly rows: readonly LogRow[] }) {
+function CellTooltip({ tip, rows }: { readonly tip: TipPlace; readonly rows: readonly LogRow[] }) {
   const row = rows.find((each) => each.member === tip.member);
   const cell = row?.cells.find((each) => each.index === tip.index);
   return row === undefined || cell === undefined ? undefined : <EntryTip name={row.name} cell={cell} box={tip.box} />;
 }
 
-/** Width of a row and of a cell, px; both by the tokens of the moment. */
+/** Measures the width of a row, and reads that of a cell from the `--cell-w` token; px. */
 function useSize(ref: { readonly current: HTMLElement | null }): { readonly width: number; readonly cell: number } {
   const [size, setSize] = useState({ width: 352, cell: 60 });
   useLayoutEffect(() => {

@@ -1,4 +1,4 @@
-/** Older entries of one member, 6 px each, in the same fills. */
+/** A compact strip of a member's older entries, a few px each, with the same fills as the full cells. */
 import type { StripCell } from '../../view/index.ts';
 import { termHue } from '../frame/hue.ts';
 import { STRIP_PITCH } from './layout.ts';
@@ -7,7 +7,7 @@ import styles from './Strip.module.css';
 const HEIGHT = 12;
 const HEXAGON = 'M0 -5L4.33 -2.5V2.5L0 5L-4.33 2.5V-2.5Z';
 
-/** @param slots cells that have room; fewer are drawn at the right end, beside the columns */
+/** @param slots capacity of the strip; fewer cells are right-aligned, next to the columns */
 export function Strip({
   cells,
   slots,
@@ -19,7 +19,7 @@ export function Strip({
 }) {
   const width = slots * STRIP_PITCH;
   const from = slots - cells.length;
-  /** Where compacted entries end, if that is here: the snapshot stands there. */
+  /** The last compacted cell, after which the snapshot icon is drawn. */
   const end = cells.findLastIndex((cell) => cell.compacted);
   const snapshot = end < cells.length - 1 ? end : -1;
   return (
@@ -27,7 +27,7 @@ export function Strip({
       {cells.map((cell, at) =>
         cell.fill === undefined && !cell.compacted ? undefined : (
           <rect
-            // biome-ignore lint/suspicious/noArrayIndexKey: a place keeps its look while entries move on
+            // biome-ignore lint/suspicious/noArrayIndexKey: cells are fixed slots that entries move through
             key={at}
             data-fill={cell.compacted ? 'compacted' : cell.fill}
             data-hue={cell.compacted ? undefined : termHue(cell.term)}

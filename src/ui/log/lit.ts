@@ -1,6 +1,6 @@
 /**
- * What lights up together: a command, the entry that it became, the revision which that entry made, and whoever watches the key. The
- * one of these that is pointed at or selected anywhere lights up the others wherever they are shown.
+ * Linked highlighting. Hovering or selecting a command, its log entry, the revision it created or a watch on its key highlights the
+ * related items wherever they are shown.
  */
 import { entryOfRevision, entryText, type Frame, logTerm, revisionOfEntry } from '../../view/index.ts';
 import { useFrame, useSelection } from '../frame/hooks.ts';
@@ -10,82 +10,81 @@ import { same } from './same.ts';
 export interface Lit {
   /** As `term/index`. */
   readonly entries: readonly string[];
-  /** That asked for them. */
+  /** Ids of the calls that proposed the entries. */
   readonly calls: readonly number[];
-  /** That they made. */
+  /** Revisions that the entries created. */
   readonly revisions: readonly number[];
-  /** That they changed. */
+  /** Keys that the entries changed. */
   readonly keys: readonly string[];
   /** Ordinal; 0 = none. */
   readonly member: number;
 }
 
-const NOTHING: Lit = { entries: [], calls: [], revisions: [], keys: [], member: 0 };
-/** A message with more entries lights up its last ones. */
-const MOST = 64;
+const NO_HIGHLIGHT: Lit = { entries: [], calls: [], revisions: [], keys: [], member: 0 };
+/** Of a message with more entries than this, only the last ones are highlighted. */
+const MAX_ENTRIES = 64;
 
-/** What belongs to what is pointed at, or else to what is selected. */
+/** The highlight for the hovered item, or else for the selected one. */
 export function useLit(): Lit {
-  const thing = useSelection((state) => state.hovered ?? state.selected);
-  return useFrame((frame) => litBy(frame, thing), same);
+  const target = useSelection((state) => state.hovered ?? state.selected);
+  return useFrame((frame) => litBy(frame, target), same);
 }
 
-export function litBy(frame: Frame, thing: Thing | undefined): Lit {
-  switch (thing?.type) {
+export function litBy(frame: Frame, target: Thing | undefined): Lit {
+  switch (target?.type) {
     case 'entry':
-      return litEntries(frame, [thing]);
+      return highlightEntries(frame, [target]);
     case 'call': {
-      const entry = frame.entryOfCall.get(thing.call);
-      const lit = litEntries(frame, entry === undefined ? [] : [entry]);
-      return { ...lit, calls: [thing.call] };
+      const entry = frame.entryOfCall.get(target.call);
+      const highlight = highlightEntries(frame, entry === undefined ? [] : [entry]);
+      return { ...highlight, calls: [target.call] };
     }
     case 'revision': {
-      const entry = entryOfRevision(frame, thing.revision);
-      const lit = litEntries(frame, entry === undefined ? [] : [entry]);
-      return { ...lit, revisions: [thing.revision] };
+      const entry = entryOfRevision(frame, target.revision);
+      const highlight = highlightEntries(frame, entry === undefined ? [] : [entry]);
+      return { ...highlight, revisions: [target.revision] };
     }
     case 'flight':
-      return litEntries(frame, entriesOf(frame, thing.flight));
+      return highlightEntries(frame, entriesOf(frame, target.flight));
     case 'member':
-      return { ...NOTHING, member: thing.member };
+      return { ...NO_HIGHLIGHT, member: target.member };
     default:
-      return NOTHING;
+      return NO_HIGHLIGHT;
   }
 }
 
-/** Whether a cell is among them. */
-export function isLit(lit: Lit, cell: { readonly term: number; readonly index: number; readonly call: number }): boolean {
+export function isLit(highlight: Lit, cell: { readonly term: number; readonly index: number; readonly call: number }): boolean {
   if (cell.term === 0) return false;
-  return lit.calls.includes(cell.call) || lit.entries.includes(`${cell.term}/${cell.index}`);
+  return highlight.calls.includes(cell.call) || highlight.entries.includes(`${cell.term}/${cell.index}`);
 }
 
-interface Place {
+interface EntryId {
   readonly term: number;
   readonly index: number;
 }
 
-function litEntries(frame: Frame, places: readonly Place[]): Lit {
-  const texts = places.map(({ term, index }) => entryText(frame.texts, term, index));
+function highlightEntries(frame: Frame, ids: readonly EntryId[]): Lit {
+  const texts = ids.map(({ term, index }) => entryText(frame.texts, term, index));
   return {
-    entries: places.map(({ term, index }) => `${term}/${index}`),
+    entries: ids.map(({ term, index }) => `${term}/${index}`),
     calls: texts.flatMap((text) => (text === undefined || text.call === 0 ? [] : [text.call])),
-    revisions: places.map(({ term, index }) => revisionOfEntry(frame, term, index)).filter((revision) => revision > 0),
+    revisions: ids.map(({ term, index }) => revisionOfEntry(frame, term, index)).filter((revision) => revision > 0),
     keys: texts.flatMap((text) => (text?.kind === 'put' || text?.kind === 'delete' ? [text.key] : [])),
     member: 0,
   };
 }
 
-/** What an append carries, and what an acknowledgement is for: as its sender has it. */
-function entriesOf(frame: Frame, id: number): readonly Place[] {
+/** The entries that a MsgApp carries, or the one that an acknowledgement confirms, as in the sender's log. */
+function entriesOf(frame: Frame, id: number): readonly EntryId[] {
   const flight = frame.flights.find((each) => each.id === id);
   const sender = frame.members[(flight?.from ?? 0) - 1];
   if (flight === undefined || sender === undefined) return [];
   if (flight.kind !== 'append' && flight.kind !== 'ack') return [];
-  const count = flight.kind === 'ack' ? 1 : Math.min(flight.count, MOST);
-  const places: Place[] = [];
+  const count = flight.kind === 'ack' ? 1 : Math.min(flight.count, MAX_ENTRIES);
+  const ids: EntryId[] = [];
   for (let index = Math.max(1, flight.index - count + 1); index <= flight.index; index++) {
     const term = logTerm(sender.log, index);
-    if (term !== 0) places.push({ term, index });
+    if (term !== 0) ids.push({ term, index });
   }
-  return places;
+  return ids;
 }

@@ -1,4 +1,4 @@
-/** Small drawings of the log: kinds of entries, crowns, the dots of a quorum. */
+/** Small icons of the log: entry kinds, crown, snapshot, learner and the dots that count towards a quorum. */
 
 import type { Crown, EntryKind } from '../../view/index.ts';
 import { termHue } from '../frame/hue.ts';
@@ -16,7 +16,6 @@ const KIND_PATHS: Readonly<Record<EntryKind, string>> = {
   other: 'M6 5.6v.8',
 };
 
-/** What an entry does. */
 export function KindGlyph({ kind }: { readonly kind: EntryKind }) {
   return (
     <svg className={styles.kind} viewBox="0 0 12 12" aria-hidden="true">
@@ -35,7 +34,7 @@ export function CrownMark({ crown, term }: { readonly crown: Crown; readonly ter
   );
 }
 
-/** Where a snapshot stands: between what it holds and the entries after it. */
+/** Marks the boundary between the snapshot and the entries after it. */
 export function SnapshotMark() {
   return (
     <svg className={styles.snapshot} viewBox="-12 -12 24 24" aria-hidden="true">
@@ -44,7 +43,7 @@ export function SnapshotMark() {
   );
 }
 
-/** A learner beside its name: a dotted ring. */
+/** The dotted ring beside a learner's name. */
 export function LearnerMark() {
   return (
     <svg className={styles.learner} viewBox="-6 -6 12 12" aria-hidden="true">
@@ -53,8 +52,8 @@ export function LearnerMark() {
   );
 }
 
-/** As many dots as are needed, filled as many as there are. */
-export function Dots({ have, needed, term, label, small = false }: DotsProps) {
+/** Progress towards a quorum: `needed` dots, of which `have` are filled. */
+export function Dots({ have, needed, term, label, small = false }: QuorumDotsProps) {
   const filled = Math.min(have, needed);
   return (
     <span
@@ -67,18 +66,17 @@ export function Dots({ have, needed, term, label, small = false }: DotsProps) {
       aria-label={label}
     >
       {Array.from({ length: needed }, (_, at) => (
-        // Dots have no identity but their place.
-        // biome-ignore lint/suspicious/noArrayIndexKey: see above
+        // biome-ignore lint/suspicious/noArrayIndexKey: dots have no identity other than their position
         <i key={at} data-filled={at < filled} />
       ))}
     </span>
   );
 }
 
-interface DotsProps {
+interface QuorumDotsProps {
   readonly have: number;
   readonly needed: number;
-  /** Whose hue they take; 0 = ink. */
+  /** The term that gives the dots their hue; 0 = the text colour. */
   readonly term: number;
   readonly label: string;
   readonly small?: boolean;

@@ -1,4 +1,4 @@
-/** The cell of the log that the keyboard is at, and where its keys lead. */
+/** Keyboard navigation in the log's grid: which cell is the tab stop, and where each key moves it. */
 import type { LogGrid, LogRow } from '../../view/index.ts';
 
 export interface Place {
@@ -7,7 +7,7 @@ export interface Place {
   readonly index: number;
 }
 
-/** Where Tab enters: where it was, or the place after the commit line of the first row. */
+/** The tab stop: the last active cell, or else the first row at the commit line. Clamped to the visible columns. */
 export function activePlace(active: Place | undefined, rows: readonly LogRow[], grid: LogGrid): Place | undefined {
   const first = rows[0];
   if (first === undefined) return undefined;
@@ -16,7 +16,7 @@ export function activePlace(active: Place | undefined, rows: readonly LogRow[], 
   return { member, index };
 }
 
-/** Where a key leads; undefined for a key that does not move. It may be outside the columns that are drawn. */
+/** The cell that a key moves to, possibly outside the visible columns. Undefined for other keys. */
 export function movePlace(key: string, from: Place, rows: readonly LogRow[], end: number, columns: number): Place | undefined {
   const at = rows.findIndex((row) => row.member === from.member);
   const inRow = (by: number) => rows[Math.max(0, Math.min(rows.length - 1, at + by))]?.member ?? from.member;

@@ -1,4 +1,4 @@
-/** Whether two pieces of plain data (records, lists, primitives) say the same. */
+/** Deep equality of plain data: records, arrays and primitives. */
 export function same(a: unknown, b: unknown): boolean {
   if (Object.is(a, b)) return true;
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
@@ -6,6 +6,6 @@ export function same(a: unknown, b: unknown): boolean {
     return Array.isArray(a) && Array.isArray(b) && a.length === b.length && a.every((item, at) => same(item, b[at]));
   }
   const left = Object.entries(a);
-  const right = b as Readonly<Record<string, unknown>>; // an object that is no list: any field may be asked for
+  const right = b as Readonly<Record<string, unknown>>; // a non-array object, so any key may be read
   return left.length === Object.keys(b).length && left.every(([key, value]) => key in b && same(value, right[key]));
 }

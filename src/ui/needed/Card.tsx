@@ -1,4 +1,4 @@
-/** How every fact is laid out: a title with what is missing beside it, a drawing, and below it one bold sentence with its reason. */
+/** The layout shared by all quorum cards: a title with quorum dots, a diagram, and a bold sentence with its explanation. */
 import { Children, type ReactNode, useId } from 'react';
 import { Glossed } from '../words/Glossed.tsx';
 import styles from './Card.module.css';
@@ -29,10 +29,10 @@ export function Card({
   );
 }
 
-/** The sentence that counts, and its reason. */
+/** A bold conclusion followed by its explanation, with glossary terms linked. */
 export function Say({ bold, children }: { readonly bold: string; readonly children: ReactNode }) {
   return (
-    <p className={styles.say}>
+    <p className={styles.text}>
       <b>
         <Glossed>{bold}</Glossed>
       </b>{' '}

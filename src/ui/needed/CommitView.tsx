@@ -1,4 +1,4 @@
-/** Which disks the next commit still needs. */
+/** The quorum card for the next commit: which voters have persisted and acknowledged the entry, and how many more are needed. */
 import type { DiskState } from '../../view/index.ts';
 import { Dots } from '../log/marks.tsx';
 import { Card, Say } from './Card.tsx';
@@ -16,14 +16,14 @@ export function CommitView({ fact, words }: FactProps<'commit'>) {
       note={words.disks(fact.needed)}
     >
       {fact.joint.length > 0 ? (
-        <JointBars halves={fact.joint} term={fact.entry.term} words={words} say={sayDisk} />
+        <JointBars halves={fact.joint} term={fact.entry.term} words={words} appearanceOf={diskAppearance} />
       ) : (
         <VotersBar
           term={fact.entry.term}
           needed={fact.needed}
           mark={words.mark(fact.needed)}
-          voters={fact.voters.map((voter) => ({ ...voter, ...sayDisk(voter.state, words) }))}
-          learners={fact.learners.map((learner) => ({ ...learner, ...sayDisk(learner.state, words), words: words.learner }))}
+          voters={fact.voters.map((voter) => ({ ...voter, ...diskAppearance(voter.state, words) }))}
+          learners={fact.learners.map((learner) => ({ ...learner, ...diskAppearance(learner.state, words), words: words.learner }))}
         />
       )}
       <Say bold={bold}>
@@ -34,7 +34,7 @@ export function CommitView({ fact, words }: FactProps<'commit'>) {
   );
 }
 
-/** The sentence for where the next commit stands, and its reason. Exported for tests. */
+/** The conclusion and explanation for the state of the next commit. Exported for tests. */
 export function sayCommit(fact: Fact<'commit'>, words: Said): { readonly bold: string; readonly why: string } {
   const { leader, needed, have, voters } = fact;
   const { index } = fact.entry;
@@ -52,7 +52,7 @@ export function sayCommit(fact: Fact<'commit'>, words: Said): { readonly bold: s
   const leaderWrites = voters.some((voter) => voter.name === leader && voter.state === 'inMemory');
   if (missing === 1 && leaderWrites)
     return { bold: words.ownDisk(leader), why: (voters.length === 1 ? words.ownDiskAlone : words.ownDiskWhy(leader)) + carried };
-  // Disks and answers are counted apart: what is on a disk counts when the leader has heard so.
+  // Persisted and acknowledged are counted separately: a copy counts only once the leader has received the acknowledgement.
   const bold = words.moreDisks(needed - onDisk, onDisk);
   const writing = withState('inMemory').filter((name) => name !== leader);
   const flying = withState('landsNext', 'ackSent');
@@ -66,7 +66,7 @@ export function sayCommit(fact: Fact<'commit'>, words: Said): { readonly bold: s
   return { bold, why: words.waitingWhy(leader) + carried };
 }
 
-const DISK_LOOKS = {
+const DISK_STYLES = {
   ownDisk: 'full',
   counted: 'full',
   landsNext: 'tint',
@@ -81,6 +81,6 @@ const DISK_LOOKS = {
   joining: 'off',
 } as const;
 
-function sayDisk(state: DiskState, words: Said): Look {
-  return { words: words.disk[state], look: DISK_LOOKS[state] };
+function diskAppearance(state: DiskState, words: Said): Look {
+  return { words: words.disk[state], look: DISK_STYLES[state] };
 }

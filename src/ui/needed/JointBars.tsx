@@ -1,23 +1,23 @@
-/** One bar for each majority of a joint configuration: both have to reach their marks. Raft §6. */
+/** One bar for each majority of a joint configuration; both must reach their quorum. Raft §6. */
 import type { Half } from '../../view/index.ts';
 import type { Said } from './fact.ts';
 import styles from './JointBars.module.css';
 import { type BarVoter, VotersBar } from './VotersBar.tsx';
 
-/** What a bar shows of one voter. */
+/** The text and style of one voter in a bar. */
 export type Look = Pick<BarVoter, 'words' | 'look'>;
 
 export function JointBars<State extends string>({
   halves,
   term,
   words,
-  say,
+  appearanceOf,
   hollow,
 }: {
   readonly halves: readonly Half<State>[];
   readonly term: number;
   readonly words: Said;
-  readonly say: (state: State, words: Said) => Look;
+  readonly appearanceOf: (state: State, words: Said) => Look;
   readonly hollow?: boolean;
 }) {
   return (
@@ -31,7 +31,7 @@ export function JointBars<State extends string>({
             mark={words.mark(half.needed)}
             hollow={hollow ?? false}
             half
-            voters={half.voters.map((voter) => ({ ...voter, ...say(voter.state, words) }))}
+            voters={half.voters.map((voter) => ({ ...voter, ...appearanceOf(voter.state, words) }))}
           />
         </div>
       ))}

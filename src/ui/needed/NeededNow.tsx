@@ -1,4 +1,4 @@
-/** What is needed now: one fact of `view`, drawn, with one bold sentence and one of why. */
+/** The quorum region: picks the card that explains what the next commit, election or read is waiting for, as `view` computes it. */
 import { sayTroubleNow } from '../../i18n/index.ts';
 import { type Needed, neededNow, type StuckCall, withTimersDue } from '../../view/index.ts';
 import { useWords } from '../frame/context.tsx';
@@ -38,9 +38,9 @@ export function FactView({ fact, words }: FactProps<Needed['type']>) {
     case 'twice':
       return <TwiceView fact={fact} words={words} />;
     case 'spread':
-      return <SpreadView fact={fact} words={words} />;
+      return <CommitPropagationCard fact={fact} words={words} />;
     case 'catching':
-      return <CatchingView fact={fact} words={words} />;
+      return <CatchUpCard fact={fact} words={words} />;
     case 'silence':
       return (
         <Card title={fact.stale === '' ? words.silence : words.silenceStale(fact.stale)} note={words.votes(fact.needed)}>
@@ -54,14 +54,14 @@ export function FactView({ fact, words }: FactProps<Needed['type']>) {
         </Card>
       );
     case 'noQuorum':
-      return <NoQuorumView fact={fact} words={words} />;
+      return <NoQuorumCard fact={fact} words={words} />;
     case 'stuck':
-      return <StuckView fact={fact} words={words} />;
+      return <StuckCallCard fact={fact} words={words} />;
     case 'read':
-      return <ReadView fact={fact} words={words} />;
+      return <ReadIndexCard fact={fact} words={words} />;
     case 'overwritten':
       return (
-        <Card title={words.stuck(nameCall(fact.call, words))}>
+        <Card title={words.stuck(describeCall(fact.call, words))}>
           <Say bold={words.overwrittenBold(fact.index)}>{words.overwrittenWhy(fact.term, fact.by)}</Say>
         </Card>
       );
@@ -74,12 +74,12 @@ export function FactView({ fact, words }: FactProps<Needed['type']>) {
     case 'joint':
       return (
         <Card title={words.joint}>
-          <JointBars halves={fact.joint} term={fact.term} words={words} say={sayReach} />
+          <JointBars halves={fact.joint} term={fact.term} words={words} appearanceOf={reachAppearance} />
           <Say bold={words.jointBold}>{words.jointWhy}</Say>
         </Card>
       );
     case 'calm':
-      return <CalmView fact={fact} words={words} />;
+      return <IdleCard fact={fact} words={words} />;
     case 'starting':
       return (
         <Card title={words.starting}>
@@ -89,12 +89,12 @@ export function FactView({ fact, words }: FactProps<Needed['type']>) {
   }
 }
 
-function sayReach(state: 'reached' | 'unreachable' | 'stopped' | 'joining', words: Said): Look {
+function reachAppearance(state: 'reached' | 'unreachable' | 'stopped' | 'joining', words: Said): Look {
   if (state === 'reached') return { words: '', look: 'full' };
   return { words: words.disk[state], look: 'off' };
 }
 
-const SPREAD_LOOKS = {
+const SPREAD_STYLES = {
   applied: 'dotted',
   committed: 'full',
   behind: 'tint',
@@ -103,7 +103,7 @@ const SPREAD_LOOKS = {
   joining: 'off',
 } as const;
 
-function SpreadView({ fact, words }: FactProps<'spread'>) {
+function CommitPropagationCard({ fact, words }: FactProps<'spread'>) {
   return (
     <Card
       title={words.spread(fact.entry.index)}
@@ -112,14 +112,14 @@ function SpreadView({ fact, words }: FactProps<'spread'>) {
     >
       <VotersBar
         term={fact.entry.term}
-        voters={fact.voters.map((voter) => ({ ...voter, words: words.knows[voter.state], look: SPREAD_LOOKS[voter.state] }))}
+        voters={fact.voters.map((voter) => ({ ...voter, words: words.knows[voter.state], look: SPREAD_STYLES[voter.state] }))}
       />
       <Say bold={words.spreadBold}>{words.spreadWhy(fact.leader)}</Say>
     </Card>
   );
 }
 
-function CatchingView({ fact, words }: FactProps<'catching'>) {
+function CatchUpCard({ fact, words }: FactProps<'catching'>) {
   const { leader, has, target, snapshot, begins } = fact;
   const [bold, why] = {
     probe: [words.probingBold(leader), words.probingWhy],
@@ -143,22 +143,22 @@ function CatchingView({ fact, words }: FactProps<'catching'>) {
   );
 }
 
-function ReadView({ fact, words }: FactProps<'read'>) {
+function ReadIndexCard({ fact, words }: FactProps<'read'>) {
   const { leader, member, others, phase } = fact;
-  const said = {
+  const texts = {
     asks: [words.readAsks(member, leader), words.readAsksWhy],
     confirms: [words.readConfirms(leader), words.readConfirmsWhy(others)],
     answers: [words.readAnswers(member, leader), words.readAnswersWhy],
   } as const;
-  const [bold, why] = said[phase];
+  const [bold, why] = texts[phase];
   return (
-    <Card title={words.stuck(nameCall(fact.call, words))} note={words.readNote}>
+    <Card title={words.stuck(describeCall(fact.call, words))} note={words.readNote}>
       <Say bold={bold}>{why}</Say>
     </Card>
   );
 }
 
-function NoQuorumView({ fact, words }: FactProps<'noQuorum'>) {
+function NoQuorumCard({ fact, words }: FactProps<'noQuorum'>) {
   const { needed, have, stopped, split, call, asked } = fact;
   const missing = needed - have;
   const why = split
@@ -170,13 +170,13 @@ function NoQuorumView({ fact, words }: FactProps<'noQuorum'>) {
     <Card title={words.noQuorum} dots={<Dots have={have} needed={needed} term={0} label={words.dots(have, needed)} />}>
       <Say bold={words.nothingCommits}>
         {why}
-        {call !== undefined && ` ${words.callWaits(nameCall(call, words), asked, call.deadline > 0)}`}
+        {call !== undefined && ` ${words.callWaits(describeCall(call, words), asked, call.deadline > 0)}`}
       </Say>
     </Card>
   );
 }
 
-function StuckView({ fact, words }: FactProps<'stuck'>) {
+function StuckCallCard({ fact, words }: FactProps<'stuck'>) {
   const all = useWords();
   const reads = fact.call.kind !== 'put' && fact.call.kind !== 'delete';
   const { trouble, committed } = fact;
@@ -186,7 +186,7 @@ function StuckView({ fact, words }: FactProps<'stuck'>) {
   const bold = reads ? words.stuckRead(trouble.name) : words.stuckBold(trouble.name);
   return (
     <Card
-      title={words.stuck(nameCall(fact.call, words))}
+      title={words.stuck(describeCall(fact.call, words))}
       dots={
         trouble.is === 'quorum' && (
           <Dots have={trouble.reached} needed={trouble.needed} term={0} label={words.dots(trouble.reached, trouble.needed)} />
@@ -200,7 +200,7 @@ function StuckView({ fact, words }: FactProps<'stuck'>) {
   );
 }
 
-function CalmView({ fact, words }: FactProps<'calm'>) {
+function IdleCard({ fact, words }: FactProps<'calm'>) {
   const { leader, index, agree, members, learners, spare, vital } = fact;
   const title = index === 0 ? words.calmEmpty : agree === members ? words.calm(index) : words.calmSome(agree, members);
   return (
@@ -212,7 +212,7 @@ function CalmView({ fact, words }: FactProps<'calm'>) {
   );
 }
 
-function nameCall(call: StuckCall, words: Said): string {
+function describeCall(call: StuckCall, words: Said): string {
   switch (call.kind) {
     case 'put':
       return words.call.put(call.key, call.value);

@@ -1,4 +1,4 @@
-/** Two terms claim the same index: each claim with its disks and what becomes of it. */
+/** The quorum card for a log conflict: entries of different terms at one index, each with its replica count and its fate. */
 import type { Claim, EntryName } from '../../view/index.ts';
 import { useHouse, useWords } from '../frame/context.tsx';
 import { EntryFace } from '../log/LogCell.tsx';
@@ -13,16 +13,23 @@ export function TwiceView({ fact, words }: FactProps<'twice'>) {
     <Card title={words.twice(fact.index)} note={words.twiceNote}>
       <ul className={styles.claims}>
         {fact.claims.map((claim) => (
-          <ClaimView key={claim.entry.term} claim={claim} losers={losers} needed={fact.needed} leader={fact.leader} words={words} />
+          <ConflictingEntry
+            key={claim.entry.term}
+            claim={claim}
+            losers={losers}
+            needed={fact.needed}
+            leader={fact.leader}
+            words={words}
+          />
         ))}
       </ul>
     </Card>
   );
 }
 
-function ClaimView({ claim, losers, needed, leader, words }: ClaimProps) {
+function ConflictingEntry({ claim, losers, needed, leader, words }: ConflictingEntryProps) {
   const { entry, fate, fill, onDisk } = claim;
-  const what = useEntryName(entry);
+  const entryName = useEntryName(entry);
   const { selection } = useHouse();
   return (
     <li
@@ -39,14 +46,14 @@ function ClaimView({ claim, losers, needed, leader, words }: ClaimProps) {
         term={entry.term}
         label={words.dots(Math.min(onDisk, needed), needed)}
       />
-      <Say bold={`${words.claim(what, entry.term)} ${fate === 'committed' ? words.claimCommitted : words.claimDisks(onDisk)}`}>
-        {sayFate(claim, losers, leader, words)}
+      <Say bold={`${words.claim(entryName, entry.term)} ${fate === 'committed' ? words.claimCommitted : words.claimDisks(onDisk)}`}>
+        {describeFate(claim, losers, leader, words)}
       </Say>
     </li>
   );
 }
 
-interface ClaimProps {
+interface ConflictingEntryProps {
   readonly claim: Claim;
   readonly losers: readonly Claim[];
   readonly needed: number;
@@ -54,7 +61,7 @@ interface ClaimProps {
   readonly words: Said;
 }
 
-function sayFate(claim: Claim, losers: readonly Claim[], leader: string, words: Said): string {
+function describeFate(claim: Claim, losers: readonly Claim[], leader: string, words: Said): string {
   switch (claim.fate) {
     case 'open':
       return words.fateOpen;

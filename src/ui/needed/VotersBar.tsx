@@ -1,4 +1,4 @@
-/** A bar of voters, those who have it first, and a mark after the place that is needed. Under each what is known of it. */
+/** A row of voters, those that count first, with a line at the quorum size and each voter's state below it. */
 import { useHouse } from '../frame/context.tsx';
 import { termHue } from '../frame/hue.ts';
 import styles from './VotersBar.module.css';
@@ -8,22 +8,22 @@ export interface BarVoter {
   readonly name: string;
   readonly state: string;
   readonly words: string;
-  /** Only 'full' and 'dotted' fill a place. */
+  /** Only 'full' and 'dotted' are drawn filled. */
   readonly look: 'full' | 'dotted' | 'tint' | 'dashed' | 'open' | 'crossed' | 'off';
 }
 
 interface VotersBarProps {
   readonly voters: readonly BarVoter[];
-  /** Dotted, right of the bar: they do not count. */
+  /** Drawn dotted after the voters; they do not count towards the quorum. */
   readonly learners?: readonly BarVoter[];
-  /** Whose hue it takes. */
+  /** The term that gives the bar its hue. */
   readonly term: number;
-  /** The mark stands after so many; undefined = no mark. */
+  /** The quorum line is drawn after this many voters; undefined = no line. */
   readonly needed?: number;
   readonly mark?: string;
-  /** A rehearsal fills nothing. */
+  /** Outlines instead of fills, for PreVote. */
   readonly hollow?: boolean;
-  /** One of the two bars of a joint configuration: where room is short they do without words. */
+  /** One of the two bars of a joint configuration, which hide their text when space is short. */
   readonly half?: boolean;
 }
 

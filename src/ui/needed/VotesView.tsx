@@ -1,4 +1,4 @@
-/** Whose votes a candidate still needs, or whose yes before it asks for votes. */
+/** The quorum cards for elections: the votes or pre-votes that a candidate still needs, and a split vote. */
 import { useWords } from '../frame/context.tsx';
 import { Dots } from '../log/marks.tsx';
 import { Card, Say } from './Card.tsx';
@@ -35,14 +35,14 @@ export function VotesView({ fact, words }: FactProps<'votes'>) {
       note={words.votes(needed)}
     >
       {fact.joint.length > 0 ? (
-        <JointBars halves={fact.joint} term={term} words={words} hollow={rehearsal} say={sayBallot} />
+        <JointBars halves={fact.joint} term={term} words={words} hollow={rehearsal} appearanceOf={ballotAppearance} />
       ) : (
         <VotersBar
           term={term}
           needed={needed}
           mark={words.mark(needed)}
           hollow={rehearsal}
-          voters={fact.voters.map((voter) => ({ ...voter, ...sayBallot(voter.state, words) }))}
+          voters={fact.voters.map((voter) => ({ ...voter, ...ballotAppearance(voter.state, words) }))}
         />
       )}
       <Say bold={bold}>
@@ -53,7 +53,7 @@ export function VotesView({ fact, words }: FactProps<'votes'>) {
   );
 }
 
-/** Several have voted for themselves: whom each has given its one vote. */
+/** Several candidates in one term: shows whom each member has voted for. */
 export function TieView({ fact, words }: FactProps<'tie'>) {
   const { term, isOver, needed, best, next } = fact;
   return (
@@ -67,7 +67,7 @@ export function TieView({ fact, words }: FactProps<'tie'>) {
         voters={fact.voters.map(({ vote, ...voter }) => ({
           ...voter,
           words: voter.state === 'other' ? words.votedFor.other(vote) : words.votedFor[voter.state],
-          look: TIE_LOOKS[voter.state],
+          look: SPLIT_VOTE_STYLES[voter.state],
         }))}
       />
       <Say bold={isOver ? words.tieOver(term) : words.tieBold}>
@@ -78,9 +78,9 @@ export function TieView({ fact, words }: FactProps<'tie'>) {
   );
 }
 
-const TIE_LOOKS = { itself: 'full', other: 'tint', none: 'open', stopped: 'off', joining: 'off' } as const;
+const SPLIT_VOTE_STYLES = { itself: 'full', other: 'tint', none: 'open', stopped: 'off', joining: 'off' } as const;
 
-const BALLOT_LOOKS = {
+const BALLOT_STYLES = {
   itself: 'full',
   granted: 'full',
   grantSent: 'tint',
@@ -96,6 +96,6 @@ const BALLOT_LOOKS = {
   joining: 'off',
 } as const;
 
-function sayBallot(state: keyof typeof BALLOT_LOOKS, words: Said): Look {
-  return { words: words.ballot[state], look: BALLOT_LOOKS[state] };
+function ballotAppearance(state: keyof typeof BALLOT_STYLES, words: Said): Look {
+  return { words: words.ballot[state], look: BALLOT_STYLES[state] };
 }

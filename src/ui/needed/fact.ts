@@ -1,4 +1,4 @@
-/** What a view of one kind of fact is given: the fact, and the words for it. */
+/** The props of a quorum card: one variant of the fact that `view` computes, and the translated messages. */
 import type { Words } from '../../i18n/index.ts';
 import type { Needed } from '../../view/index.ts';
 

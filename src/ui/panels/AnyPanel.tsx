@@ -1,10 +1,12 @@
+/** Maps a panel id to its component. */
+
 import type { PanelId } from '../stores/panels.ts';
 import { KeysPanel } from './keys/KeysPanel.tsx';
 import { LeasesPanel } from './leases/LeasesPanel.tsx';
 import { MemberLogPanel } from './memberLog/MemberLogPanel.tsx';
 import { WatchesPanel } from './watches/WatchesPanel.tsx';
 
-/** The panel of that name. All of them are one chunk, for the first opening shows none: see `LazyPanel.tsx`. */
+/** All panels share one lazy-loaded chunk, since none is open at first: see `LazyPanel.tsx`. */
 export function AnyPanel({ panel }: { readonly panel: PanelId }) {
   switch (panel) {
     case 'keys':

@@ -1,4 +1,4 @@
-/** Panels come with their own chunk, when the first of them is opened. */
+/** Lazy-loads the chunk of all panels when the first one is opened, and shows an error if that fails. */
 import { useWords } from '../frame/context.tsx';
 import { onDemand } from '../frame/onDemand.tsx';
 import type { PanelId } from '../stores/panels.ts';
@@ -6,10 +6,10 @@ import { Empty, Panel } from './parts/Panel.tsx';
 
 export const LazyPanel = onDemand<{ readonly panel: PanelId }>(
   () => import('./AnyPanel.tsx').then((module) => module.AnyPanel),
-  Missing,
+  LoadFailed,
 );
 
-function Missing({ panel }: { readonly panel: PanelId }) {
+function LoadFailed({ panel }: { readonly panel: PanelId }) {
   const words = useWords().panels;
   return (
     <Panel panel={panel}>

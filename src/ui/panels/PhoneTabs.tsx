@@ -1,4 +1,4 @@
-/** The panels on a phone: the keys fill a tab, the others share one. */
+/** The panels on a phone: the keys panel has its own tab, and the others share the Inspect tab. */
 import { useHouse, useWords } from '../frame/context.tsx';
 import { usePanels } from '../frame/hooks.ts';
 import { PANELS } from '../stores/panels.ts';

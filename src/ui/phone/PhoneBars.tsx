@@ -1,4 +1,4 @@
-/** At the foot of a phone's screen: the clock's controls, then the tabs. */
+/** The bars at the bottom of the phone layout: playback controls and the tab bar. */
 import { type KeyboardEvent, useRef } from 'react';
 import type { Words } from '../../i18n/index.ts';
 import { useWords } from '../frame/context.tsx';
@@ -39,7 +39,7 @@ export function Tabs() {
   const setTab = useDesk((desk) => desk.setTab);
   const list = useRef<HTMLDivElement>(null);
 
-  function walk(event: KeyboardEvent): void {
+  function onKeyDown(event: KeyboardEvent): void {
     const by = { ArrowRight: 1, ArrowLeft: -1 }[event.key];
     if (by === undefined) return;
     event.preventDefault();
@@ -51,7 +51,7 @@ export function Tabs() {
 
   return (
     <nav aria-label={words.shell.tabsLabel}>
-      <div className={styles.tabs} role="tablist" aria-label={words.shell.tabsLabel} ref={list} onKeyDown={walk} tabIndex={-1}>
+      <div className={styles.tabs} role="tablist" aria-label={words.shell.tabsLabel} ref={list} onKeyDown={onKeyDown} tabIndex={-1}>
         {TABS.map(({ tab, icon }) => (
           <button
             key={tab}

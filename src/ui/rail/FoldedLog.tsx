@@ -1,4 +1,4 @@
-/** The replicated log under a panel that stands in its place: rows of small cells in the same fills, without their words. */
+/** A compact replicated log without text, shown below a panel that has taken the full log's place. */
 import { useLayoutEffect, useRef, useState } from 'react';
 import { logGrid, newestIndex } from '../../view/index.ts';
 import { useHouse, useWords } from '../frame/context.tsx';
@@ -9,7 +9,7 @@ import { isLit, useLit } from '../log/lit.ts';
 import { same } from '../log/same.ts';
 import styles from './FoldedLog.module.css';
 
-/** px: a cell with its gap, a member's name. */
+/** Widths of a cell with its gap and of a member's name, px. */
 const PITCH = 18;
 const LABEL = 34;
 
@@ -31,7 +31,7 @@ export function FoldedLog() {
   const end = useFrame((frame) => Math.max(newestIndex(frame), frame.flag + 1));
   const grid = useFrame((frame) => logGrid(frame, { columns: Math.min(columns, end), older: 0, last: undefined }), same);
   const lit = useLit();
-  const flagAt = LABEL + (Math.max(grid.first - 1, Math.min(grid.last, grid.flag)) - grid.first + 1) * PITCH - 1.5;
+  const commitLineX = LABEL + (Math.max(grid.first - 1, Math.min(grid.last, grid.flag)) - grid.first + 1) * PITCH - 1.5;
 
   return (
     <section className={styles.log} aria-label={words.log.title} data-region="log" data-folded data-flag={grid.flag}>
@@ -40,7 +40,7 @@ export function FoldedLog() {
         <small>{words.panels.foldedLog(grid.first, grid.last)}</small>
       </header>
       <div ref={body} className={styles.body}>
-        <div className={styles.flag} style={{ left: flagAt }} data-end={flagAt > 130 || undefined}>
+        <div className={styles.flag} style={{ left: commitLineX }} data-end={commitLineX > 130 || undefined}>
           <span>{grid.flag === 0 ? words.log.nothingCommitted : words.log.committedTo(grid.flag)}</span>
         </div>
         {grid.groups.map((group, at) => (

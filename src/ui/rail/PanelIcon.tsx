@@ -1,4 +1,4 @@
-/** What a panel is, 20 px, in the colour of its text. */
+/** The 20 px icon of each panel, drawn in the current text colour. */
 import type { PanelId } from '../stores/panels.ts';
 
 const PATHS: Readonly<Record<PanelId, string>> = {

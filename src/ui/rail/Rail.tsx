@@ -1,4 +1,4 @@
-/** At the right edge: every panel by its name and its key. */
+/** The rail at the right edge: a toggle button for each panel, with its name and keyboard shortcut. */
 import { useHouse, useWords } from '../frame/context.tsx';
 import { PANELS } from '../stores/panels.ts';
 import { PanelIcon } from './PanelIcon.tsx';
@@ -23,7 +23,7 @@ export function Rail() {
           title={words.open(words.names[panel], String(at + 1))}
           onClick={(event) => {
             panels.getState().toggle(panel);
-            // By a pointer: the space bar that follows means play, not the panel again.
+            // Drops the focus after a pointer click closes the panel, so that Space toggles playback instead of reopening it.
             if (event.detail > 0 && !panels.getState().open.includes(panel)) event.currentTarget.blur();
           }}
         >

@@ -1,4 +1,4 @@
-/** Right of the stage: the log and what is needed now, and the panels that are open, as the window's width allows. */
+/** The sidebar right of the stage: the log, the quorum region and the open panels, arranged according to the window's width. */
 import { useLayoutEffect } from 'react';
 import { useBehindPicture } from '../frame/behind.ts';
 import { useHouse } from '../frame/context.tsx';
@@ -15,7 +15,7 @@ import { type SideLayout, useShownPanels, useSideLayout } from './useShownPanels
 export function Side() {
   const layout = useSideLayout();
   const shown = useShownPanels();
-  const isBehind = useBehindPicture();
+  const isAfterFirstPaint = useBehindPicture();
   const { panels: store } = useHouse();
   useLayoutEffect(() => store.getState().setWide(layout === 'beside'), [store, layout]);
   const panels = shown.length > 0 && <PanelStack panels={shown} />;
@@ -23,7 +23,7 @@ export function Side() {
     <>
       <aside className={styles.column}>
         <Edge region={layout === 'instead' && panels !== false ? 'panels' : 'column'} side="left" />
-        {isBehind && <Column layout={layout} panels={panels} />}
+        {isAfterFirstPaint && <Column layout={layout} panels={panels} />}
       </aside>
       {layout === 'beside' && panels !== false && (
         <div className={styles.column}>

@@ -1,25 +1,27 @@
+/** Hooks that decide where open panels go at the current window width, and which of them fit. */
+
 import { shallow, useMedia, usePanels, useSettings } from '../frame/hooks.ts';
 import type { PanelId } from '../stores/panels.ts';
 
-/** How the desk gives panels their place. */
+/** Where open panels go in the desktop layout. */
 export type SideLayout =
-  /** In the column's place, the log folded under it. */
+  /** In place of the log's column, with a compact log below. */
   | 'instead'
-  /** In the column, under the log. */
+  /** In the log's column, below the log. */
   | 'under'
   /** In a column of their own. */
   | 'beside';
 
-/** By the window's width (design, "Regions"). */
+/** Chooses the layout by the window's width. */
 export function useSideLayout(): SideLayout {
-  const hall = useSettings((settings) => settings.hall);
-  // What is larger needs a larger window for as much.
-  const beside = useMedia(hall ? '(min-width: 2400px)' : '(min-width: 1600px)');
-  const under = useMedia(hall ? '(min-width: 2160px)' : '(min-width: 1440px)');
+  const isPresenting = useSettings((settings) => settings.hall);
+  // Presentation mode enlarges everything, so its breakpoints are larger too.
+  const beside = useMedia(isPresenting ? '(min-width: 2400px)' : '(min-width: 1600px)');
+  const under = useMedia(isPresenting ? '(min-width: 2160px)' : '(min-width: 1440px)');
   return beside ? 'beside' : under ? 'under' : 'instead';
 }
 
-/** The open panels that have room, the newest last. */
+/** The open panels that fit, the most recently opened last. */
 export function useShownPanels(): readonly PanelId[] {
   return usePanels((state) => state.open.slice(-state.room), shallow);
 }

@@ -1,4 +1,4 @@
-/** The cluster: members, links, what flies between them, walls and islands, at the playhead. Start here; see README.md. */
+/** The cluster diagram at the playhead: composes members, links, in-flight messages, walls and islands. See README.md. */
 import { memo, type ReactNode, useEffect, useMemo, useRef } from 'react';
 import { cutState, type Frame, followedKey as followedKeyOf } from '../../view/index.ts';
 import { useHouse, useWords } from '../frame/context.tsx';
@@ -26,7 +26,7 @@ import { useGround } from './walls/wallViews.ts';
 const NoMenus = () => undefined;
 const StageMenus = onDemand(() => import('./members/Menu.tsx').then((module) => module.StageMenus), NoMenus);
 
-/** Fills its box. Nothing is drawn until the box is measured. */
+/** Fills its container. Draws nothing until the container has been measured. */
 export function Stage() {
   const element = useRef<HTMLElement>(null);
   const box = useBox(element);
@@ -38,8 +38,8 @@ export function Stage() {
 }
 
 /**
- * Hears of what stands for long: who is there, walls, menus. What follows every message renders by itself, in its layer, so that ten changes
- * a second cost little.
+ * Subscribes only to state that rarely changes: membership, walls and menus. Each layer subscribes to per-message state itself, so
+ * that ten updates a second do not re-render the whole stage.
  */
 function Cluster({ box }: { readonly box: Box }) {
   const { acts, verbs } = useHouse();
@@ -50,18 +50,18 @@ function Cluster({ box }: { readonly box: Box }) {
   const selected = useSelection((state) => state.selected);
   const isOverLink = useSelection((state) => state.hovered?.type === 'link');
   const layout = useLayout(box);
-  const ground = useGround(layout);
+  const partitions = useGround(layout);
   const followedKey = useFollowedKey();
   const menus = useMenus(layout);
-  const wall = useWallDrag(layout, ground.walls);
+  const wall = useWallDrag(layout, partitions.walls);
   const tip = useFlightTip(layout);
-  const offered = useOfferedWall(layout, wall.draft !== undefined);
+  const offered = useSuggestedWall(layout, wall.draft !== undefined);
   const draft = wall.draft ?? offered;
-  const tells = tip.flight !== undefined || tip.told !== undefined;
+  const showsTooltip = tip.flight !== undefined || tip.clicked !== undefined;
   const lit = tip.flight ?? (selected?.type === 'flight' ? selected.flight : 0);
   return (
-    // biome-ignore lint/a11y/useKeyWithClickEvents: a click on nothing closes what Esc closes
-    // biome-ignore lint/a11y/noStaticElementInteractions: a drag draws a wall; the verb Split and arrow keys do the same
+    // biome-ignore lint/a11y/useKeyWithClickEvents: a click on the background closes menus, as Esc does
+    // biome-ignore lint/a11y/noStaticElementInteractions: a drag draws a wall; the Split button and the arrow keys do the same
     <div
       className={styles.cluster}
       data-mode={mode}
@@ -74,19 +74,19 @@ function Cluster({ box }: { readonly box: Box }) {
       }}
       onPointerMove={(event) => {
         wall.move(event);
-        tip.look(event);
+        tip.hover(event);
       }}
       onPointerLeave={tip.leave}
       onPointerUp={(event) => wall.end(event)}
       onPointerCancel={wall.cancel}
       onClickCapture={(event) => {
-        // Whoever has said "cut" means the link and not what flies on it.
-        if (!wall.swallowClick(event) && mode === 'none' && tip.tell()) event.stopPropagation();
+        // While a tool is active, a click targets the link and not a message on it.
+        if (!wall.swallowClick(event) && mode === 'none' && tip.click()) event.stopPropagation();
       }}
       onClick={(event) => {
         if (event.target instanceof Element && event.target.closest('[role=button],button,[role=menu],[role=toolbar]') === null) {
           menus.close(false);
-          // Whoever aims at a link may miss it.
+          // Cut mode stays active, because the user may just have missed a link.
           if (mode === 'split') verbs.getState().leave();
         }
       }}
@@ -98,57 +98,73 @@ function Cluster({ box }: { readonly box: Box }) {
         viewBox={`0 0 ${box.width} ${box.height}`}
         role="presentation"
       >
-        <IslandGrounds islands={ground.islands} />
+        <IslandGrounds islands={partitions.islands} />
         <LinkLayer
           className={styles.links}
           layout={layout}
           menus={menus}
           draft={draft}
           isDrawing={wall.draft !== undefined}
-          sunk={ground.sunkMembers}
+          sunk={partitions.sunkMembers}
         />
         {draft !== undefined && <DraftWall segment={draft} is={wall.draft === undefined ? 'offered' : 'drawn'} />}
-        <WaitingWalls box={box} />
-        <Walls walls={ground.walls} onRemove={acts.removeWall} onKey={wall.press} onBlur={wall.leave} />
-        <MemberLayer className={styles.members} layout={layout} menus={menus} followedKey={followedKey} sunk={ground.sunkMembers} />
+        <PendingWalls box={box} />
+        <Walls walls={partitions.walls} onRemove={acts.removeWall} onKey={wall.press} onBlur={wall.leave} />
+        <MemberLayer
+          className={styles.members}
+          layout={layout}
+          menus={menus}
+          followedKey={followedKey}
+          sunk={partitions.sunkMembers}
+        />
       </svg>
-      <Flights className={styles.canvas} layout={layout} sunk={ground.sunk} lit={lit} />
-      <IslandNames islands={ground.islands} narrow={layout.narrow} />
+      <Flights className={styles.canvas} layout={layout} sunk={partitions.sunk} lit={lit} />
+      <IslandNames islands={partitions.islands} narrow={layout.narrow} />
       {mode === 'none' && !isOverLink && (
-        <Lively>{(now) => <CallNote frame={now} layout={layout} captions={ground.captions} walls={ground.walls} />}</Lively>
+        <WithFrame>
+          {(now) => <CallNote frame={now} layout={layout} captions={partitions.captions} walls={partitions.walls} />}
+        </WithFrame>
       )}
-      {tells && wall.draft === undefined && <Lively>{(now) => <FlightTip tip={tip} frame={now} layout={layout} />}</Lively>}
-      <StageChip layout={layout} menus={menus} drawn={wall.draft} offered={offered} />
+      {showsTooltip && wall.draft === undefined && (
+        <WithFrame>{(now) => <FlightTip tip={tip} frame={now} layout={layout} />}</WithFrame>
+      )}
+      <StageHint layout={layout} menus={menus} drawn={wall.draft} offered={offered} />
       {isReady && <StageMenus layout={layout} menus={menus} followedKey={followedKey} />}
-      <Spoken past={!atLive} followedKey={followedKey} />
+      <A11yDescription past={!atLive} followedKey={followedKey} />
     </div>
   );
 }
 
-/** What follows every message: small parts, so that the rest of the stage need not. */
-function Lively({ children }: { readonly children: (frame: Frame) => ReactNode }) {
+/** Re-renders only its children on every new frame, so that the rest of the stage need not subscribe. */
+function WithFrame({ children }: { readonly children: (frame: Frame) => ReactNode }) {
   return children(useFrame((current) => current));
 }
 
-const Spoken = memo(function Spoken({ past, followedKey }: { readonly past: boolean; readonly followedKey: string }) {
+const A11yDescription = memo(function A11yDescription({
+  past,
+  followedKey,
+}: {
+  readonly past: boolean;
+  readonly followedKey: string;
+}) {
   const frame = useSpokenFrame();
   return <Twin frame={frame} hampered={hamperedAt(useRun(), frame.time)} past={past} followedKey={followedKey} />;
 });
 
-/** The key that everybody looks at: the newest put's, and "Put a key" goes on with it. */
+/** The key whose value is shown beside every member: that of the newest put. The "Put a key" button writes it too. */
 function useFollowedKey(): string {
   const { desk } = useHouse();
   const atLive = useRunState((state) => state.atLive);
-  const kept = useDesk((state) => state.followedKey);
-  const key = useFrame(followedKeyOf) ?? kept;
+  const storedKey = useDesk((state) => state.followedKey);
+  const key = useFrame(followedKeyOf) ?? storedKey;
   useEffect(() => {
     if (atLive && key !== desk.getState().followedKey) desk.getState().followKey(key);
   }, [atLive, key, desk]);
   return key;
 }
 
-/** Where the verb "Split" would draw its line. Only the stage knows where members stand, so the verb asks it. */
-function useOfferedWall(layout: StageLayout, isDrawing: boolean): Segment | undefined {
+/** The wall that the Split button would build. Also registers the callback that plans it, since only the stage has the layout. */
+function useSuggestedWall(layout: StageLayout, isDrawing: boolean): Segment | undefined {
   const { verbs } = useHouse();
   const run = useRun();
   const mode = useVerbs((state) => state.mode);
@@ -166,8 +182,8 @@ function useOfferedWall(layout: StageLayout, isDrawing: boolean): Segment | unde
   }, [frame, layout]);
 }
 
-/** Walls that were built while time stands: they come on play. */
-function WaitingWalls({ box }: { readonly box: Box }) {
+/** Walls built while playback is paused, which take effect on play. */
+function PendingWalls({ box }: { readonly box: Box }) {
   const waiting = useRunState((state) => state.waiting);
   return waiting.map((action) => {
     if (action.type !== 'cut' || action.wall === undefined) return undefined;
@@ -176,15 +192,15 @@ function WaitingWalls({ box }: { readonly box: Box }) {
   });
 }
 
-interface StageChipProps {
+interface StageHintProps {
   readonly layout: StageLayout;
   readonly menus: Menus;
   readonly drawn: Segment | undefined;
   readonly offered: Segment | undefined;
 }
 
-/** On a first visit it says what a hand does with what is under the pointer. */
-function StageChip({ layout, menus, drawn, offered }: StageChipProps) {
+/** On first visits, a hint that explains how to cut the hovered link or draw a wall. */
+function StageHint({ layout, menus, drawn, offered }: StageHintProps) {
   const atLive = useRunState((state) => state.atLive);
   const hovered = useSelection((state) => state.hovered);
   const over = hovered?.type === 'link' && drawn === undefined && menus.link === undefined ? hovered : undefined;

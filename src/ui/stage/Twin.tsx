@@ -1,4 +1,4 @@
-/** The stage in words, for screen readers and tests: members, links, islands, calls, and how many messages fly. */
+/** A visually hidden text version of the stage for screen readers and tests: members, links, islands, calls and message count. */
 import {
   callWords,
   catchUp,
@@ -19,18 +19,18 @@ import { memberPairs } from './geometry/layout.ts';
 import { sayLink } from './members/linkView.ts';
 import type { StageWords } from './members/verbs.ts';
 
-interface TwinProps {
+interface StageA11yProps {
   readonly frame: Frame;
   readonly hampered: Hampered;
   readonly past: boolean;
-  /** The key whose value is told of each member. */
+  /** The key whose value is listed for each member. */
   readonly followedKey: string;
 }
 
-/** So many requests are told one by one, the newest. */
-const MOST_CALLS = 6;
+/** Only the newest calls are listed individually. */
+const MAX_CALLS = 6;
 
-export function Twin({ frame, hampered, past, followedKey }: TwinProps) {
+export function Twin({ frame, hampered, past, followedKey }: StageA11yProps) {
   const words = useWords().stage;
   const name = (ordinal: number) => frame.members[ordinal - 1]?.name ?? '';
   return (
@@ -54,7 +54,7 @@ export function Twin({ frame, hampered, past, followedKey }: TwinProps) {
             data-value={keptValue(frame, member, followedKey).value ?? ''}
             data-key={followedKey}
           >
-            {partsOf(frame, member, hampered, followedKey, words).join(words.comma)}
+            {describeMember(frame, member, hampered, followedKey, words).join(words.comma)}
           </li>
         ))}
         {memberPairs(presentOrdinals(frame))
@@ -80,9 +80,9 @@ export function Twin({ frame, hampered, past, followedKey }: TwinProps) {
               )}
             </li>
           ))}
-        {frame.calls.length > MOST_CALLS && <li>{words.earlierCalls(frame.calls.length - MOST_CALLS)}</li>}
-        {frame.calls.slice(-MOST_CALLS).map((call, at) => (
-          // biome-ignore lint/suspicious/noArrayIndexKey: under load dozens come and go: lines are written anew, not made anew
+        {frame.calls.length > MAX_CALLS && <li>{words.earlierCalls(frame.calls.length - MAX_CALLS)}</li>}
+        {frame.calls.slice(-MAX_CALLS).map((call, at) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: under load calls change constantly, so elements are reused by position
           <li key={at} data-call={call.id} data-state={call.state} data-at={call.member}>
             {words.call(callWords(call), name(call.member), words.callState[call.state])}
           </li>
@@ -96,8 +96,8 @@ export function Twin({ frame, hampered, past, followedKey }: TwinProps) {
   );
 }
 
-/** What there is to say of a member, part by part. */
-function partsOf(
+/** The phrases that describe a member. */
+function describeMember(
   frame: Frame,
   member: MemberFrame,
   { paused }: Hampered,
@@ -111,7 +111,7 @@ function partsOf(
     health === 'up'
       ? [words.memberState(name, words.role[role], term, last, commitIndex)]
       : [words.memberDown(name, health === 'stopped' ? words[idleState(member)] : words.threw, last)];
-  if (standing !== 'voter' && standing !== 'joining') parts.push(words[standing]); // a voter's standing is no news
+  if (standing !== 'voter' && standing !== 'joining') parts.push(words[standing]); // voter is the default
   if (health === 'up' && paused.has(member.ordinal)) parts.push(words.paused);
   if (catchUp(frame, member) !== undefined) parts.push(words.catchingUp);
   const votes = health === 'up' ? voteMarks(frame, member) : [];

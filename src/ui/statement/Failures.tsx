@@ -1,4 +1,6 @@
-/** A member that threw, or a worker that failed: who, what, how to go on, and the stack for whoever wants it. */
+/**
+ * Alerts for internal errors (a member that threw, a failed run, a replay that diverged), with recovery buttons and stack traces.
+ */
 import { useHouse, useWords } from '../frame/context.tsx';
 import controls from '../frame/controls.module.css';
 import { shallow, useFrame, useRun, useRunState, useRuns } from '../frame/hooks.ts';
@@ -29,20 +31,20 @@ export function Failures() {
   );
 }
 
-/** The run on the page goes no further. The one before it may still be there. */
+/** The current run cannot continue. Offers a reload or reset, and a return to the previous run if there is one. */
 function RunFailure({ failure }: { readonly failure: string }) {
   const { shell } = useWords();
   const { acts } = useHouse();
   const run = useRun();
   const isPartMissing = useRunState((state) => state.isPartMissing);
-  const hasBefore = useRuns((runs) => runs.before !== undefined);
+  const hasPreviousRun = useRuns((runs) => runs.before !== undefined);
   return (
     <div className={styles.failure} data-failure="run" data-missing={isPartMissing}>
       <h2 className={styles.statement}>{isPartMissing ? shell.partMissing : shell.runFailed}</h2>
       <p>
         {isPartMissing ? shell.partMissingWhy : shell.runFailedWhy} {run.live() > 0 && shell.pastStays}
       </p>
-      <div className={styles.ways}>
+      <div className={styles.recovery}>
         {isPartMissing ? (
           <button type="button" className={controls.button} data-kind="primary" onClick={() => window.location.reload()}>
             {shell.reload}
@@ -52,7 +54,7 @@ function RunFailure({ failure }: { readonly failure: string }) {
             {shell.reset}
           </button>
         )}
-        {hasBefore && (
+        {hasPreviousRun && (
           <button type="button" className={controls.button} onClick={acts.goBack}>
             {shell.wentBack}
           </button>

@@ -1,4 +1,7 @@
-/** One sentence on the cluster, one line of why, and what can be done. */
+/**
+ * The headline above the stage: one sentence on the cluster's state, its explanation and the action bar. Captions and lessons
+ * replace it.
+ */
 import { m } from 'framer-motion';
 import { type ReactNode, useRef, useState } from 'react';
 import { type Explanation, explain, withTimersDue } from '../../view/index.ts';
@@ -15,11 +18,11 @@ import styles from './Statement.module.css';
 import { useFit } from './useFit.ts';
 import { VerbRow } from './VerbRow.tsx';
 
-/** What people say at moments of a run has its place here, and comes when somebody says something. */
-const Said = onDemand(() => import('../marks/Said.tsx').then((module) => module.Said), Usual, Coming);
+/** The captions and questions at the playhead. Lazy-loaded when a run has annotations. */
+const LazyCaption = onDemand(() => import('../marks/Said.tsx').then((module) => module.Said), DefaultHeadline, CaptionPlaceholder);
 
-/** Readable from its first frame on, also where the animations' chunk cannot be had. */
-const SOFTLY = { opacity: 0.3, y: 4 };
+/** The start of the fade-in. It is already readable, in case the animation chunk fails to load. */
+const FADE_FROM = { opacity: 0.3, y: 4 };
 
 export function Statement() {
   const words = useWords();
@@ -32,30 +35,30 @@ export function Statement() {
   const [headline, reason] = [useRef<HTMLHeadingElement>(null), useRef<HTMLParagraphElement>(null)];
   const sentence = words.explain.statement(explanation);
   const why = mode === 'none' ? words.explain.why(explanation.why) : (phone ? words.shell.modesByTouch : words.shell.modes)[mode];
-  const isSaid = useRunState(() => hasPicture(run));
-  const speaks = useRunState(({ about }) => about.marks.length > 0);
+  const hasFrame = useRunState(() => hasPicture(run));
+  const hasAnnotations = useRunState(({ about }) => about.marks.length > 0);
   const here = useHere();
   const isWriting = useDesk((desk) => desk.writing !== undefined);
   const guide = useDesk((desk) => desk.guide);
-  const isUsual = isSaid && !isWriting && (guide === undefined ? here.length === 0 : guide.Words === undefined);
-  useFit(headline, isUsual ? sentence : '', 0.7);
-  useFit(reason, isUsual ? why : '', 0.78);
-  if (phase === 'starting' && !isSaid) {
+  const showsDefault = hasFrame && !isWriting && (guide === undefined ? here.length === 0 : guide.Words === undefined);
+  useFit(headline, showsDefault ? sentence : '', 0.7);
+  useFit(reason, showsDefault ? why : '', 0.78);
+  if (phase === 'starting' && !hasFrame) {
     return (
       <header className={styles.say} data-region="statement" data-said="starting">
         <h2 className={styles.statement}>{run.isKept ? words.shell.returning : words.shell.starting}</h2>
         <p className={styles.why}>{run.isKept ? words.shell.returningWhy : words.shell.startingWhy}</p>
         <div className={styles.verbsPlace} />
-        {/* What is said where it opens is there in time. */}
-        {speaks && (
+        {/* Preloads the chunk, so that a caption at the opening playhead appears without delay. */}
+        {hasAnnotations && (
           <div hidden>
-            <Said marks={[]} page="" verbs={undefined} usual={undefined} />
+            <LazyCaption marks={[]} page="" verbs={undefined} usual={undefined} />
           </div>
         )}
       </header>
     );
   }
-  if (!isSaid) {
+  if (!hasFrame) {
     return (
       <header className={styles.say} data-region="statement" data-said="failed">
         <Failures />
@@ -63,9 +66,9 @@ export function Statement() {
     );
   }
   const { said, note } = explanation;
-  // Who leads comes in softly; what goes on changes at once: its cause is what moves.
+  // A change of leadership fades in. Activity changes at once, because the stage already animates its cause.
   const key = JSON.stringify(said);
-  first.current ??= key; // the first one stands at once
+  first.current ??= key; // the first headline is not animated
   const verbs = phase !== 'failed' && <VerbRow />;
   const page = mode === 'none' ? sentence : why;
   const usual = (
@@ -75,7 +78,7 @@ export function Statement() {
           ref={headline}
           key={key}
           className={styles.statement}
-          initial={key === first.current ? false : SOFTLY}
+          initial={key === first.current ? false : FADE_FROM}
           animate={{ opacity: 1, y: 0 }}
           transition={{ duration: 0.18, ease: 'easeOut' }}
         >
@@ -97,10 +100,10 @@ export function Statement() {
       data-why={explanation.why.type}
     >
       {guide && <guide.Head />}
-      {isUsual ? (
+      {showsDefault ? (
         usual
       ) : guide?.Words === undefined || isWriting ? (
-        <Said marks={here} page={page} verbs={verbs} usual={usual} />
+        <LazyCaption marks={here} page={page} verbs={verbs} usual={usual} />
       ) : (
         <guide.Words page={page} verbs={verbs} />
       )}
@@ -112,39 +115,39 @@ export function Statement() {
   );
 }
 
-interface SaidInstead {
+interface CaptionFallbackProps {
   readonly marks: readonly Mark[];
   readonly usual: ReactNode;
 }
 
-function Usual({ usual }: SaidInstead) {
+function DefaultHeadline({ usual }: CaptionFallbackProps) {
   return usual;
 }
 
-/** Keeps the place free: what the page says of a moment may be the answer to what is asked there. */
-function Coming({ marks, usual }: SaidInstead) {
+/** Reserves the space while the chunk loads, but hides the headline, which may give away the answer to a question. */
+function CaptionPlaceholder({ marks, usual }: CaptionFallbackProps) {
   const place = useRef<HTMLDivElement>(null);
   useVeil(place, marks.some(({ type }) => type === 'question') ? 'marks' : undefined);
   return (
-    <div ref={place} className={styles.coming}>
+    <div ref={place} className={styles.placeholder}>
       {usual}
     </div>
   );
 }
 
 /**
- * The statement's facts at the playhead. They are looked at in every frame in which the picture changed, or a tenth of a virtual
- * second passed (silences grow); React hears of it only when they say something else.
+ * The facts behind the headline at the playhead. Recomputed whenever the run state changes or 100 virtual ms pass, since timeouts
+ * depend on time alone. React re-renders only if the result differs.
  */
 function useExplanation(): Explanation {
   const run = useRun();
-  const look = () => explain(withPaused(withTimersDue(run.frame(), run.state().waiting), run));
-  const [explanation, setExplanation] = useState(look);
+  const compute = () => explain(withPaused(withTimersDue(run.frame(), run.state().waiting), run));
+  const [explanation, setExplanation] = useState(compute);
   const seen = useRef({ text: '', stamp: '' });
   usePainter((shown) => {
     const stamp = `${shown.state().revision} ${Math.floor(shown.playhead() / 100_000)}`;
     if (stamp === seen.current.stamp && shown.state().playing) return;
-    const next = look();
+    const next = compute();
     const text = JSON.stringify(next);
     if (text !== seen.current.text) setExplanation(next);
     seen.current = { text, stamp };

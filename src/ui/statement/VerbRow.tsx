@@ -1,4 +1,4 @@
-/** What can be done to the cluster, in words: the same row for a finger, a key and a pointer. */
+/** The toolbar of common actions on the cluster (heal, start, crash, cut, split, put), for touch, keyboard and mouse alike. */
 
 import type { Words } from '../../i18n/index.ts';
 import type { Acts } from '../frame/acts.ts';
@@ -11,16 +11,16 @@ import { isWayBack, type Verb, verbsFor } from './verbs.ts';
 
 export function VerbRow() {
   const words = useWords();
-  const house = useHouse();
+  const app = useHouse();
   const brief = useMedia(PHONE);
   const atLive = useRunState((state) => state.atLive);
   const mode = useVerbs((verbs) => verbs.mode);
-  const verbs = useFrame(verbsFor, sameVerbs);
+  const verbs = useFrame(verbsFor, sameItems);
   return (
     <div className={styles.verbs} role="toolbar" aria-label={words.shell.verbs} data-past={!atLive}>
       {verbs.map((verb, i) => {
-        const off = verb.type === 'stop' && verb.member === 0;
-        const waits = verb.type === mode;
+        const isDisabled = verb.type === 'stop' && verb.member === 0;
+        const isActiveTool = verb.type === mode;
         return (
           <button
             key={verb.type}
@@ -30,31 +30,31 @@ export function VerbRow() {
             data-member={verb.type === 'stop' || verb.type === 'start' ? verb.member : undefined}
             data-way-back={isWayBack(verb) && i === 0}
             data-tone={verb.type === 'put' || isWayBack(verb) ? 'ink' : 'fault'}
-            aria-pressed={verb.type === 'cut' || verb.type === 'split' ? waits : undefined}
-            aria-disabled={off}
-            title={off ? words.shell.nobodyLeads : titleOf(words, verb)}
+            aria-pressed={verb.type === 'cut' || verb.type === 'split' ? isActiveTool : undefined}
+            aria-disabled={isDisabled}
+            title={isDisabled ? words.shell.nobodyLeads : titleOf(words, verb)}
             onClick={() => {
-              if (!off) press(verb, house.acts, house.verbs.getState());
+              if (!isDisabled) press(verb, app.acts, app.verbs.getState());
             }}
           >
             <VerbIcon name={verb.type} />
-            {brief ? shortOf(words, verb) : textOf(words, verb)}
+            {brief ? shortLabelOf(words, verb) : labelOf(words, verb)}
           </button>
         );
       })}
-      {atLive ? <Waiting /> : <GoOn />}
+      {atLive ? <PendingActions /> : <BranchButton />}
     </div>
   );
 }
 
-/** In the past: the future that was is left, with nothing done yet. */
-function GoOn() {
+/** Shown while the playhead is in the past: starts a new branch there, without an action. */
+function BranchButton() {
   const words = useWords().kept;
   const { branches } = useHouse();
   return (
     <button
       type="button"
-      className={styles.goOn}
+      className={styles.branchButton}
       data-action="goOn"
       title={words.goOnTitle}
       onClick={() =>
@@ -69,8 +69,8 @@ function GoOn() {
   );
 }
 
-/** Acts that were accepted while paused. */
-function Waiting() {
+/** Names the actions queued while playback is paused. */
+function PendingActions() {
   const words = useWords();
   const waiting = useRunState((state) => state.waiting);
   const names = useFrame((frame) => frame.members.map((member) => member.name), shallow);
@@ -78,7 +78,7 @@ function Waiting() {
   const [first] = waiting;
   if (first === undefined) return undefined;
   const name = (member: number) => names[member - 1] ?? `n${member}`;
-  const say = () => {
+  const describe = () => {
     switch (first.type) {
       case 'crash':
         return shell.waitStop(name(first.member));
@@ -102,7 +102,7 @@ function Waiting() {
         return shell.waitCancel;
     }
   };
-  const text = shell.waitFor(say(), waiting.length - 1);
+  const text = shell.waitFor(describe(), waiting.length - 1);
   return (
     <span className={styles.waiting} data-waiting={waiting.length} role="status" title={`${shell.waiting} ${text}`}>
       <span>{shell.waiting}</span> <span>{text}</span>
@@ -137,7 +137,7 @@ function press(verb: Verb, acts: Acts, modes: Verbs): void {
         modes.enter('split');
         return;
       }
-      // Pressed again: the stage's own wall.
+      // A second press builds the wall that the stage suggests.
       const plan = modes.offerSplit?.();
       modes.leave();
       if (plan !== undefined) acts.buildWall(plan);
@@ -145,7 +145,7 @@ function press(verb: Verb, acts: Acts, modes: Verbs): void {
   }
 }
 
-function textOf({ shell }: Words, verb: Verb): string {
+function labelOf({ shell }: Words, verb: Verb): string {
   switch (verb.type) {
     case 'heal':
       return shell.heal[verb.what];
@@ -162,7 +162,7 @@ function textOf({ shell }: Words, verb: Verb): string {
   }
 }
 
-function shortOf({ shell }: Words, verb: Verb): string {
+function shortLabelOf({ shell }: Words, verb: Verb): string {
   switch (verb.type) {
     case 'heal':
       return shell.healShort;
@@ -196,6 +196,6 @@ function titleOf({ shell }: Words, verb: Verb): string {
   }
 }
 
-function sameVerbs(a: readonly Verb[], b: readonly Verb[]): boolean {
+function sameItems(a: readonly Verb[], b: readonly Verb[]): boolean {
   return a.length === b.length && a.every((verb, i) => shallow<Verb | undefined>(verb, b[i]));
 }

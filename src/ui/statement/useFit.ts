@@ -1,67 +1,67 @@
-/** A sentence that is too long for its line is written smaller: what stands below it stays where it is. */
+/** Shrinks text that is too long for its line, so that the layout below it does not shift. */
 import { type RefObject, useLayoutEffect, useRef } from 'react';
 import { letters } from '../units/length.ts';
 
-/** A text that is by so much shorter than its line, letter by letter, has room in any case. */
-const SURELY = 0.8;
+/** Text whose estimated width is below this fraction of the line is assumed to fit. */
+const SAFE_FRACTION = 0.8;
 
-/** What was measured last, px. */
-interface Line {
+/** The last measurement, px. */
+interface Measurement {
   readonly width: number;
-  /** Of a letter, on average. */
+  /** Average width of a character. */
   readonly letter: number;
 }
 
 /**
- * Sets `--fit`, the share of its size at which a text has room in one line, and `data-lines="2"` where that would be less than `least`:
- * then it takes two lines of half the height. To measure a text the browser lays out the page, and while time runs texts change ten times a
- * second: where the number of its letters says enough, it is not measured.
+ * Sets `--fit`, the scale at which the text fits one line. If that would be below `minScale`, sets `data-lines="2"` for two
+ * half-height lines instead. Measuring forces a layout and the text changes ten times a second during playback, so clearly short
+ * text is not measured.
  *
- * @param text '' while the element is not there
+ * @param text '' while the element is not rendered
  */
-export function useFit(ref: RefObject<HTMLElement | null>, text: string, least: number): void {
-  const line = useRef<Line | undefined>(undefined);
+export function useFit(ref: RefObject<HTMLElement | null>, text: string, minScale: number): void {
+  const line = useRef<Measurement | undefined>(undefined);
   useLayoutEffect(() => {
     const element = ref.current;
     if (element === null) return;
     const { current } = line;
-    if (current !== undefined && letters(text) * current.letter < current.width * SURELY) write(element, '1', false);
-    else line.current = fitIn(element, least);
-  }, [ref, text, least]);
-  const isThere = text !== '';
+    if (current !== undefined && letters(text) * current.letter < current.width * SAFE_FRACTION) write(element, '1', false);
+    else line.current = fitIn(element, minScale);
+  }, [ref, text, minScale]);
+  const isRendered = text !== '';
   useLayoutEffect(() => {
     const parent = ref.current?.parentElement;
-    if (!isThere || parent == null) return;
-    const again = () => {
-      if (ref.current !== null) line.current = fitIn(ref.current, least);
+    if (!isRendered || parent == null) return;
+    const refit = () => {
+      if (ref.current !== null) line.current = fitIn(ref.current, minScale);
     };
-    const observer = new ResizeObserver(again);
+    const observer = new ResizeObserver(refit);
     observer.observe(parent);
-    document.fonts.addEventListener('loadingdone', again);
+    document.fonts.addEventListener('loadingdone', refit);
     return () => {
       observer.disconnect();
-      document.fonts.removeEventListener('loadingdone', again);
+      document.fonts.removeEventListener('loadingdone', refit);
     };
-  }, [ref, isThere, least]);
+  }, [ref, isRendered, minScale]);
 }
 
-function fitIn(element: HTMLElement, least: number): Line {
+function fitIn(element: HTMLElement, minScale: number): Measurement {
   write(element, '1', false);
   element.style.whiteSpace = 'nowrap';
   const width = element.clientWidth;
-  const share = width / Math.max(1, element.scrollWidth);
-  // A text that is shorter than its line scrolls as little as the line itself.
+  const scale = width / Math.max(1, element.scrollWidth);
+  // scrollWidth is never below clientWidth, so a Range measures text that is shorter than its line.
   const text = document.createRange();
   text.selectNodeContents(element);
   const letter = text.getBoundingClientRect().width / Math.max(1, letters(element.textContent ?? ''));
   element.style.whiteSpace = '';
-  if (share < least) write(element, '1', true);
-  else write(element, Math.min(1, share * 0.995).toFixed(3), false);
+  if (scale < minScale) write(element, '1', true);
+  else write(element, Math.min(1, scale * 0.995).toFixed(3), false);
   return { width, letter };
 }
 
-function write(element: HTMLElement, share: string, isTwoLines: boolean): void {
-  if (element.style.getPropertyValue('--fit') !== share) element.style.setProperty('--fit', share);
+function write(element: HTMLElement, scale: string, isTwoLines: boolean): void {
+  if (element.style.getPropertyValue('--fit') !== scale) element.style.setProperty('--fit', scale);
   if (isTwoLines) element.dataset.lines = '2';
   else delete element.dataset.lines;
 }

@@ -1,19 +1,19 @@
-/** Which verbs stand in the row, in their order; pure. The way back from a fault comes first. */
+/** Chooses and orders the buttons of the action bar, as a pure function of the frame. Buttons that undo a fault come first. */
 import { cutPairs, type Frame, isPresent, type MemberFrame, presentOrdinals } from '../../view/index.ts';
 
 export type Verb =
   | { readonly type: 'heal'; readonly what: 'split' | 'link' | 'links' }
   | { readonly type: 'start'; readonly member: number; readonly name: string }
-  /** `named`: two lead, so it must be said which. Member 0: nobody leads. */
+  /** `named`: there are two leaders, so the label must name one. `member` is 0 if there is no leader. */
   | { readonly type: 'stop'; readonly member: number; readonly name: string; readonly named: boolean }
   | { readonly type: 'cut' }
   | { readonly type: 'split' }
   | { readonly type: 'put' };
 
-/** The row for a picture. Of several stopped members the one that stopped last comes back first. */
+/** Of several crashed members, the start button targets the most recent one. */
 export function verbsFor(frame: Frame): readonly Verb[] {
   const count = presentOrdinals(frame).length;
-  const verbs: Verb[] = [];
+  const items: Verb[] = [];
   const pairs = cutPairs(frame);
   const stopped = lastStopped(frame.members);
   const wallSince = Math.max(-1, ...frame.walls.map((wall) => wall.since));
@@ -24,21 +24,20 @@ export function verbsFor(frame: Frame): readonly Verb[] {
       : pairs > 0
         ? [{ type: 'heal', what: pairs === 1 ? 'link' : 'links' }]
         : [];
-  // The newer fault's way back first; a cut by hand has no time in the picture and goes before.
-  if (stopped !== undefined && frame.walls.length > 0 && stopped.since > wallSince) verbs.push(...start, ...heal);
-  else verbs.push(...heal, ...start);
+  // The button for the newer fault comes first. The frame has no time for a cut link, so healing that always comes first.
+  if (stopped !== undefined && frame.walls.length > 0 && stopped.since > wallSince) items.push(...start, ...heal);
+  else items.push(...heal, ...start);
   const leaders = frame.members.filter((member) => member.health === 'up' && member.role === 'leader');
   const leader = leaders.sort((a, b) => b.term - a.term)[0];
-  verbs.push({ type: 'stop', member: leader?.ordinal ?? 0, name: leader?.name ?? '', named: leaders.length > 1 });
-  if (count > 1) verbs.push({ type: 'cut' });
-  if (count > 2 && frame.walls.length === 0) verbs.push({ type: 'split' });
-  verbs.push({ type: 'put' });
-  return verbs;
+  items.push({ type: 'stop', member: leader?.ordinal ?? 0, name: leader?.name ?? '', named: leaders.length > 1 });
+  if (count > 1) items.push({ type: 'cut' });
+  if (count > 2 && frame.walls.length === 0) items.push({ type: 'split' });
+  items.push({ type: 'put' });
+  return items;
 }
 
-/** Whether the verb undoes a fault. */
-export function isWayBack(verb: Verb): boolean {
-  return verb.type === 'heal' || verb.type === 'start';
+export function isWayBack(item: Verb): boolean {
+  return item.type === 'heal' || item.type === 'start';
 }
 
 function lastStopped(members: readonly MemberFrame[]): MemberFrame | undefined {

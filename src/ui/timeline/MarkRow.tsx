@@ -1,4 +1,4 @@
-/** Marks above the timeline's lanes, each at its moment: a click goes there, a drag takes it to another. */
+/** The row of annotations above the timeline's lanes. A click seeks to an annotation, and a drag moves it in time. */
 import { type PointerEvent, type RefObject, useEffect, useRef } from 'react';
 import { marksWords } from '../../i18n/index.ts';
 import type { Mark } from '../../workers/index.ts';
@@ -12,26 +12,26 @@ import { formatClock } from '../units/format.ts';
 import { type Plot, timeOf, xOf } from './geometry.ts';
 import styles from './MarkRow.module.css';
 
-interface MarkRowProps {
-  /** Takes what is to be called with every change of the timeline's plot. */
+interface AnnotationRowProps {
+  /** Receives the callback that the timeline calls whenever its plot changes. */
   readonly onPlot: RefObject<((plot: Plot) => void) | undefined>;
 }
 
-/** px by which a click may move. */
-const STILL = 4;
-/** px between two neighbours, and of the narrowest. */
-const AIR = 4;
-const NARROWEST = 24;
-/** Of a text there is no room for more. */
-const MOST_LETTERS = 200;
+/** A pointer that moves no more than this is a click, px. */
+const CLICK_TOLERANCE = 4;
+/** The gap between two annotations, and their minimum width, px. */
+const GAP = 4;
+const MIN_WIDTH = 24;
+/** Longer texts are truncated, since they never fit. */
+const MAX_TEXT_LENGTH = 200;
 
 interface Drag {
   readonly from: number;
-  /** µs; undefined: up to now it is a click. */
+  /** The target time, µs; undefined while the gesture is still a click. */
   to: number | undefined;
 }
 
-export function MarkRow({ onPlot }: MarkRowProps) {
+export function MarkRow({ onPlot }: AnnotationRowProps) {
   const words = marksWords(useWords());
   const language = useLanguage();
   const { acts, desk, scheduler } = useHouse();
@@ -53,18 +53,18 @@ export function MarkRow({ onPlot }: MarkRowProps) {
     };
   }, [onPlot, scheduler, marks]);
 
-  const go = (time: number) => {
+  const seek = (time: number) => {
     desk.getState().setTab('stage');
     goTo(run, time);
     scheduler.wake();
   };
-  const follow = (event: PointerEvent<HTMLButtonElement>) => {
+  const onDrag = (event: PointerEvent<HTMLButtonElement>) => {
     const { current } = drag;
     if (current === undefined || plot.current === undefined || row.current === null) return;
-    if (current.to === undefined && Math.abs(event.clientX - current.from) <= STILL) return;
-    const wished = Math.round(timeOf(plot.current, event.clientX - row.current.getBoundingClientRect().left));
-    current.to = Math.max(0, Math.min(run.live(), wished));
-    // What is there is in sight before it is let go.
+    if (current.to === undefined && Math.abs(event.clientX - current.from) <= CLICK_TOLERANCE) return;
+    const pointerTime = Math.round(timeOf(plot.current, event.clientX - row.current.getBoundingClientRect().left));
+    current.to = Math.max(0, Math.min(run.live(), pointerTime));
+    // Previews the target time during the drag.
     run.seek(current.to);
     event.currentTarget.style.translate = `${xOf(plot.current, current.to)}px`;
     scheduler.wake();
@@ -73,16 +73,16 @@ export function MarkRow({ onPlot }: MarkRowProps) {
     const to = drag.current?.to;
     if (to === undefined) return;
     const [before, after] = [formatClock(mark.at), formatClock(to)];
-    acts.mark((said) => marksWords(said).moved(before, after), withMark(marks, { ...mark, at: to }, mark));
+    acts.mark((messages) => marksWords(messages).moved(before, after), withMark(marks, { ...mark, at: to }, mark));
   };
 
   return (
     <nav ref={row} className={styles.row} aria-label={words.row}>
       {marks.map((mark, i) => {
-        const text = sayIn(language, mark.text).slice(0, MOST_LETTERS);
+        const text = sayIn(language, mark.text).slice(0, MAX_TEXT_LENGTH);
         return (
           <button
-            // biome-ignore lint/suspicious/noArrayIndexKey: in order of time, and two may say the same
+            // biome-ignore lint/suspicious/noArrayIndexKey: annotations are sorted by time and have no unique field
             key={i}
             type="button"
             className={styles.mark}
@@ -96,10 +96,10 @@ export function MarkRow({ onPlot }: MarkRowProps) {
               event.currentTarget.setPointerCapture(event.pointerId);
               drag.current = { from: event.clientX, to: undefined };
             }}
-            onPointerMove={follow}
+            onPointerMove={onDrag}
             onPointerUp={() => drop(mark)}
             onClick={() => {
-              if (drag.current?.to === undefined) go(mark.at);
+              if (drag.current?.to === undefined) seek(mark.at);
               drag.current = undefined;
             }}
           >
@@ -112,18 +112,18 @@ export function MarkRow({ onPlot }: MarkRowProps) {
   );
 }
 
-/** Past React, for it may be in every frame. Each has the room up to the next one. */
+/** Positions the annotations directly in the DOM, since this may run in every frame. Each may extend up to the next. */
 function place(row: HTMLElement, plot: Plot, marks: readonly Mark[]): void {
   const places = marks.map(({ at }) => xOf(plot, at));
   marks.forEach((_, i) => {
     const element = row.children[i];
     const x = places[i] ?? 0;
     if (!(element instanceof HTMLElement)) return;
-    const isInSight = x >= plot.left - 1 && x <= plot.right;
-    element.hidden = !isInSight;
-    if (!isInSight) return;
+    const isVisible = x >= plot.left - 1 && x <= plot.right;
+    element.hidden = !isVisible;
+    if (!isVisible) return;
     const next = Math.min(plot.right, places[i + 1] ?? plot.right);
     element.style.translate = `${x.toFixed(1)}px`;
-    element.style.maxWidth = `${Math.max(NARROWEST, next - x - AIR).toFixed(0)}px`;
+    element.style.maxWidth = `${Math.max(MIN_WIDTH, next - x - GAP).toFixed(0)}px`;
   });
 }

@@ -1,4 +1,4 @@
-/** The run so far, and the way to any moment of it: one canvas that is a slider, with its twin in words. */
+/** The timeline of the run: a canvas that acts as a slider for seeking and zooming, with a text version for screen readers. */
 import { type KeyboardEvent, type PointerEvent, useEffect, useMemo, useRef } from 'react';
 import type { Words } from '../../i18n/index.ts';
 import { memberState, type TimelineEvent } from '../../view/index.ts';
@@ -14,29 +14,29 @@ import { type LeadUp, type Plot, SHORTEST, type Span, spanFor, type Target, targ
 import { paintTimeline, type TimelineWords, WORDS_HEIGHT } from './paint.ts';
 import styles from './TimelineBar.module.css';
 
-/** Comes with the first mark. */
-const Marks = onDemand(
+/** Lazy-loaded with the first annotation. */
+const LazyAnnotationRow = onDemand(
   () => import('./MarkRow.tsx').then((module) => module.MarkRow),
   () => undefined,
 );
-/** Comes with the second future. */
+/** Lazy-loaded with the second branch. */
 const Tracks = onDemand(
   () => import('../branches/Tracks.tsx').then((module) => module.Tracks),
   () => undefined,
 );
 
-/** px kept for the members' names, as in the styles. */
+/** Width of the column of member names, px. Must match the stylesheet. */
 const NAMES_WIDTH = 36;
 const SECOND = 1_000_000;
-/** Less than so much on the way is not worth a drawing, px. */
-const WORTH = 0.5;
-/** px that a mouse and a finger may miss a mark by, and that a click may move. */
-const REACH = 4;
-const FINGER = 12;
+/** Smaller movements do not trigger a repaint, px. */
+const MIN_REPAINT_PX = 0.5;
+/** Hit radius of a marker for mouse and touch, px. The first is also how far the pointer may move during a click. */
+const MOUSE_RADIUS = 4;
+const TOUCH_RADIUS = 12;
 
 interface TimelineBarProps {
   readonly tall?: boolean;
-  /** Shows this and nothing else. */
+  /** Shows only this excerpt of the run. */
   readonly lead?: LeadUp;
 }
 
@@ -44,10 +44,10 @@ export function TimelineBar({ tall = false, lead }: TimelineBarProps) {
   const words = useWords();
   const run = useRun();
   const { acts, scheduler, tokens } = useHouse();
-  // Whoever is led hears them in their turn, and not before.
-  const isLed = useDesk((desk) => desk.guide !== undefined);
-  const hasMarks = useRunState((state) => state.about.marks.length > 0) && !isLed;
-  const placeMarks = useRef<(plot: Plot) => void>(undefined);
+  // A lesson presents its annotations step by step, so the timeline must not reveal them.
+  const isInLesson = useDesk((desk) => desk.guide !== undefined);
+  const hasAnnotations = useRunState((state) => state.about.marks.length > 0) && !isInLesson;
+  const placeAnnotations = useRef<(plot: Plot) => void>(undefined);
   const names = useFrame((frame) => frame.members.map((member) => member.name), shallow);
   const missing = useRunState((state) => state.missing);
   const slider = useRef<HTMLDivElement>(null);
@@ -57,13 +57,13 @@ export function TimelineBar({ tall = false, lead }: TimelineBarProps) {
   const zoom = useRef<number | undefined>(undefined);
   const plot = useRef<Plot>({ from: 0, to: 1, left: 0, right: 1 });
   const widths = useRef(new Map<string, number>());
-  const last = useRef<Standing | undefined>(undefined);
+  const last = useRef<PaintState | undefined>(undefined);
   const targets = useRef<readonly Target[]>([]);
-  /** Where a press on a mark began: up to a drag it is a click. */
+  /** The x of a press on a marker, while the gesture is still a click. */
   const pressedAt = useRef<number | undefined>(undefined);
   const hasBranches = useBranches((branches) => branches.tree !== undefined);
   const onScale = useRef<OnScale>(undefined);
-  const drawn = useMemo(() => wordsOf(words, names), [words, names]);
+  const labels = useMemo(() => timelineLabels(words, names), [words, names]);
 
   useEffect(() => {
     const element = canvas.current;
@@ -81,11 +81,11 @@ export function TimelineBar({ tall = false, lead }: TimelineBarProps) {
     return () => observer.disconnect();
   }, [scheduler]);
 
-  // What happened is drawn with the words of the page. Between them the playhead runs on, where time is so fast that it can be seen.
+  // Repaints with every UI update, and in between whenever playback is fast enough to move the playhead visibly.
   usePainter((shown) => draw(shown, 0));
-  usePainter((shown) => draw(shown, WORTH), 'second');
+  usePainter((shown) => draw(shown, MIN_REPAINT_PX), 'second');
 
-  function draw(shown: Run, least: number): void {
+  function draw(shown: Run, minMovement: number): void {
     const element = canvas.current;
     const ctx = element?.getContext('2d');
     const { width, height } = size.current;
@@ -94,9 +94,9 @@ export function TimelineBar({ tall = false, lead }: TimelineBarProps) {
     const timeline = shown.timeline();
     span.current = lead?.span ?? spanFor(playhead, timeline.live, zoom.current, span.current);
     plot.current = { ...span.current, left: NAMES_WIDTH, right: width };
-    const standing: Standing = { playhead, span: span.current };
-    if (last.current !== undefined && wayBetween(last.current, standing, plot.current) < least) return;
-    last.current = standing;
+    const paintState: PaintState = { playhead, span: span.current };
+    if (last.current !== undefined && movementPx(last.current, paintState, plot.current) < minMovement) return;
+    last.current = paintState;
     const ratio = window.devicePixelRatio;
     ctx.setTransform(ratio, 0, 0, ratio, 0, 0);
     targets.current = paintTimeline(
@@ -110,14 +110,14 @@ export function TimelineBar({ tall = false, lead }: TimelineBarProps) {
         plot: plot.current,
         width,
         height,
-        words: drawn,
+        words: labels,
         widths: widths.current,
       },
       tokens,
     );
-    placeMarks.current?.(plot.current);
-    if (least === 0) onScale.current?.({ ...plot.current, xOf: (time) => xOf(plot.current, time) }, timeline.live);
-    sayValue(slider.current, playhead, timeline.live);
+    placeAnnotations.current?.(plot.current);
+    if (minMovement === 0) onScale.current?.({ ...plot.current, xOf: (time) => xOf(plot.current, time) }, timeline.live);
+    updateAriaValues(slider.current, playhead, timeline.live);
   }
 
   function seek(time: number): void {
@@ -127,28 +127,31 @@ export function TimelineBar({ tall = false, lead }: TimelineBarProps) {
     scheduler.invalidate();
   }
 
-  /** To just before something happened: play shows it again. */
+  /** Seeks to just before an event, so that play shows it again. */
   function seekBefore(time: number): void {
     seek(Math.max(0, time - 1));
   }
 
-  /** px from where the drawing begins. */
-  function placeOf({ clientX, clientY, currentTarget }: PointerEvent<HTMLDivElement>): { readonly x: number; readonly y: number } {
+  /** The pointer's position relative to the canvas, px. */
+  function pointerPosition({ clientX, clientY, currentTarget }: PointerEvent<HTMLDivElement>): {
+    readonly x: number;
+    readonly y: number;
+  } {
     const { left, top } = (canvas.current ?? currentTarget).getBoundingClientRect();
     return { x: clientX - left, y: clientY - top };
   }
 
   function seekTo(event: PointerEvent<HTMLDivElement>): void {
-    seek(timeOf(plot.current, placeOf(event).x));
+    seek(timeOf(plot.current, pointerPosition(event).x));
   }
 
-  function under(event: PointerEvent<HTMLDivElement>): Target | undefined {
-    const { x, y } = placeOf(event);
-    const reach = event.pointerType === 'touch' ? FINGER : REACH;
+  function targetUnder(event: PointerEvent<HTMLDivElement>): Target | undefined {
+    const { x, y } = pointerPosition(event);
+    const reach = event.pointerType === 'touch' ? TOUCH_RADIUS : MOUSE_RADIUS;
     return targetAt(targets.current, x, y < WORDS_HEIGHT, reach);
   }
 
-  function press(event: KeyboardEvent): void {
+  function onKeyDown(event: KeyboardEvent): void {
     const to = {
       PageUp: run.playhead() - SECOND,
       PageDown: run.playhead() + SECOND,
@@ -160,11 +163,11 @@ export function TimelineBar({ tall = false, lead }: TimelineBarProps) {
     seek(to);
   }
 
-  // React's own wheel listener cannot keep the page from zooming.
+  // React's wheel listener is passive and cannot prevent the page from zooming.
   useEffect(() => {
     const element = slider.current;
     if (element === null) return;
-    const turn = (event: WheelEvent) => {
+    const onWheel = (event: WheelEvent) => {
       event.preventDefault();
       const length = plot.current.to - plot.current.from;
       const longest = Math.max(12 * SECOND, run.live() * 1.1);
@@ -172,18 +175,18 @@ export function TimelineBar({ tall = false, lead }: TimelineBarProps) {
       if (zoom.current === longest) zoom.current = undefined;
       scheduler.invalidate();
     };
-    element.addEventListener('wheel', turn, { passive: false });
-    return () => element.removeEventListener('wheel', turn);
+    element.addEventListener('wheel', onWheel, { passive: false });
+    return () => element.removeEventListener('wheel', onWheel);
   }, [run, scheduler]);
 
-  const rows = { '--lanes': names.length } as React.CSSProperties; // a custom property, measured by the cluster
+  const rows = { '--lanes': names.length } as React.CSSProperties; // the type omits custom properties
   return (
     <footer className={styles.bar} data-region="timeline" data-tall={tall} data-many={names.length > 5 || undefined} style={rows}>
       {hasBranches && <Tracks onScale={onScale} tall={tall} />}
       {!tall && (
         <button
           type="button"
-          className={`${controls.button} ${styles.door}`}
+          className={`${controls.button} ${styles.annotate}`}
           data-kind="quiet"
           data-icon="only"
           data-action="mark"
@@ -197,7 +200,7 @@ export function TimelineBar({ tall = false, lead }: TimelineBarProps) {
           <Icon name="mark" />
         </button>
       )}
-      {hasMarks && <Marks onPlot={placeMarks} />}
+      {hasAnnotations && <LazyAnnotationRow onPlot={placeAnnotations} />}
       <div
         ref={slider}
         className={styles.slider}
@@ -207,7 +210,7 @@ export function TimelineBar({ tall = false, lead }: TimelineBarProps) {
         aria-orientation="horizontal"
         aria-valuemin={0}
         aria-valuenow={0}
-        onKeyDown={press}
+        onKeyDown={onKeyDown}
         onDoubleClick={() => {
           zoom.current = undefined;
           scheduler.invalidate();
@@ -215,7 +218,7 @@ export function TimelineBar({ tall = false, lead }: TimelineBarProps) {
         onPointerDown={(event) => {
           if (event.button !== 0) return;
           event.currentTarget.setPointerCapture(event.pointerId);
-          const target = under(event);
+          const target = targetUnder(event);
           pressedAt.current = target && event.clientX;
           if (target === undefined) seekTo(event);
           else seekBefore(target.time);
@@ -223,54 +226,57 @@ export function TimelineBar({ tall = false, lead }: TimelineBarProps) {
         onPointerMove={(event) => {
           const element = event.currentTarget;
           if (!element.hasPointerCapture(event.pointerId)) {
-            element.dataset.over = under(event) === undefined ? 'time' : 'mark';
+            element.dataset.over = targetUnder(event) === undefined ? 'time' : 'mark';
             return;
           }
-          if (pressedAt.current !== undefined && Math.abs(event.clientX - pressedAt.current) <= REACH) return;
+          if (pressedAt.current !== undefined && Math.abs(event.clientX - pressedAt.current) <= MOUSE_RADIUS) return;
           pressedAt.current = undefined;
           seekTo(event);
         }}
       >
         <canvas ref={canvas} className={styles.canvas} />
       </div>
-      <Twin seek={tall ? seekBefore : undefined} />
+      <TimelineA11y seek={tall ? seekBefore : undefined} />
     </footer>
   );
 
-  /** What a screen reader hears of the slider, written past React; the text only when it says something else. */
-  function sayValue(element: HTMLElement | null, playhead: number, live: number): void {
+  /** Writes the slider's ARIA values directly to the DOM, and only when they may have changed. */
+  function updateAriaValues(element: HTMLElement | null, playhead: number, live: number): void {
     if (element === null) return;
     const { revision, playing } = run.state();
     const stamp = `${revision} ${missing?.percent} ${playing ? '' : playhead} ${words.shell.timeline}`;
     if (element.dataset.stamp === stamp) return;
     element.dataset.stamp = stamp;
     const band = run.timeline().bands.findLast((candidate) => candidate.from <= playhead);
-    const said = band === undefined ? '' : words.shell.band(band.term, names[band.leader - 1] ?? '');
+    const text = band === undefined ? '' : words.shell.band(band.term, names[band.leader - 1] ?? '');
     element.setAttribute('aria-valuemin', String(Math.round((missing?.until ?? 0) / 1000)));
     element.setAttribute('aria-valuemax', String(Math.round(live / 1000)));
     element.setAttribute('aria-valuenow', String(Math.round(playhead / 1000)));
-    element.setAttribute('aria-valuetext', words.shell.timelineValue(formatClock(playhead), said));
+    element.setAttribute('aria-valuetext', words.shell.timelineValue(formatClock(playhead), text));
   }
 }
 
-/** The lanes at the playhead and what people did, newest last: the canvas in words. With `seek` what happened is in sight, to go to. */
-function Twin({ seek }: { readonly seek: ((time: number) => void) | undefined }) {
+/**
+ * The text version of the canvas: member roles at the playhead and recent events. With `seek`, the events are a visible list of
+ * buttons.
+ */
+function TimelineA11y({ seek }: { readonly seek: ((time: number) => void) | undefined }) {
   const words = useWords();
   const run = useRun();
   const lanes = useFrame((frame) => frame.members.map((member) => `${member.name} ${memberState(member)} ${member.term}`), shallow);
   const names = useFrame((frame) => frame.members.map((member) => member.name), shallow);
   const count = useRunState(() => run.timeline().events.length);
-  const events = run.timeline().events.slice(Math.max(0, count - EVENTS_IN_WORDS), count);
-  const drawn = wordsOf(words, names);
-  const twin = (
+  const events = run.timeline().events.slice(Math.max(0, count - MAX_LISTED_EVENTS), count);
+  const labels = timelineLabels(words, names);
+  const hiddenText = (
     <div className="visually-hidden">
       <ul data-twin="lanes" aria-label={words.shell.timeline}>
         {lanes.map((lane) => {
           const [name = '', role = '', term = '0'] = lane.split(' ');
-          const said = words.shell.roles[role as keyof typeof words.shell.roles]; // written from the frame just above
+          const text = words.shell.roles[role as keyof typeof words.shell.roles]; // `lanes` was built from memberState above
           return (
             <li key={name} data-member={name} data-role={role} data-term={term}>
-              {words.shell.lane(name, said, Number(term))}
+              {words.shell.lane(name, text, Number(term))}
             </li>
           );
         })}
@@ -279,24 +285,24 @@ function Twin({ seek }: { readonly seek: ((time: number) => void) | undefined })
         <ol data-twin="events" aria-label={words.shell.events}>
           {events.map((event) => (
             <li key={keyOf(event)} data-kind={event.kind} data-fault={event.fault} data-time={event.time}>
-              {`${formatClock(event.time)} ${drawn.event(event)[0] ?? ''}`}
+              {`${formatClock(event.time)} ${labels.event(event)[0] ?? ''}`}
             </li>
           ))}
         </ol>
       )}
     </div>
   );
-  if (seek === undefined) return twin;
+  if (seek === undefined) return hiddenText;
   return (
     <>
-      {twin}
+      {hiddenText}
       <h2 className={styles.heading}>{words.shell.events}</h2>
       <ol className={styles.events} data-twin="events">
         {[...events].reverse().map((event) => (
           <li key={keyOf(event)} data-kind={event.kind} data-fault={event.fault} data-time={event.time}>
             <button type="button" className={styles.event} onClick={() => seek(event.time)}>
               <span className={styles.at}>{formatClock(event.time)}</span>
-              {drawn.event(event)[0]}
+              {labels.event(event)[0]}
             </button>
           </li>
         ))}
@@ -305,13 +311,13 @@ function Twin({ seek }: { readonly seek: ((time: number) => void) | undefined })
   );
 }
 
-const EVENTS_IN_WORDS = 40;
+const MAX_LISTED_EVENTS = 40;
 
 function keyOf(event: TimelineEvent): string {
   return `${event.time} ${event.kind} ${event.members.join()} ${event.text}`;
 }
 
-function wordsOf({ shell, kept }: Words, names: readonly string[]): TimelineWords {
+function timelineLabels({ shell, kept }: Words, names: readonly string[]): TimelineWords {
   const name = (ordinal: number) => names[ordinal - 1] ?? '';
   return {
     missing: kept.past,
@@ -352,7 +358,7 @@ function wordsOf({ shell, kept }: Words, names: readonly string[]): TimelineWord
   }
 }
 
-/** A command whole, then its first two words, then its verb. */
+/** Labels for a command, from longest to shortest: the whole line, its first two words, its first word. */
 function shortened(text: string): readonly string[] {
   const words = text.split(' ');
   const whole = text.length > 28 ? `${text.slice(0, 27)}…` : text;
@@ -360,14 +366,18 @@ function shortened(text: string): readonly string[] {
   return [whole, two.length > 16 ? `${two.slice(0, 15)}…` : two, words[0] ?? ''];
 }
 
-/** Where a drawing stood. */
-interface Standing {
+/** The playhead and visible span of a paint. */
+interface PaintState {
   readonly playhead: number;
   readonly span: Span;
 }
 
-/** px by which the farthest thing has moved from one drawing to another. */
-function wayBetween(a: Standing, b: Standing, { from, to, left, right }: Plot): number {
-  const way = Math.max(Math.abs(a.playhead - b.playhead), Math.abs(a.span.from - b.span.from), Math.abs(a.span.to - b.span.to));
-  return (way / (to - from)) * (right - left);
+/** The largest movement of the playhead or either end of the span between two paints, px. */
+function movementPx(a: PaintState, b: PaintState, { from, to, left, right }: Plot): number {
+  const movement = Math.max(
+    Math.abs(a.playhead - b.playhead),
+    Math.abs(a.span.from - b.span.from),
+    Math.abs(a.span.to - b.span.to),
+  );
+  return (movement / (to - from)) * (right - left);
 }

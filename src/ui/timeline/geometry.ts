@@ -1,7 +1,9 @@
-/** Where things stand in the timeline; pure. Times are virtual µs, places px. */
+/**
+ * Timeline geometry: the visible span, time-to-pixel mapping, axis ticks, hit testing and label placement. Times are virtual µs.
+ */
 import type { TimelineEvent } from '../../view/index.ts';
 
-/** The stretch of the run that is in sight. */
+/** The visible interval of the run. */
 export interface Span {
   readonly from: number;
   readonly to: number;
@@ -13,33 +15,33 @@ export interface Plot extends Span {
   readonly right: number;
 }
 
-/** What led to the moment that is shown, for who shows nothing else. */
+/** A fixed excerpt of the run that leads up to the playhead, for views that show only that. */
 export interface LeadUp {
   readonly span: Span;
-  /** What was asked last: it has its words also where a fault came at the same time. */
+  /** The latest client request. It is labelled even if a fault happened at the same time. */
   readonly request: TimelineEvent | undefined;
 }
 
-/** Shortest stretch that can be zoomed to. */
+/** The shortest span that can be zoomed to. */
 export const SHORTEST = 50_000;
-/** The shortest stretch before anybody zooms. */
-const OPENING = 5_000_000;
-/** The whole run is shown up to this length; after that the window walks with now. */
-const WHOLE = 45_000_000;
-/** Share of the width that stays free on the right of now: what has not happened. */
-const AHEAD = 0.09;
+/** The shortest span without zooming. */
+const MIN_AUTO_SPAN = 5_000_000;
+/** The whole run is shown up to this length; after that the span scrolls with live time. */
+const MAX_AUTO_SPAN = 45_000_000;
+/** Fraction of the width that stays empty to the right of live time. */
+const RIGHT_MARGIN = 0.09;
 
 /**
- * The stretch to show. `zoom` undefined: from the start while the run is short. In the past the window stays where it `was`, and
- * moves only when the playhead would leave it.
+ * The span to show. Without `zoom`, it starts at 0 while the run is short. With the playhead in the past, the span stays as it
+ * `was` and scrolls only to keep the playhead visible.
  */
 export function spanFor(playhead: number, live: number, zoom: number | undefined, was: Span | undefined): Span {
-  const length = zoom ?? Math.min(WHOLE, Math.max(OPENING, live / (1 - AHEAD)));
-  if (playhead >= live || was === undefined) return spanAt(live - length * (1 - AHEAD), length);
+  const length = zoom ?? Math.min(MAX_AUTO_SPAN, Math.max(MIN_AUTO_SPAN, live / (1 - RIGHT_MARGIN)));
+  if (playhead >= live || was === undefined) return spanAt(live - length * (1 - RIGHT_MARGIN), length);
   const margin = length * 0.02;
   let from = was.from;
   if (was.to - was.from !== length) {
-    // Zoomed: the playhead keeps its place on the screen.
+    // The zoom has changed: the playhead keeps its position on the screen.
     from = playhead - ((playhead - was.from) / (was.to - was.from)) * length;
   }
   if (playhead < from + margin) from = playhead - margin;
@@ -60,25 +62,25 @@ export function timeOf(plot: Plot, x: number): number {
   return plot.from + ((x - plot.left) / (plot.right - plot.left)) * (plot.to - plot.from);
 }
 
-/** What happened at one moment, as it is drawn: a mark, and where there is room its words. All px. */
+/** The clickable extent of an event's marker and label, px. */
 export interface Target {
   readonly time: number;
   readonly x: number;
-  /** Ends of what stands on the line above the lanes. */
+  /** The ends of the marker and its label in the row above the lanes. */
   readonly left: number;
   readonly right: number;
 }
 
 /**
- * What a hand at `x` means; undefined: the moment itself.
+ * The marker at `x`; undefined if there is none, and a click then seeks to that time.
  *
- * @param isOnWords above the lanes, where marks have their words; between the lanes there is only their line
- * @param reach px by which a hand may miss
+ * @param isOnLabels the pointer is in the label row; within the lanes only a marker's line counts
+ * @param reach hit tolerance, px
  */
-export function targetAt(targets: readonly Target[], x: number, isOnWords: boolean, reach: number): Target | undefined {
+export function targetAt(targets: readonly Target[], x: number, isOnLabels: boolean, reach: number): Target | undefined {
   let best: Target | undefined;
   for (const target of targets) {
-    const [left, right] = isOnWords ? [target.left, target.right] : [target.x, target.x];
+    const [left, right] = isOnLabels ? [target.left, target.right] : [target.x, target.x];
     if (x < left - reach || x > right + reach) continue;
     if (best === undefined || Math.abs(target.x - x) < Math.abs(best.x - x)) best = target;
   }
@@ -99,71 +101,71 @@ export function ticksOf(plot: Plot, gap: number): { readonly times: readonly num
   return { times, step };
 }
 
-/** "12 s", "12.25 s", "1:05 min" once a run has minutes. */
+/** Formats a tick in seconds with as many decimals as `step` needs: "12 s", "12.25 s". */
 export function tickText(time: number, step: number): string {
   const digits = step >= 1_000_000 ? 0 : step >= 100_000 ? 1 : step >= 10_000 ? 2 : 3;
   return `${(time / 1_000_000).toFixed(digits)} s`;
 }
 
-/** Words that would like to stand on the one line above the lanes. */
+/** A label to be placed in the row above the lanes. */
 export interface Wish {
   readonly x: number;
-  /** From the longest to the shortest. */
+  /** Alternative texts, from longest to shortest. */
   readonly texts: readonly string[];
-  /** Who is placed first when there is not room for all: the higher. */
+  /** Labels of higher rank are placed first. */
   readonly rank: number;
-  /** Preferred side of its mark; the other side is taken where there is no room. */
+  /** The preferred side of its marker; the other is used if it does not fit. */
   readonly side: 'left' | 'right';
-  /** From the mark to the words, px. */
+  /** Distance from the marker to the text, px. */
   readonly gap: number;
 }
 
 export interface Placed {
   readonly wish: number;
   readonly text: string;
-  /** Left end of the words. */
+  /** Left end of the text. */
   readonly x: number;
-  /** Marks of a lower rank that stand under the words: they give way. */
+  /** Indexes of the lower-ranked markers that the text hides. */
   readonly covers: readonly number[];
 }
 
-/** Pixels between neighbours. */
-const AIR = 8;
+/** Minimum gap between two labels, px. */
+const LABEL_GAP = 8;
 
 /**
- * Gives each wish a text and a side so that nothing overlaps, by rank; who finds no room goes without words.
- * `taken` are stretches that are not free from the start. Words stand over no mark of their own rank or above.
+ * Greedily gives each label a text and a side, in order of rank, so that none overlap. Labels that do not fit are omitted, and none
+ * covers a marker of equal or higher rank. `taken` lists intervals that are already occupied.
  */
 export function placeWords(
-  wishes: readonly Wish[],
-  measure: (text: string, wish: number) => number,
+  labels: readonly Wish[],
+  measure: (text: string, label: number) => number,
   left: number,
   right: number,
   taken: readonly (readonly [number, number])[],
 ): readonly Placed[] {
   const busy: (readonly [number, number])[] = [...taken];
-  const order = wishes.map((_, i) => i).sort((a, b) => (wishes[b]?.rank ?? 0) - (wishes[a]?.rank ?? 0) || b - a);
+  const order = labels.map((_, i) => i).sort((a, b) => (labels[b]?.rank ?? 0) - (labels[a]?.rank ?? 0) || b - a);
   const placed: Placed[] = [];
   for (const i of order) {
-    const wish = wishes[i];
-    if (wish === undefined) continue;
-    const found = place(wish, i);
+    const label = labels[i];
+    if (label === undefined) continue;
+    const found = place(label, i);
     if (found === undefined) continue;
     placed.push(found);
     busy.push([found.x, found.x + measure(found.text, i)]);
   }
   return placed;
 
-  function place(wish: Wish, i: number): Placed | undefined {
-    const sides = wish.side === 'right' ? (['right', 'left'] as const) : (['left', 'right'] as const);
-    for (const text of wish.texts) {
+  function place(label: Wish, i: number): Placed | undefined {
+    const sides = label.side === 'right' ? (['right', 'left'] as const) : (['left', 'right'] as const);
+    for (const text of label.texts) {
       const width = measure(text, i);
       for (const side of sides) {
-        const x = side === 'right' ? wish.x + wish.gap : wish.x - wish.gap - width;
-        const free = busy.every(([from, to]) => x + width + AIR <= from || x - AIR >= to);
+        const x = side === 'right' ? label.x + label.gap : label.x - label.gap - width;
+        const free = busy.every(([from, to]) => x + width + LABEL_GAP <= from || x - LABEL_GAP >= to);
         if (x < left || x + width > right || !free) continue;
-        const covers = wishes.flatMap((other, j) => (j !== i && other.x > x - 6 && other.x < x + width + 6 ? [j] : []));
-        if (covers.every((j) => (wishes[j]?.rank ?? 0) < wish.rank)) return { wish: i, text, x, covers };
+        const covers = labels.flatMap((other, j) => (j !== i && other.x > x - 6 && other.x < x + width + 6 ? [j] : []));
+        if (covers.every((j) => (labels[j]?.rank ?? 0) < label.rank)) return { wish: i, text, x, covers };
       }
     }
     return undefined;

@@ -1,17 +1,17 @@
 /**
- * Draws the timeline: a band per term with its name, a lane per member (thickness and pattern are the role, colour the term), what
- * people did, and the playhead. Between a playhead in the past and now the run stays, faded; right of now there are dots, never data.
+ * Paints the timeline: a labelled band per term, a lane per member (thickness and pattern show the role, colour the term), markers
+ * for the user's actions, and the playhead. The run is faded between a past playhead and live time, and dotted beyond live time.
  */
 import type { LaneSegment, Timeline, TimelineEvent } from '../../view/index.ts';
 import type { RunState } from '../../workers/index.ts';
 import type { Tokens } from '../frame/tokens.ts';
 import { type Placed, type Plot, placeWords, type Target, ticksOf, tickText, type Wish, xOf } from './geometry.ts';
 
-/** Words that are drawn, in the visitor's language. */
+/** Translated labels. Lists hold alternatives, from longest to shortest. */
 export interface TimelineWords {
   readonly band: (term: number, leader: number) => readonly string[];
   readonly event: (event: TimelineEvent) => readonly string[];
-  /** Of the past that cannot be gone to yet. */
+  /** Progress text for the part of the past that is still being replayed. */
   readonly missing?: (percent: number) => string;
 }
 
@@ -20,22 +20,22 @@ export interface TimelineView {
   readonly names: readonly string[];
   readonly playhead: number;
   readonly missing?: RunState['missing'];
-  /** Has its words, whatever stands beside it. */
+  /** This event is labelled in preference to other requests. */
   readonly request?: TimelineEvent | undefined;
   readonly plot: Plot;
   readonly width: number;
   readonly height: number;
   readonly words: TimelineWords;
-  /** Widths of words that were measured before, by font and text: kept by the caller from frame to frame. */
+  /** Cache of measured text widths by font and text, which the caller retains between frames. */
   readonly widths: Map<string, number>;
 }
 
-/** px from the top: words, then lanes. */
+/** Height of the label row above the lanes, px. */
 export const WORDS_HEIGHT = 30;
-/** px below the lanes: the axis. */
+/** Height of the axis below the lanes, px. */
 const AXIS_HEIGHT = 20;
 
-/** @returns what a hand can go to */
+/** @returns the markers, for hit testing */
 export function paintTimeline(ctx: CanvasRenderingContext2D, view: TimelineView, tokens: Tokens): readonly Target[] {
   const { plot, height, timeline } = view;
   ctx.clearRect(0, 0, view.width, height);
@@ -48,18 +48,18 @@ export function paintTimeline(ctx: CanvasRenderingContext2D, view: TimelineView,
   const now = xOf(plot, timeline.live);
   const head = xOf(plot, view.playhead);
 
-  // The run so far; twice where the playhead is in the past: once full, once faded.
+  // The run is drawn in clipped parts: faded where it is still being replayed, solid up to the playhead, faded after it.
   const known = Math.max(plot.left - 1, view.missing === undefined ? 0 : xOf(plot, view.missing.until));
   drawClipped(ctx, view, plot.left - 1, known, 0.35, () => drawRun(ctx, view, lanes, tokens));
   drawClipped(ctx, view, known, Math.min(head, now), 1, () => drawRun(ctx, view, lanes, tokens));
   if (view.playhead < timeline.live) {
     drawClipped(ctx, view, head, now, 0.35, () => drawRun(ctx, view, lanes, tokens));
   }
-  drawAhead(ctx, view, lanes, Math.max(now, head), tokens);
+  drawUnsimulated(ctx, view, lanes, Math.max(now, head), tokens);
   drawNames(ctx, view, lanes, tokens);
   drawMissing(ctx, view, lanes, known, tokens);
   drawAxis(ctx, view, tokens);
-  const { timeX, targets } = drawWords(ctx, view, lanes, tokens);
+  const { timeX, targets } = drawMarkers(ctx, view, lanes, tokens);
   drawPlayhead(ctx, view, lanes, head, tokens, timeX);
   return targets;
 }
@@ -70,9 +70,9 @@ interface Lanes {
   readonly pitch: number;
 }
 
-type Draw = CanvasRenderingContext2D;
+type Context2D = CanvasRenderingContext2D;
 
-function drawClipped(ctx: Draw, view: TimelineView, from: number, to: number, alpha: number, draw: () => void): void {
+function drawClipped(ctx: Context2D, view: TimelineView, from: number, to: number, alpha: number, draw: () => void): void {
   if (to <= from) return;
   ctx.save();
   ctx.beginPath();
@@ -83,7 +83,7 @@ function drawClipped(ctx: Draw, view: TimelineView, from: number, to: number, al
   ctx.restore();
 }
 
-function drawRun(ctx: Draw, view: TimelineView, lanes: Lanes, tokens: Tokens): void {
+function drawRun(ctx: Context2D, view: TimelineView, lanes: Lanes, tokens: Tokens): void {
   const { plot, timeline } = view;
   const panel = tokens.text('--panel');
   const share = tokens.px('--band') / 100;
@@ -98,7 +98,7 @@ function drawRun(ctx: Draw, view: TimelineView, lanes: Lanes, tokens: Tokens): v
   }
 }
 
-function drawSegment(ctx: Draw, { plot }: TimelineView, lanes: Lanes, segment: LaneSegment, tokens: Tokens): void {
+function drawSegment(ctx: Context2D, { plot }: TimelineView, lanes: Lanes, segment: LaneSegment, tokens: Tokens): void {
   const y = Math.round(lanes.top + (segment.member - 0.5) * lanes.pitch);
   const from = Math.max(plot.left - 4, xOf(plot, segment.from));
   const to = Math.min(plot.right, xOf(plot, segment.to));
@@ -112,7 +112,7 @@ function drawSegment(ctx: Draw, { plot }: TimelineView, lanes: Lanes, segment: L
       ctx.fill();
       return;
     case 'follower': {
-      // Before the first term there is nothing to follow yet.
+      // Before the first term there is no leader to follow, so the line is thin and grey.
       const line = segment.term === 0 ? 1.25 : tokens.px('--w-life');
       if (segment.term === 0) ctx.fillStyle = tokens.text('--rule-2');
       ctx.fillRect(from, y - line / 2, Math.max(1, to - from - 0.5), line);
@@ -120,7 +120,7 @@ function drawSegment(ctx: Draw, { plot }: TimelineView, lanes: Lanes, segment: L
     }
     case 'candidate':
     case 'preCandidate': {
-      // At least 6 px, ending where the campaign ends, so that a short one is seen.
+      // At least 6 px wide and aligned with the campaign's end, so that a short campaign is visible.
       const width = Math.max(6, to - from);
       const high = segment.role === 'candidate' ? thick : Math.max(5, thick - 3);
       ctx.fillStyle = tokens.text('--panel');
@@ -152,8 +152,8 @@ function drawSegment(ctx: Draw, { plot }: TimelineView, lanes: Lanes, segment: L
   }
 }
 
-/** What has not happened: dots. */
-function drawAhead(ctx: Draw, view: TimelineView, lanes: Lanes, from: number, tokens: Tokens): void {
+/** Draws dotted lanes for the time that has not been simulated yet. */
+function drawUnsimulated(ctx: Context2D, view: TimelineView, lanes: Lanes, from: number, tokens: Tokens): void {
   ctx.strokeStyle = tokens.text('--rule-2');
   ctx.lineWidth = 1.5;
   ctx.lineCap = 'round';
@@ -169,9 +169,9 @@ function drawAhead(ctx: Draw, view: TimelineView, lanes: Lanes, from: number, to
   ctx.lineCap = 'butt';
 }
 
-function drawNames(ctx: Draw, view: TimelineView, lanes: Lanes, tokens: Tokens): void {
+function drawNames(ctx: Context2D, view: TimelineView, lanes: Lanes, tokens: Tokens): void {
   ctx.fillStyle = tokens.text('--ink-2');
-  // Letters without descenders: they fill their lane, and none reaches into the next.
+  // Member names have no descenders, so they can fill the lane without reaching into the next.
   const size = Math.min(tokens.px('--fs-0'), 1.1 * lanes.pitch);
   ctx.font = `400 ${size}px ${tokens.text('--font-mono')}`;
   ctx.textAlign = 'left';
@@ -180,21 +180,21 @@ function drawNames(ctx: Draw, view: TimelineView, lanes: Lanes, tokens: Tokens):
   });
 }
 
-/** Says why one cannot go there yet, where there is room. */
-function drawMissing(ctx: Draw, { plot, words, missing }: TimelineView, lanes: Lanes, known: number, tokens: Tokens): void {
+/** Explains why part of the past cannot be reached yet, if the text fits. */
+function drawMissing(ctx: Context2D, { plot, words, missing }: TimelineView, lanes: Lanes, known: number, tokens: Tokens): void {
   if (missing === undefined || words.missing === undefined) return;
-  const said = words.missing(missing.percent);
-  const { width } = ctx.measureText(said);
-  const room = Math.min(plot.right, known) - plot.left;
-  if (room < width + 16) return;
+  const text = words.missing(missing.percent);
+  const { width } = ctx.measureText(text);
+  const available = Math.min(plot.right, known) - plot.left;
+  if (available < width + 16) return;
   const middle = (lanes.top + lanes.bottom) / 2;
   ctx.fillStyle = tokens.text('--panel');
-  ctx.fillRect(plot.left + (room - width) / 2 - 8, middle - 10, width + 16, 20);
+  ctx.fillRect(plot.left + (available - width) / 2 - 8, middle - 10, width + 16, 20);
   ctx.fillStyle = tokens.text('--ink-2');
-  ctx.fillText(said, plot.left + (room - width) / 2, middle + 4);
+  ctx.fillText(text, plot.left + (available - width) / 2, middle + 4);
 }
 
-function drawAxis(ctx: Draw, view: TimelineView, tokens: Tokens): void {
+function drawAxis(ctx: Context2D, view: TimelineView, tokens: Tokens): void {
   const { times, step } = ticksOf(view.plot, 84);
   ctx.fillStyle = tokens.text('--ink-3');
   ctx.font = monoFont(tokens);
@@ -207,7 +207,7 @@ function drawAxis(ctx: Draw, view: TimelineView, tokens: Tokens): void {
   ctx.textAlign = 'left';
 }
 
-interface Mark {
+interface Marker {
   readonly time: number;
   readonly wish: Wish;
   readonly colour: string;
@@ -218,42 +218,42 @@ interface Mark {
   readonly late: boolean;
 }
 
-/** Where marks stand nearer than this, the one of the lowest rank goes: thousands of calls are one row of dots. */
-const NEAREST = 7;
+/** Request markers closer than this are dropped, so that thousands of calls become one row of dots; px. */
+const MIN_MARKER_GAP = 7;
 
-/** Takes out the dots that would lie on each other; marks of terms and faults stay. Leaves the list in order of place. */
-function thin(marks: Mark[]): void {
-  marks.sort((a, b) => a.wish.x - b.wish.x || b.wish.rank - a.wish.rank);
-  const strong = marks.filter((mark) => mark.dot && mark.wish.rank > 0).map((mark) => mark.wish.x);
+/** Removes overlapping request markers in place, and sorts the list by x. Markers of terms and faults always stay. */
+function thinMarkers(markers: Marker[]): void {
+  markers.sort((a, b) => a.wish.x - b.wish.x || b.wish.rank - a.wish.rank);
+  const strong = markers.filter((marker) => marker.dot && marker.wish.rank > 0).map((marker) => marker.wish.x);
   let last = Number.NEGATIVE_INFINITY;
   let next = 0;
   let kept = 0;
-  for (const mark of marks) {
-    const { x, rank } = mark.wish;
-    while ((strong[next] ?? Number.POSITIVE_INFINITY) < x - NEAREST) next++;
-    const near = x - last < NEAREST || Math.abs((strong[next] ?? Number.POSITIVE_INFINITY) - x) < NEAREST;
+  for (const marker of markers) {
+    const { x, rank } = marker.wish;
+    while ((strong[next] ?? Number.POSITIVE_INFINITY) < x - MIN_MARKER_GAP) next++;
+    const near = x - last < MIN_MARKER_GAP || Math.abs((strong[next] ?? Number.POSITIVE_INFINITY) - x) < MIN_MARKER_GAP;
     if (rank === 0 && near) continue;
     if (rank === 0) last = x;
-    marks[kept++] = mark;
+    markers[kept++] = marker;
   }
-  marks.length = kept;
+  markers.length = kept;
 }
 
-interface DrawnWords {
-  /** Where the playhead's time begins. */
+interface LabelLayout {
+  /** Left end of the playhead's time label. */
   readonly timeX: number;
   readonly targets: readonly Target[];
 }
 
-/** Marks and words of terms and of what people did, on one line. */
-function drawWords(ctx: Draw, view: TimelineView, lanes: Lanes, tokens: Tokens): DrawnWords {
+/** Draws the markers and labels of terms and user actions in one row. */
+function drawMarkers(ctx: Context2D, view: TimelineView, lanes: Lanes, tokens: Tokens): LabelLayout {
   const { plot, timeline } = view;
-  const inSight = (time: number) => time >= plot.from && time <= plot.to;
-  const marks: Mark[] = [];
+  const isVisible = (time: number) => time >= plot.from && time <= plot.to;
+  const markers: Marker[] = [];
   for (const band of timeline.bands) {
     if (band.to < plot.from || band.from > plot.to) continue;
     const x = Math.max(plot.left, xOf(plot, band.from));
-    marks.push({
+    markers.push({
       time: band.from,
       wish: { x, texts: view.words.band(band.term, band.leader), rank: 3, side: 'right', gap: 6 },
       colour: tokens.hue(band.term),
@@ -264,13 +264,13 @@ function drawWords(ctx: Draw, view: TimelineView, lanes: Lanes, tokens: Tokens):
     });
   }
   for (const event of timeline.events) {
-    if (!inSight(event.time)) continue;
-    marks.push({
+    if (!isVisible(event.time)) continue;
+    markers.push({
       time: event.time,
       wish: {
         x: xOf(plot, event.time),
         texts: view.words.event(event),
-        // Nothing covers a fault; a term's name may cover what is left.
+        // Nothing covers a fault; a term's label may cover any other marker.
         rank: event.fault ? 3 : event.kind === 'call' && event !== view.request ? 0 : 1,
         side: event.fault ? 'left' : 'right',
         gap: 9,
@@ -282,19 +282,19 @@ function drawWords(ctx: Draw, view: TimelineView, lanes: Lanes, tokens: Tokens):
       late: event.time > view.playhead,
     });
   }
-  thin(marks);
+  thinMarkers(markers);
   const fontOf = (bold: boolean) => `${bold ? 600 : 400} ${tokens.text('--fs-0')} ${tokens.text('--font-ui')}`;
   const head = xOf(plot, view.playhead);
-  const timeWidth = widthOf(ctx, timeFont(tokens), headText(view).replace(/\d/g, '0'), view.widths); // figures are tabular
-  // Beside the playhead, right of it unless a mark is there and none on the left.
-  const crowded = (from: number, to: number) => to > view.width || marks.some(({ wish }) => wish.x > from - 5 && wish.x < to + 5);
+  const timeWidth = widthOf(ctx, timeFont(tokens), playheadText(view).replace(/\d/g, '0'), view.widths); // digits are tabular
+  // The time goes right of the playhead, unless a marker is there and the left is free.
+  const crowded = (from: number, to: number) => to > view.width || markers.some(({ wish }) => wish.x > from - 5 && wish.x < to + 5);
   const onLeft =
     crowded(head + 10, head + 12 + timeWidth) && !crowded(head - 12 - timeWidth, head - 10) && head - 12 - timeWidth > 0;
   const timeX = onLeft || head + 12 + timeWidth > view.width ? head - 12 - timeWidth : head + 12;
   const placed = placeWords(
-    marks.map((mark) => mark.wish),
+    markers.map((marker) => marker.wish),
     (text, wish) => {
-      const font = fontOf(marks[wish]?.bold ?? false);
+      const font = fontOf(markers[wish]?.bold ?? false);
       return widthOf(ctx, font, text, view.widths);
     },
     plot.left,
@@ -303,23 +303,24 @@ function drawWords(ctx: Draw, view: TimelineView, lanes: Lanes, tokens: Tokens):
   );
   const words = new Map<number, Placed>(placed.map((one) => [one.wish, one]));
   const covered = new Set(placed.flatMap((one) => one.covers));
-  const asked = marks.findIndex(({ time, wish }) => time === view.request?.time && wish.rank === 1);
-  const askedAt = marks[asked]?.wish.x ?? Number.NaN;
-  // Two signs would lie on each other.
-  if (marks.some(({ dot, wish }, i) => i !== asked && dot && Math.abs(wish.x - askedAt) < NEAREST)) covered.add(asked);
+  const requestIndex = markers.findIndex(({ time, wish }) => time === view.request?.time && wish.rank === 1);
+  const requestX = markers[requestIndex]?.wish.x ?? Number.NaN;
+  // Hides the request's dot if it would overlap another marker.
+  if (markers.some(({ dot, wish }, i) => i !== requestIndex && dot && Math.abs(wish.x - requestX) < MIN_MARKER_GAP))
+    covered.add(requestIndex);
   const targets: Target[] = [];
-  marks.forEach((mark, i) => {
-    ctx.globalAlpha = mark.late ? 0.45 : 1;
-    const { x } = mark.wish;
-    ctx.strokeStyle = mark.dot && !mark.fault ? tokens.text('--ink-3') : mark.colour;
-    ctx.lineWidth = mark.fault ? 1.75 : mark.dot ? 1 : 1.5;
+  markers.forEach((marker, i) => {
+    ctx.globalAlpha = marker.late ? 0.45 : 1;
+    const { x } = marker.wish;
+    ctx.strokeStyle = marker.dot && !marker.fault ? tokens.text('--ink-3') : marker.colour;
+    ctx.lineWidth = marker.fault ? 1.75 : marker.dot ? 1 : 1.5;
     ctx.beginPath();
-    ctx.moveTo(x, covered.has(i) ? lanes.top : mark.dot ? 14 : 8);
+    ctx.moveTo(x, covered.has(i) ? lanes.top : marker.dot ? 14 : 8);
     ctx.lineTo(x, lanes.bottom);
     ctx.stroke();
     if (covered.has(i)) {
-      // Its words would be another's: only the line stays.
-    } else if (mark.fault) {
+      // Another marker's label covers this one, so only its line is drawn.
+    } else if (marker.fault) {
       ctx.lineWidth = 2.2;
       ctx.beginPath();
       ctx.moveTo(x - 4, 10);
@@ -327,18 +328,18 @@ function drawWords(ctx: Draw, view: TimelineView, lanes: Lanes, tokens: Tokens):
       ctx.moveTo(x + 4, 10);
       ctx.lineTo(x - 4, 18);
       ctx.stroke();
-    } else if (mark.dot) {
-      ctx.fillStyle = mark.colour;
+    } else if (marker.dot) {
+      ctx.fillStyle = marker.colour;
       ctx.beginPath();
       ctx.arc(x, 14, 3, 0, 2 * Math.PI);
       ctx.fill();
     }
     const text = words.get(i);
-    const end = text && text.x + widthOf(ctx, fontOf(mark.bold), text.text, view.widths);
-    targets.push({ time: mark.time, x, left: Math.min(x, text?.x ?? x), right: Math.max(x, end ?? x) });
+    const end = text && text.x + widthOf(ctx, fontOf(marker.bold), text.text, view.widths);
+    targets.push({ time: marker.time, x, left: Math.min(x, text?.x ?? x), right: Math.max(x, end ?? x) });
     if (text !== undefined) {
-      ctx.font = fontOf(mark.bold);
-      ctx.fillStyle = mark.colour;
+      ctx.font = fontOf(marker.bold);
+      ctx.fillStyle = marker.colour;
       ctx.fillText(text.text, text.x, 18.2);
     }
   });
@@ -346,7 +347,7 @@ function drawWords(ctx: Draw, view: TimelineView, lanes: Lanes, tokens: Tokens):
   return { timeX, targets };
 }
 
-function drawPlayhead(ctx: Draw, view: TimelineView, lanes: Lanes, x: number, tokens: Tokens, timeX: number): void {
+function drawPlayhead(ctx: Context2D, view: TimelineView, lanes: Lanes, x: number, tokens: Tokens, timeX: number): void {
   const ink = tokens.text('--ink');
   ctx.strokeStyle = ctx.fillStyle = ink;
   ctx.lineWidth = 2;
@@ -363,7 +364,7 @@ function drawPlayhead(ctx: Draw, view: TimelineView, lanes: Lanes, x: number, to
   ctx.closePath();
   ctx.fill();
   ctx.font = timeFont(tokens);
-  const text = headText(view);
+  const text = playheadText(view);
   const width = widthOf(ctx, timeFont(tokens), text.replace(/\d/g, '0'), view.widths);
   ctx.fillStyle = tokens.text('--panel');
   ctx.fillRect(timeX - 3, 4, width + 6, 17);
@@ -371,22 +372,22 @@ function drawPlayhead(ctx: Draw, view: TimelineView, lanes: Lanes, x: number, to
   ctx.fillText(text, timeX, 16.5);
 }
 
-/** Beyond so many words the cache starts anew. */
-const WIDTHS_KEPT = 2000;
+/** The width cache is cleared when it exceeds this many entries. */
+const MAX_CACHED_WIDTHS = 2000;
 
-function widthOf(ctx: Draw, font: string, text: string, widths: Map<string, number>): number {
+function widthOf(ctx: Context2D, font: string, text: string, widths: Map<string, number>): number {
   const key = `${font} ${text}`;
   const known = widths.get(key);
   if (known !== undefined) return known;
-  if (widths.size > WIDTHS_KEPT) widths.clear();
+  if (widths.size > MAX_CACHED_WIDTHS) widths.clear();
   ctx.font = font;
   const { width } = ctx.measureText(text);
   widths.set(key, width);
   return width;
 }
 
-/** Seconds with three digits; never ahead of time, as the clock. */
-function headText(view: TimelineView): string {
+/** Seconds with three decimals, rounded down like the clock. */
+function playheadText(view: TimelineView): string {
   return (Math.floor(view.playhead / 1000) / 1000).toFixed(3);
 }
 

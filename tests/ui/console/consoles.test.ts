@@ -1,4 +1,4 @@
-/** Sessions: each with its own client and member, ended with their tab, opened by what goes wrong. Requests go to a target that holds them. */
+/** The store of console sessions: clients, members, unread output and failures. Requests go to a fake target that holds them. */
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { ConsoleTarget, TargetCall } from '../../../src/console/index.ts';
 import { askedAt, type ConsoleStore, createConsoles, onceFailed } from '../../../src/ui/stores/consoles.ts';
@@ -65,7 +65,7 @@ const texts = (client: number) =>
     );
 
 describe('sessions', () => {
-  it('are two at first, and ask their own members through their own clients', () => {
+  it('are two at first, each with its own client and member', () => {
     store.getState().submit(1, 'put color red');
     store.getState().submit(2, 'get name');
     expect(held.map(({ client, call }) => [client, call.endpoints, call.request.type])).toEqual([
@@ -75,7 +75,7 @@ describe('sessions', () => {
     expect(followed).toEqual(['color', 'name']);
   });
 
-  it('know what came while another one was in front', () => {
+  it('track output that arrived while they were in the background', () => {
     const news = () => store.getState().tabs.map((tab) => tab.session.nextLine > tab.seen);
     expect(news()).toEqual([false, false]);
     store.getState().submit(1, 'put color red');
@@ -98,7 +98,7 @@ describe('sessions', () => {
     expect(texts(1)).toEqual(['put a 1', 'OK', 'put b 2']);
   });
 
-  it('keep the name of the member under old prompts when another one is asked', () => {
+  it('keep the member name in old prompts after the member is changed', () => {
     store.getState().submit(1, 'put a 1');
     held[0]?.answer(true);
     store.getState().ask(1, 4);
@@ -109,7 +109,7 @@ describe('sessions', () => {
     expect(held[1]?.call.endpoints).toEqual(['n4:2379']);
   });
 
-  it('end what runs in them when their tab is closed; the last one stays', () => {
+  it('cancel their command when their tab is closed, and the last one cannot be closed', () => {
     store.getState().submit(1, 'put a 1');
     store.getState().close(1);
     expect(held[0]?.canceled).toBe(true);
@@ -119,7 +119,7 @@ describe('sessions', () => {
     expect(store.getState().tabs).toHaveLength(1);
   });
 
-  it('that wait or watch are left alone when somebody wants a free one', () => {
+  it('are skipped while waiting or watching when an idle one is requested', () => {
     store.getState().bringFree(3);
     expect([store.getState().active, store.getState().tabs[0]?.member]).toEqual([1, 3]);
     store.getState().submit(1, 'put a 1');
@@ -135,7 +135,7 @@ describe('sessions', () => {
     expect(store.getState().active).toBe(3);
   });
 
-  it('get numbers of their own', () => {
+  it('get unique client ids', () => {
     store.getState().add();
     store.getState().close(3);
     store.getState().add();
@@ -143,7 +143,7 @@ describe('sessions', () => {
     expect(store.getState().active).toBe(4);
   });
 
-  it('stay folded when something goes wrong: what was said there is in front, and marked until it is unfolded', () => {
+  it('stay collapsed on an error, which activates that session and marks it until the console is opened', () => {
     const isNews = () => store.getState().tabs.map((tab) => tab.session.nextLine > tab.seen);
     store.getState().submit(1, 'put a 1');
     held.splice(0)[0]?.answer(true);
@@ -158,7 +158,7 @@ describe('sessions', () => {
 });
 
 describe('a command that fails', () => {
-  it('says so once, to whoever waits for that command', () => {
+  it('calls its failure callback once', () => {
     const said: string[] = [];
     onceFailed(store, 1, 2, (text) => said.push(text));
     store.getState().submit(1, 'put a 1');
@@ -172,7 +172,7 @@ describe('a command that fails', () => {
     expect(said).toHaveLength(1);
   });
 
-  it('is not one that succeeds', () => {
+  it('is distinguished from one that succeeds', () => {
     const said: string[] = [];
     onceFailed(store, 1, 1, (text) => said.push(text));
     store.getState().submit(1, 'put a 1');

@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-/** An old line of the scrollback says more once the picture at the playhead knows more, and less again in the past. */
+/** A hint in the scrollback gains a write's outcome once it is known at the playhead, and loses it on rewinding. */
 import { act } from 'react';
 import { createRoot } from 'react-dom/client';
 import { expect, it } from 'vitest';
@@ -11,7 +11,7 @@ import type { Frame } from '../../../src/view/index.ts';
 import { createFakeRun } from '../../scenes/fakeRun.ts';
 import { frameOf, memberOf } from '../../view/buildFrame.ts';
 
-it('what became of a write stands behind its line as of the playhead', { tags: 'long' }, async () => {
+it('shows the outcome of a write as of the playhead', { tags: 'long' }, async () => {
   Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
   const entryOfCall = new Map([[7, { term: 1, index: 2, kind: 'put', key: 'color', value: 'red', call: 7 } as const]]);
   const withCommit = (index: number) => frameOf([memberOf(1, '1 1', index)], { entryOfCall });

@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-/** The prompt in a document, by role and label: `/` focuses it, Enter runs, the past closes it. */
+/** The console rendered in a DOM and driven by role and label: focus, running commands, tabs, rewinding and completion. */
 import { act } from 'react';
 import { createRoot, type Root } from 'react-dom/client';
 import { afterEach, beforeEach, expect, it } from 'vitest';
@@ -36,18 +36,18 @@ afterEach(async () => {
   page.remove();
 });
 
-const input = () => page.querySelector<HTMLInputElement>('input') as HTMLInputElement; // a prompt always has one
+const input = () => page.querySelector<HTMLInputElement>('input') as HTMLInputElement; // the console always has one
 const press = (key: string, more: KeyboardEventInit = {}, target: EventTarget = input()) =>
   act(async () => target.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true, ...more })));
 const type = (text: string) =>
   act(async () => {
-    // React hears of a value only through the element's own setter.
+    // React notices a new value only if it is set through the native setter.
     Object.getOwnPropertyDescriptor(HTMLInputElement.prototype, 'value')?.set?.call(input(), text);
     input().dispatchEvent(new Event('input', { bubbles: true }));
   });
 const output = () => [...page.querySelectorAll('[role="log"] > [data-kind]')].map((line) => line.textContent);
 
-it('is not focused at first; / takes the caret there and unfolds it', { tags: 'long' }, async () => {
+it('is not focused at first; / focuses and opens it', { tags: 'long' }, async () => {
   expect(document.activeElement).not.toBe(input());
   expect(page.querySelector('[role="log"]')).toBeNull();
   await press('/', {}, document.body);
@@ -56,7 +56,7 @@ it('is not focused at first; / takes the caret there and unfolds it', { tags: 'l
   expect(page.querySelector('[role="log"]')?.getAttribute('aria-label')).toBe('Console output n1');
 });
 
-it('runs what is entered, follows its key, and gives the line back to Ctrl-C and the history', { tags: 'long' }, async () => {
+it('runs an entered command, follows its key, and supports Ctrl-C and history', { tags: 'long' }, async () => {
   await act(async () => input().focus());
   await type('put name raft');
   await press('Enter');
@@ -75,7 +75,7 @@ it('runs what is entered, follows its key, and gives the line back to Ctrl-C and
   expect(output()).toEqual([]);
 });
 
-it('while time stands it says what runs on play, one line or more', async () => {
+it('lists the commands that will run on play while paused', async () => {
   await act(async () => input().focus());
   const shown: string[] = [];
   for (const line of ['put color blue', 'etcdctl put size 3', 'get size', 'get color']) {
@@ -91,7 +91,7 @@ it('while time stands it says what runs on play, one line or more', async () => 
   ]);
 });
 
-it('a paste of several lines runs them, the first at once', async () => {
+it('runs a multi-line paste, starting the first line at once', async () => {
   await act(async () => input().focus());
   const paste = new Event('paste', { bubbles: true, cancelable: true });
   Object.assign(paste, { clipboardData: { getData: () => 'version\nversion\n' } });
@@ -99,7 +99,7 @@ it('a paste of several lines runs them, the first at once', async () => {
   expect(output().filter((line) => line === 'n1 $ version')).toHaveLength(2);
 });
 
-it('in the past it says what a line does there, and hides what comes later', { tags: 'long' }, async () => {
+it('explains what a command does in the past, and hides later output', { tags: 'long' }, async () => {
   await act(async () => input().focus());
   await type('version');
   await press('Enter');
@@ -111,7 +111,7 @@ it('in the past it says what a line does there, and hides what comes later', { t
   expect(output().length).toBeGreaterThan(1);
 });
 
-it('a tab says that lines came while another one was in front, as long as that is now', async () => {
+it('marks unread output on a background tab, but only at live time', async () => {
   const shelf = house.consoles(() => {
     throw new Error('the prompt has made it');
   });
@@ -126,7 +126,7 @@ it('a tab says that lines came while another one was in front, as long as that i
   expect(tab()?.textContent).toBe('n2');
 });
 
-it('Tab completes what is clear, and shows what may be meant', { tags: 'long' }, async () => {
+it('Tab completes a unique match and lists ambiguous ones', { tags: 'long' }, async () => {
   await act(async () => input().focus());
   await type('ge');
   await press('Tab');
@@ -141,7 +141,7 @@ it('Tab completes what is clear, and shows what may be meant', { tags: 'long' },
   expect(offers()).toEqual([]);
 });
 
-it('Tab completes what exists at the member, and addresses without asking it', async () => {
+it('Tab completes names from the member, and addresses without a lookup', async () => {
   const asked: string[] = [];
   run.namesAt = (member, _time, prefix) => {
     asked.push(`${member} ${prefix}`);
@@ -162,7 +162,7 @@ it('Tab completes what exists at the member, and addresses without asking it', a
   expect(asked).toHaveLength(3);
 });
 
-it('without a line, and backwards, Tab moves the focus', async () => {
+it('Tab on an empty line and Shift-Tab move the focus', async () => {
   await act(async () => input().focus());
   const tab = async (more: KeyboardEventInit = {}) => {
     const event = new KeyboardEvent('keydown', { key: 'Tab', bubbles: true, cancelable: true, ...more });
@@ -176,7 +176,7 @@ it('without a line, and backwards, Tab moves the focus', async () => {
   expect(await tab()).toBe(true);
 });
 
-it('leaves the caret to whoever types, also after a key that changed nothing', async () => {
+it('does not move the caret during typing, even after a key that changed nothing', async () => {
   await act(async () => input().focus());
   await press('u', { ctrlKey: true });
   await type('e');

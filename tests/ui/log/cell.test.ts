@@ -1,11 +1,11 @@
-/** What a cell of the log says in words. */
+/** The accessible label of a log cell. */
 import { expect, test } from 'vitest';
 import { ENGLISH } from '../../../src/i18n/index.ts';
 import { describeCell } from '../../../src/ui/log/LogCell.tsx';
 import { logGrid } from '../../../src/view/index.ts';
 import { frameOf, memberOf, textsOf } from '../../view/buildFrame.ts';
 
-test('an entry that was applied says which revision it made, or that no key changed', () => {
+test('an applied entry names the revision it created, or says that no key changed', () => {
   const text = (index: number, kind: 'put' | 'txn' | 'noop', key: string) => ({ term: 1, index, kind, key, value: 'v', call: 0 });
   const members = [memberOf(1, '1 1 1 1', 4, { role: 'leader' }), memberOf(2, '1 1 1 1', 4, { appliedIndex: 1 })];
   const texts = textsOf(text(1, 'noop', ''), text(2, 'put', 'a'), text(3, 'put', 'b'), text(4, 'txn', ''));

@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-/** The log in a document: a grid that can be read by its attributes, walked by arrow keys and lights up what is pointed at elsewhere. */
+/** The replicated log rendered in a DOM: cell attributes, arrow-key navigation and linked highlighting. */
 import { act } from 'react';
 import { createRoot, type Root } from 'react-dom/client';
 import { afterEach, beforeEach, expect, it } from 'vitest';
@@ -41,7 +41,7 @@ const cell = (member: number, index: number) => {
   return found;
 };
 
-it('says of each cell whose it is, what stands there and what that member knows of it', { tags: 'long' }, () => {
+it('labels each cell with its member, its entry and the state of that entry', { tags: 'long' }, () => {
   const { flag } = house.runs.getState().run.frame();
   expect(page.querySelector('[role="grid"]')).not.toBeNull();
   expect(page.textContent).toContain(`committed to ${flag}`);
@@ -54,7 +54,9 @@ it('says of each cell whose it is, what stands there and what that member knows 
   expect([...page.querySelectorAll('tbody')].map((group) => group.dataset.quorum)).toEqual(['false', 'true']);
 });
 
-it('is walked by arrow keys, over the wall too, and lights the same entry up wherever it stands', { tags: 'long' }, async () => {
+it('moves the focus by arrow keys, also between islands, and highlights the same entry in every row', {
+  tags: 'long',
+}, async () => {
   const { flag } = house.runs.getState().run.frame();
   const press = (key: string) =>
     act(async () => document.activeElement?.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true })));
@@ -76,7 +78,7 @@ it('is walked by arrow keys, over the wall too, and lights the same entry up whe
   ]);
 });
 
-it('goes back as far as the first entry by Home', { tags: 'long' }, async () => {
+it('scrolls to the first entry on Home', { tags: 'long' }, async () => {
   const { flag } = house.runs.getState().run.frame();
   await act(async () => cell(5, flag).focus());
   await act(async () => document.activeElement?.dispatchEvent(new KeyboardEvent('keydown', { key: 'Home', bubbles: true })));

@@ -1,4 +1,4 @@
-/** How many columns fit, and what of a key fits into a cell. Widths are the design's: columns of 384, 440, 480 and 520 px, a phone's 390. */
+/** Column counts and key truncation in the log, at the sidebar widths of 384, 440, 480 and 520 px and a phone's 390. */
 import { describe, expect, it } from 'vitest';
 import { keyTail, layoutLog } from '../../../src/ui/log/layout.ts';
 import { same } from '../../../src/ui/log/same.ts';
@@ -12,7 +12,7 @@ describe('columns', () => {
     for (const layout of layouts) expect(layout.older).toBeGreaterThanOrEqual(4);
   });
 
-  it('never run over their row', () => {
+  it('never overflow their row', () => {
     for (let width = 80; width < 1000; width += 7) {
       for (const end of [3, 9, 500]) {
         const { columns, older, cellsAt } = layoutLog(width, 40, 60, end, true);
@@ -28,7 +28,7 @@ describe('columns', () => {
   });
 });
 
-it('the tail of a key keeps its end, counts wide characters twice and never breaks a line', () => {
+it('key truncation keeps the end, counts wide characters twice and never breaks a line', () => {
   expect(['color', 'colors', '/cron/jobs/job1', '任期任', '任期任期', 'a\nb', '👩name', ''].map((key) => keyTail(key))).toEqual([
     'color',
     'colors',
@@ -41,7 +41,7 @@ it('the tail of a key keeps its end, counts wide characters twice and never brea
   ]);
 });
 
-it('plain data is the same by what it says', () => {
+it('deep equality compares plain data by value', () => {
   expect(same({ a: [1, { b: undefined }] }, { a: [1, { b: undefined }] })).toBe(true);
   expect(same({ a: [1, 2] }, { a: [1] })).toBe(false);
   expect(same({ a: undefined }, { b: undefined })).toBe(false);

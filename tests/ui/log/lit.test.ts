@@ -1,4 +1,4 @@
-/** What lights up in the log when something is pointed at elsewhere. */
+/** Linked highlighting: which log entries are highlighted when a message, entry, call or revision is hovered. */
 import { expect, it } from 'vitest';
 import { isLit, litBy } from '../../../src/ui/log/lit.ts';
 import type { EntryText, Flight } from '../../../src/view/index.ts';
@@ -21,14 +21,14 @@ const frame = frameOf([memberOf(1, '1 1 1 2', 3, { role: 'leader' }), memberOf(2
   flights: [append, { ...append, id: 8, kind: 'ack', from: 2, to: 1, index: 2, count: 0 }, { ...append, id: 9, kind: 'heartbeat' }],
 });
 
-it('is what an append carries, the entry of an acknowledgement, and nothing of a heartbeat', () => {
+it('highlights the entries of a MsgApp or an acknowledgement, and none for a heartbeat', () => {
   expect(litBy(frame, { type: 'flight', flight: 7 }).entries).toEqual(['1/3', '2/4']);
   expect(litBy(frame, { type: 'flight', flight: 8 }).entries).toEqual(['1/2']);
   expect(litBy(frame, { type: 'flight', flight: 9 }).entries).toEqual([]);
   expect(litBy(frame, { type: 'flight', flight: 99 }).entries).toEqual([]);
 });
 
-it('is the same entry wherever it stands, the entry of a call, and never an empty place', () => {
+it('highlights the same entry on every member and the entry of a call, but never an empty cell', () => {
   const cell = { term: 2, index: 4, call: 5 };
   expect(isLit(litBy(frame, { type: 'entry', term: 2, index: 4 }), cell)).toBe(true);
   expect(isLit(litBy(frame, { type: 'entry', term: 1, index: 4 }), cell)).toBe(false);
@@ -37,7 +37,7 @@ it('is the same entry wherever it stands, the entry of a call, and never an empt
   expect(isLit(litBy(frame, undefined), { term: 0, index: 4, call: 0 })).toBe(false);
 });
 
-it('is the same for a command, its entry and its revision', () => {
+it('gives the same highlight for a command, its entry and its revision', () => {
   const text: EntryText = { term: 2, index: 4, kind: 'put', key: 'color', value: 'red', call: 5 };
   const members = [memberOf(1, '1 1 1 2', 4, { role: 'leader' }), memberOf(2, '1 1 1 2', 3), memberOf(3, '1 1', 2)];
   const applied = frameOf(members, {
@@ -50,7 +50,7 @@ it('is the same for a command, its entry and its revision', () => {
   expect(litBy(applied, { type: 'entry', term: 2, index: 4 })).toEqual(together);
   expect(litBy(applied, { type: 'call', call: 5 })).toEqual(together);
   expect(litBy(applied, { type: 'revision', revision: 7 })).toEqual(together);
-  // An entry that never was committed made no revision; a watch is no entry; a restored store has revisions that no entry made.
+  // An uncommitted entry has no revision, a watch has no entry, and a restored store has revisions without entries.
   const unaware = members.map((member) => ({ ...member, commitIndex: Math.min(3, member.commitIndex) }));
   const before = { ...applied, flag: 3, committed: committedOf(unaware), members: unaware };
   expect(litBy(before, { type: 'entry', term: 2, index: 4 })).toEqual({ ...together, revisions: [] });

@@ -1,4 +1,4 @@
-/** The sentence for the next commit, from facts; the facts themselves are tested in tests/view. */
+/** The text of the commit card, given its facts. The facts themselves are tested in tests/view. */
 import { expect, it } from 'vitest';
 import { ENGLISH } from '../../../src/i18n/index.ts';
 import { sayCommit } from '../../../src/ui/needed/CommitView.tsx';
@@ -25,7 +25,7 @@ function say(have: number, states: readonly DiskState[], more: Partial<Extract<N
   return `${bold} ${why}`;
 }
 
-it('says what decides, and never that a disk counts whose ack has not landed', () => {
+it('names the deciding step, and never counts a copy whose acknowledgement has not arrived', () => {
   expect(say(2, ['ownDisk', 'counted', 'landsNext', 'ackSent', 'ackSent'])).toBe(
     'The next ack decides. All five have 11 on disk, but n1 counts only acks that have landed. With n3’s, 11 is committed; n1 applies it and answers.',
   );
@@ -44,7 +44,7 @@ it('says what decides, and never that a disk counts whose ack has not landed', (
   );
 });
 
-it('older entries go with the one of the own term', () => {
+it('says that older entries commit together with an entry of the current term', () => {
   expect(say(1, ['ownDisk', 'appendSent', 'appendSent', 'stopped', 'stopped'], { carries: 2 })).toContain(
     'Entries 9 to 10 of earlier terms cannot commit by counting; with term 2’s own entry they do.',
   );

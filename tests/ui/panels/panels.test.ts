@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-/** The ruler's scale; one question at a time and the latest answer wins; number keys and Esc; a newer panel takes the oldest one's place. */
+/** The revision ruler's scale, the throttle of history queries, and opening and closing panels by keyboard. */
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { createHouse } from '../../../src/ui/frame/context.tsx';
 import { pressPageKey } from '../../../src/ui/frame/keys.ts';
@@ -9,8 +9,8 @@ import { createPanels, PANELS } from '../../../src/ui/stores/panels.ts';
 import { createSettings } from '../../../src/ui/stores/settings.ts';
 import { createFakeRun } from '../../scenes/fakeRun.ts';
 
-describe('scale', () => {
-  it('fits all revisions while they have room, and else the newest', () => {
+describe('revision scale', () => {
+  it('shows all revisions if they fit, otherwise the newest', () => {
     expect(revisionScale(340, 2, 11, undefined, 11)).toMatchObject({ first: 2, last: 11, slot: 34 });
     expect(revisionScale(340, 2, 3, undefined, 3).slot).toBe(96);
     expect(revisionScale(340, 2, 500, undefined, 500)).toMatchObject({ first: 480, last: 500 });
@@ -20,11 +20,11 @@ describe('scale', () => {
     const scale = revisionScale(340, 2, 500, undefined, 100);
     expect(scale.first).toBe(100);
     for (const revision of [100, 107, 120]) expect(revisionAt(scale, slotAt(scale, revision) + 1)).toBe(revision);
-    expect(revisionAt(scale, -500)).toBe(99); // a drag past the edge goes on by one
+    expect(revisionAt(scale, -500)).toBe(99); // a drag past the edge scrolls by one
     expect(revisionAt(scale, 5000)).toBe(121);
   });
 
-  it('numbers round revisions that do not touch', () => {
+  it('labels round revisions without overlap', () => {
     const scale = revisionScale(340, 2, 5000, undefined, 5000);
     const marks = rulerMarks(scale);
     expect(marks.length).toBeGreaterThan(2);
@@ -33,12 +33,12 @@ describe('scale', () => {
   });
 });
 
-describe('inquirer', () => {
-  // Frames are not the inquirer's: a page that another test has opened goes on asking for them.
+describe('query throttle', () => {
+  // Animation frames are not faked: a page opened by another test keeps requesting them.
   beforeEach(() => void vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'Date', 'performance'] }));
   afterEach(() => void vi.useRealTimers());
 
-  it('asks at most five times a second, never twice at once, and always for the newest reason', async () => {
+  it('queries at most five times a second, one at a time, and always with the latest parameters', async () => {
     let reason = 0;
     const asked: number[] = [];
     const used: number[] = [];
@@ -57,10 +57,10 @@ describe('inquirer', () => {
     expect(asked.length).toBeLessThanOrEqual(6);
     expect(used).toEqual(asked);
     expect(asked.at(-1)).toBe(990);
-    expect(vi.getTimerCount()).toBe(0); // nobody wants anything: nothing runs
+    expect(vi.getTimerCount()).toBe(0); // no timer runs while idle
   });
 
-  it('does not use an answer that comes after its end', async () => {
+  it('discards a result that arrives after disposal', async () => {
     const use = vi.fn();
     const inquirer = createInquirer(async () => {
       await new Promise((resolve) => setTimeout(resolve, 30));
@@ -74,7 +74,7 @@ describe('inquirer', () => {
 });
 
 describe('panels', () => {
-  it('open by their numbers, close by Esc, the newest first; a selection goes first', () => {
+  it('open by number key and close by Esc, newest first, after any selection is cleared', () => {
     const run = createFakeRun('open', 1);
     const house = createHouse(document.documentElement, createSettings(undefined), run, () => createFakeRun('open', 2));
     const press = (key: string) =>
@@ -94,12 +94,12 @@ describe('panels', () => {
     run.dispose();
   });
 
-  it('are two at most, one in a narrow window', () => {
+  it('are limited to two, or one in a narrow window', () => {
     const panels = createPanels();
     for (const panel of ['keys', 'watches', 'leases'] as const) panels.getState().toggle(panel);
     expect(panels.getState().open).toEqual(['watches', 'leases']);
     expect(panels.getState().entering).toBe('leases');
-    // Narrow: one is shown. What stays behind it is brought forward, not closed.
+    // A narrow window shows one. Toggling the hidden panel brings it to the front instead of closing it.
     panels.getState().setWide(false);
     panels.getState().toggle('watches');
     expect(panels.getState().open).toEqual(['watches']);

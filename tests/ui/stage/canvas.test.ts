@@ -1,4 +1,4 @@
-/** What a worker is told of the stage, and what it shows between two words of the page. */
+/** The deltas sent to the painter worker, its interpolation of the playhead, and the rings around members. */
 import { describe, expect, test } from 'vitest';
 import { createGlide, REACH } from '../../../src/ui/stage/canvas/glide.ts';
 import { pictureSince, withNews } from '../../../src/ui/stage/canvas/picture.ts';
@@ -7,15 +7,15 @@ import type { Pen } from '../../../src/ui/stage/canvas/shapes.ts';
 import { layoutStage } from '../../../src/ui/stage/geometry/layout.ts';
 import { flightOf, quietFrame } from '../../view/buildFrame.ts';
 
-describe('time between two words of the page', () => {
-  /** A page that speaks every 33 ms, at a thousandth of real time. */
+describe('playhead interpolation', () => {
+  /** Sends an update every 33 ms, at a thousandth of real time. */
   const steady = (words: number) => {
     const glide = createGlide();
     for (let word = 0; word <= words; word++) glide.hear(33 * word, 33 * word, true);
     return glide;
   };
 
-  test('goes on evenly, and is not ahead of what the page said', () => {
+  test('advances evenly and never passes the last update', () => {
     const glide = createGlide();
     const shown: number[] = [];
     for (let ms = 0; ms < 660; ms++) {
@@ -26,7 +26,7 @@ describe('time between two words of the page', () => {
     for (let ms = 100; ms < 660; ms++) expect((shown[ms] ?? 0) - (shown[ms - 1] ?? 0)).toBeCloseTo(1, 5);
   });
 
-  test('goes on in every frame, and nearly evenly, where words come unevenly', () => {
+  test('advances in every frame, almost evenly, when updates are irregular', () => {
     const glide = createGlide();
     const words = Array.from({ length: 200 }, (_, i) => 33 * i + ([0, 7, -5, 12, 3, -8][i % 6] ?? 0));
     const shown: number[] = [];
@@ -39,14 +39,14 @@ describe('time between two words of the page', () => {
     for (const step of steps.slice(20)) expect(Math.abs(step - 16.7)).toBeLessThan(4);
   });
 
-  test('goes on at the speed that it had while the page is late, and no farther than its reach', () => {
+  test('extrapolates at the last speed while updates are late, up to a limit', () => {
     const glide = steady(10);
     expect(glide.at(330 + 133)).toBeCloseTo(330 + 100, 5);
     expect(glide.at(330 + 5_000)).toBe(glide.at(330 + REACH));
     expect([glide.moves(330 + 133), glide.moves(330 + REACH)]).toEqual([true, false]);
   });
 
-  test('stands exactly where a pause or a jump has put it', () => {
+  test('shows the exact time after a pause or a seek', () => {
     const glide = steady(10);
     glide.hear(335, 340, false);
     expect([glide.at(400), glide.moves(341)]).toEqual([335, false]);
@@ -55,14 +55,14 @@ describe('time between two words of the page', () => {
   });
 });
 
-test('the picture goes to the worker in parts: only what differs, and of a call nothing that is not seen', () => {
+test('a delta holds only what changed, and only the drawn fields of a call', () => {
   const first = quietFrame(3, 1);
   const all = pictureSince(undefined, first);
   expect(Object.keys(all ?? {}).sort()).toEqual(['calls', 'cut', 'flights', 'members', 'rings', 'walls']);
   expect(pictureSince(first, { ...first, time: first.time + 1 })).toBeUndefined();
 });
 
-test('of the messages in flight the worker hears what came, changed and went, and has the same ones', () => {
+test('applying deltas of added, changed and removed messages reproduces the messages in flight', () => {
   const flight = (id: number, more = {}) => flightOf({ id, kind: 'append', from: 1, to: 2, ...more });
   const [a, b, c, d] = [flight(1), flight(2), flight(3), flight(4)] as const;
   const lost = { ...b, lostAt: 5 };
@@ -79,7 +79,7 @@ test('of the messages in flight the worker hears what came, changed and went, an
   expect(sent[4]).toEqual({ come: [], gone: [2, 3] });
 });
 
-describe('round a member', () => {
+describe('rings around members', () => {
   const layout = layoutStage(3, { width: 832, height: 424 });
   const ink = { hue: (term: number) => `hue${term}`, rule: 'rule', rule2: 'rule2' };
   const drawn = (time: number, at: { readonly leads: boolean; readonly heardAt: readonly number[] }) => {
@@ -94,13 +94,13 @@ describe('round a member', () => {
     return { strokes, arcs };
   };
 
-  test('a timer runs down', () => {
+  test('the election timer runs down', () => {
     const { strokes, arcs } = drawn(750_000, { leads: false, heardAt: [] });
     expect(strokes).toEqual(['rule', 'hue4']);
     expect(arcs[1]).toBeCloseTo(90, 0);
   });
 
-  test('a leader has an arc for each other voter, in its colour where it heard it of late', () => {
+  test('a leader has an arc for each other voter, coloured if it has recently heard from it', () => {
     expect(drawn(2_000_000, { leads: true, heardAt: [0, 1_900_000, 100_000] }).strokes).toEqual(['hue4', 'rule2']);
   });
 });

@@ -1,4 +1,6 @@
-/** What the stage says of a frame: role words, votes, the six entries, the followed key as each member has it, timers. */
+/**
+ * The facts that the stage derives from a frame: role labels, votes, mini logs, values of the followed key, timers and membership.
+ */
 import { describe, expect, test } from 'vitest';
 import {
   cutState,
@@ -25,15 +27,15 @@ function entries(...told: readonly (readonly [number, number, EntryText['kind'],
   return textsOf(...told.map(([term, index, kind, key, value]) => ({ term, index, kind, key, value, call: 0 })));
 }
 
-describe('role words', () => {
-  test('followers of a leader have none, of two leaders the one of the lower term is old', () => {
+describe('role labels', () => {
+  test('followers of a leader have none, and of two leaders the one with the lower term is stale', () => {
     const frame = quietFrame(3, 1, {
       members: [three(1, { role: 'leader', term: 2 }), three(2, { role: 'leader', term: 3 }), three(3, { term: 3, leader: 2 })],
     });
     expect(frame.members.map((member) => roleWord(frame, member)?.type)).toEqual(['oldLeader', 'leader', undefined]);
   });
 
-  test('who has voted and knows no leader says for whom; who stopped or threw says so', () => {
+  test('a member without a leader shows its vote, and a crashed or failed member shows its state', () => {
     const frame = quietFrame(3, 1, {
       members: [
         three(1, { health: 'threw' }),
@@ -47,7 +49,7 @@ describe('role words', () => {
   });
 });
 
-test('whom a voter refused stands under it until it hears the next request', () => {
+test('a voter shows whom it rejected until it receives the next request', () => {
   const refusal = { type: 'hearsLeader', leader: 1, ago: 300_000, voter: 3, at: 0, isAnswered: true } as const;
   const first = three(2, { leader: 0, term: 2, refusals: [refusal] });
   const second = three(4, { leader: 0, term: 3, role: 'candidate' });
@@ -62,7 +64,7 @@ test('whom a voter refused stands under it until it hears the next request', () 
   expect(word({ votes: ['waiting', 'waiting', 'refused', 'granted'] })).toBeUndefined();
 });
 
-test('a voter that waits is unreachable when it is stopped or cut off in either direction', () => {
+test('a pending voter is unreachable if it is stopped or cut off in either direction', () => {
   const candidate = three(1, { role: 'candidate', votes: ['granted', 'waiting', 'waiting', 'waiting', 'refused'] });
   const members = [candidate, three(2, { health: 'stopped' }), three(3), three(4), three(5)];
   const frame = quietFrame(5, 1, { members, cut: cutLinks([3, 1]) });
@@ -70,7 +72,7 @@ test('a voter that waits is unreachable when it is stopped or cut off in either 
   expect(voteMarks(frame, members[3] as never)).toEqual([]);
 });
 
-test('a link is cut one way, both ways or not; a wall is known from a cut by hand', () => {
+test('a link is open or cut in one or both directions, and a wall is distinguished from a single cut', () => {
   const cut = cutLinks([1, 2], [1, 3], [3, 1]);
   const walls = [{ id: 1, line: { x1: 0, y1: 0, x2: 1, y2: 1 }, links: [[3, 1] as const], since: 0 }];
   const frame = quietFrame(3, 1, { cut, walls });
@@ -83,7 +85,7 @@ test('a link is cut one way, both ways or not; a wall is known from a cut by han
   expect([isWalled(frame, 1, 3), isWalled(frame, 1, 2)]).toEqual([true, false]);
 });
 
-test('six entries end at the newest anywhere, and say what this member knows', () => {
+test('the mini log ends at the newest index in the cluster and shows the entry states of its member', () => {
   const ahead = memberOf(1, '1 1 1 2 2 2 2 2', 8, { durableIndex: 7, commitIndex: 6, appliedIndex: 5 });
   const behind = memberOf(2, '1 1 1 2', 4, { appliedIndex: 4 });
   const frame = quietFrame(2, 1, { members: [ahead, behind] });
@@ -119,7 +121,7 @@ describe('the followed key', () => {
     expect(followedKey(quietFrame(1, 1, { texts: new Map() }))).toBeUndefined();
   });
 
-  test('is read at what the member applied, whoever changed it: a put, a transaction, the end of a lease', () => {
+  test('is read at the applied index of each member, whether a put, a transaction or a lease expiry changed it', () => {
     const changes = changesOf([2, 'color', 'red'], [3, 'color', 'green'], [4, 'color', undefined], [5, 'name', 'etcd']);
     const frame = quietFrame(1, 1, { texts, changes });
     const at = (appliedIndex: number, key = 'color') => keptValue(frame, { ...one, appliedIndex }, key);
@@ -132,7 +134,7 @@ describe('the followed key', () => {
   });
 });
 
-test('where the members began with a store, its values hold until something changes them', () => {
+test('values of an initial store hold until they are changed', () => {
   const begun = {
     index: 3,
     values: new Map([
@@ -151,20 +153,20 @@ test('where the members began with a store, its values hold until something chan
     'etcd',
     undefined,
   ]);
-  // Whoever joins has nothing of it before it has caught up.
+  // A joining member has none of the store until it has caught up.
   expect([at(0, 'color'), at(3, 'color')]).toEqual([undefined, 'red']);
   expect(followedKey(frame)).toBe('color');
   expect(followedKey(quietFrame(1, 1, { texts: new Map(), begun }))).toBe('name');
 });
 
-test('a timer runs down, and rests where none runs', () => {
+test('an election timer runs down, and is absent where none is running', () => {
   const member = three(1, { timerFrom: 100, timerAt: 300 });
   expect([timerLeft(member, 100), timerLeft(member, 250), timerLeft(member, 400)]).toEqual([1, 0.25, 0]);
   expect(timerLeft(three(1, { timerFrom: 0, timerAt: 0 }), 5)).toBeUndefined();
   expect(timerLeft(three(1, { health: 'stopped' }), 5)).toBeUndefined();
 });
 
-test('a leader counts whom it heard within an election timeout', () => {
+test('a leader counts the members it has heard from within an election timeout', () => {
   const leader = three(2, { role: 'leader', heardAt: [500_000, 0, 0, 1_400_000] });
   expect(heardOfLate(leader, [1, 2, 3, 4], 500_000 + ELECTION_TIMEOUT)).toEqual([false, false, true]);
   expect(heardOfLate(leader, [1, 2, 3, 4], 499_999 + ELECTION_TIMEOUT)).toEqual([true, false, true]);
@@ -178,7 +180,7 @@ describe('membership', () => {
       progress: [undefined, undefined, undefined, { match, next: match + 1, state: 'replicate' }],
     });
 
-  test('a learner says so and has no vote; whoever was removed says so until it ends', () => {
+  test('a learner is labelled and has no vote, and a removed member is labelled until it exits', () => {
     const removed = three(3, { isVoter: false });
     const candidate = three(1, { role: 'candidate', votes: ['granted', 'waiting', 'waiting', 'waiting'] });
     const frame = quietFrame(4, 1, { members: [candidate, three(2), removed, learner] });
@@ -202,7 +204,7 @@ describe('membership', () => {
     ]);
   });
 
-  test('nobody hands over to who is stopped or cut off, and the only voter stays', () => {
+  test('leadership cannot move to a stopped or unreachable member, and the only voter cannot be removed', () => {
     const cut = new Array<boolean>(9).fill(false);
     cut[0 * 3 + 2] = true;
     const members = [three(1, { role: 'leader' }), three(2, { health: 'stopped' }), three(3)];
@@ -218,7 +220,7 @@ describe('membership', () => {
       ['replace', 'remove'],
       ['makeLeader', 'replace', 'remove'],
     ]);
-    // Nor to itself, in a picture that is a moment newer than the menu.
+    // Nor to the leader itself, when the frame is slightly newer than the menu.
     expect(membershipVerbs(frame, three(1, { role: 'leader' })).map((verb) => verb.id)).toEqual(['replace', 'remove']);
     const alone = quietFrame(1, 1);
     expect(membershipVerbs(alone, alone.members[0] as never).map((verb) => verb.against?.type)).toEqual(['lastVoter']);

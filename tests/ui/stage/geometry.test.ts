@@ -1,6 +1,6 @@
 /**
- * Where things stand: members inside the box and clear of each other in every size that the design names, walls that cut exactly the
- * links between two sides, islands on the right ground, messages where their times say.
+ * Stage geometry at every supported size: members are inside the box and do not overlap, walls cut exactly the links between two
+ * sides, islands get the right areas and labels, and message positions follow their times.
  */
 import { describe, expect, test } from 'vitest';
 import { notePlace } from '../../../src/ui/stage/canvas/notePlace.ts';
@@ -34,7 +34,7 @@ const BOXES = [
 ] as const;
 
 describe.each(BOXES)('on a stage of %s', (_, width, height, base) => {
-  test.each([1, 2, 3, 5, 7, 9])('%i members stand inside and clear of each other', (count) => {
+  test.each([1, 2, 3, 5, 7, 9])('%i members are inside the box and do not overlap', (count) => {
     const layout = layoutStage(count, { width, height }, base);
     expect(layout.members).toHaveLength(count);
     for (const place of layout.members) {
@@ -49,7 +49,7 @@ describe.each(BOXES)('on a stage of %s', (_, width, height, base) => {
       const p = placeOf(layout, a);
       const q = placeOf(layout, b);
       expect(Math.hypot(p.x - q.x, p.y - q.y), `n${a} and n${b}`).toBeGreaterThan(2 * layout.outer);
-      // Nobody's label lies under another's label or disc.
+      // No label overlaps another member's label or disc.
       for (const [one, other] of [
         [p, q],
         [q, p],
@@ -73,7 +73,7 @@ describe.each(BOXES)('on a stage of %s', (_, width, height, base) => {
     }
   });
 
-  test.each([3, 5, 7])('of %i members the offered wall shuts each leader in with a minority and cuts nothing else', (count) => {
+  test.each([3, 5, 7])('with %i members the suggested wall puts any leader in a minority and cuts nothing else', (count) => {
     const layout = layoutStage(count, { width, height }, base);
     for (let leader = 1; leader <= count; leader++) {
       const wall = defaultWall(quietFrame(count, leader), layout);
@@ -84,7 +84,7 @@ describe.each(BOXES)('on a stage of %s', (_, width, height, base) => {
         .filter(([a, b]) => inMinority(a) !== inMinority(b))
         .flatMap(([a, b]) => [`${a}>${b}`, `${b}>${a}`]);
       expect(wall?.links.map(([a, b]) => `${a}>${b}`).sort()).toEqual(wanted.sort());
-      // As it will be drawn from the journal, it runs through no member.
+      // Rebuilt from the journal's line, it crosses no member.
       const line = wallSegment(wall?.line ?? { x1: 0, y1: 0, x2: 0, y2: 0 }, layout.box);
       for (const place of layout.members) expect(Math.abs(sideOf(line, place)), `n${leader} leads`).toBeGreaterThan(layout.radius);
     }
@@ -99,7 +99,7 @@ describe.each([
   ['a phone on its side', 460, 280, 42, 1],
   ['a phone with an open console', 390, 330, 42, 1],
 ] as const)('on a low stage, %s', (_, width, height, base, letter) => {
-  test.each([3, 4, 5, 6, 7])('%i members have room for role and term, and no link runs behind one', (count) => {
+  test.each([3, 4, 5, 6, 7])('%i members have space for role and term, and no link passes behind one', (count) => {
     const layout = layoutStage(count, { width, height }, base, letter);
     for (const place of layout.members) {
       const [, words] = footprint(layout, place);
@@ -125,7 +125,7 @@ describe.each([
   });
 });
 
-test('while nobody leads, the offered wall keeps as far from everybody as any', () => {
+test('without a leader, the suggested wall has the widest possible margin', () => {
   const layout = layoutStage(5, { width: 832, height: 382 });
   const room = (leader: number) => {
     const line = wallSegment(defaultWall(quietFrame(5, leader), layout)?.line ?? { x1: 0, y1: 0, x2: 0, y2: 0 }, layout.box);
@@ -153,7 +153,7 @@ test.each([
   }
 });
 
-test('two members are parted, one is left alone', () => {
+test('the suggested wall separates two members, and a single member has none', () => {
   expect(defaultWall(quietFrame(2, 2), layoutStage(2, { width: 832, height: 424 }))?.minority).toEqual([2]);
   expect(defaultWall(quietFrame(1, 1), layoutStage(1, { width: 832, height: 424 }))).toBeUndefined();
 });
@@ -177,7 +177,7 @@ test('a short wall cuts only the links it crosses', () => {
   ]);
 });
 
-test('the journal keeps a line to a hair', () => {
+test('the journal stores a line with negligible rounding', () => {
   const box = { width: 937, height: 521 };
   const line = { from: { x: 100.2, y: 20 }, to: { x: 431, y: 500.7 } };
   const back = wallSegment(wallLine(line, box), box);
@@ -185,17 +185,17 @@ test('the journal keeps a line to a hair', () => {
   expect(Math.hypot(back.to.x - line.to.x, back.to.y - line.to.y)).toBeLessThan(0.2);
 });
 
-describe('a wall that was drawn', () => {
+describe('a drawn wall', () => {
   const desk = layoutStage(5, { width: 936, height: 522 });
   const pairs = (layout: typeof desk, line: Parameters<typeof crossedLinks>[1]) => crossedLinks(layout, line).map(String).sort();
 
-  test('clear of all members stays where it is', () => {
+  test('stays in place if it is clear of all members', () => {
     const drawn = { x1: 0.4, y1: 0.01, x2: 0.36, y2: 0.99 };
     const links = crossedLinks(desk, wallSegment(drawn, desk.box));
     expect(standingWall({ line: drawn, links }, desk)).toEqual(wallSegment(drawn, desk.box));
   });
 
-  test('over a disc moves beside it and parts the same members', () => {
+  test('moves off a disc and separates the same members', () => {
     const n4 = placeOf(desk, 4);
     const over = wallLine({ from: { x: n4.x + 20, y: 4 }, to: { x: n4.x + 20, y: 518 } }, desk.box);
     const links = crossedLinks(desk, wallSegment(over, desk.box));
@@ -204,7 +204,7 @@ describe('a wall that was drawn', () => {
     for (const place of desk.members) expect(Math.abs(sideOf(stands, place))).toBeGreaterThan(desk.radius);
   });
 
-  test('on a desk parts the same members on a phone', () => {
+  test('from a desktop separates the same members on a phone', () => {
     const phone = layoutStage(5, { width: 390, height: 450 }, 42);
     for (let leader = 1; leader <= 5; leader++) {
       const wall = defaultWall(quietFrame(5, leader), desk);
@@ -234,7 +234,7 @@ describe('islands', () => {
     }
   });
 
-  test('names stand on their own ground and cover nobody', () => {
+  test('labels lie in their own area and cover no member', () => {
     const grounds = islandGrounds(islands, [line], layout);
     for (const ground of grounds) {
       const { name } = ground;
@@ -250,7 +250,7 @@ describe('islands', () => {
     }
   });
 
-  test('a wall names them in the order in which they stand on the screen', () => {
+  test('a wall lists them in screen order', () => {
     const down = (x: number) => ({ from: { x, y: 0 }, to: { x, y: 522 } });
     const up = (x: number) => ({ from: { x, y: 522 }, to: { x, y: 0 } });
     const parted = (left: string, right: string, wall: Segment) => {
@@ -282,8 +282,8 @@ describe('islands', () => {
     expect(partedIslands(level, [{ label: 'A', members: [1, 2, 3, 4, 5] }], layout)).toBe('');
   });
 
-  test('a wall that parts no island is no border of one', () => {
-    // Runs between n1 and its neighbours, yet n1 still reaches them by n3.
+  test('a wall that separates no islands does not bound one', () => {
+    // Runs between n1 and its neighbours, yet n1 still reaches them through n3.
     const other = { from: { x: 200, y: 150 }, to: { x: 700, y: 150 } };
     const all = [{ label: 'A', members: [1, 2, 3, 5], needed: 3, reached: 0, hasQuorum: true, leader: 1 }];
     const [ground] = islandGrounds(
@@ -294,7 +294,7 @@ describe('islands', () => {
     for (const member of [1, 2, 3, 5]) expect(inside(ground?.polygon ?? [], placeOf(layout, member)), `n${member}`).toBe(true);
   });
 
-  test('without a wall a member that is cut off has a ground of its own', () => {
+  test('an isolated member has its own area even without a wall', () => {
     const grounds = islandGrounds(
       [
         { label: 'A', members: [1, 2, 3, 5], needed: 3, reached: 0, hasQuorum: true, leader: 1 },
@@ -313,7 +313,7 @@ describe.each([
   ['beside a wide log', 576, 372, 56],
   ['of a phone', 390, 450, 42],
 ] as const)('without a wall, on a stage %s', (_, width, height, base) => {
-  test.each([5, 7, 9])('each name of %i members is nearest to its own island', { tags: 'long' }, (count) => {
+  test.each([5, 7, 9])('with %i members each label is nearest to its own island', { tags: 'long' }, (count) => {
     const layout = layoutStage(count, { width, height }, base);
     const all = Array.from({ length: count }, (_, i) => i + 1);
     const next = (member: number, by: number) => ((member + by - 1) % count) + 1;
@@ -335,14 +335,14 @@ describe.each([
   });
 });
 
-describe.each(BOXES)('names and walls on a stage of %s', (_, width, height, base) => {
+describe.each(BOXES)('island and wall labels on a stage of %s', (_, width, height, base) => {
   const apart = (rect: Rect, place: { readonly x: number; readonly y: number }) =>
     Math.hypot(
       Math.max(rect.x - place.x, 0, place.x - rect.x - rect.width),
       Math.max(rect.y - place.y, 0, place.y - rect.y - rect.height),
     );
 
-  test.each([3, 5, 7, 9])('of %i members lie on no ring, whoever leads', { tags: 'long' }, (count) => {
+  test.each([3, 5, 7, 9])('with %i members cover no ring, for any leader', { tags: 'long' }, (count) => {
     const layout = layoutStage(count, { width, height }, base);
     for (let leader = 1; leader <= count; leader++) {
       const wall = defaultWall(quietFrame(count, leader), layout);
@@ -366,7 +366,7 @@ describe.each(BOXES)('names and walls on a stage of %s', (_, width, height, base
   });
 });
 
-describe('where there is little room', () => {
+describe('on a small stage', () => {
   test.each([
     ['beside a wide log', 576, 372],
     ['a small tablet', 576, 420],
@@ -377,7 +377,7 @@ describe('where there is little room', () => {
     expect(layout.radius).toBeGreaterThanOrEqual(48);
   });
 
-  test('members give up their words before they lie on each other', () => {
+  test('members lose their labels rather than overlap', () => {
     for (let count = 2; count <= 9; count++) {
       for (const [width, height] of [
         [352, 260],
@@ -399,7 +399,7 @@ describe('a message', () => {
   const { from, to } = linkSegment(layout, 1, 3);
   const half = { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 };
 
-  test('flies straight and at constant speed, ring to ring', () => {
+  test('travels in a straight line at constant speed, from ring to ring', () => {
     const flight = flightOf();
     expect(flightPlace(flight, 999, layout, [], false)).toBeUndefined();
     expect(flightPlace(flight, 1_000, layout, [], false)).toMatchObject({ ...from, flown: 0, fate: 'flies' });
@@ -410,7 +410,7 @@ describe('a message', () => {
     expect(flightPlace(flight, 11_001, layout, [], false)).toBeUndefined();
   });
 
-  test('stops where it died and fades over 150 virtual ms', () => {
+  test('stops where it was lost and fades over 150 virtual ms', () => {
     const flight = flightOf({ lostAt: 7_000 });
     expect(flightPlace(flight, 5_000, layout, [], false)?.fate).toBe('doomed');
     expect(flightPlace(flight, 5_000, layout, [], true)?.fate).toBe('flies');
@@ -421,7 +421,7 @@ describe('a message', () => {
     expect(flightPlace(flight, 7_000 + FADE, layout, [], false)).toBeUndefined();
   });
 
-  test('sent into a cut it dies at the wall, or at the bars', () => {
+  test('sent on a cut link is lost at the wall or the cut bars', () => {
     const near = { x: from.x + (to.x - from.x) * 0.3, y: from.y + (to.y - from.y) * 0.3 };
     const segment = { from: { x: near.x - 40, y: near.y }, to: { x: near.x + 40, y: near.y } };
     const wall = { segment, since: 500, links: [[1, 3]] as readonly (readonly [number, number])[] };
@@ -433,10 +433,10 @@ describe('a message', () => {
     expect(flown(6_000, [wall])).toBeLessThan(0.3);
     expect(flown(6_000, [wall])).toBeGreaterThan(0.1);
     expect(flown(1_000, [wall])).toBe(flown(6_000, [wall]));
-    // A wall that fell later, or on other links, is not what stopped it.
+    // A wall that was built later, or across other links, did not stop it.
     expect(flown(8_000, [{ ...wall, since: 2_000 }])).toBeCloseTo(0.7);
     expect(flown(8_000, [{ ...wall, links: [[3, 1]] }])).toBeCloseTo(0.7);
-    // What the trace loses half-way was lost to a cut by hand: it stops before the bars.
+    // A message lost half-way was lost to a single cut link, so it stops before the bars.
     expect(flown(6_000, [])).toBeLessThan(0.5);
     expect(flown(6_000, [])).toBeGreaterThan(0.2);
     expect(flown(1_000, [])).toBe(flown(6_000, []));
@@ -444,7 +444,7 @@ describe('a message', () => {
   });
 });
 
-test('whoever stays keeps a place of its own when one goes, and glides there; the removed has none', () => {
+test('after a removal the remaining members animate to distinct positions, and the removed one has none', () => {
   const box = { width: 832, height: 424 };
   const before = layoutStage([1, 2, 3, 4, 5], box);
   const after = layoutStage([1, 2, 4, 5, 6], box);
@@ -454,12 +454,12 @@ test('whoever stays keeps a place of its own when one goes, and glides there; th
   const n4 = [before, half, after].map((layout) => placeOf(layout, 4).x);
   expect(n4[1]).toBeCloseTo(((n4[0] ?? 0) + (n4[2] ?? 0)) / 2);
   expect(n4[0]).not.toBe(n4[2]);
-  expect(placeOf(half, 6)).toEqual(placeOf(after, 6)); // who is new stands where it will stand
+  expect(placeOf(half, 6)).toEqual(placeOf(after, 6)); // a new member starts at its final position
   expect(half.callPaths).toHaveLength(5);
   expect(flightPlace(flightOf({ from: 1, to: 3 }), 5_000, after, [], false)).toBeUndefined();
 });
 
-test('what a request says stands beside what slow links say, also on the smaller stage of a picture', () => {
+test('a call label avoids latency labels, also on the smaller stage of an exported image', () => {
   const layout = layoutStage(3, { width: 752, height: 440 });
   const slow = memberPairs([1, 2, 3]).map(([a, b]) => slowRect(linkSegment(layout, a, b), layout, false));
   for (const member of [1, 2, 3]) {

@@ -1,4 +1,4 @@
-/** Who stands still at a moment, and which links are slow: as the simulation does it, read from the journal alone. */
+/** Paused members and slow links at a given time, derived from the journal by the same rules as in the simulation. */
 import { describe, expect, test } from 'vitest';
 import { ENGLISH } from '../../../src/i18n/index.ts';
 import { hamperedAt, slowAgain, slownessOf, withPaused } from '../../../src/ui/frame/hampered.ts';
@@ -16,14 +16,14 @@ const pausedAt = (journal: readonly JournalEntry[], second: number) => [
 ];
 
 describe('a paused member', () => {
-  test('is told of as one that says nothing: the leader, or another', () => {
+  test('is reported as unresponsive, whether it is the leader or not', () => {
     const frame = quietFrame(3, 1, { time: 1_000_000, lastLeader: 1 });
     const told = (member: number) =>
       ENGLISH.explain.statement(explain(withPaused(frame, { journal: () => journalOf({ type: 'pause', member }) })));
     expect(told(1)).toContain('n1, the leader, is paused.');
     expect(told(2)).toBe('n1 leads term 1. n2 is paused.');
   });
-  test('stands still from its pause until it goes on or dies, whichever moment is looked at first', () => {
+  test('is paused until it resumes or crashes, in whatever order times are queried', () => {
     const journal = journalOf(
       { type: 'pause', member: 2 },
       { type: 'pause', member: 3 },
@@ -33,18 +33,18 @@ describe('a paused member', () => {
     );
     expect(pausedAt(journal, 5)).toEqual([]);
     expect([0.9, 1, 2, 3, 4].map((second) => pausedAt(journal, second))).toEqual([[], [2], [2, 3], [3], []]);
-    // It grows in place.
+    // The journal grows in place.
     journal.push({ at: 6_000_000, order: 5, action: { type: 'pause', member: 1 } });
     expect(pausedAt(journal, 6)).toEqual([1]);
   });
 
-  test('is one that runs', () => {
+  test('must be running', () => {
     const journal = journalOf({ type: 'crash', member: 2 }, { type: 'pause', member: 2 }, { type: 'restart', member: 2 });
     expect(pausedAt(journal, 3)).toEqual([]);
   });
 });
 
-test('a link is as slow as its slower way, and can be made so again', () => {
+test('a link has the latency of its slower direction, which can be restored', () => {
   const journal = journalOf(
     { type: 'slow', links: [[1, 2]], latency: 50_000 },
     { type: 'slow', links: [[2, 1]], latency: 200_000 },

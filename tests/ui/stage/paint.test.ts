@@ -1,4 +1,4 @@
-/** What the painters put on a canvas, against a recording pen: which shapes fly where, what is bundled, what died. */
+/** Paints the stage's canvas into a recording context and checks glyphs, positions, bundling and lost messages. */
 import { describe, expect, test } from 'vitest';
 import type { GlyphStore } from '../../../src/ui/stage/canvas/glyphStore.ts';
 import { drawGlyph } from '../../../src/ui/stage/canvas/glyphs.ts';
@@ -17,7 +17,7 @@ import { cutLinks, flightOf, quietFrame } from '../../view/buildFrame.ts';
 
 const layout = layoutStage(5, { width: 832, height: 424 });
 
-/** Remembers calls with the colours of their moment, and follows translations. */
+/** Records calls with the colours current at the time, and tracks `translate`. */
 function recordingPen() {
   const calls: {
     readonly name: string;
@@ -82,7 +82,7 @@ function sceneOf({ frame, ...change }: Partial<StageScene> & Pick<StageScene, 't
 }
 
 describe('messages', () => {
-  test('fly as their kind, in the hue of their term, where their times say', () => {
+  test('are drawn with the glyph of their kind, the hue of their term and the position of their time', () => {
     const { pen, calls } = recordingPen();
     const { scene, stamped } = sceneOf({ frame: quietFrame(5, 1, { flights: [flightOf({ term: 3, count: 2 })] }), time: 6_000 });
     paintStage(pen, scene);
@@ -94,7 +94,7 @@ describe('messages', () => {
     expect(calls.some((call) => call.stroke === 'fault')).toBe(false);
   });
 
-  test('that will be lost wear a red halo, unless the cause is in sight', () => {
+  test('that will be lost have a red halo, unless the cause is visible', () => {
     const flight = flightOf({ lostAt: 9_000 });
     const lost = (cut: readonly boolean[]) => {
       const { pen, calls } = recordingPen();
@@ -105,7 +105,7 @@ describe('messages', () => {
     expect(lost(cutLinks([1, 3]))).toBe(false);
   });
 
-  test('that died get a red slash and are gone after their fade', () => {
+  test('that were lost get a red slash and disappear after fading', () => {
     const flights = [flightOf({ lostAt: 6_000 })];
     const painted = (time: number) => {
       const { pen, calls } = recordingPen();
@@ -116,7 +116,7 @@ describe('messages', () => {
     expect(painted(160_000)).toBe(0);
   });
 
-  test('more than six alike on a lane are dots with one pill that counts them', () => {
+  test('more than six in a lane become dots with one pill that counts them', () => {
     const many = (count: number) =>
       Array.from({ length: count }, (_, i) => flightOf({ id: i, sentAt: i * 100, arrivesAt: 10_000 + i * 100 }));
     const painted = (count: number) => {
@@ -188,7 +188,7 @@ describe('a call', () => {
   };
   const path = callPath(layout, 1);
 
-  test('flies from the prompt, waits at its member, and its answer flies back', () => {
+  test('travels from the prompt, waits at its member, and returns as a response', () => {
     expect(callPlace(call, 999, layout, 0)).toBeUndefined();
     expect(callPlace(call, 1_000, layout, 0)).toMatchObject({ kind: 'request', ...path.from, waits: false });
     expect(callPlace(call, 50_000, layout, 0)).toMatchObject({ kind: 'request', ...path.to, waits: true });
@@ -201,14 +201,14 @@ describe('a call', () => {
     expect(callPlace({ ...call, state: 'timeout', endedAt: 70_000 }, 70_000, layout, 0)).toBeUndefined();
   });
 
-  test('a watch waits as an eye and its events are eyes', () => {
+  test('a watch and its events are drawn as eyes', () => {
     const watch: CallFrame = { ...call, kind: 'watch', answer: { sentAt: 60_000, arrivesAt: 61_000, ok: true } };
     expect(callPlace(watch, 50_000, layout, 0)).toMatchObject({ kind: 'watch', waits: true });
     expect(callPlace(watch, 60_500, layout, 0)).toMatchObject({ kind: 'watch', waits: false });
     expect(callPlace(watch, 90_000, layout, 0)).toMatchObject({ kind: 'watch', waits: true });
   });
 
-  test('its way runs through nobody else', () => {
+  test('its path crosses no other member', () => {
     for (const [width, height] of [
       [832, 424],
       [936, 522],

@@ -1,4 +1,4 @@
-/** The store at one revision, as a table. */
+/** The table of keys, values and revisions in a member's store at one revision. */
 import type { KeyRow } from '../../../view/index.ts';
 import { useHouse, useWords } from '../../frame/context.tsx';
 import shared from '../parts/List.module.css';
@@ -11,7 +11,7 @@ interface KeyTableProps {
   readonly rows: readonly KeyRow[];
   readonly revision: number;
   readonly isNewest: boolean;
-  /** The key whose value stands under the members. */
+  /** The key whose value the stage shows beside each member. */
   readonly followed: string;
   readonly onFollow: (key: string) => void;
 }
@@ -19,8 +19,8 @@ interface KeyTableProps {
 export function KeyTable({ rows, revision, isNewest, followed, onFollow }: KeyTableProps) {
   const words = useWords().panels.keys;
   const { selection } = useHouse();
-  const made = useMadeBy(rows.map((row) => row.version.modRevision));
-  const litOf = useIsLit();
+  const entries = useMadeBy(rows.map((row) => row.version.modRevision));
+  const highlightOf = useIsLit();
   const hasLeases = rows.some((row) => row.version.lease !== '');
   if (rows.length === 0) return <p className={shared.aside}>{words.notYet(revision)}</p>;
   return (
@@ -49,9 +49,9 @@ export function KeyTable({ rows, revision, isNewest, followed, onFollow }: KeyTa
         </thead>
         <tbody>
           {rows.map(({ key, version, isDeleted }) => {
-            const entry = made.get(version.modRevision);
-            const lit = litOf(version.modRevision);
-            const thing = { type: 'revision' as const, revision: version.modRevision };
+            const entry = entries.get(version.modRevision);
+            const lit = highlightOf(version.modRevision);
+            const target = { type: 'revision' as const, revision: version.modRevision };
             return (
               <tr
                 key={key}
@@ -59,7 +59,7 @@ export function KeyTable({ rows, revision, isNewest, followed, onFollow }: KeyTa
                 data-deleted={isDeleted || undefined}
                 data-followed={key === followed || undefined}
                 data-lit={lit}
-                onPointerEnter={() => selection.getState().hover(thing)}
+                onPointerEnter={() => selection.getState().hover(target)}
                 onPointerLeave={() => selection.getState().hover(undefined)}
               >
                 <th scope="row">

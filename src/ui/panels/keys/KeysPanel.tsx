@@ -1,4 +1,4 @@
-/** Keys: every revision of every key in one member's store, and the store as it was at any of them. */
+/** The keys panel: the version history of every key in one member's store, and the store's contents at any revision. */
 import { useDeferredValue, useState } from 'react';
 import { keyRows, oldestReadable, type PastLease, type PastStore } from '../../../view/index.ts';
 import { useHouse, useWords } from '../../frame/context.tsx';
@@ -12,8 +12,8 @@ import styles from './Keys.module.css';
 import { KeyTable } from './KeyTable.tsx';
 import { Ribbons } from './Ribbons.tsx';
 
-/** More keys than that are searched by prefix. */
-const WORTH_FINDING = 8;
+/** With more keys than this, a prefix filter is shown. */
+const FILTER_THRESHOLD = 8;
 
 const NO_LEASES: readonly PastLease[] = [];
 
@@ -21,38 +21,38 @@ export function KeysPanel() {
   const words = useWords().panels;
   const member = usePanelMember();
   const [prefix, setPrefix] = useState('');
-  const asked = useDeferredValue(prefix);
-  // What a member's store depends on: its life, and how far it has applied.
+  const deferredPrefix = useDeferredValue(prefix);
+  // A member's store changes only when it crashes, restarts or applies an entry.
   const state = useFrame((frame) => {
     const of = frame.members[member - 1];
     return of === undefined ? '' : `${of.health} ${of.since} ${of.appliedIndex}`;
   });
-  const answer = useInquiry(`${member} ${state} ${asked}`, async (run, time) => ({
+  const result = useInquiry(`${member} ${state} ${deferredPrefix}`, async (run, time) => ({
     member,
-    prefix: asked,
-    store: await run.storeAt(member, time, asked),
+    prefix: deferredPrefix,
+    store: await run.storeAt(member, time, deferredPrefix),
   }));
-  const store = answer?.store;
-  // A lease is renewed without any entry: asked for at every change of the picture, but only where a key hangs on one.
+  const store = result?.store;
+  // Lease renewals create no log entry, so leases are queried on every state change, but only if a key has one.
   const revision = useRunState((state) => state.revision);
   const hasLeases = store?.keys.some((key) => (key.versions.at(-1)?.lease ?? '') !== '') === true;
   const leases = useInquiry(hasLeases ? `${revision}` : '', async (run, time) =>
     hasLeases ? (await run.leasesAt(time)).leases : [],
   );
-  const isSearched = prefix !== '' || (store?.keyCount ?? 0) > WORTH_FINDING;
+  const showsFilter = prefix !== '' || (store?.keyCount ?? 0) > FILTER_THRESHOLD;
   return (
     <Panel
       panel="keys"
       tools={<MemberChoice member={member} />}
       note={
         store?.isUp === true && (
-          <span data-revision={store.revision} data-of={answer?.member}>
+          <span data-revision={store.revision} data-of={result?.member}>
             {words.keys.at(store.revision)}
           </span>
         )
       }
     >
-      {isSearched && (
+      {showsFilter && (
         <input
           className={styles.find}
           type="search"
@@ -64,7 +64,7 @@ export function KeysPanel() {
           onChange={(event) => setPrefix(event.target.value)}
         />
       )}
-      {answer === undefined ? <p className={shared.aside}>{words.asking}</p> : <Body {...answer} leases={leases ?? NO_LEASES} />}
+      {result === undefined ? <p className={shared.aside}>{words.asking}</p> : <Body {...result} leases={leases ?? NO_LEASES} />}
     </Panel>
   );
 }
@@ -79,7 +79,7 @@ interface BodyProps {
 function Body({ member, prefix, store, leases }: BodyProps) {
   const words = useWords().panels;
   const { acts, panels, desk } = useHouse();
-  /** The revision at which the store is shown; undefined: the newest, whatever that is. */
+  /** The revision at which the store is shown; undefined follows the latest. */
   const [pinned, setPinned] = useState<number | undefined>(undefined);
   const followed = useDesk((state) => state.followedKey);
   const name = useFrame((frame) => frame.members[member - 1]?.name ?? `n${member}`);

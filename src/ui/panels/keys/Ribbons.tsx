@@ -1,4 +1,4 @@
-/** A ribbon for each key: a bar per version over the revisions, with the ruler whose handle says at which of them the store is shown. */
+/** Version history chart: a ribbon per key with a bar per version, above a ruler that selects the revision to show. */
 import { type KeyboardEvent, type PointerEvent, useLayoutEffect, useRef, useState } from 'react';
 import { type KeyRibbon, keyRibbon, type MadeBy, type PastLease, type PastStore, type RibbonBar } from '../../../view/index.ts';
 import { useHouse, useWords } from '../../frame/context.tsx';
@@ -10,43 +10,43 @@ import styles from './Keys.module.css';
 import { type RevisionScale, revisionAt, revisionScale, rulerMarks, slotAt } from './scale.ts';
 import { useIsLit, useMadeBy } from './useMadeBy.ts';
 
-/** px: the label's column, a row, rows that are shown at once. */
+/** Width of the key column and heights of a row, px. */
 const LABEL = 72;
 const ROW = 44;
 const ROW_SHORT = 34;
 const ROW_TOUCH = 52;
-/** Rows drawn beyond what is seen. */
-const SPARE = 3;
-/** px at which a bar has room for its value, and for its second line. */
-const ROOM_VALUE = 30;
-const ROOM_VERSION = 30;
-const ROOM_TERM = 84;
-const ROOM_DELETED = 62;
-/** px beside the handle in which its words have room; before it the name's column counts as well. */
-const ROOM_BEFORE = 66;
-const ROOM_AFTER = 80;
-/** px of a bar that are not text, and of one character. */
+/** Rows rendered beyond the visible ones. */
+const OVERSCAN = 3;
+/** Minimum width of a bar for each of its texts, px. */
+const MIN_VALUE_WIDTH = 30;
+const MIN_VERSION_WIDTH = 30;
+const MIN_TERM_WIDTH = 84;
+const MIN_DELETED_WIDTH = 62;
+/** Space needed for the texts before and after the handle, px. The text before it may also use the key column. */
+const SPACE_BEFORE = 66;
+const SPACE_AFTER = 80;
+/** A bar's padding and the width of one character, px. */
 const BAR_PADDING = 13;
 const CHARACTER = 7.3;
-/** px of a lease's clock at the end of a ribbon. */
+/** Size of the lease ring at the end of a ribbon, and the minimum width of a bar that shows one, px. */
 const LEASE_RING = 24;
-const ROOM_RING = 72;
-/** Characters of a key. */
+const MIN_RING_WIDTH = 72;
+/** Maximum number of characters shown of a key. */
 const KEY_TEXT = 9;
 
-interface RibbonsProps {
+interface VersionChartProps {
   readonly store: PastStore;
-  /** Those that keys may hang on. */
+  /** Leases that keys may be attached to. */
   readonly leases: readonly PastLease[];
   /** Oldest revision at which the store can be shown. */
   readonly oldest: number;
-  /** At which it is shown. */
+  /** The selected revision. */
   readonly revision: number;
   readonly followed: string;
   readonly onRevision: (revision: number) => void;
 }
 
-export function Ribbons({ store, leases, oldest, revision, followed, onRevision }: RibbonsProps) {
+export function Ribbons({ store, leases, oldest, revision, followed, onRevision }: VersionChartProps) {
   const words = useWords().panels.keys;
   const phone = useMedia(PHONE);
   const rows = useRef<HTMLDivElement>(null);
@@ -67,14 +67,14 @@ export function Ribbons({ store, leases, oldest, revision, followed, onRevision 
   }, []);
 
   const scale = revisionScale(size.width, oldestShown(store), store.revision, first, revision);
-  const from = Math.max(0, Math.floor(scrolled / row) - SPARE);
-  const to = Math.min(store.keys.length, Math.ceil((scrolled + size.height) / row) + SPARE);
+  const from = Math.max(0, Math.floor(scrolled / row) - OVERSCAN);
+  const to = Math.min(store.keys.length, Math.ceil((scrolled + size.height) / row) + OVERSCAN);
   const ribbons = store.keys.slice(from, to).map((key) => keyRibbon(key, store, scale.first, scale.last));
   const made = useMadeBy(ribbons.flatMap((ribbon) => ribbon.bars.map((bar) => bar.from)));
 
-  // The followed key comes into sight when it changes, not when somebody has scrolled on.
+  // Scrolls the followed key into view only when it changes, so that the user's own scrolling is not undone.
   const at = store.keys.findIndex((key) => key.key === followed);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: only for another key
+  // biome-ignore lint/correctness/useExhaustiveDependencies: runs only when the followed key changes or appears
   useLayoutEffect(() => {
     const element = rows.current;
     if (element === null || at < 0) return;
@@ -106,7 +106,7 @@ export function Ribbons({ store, leases, oldest, revision, followed, onRevision 
         )}
         {!isCompacted && <span className={styles.hueNote}>{words.hue}</span>}
       </p>
-      {/* biome-ignore lint/a11y/noStaticElementInteractions: arrow keys among the buttons inside, and the wheel */}
+      {/* biome-ignore lint/a11y/noStaticElementInteractions: handles the wheel, and arrow keys for the buttons inside */}
       <div
         ref={rows}
         className={styles.rows}
@@ -116,7 +116,7 @@ export function Ribbons({ store, leases, oldest, revision, followed, onRevision 
           const by = event.shiftKey ? event.deltaY : event.deltaX;
           if (Math.abs(by) > 2) setFirst(Math.max(oldestShown(store), scale.first + Math.sign(by)));
         }}
-        onKeyDown={walkBars}
+        onKeyDown={moveFocus}
       >
         <div className={styles.sheet} style={{ height: store.keys.length * row }}>
           {isCompacted && <i className={styles.hatch} style={{ left: LABEL, width: Math.max(0, compactedAt) }} />}
@@ -166,12 +166,12 @@ interface RibbonProps {
 function Ribbon({ ribbon, top, scale, made, leases, isFollowed }: RibbonProps) {
   const words = useWords().panels.keys;
   const { desk } = useHouse();
-  const litOf = useIsLit();
+  const highlightOf = useIsLit();
   const current = ribbon.bars.at(-1);
-  const hangsOn = current?.isCurrent === true && current.kind === 'value' ? current.version.lease : '';
+  const leaseId = current?.isCurrent === true && current.kind === 'value' ? current.version.lease : '';
   const isAtEnd = current !== undefined && current.to === scale.last + 1;
-  const hasRoom = isAtEnd && slotAt(scale, current.to) - slotAt(scale, Math.max(current.from, scale.first)) >= ROOM_RING;
-  const lease = hasRoom ? leases.find((each) => each.id === hangsOn) : undefined;
+  const fitsRing = isAtEnd && slotAt(scale, current.to) - slotAt(scale, Math.max(current.from, scale.first)) >= MIN_RING_WIDTH;
+  const lease = fitsRing ? leases.find((each) => each.id === leaseId) : undefined;
   return (
     <li
       className={styles.ribbon}
@@ -196,7 +196,7 @@ function Ribbon({ ribbon, top, scale, made, leases, isFollowed }: RibbonProps) {
           ribbonKey={ribbon.key}
           scale={scale}
           made={made.get(bar.from)}
-          lit={litOf(bar.from)}
+          lit={highlightOf(bar.from)}
           reserved={lease !== undefined && bar.isCurrent ? LEASE_RING + 6 : 0}
         />
       ))}
@@ -215,7 +215,7 @@ interface BarProps {
   readonly scale: RevisionScale;
   readonly made: MadeBy | undefined;
   readonly lit: 'selected' | 'lit' | undefined;
-  /** px at its end that are not for text. */
+  /** Width at its end that is kept free of text, px. */
   readonly reserved: number;
 }
 
@@ -228,7 +228,7 @@ function Bar({ bar, ribbonKey, scale, made, lit, reserved }: BarProps) {
   const width = Math.max(4, right - left - 2);
   const term = made?.term ?? 0;
   const { value, version } = bar.version;
-  const thing = { type: 'revision' as const, revision: bar.from };
+  const target = { type: 'revision' as const, revision: bar.from };
   const label =
     bar.kind === 'deleted' ? words.deletion(ribbonKey, bar.from, term) : words.value(ribbonKey, value, version, bar.from, term);
   return (
@@ -248,23 +248,23 @@ function Bar({ bar, ribbonKey, scale, made, lit, reserved }: BarProps) {
       style={{ left: LABEL + left, width }}
       onClick={() => {
         const { select } = selection.getState();
-        select(lit === 'selected' ? undefined : thing);
+        select(lit === 'selected' ? undefined : target);
       }}
-      onPointerEnter={() => selection.getState().hover(thing)}
+      onPointerEnter={() => selection.getState().hover(target)}
       onPointerLeave={() => selection.getState().hover(undefined)}
       onFocus={(event) => {
-        if (event.currentTarget.matches(':focus-visible')) selection.getState().hover(thing);
+        if (event.currentTarget.matches(':focus-visible')) selection.getState().hover(target);
       }}
       onBlur={() => selection.getState().hover(undefined)}
     >
       {bar.kind === 'deleted' ? (
-        width >= ROOM_DELETED && <span className={styles.deleted}>{words.deleted}</span>
+        width >= MIN_DELETED_WIDTH && <span className={styles.deleted}>{words.deleted}</span>
       ) : (
         <>
-          {width >= ROOM_VALUE && <b className={styles.value}>{valueHead(value, width - BAR_PADDING - reserved)}</b>}
-          {width >= ROOM_VERSION && (
+          {width >= MIN_VALUE_WIDTH && <b className={styles.value}>{valueHead(value, width - BAR_PADDING - reserved)}</b>}
+          {width >= MIN_VERSION_WIDTH && (
             <span className={styles.version}>
-              {width - reserved >= ROOM_TERM ? words.version(version, term) : words.versionShort(version)}
+              {width - reserved >= MIN_TERM_WIDTH ? words.version(version, term) : words.versionShort(version)}
             </span>
           )}
         </>
@@ -278,7 +278,7 @@ interface RulerProps {
   readonly revision: number;
   readonly oldest: number;
   readonly newest: number;
-  /** px of the handle in the plot. */
+  /** The handle's x within the plot, px. */
   readonly at: number;
   readonly onRevision: (revision: number) => void;
   readonly children: React.ReactNode;
@@ -334,10 +334,10 @@ function Ruler({ scale, revision, oldest, newest, at, onRevision, children }: Ru
       <span className={styles.rulerName}>{words.revision}</span>
       <i className={styles.axis} style={{ left: LABEL, width }} />
       {rulerMarks(scale)
-        .filter((mark) => Math.abs(mark - revision) * scale.slot >= 4) /* the handle says its own */
-        .map((mark) => (
-          <span key={mark} className={styles.mark} style={{ left: LABEL + slotAt(scale, mark) + scale.slot / 2 }}>
-            {mark}
+        .filter((tick) => Math.abs(tick - revision) * scale.slot >= 4) /* the handle shows its own number */
+        .map((tick) => (
+          <span key={tick} className={styles.mark} style={{ left: LABEL + slotAt(scale, tick) + scale.slot / 2 }}>
+            {tick}
           </span>
         ))}
       {children}
@@ -345,13 +345,13 @@ function Ruler({ scale, revision, oldest, newest, at, onRevision, children }: Ru
       <span className={styles.handle} style={{ left: LABEL + at }}>
         {revision}
       </span>
-      {(isNewest || at > ROOM_BEFORE) && (
-        <span className={styles.says} data-side="before" style={{ left: LABEL + at }}>
+      {(isNewest || at > SPACE_BEFORE) && (
+        <span className={styles.handleText} data-side="before" style={{ left: LABEL + at }}>
           {isNewest ? words.drag : words.asItWas}
         </span>
       )}
-      {!isNewest && width - at > ROOM_AFTER && (
-        <span className={styles.says} data-side="after" style={{ left: LABEL + at }}>
+      {!isNewest && width - at > SPACE_AFTER && (
+        <span className={styles.handleText} data-side="after" style={{ left: LABEL + at }}>
           {words.ofNewest(newest)}
         </span>
       )}
@@ -359,20 +359,20 @@ function Ruler({ scale, revision, oldest, newest, at, onRevision, children }: Ru
   );
 }
 
-/** The oldest revision that a ruler has a use for: where the oldest listed version began, or a little before the compaction. */
+/** The ruler's first revision: that of the oldest listed version, or the compaction revision if that is older. */
 function oldestShown(store: PastStore): number {
   let oldest = store.revision;
   for (const { versions } of store.keys) oldest = Math.min(oldest, versions[0]?.modRevision ?? oldest);
   return Math.max(1, Math.min(oldest, store.compactRevision > 0 ? store.compactRevision : oldest));
 }
 
-/** A text at a line: on the side where there is room. */
+/** Places a text on the side of a vertical line that has more space. */
 function textBeside(at: number, width: number): React.CSSProperties {
   return at > width / 2 ? { right: width - at + 6 } : { left: at + 6 };
 }
 
-/** Arrow keys go from bar to bar, and to the key above and below. */
-function walkBars(event: KeyboardEvent<HTMLElement>): void {
+/** Arrow keys move the focus between the bars of a key, and to the keys above and below. */
+function moveFocus(event: KeyboardEvent<HTMLElement>): void {
   const from = event.target instanceof Element ? event.target.closest<HTMLElement>('[data-bar]') : null;
   if (from === null) return;
   const ribbon = from.closest('[data-key]');
@@ -382,7 +382,7 @@ function walkBars(event: KeyboardEvent<HTMLElement>): void {
   let to: HTMLElement | undefined;
   if (inRow !== undefined) to = bars[bars.indexOf(from) + inRow];
   else if (across !== undefined) {
-    let next = ribbon?.[across as 'previousElementSibling' | 'nextElementSibling'] ?? null; // the two names above
+    let next = ribbon?.[across as 'previousElementSibling' | 'nextElementSibling'] ?? null; // the only values of `across`
     while (next !== null && !next.matches('[data-key]')) next = next[across as 'previousElementSibling' | 'nextElementSibling']; // as above
     const left = from.offsetLeft;
     const others = [...(next?.querySelectorAll<HTMLElement>('[data-bar]') ?? [])];
@@ -392,9 +392,9 @@ function walkBars(event: KeyboardEvent<HTMLElement>): void {
   to?.focus();
 }
 
-/** As much of a value as fits, whole or with an ellipsis; control characters as a dot. */
-function valueHead(value: string, room: number): string {
-  const most = Math.max(1, Math.floor(room / CHARACTER));
+/** Truncates a value to `width` px with an ellipsis, and shows control characters as a dot. */
+function valueHead(value: string, width: number): string {
+  const maxLength = Math.max(1, Math.floor(width / CHARACTER));
   const shown = [...value.slice(0, 100)].map((character) => (character < ' ' ? '·' : character));
-  return shown.length <= most ? shown.join('') : `${shown.slice(0, most - 1).join('')}…`;
+  return shown.length <= maxLength ? shown.join('') : `${shown.slice(0, maxLength - 1).join('')}…`;
 }

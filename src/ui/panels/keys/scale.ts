@@ -1,8 +1,8 @@
-/** Where revisions stand on the ruler. Pure: px and revisions in, px and revisions out. A revision is a slot, not a point. */
+/** Maps revisions to px on the ruler and back. Each revision occupies a slot rather than a point. */
 
-/** px of a slot: as many as fit at the least width, never wider than the greatest. */
-const SLOT_LEAST = 16;
-const SLOT_MOST = 96;
+/** Limits of a slot's width, px. The ruler shows as many revisions as fit at the minimum. */
+const MIN_SLOT = 16;
+const MAX_SLOT = 96;
 
 export interface RevisionScale {
   readonly first: number;
@@ -16,9 +16,9 @@ export interface RevisionScale {
  * The window of revisions that is shown.
  *
  * @param width of the plot, px
- * @param oldest revision worth showing
- * @param first where somebody has scrolled to; undefined = up to the newest
- * @param handle stays inside the window
+ * @param oldest the first revision of interest
+ * @param first the revision that the user has scrolled to; undefined = the window ends at the newest
+ * @param handle the selected revision, which stays inside the window
  */
 export function revisionScale(
   width: number,
@@ -28,8 +28,8 @@ export function revisionScale(
   handle: number,
 ): RevisionScale {
   const all = newest - oldest + 1;
-  const span = Math.max(1, Math.min(all, Math.floor(width / SLOT_LEAST)));
-  const slot = Math.min(SLOT_MOST, width / span);
+  const span = Math.max(1, Math.min(all, Math.floor(width / MIN_SLOT)));
+  const slot = Math.min(MAX_SLOT, width / span);
   const clamp = (at: number) => Math.max(oldest, Math.min(newest - span + 1, at));
   let from = clamp(first ?? newest - span + 1);
   if (handle < from) from = clamp(handle);
@@ -42,17 +42,17 @@ export function slotAt(scale: RevisionScale, revision: number): number {
   return scale.left + (revision - scale.first) * scale.slot;
 }
 
-/** The revision at a place, one beyond each end at most: so a drag past an edge scrolls. */
+/** The revision at `x`, at most one beyond either end of the window, so that dragging past an edge scrolls. */
 export function revisionAt(scale: RevisionScale, x: number): number {
   const revision = scale.first + Math.floor((x - scale.left) / scale.slot);
   return Math.max(scale.first - 1, Math.min(scale.last + 1, revision));
 }
 
-/** Revisions that carry a number: round ones, as many as do not touch. */
+/** The revisions to label: round numbers, as dense as possible without touching. */
 export function rulerMarks({ first, last, slot }: RevisionScale): readonly number[] {
-  const room = String(last).length * 7.3 + 10;
-  const every = [1, 2, 5, 10, 20, 50, 100].find((step) => step * slot >= room) ?? 200;
-  const marks: number[] = [];
-  for (let revision = Math.ceil(first / every) * every; revision <= last; revision += every) marks.push(revision);
-  return marks;
+  const labelWidth = String(last).length * 7.3 + 10;
+  const every = [1, 2, 5, 10, 20, 50, 100].find((step) => step * slot >= labelWidth) ?? 200;
+  const ticks: number[] = [];
+  for (let revision = Math.ceil(first / every) * every; revision <= last; revision += every) ticks.push(revision);
+  return ticks;
 }

@@ -1,28 +1,30 @@
+/** Hooks that relate revisions to the log entries that created them and to the current highlight. */
+
 import { entryOfRevision, type MadeBy } from '../../../view/index.ts';
 import { useFrame, useSelection } from '../../frame/hooks.ts';
 import { litBy } from '../../log/lit.ts';
 import { same } from '../../log/same.ts';
 import type { Selection, Thing } from '../../stores/selection.ts';
 
-/** The entries of some revisions, as far as the page has seen them. @param revisions in a fixed order */
+/** The log entry that created each revision, where the trace has it. @param revisions in a stable order */
 export function useMadeBy(revisions: readonly number[]): ReadonlyMap<number, MadeBy> {
   const entries = useFrame((frame) => revisions.map((revision) => entryOfRevision(frame, revision)), same);
-  const made = new Map<number, MadeBy>();
+  const byRevision = new Map<number, MadeBy>();
   revisions.forEach((revision, at) => {
     const entry = entries[at];
-    if (entry !== undefined) made.set(revision, entry);
+    if (entry !== undefined) byRevision.set(revision, entry);
   });
-  return made;
+  return byRevision;
 }
 
-/** Whether a revision belongs to what is pointed at or selected anywhere. */
+/** Whether a revision is related to the item that is selected or hovered anywhere on the page. */
 export function useIsLit(): (revision: number) => 'selected' | 'lit' | undefined {
-  const selected = useLitBy((state) => state.selected);
-  const hovered = useLitBy((state) => state.hovered);
+  const selected = useRelatedRevisions((state) => state.selected);
+  const hovered = useRelatedRevisions((state) => state.hovered);
   return (revision) => (selected.includes(revision) ? 'selected' : hovered.includes(revision) ? 'lit' : undefined);
 }
 
-function useLitBy(select: (selection: Selection) => Thing | undefined): readonly number[] {
-  const thing = useSelection(select);
-  return useFrame((frame) => litBy(frame, thing).revisions, same);
+function useRelatedRevisions(select: (selection: Selection) => Thing | undefined): readonly number[] {
+  const target = useSelection(select);
+  return useFrame((frame) => litBy(frame, target).revisions, same);
 }

@@ -1,4 +1,6 @@
-/** Leases: what is left of each by the leader's clock, and the keys that go with it. The rings turn outside React. */
+/**
+ * The leases panel: each lease's remaining TTL by the leader's clock, and its attached keys. Countdowns are updated outside React.
+ */
 import { useRef } from 'react';
 import { leaseClock, type PastLease } from '../../../view/index.ts';
 import { useHouse, useWords } from '../../frame/context.tsx';
@@ -56,23 +58,23 @@ function Lease({ lease, clockOf }: { readonly lease: PastLease; readonly clockOf
   const item = useRef<HTMLLIElement>(null);
   const left = useRef<HTMLElement>(null);
   const why = useRef<HTMLSpanElement>(null);
-  const sayAt = (now: number): readonly [string, string] => {
+  const describeAt = (now: number): readonly [string, string] => {
     const clock = leaseClock(lease, now);
     if (clock.type === 'running') {
       const seconds = String(clock.seconds);
-      // It may have more than it was granted: "11 of 10 s" would look like a mistake.
+      // An extended lease may exceed its granted TTL, and "11 of 10 s" would look like a bug.
       if (lease.isExtended) return [words.leftAnew(seconds), words.leftAnewWhy(clockOf)];
       return [words.left(seconds, String(lease.ttl)), words.leftWhy(clockOf)];
     }
     return clock.type === 'paused' ? [words.paused, words.pausedWhy] : [words.expired, words.expiredWhy];
   };
   usePainter((shown) => {
-    const [title, note] = sayAt(shown.playhead());
+    const [title, note] = describeAt(shown.playhead());
     writeAttribute(item.current, 'data-clock', leaseClock(lease, shown.playhead()).type);
     writeText(left.current, title);
     writeText(why.current, note);
   });
-  const [title, note] = sayAt(run.playhead());
+  const [title, note] = describeAt(run.playhead());
   return (
     <li ref={item} className={shared.item} data-lease={lease.id} data-clock={leaseClock(lease, run.playhead()).type}>
       <LeaseRing lease={lease} />

@@ -1,4 +1,4 @@
-/** A member's log: the lines that etcd writes, up to the playhead. A line leads to its moment. */
+/** The server log panel: the lines that one etcd member has logged up to the playhead. Clicking a line seeks to its time. */
 import { Fragment, useDeferredValue, useLayoutEffect, useRef, useState } from 'react';
 import {
   jsonLine,
@@ -23,7 +23,7 @@ import { Panel } from '../parts/Panel.tsx';
 import { useInquiry } from '../parts/useInquiry.ts';
 import styles from './MemberLog.module.css';
 
-/** px from the end that still count as the end. */
+/** Within this distance of the bottom, the list keeps scrolling to new lines; px. */
 const AT_END = 24;
 
 export function MemberLogPanel() {
@@ -32,16 +32,16 @@ export function MemberLogPanel() {
   const [level, setLevel] = useState<LineLevel>('info');
   const [text, setText] = useState('');
   const [isJson, setJson] = useState(false);
-  const asked = useDeferredValue(text);
+  const deferredText = useDeferredValue(text);
   const revision = useRunState((state) => state.revision);
-  // Of a stopped member: what it wrote before its process ended.
+  // For a crashed member, shows what it logged before the crash.
   const stoppedAt = useFrame((frame) => {
     const of = frame.members[member - 1];
     return of === undefined || of.health === 'up' ? undefined : of.since;
   });
-  const answer = useInquiry(`${member} ${level} ${asked} ${stoppedAt ?? revision}`, async (run, time) => ({
+  const answer = useInquiry(`${member} ${level} ${deferredText} ${stoppedAt ?? revision}`, async (run, time) => ({
     member,
-    ...(await run.linesAt(member, stoppedAt ?? time, { level, text: asked })),
+    ...(await run.linesAt(member, stoppedAt ?? time, { level, text: deferredText })),
   }));
   return (
     <Panel
@@ -94,7 +94,7 @@ export function MemberLogPanel() {
       {answer === undefined ? (
         <p className={shared.aside}>{words.asking}</p>
       ) : (
-        <Lines key={answer.member} answer={answer} isJson={isJson} isFiltered={asked !== ''} />
+        <Lines key={answer.member} answer={answer} isJson={isJson} isFiltered={deferredText !== ''} />
       )}
     </Panel>
   );
@@ -114,7 +114,7 @@ function Lines({ answer, isJson, isFiltered }: LinesProps) {
   const atEnd = useRef(true);
   const newest = answer.lines.at(-1)?.number;
 
-  // biome-ignore lint/correctness/useExhaustiveDependencies: follows what is shown
+  // biome-ignore lint/correctness/useExhaustiveDependencies: scrolls whenever the content changes
   useLayoutEffect(() => {
     const element = list.current;
     if (element !== null && atEnd.current) element.scrollTop = element.scrollHeight;
@@ -146,7 +146,7 @@ function Lines({ answer, isJson, isFiltered }: LinesProps) {
               scheduler.wake();
             }}
           >
-            {isJson ? jsonLine(line, stamp(run.scenario.epoch, line.time)) : <Pretty line={line} names={answer.names} />}
+            {isJson ? jsonLine(line, stamp(run.scenario.epoch, line.time)) : <PrettyLine line={line} names={answer.names} />}
           </button>
         </li>
       ))}
@@ -154,8 +154,8 @@ function Lines({ answer, isJson, isFiltered }: LinesProps) {
   );
 }
 
-/** For people: members by their names. The other form has their ids, as etcd writes it. */
-function Pretty({ line, names }: { readonly line: PastLine; readonly names: MemberNames }) {
+/** The readable format, with member names. The JSON format has member ids, as etcd writes them. */
+function PrettyLine({ line, names }: { readonly line: PastLine; readonly names: MemberNames }) {
   return (
     <>
       <span className={styles.time}>{formatClock(line.time)}</span>

@@ -1,4 +1,4 @@
-/** Whose view a panel shows: the leader's until somebody chooses; a member that is selected on the stage is chosen. */
+/** The menu that selects which member a panel shows. Defaults to the leader and follows the selection on the stage. */
 import { useEffect } from 'react';
 import { storeMember } from '../../../view/index.ts';
 import { RoleGlyph, roleName } from '../../console/RoleGlyph.tsx';
@@ -19,19 +19,19 @@ export function MemberChoice({ member }: { readonly member: number }) {
   const words = useWords();
   const { panels } = useHouse();
   const chosen = usePanels((state) => state.member);
-  const selected = useSelection(({ selected: thing }) => (thing?.type === 'member' ? thing.member : 0));
+  const selected = useSelection(({ selected: target }) => (target?.type === 'member' ? target.member : 0));
   useEffect(() => {
     if (selected > 0) panels.getState().showMember(selected);
   }, [selected, panels]);
-  const standings = useStandings();
-  const shown = standings[member - 1];
+  const statuses = useStandings();
+  const shown = statuses[member - 1];
   if (shown === undefined) return undefined;
   const choices = [
     { id: 'leader', text: words.panels.followLeader, chosen: chosen === 0, choose: () => panels.getState().showMember(0) },
-    ...standings.map(
-      (standing, at): Choice => ({
-        id: standing.name,
-        text: words.panels.member(standing.name, roleName(words, standing)),
+    ...statuses.map(
+      (status, at): Choice => ({
+        id: status.name,
+        text: words.panels.member(status.name, roleName(words, status)),
         chosen: chosen === at + 1,
         choose: () => panels.getState().showMember(at + 1),
       }),

@@ -1,4 +1,4 @@
-/** The frame of every panel: its name, its tools, its way out. The focus goes in when it opens and back when it closes. */
+/** The frame of every panel: title, tools and close button. Takes the focus on opening and restores it on closing. */
 import { type ReactNode, useId, useLayoutEffect, useRef } from 'react';
 import { useHouse, useWords } from '../../frame/context.tsx';
 import controls from '../../frame/controls.module.css';
@@ -9,9 +9,9 @@ import styles from './Panel.module.css';
 
 export interface PanelProps {
   readonly panel: PanelId;
-  /** Beside the name: whose view, at which revision. */
+  /** Controls beside the title, such as the member selector. */
   readonly tools?: ReactNode;
-  /** At the right end. */
+  /** Text at the right end of the header. */
   readonly note?: ReactNode;
   readonly children: ReactNode;
 }
@@ -47,7 +47,7 @@ export function Panel({ panel, tools, note, children }: PanelProps) {
       data-panel={panel}
       onKeyDown={(event) => {
         if (event.key !== 'Escape' || phone || event.defaultPrevented) return;
-        event.preventDefault(); // the page's own Esc stays asleep
+        event.preventDefault(); // suppresses the global Esc shortcut
         panels.getState().close(panel);
       }}
     >
@@ -75,7 +75,7 @@ export function Panel({ panel, tools, note, children }: PanelProps) {
   );
 }
 
-/** Nothing to show, and what to do about it. */
+/** An empty state, with an optional explanation and button. */
 export function Empty({ title, why, act }: { readonly title: string; readonly why?: string; readonly act?: ReactNode }) {
   return (
     <div className={styles.empty} data-empty>

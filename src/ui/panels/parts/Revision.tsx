@@ -1,19 +1,19 @@
-/** A revision of the store: pointed at or selected, it lights up what belongs to it wherever that is shown. */
+/** A revision number as a button. Hovering or selecting it highlights the related items across the page. */
 import { useHouse, useWords } from '../../frame/context.tsx';
 import { termHue } from '../../frame/hue.ts';
 import styles from './Revision.module.css';
 
-interface RevisionProps {
+interface RevisionButtonProps {
   readonly revision: number;
-  /** Of the entry that made it; 0 = nobody knows. */
+  /** Term of the entry that created it; 0 = unknown. */
   readonly term: number;
   readonly selected: boolean;
 }
 
-export function Revision({ revision, term, selected }: RevisionProps) {
+export function Revision({ revision, term, selected }: RevisionButtonProps) {
   const words = useWords().panels.keys;
   const { selection } = useHouse();
-  const thing = { type: 'revision' as const, revision };
+  const target = { type: 'revision' as const, revision };
   return (
     <button
       type="button"
@@ -22,13 +22,13 @@ export function Revision({ revision, term, selected }: RevisionProps) {
       data-hue={termHue(term)}
       aria-label={words.select(revision)}
       aria-pressed={selected}
-      onClick={() => selection.getState().select(selected ? undefined : thing)}
+      onClick={() => selection.getState().select(selected ? undefined : target)}
       onPointerOver={(event) => {
-        event.stopPropagation(); // not what it stands in
-        selection.getState().hover(thing);
+        event.stopPropagation(); // hovers the revision instead of the enclosing row
+        selection.getState().hover(target);
       }}
       onFocus={(event) => {
-        if (event.currentTarget.matches(':focus-visible')) selection.getState().hover(thing);
+        if (event.currentTarget.matches(':focus-visible')) selection.getState().hover(target);
       }}
       onBlur={() => selection.getState().hover(undefined)}
     >

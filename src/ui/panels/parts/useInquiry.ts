@@ -1,87 +1,87 @@
-/** What has to be asked of the historian: at the playhead, seldom, and the latest answer wins. */
+/** Queries the historian at the playhead, throttled and with one request in flight at a time. */
 import { useEffect, useRef, useState } from 'react';
 import type { Run } from '../../../workers/index.ts';
 import { useRun, useRunState } from '../../frame/hooks.ts';
 import { same } from '../../log/same.ts';
 
-/** Real time between two questions of one panel, ms. */
-const LEAST_MS = 200;
+/** Minimum real time between two queries of one panel. */
+const THROTTLE_MS = 200;
 
 /**
- * Asks again whenever `reason` changes: what is asked for, and those facts of the picture on which the answer depends. At most
- * five times a second, one question at a time; an answer that says the same as the one before is that one.
+ * Repeats the query whenever `key` changes, at most five times a second. A result that equals the previous one keeps its identity.
  *
- * @param time given to `ask` so that everything up to and including the playhead has happened
- * @returns undefined before the first answer
+ * @param key the query's parameters, and the frame state on which its result depends
+ * @param query is passed the time just after the playhead, so that the result includes events at the playhead
+ * @returns undefined until the first result
  */
-export function useInquiry<T>(reason: string, ask: (run: Run, time: number) => Promise<T>): T | undefined {
+export function useInquiry<T>(key: string, query: (run: Run, time: number) => Promise<T>): T | undefined {
   const run = useRun();
   const phase = useRunState((state) => state.phase);
-  const [answer, setAnswer] = useState<T | undefined>(undefined);
-  const newest = useRef(ask);
-  newest.current = ask;
-  const inquirer = useRef<Inquirer | undefined>(undefined);
+  const [result, setResult] = useState<T | undefined>(undefined);
+  const latestQuery = useRef(query);
+  latestQuery.current = query;
+  const throttle = useRef<Inquirer | undefined>(undefined);
 
   useEffect(() => {
-    const made = createInquirer(async () => {
-      const given = await newest.current(run, run.playhead() + 1);
-      return () => setAnswer((before) => (same(before, given) ? before : given));
+    const created = createInquirer(async () => {
+      const next = await latestQuery.current(run, run.playhead() + 1);
+      return () => setResult((before) => (same(before, next) ? before : next));
     });
-    inquirer.current = made;
+    throttle.current = created;
     return () => {
-      inquirer.current = undefined;
-      made.end();
+      throttle.current = undefined;
+      created.end();
     };
   }, [run]);
 
-  // biome-ignore lint/correctness/useExhaustiveDependencies: asks again for each reason, and by a new inquirer
+  // biome-ignore lint/correctness/useExhaustiveDependencies: queries again for each key, and for each run's new throttle
   useEffect(() => {
-    if (phase === 'ready') inquirer.current?.want();
-  }, [reason, phase, run]);
-  return answer;
+    if (phase === 'ready') throttle.current?.want();
+  }, [key, phase, run]);
+  return result;
 }
 
 export interface Inquirer {
-  /** Something has changed: asks now, or as soon as may be. */
+  /** Runs the query now, or as soon as the throttle allows. */
   want(): void;
-  /** Nobody waits for an answer any more. */
+  /** Stops querying and discards a pending result. */
   end(): void;
 }
 
-/** @param ask gives what to do with the answer: not done when the inquirer has ended meanwhile */
-export function createInquirer(ask: () => Promise<() => void>): Inquirer {
-  let wanted = false;
+/** @param query resolves to a callback that applies the result, which is skipped if the throttle has been disposed meanwhile */
+export function createInquirer(query: () => Promise<() => void>): Inquirer {
+  let isRequested = false;
   let isBusy = false;
-  let isEnded = false;
+  let isDisposed = false;
   let timer: ReturnType<typeof setTimeout> | undefined;
 
-  function go(): void {
+  function runQuery(): void {
     timer = undefined;
-    if (!wanted || isBusy || isEnded) return;
-    wanted = false;
+    if (!isRequested || isBusy || isDisposed) return;
+    isRequested = false;
     isBusy = true;
-    ask().then(
-      (use) => settle(use),
-      // A run that has ended, or failed and says so itself, answers nobody.
+    query().then(
+      (apply) => settle(apply),
+      // The run has ended, or has failed and reports that itself.
       () => settle(undefined),
     );
-    timer = setTimeout(go, LEAST_MS);
+    timer = setTimeout(runQuery, THROTTLE_MS);
   }
 
-  function settle(use: (() => void) | undefined): void {
+  function settle(apply: (() => void) | undefined): void {
     isBusy = false;
-    if (isEnded) return;
-    use?.();
-    if (timer === undefined) go();
+    if (isDisposed) return;
+    apply?.();
+    if (timer === undefined) runQuery();
   }
 
   return {
     want() {
-      wanted = true;
-      if (timer === undefined) go();
+      isRequested = true;
+      if (timer === undefined) runQuery();
     },
     end() {
-      isEnded = true;
+      isDisposed = true;
       clearTimeout(timer);
     },
   };

@@ -1,4 +1,4 @@
-/** Watches: who looks at what, at which member, how far it has come and what it has still to hear. */
+/** The watches panel: each watch's key range, member and progress, including reconnecting and recently ended watches. */
 
 import type { Words } from '../../../i18n/index.ts';
 import {
@@ -22,8 +22,8 @@ import { Revision } from '../parts/Revision.tsx';
 import { useInquiry } from '../parts/useInquiry.ts';
 import styles from './Watches.module.css';
 
-/** Of those that are over, the latest few. */
-const MOST_ENDED = 5;
+/** Only the most recently ended watches are listed. */
+const MAX_ENDED = 5;
 
 export function WatchesPanel() {
   const words = useWords();
@@ -32,17 +32,17 @@ export function WatchesPanel() {
   const revision = useRunState((state) => state.revision);
   const watches = useInquiry(`${revision}`, (run, time) => run.watchesAt(time));
   const names = useFrame((frame) => frame.members.map((member) => member.name), same);
-  /** Watches to which an event is under way. */
-  const hearing = useFrame(
+  /** Watches with an event in flight to their client. */
+  const receiving = useFrame(
     (frame) =>
       frame.calls
         .filter((call) => call.kind === 'watch' && call.answer !== undefined && call.answer.arrivesAt > frame.time)
         .map((call) => call.id),
     same,
   );
-  const isLit = useConcerned();
+  const isLit = useIsWatchHighlighted();
   if (watches === undefined) return <Panel panel="watches">{undefined}</Panel>;
-  const ended = watches.ended.slice(-MOST_ENDED).reverse();
+  const ended = watches.ended.slice(-MAX_ENDED).reverse();
   const t = words.panels.watches;
   return (
     <Panel panel="watches" note={<span data-open-watches={watches.open.length}>{t.note(watches.open.length)}</span>}>
@@ -60,16 +60,16 @@ export function WatchesPanel() {
         )}
         <ul>
           {watches.open.map((watch) => (
-            <Open
+            <OpenWatchItem
               key={`${watch.member} ${watch.call}`}
               watch={watch}
               name={names[watch.member - 1] ?? ''}
-              isHearing={hearing.includes(watch.call)}
+              isReceiving={receiving.includes(watch.call)}
               lit={isLit(watch)}
             />
           ))}
           {watches.away.map((watch) => (
-            <Away key={watch.call} watch={watch} lit={isLit(watch)} />
+            <ReconnectingWatchItem key={watch.call} watch={watch} lit={isLit(watch)} />
           ))}
         </ul>
         {ended.length > 0 && (
@@ -77,7 +77,7 @@ export function WatchesPanel() {
             <h3 className={styles.heading}>{t.over}</h3>
             <ul>
               {ended.map((watch) => (
-                <Ended key={watch.call} watch={watch} lit={isLit(watch)} />
+                <EndedWatchItem key={watch.call} watch={watch} lit={isLit(watch)} />
               ))}
             </ul>
           </>
@@ -87,26 +87,26 @@ export function WatchesPanel() {
   );
 }
 
-/** Whether a watch belongs to what is pointed at or selected: it itself, or a change of a key that it watches. */
-function useConcerned(): (watch: PastWatch) => boolean {
+/** Whether a watch is related to the hovered or selected item: the watch itself, or a change to a key in its range. */
+function useIsWatchHighlighted(): (watch: PastWatch) => boolean {
   const { calls, keys } = useLit();
   return (watch) => calls.includes(watch.call) || keys.some((key) => watchConcerns(watch, key));
 }
 
-interface OpenProps {
+interface OpenWatchItemProps {
   readonly watch: OpenWatch;
   readonly name: string;
-  readonly isHearing: boolean;
+  readonly isReceiving: boolean;
   readonly lit: boolean;
 }
 
-function Open({ watch, name, isHearing, lit }: OpenProps) {
+function OpenWatchItem({ watch, name, isReceiving, lit }: OpenWatchItemProps) {
   const words = useWords();
   const t = words.panels.watches;
   const { selection } = useHouse();
   const position = watchPosition(watch);
-  const [title, why] = sayPosition(words, position);
-  /** Everything up to here was sent. */
+  const [title, why] = describePosition(words, position);
+  /** All events up to this revision have been sent. */
   const at = 'at' in position ? position.at : position.revision;
   const term = useFrame((frame) => entryOfRevision(frame, at)?.term ?? 0);
   const selected = useIsLit()(at) === 'selected';
@@ -120,7 +120,7 @@ function Open({ watch, name, isHearing, lit }: OpenProps) {
       onPointerOver={() => selection.getState().hover({ type: 'call', call: watch.call })}
       onPointerLeave={() => selection.getState().hover(undefined)}
     >
-      <Mark state={watch.state === 'synced' ? 'synced' : 'behind'} />
+      <WatchIcon state={watch.state === 'synced' ? 'synced' : 'behind'} />
       <div className={shared.words}>
         <p className={shared.first}>
           <b className={shared.name}>{t.range(watch)}</b>
@@ -129,29 +129,31 @@ function Open({ watch, name, isHearing, lit }: OpenProps) {
         <p>
           <b>{title}</b> <span className={shared.why}>{why}</span>
         </p>
-        <p className={shared.why}>{[t.from(watch.startRevision), ...sayOptions(words, watch)].join(' · ')}</p>
-        {isHearing && <p className={styles.hearing}>{t.under}</p>}
+        <p className={shared.why}>{[t.from(watch.startRevision), ...describeOptions(words, watch)].join(' · ')}</p>
+        {isReceiving && <p className={styles.receiving}>{t.under}</p>}
       </div>
       {at > 1 && <Revision revision={at} term={term} selected={selected} />}
     </li>
   );
 }
 
-/** Its client looks for a member. */
-function Away({ watch, lit }: { readonly watch: AwayWatch; readonly lit: boolean }) {
+/** A watch whose client is reconnecting. */
+function ReconnectingWatchItem({ watch, lit }: { readonly watch: AwayWatch; readonly lit: boolean }) {
   const t = useWords().panels.watches;
-  return <Unheld watch={watch} state="away" mark="behind" lit={lit} title={t.away} why={t.awayWhy(watch.nextRevision)} />;
+  return (
+    <DetachedWatchItem watch={watch} state="away" mark="behind" lit={lit} title={t.away} why={t.awayWhy(watch.nextRevision)} />
+  );
 }
 
-function Ended({ watch, lit }: { readonly watch: PastEndedWatch; readonly lit: boolean }) {
+function EndedWatchItem({ watch, lit }: { readonly watch: PastEndedWatch; readonly lit: boolean }) {
   const t = useWords().panels.watches;
   const isByServer = watch.compactRevision > 0 || watch.reason !== '';
   const why = watch.compactRevision > 0 ? t.compactedWhy(watch.compactRevision) : watch.reason !== '' ? watch.reason : t.endedWhy;
   const [state, title] = isByServer ? (['cancelled', t.cancelled] as const) : (['ended', t.ended] as const);
-  return <Unheld watch={watch} state={state} mark="cancelled" lit={lit} title={title} why={why} />;
+  return <DetachedWatchItem watch={watch} state={state} mark="cancelled" lit={lit} title={title} why={why} />;
 }
 
-interface UnheldProps {
+interface DetachedWatchItemProps {
   readonly watch: PastWatch;
   readonly state: 'away' | 'cancelled' | 'ended';
   readonly mark: 'behind' | 'cancelled';
@@ -160,8 +162,8 @@ interface UnheldProps {
   readonly why: string;
 }
 
-/** A watch that no member holds. */
-function Unheld({ watch, state, mark, lit, title, why }: UnheldProps) {
+/** A watch that is not registered at any member. */
+function DetachedWatchItem({ watch, state, mark, lit, title, why }: DetachedWatchItemProps) {
   const t = useWords().panels.watches;
   const { selection } = useHouse();
   return (
@@ -173,7 +175,7 @@ function Unheld({ watch, state, mark, lit, title, why }: UnheldProps) {
       onPointerEnter={() => selection.getState().hover({ type: 'call', call: watch.call })}
       onPointerLeave={() => selection.getState().hover(undefined)}
     >
-      <Mark state={mark} />
+      <WatchIcon state={mark} />
       <div className={shared.words}>
         <p className={shared.first}>
           <b className={shared.name}>{t.range(watch)}</b>
@@ -187,7 +189,7 @@ function Unheld({ watch, state, mark, lit, title, why }: UnheldProps) {
   );
 }
 
-function sayPosition(words: Words, position: ReturnType<typeof watchPosition>): readonly [string, string] {
+function describePosition(words: Words, position: ReturnType<typeof watchPosition>): readonly [string, string] {
   const t = words.panels.watches;
   switch (position.type) {
     case 'synced':
@@ -201,7 +203,7 @@ function sayPosition(words: Words, position: ReturnType<typeof watchPosition>): 
   }
 }
 
-function sayOptions(words: Words, watch: PastWatch): readonly string[] {
+function describeOptions(words: Words, watch: PastWatch): readonly string[] {
   const t = words.panels.watches;
   const options: string[] = [];
   if (watch.noDelete && !watch.noPut) options.push(t.only.put);
@@ -210,8 +212,8 @@ function sayOptions(words: Words, watch: PastWatch): readonly string[] {
   return options;
 }
 
-/** An eye, and how near its line has come to the store's edge (sheet, 7). */
-function Mark({ state }: { readonly state: 'synced' | 'behind' | 'cancelled' }) {
+/** An eye with a line that shows whether the watch has reached the store's current revision. */
+function WatchIcon({ state }: { readonly state: 'synced' | 'behind' | 'cancelled' }) {
   return (
     <svg className={styles.mark} data-state={state} viewBox="0 -17 64 34" width="64" height="34" aria-hidden="true">
       <path className={styles.eye} d="M3 0C7.6 -7.8 20.4 -7.8 25 0C20.4 7.8 7.6 7.8 3 0Z" />

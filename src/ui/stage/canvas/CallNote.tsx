@@ -1,4 +1,4 @@
-/** The newest call in words, beside its dotted path: what was asked, and where it is. */
+/** Labels the newest client call with its command and status, beside the call's dotted path. */
 import { useMemo } from 'react';
 import { callWords, cutState, type Frame, spokenCall } from '../../../view/index.ts';
 import { useWords } from '../../frame/context.tsx';
@@ -11,16 +11,16 @@ import { slowRect } from '../geometry/slowPlace.ts';
 import styles from './CallNote.module.css';
 import { notePlace } from './notePlace.ts';
 
-interface CallNoteProps {
+interface CallLabelProps {
   readonly frame: Frame;
   readonly layout: StageLayout;
-  /** Of islands and walls, which it keeps off. */
+  /** Island and wall labels, which it must not overlap. */
   readonly captions: readonly Rect[];
-  /** Their lines do not run through the words. */
+  /** Walls, which must not cross the text. */
   readonly walls: readonly { readonly segment: Segment }[];
 }
 
-export function CallNote({ frame, layout, captions, walls }: CallNoteProps) {
+export function CallNote({ frame, layout, captions, walls }: CallLabelProps) {
   const words = useWords().stage;
   const run = useRun();
   const { exampleCalls } = run;
@@ -29,7 +29,7 @@ export function CallNote({ frame, layout, captions, walls }: CallNoteProps) {
   const slow = memberPairs(placedOrdinals(layout))
     .filter(([a, b]) => slownessOf(hampered, a, b) !== undefined && cutState(frame, a, b) !== 'both')
     .map(([a, b]) => `${a} ${b} ${cutState(frame, a, b)}`);
-  const places = usePlaces(layout, captions, walls, slow.join());
+  const places = useLabelPositions(layout, captions, walls, slow.join());
   if (call === undefined || !hasPlace(layout, call.member)) return undefined;
   const member = frame.members[call.member - 1];
   const name = member?.name ?? '';
@@ -43,7 +43,7 @@ export function CallNote({ frame, layout, captions, walls }: CallNoteProps) {
       : call.state !== 'open'
         ? words.callState[call.state]
         : call.id <= exampleCalls
-          ? words.example // where it is can be seen
+          ? words.example // the diagram already shows where it is
           : frame.time < call.arrivesAt
             ? words.sentTo(name)
             : words.waitsAt(name);
@@ -59,19 +59,24 @@ export function CallNote({ frame, layout, captions, walls }: CallNoteProps) {
   );
 }
 
-/** Under load dozens of requests are under way, to the same members: each place is worked out once. */
-function usePlaces(layout: StageLayout, captions: CallNoteProps['captions'], walls: CallNoteProps['walls'], slow: string) {
+/** Memoizes label positions: under load, dozens of requests go to the same few members. */
+function useLabelPositions(
+  layout: StageLayout,
+  captions: CallLabelProps['captions'],
+  walls: CallLabelProps['walls'],
+  slow: string,
+) {
   return useMemo(() => {
-    const said = slow.split(',').flatMap((link) => {
+    const latencyLabels = slow.split(',').flatMap((link) => {
       const [a, b, cut] = link.split(' ');
       return b === undefined ? [] : [slowRect(linkSegment(layout, Number(a), Number(b)), layout, cut !== 'none')];
     });
-    const taken = [...captions, ...said];
-    const known = new Map<string, Point | undefined>();
+    const taken = [...captions, ...latencyLabels];
+    const cache = new Map<string, Point | undefined>();
     return (member: number, width: number, others: readonly number[]) => {
       const key = `${member} ${width} ${others}`;
-      if (!known.has(key)) known.set(key, notePlace(layout, member, width, { captions: taken, walls, others }));
-      return known.get(key);
+      if (!cache.has(key)) cache.set(key, notePlace(layout, member, width, { captions: taken, walls, others }));
+      return cache.get(key);
     };
   }, [layout, captions, walls, slow]);
 }

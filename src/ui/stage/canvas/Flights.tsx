@@ -1,4 +1,6 @@
-/** The canvas over the stage: what flies, and what runs round the members. Its DOM twin is `Twin`. */
+/**
+ * The canvas over the stage, for in-flight messages and timer rings. Sends updates to the painter; `StageA11y` is its text version.
+ */
 import { type RefObject, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import type { Frame } from '../../../view/index.ts';
 import type { Run } from '../../../workers/index.ts';
@@ -12,66 +14,65 @@ import type { Point } from '../geometry/plane.ts';
 import { farHand, type Hand, nearHand } from './hand.ts';
 import { pictureSince, type StageColours, type StageLook } from './picture.ts';
 
-interface FlightsProps {
-  /** Where the stage lays it. */
+interface StageCanvasProps {
   readonly className: string | undefined;
   readonly layout: StageLayout;
-  /** Polygons that lie on sunk ground. */
+  /** Areas of the islands without a quorum, which are shaded. */
   readonly sunk: readonly (readonly Point[])[];
-  /** Message that is lit up; 0 = none. */
+  /** Id of the highlighted message; 0 = none. */
   readonly lit: number;
 }
 
-/** Who draws, and what it knows. */
-interface Told {
-  readonly hand: Hand;
+/** The painter, and the state last sent to it. */
+interface SentState {
+  readonly client: Hand;
   look?: StageLook;
   colours?: { readonly version: number; readonly colours: StageColours };
   frame?: Frame;
 }
 
-export function Flights({ className, layout, sunk, lit }: FlightsProps) {
+export function Flights({ className, layout, sunk, lit }: StageCanvasProps) {
   const { tokens, scheduler } = useHouse();
   const canvas = useRef<HTMLCanvasElement>(null);
-  const told = useRef<Told | undefined>(undefined);
+  const sent = useRef<SentState | undefined>(undefined);
   const worker = usePaintingWorker(canvas);
   const shown = useRun();
   const paused = useFrame((frame) => [...hamperedAt(shown, frame.time).paused], shallow);
   useLayoutEffect(() => {
     const element = canvas.current;
     if (element === null) return;
-    told.current = { hand: worker === undefined ? nearHand(element) : farHand(worker, element) };
+    sent.current = { client: worker === undefined ? nearHand(element) : farHand(worker, element) };
     scheduler.invalidate();
   }, [worker, scheduler]);
 
-  function tell(run: Run): void {
-    const { current } = told;
+  function sendUpdate(run: Run): void {
+    const { current } = sent;
     if (current === undefined) return;
-    const { hand, look: before, frame: last } = current;
+    const { client, look: before, frame: last } = current;
     const version = tokens.version();
     if (current.colours?.version !== version) current.colours = { version, colours: readColours(tokens) };
     const { colours } = current.colours;
     const look: StageLook = { layout, colours, sunk, lit, paused, scale: devicePixelRatio };
-    const isSeen = shallow(look, before);
+    const isUnchanged = shallow(look, before);
     const frame = run.frame();
     const picture = pictureSince(last, frame);
     current.look = look;
     current.frame = frame;
-    hand.tell({
-      ...(isSeen ? {} : { look }),
+    client.tell({
+      ...(isUnchanged ? {} : { look }),
       ...(picture === undefined ? {} : { picture }),
       time: run.playhead(),
       moves: run.state().playing,
     });
   }
-  usePainter(tell, worker === undefined ? 'frame' : 'second');
-  // Members stand elsewhere in this very frame.
-  // biome-ignore lint/correctness/useExhaustiveDependencies: all else has its turn
-  useLayoutEffect(() => tell(shown), [layout]);
+  usePainter(sendUpdate, worker === undefined ? 'frame' : 'second');
+  // Repaints at once when members move, to stay aligned with the SVG.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the scheduler handles all other changes
+  useLayoutEffect(() => sendUpdate(shown), [layout]);
 
-  // As large as the members' picture, which is laid out a moment after the stage.
+  // Sized like the SVG, whose layout lags the container by a moment.
   const { width, height } = layout.box;
-  // A canvas that was given to a worker cannot be taken back: another stands in its place.
+  // transferControlToOffscreen cannot be undone, so `key` replaces the element when the painter changes.
   return (
     // biome-ignore lint/a11y/noAriaHiddenOnFocusable: nothing on it takes focus
     <canvas
@@ -84,26 +85,26 @@ export function Flights({ className, layout, sunk, lit }: FlightsProps) {
   );
 }
 
-/** A worker that draws, when the cluster lives; undefined before, and where there can be none. */
+/** Starts the painter worker once the run is ready. Undefined until then, and where OffscreenCanvas is unsupported. */
 function usePaintingWorker(canvas: RefObject<HTMLCanvasElement | null>): Worker | undefined {
   const [worker, setWorker] = useState<Worker | undefined>(undefined);
   const isReady = useRunState((state) => state.phase === 'ready');
   const wanted = useRef(false);
   wanted.current ||= isReady && typeof Worker !== 'undefined';
-  const isWanted = wanted.current; // a run that fails, or starts anew, keeps it
+  const isWanted = wanted.current; // the worker outlives a failed or restarted run
   useEffect(() => {
     if (!isWanted || canvas.current === null || !('transferControlToOffscreen' in canvas.current)) return;
     let end: (() => void) | undefined;
-    let isGone = false;
+    let isDisposed = false;
     const loaded = behindPicture().then(() => import('./startPainter.ts'));
     loaded.then(
       ({ startPainter }) => {
-        if (!isGone) end = startPainter(setWorker);
+        if (!isDisposed) end = startPainter(setWorker);
       },
-      () => undefined, // the page goes on drawing by itself
+      () => undefined, // the main thread keeps drawing
     );
     return () => {
-      isGone = true;
+      isDisposed = true;
       end?.();
     };
   }, [isWanted, canvas]);

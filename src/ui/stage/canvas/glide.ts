@@ -1,57 +1,58 @@
 /**
- * Where time stands between two words of the page, which come in every second frame or later. Each word is shown when the next one is due: what
- * flies goes on evenly, and is not ahead of what is known. Where the page is late it flies on at the speed it had, for a moment: a busy page looks
- * like a calm one. Messages under way keep their speed in any case, so nothing is shown that could be otherwise.
+ * Interpolates the playhead in the painter worker between updates from the main thread, which arrive every second frame at most.
+ * The output lags one update interval, so messages move evenly and do not run ahead of known state. If an update is late, it
+ * briefly extrapolates at the last speed, which hides a busy main thread. That is safe because in-flight messages have constant
+ * speed.
  */
 
-/** So long time goes on by itself, ms. */
+/** How long the playhead is extrapolated without an update, ms. */
 export const REACH = 250;
-/** Share of what is new in what is held for speed and rhythm. */
-const FRESH = 0.25;
-/** What is shown comes so much nearer in each frame to where it should be: words come unevenly, and nobody sees it. */
-const PULL = 0.15;
-/** Farther away than so many ms, it goes there at once. */
-const FAR = 50;
+/** Weight of the newest sample in the moving averages of speed and update interval. */
+const SMOOTHING = 0.25;
+/** Fraction of the remaining error corrected in each frame, which smooths out irregular updates. */
+const CORRECTION_RATE = 0.15;
+/** An error above this many ms of real time is corrected in one jump. */
+const JUMP_THRESHOLD_MS = 50;
 
 export interface Glide {
-  /** The page's word. @param moves time runs */
+  /** Records a playhead update from the main thread. @param moves whether playback is running */
   hear(time: number, nowMs: number, moves: boolean): void;
-  /** What to show now. */
+  /** The virtual time to draw now. */
   at(nowMs: number): number;
-  /** Whether there may be something else to show in the next frame. */
+  /** Whether the time may change in the next frame. */
   moves(nowMs: number): boolean;
 }
 
 export function createGlide(): Glide {
-  let heard = { time: 0, nowMs: Number.NEGATIVE_INFINITY, moves: false };
-  /** Virtual µs in a ms. */
+  let last = { time: 0, nowMs: Number.NEGATIVE_INFINITY, moves: false };
+  /** Virtual µs per real ms. */
   let speed = 0;
-  /** Between two words, ms. */
-  let rhythm = 0;
+  /** Average time between updates, ms. */
+  let intervalMs = 0;
   let shown = { time: 0, nowMs: 0 };
   return {
     hear(time, nowMs, moves) {
-      const passed = nowMs - heard.nowMs;
-      if (!moves || !heard.moves || time < heard.time || passed > REACH) {
+      const elapsedMs = nowMs - last.nowMs;
+      if (!moves || !last.moves || time < last.time || elapsedMs > REACH) {
         speed = 0;
         shown = { time, nowMs };
-      } else if (passed > 0) {
-        const now = (time - heard.time) / passed;
+      } else if (elapsedMs > 0) {
+        const now = (time - last.time) / elapsedMs;
         const isFirst = speed === 0;
-        speed += (now - speed) * (isFirst ? 1 : FRESH);
-        rhythm += (passed - rhythm) * (isFirst ? 1 : FRESH);
+        speed += (now - speed) * (isFirst ? 1 : SMOOTHING);
+        intervalMs += (elapsedMs - intervalMs) * (isFirst ? 1 : SMOOTHING);
       }
-      heard = { time, nowMs, moves };
+      last = { time, nowMs, moves };
     },
     at(nowMs) {
-      const silence = Math.min(REACH, nowMs - heard.nowMs);
-      const due = heard.time + speed * (silence - rhythm);
+      const sinceUpdateMs = Math.min(REACH, nowMs - last.nowMs);
+      const due = last.time + speed * (sinceUpdateMs - intervalMs);
       const next = shown.time + speed * (nowMs - shown.nowMs);
-      // Nothing flies backwards, nor beyond what is known or due.
-      const near = Math.max(shown.time, Math.min(next + (due - next) * PULL, Math.max(due, heard.time)));
-      shown = { time: Math.abs(due - shown.time) > speed * FAR ? due : near, nowMs };
+      // Never moves backwards, nor past both the last update and the extrapolated time.
+      const near = Math.max(shown.time, Math.min(next + (due - next) * CORRECTION_RATE, Math.max(due, last.time)));
+      shown = { time: Math.abs(due - shown.time) > speed * JUMP_THRESHOLD_MS ? due : near, nowMs };
       return shown.time;
     },
-    moves: (nowMs) => heard.moves && nowMs - heard.nowMs < REACH,
+    moves: (nowMs) => last.moves && nowMs - last.nowMs < REACH,
   };
 }

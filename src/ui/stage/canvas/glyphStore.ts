@@ -1,20 +1,20 @@
-/** A drawn glyph is kept as a bitmap, so that three hundred of them are three hundred copies and not three hundred drawings. */
+/** Caches message glyphs as bitmaps, because copying hundreds of bitmaps is cheaper than drawing hundreds of paths. */
 import { drawGlyph, type GlyphKind, glyphExtent, type Ink } from './glyphs.ts';
 import type { Pen } from './shapes.ts';
 
-/** Bitmaps of glyphs, made when first asked for and all dropped when colours or sizes may have changed. */
+/** Bitmaps are created on first use. Clear the cache when colours or sizes may have changed. */
 export interface GlyphStore {
-  /** Side of the bitmap in px is `glyphSide(size)`. Undefined where no canvas can be made: draw it then. */
+  /** A bitmap `glyphSide(size)` px square. Undefined without OffscreenCanvas: the caller then draws the glyph directly. */
   bitmap(kind: GlyphKind, size: number, count: number, ink: Ink, scale: number): CanvasImageSource | undefined;
   clear(): void;
 }
 
-/** Bitmaps have room for strokes outside the box of the glyph. */
+/** Includes padding for strokes that extend beyond the glyph's box. */
 export function glyphSide(size: number): number {
   return Math.ceil(size * 1.25);
 }
 
-/** The ground knocks the link out behind the mark. */
+/** Draws a glyph on a disc of the background colour, which hides the link behind it. */
 export function drawOnGround(pen: Pen, kind: GlyphKind, size: number, count: number, ink: Ink): void {
   pen.fillStyle = ink.ground;
   pen.beginPath();

@@ -1,26 +1,25 @@
-/** What each kind of message looks like: centred on the origin in a box of 24, drawn at any size. */
+/** Draws the glyph of each message kind. Glyphs are designed in a 24 × 24 box centred on the origin, and scaled to any size. */
 import type { Flight, FlightKind } from '../../../view/index.ts';
 import { arrow, box, bubble, circle, cross, crown, diamond, hexagon, line, type Pen, tick, triangle } from './shapes.ts';
 
 export type GlyphKind = FlightKind | 'readHeartbeat' | 'request' | 'answer' | 'error' | 'watch';
 
 export interface Ink {
-  /** Of the mark: its term's hue, ink for clients. */
+  /** Main colour: the term's hue, or the text colour for client calls. */
   readonly colour: string;
-  /** Drawn on that colour. */
+  /** Colour of details drawn on top of `colour`. */
   readonly on: string;
-  /** Ground inside hollow marks: what the stage is made of there. */
+  /** Fill of hollow glyphs: the stage's background at that point. */
   readonly ground: string;
   readonly text: string;
   readonly mono: string;
 }
 
-/** The glyph of a message. */
 export function glyphKind(flight: Flight): GlyphKind {
   return flight.kind === 'heartbeat' && flight.carriesRead ? 'readHeartbeat' : flight.kind;
 }
 
-/** Half the side that a glyph really covers, in its box of 24: how far its trail and slash stay away. */
+/** Half the visible width of a glyph in its 24-unit box. Positions its trail, halo and slash. */
 export function glyphExtent(kind: GlyphKind): number {
   return kind === 'heartbeat' || kind === 'heartbeatAck' || kind === 'readHeartbeat' || kind === 'other' ? 7 : 12;
 }
@@ -107,7 +106,7 @@ export function drawGlyph(pen: Pen, kind: GlyphKind, size: number, count: number
     case 'snapshot':
       hexagon(pen, 11);
       hollow();
-      if (big) label(pen, String(count), ink.text, ink.mono); // per cent sent
+      if (big) label(pen, String(count), ink.text, ink.mono); // percentage sent
       break;
     case 'timeoutNow':
       circle(pen, 10.5);
@@ -168,7 +167,7 @@ export function drawGlyph(pen: Pen, kind: GlyphKind, size: number, count: number
   pen.restore();
 }
 
-/** Round a message that will be lost. */
+/** Draws a dashed halo around a message that will be lost. */
 export function drawHalo(pen: Pen, kind: GlyphKind, size: number, fault: string): void {
   const k = size / 24;
   pen.beginPath();
@@ -180,7 +179,7 @@ export function drawHalo(pen: Pen, kind: GlyphKind, size: number, fault: string)
   pen.setLineDash([]);
 }
 
-/** Through a message that was lost. */
+/** Draws a slash through a message that was lost. */
 export function drawSlash(pen: Pen, kind: GlyphKind, size: number, fault: string, ground: string): void {
   const k = (size / 24) * (glyphExtent(kind) < 10 ? 0.72 : 1);
   pen.lineCap = 'round';

@@ -1,14 +1,14 @@
-/** Who draws a canvas for the page: a worker where there is one, or the page itself. */
+/** One interface for sending updates to the stage's painter, whether it runs on the main thread or in a worker. */
 import { lettersInUse } from '../../frame/letters.ts';
 import type { StageLayout } from '../geometry/layout.ts';
 import { createPainter, type Paintable } from './painter.ts';
 import type { PainterNews, PainterSays } from './painterWorker.ts';
 
 export interface Hand {
-  tell(news: PainterNews): void;
+  tell(update: PainterNews): void;
 }
 
-/** Draws at once, on the page. */
+/** Paints synchronously on the main thread. */
 export function nearHand(canvas: HTMLCanvasElement): Hand {
   const painter = createPainter(canvas as Paintable);
   return {
@@ -21,25 +21,25 @@ export function nearHand(canvas: HTMLCanvasElement): Hand {
 }
 
 /**
- * Gives a canvas away for good: from now on the worker alone draws it. Where members come to stand elsewhere, it is not seen until it is drawn for
- * their new places.
+ * Transfers the canvas to the worker, permanently. After a layout change the canvas is hidden until the worker reports that it has
+ * painted the new layout.
  */
 export function farHand(worker: Worker, canvas: HTMLCanvasElement): Hand {
   const offscreen = canvas.transferControlToOffscreen();
   worker.postMessage({ canvas: offscreen, letters: lettersInUse() } satisfies PainterNews, [offscreen]);
   let layout: StageLayout | undefined;
-  let looks = 0;
+  let optionsSent = 0;
   worker.addEventListener('message', ({ data }: MessageEvent<PainterSays>) => {
-    if (data === looks) canvas.style.visibility = '';
+    if (data === optionsSent) canvas.style.visibility = '';
   });
   return {
-    tell(news) {
-      if (news.look !== undefined) {
-        looks++;
-        if (layout !== undefined && layout !== news.look.layout) canvas.style.visibility = 'hidden';
-        layout = news.look.layout;
+    tell(update) {
+      if (update.look !== undefined) {
+        optionsSent++;
+        if (layout !== undefined && layout !== update.look.layout) canvas.style.visibility = 'hidden';
+        layout = update.look.layout;
       }
-      worker.postMessage(news);
+      worker.postMessage(update);
     },
   };
 }

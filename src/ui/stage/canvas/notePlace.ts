@@ -1,31 +1,31 @@
-/** Where the words of a request stand. */
+/** Finds a free position for the label of a client call by scoring candidates along the call's path. */
 import { covered } from '../geometry/labels.ts';
 import { linkSegment, memberPairs, placedOrdinals, type StageLayout } from '../geometry/layout.ts';
 import { grow, meets, onCurve, type Point, type Rect, rectMeets, type Segment } from '../geometry/plane.ts';
 import { callPath } from './paint.ts';
 
-interface Around {
-  /** Other words, which it keeps off. */
+interface Obstacles {
+  /** Other labels, which it must not overlap. */
   readonly captions: readonly Rect[];
-  /** Their lines do not run through it. */
+  /** Walls, which must not cross it. */
   readonly walls: readonly { readonly segment: Segment }[];
-  /** Members that are asked something as well. */
+  /** Ordinals of the other members that have calls. */
   readonly others: readonly number[];
 }
 
-/** Beside the path, where the note covers no member and no island's name; undefined where there is no such place. */
+/** Top left corner of the label, where it covers no member and no other label. Undefined if there is no such position. */
 export function notePlace(
   layout: StageLayout,
   member: number,
   width: number,
-  { captions, walls, others }: Around,
+  { captions, walls, others }: Obstacles,
 ): Point | undefined {
   const path = callPath(layout, member);
   const taken = [...layout.members.flatMap((place) => covered(layout, place)), ...captions];
   const height = 36 * layout.scale;
-  // Clear of the request, wherever on its way it is.
+  // Keeps clear of the request's glyph anywhere on the path.
   const beside = Math.max(16, layout.glyph / 2 + 5);
-  const passed = others.flatMap((other) => {
+  const otherPathPoints = others.flatMap((other) => {
     const path = callPath(layout, other);
     return SAMPLES.map((t) => onCurve(path, t));
   });
@@ -39,8 +39,8 @@ export function notePlace(
       const rect: Rect = { x, y: on.y - height / 2, width, height };
       if (rect.x < 4 || rect.x + width > layout.box.width - 4 || rect.y + height > layout.box.height - 2) continue;
       if (taken.some((other) => meets(rect, other)) || walls.some(({ segment }) => rectMeets(grow(rect, 5), segment))) continue;
-      // Right of the path before left, and over it only where neither is free; rather near the prompt.
-      const crossed = passed.some((point) => holds(rect, point));
+      // Prefers the right of the path, then the left, then the path itself; and positions near the prompt.
+      const crossed = otherPathPoints.some((point) => contains(rect, point));
       const cost =
         (side < 0 ? 8 : side === 0 ? 200 : 0) +
         Math.abs(step - 6) +
@@ -57,6 +57,6 @@ export function notePlace(
 
 const SAMPLES = Array.from({ length: 40 }, (_, i) => (i + 1) / 41);
 
-function holds(rect: Rect, point: Point): boolean {
+function contains(rect: Rect, point: Point): boolean {
   return point.x > rect.x - 4 && point.x < rect.x + rect.width + 4 && point.y > rect.y - 4 && point.y < rect.y + rect.height + 4;
 }

@@ -1,4 +1,6 @@
-/** What flies, on one canvas over the stage: a pure picture of (frame, playhead, layout). */
+/**
+ * Paints in-flight messages, client calls and timer rings on the stage's canvas, as a pure function of frame, playhead and layout.
+ */
 import { type Flight, isCut } from '../../../view/index.ts';
 import { type FlightPlace, flightPlace, standingWalls } from '../geometry/flightPlace.ts';
 import { hasPlace, linkSegment, placeOf, type StageLayout } from '../geometry/layout.ts';
@@ -9,7 +11,7 @@ import type { FlyingCall, StagePicture } from './picture.ts';
 import { paintRings } from './rings.ts';
 import type { Pen } from './shapes.ts';
 
-/** The 2D context of the stage's canvas. One that writes shapes down copies no bitmaps. */
+/** The 2D context of the stage's canvas. `drawImage` is optional because a context that records vector shapes has none. */
 export type StagePen = Pen &
   Pick<CanvasRenderingContext2D, 'strokeText' | 'setTransform' | 'clearRect'> &
   Partial<Pick<CanvasRenderingContext2D, 'drawImage'>>;
@@ -37,15 +39,15 @@ export interface StageScene {
   readonly glyphs: GlyphStore;
   /** Device pixels per px. */
   readonly scale: number;
-  /** A message that is lit up; 0 = none. */
+  /** Id of the highlighted message; 0 = none. */
   readonly lit: number;
-  /** Ground at a point: the stage, or an island's sunk ground. */
+  /** Background colour at a point: the stage's, or the shading of an island without a quorum. */
   ground(point: Point): string;
 }
 
-/** Over so many alike on a lane, a pill with their number stands for them. */
+/** Above this many messages of one lane (sender, receiver, kind and term), they become dots and a pill shows their count. */
 export const BUNDLE_OVER = 6;
-/** Over so many in all, messages are dots. */
+/** Above this many messages in total, all are drawn as dots. */
 export const DOTS_OVER = 300;
 /** Length of a trail, px. */
 const TRAIL = 28;
@@ -56,20 +58,20 @@ export function paintStage(pen: StagePen, scene: StageScene): void {
   paintCalls(pen, scene);
 }
 
-/** Messages between members. */
+/** Paints the messages between members. */
 function paintFlights(pen: StagePen, scene: StageScene): void {
   const { picture, layout } = scene;
   const walls = standingWalls(picture.walls, layout);
   const placed: { readonly flight: Flight; readonly at: FlightPlace }[] = [];
   for (const flight of picture.flights) {
-    const at = flightPlace(flight, scene.time, layout, walls, lossInSight(picture, flight));
+    const at = flightPlace(flight, scene.time, layout, walls, isLossExplained(picture, flight));
     if (at !== undefined) placed.push({ flight, at });
   }
   if (placed.length > DOTS_OVER) {
     for (const { flight, at } of placed) paintDot(pen, scene, flight, at, 5);
     return;
   }
-  const lanes = bundle(placed.map(({ flight }) => flight));
+  const lanes = countByLane(placed.map(({ flight }) => flight));
   const pills = new Map<string, Pill[]>();
   const shown = new Set<string>();
   for (const { flight, at } of placed) {
@@ -86,15 +88,15 @@ function paintFlights(pen: StagePen, scene: StageScene): void {
     pills.set(link, [...(pills.get(link) ?? []), { flight, count, lane }]);
   }
   for (const list of pills.values()) {
-    // Side by side on their link, in an order of their own: a pill does not move because another message was sent.
+    // Pills are sorted by lane, so that a pill does not move when another message is sent.
     const first = list[0];
     if (first === undefined) continue;
     const { from, to } = linkSegment(layout, first.flight.from, first.flight.to);
-    const room = Math.max(1, Math.floor(Math.hypot(to.x - from.x, to.y - from.y) / (72 * layout.scale)));
-    const told = list.sort((a, b) => b.count - a.count).slice(0, room);
-    told.sort((a, b) => (a.lane < b.lane ? -1 : 1));
-    told.forEach((pill, i) => {
-      paintPill(pen, scene, pill, (i + 1) / (told.length + 1));
+    const maxPills = Math.max(1, Math.floor(Math.hypot(to.x - from.x, to.y - from.y) / (72 * layout.scale)));
+    const visible = list.sort((a, b) => b.count - a.count).slice(0, maxPills);
+    visible.sort((a, b) => (a.lane < b.lane ? -1 : 1));
+    visible.forEach((pill, i) => {
+      paintPill(pen, scene, pill, (i + 1) / (visible.length + 1));
     });
   }
 }
@@ -105,8 +107,8 @@ interface Pill {
   readonly lane: string;
 }
 
-/** How many of each kind fly on each lane. */
-function bundle(flights: readonly Flight[]): ReadonlyMap<string, number> {
+/** Counts the messages in each lane. */
+function countByLane(flights: readonly Flight[]): ReadonlyMap<string, number> {
   const lanes = new Map<string, number>();
   for (const flight of flights) lanes.set(laneOf(flight), (lanes.get(laneOf(flight)) ?? 0) + 1);
   return lanes;
@@ -116,8 +118,8 @@ function laneOf(flight: Flight): string {
   return `${flight.from}>${flight.to}|${flight.kind}|${flight.term}`;
 }
 
-/** A wall, bars or a ghost tell already why the message will be lost. */
-function lossInSight(picture: StagePicture, flight: Flight): boolean {
+/** Whether a cut link or a crashed receiver already shows why the message will be lost. */
+function isLossExplained(picture: StagePicture, flight: Flight): boolean {
   return isCut(picture, flight.from, flight.to) || picture.members[flight.to - 1]?.health !== 'up';
 }
 
@@ -134,7 +136,7 @@ function paintFlight(pen: StagePen, scene: StageScene, flight: Flight, at: Fligh
   const k = scene.layout.glyph / 24;
   if (at.fate !== 'dead') paintTrail(pen, at, (glyphExtent(kind) + 2) * k, ink.colour, k);
   if (kind === 'snapshot') drawGlyph(pen, kind, scene.layout.glyph * 1.25, percentSent(flight, scene.time), ink);
-  else stamp(pen, scene, kind, scene.layout.glyph, flight.count, ink);
+  else paintGlyph(pen, scene, kind, scene.layout.glyph, flight.count, ink);
   if (at.fate === 'doomed') drawHalo(pen, kind, scene.layout.glyph, scene.ink.fault);
   if (at.fate === 'dead') drawSlash(pen, kind, scene.layout.glyph, scene.ink.fault, ink.ground);
   if (scene.lit === flight.id) {
@@ -147,13 +149,13 @@ function paintFlight(pen: StagePen, scene: StageScene, flight: Flight, at: Fligh
   pen.restore();
 }
 
-/** How much of a snapshot has been sent, in per cent: it flies as long as its link takes for it. */
+/** Percentage of a snapshot that has been sent. Its flight lasts as long as the transfer. */
 export function percentSent(flight: Flight, time: number): number {
   const share = (time - flight.sentAt) / Math.max(1, flight.arrivesAt - flight.sentAt);
   return Math.round(Math.max(0, Math.min(1, share)) * 100);
 }
 
-/** Never longer than the way it has come: nothing trails out of a member's ring. */
+/** The trail is limited to the distance travelled, so that it never reaches into the sender's ring. */
 function paintTrail(pen: StagePen, at: FlightPlace, start: number, colour: string, k: number): void {
   const end = Math.min(start + TRAIL, at.flown);
   if (end <= start + 1) return;
@@ -166,7 +168,7 @@ function paintTrail(pen: StagePen, at: FlightPlace, start: number, colour: strin
   pen.stroke();
 }
 
-function stamp(pen: StagePen, scene: StageScene, kind: GlyphKind, size: number, count: number, ink: Ink): void {
+function paintGlyph(pen: StagePen, scene: StageScene, kind: GlyphKind, size: number, count: number, ink: Ink): void {
   const bitmap = pen.drawImage && scene.glyphs.bitmap(kind, size, count, ink, scene.scale);
   if (bitmap === undefined) drawOnGround(pen, kind, size, count, ink);
   else {
@@ -175,7 +177,7 @@ function stamp(pen: StagePen, scene: StageScene, kind: GlyphKind, size: number, 
   }
 }
 
-/** @param aside px to the right of the lane's direction, so that both directions can be told apart */
+/** @param aside offset to the right of the direction of travel, px, which separates the two directions */
 function paintDot(pen: StagePen, scene: StageScene, flight: Flight, at: FlightPlace, aside: number): void {
   pen.globalAlpha = at.strength;
   pen.fillStyle = at.fate === 'dead' ? scene.ink.fault : scene.ink.hue(flight.term);
@@ -185,7 +187,7 @@ function paintDot(pen: StagePen, scene: StageScene, flight: Flight, at: FlightPl
   pen.globalAlpha = 1;
 }
 
-/** Stands still on its link, while dots move past it: `fraction` of the way from the member of the lower ordinal. */
+/** Paints a lane's count at a fixed point of its link, `fraction` of the way from the member with the lower ordinal. */
 function paintPill(pen: StagePen, scene: StageScene, { flight, count }: Pill, fraction: number): void {
   const { from, to } = flight;
   const at = along(linkSegment(scene.layout, Math.min(from, to), Math.max(from, to)), fraction);
@@ -211,7 +213,7 @@ function paintPill(pen: StagePen, scene: StageScene, { flight, count }: Pill, fr
   pen.textBaseline = 'alphabetic';
   pen.fillText(text, -width / 2 + size + 8, 4.3 * scene.layout.scale);
   pen.translate(-width / 2 + size / 2 + 4, 0);
-  stamp(pen, scene, glyphKind(flight), size, 1, ink);
+  paintGlyph(pen, scene, glyphKind(flight), size, 1, ink);
   pen.restore();
 }
 
@@ -226,18 +228,18 @@ function capsule(pen: Pen, width: number, height: number): void {
   pen.closePath();
 }
 
-/** Where a call's bubbles are and what they are. */
+/** Position and kind of a call's glyph. */
 export interface CallPlace {
   readonly kind: GlyphKind;
   readonly x: number;
   readonly y: number;
-  /** How much of its way lies between it and the prompt, 0 … 1. */
+  /** Fraction of the path between the prompt and the glyph, 0 … 1. */
   readonly gone: number;
   /** The request waits at its member. */
   readonly waits: boolean;
 }
 
-/** The way of a client's calls: from the prompt to a member's ring. */
+/** The path of client calls from the prompt to a member's ring. */
 export function callPath(layout: StageLayout, member: number): Curve {
   const path = layout.callPaths[layout.members.indexOf(placeOf(layout, member))];
   if (path === undefined) throw new Error(`no way to member ${member}`);
@@ -245,10 +247,10 @@ export function callPath(layout: StageLayout, member: number): Curve {
 }
 
 /**
- * Where a call is at `time`: on its way to the member, waiting there, or its answer on the way back. Undefined when there is nothing
- * to see. An open watch waits at its member as an eye, and each of its events is an eye that flies to the prompt.
+ * Position of a call at `time`: travelling to the member, waiting there, or returning as a response. Undefined if nothing is
+ * visible. An open watch is an eye glyph at its member, and each of its events is an eye that travels to the prompt.
  *
- * @param rank calls that wait at the same member stand side by side: 0, 1, …
+ * @param rank position among the calls that wait side by side at the same member: 0, 1, …
  */
 export function callPlace(call: FlyingCall, time: number, layout: StageLayout, rank: number): CallPlace | undefined {
   if (!hasPlace(layout, call.member)) return undefined;
@@ -278,11 +280,14 @@ export function callPlace(call: FlyingCall, time: number, layout: StageLayout, r
   };
 }
 
-/** Over so many calls on their way, they are dots in ink; over so many that wait at one member, a bubble with their number. */
-const CALLS_OVER = 8;
-const WAITING_OVER = 2;
+/**
+ * Above the first limit, in-flight calls are drawn as dots. Above the second, calls waiting at a member share one bubble with a
+ * count.
+ */
+const MAX_CALL_BUBBLES = 8;
+const MAX_WAITING_BUBBLES = 2;
 
-/** Clients' requests and answers, with the dotted way back of those that wait. */
+/** Paints client requests and responses, with a dotted path back to the prompt. */
 function paintCalls(pen: StagePen, scene: StageScene): void {
   const { picture, layout, ink } = scene;
   const size = Math.round(layout.glyph * 1.06);
@@ -296,7 +301,7 @@ function paintCalls(pen: StagePen, scene: StageScene): void {
       const group = `${call.member}${at.kind}`;
       waiting.set(group, [...(waiting.get(group) ?? []), call]);
     } else flying.push(at);
-    // An open watch may stand for hours: it has no path of its own. One path serves all calls at a member.
+    // An open watch may last for hours, so it gets no path. All other calls to a member share one.
     if (at.waits && call.kind === 'watch') continue;
     const known = paths.get(call.member);
     if (known === undefined || at.waits) paths.set(call.member, at);
@@ -304,18 +309,18 @@ function paintCalls(pen: StagePen, scene: StageScene): void {
   for (const [member, at] of paths) paintPath(pen, callPath(layout, member), at, layout.glyph * 0.7, ink);
   const ranks = new Map<number, number>();
   for (const calls of waiting.values()) {
-    const shown = calls.length > WAITING_OVER ? calls.slice(0, 1) : calls;
+    const shown = calls.length > MAX_WAITING_BUBBLES ? calls.slice(0, 1) : calls;
     for (const call of shown) {
       const rank = ranks.get(call.member) ?? 0;
       ranks.set(call.member, rank + 1);
       const at = callPlace(call, scene.time, layout, rank);
       if (at === undefined) continue;
       paintBubble(pen, scene, at, call.kind === 'watch' ? Math.round(size * 0.8) : size);
-      if (calls.length > WAITING_OVER) paintCount(pen, scene, at, size, calls.length);
+      if (calls.length > MAX_WAITING_BUBBLES) paintCount(pen, scene, at, size, calls.length);
     }
   }
   for (const at of flying) {
-    if (flying.length <= CALLS_OVER) paintBubble(pen, scene, at, size);
+    if (flying.length <= MAX_CALL_BUBBLES) paintBubble(pen, scene, at, size);
     else {
       pen.beginPath();
       pen.arc(at.x, at.y, 3, 0, 2 * Math.PI);
@@ -328,7 +333,7 @@ function paintCalls(pen: StagePen, scene: StageScene): void {
 function paintBubble(pen: StagePen, scene: StageScene, at: CallPlace, size: number): void {
   pen.save();
   pen.translate(at.x, at.y);
-  stamp(pen, scene, at.kind, size, 0, { ...inkAt(scene, scene.ink.ink, at), on: scene.ink.paper });
+  paintGlyph(pen, scene, at.kind, size, 0, { ...inkAt(scene, scene.ink.ink, at), on: scene.ink.paper });
   pen.restore();
 }
 
@@ -340,9 +345,9 @@ function paintCount(pen: StagePen, scene: StageScene, at: Point, size: number, c
   pen.fillText(`×${count}`, at.x + size * 0.6, at.y);
 }
 
-function paintPath(pen: StagePen, path: Curve, at: CallPlace, keepOff: number, ink: StageInk): void {
+function paintPath(pen: StagePen, path: Curve, at: CallPlace, clearance: number, ink: StageInk): void {
   const length = Math.max(1, Math.hypot(path.to.x - path.from.x, path.to.y - path.from.y));
-  const end = at.gone - keepOff / length;
+  const end = at.gone - clearance / length;
   if (end <= 0) return;
   const part = curveUpTo(path, end);
   pen.beginPath();

@@ -1,4 +1,4 @@
-/** Draws the stage's canvas from what it was told last; the same on the page and in a worker. */
+/** Holds the latest state and options of the stage's canvas and paints them. Runs on the main thread or in the painter worker. */
 import { termHue } from '../../frame/hue.ts';
 import { inside } from '../geometry/plane.ts';
 import { createGlyphStore } from './glyphStore.ts';
@@ -7,12 +7,12 @@ import { type PictureNews, type StageColours, type StageLook, type StagePicture,
 
 export interface Painter {
   look(look: StageLook): void;
-  /** What is new in the picture. */
-  show(news: PictureNews): void;
+  /** Applies a change to the canvas state. */
+  show(delta: PictureNews): void;
   paint(time: number): void;
 }
 
-/** What a canvas is here: the page's own, or one that a worker was given. */
+/** The subset of HTMLCanvasElement and OffscreenCanvas that the painter uses. */
 export interface Paintable {
   width: number;
   height: number;
@@ -33,15 +33,15 @@ export function createPainter(canvas: Paintable): Painter {
       }
       look = next;
     },
-    show(news) {
-      picture = withNews(picture, news);
+    show(delta) {
+      picture = withNews(picture, delta);
     },
     paint(time) {
       if (look === undefined || ink === undefined || pen === null) return;
       const { layout, colours, sunk, lit, paused, scale } = look;
       const width = Math.round(layout.box.width * scale);
       const height = Math.round(layout.box.height * scale);
-      // Whoever sets a canvas's size wipes it: nobody sees it empty.
+      // Setting the size clears a canvas, so it is set only right before painting.
       if (canvas.width !== width) canvas.width = width;
       if (canvas.height !== height) canvas.height = height;
       pen.setTransform(scale, 0, 0, scale, 0, 0);

@@ -1,25 +1,27 @@
-/** The worker that draws the stage's canvas: in each of the browser's frames while time runs, however busy the page is. */
+/**
+ * Worker entry that paints the stage's OffscreenCanvas in every animation frame during playback, however busy the main thread is.
+ */
 import { type Letters, loadFaces } from '../../frame/faces.ts';
 import { createGlide } from './glide.ts';
 import { createPainter, type Paintable, type Painter } from './painter.ts';
 import type { PictureNews, StageLook } from './picture.ts';
 
-/** What the page says. The first word brings the canvas. */
+/** A message from the main thread. The first one transfers the canvas. */
 export interface PainterNews {
   readonly canvas?: OffscreenCanvas;
   readonly look?: StageLook;
   readonly picture?: PictureNews;
   readonly time?: number;
-  /** Time runs. */
+  /** Whether playback is running. */
   readonly moves?: boolean;
-  /** Faces that the page has loaded: a worker has letters of its own. */
+  /** Fonts that the page has loaded. A worker has its own font set and must load them again. */
   readonly letters?: readonly Letters[];
 }
 
-/** What it says: that it can be told anything; later how many looks it had been told when it drew. */
+/** A message to the main thread: 'ready' once, then the number of `PaintOptions` updates that have been painted. */
 export type PainterSays = 'ready' | number;
 
-/** What a worker has of a global scope, as far as it is needed here. */
+/** The part of the worker's global scope that is used here. */
 interface PainterScope {
   readonly fonts?: { add(face: FontFace): void };
   postMessage(message: PainterSays): void;
@@ -27,53 +29,53 @@ interface PainterScope {
 }
 
 const scope = self as unknown as PainterScope; // the DOM library types `self` as a window
-const glide = createGlide();
+const interpolator = createGlide();
 let painter: Painter | undefined;
-let isAsked = false;
-/** What the canvas shows; undefined after news that time did not bring. */
-let drawn: number | undefined;
-/** How many looks there were, and how many the page knows to be drawn. */
-let looks = 0;
-let told = 0;
+let isScheduled = false;
+/** The virtual time last painted; undefined after an update that needs a repaint. */
+let paintedTime: number | undefined;
+/** Numbers of `PaintOptions` updates received, and acknowledged as painted. */
+let optionsReceived = 0;
+let optionsAcknowledged = 0;
 
 scope.addEventListener('message', ({ data }) => {
-  if (data.canvas !== undefined) painter = createPainter(data.canvas as unknown as Paintable); // its 2D context has all that a pen needs
+  if (data.canvas !== undefined) painter = createPainter(data.canvas as unknown as Paintable); // its 2D context implements StagePen
   if (data.look !== undefined) {
     painter?.look(data.look);
-    looks++;
+    optionsReceived++;
   }
   if (data.picture !== undefined) painter?.show(data.picture);
-  if (data.letters !== undefined) void bring(data.letters);
-  if (data.time !== undefined) glide.hear(data.time, performance.now(), data.moves ?? false);
-  if (data.look !== undefined || data.picture !== undefined) drawn = undefined;
-  ask();
+  if (data.letters !== undefined) void loadWorkerFonts(data.letters);
+  if (data.time !== undefined) interpolator.hear(data.time, performance.now(), data.moves ?? false);
+  if (data.look !== undefined || data.picture !== undefined) paintedTime = undefined;
+  scheduleDraw();
 });
 scope.postMessage('ready');
 
-/** One frame for all that was said before it. */
-function ask(): void {
-  if (isAsked) return;
-  isAsked = true;
+/** Coalesces updates into one animation frame. */
+function scheduleDraw(): void {
+  if (isScheduled) return;
+  isScheduled = true;
   requestAnimationFrame(draw);
 }
 
 function draw(): void {
-  isAsked = false;
+  isScheduled = false;
   const now = performance.now();
-  const time = glide.at(now);
-  if (time !== drawn) painter?.paint(time);
-  drawn = time;
-  if (told !== looks) {
-    const seen = looks;
-    told = looks;
-    // This frame is shown with the next one.
-    requestAnimationFrame(() => scope.postMessage(seen));
+  const time = interpolator.at(now);
+  if (time !== paintedTime) painter?.paint(time);
+  paintedTime = time;
+  if (optionsAcknowledged !== optionsReceived) {
+    const painted = optionsReceived;
+    optionsAcknowledged = optionsReceived;
+    // What was just painted is on screen by the next animation frame.
+    requestAnimationFrame(() => scope.postMessage(painted));
   }
-  if (glide.moves(now)) ask();
+  if (interpolator.moves(now)) scheduleDraw();
 }
 
-async function bring(letters: readonly Letters[]): Promise<void> {
+async function loadWorkerFonts(letters: readonly Letters[]): Promise<void> {
   for (const face of await loadFaces(letters)) scope.fonts?.add(face);
-  drawn = undefined;
-  ask();
+  paintedTime = undefined;
+  scheduleDraw();
 }

@@ -1,22 +1,22 @@
 /**
- * What the stage's canvas shows, as plain data: a worker draws it. Nothing in it is larger than what is seen of it, so a value of a megabyte
- * stays on the page.
+ * The state of the stage's canvas as plain data, and the deltas that are posted to the painter worker. It holds only what is drawn,
+ * so large request values are never copied to the worker.
  */
 import { type CallFrame, type Flight, type Frame, type MemberFrame, standingOf, voteMarks, votersOf } from '../../../view/index.ts';
 import type { StageLayout } from '../geometry/layout.ts';
 import type { Point } from '../geometry/plane.ts';
 
-/** Of a call, what is seen of it on its way. */
+/** The fields of a call that are needed to draw it. */
 export type FlyingCall = Pick<CallFrame, 'kind' | 'member' | 'sentAt' | 'arrivesAt' | 'answer' | 'state' | 'endedAt'>;
 
-/** What runs round a member: of a leader the voters that it heard of late, of others the time left before they campaign. */
+/** The ring around a member. A leader's shows which voters it has recently heard from; any other shows the election timer. */
 export interface Ring extends Pick<MemberFrame, 'ordinal' | 'term' | 'health' | 'timerFrom' | 'timerAt' | 'heardAt'> {
   readonly leads: boolean;
-  /** Ordinals of all who vote. */
+  /** Ordinals of all voters. */
   readonly voters: readonly number[];
 }
 
-/** Changes with the cluster. */
+/** The cluster state that the canvas draws. */
 export interface StagePicture extends Pick<Frame, 'flights' | 'walls' | 'cut'> {
   readonly calls: readonly FlyingCall[];
   /** By ordinal - 1. */
@@ -24,22 +24,22 @@ export interface StagePicture extends Pick<Frame, 'flights' | 'walls' | 'cut'> {
   readonly rings: readonly Ring[];
 }
 
-/** Changes with the window, the theme and the pointer. */
+/** Paint options, which change with the window, the theme and the pointer. */
 export interface StageLook {
   readonly layout: StageLayout;
   readonly colours: StageColours;
-  /** Polygons that lie on sunk ground. */
+  /** Areas of the islands without a quorum, which are shaded. */
   readonly sunk: readonly (readonly Point[])[];
-  /** Message that is lit up; 0 = none. */
+  /** Id of the highlighted message; 0 = none. */
   readonly lit: number;
-  /** Ordinals of members that stand still: nothing runs round them. */
+  /** Ordinals of paused members, which get no ring. */
   readonly paused: readonly number[];
   /** Device pixels per px. */
   readonly scale: number;
 }
 
 export interface StageColours {
-  /** By the hue of a term (src/ui/frame/hue.ts). */
+  /** Indexed by a term's hue (src/ui/frame/hue.ts). */
   readonly hues: readonly string[];
   readonly ink: string;
   readonly ink2: string;
@@ -54,30 +54,30 @@ export interface StageColours {
   readonly mono: string;
 }
 
-/** What is new in a picture. Of hundreds of messages a few are. */
+/** The changed parts of a `CanvasState`. Messages are diffed individually, since only a few of hundreds change at a time. */
 export interface PictureNews extends Partial<Omit<StagePicture, 'flights'>> {
   readonly flights?: {
-    /** By id: what has another one takes its place. */
+    /** Added or changed messages; each replaces the one with the same id. */
     readonly come: readonly Flight[];
     readonly gone: readonly number[];
   };
 }
 
-/** What is new in the picture since `before`; undefined where nothing is. */
+/** The delta from `before` to `frame`; undefined if nothing that is drawn has changed. */
 export function pictureSince(before: Frame | undefined, frame: Frame): PictureNews | undefined {
-  const news: { -readonly [K in keyof PictureNews]?: PictureNews[K] } = {};
-  if (frame.flights !== before?.flights) news.flights = flightsSince(before?.flights ?? [], frame.flights);
-  if (frame.walls !== before?.walls) news.walls = frame.walls;
-  if (frame.cut !== before?.cut) news.cut = frame.cut;
-  if (frame.calls !== before?.calls) news.calls = frame.calls.map(flyingCall);
+  const delta: { -readonly [K in keyof PictureNews]?: PictureNews[K] } = {};
+  if (frame.flights !== before?.flights) delta.flights = diffFlights(before?.flights ?? [], frame.flights);
+  if (frame.walls !== before?.walls) delta.walls = frame.walls;
+  if (frame.cut !== before?.cut) delta.cut = frame.cut;
+  if (frame.calls !== before?.calls) delta.calls = frame.calls.map(flyingCall);
   if (frame.members !== before?.members) {
-    news.members = frame.members.map(({ health }) => ({ health }));
-    news.rings = ringsOf(frame);
+    delta.members = frame.members.map(({ health }) => ({ health }));
+    delta.rings = ringsOf(frame);
   }
-  return Object.keys(news).length === 0 ? undefined : news;
+  return Object.keys(delta).length === 0 ? undefined : delta;
 }
 
-function flightsSince(before: readonly Flight[], flights: readonly Flight[]): NonNullable<PictureNews['flights']> {
+function diffFlights(before: readonly Flight[], flights: readonly Flight[]): NonNullable<PictureNews['flights']> {
   const known = new Set(before);
   const ids = new Set(flights.map((flight) => flight.id));
   return {
@@ -86,12 +86,11 @@ function flightsSince(before: readonly Flight[], flights: readonly Flight[]): No
   };
 }
 
-/** The picture with what is new in it. */
-export function withNews(picture: StagePicture, { flights: news, ...rest }: PictureNews): StagePicture {
-  if (news === undefined) return { ...picture, ...rest };
+export function withNews(picture: StagePicture, { flights: delta, ...rest }: PictureNews): StagePicture {
+  if (delta === undefined) return { ...picture, ...rest };
   const flights = new Map(picture.flights.map((flight) => [flight.id, flight]));
-  for (const id of news.gone) flights.delete(id);
-  for (const flight of news.come) flights.set(flight.id, flight);
+  for (const id of delta.gone) flights.delete(id);
+  for (const flight of delta.come) flights.set(flight.id, flight);
   return { ...picture, ...rest, flights: [...flights.values()] };
 }
 
@@ -99,7 +98,7 @@ function flyingCall({ kind, member, sentAt, arrivesAt, answer, state, endedAt }:
   return { kind, member, sentAt, arrivesAt, answer, state, endedAt };
 }
 
-/** Round a candidate stand the votes instead. */
+/** Rings of the running voters. Candidates get none, because they show their votes instead. */
 function ringsOf(frame: Frame): readonly Ring[] {
   const voters = votersOf(frame).map((voter) => voter.ordinal);
   return frame.members

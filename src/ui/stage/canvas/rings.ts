@@ -1,11 +1,11 @@
-/** Draws what runs round the members: functions of the playhead alone. */
+/** Paints the rings around members at the playhead: election timers, and a leader's recent contact with each voter. */
 import { heardOfLate, timerLeft } from '../../../view/index.ts';
 import { hasPlace, placeOf, type StageLayout } from '../geometry/layout.ts';
 import { polar } from '../geometry/plane.ts';
 import type { Ring } from './picture.ts';
 import type { Pen } from './shapes.ts';
 
-/** Degrees between two arcs of a leader, and those that all of them have; its crown stands in the rest. */
+/** A leader's arcs, in degrees: the gap between two, the start of the first and the span of all. The crown takes the rest. */
 const GAP = 8;
 const FIRST = 38;
 const SPAN = 284;
@@ -24,14 +24,14 @@ export function paintRings(pen: Pen, rings: readonly Ring[], time: number, layou
     const { x, y } = placeOf(layout, ring.ordinal);
     pen.save();
     pen.translate(x, y);
-    if (ring.leads) paintHeard(pen, ring, time, layout.outer, width, ink);
+    if (ring.leads) paintVoterContact(pen, ring, time, layout.outer, width, ink);
     else paintTimer(pen, ring, time, layout, width, ink);
     pen.restore();
   }
 }
 
-/** An arc for every other voter: whole where the leader heard it within an election timeout, dashed where not. */
-function paintHeard(pen: Pen, ring: Ring, time: number, outer: number, width: number, ink: RingInk): void {
+/** One arc per other voter: solid if the leader has heard from it within an election timeout, otherwise dashed. */
+function paintVoterContact(pen: Pen, ring: Ring, time: number, outer: number, width: number, ink: RingInk): void {
   const heard = heardOfLate(ring, ring.voters, time);
   const span = (SPAN - GAP * (heard.length - 1)) / Math.max(1, heard.length);
   heard.forEach((isHeard, i) => {
@@ -46,7 +46,7 @@ function paintHeard(pen: Pen, ring: Ring, time: number, outer: number, width: nu
   pen.setLineDash([]);
 }
 
-/** What is left of its patience, with a head that runs back to the top. */
+/** The time left on the election timer, as an arc whose end runs back to the top. */
 function paintTimer(pen: Pen, ring: Ring, time: number, { outer, radius }: StageLayout, width: number, ink: RingInk): void {
   const left = timerLeft(ring, time);
   if (left === undefined) return;
@@ -66,7 +66,7 @@ function paintTimer(pen: Pen, ring: Ring, time: number, { outer, radius }: Stage
   pen.fill();
 }
 
-/** Round the origin, in degrees clockwise from the top. */
+/** An arc around the origin, in degrees clockwise from the top. */
 function arc(pen: Pen, radius: number, from: number, to: number): void {
   pen.beginPath();
   pen.arc(0, 0, radius, radians(from), radians(to));

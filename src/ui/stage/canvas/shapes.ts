@@ -1,6 +1,6 @@
-/** The shapes of which glyphs are made, centred on the origin. Closed ones are left as the path, for the caller to fill or stroke. */
+/** Canvas path primitives for message glyphs, centred on the origin. Closed shapes are left for the caller to fill or stroke. */
 
-/** The part of a 2D context that glyphs are drawn with; a recording one in tests. */
+/** The subset of the 2D context that glyphs use. Tests supply a recording implementation. */
 export type Pen = Pick<
   CanvasRenderingContext2D,
   | 'save'
@@ -30,9 +30,9 @@ export type Pen = Pick<
   | 'globalAlpha'
 >;
 
-type Spot = readonly [number, number];
+type Vertex = readonly [number, number];
 
-export function line(pen: Pen, from: Spot, to: Spot): void {
+export function line(pen: Pen, from: Vertex, to: Vertex): void {
   pen.beginPath();
   pen.moveTo(from[0], from[1]);
   pen.lineTo(to[0], to[1]);
@@ -44,9 +44,9 @@ export function circle(pen: Pen, radius: number): void {
   pen.arc(0, 0, radius, 0, 2 * Math.PI);
 }
 
-function shape(pen: Pen, spots: readonly Spot[]): void {
+function shape(pen: Pen, vertices: readonly Vertex[]): void {
   pen.beginPath();
-  const [first, ...rest] = spots;
+  const [first, ...rest] = vertices;
   if (first !== undefined) pen.moveTo(first[0], first[1]);
   for (const [x, y] of rest) pen.lineTo(x, y);
   pen.closePath();
@@ -128,7 +128,7 @@ export function arrow(pen: Pen): void {
   pen.stroke();
 }
 
-/** A speech bubble; its tail hangs left (`-1`, a question) or right (`1`, an answer). */
+/** A speech bubble with its tail on the left (`-1`, a request) or on the right (`1`, a response). */
 export function bubble(pen: Pen, tail: -1 | 1): void {
   const t = tail;
   pen.beginPath();

@@ -1,12 +1,15 @@
-/** Starts the worker that draws: a chunk of its own, for it is not needed to begin with. */
+/** Starts the painter worker. A lazy-loaded chunk, since the first paint does not need it. */
 
-/** @param use hears of it as soon as it can be told anything, and again, without one, should it fail @returns ends it */
-export function startPainter(use: (worker: Worker | undefined) => void): () => void {
+/**
+ * @param onChange called with the worker once it is ready, and with undefined if it fails
+ * @returns a function that terminates the worker
+ */
+export function startPainter(onChange: (worker: Worker | undefined) => void): () => void {
   const worker = new Worker(new URL('./painterWorker.ts', import.meta.url), { type: 'module', name: 'painter' });
-  worker.onmessage = () => use(worker);
+  worker.onmessage = () => onChange(worker);
   worker.onerror = () => {
     worker.terminate();
-    use(undefined);
+    onChange(undefined);
   };
   return () => worker.terminate();
 }

@@ -1,4 +1,4 @@
-/** Where the chips of a first visit stand. */
+/** Positions the first-run hints on a link or a wall. */
 import { covered } from './labels.ts';
 import { linkSegment, type StageLayout } from './layout.ts';
 import { along, meets, type Point, type Segment } from './plane.ts';
@@ -9,7 +9,7 @@ export function chipOnLink(layout: StageLayout, a: number, b: number): Point {
   return { x: middle.x, y: middle.y - 18 };
 }
 
-/** The point of a line above which a chip covers least. */
+/** The point on a line above which a hint covers the least. */
 export function chipOnLine(line: Segment, layout: StageLayout): Point {
   const taken = layout.members.flatMap((place) => covered(layout, place));
   let best = along(line, 0.5);

@@ -1,10 +1,10 @@
-/** How members may stand: drawn by hand for the usual counts, else round an ellipse. */
+/** Arrangements of members on the stage: fixed tables for the usual cluster sizes, otherwise points on an ellipse. */
 
-/** Places in units of the rectangle in which centres may stand, in the order of names. */
+/** Member centres in the unit square, in ordinal order. */
 export type Unit = readonly (readonly [number, number])[];
 
-/** Drawn for symmetry, with room for the prompt's path in the middle, and no three in a row: each link has a place of its own. */
-const PLACES: Readonly<Record<number, Unit>> = {
+/** Symmetric, with the middle free for call paths and no three members in a line, so that no two links coincide. */
+const ARRANGEMENTS: Readonly<Record<number, Unit>> = {
   1: [[0.5, 0.4]],
   2: [
     [0.2, 0.45],
@@ -62,8 +62,8 @@ const PLACES: Readonly<Record<number, Unit>> = {
   ],
 };
 
-/** On a phone the rows are further apart, for labels leave no room beside a neighbour. */
-const NARROW_PLACES: Readonly<Record<number, Unit>> = {
+/** For phones: rows are further apart, because labels do not fit side by side. */
+const NARROW_ARRANGEMENTS: Readonly<Record<number, Unit>> = {
   5: [
     [0.5, 0],
     [1, 0.33],
@@ -83,10 +83,10 @@ const NARROW_PLACES: Readonly<Record<number, Unit>> = {
 };
 
 /**
- * Where the stage is narrower than its height asks for, whoever stands below moves away from labels at the sides; where it is lower,
- * neighbours step aside for links.
+ * Fallbacks for tight stages. On a narrow one, the lower members move away from the labels at the sides. On a short one, neighbours
+ * move clear of the links.
  */
-const TIGHT_PLACES: Readonly<Record<number, Unit>> = {
+const TIGHT_ARRANGEMENTS: Readonly<Record<number, Unit>> = {
   6: [
     [0.5, 0],
     [0.84, 0.25],
@@ -104,22 +104,22 @@ const TIGHT_PLACES: Readonly<Record<number, Unit>> = {
   ],
 };
 
-/** How so many members may stand, the best first. */
+/** The arrangements for `count` members, in order of preference. */
 export function drawings(count: number, narrow: boolean): readonly Unit[] {
-  const [wide, tight, tall] = [PLACES[count], TIGHT_PLACES[count], NARROW_PLACES[count]];
+  const [wide, tight, tall] = [ARRANGEMENTS[count], TIGHT_ARRANGEMENTS[count], NARROW_ARRANGEMENTS[count]];
   const drawn = (narrow ? [tall, wide] : [wide, tight, tall]).filter((units) => units !== undefined);
   return drawn.length === 0 ? [ellipsePlaces(count)] : drawn;
 }
 
-/** How so many small members may stand: as they do on a larger stage, so that nobody jumps when a console opens. */
+/** The arrangements for small members. Includes those of a larger stage, so that members do not jump when the console opens. */
 export function smallDrawings(count: number, narrow: boolean): readonly Unit[] {
   return [ellipsePlaces(count), ...drawings(count, narrow)];
 }
 
 /**
- * A regular polygon with its first corner on top, stretched to the unit square: for the counts that have no drawing of their own.
+ * A regular polygon with its first corner on top, stretched to the unit square. Used for cluster sizes without a table.
  *
- * @param turn in steps from corner to corner
+ * @param turn rotation, as a fraction of the angle between two corners
  */
 export function ellipsePlaces(count: number, turn = 0): Unit {
   const corners = Array.from({ length: count }, (_, i) => {

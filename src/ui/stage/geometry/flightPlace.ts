@@ -1,24 +1,23 @@
-/** Where a message is on its way, and where it is lost. */
+/** Computes the position of an in-flight message at a given time, and the point at which a lost message stops. */
 import type { Flight, WallFrame } from '../../../view/index.ts';
 import { hasPlace, linkSegment, placeOf, type StageLayout } from './layout.ts';
 import { along, crossing, type Segment } from './plane.ts';
 import { standingWall } from './wallPlace.ts';
 
-/** Where a message is, and what has become of it. */
 export interface FlightPlace {
   readonly x: number;
   readonly y: number;
-  /** Direction of flight, length 1. */
+  /** Direction of travel, as a unit vector. */
   readonly dx: number;
   readonly dy: number;
-  /** Pixels it has come. */
+  /** Distance travelled, px. */
   readonly flown: number;
   readonly fate: 'flies' | 'doomed' | 'dead';
-  /** 1 … 0 over the 150 ms after its death; 0 = nothing to draw. */
+  /** Opacity: fades from 1 to 0 in the 150 ms after the message is lost. */
   readonly strength: number;
 }
 
-/** A wall where it stands on this stage. */
+/** A wall with its position on this stage. */
 export interface StandingWall {
   readonly segment: Segment;
   readonly since: number;
@@ -34,19 +33,19 @@ export function standingWalls(walls: readonly WallFrame[], layout: StageLayout):
 export const FADE = 150_000;
 
 /**
- * Where a message is at `time`: straight and at constant speed from ring to ring. One that was lost stops where that happened. One sent on
- * a link that is already cut flies up to the wall, or to the bars in the middle, for it is there that the eye learns why.
+ * Position of a message at `time`. It travels from ring to ring in a straight line at constant speed, and stops where it is lost. A
+ * message sent on a link that is already cut travels as far as the wall or the cut bars, which shows why it is lost.
  *
- * @param inSight the link is cut or the receiver stopped at the playhead, so the loss needs no halo
+ * @param isLossExplained the link is cut or the receiver is down at the playhead, so the message needs no halo
  */
 export function flightPlace(
   flight: Flight,
   time: number,
   layout: StageLayout,
   walls: readonly StandingWall[],
-  inSight: boolean,
+  isLossExplained: boolean,
 ): FlightPlace | undefined {
-  if (!hasPlace(layout, flight.from) || !hasPlace(layout, flight.to)) return undefined; // removed since
+  if (!hasPlace(layout, flight.from) || !hasPlace(layout, flight.to)) return undefined; // the member has been removed
   const segment = linkSegment(layout, flight.from, flight.to);
   const length = Math.max(1, Math.hypot(segment.to.x - segment.from.x, segment.to.y - segment.from.y));
   const duration = Math.max(1, flight.arrivesAt - flight.sentAt);
@@ -64,7 +63,7 @@ export function flightPlace(
       strength = 1 - (time - diedAt) / FADE;
       if (strength <= 0) return undefined;
       progress = end;
-    } else if (!inSight) fate = 'doomed';
+    } else if (!isLossExplained) fate = 'doomed';
   }
   const at = along(segment, progress);
   return {
@@ -78,10 +77,10 @@ export function flightPlace(
   };
 }
 
-/** How far a lost message comes, 0 … 1 of its way. `half` a mark's width: it stops before the wall, not on it. */
+/** How far a lost message travels, 0 … 1 of its link. `half` is half a glyph's width: it stops before the wall, not on it. */
 function lossFraction(flight: Flight, layout: StageLayout, segment: Segment, walls: readonly StandingWall[], half: number): number {
   for (const wall of walls) {
-    // What was under way when the wall fell died where it was.
+    // A message that was in flight when the wall was built is lost where it was.
     if (wall.since > flight.sentAt || !wall.links.some(([from, to]) => from === flight.from && to === flight.to)) continue;
     const centres = { from: placeOf(layout, flight.from), to: placeOf(layout, flight.to) };
     const at = crossing(centres, wall.segment);
@@ -89,13 +88,13 @@ function lossFraction(flight: Flight, layout: StageLayout, segment: Segment, wal
     const { from, to } = segment;
     const on = along(centres, at);
     const length = (to.x - from.x) ** 2 + (to.y - from.y) ** 2;
-    // As a fraction of the way from ring to ring; a wall close to a member stops messages at its ring.
+    // As a fraction of the distance from ring to ring. A wall close to a member stops messages at its ring.
     const fraction = ((on.x - from.x) * (to.x - from.x) + (on.y - from.y) * (to.y - from.y)) / Math.max(1, length);
     return Math.max(0.02, Math.min(0.98, fraction) - half - 0.01);
   }
   const lostAt = flight.lostAt ?? flight.arrivesAt;
   const at = (lostAt - flight.sentAt) / Math.max(1, flight.arrivesAt - flight.sentAt);
-  // Lost as it was sent, or where a cut by hand is drawn: it stops before the bars, or they would hide it.
+  // Lost on sending, or at the middle, where a cut link has its bars: it stops before them, or they would hide it.
   if (at <= 0 || Math.abs(at - 0.5) < 0.002)
     return Math.max(0.02, 0.5 - half - 10 / Math.hypot(segment.to.x - segment.from.x, segment.to.y - segment.from.y));
   return Math.min(1, at);

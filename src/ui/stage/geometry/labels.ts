@@ -1,50 +1,50 @@
-/** What stands with a member: its label block or its caption, a candidate's dots, and what all of it covers. Pixels; places come from `layout.ts`. */
+/** Sizes and bounding boxes, in px, of a member's label or caption, its vote tally and the member as a whole. */
 import { captionRect } from './captions.ts';
 import type { MemberPlace, Places } from './places.ts';
 import type { Point, Rect } from './plane.ts';
 
 /** Six cells of 16 with gaps of 3. */
 export const MINI_LOG = { cells: 6, width: 16, height: 12, gap: 3, total: 6 * 16 + 5 * 3 } as const;
-/** Height of a role word's line, and of the whole block with a word and a value. */
+/** Heights of the role line and the value line of a label. */
 export const WORD_LINE = 21;
 export const VALUE_LINE = 20;
-/** By so much a candidate's dots push its label down. */
-const PILL_LINE = 16;
-/** The longest word, and the dots behind it. */
-const CANDIDATE_WORD = 107;
-const CANDIDATE_DOTS = 61;
+/** How far a candidate's vote tally pushes its label down. */
+const TALLY_HEIGHT = 16;
+/** Widths of the longest role name and of the vote tally after it. */
+const ROLE_WIDTH = 107;
+const TALLY_WIDTH = 61;
 export const BELOW_LABEL = 20;
-/** Height of a label block with all its lines. */
+/** Height of a label with all its lines. */
 export const BESIDE_LABEL = WORD_LINE + MINI_LOG.height + VALUE_LINE;
 
-/** A smaller ring has room for the number of its term alone; px in a cluster of labels of scale 1. */
+/** Below this radius a member shows its term as a bare number; px at scale 1. */
 export const WORD_RADIUS = 32;
 
-/** Upper left corner of a member's label block, relative to its centre. `pill`: a candidate's dots stand between ring and words. */
+/** Top left corner of a member's label, relative to its centre. `pill`: a vote tally lies between the ring and the label. */
 export function labelOrigin(
   { radius, outer, scale }: Places,
   { side, isLevel }: Pick<MemberPlace, 'side' | 'isLevel'>,
   pill: boolean,
 ): Point {
   if (side === 'below') return { x: (-MINI_LOG.total / 2) * scale, y: pill ? radius + 27 * scale : outer + 11 * scale };
-  // Beside a small member the block rises, off the links that leave to the right.
+  // Beside a small member the label moves up, clear of the links that leave to the right.
   const y = isLevel ? (-BESIDE_LABEL / 2) * scale : Math.min(-radius * 0.9, radius * 0.2 - BESIDE_LABEL * scale);
   return { x: side === 'left' ? -outer - 12 - MINI_LOG.total * scale : outer + 12, y };
 }
 
-/** Room for a member's label block, with a word and a value. */
+/** The space reserved for a member's label, including the role and value lines. */
 export function labelRect(layout: Places, place: MemberPlace): Rect {
   const { scale } = layout;
   const at = labelOrigin(layout, place, false);
   return { x: place.x + at.x - 4, y: place.y + at.y, width: MINI_LOG.total * scale + 8, height: BESIDE_LABEL * scale };
 }
 
-/** Room for a candidate's dots below its ring, where its words stand beside it. */
+/** The space reserved for a candidate's vote tally below its ring, when the label is at the side. */
 export function dotsRect({ radius, scale }: Places, { x, y }: MemberPlace): Rect {
   return { x: x - 33 * scale, y: y + radius + 4 * scale, width: 66 * scale, height: 18 * scale };
 }
 
-/** What a member covers: its disc with arc and crown, and its label block with a word and a value. */
+/** Two bounding boxes: the member's disc with timer ring and crown, and its full label or caption. */
 export function footprint(layout: Places, place: MemberPlace): readonly Rect[] {
   const { outer, radius, small } = layout;
   const crown = small ? 10 : radius * 0.42;
@@ -52,7 +52,7 @@ export function footprint(layout: Places, place: MemberPlace): readonly Rect[] {
   return [disc, small ? captionRect(layout, place) : labelRect(layout, place)];
 }
 
-/** What a member covers, closer: a disc as four rectangles round it, the crown, the label. For captions that look for a place. */
+/** A tighter outline than `footprint`, for placing other labels: four rectangles around the disc, the crown and the label. */
 export function covered(layout: Places, place: MemberPlace): Rect[] {
   const { outer, radius } = layout;
   const bands = [
@@ -68,18 +68,18 @@ export function covered(layout: Places, place: MemberPlace): Rect[] {
   ];
 }
 
-/** A label block with the word and the dots of a candidate: below its ring, or beside the word. */
+/** The label of a candidate, including its vote tally below the ring or after the role name. */
 export function fullLabel(layout: Places, place: MemberPlace): readonly Rect[] {
   const { scale, letter, small } = layout;
   const label = small ? captionRect(layout, place) : labelRect(layout, place);
   if (small) return [label];
   if (place.isLevel) return [label, dotsRect(layout, place)];
   return place.side === 'right'
-    ? [{ ...label, width: Math.max(label.width, (CANDIDATE_WORD * letter + CANDIDATE_DOTS) * scale) }]
-    : [{ ...label, height: label.height + PILL_LINE * scale }];
+    ? [{ ...label, width: Math.max(label.width, (ROLE_WIDTH * letter + TALLY_WIDTH) * scale) }]
+    : [{ ...label, height: label.height + TALLY_HEIGHT * scale }];
 }
 
-/** A label block without the line of the role's word, which followers lack. */
+/** The label without the role line, which followers do not have. */
 export function leanLabel(layout: Places, place: MemberPlace): readonly Rect[] {
   const word = WORD_LINE * layout.scale;
   return footprint(layout, place)

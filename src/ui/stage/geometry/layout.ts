@@ -1,6 +1,6 @@
 /**
- * Where members and their labels stand in a box, and which way calls take to them. Pixels, origin top left, y down. Places depend on who is
- * there alone, so nobody moves when leadership does.
+ * Lays out the stage: positions of members and labels, and the paths of client calls. Units are px, with the origin at the top
+ * left. The layout depends only on the membership and the box, so members do not move when the leader changes.
  */
 import { CAPTION_WAYS, captionRect, captionSize, hiddenLinks, LABEL_WAYS, withWords } from './captions.ts';
 import { drawings, ellipsePlaces, smallDrawings, type Unit } from './drawings.ts';
@@ -21,61 +21,69 @@ import { type Box, type Curve, distanceTo, meets, nearestOn, onCurve, type Point
 export type { MemberPlace, Places } from './places.ts';
 
 export interface StageLayout extends Places {
-  /** A client's way to each of `members`. */
+  /** The path of client calls to each of `members`. */
   readonly callPaths: readonly Curve[];
 }
 
-/** Below it a member has no room for a label block. px in a cluster of labels of scale 1. */
-const LEAST_RADIUS = 26;
-/** Of the small form, on a desk. */
-const SMALL_RADIUS = 30;
-const SMALLEST_RADIUS = 11;
+/** The smallest radius at which members have labels; px at scale 1. */
+const MIN_LABEL_RADIUS = 26;
+/** The largest radius of a member that has only a caption; px at scale 1. */
+const MAX_CAPTION_RADIUS = 30;
+const MIN_RADIUS = 11;
 
 /**
- * Places members into the box: as large as the design wants them, smaller where labels would lie on neighbours, and with a caption
- * each where even that leaves no room.
+ * Fits the members into the box: at the preferred size if possible, smaller if labels would overlap neighbours, and with captions
+ * instead of labels as a last resort.
  *
- * @param who ordinals, ascending, 1 … 9 of them; a number stands for so many from 1 on
- * @param base radius of a member in a cluster of three to five: the token `--member`, 56 px on a desk, 42 on a phone, 84 in a hall.
- * @param letter as of {@link Places}
+ * @param who 1 … 9 ordinals, ascending; a number n means 1 … n
+ * @param base member radius in a cluster of three to five: the token `--member`, 56 px on a desktop, 42 on a phone, 84 in
+ * presentation mode
+ * @param letter see {@link BaseLayout}
  */
 export function layoutStage(who: number | readonly number[], box: Box, base = 56, letter = 1): StageLayout {
   const ordinals = ordinalsOf(who);
   const count = ordinals.length;
   const narrow = box.width < 520;
   const scale = base > 64 ? base / 56 : 1;
-  const wanted = memberRadius(count, box, base, narrow);
-  const ground = { box, base, scale, letter, narrow };
-  const least = LEAST_RADIUS * scale;
-  const hanging = (mayHide: boolean) => {
-    for (let radius = wanted; radius >= least; radius -= 2) {
+  const preferredRadius = memberRadius(count, box, base, narrow);
+  const params = { box, base, scale, letter, narrow };
+  const minRadius = MIN_LABEL_RADIUS * scale;
+  const layoutWithLabelsBelow = (mayHide: boolean) => {
+    for (let radius = preferredRadius; radius >= minRadius; radius -= 2) {
       for (const units of drawings(count, narrow)) {
-        const layout = standIn({ ...ground, words: 'hanging' }, ordinals, units, radius);
+        const layout = placeMembers({ ...params, words: 'hanging' }, ordinals, units, radius);
         if (isClear(layout) && (mayHide || hiddenLinks(layout) === 0)) return layout;
       }
     }
     return undefined;
   };
-  const hung = hanging(false);
-  // On a low stage members are larger with their words beside them.
+  const below = layoutWithLabelsBelow(false);
+  // On a short stage, members can be larger with their labels at the side.
   const beside =
-    hung !== undefined && hung.radius > wanted * 0.75 ? undefined : standBeside(ground, ordinals, wanted, WORD_RADIUS * scale);
-  const best = beside === undefined || (hung !== undefined && hung.radius >= beside.radius) ? hung : beside;
+    below !== undefined && below.radius > preferredRadius * 0.75
+      ? undefined
+      : layoutWithSideLabels(params, ordinals, preferredRadius, WORD_RADIUS * scale);
+  const best = beside === undefined || (below !== undefined && below.radius >= beside.radius) ? below : beside;
   return withCallPaths(
     best ??
-      hanging(true) ??
-      standSmall(ground, ordinals, wanted) ??
-      standIn({ ...ground, words: 'caption beside' }, ordinals, ellipsePlaces(count), SMALLEST_RADIUS),
+      layoutWithLabelsBelow(true) ??
+      layoutWithCaptions(params, ordinals, preferredRadius) ??
+      placeMembers({ ...params, words: 'caption beside' }, ordinals, ellipsePlaces(count), MIN_RADIUS),
   );
 }
 
-/** With label blocks beside the members, where the stage is too low for what hangs below them; undefined where it is too narrow as well. */
-function standBeside(ground: Ground, ordinals: readonly number[], wanted: number, least: number): Places | undefined {
-  const wordsOf = (layout: Places, place: MemberPlace) => [labelRect(layout, place), dotsRect(layout, place)] as const;
-  return uprightOrTurned(ordinals.length, ground.narrow, (units, above) => {
-    for (let radius = wanted; radius >= Math.max(least, above); radius -= 2) {
+/** A layout with labels at the side, for a stage too short for labels below. Undefined if the stage is also too narrow. */
+function layoutWithSideLabels(
+  params: LayoutParams,
+  ordinals: readonly number[],
+  preferredRadius: number,
+  minRadius: number,
+): Places | undefined {
+  const rectsOf = (layout: Places, place: MemberPlace) => [labelRect(layout, place), dotsRect(layout, place)] as const;
+  return uprightOrRotated(ordinals.length, params.narrow, (units, above) => {
+    for (let radius = preferredRadius; radius >= Math.max(minRadius, above); radius -= 2) {
       for (const unit of units) {
-        const found = withWords(standIn({ ...ground, words: 'beside' }, ordinals, unit, radius), LABEL_WAYS, wordsOf, 0);
+        const found = withWords(placeMembers({ ...params, words: 'beside' }, ordinals, unit, radius), LABEL_WAYS, rectsOf, 0);
         if (found.faults === 0) return found;
       }
     }
@@ -83,16 +91,20 @@ function standBeside(ground: Ground, ordinals: readonly number[], wanted: number
   })?.layout;
 }
 
-/** With captions, as large as these and links leave room for; where there is none, so that least lies on each other. */
-function standSmall(ground: Ground, ordinals: readonly number[], wanted: number): Places | undefined {
-  const wordsOf = (layout: Places, place: MemberPlace) => [captionRect(layout, place)] as const;
-  return uprightOrTurned(ordinals.length, ground.narrow, (units, above) => {
-    let best: Found | undefined;
-    for (let radius = Math.min(wanted, SMALL_RADIUS * ground.scale); radius >= Math.max(SMALLEST_RADIUS, above); radius--) {
+/** A layout with captions: the largest one without overlaps or hidden links, or else the one with the fewest. */
+function layoutWithCaptions(params: LayoutParams, ordinals: readonly number[], preferredRadius: number): Places | undefined {
+  const rectsOf = (layout: Places, place: MemberPlace) => [captionRect(layout, place)] as const;
+  return uprightOrRotated(ordinals.length, params.narrow, (units, above) => {
+    let best: Candidate | undefined;
+    for (
+      let radius = Math.min(preferredRadius, MAX_CAPTION_RADIUS * params.scale);
+      radius >= Math.max(MIN_RADIUS, above);
+      radius--
+    ) {
       for (const words of ['caption beside', 'caption below', 'caption anywhere'] as const) {
         for (const unit of units) {
-          const most = best === undefined ? Number.POSITIVE_INFINITY : best.faults - 1;
-          const found = withWords(standIn({ ...ground, words }, ordinals, unit, radius), CAPTION_WAYS, wordsOf, most);
+          const maxFaults = best === undefined ? Number.POSITIVE_INFINITY : best.faults - 1;
+          const found = withWords(placeMembers({ ...params, words }, ordinals, unit, radius), CAPTION_WAYS, rectsOf, maxFaults);
           if (found.faults === 0) return found;
           if (best === undefined || found.faults < best.faults) best = found;
         }
@@ -102,29 +114,31 @@ function standSmall(ground: Ground, ordinals: readonly number[], wanted: number)
   })?.layout;
 }
 
-type Found = ReturnType<typeof withWords>;
+type Candidate = ReturnType<typeof withWords>;
 
-/** Members that stand with an edge on top have more room on a low stage, but somewhere else than before: only where much is won. */
-function uprightOrTurned(
+/**
+ * Rotating the polygon so that an edge is on top suits a short stage but moves every member, so it is chosen only for a large gain.
+ */
+function uprightOrRotated(
   count: number,
   narrow: boolean,
-  find: (units: readonly Unit[], above: number) => Found | undefined,
-): Found | undefined {
+  find: (units: readonly Unit[], above: number) => Candidate | undefined,
+): Candidate | undefined {
   const upright = find(smallDrawings(count, narrow), 0);
-  const turned = find([ellipsePlaces(count, 0.5)], upright?.faults === 0 ? upright.layout.radius * 1.3 : 0);
-  if (upright === undefined || turned === undefined) return upright ?? turned;
+  const rotated = find([ellipsePlaces(count, 0.5)], upright?.faults === 0 ? upright.layout.radius * 1.3 : 0);
+  if (upright === undefined || rotated === undefined) return upright ?? rotated;
   const isBetter =
-    turned.faults === upright.faults ? turned.layout.radius > upright.layout.radius * 1.3 : turned.faults < upright.faults;
-  return isBetter ? turned : upright;
+    rotated.faults === upright.faults ? rotated.layout.radius > upright.layout.radius * 1.3 : rotated.faults < upright.faults;
+  return isBetter ? rotated : upright;
 }
 
-type Ground = Pick<Places, 'box' | 'scale' | 'letter' | 'narrow'> & { readonly base: number };
+type LayoutParams = Pick<Places, 'box' | 'scale' | 'letter' | 'narrow'> & { readonly base: number };
 
-/** What stands with each member, and for which the edges of the stage leave room. */
-type Room = 'hanging' | 'beside' | 'caption beside' | 'caption below' | 'caption anywhere';
+/** The kind and position of the members' text, which decides the stage's margins. */
+type TextPlacement = 'hanging' | 'beside' | 'caption beside' | 'caption below' | 'caption anywhere';
 
-/** Room that members leave at the edges of the stage, px. */
-function margins(words: Room, { scale, letter, narrow }: Ground, radius: number, outer: number) {
+/** Distances from the edges of the stage to the outermost member centres, px. */
+function margins(words: TextPlacement, { scale, letter, narrow }: LayoutParams, radius: number, outer: number) {
   const caption = captionSize({ scale, letter });
   const rising = Math.max(radius * 1.48 + 8, BESIDE_LABEL * scale - radius * 0.2 + 4);
   switch (words) {
@@ -135,7 +149,7 @@ function margins(words: Room, { scale, letter, narrow }: Ground, radius: number,
         bottom: radius + (BELOW_LABEL + WORD_LINE + MINI_LOG.height + VALUE_LINE + 13) * scale,
       };
     case 'beside':
-      // Below its ring a candidate has its dots.
+      // A candidate's vote tally is below its ring.
       return { side: outer + (MINI_LOG.total + 22) * scale, top: rising, bottom: radius + 26 * scale };
     case 'caption beside':
       return { side: outer + caption.width + 6, top: radius + 18, bottom: radius + 10 };
@@ -146,18 +160,18 @@ function margins(words: Room, { scale, letter, narrow }: Ground, radius: number,
   }
 }
 
-function standIn(
-  { words, ...ground }: Ground & { readonly words: Room },
+function placeMembers(
+  { words, ...params }: LayoutParams & { readonly words: TextPlacement },
   ordinals: readonly number[],
   units: Unit,
   radius: number,
 ): Places {
-  const { box, base, scale, letter, narrow } = ground;
+  const { box, base, scale, letter, narrow } = params;
   const small = words.startsWith('caption');
   const outer = radius + Math.max(5, radius * 0.15);
   const gap = outer + Math.max(5, radius * 0.16);
-  const { side, top, bottom } = margins(words, ground, radius, outer);
-  // Beyond this a cluster falls apart into single members: wide stages get margins instead.
+  const { side, top, bottom } = margins(words, params, radius, outer);
+  // Spread any further, the members no longer look like one cluster, so large stages get margins instead.
   const freeWidth = Math.min(Math.max(1, box.width - 2 * side), base * 18);
   const freeHeight = Math.min(Math.max(1, box.height - top - bottom), base * 11);
   const left = (box.width - freeWidth) / 2;
@@ -176,13 +190,13 @@ function standIn(
   return { box, radius, outer, gap, small, scale, letter, glyph, members, prompt, narrow };
 }
 
-/** So much of a link is seen between two members, in radii. */
-const LINK_SEEN = 0.7;
+/** Minimum visible length of a link, in member radii. */
+const MIN_LINK_LENGTH = 0.7;
 
-/** Nobody's label lies on another's rings or label, and nobody stands beyond the edge. */
+/** Whether every member is inside the box and no label overlaps another member's ring or label. */
 function isClear(layout: Places): boolean {
   const { members, radius, outer, box, narrow } = layout;
-  // On a phone a word that comes may touch the arc: the little logs are worth it.
+  // On a phone a role name may touch the timer ring, which is better than losing the mini logs.
   const clear = narrow ? radius : outer;
   const labels = members.map((place) => footprint(layout, place).slice(1));
   const isInside = ({ x, y, width, height }: Rect) => x >= 0 && y >= 0 && x + width <= box.width && y + height <= box.height;
@@ -193,7 +207,7 @@ function isClear(layout: Places): boolean {
       if (other === place) return true;
       const theirs = labels[j] ?? [];
       return (
-        Math.hypot(place.x - other.x, place.y - other.y) > 2 * outer + LINK_SEEN * radius &&
+        Math.hypot(place.x - other.x, place.y - other.y) > 2 * outer + MIN_LINK_LENGTH * radius &&
         own.every((label) => distanceTo(label, other) >= clear && !theirs.some((rect) => meets(label, rect)))
       );
     });
@@ -204,13 +218,13 @@ function withCallPaths(layout: Places): StageLayout {
   const { members, prompt, gap, outer, glyph } = layout;
   const labels = members.flatMap((place) => footprint(layout, place).slice(1));
   const callPaths = members.map((place) =>
-    besideLabels(callCurve(place, members, prompt, gap + glyph * 0.5, outer + glyph * 0.75), place, labels, layout),
+    avoidLabels(callCurve(place, members, prompt, gap + glyph * 0.5, outer + glyph * 0.75), place, labels, layout),
   );
   return { ...layout, callPaths };
 }
 
-/** The same way, ended beside the member where the request that waits there lies on no label: as near to its direction as can be. */
-function besideLabels(curve: Curve, place: MemberPlace, labels: readonly Rect[], { members, outer, glyph, box }: Places): Curve {
+/** Moves the end of a call path around the member, by the smallest angle at which a waiting request covers no label. */
+function avoidLabels(curve: Curve, place: MemberPlace, labels: readonly Rect[], { members, outer, glyph, box }: Places): Curve {
   const stop = Math.hypot(curve.to.x - place.x, curve.to.y - place.y);
   const ahead = Math.atan2(curve.to.y - place.y, curve.to.x - place.x);
   for (let turn = 0; turn <= 24; turn++) {
@@ -226,7 +240,10 @@ function besideLabels(curve: Curve, place: MemberPlace, labels: readonly Rect[],
   return curve;
 }
 
-/** On the way from one layout to another of other members: `share` 0 … 1. Who is new stands where it will stand. */
+/**
+ * Interpolates between the layouts before and after a membership change; `share` is 0 … 1. New members start at their final
+ * position.
+ */
 export function layoutBetween(from: StageLayout, to: StageLayout, share: number): StageLayout {
   const mix = (a: number, b: number) => a + (b - a) * share;
   return withCallPaths({
@@ -247,9 +264,10 @@ function ordinalsOf(who: number | readonly number[]): readonly number[] {
 }
 
 /**
- * A client's way to a member: straight where nobody stands in it, else the flattest curve that keeps `clear` px from every other centre.
+ * The path of client calls to a member: straight if possible, otherwise the flattest curve that stays `clear` px from every other
+ * centre.
  *
- * @param stop px from the member's centre at which it ends
+ * @param stop distance from the member's centre at which the path ends, px
  */
 function callCurve(place: MemberPlace, members: readonly MemberPlace[], prompt: Point, stop: number, clear: number): Curve {
   const from = { x: prompt.x, y: prompt.y - 2 };
@@ -265,17 +283,17 @@ function callCurve(place: MemberPlace, members: readonly MemberPlace[], prompt: 
       const end = Math.max(1, Math.hypot(place.x - control.x, place.y - control.y));
       const to = { x: place.x + ((control.x - place.x) / end) * stop, y: place.y + ((control.y - place.y) / end) * stop };
       const curve = { from, control, to };
-      let room = Number.POSITIVE_INFINITY;
+      let clearance = Number.POSITIVE_INFINITY;
       for (let step = 1; step < 20; step++) {
         const at = onCurve(curve, step / 20);
-        // Above all else it stays on the stage.
-        if (at.y > prompt.y || at.x < 0 || at.x > 2 * prompt.x) room = -1;
+        // Staying inside the stage has priority.
+        if (at.y > prompt.y || at.x < 0 || at.x > 2 * prompt.x) clearance = -1;
         for (const other of members) {
-          if (other !== place) room = Math.min(room, Math.hypot(at.x - other.x, at.y - other.y));
+          if (other !== place) clearance = Math.min(clearance, Math.hypot(at.x - other.x, at.y - other.y));
         }
       }
-      if (room >= clear) return curve;
-      if (best === undefined || room > best.room) best = { curve, room };
+      if (clearance >= clear) return curve;
+      if (best === undefined || clearance > best.room) best = { curve, room: clearance };
     }
   }
   return best?.curve ?? { from, control: middle, to: middle };
@@ -292,14 +310,13 @@ function memberRadius(count: number, box: Box, base: number, narrow: boolean): n
   return Math.round(Math.min(Math.max(box.height / 7.5, base * 0.82), base * 1.07));
 }
 
-/** The place of a member. Throws for an ordinal that the layout does not have. */
+/** The position of a member. Throws for an ordinal that is not in the layout. */
 export function placeOf(layout: StageLayout, ordinal: number): MemberPlace {
   const place = layout.members.find((each) => each.ordinal === ordinal);
   if (place === undefined) throw new Error(`no member ${ordinal} on a stage of ${layout.members.length}`);
   return place;
 }
 
-/** Whether a member stands on this stage. */
 export function hasPlace(layout: StageLayout, ordinal: number): boolean {
   return layout.members.some((each) => each.ordinal === ordinal);
 }
@@ -315,7 +332,7 @@ export function linkSegment(layout: StageLayout, a: number, b: number): Segment 
   return { from: { x: p.x + ux * gap, y: p.y + uy * gap }, to: { x: q.x - ux * gap, y: q.y - uy * gap } };
 }
 
-/** The link that is nearest to a point: many cross and run side by side, and whoever aims at a line means that one. */
+/** The link nearest to a point. Resolves clicks where the hit areas of several links overlap. */
 export function nearestLink(layout: StageLayout, point: Point): readonly [number, number] | undefined {
   let best: readonly [number, number] | undefined;
   let bestDistance = Number.POSITIVE_INFINITY;
@@ -329,13 +346,13 @@ export function nearestLink(layout: StageLayout, point: Point): readonly [number
   return best;
 }
 
-/** Every unordered pair of members, lower ordinal first. @param who as of {@link layoutStage} */
+/** Every unordered pair of members, lower ordinal first. @param who see {@link layoutStage} */
 export function memberPairs(who: number | readonly number[]): readonly (readonly [number, number])[] {
   const ordinals = ordinalsOf(who);
   return ordinals.flatMap((a, i) => ordinals.slice(i + 1).map((b): readonly [number, number] => [a, b]));
 }
 
-/** Ordinals of those who stand on a stage, ascending. */
+/** Ordinals of the members in the layout, ascending. */
 export function placedOrdinals(layout: StageLayout): readonly number[] {
   return layout.members.map((place) => place.ordinal);
 }

@@ -1,14 +1,14 @@
-/** Shapes as path data of SVG. */
+/** Builds SVG path data for arcs, crowns and polygons. */
 import { type Point, polar, towards } from './plane.ts';
 
-/** An arc round the origin, in degrees clockwise from the top, as an SVG path. */
+/** An arc around the origin, in degrees clockwise from the top. */
 export function arcPath(radius: number, from: number, to: number): string {
   const [x, y] = polar(radius, from);
   const [u, v] = polar(radius, to);
   return `M${round(x)} ${round(y)}A${round(radius)} ${round(radius)} 0 ${to - from > 180 ? 1 : 0} 1 ${round(u)} ${round(v)}`;
 }
 
-/** A crown of this width that stands on the origin. */
+/** A crown of this width, with the middle of its base at the origin. */
 export function crownPath(width: number): string {
   const h = width * 0.62;
   const k = width / 2;

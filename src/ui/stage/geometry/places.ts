@@ -1,38 +1,37 @@
-/** What is known of a stage once its members have places; `layout.ts` gives them. */
+/** Types for the member positions and sizes that `layout.ts` computes. */
 import type { Box, Point } from './plane.ts';
 
-/** One member's place. */
 export interface MemberPlace {
   readonly ordinal: number;
   /** Centre. */
   readonly x: number;
   readonly y: number;
-  /** Where its words stand. */
+  /** The side on which its label or caption lies. */
   readonly side: 'below' | 'right' | 'left' | 'above';
-  /** Of words beside it: with their middle beside its centre, and not above the links that leave downward. */
+  /** For text at the side: vertically centred on the member, rather than raised clear of the links that leave downward. */
   readonly isLevel: boolean;
 }
 
-/** Where members stand. */
+/** The stage's layout without the call paths. Lengths are px. */
 export interface Places {
   readonly box: Box;
-  /** Of every member's disc or ring. */
+  /** Radius of every member's disc or ring. */
   readonly radius: number;
-  /** Radius of the timer arc, a leader's outer arcs and the rest that lies outside the ring. */
+  /** Radius of the outer ring: the election timer, or a leader's arcs. */
   readonly outer: number;
-  /** From a member's centre to where its links begin. */
+  /** Distance from a member's centre to the start of its links. */
   readonly gap: number;
-  /** Where there is no room for label blocks: name, hue, ring and crown, and a caption with role and term. */
+  /** Labels do not fit: a member shows only its name, hue, ring, crown and a caption with role and term. */
   readonly small: boolean;
-  /** Of label blocks: 1, more in a hall. */
+  /** Scale of labels: 1, or more in presentation mode. */
   readonly scale: number;
-  /** How wide the page's letters are: 1 as Inter's, for which all widths here are drawn; more in a wider face. */
+  /** Character width of the page's font relative to Inter, for which all widths here are given. */
   readonly letter: number;
-  /** Side of a message's box. */
+  /** Side length of a message glyph. */
   readonly glyph: number;
-  /** Ascending by ordinal; whoever was removed has no place. */
+  /** Ascending by ordinal; excludes removed members. */
   readonly members: readonly MemberPlace[];
-  /** Where clients' requests come from: the middle of the lower edge. */
+  /** Where client requests start: the middle of the bottom edge. */
   readonly prompt: Point;
   readonly narrow: boolean;
 }

@@ -1,4 +1,4 @@
-/** Points, segments, rectangles and polygons of the plane; px, y downwards. */
+/** 2D geometry primitives: points, segments, curves, rectangles and convex polygons. Units are px, and y points down. */
 
 export interface Point {
   readonly x: number;
@@ -17,20 +17,19 @@ export interface Rect {
   readonly height: number;
 }
 
-/** A straight piece of a line. */
 export interface Segment {
   readonly from: Point;
   readonly to: Point;
 }
 
-/** A quadratic curve. */
+/** A quadratic Bézier curve. */
 export interface Curve {
   readonly from: Point;
   readonly control: Point;
   readonly to: Point;
 }
 
-/** px from a rectangle to a point outside it; 0 inside. */
+/** Distance from a rectangle to a point; 0 inside it. */
 export function distanceTo(rect: Rect, point: Point): number {
   return Math.hypot(
     Math.max(rect.x - point.x, 0, point.x - rect.x - rect.width),
@@ -38,7 +37,7 @@ export function distanceTo(rect: Rect, point: Point): number {
   );
 }
 
-/** px between two rectangles; 0 where they meet. */
+/** Distance between two rectangles; 0 if they touch or overlap. */
 export function gapBetween(a: Rect, b: Rect): number {
   return Math.hypot(Math.max(b.x - a.x - a.width, 0, a.x - b.x - b.width), Math.max(b.y - a.y - a.height, 0, a.y - b.y - b.height));
 }
@@ -80,7 +79,7 @@ export function crossing(a: Segment, b: Segment): number | undefined {
   return t >= 0 && t <= 1 && u >= 0 && u <= 1 ? t : undefined;
 }
 
-/** The line through a segment, as long as the box allows (inset by `margin`). A segment outside the box comes back as it is. */
+/** Extends a segment to the edges of the box, inset by `margin`. Returns it unchanged if its line misses the box. */
 export function extendToBox(segment: Segment, box: Box, margin = 0): Segment {
   const { from, to } = segment;
   const dx = to.x - from.x;
@@ -100,7 +99,7 @@ export function extendToBox(segment: Segment, box: Box, margin = 0): Segment {
   return { from: { x: from.x + dx * low, y: from.y + dy * low }, to: { x: from.x + dx * high, y: from.y + dy * high } };
 }
 
-/** On which side of a line's direction a point lies: positive, negative, 0 on it; in pixels from it. */
+/** Signed distance from a directed line to a point. The sign gives the side. */
 export function sideOf(line: Segment, point: Point): number {
   const dx = line.to.x - line.from.x;
   const dy = line.to.y - line.from.y;
@@ -201,7 +200,7 @@ export function towards(from: Point, to: Point, distance: number): Point {
   return { x: from.x + (to.x - from.x) * t, y: from.y + (to.y - from.y) * t };
 }
 
-/** Degrees clockwise from the top. */
+/** Converts a radius and an angle, in degrees clockwise from the top, to x and y. */
 export function polar(radius: number, degrees: number): readonly [number, number] {
   const angle = ((degrees - 90) * Math.PI) / 180;
   return [radius * Math.cos(angle), radius * Math.sin(angle)];

@@ -1,32 +1,32 @@
-/** Members glide to their new places when one comes or goes. */
+/** Animates members to their new positions when one is added or removed. */
 import { useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { useHouse } from '../../frame/context.tsx';
 import { layoutBetween, type StageLayout } from './layout.ts';
 
-/**
- * The layout on its way to `target`: members glide to their new places when one came or went. Everything that is placed by it moves
- * together. A box of another size is taken at once.
- */
+/** The layout in transition to `target`, so that everything positioned by it moves together. A resize applies without animation. */
 export function useReflow(target: StageLayout): StageLayout {
   const { tokens, scheduler } = useHouse();
-  const [glide, setGlide] = useState<Glide | undefined>(undefined);
+  const [transition, setTransition] = useState<Transition | undefined>(undefined);
   const shown = useRef(target);
-  const layout = useMemo(() => (glide?.to === target ? layoutBetween(glide.from, target, glide.share) : target), [glide, target]);
+  const layout = useMemo(
+    () => (transition?.to === target ? layoutBetween(transition.from, target, transition.share) : target),
+    [transition, target],
+  );
   useLayoutEffect(() => {
     const from = shown.current;
     const duration = tokens.px('--dur-wall');
     const same = from.members.map((place) => place.ordinal).join() === target.members.map((place) => place.ordinal).join();
     if (from.box !== target.box || same || duration === 0) return;
     let since: number | undefined;
-    setGlide({ from, to: target, share: 0 });
+    setTransition({ from, to: target, share: 0 });
     const stop = scheduler.register((_, nowMs) => {
       since ??= nowMs;
       const left = Math.max(0, 1 - (nowMs - since) / duration);
       if (left === 0) {
         stop();
-        setGlide(undefined);
+        setTransition(undefined);
       } else {
-        setGlide({ from, to: target, share: 1 - left ** 3 });
+        setTransition({ from, to: target, share: 1 - left ** 3 });
         scheduler.invalidate();
       }
     }, 'frame');
@@ -38,9 +38,9 @@ export function useReflow(target: StageLayout): StageLayout {
   return layout;
 }
 
-interface Glide {
+interface Transition {
   readonly from: StageLayout;
   readonly to: StageLayout;
-  /** 0 … 1 */
+  /** Progress, 0 … 1. */
   readonly share: number;
 }

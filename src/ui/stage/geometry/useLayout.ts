@@ -1,4 +1,4 @@
-/** The stage's box, and where members stand in it. */
+/** Hooks that measure the stage and compute its layout. */
 import { useLayoutEffect, useMemo, useState } from 'react';
 import { presentOrdinals } from '../../../view/index.ts';
 import { useHouse } from '../../frame/context.tsx';
@@ -7,10 +7,10 @@ import { layoutStage, type StageLayout } from './layout.ts';
 import type { Box } from './plane.ts';
 import { useReflow } from './reflow.ts';
 
-/** The size of an element, followed; undefined until it is measured. */
+/** Tracks the size of an element; undefined until it has been measured. */
 export function useBox(element: { readonly current: HTMLElement | null }): Box | undefined {
-  const [box, setBox] = useState(boxOfOpening);
-  // Before the first paint, which is to hold the cluster.
+  const [box, setBox] = useState(firstPaintBox);
+  // A layout effect, so that the first paint already shows the cluster.
   useLayoutEffect(() => {
     const { current } = element;
     if (current === null) return;
@@ -27,20 +27,20 @@ export function useBox(element: { readonly current: HTMLElement | null }): Box |
   return box;
 }
 
-/** The page's first picture has the stage in its place already: the page need not be drawn without one to be measured. */
-function boxOfOpening(): Box | undefined {
+/** Takes the initial size from the first-paint placeholder, which saves a render just for measuring. */
+function firstPaintBox(): Box | undefined {
   const picture = document.querySelector<SVGSVGElement>('#opening svg');
   return picture === null ? undefined : { width: picture.width.baseVal.value, height: picture.height.baseVal.value };
 }
 
 export function useLayout(box: Box): StageLayout {
   const { tokens } = useHouse();
-  const who = useFrame((frame) => presentOrdinals(frame).join(' '));
+  const ordinalsKey = useFrame((frame) => presentOrdinals(frame).join(' '));
   const tokenVersion = tokens.version();
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the version says when the token differs
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `tokenVersion` changes when the token values do
   const target = useMemo(
-    () => layoutStage(who.split(' ').map(Number), box, tokens.px('--member') || 56, tokens.letter()),
-    [who, box, tokens, tokenVersion],
+    () => layoutStage(ordinalsKey.split(' ').map(Number), box, tokens.px('--member') || 56, tokens.letter()),
+    [ordinalsKey, box, tokens, tokenVersion],
   );
   return useReflow(target);
 }

@@ -1,4 +1,6 @@
-/** Where walls stand: between the members that they part, from edge to edge. */
+/**
+ * Wall geometry: fits a wall between the members that it separates, finds the links it crosses and suggests a default partition.
+ */
 import { type Frame, topLeader, type WallFrame } from '../../../view/index.ts';
 import type { WallLine } from '../../../workers/index.ts';
 import { footprint, leanLabel } from './labels.ts';
@@ -11,12 +13,12 @@ export function wallSegment(line: WallLine, box: Box): Segment {
 }
 
 /**
- * Where a wall stands on this stage. Its line was drawn on a stage of some size; where members stand otherwise here (a phone, a link from
- * somebody else) and it would no longer part the members that it parts, it moves between them. So does one that was drawn over a disc.
+ * The position of a wall in this layout. Its line may come from a stage of another size (a phone, a shared link). If it does not
+ * separate the same members here, or passes over a member's disc, it is moved between the two groups.
  */
 export function standingWall(wall: Pick<WallFrame, 'line' | 'links'>, layout: StageLayout): Segment {
   const drawn = wallSegment(wall.line, layout.box);
-  // Whoever was removed since is not there to be parted.
+  // Ignores members that have been removed since.
   const links = wall.links.filter(([a, b]) => hasPlace(layout, a) && hasPlace(layout, b));
   const cut = new Set(links.map(([a, b]) => (a < b ? `${a}-${b}` : `${b}-${a}`)));
   const crossed = new Set(crossedLinks(layout, drawn).map(([a, b]) => (a < b ? `${a}-${b}` : `${b}-${a}`)));
@@ -42,28 +44,28 @@ export function standingWall(wall: Pick<WallFrame, 'line' | 'links'>, layout: St
   const between = separate(one, other, layout);
   if (between === undefined) return drawn;
   const line = extendToBox(between.line, layout.box, 8);
-  // It falls from where the drag began.
+  // Preserves the direction: the wall is animated from where the drag began.
   const near = (point: Point) => Math.hypot(point.x - drawn.from.x, point.y - drawn.from.y);
   return near(line.from) <= near(line.to) ? line : { from: line.to, to: line.from };
 }
 
-/** The line between two groups that keeps furthest from discs and labels, or from centres where labels leave no way. */
+/** The line between two groups with the widest margin to their discs and labels. Falls back to discs, then to centres. */
 function separate(
   one: readonly number[],
   other: readonly number[],
   layout: StageLayout,
 ): { readonly line: Segment; readonly margin: number; readonly clear: boolean } | undefined {
-  for (const points of [discAndLabel, discAndLean, disc, centre]) {
+  for (const points of [discAndLabel, discAndShortLabel, disc, centre]) {
     const between = widestGap(
       one.flatMap((member) => points(layout, member)),
       other.flatMap((member) => points(layout, member)),
     );
-    if (between !== undefined) return { ...between, clear: points === discAndLabel || points === discAndLean };
+    if (between !== undefined) return { ...between, clear: points === discAndLabel || points === discAndShortLabel };
   }
   return undefined;
 }
 
-/** A drawn line as fractions of the box, for the journal. Four decimals: a share link need not know a hair's width. */
+/** Converts a line to fractions of the box for the journal, rounded to four decimals to keep share links short. */
 export function wallLine(segment: Segment, box: Box): WallLine {
   const f = (value: number, size: number) => Math.round((value / Math.max(1, size)) * 10_000) / 10_000;
   return {
@@ -74,26 +76,26 @@ export function wallLine(segment: Segment, box: Box): WallLine {
   };
 }
 
-/** Member links that a line crosses between the members' centres: both directions of each. Never a client's. */
+/** Both directions of each peer link that the line crosses, measured between member centres. Client connections are never cut. */
 export function crossedLinks(layout: StageLayout, line: Segment): readonly (readonly [number, number])[] {
   return memberPairs(placedOrdinals(layout))
     .filter(([a, b]) => crossing({ from: placeOf(layout, a), to: placeOf(layout, b) }, line) !== undefined)
     .flatMap(([a, b]) => [[a, b] as const, [b, a] as const]);
 }
 
-/** A wall that is ready to be built. */
+/** A suggested wall. */
 export interface DefaultWall {
   readonly line: WallLine;
   /** Both directions of every link it crosses. */
   readonly links: readonly (readonly [number, number])[];
-  /** Who is shut in, the leader among them; ascending. */
+  /** Ordinals on the minority side, including the leader; ascending. */
   readonly minority: readonly number[];
 }
 
 /**
- * The wall of the verb "Split": shuts the leader of the highest term in with as many neighbours as a minority allows (of five: one).
- * Of the possible neighbours, and while nobody leads of all, it takes those from whom the line keeps the greatest distance. Undefined for a
- * single member.
+ * The wall that the Split button builds. It puts the leader of the highest term into the largest possible minority (with one
+ * neighbour in a cluster of five), choosing the neighbours that give the widest margin. Without a leader, all groups of neighbours
+ * are candidates. Undefined for a single member.
  */
 export function defaultWall(frame: Frame, layout: StageLayout): DefaultWall | undefined {
   const count = layout.members.length;
@@ -105,7 +107,7 @@ export function defaultWall(frame: Frame, layout: StageLayout): DefaultWall | un
   for (let shift = 0; shift < (leader < 0 ? count : size); shift++) {
     const minority = Array.from(
       { length: size },
-      (_, i) => ordinals[(Math.max(0, leader) - shift + i + count) % count] as number, // inside the ring
+      (_, i) => ordinals[(Math.max(0, leader) - shift + i + count) % count] as number, // the modulo keeps it in range
     ).sort((a, b) => a - b);
     const majority = ordinals.filter((m) => !minority.includes(m));
     const between = separate(minority, majority, layout);
@@ -131,8 +133,8 @@ function discAndLabel(layout: StageLayout, ordinal: number): readonly Point[] {
   return [...disc(layout, ordinal), ...footprint(layout, placeOf(layout, ordinal)).slice(1).flatMap(corners)];
 }
 
-/** As long as no role's word stands in the label: the usual case below a member. */
-function discAndLean(layout: StageLayout, ordinal: number): readonly Point[] {
+/** The disc and the label without its role line, which is the usual case below a member. */
+function discAndShortLabel(layout: StageLayout, ordinal: number): readonly Point[] {
   return [...disc(layout, ordinal), ...leanLabel(layout, placeOf(layout, ordinal)).flatMap(corners)];
 }
 
@@ -145,7 +147,7 @@ function widestGap(a: readonly Point[], b: readonly Point[]): { readonly line: S
   const hullA = hull(a);
   const hullB = hull(b);
   let best: { readonly p: Point; readonly q: Point; readonly distance: number } | undefined;
-  const offer = (p: Point, q: Point, flip: boolean) => {
+  const consider = (p: Point, q: Point, flip: boolean) => {
     const distance = Math.hypot(p.x - q.x, p.y - q.y);
     if (best === undefined || distance < best.distance) best = flip ? { p: q, q: p, distance } : { p, q, distance };
   };
@@ -156,7 +158,7 @@ function widestGap(a: readonly Point[], b: readonly Point[]): { readonly line: S
     for (const p of points) {
       edges.forEach((from, i) => {
         const to = edges[(i + 1) % edges.length] ?? from;
-        offer(p, nearestOn({ from, to }, p), flip);
+        consider(p, nearestOn({ from, to }, p), flip);
       });
     }
   }
@@ -166,7 +168,7 @@ function widestGap(a: readonly Point[], b: readonly Point[]): { readonly line: S
   const nx = (best.q.x - best.p.x) / best.distance;
   const ny = (best.q.y - best.p.y) / best.distance;
   const line = { from: { x: mx - ny * 10, y: my + nx * 10 }, to: { x: mx + ny * 10, y: my - nx * 10 } };
-  // Overlapping hulls have a smallest distance too: only the sides tell that nothing separates them.
+  // Overlapping hulls also have a closest pair of points, so check that the line really separates them.
   const sides = hullA.map((p) => Math.sign(sideOf(line, p)));
   const others = hullB.map((p) => Math.sign(sideOf(line, p)));
   const clean = sides.every((s) => s === sides[0]) && others.every((s) => s === -(sides[0] ?? 0));

@@ -1,11 +1,13 @@
-/** What a member is, by shape: a leader's disc, a follower's ring, a candidate's split ring, a learner's dots, a ghost. */
+/**
+ * Draws a member's role as a shape: a disc (leader), a ring (follower), a split ring (candidate), dots (learner) or dashes (down).
+ */
 import type { StageLayout } from '../geometry/layout.ts';
 import { arcPath, round } from '../geometry/paths.ts';
 import { polar } from '../geometry/plane.ts';
 import styles from './Body.module.css';
 import type { MemberView } from './memberView.ts';
 
-/** What decides a member's shape. */
+/** The fields that decide a member's shape. */
 export type Shape = Pick<MemberView, 'name' | 'health' | 'standing' | 'role' | 'votes'>;
 
 export function Body({ view, layout }: { readonly view: Shape; readonly layout: StageLayout }) {
@@ -25,7 +27,7 @@ export function Body({ view, layout }: { readonly view: Shape; readonly layout: 
   if (view.votes.length > 1) return <SplitRing view={view} radius={radius} ring={ring} small={small} />;
   const middle = round(radius - ring / 2);
   if (view.standing !== 'learner') return <circle className={styles.ring} r={middle} strokeWidth={ring} />;
-  // Dots as thick as the ring: it gets the log, and has no vote.
+  // A learner's ring is dotted: it receives the log but does not vote.
   const step = round((2 * Math.PI * middle) / (small ? 16 : 30));
   return <circle className={styles.dotted} r={middle} strokeWidth={small ? 2.6 : ring} strokeDasharray={`0 ${step}`} />;
 }

@@ -1,4 +1,4 @@
-/** What is said of a member on a small stage: its role, and below it its term. */
+/** The two-line caption, role above term, that replaces a member's label on a small stage. */
 import { CAPTION } from '../geometry/captions.ts';
 import type { MemberPlace, StageLayout } from '../geometry/layout.ts';
 import { round } from '../geometry/paths.ts';
@@ -7,7 +7,7 @@ import styles from './Label.module.css';
 interface CaptionProps {
   readonly layout: StageLayout;
   readonly side: MemberPlace['side'];
-  /** '' = none. */
+  /** The role name; '' = none. */
   readonly word: string;
   readonly term: string;
 }
@@ -17,7 +17,7 @@ export function Caption({ layout, side, word, term }: CaptionProps) {
   const [line, size] = [CAPTION.line * scale, CAPTION.size * scale];
   const lines = word === '' ? [term] : [word, term];
   const x = { right: outer + 5, left: -outer - 5, below: 0, above: 0 }[side];
-  // Beside a member one line stands in the middle; above it, it stands next to the ring.
+  // At the side the lines are centred vertically; above or below they adjoin the ring.
   const top = {
     right: (-lines.length * line) / 2,
     left: (-lines.length * line) / 2,

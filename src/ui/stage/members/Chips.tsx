@@ -1,4 +1,4 @@
-/** Chips of a first visit: what a hand does with the thing at hand. They come and go with it, and for good after their act or the third visit. */
+/** First-run hints for cutting a link and drawing a wall. Each is retired once the user has done it, or after the third visit. */
 import { AnimatePresence, m } from 'framer-motion';
 import { useHouse, useWords } from '../../frame/context.tsx';
 import { useMedia, useSettings } from '../../frame/hooks.ts';
@@ -6,19 +6,19 @@ import type { Chip } from '../../stores/settings.ts';
 import type { Point } from '../geometry/plane.ts';
 import styles from './Chips.module.css';
 
-const VISITS = 3;
+const MAX_VISITS = 3;
 
-type StageChip = Exclude<Chip, 'type'>;
+type StageHint = Exclude<Chip, 'type'>;
 
-/** The chip of what a pointer is on, or of the verb that waits; undefined for those who know, and for fingers. */
-export function useChip(at: StageChip | undefined): StageChip | undefined {
+/** The hint to show for the hovered element or the active tool. Undefined once it is retired, and on touch screens. */
+export function useChip(at: StageHint | undefined): StageHint | undefined {
   const isPointer = useMedia('(hover: hover)');
-  const isNew = useSettings(({ visits, chipsDone }) => visits <= VISITS && at !== undefined && !chipsDone.includes(at));
+  const isNew = useSettings(({ visits, chipsDone }) => visits <= MAX_VISITS && at !== undefined && !chipsDone.includes(at));
   return isPointer && isNew ? at : undefined;
 }
 
-/** @param at where the beak points */
-export function FirstRunChip({ chip, at }: { readonly chip: StageChip | undefined; readonly at: Point }) {
+/** @param at the point that the hint's arrow touches */
+export function FirstRunChip({ chip, at }: { readonly chip: StageHint | undefined; readonly at: Point }) {
   const words = useWords().stage;
   const { tokens } = useHouse();
   const text = { cut: words.chipCut, split: words.chipSplit };

@@ -1,4 +1,4 @@
-/** Several members for one deed: who takes part is marked, and the deed says what it will do to them. */
+/** A card for choosing the members that an action applies to. Its note and button describe the effect on the current selection. */
 import { useEffect, useRef, useState } from 'react';
 import controls from '../../frame/controls.module.css';
 import { Icon } from '../../frame/Icon.tsx';
@@ -6,10 +6,10 @@ import styles from './Popovers.module.css';
 
 export interface Choice {
   readonly title: string;
-  /** All of them take part until somebody says otherwise. */
+  /** All are selected initially. */
   readonly members: readonly { readonly ordinal: number; readonly name: string }[];
-  /** What can be done with those that are marked, and what to expect of it. @returns `act` undefined: nothing */
-  readonly offer: (marked: readonly number[]) => {
+  /** The button text, note and action for a selection. `act` is undefined if the selection allows none. */
+  readonly offer: (selected: readonly number[]) => {
     readonly text: string;
     readonly note: string;
     readonly act: (() => void) | undefined;
@@ -17,11 +17,11 @@ export interface Choice {
 }
 
 export function ChoiceCard({ choice }: { readonly choice: Choice }) {
-  const [left, setLeft] = useState<readonly number[]>([]);
-  const deed = useRef<HTMLButtonElement>(null);
-  useEffect(() => deed.current?.focus(), []); // what was pressed to come here is gone
-  const marked = choice.members.map(({ ordinal }) => ordinal).filter((ordinal) => !left.includes(ordinal));
-  const { text, note, act } = choice.offer(marked);
+  const [deselected, setDeselected] = useState<readonly number[]>([]);
+  const confirmButton = useRef<HTMLButtonElement>(null);
+  useEffect(() => confirmButton.current?.focus(), []); // the menu item that had the focus is gone
+  const selected = choice.members.map(({ ordinal }) => ordinal).filter((ordinal) => !deselected.includes(ordinal));
+  const { text, note, act } = choice.offer(selected);
   return (
     <div className={styles.choice}>
       <p className={styles.title}>{choice.title}</p>
@@ -32,10 +32,14 @@ export function ChoiceCard({ choice }: { readonly choice: Choice }) {
             key={ordinal}
             type="button"
             className={`${controls.button} ${styles.mark}`}
-            aria-pressed={!left.includes(ordinal)}
-            onClick={() => setLeft(left.includes(ordinal) ? left.filter((other) => other !== ordinal) : [...left, ordinal])}
+            aria-pressed={!deselected.includes(ordinal)}
+            onClick={() =>
+              setDeselected(
+                deselected.includes(ordinal) ? deselected.filter((other) => other !== ordinal) : [...deselected, ordinal],
+              )
+            }
           >
-            <span className={styles.tick}>{!left.includes(ordinal) && <Icon name="check" />}</span>
+            <span className={styles.tick}>{!deselected.includes(ordinal) && <Icon name="check" />}</span>
             {name}
           </button>
         ))}
@@ -44,7 +48,7 @@ export function ChoiceCard({ choice }: { readonly choice: Choice }) {
         {note}
       </p>
       <button
-        ref={deed}
+        ref={confirmButton}
         type="button"
         className={controls.button}
         data-kind="primary"

@@ -1,4 +1,4 @@
-/** The parts of a member that need nothing but its view and its size: the page's first picture draws them before there is React. */
+/** A member's crown and name. They use no hooks, so that the first-paint placeholder can draw them before React loads. */
 import type { StageLayout } from '../geometry/layout.ts';
 import { crownPath, round } from '../geometry/paths.ts';
 import styles from './Member.module.css';

@@ -1,4 +1,4 @@
-/** Beside or below a member: its role's word, six entries, the followed key as it has it. */
+/** The label beside or below a member: its role, vote tally, mini log and its value of the followed key. */
 import { useRef } from 'react';
 import { usePainter } from '../../frame/hooks.ts';
 import { writeAttribute } from '../../frame/write.ts';
@@ -11,7 +11,7 @@ import { MiniLog } from './MiniLog.tsx';
 import type { MemberView } from './memberView.ts';
 
 /** Virtual time for which a changed value stays underlined, µs. */
-const FRESH = 20_000;
+const UNDERLINE_DURATION = 20_000;
 
 export function Label({
   view,
@@ -25,13 +25,13 @@ export function Label({
   const { scale, letter, radius } = layout;
   const granted = view.votes.filter((vote) => vote === 'granted').length;
   const pill = view.votes.length > 1;
-  // A split ring with its dots says it as well, where a third line would lie on a neighbour.
+  // On a crowded phone stage the role line would overlap a neighbour; the split ring and the tally show the role anyway.
   const word = pill && layout.narrow && layout.members.length > 5 ? '' : view.word;
   const { side, isLevel } = place;
-  const hangs = side === 'below';
-  const origin = labelOrigin(layout, place, pill && hangs);
-  const anchor = hangs ? 'middle' : side === 'left' ? 'end' : 'start';
-  const textX = hangs ? (MINI_LOG.total / 2) * scale : side === 'left' ? MINI_LOG.total * scale : 0;
+  const isBelow = side === 'below';
+  const origin = labelOrigin(layout, place, pill && isBelow);
+  const anchor = isBelow ? 'middle' : side === 'left' ? 'end' : 'start';
+  const textX = isBelow ? (MINI_LOG.total / 2) * scale : side === 'left' ? MINI_LOG.total * scale : 0;
   const wordY = word === '' ? 0 : WORD_LINE * scale;
   const text = pairText(view.followedKey, view.value ?? '–');
   const value = useRef<SVGTextElement>(null);
@@ -39,13 +39,13 @@ export function Label({
   usePainter((run) => {
     const time = run.playhead();
     const last = seen.current;
-    // Only an entry that was applied while time ran on is news; after a jump everything is as it was.
+    // Underlines only values applied during playback, not after a seek.
     if (last.index !== view.valueIndex) {
       const ran = time >= last.time && time - last.time < 200_000;
       seen.current = { index: view.valueIndex, at: ran && view.valueIndex > last.index ? time : Number.NEGATIVE_INFINITY, time };
     } else last.time = time;
     const since = time - seen.current.at;
-    writeAttribute(value.current, 'data-fresh', String(since >= 0 && since < FRESH));
+    writeAttribute(value.current, 'data-fresh', String(since >= 0 && since < UNDERLINE_DURATION));
   });
   const beside = (letters(word) * 7.6 * letter + 8) * scale + pillWidth(view.needed, scale) / 2;
   const dots = side === 'right' && !isLevel ? { x: origin.x + beside, y: origin.y + 8 * scale } : { x: 0, y: radius + 13 * scale };
@@ -87,14 +87,16 @@ export function Label({
   );
 }
 
-/** `key=value` in at most 16 characters: the tail of the key and the head of the value are what tells. */
+/**
+ * Shortens `key=value` to 16 characters, keeping the end of the key and the start of the value, which are the distinctive parts.
+ */
 function pairText(key: string, value: string): { readonly key: string; readonly value: string } {
   const shortValue = value.length > 9 ? `${value.slice(0, 8)}…` : value;
-  const room = 15 - shortValue.length;
-  return { key: key.length > room ? `…${key.slice(-(room - 1))}` : key, value: shortValue };
+  const maxKeyLength = 15 - shortValue.length;
+  return { key: key.length > maxKeyLength ? `…${key.slice(-(maxKeyLength - 1))}` : key, value: shortValue };
 }
 
-/** px of a dot's radius, and between two. */
+/** Radius of a tally dot and the gap between two, px. */
 const DOT = { r: 5, gap: 4 } as const;
 
 function pillWidth(need: number, scale: number): number {
@@ -111,7 +113,7 @@ function TallyPill({ have, need, scale }: { readonly have: number; readonly need
       <rect className={styles.pill} x={-outer / 2} y={-r * 1.8} width={outer} height={r * 3.6} rx={r * 1.8} />
       {Array.from({ length: need }, (_, i) => (
         <circle
-          // biome-ignore lint/suspicious/noArrayIndexKey: dots are told apart by nothing but their place
+          // biome-ignore lint/suspicious/noArrayIndexKey: dots have no identity other than their position
           key={i}
           className={styles.dot}
           data-filled={i < have}

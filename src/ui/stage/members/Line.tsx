@@ -1,21 +1,21 @@
-/** The line of a link, which lies along x: the page's first picture draws it before there is React. */
+/** Draws the line of an open or cut link along the x axis. Uses no hooks, so that the first-paint placeholder can draw it too. */
 import type { CutState } from '../../../view/index.ts';
 import { round } from '../geometry/paths.ts';
 import type { Segment } from '../geometry/plane.ts';
 import styles from './Links.module.css';
 
-/** Moves what lies along x onto a link, for `transform`. */
+/** The SVG `transform` that maps the x axis onto a link. */
 export function ontoLink({ from, to }: Segment): string {
   const angle = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI;
   return `translate(${round(from.x)} ${round(from.y)}) rotate(${round(angle * 10) / 10})`;
 }
 
-/** px, 1 at least. */
+/** In px, at least 1. */
 export function lengthOf({ from, to }: Segment): number {
   return Math.max(1, Math.hypot(to.x - from.x, to.y - from.y));
 }
 
-/** The line itself, from 0 to `length` along x; a on the left. */
+/** The line from x = 0, where member a is, to `length`. */
 export function Line({
   cut,
   walled,
@@ -45,7 +45,7 @@ export function Line({
     }
     case 'forward':
     case 'backward':
-      // Drawn for messages from right to left that are lost; turned round for the other direction.
+      // Drawn for a cut from right to left, and rotated for the other direction.
       return (
         <g transform={cut === 'backward' ? '' : `rotate(180 ${middle} 0)`}>
           <path className={styles.line} d={`M0 5H${end}M${end - 7} 1L${end} 5L${end - 7} 9`} />

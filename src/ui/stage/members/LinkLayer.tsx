@@ -1,4 +1,4 @@
-/** All links, and the way to cut or heal each. */
+/** The SVG layer of all links, with the handlers that cut and heal them. */
 import { useCallback } from 'react';
 import { cutState } from '../../../view/index.ts';
 import { useHouse, useWords } from '../../frame/context.tsx';
@@ -14,11 +14,11 @@ interface LinkLayerProps {
   readonly className: string | undefined;
   readonly layout: StageLayout;
   readonly menus: Menus;
-  /** A wall that is being drawn, or that is offered. */
+  /** The wall that is being drawn or suggested. */
   readonly draft: Segment | undefined;
-  /** A hand draws it. */
+  /** The user is drawing it. */
   readonly isDrawing: boolean;
-  /** Members on the ground of islands without quorum. */
+  /** Members in islands without a quorum, whose background is shaded. */
   readonly sunk: ReadonlySet<number>;
 }
 
@@ -29,19 +29,19 @@ export function LinkLayer({ className, layout, menus, draft, isDrawing, sunk }: 
   const waiting = useRunState((state) => state.waiting);
   const hovered = useSelection((state) => state.hovered);
   const names = useFrame((frame) => frame.members.map((member) => member.name), shallow);
-  const { link, links: walk, leaveLink } = menus;
-  const isOffered = (a: number, b: number) =>
+  const { link, links: roving, leaveLink } = menus;
+  const showsControls = (a: number, b: number) =>
     !isDrawing && ((hovered?.type === 'link' && hovered.a === a && hovered.b === b) || (link?.a === a && link.b === b));
   const views = useFrame((frame) => {
     const hampered = hamperedAt(run, frame.time);
     return memberPairs(layout.members.map((place) => place.ordinal)).map(([a, b]) =>
-      linkView(frame, a, b, { layout, hampered, offered: isOffered(a, b), draft, waiting, sunk }),
+      linkView(frame, a, b, { layout, hampered, offered: showsControls(a, b), draft, waiting, sunk }),
     );
   }, sameViews);
   const onPress = useCallback(
     (a: number, b: number) => {
       leaveLink(a, b);
-      // While time stands the last word counts.
+      // While playback is paused, a click toggles the latest pending action.
       const next = waitingFor(run.state().waiting, a, b);
       const isOpen = next === 'nothing' ? cutState(run.frame(), a, b) === 'none' : next === 'heal';
       if (isOpen) acts.cutLink(a, b);
@@ -58,26 +58,26 @@ export function LinkLayer({ className, layout, menus, draft, isDrawing, sunk }: 
   const { openLink } = menus;
   const onMenu = useCallback(
     (a: number, b: number, x: number, y: number) => {
-      // The menu does what the verb has waited for.
+      // The menu takes over from the Cut tool.
       if (verbs.getState().mode === 'cut') verbs.getState().leave();
       openLink(a, b, x, y);
     },
     [openLink, verbs],
   );
-  const onMove = useCallback((a: number, b: number, pressed: string) => walk.move(`${a}-${b}`, pressed), [walk.move]);
+  const onMove = useCallback((a: number, b: number, pressed: string) => roving.move(`${a}-${b}`, pressed), [roving.move]);
   const name = (member: number) => names[member - 1] ?? '';
   return (
     // biome-ignore lint/a11y/useSemanticElements: SVG has no fieldset
-    // biome-ignore lint/a11y/noInteractiveElementToNoninteractiveRole: a g does nothing by itself
+    // biome-ignore lint/a11y/noInteractiveElementToNoninteractiveRole: a <g> is not interactive
     <g role="group" aria-label={words.links} className={className}>
       {views.map((view) => (
         <LinkMark
           key={`${view.a}-${view.b}`}
           view={view}
           layout={layout}
-          tabbable={walk.tabbable === `${view.a}-${view.b}`}
+          tabbable={roving.tabbable === `${view.a}-${view.b}`}
           label={sayLink(view, name, words)}
-          buttonRef={walk.keep(`${view.a}-${view.b}`)}
+          buttonRef={roving.keep(`${view.a}-${view.b}`)}
           onPress={onPress}
           onMenu={onMenu}
           onHover={onHover}

@@ -1,4 +1,4 @@
-/** Links between members: the thing to cut. A click cuts or heals; the arrow beside the scissors opens the single directions. */
+/** One interactive link between two members. A click cuts or heals it; the arrow beside the scissors opens its menu. */
 import { type KeyboardEvent, type MouseEvent, memo, type PointerEvent, type Ref, useRef } from 'react';
 import { useWords } from '../../frame/context.tsx';
 import { linkSegment, nearestLink, type StageLayout } from '../geometry/layout.ts';
@@ -9,7 +9,7 @@ import { Line, lengthOf, ontoLink } from './Line.tsx';
 import styles from './Links.module.css';
 import type { LinkView } from './linkView.ts';
 
-interface LinkMarkProps {
+interface PeerLinkProps {
   readonly view: LinkView;
   readonly layout: StageLayout;
   readonly tabbable: boolean;
@@ -21,27 +21,27 @@ interface LinkMarkProps {
   readonly onMove: (a: number, b: number, key: string) => void;
 }
 
-/** A finger that rests so long asks for the menu, ms. */
+/** A touch held this long opens the menu. */
 const LONG_PRESS_MS = 500;
 
-export const LinkMark = memo(function LinkMark(props: LinkMarkProps) {
+export const LinkMark = memo(function LinkMark(props: PeerLinkProps) {
   const { view, layout, tabbable, label, buttonRef, onPress, onMenu, onHover, onMove } = props;
   const { a, b, cut } = view;
   const { stage } = useWords();
-  const press = useRef<ReturnType<typeof setTimeout> | undefined>(undefined);
+  const longPressTimer = useRef<ReturnType<typeof setTimeout> | undefined>(undefined);
   const opened = useRef(false);
   const segment = linkSegment(layout, a, b);
   const length = lengthOf(segment);
   const middle = along(segment, 0.5);
-  const told = slownessPlace(view, segment, layout);
-  /** The areas in which links are hit lie on each other, so the nearest line is the one that is meant. */
-  const meant = ({ currentTarget, clientX, clientY }: MouseEvent<SVGGElement>) => {
+  const latencyAt = latencyTextPosition(view, segment, layout);
+  /** The hit areas of links overlap, so the target is the link nearest to the pointer. */
+  const targetLink = ({ currentTarget, clientX, clientY }: MouseEvent<SVGGElement>) => {
     const box = currentTarget.ownerSVGElement?.getBoundingClientRect();
     return (box === undefined ? undefined : nearestLink(layout, { x: clientX - box.x, y: clientY - box.y })) ?? ([a, b] as const);
   };
-  const lift = () => {
-    if (press.current !== undefined) clearTimeout(press.current);
-    press.current = undefined;
+  const cancelLongPress = () => {
+    if (longPressTimer.current !== undefined) clearTimeout(longPressTimer.current);
+    longPressTimer.current = undefined;
   };
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key === 'Enter' || event.key === ' ') {
@@ -63,13 +63,13 @@ export const LinkMark = memo(function LinkMark(props: LinkMarkProps) {
   const onPointerDown = (event: PointerEvent<SVGGElement>) => {
     opened.current = false;
     if (event.pointerType !== 'touch') return;
-    const link = meant(event);
-    press.current = setTimeout(() => openMenu(link), LONG_PRESS_MS);
+    const link = targetLink(event);
+    longPressTimer.current = setTimeout(() => openMenu(link), LONG_PRESS_MS);
   };
   const onContextMenu = (event: MouseEvent<SVGGElement>) => {
     event.preventDefault();
-    lift();
-    openMenu(meant(event));
+    cancelLongPress();
+    openMenu(targetLink(event));
   };
   return (
     // biome-ignore lint/a11y/useSemanticElements: SVG has no button element
@@ -88,21 +88,21 @@ export const LinkMark = memo(function LinkMark(props: LinkMarkProps) {
       data-waiting={view.waiting}
       data-sunk={view.sunk}
       onClick={(event) => {
-        lift();
-        if (!opened.current) onPress(...(event.detail === 0 ? ([a, b] as const) : meant(event)));
+        cancelLongPress();
+        if (!opened.current) onPress(...(event.detail === 0 ? ([a, b] as const) : targetLink(event)));
       }}
       onKeyDown={onKeyDown}
       onContextMenu={onContextMenu}
       onPointerDown={onPointerDown}
       onPointerMove={(event) => {
-        if (Math.abs(event.movementX) + Math.abs(event.movementY) > 6) lift();
-        const [from, to] = meant(event);
+        if (Math.abs(event.movementX) + Math.abs(event.movementY) > 6) cancelLongPress();
+        const [from, to] = targetLink(event);
         onHover({ a: from, b: to });
       }}
-      onPointerUp={lift}
-      onPointerCancel={lift}
+      onPointerUp={cancelLongPress}
+      onPointerCancel={cancelLongPress}
       onPointerLeave={() => {
-        lift();
+        cancelLongPress();
         onHover(undefined);
       }}
       onFocus={() => onHover({ a, b })}
@@ -112,13 +112,18 @@ export const LinkMark = memo(function LinkMark(props: LinkMarkProps) {
         {view.offered && <path className={styles.under} d={`M0 0H${round(length)}`} />}
         <Line cut={cut} walled={view.walled} length={length} offered={view.offered} />
         {view.waiting === 'cut' && cut === 'none' && (
-          <path className={styles.coming} d={`M${round(length / 2 - 8)} -8V8m16 -16V8`} />
+          <path className={styles.pendingCut} d={`M${round(length / 2 - 8)} -8V8m16 -16V8`} />
         )}
         <path className={styles.focus} d={`M-4 -15H${round(length + 4)}V15H-4Z`} />
         <path className={styles.hit} d={`M0 0H${round(length)}`} />
       </g>
       {view.slowness !== undefined && (
-        <text className={styles.slowness} x={round(told.x)} y={round(told.y + 4 * layout.scale)} fontSize={12 * layout.scale}>
+        <text
+          className={styles.slowness}
+          x={round(latencyAt.x)}
+          y={round(latencyAt.y + 4 * layout.scale)}
+          fontSize={12 * layout.scale}
+        >
           {stage.takes(view.slowness / 1_000)}
         </text>
       )}
@@ -126,9 +131,9 @@ export const LinkMark = memo(function LinkMark(props: LinkMarkProps) {
   );
 }, sameProps);
 
-function sameProps(a: LinkMarkProps, b: LinkMarkProps): boolean {
+function sameProps(a: PeerLinkProps, b: PeerLinkProps): boolean {
   return (
-    (Object.keys(a.view) as (keyof LinkView)[]).every((key) => a.view[key] === b.view[key]) && // keys of the record at hand
+    (Object.keys(a.view) as (keyof LinkView)[]).every((key) => a.view[key] === b.view[key]) && // a LinkView has no other keys
     a.layout === b.layout &&
     a.tabbable === b.tabbable &&
     a.label === b.label &&
@@ -139,14 +144,14 @@ function sameProps(a: LinkMarkProps, b: LinkMarkProps): boolean {
   );
 }
 
-/** Beside its middle, or below what is offered there. */
-function slownessPlace({ cut, offered }: LinkView, segment: Segment, layout: StageLayout): Point {
+/** The latency label lies beside the middle of the link, or below the hover controls while they are shown. */
+function latencyTextPosition({ cut, offered }: LinkView, segment: Segment, layout: StageLayout): Point {
   if (!offered) return slowPlace(segment, layout, cut !== 'none');
   const { x, y } = along(segment, 0.5);
   return { x, y: y + 26 * layout.scale };
 }
 
-interface LinkOfferProps {
+interface LinkControlsProps {
   readonly view: LinkView;
   readonly layout: StageLayout;
   readonly onPress: (a: number, b: number) => void;
@@ -154,13 +159,13 @@ interface LinkOfferProps {
   readonly onHover: (link: { readonly a: number; readonly b: number } | undefined) => void;
 }
 
-/** What a click on the link does, and beside it the way to its single directions. Above all links: no other takes the hand on its way. */
-export function LinkOffer({ view, layout, onPress, onMenu, onHover }: LinkOfferProps) {
+/** A hovered link's cut or heal icon and menu button. Drawn above all links, so that no other link takes the pointer first. */
+export function LinkOffer({ view, layout, onPress, onMenu, onHover }: LinkControlsProps) {
   const { linkMore } = useWords().stage;
   const { a, b, cut } = view;
   const middle = along(linkSegment(layout, a, b), 0.5);
   return (
-    // biome-ignore lint/a11y/noStaticElementInteractions: by keyboard the link does both, the second by M
+    // biome-ignore lint/a11y/noStaticElementInteractions: the link itself takes Enter for the toggle and M for the menu
     <g
       transform={`translate(${round(middle.x)} ${round(middle.y)})`}
       className={styles.offer}
@@ -171,16 +176,16 @@ export function LinkOffer({ view, layout, onPress, onMenu, onHover }: LinkOfferP
         if (event.target instanceof Element && event.target.closest('[data-more]') !== null) onMenu(a, b, middle.x, middle.y);
         else onPress(a, b);
       }}
-      // A link that has the focus keeps it: with it this would go before the click has come.
+      // Keeps the focus on the link, whose blur would unmount these controls before the click fires.
       onMouseDown={(event) => event.preventDefault()}
       onPointerEnter={() => onHover({ a, b })}
-      // A finger leaves before its tap has come.
+      // With touch, pointerleave fires before the click.
       onPointerLeave={(event) => event.pointerType !== 'touch' && onHover(undefined)}
     >
       <path className={styles.knob} d="M0 -14H24A14 14 0 0 1 24 14H0A14 14 0 0 1 0 -14Z" />
       {cut === 'none' ? <Scissors /> : <Rejoin />}
       <path className={styles.arrow} d="M14.5 -8V8M20 -2L24.5 2.5L29 -2" />
-      {/* In the middle the link itself lies open. */}
+      {/* Clicks in the very middle fall through to the link. */}
       <rect className={styles.part} x={4} y={-14} width={11} height={28} />
       <rect className={styles.part} data-more={`${a}-${b}`} x={15} y={-14} width={23} height={28}>
         <title>{linkMore}</title>

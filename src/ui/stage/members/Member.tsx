@@ -1,4 +1,4 @@
-/** One member on the stage: what it is by shape, its term by hue. */
+/** One interactive member on the stage, with its badges and label. Shape shows the role and hue shows the term. */
 import { AnimatePresence, m } from 'framer-motion';
 import { type KeyboardEvent, memo, type Ref, useRef } from 'react';
 import { useHouse, useWords } from '../../frame/context.tsx';
@@ -16,7 +16,7 @@ import { Label } from './Label.tsx';
 import styles from './Member.module.css';
 import { type MemberView, sameView } from './memberView.ts';
 
-interface MemberMarkProps {
+interface MemberNodeProps {
   readonly view: MemberView;
   readonly place: MemberPlace;
   readonly layout: StageLayout;
@@ -30,12 +30,12 @@ interface MemberMarkProps {
   readonly onMove: (ordinal: number, key: string) => void;
 }
 
-export const MemberMark = memo(function MemberMark(props: MemberMarkProps) {
+export const MemberMark = memo(function MemberMark(props: MemberNodeProps) {
   const { view, place, layout, selected, hovered, tabbable, label, buttonRef, onSelect, onHover, onMove } = props;
   const words = useWords().stage;
   const { radius, outer, small } = layout;
   const leads = view.role === 'leader' && view.health === 'up';
-  // In a hall nothing is smaller than 16 px.
+  // Text is at least 16 px in presentation mode.
   const termSize = Math.max(layout.scale === 1 ? 12 : 13 * layout.scale, radius * 0.25);
   const term = view.health === 'up' ? words.term(view.term) : view.standing === 'joining' ? words.joining : words.stopped;
   const onKeyDown = (event: KeyboardEvent) => {
@@ -77,11 +77,11 @@ export const MemberMark = memo(function MemberMark(props: MemberMarkProps) {
       onFocus={() => onHover(view.ordinal)}
       onBlur={() => onHover(undefined)}
     >
-      {!small && place.side !== 'below' && <WordsTarget place={place} layout={layout} />}
+      {!small && place.side !== 'below' && <LabelHitArea place={place} layout={layout} />}
       <circle className={styles.clear} r={small ? radius + 4 : outer + 6} />
       <circle className={styles.halo} r={small ? radius + 5 : outer + 6} />
       <circle className={styles.focus} r={small ? radius + 6 : outer + 8} />
-      <Crowned leads={leads} crown={view.crown} layout={layout} />
+      <AnimatedCrown leads={leads} crown={view.crown} layout={layout} />
       <Body view={view} layout={layout} />
       <Name view={view} layout={layout} />
       {!small && (
@@ -91,7 +91,7 @@ export const MemberMark = memo(function MemberMark(props: MemberMarkProps) {
       )}
       {view.isPaused && <PausedBadge layout={layout} />}
       {!small && !view.isPaused && view.catchingUp !== undefined && (
-        <CatchingBadge ordinal={view.ordinal} how={view.catchingUp} layout={layout} />
+        <CatchUpBadge ordinal={view.ordinal} how={view.catchingUp} layout={layout} />
       )}
       {small ? (
         <Caption layout={layout} side={place.side} word={view.word} term={term} />
@@ -102,7 +102,7 @@ export const MemberMark = memo(function MemberMark(props: MemberMarkProps) {
   );
 }, sameProps);
 
-function sameProps(a: MemberMarkProps, b: MemberMarkProps): boolean {
+function sameProps(a: MemberNodeProps, b: MemberNodeProps): boolean {
   return (
     sameView(a.view, b.view) &&
     a.layout === b.layout &&
@@ -117,13 +117,13 @@ function sameProps(a: MemberMarkProps, b: MemberMarkProps): boolean {
   );
 }
 
-interface CrownedProps extends Pick<MemberView, 'crown'> {
+interface AnimatedCrownProps extends Pick<MemberView, 'crown'> {
   readonly leads: boolean;
   readonly layout: StageLayout;
 }
 
-/** By itself: its way up and down costs more than all else of a member, and its log changes all the time. */
-const Crowned = memo(function Crowned({ leads, crown, layout }: CrownedProps) {
+/** Memoized separately: the crown's animation is the costliest part of a member, which re-renders on every log change. */
+const AnimatedCrown = memo(function AnimatedCrown({ leads, crown, layout }: AnimatedCrownProps) {
   const { tokens } = useHouse();
   const away = { y: -layout.radius * 0.35, opacity: 0 };
   return (
@@ -143,13 +143,13 @@ const Crowned = memo(function Crowned({ leads, crown, layout }: CrownedProps) {
   );
 });
 
-/** Words beside a member belong to it: a click there means it. */
-function WordsTarget({ place, layout }: { readonly place: MemberPlace; readonly layout: StageLayout }) {
+/** Extends the member's hit area to a label at its side. */
+function LabelHitArea({ place, layout }: { readonly place: MemberPlace; readonly layout: StageLayout }) {
   const { x, y, width, height } = labelRect(layout, place);
   return <rect className={styles.target} x={round(x - place.x)} y={round(y - place.y)} width={width} height={height} />;
 }
 
-/** At the lower right of a member that stands still. */
+/** The badge at the lower right of a paused member. */
 function PausedBadge({ layout: { radius, small } }: { readonly layout: StageLayout }) {
   const at = round(radius * 0.78);
   const size = small ? 0.75 : Math.max(1, radius / 45);
@@ -157,13 +157,15 @@ function PausedBadge({ layout: { radius, small } }: { readonly layout: StageLayo
     <g className={styles.badge} transform={`translate(${at} ${at}) scale(${round(size)})`} data-badge="paused">
       <circle className={styles.clear} r={14} />
       <circle className={styles.hexagon} r={10.5} />
-      <path className={styles.still} d="M-3 -4.4V4.4M3 -4.4V4.4" />
+      <path className={styles.pauseBars} d="M-3 -4.4V4.4M3 -4.4V4.4" />
     </g>
   );
 }
 
-/** At the lower right of a member that lacks much: a hexagon with the share of the snapshot that was sent, or an arrow that follows. */
-function CatchingBadge({
+/**
+ * The badge of a member that is catching up: a hexagon with the percentage of the snapshot sent, or an arrow for log replication.
+ */
+function CatchUpBadge({
   ordinal,
   how,
   layout,
@@ -190,7 +192,7 @@ function CatchingBadge({
       ) : (
         <>
           <circle className={styles.hexagon} r={9.5} />
-          <path className={styles.follows} d="M-4.5 0H4M0.8 -3.4L4.2 0L0.8 3.4" />
+          <path className={styles.catchUpArrow} d="M-4.5 0H4M0.8 -3.4L4.2 0L0.8 3.4" />
         </>
       )}
     </g>

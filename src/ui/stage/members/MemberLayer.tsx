@@ -1,4 +1,4 @@
-/** All members, as they are at the playhead. */
+/** The SVG layer of all members at the playhead. */
 import { useCallback } from 'react';
 import { isPresent, newestWindow } from '../../../view/index.ts';
 import { useHouse, useWords } from '../../frame/context.tsx';
@@ -14,9 +14,9 @@ interface MemberLayerProps {
   readonly className: string | undefined;
   readonly layout: StageLayout;
   readonly menus: Menus;
-  /** The key that everybody looks at. */
+  /** The key whose value is shown beside every member. */
   readonly followedKey: string;
-  /** Members on the ground of islands without quorum. */
+  /** Members in islands without a quorum, whose background is shaded. */
   readonly sunk: ReadonlySet<number>;
 }
 
@@ -44,11 +44,11 @@ export function MemberLayer({ className, layout, menus, followedKey, sunk }: Mem
     (member: number | undefined) => selection.getState().hover(member === undefined ? undefined : { type: 'member', member }),
     [selection],
   );
-  const { members: walk, chosen, openMember } = menus;
-  const onMove = useCallback((member: number, pressed: string) => walk.move(String(member), pressed), [walk.move]);
+  const { members: roving, chosen, openMember } = menus;
+  const onMove = useCallback((member: number, pressed: string) => roving.move(String(member), pressed), [roving.move]);
   return (
     // biome-ignore lint/a11y/useSemanticElements: SVG has no fieldset
-    // biome-ignore lint/a11y/noInteractiveElementToNoninteractiveRole: a g does nothing by itself
+    // biome-ignore lint/a11y/noInteractiveElementToNoninteractiveRole: a <g> is not interactive
     <g role="group" aria-label={words.members} className={className}>
       {views
         .filter((view) => hasPlace(layout, view.ordinal))
@@ -60,11 +60,11 @@ export function MemberLayer({ className, layout, menus, followedKey, sunk }: Mem
             layout={layout}
             selected={chosen === view.ordinal}
             hovered={hovered?.type === 'member' && hovered.member === view.ordinal}
-            tabbable={walk.tabbable === String(view.ordinal)}
+            tabbable={roving.tabbable === String(view.ordinal)}
             label={[view.name, stateOf(view, words), ...(view.isPaused ? [words.paused] : []), words.term(view.term)].join(
               words.comma,
             )}
-            buttonRef={walk.keep(String(view.ordinal))}
+            buttonRef={roving.keep(String(view.ordinal))}
             onSelect={openMember}
             onHover={onHover}
             onMove={onMove}
@@ -75,5 +75,5 @@ export function MemberLayer({ className, layout, menus, followedKey, sunk }: Mem
 }
 
 function sameViews(a: readonly MemberView[], b: readonly MemberView[]): boolean {
-  return a.length === b.length && a.every((view, i) => sameView(view, b[i] as MemberView)); // as many there
+  return a.length === b.length && a.every((view, i) => sameView(view, b[i] as MemberView)); // the lengths are equal
 }

@@ -1,4 +1,4 @@
-/** What opens beside a member or a link. Nobody asks for it before there is a cluster: a chunk of its own. */
+/** The popover menus of members and links. A lazy-loaded chunk, since they are not needed before the cluster is running. */
 import { useHouse, useWords } from '../../frame/context.tsx';
 import { hamperedAt } from '../../frame/hampered.ts';
 import { useDesk, useFrame, useMoment, useRun } from '../../frame/hooks.ts';
@@ -13,7 +13,7 @@ interface MenuProps {
   readonly menus: Menus;
 }
 
-/** @param followedKey the key that "Put here" puts */
+/** @param followedKey the key that "Put here" writes */
 export function StageMenus({ layout, menus, followedKey }: MenuProps & { readonly followedKey: string }) {
   return (
     <>
@@ -31,7 +31,7 @@ function MemberMenu({ layout, menus, followedKey }: MenuProps & { readonly follo
   const { chosen, verbsOpen, link, byKeyboard, close } = menus;
   const open = chosen !== undefined && verbsOpen && link === undefined;
   const frame = useFrame((current) => (open ? current : undefined));
-  // A change of members that etcd does not take yet is taken later, whatever else happens.
+  // Time alone can make etcd accept a membership change, so re-render when that happens.
   useMoment((now) => (open ? changesOpen(now, chosen) : ''));
   const member = frame?.members[(chosen ?? 0) - 1];
   return (
@@ -94,9 +94,9 @@ function LinkMenu({ layout, menus }: MenuProps) {
 
 function anchorOf(layout: StageLayout, member: number | undefined): Rect {
   const place = layout.members.find((each) => each.ordinal === member);
-  if (place === undefined) return NOWHERE;
+  if (place === undefined) return EMPTY_RECT;
   const r = layout.outer + 6;
   return { x: place.x - r, y: place.y - r, width: 2 * r, height: 2 * r };
 }
 
-const NOWHERE: Rect = { x: 0, y: 0, width: 0, height: 0 };
+const EMPTY_RECT: Rect = { x: 0, y: 0, width: 0, height: 0 };

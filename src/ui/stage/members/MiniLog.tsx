@@ -1,4 +1,4 @@
-/** Six entries of a member's log: which it has, and how safely. */
+/** The mini log in a member's label: six entries, each shown as missing, in memory, on disk, committed, applied or compacted. */
 import type { MiniCell } from '../../../view/index.ts';
 import { useHouse } from '../../frame/context.tsx';
 import { termHue } from '../../frame/hue.ts';
@@ -14,7 +14,7 @@ export function MiniLog({ cells }: { readonly cells: readonly MiniCell[] }) {
       <rect className={styles.clear} x={-4} y={-3} width={MINI_LOG.total + 8} height={MINI_LOG.height + 6} rx={4} />
       {cells.map((cell, i) => (
         <Cell
-          // biome-ignore lint/suspicious/noArrayIndexKey: a place keeps its look while entries move on
+          // biome-ignore lint/suspicious/noArrayIndexKey: cells are fixed slots that entries move through
           key={i}
           cell={cell}
           x={i * (MINI_LOG.width + MINI_LOG.gap)}
@@ -28,16 +28,16 @@ export function MiniLog({ cells }: { readonly cells: readonly MiniCell[] }) {
 interface CellProps {
   readonly cell: MiniCell;
   readonly x: number;
-  /** The entry, or what belongs to it, is selected or pointed at anywhere. */
+  /** The entry, or something related to it, is selected or hovered anywhere on the page. */
   readonly lit: boolean;
 }
 
 function Cell({ cell, x, lit }: CellProps) {
   const { selection } = useHouse();
   const { term, index } = cell;
-  const thing = term === 0 ? undefined : ({ type: 'entry', term, index } as const);
+  const entry = term === 0 ? undefined : ({ type: 'entry', term, index } as const);
   return (
-    // biome-ignore lint/a11y/noStaticElementInteractions: for a pointer; the keyboard has the same entries in the log
+    // biome-ignore lint/a11y/noStaticElementInteractions: keyboard users reach the same entries in the replicated log
     <g
       transform={`translate(${x} 0)`}
       className={styles.cell}
@@ -46,16 +46,16 @@ function Cell({ cell, x, lit }: CellProps) {
       data-lit={lit || undefined}
       data-index={index}
       onPointerOver={(event) => {
-        if (thing === undefined || event.pointerType === 'touch') return;
-        event.stopPropagation(); // not the member
-        selection.getState().hover(thing);
+        if (entry === undefined || event.pointerType === 'touch') return;
+        event.stopPropagation(); // hovers the entry instead of the member
+        selection.getState().hover(entry);
       }}
       onClick={(event) => {
-        // A finger means the member: its target includes these.
-        if (thing === undefined || (event.nativeEvent instanceof PointerEvent && event.nativeEvent.pointerType === 'touch')) return;
+        // A tap selects the member, whose touch target includes the cells.
+        if (entry === undefined || (event.nativeEvent instanceof PointerEvent && event.nativeEvent.pointerType === 'touch')) return;
         event.stopPropagation();
         const { selected, select } = selection.getState();
-        select(sameThing(selected, thing) ? undefined : thing);
+        select(sameThing(selected, entry) ? undefined : entry);
       }}
     >
       {lit && <rect className={styles.lit} x={-1.4} y={-1.4} width={18.8} height={14.8} rx={4.5} />}

@@ -1,6 +1,6 @@
 /**
- * What opens beside a thing: a member's verbs, a link's menu. One at a time, closed by Esc or by a press elsewhere. On a phone it is
- * as wide as the window.
+ * The popover that lists the actions of a member or link: positioning, keyboard navigation and icons. Esc or a press outside closes
+ * it. On a phone it spans the window's width.
  */
 import { AnimatePresence, m, useIsPresent } from 'framer-motion';
 import { type KeyboardEvent, type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react';
@@ -32,14 +32,14 @@ export interface Verb {
     | 'add'
     | 'timer'
     | 'timers';
-  /** Makes a fault: its mark is red. */
+  /** Injects a fault, so its icon is red. */
   readonly fault: boolean;
   readonly act: () => void;
-  /** Asked first, in place of the verbs; `act` is for those who ask for nothing. */
+  /** If set, the item opens this member picker in place of the menu, and `act` is not called. */
   readonly choice?: Choice | undefined;
-  /** What to expect of it, under its words. */
+  /** The expected effect, shown below the text. */
   readonly note?: string | undefined;
-  /** Why it makes no sense now; it can be pressed to hear so. */
+  /** Why the item is disabled. Pressing it shows this reason. */
   readonly against?: string | undefined;
 }
 
@@ -48,12 +48,12 @@ interface PopoverProps {
   readonly label: string;
   /** 'menu' for a link, 'toolbar' for a member. */
   readonly kind: 'menu' | 'toolbar';
-  /** What belongs together stands together, under a rule. */
+  /** Groups of related items, separated by rules. */
   readonly verbs: readonly (readonly Verb[])[];
   readonly box: Box;
-  /** What it opens beside; it does not cover it. */
+  /** The popover opens beside this rectangle without covering it. */
   readonly anchor: Rect;
-  /** The keyboard opened it, so the keyboard goes in. */
+  /** Moves the focus to the first item, for a popover opened by keyboard. */
   readonly takesFocus: boolean;
   readonly onClose: (back: boolean) => void;
 }
@@ -64,16 +64,16 @@ export function Popover(props: PopoverProps) {
   return (
     <AnimatePresence>
       {open && (
-        <Placed key={label} box={box} anchor={anchor} duration={tokens.px('--dur-panel') / 1000}>
-          <VerbList kind={kind} label={label} verbs={verbs} takesFocus={takesFocus} onClose={onClose} />
-        </Placed>
+        <Positioned key={label} box={box} anchor={anchor} duration={tokens.px('--dur-panel') / 1000}>
+          <ItemList kind={kind} label={label} verbs={verbs} takesFocus={takesFocus} onClose={onClose} />
+        </Positioned>
       )}
     </AnimatePresence>
   );
 }
 
-/** Stands beside its anchor on the side with room, inside the window: it may lie over other regions, and none lies over it. */
-function Placed({
+/** Positions its children beside the anchor and inside the window, above all other regions. */
+function Positioned({
   box,
   anchor,
   duration,
@@ -87,19 +87,19 @@ function Placed({
   const element = useRef<HTMLDivElement>(null);
   const [at, setAt] = useState<Point>({ x: 0, y: 0 });
   const docks = useMedia('(max-width: 639px)');
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a stage of another size stands elsewhere
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a resized stage may also have moved
   useLayoutEffect(() => {
     const { current } = element;
     const stage = current?.closest('[data-region="stage"]')?.getBoundingClientRect();
     if (current === null || stage === undefined) return;
     const beside = { ...anchor, x: anchor.x + stage.x, y: anchor.y + stage.y };
-    const put = () => {
+    const reposition = () => {
       const size = { width: current.offsetWidth, height: current.offsetHeight };
-      setAt((docks ? underOrOver : besidePlace)(beside, size, windowSize()));
+      setAt((docks ? positionBelowOrAbove : positionBeside)(beside, size, windowSize()));
     };
-    put();
-    // A verb may ask something first, in its place.
-    const observer = new ResizeObserver(put);
+    reposition();
+    // The size changes when a member picker replaces the menu.
+    const observer = new ResizeObserver(reposition);
     observer.observe(current);
     return () => observer.disconnect();
   }, [anchor, box, docks]);
@@ -119,19 +119,19 @@ function Placed({
   );
 }
 
-/** Right of the anchor, else left, else below, else above; inside the window in any case. */
-function besidePlace(anchor: Rect, size: Box, window: Box): Point {
+/** Prefers the right of the anchor, then left, below and above. Always inside the window. */
+function positionBeside(anchor: Rect, size: Box, window: Box): Point {
   const margin = 8;
   const middleY = anchor.y + anchor.height / 2 - size.height / 2;
   const right = anchor.x + anchor.width + margin;
   if (right + size.width <= window.width - margin) return insideWindow({ x: right, y: middleY }, size, window);
   const left = anchor.x - margin - size.width;
   if (left >= margin) return insideWindow({ x: left, y: middleY }, size, window);
-  return underOrOver(anchor, size, window);
+  return positionBelowOrAbove(anchor, size, window);
 }
 
 /** Below the anchor, or above it where it does not fit. */
-function underOrOver(anchor: Rect, size: Box, window: Box): Point {
+function positionBelowOrAbove(anchor: Rect, size: Box, window: Box): Point {
   const margin = 8;
   const x = anchor.x + anchor.width / 2 - size.width / 2;
   const below = anchor.y + anchor.height + margin;
@@ -139,7 +139,7 @@ function underOrOver(anchor: Rect, size: Box, window: Box): Point {
   return insideWindow({ x, y: fits ? below : anchor.y - margin - size.height }, size, window);
 }
 
-function VerbList({
+function ItemList({
   kind,
   label,
   verbs,
@@ -147,15 +147,15 @@ function VerbList({
   onClose,
 }: Pick<PopoverProps, 'kind' | 'label' | 'verbs' | 'takesFocus' | 'onClose'>) {
   const list = useRef<HTMLDivElement>(null);
-  const [asked, setAsked] = useState('');
-  const choice = verbs.flat().find(({ id }) => id === asked)?.choice;
+  const [pickerId, setPickerId] = useState('');
+  const choice = verbs.flat().find(({ id }) => id === pickerId)?.choice;
   useEffect(() => {
     if (takesFocus) list.current?.querySelector<HTMLElement>('button')?.focus();
   }, [takesFocus]);
   useDismiss(useIsPresent(), list, () => onClose(true));
   const onKeyDown = (event: KeyboardEvent) => {
     const buttons = [...(list.current?.querySelectorAll<HTMLElement>('button') ?? [])];
-    const at = buttons.indexOf(document.activeElement as HTMLElement); // -1 for whatever is no button of the list
+    const at = buttons.indexOf(document.activeElement as HTMLElement); // any other element yields -1
     const step =
       event.key === 'ArrowDown' || event.key === 'ArrowRight' ? 1 : event.key === 'ArrowUp' || event.key === 'ArrowLeft' ? -1 : 0;
     if (step !== 0) {
@@ -169,26 +169,26 @@ function VerbList({
     <div ref={list} role={kind} aria-label={label} aria-orientation="vertical" className={styles.card} onKeyDown={onKeyDown}>
       {choice !== undefined && <ChoiceCard choice={choice} />}
       {(choice === undefined ? verbs : []).map((group) => (
-        // biome-ignore lint/a11y/useSemanticElements: a fieldset would be announced, and the rule above it says nothing
+        // biome-ignore lint/a11y/useSemanticElements: a fieldset would be announced, but the grouping is only visual
         <div key={group[0]?.id} role="group" className={styles.group}>
-          {group.map((verb) => (
+          {group.map((item) => (
             <button
-              key={verb.id}
+              key={item.id}
               type="button"
               role={kind === 'menu' ? 'menuitem' : undefined}
               className={styles.verb}
-              data-verb={verb.id}
-              data-fault={verb.fault}
-              aria-disabled={verb.against !== undefined}
-              title={verb.against}
-              onClick={() => (verb.choice === undefined ? verb.act() : setAsked(verb.id))}
+              data-verb={item.id}
+              data-fault={item.fault}
+              aria-disabled={item.against !== undefined}
+              title={item.against}
+              onClick={() => (item.choice === undefined ? item.act() : setPickerId(item.id))}
             >
               <svg viewBox="0 0 18 18" aria-hidden="true">
-                {ICONS[verb.icon]}
+                {ICONS[item.icon]}
               </svg>
               <span>
-                {verb.text}
-                {verb.note !== undefined && <small className={styles.note}>{verb.note}</small>}
+                {item.text}
+                {item.note !== undefined && <small className={styles.note}>{item.note}</small>}
               </span>
             </button>
           ))}

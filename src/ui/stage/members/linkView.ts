@@ -1,4 +1,4 @@
-/** What is drawn of a link, how it is called, and what will become of it on play. */
+/** The view model of a link, its accessible label and its pending action. */
 import { type CutState, cutState, type Frame, isWalled, leadsNow } from '../../../view/index.ts';
 import type { Action } from '../../../workers/index.ts';
 import { type Hampered, slownessOf } from '../../frame/hampered.ts';
@@ -11,40 +11,40 @@ export interface LinkView {
   readonly a: number;
   readonly b: number;
   readonly cut: CutState;
-  /** A wall that stands cuts it: the wall is drawn, bars are not. */
+  /** A wall cuts it, so no cut bars are drawn. */
   readonly walled: boolean;
-  /** µs that a message takes, where somebody made it slow. */
+  /** Latency in µs, if the link has been slowed. */
   readonly slowness: number | undefined;
-  /** One end leads and nothing lies between. */
+  /** The link is open, both members are up and one is the leader. */
   readonly leads: boolean;
-  /** Shows what a pointer over it would: scissors, or the way back. */
+  /** Shows the hover controls for cutting or healing. */
   readonly offered: boolean;
   /** The wall that is being drawn would cut it. */
   readonly threatened: boolean;
-  /** Somebody cut or healed it while time stands; it happens on play. */
+  /** An action queued while playback is paused, which takes effect on play. */
   readonly waiting: 'nothing' | 'cut' | 'heal';
   readonly sunk: boolean;
 }
 
-interface ViewNeeds {
+interface LinkViewOptions {
   readonly layout: StageLayout;
   readonly hampered: Hampered;
   readonly offered: boolean;
   /** The wall that is being drawn. */
   readonly draft: Segment | undefined;
   readonly waiting: readonly Action[];
-  /** Members on the ground of islands without quorum. */
+  /** Members in islands without a quorum, whose background is shaded. */
   readonly sunk: ReadonlySet<number>;
 }
 
-export function linkView(frame: Frame, a: number, b: number, needs: ViewNeeds): LinkView {
-  const { layout, hampered, offered, draft, waiting, sunk } = needs;
+export function linkView(frame: Frame, a: number, b: number, options: LinkViewOptions): LinkView {
+  const { layout, hampered, offered, draft, waiting, sunk } = options;
   const cut = cutState(frame, a, b);
   return {
     a,
     b,
     cut,
-    // What is cut carries nothing, however slowly.
+    // A fully cut link carries nothing, so its latency is not shown.
     slowness: cut === 'both' ? undefined : slownessOf(hampered, a, b),
     walled: cut === 'both' && isWalled(frame, a, b),
     leads:
@@ -59,7 +59,7 @@ export function linkView(frame: Frame, a: number, b: number, needs: ViewNeeds): 
   };
 }
 
-/** A link that is open or cut, and how slow it is. */
+/** The accessible label of a link: whether it is open, cut or slow. */
 export function sayLink(
   { a, b, cut, slowness }: Pick<LinkView, 'a' | 'b' | 'cut' | 'slowness'>,
   name: (member: number) => string,
@@ -78,7 +78,7 @@ export function sayLink(
   }
 }
 
-/** What will become of a link on play: the last word counts. */
+/** The last queued cut or heal of this link, which decides its state after play. */
 export function waitingFor(waiting: readonly Action[], a: number, b: number): LinkView['waiting'] {
   let result: LinkView['waiting'] = 'nothing';
   for (const action of waiting) {

@@ -1,4 +1,4 @@
-/** What is drawn of a member, and what will become of it on play. */
+/** The view model of a member, and the texts for its role, state and pending action. */
 import {
   catchUp,
   crownOf,
@@ -19,17 +19,17 @@ import {
 import type { Action } from '../../../workers/index.ts';
 import type { StageWords } from './verbs.ts';
 
-/** What React draws of a member: it renders again when one of these changes. */
+/** Everything that React draws of a member. It re-renders only when one of these fields changes. */
 export interface MemberView {
   readonly ordinal: number;
   readonly name: string;
   readonly health: Health;
-  /** It stands still, and keeps its role and its memory. */
+  /** The process is suspended, and retains its role and memory. */
   readonly isPaused: boolean;
   readonly role: Role;
   readonly term: number;
   readonly crown: 'none' | 'solid' | 'hollow';
-  /** Role word in the visitor's language; '' = none. */
+  /** The translated role name; '' = none. */
   readonly word: string;
   readonly votes: readonly VoteMark[];
   readonly needed: number;
@@ -38,25 +38,25 @@ export interface MemberView {
   readonly value: string | undefined;
   /** Index of the entry that last changed the value. */
   readonly valueIndex: number;
-  /** Stands on the ground of an island without quorum. */
+  /** It is in an island without a quorum, whose background is shaded. */
   readonly sunk: boolean;
   readonly standing: Standing;
-  /** It lacks much, and gets it so. */
+  /** How the member is catching up, if it is far behind. */
   readonly catchingUp: 'snapshot' | 'log' | undefined;
 }
 
-interface ViewNeeds {
+interface MemberViewOptions {
   readonly key: string;
   readonly window: readonly number[];
   readonly sunk: boolean;
-  /** Left out: it is not. */
+  /** Defaults to false. */
   readonly isPaused?: boolean;
   readonly word: (word: RoleWord | undefined) => string;
 }
 
-export function memberView(frame: Frame, member: MemberFrame, needs: ViewNeeds): MemberView {
-  const kept = keptValue(frame, member, needs.key);
-  const { isPaused = false } = needs;
+export function memberView(frame: Frame, member: MemberFrame, options: MemberViewOptions): MemberView {
+  const stored = keptValue(frame, member, options.key);
+  const { isPaused = false } = options;
   return {
     ordinal: member.ordinal,
     name: member.name,
@@ -65,23 +65,23 @@ export function memberView(frame: Frame, member: MemberFrame, needs: ViewNeeds):
     role: member.role,
     term: member.term,
     crown: crownOf(frame, member),
-    word: needs.word(roleWord(frame, member)),
+    word: options.word(roleWord(frame, member)),
     votes: member.health === 'up' ? voteMarks(frame, member) : [],
     needed: frame.quorum,
     standing: standingOf(member),
     catchingUp: catchUp(frame, member),
-    cells: miniCells(member, needs.window),
-    followedKey: needs.key,
-    value: kept.value,
-    valueIndex: kept.index,
-    sunk: needs.sunk,
+    cells: miniCells(member, options.window),
+    followedKey: options.key,
+    value: stored.value,
+    valueIndex: stored.index,
+    sunk: options.sunk,
   };
 }
 
 export function sameView(a: MemberView, b: MemberView): boolean {
   const { votes, cells, ...rest } = a;
   return (
-    (Object.keys(rest) as (keyof typeof rest)[]).every((key) => a[key] === b[key]) && // keys of the record at hand
+    (Object.keys(rest) as (keyof typeof rest)[]).every((key) => a[key] === b[key]) && // `rest` has no other keys
     votes.length === b.votes.length &&
     votes.every((vote, i) => vote === b.votes[i]) &&
     cells.every((cell, i) => {
@@ -96,13 +96,13 @@ export function sayRole(word: RoleWord | undefined, words: StageWords): string {
   return 'name' in word ? words[word.type](word.name) : words[word.type];
 }
 
-/** What a member is, in one word. */
+/** A member's role, health or membership status, in one word. */
 export function stateOf(view: MemberView, words: StageWords): string {
   if (view.standing !== 'voter') return words[view.standing];
   return view.health === 'up' ? words.role[view.role] : words[view.health];
 }
 
-/** What will become of a member on play; undefined = nothing that somebody asked for. */
+/** Describes the action queued for a member while playback is paused; undefined if there is none. */
 export function sayWaiting(waiting: readonly Action[], member: number, words: StageWords): string | undefined {
   for (const action of waiting) {
     if (action.type === 'crash' && action.member === member) return words.willStop;

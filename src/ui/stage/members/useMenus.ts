@@ -1,4 +1,4 @@
-/** Which menu is open on the stage, a member's verbs or a link's, and where the keyboard goes when it closes. */
+/** Tracks which member or link menu is open on the stage, and restores the focus when it closes. */
 import { useCallback, useMemo, useState } from 'react';
 import { useHouse } from '../../frame/context.tsx';
 import { useSelection } from '../../frame/hooks.ts';
@@ -17,17 +17,17 @@ export interface Menus {
   readonly links: Walk;
   /** The link whose menu is open. */
   readonly link: LinkMenu | undefined;
-  /** The member that is selected. */
+  /** Ordinal of the selected member. */
   readonly chosen: number | undefined;
-  /** Its verbs are open. */
+  /** The selected member's menu is open. */
   readonly verbsOpen: boolean;
-  /** The keyboard opened them. */
+  /** That menu was opened by keyboard. */
   readonly byKeyboard: boolean;
   readonly openMember: (member: number, byKeyboard: boolean) => void;
   readonly openLink: (a: number, b: number, x: number, y: number) => void;
   readonly leaveLink: (a: number, b: number) => void;
-  /** @param back the keyboard goes back to what was open */
-  readonly close: (back: boolean) => void;
+  /** @param restoreFocus moves the focus back to the member or link */
+  readonly close: (restoreFocus: boolean) => void;
 }
 
 export function useMenus(layout: StageLayout): Menus {
@@ -68,11 +68,11 @@ export function useMenus(layout: StageLayout): Menus {
     [links.stay],
   );
   const close = useCallback(
-    (back: boolean) => {
+    (restoreFocus: boolean) => {
       setLink(undefined);
       setVerbsOpen(false);
       if (link === undefined) selection.getState().select(undefined);
-      if (!back) return;
+      if (!restoreFocus) return;
       if (link === undefined) members.focus(members.tabbable);
       else links.focus(`${link.a}-${link.b}`);
     },

@@ -1,25 +1,25 @@
-/** Marks of one kind are one stop of Tab: it comes to one of them, and arrow keys walk round the others (WAI-ARIA APG). */
+/** Roving tabindex (WAI-ARIA APG): a group of SVG elements is one tab stop, and the arrow keys move the focus within it. */
 import { useMemo, useRef, useState } from 'react';
 
 export interface Walk {
-  /** The one that Tab comes to; undefined where there is none. */
+  /** Id of the current tab stop; undefined if the group is empty. */
   readonly tabbable: string | undefined;
-  /** From now on Tab comes to this one. */
+  /** Makes this element the tab stop. */
   readonly stay: (id: string) => void;
-  /** Goes on from one to where a key leads, round the ring. */
+  /** Moves the focus as an arrow, Home or End key directs, wrapping around. */
   readonly move: (from: string, key: string) => void;
   readonly focus: (id: string | undefined) => void;
-  /** A `ref` for the mark of this id. */
+  /** A `ref` callback for the element with this id. */
   readonly keep: (id: string) => (element: SVGGElement | null) => void;
 }
 
-/** @param ids in the order of the walk, with spaces between */
+/** @param ids space-separated, in focus order */
 export function useWalk(ids: string): Walk {
   const all = useMemo(() => (ids === '' ? [] : ids.split(' ')), [ids]);
   const [current, setCurrent] = useState(all[0]);
-  const marks = useRef(new Map<string, SVGGElement>());
+  const elements = useRef(new Map<string, SVGGElement>());
   const steps = useMemo(() => {
-    const focus = (id: string | undefined) => marks.current.get(id ?? '')?.focus();
+    const focus = (id: string | undefined) => elements.current.get(id ?? '')?.focus();
     return {
       focus,
       stay: (id: string) => setCurrent(id),
@@ -29,15 +29,15 @@ export function useWalk(ids: string): Walk {
         focus(next);
       },
       keep: (id: string) => (element: SVGGElement | null) => {
-        if (element === null) marks.current.delete(id);
-        else marks.current.set(id, element);
+        if (element === null) elements.current.delete(id);
+        else elements.current.set(id, element);
       },
     };
   }, [all]);
   return { ...steps, tabbable: current !== undefined && all.includes(current) ? current : all[0] };
 }
 
-/** Round a ring of `count`, counting from 0. */
+/** The zero-based index that a key moves to, wrapping around at `count`. */
 function neighbour(at: number, count: number, key: string): number {
   switch (key) {
     case 'Home':

@@ -1,4 +1,4 @@
-/** What can be done with a member and with a link, as the popovers offer it. */
+/** Builds the items of the member and link menus. */
 import {
   cutState,
   type Frame,
@@ -31,30 +31,33 @@ export interface VerbNeeds {
   readonly words: StageWords;
   readonly acts: Acts;
   readonly hampered: Hampered;
-  /** After what was asked for is done: the popover is not needed any more. */
+  /** Called after an item's action, to close the popover. */
   readonly onDone: () => void;
 }
 
 export interface MemberVerbNeeds extends VerbNeeds {
   readonly run: Run;
   readonly prompt: PromptHandle | undefined;
-  /** The key that "Put here" puts. */
+  /** The key that "Put here" writes. */
   readonly followedKey: string;
 }
 
-/** Faults, elections, membership, console. */
-export function memberVerbs(member: MemberFrame, needs: MemberVerbNeeds): readonly (readonly Verb[])[] {
-  return [faultVerbs(member, needs), timerVerbs(member, needs), changeVerbs(member, needs), promptVerbs(member, needs)].filter(
-    ({ length }) => length > 0,
-  );
+/** The groups of a member's menu: faults, elections, membership and console. */
+export function memberVerbs(member: MemberFrame, context: MemberVerbNeeds): readonly (readonly Verb[])[] {
+  return [
+    faultItems(member, context),
+    electionItems(member, context),
+    membershipItems(member, context),
+    consoleItems(member, context),
+  ].filter(({ length }) => length > 0);
 }
 
-/** Stopped, paused and cut off, and the ways back. */
-function faultVerbs({ ordinal, name, health }: MemberFrame, needs: MemberVerbNeeds): readonly Verb[] {
-  const { frame, words, acts, hampered, onDone } = needs;
+/** Crash, pause and isolate, or their reversals. */
+function faultItems({ ordinal, name, health }: MemberFrame, context: MemberVerbNeeds): readonly Verb[] {
+  const { frame, words, acts, hampered, onDone } = context;
   const list: Verb[] = [];
   const add = (id: string, text: string, icon: Verb['icon'], fault: boolean, act: () => void, note?: string) =>
-    list.push({ id, text, icon, fault, act: then(act, onDone), note });
+    list.push({ id, text, icon, fault, act: chain(act, onDone), note });
   if (health === 'up') add('stop', words.stop(name), 'stop', true, () => acts.stop(ordinal));
   else add('start', words.start(name), 'start', false, () => acts.start(ordinal));
   if (health === 'up' && hampered.paused.has(ordinal))
@@ -68,14 +71,14 @@ function faultVerbs({ ordinal, name, health }: MemberFrame, needs: MemberVerbNee
   return list;
 }
 
-/** Its election timer, alone and in one moment with others. */
-function timerVerbs(member: MemberFrame, { frame, words, acts, run, hampered, onDone }: MemberVerbNeeds): readonly Verb[] {
+/** Triggers an election timeout on this member, or on several at once to provoke a split vote. */
+function electionItems(member: MemberFrame, { frame, words, acts, run, hampered, onDone }: MemberVerbNeeds): readonly Verb[] {
   if (!member.isVoter || member.health !== 'up' || hampered.paused.has(member.ordinal)) return [];
   const list: Verb[] = [];
   const heard = run.scenario.checkQuorum ? heardByOthers(frame, member) : undefined;
   if (member.role !== 'leader') {
     const note = heard === undefined ? undefined : words.timeoutIgnored(heard.name);
-    const act = then(() => acts.timeOut([member.ordinal]), onDone);
+    const act = chain(() => acts.timeOut([member.ordinal]), onDone);
     list.push({ id: 'timeout', text: words.timeout, note, icon: 'timer', fault: false, act });
   }
   const rivals = rivalsOf(frame, member);
@@ -85,17 +88,17 @@ function timerVerbs(member: MemberFrame, { frame, words, acts, run, hampered, on
   const choice: Choice = {
     title: words.timersTogether,
     members: timers,
-    offer: (marked) => {
-      const newest = newestOf(timers.filter(({ ordinal }) => marked.includes(ordinal)));
+    offer: (selected) => {
+      const newest = newestOf(timers.filter(({ ordinal }) => selected.includes(ordinal)));
       return {
         text: words.timeoutTogether(leaders.map(({ name }) => name)),
         note:
-          marked.length < needed
+          selected.length < needed
             ? words.tooFewTimers(needed)
             : newest === undefined
               ? words.splitVoteWhy(frame.quorum)
               : words.newestMayWin(newest.name),
-        act: marked.length === 0 ? undefined : then(() => acts.timeOut(marked, stopped), onDone),
+        act: selected.length === 0 ? undefined : chain(() => acts.timeOut(selected, stopped), onDone),
       };
     },
   };
@@ -104,18 +107,18 @@ function timerVerbs(member: MemberFrame, { frame, words, acts, run, hampered, on
 
 const MEMBERSHIP_ICONS = { makeLeader: 'leader', promote: 'promote', replace: 'replace', remove: 'remove' } as const;
 
-/** From when on each change of members is taken, as a text that is another when one of them is. */
+/** The times from which etcd accepts each kind of membership change, joined into a string for change detection. */
 export function changesOpen(frame: Frame, member: number): string {
-  const wishes: readonly Wish[] = [{ type: 'add' }, { type: 'remove', member }, { type: 'replace', member }];
-  return wishes.map((wish) => refusedUntil(frame, wish) ?? '').join();
+  const changes: readonly Wish[] = [{ type: 'add' }, { type: 'remove', member }, { type: 'replace', member }];
+  return changes.map((change) => refusedUntil(frame, change) ?? '').join();
 }
 
-/** Who leads and who belongs: what makes no sense now is there, and says why. */
-function changeVerbs(member: MemberFrame, { frame, words, acts, onDone }: VerbNeeds): readonly Verb[] {
+/** Leadership transfer and membership changes. Items that do not apply now are disabled and give the reason. */
+function membershipItems(member: MemberFrame, { frame, words, acts, onDone }: VerbNeeds): readonly Verb[] {
   const { ordinal } = member;
   const free = freePlace(frame);
-  const noteFor = (wish: Wish) => {
-    const until = refusedUntil(frame, wish);
+  const noteFor = (change: Wish) => {
+    const until = refusedUntil(frame, change);
     return until === undefined ? undefined : words.notBefore(formatClock(until));
   };
   const offer = (
@@ -124,17 +127,17 @@ function changeVerbs(member: MemberFrame, { frame, words, acts, onDone }: VerbNe
     icon: Verb['icon'],
     against: string | undefined,
     act: () => void,
-    wish: Wish = { type: 'any' },
+    change: Wish = { type: 'any' },
   ): Verb => ({
     id,
     text,
     icon,
     fault: false,
     against,
-    note: against === undefined ? noteFor(wish) : undefined,
-    act: against === undefined ? then(act, onDone) : () => acts.refuse(against),
+    note: against === undefined ? noteFor(change) : undefined,
+    act: against === undefined ? chain(act, onDone) : () => acts.refuse(against),
   });
-  const wishes = {
+  const changes = {
     makeLeader: undefined,
     promote: undefined,
     replace: { type: 'replace', member: ordinal },
@@ -148,7 +151,7 @@ function changeVerbs(member: MemberFrame, { frame, words, acts, onDone }: VerbNe
       replace: () => acts.replace(ordinal),
       remove: () => acts.remove(ordinal),
     }[id];
-    return offer(id, text, MEMBERSHIP_ICONS[id], against && sayReason(against, words), act, wishes[id]);
+    return offer(id, text, MEMBERSHIP_ICONS[id], against && describeReason(against, words), act, changes[id]);
   });
   if (topLeader(frame)?.ordinal !== ordinal) return list;
   const full = free === undefined ? words.reason.full : undefined;
@@ -159,8 +162,8 @@ function changeVerbs(member: MemberFrame, { frame, words, acts, onDone }: VerbNe
   ];
 }
 
-/** The console, pointed at it. */
-function promptVerbs(
+/** Items that direct the console at this member. */
+function consoleItems(
   { ordinal, name, health, isLearner }: MemberFrame,
   { words, run, prompt, followedKey, onDone }: MemberVerbNeeds,
 ): readonly Verb[] {
@@ -170,27 +173,27 @@ function promptVerbs(
     follow(ordinal);
     submit(`put ${followedKey} ${nextValue(run, followedKey)}`);
   };
-  // It can be seen to fail, but nobody walks into it.
+  // The item stays enabled so that the failure can be observed, but the note warns of it.
   const note = health !== 'up' ? words.reason.notRunning(name) : isLearner ? words.learnerRefuses : undefined;
   return [
-    { id: 'put', text: words.putHere, note, icon: 'put', fault: false, act: then(put, onDone) },
-    { id: 'follow', text: words.follow, icon: 'follow', fault: false, act: then(() => follow(ordinal), onDone) },
+    { id: 'put', text: words.putHere, note, icon: 'put', fault: false, act: chain(put, onDone) },
+    { id: 'follow', text: words.follow, icon: 'follow', fault: false, act: chain(() => follow(ordinal), onDone) },
   ];
 }
 
-/** @param a ordinal at one end of the link @param b at the other */
+/** The menu of the link between the members with ordinals `a` and `b`. */
 export function linkVerbs(a: number, b: number, { frame, words, acts, hampered, onDone }: VerbNeeds): readonly (readonly Verb[])[] {
   const cut = cutState(frame, a, b);
   const name = (member: number) => frame.members[member - 1]?.name ?? '';
   const list: Verb[] = [];
   const add = (id: string, text: string, icon: Verb['icon'], act: () => void) =>
-    list.push({ id, text, icon, fault: icon === 'cut' || icon === 'slow', act: then(act, onDone) });
+    list.push({ id, text, icon, fault: icon === 'cut' || icon === 'slow', act: chain(act, onDone) });
   if (cut !== 'both') add('cut', words.cutBothWays, 'cut', () => acts.cutLink(a, b));
-  for (const [from, to, isSo] of [
+  for (const [from, to, isAlreadyCut] of [
     [a, b, cut === 'forward'],
     [b, a, cut === 'backward'],
   ] as const) {
-    if (!isSo) add(`cut-${from}-${to}`, words.cutOneWay(name(from), name(to)), 'cut', () => acts.cutLink(from, to, true));
+    if (!isAlreadyCut) add(`cut-${from}-${to}`, words.cutOneWay(name(from), name(to)), 'cut', () => acts.cutLink(from, to, true));
   }
   if (cut !== 'none') add('heal', words.heal, 'heal', () => acts.healLink(a, b));
   if (slownessOf(hampered, a, b) !== undefined) add('quicken', words.quicken, 'timer', () => acts.quickenLink(a, b));
@@ -198,14 +201,14 @@ export function linkVerbs(a: number, b: number, { frame, words, acts, hampered, 
   return [list];
 }
 
-function then(act: () => void, onDone: () => void): () => void {
+function chain(act: () => void, onDone: () => void): () => void {
   return () => {
     act();
     onDone();
   };
 }
 
-function sayReason(reason: Reason, { reason: words }: StageWords): string {
+function describeReason(reason: Reason, { reason: words }: StageWords): string {
   switch (reason.type) {
     case 'notRunning':
     case 'behind':

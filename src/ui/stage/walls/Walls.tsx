@@ -1,4 +1,4 @@
-/** Walls and the islands they leave: grounds below everything, walls with their labels below the members. */
+/** Draws partitions: the shading and labels of islands, and walls with their remove buttons. */
 import { AnimatePresence, m } from 'framer-motion';
 import type { IslandPower } from '../../../view/index.ts';
 import { useHouse, useWords } from '../../frame/context.tsx';
@@ -12,16 +12,16 @@ export interface IslandView {
   readonly label: string;
   readonly members: readonly number[];
   readonly needed: number;
-  /** Voters that can decide together. */
+  /** Number of voters in the island that can decide together. */
   readonly reached: number;
   readonly hasQuorum: boolean;
   readonly power: IslandPower;
-  /** Highest term on it: the hue of its dots. */
+  /** The highest term in the island, which gives its dots their hue. */
   readonly term: number;
   readonly ground: IslandGround;
 }
 
-/** The sunk ground of islands that cannot commit. */
+/** Shades the islands that have no quorum. */
 export function IslandGrounds({ islands }: { readonly islands: readonly IslandView[] }) {
   const { tokens } = useHouse();
   return (
@@ -43,7 +43,7 @@ export function IslandGrounds({ islands }: { readonly islands: readonly IslandVi
   );
 }
 
-/** Name, dots and what it can do, on each island's own ground. */
+/** Labels each island with its letter, its quorum dots and whether it can commit. */
 export function IslandNames({ islands, narrow }: { readonly islands: readonly IslandView[]; readonly narrow: boolean }) {
   const words = useWords().stage;
   return islands.map((island) => (
@@ -61,7 +61,7 @@ export function IslandNames({ islands, narrow }: { readonly islands: readonly Is
       {island.ground.form !== 'plain' && island.ground.form !== 'folded' && (
         <span className={styles.dots}>
           {Array.from({ length: island.needed }, (_, i) => (
-            // biome-ignore lint/suspicious/noArrayIndexKey: dots are told apart by nothing but their place
+            // biome-ignore lint/suspicious/noArrayIndexKey: dots have no identity other than their position
             <i key={i} data-filled={i < island.reached} />
           ))}
         </span>
@@ -74,7 +74,7 @@ export function IslandNames({ islands, narrow }: { readonly islands: readonly Is
 export interface WallView {
   readonly id: number;
   readonly segment: Segment;
-  /** What it parts: `A | B`; '' where nothing is parted. */
+  /** The islands that it separates, as `A | B`; '' if none. */
   readonly sides: string;
   readonly label: Rect;
   readonly scale: number;
@@ -88,7 +88,7 @@ export function Walls({
 }: {
   readonly walls: readonly WallView[];
   readonly onRemove: (id: number) => void;
-  /** A key pressed at a wall's label. @returns whether it moves the wall */
+  /** Handles a key press on a wall's label. @returns whether the key was used to move the wall */
   readonly onKey: (id: number, key: string) => boolean;
   readonly onBlur: () => void;
 }) {
@@ -145,7 +145,7 @@ export function Walls({
   );
 }
 
-/** A wall that is being drawn, one that the stage offers and nobody has built, or one that comes on play. */
+/** A wall that is not in effect yet: being drawn, suggested by the Split button, or queued until play. */
 export function DraftWall({ segment, is }: { readonly segment: Segment; readonly is: 'drawn' | 'offered' | 'coming' }) {
   return <path className={styles.draft} data-is={is} d={polygonPath([segment.from, segment.to]).replace('Z', '')} />;
 }

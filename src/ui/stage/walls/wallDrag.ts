@@ -1,4 +1,4 @@
-/** Walls by hand: a drag across the stage draws one, a drag at its label or the arrow keys move one; dots until it is let go. */
+/** Pointer and keyboard gestures for walls: drag across the stage to draw one; drag its label or use the arrow keys to move it. */
 import { type PointerEvent, useEffect, useRef, useState } from 'react';
 import { useHouse, useWords } from '../../frame/context.tsx';
 import type { StageLayout } from '../geometry/layout.ts';
@@ -6,11 +6,11 @@ import { extendToBox, type Point, type Segment } from '../geometry/plane.ts';
 import { crossedLinks, wallLine } from '../geometry/wallPlace.ts';
 import type { WallView } from './Walls.tsx';
 
-/** px: a shorter way is a click. */
-const DRAG_FROM = 7;
-/** px: a shorter wall was not meant, unless somebody has said "Split". */
-const WALL_FROM = 40;
-/** px that an arrow key moves a wall. */
+/** A pointer that moves less than this is a click, px. */
+const DRAG_THRESHOLD = 7;
+/** A shorter wall is ignored as accidental unless the Split tool is active, px. */
+const MIN_WALL_LENGTH = 40;
+/** Distance that an arrow key moves a wall, px. */
 const KEY_STEP = 24;
 const STEPS: Readonly<Record<string, Point>> = {
   ArrowLeft: { x: -KEY_STEP, y: 0 },
@@ -25,17 +25,19 @@ export interface WallDrag {
   move(event: PointerEvent): void;
   end(event: PointerEvent): void;
   cancel(): void;
-  /** What a key means to the wall whose label has the focus: arrows move it, Enter lets it go there, Esc leaves it. @returns whether it means that */
+  /**
+   * Handles a key on a wall's label: arrows move the wall, Enter or Space confirms, Esc cancels. @returns whether it was handled
+   */
   press(wall: number, key: string): boolean;
-  /** The label has lost the focus. */
+  /** Cancels a keyboard move when the label loses the focus. */
   leave(): void;
-  /** @returns whether a drag ended with it */
+  /** Suppresses the click that ends a drag. @returns whether it did */
   swallowClick(event: { stopPropagation(): void; preventDefault(): void }): boolean;
 }
 
-interface Grip {
+interface Drag {
   readonly from: Point;
-  /** The wall that is moved; undefined: a new one is drawn. */
+  /** The wall being moved; undefined while a new one is drawn. */
   readonly wall: WallView | undefined;
 }
 
@@ -44,17 +46,17 @@ export function useWallDrag(layout: StageLayout, walls: readonly WallView[]): Wa
   const { acts, verbs } = useHouse();
   const { nothingCut } = useWords().shell;
   const [draft, setDraft] = useState<Segment | undefined>(undefined);
-  const grip = useRef<Grip | undefined>(undefined);
+  const drag = useRef<Drag | undefined>(undefined);
   const dragged = useRef(false);
-  /** How far the keyboard has moved the wall that has the focus. */
-  const carried = useRef<Point | undefined>(undefined);
-  /** The walls before one was moved by keyboard: the new one takes the focus. */
-  const before = useRef<readonly number[] | undefined>(undefined);
+  /** The offset by which the arrow keys have moved the focused wall. */
+  const keyboardOffset = useRef<Point | undefined>(undefined);
+  /** Wall ids before a keyboard move. The moved wall gets a new id and must receive the focus. */
+  const idsBeforeMove = useRef<readonly number[] | undefined>(undefined);
   useEffect(() => {
-    const moved = walls.find(({ id }) => before.current?.includes(id) === false);
+    const moved = walls.find(({ id }) => idsBeforeMove.current?.includes(id) === false);
     if (moved === undefined) return;
-    before.current = undefined;
-    // Unless it has gone elsewhere meanwhile.
+    idsBeforeMove.current = undefined;
+    // Does not steal the focus if the user has moved it since.
     if (document.activeElement !== document.body && document.activeElement?.closest('[data-wall]') == null) return;
     document.querySelector<SVGGElement>(`[data-wall="${moved.id}"] [role="button"]`)?.focus();
   }, [walls]);
@@ -62,18 +64,18 @@ export function useWallDrag(layout: StageLayout, walls: readonly WallView[]): Wa
     const rect = event.currentTarget.getBoundingClientRect();
     return { x: event.clientX - rect.left, y: event.clientY - rect.top };
   };
-  /** The line that a hand at `to` has drawn so far, or where the wall that it holds would stand. */
-  const lineTo = (to: Point, { from, wall }: Grip): Segment =>
+  /** The new line, or the moved wall, with the pointer at `to`. */
+  const lineTo = (to: Point, { from, wall }: Drag): Segment =>
     wall === undefined ? { from, to } : movedBy(wall.segment, to.x - from.x, to.y - from.y, layout);
   const cancel = () => {
-    grip.current = undefined;
-    carried.current = undefined;
+    drag.current = undefined;
+    keyboardOffset.current = undefined;
     setDraft(undefined);
   };
   const planOf = (line: Segment) => ({ line: wallLine(line, layout.box), links: crossedLinks(layout, line) });
   const moveTo = (id: number, line: Segment) => {
     const plan = planOf(line);
-    // Whoever takes it off the members takes it away.
+    // Moving a wall off all links removes it.
     if (plan.links.length === 0) acts.removeWall(id);
     else acts.moveWall(id, plan);
   };
@@ -85,30 +87,30 @@ export function useWallDrag(layout: StageLayout, walls: readonly WallView[]): Wa
       const label = event.target.closest('[data-wall]');
       const wall = walls.find(({ id }) => String(id) === label?.getAttribute('data-wall'));
       if (wall === undefined && event.target.closest('[data-stage-member],[data-wall],button') !== null) return;
-      grip.current = { from: at(event), wall };
+      drag.current = { from: at(event), wall };
     },
     move(event) {
-      if (grip.current === undefined) return;
-      const { from } = grip.current;
+      if (drag.current === undefined) return;
+      const { from } = drag.current;
       const to = at(event);
-      if (draft === undefined && Math.hypot(to.x - from.x, to.y - from.y) < DRAG_FROM) return;
+      if (draft === undefined && Math.hypot(to.x - from.x, to.y - from.y) < DRAG_THRESHOLD) return;
       if (!dragged.current) {
         dragged.current = true;
         event.currentTarget.setPointerCapture(event.pointerId);
       }
-      setDraft(lineTo(to, grip.current));
+      setDraft(lineTo(to, drag.current));
     },
     end(event) {
-      const held = grip.current;
+      const held = drag.current;
       cancel();
       if (held === undefined || !dragged.current) return;
       const line = lineTo(at(event), held);
       if (held.wall !== undefined) return moveTo(held.wall.id, line);
       const plan = planOf(line);
-      const isAsked = verbs.getState().mode === 'split';
+      const isSplitMode = verbs.getState().mode === 'split';
       if (plan.links.length === 0) {
-        if (isAsked) acts.refuse(nothingCut);
-      } else if (isAsked || Math.hypot(line.to.x - line.from.x, line.to.y - line.from.y) >= WALL_FROM) {
+        if (isSplitMode) acts.refuse(nothingCut);
+      } else if (isSplitMode || Math.hypot(line.to.x - line.from.x, line.to.y - line.from.y) >= MIN_WALL_LENGTH) {
         acts.buildWall(plan);
         verbs.getState().leave();
       }
@@ -118,26 +120,26 @@ export function useWallDrag(layout: StageLayout, walls: readonly WallView[]): Wa
       const wall = walls.find((one) => one.id === id);
       if (wall === undefined) return false;
       const step = STEPS[key];
-      const { x, y } = carried.current ?? { x: 0, y: 0 };
+      const { x, y } = keyboardOffset.current ?? { x: 0, y: 0 };
       if (step !== undefined) {
         const by = { x: x + step.x, y: y + step.y };
-        carried.current = by;
+        keyboardOffset.current = by;
         setDraft(movedBy(wall.segment, by.x, by.y, layout));
         return true;
       }
-      if (carried.current === undefined || (key !== 'Enter' && key !== ' ' && key !== 'Escape')) return false;
+      if (keyboardOffset.current === undefined || (key !== 'Enter' && key !== ' ' && key !== 'Escape')) return false;
       cancel();
       if (key === 'Escape') return true;
-      before.current = walls.map((one) => one.id);
+      idsBeforeMove.current = walls.map((one) => one.id);
       moveTo(id, movedBy(wall.segment, x, y, layout));
       return true;
     },
     leave() {
-      if (carried.current !== undefined) cancel();
+      if (keyboardOffset.current !== undefined) cancel();
     },
     swallowClick(event) {
       if (!dragged.current) return false;
-      // The click that ends a drag cuts nothing else.
+      // The click that ends a drag must not also cut a link.
       dragged.current = false;
       event.stopPropagation();
       event.preventDefault();
@@ -146,7 +148,7 @@ export function useWallDrag(layout: StageLayout, walls: readonly WallView[]): Wa
   };
 }
 
-/** A wall at another place, in the same direction; one that went from edge to edge still does. */
+/** Translates a wall. One that spanned the stage is extended to span it again. */
 function movedBy({ from, to }: Segment, x: number, y: number, { box }: StageLayout): Segment {
   const moved = { from: { x: from.x + x, y: from.y + y }, to: { x: to.x + x, y: to.y + y } };
   const isAtEdge = (point: Point) => Math.min(point.x, point.y, box.width - point.x, box.height - point.y) < 12;

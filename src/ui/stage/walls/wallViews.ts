@@ -1,4 +1,4 @@
-/** Islands with their grounds, and walls with their labels: the same objects while nothing about them changes. */
+/** Derives the view models of islands and walls from the frame, memoized because placing their labels is expensive. */
 import { useMemo } from 'react';
 import { type Frame, type Island, islandPower } from '../../../view/index.ts';
 import { useWords } from '../../frame/context.tsx';
@@ -12,54 +12,56 @@ import type { IslandView, WallView } from './Walls.tsx';
 export interface Ground {
   readonly islands: readonly IslandView[];
   readonly walls: readonly WallView[];
-  /** Where their names stand: nothing else is written there. */
+  /** Rectangles of the island and wall labels, which other text must avoid. */
   readonly captions: readonly Rect[];
-  /** Of islands that cannot commit: polygons, and who stands on them. */
+  /** Areas and members of the islands without a quorum, which are shaded. */
   readonly sunk: readonly (readonly Point[])[];
   readonly sunkMembers: ReadonlySet<number>;
 }
 
 export function useGround(layout: StageLayout): Ground {
   const words = useWords().stage;
-  const frame = useFrame((current) => current, isSameGround);
-  const grounds = useGrounds(frame, layout);
-  const islands = useIslands(frame, grounds);
-  const walls = useWalls(frame, layout, grounds, words.wall, words.split);
+  const frame = useFrame((current) => current, isSamePartitioning);
+  const areas = useIslandAreas(frame, layout);
+  const islands = useIslands(frame, areas);
+  const walls = useWalls(frame, layout, areas, words.wall, words.split);
   return useMemo(() => {
-    const without = islands.filter((island) => !island.hasQuorum);
+    const withoutQuorum = islands.filter((island) => !island.hasQuorum);
     return {
       islands,
       walls,
       captions: [...islands.map((island) => island.ground.name), ...walls.map((wall) => wall.label)],
-      sunk: without.map((island) => island.ground.polygon),
-      sunkMembers: new Set(without.flatMap((island) => island.members)),
+      sunk: withoutQuorum.map((island) => island.ground.polygon),
+      sunkMembers: new Set(withoutQuorum.flatMap((island) => island.members)),
     };
   }, [islands, walls]);
 }
 
-/** One island has no name, whoever is on it. */
-function isSameGround(a: Frame, b: Frame): boolean {
+/** An unpartitioned cluster has no island labels, so changes to its members are ignored. */
+function isSamePartitioning(a: Frame, b: Frame): boolean {
   const isWhole = a.islands.length < 2 && b.islands.length < 2;
   return a.walls === b.walls && (isWhole || (a.islands === b.islands && a.members === b.members && a.cut === b.cut));
 }
 
-type Grounds = readonly (Island & { readonly ground: IslandGround })[];
+type IslandsWithArea = readonly (Island & { readonly ground: IslandGround })[];
 
-/** Looked for anew only when somebody stands on another island: members change with every message. */
-function useGrounds({ islands, walls }: Frame, layout: StageLayout): Grounds {
-  const who = islands.map(({ label, members, needed, hasQuorum }) => [label, needed, hasQuorum, ...members].join()).join(' ');
-  // biome-ignore lint/correctness/useExhaustiveDependencies: `who` says when islands differ in what counts here
+/** Recomputed only when the islands' composition changes, since `frame.members` changes with every message. */
+function useIslandAreas({ islands, walls }: Frame, layout: StageLayout): IslandsWithArea {
+  const islandsKey = islands
+    .map(({ label, members, needed, hasQuorum }) => [label, needed, hasQuorum, ...members].join())
+    .join(' ');
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `islandsKey` covers the fields of `islands` that matter here
   return useMemo(() => {
     if (islands.length < 2) return [];
     const lines = walls.map((wall) => standingWall(wall, layout));
-    return islandGrounds(islands, lines, layout).map((ground, i) => ({ ...(islands[i] as Island), ground })); // one for each, in their order
-  }, [who, walls, layout]);
+    return islandGrounds(islands, lines, layout).map((ground, i) => ({ ...(islands[i] as Island), ground })); // same order
+  }, [islandsKey, walls, layout]);
 }
 
-function useIslands({ islands, members, cut, config }: Frame, grounds: Grounds): readonly IslandView[] {
+function useIslands({ islands, members, cut, config }: Frame, areas: IslandsWithArea): readonly IslandView[] {
   return useMemo(
     () =>
-      grounds.map(({ ground, ...before }): IslandView => {
+      areas.map(({ ground, ...before }): IslandView => {
         const island = islands.find(({ label }) => label === before.label) ?? before;
         const terms = island.members.map((ordinal) => members[ordinal - 1]?.term ?? 0);
         return {
@@ -73,14 +75,14 @@ function useIslands({ islands, members, cut, config }: Frame, grounds: Grounds):
           ground,
         };
       }),
-    [islands, grounds, members, cut, config],
+    [islands, areas, members, cut, config],
   );
 }
 
 function useWalls(
   frame: Frame,
   layout: StageLayout,
-  islands: Grounds,
+  islands: IslandsWithArea,
   plain: string,
   split: (sides: string) => string,
 ): readonly WallView[] {
