@@ -1,58 +1,72 @@
-/** Compiles what a teacher wrote into runs that the page opens: `npm run lesson -- FILE`. */
+/** `npm run lesson -- FILE`: compiles YAML lessons into run files that the page opens. */
 import { writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { type KeptRun, writeRunFile } from '../runs/index.ts';
-import { type Compiled, compile } from './lesson/compile.ts';
-import { compiledFile, compileLesson, compileScene, LESSON_IDS, ourFiles, SCENE_IDS } from './lesson/ours.ts';
+import { writeRunFile } from '../runs/index.ts';
+import { compile } from './lesson/compile.ts';
+import { compiledFiles, compiledPath, compileLesson, compileScene, LESSON_IDS, SCENE_IDS } from './lesson/ours.ts';
+import { formatReport } from './lesson/report.ts';
 import { readSource } from './lesson/source.ts';
-import { tell } from './lesson/tell.ts';
-import { readTextFile, runCommand, UsageError } from './words/options.ts';
+import { readTextFile, runCommand, tellMistake, UsageError } from './words/options.ts';
 import { callOf } from './words/program.ts';
 
 const HELP = `usage: ${callOf('lesson')} [--help] FILE…
        ${callOf('lesson')} --ours
 
-Plays lessons that somebody wrote (docs/lessons.md), tells what happened at each step, and writes beside each file what the page
-opens: NAME.etcdscope.json, one for each scene.
+Checks and plays each lesson (docs/lessons.md), prints what happened at each step, and writes NAME.etcdscope.json next to the
+file, one for each scene. The page opens these files.
 
-  --ours    those that come with the page: src/lessons/sources
+  --ours    compile the built-in lessons in src/lessons/sources
   --help    print this
 
-Exit code: 1 where something went otherwise than expected; 2 where a file is no lesson.
+Exit code: 1 if an expectation failed; 2 if a file is not a valid lesson or one of its commands cannot run.
 `;
 
 const known = { flags: ['ours'], values: [] };
 
-process.exitCode = runCommand({ name: 'lesson', help: HELP, known }, process.argv.slice(2), (words) => {
-  if (words.flags.has('ours')) return compileOurs();
-  if (words.operands.length === 0) throw new UsageError('which file?');
-  let faults = 0;
-  for (const file of words.operands) {
-    const compiled = compile(readSource(readTextFile(file), file));
-    process.stdout.write(tell(file, compiled.told));
-    faults += compiled.told.filter(({ isFault }) => isFault).length;
-    for (const [name, run] of runsOf(file, compiled)) {
-      writeFileSync(name, writeRunFile(run), 'latin1'); // its bytes
-      console.log(`written: ${name}`);
-    }
-  }
-  return faults === 0 ? 0 : 1;
+process.exitCode = runCommand({ name: 'lesson', help: HELP, known }, process.argv.slice(2), ({ flags, operands }) => {
+  if (!flags.has('ours') && operands.length === 0) throw new UsageError('which file?');
+  void (flags.has('ours') ? compileBuiltIn() : compileFiles(operands)).then(
+    (hasFailure) => {
+      process.exitCode = hasFailure ? 1 : 0;
+    },
+    (error: unknown) => {
+      process.exitCode = tellMistake('lesson', error);
+    },
+  );
+  return 0;
 });
 
-function compileOurs(): number {
-  const lessons = LESSON_IDS.map((id) => compileLesson(id));
-  const scenes = SCENE_IDS.map((id) => compileScene(id));
-  for (const [name, text] of ourFiles(lessons, scenes)) writeFileSync(compiledFile(name), text);
-  const told = [
-    ...lessons.map(({ id, compiled }) => [id, compiled.told] as const),
-    ...scenes.map((scene) => [scene.id, scene.told] as const),
-  ];
-  for (const [id, steps] of told) process.stdout.write(tell(id, steps));
-  return told.some(([, steps]) => steps.some(({ isFault }) => isFault)) ? 1 : 0;
+/** @returns whether an expectation failed */
+async function compileFiles(files: readonly string[]): Promise<boolean> {
+  let hasFailure = false;
+  for (const file of files) {
+    const { scenes, report } = await compile(readSource(readTextFile(file), file));
+    process.stdout.write(formatReport(file, report));
+    hasFailure ||= report.some(({ isFailure }) => isFailure);
+    const stem = join(dirname(file), basename(file).replace(/\.ya?ml$/, ''));
+    for (const [i, run] of scenes.entries()) {
+      const path = `${stem}${scenes.length === 1 ? '' : `-${i + 1}`}.etcdscope.json`;
+      writeOutput(path, Buffer.from(writeRunFile(run), 'latin1'));
+      console.log(`written: ${path}`);
+    }
+  }
+  return hasFailure;
 }
 
-/** One for each scene; what is done after a lesson is begun from its end. */
-function runsOf(file: string, { scenes }: Compiled): readonly (readonly [name: string, run: KeptRun])[] {
-  const name = join(dirname(file), basename(file).replace(/\.ya?ml$/, ''));
-  return scenes.map((run, i) => [`${name}${scenes.length === 1 ? '' : `-${i + 1}`}.etcdscope.json`, run]);
+/** @returns whether an expectation failed */
+async function compileBuiltIn(): Promise<boolean> {
+  const lessons = await Promise.all(LESSON_IDS.map(compileLesson));
+  const scenes = await Promise.all(SCENE_IDS.map(compileScene));
+  for (const [name, text] of compiledFiles(lessons, scenes)) writeOutput(compiledPath(name), text);
+  const results = [...lessons.map(({ id, compiled: { report } }) => ({ id, report })), ...scenes];
+  for (const { id, report } of results) process.stdout.write(formatReport(id, report));
+  return results.some(({ report }) => report.some(({ isFailure }) => isFailure));
+}
+
+function writeOutput(path: string, data: string | Buffer): void {
+  try {
+    writeFileSync(path, data);
+  } catch (error) {
+    throw new UsageError(`cannot write ${path}: ${error instanceof Error ? error.message : error}`);
+  }
 }

@@ -1,99 +1,176 @@
-/** Lessons as teachers write them: what docs/lessons.md shows goes as it says, and mistakes are told with their line. */
+/** Reading a lesson file: texts survive YAML, and mistakes are rejected with their line before anything plays. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { compile, type Told } from '../../src/cli/lesson/compile.ts';
+import { COMMAND_FUNCTIONS } from '../../src/cli/lesson/commands.ts';
 import { readSource } from '../../src/cli/lesson/source.ts';
-import { tell } from '../../src/cli/lesson/tell.ts';
-import { readRunFile, writeRunFile } from '../../src/runs/index.ts';
+import { textOf, UsageError } from '../../src/cli/words/options.ts';
+import { CLUSTER_FUNCTIONS } from '../../src/lessons/index.ts';
 
-const page = readFileSync(new URL('../../docs/lessons.md', import.meta.url), 'utf8');
-const [example = '', challenge = ''] = [...page.matchAll(/^```yaml\n([\s\S]*?)^```/gm)].map(([, text]) => text);
+/** The first step is on line 3. */
+const lessonOf = (steps: string) => `title: t\nsteps:\n${steps.replace(/^/gm, '  ')}\n`;
+const lastStep = (steps: string) => readSource(lessonOf(steps), 'FILE').scenes[0]?.steps.at(-1);
 
-const faultsOf = (told: readonly Told[]) => told.filter(({ isFault }) => isFault).map(({ line, text }) => `${line}: ${text}`);
-
-describe('docs/lessons.md', () => {
-  const source = readSource(example + challenge, 'majority.yaml');
-  const compiled = compile(source);
-
-  it('goes as it says', () => {
-    expect(faultsOf(compiled.told)).toEqual([]);
-    expect(tell('majority.yaml', compiled.told)).toMatch(/\n {4}4 {3}1\.\d{3} s {2}until leader\(\) == n1/);
-  });
-  it('makes a run that the page opens', () => {
-    const [run] = compiled.scenes;
-    expect(run?.marks.map(({ type }) => type)).toEqual(['question', 'caption', 'caption']);
-    expect(run && readRunFile(writeRunFile(run))).toEqual({ ok: true, value: { run, ignored: [] } });
-  });
-  it('names every word of conditions', () => {
-    const { words } = /there are (?<words>[^”]*)$/.exec(mistakeIn('steps:\n  - until: nobody()'))?.groups ?? {};
-    const missing = (words ?? '').split(', ').filter((word) => !page.includes(`${word}(`));
-    expect(missing).toEqual([]);
-  });
-});
-
-function mistakeIn(text: string): string {
+function errorOf(text: string): string {
   try {
-    readSource(`title: t\n${text}`, 'FILE');
+    readSource(text, 'FILE');
   } catch (error) {
-    return (error as Error).message; // nothing else is thrown
+    if (error instanceof UsageError) return error.message;
+    throw error;
   }
-  return '';
+  return 'accepted';
 }
 
+it('docs/lessons.md lists every function of conditions', () => {
+  const page = readFileSync(new URL('../../docs/lessons.md', import.meta.url), 'utf8');
+  expect(Object.keys({ ...CLUSTER_FUNCTIONS, ...COMMAND_FUNCTIONS }).filter((name) => !page.includes(`\`${name}(`))).toEqual([]);
+});
+
+describe('a text stays as written', () => {
+  it.each<[string, unknown]>([
+    ['- say: 2.50', '2.50'],
+    ['- say: 007', '007'],
+    ['- say: null', 'null'],
+    ['- say: True', 'True'],
+    ['- say: !Look here!', '!Look here!'],
+    ['- say: ! Look', '! Look'],
+    ['- say: !!str 5', '5'],
+    ['- say: one # a comment', 'one'],
+    ['- say: "#1: *a* &b"', '#1: *a* &b'],
+    ['- say: 注意：“多数派”，三个！', '注意：“多数派”，三个！'],
+    ['- say: |-\n    en：a\n    zh：b', 'en：a\nzh：b'],
+    ['- say: {zh: 多数派}', '多数派'],
+    ['- say: {en: quorum}', 'quorum'],
+    ['- say: {en: 1.0, zh: 1.00}', { en: '1.0', zh: '1.00' }],
+    ['- say: &again Again\n- say: *again', 'Again'],
+    ['- say: &both {en: a, zh: b}\n- say: {<<: *both, zh: c}', { en: 'a', zh: 'c' }],
+    ['- &step\n  say: Twice\n- *step', 'Twice'],
+  ])('%j', (steps, text) => {
+    expect(lastStep(steps)).toMatchObject({ mark: { text } });
+  });
+
+  it.each(['1.20', '0x1F', '1e3'])('the title %s', (title) => {
+    expect(readSource(`title: ${title}\nsteps: []`, 'FILE').title).toEqual({ en: title, zh: title });
+  });
+
+  it('answers that look like numbers and booleans', () => {
+    const step = lastStep('- ask: q\n  answers: [{text: 3, isRight: true}, {text: false, why: 0.50}]');
+    expect(step).toMatchObject({ mark: { answers: [{ text: '3' }, { text: 'false', why: '0.50' }] } });
+  });
+
+  it.each(['!ok(a)', '! ok(a)', '!!ok(a)', '!(ok(a) || waits(a))', '!waits(a) && leader() != n1'])('the condition %s', (text) => {
+    for (const step of [`expect: ${text}`, `expect: [${text}]`, `expect:\n    - ${text}`])
+      expect(lastStep(`- do: a = n1$ get x\n- ${step}`)).toMatchObject({ conditions: [{ text }] });
+  });
+});
+
 it.each<[string, string]>([
-  ['', 'FILE:1: has no steps'],
-  ['steps: 5', 'FILE:2: steps is no list'],
-  ['steps:\n  - until: leader( == 1', 'FILE:3: until is no condition: a value is expected at “== 1”'],
-  ['steps:\n  - until: leader() = n1', 'FILE:3: until is no condition: a condition is expected at “ = n1”'],
-  ['steps:\n  - until: boss() == n1', 'FILE:3: until asks for boss(…), and there are '],
-  ['steps:\n  - wait: 5s', 'FILE:3: wait is not known here: there are until, within, do, '],
-  ['steps:\n  - say: one\n    ask: two', 'FILE:3: a step is exactly one of until, do, expect, say, ask, scene'],
-  ['steps:\n  - until: leader() > 0\n    within: soon', 'FILE:4: within is a time: 5s, 300ms'],
-  ['steps:\n  - say: hello\n    of: n12', 'FILE:4: of: Here it is one of n1, n2, '],
-  ['steps:\n  - ask: who?\n    answers:\n      - text: a\n      - text: b', 'FILE:5: answers: None of the answers is right.'],
-  ['scenario: {members: 12}\nsteps: []', 'FILE:2: scenario.members: This has to lie between 1 and 9.'],
-  ['scenario:\n  seed: 1\n  colour: red\nsteps: []', 'FILE:4: scenario.colour: This version has nothing of that name'],
-  ['steps:\n  - say: {en: hello}', 'FILE:3: say.zh: This is missing.'],
-  [
-    'steps:\n  - say: Note: this',
-    'FILE:3: Nested mappings are not allowed in compact mappings: a text with a colon in it goes between quotes',
-  ],
-  ['steps: [', 'FILE:2: '],
-])('refuses %j', (text, message) => {
-  expect(mistakeIn(text)).toContain(message);
+  // YAML symbols
+  ['- say: &more to come', '3: &more is an anchor that is never used'],
+  ['- expect: && leader()', '3: && is an anchor'],
+  ['- say: *Note*', '3: *Note* is an alias without an anchor'],
+  ['- say: **Bold** text', 'if a text starts with *, put the whole text in quotes'],
+  ['- &loop [*loop]', '3: *loop refers to itself'],
+  ['- say: #1 rule', '3: say: is empty; if the text starts with #'],
+  ['- say: Rule #1 of Raft', '3: say: “#1” starts a YAML comment'],
+  ['- say:\n    zh: 第 #2 条', '4: zh: “#2” starts a YAML comment'],
+  ['- say: > 3 members', 'if a text starts with >, put the whole text in quotes'],
+  ['- say: >3', '3: say: is empty'],
+  ['- say: [draft]', '3: say: expected a text'],
+  ['- say: {en: Yes, it does}', '3: unknown key it does (known: en, zh); if a text has a comma'],
+  ['- say: Note: this', 'if a text has a colon, put the whole text in quotes'],
+  ['- say:\n    en:a\n    zh:b', '4: “en:” needs a space after the colon'],
+  // Full-width punctuation
+  ['- say：多数派', '3: “：” (U+FF1A) is not ASCII: write : instead'],
+  ['- say:\n    en: a\n    zh：b', '5: “：” (U+FF1A)'],
+  ['- say: {en: a，zh: b}', '3: “，” (U+FF0C)'],
+  ['- say: ｛en: a, zh: b｝', '3: “｛” (U+FF5B)'],
+  ['- say:\u3000hi', '3: “\u3000” (U+3000) is not ASCII: write a plain space instead'],
+  ['- say: a\n－ say: b', '4: “－” (U+FF0D)'],
+  ['- do:\n  \u3000- stop n1', '4: “\u3000” (U+3000)'],
+  ['- do: n1$ put k ‘a b’', '3: do: “‘” (U+2018)'],
+  ['- do: n1$ put k “多数 派”', '3: do: ““” (U+201C)'],
+  ['- do: n1$ get k ｜ wc', '3: do: “｜” (U+FF5C)'],
+  ['- do: n1$ get k —prefix', '3: do: “—” (U+2014)'],
+  ['- do: n1＄ get k', '3: do: “＄” (U+FF04)'],
+  ['- do: stop n1、n2', '3: do: “、” (U+3001)'],
+  ['- do: wait ３s', '3: do: “３” (U+FF13)'],
+  ['- until: leader（） > 0', '3: until: “（” (U+FF08)'],
+  ['- until: ！leader()', '3: until: “！” (U+FF01)'],
+  ['- until: kv(n1, k) == “a”', '3: until: ““” (U+201C)'],
+  ['- scene: {members：5}', '“：” (U+FF1A)'],
+  // Keys without effect
+  ['- do: stop n1\n  within: 1s', '4: within: has no effect on do; it belongs to until'],
+  ['- expect: leader()\n  of: n1', '4: of: has no effect on expect; it belongs to say or ask'],
+  ['- until: leader()\n  of: log', '4: of: has no effect on until'],
+  ['- say: a\n  answers: []', '4: answers: has no effect on say'],
+  ['- ask: a\n  within: 1s', '4: within: has no effect on ask'],
+  ['- scene: {}\n  of: n1', '4: of: has no effect on scene'],
+  ['- ask: a\n  answers:\n    - {text: b, isright: true}', '5: unknown key isright; did you mean isRight?'],
+  ['- untill: leader()', '3: unknown key untill; did you mean until?'],
+  ['- say: one\n  ask: two', '3: a step has exactly one of'],
+  ['- do: []', '3: do: is empty'],
+  ['- scene: {electionTimeouts: {4: [10]}}', '3: 4: unknown member n4'],
+  // Members, actions and times
+  ['- say: a\n  of: n4', '4: of: unknown member n4 (known: n1, n2, n3)'],
+  ['- say: a\n  of: n12', '4: of: Here it is one of n1, n2, '],
+  ['- ask: a\n  answers:\n    - text: b\n    - text: c', '4: answers: None of the answers is right.'],
+  ['- do:\n    - wait 1s\n    - stop n2,n4', '5: do: unknown member n4'],
+  ['- do: |\n    stop n1\n    n12$ get x', '5: do: unknown member n12'],
+  ['- do: n1$ move-leader $n5', '3: do: unknown member n5'],
+  ['- do: isolat n1', '3: do: unknown action isolat; did you mean isolate?'],
+  ['- do: cut 1-1', '3: do.cut: Links are expected here'],
+  ['- do: stop', '3: do: cannot read “stop”'],
+  ['- do: slow 1-3 80', '3: do: expected a time with the unit ms or s'],
+  ['- do: wait 2', '3: do: expected a time with the unit ms or s'],
+  ['- until: leader()\n  within: soon', '4: within: expected a time'],
+  ['- do: wait 100000s', '3: do: the scene is too long'],
+  ['- do: wait 2000s\n- do: wait 2000s', '4: do: the scene is too long'],
+  ['- until: leader()\n  within: 99999s', '4: within: is too long'],
+  // Conditions
+  ['- until: leader( == 1', '3: until: expected a value, at “== 1”'],
+  ['- expect:\n    - leader()\n    - term(n4) > 0', '5: expect: unknown member n4'],
+  ['- expect: ok(w)\n- do: w = n1$ get x', '3: expect: unknown command w'],
+  ['- do: w = n1$ get x\n- scene: {}\n- expect: ok(w)', '5: expect: unknown command w'],
+])('rejects the steps %j', (steps, message) => {
+  expect(errorOf(lessonOf(steps))).toContain(/^\d/.test(message) ? `FILE:${message}` : message);
 });
 
-it('refuses what nobody can do, with its line', () => {
-  const play = (line: string) => () => compile(readSource(`title: t\nsteps:\n  - do:\n      - stop n1\n      - ${line}`, 'FILE'));
-  expect(play('explode n1')).toThrow('FILE:5: do “explode n1” is neither a command (n1$ put x 1) nor a verb (stop n1)');
-  expect(play('stop n2,n4')).toThrow('FILE:5: do there is no n4');
-  expect(play('n9$ put x 1')).toThrow('FILE:5: do there is no n9');
-  expect(play('cut 1-1')).toThrow('FILE:5: do.cut: Links are expected here');
-  expect(play('wait long')).toThrow('FILE:5: do wait takes a time: wait 300ms');
+it.each<[string, string]>([
+  ['', '1: steps is missing'],
+  ['steps: 5', '2: steps: expected a list'],
+  ['steps：\n  - say: a', '2: “：” (U+FF1A)'],
+  ['steps: [', '2: '],
+  ['scenario: {members: 12}\nsteps: []', '2: scenario.members: This has to lie between 1 and 9.'],
+  ['scenario:\n  seed: 1\n  member: 5\nsteps: []', '4: scenario.member: Unknown field. Did you mean “members”?'],
+  ['scenario:\n  uneven:\n    1-5: 0.1\nsteps: []', '4: 1-5: unknown member n5'],
+  ['steps: []\nchallenge:\n  text: a\n  title: b', '5: unknown key title'],
+  ['steps: []\nchallenge:\n  text: a\n  why: b', '5: why: has no effect without a goal'],
+  ['steps: []\nchallenge:\n  text: a\n  steps:\n    - say: b', '6: say: has no effect in a challenge'],
+  ['steps: []\nchallenge:\n  text: a\n  goal: leader() == n4', '5: goal: unknown member n4'],
+  ['steps: []\nchallenge:\n  text: a\n  goal: ok(w)', '5: goal: unknown function ok'],
+])('rejects the file %j', (text, message) => {
+  expect(errorOf(`title: t\n${text}`)).toContain(`FILE:${message}`);
 });
 
-it('refuses a condition on a command that nobody has typed', () => {
-  const steps = ['title: t', 'steps:', '  - do: w = n1$ put x 1', '  - expect:', '      - ok(v)'];
-  expect(() => compile(readSource(steps.join('\n'), 'FILE'))).toThrow(
-    'FILE:5: expect asks for v, and no command before has that name',
-  );
+it.each([
+  ['slow 1-3 2s', 2_000_000],
+  ['slow n1>n2 0.5 s', 500_000],
+  ['slow 1-2 2-3 7 ms', 7_000],
+])('reads the latency of %s', (line, latency) => {
+  expect(lastStep(`- do: ${line}`)).toMatchObject({ lines: [{ verb: 'slow', latency }] });
 });
 
-it('tells what goes otherwise, where, and what was found', () => {
-  const steps = [
-    'title: t',
-    'scenario: {electionTimeouts: {1: [10], 2: [19], 3: [19]}}',
-    'steps:',
-    '  - until: leader() == n2',
-    '    within: 2s',
-    '  - expect:',
-    '      - leader() == n1',
-    '      - commit(n1) == 1 && kv(n1, x) == 5',
-  ];
-  const { told } = compile(readSource(steps.join('\n'), 'FILE'));
-  expect(faultsOf(told)).toEqual([
-    '4: after 2 s it still does not hold that leader() == n2: found 1',
-    '8: expected commit(n1) == 1 && kv(n1, x) == 5, and found “”',
-  ]);
-  expect(tell('FILE', told)).toContain('not as expected: FILE:4, FILE:8');
+it('knows a member after member add', () => {
+  const steps = '- do: n1$ member add n4 --peer-urls=http://n4:2380\n- until: role(n4) == follower';
+  expect(errorOf(lessonOf(steps))).toBe('accepted');
+  expect(errorOf(lessonOf(`${steps} && term(n5) > 0`))).toContain('unknown member n5');
+});
+
+it.each<[string, (text: string) => Buffer]>([
+  ['a BOM and CRLF', (text) => Buffer.from(`\ufeff${text.replaceAll('\n', '\r\n')}`)],
+  ['UTF-16', (text) => Buffer.from(`\ufeff${text.replaceAll('\n', '\r\n')}`, 'utf16le')],
+  ['CR', (text) => Buffer.from(text.replaceAll('\n', '\r'))],
+])('counts lines in a file saved with %s', (_, save) => {
+  const file = save(lessonOf('- say: 多数派\n- do: |\n    wait 1s\n    stop n8'));
+  expect(errorOf(textOf(file.toString('latin1'), 'FILE'))).toContain('FILE:6: do: unknown member n8');
 });

@@ -1,90 +1,131 @@
-/** What conditions mean: on a picture that is made by hand, and without one. */
+/** Parsing, type checking and evaluation of lesson conditions, on a hand-built frame. */
+import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { factsOf, holds, isReached, parseCondition, unknownWords, type Vocabulary, whatIs } from '../../src/lessons/index.ts';
+import { actualValue, CLUSTER_FUNCTIONS, compileCondition, factsOf, holds, isReached } from '../../src/lessons/index.ts';
 import { frameOf, memberOf } from '../view/buildFrame.ts';
 
-const counting: Vocabulary = {
-  running: [1, 2, 4],
-  ask: (word, args) => (word === 'sum' ? args.reduce<number>((sum, arg) => sum + Number(arg), 0) : String(args[0] ?? '')),
-};
+const members = [memberOf(1, '1 1 2', 2, { role: 'leader' }), memberOf(2, '1 1', 1), memberOf(3, '1', 1, { health: 'stopped' })];
+const written = { owner: 'n2', code: '007', ttl: '5s', empty: '', both: 'a && b', flag: 'true' };
+const changes = new Map(Object.entries(written).map(([key, value]) => [key, [{ index: 1, key, value }]]));
+changes.set('x', [
+  { index: 1, key: 'x', value: 'old' },
+  { index: 2, key: 'x', value: 'new' },
+]);
+const seen = { frame: frameOf(members, { changes }), journal: [{ at: 0, order: 0, action: { type: 'crash', member: 3 } as const }] };
+const facts = factsOf(seen);
 
-function judge(text: string, vocabulary = counting): boolean | string {
-  const parsed = parseCondition(text);
-  return parsed.ok ? holds(parsed.value, vocabulary) : `${parsed.error.at}: ${parsed.error.expected}`;
+const compile = (text: string) => compileCondition(text, { functions: CLUSTER_FUNCTIONS, members: [1, 2, 3], commands: [] });
+
+function evaluate(text: string): boolean | string {
+  const condition = compile(text);
+  return condition.ok ? holds(condition.value, facts) : `${condition.error.at}: ${condition.error.message}`;
 }
 
-it.each<[string, boolean | string]>([
-  ['1 == 1', true],
-  ['1 + 2 == 3 && 5 - 2 - 1 == 2', true],
-  ['1 == 2 || 2 == 2 && 3 == 4', false],
-  ['!(1 == 2) && !!(2 > 1)', true],
-  ['n3 == 3 && n3 != n4', true],
-  ['red == "red" && red == \'red\' && red != blue', true],
-  ['60ms < 5s && 0.06s == 60ms', true],
-  ['same("a && b") == "a && b"', true],
-  ['sum(1, 2, n4) == 7', true],
-  ['all(n => n < 5) && any(n => n == n4) && !any(n => n == n3)', true],
-  ['count(n => n >= 2) == 2', true],
-  ['all(a => any(b => sum(a, b) == 5)) || count(a => any(b => sum(a, b) == 5)) == 2', true],
-  ["same('') == ''", true],
-  ["same('')", false],
-  ['', '0: a value'],
-  ['1 ==', '4: a value'],
-  ['1 1', '2: &&, || or the end'],
-  ['(1 == 1', '7: )'],
-  ['sum(1 2)', '6: ,'],
-  ['1 = 1', '1: a condition'],
-  ['5m == 1', '0: a condition'],
-])('%s', (text, verdict) => {
-  expect(judge(text)).toBe(verdict);
+it.each([
+  '1 + 2 == 3 && 5 - 2 - 1 == 2',
+  '1 == 1 || 2 == 2 && 3 == 4',
+  '!(1 == 2) && !!(2 > 1)',
+  '60ms < 5s && 0.07s == 70ms && 0 < 1ms',
+  'leader() == n1 && n1 == leader() && leader() == 1 && leader() > 0 && 0 != leader() && leaders() == 1',
+  'role(n1) == leader && "stopped" == role(n3) && role(leader()) != role(2)',
+  'terms(n1) == 112 && last(n2) == 2 && termAt(n1, 3) == 2',
+  'kv(n1, x) == new && kv(n2, "x") == \'old\' && kv(n1, y) == "" && kv(n1, both) == "a && b"',
+  'kv(n1, owner) == n2 && kv(n1, ttl) == 5s && kv(n1, flag) == true',
+  'kv(n1, code) == 007 && kv(n1, code) != 7 && kv(n1, code) > 6 && kv(n1, code) + 1 == 8',
+  'keys(n1, e) == 1',
+  'all(n => n < 3) && any(n => n == n2) && !any(n => n == n3)',
+  'count(n => true) == 2 && count(n => false) == 0 && all(a => any(b => a != b))',
+  'did(stop) == 1 && did(start) == 0 && did(timeout) == 0',
+  'leader() && kv(n1, x) && !kv(n1, y) && (leader() > 0) == true',
+])('holds: %s', (text) => {
+  expect([evaluate(text), evaluate(`!(${text})`)]).toEqual([true, false]);
 });
 
-it('takes no text that is too deep for a stack', () => {
-  expect(judge('('.repeat(100_000))).toBe('500: a condition');
+it.each([
+  ['', '0: expected a value'],
+  ['1 ==', '4: expected a value'],
+  ['1 1', '2: expected &&, || or the end'],
+  ['(1 == 1', '7: expected )'],
+  ['kv(n1 x)', '6: expected a comma or )'],
+  ['1 = 1', '2: expected =='],
+  ['since() > 5m', '10: expected a number, or a time in ms or s'],
+  ['kv(n1, "x) == 1', '7: this quote is never closed'],
+  ['('.repeat(100_000), '500: a condition has at most 500 tokens'],
+  ['term(n4) > 0', '5: unknown member n4 (known: n1, n2, n3)'],
+  ['leader() != n12', '12: unknown member n12'],
+  ['vote(n1) != 7', '12: unknown member 7'],
+  ['term(0) == 0', '5: unknown member 0'],
+  ['all(n => term(m) > 0)', '14: unknown member m'],
+  ['leader() != "n2"', '12: expected a member, without quotes'],
+  ['role(n1) != Leader', '12: unknown role Leader; did you mean leader?'],
+  ['"learner" != role(n1)', '0: unknown role learner'],
+  ['did(crash) == 0', '4: unknown action crash'],
+  ['comit(n1) > 0', '0: unknown function comit; did you mean commit?'],
+  ['constructor() > 0', '0: unknown function constructor'],
+  ['leader', '0: leader is a function: write leader(…)'],
+  ['leader != n2', '0: leader is a function'],
+  ['0 != leaders', '5: leaders is a function'],
+  ['term(n1) != commit', '12: commit is a function'],
+  ['leader() && ready', '12: unknown word ready'],
+  ['"leader() > 0"', '0: this is a text, not a condition'],
+  ['role(n1)', '0: this is a role, not a condition'],
+  ['all(n => commit(n))', '9: this is a number, not a condition'],
+  ['since() > 3', '10: a time needs a unit: 3s or 3ms'],
+  ['1.5 < parted()', '0: a time needs a unit'],
+  ['since() - 1 > 2s', '10: a time needs a unit'],
+  ['term(n1) < 5s', '11: expected a number'],
+  ['term(n1) != n2', '12: expected a number'],
+  ['since() > term(n1)', '10: expected a time, but this is a number'],
+  ['role(n1) > follower', '0: > cannot be applied to a role'],
+  ['0 < term(n1) < 3', '0: < cannot be applied to true or false'],
+  ['!leader() == n2', '13: expected true or false'],
+  ['kv(n1, my-key) != 1', '7: unknown word my (put text in quotes)'],
+  [`kv(n1, x) != "${'v'.repeat(200)}"`, '13: only values shorter than 128 bytes'],
+  ['commit() == 0', '0: commit takes a member'],
+  ['leader(n1) > 0', '0: leader takes no arguments'],
+  ['all(term(n1) > 0)', '0: write all(n => CONDITION)'],
+  ['n => true', '0: => can be used only inside'],
+])('rejects case %#', (text, message) => {
+  expect(String(evaluate(text)).slice(0, message.length)).toBe(message);
 });
 
-it('names words that nobody knows', () => {
-  const parsed = parseCondition('all(n => role(n) == leader) && !boss() || sum(chief(1)) > 0');
-  const found = parsed.ok && unknownWords(parsed.value, ['role', 'sum']);
-  expect(found).toMatchObject([
-    { name: 'boss', at: 32 },
-    { name: 'chief', at: 46 },
-  ]);
-});
-
-it('says what is there instead', () => {
-  const found = (text: string) => {
-    const parsed = parseCondition(text);
-    return parsed.ok && whatIs(parsed.value, counting);
+it('finds the value that makes a condition false', () => {
+  const actual = (text: string) => {
+    const condition = compile(text);
+    return condition.ok && actualValue(condition.value, facts);
   };
-  expect(found('sum(1, 2) == 4')).toBe(3);
-  expect(found('sum(1) == 1 && same(x) == y')).toBe('x');
+  expect(actual('last(n1) == 4')).toBe(3);
+  expect(actual('last(n1) == 3 && kv(n1, x) == y')).toBe('new');
 });
 
-it('asks the page’s picture', () => {
-  const members = [memberOf(1, '1 1 2', 2, { role: 'leader' }), memberOf(2, '1 1', 1), memberOf(3, '1', 1, { health: 'stopped' })];
-  const changes = new Map([
-    [
-      'x',
-      [
-        { index: 1, key: 'x', value: 'old' },
-        { index: 2, key: 'x', value: 'new' },
-      ],
-    ],
-  ]);
-  const seen = {
-    frame: frameOf(members, { changes }),
-    journal: [{ at: 0, order: 0, action: { type: 'crash', member: 3 } as const }],
-  };
-  const vocabulary = factsOf(seen);
-  const so = [
-    'leader() == n1 && leaders() == 1',
-    'role(n1) == leader && role(n3) == stopped',
-    'terms(n1) == 112 && last(n2) == 2 && termAt(n1, 3) == 2',
-    'kv(n1, x) == new && kv(n2, x) == old && kv(n1, y) == ""',
-    'count(n => true) == 2 && did(stop) == 1 && did(start) == 0',
-  ];
-  expect(so.map((text) => judge(text, vocabulary))).toEqual(so.map(() => true));
-  expect(isReached('leader() == n1', seen)).toBe(true);
-  expect(isReached('leader() == n2', seen)).toBe(false);
+it('evaluates a goal for the page', () => {
+  expect([isReached('leader() == n1', seen), isReached('leader() == n2', seen)]).toEqual([true, false]);
+});
+
+it('fuzz: any text is rejected at a position inside it, or evaluates without an exception', () => {
+  const atom = fc.constantFrom(...'n1 n3 n7 n 0 2 1.5 5s x "a" leader stop true leader() since() term(n1) role(n) kv(n1,x)'.split(' '));
+  const name = fc.constantFrom(...Object.keys(CLUSTER_FUNCTIONS), 'all', 'count', 'toString');
+  const operator = fc.constantFrom(...'&& || == != < >= + -'.split(' '));
+  const { expression } = fc.letrec<{ expression: string }>((tie) => ({
+    expression: fc.oneof(
+      { maxDepth: 3 },
+      atom,
+      fc.tuple(tie('expression'), operator, tie('expression')).map((parts) => parts.join(' ')),
+      fc.tuple(name, fc.array(tie('expression'), { maxLength: 2 })).map(([called, args]) => `${called}(${args})`),
+      fc.tuple(fc.constantFrom('!(', 'any(n => '), tie('expression')).map(([open, inner]) => `${open}${inner})`),
+    ),
+  }));
+  const damaged = fc
+    .tuple(expression, fc.nat(30), fc.string({ unit: 'binary', maxLength: 1 }))
+    .map(([text, at, inserted]) => text.slice(0, at) + inserted + text.slice(at + 1));
+  const counts = { accepted: 0, rejected: 0 };
+  const property = fc.property(fc.oneof(expression, damaged, fc.string()), (text) => {
+    const condition = compile(text);
+    counts[condition.ok ? 'accepted' : 'rejected']++;
+    if (!condition.ok) return condition.error.at >= 0 && condition.error.at <= text.length;
+    const negated = compile(`!(${text})`);
+    return negated.ok && holds(negated.value, facts) !== holds(condition.value, facts);
+  });
+  fc.assert(property, { seed: 1, numRuns: 1_000 });
+  expect(Math.min(counts.accepted, counts.rejected)).toBeGreaterThan(10);
 });

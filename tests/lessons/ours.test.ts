@@ -1,19 +1,20 @@
 /**
- * What comes with the page is what its sources compile to, and each lesson and scene goes as its author says: also where every link takes some
- * milliseconds more. It plays to its digests by its journal alone, and again after a step back to each question. What is answered is no part of
- * a run: so wrong answers, too, come to the same.
+ * The compiled built-in lessons and scenes match their sources and meet their expectations, also with slightly slower links. Each run
+ * replays to its digests from its journal alone, and again from each of its questions.
  *
  * @module-tag long
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { rehearse, type Told } from '../../src/cli/lesson/compile.ts';
-import { compiledFile, compileLesson, compileScene, LESSON_IDS, ourFiles, SCENE_IDS } from '../../src/cli/lesson/ours.ts';
+import { rehearse } from '../../src/cli/lesson/compile.ts';
+import type { ReportEntry } from '../../src/cli/lesson/report.ts';
+import type { SceneSource } from '../../src/cli/lesson/source.ts';
+import { compiledPath, compileLesson, compileScene, LESSON_IDS, compiledFiles, SCENE_IDS } from '../../src/cli/lesson/ours.ts';
 import { LESSONS, loadLesson, loadScene, SCENES } from '../../src/lessons/index.ts';
 import { type Answers, type KeptRun, meaningOf, noteAnswers } from '../../src/runs/index.ts';
 import { advanceInline, cloneInlineRun, createInlineRun, type InlineRun, MILLISECOND } from '../../src/sim/index.ts';
 
-/** Compiled once, by the first test that asks. */
+/** Memoizes compilation across tests. */
 function once<T>(make: (id: string) => T): (id: string) => T {
   const made = new Map<string, T>();
   return (id) => {
@@ -24,11 +25,11 @@ function once<T>(make: (id: string) => T): (id: string) => T {
 }
 const lessonOf = once(compileLesson);
 const sceneOf = once(compileScene);
-const faultsOf = (told: readonly Told[]) => told.filter(({ isFault }) => isFault);
+const failuresOf = (report: readonly ReportEntry[]) => report.filter(({ isFailure }) => isFailure);
 
-/** Nothing that is expected hangs on some milliseconds. */
-function expectUnhurried(place: Parameters<typeof rehearse>[0], played: Parameters<typeof rehearse>[1]): void {
-  for (const slower of [1, 2, 3, 5]) expect([slower, rehearse(place, played, slower * MILLISECOND)]).toEqual([slower, []]);
+/** No expectation may depend on a few milliseconds of latency. */
+async function expectTolerant(scenes: readonly SceneSource[]): Promise<void> {
+  for (const slower of [1, 2, 3, 5]) expect([slower, await rehearse(scenes, slower * MILLISECOND)]).toEqual([slower, []]);
 }
 
 /** Plays to each of the digests, then again from each question on. */
@@ -48,21 +49,21 @@ function playWithStepsBack({ scenario, journal, digests, marks, end }: KeptRun):
   playOn(createInlineRun(scenario, { journal }), new Map(), true);
 }
 
-it('is compiled anew after each change: npm run lesson -- --ours', () => {
-  const files = ourFiles(LESSON_IDS.map(lessonOf), SCENE_IDS.map(sceneOf));
-  for (const [name, text] of files) expect(readFileSync(compiledFile(name), 'utf8'), name).toBe(text);
+it('the compiled files are up to date: npm run lesson -- --ours', async () => {
+  const files = compiledFiles(await Promise.all(LESSON_IDS.map(lessonOf)), await Promise.all(SCENE_IDS.map(sceneOf)));
+  for (const [name, text] of files) expect(readFileSync(compiledPath(name), 'utf8'), name).toBe(text);
   expect(LESSONS.map(({ id }) => id)).toEqual(LESSON_IDS);
   expect(SCENES.map(({ id }) => id)).toEqual(SCENE_IDS);
 });
 
 describe.each(LESSON_IDS)('%s', (id) => {
-  it('goes as its author says', () => {
-    const { source, compiled } = lessonOf(id);
-    expect(faultsOf(compiled.told)).toEqual([]);
-    // A goal is reached by one way, and not by another.
+  it('meets its expectations', async () => {
+    const { source, compiled } = await lessonOf(id);
+    expect(failuresOf(compiled.report)).toEqual([]);
+    // Every goal has a solution, a temptation and feedback.
     const { goal, solution = [], temptation = [], missed = [] } = source.challenge ?? {};
     expect([solution, temptation, missed].map((steps) => steps.length > 0)).toEqual(Array(3).fill(goal !== undefined));
-    expectUnhurried(source.place, source.scenes);
+    await expectTolerant(source.scenes);
   });
   it('plays to its digests, also after a step back', async () => {
     const { scenes: runs, challenge } = await loadLesson(id);
@@ -71,11 +72,11 @@ describe.each(LESSON_IDS)('%s', (id) => {
 });
 
 describe.each(SCENE_IDS)('%s', (id) => {
-  it('goes as its author says', () => {
-    const { task, told } = sceneOf(id);
-    expect(faultsOf(told)).toEqual([]);
-    expect(task.goal && task.solution.length).toBeGreaterThan(0);
-    expectUnhurried(task.place, [task.opening]);
+  it('meets its expectations', async () => {
+    const { source, report } = await sceneOf(id);
+    expect(failuresOf(report)).toEqual([]);
+    expect(source.goal && source.solution.length).toBeGreaterThan(0);
+    await expectTolerant([source.opening]);
   });
   it('plays to its digest', async () => playWithStepsBack(await loadScene(id)));
 });

@@ -1,100 +1,77 @@
-/** What a condition comes to, by a vocabulary: functions over whatever is looked at. */
+/** Evaluates a type-checked condition against a vocabulary of functions. */
 import { unreachable } from '../../base/index.ts';
-import type { Expression, Value } from './parse.ts';
+import type { Operator } from './parse.ts';
+
+/** A member is its ordinal (0 = none), and a time is in µs. */
+export type Value = number | string | boolean;
+
+/** A condition after type checking: every word and literal is resolved. */
+export type Expression =
+  | { readonly type: 'constant'; readonly value: Value }
+  | { readonly type: 'variable'; readonly name: string }
+  | { readonly type: 'call'; readonly name: string; readonly args: readonly Expression[] }
+  | { readonly type: 'all' | 'any' | 'count'; readonly parameter: string; readonly body: Expression }
+  | { readonly type: 'not'; readonly operand: Expression }
+  | { readonly type: 'binary'; readonly operator: Operator; readonly left: Expression; readonly right: Expression };
 
 export interface Vocabulary {
-  /** What a word says of what is looked at. What is not there is ''. */
-  ask(word: string, args: readonly Value[]): Value;
-  /** What `all`, `any` and `count` go through. */
+  call(name: string, args: readonly Value[]): Value;
+  /** Ordinals of the running members, over which `all`, `any` and `count` range. */
   readonly running: readonly number[];
 }
 
-const QUANTIFIERS = ['all', 'any', 'count'];
+type Bindings = ReadonlyMap<string, Value>;
 
-/** @returns whether it holds; what is no yes or no holds if it is neither 0 nor '' */
 export function holds(expression: Expression, vocabulary: Vocabulary): boolean {
   return Boolean(evaluate(expression, vocabulary, new Map()));
 }
 
-/** What stands on the left of the first comparison that fails: why a condition does not hold. */
-export function whatIs(expression: Expression, vocabulary: Vocabulary): Value {
-  if (expression.type === 'two' && expression.sign === '&&')
-    return whatIs(holds(expression.left, vocabulary) ? expression.right : expression.left, vocabulary);
-  return evaluate(expression.type === 'two' ? expression.left : expression, vocabulary, new Map());
+/** The left side of the first comparison that fails, for "expected …, and found …". */
+export function actualValue(expression: Expression, vocabulary: Vocabulary): Value {
+  if (expression.type === 'binary' && expression.operator === '&&')
+    return actualValue(holds(expression.left, vocabulary) ? expression.right : expression.left, vocabulary);
+  return evaluate(expression.type === 'binary' ? expression.left : expression, vocabulary, new Map());
 }
 
-/** Words that are called and mean nothing, each with its place in the text. */
-export function unknownWords(
-  expression: Expression,
-  known: readonly string[],
-): readonly { readonly name: string; readonly at: number }[] {
-  const look = (each: Expression) => unknownWords(each, known);
+function evaluate(expression: Expression, vocabulary: Vocabulary, bindings: Bindings): Value {
   switch (expression.type) {
-    case 'value':
-    case 'name':
-      return [];
-    case 'call': {
-      const isKnown = known.includes(expression.name) || QUANTIFIERS.includes(expression.name);
-      return [...(isKnown ? [] : [expression]), ...expression.args.flatMap(look)];
-    }
-    case 'each':
-      return look(expression.body);
-    case 'not':
-      return look(expression.of);
-    case 'two':
-      return [...look(expression.left), ...look(expression.right)];
-    default:
-      return unreachable(expression);
-  }
-}
-
-function evaluate(expression: Expression, vocabulary: Vocabulary, bound: ReadonlyMap<string, Value>): Value {
-  switch (expression.type) {
-    case 'value':
+    case 'constant':
       return expression.value;
-    case 'name':
-      return bound.get(expression.name) ?? (/^n[1-9]$/.test(expression.name) ? Number(expression.name.slice(1)) : expression.name);
+    case 'variable':
+      return bindings.get(expression.name) ?? 0;
     case 'not':
-      return !evaluate(expression.of, vocabulary, bound);
-    case 'each':
-      return false; // it says something of members only where somebody goes through them
+      return !evaluate(expression.operand, vocabulary, bindings);
     case 'call':
-      return call(expression, vocabulary, bound);
-    case 'two':
-      return compare(expression, vocabulary, bound);
+      return vocabulary.call(
+        expression.name,
+        expression.args.map((arg) => evaluate(arg, vocabulary, bindings)),
+      );
+    case 'all':
+    case 'any':
+    case 'count': {
+      const { type, parameter, body } = expression;
+      const { running } = vocabulary;
+      const { length } = running.filter((member) => evaluate(body, vocabulary, new Map([...bindings, [parameter, member]])));
+      return type === 'count' ? length : type === 'all' ? length === running.length : length > 0;
+    }
+    case 'binary':
+      return evaluateBinary(expression, vocabulary, bindings);
     default:
       return unreachable(expression);
   }
 }
 
-function call(
-  { name, args }: Extract<Expression, { type: 'call' }>,
+function evaluateBinary(
+  { operator, left, right }: Extract<Expression, { type: 'binary' }>,
   vocabulary: Vocabulary,
-  bound: ReadonlyMap<string, Value>,
+  bindings: Bindings,
 ): Value {
-  const [each] = args;
-  if (QUANTIFIERS.includes(name) && each?.type === 'each') {
-    const { running } = vocabulary;
-    const good = running.filter((member) => evaluate(each.body, vocabulary, new Map([...bound, [each.name, member]]))).length;
-    return name === 'count' ? good : name === 'all' ? good === running.length : good > 0;
-  }
-  return vocabulary.ask(
-    name,
-    args.map((arg) => evaluate(arg, vocabulary, bound)),
-  );
-}
-
-function compare(
-  { sign, left, right }: Extract<Expression, { type: 'two' }>,
-  vocabulary: Vocabulary,
-  bound: ReadonlyMap<string, Value>,
-): Value {
-  const a = evaluate(left, vocabulary, bound);
-  if (sign === '&&') return a && evaluate(right, vocabulary, bound);
-  if (sign === '||') return a || evaluate(right, vocabulary, bound);
-  const b = evaluate(right, vocabulary, bound);
-  switch (sign) {
-    // A key's value is a text, and people write 1.
+  const a = evaluate(left, vocabulary, bindings);
+  if (operator === '&&') return Boolean(a && evaluate(right, vocabulary, bindings));
+  if (operator === '||') return Boolean(a || evaluate(right, vocabulary, bindings));
+  const b = evaluate(right, vocabulary, bindings);
+  switch (operator) {
+    // A stored value is a string and may be compared with a computed number.
     case '==':
       return String(a) === String(b);
     case '!=':
@@ -112,6 +89,6 @@ function compare(
     case '-':
       return Number(a) - Number(b);
     default:
-      return unreachable(sign);
+      return unreachable(operator);
   }
 }

@@ -1,96 +1,120 @@
-/** What conditions can say of a cluster: all of it stands in the page's picture, or in what people have done. */
+/** The functions that conditions can call on a cluster. They read only the current frame and the journal, so the page can evaluate them. */
 import { assert } from '../../base/index.ts';
 import type { JournalEntry } from '../../sim/index.ts';
 import { type CallFrame, committedTerm, type Frame, logEnd, logTerm, type MemberFrame, topLeader } from '../../view/index.ts';
-import type { Vocabulary } from './evaluate.ts';
-import type { Value } from './parse.ts';
+import type { Signature } from './check.ts';
+import type { Value, Vocabulary } from './evaluate.ts';
 
 /** A run at one moment. */
 export interface Seen {
   readonly frame: Frame;
-  /** All that was done up to then. */
+  /** The actions up to that moment. */
   readonly journal: readonly JournalEntry[];
 }
 
-/** Members are ordinals, 0 = nobody; times are µs. */
-const WORDS = {
-  /** Who leads the highest term. */
+/** Members are ordinals (0 = none), and times are in µs. */
+const FUNCTIONS = {
+  /** The leader of the highest term. */
   leader: ({ frame }: Seen) => topLeader(frame)?.ordinal ?? 0,
-  /** How many think that they lead. */
+  /** Number of running members that consider themselves leader. */
   leaders: ({ frame }: Seen) => running(frame).filter(({ role }) => role === 'leader').length,
-  /** follower, preCandidate, candidate, leader; or stopped. */
+  /** `stopped` for any member that is not running, including a paused one. */
   role: (seen: Seen, n: Value) => (isUp(seen, n) ? (memberOf(seen, n)?.role ?? '') : 'stopped'),
   term: (seen: Seen, n: Value) => memberOf(seen, n)?.term ?? 0,
-  /** For whom it voted in its term. */
+  /** The member it voted for in its current term. */
   vote: (seen: Seen, n: Value) => memberOf(seen, n)?.vote ?? 0,
   commit: (seen: Seen, n: Value) => memberOf(seen, n)?.commitIndex ?? 0,
   applied: (seen: Seen, n: Value) => memberOf(seen, n)?.appliedIndex ?? 0,
   /** Index of its last entry. */
   last: (seen: Seen, n: Value) => lastOf(memberOf(seen, n)),
   termAt: (seen: Seen, n: Value, index: Value) => termAt(memberOf(seen, n), Number(index)),
-  /** Of all its entries, one behind the other. */
+  /** The terms of all its entries, concatenated. */
   terms: (seen: Seen, n: Value) => {
     const member = memberOf(seen, n);
     return Array.from({ length: lastOf(member) }, (_, i) => termAt(member, i + 1)).join('');
   },
-  /** How far a leader knows a member's log to be like its own. */
+  /** The leader's match index for a member. */
   match: (seen: Seen, leader: Value, n: Value) => memberOf(seen, leader)?.progress[Number(n) - 1]?.match ?? 0,
-  /** A key's value in a member's own store; '' = it is not there. */
-  kv: (seen: Seen, n: Value, key: Value) => valueAt(seen, Number(n), String(key)),
-  /** How many keys that begin so a member has. */
+  /** A key's value in a member's own store; '' if the key is absent. */
+  kv: (seen: Seen, n: Value, key: Value) => valueAt(seen, Number(n), String(key)) ?? '',
+  /** Number of keys with this prefix in a member's own store. */
   keys: (seen: Seen, n: Value, prefix: Value) =>
     [...new Set([...seen.frame.begun.values.keys(), ...seen.frame.changes.keys()])].filter(
-      (key) => key.startsWith(String(prefix)) && valueAt(seen, Number(n), key) !== '',
+      (key) => key.startsWith(String(prefix)) && valueAt(seen, Number(n), key) !== undefined,
     ).length,
-  /** How often somebody did this: stop, start, cut, heal, pause, resume, electionTimeout. */
-  did: ({ journal }: Seen, word: Value) => journal.filter(({ action }) => (DEEDS[action.type] ?? action.type) === word).length,
-  /** How many terms had gone by since a key's entry was written when the next one was committed behind it: so long it was open. */
+  /** Number of actions of this kind so far. */
+  did: ({ journal }: Seen, verb: Value) =>
+    journal.filter(({ action }) => action.type === (ACTION_TYPES[String(verb)] ?? verb)).length,
+  /** Number of terms between the entry that last changed a key and the next committed entry: how long the write stayed undecided. */
   outlived: ({ frame }: Seen, key: Value) => {
     const index = frame.changes.get(String(key))?.at(-1)?.index ?? 0;
     const next = committedTerm(frame, index + 1);
     return index === 0 || next === 0 ? 0 : next - committedTerm(frame, index);
   },
-  /** How long ago somebody last did something to the cluster; commands do not count. */
-  since: ({ frame, journal }: Seen) => frame.time - (journal.findLast(({ action }) => isDeed(action))?.at ?? 0),
-  /** How long the running members have been in several parts, as they are now; 0 = they are whole. */
+  /** Time since the last fault or repair. Client requests do not count. */
+  since: ({ frame, journal }: Seen) => frame.time - (journal.findLast(({ action }) => isFaultOrRepair(action))?.at ?? 0),
+  /** Time since the current partition began; 0 if there is none. */
   parted: ({ frame, journal }: Seen) => {
     const last = journal.findLast(({ action }) => action.type === 'cut' || action.type === 'heal');
     return frame.islands.length > 1 && last !== undefined ? frame.time - last.at : 0;
   },
   /**
-   * How long a put took that was answered OK just now, the longest of several; 0 = there is none. Those do not count that began before the
-   * cluster was as it is.
+   * Latency of the slowest put that has just succeeded; 0 if there is none. Puts that began before the last fault or repair do not
+   * count.
    */
   answered: ({ frame, journal }: Seen) => {
-    const changedAt = journal.findLast(({ action }) => isDeed(action))?.at ?? 0;
+    const changedAt = journal.findLast(({ action }) => isFaultOrRepair(action))?.at ?? 0;
     const puts = frame.calls.filter(({ kind, state, begunAt }) => kind === 'put' && state === 'ok' && begunAt >= changedAt);
     return Math.max(0, ...puts.map(({ begunAt, endedAt }) => endedAt - begunAt));
   },
-  /** How many different answers `get --consistency=s` has just given for one key that was asked for in one instant. */
+  /** Number of distinct values that simultaneous serializable reads of one key have just returned. */
   answers: (seen: Seen) =>
-    Math.max(0, ...ownReads(seen).map((reads) => new Set(reads.map(({ member, key }) => valueAt(seen, member, key))).size)),
+    Math.max(
+      0,
+      ...serializableReads(seen).map((reads) => new Set(reads.map(({ member, key }) => valueAt(seen, member, key))).size),
+    ),
 } as const;
 
-/** As the page's verbs are called. */
-const DEEDS: Readonly<Record<string, string>> = { crash: 'stop', restart: 'start' };
+/** Journal action types, for the verbs that have another name there. */
+const ACTION_TYPES: Readonly<Record<string, string>> = { stop: 'crash', start: 'restart', timeout: 'electionTimeout' };
 
-export const FACTS: readonly string[] = Object.keys(WORDS);
+export const CLUSTER_FUNCTIONS: Readonly<Record<keyof typeof FUNCTIONS, Signature>> = {
+  leader: { parameters: [], result: 'member', isOptional: true },
+  leaders: { parameters: [], result: 'number', isOptional: true },
+  role: { parameters: ['member'], result: 'role' },
+  term: { parameters: ['member'], result: 'number' },
+  vote: { parameters: ['member'], result: 'member', isOptional: true },
+  commit: { parameters: ['member'], result: 'number' },
+  applied: { parameters: ['member'], result: 'number' },
+  last: { parameters: ['member'], result: 'number' },
+  termAt: { parameters: ['member', 'number'], result: 'number' },
+  terms: { parameters: ['member'], result: 'text' },
+  match: { parameters: ['member', 'member'], result: 'number' },
+  // Frames hold only the start of each value (`src/sim/host/notes.ts`).
+  kv: { parameters: ['member', 'text'], result: 'text', isOptional: true, maxBytes: 128 },
+  keys: { parameters: ['member', 'text'], result: 'number', isOptional: true },
+  did: { parameters: ['action'], result: 'number', isOptional: true },
+  outlived: { parameters: ['text'], result: 'number', isOptional: true },
+  since: { parameters: [], result: 'time' },
+  parted: { parameters: [], result: 'time', isOptional: true },
+  answered: { parameters: [], result: 'time', isOptional: true },
+  answers: { parameters: [], result: 'number', isOptional: true },
+};
 
-/** What is so at one moment, for `holds`. */
+/** Binds the cluster functions to one moment of a run. */
 export function factsOf(seen: Seen): Vocabulary {
+  const functions: Readonly<Record<string, (seen: Seen, ...args: readonly Value[]) => Value>> = FUNCTIONS;
   return {
-    ask(word, args) {
-      const tell = (WORDS as Readonly<Record<string, Tell | undefined>>)[word]; // what is left out is undefined, and no member's number
-      assert(tell !== undefined, 'a condition was looked through before', { word });
-      return tell(seen, ...args);
+    call(name, args) {
+      const fn = functions[name];
+      assert(fn !== undefined, 'a condition is type-checked before it is evaluated', { name });
+      return fn(seen, ...args);
     },
     running: running(seen.frame).map(({ ordinal }) => ordinal),
   };
 }
 
-type Tell = (seen: Seen, ...args: readonly Value[]) => Value;
-
-function isDeed({ type }: JournalEntry['action']): boolean {
+function isFaultOrRepair({ type }: JournalEntry['action']): boolean {
   return type !== 'call' && type !== 'cancel';
 }
 
@@ -114,14 +138,14 @@ function termAt(member: MemberFrame | undefined, index: number): number {
   return member === undefined ? 0 : logTerm(member.log, index);
 }
 
-function valueAt(seen: Seen, ordinal: number, key: string): string {
+function valueAt(seen: Seen, ordinal: number, key: string): string | undefined {
   const applied = memberOf(seen, ordinal)?.appliedIndex ?? 0;
   const change = seen.frame.changes.get(key)?.findLast(({ index }) => index <= applied);
-  return (change === undefined ? seen.frame.begun.values.get(key) : change.value) ?? '';
+  return change === undefined ? seen.frame.begun.values.get(key) : change.value;
 }
 
-/** Answered a moment ago, out of the members' own stores: together those that were asked together. */
-function ownReads({ frame, journal }: Seen): readonly (readonly CallFrame[])[] {
+/** Serializable reads that have just been answered, grouped by key and start time. */
+function serializableReads({ frame, journal }: Seen): readonly (readonly CallFrame[])[] {
   const own = new Set(
     journal.flatMap(({ action }) =>
       action.type === 'call' && action.request.type === 'range' && action.request.serializable ? [action.call] : [],
@@ -130,8 +154,8 @@ function ownReads({ frame, journal }: Seen): readonly (readonly CallFrame[])[] {
   const groups = new Map<string, CallFrame[]>();
   for (const call of frame.calls) {
     if (call.state !== 'ok' || !own.has(call.id)) continue;
-    const together = `${call.begunAt} ${call.key}`;
-    groups.set(together, [...(groups.get(together) ?? []), call]);
+    const group = `${call.begunAt} ${call.key}`;
+    groups.set(group, [...(groups.get(group) ?? []), call]);
   }
   return [...groups.values()];
 }

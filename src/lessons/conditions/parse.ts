@@ -1,126 +1,143 @@
 /**
- * Conditions as people write them: `leader() == n1 && all(n => commit(n) >= 2)`. A word that is no call stands for itself: `n1` is the member
- * with that number, `etcd` a text. Times have a unit: `60ms`, `5s`.
+ * Recursive-descent parser for lesson conditions such as `leader() == n1 && all(n => commit(n) >= 2)`. It builds a syntax tree only:
+ * `check.ts` decides what bare words and literals mean.
  */
 import { fail, ok, type Result } from '../../base/index.ts';
 
-export type Expression =
-  | { readonly type: 'value'; readonly value: Value }
-  /** Bound by a `=>`, or else a text. */
-  | { readonly type: 'name'; readonly name: string }
-  | { readonly type: 'call'; readonly name: string; readonly args: readonly Expression[]; readonly at: number }
-  /** `n => …`: once for each member. */
-  | { readonly type: 'each'; readonly name: string; readonly body: Expression }
-  | { readonly type: 'not'; readonly of: Expression }
-  | { readonly type: 'two'; readonly sign: Sign; readonly left: Expression; readonly right: Expression };
+/** `at` is the 0-based offset of the node in the condition's text. */
+export type Syntax = { readonly at: number } & (
+  | Literal
+  | { readonly type: 'call'; readonly name: string; readonly args: readonly Syntax[] }
+  | { readonly type: 'lambda'; readonly parameter: string; readonly body: Syntax }
+  | { readonly type: 'not'; readonly operand: Syntax }
+  | { readonly type: 'binary'; readonly operator: Operator; readonly left: Syntax; readonly right: Syntax }
+);
 
-/** A member is its ordinal, a time is in µs. */
-export type Value = number | string | boolean;
-type Sign = (typeof SIGNS)[number][number];
+/** `text` is the literal as written, without quotes. A `time` has the unit `ms` or `s`. */
+export interface Literal {
+  readonly type: 'number' | 'time' | 'string' | 'word';
+  readonly text: string;
+}
 
-/** From what binds least to what binds most. */
-const SIGNS = [['||'], ['&&'], ['==', '!=', '<=', '>=', '<', '>'], ['+', '-']] as const;
+/** By ascending precedence. */
+const OPERATORS = [['||'], ['&&'], ['==', '!=', '<=', '>=', '<', '>'], ['+', '-']] as const;
+export type Operator = (typeof OPERATORS)[number][number];
 
-/** Where a text is no condition, from 0, and what would be expected there. */
-export interface ConditionFlaw {
+export interface ConditionError {
+  /** 0-based offset in the condition's text. */
   readonly at: number;
-  readonly expected: string;
+  readonly message: string;
 }
 
 const TOKEN =
-  /\s*(?:(?<number>\d+(?:\.\d+)?)(?<unit>ms|s)?(?![\w.])|'(?<single>[^']*)'|"(?<double>[^"]*)"|(?<word>[A-Za-z_/][\w/]*)|(?<sign>=>|\|\||&&|==|!=|<=|>=|[<>!+\-(),]))/y;
-const UNITS = { ms: 1_000, s: 1_000_000 } as const;
+  /(?<number>\d+(?:\.\d+)?)(?<unit>ms|s)?(?![\w.])|'(?<single>[^']*)'|"(?<double>[^"]*)"|(?<word>[A-Za-z_/][\w/]*)|(?<symbol>=>|\|\||&&|==|!=|<=|>=|[<>!+\-(),])/y;
 
 interface Token {
   readonly at: number;
-  readonly value: Value | undefined;
-  readonly word: string | undefined;
-  /** '' = it is none; 'end' = nothing more comes. */
-  readonly sign: string;
+  readonly literal?: Literal;
+  /** An operator or punctuation, or `end` after the last token. */
+  readonly symbol?: string;
 }
 
-/** Deeper than anybody writes, and far from the end of a stack. */
-const MOST_TOKENS = 500;
+/** Bounds the recursion depth of the parser, the checker and the evaluator. */
+const MAX_TOKENS = 500;
 
-export function parseCondition(text: string): Result<Expression, ConditionFlaw> {
+export function parseCondition(text: string): Result<Syntax, ConditionError> {
+  const tokens = tokenize(text);
+  return tokens.ok ? new Parser(tokens.value).parse() : tokens;
+}
+
+function tokenize(text: string): Result<readonly Token[], ConditionError> {
   const tokens: Token[] = [];
-  for (let at = 0; text.slice(at).trim() !== ''; ) {
+  const skipSpace = (from: number) => text.length - text.slice(from).trimStart().length;
+  for (let at = skipSpace(0); at < text.length; at = skipSpace(TOKEN.lastIndex)) {
+    if (tokens.length === MAX_TOKENS) return fail({ at, message: `a condition has at most ${MAX_TOKENS} tokens` });
     TOKEN.lastIndex = at;
     const groups = TOKEN.exec(text)?.groups;
-    if (groups === undefined || tokens.length === MOST_TOKENS) return fail({ at, expected: 'a condition' });
-    const { number, unit, single, double, word, sign = '' } = groups;
-    const value = number === undefined ? (single ?? double) : Number(number) * (unit === 'ms' || unit === 's' ? UNITS[unit] : 1);
-    tokens.push({ at: at + (text.slice(at).length - text.slice(at).trimStart().length), value, word, sign });
-    at = TOKEN.lastIndex;
+    if (groups === undefined) return fail({ at, message: describeBadToken(text.slice(at)) });
+    const { number, unit = '', single, double, word, symbol } = groups;
+    if (symbol !== undefined) tokens.push({ at, symbol });
+    else if (word !== undefined) tokens.push({ at, literal: { type: 'word', text: word } });
+    else if (number !== undefined) tokens.push({ at, literal: { type: unit === '' ? 'number' : 'time', text: number + unit } });
+    else tokens.push({ at, literal: { type: 'string', text: single ?? double ?? '' } });
   }
-  tokens.push({ at: text.length, value: undefined, word: undefined, sign: 'end' });
-  return new Parser(tokens).parseAll();
+  return ok([...tokens, { at: text.length, symbol: 'end' }]);
+}
+
+function describeBadToken(rest: string): string {
+  const [first = ''] = rest;
+  if (/\d/.test(first)) return 'expected a number, or a time in ms or s';
+  if (/['"]/.test(first)) return 'this quote is never closed';
+  if (/[=&|]/.test(first)) return `expected ${first}${first}`;
+  return `unexpected “${first}”${/\p{L}/u.test(first) ? ' (put text in quotes)' : ''}`;
 }
 
 class Parser {
   readonly #tokens: readonly Token[];
   #position = 0;
-  #flaw: ConditionFlaw | undefined;
+  #error: ConditionError | undefined;
 
   constructor(tokens: readonly Token[]) {
     this.#tokens = tokens;
   }
 
-  parseAll(): Result<Expression, ConditionFlaw> {
-    const found = this.#parseTwo(0);
-    if (this.#flaw === undefined && this.#next().sign !== 'end') this.#refuse('&&, || or the end');
-    return this.#flaw === undefined ? ok(found) : fail(this.#flaw);
+  parse(): Result<Syntax, ConditionError> {
+    const tree = this.#parseBinary(0);
+    if (this.#peek().symbol !== 'end') this.#fail('&&, || or the end');
+    return this.#error === undefined ? ok(tree) : fail(this.#error);
   }
 
-  #parseTwo(level: number): Expression {
-    const signs: readonly string[] | undefined = SIGNS[level];
-    if (signs === undefined) return this.#parseOne();
-    let left = this.#parseTwo(level + 1);
-    while (this.#flaw === undefined && signs.includes(this.#next().sign)) {
-      const sign = this.#next().sign as Sign; // one of them
+  #parseBinary(level: number): Syntax {
+    const operators: readonly Operator[] | undefined = OPERATORS[level];
+    if (operators === undefined) return this.#parseOperand();
+    let left = this.#parseBinary(level + 1);
+    for (;;) {
+      const operator = operators.find((candidate) => candidate === this.#peek().symbol);
+      if (operator === undefined || this.#error !== undefined) return left;
       this.#position++;
-      left = { type: 'two', sign, left, right: this.#parseTwo(level + 1) };
+      left = { type: 'binary', at: left.at, operator, left, right: this.#parseBinary(level + 1) };
     }
-    return left;
   }
 
-  #parseOne(): Expression {
-    const { at, value, word, sign } = this.#next();
-    if (value === undefined && word === undefined && sign !== '!' && sign !== '(') return this.#refuse('a value');
-    this.#position++;
-    if (value !== undefined) return { type: 'value', value };
-    if (sign === '!') return { type: 'not', of: this.#parseOne() };
-    if (word === undefined) {
-      const inner = this.#parseTwo(0);
+  #parseOperand(): Syntax {
+    const { at, literal } = this.#peek();
+    if (this.#accept('!')) return { type: 'not', at, operand: this.#parseOperand() };
+    if (this.#accept('(')) {
+      const inner = this.#parseBinary(0);
       this.#expect(')');
       return inner;
     }
-    if (this.#skip('=>')) return { type: 'each', name: word, body: this.#parseTwo(0) };
-    if (!this.#skip('(')) return { type: 'name', name: word };
-    const args: Expression[] = [];
-    while (this.#flaw === undefined && !this.#skip(')')) {
-      if (args.length > 0) this.#expect(',');
-      args.push(this.#parseTwo(0));
+    if (literal === undefined) return this.#fail('a value');
+    this.#position++;
+    if (literal.type !== 'word') return { ...literal, at };
+    if (this.#accept('=>')) return { type: 'lambda', at, parameter: literal.text, body: this.#parseBinary(0) };
+    if (!this.#accept('(')) return { ...literal, at };
+    const args: Syntax[] = [];
+    while (this.#error === undefined && !this.#accept(')')) {
+      if (args.length > 0 && !this.#accept(',')) this.#fail('a comma or )');
+      args.push(this.#parseBinary(0));
     }
-    return { type: 'call', name: word, args, at };
+    return { type: 'call', at, name: literal.text, args };
   }
 
-  #next(): Token {
-    return this.#tokens[this.#position] as Token; // the last one is the end, and is never passed
+  #peek(): Token {
+    return this.#tokens[this.#position] as Token; // the final `end` token is never consumed
   }
 
-  #skip(sign: string): boolean {
-    const isThere = this.#next().sign === sign;
-    if (isThere) this.#position++;
-    return isThere;
+  #accept(symbol: string): boolean {
+    const isNext = this.#peek().symbol === symbol;
+    if (isNext) this.#position++;
+    return isNext;
   }
 
-  #expect(sign: string): void {
-    if (!this.#skip(sign)) this.#refuse(sign);
+  #expect(symbol: string): void {
+    if (!this.#accept(symbol)) this.#fail(symbol);
   }
 
-  #refuse(expected: string): Expression {
-    this.#flaw ??= { at: this.#next().at, expected };
-    return { type: 'value', value: false };
+  /** Records the first error and returns a placeholder node. */
+  #fail(expected: string): Syntax {
+    const { at } = this.#peek();
+    this.#error ??= { at, message: `expected ${expected}` };
+    return { type: 'string', at, text: '' };
   }
 }

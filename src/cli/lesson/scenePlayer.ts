@@ -1,0 +1,167 @@
+/**
+ * Plays one scene on an inline cluster. The clock moves in whole milliseconds: the frame at `at` includes everything up to and including
+ * that instant, and the next action comes a millisecond later, so a mark never shows the action that follows it.
+ */
+import { formatHex } from '../../base/index.ts';
+import { memberAt } from '../../console/index.ts';
+import { actualValue, factsOf, holds, type Seen, type Vocabulary } from '../../lessons/index.ts';
+import {
+  actInline,
+  advanceInline,
+  type Callers,
+  checkLogs,
+  checkRows,
+  checkStores,
+  createCallers,
+  createInlineRun,
+  createSafetyChecker,
+  type InlineRun,
+  MAX_MEMBERS,
+  MILLISECOND,
+  makeViolation,
+  packRows,
+  type SafetyChecker,
+  type Scenario,
+  SECOND,
+  type SimTime,
+  type Violation,
+} from '../../sim/index.ts';
+import { createProjector, createRecording, type Projector, project, record } from '../../view/index.ts';
+import { type ActionLine, actionsOf, type CommandLine, type FaultLine, membersIn } from './actions.ts';
+import { CommandRunner } from './commands.ts';
+import { type Condition, checkMember } from './steps.ts';
+
+const NAMES = Array.from({ length: MAX_MEMBERS }, (_, i) => `n${i + 1}`);
+/** Longer than etcdctl's default command timeout of 5 s. */
+const DRAIN_TIME = 6 * SECOND;
+
+export class ScenePlayer {
+  readonly run: InlineRun;
+  readonly commands: CommandRunner;
+  readonly #callers: Callers;
+  readonly #projector: Projector;
+  readonly #safety: SafetyChecker;
+  readonly #exceptions: Violation[] = [];
+  #goal: Condition | undefined;
+  at: SimTime = 0;
+  /** Whether the watched goal has held at any moment. */
+  isReached = false;
+
+  /** Returns a player whose members have booted. */
+  static async start(scenario: Scenario): Promise<ScenePlayer> {
+    const player = new ScenePlayer(scenario);
+    await player.advanceTo(MILLISECOND);
+    return player;
+  }
+
+  private constructor(scenario: Scenario) {
+    this.run = createInlineRun(scenario);
+    this.#projector = createProjector(createRecording(scenario.members), NAMES);
+    this.#safety = createSafetyChecker(scenario.members, scenario.logs);
+    this.#callers = createCallers({
+      live: () => this.run.kernel.now,
+      act: (action) => {
+        actInline(this.run, action);
+        return true;
+      },
+      ordinalOf: (endpoint) => memberAt(endpoint, NAMES),
+      firstCall: 1,
+    });
+    this.commands = new CommandRunner(this.#callers, scenario.epoch);
+  }
+
+  seen(): Seen {
+    return this.#seenAt(this.at);
+  }
+
+  /** Simulates up to and including `at`. */
+  async advanceTo(at: SimTime): Promise<void> {
+    while (this.run.kernel.now <= at) await this.#step(at + 1);
+    this.at = at;
+  }
+
+  /** Evaluates a challenge's goal after every event from now on. */
+  watchFor(goal: Condition): void {
+    this.#goal = goal;
+  }
+
+  /** @returns whether the condition became true in time */
+  async advanceUntil(condition: Condition, within: SimTime): Promise<boolean> {
+    const end = this.at + within;
+    while (!this.holds(condition)) {
+      if (this.at >= end) return false;
+      await this.#step(end + 1, 'row');
+      await this.advanceTo(Math.min(end, Math.ceil((this.run.kernel.now - 1) / MILLISECOND) * MILLISECOND));
+    }
+    return true;
+  }
+
+  /** Performs the lines at the same instant, except where a `wait` separates them. */
+  async perform(lines: readonly ActionLine[]): Promise<void> {
+    await this.advanceTo(this.at + MILLISECOND - 1);
+    for (const line of lines) {
+      if (line.type === 'wait') await this.advanceTo(this.run.kernel.now - 1 + line.duration);
+      else await this.#performLine(line);
+    }
+    await this.advanceTo(this.run.kernel.now);
+  }
+
+  /** Plays on after the scene's end, so that a mistake in one of its last commands is still found. */
+  async drainCommands(): Promise<void> {
+    const end = this.at + DRAIN_TIME;
+    while (this.commands.hasRunning() && this.run.kernel.now <= end) await this.#step(end + 1);
+  }
+
+  holds(condition: Condition): boolean {
+    return holds(condition.expression, this.#vocabulary());
+  }
+
+  /** The value that makes a condition false, for the report. */
+  describeActual(condition: Condition): string {
+    const value = actualValue(condition.expression, this.#vocabulary());
+    return typeof value === 'string' ? `“${value}”` : String(value);
+  }
+
+  /** Violated Raft invariants. Any of them is a bug in the engine. */
+  violations(): readonly Violation[] {
+    const members = new Map([...this.run.hosts].map(([ordinal, { member }]) => [ordinal, member]));
+    return [...this.#exceptions, ...this.#safety.violations, ...checkLogs(members, this.at), ...checkStores(members, this.at)];
+  }
+
+  async #performLine(line: CommandLine | FaultLine): Promise<void> {
+    const { members, places } = this.run.kernel;
+    // The reader assumed that every earlier `member add` succeeds.
+    for (const member of membersIn(line)) checkMember(line.node, member, new Set(places.values()));
+    if (line.type === 'fault') for (const action of actionsOf(line, members.length)) actInline(this.run, action);
+    else {
+      this.commands.start(line, Object.fromEntries(members.map(({ ordinal, id }) => [`n${ordinal}`, formatHex(id)])));
+      await this.commands.settle();
+    }
+  }
+
+  #vocabulary(): Vocabulary {
+    const facts = factsOf(this.seen());
+    return { ...facts, call: (name, args) => this.commands.call(name, String(args[0]), this.at) ?? facts.call(name, args) };
+  }
+
+  #seenAt(time: SimTime): Seen {
+    const { journal, done } = this.run.kernel;
+    return { frame: project(this.#projector, time), journal: journal.slice(0, done) };
+  }
+
+  /** Advances to `until` at most, and delivers responses to the commands. */
+  async #step(until: SimTime, stop?: 'row'): Promise<void> {
+    const { kernel } = this.run;
+    const next = Math.min(until, Math.max(kernel.now, this.#callers.nextWake(Number.NEGATIVE_INFINITY)));
+    // Stopping at each trace row lets a waiting command continue in the microsecond after its response.
+    const isWatched = this.#goal !== undefined || this.#callers.isWaiting();
+    const released = advanceInline(this.run, next, isWatched ? 'row' : stop);
+    record(this.#projector.recording, { ...released, rows: packRows(released.rows) }, kernel.now);
+    checkRows(this.#safety, released.rows);
+    for (const { member, time } of released.thrown) this.#exceptions.push(makeViolation('threw', time, { members: [member] }));
+    if (this.#goal !== undefined && !this.isReached)
+      this.isReached = holds(this.#goal.expression, factsOf(this.#seenAt(kernel.now - 1)));
+    this.#callers.take(released.news, kernel.now);
+    await this.commands.settle();
+  }
+}

@@ -1,0 +1,104 @@
+/**
+ * Playing a lesson: the example of docs/lessons.md, the report, and commands that run through the prompt's shell.
+ *
+ * @module-tag long
+ */
+import { readFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import { compile } from '../../src/cli/lesson/compile.ts';
+import { formatReport, type ReportEntry } from '../../src/cli/lesson/report.ts';
+import { readSource } from '../../src/cli/lesson/source.ts';
+import { readRunFile, writeRunFile } from '../../src/runs/index.ts';
+
+const failuresOf = (report: readonly ReportEntry[]) =>
+  report.filter(({ isFailure }) => isFailure).map(({ line, text }) => `${line}: ${text}`);
+
+/** Plays steps after n1 has been elected. The first step is on line 5. */
+function play(...steps: readonly string[]) {
+  const head = ['title: t', 'scenario: {electionTimeouts: {1: [10], 2: [19], 3: [19]}}', 'steps:', '- until: leader()'];
+  return compile(readSource([...head, ...steps].join('\n'), 'FILE'));
+}
+
+it('compiles the example of docs/lessons.md into a run that the page opens', async () => {
+  const page = readFileSync(new URL('../../docs/lessons.md', import.meta.url), 'utf8');
+  const example = [...page.matchAll(/^```yaml\n([\s\S]*?)^```/gm)].map(([, text]) => text).join('');
+  const { scenes, report } = await compile(readSource(example, 'majority.yaml'));
+  const [run] = scenes;
+  expect(failuresOf(report)).toEqual([]);
+  expect(formatReport('majority.yaml', report)).toMatch(/\n {4}4 {3}1\.\d{3} s {2}until leader\(\) == n1/);
+  expect(run?.marks.map(({ type }) => type)).toEqual(['question', 'caption', 'caption']);
+  expect(run && readRunFile(writeRunFile(run))).toEqual({ ok: true, value: { run, ignored: [] } });
+});
+
+it('reports each failed expectation with its line and the actual value', async () => {
+  const { report } = await play(
+    '- until: leader() == n2',
+    '  within: 1s',
+    '- expect:',
+    '  - leader() == n1',
+    '  - commit(n1) == 1 && kv(n1, x) == 5',
+    '  - ! leader()',
+  );
+  expect(failuresOf(report)).toEqual([
+    '5: after 1 s it still does not hold that leader() == n2: found 1',
+    '9: expected commit(n1) == 1 && kv(n1, x) == 5, and found “”',
+    '10: expected ! leader(), and found false',
+  ]);
+  expect(formatReport('FILE', report)).toContain('not as expected: FILE:5, FILE:9, FILE:10');
+});
+
+it.each([
+  ['put a 1 && get a --print-value-only | tr 1 2', 'OK 2'],
+  ['for i in 1 2 3; do put k$i v >/dev/null; done; get k --prefix --keys-only | grep -c k', '3'],
+  ['put a $((6 * 7)); sleep 0.2; echo "is $(get a --print-value-only)"', 'OK is 42'],
+  ['put a "“多数 派”" && get a --endpoints=localhost:2379', 'OK a “多数 派”'],
+  ['txn <<EOF\n\n    put a 1\n\n\n    EOF', 'SUCCESS OK'],
+  ['for i in 1 2; do\n      echo $i\n    done', '1 2'],
+])('runs %j as the prompt does', async (command, output) => {
+  const { report } = await play(`- do: |\n    c = n1$ ${command}`, '- until: ok(c)', `- expect: prints(c) == "${output}"`);
+  expect(failuresOf(report)).toEqual([]);
+});
+
+it('runs scripts concurrently, shares files and variables, and is deterministic', async () => {
+  const steps = [
+    '- do:',
+    '  - slow = n2$ sleep 1; get k --print-value-only | cat',
+    '  - w = n3$ watch k | grep new',
+    '  - n1$ KEY=k',
+    '  - n1$ echo new > file',
+    '  - wait 100ms',
+    '  - p = n1$ put $KEY $(cat file)',
+    '- until: ok(slow)',
+    '- expect: [ok(p), prints(slow) == new, prints(w) == new, waits(w), took(slow) > 1s && took(slow) < 1100ms]',
+  ];
+  const first = await play(...steps);
+  expect(failuresOf(first.report)).toEqual([]);
+  expect(await play(...steps)).toEqual(first);
+});
+
+it('treats an error from etcd and a grep without a match as results', async () => {
+  const { report } = await play(
+    '- do: [a = n1$ get x --rev=9, b = n1$ get x | grep y, c = n1$ get x --rev=9 | cat, d = n1$ false, wait 200ms]',
+    '- expect: [failed(a), failed(b), ok(c), failed(d)]',
+  );
+  expect(failuresOf(report)).toEqual([]);
+});
+
+it.each([
+  ['ptu x 1', 'unknown command "ptu"'],
+  ['get x --prefx', 'unknown flag: --prefx'],
+  ['put x "open', 'quote'],
+  ['put x hello world', 'world'],
+  ['put x 「多数 派」', '“「” (U+300C)'],
+  ['put x', 'waits for typed input'],
+  ['lease grant soon', 'bad TTL'],
+  ['get x | frobnicate', 'frobnicate'],
+  ['get x | sort --bogus | cat', 'sort: '],
+  ['cat missing | wc -l', 'No such file'],
+  ['get x |', 'syntax error'],
+  ['while true; do true; done', 'bash: '],
+])('fails the lesson because %j cannot run', async (command, reason) => {
+  const playing = play(`- do: n1$ ${command}`);
+  await expect(playing).rejects.toThrow(`FILE:5: do: cannot run “${command}”`);
+  await expect(playing).rejects.toThrow(new RegExp(`”: .*${reason.replace(/[()+]/g, '\\$&')}`));
+});
