@@ -91,6 +91,8 @@ it.each<[string, string]>([
   ['- do: n1$ put k “多数 派”', '3: do: ““” (U+201C)'],
   ['- do: n1$ get k ｜ wc', '3: do: “｜” (U+FF5C)'],
   ['- do: n1$ get k —prefix', '3: do: “—” (U+2014)'],
+  ['- do: n1$ get 键｜wc', '3: do: “｜” (U+FF5C)'],
+  ['- do: n1$ get 键\u3000--prefix', '3: do: “\u3000” (U+3000)'],
   ['- do: n1＄ get k', '3: do: “＄” (U+FF04)'],
   ['- do: stop n1、n2', '3: do: “、” (U+3001)'],
   ['- do: wait ３s', '3: do: “３” (U+FF13)'],

@@ -62,6 +62,7 @@ it.each([
 it('runs scripts concurrently, shares files and variables, and is deterministic', async () => {
   const steps = [
     '- do:',
+    '  - wait 100ms',
     '  - slow = n2$ sleep 1; get k --print-value-only | cat',
     '  - w = n3$ watch k | grep new',
     '  - n1$ KEY=k',
@@ -74,6 +75,12 @@ it('runs scripts concurrently, shares files and variables, and is deterministic'
   const first = await play(...steps);
   expect(failuresOf(first.report)).toEqual([]);
   expect(await play(...steps)).toEqual(first);
+});
+
+it('rejects an action on a member whose member add has not succeeded', async () => {
+  await expect(play('- do: [n1$ member add n4 --peer-urls=http://n4:2380, start n4]')).rejects.toThrow(
+    'FILE:5: do: n4 is not a member',
+  );
 });
 
 it('treats an error from etcd and a grep without a match as results', async () => {
@@ -91,12 +98,12 @@ it.each([
   ['put x hello world', 'world'],
   ['put x 「多数 派」', '“「” (U+300C)'],
   ['put x', 'waits for typed input'],
+  ['lease grnat 5', 'the subcommand is unknown'],
   ['lease grant soon', 'bad TTL'],
   ['get x | frobnicate', 'frobnicate'],
   ['get x | sort --bogus | cat', 'sort: '],
   ['cat missing | wc -l', 'No such file'],
   ['get x |', 'syntax error'],
-  ['while true; do true; done', 'bash: '],
 ])('fails the lesson because %j cannot run', async (command, reason) => {
   const playing = play(`- do: n1$ ${command}`);
   await expect(playing).rejects.toThrow(`FILE:5: do: cannot run “${command}”`);

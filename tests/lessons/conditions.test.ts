@@ -11,7 +11,10 @@ changes.set('x', [
   { index: 1, key: 'x', value: 'old' },
   { index: 2, key: 'x', value: 'new' },
 ]);
-const seen = { frame: frameOf(members, { changes }), journal: [{ at: 0, order: 0, action: { type: 'crash', member: 3 } as const }] };
+const seen = {
+  frame: frameOf(members, { changes }),
+  journal: [{ at: 0, order: 0, action: { type: 'crash', member: 3 } as const }],
+};
 const facts = factsOf(seen);
 
 const compile = (text: string) => compileCondition(text, { functions: CLUSTER_FUNCTIONS, members: [1, 2, 3], commands: [] });
@@ -103,7 +106,9 @@ it('evaluates a goal for the page', () => {
 });
 
 it('fuzz: any text is rejected at a position inside it, or evaluates without an exception', () => {
-  const atom = fc.constantFrom(...'n1 n3 n7 n 0 2 1.5 5s x "a" leader stop true leader() since() term(n1) role(n) kv(n1,x)'.split(' '));
+  const atom = fc.constantFrom(
+    ...'n1 n3 n7 n 0 2 1.5 5s x "a" leader stop true leader() since() term(n1) role(n) kv(n1,x)'.split(' '),
+  );
   const name = fc.constantFrom(...Object.keys(CLUSTER_FUNCTIONS), 'all', 'count', 'toString');
   const operator = fc.constantFrom(...'&& || == != < >= + -'.split(' '));
   const { expression } = fc.letrec<{ expression: string }>((tie) => ({

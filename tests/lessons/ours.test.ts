@@ -7,9 +7,9 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { rehearse } from '../../src/cli/lesson/compile.ts';
+import { compiledFiles, compiledPath, compileLesson, compileScene, LESSON_IDS, SCENE_IDS } from '../../src/cli/lesson/ours.ts';
 import type { ReportEntry } from '../../src/cli/lesson/report.ts';
 import type { SceneSource } from '../../src/cli/lesson/source.ts';
-import { compiledPath, compileLesson, compileScene, LESSON_IDS, compiledFiles, SCENE_IDS } from '../../src/cli/lesson/ours.ts';
 import { LESSONS, loadLesson, loadScene, SCENES } from '../../src/lessons/index.ts';
 import { type Answers, type KeptRun, meaningOf, noteAnswers } from '../../src/runs/index.ts';
 import { advanceInline, cloneInlineRun, createInlineRun, type InlineRun, MILLISECOND } from '../../src/sim/index.ts';

@@ -73,9 +73,10 @@ function readActionLine(node: YamlNode): ActionLine {
   const [, name = text, member, command] = COMMAND.exec(text) ?? [];
   if (command !== undefined) {
     if (command === '') node.refuse('the command is missing');
-    const lookalike = lookalikeIn(command);
-    if (lookalike !== undefined) {
-      const why = describeFullWidth(lookalike.found) ?? describeFullWidth(command) ?? `${lookalike.found} is not ASCII`;
+    // The prompt accepts any punctuation in a Chinese word. A full-width operator, or an ideographic space before a flag, is still a mistake.
+    const found = lookalikeIn(command)?.found ?? /[｜＄＆＜＞]|\u3000(?=[!-~])/.exec(command.replace(/'[^']*'|"[^"]*"/g, ''))?.[0];
+    if (found !== undefined) {
+      const why = describeFullWidth(found) ?? describeFullWidth(command) ?? `${found} is not ASCII`;
       node.refuse(`${why}, or put it inside ASCII quotes if it is part of a value`);
     }
     return { type: 'command', node, name, member: Number(member), command };

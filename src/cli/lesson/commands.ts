@@ -180,6 +180,9 @@ export class CommandRunner {
     if (mistake !== undefined) return [errors[0], sayHint(ENGLISH, mistake)].filter(Boolean).join('; ');
     if (shell.state().running?.waiting?.for === 'input')
       return 'it waits for typed input; pass an argument, a pipe or a here-document';
+    // For `lease` or `lease grnat`, etcdctl prints its help and exits with 0.
+    if (!hasSentRequest && /^COMMANDS:$/m.test(command.stdout) && !/\b(?:help|h)\b/.test(line.command))
+      return 'the subcommand is unknown or missing';
     // The shell and its utilities prefix errors with their own name. A pipeline's exit code may hide these.
     const utilityError = errors.find((error) => {
       const [, name] = /^([\w.-]+): /.exec(error) ?? [];

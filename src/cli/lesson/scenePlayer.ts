@@ -29,11 +29,11 @@ import {
 import { createProjector, createRecording, type Projector, project, record } from '../../view/index.ts';
 import { type ActionLine, actionsOf, type CommandLine, type FaultLine, membersIn } from './actions.ts';
 import { CommandRunner } from './commands.ts';
-import { type Condition, checkMember } from './steps.ts';
+import type { Condition } from './steps.ts';
 
 const NAMES = Array.from({ length: MAX_MEMBERS }, (_, i) => `n${i + 1}`);
-/** Longer than etcdctl's default command timeout of 5 s. */
-const DRAIN_TIME = 6 * SECOND;
+/** Enough for several round trips. */
+const DRAIN_TIME = SECOND;
 
 export class ScenePlayer {
   readonly run: InlineRun;
@@ -131,7 +131,8 @@ export class ScenePlayer {
   async #performLine(line: CommandLine | FaultLine): Promise<void> {
     const { members, places } = this.run.kernel;
     // The reader assumed that every earlier `member add` succeeds.
-    for (const member of membersIn(line)) checkMember(line.node, member, new Set(places.values()));
+    const missing = membersIn(line).find((member) => ![...places.values()].includes(member));
+    if (missing !== undefined) line.node.refuse(`n${missing} is not a member: no member add for it has succeeded yet`);
     if (line.type === 'fault') for (const action of actionsOf(line, members.length)) actInline(this.run, action);
     else {
       this.commands.start(line, Object.fromEntries(members.map(({ ordinal, id }) => [`n${ordinal}`, formatHex(id)])));

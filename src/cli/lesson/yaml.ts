@@ -178,7 +178,7 @@ export function readYaml(text: string, name: string, keys: readonly string[]): Y
     const [at] = error.pos;
     const line = text.split('\n')[lines.linePos(at).line - 1] ?? '';
     const message = (error.message.split(/ at line|\n/)[0] ?? '').replaceAll(EXCLAMATION, '!');
-    const [, special] = /(?:: |- ) *([>|*&@`%'"[{])/.exec(line) ?? [];
+    const [, special] = /(?:: |- ) *([>|*&@`%'"[{]|[-?](?= ))/.exec(line) ?? [];
     const cause = error.code === 'BLOCK_AS_IMPLICIT_KEY' ? 'has a colon' : special && `starts with ${special}`;
     const fullWidth = /[[\]{}［］｛｝【】]/.test(line) ? describeFullWidth(line) : undefined;
     refuseAtOffset(file, at, [message, cause && `if a text ${cause}, ${QUOTE_HINT}`, fullWidth].filter(Boolean).join('; '));

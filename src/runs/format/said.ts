@@ -101,7 +101,7 @@ export const SAID: Shape<Said> = {
     if (!isObject(json)) return flawAt(spot, { code: 'kind', expected: 'object' });
     const [word, another] = WORDS.filter((each) => json[each] !== undefined);
     for (const name of word === undefined ? Object.keys(json) : []) {
-      const problem = unknownField(name, json, WORDS);
+      const problem = unknownField(name, WORDS);
       if (problem.suggestion !== undefined) return flawAt(inside(spot, name), problem);
     }
     if (word === undefined || another !== undefined) return flawAt(spot, { code: 'act', words: WORDS });

@@ -65,7 +65,11 @@ export function record<T extends object>(fields: Fields<T>, others: 'refused' | 
       if (!isObject(json)) return flawAt(spot, { code: 'kind', expected: 'object' });
       for (const name of Object.keys(json)) {
         if (known.has(name)) continue;
-        const problem = unknownField(name, json, [...known]);
+        // Next to the field that it resembles, an ignorable field is more likely an annotation than a misspelling.
+        const problem = unknownField(
+          name,
+          others === 'refused' ? [...known] : [...known].filter((other) => json[other] === undefined),
+        );
         const flaw = flawAt(inside(spot, name), problem);
         // A misspelled required field is reported as the misspelling, not as missing.
         const isRequired = entries.some(([other, { usual }]) => other === problem.suggestion && usual === undefined);

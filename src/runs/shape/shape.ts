@@ -45,12 +45,9 @@ export function flawAt({ trail }: Spot, problem: Problem): Flaw {
   return { trail, problem };
 }
 
-/** The problem of an unknown field, with a suggestion if its name is close to that of a known field that `json` lacks. */
-export function unknownField(name: string, json: JsonObject, known: readonly string[]): Extract<Problem, { code: 'unknown' }> {
-  const suggestion = suggestName(
-    name,
-    known.filter((other) => json[other] === undefined),
-  );
+/** The problem of an unknown field, with a suggestion if its name is close to one of the candidates. */
+export function unknownField(name: string, candidates: readonly string[]): Extract<Problem, { code: 'unknown' }> {
+  const suggestion = suggestName(name, candidates);
   return { code: 'unknown', ...(suggestion !== undefined && { suggestion }) };
 }
 
