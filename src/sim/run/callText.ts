@@ -1,21 +1,33 @@
 /** Formats a request as a short etcdctl command. */
-import { readableKey, utf8Decode, visible } from '../../base/index.ts';
+import { type Bytes, readableKey, utf8Decode, utf8Encode, visible } from '../../base/index.ts';
 import type { ApiRequest } from '../../engine/server/index.ts';
 
 /** The label of a call on the timeline. */
 export function callText(request: ApiRequest): string {
   switch (request.type) {
     case 'put':
-      return `put ${readableKey(request.key)} ${visible(utf8Decode(request.value))}`;
+      return `put ${readableKey(abridged(request.key))} ${visible(utf8Decode(abridged(request.value)))}`;
     case 'range':
-      return `get ${readableKey(request.key)}`;
+      return `get ${readableKey(abridged(request.key))}`;
     case 'deleteRange':
-      return `del ${readableKey(request.key)}`;
+      return `del ${readableKey(abridged(request.key))}`;
     case 'watch':
-      return `watch ${readableKey(request.key)}`;
+      return `watch ${readableKey(abridged(request.key))}`;
     default:
       return COMMAND_NAMES[request.type];
   }
+}
+
+/** Bytes of a key or value that a text shows. The journal keeps the text of every call, so it must not grow with the value. */
+const MAX_SHOWN = 100;
+const ELLIPSIS = utf8Encode('…');
+
+function abridged(bytes: Bytes): Bytes {
+  if (bytes.length <= MAX_SHOWN) return bytes;
+  let end = MAX_SHOWN;
+  // Backs up over UTF-8 continuation bytes, so that no character is split.
+  while (end > MAX_SHOWN - 3 && (bytes.charCodeAt(end) & 0xc0) === 0x80) end--;
+  return bytes.slice(0, end) + ELLIPSIS;
 }
 
 /** The etcdctl command for each request that has no single key. */
