@@ -7,6 +7,7 @@ import {
   type ConsoleTarget,
   errorOfStatus,
   type FailedAttempt,
+  type GrpcQuestion,
   grpcQuestion,
   PROGRESS_QUESTION,
   readAnswer,
@@ -45,6 +46,8 @@ export function createRealTarget(wireTo: (endpoint: string) => Wire | undefined)
   const hearers = new Map<number, (news: News) => void>();
   const calls = new Map<number, WireCall>();
   const timers = new Map<number, Set<NodeJS.Timeout>>();
+  /** By call: the endpoints that have refused it because they are learners. */
+  const learners = new Map<number, Set<number>>();
   let nextCall = 1;
 
   function placeOf(endpoint: string): number {
@@ -102,6 +105,7 @@ export function createRealTarget(wireTo: (endpoint: string) => Wire | undefined)
           timers.delete(call);
           calls.get(call)?.cancel();
           calls.delete(call);
+          learners.delete(call);
           const hear = hearers.get(call);
           hearers.delete(call);
           hear?.(effect);
@@ -123,6 +127,16 @@ export function createRealTarget(wireTo: (endpoint: string) => Wire | undefined)
     mine.add(timer);
   }
 
+  /**
+   * Whether a call that a learner has refused goes on to the next endpoint: yes, until all of them have refused it. The simulated client does this
+   * for unary calls only, which would leave out watches, keep-alives and log-ins.
+   */
+  function skipsLearner(call: number, member: number): boolean {
+    const refused = (learners.get(call) ?? new Set()).add(member);
+    learners.set(call, refused);
+    return client.calls.get(call)?.spec.endpoints.some((other) => !refused.has(other)) ?? false;
+  }
+
   function send({
     call,
     attempt,
@@ -138,8 +152,18 @@ export function createRealTarget(wireTo: (endpoint: string) => Wire | undefined)
       wait(call, 0, () => happen({ type: 'answer', call, attempt, response }));
       return;
     }
-    const refuse = (error: ApiError) => happen({ type: 'refuse', call, attempt, error });
-    const question = grpcQuestion(request);
+    const refuse = (error: ApiError) => {
+      if (error.code === 'learnerNotSupported' && skipsLearner(call, member)) happen({ type: 'unreachable', call, attempt });
+      else happen({ type: 'refuse', call, attempt, error });
+    };
+    let question: GrpcQuestion | undefined;
+    try {
+      question = grpcQuestion(request);
+    } catch (error) {
+      // The request comes from a page, unchecked, and this may run from a timer.
+      wait(call, 0, () => refuse({ code: 'foreign', grpc: 'InvalidArgument', text: `malformed request: ${String(error)}` }));
+      return;
+    }
     const wire = wireTo(places[member - 1] ?? '');
     if (question === undefined || wire === undefined) {
       wait(call, 0, () => refuse({ code: 'foreign', grpc: 'Unimplemented', text: OWN_PAGES }));

@@ -82,7 +82,7 @@ export function createWire(endpoint: string, security: Security | undefined): Wi
       };
       let late: NodeJS.Timeout | undefined;
       const pings = setInterval(() => {
-        if (waiting.size === 0) return;
+        if (waiting.size === 0 || session.destroyed) return;
         late = setTimeout(() => {
           silent.add(session);
           session.destroy();
@@ -154,14 +154,19 @@ export function createWire(endpoint: string, security: Security | undefined): Wi
             asked.close(constants.NGHTTP2_CANCEL);
           },
         });
+        // A server may end a watch or keep-alive without resetting the stream, which then stays open until this side ends too.
+        asked.on('end', () => asked.end());
         if (isHeld) asked.pause();
         asked.write(frame(question.message));
         if (!isOpen) asked.end();
       };
-      dial().then(ask, (why: NodeJS.ErrnoException) => {
-        refusal = why;
-        end(hearing.refused);
-      });
+      dial()
+        .then(ask, (why: NodeJS.ErrnoException) => {
+          refusal = why;
+          end(hearing.refused);
+        })
+        // Node throws on a header that it cannot send, such as a malformed token.
+        .catch((error: unknown) => end(() => hearing.ended({ code: UNKNOWN, message: utf8Encode(String(error)) })));
       return {
         send: (message) => void stream?.write(frame(message)),
         hold(next) {

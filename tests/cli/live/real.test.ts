@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import { createServer as createHttp } from 'node:http';
 import { type AddressInfo, connect } from 'node:net';
 import { createServer, type TlsOptions } from 'node:tls';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { utf8Encode, ZERO_ID } from '../../../src/base/index.ts';
 import { openCluster, type RealCluster } from '../../../src/cli/live/cluster.ts';
 import { greet } from '../../../src/cli/live/greet.ts';
@@ -266,3 +266,50 @@ describe('what keeps somebody out is told with the flag that mends it', () => {
     await server.obey('start 1');
   });
 });
+
+describe('a learner first in --endpoints', () => {
+  const login = { name: 'root', password: 'pw' };
+  let own: Server;
+  let endpoints: readonly string[];
+
+  beforeAll(async () => {
+    own = await startServer({ members: 1, port: 0, seed: 1 });
+    const [voter = ''] = own.endpoints;
+    const target = open([voter]).connect();
+    await run(target, [`--endpoints=${voter}`, 'member', 'add', 'n2', '--learner', '--peer-urls=http://n2:2380']);
+    const status = async () => JSON.stringify(await own.obey('status'));
+    await vi.waitUntil(async () => /"n2","endpoint":"[^"]+","state":"running"/.test(await status()), 60_000);
+    endpoints = [/"n2","endpoint":"([^"]+)"/.exec(await status())?.[1] ?? '', voter];
+    const refusal = async () => (await run(open(endpoints).connect(), [`--endpoints=${endpoints[0]}`, 'put', 'a', 'b'])).stderr;
+    await vi.waitUntil(async () => (await refusal()).includes('rpc not supported for learner'), 60_000);
+  }, 120_000);
+  afterAll(() => own.close());
+
+  it('is passed over by calls, watches and keep-alives', async () => {
+    const target = open(endpoints).connect();
+    const ask = (line: string, lines = 0) => run(target, [`--endpoints=${endpoints}`, ...line.split(' ')], { lines });
+    expect(await ask('put a b')).toMatchObject({ stdout: 'OK\n', code: 0 });
+    expect((await ask('watch a --rev=1', 3)).stdout).toBe('PUT\na\nb\n');
+    const lease = (await ask('lease grant 600')).stdout.split(' ')[1];
+    expect((await ask(`lease keep-alive --once ${lease}`)).stdout).toContain('keepalived with TTL(600)');
+  });
+
+  it('is passed over by the log-in', async () => {
+    expect(await greet(open(endpoints, undefined, login), { endpoints, security: undefined, login })).toEqual([]);
+  });
+});
+
+it.each(['{"type":"nosuch"}', '{"type":"txn","compare":7,"success":[null]}', '{"type":"authUserAdd","name":{},"options":null}'])(
+  'the malformed request %s from a page gets an error',
+  async (json) => {
+    // The first endpoint is unknown, so that the request is encoded later, from a timer.
+    const asked = {
+      endpoints: ['unknown:1', ...server.endpoints],
+      request: JSON.parse(json),
+      timeout: undefined,
+      token: undefined,
+    };
+    const outcome = await new Promise((resolve) => open(server.endpoints).connect().request(asked, resolve));
+    expect(outcome).toMatchObject({ ok: false });
+  },
+);
