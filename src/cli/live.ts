@@ -21,7 +21,7 @@ address, which this machine alone can open. Options are etcdctl's, and so are th
   --help                       print this
 `;
 
-const known = { flags: [...ACCESS_OPTIONS.flags, 'no-open'], values: [...ACCESS_OPTIONS.values, 'port'] };
+const known = { ...ACCESS_OPTIONS, flags: ['no-open'], values: [...ACCESS_OPTIONS.values, 'port'] };
 
 process.exitCode = runCommand({ name: 'live', help: HELP, known }, process.argv.slice(2), (words) => {
   const [operand] = words.operands;

@@ -1,6 +1,7 @@
 /** A cluster for real clients: `etcdscope serve`, `npm run serve --`. */
+import { ETCD_OPTIONS, translateEtcdFlags } from './serve/etcdFlags.ts';
 import { checkWritable, FileError, isSameFile } from './serve/files.ts';
-import { FLAGS, memberOptionsOf } from './serve/flags.ts';
+import { clusterSettingsOf, FLAGS, memberOptionsOf } from './serve/flags.ts';
 import { report, runUntilExit } from './serve/lifecycle.ts';
 import { type ServerOptions, startServer } from './serve/server.ts';
 import { WORDS } from './serve/words.ts';
@@ -22,8 +23,12 @@ Prints where it is, ready for a shell, and goes on until it is interrupted, or t
                    as etcd has them: revision 1000 keeps so many revisions, periodic 10m the history of so long (all of it)
   --heartbeat-interval, --election-timeout
                    milliseconds: with 10 and 100 a lost leader is replaced in a fifth of a second (100, 1000)
-  --max-learners, --max-request-bytes, --max-txn-ops, --strict-reconfig-check, --watch-progress-notify-interval
+  --max-learners, --max-request-bytes, --max-txn-ops, --strict-reconfig-check, --watch-progress-notify-interval,
+  --pre-vote, --quota-backend-bytes, --snapshot-count, --snapshot-catchup-entries, --auth-token-ttl, --bcrypt-cost, --feature-gates
                    as etcd has them
+  --data-dir DIR, --listen-client-urls http://127.0.0.1:N
+                   as --keep DIR/etcdscope.keep and --port N. etcd's other flags (--name, --log-level, …) are accepted with a
+                   warning that they have no effect, or refused with what to use instead
   --help           print this
 
 Takes lines on standard input, and by HTTP at ETCDSCOPE_CONTROL, and answers each in a line of JSON:
@@ -32,13 +37,14 @@ ${WORDS.replace(/^/gm, '  ').trimEnd()}
 `;
 
 const known = {
-  flags: [],
-  values: ['members', 'port', 'seed', 'keep', 'run', 'save', ...FLAGS],
+  ...ETCD_OPTIONS,
+  values: ['members', 'port', 'seed', 'keep', 'run', 'save', ...ETCD_OPTIONS.values],
 };
 
 process.exitCode = runCommand({ name: 'serve', help: HELP, known }, process.argv.slice(2), main);
 
-function main(words: ParsedWords): number {
+function main(typed: ParsedWords): number {
+  const words = translateEtcdFlags(typed, report);
   const [operand] = words.operands;
   if (operand !== undefined) throw new UsageError(`unexpected ${operand}`);
   if (words.values.has('run') && (words.values.has('members') || words.values.has('seed')))
@@ -50,6 +56,8 @@ function main(words: ParsedWords): number {
     port: integerOption(words, 'port', 2379, 0, 65_535),
     seed: integerOption(words, 'seed', 1, 0, 2 ** 32 - 1),
     options: memberOptionsOf(words),
+    settings: clusterSettingsOf(words),
+    isPortRequired: words.values.has('listen-client-urls'),
     keep: words.values.get('keep'),
     run: words.values.get('run'),
   };

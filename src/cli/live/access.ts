@@ -15,7 +15,8 @@ export interface Access {
 }
 
 export const ACCESS_OPTIONS = {
-  flags: ['insecure-skip-tls-verify'],
+  flags: [],
+  booleans: ['insecure-skip-tls-verify'],
   values: ['endpoints', 'user', 'password', 'cacert', 'cert', 'key'],
 } as const;
 
@@ -27,7 +28,7 @@ export async function readAccess(words: ParsedWords, env: NodeJS.ProcessEnv): Pr
   if (typed.every((endpoint) => endpoint === '')) throw new UsageError('--endpoints HOST:PORT,… says which cluster');
   const endpoints = typed.filter((endpoint) => endpoint !== '').map(bareAddress);
   const files = readCertificates(given);
-  const isUnchecked = words.flags.has('insecure-skip-tls-verify') || env.ETCDCTL_INSECURE_SKIP_TLS_VERIFY === 'true';
+  const isUnchecked = (words.values.get('insecure-skip-tls-verify') ?? env.ETCDCTL_INSECURE_SKIP_TLS_VERIFY) === 'true';
   const hasTls =
     isUnchecked || files.ca !== undefined || files.cert !== undefined || typed.some((each) => each.startsWith('https://'));
   return {

@@ -16,6 +16,7 @@ import {
   TICK,
 } from '../../sim/index.ts';
 import { UsageError } from '../words/options.ts';
+import type { ClusterSettings } from './flags.ts';
 import { exceedsRunFile } from './runFile.ts';
 
 /** Virtual time before the ports open: a leader is elected, and members have been connected long enough to allow reconfiguration. */
@@ -25,6 +26,7 @@ const HEAD_START = 10 * SECOND;
 const QUICK = { latency: 50, jitter: 10, clientLatency: 1, diskSync: 50 } as const;
 
 export interface Founding {
+  readonly settings?: ClusterSettings | undefined;
   readonly members: number;
   readonly seed: number;
   /** By ordinal - 1. */
@@ -35,9 +37,9 @@ export interface Founding {
   readonly snapshot: StateSnapshot | undefined;
 }
 
-export function foundRun({ members, seed, clientPorts, options = {}, snapshot }: Founding): InlineRun {
+export function foundRun({ members, seed, clientPorts, options = {}, settings, snapshot }: Founding): InlineRun {
   const epoch = Date.now() - HEAD_START / 1_000;
-  const scenario: Scenario = { ...freshScenario(members, seed), ...QUICK, options, boot: 'etcd', epoch, clientPorts };
+  const scenario: Scenario = { ...freshScenario(members, seed), ...QUICK, ...settings, options, boot: 'etcd', epoch, clientPorts };
   if (snapshot === undefined) {
     const run = createInlineRun(scenario);
     advanceInline(run, HEAD_START);

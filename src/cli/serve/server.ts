@@ -2,7 +2,7 @@
 import type { ServerOptions as MemberOptions, StateSnapshot } from '../../engine/server/index.ts';
 import { type InlineRun, MAX_MEMBERS, SECOND } from '../../sim/index.ts';
 import { UsageError } from '../words/options.ts';
-import { foundRun, readRun, repeatRun } from './beginning.ts';
+import { type Founding, foundRun, readRun, repeatRun } from './beginning.ts';
 import { claimFile } from './claim.ts';
 import { type LiveCluster, startCluster } from './cluster.ts';
 import { type Answer, openControl } from './control.ts';
@@ -19,6 +19,9 @@ export interface ServerOptions {
   readonly members: number;
   /** Of the first member; 0: any. */
   readonly port: number;
+  /** Fails if that port is taken; omitted: another one is used. */
+  readonly isPortRequired?: boolean;
+  readonly settings?: Founding['settings'];
   readonly seed: number;
   /** Server flags of all members; omitted: etcd's defaults. */
   readonly options?: MemberOptions;
@@ -84,10 +87,14 @@ async function openServer(options: ServerOptions): Promise<Server> {
   const repeated = path === undefined ? undefined : readRun(path);
   const members = repeated?.scenario.members ?? wanted;
   const ports = await openPorts(portsFrom(port, members), members, MAX_MEMBERS, print);
+  if (options.isPortRequired === true && port !== 0 && ports.numbers[0] !== port) {
+    await ports.close();
+    throw new UsageError(`cannot listen at port ${port}: it is taken or reserved; --port N falls back to a free one`);
+  }
   const endpoints = ports.numbers.map(endpointAt);
   let seed = repeated?.scenario.seed ?? firstSeed;
   const found = (snapshot?: StateSnapshot) =>
-    foundRun({ members, seed, clientPorts: ports.numbers, options: memberOptions, snapshot });
+    foundRun({ members, seed, clientPorts: ports.numbers, options: memberOptions, settings: options.settings, snapshot });
   let fail: (error: unknown) => void;
   const failure = new Promise<unknown>((resolve) => {
     fail = resolve;

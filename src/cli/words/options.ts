@@ -1,5 +1,6 @@
 /** What every command of the command line shares: words, help, and how a mistake is told (exit code 2). */
 import { readFileSync } from 'node:fs';
+import { parseArgs } from 'node:util';
 import { type Bytes, readText } from '../../base/index.ts';
 import { callOf } from './program.ts';
 
@@ -19,38 +20,52 @@ export interface ParsedWords {
 export interface KnownOptions {
   readonly flags: readonly string[];
   readonly values: readonly string[];
+  /** Booleans as Go has them: `--name`, `--name=false`; also `--name false`. They end up in `values` as `true` or `false`. */
+  readonly booleans?: readonly string[];
+  /** Options that may also be written with one dash, as Go's `flag` package allows. */
+  readonly singleDash?: readonly string[];
 }
+
+/** The spellings of Go's `strconv.ParseBool`. */
+const TRUE = /^(1|t|T|true|True|TRUE)$/;
+const FALSE = /^(0|f|F|false|False|FALSE)$/;
 
 /** Sorts words out: `--name value`, `--name=value`, `--flag`, operands; everything behind `--` is an operand. Throws {@link UsageError}. */
 export function parseWords(argv: readonly string[], known: KnownOptions): ParsedWords {
+  const { booleans = [], singleDash = [] } = known;
+  const typedName = (word: string) => word.replace(/=.*/s, '');
+  const args = argv.map((word) => (word.startsWith('-') && singleDash.includes(typedName(word).slice(1)) ? `-${word}` : word));
+  const options = Object.fromEntries(known.values.map((name) => [name, { type: 'string' } as const]));
+  // Strict mode has messages of its own, and refuses values that begin with a dash (`--quota -1`).
+  const { tokens } = parseArgs({ args, options, strict: false, tokens: true });
   const flags = new Set<string>();
   const values = new Map<string, string>();
   const operands: string[] = [];
-  for (let i = 0; i < argv.length; i++) {
-    const word = argv[i] ?? '';
-    if (word === '--') {
-      operands.push(...argv.slice(i + 1));
-      break;
+  for (const [i, token] of tokens.entries()) {
+    if (token.kind === 'positional') {
+      const before = tokens[i - 1];
+      const followsBoolean = before?.kind === 'option' && before.value === undefined && booleans.includes(before.name);
+      if (followsBoolean && /^(true|false)$/.test(token.value)) values.set(before.name, token.value);
+      else operands.push(token.value);
     }
-    if (!word.startsWith('-') || word === '-') {
-      operands.push(word);
-      continue;
-    }
-    const equals = word.indexOf('=');
-    const name = word.slice(2, equals < 0 ? undefined : equals);
-    if (!word.startsWith('--') || !(known.flags.includes(name) || known.values.includes(name))) {
-      throw new UsageError(`unknown option ${equals < 0 ? word : word.slice(0, equals)}`);
-    }
+    if (token.kind !== 'option') continue;
+    const { name, rawName, value } = token;
+    if (!rawName.startsWith('--') || ![...known.flags, ...known.values, ...booleans].includes(name))
+      throw new UsageError(`unknown option ${typedName(args[token.index] ?? rawName)}`);
     if (known.flags.includes(name)) {
-      if (equals >= 0) throw new UsageError(`--${name} takes no value`);
+      if (value !== undefined) throw new UsageError(`--${name} takes no value`);
       flags.add(name);
-      continue;
-    }
-    const value = equals < 0 ? argv[++i] : word.slice(equals + 1);
-    if (value === undefined || value === '') throw new UsageError(`--${name} needs a value`);
-    values.set(name, value);
+    } else if (booleans.includes(name)) values.set(name, String(toBoolean(value ?? 'true', `--${name}`)));
+    else if (value === undefined || value === '') throw new UsageError(`--${name} needs a value`);
+    else values.set(name, value);
   }
   return { flags, values, operands };
+}
+
+/** Throws {@link UsageError}, which names `what`. */
+export function toBoolean(text: string, what: string): boolean {
+  if (!TRUE.test(text) && !FALSE.test(text)) throw new UsageError(`${what} is true or false, not "${text}"`);
+  return TRUE.test(text);
 }
 
 /** An option that is an integer in [min, max]. Throws {@link UsageError}. */

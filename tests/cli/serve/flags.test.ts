@@ -3,12 +3,13 @@
 import { expect, test } from 'vitest';
 import { ZERO_ID } from '../../../src/base/index.ts';
 import { foundRun } from '../../../src/cli/serve/beginning.ts';
-import { FLAGS, memberOptionsOf } from '../../../src/cli/serve/flags.ts';
+import { ETCD_OPTIONS } from '../../../src/cli/serve/etcdFlags.ts';
+import { memberOptionsOf } from '../../../src/cli/serve/flags.ts';
 import { parseWords } from '../../../src/cli/words/options.ts';
 import type { ServerOptions, UnaryRequest } from '../../../src/engine/server/index.ts';
 import { actInline, advanceInline, type InlineRun, leaderInline, SECOND } from '../../../src/sim/index.ts';
 
-const optionsOf = (...words: string[]) => memberOptionsOf(parseWords(words, { flags: [], values: FLAGS }));
+const optionsOf = (...words: string[]) => memberOptionsOf(parseWords(words, ETCD_OPTIONS));
 
 test('flags become options, and none is given by itself', () => {
   expect(optionsOf()).toEqual({});
