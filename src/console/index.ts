@@ -1,8 +1,17 @@
 export { type ApiError, describeApiError } from '../engine/server/api/errors.ts';
 export type { CallOutcome, KeyValue, MemberInfo, StatusResponse, UnaryRequest } from '../engine/server/api/index.ts';
-export type { HttpEnd, HttpHead, HttpHeader, HttpRequest, HttpSink } from './gateway/http.ts';
-export { errorOfStatus, type GrpcStatus } from './gateway/responses.ts';
+export {
+  type HttpEnd,
+  type HttpHead,
+  type HttpHeader,
+  type HttpHost,
+  type HttpRequest,
+  type HttpSink,
+  maxBodySize,
+} from './gateway/http.ts';
+export { encodeStatus, errorOfStatus, type GrpcStatus, grpcStatusOf } from './gateway/responses.ts';
 export { serveHttp } from './gateway/serve.ts';
+export { proxiedRequest } from './gateway/webSocket.ts';
 export { type GrpcQuestion, grpcQuestion, PROGRESS_QUESTION, readAnswer } from './grpc/ask.ts';
 export type { GrpcCall, GrpcHandler } from './grpc/call.ts';
 export { beginGrpc } from './grpc/calls.ts';

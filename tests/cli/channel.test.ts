@@ -168,7 +168,7 @@ describe('malformed input', () => {
     [['{"line":"1"}']],
     [['{"line":1,"open":"echo"}', '{"line":1,"open":"echo"}']],
     [[greet(null)]],
-    [[greet({ ports: [], cluster: [] })]],
+    [[greet({ ports: [], cluster: ['gone'] })]],
     [[greet({ ports: ['a.sock'], cluster: ['up'] })]],
     [news(null)],
     [news({ cluster: 5 })],

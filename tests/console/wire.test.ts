@@ -75,7 +75,8 @@ test('lists of numbers are read packed and one by one, and unknown fields passed
 test('what is cut short or no message is refused, and nothing throws', () => {
   expect(decode(REQUESTS.leaseGrant, '\x08')).toEqual({ ok: false, error: 'unexpected EOF' });
   expect(decode(REQUESTS.txn, '\x0a\x05ab')).toEqual({ ok: false, error: 'unexpected EOF' });
-  expect(decode(REQUESTS.leaseGrant, '\x0f')).toEqual({ ok: false, error: 'proto: illegal wireType 7' });
+  expect(decode(REQUESTS.leaseGrant, '\x0a\x00')).toEqual({ ok: false, error: 'proto: wrong wireType = 2 for field TTL' });
+  expect(decode(REQUESTS.leaseGrant, '\x7f')).toEqual({ ok: false, error: 'proto: illegal wireType 7' });
   fc.assert(
     fc.property(
       fc.uint8Array({ maxLength: 40 }),

@@ -18,12 +18,19 @@ const MOST_BODY = 100_000;
 export function openControl(obey: (line: string) => Promise<Answer>, save: () => Buffer | string): Promise<Control> {
   const key = `/${newKey()}`;
   const server = createServer((request, response) => {
+    route(request, response).catch((error: unknown) => {
+      if (response.headersSent) response.destroy();
+      else refuse(response, 500, String(error));
+    });
+  });
+  async function route(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const [path = '', rest] = [request.url?.slice(0, key.length), request.url?.slice(key.length)];
     if (!isKey(path, key)) refuse(response, 403, 'the address has no key, or another');
-    else if (request.method === 'POST' && rest === '') void carryOut(request, response, obey);
+    else if (request.method === 'POST' && rest === '') await carryOut(request, response, obey);
     else if (request.method === 'GET' && rest === '/run') sendRun(response, save());
     else refuse(response, 404, 'POST takes lines; GET /run has the run so far');
-  });
+  }
+  server.keepAliveTimeout = 0; // a test may keep its connection between faults
   return new Promise((fulfil, reject) => {
     server.once('error', reject);
     server.listen(0, '127.0.0.1', () => {
@@ -47,13 +54,12 @@ async function carryOut(
 ): Promise<void> {
   let body = '';
   try {
-    for await (const part of request.setEncoding('utf8')) {
-      body += part;
-      if (body.length > MOST_BODY) return refuse(response, 413, `at most ${MOST_BODY} characters`);
-    }
+    // An oversized body is read to its end: leaving the loop would close the connection before the response.
+    for await (const part of request.setEncoding('utf8')) if (body.length <= MOST_BODY) body += part;
   } catch {
     return; // whoever asked has gone
   }
+  if (body.length > MOST_BODY) return refuse(response, 413, `at most ${MOST_BODY} characters`);
   const answers: Answer[] = [];
   for (const line of body.split('\n')) if (line.trim() !== '') answers.push(await obey(line));
   response.writeHead(answers.every(({ ok }) => ok) ? 200 : 400, { 'Content-Type': 'application/json' });

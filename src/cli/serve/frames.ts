@@ -11,14 +11,18 @@ const RESOURCE_EXHAUSTED = 8;
 export interface Reader {
   /** Bytes that one message may have. */
   readonly most: number;
+  /** The stream's `grpc-encoding` is gzip. Left out: it has none. */
+  readonly isGzip?: boolean;
   /** Nothing is taken any more. */
   readonly isOver: () => boolean;
   readonly take: (message: Bytes) => void;
   /** What came is no message, or too large a one. */
   readonly refuse: (status: GrpcStatus) => void;
+  /** The stream has ended. @param isTruncated inside a message */
+  readonly end?: (isTruncated: boolean) => void;
 }
 
-export function readFrames(stream: Readable, { most, isOver, take, refuse }: Reader): void {
+export function readFrames(stream: Readable, { most, isGzip = false, isOver, take, refuse, end }: Reader): void {
   let parts: Buffer[] = [];
   let length = 0;
   let wanted = PREFIX;
@@ -35,7 +39,7 @@ export function readFrames(stream: Readable, { most, isOver, take, refuse }: Rea
       parts = [whole];
       wanted = PREFIX + size;
       if (length < wanted) return;
-      const message = unpack(whole[0] === 1, whole.subarray(PREFIX, wanted), most);
+      const message = unpack(whole.readUInt8(0), isGzip, whole.subarray(PREFIX, wanted), most);
       parts = [whole.subarray(wanted)];
       length -= wanted;
       wanted = PREFIX;
@@ -43,18 +47,23 @@ export function readFrames(stream: Readable, { most, isOver, take, refuse }: Rea
       take(message);
     }
   });
+  stream.on('end', () => {
+    if (!isOver()) end?.(length > 0);
+  });
 }
 
-/** Clients compress now and then; what does not fit into a message is none. */
-function unpack(isCompressed: boolean, bytes: Buffer, most: number): Bytes | GrpcStatus {
-  if (!isCompressed) return bytes.toString('latin1');
+/** @param format the frame's first byte: 0 is uncompressed, 1 compressed @returns the message, or grpc-go's error */
+function unpack(format: number, isGzip: boolean, bytes: Buffer, most: number): Bytes | GrpcStatus {
+  if (format === 0) return bytes.toString('latin1');
+  if (format > 1) return { code: INTERNAL, message: `grpc: received unexpected payload format ${format}` };
+  if (!isGzip) return { code: INTERNAL, message: 'grpc: compressed flag set with identity or empty encoding' };
   try {
     return gunzipSync(bytes, { maxOutputLength: most }).toString('latin1');
   } catch (error) {
     const isTooLarge = (error as NodeJS.ErrnoException).code === 'ERR_BUFFER_TOO_LARGE'; // zlib throws nothing else
     return isTooLarge
       ? { code: RESOURCE_EXHAUSTED, message: `grpc: received message after decompression larger than max ${most}` }
-      : { code: INTERNAL, message: 'grpc: failed to decompress the received message: gzip: invalid header' };
+      : { code: INTERNAL, message: 'grpc: failed to decompress the message: gzip: invalid header' };
   }
 }
 

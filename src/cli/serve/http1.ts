@@ -1,45 +1,84 @@
 /** The JSON gateway and a member's own pages over node:http. */
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Bytes } from '../../base/index.ts';
-import { type ConsoleTarget, type HttpEnd, type HttpHeader, type HttpSink, runProgram, serveHttp } from '../../console/index.ts';
-
-/** etcd's gateway reads a body to its end, and a member takes no more than 2 MiB: in base64 and with all its names no more than this. */
-const MOST_BODY = 8 * 1024 * 1024;
+import {
+  encodeStatus,
+  grpcStatusOf,
+  type HttpEnd,
+  type HttpHeader,
+  type HttpHost,
+  type HttpRequest,
+  type HttpSink,
+  maxBodySize,
+  type RunningProgram,
+  runProgram,
+  serveHttp,
+} from '../../console/index.ts';
+import type { Connection } from './connection.ts';
 
 /** Serves one request. */
-export function serveJson(request: IncomingMessage, response: ServerResponse, endpoint: string, target: ConsoleTarget): void {
+export function serveJson(request: IncomingMessage, response: ServerResponse, endpoint: string, connection: Connection): void {
+  const { maxMessage, guard } = connection;
+  const maxSize = maxBodySize(maxMessage);
   const parts: Buffer[] = [];
   let size = 0;
   request.on('error', () => undefined); // a client that leaves is no error
+  // An oversized body is read to its end and discarded: a client that is still sending would miss the response.
   request.on('data', (part: Buffer) => {
     size += part.length;
-    if (size <= MOST_BODY) parts.push(part);
-    else request.socket.destroy();
+    if (size <= maxSize) parts.push(part);
   });
-  request.on('end', () => answer(request, response, Buffer.concat(parts).toString('latin1'), endpoint, target));
-}
-
-function answer(request: IncomingMessage, response: ServerResponse, body: Bytes, endpoint: string, target: ConsoleTarget): void {
-  const headers: HttpHeader[] = [];
-  for (let i = 0; i < request.rawHeaders.length; i += 2)
-    headers.push([request.rawHeaders[i] ?? '', request.rawHeaders[i + 1] ?? '']);
-  let end: HttpEnd = 'interrupted';
-  const asked = { method: request.method ?? '', target: request.url ?? '', headers, body };
-  const program = (function* () {
-    end = yield* serveHttp(asked, endpoint, sinkOf(response));
-    return 0;
-  })();
-  const running = runProgram(program, target, {
-    stdout() {},
-    stderr() {},
-    hint() {},
-    exited() {
+  const answer = () => {
+    if (size > maxSize) {
+      const status = grpcStatusOf({ code: 'receivedTooLarge', size, limit: maxMessage });
+      response.writeHead(429, { 'Content-Type': 'application/json' }).end(encodeStatus(status));
+      return;
+    }
+    const asked = requestOf(request, Buffer.concat(parts.splice(0)).toString('latin1'));
+    const running = runGateway(asked, sinkOf(response), endpoint, connection, (end) => {
       if (end === 'done') response.end();
       else request.socket.destroy();
-    },
-  });
-  response.on('close', () => running.interrupt());
+    });
+    response.on(
+      'close',
+      guard(() => running.interrupt()),
+    );
+  };
+  request.on('end', guard(answer));
 }
+
+export function requestOf({ method = '', url = '', rawHeaders }: IncomingMessage, body: Bytes): HttpRequest {
+  const headers: HttpHeader[] = [];
+  for (let i = 0; i < rawHeaders.length; i += 2) headers.push([rawHeaders[i] ?? '', rawHeaders[i + 1] ?? '']);
+  // A client that takes this port for a proxy sends an absolute URL.
+  return { method, target: url.replace(/^https?:\/\/[^/?]*\/?/i, '/'), headers, body };
+}
+
+/** Answers a request into a sink. @param onEnd may be called before this returns */
+export function runGateway(
+  request: HttpRequest,
+  sink: HttpSink,
+  endpoint: string,
+  { target, maxMessage }: Connection,
+  onEnd: (end: HttpEnd) => void,
+): RunningProgram {
+  let end: HttpEnd = 'interrupted';
+  const program = (function* () {
+    end = yield* serveHttp(request, endpoint, sink, { maxMessage, processMetrics });
+    return 0;
+  })();
+  return runProgram(program, target, { stdout() {}, stderr() {}, hint() {}, exited: () => onEnd(end) });
+}
+
+/** All members report the one process that holds their ports. `etcdctl check datascale` reads the resident memory. */
+const processMetrics: NonNullable<HttpHost['processMetrics']> = () => {
+  const { user, system } = process.cpuUsage();
+  return [
+    { name: 'process_cpu_seconds_total', labels: [], value: (user + system) / 1e6 },
+    { name: 'process_resident_memory_bytes', labels: [], value: process.memoryUsage.rss() },
+    { name: 'process_start_time_seconds', labels: [], value: Math.round(performance.timeOrigin) / 1_000 },
+  ];
+};
 
 /** Node says by itself in how many pieces it sends. */
 function sinkOf(response: ServerResponse): HttpSink {

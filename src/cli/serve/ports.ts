@@ -1,7 +1,7 @@
 /** The ports of all members: they come and go with their processes. */
 import type { MemberState } from '../../channel/index.ts';
 import { type MemberPort, openPort } from './port.ts';
-import type { MemberSource, Visitor } from './source.ts';
+import type { MemberSource } from './source.ts';
 
 /** The highest there is. */
 export const LAST_PORT = 65_535;
@@ -43,11 +43,7 @@ export async function openPorts(
   const numbers: number[] = [];
   /** By ordinal - 1: what has to be done first. */
   const pending: Promise<void>[] = [];
-  const connect = (): Visitor => {
-    if (source === undefined) throw new Error('a port is held until there are members');
-    return source.connect();
-  };
-  const openAt = (port: number) => openPort(port, endpointAt, connect);
+  const openAt = (port: number) => openPort(port, endpointAt, () => source?.connect());
   for (let i = 0; i < founders; i++) {
     const port = await openAt(wanted[i] ?? 0).catch((error: NodeJS.ErrnoException) => {
       if (error.code === 'EADDRINUSE' || error.code === 'EACCES') return openAt(0);

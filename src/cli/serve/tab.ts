@@ -54,7 +54,7 @@ function isMember(ordinal: number): boolean {
 }
 
 function isCluster(states: readonly MemberState[]): boolean {
-  return Array.isArray(states) && isMember(states.length) && states.every((state) => STATES.includes(state));
+  return Array.isArray(states) && states.length <= MAX_MEMBERS && states.every((state) => STATES.includes(state));
 }
 
 interface TabSource extends MemberSource {

@@ -8,6 +8,9 @@ export interface JsonSpan {
   readonly end: number;
 }
 
+/** The error for a text that ends inside a value. */
+export const UNEXPECTED_EOF: Bytes = 'unexpected EOF';
+
 /** Nested deeper, a value is refused. */
 const MAX_DEPTH = 10_000;
 
@@ -159,7 +162,7 @@ class Scan {
 
   #fault(context: string): Bytes {
     const char = this.#text.charAt(this.at);
-    return char === '' ? 'unexpected EOF' : `invalid character ${quoteCharacter(char)} ${context}`;
+    return char === '' ? UNEXPECTED_EOF : `invalid character ${quoteCharacter(char)} ${context}`;
   }
 }
 

@@ -1,6 +1,8 @@
 /** HTTP as a member's client port speaks it: what comes in, and what goes out piece by piece. */
 import type { Bytes } from '../../base/index.ts';
 import type { ApiErrorCode } from '../../engine/server/api/errors.ts';
+import type { InspectResponse } from '../../engine/server/api/index.ts';
+import { MAX_MESSAGE_SIZE } from '../../engine/server/codec/messageSize.ts';
 import type { Steps } from '../program/program.ts';
 
 export interface HttpRequest {
@@ -11,6 +13,21 @@ export interface HttpRequest {
   /** Names in any case. */
   readonly headers: readonly HttpHeader[];
   readonly body: Bytes;
+  /** More of the body arrives as lines on the program's standard input. Left out: the body is complete. */
+  readonly isBodyOpen?: boolean;
+}
+
+/** What only the process behind a real port knows. */
+export interface HttpHost {
+  /** Largest gRPC message in bytes, from `--max-request-bytes`. Left out: etcd's default. */
+  readonly maxMessage?: number | undefined;
+  /** Samples that are added to `/metrics`. Left out: none. */
+  readonly processMetrics?: () => InspectResponse['metrics'];
+}
+
+/** Largest request body: room for a message of `maxMessage` bytes in base64, with field names and white space. */
+export function maxBodySize(maxMessage = MAX_MESSAGE_SIZE): number {
+  return Math.min(4 * maxMessage, 500_000_000); // V8's strings end at 512 MiB
 }
 
 export type HttpHeader = readonly [name: string, value: Bytes];

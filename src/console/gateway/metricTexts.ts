@@ -90,4 +90,7 @@ const METRICS = {
   ],
   etcd_server_snapshot_apply_in_progress_total: ['gauge', '1 if the server is applying the incoming snapshot. 0 if none.'],
   etcd_server_version: ['gauge', "Which version is running. 1 for 'server_version' label with current version."],
+  process_cpu_seconds_total: ['counter', 'Total user and system CPU time spent in seconds.'],
+  process_resident_memory_bytes: ['gauge', 'Resident memory size in bytes.'],
+  process_start_time_seconds: ['gauge', 'Start time of the process since unix epoch in seconds.'],
 } as const satisfies Record<string, readonly [MetricType, string]>;

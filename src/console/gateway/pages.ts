@@ -7,6 +7,7 @@ import {
   connectionEnd,
   type HttpEnd,
   type HttpHeader,
+  type HttpHost,
   type HttpSink,
   JSON_TYPE,
   NOT_ALLOWED,
@@ -23,6 +24,7 @@ export interface PageRequest {
   readonly sink: HttpSink;
   readonly method: string;
   readonly query: readonly (readonly [name: Bytes, value: Bytes])[];
+  readonly processMetrics: HttpHost['processMetrics'];
 }
 
 type PageServer = (request: PageRequest) => Steps<HttpEnd>;
@@ -55,8 +57,9 @@ function* version(_: PageRequest, member: InspectResponse): Steps<Page> {
 }
 
 // biome-ignore lint/correctness/useYield: it has all it needs
-function* metrics(_: PageRequest, member: InspectResponse): Steps<Page> {
-  return { status: 200, headers: [METRICS_TYPE], body: utf8Encode(renderMetrics(member)) };
+function* metrics({ processMetrics }: PageRequest, member: InspectResponse): Steps<Page> {
+  const all = { ...member, metrics: [...member.metrics, ...(processMetrics?.() ?? [])] };
+  return { status: 200, headers: [METRICS_TYPE], body: utf8Encode(renderMetrics(all)) };
 }
 
 /** expvar's page: what a process of etcd publishes there, but for what its system knows of it. */

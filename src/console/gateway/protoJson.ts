@@ -195,20 +195,21 @@ class Reader {
   #string(at: number): Bytes {
     let out = '';
     this.#at = at + 1;
+    // Unescaped text is copied in runs: appending byte by byte takes many times the memory of a large value.
+    let runStart = this.#at;
     for (;;) {
       const char = this.#text.charAt(this.#at);
       if (char === '"') break;
       if (char === '\\') {
-        out += this.#escape(at);
+        out += this.#text.slice(runStart, this.#at) + this.#escape(at);
+        runStart = this.#at;
         continue;
       }
       const { code, size } = decodeRune(this.#text, this.#at);
       if (code < 0) throw this.#syntax(at, 'invalid UTF-8 in string');
-      out += this.#text.slice(this.#at, this.#at + size);
       this.#at += size;
     }
-    this.#at++;
-    return out;
+    return out + this.#text.slice(runStart, this.#at++);
   }
 
   #escape(start: number): Bytes {

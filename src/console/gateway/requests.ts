@@ -3,7 +3,6 @@ import type { ApiError, ApiErrorCode } from '../../engine/server/api/errors.ts';
 import type { RangeRequest, TxnRequest, UnaryRequest } from '../../engine/server/api/index.ts';
 import { sizeOf } from '../../engine/server/codec/encode.ts';
 import type { Message } from '../../engine/server/codec/message.ts';
-import { MAX_MESSAGE_SIZE } from '../../engine/server/codec/messageSize.ts';
 import type { Asked } from '../../engine/server/codec/messages.ts';
 
 /** What is answered once. */
@@ -91,7 +90,7 @@ function txnFault({ success, failure }: TxnRequest): ApiErrorCode | undefined {
 }
 
 /** What is wrong with a message that is too large, in whatever it came: a member takes no more than a certain size of gRPC's. */
-export function sizeRefusal<T>(message: Message<T>, value: NoInfer<T>): ApiError | undefined {
+export function sizeRefusal<T>(message: Message<T>, value: NoInfer<T>, limit: number): ApiError | undefined {
   const size = sizeOf(message, value);
-  return size > MAX_MESSAGE_SIZE ? { code: 'receivedTooLarge', size, limit: MAX_MESSAGE_SIZE } : undefined;
+  return size > limit ? { code: 'receivedTooLarge', size, limit } : undefined;
 }

@@ -2,19 +2,22 @@
  * A member's client port over HTTP: the JSON gateway under /v3/ and the pages beside it, over whatever the console's programs
  * run over. etcd-io/etcd:server/embed/serve.go
  */
-import type { Bytes, Result } from '../../base/index.ts';
+import { type Bytes, ok, type Result } from '../../base/index.ts';
 import type { Message } from '../../engine/server/codec/message.ts';
-import { type Answer, REQUESTS, WatchRequest } from '../../engine/server/codec/messages.ts';
+import { MAX_MESSAGE_SIZE } from '../../engine/server/codec/messageSize.ts';
+import { type Answer, REQUESTS } from '../../engine/server/codec/messages.ts';
 import { call, callWithin, type Steps } from '../program/program.ts';
-import { scanJson } from './goJson.ts';
+import { JsonBody } from './body.ts';
 import {
   connectionEnd,
   type HttpEnd,
   type HttpHeader,
+  type HttpHost,
   type HttpRequest,
   type HttpSink,
   headerOf,
   JSON_TYPE,
+  maxBodySize,
   NOT_FOUND,
   type Page,
   plainError,
@@ -36,23 +39,26 @@ import { isUpgrade, serveWebSocket, textFrame, upgradeRefusal } from './webSocke
  * @param endpoint of the member
  * @returns how it ended
  */
-export function* serveHttp(request: HttpRequest, endpoint: string, sink: HttpSink): Steps<HttpEnd> {
+export function* serveHttp(request: HttpRequest, endpoint: string, sink: HttpSink, host: HttpHost = {}): Steps<HttpEnd> {
+  const { maxMessage = MAX_MESSAGE_SIZE, processMetrics } = host;
   const connection = {
     endpoints: [endpoint],
     token: headerOf(request.headers, 'Authorization'),
     once: true,
     maxSent: Number.POSITIVE_INFINITY,
   };
-  const exchange: Exchange = { connection, sink, method: request.method, body: request.body, timeout: undefined };
+  const body = new JsonBody(request.body, request.isBodyOpen === true, maxBodySize(maxMessage));
+  const exchange: Exchange = { connection, sink, method: request.method, body, maxMessage, timeout: undefined };
   if (request.method === 'OPTIONS') return yield* sendStatic(exchange, { status: 200, headers: [], body: '' });
   const [path = '', query = ''] = splitOnce(request.target, '?');
   const decoded = decodePath(path);
-  if (decoded === undefined) return yield* sendStatic(exchange, plainError(400, '400 Bad Request'));
+  if (decoded === undefined || !/^(\/|$)/.test(path)) return yield* sendStatic(exchange, plainError(400, '400 Bad Request'));
   const inner = decoded.startsWith('/v3beta/') ? decoded.replace('/v3beta/', '/v3/') : decoded;
   const clean = cleanPath(inner);
   if (clean !== inner) return yield* sendStatic(exchange, redirect(request.method, clean, query));
   const page = PAGES.get(inner);
-  if (page !== undefined) return yield* page({ connection, sink, method: request.method, query: parseQuery(query) });
+  if (page !== undefined)
+    return yield* page({ connection, sink, method: request.method, query: parseQuery(query), processMetrics });
   if (!inner.startsWith('/v3/')) return yield* sendStatic(exchange, NOT_FOUND);
   const method = inner.slice('/v3'.length);
   if (!isUpgrade(request)) return yield* serveGateway(exchange, method, headerOf(request.headers, 'Grpc-Timeout') ?? '');
@@ -65,8 +71,8 @@ type StreamMethod = (exchange: Exchange) => Steps<HttpEnd>;
 
 /** Methods that answer with a stream, by path behind `/v3`. */
 const STREAM_METHODS: ReadonlyMap<string, StreamMethod> = new Map<string, StreamMethod>([
-  ['/watch', (exchange) => serveWatch(exchange, readAll(WatchRequest, exchange.body))],
-  ['/lease/keepalive', (exchange) => keepAlive(exchange, readAll(REQUESTS.leaseKeepAlive, exchange.body))],
+  ['/watch', serveWatch],
+  ['/lease/keepalive', keepAlive],
   ['/maintenance/snapshot', (exchange) => withBody(exchange, REQUESTS.snapshot, () => takeSnapshot(exchange))],
   ['/election/observe', (exchange) => withBody(exchange, LeaderRequest, (asked) => serveObserve(exchange, asked))],
 ]);
@@ -120,7 +126,7 @@ function* serveConcurrency(exchange: Exchange, method: ConcurrencyMethod, asked:
 }
 
 function* serveObserve(exchange: Exchange, asked: { readonly name: Bytes }): Steps<HttpEnd> {
-  const refusal = sizeRefusal(LeaderRequest, asked);
+  const refusal = sizeRefusal(LeaderRequest, asked, exchange.maxMessage);
   return yield* beginStream(exchange, function* (sink) {
     return refusal === undefined ? yield* observeElection(exchange.connection, asked.name)(sink) : endOfStream(refusal);
   });
@@ -129,35 +135,22 @@ function* serveObserve(exchange: Exchange, asked: { readonly name: Bytes }): Ste
 /** With a body that is not too large for a member. */
 function* withMessage<T>(exchange: Exchange, type: Message<T>, go: (asked: T) => Steps<HttpEnd>): Steps<HttpEnd> {
   return yield* withBody(exchange, type, function* (asked) {
-    const refusal = sizeRefusal(type, asked);
+    const refusal = sizeRefusal(type, asked, exchange.maxMessage);
     return refusal === undefined ? yield* go(asked) : yield* sendStatic(exchange, errorPage(grpcStatusOf(refusal)));
   });
 }
 
 function* withBody<T>(exchange: Exchange, type: Message<T>, go: (asked: T) => Steps<HttpEnd>): Steps<HttpEnd> {
-  const asked = readFirst(type, exchange.body);
+  const asked = yield* readFirst(type, exchange.body);
   if (!asked.ok) return yield* sendStatic(exchange, errorPage({ code: INVALID_ARGUMENT, message: asked.error }));
   return yield* go(asked.value);
 }
 
 /** The first value of a body; an empty one stands for an empty message. What follows is not looked at. */
-function readFirst<T>(type: Message<T>, body: Bytes): Result<T, Bytes> {
-  const span = scanJson(body, 0);
-  if (!span.ok) return span;
-  return decodeProtoJson(type, span.value === undefined ? '{}' : body.slice(span.value.start, span.value.end));
-}
-
-/** The values of a body one after the other, up to the first that is none. */
-function readAll<T>(type: Message<T>, body: Bytes): T[] {
-  const all: T[] = [];
-  for (let at = 0; ; ) {
-    const span = scanJson(body, at);
-    if (!span.ok || span.value === undefined) return all;
-    const one = decodeProtoJson(type, body.slice(span.value.start, span.value.end));
-    if (!one.ok) return all;
-    all.push(one.value);
-    at = span.value.end;
-  }
+function* readFirst<T>(type: Message<T>, body: JsonBody): Steps<Result<T, Bytes>> {
+  const first = yield* body.read(type);
+  if (!first.ok) return first;
+  return first.value === undefined ? decodeProtoJson(type, '{}') : ok(first.value);
 }
 
 /** An answer that needs nothing of the member but that it is there. */

@@ -1,9 +1,10 @@
 /** Answers in parts: one JSON object and a newline each. */
 import { type Bytes, ZERO_ID } from '../../base/index.ts';
 import type { ApiError } from '../../engine/server/api/errors.ts';
-import type { LeaseKeepAliveRequest } from '../../engine/server/api/index.ts';
 import type { Message } from '../../engine/server/codec/message.ts';
+import { REQUESTS } from '../../engine/server/codec/messages.ts';
 import { type Connection, call, now, type Reply, type Steps, type StreamNumber } from '../program/program.ts';
+import type { JsonBody } from './body.ts';
 import { CORS, connectionEnd, type HttpEnd, type HttpHeader, type HttpSink, JSON_TYPE } from './http.ts';
 import { encodeProtoJson } from './protoJson.ts';
 import { encodeStreamError, encodeStreamed, type GrpcStatus, grpcStatusOf, httpStatusOf } from './responses.ts';
@@ -13,7 +14,9 @@ export interface Exchange {
   readonly connection: Connection;
   readonly sink: HttpSink;
   readonly method: string;
-  readonly body: Bytes;
+  readonly body: JsonBody;
+  /** Largest gRPC message that the member accepts, in bytes. */
+  readonly maxMessage: number;
   /** µs that the whole of it may take, as the header `Grpc-Timeout` says; undefined = no end. */
   readonly timeout: number | undefined;
 }
@@ -107,15 +110,15 @@ export function* within<T>(timeout: number | undefined, steps: Steps<T>, late: T
 }
 
 /** One answer to each message. A lease that is not there has no time to live. */
-export function* keepAlive(exchange: Exchange, questions: readonly LeaseKeepAliveRequest[]): Steps<HttpEnd> {
+export function* keepAlive(exchange: Exchange): Steps<HttpEnd> {
   return yield* beginStream(exchange, function* (stream) {
-    if (questions.length === 0) return yield* knock(exchange.connection);
-    for (const question of questions) {
-      const outcome = yield* call(exchange.connection, question, undefined);
+    for (let isFirst = true; ; isFirst = false) {
+      const question = yield* exchange.body.read(REQUESTS.leaseKeepAlive);
+      if (!question.ok || question.value === undefined) return isFirst ? yield* knock(exchange.connection) : STREAM_DONE;
+      const outcome = yield* call(exchange.connection, question.value, undefined);
       if (!outcome.ok) return endOfStream(outcome.error);
       yield* stream.send(encodeStreamed(outcome.response));
     }
-    return STREAM_DONE;
   });
 }
 

@@ -26,29 +26,26 @@ interface WatchStream {
 }
 
 /**
- * Carries out the messages in order, then sends what the watches have to say for ever.
+ * Carries out the body's messages in order, as they arrive, and sends the watches' responses until the client leaves.
  *
  * A stream that nothing was asked of stays open without an answer, and so does one whose body cannot be read: the gateway
  * sends its head with the first message of the member.
  */
-export function* serveWatch(exchange: Exchange, messages: readonly WatchWords[]): Steps<HttpEnd> {
+export function* serveWatch(exchange: Exchange): Steps<HttpEnd> {
   return yield* beginStream(exchange, function* (sink) {
     const there = yield* knock(exchange.connection);
     if (there.type === 'error' || there.end !== 'done') return there;
     const watch: WatchStream = { exchange, sink, ids: new Map(), streams: 0, nextId: 0, header: undefined };
-    for (const message of messages) {
-      const end = yield* carryOut(watch, message);
-      if (end !== undefined) return end;
-    }
     for (;;) {
-      const end = yield* takeNext(watch);
+      const message = exchange.body.take(WatchRequest);
+      const end = yield* message.ok && message.value !== undefined ? carryOut(watch, message.value) : takeNext(watch);
       if (end !== undefined) return end;
     }
   });
 }
 
 function* carryOut(watch: WatchStream, message: WatchWords): Steps<StreamEnd | undefined> {
-  const refusal = sizeRefusal(WatchRequest, message);
+  const refusal = sizeRefusal(WatchRequest, message, watch.exchange.maxMessage);
   if (refusal !== undefined) return endOfStream(refusal);
   const { create, cancel, progress } = message;
   if (create !== undefined) return yield* open(watch, create);
@@ -129,8 +126,14 @@ function* close(watch: WatchStream, id: Id64): Steps<undefined> {
   return undefined;
 }
 
+/** Waits for a watch response or for more of the body. */
 function* takeNext(watch: WatchStream): Steps<StreamEnd | undefined> {
-  const reply = yield { type: 'receive', input: false };
+  const { body } = watch.exchange;
+  const reply = yield { type: 'receive', input: body.isOpen };
+  if (reply.type === 'line') {
+    body.append(reply.line);
+    return undefined;
+  }
   assert(reply.type === 'event', 'only messages are waited for', { reply: reply.type });
   return yield* take(watch, reply.stream, reply.event);
 }

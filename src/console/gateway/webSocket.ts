@@ -1,7 +1,7 @@
 /**
  * What asks the gateway for a WebSocket. Each of its paths speaks it, a message of the client's a JSON value of the body
- * (etcd-io/etcd:server/embed/serve.go; tmc/grpc-websocket-proxy; gorilla/websocket 1.4.2). Our clients are curl's: they can open
- * one and read it, but have no way to send a frame.
+ * (etcd-io/etcd:server/embed/serve.go; tmc/grpc-websocket-proxy; gorilla/websocket 1.4.2). The prompt's curl can open one and read it, but
+ * cannot send a frame: {@link serveWebSocket} serves it. A real port does the framing itself and serves {@link proxiedRequest}.
  */
 import { base64Encode, sha1 } from '../../base/index.ts';
 import type { Steps } from '../program/program.ts';
@@ -13,6 +13,21 @@ const KEY_SUFFIX = '258EAFA5-E914-47DA-95CA-C5AB0DC85B11';
 
 export function isUpgrade({ headers }: HttpRequest): boolean {
   return hasToken(headers, 'Connection', 'upgrade') && hasToken(headers, 'Upgrade', 'websocket');
+}
+
+/**
+ * The request that etcd's WebSocket proxy makes of the gateway: a POST whose body is the client's messages. The token comes from the cookie `token` or
+ * from the subprotocols `Bearer, TOKEN`; the `Authorization` header is not passed on.
+ *
+ * @returns undefined unless the request is a valid WebSocket handshake for the gateway
+ */
+export function proxiedRequest(request: HttpRequest): HttpRequest | undefined {
+  const { target, headers } = request;
+  if (!/^\/v3(beta)?\//.test(target) || !isUpgrade(request) || upgradeRefusal(request) !== undefined) return undefined;
+  const cookie = /(?:^|;) *token="?([^;"]*)/.exec(headerOf(headers, 'Cookie') ?? '')?.[1];
+  const token = cookie ?? /Bearer, *(.*)/.exec(headerOf(headers, 'Sec-WebSocket-Protocol') ?? '')?.[1];
+  const passed: HttpHeader[] = token === undefined ? [] : [['Authorization', `Bearer ${token}`]];
+  return { method: 'POST', target, headers: passed, body: '', isBodyOpen: true };
 }
 
 /** What is wrong with one who asks. */
@@ -27,11 +42,11 @@ export function upgradeRefusal({ method, headers }: HttpRequest): Page | undefin
  *
  * @param frame what the member has to say without being asked; undefined: it waits for the client
  */
-export function* serveWebSocket(exchange: Exchange, { headers }: HttpRequest, frame: string | undefined): Steps<HttpEnd> {
+export function* serveWebSocket(exchange: Exchange, { headers, body }: HttpRequest, frame: string | undefined): Steps<HttpEnd> {
   const there = yield* knock(exchange.connection);
   if (there.type === 'end' && there.end !== 'done') return there.end;
   // Whoever speaks before the answer is hung up on.
-  if (exchange.body !== '') return 'lost';
+  if (body !== '') return 'lost';
   const accept = base64Encode(sha1(`${headerOf(headers, 'Sec-WebSocket-Key') ?? ''}${KEY_SUFFIX}`));
   const bearer: HttpHeader[] = headerOf(headers, 'Sec-WebSocket-Protocol')?.startsWith('Bearer')
     ? [['Sec-WebSocket-Protocol', 'Bearer']]

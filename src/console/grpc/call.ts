@@ -13,7 +13,7 @@ import { type GrpcStatus, grpcStatusOf } from '../gateway/responses.ts';
 import type { ConsoleTarget } from '../program/target.ts';
 
 /** gRPC's number for what is broken. */
-export const INTERNAL = 13;
+const INTERNAL = 13;
 
 /** What a transport gives. */
 export interface GrpcCall {
@@ -54,10 +54,11 @@ export function refuse(call: GrpcCall, error: ApiError): undefined {
 }
 
 /** The message in bytes, or the end of the call: they are none. */
-export function readMessage<T>(call: GrpcCall, type: Message<T>, bytes: Bytes): T | undefined {
+export function readMessage<T>(call: GrpcCall, type: Message<T>, bytes: Bytes, isUnary = false): T | undefined {
   const read = decode(type, bytes);
   if (read.ok) return read.value;
-  call.end({ code: INTERNAL, message: `grpc: failed to unmarshal the received message: ${read.error}` });
+  const what = isUnary ? 'error unmarshalling request' : 'failed to unmarshal the received message';
+  call.end({ code: INTERNAL, message: `grpc: ${what}: ${read.error}` });
   return undefined;
 }
 

@@ -1,24 +1,30 @@
 /** What becomes of a gRPC call, by its path. etcd-io/etcd:server/etcdserver/api/v3rpc */
-import type { Bytes } from '../../base/index.ts';
+import { type Bytes, messageField } from '../../base/index.ts';
 import type { UnaryRequest } from '../../engine/server/api/index.ts';
 import { encode } from '../../engine/server/codec/encode.ts';
-import type { Message } from '../../engine/server/codec/message.ts';
+import { type Message, message, string } from '../../engine/server/codec/message.ts';
 import { type Answer, REQUESTS } from '../../engine/server/codec/messages.ts';
 import { LeaderRequest } from '../gateway/lockMessages.ts';
 import { type ConcurrencyAnswer, type MessageSink, observeElection } from '../gateway/locks.ts';
 import { type AskedOnce, askedOf } from '../gateway/requests.ts';
+import { UNKNOWN } from '../gateway/responses.ts';
 import { NO_HEADER, type StreamEnd } from '../gateway/streams.ts';
 import type { Connection, Steps } from '../program/program.ts';
 import { runProgram } from '../program/run.ts';
 import type { TargetHandle } from '../program/target.ts';
-import { encodeAnswer, type GrpcCall, type GrpcHandler, INTERNAL, readMessage, refuse } from './call.ts';
+import { encodeAnswer, type GrpcCall, type GrpcHandler, readMessage, refuse } from './call.ts';
 import { GRPC_CONCURRENCY, GRPC_UNARY, sayUnknown } from './methods.ts';
 import { beginWatches } from './watch.ts';
 
 const UNIMPLEMENTED = 12;
 
-/** SERVING, as grpc.health.v1 has it. */
+const NOT_FOUND = 5;
+
+/** Encoded `grpc.health.v1.HealthCheckResponse` messages. */
 const SERVING: Bytes = '\x08\x01';
+const SERVICE_UNKNOWN: Bytes = '\x08\x03';
+
+const HealthCheckRequest = message<{ readonly service: Bytes }>({ service: string('service') });
 
 export function beginGrpc(call: GrpcCall): GrpcHandler {
   const { path } = call;
@@ -47,17 +53,27 @@ export function beginGrpc(call: GrpcCall): GrpcHandler {
     case '/v3electionpb.Election/Observe':
       return one(call, LeaderRequest, ({ name }) => run(call, observeElection(connectionOf(call), name)(sinkOf(call)), tellEnd));
     case '/grpc.health.v1.Health/Check':
+      return health(call, (service) => {
+        if (service !== '') return call.end({ code: NOT_FOUND, message: 'unknown service' });
+        call.send(SERVING);
+        call.end();
+      });
     case '/grpc.health.v1.Health/Watch':
-      return one(call, REQUESTS.status, () =>
-        ask(call, { type: 'inspect' }, () => {
-          call.send(SERVING);
-          if (path.endsWith('Check')) call.end();
-        }),
-      );
+      return health(call, (service) => void call.send(service === '' ? SERVING : SERVICE_UNKNOWN));
+    case '/grpc.health.v1.Health/List':
+      return health(call, () => {
+        call.send(messageField(1, messageField(1, '') + messageField(2, SERVING))); // a map with one entry
+        call.end();
+      });
     default:
       call.end({ code: UNIMPLEMENTED, message: sayUnknown(path) });
       return { message() {}, halfClose() {}, cancel() {}, drained() {} };
   }
+}
+
+/** etcd registers one service for health checks, the whole server, whose name is empty. */
+function health(call: GrpcCall, answer: (service: Bytes) => void): GrpcHandler {
+  return one(call, HealthCheckRequest, ({ service }) => ask(call, { type: 'inspect' }, () => answer(service)));
 }
 
 /** A call that begins with its one message. @param go returns what to cancel, if anything is under way */
@@ -68,11 +84,11 @@ function one<T>(call: GrpcCall, type: Message<T>, go: (asked: T) => Pick<TargetH
     message(bytes) {
       if (hasBegun) return;
       hasBegun = true;
-      const asked = readMessage(call, type, bytes);
+      const asked = readMessage(call, type, bytes, true);
       if (asked !== undefined) under = go(asked);
     },
     halfClose() {
-      if (!hasBegun) call.end({ code: INTERNAL, message: 'EOF' });
+      if (!hasBegun) call.end({ code: UNKNOWN, message: 'EOF' });
     },
     cancel: () => under?.cancel(),
     drained() {},
@@ -83,7 +99,7 @@ function connectionOf({ endpoint, token }: GrpcCall): Connection {
   return { endpoints: [endpoint], token, once: true, maxSent: Number.POSITIVE_INFINITY };
 }
 
-/** Deadlines are the client's own affair: it cancels. @param onResponse none of those that only our own pages ask for */
+/** The transport enforces `grpc-timeout` by cancelling the call. @param onResponse none of those that only our own pages ask for */
 function ask(call: GrpcCall, request: UnaryRequest, onResponse: (response: Answer) => void): TargetHandle {
   const { endpoint, token, requireLeader, target } = call;
   const asked = { endpoints: [endpoint], token, once: true, requireLeader, request, timeout: undefined };

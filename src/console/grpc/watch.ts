@@ -62,10 +62,8 @@ class WatchStream implements GrpcHandler {
     else if (said.progress !== undefined) this.#askProgress();
   }
 
-  halfClose(): void {
-    this.cancel();
-    this.#call.end();
-  }
+  /** The watches stay open: the client has only stopped sending requests. */
+  halfClose(): void {}
 
   cancel(): void {
     this.#isOver = true;

@@ -86,8 +86,7 @@ describe('gRPC', () => {
     await client(1).ask(PUT, { 1: 'seen/b', 2: 'x' });
     const event = fieldsOf((await watch.next()) ?? '', 11);
     expect(event.map(({ bytes }) => fieldsOf(fieldsOf(bytes, 2)[0]?.bytes ?? '', 1)[0]?.bytes)).toEqual(['seen/b']);
-    watch.stream.end();
-    expect(await watch.ended).toEqual({ code: 0, message: '' });
+    watch.stream.close();
   });
 
   it('answers a question for progress once, also behind one that it passed over', async () => {

@@ -15,6 +15,16 @@ export function decode<T>(message: Message<T>, bytes: Bytes): Result<T, string> 
   }
 }
 
+/** A list of numbers may come packed (wire type 2) or as single varints (0). */
+function fitsWireType({ kind, isList }: PlacedField, wire: number): boolean {
+  return isDelimited(kind) ? wire === 2 : wire === 0 || (isList && wire === 2);
+}
+
+/** `range_end` is `RangeEnd` in Go. */
+function goName(name: string): string {
+  return name.replace(/(?:^|_)([a-z])/g, (_, letter: string) => letter.toUpperCase());
+}
+
 /** Ends the reading from however deep it is. */
 class Flaw {
   readonly text: string;
@@ -41,10 +51,12 @@ class Reader {
       const wire = tag & 7;
       if (tag < 8) throw new Flaw(`proto: illegal tag 0 (wire type ${wire})`);
       const field = type.byNumber.get(tag >>> 3);
+      if (field !== undefined && !fitsWireType(field, wire))
+        throw new Flaw(`proto: wrong wireType = ${wire} for field ${goName(field.name)}`);
       if (wire === 2) this.#delimited(held, field, to, depth);
       else if (wire === 0) {
         const value = this.#number(field, to);
-        if (field !== undefined && !isDelimited(field.kind)) put(held, field, value);
+        if (field !== undefined) put(held, field, value);
       } else if (wire === 1) this.#skip(8, to);
       else if (wire === 5) this.#skip(4, to);
       else throw new Flaw(`proto: illegal wireType ${wire}`);

@@ -1,0 +1,32 @@
+/** Confines an exception to the connection whose request caused it: that connection is closed, and the server goes on. */
+import type { ConsoleTarget } from '../../console/index.ts';
+import { maxMessageBytes } from '../../engine/server/index.ts';
+import type { Visitor } from './source.ts';
+
+/** A visitor whose target calls back through {@link guard}. */
+export interface Connection extends Visitor {
+  readonly maxMessage: number;
+  /** Wraps a callback that handles this connection's input. */
+  guard<A extends unknown[]>(callback: (...args: A) => void): (...args: A) => void;
+}
+
+export function guardConnection(visitor: Visitor, onError: (error: unknown) => void): Connection {
+  const guard: Connection['guard'] =
+    (callback) =>
+    (...args) => {
+      try {
+        callback(...args);
+      } catch (error) {
+        onError(error);
+      }
+    };
+  const inner = visitor.target;
+  // Responses are encoded inside these callbacks, on the cluster's stack.
+  const target: ConsoleTarget = {
+    now: () => inner.now(),
+    request: (call, onReply, onFailed) => inner.request(call, guard(onReply), onFailed),
+    openStream: (stream, onEvent, onFailed) => inner.openStream(stream, guard(onEvent), onFailed),
+    sleep: (duration, onDone) => inner.sleep(duration, guard(onDone)),
+  };
+  return { ...visitor, target, maxMessage: visitor.maxMessage ?? maxMessageBytes(undefined), guard };
+}
