@@ -16,13 +16,14 @@ export { type GrpcQuestion, grpcQuestion, PROGRESS_QUESTION, readAnswer } from '
 export type { GrpcCall, GrpcHandler } from './grpc/call.ts';
 export { beginGrpc } from './grpc/calls.ts';
 export { goProgram } from './print/goClient.ts';
-export { atHome, memberAt, nowhere } from './program/address.ts';
+export { atHome, memberAt, nowhere, withoutBrackets } from './program/address.ts';
 export { isAside } from './program/aside.ts';
 export type { FailedAttempt } from './program/clientLog.ts';
 export { type CollectedRun, collectRun } from './program/collect.ts';
 export { type Hint, type HintContext, hintFor, type ShownBy } from './program/hint.ts';
 export type { Disk, ProgramExit, ProgramIo, RunningProgram, Waiting } from './program/io.ts';
 export { keyRange, prefixEnd } from './program/keyRange.ts';
+export { type PausableTarget, pausable } from './program/pausable.ts';
 export { rangeRequest, watchOf } from './program/plainRequests.ts';
 export type { Effect, ExitCode, OutcomeOf, Program, Reply, StreamEvent, StreamNumber } from './program/program.ts';
 export { runProgram } from './program/run.ts';

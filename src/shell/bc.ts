@@ -7,7 +7,13 @@ interface Decimal {
   readonly scale: number;
 }
 
+/** An error that the real bc reports too; it goes on with the next statement. */
 class Fault extends Error {}
+/** Valid bc that is not implemented here. */
+class Unsupported extends Error {}
+
+/** Statements, functions, arrays, strings, increments and boolean operators. */
+const UNSUPPORTED = /\b(?:if|else|for|while|define|print|read|limits|warranty)\b|[a-z]\w*(?=\s*[([])|\+\+|--|&&|\|\||!(?!=)|["{]/;
 
 const BINDS: Readonly<Record<string, number>> = {
   '<': 1,
@@ -26,26 +32,41 @@ const BINDS: Readonly<Record<string, number>> = {
 
 /** @param isLong of `-l`: twenty digits */
 export function calculate(script: string, isLong: boolean): ExecResult {
-  const variables = new Map<string, Decimal>([['scale', { digits: isLong ? 20n : 0n, scale: 0 }]]);
+  const variables = new Map([
+    ['scale', integer(isLong ? 20n : 0n)],
+    ['ibase', integer(10n)],
+    ['obase', integer(10n)],
+  ]);
+  let exitCode = 0;
   let [stdout, stderr] = ['', ''];
-  for (const line of script.replace(/#.*|\/\*[\s\S]*?\*\//g, '').split(/[;\n]/)) {
+  for (const line of script.replace(/#.*|\/\*[\s\S]*?\*\/|\\\n/g, '').split(/[;\n]/)) {
     if (line.trim() === '') continue;
     if (/^\s*(?:quit|halt)\s*$/.test(line)) break;
     try {
-      const [, name, expression = line] = /^\s*([a-z]\w*)\s*=(?!=)(.*)$/.exec(line) ?? [];
-      const value = evaluate(expression, variables);
-      if (name === undefined) stdout += `${show(value)}\n`;
-      else variables.set(name, value);
+      const feature = UNSUPPORTED.exec(line)?.[0];
+      if (feature !== undefined) throw new Unsupported(feature);
+      const [, name, operator = '', expression = line] = /^\s*([a-z]\w*)\s*([-+*/%^]?)=(?!=)(.*)$/.exec(line) ?? [];
+      const value = evaluate(operator === '' ? expression : `${name} ${operator} (${expression})`, variables);
+      const isBase = name === 'ibase' || name === 'obase';
+      if (isBase && (value.scale > 0 || value.digits < 2n || value.digits > 16n))
+        throw new Unsupported(`${name}=${show(value, 10)}`);
+      if (name === undefined) stdout += `${wrap(show(value, Number(variables.get('obase')?.digits)))}\n`;
+      variables.set(name ?? 'last', value);
     } catch (error) {
+      if (error instanceof Unsupported) {
+        stderr += `bc: ${error.message} is not supported in this shell\n`;
+        exitCode = 2;
+        break;
+      }
       if (!(error instanceof Fault)) throw error;
       stderr += `(standard_in) 1: ${error.message}\n`;
     }
   }
-  return { stdout, stderr, exitCode: 0 };
+  return { stdout, stderr, exitCode };
 }
 
 function evaluate(expression: string, variables: ReadonlyMap<string, Decimal>): Decimal {
-  const tokens = expression.match(/\d*\.?\d+|\d+\.?|[a-z]\w*|[<>=!]=|\S/g) ?? [];
+  const tokens = expression.match(/[\dA-Z]*\.?[\dA-Z]+\.?|[a-z]\w*|[<>=!]=|\S/g) ?? [];
   const places = Number(variables.get('scale')?.digits ?? 0n);
   let at = 0;
   const operand = (): Decimal => {
@@ -60,9 +81,8 @@ function evaluate(expression: string, variables: ReadonlyMap<string, Decimal>): 
       return inner;
     }
     if (/^[a-z]/.test(token)) return variables.get(token) ?? { digits: 0n, scale: 0 };
-    if (!/\d/.test(token)) throw new Fault('syntax error');
-    const [whole = '', part = ''] = token.split('.');
-    return { digits: BigInt(whole + part), scale: part.length };
+    if (!/[\dA-Z]/.test(token)) throw new Fault('syntax error');
+    return parseNumber(token, Number(variables.get('ibase')?.digits));
   };
   /** Takes operators that bind at least so much. */
   const binary = (first: Decimal, least: number): Decimal => {
@@ -132,9 +152,32 @@ function atScale({ digits, scale }: Decimal, to: number): Decimal {
   return { digits: to >= scale ? digits * 10n ** BigInt(to - scale) : digits / 10n ** BigInt(scale - to), scale: to };
 }
 
-function show({ digits, scale }: Decimal): string {
+function integer(digits: bigint): Decimal {
+  return { digits, scale: 0 };
+}
+
+/** A single digit has its own value in every base; in a longer number, a digit that is too large counts as the largest one. */
+function parseNumber(token: string, base: number): Decimal {
+  if (token.length === 1) return integer(BigInt(Number.parseInt(token, 36)));
+  const [whole = '', fraction = ''] = token.split('.');
+  const digitOf = (char: string) => BigInt(Math.min(Number.parseInt(char, 36), base - 1));
+  const value = [...(whole + fraction)].reduce((sum, char) => sum * BigInt(base) + digitOf(char), 0n);
+  const scale = fraction.length;
+  return { digits: (value * 10n ** BigInt(scale)) / BigInt(base) ** BigInt(scale), scale };
+}
+
+/** bc breaks a long number after 68 characters. */
+function wrap(number: string): string {
+  return number.replace(/.{68}(?=.)/g, '$&\\\n');
+}
+
+function show({ digits, scale }: Decimal, base: number): string {
   if (digits === 0n) return '0';
-  const text = String(digits < 0n ? -digits : digits).padStart(scale, '0');
-  const whole = text.slice(0, text.length - scale);
-  return `${digits < 0n ? '-' : ''}${whole}${scale === 0 ? '' : `.${text.slice(text.length - scale)}`}`;
+  const [magnitude, one] = [digits < 0n ? -digits : digits, 10n ** BigInt(scale)];
+  // The fraction gets as many digits as it takes to match the decimal precision.
+  let [places, unit] = [0, 1n];
+  for (; unit < one; unit *= BigInt(base)) places++;
+  const whole = magnitude < one ? '' : (magnitude / one).toString(base);
+  const fraction = (((magnitude % one) * unit) / one).toString(base).padStart(places, '0');
+  return `${digits < 0n ? '-' : ''}${whole}${scale === 0 ? '' : `.${fraction}`}`.toUpperCase();
 }

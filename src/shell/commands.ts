@@ -2,6 +2,8 @@
 import { type CustomCommand, defineCommand, type ExecResult, getCommandNames } from 'just-bash/browser';
 import { below } from '../base/index.ts';
 import { COMMAND_NAMES, hintForFailed, hintForProgram, quoteWord, sayMissing } from '../console/index.ts';
+import { checkArithmetic, isRounded, printArithmetic, runLet, runTest } from './arithmeticCommands.ts';
+import { runAwk } from './awk.ts';
 import { adaptArguments, adaptResult, BYTEWISE, describeTime } from './bundled.ts';
 import { bytesOf, ENDS, SHELL, TRACED } from './ends.ts';
 import { FAILED, TESTED } from './failures.ts';
@@ -9,22 +11,29 @@ import { copyBlocks, copyText, readBytes } from './files.ts';
 import { adaptFilter } from './filters.ts';
 import { runLocked } from './flock.ts';
 import { Flow } from './flow.ts';
+import { runGrep } from './grep.ts';
 import { heldIn } from './held.ts';
 import { runForEvents, runHolding } from './holding.ts';
 import { type Context, type Host, never } from './host.ts';
 import { readInner } from './inner.ts';
-import { bringBack, killJobs, waitForJobs } from './jobCommands.ts';
+import { bringBack, killJobs, resumeInBackground, waitForJobs } from './jobCommands.ts';
+import { runJq } from './jq.ts';
 import { isShellName } from './names.ts';
+import { checkOptions, unsupported } from './options.ts';
 import { runOurs } from './ours.ts';
+import { runPrintf } from './printf.ts';
 import { toBytes, toText } from './raw.ts';
 import { ended, failed } from './result.ts';
 import { LAST_JOB, OWN } from './rewrite.ts';
+import { ARITHMETIC } from './rewriteArithmetic.ts';
 import { runWithin } from './timeout.ts';
 import { adaptTimes } from './times.ts';
 import type { Tool } from './tool.ts';
 import { headButLast, TOOLS } from './tools.ts';
 import { setTrap } from './traps.ts';
 import { sourcesIn } from './tree.ts';
+import { repeatCommand } from './watch.ts';
+import { isWatchUtility } from './watchUsage.ts';
 import { callWithItems } from './xargs.ts';
 
 const BUNDLED: ReadonlySet<string> = new Set(getCommandNames());
@@ -46,7 +55,8 @@ export function commandsOf(
       if (!hear(context)) return await never();
       const told = name === OWN.wait ? 'wait' : name;
       if (context.env.get(TRACED) === '1' && !told.startsWith('__')) host.io.stderr(toBytes(traceOf([told, ...args], context)));
-      return await run(args, context);
+      const refusal = checkOptions(name, args);
+      return refusal === undefined ? await run(args, context) : host.show(refusal, host.endsOf(context));
     });
   const { clock, fs: files } = host.home;
   const tool = async (name: string, run: Tool, args: string[], context: Context): Promise<ExecResult> => {
@@ -119,7 +129,7 @@ export function commandsOf(
       if (missing !== undefined)
         return host.show(failed(`${inner?.name}: line ${missing.line}: ${missing.text}`, 127), ends, missing.hint);
       const words = inner === undefined ? adapted : ['-c', shared + inner.text, inner.name, ...inner.args];
-      const call = async () => (await context.origCommand?.(words)) ?? ended(1);
+      const call = () => callBundled(name, words, context, ends);
       const result = await host.within(ends, () =>
         isShell ? inShell(context, sourcesIn(host.home.read(inner?.text ?? '')?.statements ?? []), call) : call(),
       );
@@ -127,12 +137,14 @@ export function commandsOf(
     }),
   );
   const ours = ['etcdctl', 'etcdutl', 'curl', ...COMMAND_NAMES].map((name) =>
-    own(name, (args, context) => {
+    own(name, async (args, context) => {
+      const ends = host.endsOf(context);
+      if (name === 'watch' && isWatchUtility(args)) return host.show(await repeatCommand(host, args, context, ends), ends);
       const held = heldIn(
         name === 'etcdctl' ? args : [name, ...args],
         (program) => isShellName(program) || host.home.functions.has(program),
       );
-      return held === undefined ? runOurs(host, [name, ...args], context) : runHolding(host, held, context);
+      return await (held === undefined ? runOurs(host, [name, ...args], context) : runHolding(host, held, context));
     }),
   );
   const tools = [...TOOLS].map(([name, run]) => own(name, (args, context) => tool(name, run, args, context)));
@@ -185,14 +197,17 @@ export function commandsOf(
       return host.show(setTrap(traps, args), host.endsOf(context));
     }),
     own(OWN.wait, (args, context) => waitForJobs(host, args, context.env.get(SHELL) ?? '')),
-    own('jobs', async (_args, context) => host.show({ ...ended(0), stdout: host.home.jobs.list() }, host.endsOf(context))),
+    own('jobs', async (args, context) =>
+      host.show({ ...ended(0), stdout: host.home.jobs.list(args.includes('-p')) }, host.endsOf(context)),
+    ),
     own('fg', (args) => bringBack(host, args)),
-    own('bg', async () => ended(0)),
+    own('bg', async (args, context) => host.show(resumeInBackground(host, args), host.endsOf(context))),
     own('disown', async () => ended(0)),
     own('kill', async (args, context) => {
       const words = ['kill', ...args];
       const missing = { ...ended(1), stderr: sayMissing(words) };
-      return (await killJobs(host, args)) ?? host.show(missing, host.endsOf(context), hintForProgram(words));
+      const result = await killJobs(host, args);
+      return host.show(result ?? missing, host.endsOf(context), result === undefined ? hintForProgram(words) : undefined);
     }),
     own(OWN.job, async ([number = '', text = ''], context) => {
       const job = jobs[Number(number)];
@@ -201,6 +216,15 @@ export function commandsOf(
       await context.assignShellVariable?.(LAST_JOB, String(pid));
       return ended(0);
     }),
+    // These two run in a subshell, whose variables must not be recorded as the script's.
+    defineCommand(ARITHMETIC.print, async (args, context) =>
+      host.show(await printArithmetic(args, context, statusIn(context)), host.endsOf(context)),
+    ),
+    defineCommand(ARITHMETIC.check, async (args, context) =>
+      host.show(await checkArithmetic(args, context, statusIn(context)), host.endsOf(context)),
+    ),
+    own(ARITHMETIC.let, async (args, context) => host.show(await runLet(args, context), host.endsOf(context))),
+    own(ARITHMETIC.test, async (args, context) => host.show(await runTest(args, context), host.endsOf(context))),
     own(OWN.begin, async ([status]) => ended(Number(status))),
     own(OWN.end, async ([status, ...arrays]) => {
       host.finish(arrays);
@@ -253,6 +277,17 @@ export function commandsOf(
       return ended(0);
     }),
   ];
+}
+
+/** Runs one of just-bash's utilities, through the wrapper that corrects it if there is one. */
+async function callBundled(name: string, args: string[], context: Context, ends: string): Promise<ExecResult> {
+  const run = async (words: string[]) => (await context.origCommand?.(words)) ?? ended(1);
+  if (name === 'printf') return await runPrintf(args, run);
+  if (name === 'awk') return await runAwk(args, run, readerOf(context, ends));
+  if (name === 'jq') return await runJq(args, run, readerOf(context, ends), context.fs);
+  if (/^[ef]?grep$/.test(name)) return await runGrep(name, args, run, readerOf(context, ends));
+  const result = isRounded(name, args, '') ? undefined : await run(args);
+  return result === undefined || isRounded(name, args, result.stdout) ? unsupported(name, 'an integer beyond 2^53') : result;
 }
 
 /** Runs a program again with the bytes that its input carries; undefined: there are none. */

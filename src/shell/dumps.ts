@@ -17,7 +17,7 @@ export function readFlags(args: readonly string[]): { readonly flags: readonly s
 /** `xxd`, `xxd -p`, `xxd -r`, `xxd -r -p`. */
 export function dumpPairs(given: readonly string[], data: Bytes): Bytes | undefined {
   const flags = given.map((flag) => flag.slice(1)).join('');
-  if (/[^pruils\d]/.test(flags.replace('ps', 'p'))) return undefined;
+  if (!/^(?:ps?|r|l\d+)*$/.test(flags)) return undefined;
   const cut = data.slice(0, Number(/l(\d+)/.exec(flags)?.[1] ?? data.length));
   const isPlain = flags.includes('p');
   if (flags.includes('r')) {
@@ -56,8 +56,8 @@ export function dumpWords(flags: readonly string[], data: Bytes): Bytes | undefi
 /** `od`, `od -c`, `od -An -tx1`. */
 export function dumpOctal(flags: readonly string[], data: Bytes): Bytes | undefined {
   const letters = flags.map((flag) => flag.slice(1));
-  const type = letters.find((flag) => /^(?:t\w\d?|[bcx])$/.test(flag))?.replace(/^t/, '') ?? 'o2';
-  const cell = CELLS[type];
+  const [type = 'o2', ...more] = letters.filter((flag) => /^(?:t\w\d?|[bcx])$/.test(flag));
+  const cell = more.length === 0 ? CELLS[type.replace(/^t/, '')] : undefined;
   const known = /^(?:t\w\d?|[bcxv]|A[doxn]|N\d+)$/;
   if (cell === undefined || letters.some((flag) => !known.test(flag))) return undefined;
   const radix = letters.find((flag) => flag.startsWith('A'))?.[1] ?? 'o';

@@ -117,6 +117,8 @@ export async function copyBlocks(
   const fail = (text: string): ExecResult => failed(`dd: ${text}`);
   const strange = args.find((arg) => !/^(?:if|of|bs|count|status|conv|iflag|oflag)=./.test(arg));
   if (strange !== undefined) return fail(`unrecognized operand '${strange}'`);
+  const flags = args.find((arg) => /^(?:conv|iflag|oflag)=(?!(?:(?:f(?:data)?sync|fullblock|direct|dsync)(?:,|$))+$)/.test(arg));
+  if (flags !== undefined) return fail(`${flags} is not supported in this shell`);
   const [block, count] = [sizeOf(options.get('bs') ?? '512'), sizeOf(options.get('count') ?? 'all')];
   if (Number.isNaN(block)) return fail(`invalid number: '${options.get('bs')}'`);
   const from = options.get('if');

@@ -8,6 +8,7 @@ import { linesOfHead } from './ends.ts';
 import { HAND_ON } from './events.ts';
 import { heldIn } from './held.ts';
 import { command, pipeline, type Redirection, statement, word, wordsOf } from './tree.ts';
+import { isWatchUtility } from './watchUsage.ts';
 
 /** Programs of ours that such a script calls. */
 export const FLOW = {
@@ -31,6 +32,7 @@ export function endlessOf(command: SimpleCommandNode): string | undefined {
   const [name, ...args] = words;
   if (name === 'curl' && args.some((arg) => /\/v3\/watch$/.test(arg)) && !args.some((arg) => /^(?:-m\d*|--max-time.*)$/.test(arg)))
     return 'curl';
+  if (name === 'watch' && isWatchUtility(args)) return undefined;
   return endlessCommand(name === 'etcdctl' ? args : words);
 }
 

@@ -1,6 +1,7 @@
 /** `lock NAME CMD` and `watch KEY -- CMD`, where only a shell can run the command. Known before the shell is loaded. */
 import { commandIn, endlessCommand, plainName, tokenize } from '../console/index.ts';
 import { isShellName } from './names.ts';
+import { isWatchUtility } from './watchUsage.ts';
 
 export interface Held {
   readonly kind: 'lock' | 'watch';
@@ -34,12 +35,13 @@ export function heldIn(words: readonly string[], isKnown: (name: string) => bool
   return { kind, words: own, command };
 }
 
-/** Whether a line is one. */
+/** Whether a line runs such a command, or watch(1). */
 export function isHeld(line: string, isFunction: (name: string) => boolean): boolean {
   if (!/\b(?:lock|watch)\b/.test(line)) return false;
   const tokens = tokenize(line, () => 'x');
   if (!tokens.ok) return false;
   const words = tokens.value.words.slice(commandIn(tokens.value.words).first);
+  if (words[0] === 'watch' && isWatchUtility(words.slice(1))) return true;
   const args = plainName(words[0] ?? '') === 'etcdctl' ? words.slice(1) : words;
   return heldIn(args, (name) => isShellName(name) || isFunction(name)) !== undefined;
 }

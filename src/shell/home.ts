@@ -1,5 +1,5 @@
 /** What lives on between a session's scripts: files, functions, arrays, the folder; and what tells whether a text is a script. */
-import type { ScriptNode } from 'just-bash';
+import type { ScriptNode, SimpleCommandNode } from 'just-bash';
 import { Bash, getCommandNames } from 'just-bash/browser';
 import type { Bytes } from '../base/index.ts';
 import { COMMAND_NAMES, type Disk, type PasteJudge, type Verdict } from '../console/index.ts';
@@ -42,6 +42,8 @@ export class Home {
   /** Lines that define them, and arrays, again. */
   readonly definitions = new Map<string, string>();
   arrays = '';
+  /** Variables declared with `-i`. */
+  readonly integers = new Set<string>();
   /** Of `set -o`, those that concern the next line too. */
   options: readonly string[] = [];
   /** `set -x`: commands are told as they run. */
@@ -88,7 +90,7 @@ export class Home {
   }
 
   hasRules(): boolean {
-    return this.options.length > 0 || this.traps.size > 0 || this.isTraced;
+    return this.options.length > 0 || this.traps.size > 0 || this.isTraced || this.integers.size > 0;
   }
 
   /** The shell has ended, and the next one begins without its options. */
@@ -118,6 +120,7 @@ export class Home {
       }
       if (command.type === 'SimpleCommand' && literalOf(command.name) === 'unset' && literalOf(command.args[0]) === '-f')
         for (const name of command.args.map(literalOf)) this.#forget(name ?? '');
+      if (command.type === 'SimpleCommand') this.#trackIntegers(command, sourceText);
       // `exec 3>&1`: what stays open is opened again, and a file written on.
       if (command.type === 'SimpleCommand' && literalOf(command.name) === 'exec' && command.args.length === 0)
         for (const { fd } of command.redirections) this.definitions.set(`${fd}>`, sourceText.replace(/(?<![>&])>(?![>&|])/g, '>>'));
@@ -151,7 +154,7 @@ export class Home {
   /** What `eval` and `source` are to read. @param jobs as of {@link rewrite} */
   rewriteText(text: string, jobs: ScriptNode['statements']): string {
     // Words alone need nothing.
-    if (!/[|&`<>$]/.test(text)) return text;
+    if (!/[|&`<>$]|\(\(|\blet\b|-(?:eq|ne|[lg][te])\b/.test(text)) return text;
     const { script } = this.#read(text);
     if (script === undefined) return text;
     this.fs.provide(largestCut(text));
@@ -215,6 +218,14 @@ export class Home {
     if (late?.deferredError !== undefined) return wrong(late.deferredError.message, late.line ?? 1);
     const objection = findUnmade(script, around, unmade) ?? rewrite(script, around);
     return objection === undefined ? { is: 'whole' } : { is: 'wrong', fault: { code: 'shell', ...objection } };
+  }
+
+  #trackIntegers({ name }: SimpleCommandNode, sourceText: string): void {
+    const called = literalOf(name);
+    const isDeclared = (called === 'declare' || called === 'typeset') && /^\s*\w+\s+-[gx]*i[gx]*\s/.test(sourceText);
+    for (const variable of sourceText.match(/(?<=\s)[A-Za-z_]\w*(?=[=\s;]|$)/g) ?? [])
+      if (isDeclared) this.integers.add(variable);
+      else if (called === 'unset') this.integers.delete(variable);
   }
 
   #forget(name: string): void {

@@ -1,5 +1,5 @@
 /** Jobs in the background. They live on between lines, and what they print comes in between. */
-import type { ProgramExit, RunningProgram } from '../console/index.ts';
+import type { PausableTarget, ProgramExit, RunningProgram } from '../console/index.ts';
 
 export interface Job {
   /** From 1, as `%1` names it. */
@@ -10,6 +10,8 @@ export interface Job {
   /** The shell that started it; empty: the prompt's, which tells of it. */
   readonly shell: string;
   readonly program: RunningProgram;
+  /** The job's own connection to the cluster and the clock; paused while the job is stopped. */
+  readonly target: PausableTarget;
   /** How it ended; undefined: it runs. */
   status: number | undefined;
   readonly end: Promise<number>;
@@ -18,6 +20,7 @@ export interface Job {
 const FIRST_PID = 1001;
 /** Those that end a job, and how the shell tells of it. */
 export const SIGNALS: Readonly<Record<string, { readonly status: number; readonly said: string }>> = {
+  HUP: { status: 129, said: 'Hangup' },
   INT: { status: 130, said: 'Interrupt' },
   KILL: { status: 137, said: 'Killed' },
   TERM: { status: 143, said: 'Terminated' },
@@ -30,11 +33,14 @@ export class Jobs {
   readonly #ended = new Map<number, number>();
   /** Signals that were sent, by the job's pid. */
   readonly #sent = new Map<number, string>();
+  /** Signals that stopped jobs will handle when they resume, by pid. */
+  readonly #pending = new Map<number, string>();
 
   /** @param begin starts it, and tells of its end once @param say tells of it at the terminal */
   start(
     text: string,
     shell: string,
+    target: PausableTarget,
     begin: (exited: (exit: ProgramExit) => void, pid: number) => RunningProgram,
     say: (text: string) => void,
   ): Job {
@@ -54,7 +60,7 @@ export class Jobs {
       this.#all = this.#all.filter((other) => other !== job);
       end(job.status);
     }, pid);
-    const job: Job = { number, pid, text, shell, program, status: undefined, end: whole };
+    const job: Job = { number, pid, text, shell, program, target, status: undefined, end: whole };
     this.#all = [...this.#all, job];
     return job;
   }
@@ -83,16 +89,30 @@ export class Jobs {
     return this.#ended.get(Number(pid));
   }
 
-  list(): string {
+  /** The output of `jobs`. */
+  list(isPidsOnly: boolean): string {
+    const describe = (job: Job) =>
+      `${this.#name(job)}  ${job.target.isPaused() ? 'Stopped'.padEnd(24) + job.text : `${'Running'.padEnd(24)}${job.text} &`}`;
     return this.running('')
-      .map((job) => `${this.#name(job)}  ${'Running'.padEnd(24)}${job.text} &\n`)
+      .map((job) => `${isPidsOnly ? job.pid : describe(job)}\n`)
       .join('');
   }
 
   /** What catches a signal ends by itself, as `lock` does, which gives back its key first. */
   signal(job: Job, signal: string): void {
+    if (signal === 'STOP' || signal === 'TSTP') job.target.pause();
+    else if (signal === 'CONT') {
+      const pending = this.#pending.get(job.pid);
+      this.#pending.delete(job.pid);
+      if (pending !== undefined) this.#deliver(job, pending);
+      job.target.resume();
+    } else if (job.target.isPaused() && signal !== 'KILL') this.#pending.set(job.pid, signal);
+    else this.#deliver(job, signal);
+  }
+
+  #deliver(job: Job, signal: string): void {
     this.#sent.set(job.pid, signal);
-    if (signal === 'KILL') job.program.kill();
+    if (signal === 'KILL' || signal === 'HUP') job.program.kill();
     else job.program.interrupt();
   }
 

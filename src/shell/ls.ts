@@ -20,17 +20,16 @@ const LONG: Readonly<Record<string, string>> = {
   'sort=time': 't',
   'sort=size': 'S',
   'sort=none': 'U',
-  'group-directories-first': '',
   'file-type': 'F',
 };
-const KNOWN = /^[1aAlhtSrRdFpUXxCcuogmnNqw]*$/;
+const KNOWN = /^[1aAlhtSrRdFpUcuogmnN]*$/;
 const HALF_A_YEAR = 15_778_476_000;
 
 export async function list(args: readonly string[], input: ToolInput): Promise<ExecResult> {
   let flags = '';
   const paths: string[] = [];
   for (const [at, arg] of args.entries()) {
-    const long = /^--(?!(?:color|time-style)\b)(.+)$/.exec(arg)?.[1];
+    const long = /^--(?!color(?:=(?:auto|never))?$)(.+)$/.exec(arg)?.[1];
     if (args.slice(0, at).includes('--') || !/^-./.test(arg)) paths.push(arg);
     else if (long !== undefined && LONG[long] === undefined) return wrong(`unrecognized option '${arg}'`);
     else if (long !== undefined) flags += LONG[long];

@@ -39,7 +39,7 @@ function makeUuid(random: Prng): string {
 /** `openssl rand -hex 16`; the rest of it is not here. */
 async function makeSecret([command, ...args]: readonly string[], { random }: ToolInput): Promise<ExecResult> {
   const count = Number(args.findLast((arg) => /^\d+$/.test(arg)));
-  if (command !== 'rand' || Number.isNaN(count))
+  if (command !== 'rand' || Number.isNaN(count) || args.some((arg) => /^-(?!hex$|base64$)/.test(arg)))
     return failed('openssl: only openssl rand -hex N and openssl rand -base64 N are here');
   const bytes = makeBytes(random, count);
   if (args.includes('-hex')) return said(toHex(bytes));

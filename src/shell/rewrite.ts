@@ -6,6 +6,7 @@ import { callPlainly } from './called.ts';
 import { addTo, ENDS, type Ends, linesOfHead, mark, redirected, SHELL, TERMINAL, TRACED } from './ends.ts';
 import { endlessOf, FLOW, flowOf } from './flows.ts';
 import { openForLocks } from './lockFiles.ts';
+import { rewriteArithmetic } from './rewriteArithmetic.ts';
 import { takeOutOfSums } from './sums.ts';
 import {
   assign,
@@ -115,12 +116,6 @@ export function rewrite(script: ScriptNode, around: Around, jobs: StatementNode[
         else return;
         break;
       case 'Assignment':
-        // just-bash takes a sum for its name there.
-        for (const item of node.array ?? [])
-          if (item.parts[0]?.type === 'Glob')
-            item.parts = item.parts.map((part) =>
-              part.type === 'ArithmeticExpansion' ? { type: 'DoubleQuoted', parts: [part] } : part,
-            );
         // From now on it counts from there.
         if (node.name === 'SECONDS' && node.value !== null)
           Object.assign(node, { name: '__since', value: substitution(OWN.seconds, [node.value]) });
@@ -137,7 +132,6 @@ export function rewrite(script: ScriptNode, around: Around, jobs: StatementNode[
         node.words ??= [{ type: 'Word', parts: [{ type: 'DoubleQuoted', parts: [ALL] }] }];
         visitLoop(node, ends);
         return;
-      case 'CStyleFor':
       case 'While':
       case 'Until':
         visitLoop(node, ends);
@@ -147,7 +141,7 @@ export function rewrite(script: ScriptNode, around: Around, jobs: StatementNode[
     visitParts(node, 'redirections' in node ? redirected(ends, node.redirections) : ends);
   };
 
-  const visitLoop = (node: Extract<CommandNode, { readonly type: 'For' | 'CStyleFor' | 'While' | 'Until' }>, ends: Ends): void => {
+  const visitLoop = (node: Extract<CommandNode, { readonly type: 'For' | 'While' | 'Until' }>, ends: Ends): void => {
     visitParts(node, redirected(ends, node.redirections));
     node.body.unshift(statement(pipeline(command(OWN.turn))));
   };
@@ -243,6 +237,7 @@ export function rewrite(script: ScriptNode, around: Around, jobs: StatementNode[
 
   collectFunctions(script, defined);
   openForLocks(script);
+  rewriteArithmetic(script, around.read);
   visit(script, TERMINAL);
   return objections[0];
 }

@@ -2,7 +2,16 @@
 import type { ScriptNode, StatementNode } from 'just-bash';
 import { Bash, type ExecResult } from 'just-bash/browser';
 import { type Bytes, utf8Encode } from '../base/index.ts';
-import type { ConsoleTarget, Hint, ProgramExit, ProgramIo, RunningProgram, Script, Waiting } from '../console/index.ts';
+import {
+  type ConsoleTarget,
+  type Hint,
+  type ProgramExit,
+  type ProgramIo,
+  pausable,
+  type RunningProgram,
+  type Script,
+  type Waiting,
+} from '../console/index.ts';
 import { commandsOf } from './commands.ts';
 import { ENDS, SHELL, TRACED } from './ends.ts';
 import { HOME } from './folders.ts';
@@ -210,17 +219,13 @@ export class Run implements RunningProgram, Host {
     const { beside, options } = this.script;
     const part: Part = { statements: [...this.#functions, job], jobs: this.#jobs, folder: context.cwd };
     const script: Script = { ...this.script, text: PART, options: { ...options, env: variablesIn(context) }, status: 0 };
+    const target = pausable(this.target);
     return this.home.jobs.start(
       text,
       context.env.get(SHELL) ?? '',
+      target,
       (exited, pid) => {
-        const run = new Run(
-          this.home,
-          withVariable(script, SHELL, `j${pid}:`),
-          this.target,
-          { ...this.io, ...beside, exited },
-          part,
-        );
+        const run = new Run(this.home, withVariable(script, SHELL, `j${pid}:`), target, { ...this.io, ...beside, exited }, part);
         run.closeInput();
         return run;
       },
@@ -265,6 +270,7 @@ export class Run implements RunningProgram, Host {
       ...home.options.map((option) => `set -o ${option}`),
       ...home.definitions.values(),
       home.arrays,
+      ...[...home.integers].map((name) => `declare -i ${name}`),
       // `set -e` minds the last of a list alone.
       `${OWN.begin} ${status} && :`,
       text,

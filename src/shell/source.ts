@@ -11,6 +11,8 @@ const COMMENT = '\uee01';
 const ASSIGNS = /^[A-Za-z_]\w*\+?=/;
 /** `for kv in a=1 b=2`: words, not assignments. */
 const LOOP_WORDS = /(\bfor\s+\w+\s+in\s)([^;\n]*)/g;
+/** `(( x <<= 1 ))`, in which just-bash takes `<<` for a here-document. */
+const ARITHMETIC_COMMAND = /(?<![$(]|\bfor\s*)\(\(((?:[^()\n]|\((?:[^()\n]|\([^()\n]*\))*\))*)\)\)/g;
 /** What declares arrays with their values. */
 const DECLARES = /(?<![\w$-])(declare|typeset|local|readonly|export)(?=[ \t])/g;
 
@@ -22,6 +24,7 @@ export function readSource(script: string): string {
     return comment === undefined ? QUOTE : COMMENT;
   });
   return escapeItems(splitDeclarations(plain))
+    .replace(ARITHMETIC_COMMAND, (whole, expression: string) => (expression.includes('<<') ? `let "${expression}"` : whole))
     .replace(LOOP_WORDS, (_, before: string, words: string) => before + words.replace(/(?<!\S)(?=[A-Za-z_]\w*\+?=)/g, '\\'))
     .replace(/[\uee00\uee01]/g, () => quotes.shift() ?? '');
 }

@@ -1,6 +1,7 @@
 /** `timeout 5 etcdctl watch k`, in virtual time. */
 import type { ExecResult } from 'just-bash/browser';
 import type { Context, Host } from './host.ts';
+import { unsupported } from './options.ts';
 import { ended } from './result.ts';
 
 const UNITS = { '': 1, s: 1, m: 60, h: 3600, d: 86_400 };
@@ -12,6 +13,9 @@ export async function runWithin(host: Host, args: readonly string[], context: Co
   const [name, ...rest] = args.slice(at + 1);
   if (amount === undefined || name === undefined || context.exec === undefined)
     return (await context.origCommand?.([...args])) ?? ended(1);
+  const signal = /(?:^| )(?:-s ?|--signal[ =])(\S+)/.exec(args.slice(0, at).join(' '))?.[1];
+  if (signal !== undefined && !/^(?:(?:SIG)?(?:INT|TERM|KILL)|2|9|15)$/i.test(signal))
+    return host.show(unsupported('timeout', `the signal ${signal}`), host.endsOf(context));
   const { exec } = context;
   const ends = host.endsOf(context);
   const seconds = Number(amount) * UNITS[unit as 's']; // the expression lets no other through

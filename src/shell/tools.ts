@@ -7,6 +7,7 @@ import { dumpOctal, dumpPairs, dumpWords, readFlags } from './dumps.ts';
 import { readBytes, saveBytes } from './files.ts';
 import { list } from './ls.ts';
 import { MAKERS } from './made.ts';
+import { unsupported } from './options.ts';
 import { toText } from './raw.ts';
 import { failed } from './result.ts';
 import { sizeOf } from './sizes.ts';
@@ -33,7 +34,12 @@ export const TOOLS: ReadonlyMap<string, Tool> = new Map<string, Tool>([
     'bc',
     async (args, input) => {
       const script = await readAll('bc', withoutFlags(args), input);
-      return typeof script === 'string' ? calculate(script, args.includes('-l')) : script;
+      return typeof script === 'string'
+        ? calculate(
+            script,
+            args.some((arg) => /^-q?l|^--mathlib/.test(arg)),
+          )
+        : script;
     },
   ],
 ]);
@@ -84,6 +90,8 @@ export function headButLast(args: readonly string[]): Tool | undefined {
   if (asked === undefined) return undefined;
   const { unit, count, others } = asked;
   return async (_args, input) => {
+    const option = others.find((arg) => /^-./.test(arg));
+    if (option !== undefined) return unsupported('head', `${option} with a negative count`);
     const data = await readAll('head', withoutFlags(others), input);
     if (typeof data !== 'string') return data;
     const parts = unit === 'c' ? data : data.split(/(?<=\n)/);

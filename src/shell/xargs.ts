@@ -17,7 +17,7 @@ interface Asked {
 }
 
 /** Options that take a value, and their long names. */
-const VALUES = 'nILPdsEa';
+const VALUES = 'nILPdEa';
 const LONG: Readonly<Record<string, string>> = {
   null: '0',
   'no-run-if-empty': 'r',
@@ -26,7 +26,6 @@ const LONG: Readonly<Record<string, string>> = {
   'max-args': 'n',
   'max-lines': 'L',
   'max-procs': 'P',
-  'max-chars': 's',
   delimiter: 'd',
   replace: 'I',
   eof: 'E',

@@ -1,9 +1,13 @@
-/** The prompt beside a real bash: `testdata/bash.txt` has pastes with what bash printed and how it ended. */
+/** Compares the prompt with a real bash. The files in `testdata` have scripts with bash's output and exit status. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { openPrompt } from './support.ts';
 
-const [, ...blocks] = readFileSync(new URL('testdata/bash.txt', import.meta.url), 'utf8').split(/^====\n/m);
+const blocks = ['bash', 'exact'].flatMap((name) =>
+  readFileSync(new URL(`testdata/${name}.txt`, import.meta.url), 'utf8')
+    .split(/^====\n/m)
+    .slice(1),
+);
 
 test.each(blocks.map((block) => [block.split('\n')[0], block]))('%s', { tags: 'long' }, async (_, block) => {
   const [, script = '', status = '', printed = ''] = /^([\s\S]*?)^---- (\d+)\n([\s\S]*)$/m.exec(block) ?? [];

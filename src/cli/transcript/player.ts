@@ -8,6 +8,7 @@ import {
   type HttpRequest,
   type Program,
   serveHttp,
+  withoutBrackets,
 } from '../../console/index.ts';
 import {
   actInline,
@@ -377,7 +378,7 @@ const ACTION_OF = { pause: 'pause', resume: 'resume', kill: 'crash', start: 'res
 
 /** host:port of a URL or of an address. */
 function addressOf(endpoint: string): string {
-  return endpoint
+  return withoutBrackets(endpoint)
     .replace(/^http:\/\//, '')
     .replace(/^localhost:/, '127.0.0.1:')
     .replace(/\/$/, '');

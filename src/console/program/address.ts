@@ -8,10 +8,15 @@ const PORT = 2379;
 /** This machine, as an address names it; nothing before the colon means the same. */
 const HERE = /^(?:|localhost|127(?:\.\d{1,3}){3}|0\.0\.0\.0|\[::1?\])$/;
 
+/** `[127.0.0.1]:2379` as `127.0.0.1:2379`. Go accepts brackets around any host, except in a URL. IPv6 addresses keep them. */
+export function withoutBrackets(endpoint: string): string {
+  return endpoint.replace(/^\[(?:::ffff:(?=\d+\.))?([^:[\]]+)\]/i, '$1');
+}
+
 /** `host:port` of `http://HOST:PORT/…` and of `HOST:PORT`; undefined: it is neither. Go's client takes a path only behind a scheme. */
 export function bareEndpoint(endpoint: string): string | undefined {
   const [, behindScheme] = /^http:\/\/(?:[^/?#@]*@)?([^/?#]*)/i.exec(endpoint) ?? [];
-  const bare = (behindScheme ?? endpoint).trim().toLowerCase();
+  const bare = (behindScheme ?? withoutBrackets(endpoint.trim())).trim().toLowerCase();
   return /^(?:\[[\da-f:]*\]|[^:/\s]*):\d+$/.test(bare) ? bare : undefined;
 }
 

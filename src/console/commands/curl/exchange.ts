@@ -23,7 +23,7 @@ export function* exchange(
   transfer: Transfer,
 ): Steps<Fault | 'interrupted' | undefined> {
   const { host, port } = url;
-  if (!isKnownHost(host))
+  if (!host.startsWith('[') && !isKnownHost(host))
     return { code: 6, text: `Could not resolve host: ${host}`, hint: { code: 'noInternet', host: utf8Decode(host) } };
   const endpoint = `${host}:${port}`;
   const refused = (at: number): Fault => ({

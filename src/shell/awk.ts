@@ -1,0 +1,105 @@
+/**
+ * Wraps just-bash's awk, which reads every field separator as a regular expression, ignores `-v` for built-in variables, and silently
+ * skips what it does not implement.
+ */
+import type { ExecResult } from 'just-bash/browser';
+import { parseOptions, unsupported } from './options.ts';
+
+/** Strings, comments, regular expressions (a slash where an operand is expected), names, numbers and operators. */
+const TOKEN =
+  /"(?:[^"\\]|\\.)*"|#.*|(?<=(?:^|[^\w\s)\]"+-]|\n|\bprint|\breturn)[ \t]*)\/(?:\[[^\]\n]+\]|[^/\\\n]|\\.)*\/|\w+|[-+*/%^=!<>]=|[ \t]+|\\?[\s\S]/g;
+const FUNCTIONS =
+  'atan2 close cos exp fflush gensub gsub index int length log match rand sin split sprintf sqrt srand sub substr tolower toupper';
+const KEYWORDS = 'if else while do for in print printf return exit delete getline';
+const UNSUPPORTED_VARIABLES = /^(?:RS|RT|FPAT|FIELDWIDTHS|IGNORECASE|CONVFMT|PROCINFO)$/;
+/** `-v` would define an unrelated variable of the same name. */
+const BUILT_IN_VARIABLES = /^(?:FS|OFS|ORS|OFMT|SUBSEP|NR)$/;
+
+/**
+ * In awk a separator of one character is literal and a longer one is a regular expression. just-bash reads FS always as a regular
+ * expression, so the program sees `__FS` instead. Its `split` reads a string always literally, so `__cut` replaces the matches by `__mark`.
+ */
+const FUNCTIONS_ADDED = String.raw`
+function __setFS(text) { __FS = text; FS = length(text) == 1 && index("\\^$.[]|()*+?{}", text) ? "\\" text : text; return text }
+function __cut(text, separator) { __mark = separator; if (length(separator) > 1) { __mark = "\f\v"; gsub(separator, __mark, text) }; return text }`;
+
+/** @param run just-bash's awk @param read a file's text, or standard input's */
+export async function runAwk(
+  args: readonly string[],
+  run: (args: string[]) => Promise<ExecResult>,
+  read: (path: string | undefined) => Promise<string | undefined>,
+): Promise<ExecResult> {
+  if (args[0] === '--help') return await run([...args]);
+  const parsed = parseOptions('awk', '+ F,field-separator= v,assign=', args);
+  if (!parsed.ok) return parsed.error;
+  const [program, ...operands] = parsed.value.operands;
+  if (program === undefined) return await run([]);
+  const assignments = parsed.value.options.map(([option, value]) => (option === 'F' ? `FS=${value}` : value));
+  const tokens: string[] = program.match(TOKEN) ?? [];
+  const missing = findUnsupported(tokens, assignments);
+  if (missing !== undefined) return unsupported('awk', missing);
+
+  let setup = '__FS = " "';
+  const variables = assignments.flatMap((assignment) => {
+    const [name = ''] = assignment.split('=');
+    if (!BUILT_IN_VARIABLES.test(name)) return ['-v', assignment];
+    setup += name === 'FS' ? '; __setFS(__givenFS)' : `; ${name} = __given${name}`;
+    // An escape that awk does not know stands for its character.
+    return ['-v', `__given${assignment.replace(/^FS=\\([|.$*+?^])$/, 'FS=$1')}`];
+  });
+  const files = operands.join() === '-' ? [] : operands;
+  const result = await run([...variables, `BEGIN { ${setup} }\n${rewriteSeparators(tokens)}${FUNCTIONS_ADDED}`, ...files]);
+  if (/start index out of bounds/.test(result.stderr)) return unsupported('awk', 'a separator that can be empty');
+  if (!/%[-+ \d.]*[diu]/.test(program)) return result;
+  // `%d` pads the 17 significant digits of a large number with zeros, which no real awk does.
+  const padded =
+    result.stdout.match(/\d{17,}/g)?.filter((digits) => digits.endsWith('0') && String(Number(digits)) === digits) ?? [];
+  const input = padded.length === 0 ? [] : await Promise.all((files.length === 0 ? [undefined] : files).map(read));
+  const isRounded = padded.some((digits) => !input.some((text) => text?.includes(digits)));
+  return isRounded ? unsupported('awk', '%d of an integer beyond 2^53') : result;
+}
+
+function findUnsupported(tokens: readonly string[], assignments: readonly string[]): string | undefined {
+  const defined = tokens.filter((_, at) => /^func(?:tion)?$/.test(tokens[at - 2] ?? ''));
+  const known = [...FUNCTIONS.split(' '), ...KEYWORDS.split(' '), ...defined];
+  const call = tokens.find(
+    (token, at) => /^[A-Za-z_]/.test(token) && tokens[at + 1] === '(' && tokens[at - 1] !== '$' && !known.includes(token),
+  );
+  if (call !== undefined) return `the function ${call}`;
+  return [...tokens, ...assignments.map((each) => each.replace(/=.*/s, ''))].find((name) => UNSUPPORTED_VARIABLES.test(name));
+}
+
+/** Turns `FS = VALUE` into `__setFS(VALUE)` and any other `FS` into `__FS`, and sends the arguments of `split` through `__cut`. */
+function rewriteSeparators(given: readonly string[]): string {
+  const tokens = [...given];
+  const nextAfter = (at: number) => given.findIndex((each, place) => place > at && /\S/.test(each));
+  /** The position of the token that ends the expression. */
+  const endOf = (from: number): number => {
+    let end = from;
+    for (let depth = 0; end < given.length && (depth > 0 || !/^[;}),\n#]/.test(given[end] ?? '')); end++)
+      depth += /^[([]$/.test(given[end] ?? '') ? 1 : /^[)\]]$/.test(given[end] ?? '') ? -1 : 0;
+    return end;
+  };
+  // From the last token to the first, so that a separator is rewritten before it is moved.
+  for (const [at, token] of [...given.entries()].reverse()) {
+    const next = token === 'FS' || token === 'split' ? nextAfter(at) : -1;
+    if (token === 'FS' && given[next] === '=') {
+      const end = endOf(next + 1);
+      [tokens[at], tokens[next], tokens[end]] = ['__setFS(', '', `)${tokens[end] ?? ''}`];
+    } else if (token === 'FS') tokens[at] = '__FS';
+    else if (token === 'split' && given[next] === '(') {
+      const textEnd = endOf(next + 1);
+      const arrayEnd = endOf(textEnd + 1);
+      const end = given[arrayEnd] === ',' ? endOf(arrayEnd + 1) : arrayEnd;
+      const separator =
+        tokens
+          .slice(arrayEnd + 1, end)
+          .join('')
+          .trim() || '__FS';
+      if (separator.startsWith('/')) continue;
+      tokens.fill('', arrayEnd, end);
+      [tokens[next], tokens[textEnd], tokens[end]] = ['(__cut(', `, ${separator}),`, `, __mark${tokens[end] ?? ''}`];
+    }
+  }
+  return tokens.join('');
+}

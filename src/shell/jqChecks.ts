@@ -1,0 +1,129 @@
+/** Inserts type checks into a jq filter. Where jq reports an error, just-bash's jq yields null or nothing and exits with 0. */
+
+/** The input types that builtins accept. */
+const ACCEPTED: ReadonlyMap<string, string> = new Map(
+  Object.entries({
+    'array object': 'map map_values keys keys_unsorted to_entries from_entries with_entries add join any all flatten',
+    array: 'sort sort_by group_by unique unique_by min max min_by max_by @tsv',
+    string:
+      'split splits test match capture scan sub gsub startswith endswith ascii_downcase ascii_upcase explode fromjson @base64d',
+    number: 'floor ceil round sqrt',
+  }).flatMap(([types, names]) => names.split(' ').map((name) => [name, types] as const)),
+);
+
+const DEFINITIONS = String.raw`
+def __shown: "\(type) (\(tojson))";
+def __expect(name; types): type as $type | if (types | contains($type)) then . else error("\(__shown) cannot be the input of \(name)") end;
+def __indexes: if type == "array" then range(length) elif type == "object" then keys_unsorted[] else error("Cannot iterate over \(__shown)") end;
+def __computed: if . == null then error("the operands of an arithmetic operator have the wrong types") else . end;
+`;
+
+const TOKEN = /#.*|\d+(?:\.\d*)?(?:[eE][-+]?\d+)?|[.$@]?[A-Za-z_]\w*|\?\/\/|\/\/=?|[-+*/%|=!<>]=|\s+|[\s\S]/y;
+/** Everything that binds less tightly than arithmetic. */
+const SEPARATOR = /^(?:[|,;:<>]|\??\/\/|.*=|and|or|as|def|if|then|elif|else|end|try|catch|reduce|foreach|label)$/;
+/** Assignments and these builtins need plain paths, which the checks of `[]` and `[INDEX]` would break. */
+const USES_PATHS = /(?<![=!<>])=(?!=)|\b(?:del|path|paths|pick)\s*\(/;
+
+/** just-bash's `del` handles one plain path, and does nothing for several or for a path with `[]`. */
+function expandDelete(paths: string): string {
+  const path = String.raw`(?:\.\w*|\.?"[^"]*"|\[\s*(?:"[^"]*"|\$\w+)\s*\])+`;
+  if (!/[,|]|\[\s*\]/.test(paths.replace(/"[^"]*"/g, ''))) return `del(${paths})`;
+  if (new RegExp(`^${path}(?:\\s*,\\s*${path})*$`).test(paths))
+    return `(${paths
+      .match(new RegExp(path, 'g'))
+      ?.map((each) => `del(${each})`)
+      .join(' | ')})`;
+  const [, each, rest] = new RegExp(`^(${path}\\[\\s*\\])(\\.[^,|]+)$`).exec(paths) ?? [];
+  return rest === undefined ? 'error("this form of del is not supported in this shell")' : `(${each} |= ${expandDelete(rest)})`;
+}
+
+interface CheckedFilter {
+  readonly filter: string;
+  /** The variables that the filter uses, if it binds none itself. */
+  readonly freeVariables: readonly string[];
+  /** A construct that just-bash would get wrong. */
+  readonly unsupported: string | undefined;
+}
+
+export function addChecks(filter: string): CheckedFilter {
+  const usesPaths = USES_PATHS.test(filter.replace(/"(?:[^"\\]|\\.)*"/g, ''));
+  const seen: string[] = [];
+  let at = 0;
+  let unsupported: string | undefined;
+
+  const readString = (): string => {
+    let text = '"';
+    while (at < filter.length) {
+      const part = filter.slice(at, at + (filter[at] === '\\' ? 2 : 1));
+      at += part.length;
+      text += part === '\\(' ? `\\(${readUntil(')')}` : part;
+      if (part === '"') break;
+    }
+    return text;
+  };
+
+  /** Reads and rewrites up to and including the closing bracket. A string or a bracketed group is one token. */
+  const readUntil = (closer: string): string => {
+    let [done, separator] = ['', ''];
+    let tokens: string[] = [];
+    while (at < filter.length) {
+      TOKEN.lastIndex = at;
+      const [token = ''] = TOKEN.exec(filter) ?? [];
+      at += token.length;
+      seen.push(token);
+      if (token === closer || SEPARATOR.test(token)) {
+        done += `${checkOperand(tokens, separator, token)} ${token}`;
+        if (token === closer) return done;
+        [tokens, separator] = [[], token];
+      } else if (token === '"') tokens.push(readString());
+      else if ('([{'.includes(token)) tokens.push(token + readUntil(')]}'.charAt('([{'.indexOf(token))));
+      else if (!/^[\s#]/.test(token)) tokens.push(token);
+    }
+    return done + checkOperand(tokens, separator, '');
+  };
+
+  /** @param tokens between two separators */
+  const checkOperand = (tokens: readonly string[], before: string, after: string): string => {
+    // just-bash computes wrong paths for these.
+    if (/^(?![=!<>]=).*=$/.test(after) && /^\(.*\|/s.test(tokens[0] ?? '')) unsupported = 'assignment to a pipeline';
+    if (tokens[0] === 'path' && /[,|]|\[\s*\]/.test(tokens[1] ?? '')) unsupported = 'this form of path';
+    const isPlain = !/^(?:as|def|label|\?\/\/)$/.test(before);
+    let needsInput = false;
+    const checked = tokens.map((token, place) => {
+      const [previous = '', next = ''] = [tokens[place - 1], tokens[place + 1]];
+      const isSuffix = token.startsWith('[') && /[\w.)\]}"?]$/.test(previous) && !usesPaths;
+      // just-bash evaluates an index with the indexed value as its input. The first rewrite relies on that, the second corrects it.
+      if (isSuffix && /^\[\s*\]$/.test(token) && next !== '?') return '[__indexes]';
+      if (isSuffix && /^\[[\s(]*\.[^:]*$/.test(token) && isPlain) {
+        needsInput = true;
+        return `[$__input | ${token.slice(1)}`;
+      }
+      if (/^@(?:base64|uri|html)$/.test(token)) return `(tostring | ${token})`;
+      if (token === 'del' && next.startsWith('(')) return '';
+      if (previous === 'del' && token.startsWith('(')) return expandDelete(token.slice(1, -1).trim());
+      const check = (name: string) => `(__expect("${name}"; "${ACCEPTED.get(name)}") | ${name}`;
+      const isCall = (name: string) =>
+        ACCEPTED.has(name) && isPlain && after !== ':' && !new RegExp(`def\\s+${name}\\b`).test(filter);
+      if (token.startsWith('(') && isCall(previous)) return `${token})`;
+      return isCall(token) && !next.startsWith('"') ? check(token) + (next.startsWith('(') ? '' : ')') : token;
+    });
+    const text = checked
+      .map((token, place) =>
+        /^[[?]/.test(token) || (token.startsWith('.') && place > 0) || tokens[place - 1] === '.' ? token : ` ${token}`,
+      )
+      .join('');
+    const operators = tokens.filter((token) => /^[-+*/%]$/.test(token));
+    // Only `null + null` is null without being an error.
+    const computes =
+      operators.some((each) => each !== '+') || (operators.length > 0 && tokens.some((token) => /^[\d"]/.test(token)));
+    const isWhole =
+      isPlain && !/^(?:try|catch|end)$/.test(before) && ![tokens[0], tokens.at(-1)].some((edge) => operators.includes(edge ?? ''));
+    const bound = needsInput ? ` (. as $__input | ${text})` : text;
+    return computes && isWhole && after !== 'as' ? ` ((${bound}) | __computed)` : bound;
+  };
+
+  const rewritten = readUntil('');
+  const binds = seen.some((token) => /^(?:as|def|label)$/.test(token));
+  const freeVariables = binds ? [] : seen.filter((token) => /^\$\w/.test(token)).map((token) => token.slice(1));
+  return { filter: DEFINITIONS + (rewritten.trim() || '.'), freeVariables, unsupported };
+}
