@@ -1,7 +1,7 @@
-/** What the page says of a run's other futures. */
+/** Accessor for the branch messages, with the English ones as the fallback. */
 import { branches as english } from './en/branches.ts';
 import type { LateWords, Words } from './en/words.ts';
 
-export function branchWords(words: Words): LateWords['branches'] {
-  return words.branches ?? english;
+export function branchWords(messages: Words): LateWords['branches'] {
+  return messages.branches ?? english;
 }

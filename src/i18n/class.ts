@@ -1,7 +1,7 @@
-/** What is said in a class. */
+/** Accessor for the classroom messages, with the English ones as the fallback. */
 import { classroom as english } from './en/class.ts';
 import type { LateWords, Words } from './en/words.ts';
 
-export function classWords(words: Words): LateWords['classroom'] {
-  return words.classroom ?? english;
+export function classWords(messages: Words): LateWords['classroom'] {
+  return messages.classroom ?? english;
 }

@@ -1,11 +1,11 @@
-/** What `--help` says of a command or a flag, in the reader's words. */
+/** Looks up the translated `--help` text of an etcdctl command or flag. */
 import type { HelpKey } from '../console/index.ts';
 import { etcdctl as english } from './en/etcdctl.ts';
 import type { Words } from './en/words.ts';
 
-/** Description of a command or a flag; a thing without one says its own name. */
-export function describeHelp(words: Words, key: HelpKey): string {
-  const { commands, descriptions, examples, flags, remarks } = words.etcdctl ?? english;
+/** Falls back to the name of the command or flag if it has no description. */
+export function describeHelp(messages: Words, key: HelpKey): string {
+  const { commands, descriptions, examples, flags, remarks } = messages.etcdctl ?? english;
   switch (key.kind) {
     case 'command':
       return commands[key.command] ?? key.command;

@@ -1,7 +1,7 @@
-/** The last command as a Go program. */
+/** Accessor for the messages of the Go code dialog, with the English ones as the fallback. */
 import { goCode as english } from './en/goCode.ts';
 import type { LateWords, Words } from './en/words.ts';
 
-export function goCodeWords(words: Words): LateWords['goCode'] {
-  return words.goCode ?? english;
+export function goCodeWords(messages: Words): LateWords['goCode'] {
+  return messages.goCode ?? english;
 }

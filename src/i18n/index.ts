@@ -1,4 +1,4 @@
-/** Words of the page, typed by key: English comes with the page, every other language is a chunk of its own. */
+/** Typed translations. English is in the main bundle; every other language is a lazy-loaded chunk. */
 import { en } from './en/index.ts';
 import type { Words } from './en/words.ts';
 
@@ -22,16 +22,16 @@ export { sendingWords } from './sending.ts';
 export { tutorialWords } from './tutorial.ts';
 export type { Words };
 
-/** At hand at once. */
+/** Available synchronously. */
 export const ENGLISH: Words = en;
 
-/** Languages by their own names. */
+/** The supported languages with their native names. */
 export const LANGUAGES: readonly { readonly language: Language; readonly name: string }[] = [
   { language: 'en', name: 'English' },
   { language: 'zh', name: '中文' },
 ];
 
-/** Loads a language's words; rejects when its chunk cannot be had. */
+/** Loads a language's messages. Rejects if its chunk fails to load. */
 export async function loadWords(language: Language): Promise<Words> {
   return language === 'en' ? en : (await import('./zh/index.ts')).zh;
 }

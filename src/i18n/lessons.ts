@@ -1,7 +1,7 @@
-/** The way through lessons. */
+/** Accessor for the messages of the lesson player, with the English ones as the fallback. */
 import { lessons as english } from './en/lessons.ts';
 import type { LateWords, Words } from './en/words.ts';
 
-export function lessonWords(words: Words): LateWords['lessons'] {
-  return words.lessons ?? english;
+export function lessonWords(messages: Words): LateWords['lessons'] {
+  return messages.lessons ?? english;
 }

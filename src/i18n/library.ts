@@ -1,7 +1,7 @@
-/** What the dialog of saved runs says. */
+/** Accessor for the messages of the saved runs dialog, with the English ones as the fallback. */
 import { library as english } from './en/library.ts';
 import type { LateWords, Words } from './en/words.ts';
 
-export function libraryWords(words: Words): LateWords['library'] {
-  return words.library ?? english;
+export function libraryWords(messages: Words): LateWords['library'] {
+  return messages.library ?? english;
 }

@@ -1,7 +1,7 @@
-/** What is said over a real cluster. */
+/** Accessor for the messages of the live page, with the English ones as the fallback. */
 import { live as english } from './en/live.ts';
 import type { LateWords, Words } from './en/words.ts';
 
-export function liveWords(words: Words): LateWords['live'] {
-  return words.live ?? english;
+export function liveWords(messages: Words): LateWords['live'] {
+  return messages.live ?? english;
 }

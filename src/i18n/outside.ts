@@ -1,7 +1,7 @@
-/** The way in for programs outside. */
+/** Accessor for the messages of the external clients menu item, with the English ones as the fallback. */
 import { outside as english } from './en/outside.ts';
 import type { LateWords, Words } from './en/words.ts';
 
-export function outsideWords(words: Words): LateWords['outside'] {
-  return words.outside ?? english;
+export function outsideWords(messages: Words): LateWords['outside'] {
+  return messages.outside ?? english;
 }

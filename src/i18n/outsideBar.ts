@@ -1,7 +1,7 @@
-/** What the page says while programs outside may ask its cluster. */
+/** Accessor for the messages of the external clients bar, with the English ones as the fallback. */
 import { outsideBar as english } from './en/outsideBar.ts';
 import type { LateWords, Words } from './en/words.ts';
 
-export function outsideBarWords(words: Words): LateWords['outsideBar'] {
-  return words.outsideBar ?? english;
+export function outsideBarWords(messages: Words): LateWords['outsideBar'] {
+  return messages.outsideBar ?? english;
 }

@@ -1,7 +1,7 @@
-/** What the dialog of pictures says. */
+/** Accessor for the image export messages, with the English ones as the fallback. */
 import { pictures as english } from './en/pictures.ts';
 import type { LateWords, Words } from './en/words.ts';
 
-export function pictureWords(words: Words): LateWords['pictures'] {
-  return words.pictures ?? english;
+export function pictureWords(messages: Words): LateWords['pictures'] {
+  return messages.pictures ?? english;
 }

@@ -1,15 +1,15 @@
-/** The console's typed hints in the visitor's words. */
+/** Formats the console's structured hints (`Hint`) as translated sentences. */
 import type { Hint, OpenWrite, Outcome } from '../console/index.ts';
 import { advice as english } from './en/advice.ts';
 import type { LateWords, Words } from './en/words.ts';
 import { sayTrouble } from './sayTrouble.ts';
 
-/** What the console says; of members that do not answer, as the page says it everywhere. */
+/** The console's lazy-loaded advice, merged with the member diagnoses that the rest of the page also uses. */
 type Hints = LateWords['advice'] & Words['hints'];
 
-/** One or two sentences beside an error or an empty answer. */
-export function sayHint(words: Words, hint: Hint): string {
-  const hints: Hints = { ...(words.advice ?? english), ...words.hints };
+/** Returns the one or two sentences shown beside an error or an empty result. */
+export function sayHint(messages: Words, hint: Hint): string {
+  const hints: Hints = { ...(messages.advice ?? english), ...messages.hints };
   switch (hint.code) {
     case 'noTls':
     case 'uncheckedTls':
@@ -53,7 +53,7 @@ export function sayHint(words: Words, hint: Hint): string {
       return hints.interrupted(hint.seconds, hint.count);
     case 'notHere':
     case 'noFile':
-      return hint.shownBy === undefined ? hints.notHere(hint.name) : hints.shownBy[hint.shownBy](words.panels.names.memberLog);
+      return hint.shownBy === undefined ? hints.notHere(hint.name) : hints.shownBy[hint.shownBy](messages.panels.names.memberLog);
     case 'without':
       return hints.without(hint.name, hint.command);
     case 'placeholder':
@@ -69,7 +69,7 @@ export function sayHint(words: Words, hint: Hint): string {
     case 'keysInstead':
       return hints.keysInstead(hint.today);
     case 'lookalike':
-      return hints.lookalike[kindOf(hint.found, hint.meant)](hint.found, hint.meant);
+      return hints.lookalike[lookalikeKind(hint.found, hint.meant)](hint.found, hint.meant);
     case 'powerShell':
       return hint.meant === undefined ? hints.powerShell(hint.found) : hints.powerShellGoesOn(hint.found, hint.meant);
     case 'dropped':
@@ -85,13 +85,13 @@ export function sayHint(words: Words, hint: Hint): string {
     case 'etcdctlPanics':
       return hints.etcdctlPanics;
     case 'restoreHere':
-      return hints.restoreHere(words.restore.choose);
+      return hints.restoreHere(messages.restore.choose);
     case 'noSuchKey':
       return hints.noSuchKey(hint.key);
     case 'nothingFound':
-      return sayNothingFound(hints, hint);
+      return formatNothingFound(hints, hint);
     case 'deadline':
-      return sayDeadline(hints, hint);
+      return formatDeadline(hints, hint);
     case 'unhealthy': {
       const { unhealthy } = hints;
       const apart = hint.apart === undefined ? '' : unhealthy.apart(hint.apart.stopped, hint.apart.cut);
@@ -102,55 +102,55 @@ export function sayHint(words: Words, hint: Hint): string {
     case 'futureRevision':
       return hints.futureRevision;
     case 'watchWithoutLeader':
-      return sayTrouble(hints, hint.trouble) ?? hints.watchWithoutLeader(nameOf(hint.endpoints));
+      return sayTrouble(hints, hint.trouble) ?? hints.watchWithoutLeader(memberNames(hint.endpoints));
     case 'refused': {
-      if (hint.outcome === 'committed' && UNKNOWN.has(hint.error)) return hints.outcome.committed;
+      if (hint.outcome === 'committed' && INDETERMINATE_ERRORS.has(hint.error)) return hints.outcome.committed;
       const trouble = sayTrouble(hints, hint.trouble);
-      const outcome = UNKNOWN.has(hint.error) ? sayOutcome(hints, hint.outcome ?? 'open', hint.open) : '';
-      const said = trouble ?? sayRefused(hints, hint);
-      return outcome === '' ? said : said + hints.gap + outcome;
+      const outcome = INDETERMINATE_ERRORS.has(hint.error) ? formatOutcome(hints, hint.outcome ?? 'open', hint.open) : '';
+      const text = trouble ?? formatRequestError(hints, hint);
+      return outcome === '' ? text : text + hints.gap + outcome;
     }
   }
 }
 
-function sayRefused({ refused, noSpace }: Hints, { error, room }: Extract<Hint, { readonly code: 'refused' }>): string {
+function formatRequestError({ refused, noSpace }: Hints, { error, room }: Extract<Hint, { readonly code: 'refused' }>): string {
   if (error === 'noSpace') return noSpace[room ?? 'compaction'];
   return refused[error in refused ? (error as keyof typeof refused) : 'other']; // the check before it makes it one of the keys
 }
 
-function sayDeadline(hints: Hints, hint: Extract<Hint, { readonly code: 'deadline' }>): string {
+function formatDeadline(hints: Hints, hint: Extract<Hint, { readonly code: 'deadline' }>): string {
   const { request, endpoints, timeout, isOwnStore, trouble, outcome } = hint;
-  // Whatever went wrong, nothing is to be done about it.
+  // The write was committed despite the timeout, so the cause does not matter.
   if (outcome === 'committed') return hints.outcome.committed;
   const seconds = (timeout ?? 0) / 1_000_000;
-  const isShort = trouble?.is === 'over' && timeout !== undefined && seconds < SHORT;
+  const isShort = trouble?.is === 'over' && timeout !== undefined && seconds < SHORT_TIMEOUT_SECONDS;
   const why = isShort
     ? hints.trouble.short(trouble.name, String(seconds))
     : trouble?.is === 'over'
       ? hints.trouble.over(trouble.name)
       : sayTrouble(hints, trouble);
-  // Whoever was not reached has neither written nor read.
-  const isUnheard = trouble?.is === 'nowhere' || trouble?.is === 'stopped' || trouble?.is === 'removed';
+  // The request never reached a member, so nothing was written or read.
+  const isUnreached = trouble?.is === 'nowhere' || trouble?.is === 'stopped' || trouble?.is === 'removed';
   const tail =
     request === 'put' || request === 'deleteRange'
-      ? sayOutcome(hints, outcome ?? (isUnheard ? 'none' : 'open'), hint.open)
-      : request === 'range' && isOwnStore !== true && trouble?.is !== 'over' && !isUnheard
+      ? formatOutcome(hints, outcome ?? (isUnreached ? 'none' : 'open'), hint.open)
+      : request === 'range' && isOwnStore !== true && trouble?.is !== 'over' && !isUnreached
         ? hints.afterRead
         : undefined;
-  return [why ?? hints.deadline(nameOf(endpoints), String(seconds)), tail]
+  return [why ?? hints.deadline(memberNames(endpoints), String(seconds)), tail]
     .filter((part) => part !== undefined && part !== '')
     .join(hints.gap);
 }
 
-/** What had become of a write, and what has since. */
-function sayOutcome({ outcome: said, since, gap }: Hints, outcome: Outcome, open: OpenWrite | undefined): string {
+/** Describes a write's outcome at the time of the error and, once known, whether it was later committed or lost. */
+function formatOutcome({ outcome: text, since, gap }: Hints, outcome: Outcome, open: OpenWrite | undefined): string {
   const became = open?.became;
-  if (became === undefined) return said[outcome];
-  return said[outcome] + gap + (became > 0 ? since.committed(became) : since.lost);
+  if (became === undefined) return text[outcome];
+  return text[outcome] + gap + (became > 0 ? since.committed(became) : since.lost);
 }
 
-/** After these a write may have been carried out. */
-const UNKNOWN: ReadonlySet<string> = new Set([
+/** Errors after which a write may or may not have been committed. */
+const INDETERMINATE_ERRORS: ReadonlySet<string> = new Set([
   'leaderChanged',
   'timeout',
   'timeoutDueToLeaderFail',
@@ -158,41 +158,41 @@ const UNKNOWN: ReadonlySet<string> = new Set([
   'connectionLost',
 ]);
 
-/** Seconds within which a healthy cluster may well have no answer. */
-const SHORT = 1;
+/** Below this timeout, in seconds, even a healthy cluster may not respond in time. */
+const SHORT_TIMEOUT_SECONDS = 1;
 
-function sayNothingFound(hints: Hints, hint: Extract<Hint, { readonly code: 'nothingFound' }>): string {
-  const { nothingFound: said, gap } = hints;
+function formatNothingFound(hints: Hints, hint: Extract<Hint, { readonly code: 'nothingFound' }>): string {
+  const { nothingFound: text, gap } = hints;
   const { range, revision, isFiltered, isOwnStore, isThereNow } = hint;
-  if (isFiltered) return said.filtered;
+  if (isFiltered) return text.filtered;
   const why = (): string => {
     switch (range.is) {
       case 'all':
-        return said.all(revision);
+        return text.all(revision);
       case 'key':
-        return said.key(range.key, revision, isThereNow);
+        return text.key(range.key, revision, isThereNow);
       case 'prefix':
-        return said.prefix(range.prefix, revision);
+        return text.prefix(range.prefix, revision);
       case 'from':
-        return said.from(range.key, revision);
+        return text.from(range.key, revision);
       case 'range':
-        return said.range(range.key, range.end, revision);
+        return text.range(range.key, range.end, revision);
       case 'backwards':
-        return said.backwards(range.key, range.end);
+        return text.backwards(range.key, range.end);
     }
   };
-  return isOwnStore && range.is !== 'backwards' ? why() + gap + said.ownStore : why();
+  return isOwnStore && range.is !== 'backwards' ? why() + gap + text.ownStore : why();
 }
 
-/** What kind of character looks like another. */
-function kindOf(found: string, meant: string): keyof Hints['lookalike'] {
+/** Classifies a lookalike character, such as a curly quote or full-width punctuation. */
+function lookalikeKind(found: string, meant: string): keyof Hints['lookalike'] {
   if (found.startsWith('&')) return 'entity';
   if (meant === ' ') return 'blank';
   if (meant.startsWith('-') && meant.length > 1) return 'flag';
   return /[\uff01-\uff5e]/.test(found) && !/["']/.test(meant) ? 'fullWidth' : 'quote';
 }
 
-/** Members by name, without the port that all of them share. */
-function nameOf(endpoints: readonly string[]): string {
+/** Lists the endpoints by member name, without the default client port. */
+function memberNames(endpoints: readonly string[]): string {
   return endpoints.map((endpoint) => endpoint.replace(/:2379$/, '')).join(', ');
 }

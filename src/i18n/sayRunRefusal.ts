@@ -1,4 +1,4 @@
-/** Why a file or a link is no run, in the visitor's words. */
+/** Formats the parse and validation errors of a run file or link as translated text. */
 import { unreachable } from '../base/index.ts';
 import type { Problem, RunRefusal } from '../runs/index.ts';
 import { runs as english } from './en/runs.ts';
@@ -6,7 +6,7 @@ import type { LateWords, Words } from './en/words.ts';
 
 export interface SaidRefusal {
   readonly why: string;
-  /** `Line 12, journal[3].at`; '' = nowhere in particular. */
+  /** For example `Line 12, journal[3].at`. Empty if the error has no location. */
   readonly where: string;
 }
 
@@ -29,14 +29,14 @@ export function sayRunRefusal({ runs = english }: Words, refusal: RunRefusal): S
       return { why: runs.long[refusal.unit](refusal.most), where: '' };
     case 'content': {
       const { problem, line, path } = refusal;
-      return { why: sayProblem(runs, problem), where: line === 0 ? path : `${runs.line(line)}, ${path}` };
+      return { why: formatProblem(runs, problem), where: line === 0 ? path : `${runs.line(line)}, ${path}` };
     }
     default:
       return unreachable(refusal);
   }
 }
 
-function sayProblem(runs: LateWords['runs'], problem: Problem): string {
+function formatProblem(runs: LateWords['runs'], problem: Problem): string {
   switch (problem.code) {
     case 'unknown':
       return problem.suggestion === undefined ? runs.unknown : runs.misspelled(problem.suggestion);

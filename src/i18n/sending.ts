@@ -1,7 +1,7 @@
-/** What dialogs say of runs that are sent and opened. */
+/** Accessor for the messages of the share and open dialogs, with the English ones as the fallback. */
 import { sending as english } from './en/sending.ts';
 import type { LateWords, Words } from './en/words.ts';
 
-export function sendingWords(words: Words): LateWords['sending'] {
-  return words.sending ?? english;
+export function sendingWords(messages: Words): LateWords['sending'] {
+  return messages.sending ?? english;
 }

@@ -1,7 +1,7 @@
-/** The tutorial, thing by thing. */
+/** Accessor for the tutorial messages, with the English ones as the fallback. */
 import { tutorial as english } from './en/tutorial.ts';
 import type { LateWords, Words } from './en/words.ts';
 
-export function tutorialWords(words: Words): LateWords['tutorial'] {
-  return words.tutorial ?? english;
+export function tutorialWords(messages: Words): LateWords['tutorial'] {
+  return messages.tutorial ?? english;
 }

@@ -1,6 +1,6 @@
-/** What stands beside an error or an empty answer: why it is so, and what to try. One or two short sentences. */
+/** Console hints shown beside an error or an empty result: the cause and what to try, in one or two short sentences. */
 
-/** What to do where a shell would take the construct. */
+/** Alternatives to shell constructs that the console does not support. */
 const INSTEAD: Readonly<Record<string, string>> = {
   '&': 'A second console, opened with +, runs beside this one.',
   ';': 'Type one command a line.',
@@ -32,7 +32,7 @@ export const advice = {
   unread: 'The command above it ended before it read this line. To run it, put etcdctl in front.',
   notHere: (name: string) =>
     `There is no ${name} here. There are etcdctl, etcdutl, curl and what scripts use most, as grep, jq, sed and awk.`,
-  /** What is here for a program or a file of a real machine. */
+  /** Where the page shows the information that a program or file would provide on a real machine. */
   shownBy: {
     start: (log: string) => `The members run already. Their start options are in the panel “${log}”, line “Running:”.`,
     install: () => 'There is nothing to install: the members run already, and etcdctl, etcdutl and curl are here.',
@@ -94,7 +94,7 @@ export const advice = {
   online: (command: string) => `The members’ disks are no folders here. A running member does the same: ${command}`,
   noSnapshot: 'etcdctl snapshot save FILE writes a file that etcdutl can read here.',
   noSuchKey: (key: string) => `No key ${key} exists: etcdctl prints nothing and succeeds. A prefix of keys needs --prefix.`,
-  /** `revision` 0: the newest. */
+  /** `revision` 0 means the latest revision. */
   nothingFound: {
     all: (revision: number) => (revision === 0 ? 'The store is empty.' : `At revision ${revision} the store was empty.`),
     key: (key: string, revision: number, isThereNow: boolean | undefined) =>
@@ -112,14 +112,14 @@ export const advice = {
     ownStore: 'This was the member’s own store, which may lag. Without --consistency=s a quorum is asked.',
   },
   deadline: (endpoint: string, seconds: string) => `${endpoint} did not answer within ${seconds} s.`,
-  /** What had become of a write by then. */
+  /** The outcome of a write at the time of the error. */
   outcome: {
     committed: 'The write is committed all the same: only the answer was lost.',
     lost: 'The write is lost for good.',
     open: 'Whether the write survives was still open.',
     none: '',
   },
-  /** Behind `outcome.open`, from the moment on at which it is known. */
+  /** Appended to `outcome.open` once the outcome is known. */
   since: {
     committed: (index: number) => `Since then it was committed: entry ${index}.`,
     lost: 'Since then it was lost for good.',
@@ -138,7 +138,7 @@ export const advice = {
   futureRevision: 'That revision has not happened yet.',
   watchWithoutLeader: (endpoint: string) =>
     `${endpoint} has been without a leader for too long, so it ends the watch. Watch at another member.`,
-  /** By what is left to do first. */
+  /** Keyed by the next step needed to free space. */
   noSpace: {
     compaction:
       'The store is full, and alarm disarm alone makes no room. In this order: compaction REVISION, defrag --cluster, alarm disarm.',

@@ -1,4 +1,4 @@
-/** Two runs side by side. */
+/** Messages of the side-by-side comparison of two runs. */
 export const beside = {
   title: 'Side by side',
   preVote: (has: boolean): string => (has ? 'With PreVote' : 'Without PreVote'),
@@ -6,12 +6,12 @@ export const beside = {
   close: 'Close',
   opening: 'Playing both up to the same moment',
   failed: 'One of them cannot be played.',
-  /** Written into both timelines, whatever the language. */
+  /** Added to both timelines as a caption, which holds both languages. */
   firstMark: { en: 'First difference', zh: '首个不同' },
   first: 'First difference',
   same: 'No difference',
   sameNow: 'Both are the same now',
-  /** @param parts names of members, and what is below */
+  /** @param parts member names, and the messages `links` and `calls` */
   differing: (parts: readonly string[]) => `Different now: ${parts.join(', ')}`,
   links: 'links',
   calls: 'requests',

@@ -1,7 +1,7 @@
-/** A run's other futures: their names, and what can be done with them. */
+/** Messages for a run's branches: generated names and branch commands. */
 export const branches = {
   tree: 'Futures of this run',
-  /** What was done in one of them. @param who names, as one text; '': the whole cluster */
+  /** Names a branch after an action taken in it. @param who the member names as one string, or '' for the whole cluster */
   done: {
     stop: (who: string) => `${who} stopped`,
     start: (who: string) => `${who} started`,
@@ -15,7 +15,7 @@ export const branches = {
     slow: (link: string) => (link === '' ? 'new latency' : `new latency ${link}`),
     call: (line: string) => line,
   },
-  /** It was done in the other future, and not in this one. */
+  /** Names a branch after an action that only the other branch has. */
   leftOut: {
     stop: (who: string) => `${who} not stopped`,
     start: (who: string) => `${who} not started`,
@@ -30,7 +30,7 @@ export const branches = {
     call: (line: string) => `without ${line}`,
   },
   at: (done: string, seconds: string) => `${done} at ${seconds} s`,
-  /** Nothing has been done differently yet. */
+  /** The branches have the same actions so far. */
   same: (seconds: string) => `from ${seconds} s on`,
   shown: (name: string) => `${name}, on the page`,
   more: (name: string) => `More for “${name}”`,

@@ -1,4 +1,4 @@
-/** A class: what the teacher reads in a window of their own, and what the hall sees. */
+/** Messages of classroom mode: the presenter notes window and the projected page. */
 export const classroom = {
   title: 'In class',
   lead: 'This window becomes large and loses its controls: it is for the projector. A second one opens for you, with the buttons for next, back and reveal. It has the answers: with one screen, or a mirrored one, close it, and the buttons come here.',
@@ -25,7 +25,7 @@ export const classroom = {
   hidden: 'The hall does not see the answer yet.',
   hands: ['Hands, counted', 'Hands after the discussion'],
   handsHint: 'A number for each answer, as in 12 5 20 3',
-  /** What is wrong with them. */
+  /** Validation errors for the vote counts that the teacher enters. */
   flaws: { words: 'Only numbers count.', many: 'More numbers than answers.' },
   count: 'Count',
   next: 'Coming up',

@@ -1,6 +1,7 @@
+/** Messages of the console: prompt, tabs and toolbar. */
 export const console = {
   sessions: 'Console sessions',
-  /** Accessible names: what a person (and a test) looks for. */
+  /** Accessible names, which tests also query by. */
   input: (member: string) => `etcdctl, ${member}`,
   output: (member: string) => `Console output ${member}`,
   toType: 'to type',
@@ -11,7 +12,7 @@ export const console = {
   close: (name: string) => `Close ${name}`,
   endpoint: (member: string) => `Asks ${member}: choose another member`,
   endpoints: 'Which member this session asks',
-  /** A button, and its longer name. */
+  /** A button's label, followed by its longer name. */
   go: 'In Go',
   goTitle: 'The last command as a Go program',
   open: 'Open the console',
@@ -21,10 +22,10 @@ export const console = {
   past: 'A command goes on from this moment.',
   backToLive: 'Back to live',
   waits: (line: string) => `${line} is waiting. Ctrl-C gives it up.`,
-  /** Time stands: the line that waits for it, and those behind it. */
+  /** Shown while playback is paused: the pending command and those queued after it. */
   standsWith: ([line = '', next, ...more]: readonly string[]) =>
     `On play: ${line}${next === undefined ? '' : `, then ${next}`}${more.length === 0 ? '' : ` and ${more.length} more`}`,
-  /** Beside a button that gives it up. */
+  /** Shown beside the button that cancels the command. */
   waitsShort: (line: string) => `waits: ${line}`,
   watchesShort: (line: string) => `open: ${line}`,
   watches: (line: string) => `${line} is open. Ctrl-C ends it.`,
@@ -33,7 +34,7 @@ export const console = {
   goesOn: 'The command goes on.',
   openQuote: (quote: string) => `Another ${quote} ends the text.`,
   dropLabel: 'Drop the command (Ctrl-C)',
-  /** @param menu its name @param shown what stands on it */
+  /** @param menu the menu's name @param shown the label on its button */
   slow: (menu: string, shown: string) =>
     `Time goes slowly, so that each step can be seen. The menu “${menu}” beside the clock (“${shown}”) makes it faster.`,
   stop: 'Ctrl-C',
@@ -42,7 +43,7 @@ export const console = {
   endInput: 'Ctrl-D',
   endInputLabel: 'End the input (Ctrl-D)',
   overwritten: 'overwritten, still waiting',
-  /** Another entry is committed in its place, and who holds it has not heard so yet. */
+  /** Another entry was committed at its index, but the member that holds it does not know yet. */
   doomed: 'can commit no more',
   waiting: 'waiting',
   of: (seconds: string, all: string) => `${seconds} of ${all} s`,
@@ -58,7 +59,7 @@ export const console = {
   cannotCommit: 'cannot commit',
   notRunning: 'does not run',
   removed: (member: string) => `${member} was removed from the cluster.`,
-  /** On a phone, right behind its name. */
+  /** On a phone, directly after the member's name. */
   removedShort: 'removed',
   askInstead: (member: string) => `Ask ${member}`,
 };

@@ -1,4 +1,7 @@
-/** Descriptions in etcdctl's help, in our own words. Layout, names, flags and defaults are etcdctl's own. A flag is looked up with its command first. */
+/**
+ * Descriptions for etcdctl's help, written for this project. Layout, names, flags and defaults are etcdctl's own. A flag is looked
+ * up as `command --flag` first, then as `--flag`.
+ */
 export const etcdctl = {
   commands: {
     '': 'a command line for etcd, version 3',
@@ -74,7 +77,7 @@ export const etcdctl = {
     put: 'Writes a value under a key.\n\nA value that begins with a dash would be read as a flag: put -- in front of it.\nWithout a value it is read from standard input.',
     'member list': 'Lists the members of the cluster: id, status, name, peer addresses, client addresses, whether it is a learner.',
   } as Readonly<Record<string, string>>,
-  /** Behind a usage line; in English they are etcdctl's own. */
+  /** Text after a usage line. Empty in English, where etcdctl's own text is used. */
   remarks: {} as Readonly<Record<string, string>>,
   examples: {
     snapshot: 'etcdctl snapshot save backup.db',

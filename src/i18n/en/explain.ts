@@ -1,39 +1,43 @@
+/** Messages of the headline, which describes the cluster's state and explains it. */
 import { unreachable } from '../../base/index.ts';
 import type { Explanation, Note, Refused, Said, Why, Work } from '../../view/explain.ts';
 
 const NUMBERS = ['none', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
 
 export const explain = {
-  statement: ({ said, note }: Explanation) => (note === undefined ? say(said) : `${say(said)} ${add(note, said)}`),
-  /** Its first half alone. */
-  said: say,
+  statement: ({ said: status, note }: Explanation) =>
+    note === undefined ? describeLeader(status) : `${describeLeader(status)} ${describeActivity(note, status)}`,
+  /** The first half of the headline only: the leader status. */
+  said: describeLeader,
   why,
-  /** Why a vote was not given: beside the event as well. */
+  /** Why a vote was rejected. Also shown beside the event. */
   refused,
-  /** Two seconds: "1.8 s". */
+  /** Formats a duration, such as "1.8 s". */
   seconds,
 };
 
-function say(said: Said): string {
-  switch (said.type) {
+function describeLeader(status: Said): string {
+  switch (status.type) {
     case 'leads':
-      return `${said.leader} leads term ${said.term}.`;
+      return `${status.leader} leads term ${status.term}.`;
     case 'twoLeaders':
-      return `${capital(number(said.leaders))} members think they lead. ${said.able ? `Only ${said.current}` : said.leaders === 2 ? 'Neither' : 'None'} can commit.`;
+      return `${capitalize(number(status.leaders))} members think they lead. ${status.able ? `Only ${status.current}` : status.leaders === 2 ? 'Neither' : 'None'} can commit.`;
     case 'cutOffLeader':
-      return `${said.leader} still leads term ${said.term}, but cannot commit.`;
+      return `${status.leader} still leads term ${status.term}, but cannot commit.`;
     case 'nobodyYet':
       return 'No leader yet.';
     case 'nobody':
-      return said.stopped === undefined ? 'No leader.' : `${said.stopped}, the leader, is ${said.isPaused ? 'paused' : 'stopped'}.`;
+      return status.stopped === undefined
+        ? 'No leader.'
+        : `${status.stopped}, the leader, is ${status.isPaused ? 'paused' : 'stopped'}.`;
     case 'noQuorum':
       return 'Nobody can lead: too few members reach each other.';
     default:
-      return unreachable(said);
+      return unreachable(status);
   }
 }
 
-function add(note: Note, said: Said): string {
+function describeActivity(note: Note, status: Said): string {
   switch (note.type) {
     case 'rehearses':
       return `${list(note.candidates)} ${note.candidates.length === 1 ? 'asks' : 'ask'} who would vote in term ${note.term}.`;
@@ -46,21 +50,21 @@ function add(note: Note, said: Said): string {
     case 'notElected':
       return `${note.candidate} asked for votes in vain.`;
     case 'timersRun':
-      return said.type === 'nobodyYet' ? 'Every member waits for its timer.' : 'The others wait for their timers.';
+      return status.type === 'nobodyYet' ? 'Every member waits for its timer.' : 'The others wait for their timers.';
     case 'firstEntry':
       return 'Its first entry is being copied.';
     case 'asked':
-      return `${capital(a(note.work))} is on its way.`;
+      return `${capitalize(a(note.work))} is on its way.`;
     case 'copied':
-      return `${capital(a(note.work))} is being copied.`;
+      return `${capitalize(a(note.work))} is being copied.`;
     case 'checked':
       return 'A read is being checked.';
     case 'committed':
-      return `${capital(a(note.work))} is committed.`;
+      return `${capitalize(a(note.work))} is committed.`;
     case 'answered':
-      return `${capital(a(note.work))} is answered.`;
+      return `${capitalize(a(note.work))} is answered.`;
     case 'waits':
-      return `${capital(a(note.work))} waits.`;
+      return `${capitalize(a(note.work))} waits.`;
     case 'replaces':
       return `It replaces entry ${note.index} on ${list(note.members)}.`;
     case 'catchesUp':
@@ -83,7 +87,7 @@ function add(note: Note, said: Said): string {
       if (note.mute.length === 0) return `${list(note.deaf)} cannot hear it.`;
       return `${note.deaf.length === 0 ? 'It' : `${list(note.deaf)} cannot hear it, and it`} cannot hear ${list(note.mute)}.`;
     case 'linksCut':
-      return note.count === 1 ? 'One link is cut.' : `${capital(number(note.count))} links are cut.`;
+      return note.count === 1 ? 'One link is cut.' : `${capitalize(number(note.count))} links are cut.`;
     default:
       return unreachable(note);
   }
@@ -98,7 +102,7 @@ function why(reason: Why): string {
     case 'spare':
       return spare(reason);
     case 'tooFew':
-      return `${capital(number(reason.needed))} of ${number(reason.members)} must agree, but ${together(reason.reached)}. Only what is committed is safe.`;
+      return `${capitalize(number(reason.needed))} of ${number(reason.members)} must agree, but ${together(reason.reached)}. Only what is committed is safe.`;
     case 'firstTimer':
       return `Whoever waits in vain for a leader asks for votes. ${reason.member}’s timer is the next to run out.`;
     case 'rehearsal':
@@ -199,7 +203,7 @@ function refused(reason: Refused): string {
   }
 }
 
-/** "five", or "the five voters" where others are in the picture. */
+/** "five", or "the five voters" if the cluster also has learners. */
 function voters({ members, learners }: { readonly members: number; readonly learners: number }): string {
   return learners === 0 ? number(members) : `the ${number(members)} voters`;
 }
@@ -208,12 +212,12 @@ function spare(reason: Extract<Why, { type: 'spare' }>): string {
   const { running, needed } = reason;
   if (reason.spare > 0) {
     return running === reason.members
-      ? `${capital(number(needed))} of ${voters(reason)} must agree: any ${number(reason.spare)} may still fail.`
-      : `${capital(number(running))} of ${voters(reason)} are left, ${number(needed)} are needed: any ${number(reason.spare)} more may fail.`;
+      ? `${capitalize(number(needed))} of ${voters(reason)} must agree: any ${number(reason.spare)} may still fail.`
+      : `${capitalize(number(running))} of ${voters(reason)} are left, ${number(needed)} are needed: any ${number(reason.spare)} more may fail.`;
   }
   return running === needed
-    ? `${capital(number(running))} of ${voters(reason)} are left and all of them are needed. One more fault and nothing commits.`
-    : `${capital(number(needed))} of ${voters(reason)} must agree: without ${either(reason.vital)} nobody reaches so many.`;
+    ? `${capitalize(number(running))} of ${voters(reason)} are left and all of them are needed. One more fault and nothing commits.`
+    : `${capitalize(number(needed))} of ${voters(reason)} must agree: without ${either(reason.vital)} nobody reaches so many.`;
 }
 
 function votes(reason: Extract<Why, { type: 'votes' }>): string {
@@ -244,7 +248,7 @@ function counting(reason: Extract<Why, { type: 'counting' }>): string {
   return `${counted(reason)} With the ${last}, losing any ${reason.spare === 1 ? 'one' : number(reason.spare)} cannot undo it.`;
 }
 
-/** Disks are told as the leader knows them: more may hold the entry already. */
+/** Counts the acknowledgements that the leader has received. More members may already have the entry on disk. */
 function counted(reason: Extract<Why, { type: 'counting' | 'firstEntry' }>): string {
   if (reason.needed === 1) return 'It is committed as soon as it is on this one disk.';
   return `${reason.leader} has counted ${number(reason.counted)} of the ${number(reason.needed)} disks it needs.`;
@@ -272,6 +276,6 @@ function either(names: readonly string[]): string {
   return names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} or ${names.at(-1)}`;
 }
 
-function capital(text: string): string {
+function capitalize(text: string): string {
   return text.slice(0, 1).toUpperCase() + text.slice(1);
 }

@@ -1,4 +1,4 @@
-/** The last command as a Go program. */
+/** Messages of the dialog that shows the last console command as Go code. */
 export const goCode = {
   title: 'The same in Go',
   lead: (line: string) => `${line}, as a program asks it by etcd’s own client library.`,

@@ -1,4 +1,6 @@
-/** Keys of `keyList` are separated by spaces. */
+/** Messages of the help dialog. */
+
+/** Keyboard shortcuts as [keys separated by spaces, description]. */
 const keyList: readonly (readonly [string, string])[] = [
   ['Space', 'play, pause'],
   ['← →', 'back or on to the next decision'],

@@ -1,22 +1,22 @@
-/** Why a member does not answer, and what helps. */
+/** Messages that explain why a member does not respond, and suggest a remedy. */
 
-/** One more way out. */
+/** Suggests sending the request to another member. */
 function orAsk(name: string | undefined, before = ', or '): string {
   return name === undefined ? '' : `${before}ask ${name}`;
 }
 
-/** What stays in the scrollback has to stay true, so it speaks of the moment in which it was said. */
+/** Uses the past tense, because text in the scrollback must stay true after the cluster changes. */
 function helped(ways: readonly string[], ask: string | undefined): string {
   const all = [...ways, ...(ask === undefined ? [] : [`ask ${ask}`])];
   return all.length === 0 ? '' : ` It would have helped to ${all.join(', or to ')}.`;
 }
 
-/** A wall cuts many links at once, and goes as one. */
+/** A partition cuts many links at once and is healed as a whole. */
 function healing(isSplit: boolean): string {
   return isSplit ? 'heal the split' : 'heal that link';
 }
 
-/** What brings a quorum back. */
+/** Lists the actions that would restore a quorum. */
 function remedies(stopped: readonly string[], cut: readonly string[], missing: number, isSplit: boolean): readonly string[] {
   if (isSplit) return [...(stopped.length === 0 || missing > 1 ? [] : [`start ${stopped.join(' or ')}`]), healing(true)];
   if (missing > 1) return [`bring back ${missing} of ${[...stopped, ...cut].sort().join(', ')}`];
@@ -27,9 +27,9 @@ function remedies(stopped: readonly string[], cut: readonly string[], missing: n
 }
 
 export const hints = {
-  /** Between two sentences. */
+  /** Separator between two sentences. */
   gap: ' ',
-  /** Why a member did not answer. `ask`: one that would. */
+  /** Why a member did not respond. `ask` names a member that would. */
   trouble: {
     nowhere: (address: string, members: readonly string[]) =>
       `Nobody listens at ${address}. The members are at ${members.join(', ')}.`,
@@ -42,10 +42,10 @@ export const hints = {
       `${name} did not hear the leader, ${leader}.${helped([healing(isSplit)], ask)}`,
     quorum: (name: string, reached: number, voters: number, needed: number) =>
       `${name} reached ${reached} of ${voters} voters, itself included, and a quorum is ${needed}.`,
-    /** What it sent arrived at a quorum. */
+    /** Used instead of `quorum` if the member's own messages did reach a quorum. */
     answers: (name: string, answering: number, voters: number, needed: number) =>
       `${name} was heard, but had answers from ${answering} of ${voters} voters, itself included, and a quorum is ${needed}.`,
-    /** After `quorum`. */
+    /** Follows `quorum` or `answers`. */
     remedy: (stopped: readonly string[], cut: readonly string[], ask: string | undefined, missing: number, isSplit: boolean) =>
       helped(remedies(stopped, cut, missing, isSplit), ask).trim(),
     election: (name: string) => `No leader could commit at that moment, but ${name} reached a quorum. Ask again.`,
@@ -53,7 +53,7 @@ export const hints = {
     short: (name: string, seconds: string) =>
       `${name} had a leader and a quorum, but ${seconds} s are little: --command-timeout=5s gives it more.`,
   },
-  /** The same while it lasts. */
+  /** Present-tense variants of `trouble`, for a fault that still lasts. */
   now: {
     stopped: (name: string, ask: string | undefined) => `No process runs at ${name}: start it${orAsk(ask)}.`,
     linkTo: (name: string, leader: string, ask: string | undefined, isSplit: boolean) =>

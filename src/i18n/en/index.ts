@@ -1,3 +1,4 @@
+/** The English messages that are part of the main bundle. */
 import { console } from './console.ts';
 import { explain } from './explain.ts';
 import { help } from './help.ts';

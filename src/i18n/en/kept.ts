@@ -1,4 +1,4 @@
-/** Runs that are kept: what the page says of them at any time. */
+/** Messages about saving, opening and sharing runs that belong in the main bundle, such as menu items and toasts. */
 export const kept = {
   choose: 'Open a run',
   picture: 'A picture',

@@ -1,4 +1,4 @@
-/** Lessons: the way through them, and their list. What they teach stands in `src/lessons/`. */
+/** Messages of the lesson player and the lesson list. The lessons' own text is in `src/lessons/`. */
 export const lessons = {
   list: 'Lessons',
   lead: 'Short stories on a real cluster. First you say what will happen, then it happens.',

@@ -1,4 +1,4 @@
-/** Runs that somebody has saved in this browser. */
+/** Messages of the dialog that lists the runs saved in this browser. */
 export const library = {
   lead: 'Save the run on the page',
   name: 'Name',

@@ -1,8 +1,8 @@
-/** The page over a real cluster. */
+/** Messages of the live page, which shows a real etcd cluster. */
 export const live = {
   title: 'etcdscope: live',
   name: 'Live',
-  /** Before there is a cluster to show. */
+  /** Shown until the page has connected. */
   reaching: 'Looking for the cluster.',
   none: 'There is no real cluster behind this page. In a terminal:',
   away: 'The program behind this page does not answer. It is looked for again every second.',

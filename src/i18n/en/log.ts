@@ -1,8 +1,10 @@
+/** Messages of the replicated log and the quorum status cards. */
+
 const SMALL = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
 
-/** Small numbers as words. */
+/** Spells out numbers below ten. */
 const count = (value: number) => SMALL[value] ?? String(value);
-const capital = (text: string) => text.slice(0, 1).toUpperCase() + text.slice(1);
+const capitalize = (text: string) => text.slice(0, 1).toUpperCase() + text.slice(1);
 /** n1, n2 and n3 */
 const list = (names: readonly string[]) =>
   names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
@@ -27,7 +29,7 @@ export const log = {
   latest: 'Latest',
   /** Second line of a cell that has no key; at most 6 characters. */
   short: { noop: 'no-op', txn: 'txn', lease: 'lease', conf: 'member', compact: 'trim', other: '' },
-  /** The same for what members say of themselves: by the kind of etcd's own entry. */
+  /** Cell labels for etcd's internal entries, by entry kind. */
   own: { memberAttributes: 'name', clusterVersion: 'vers.' },
   roles: {
     leader: 'leader',
@@ -113,23 +115,23 @@ export const log = {
 
     commit: (index: number) => `Next commit: ${index}`,
     nextAck: 'The next ack decides.',
-    /** `asked`: whoever answers for it; '' = nobody. */
+    /** `asked` is the member that responds to the client, or '' if there is none. */
     nextAckWhy: (leader: string, from: string, index: number, asked: string) => {
       const then = asked === '' ? '' : asked === leader ? ' and answers' : `, and ${asked} answers once it has applied it, too`;
       return `With ${from}’s, ${index} is committed; ${leader} applies it${then}.`;
     },
     onlyLanded: (leader: string, onDisk: number, all: number, index: number) =>
-      `${onDisk === all ? `All ${count(all)}` : capital(count(onDisk))} have ${index} on disk, but ${leader} counts only acks that have landed.`,
+      `${onDisk === all ? `All ${count(all)}` : capitalize(count(onDisk))} have ${index} on disk, but ${leader} counts only acks that have landed.`,
     ownDisk: (leader: string) => `${leader}’s own disk decides.`,
     ownDiskWhy: (leader: string) =>
       `A leader’s disk counts like any other: ${leader} may send an entry before it has written it, but not count itself.`,
     ownDiskAlone: 'A write is safe once it is on disk: memory is lost in a crash.',
-    /** `onDisk`: so many have it. */
+    /** `onDisk` is the number of members that have persisted the entry. */
     moreDisks: (more: number, onDisk: number) =>
       onDisk === 0
-        ? `${capital(count(more))} ${more === 1 ? 'disk' : 'disks'} must have it.`
-        : `${capital(count(more))} more ${more === 1 ? 'disk' : 'disks'} must have it.`,
-    moreAcks: (more: number) => (more === 1 ? 'One more ack decides.' : `${capital(count(more))} more acks decide.`),
+        ? `${capitalize(count(more))} ${more === 1 ? 'disk' : 'disks'} must have it.`
+        : `${capitalize(count(more))} more ${more === 1 ? 'disk' : 'disks'} must have it.`,
+    moreAcks: (more: number) => (more === 1 ? 'One more ack decides.' : `${capitalize(count(more))} more acks decide.`),
     sentWhy: (leader: string, names: readonly string[]) =>
       `${leader} has sent it to ${list(names)}. Each writes it to disk before it says yes.`,
     writingWhy: (names: readonly string[]) =>
@@ -147,13 +149,15 @@ export const log = {
     term: (term: number, name: string) => `Term ${term}: ${name}`,
     rehearsal: (name: string) => `${name} asks first`,
     moreVotes: (more: number, name: string) =>
-      more <= 0 ? `${name} has the votes.` : `${capital(count(more))} more ${more === 1 ? 'vote' : 'votes'} and ${name} leads.`,
+      more <= 0 ? `${name} has the votes.` : `${capitalize(count(more))} more ${more === 1 ? 'vote' : 'votes'} and ${name} leads.`,
     votesWhy: 'Each member has one vote a term, and refuses whose log is behind its own.',
     moreYes: (more: number, name: string) =>
-      more <= 0 ? `${name} may campaign.` : `${capital(count(more))} more ${more === 1 ? 'yes' : 'yeses'} and ${name} campaigns.`,
+      more <= 0
+        ? `${name} may campaign.`
+        : `${capitalize(count(more))} more ${more === 1 ? 'yes' : 'yeses'} and ${name} campaigns.`,
     yesWhy: (term: number) => `A rehearsal (PreVote): would you vote for me in term ${term}? Nobody’s term changes yet.`,
     cannotWin: (name: string, term: number) => `${name} cannot win term ${term} any more.`,
-    /** Of a rehearsal: it may ask again. */
+    /** A failed pre-vote. The member may try again. */
     tooFewYeses: (name: string) => `${name} does not get the yeses it needs.`,
     asksAgain: 'It may ask again when its timer has run out once more.',
     cannotWinWhy: 'The votes it lacks are given or out of reach. The next timer to run out opens a new term.',
@@ -164,7 +168,7 @@ export const log = {
     tieBold: 'Nobody is ahead.',
     tieOver: (term: number) => `Nobody won term ${term}.`,
     tieWhy: (needed: number, best: number) =>
-      `${capital(count(needed))} votes elect, and nobody has more than ${count(best)}. Each member has one vote a term.`,
+      `${capitalize(count(needed))} votes elect, and nobody has more than ${count(best)}. Each member has one vote a term.`,
     tieNext: (name: string) => `${name}’s timer runs out next, and it asks the others.`,
     votedFor: {
       itself: 'itself',
@@ -175,7 +179,7 @@ export const log = {
     },
 
     silence: 'No leader',
-    /** Somebody leads still, without a quorum. */
+    /** A leader still exists but has no quorum. */
     silenceStale: (leader: string) => `${leader} cannot commit`,
     silenceBold: (name: string) => `${name}’s timer runs out first.`,
     silenceWhy: 'Each drew at random how long it waits for a leader. Whose time is up first asks the others for their votes.',
@@ -186,11 +190,11 @@ export const log = {
     noQuorum: 'No quorum',
     nothingCommits: 'Nothing can commit.',
     stoppedWhy: (needed: number, have: number, stopped: readonly string[]) =>
-      `${capital(count(needed))} must run and ${have === 1 ? 'one does' : `${count(have)} do`}. Start ${either(stopped)}.`,
+      `${capitalize(count(needed))} must run and ${have === 1 ? 'one does' : `${count(have)} do`}. Start ${either(stopped)}.`,
     stoppedMoreWhy: (needed: number, have: number, more: number) =>
-      `${capital(count(needed))} must run and ${have === 0 ? 'none does' : have === 1 ? 'one does' : `${count(have)} do`}. Start ${count(more)} more.`,
+      `${capitalize(count(needed))} must run and ${have === 0 ? 'none does' : have === 1 ? 'one does' : `${count(have)} do`}. Start ${count(more)} more.`,
     splitWhy: (needed: number, have: number) =>
-      `${capital(count(needed))} must reach each other, and at most ${count(have)} ${have === 1 ? 'does' : 'do'}. Heal what is cut.`,
+      `${capitalize(count(needed))} must reach each other, and at most ${count(have)} ${have === 1 ? 'does' : 'do'}. Heal what is cut.`,
     callWaits: (call: string, asked: string, ends: boolean) =>
       `${call} was sent to ${asked}, and waits until ${asked} is part of a quorum${ends ? ' or its time is up' : ''}.`,
 
@@ -204,7 +208,7 @@ export const log = {
     fateOpen: 'It may still win: that depends on who leads next.',
     fateLost: 'Who holds it cannot be elected any more: too many logs are newer.',
     fateLeads: (leader: string) => `${leader} leads and has it, so it wins unless ${leader} is lost before it commits.`,
-    /** An entry of the leader's own term: whoever is elected has it. */
+    /** For an entry of the leader's own term: any member that can be elected has it. */
     fateSafe: 'A majority has it on disk, so it wins: the leader only has to hear so.',
     fateYields: (leader: string) => `${leader} leads and has another here: it goes wherever that one arrives.`,
     fateSleeping: (names: readonly string[]) =>
@@ -256,7 +260,7 @@ export const log = {
 
     probingBold: (leader: string) => `${leader} looks for the last entry that both have.`,
     probingWhy: 'A follower refuses an append whose previous entry it does not have, and says where to try next.',
-    alsoLate: (others: number) => (others === 1 ? 'One more is behind.' : `${capital(count(others))} more are behind.`),
+    alsoLate: (others: number) => (others === 1 ? 'One more is behind.' : `${capitalize(count(others))} more are behind.`),
 
     spread: (index: number) => `${index} is committed`,
     spreadNote: 'for ever',
@@ -265,9 +269,9 @@ export const log = {
 
     calm: (index: number) => `All agree up to ${index}`,
     calmEmpty: 'Nothing written yet',
-    calmSome: (running: number, members: number) => `${capital(count(running))} of ${count(members)} agree`,
+    calmSome: (running: number, members: number) => `${capitalize(count(running))} of ${count(members)} agree`,
     calmNote: 'next: a heartbeat',
-    /** `hasLearners`: not all that are in the picture vote. */
+    /** `hasLearners`: some of the members on the stage do not vote. */
     calmSpare: (spare: number, hasLearners: boolean) => {
       const voters = hasLearners ? (spare === 1 ? ' voter' : ' voters') : '';
       return spare === 0 ? 'None may fail now.' : `Any ${count(spare)}${voters} may fail.`;
@@ -276,7 +280,7 @@ export const log = {
       members === 1
         ? `${leader} is a quorum by itself: its own disk decides.`
         : `A quorum would remain. Every 100 ms ${leader} says that it still leads.`,
-    /** `vital`: those without whom nobody reaches a quorum. */
+    /** `vital` lists the members without which there is no quorum. */
     calmNoneWhy: (leader: string, vital: readonly string[]) =>
       `Without ${either(vital)} nobody reaches a quorum. Every 100 ms ${leader} says that it still leads.`,
 
@@ -284,14 +288,14 @@ export const log = {
     startingBold: 'The members boot.',
     startingWhy: 'They read their disks and wait for a leader to call.',
 
-    /** What somebody asked for, as typed. */
+    /** A client request, as it would be typed. */
     call: {
       put: (key: string, value: string) => `put ${key} ${value}`,
       get: (key: string) => `get ${key}`,
       delete: (key: string) => `del ${key}`,
       other: 'A call',
     },
-    /** An entry in a sentence. */
+    /** Describes an entry inside a sentence. */
     put: (key: string, value: string) => `${key} ${value}`,
   },
 

@@ -1,4 +1,4 @@
-/** What people say at moments of a run, and how they write it. */
+/** Messages for annotations (captions and questions) and their editor. */
 export const marks = {
   row: 'Marks',
   goTo: (clock: string, text: string) => `${clock}: ${text}`,

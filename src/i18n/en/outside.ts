@@ -1,4 +1,4 @@
-/** The way in for programs outside, as the menu offers it. */
+/** Messages of the menu item that opens ports for external clients. */
 export const outside = {
   open: 'Let programs in',
   openNote: 'etcdctl, or a program of yours, asks this cluster.',

@@ -1,9 +1,10 @@
+/** Messages of the side panels: keys, watches, leases and member log. */
 import type { OpenWatch } from '../../view/index.ts';
 
 export const panels = {
   rail: 'Panels',
   names: { keys: 'Keys', watches: 'Watches', leases: 'Leases', memberLog: 'Member log' },
-  /** On the rail, where 52 px are. */
+  /** Labels for the panel rail, which is 52 px wide. */
   short: { keys: 'Keys', watches: 'Watches', leases: 'Leases', memberLog: 'Member log' },
   inspect: 'Inspect',
   close: (name: string) => `Close ${name}`,
@@ -113,7 +114,7 @@ export const panels = {
     emptyAct: 'Grant one of 60 s',
     left: (seconds: string, ttl: string) => `${seconds} of ${ttl} s`,
     leftWhy: (leader: string) => `${leader}’s clock decides`,
-    /** After an election. */
+    /** Shown after an election, which restarts the lease's TTL. */
     leftAnew: (seconds: string) => `${seconds} s left`,
     leftAnewWhy: (leader: string) => `new leader ${leader} gave the full time again, and a little more`,
     paused: 'Paused',

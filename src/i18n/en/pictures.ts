@@ -1,4 +1,4 @@
-/** Pictures of the cluster as files. */
+/** Messages of the image export dialog. */
 export const pictures = {
   part: 'What',
   parts: { whole: 'Whole view', stage: 'Stage', log: 'Log', timeline: 'Timeline' },

@@ -1,4 +1,4 @@
-/** A new cluster from a snapshot's file. Positions count bytes from 1. */
+/** Messages of the dialog that restores a new cluster from a snapshot file. Byte positions count from 1. */
 export const restore = {
   choose: 'Restore a snapshot',
   drop: 'Drop a run to open it, or a snapshot: a new cluster starts from it',
@@ -19,7 +19,7 @@ export const restore = {
   mark: 'Mark everything before it as compacted',
   markWhy:
     'For watches and reads that go on from a revision they remember: they are told that it is gone and read everything anew, instead of missing what was lost.',
-  /** Who copies the line must not take this file along. */
+  /** Warns a user who copies the command that a real etcd cannot read this file. */
   command: (name: string) =>
     `A real etcd is restored the same way, from a snapshot of its own: it cannot read this one. For ${name} the line would be:`,
   cancel: 'Cancel',

@@ -1,4 +1,4 @@
-/** Why a file or a link is no run. Paths and words of the format stay as they are in a file. */
+/** Error messages for invalid run files and links. Field paths and the format's keywords are not translated. */
 
 export const runs = {
   encoding: (encoding: string) => `The file is no text: these bytes are not ${encoding}.`,

@@ -1,4 +1,4 @@
-/** What dialogs say of runs that are sent and opened. */
+/** Messages of the dialogs that share a run and open a shared one. */
 export const sending = {
   opening: 'Playing the run up to its moment',
   openingAt: (at: string, goal: string) => `${at} of ${goal}`,
@@ -24,7 +24,7 @@ export const sending = {
   network: (host: string) => `The link opens on any device in your network that can reach ${host}, while etcdscope runs here.`,
   networkAddress: 'Network address',
   published: (host: string) => `This page is only on this machine. The link leads to the published one at ${host}.`,
-  /** @param clock up to where it is known to be the same; '' = nowhere */
+  /** @param clock the time up to which the replay is known to match, or '' if none */
   departs: (clock: string) =>
     `${clock === '' ? 'This run goes' : `After ${clock} this run goes`} differently than when it was saved: etcdscope has changed since.`,
   close: 'Close',

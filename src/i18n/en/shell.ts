@@ -1,7 +1,9 @@
+/** Messages of the page chrome: top bar, playback controls, action bar, timeline and toasts. */
+
 const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
 
 export const shell = {
-  scene: (members: number) => (members === 1 ? 'One member' : `${capital(NUMBERS[members] ?? String(members))} members`),
+  scene: (members: number) => (members === 1 ? 'One member' : `${capitalize(NUMBERS[members] ?? String(members))} members`),
   stopped: (name: string) => `${name} stopped`,
   started: (name: string) => `${name} started`,
   paused: (name: string) => `${name} paused`,
@@ -18,7 +20,7 @@ export const shell = {
   isolated: (name: string) => `${name} cut off`,
   rejoined: (name: string) => `${name} rejoined`,
   split: 'Split in two',
-  /** By one line. */
+  /** For several links cut by one drawn line. */
   cutLinks: (count: number) => `Cut ${NUMBERS[count] ?? count} links`,
   nothingCut: 'Nothing was cut: the line crosses no open link',
   movedWall: 'The wall was moved',
@@ -30,7 +32,7 @@ export const shell = {
   onPlay: (done: string) => `On play: ${done}`,
   undo: 'Undo',
   undone: (done: string) => `Undone: ${done}.`,
-  /** What undoing does not bring back. */
+  /** Names the things that undo does not restore. */
   lost: {
     memory: 'Its memory stays lost.',
     lead: 'To lead again it has to be elected.',
@@ -64,7 +66,7 @@ export const shell = {
   more: 'More',
   transport: 'Time',
   play: 'Play',
-  /** Play, in the past. */
+  /** Label of the Play button while the playhead is in the past. */
   showAgain: 'Show again',
   pause: 'Pause',
   space: 'Space',
@@ -168,6 +170,6 @@ export const shell = {
   tabsLabel: 'Views',
 };
 
-function capital(text: string): string {
+function capitalize(text: string): string {
   return text.slice(0, 1).toUpperCase() + text.slice(1);
 }

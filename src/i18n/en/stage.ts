@@ -1,3 +1,5 @@
+/** Messages of the stage: members, links, partitions and their menus. */
+
 const ROLES = {
   follower: 'follower',
   preCandidate: 'pre-candidate',
@@ -31,12 +33,12 @@ export const stage = {
   willResume: 'will resume on play',
   votes: (have: number, need: number) => `${have} of ${need} votes needed`,
 
-  /** Between the parts of a line. */
+  /** Separator between the parts of a line. */
   comma: ', ',
   /** One line per member for screen readers. */
   memberState: (name: string, state: string, term: number, last: number, commit: number) =>
     `${name}, ${state}, term ${term}, log to ${last}, committed ${commit}`,
-  /** Of its log only what is on its disk; what was committed it learns anew. */
+  /** A stopped member has only the log on its disk. It relearns the commit index after a restart. */
   memberDown: (name: string, state: string, last: number) => `${name}, ${state}, log to ${last} on its disk`,
   memberValue: (key: string, value: string | undefined) => (value === undefined ? `no ${key}` : `${key} is ${value}`),
   memberHelp: 'Press Enter for what can be done with it. Arrow keys go to the others.',
@@ -47,7 +49,7 @@ export const stage = {
 
   linkOpen: (a: string, b: string) => `Link ${a}–${b}, open. Press to cut`,
   linkCut: (a: string, b: string) => `Link ${a}–${b}, cut. Press to heal`,
-  /** `ms`: how slow it is the other way; undefined = as fast as ever. */
+  /** `ms` is the latency in the other direction, or undefined if it is normal. */
   linkCutOneWay: (from: string, to: string, ms?: number) =>
     `Link ${from}–${to}${ms === undefined ? '' : `, slow (${ms} ms)`}: ${from} does not reach ${to}. Press to heal`,
   linkSlow: (a: string, b: string, ms: number) => `Link ${a}–${b}, slow: ${ms} ms. Press to cut`,
@@ -59,7 +61,7 @@ export const stage = {
   heal: 'Heal',
   slow: (ms: number) => `Slow: ${ms} ms`,
   quicken: 'As fast as before',
-  /** Beside a slow link. */
+  /** Label of a slow link. */
   takes: (ms: number) => `${ms} ms`,
 
   stop: (name: string) => `Stop ${name}`,
@@ -83,12 +85,12 @@ export const stage = {
   tooFewTimers: (needed: number) => `For a split vote choose ${needed} or more.`,
   makeLeader: 'Make it the leader',
   promote: 'Promote to voter',
-  /** `name` undefined: there is no place for another. */
+  /** `name` is undefined if no member slot is free. */
   replace: (name: string | undefined) => `Replace it by ${name ?? 'a new member'} in one step`,
   remove: 'Remove from cluster',
   addLearner: 'Add a learner',
   addMember: 'Add a voter',
-  /** Why a verb makes no sense now. */
+  /** Why a menu item is disabled. */
   reason: {
     noLeader: 'Nobody leads now',
     notRunning: (name: string) => `${name} does not run`,
@@ -97,23 +99,23 @@ export const stage = {
     lastVoter: 'It is the only voter',
     full: 'All nine places are taken',
   },
-  /** Under a change of members that etcd does not take yet. */
+  /** Shown below a membership change that etcd does not accept yet. */
   notBefore: (clock: string) => `etcd takes it from ${clock} on: 5 s after the members connected`,
   memberVerbs: (name: string) => `What can be done with ${name}`,
 
   split: (sides: string) => `split ${sides}`,
   wall: 'wall',
   removeWall: (sides: string) => `Split ${sides}: take it away`,
-  /** Of an island; `elect`: it has a quorum, and no leader yet. */
+  /** Label of one side of a partition. `elect`: it has a quorum but no leader yet. */
   power: { commit: 'can commit', elect: 'can elect', none: 'cannot commit' },
   island: (label: string, names: string, reached: number, needed: number, power: 'commit' | 'elect' | 'none') =>
     `Island ${label}: ${names}; ${reached} of the ${needed} voters needed, ${{ commit: 'can commit', elect: 'can elect a leader', none: 'cannot commit' }[power]}`,
 
-  /** Under a call that the page made itself. */
+  /** Shown below a request that the page sent as an example. */
   example: 'example data',
   sentTo: (name: string) => `sent to ${name}`,
   waitsAt: (name: string) => `waits at ${name}`,
-  /** `isUp`: it still runs. */
+  /** `isUp`: the member is still running. */
   answeredBy: (name: string, isUp: boolean) => `${name} ${isUp ? 'answers' : 'answered'} OK`,
   refusedBy: (name: string, isUp: boolean) => `${name} ${isUp ? 'answers' : 'answered'} with an error`,
 

@@ -1,4 +1,4 @@
-/** The tutorial, thing by thing. */
+/** Messages of the tutorial checklist. */
 export const tutorial = {
   title: 'Follow the tutorial',
   lead: 'The beginner’s page “Etcd入门使用”, line by line: a click opens the place where it can be seen and done.',
@@ -9,7 +9,7 @@ export const tutorial = {
   goOn: (row: number) => `Go on at ${row}`,
   nothing: 'No line has these words.',
   close: 'Close',
-  /** What a row opens. */
+  /** Names the target that a row opens. */
   lesson: (title: string) => `Lesson: ${title}`,
   scene: (title: string) => `Scene: ${title}`,
   page: 'On the page',

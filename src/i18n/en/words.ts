@@ -1,4 +1,4 @@
-/** What every language has: English says which keys there are. */
+/** The `Messages` type that every language implements, derived from the English messages. */
 import type { advice } from './advice.ts';
 import type { beside } from './beside.ts';
 import type { branches } from './branches.ts';
@@ -17,7 +17,7 @@ import type { runs } from './runs.ts';
 import type { sending } from './sending.ts';
 import type { tutorial } from './tutorial.ts';
 
-/** Where they are left out they are English: that comes with whoever says them, and not with the page. */
+/** Messages of lazy-loaded features. The English ones are absent from `en`: each is bundled with its feature, not with the page. */
 export interface LateWords {
   readonly advice: typeof advice;
   readonly beside: typeof beside;

@@ -1,3 +1,4 @@
+/** Chinese messages for the console hints shown beside an error or an empty result. */
 import type { advice as english } from '../en/advice.ts';
 
 const INSTEAD: Readonly<Record<string, string>> = {

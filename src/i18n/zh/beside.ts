@@ -1,3 +1,4 @@
+/** Chinese messages of the side-by-side comparison of two runs. */
 import type { beside as english } from '../en/beside.ts';
 
 export const beside: typeof english = {

@@ -1,3 +1,4 @@
+/** Chinese messages for a run's branches. */
 import type { branches as english } from '../en/branches.ts';
 
 export const branches: typeof english = {

@@ -1,3 +1,4 @@
+/** Chinese messages of classroom mode. */
 import type { classroom as english } from '../en/class.ts';
 
 export const classroom: typeof english = {

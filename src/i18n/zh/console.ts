@@ -1,3 +1,4 @@
+/** Chinese messages of the console: prompt, tabs and toolbar. */
 import type { console as english } from '../en/console.ts';
 
 export const console: typeof english = {

@@ -1,3 +1,4 @@
+/** Chinese messages for etcdctl's help. */
 import type { etcdctl as english } from '../en/etcdctl.ts';
 
 export const etcdctl: typeof english = {

@@ -1,3 +1,4 @@
+/** Chinese messages of the headline, which describes the cluster's state and explains it. */
 import { unreachable } from '../../base/index.ts';
 import type { Explanation, Note, Refused, Said, Why, Work } from '../../view/explain.ts';
 import type { explain as english } from '../en/explain.ts';
@@ -6,33 +7,34 @@ const NUMBERS = ['零', '一', '两', '三', '四', '五', '六', '七', '八', 
 const WORK: Readonly<Record<Work, string>> = { put: '写入', delete: '删除', read: '读取' };
 
 export const explain: typeof english = {
-  statement: ({ said, note }: Explanation) => (note === undefined ? say(said) : `${say(said)}${add(note, said)}`),
-  said: say,
+  statement: ({ said: status, note }: Explanation) =>
+    note === undefined ? describeLeader(status) : `${describeLeader(status)}${describeActivity(note, status)}`,
+  said: describeLeader,
   why,
   refused,
   seconds,
 };
 
-function say(said: Said): string {
-  switch (said.type) {
+function describeLeader(status: Said): string {
+  switch (status.type) {
     case 'leads':
-      return `${said.leader} 是任期 ${said.term} 的 Leader。`;
+      return `${status.leader} 是任期 ${status.term} 的 Leader。`;
     case 'twoLeaders':
-      return `${number(said.leaders)}个成员都认为自己是 Leader，${said.able ? `只有 ${said.current} 能提交` : '但都无法提交'}。`;
+      return `${number(status.leaders)}个成员都认为自己是 Leader，${status.able ? `只有 ${status.current} 能提交` : '但都无法提交'}。`;
     case 'cutOffLeader':
-      return `${said.leader} 仍是任期 ${said.term} 的 Leader，但无法提交。`;
+      return `${status.leader} 仍是任期 ${status.term} 的 Leader，但无法提交。`;
     case 'nobodyYet':
       return '还没有 Leader。';
     case 'nobody':
-      return said.stopped === undefined ? '没有 Leader。' : `Leader ${said.stopped} 已${said.isPaused ? '暂停' : '停止'}。`;
+      return status.stopped === undefined ? '没有 Leader。' : `Leader ${status.stopped} 已${status.isPaused ? '暂停' : '停止'}。`;
     case 'noQuorum':
       return '选不出 Leader：能互相通信的成员不足多数派。';
     default:
-      return unreachable(said);
+      return unreachable(status);
   }
 }
 
-function add(note: Note, said: Said): string {
+function describeActivity(note: Note, status: Said): string {
   switch (note.type) {
     case 'rehearses':
       return `${list(note.candidates)} 正在为任期 ${note.term} 发起预投票。`;
@@ -45,7 +47,7 @@ function add(note: Note, said: Said): string {
     case 'notElected':
       return `${note.candidate} 请求投票未果。`;
     case 'timersRun':
-      return said.type === 'nobodyYet' ? '所有成员都在等待选举超时。' : '其余成员在等待选举超时。';
+      return status.type === 'nobodyYet' ? '所有成员都在等待选举超时。' : '其余成员在等待选举超时。';
     case 'firstEntry':
       return '它的第一个条目正在复制。';
     case 'asked':

@@ -1,3 +1,4 @@
+/** Chinese messages of the Go code dialog. */
 import type { goCode as english } from '../en/goCode.ts';
 
 export const goCode: typeof english = {

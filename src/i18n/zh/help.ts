@@ -1,3 +1,4 @@
+/** Chinese messages of the help dialog. */
 import type { help as english } from '../en/help.ts';
 
 export const help: typeof english = {

@@ -1,3 +1,4 @@
+/** Chinese messages that explain why a member does not respond. */
 import type { hints as english } from '../en/hints.ts';
 
 function orAsk(name: string | undefined, before = '，或'): string {

@@ -1,3 +1,4 @@
+/** All Chinese messages, lazy-loaded as one chunk. */
 import type { Words } from '../en/words.ts';
 import { advice } from './advice.ts';
 import { beside } from './beside.ts';

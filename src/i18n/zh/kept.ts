@@ -1,3 +1,4 @@
+/** Chinese messages about saving, opening and sharing runs. */
 import type { kept as english } from '../en/kept.ts';
 
 export const kept: typeof english = {

@@ -1,3 +1,4 @@
+/** Chinese messages of the lesson player and the lesson list. */
 import type { lessons as english } from '../en/lessons.ts';
 
 export const lessons: typeof english = {

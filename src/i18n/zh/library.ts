@@ -1,3 +1,4 @@
+/** Chinese messages of the saved runs dialog. */
 import type { library as english } from '../en/library.ts';
 
 export const library: typeof english = {

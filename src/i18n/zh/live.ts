@@ -1,3 +1,4 @@
+/** Chinese messages of the live page, which shows a real etcd cluster. */
 import type { live as english } from '../en/live.ts';
 
 export const live: typeof english = {

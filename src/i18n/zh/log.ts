@@ -1,3 +1,4 @@
+/** Chinese messages of the replicated log and the quorum status cards. */
 import type { log as english } from '../en/log.ts';
 
 const list = (names: readonly string[]) =>

@@ -1,3 +1,4 @@
+/** Chinese messages for annotations (captions and questions) and their editor. */
 import type { marks as english } from '../en/marks.ts';
 
 export const marks: typeof english = {

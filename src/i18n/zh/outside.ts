@@ -1,3 +1,4 @@
+/** Chinese messages of the menu item that opens ports for external clients. */
 import type { outside as english } from '../en/outside.ts';
 
 export const outside: typeof english = {

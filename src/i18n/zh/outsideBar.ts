@@ -1,3 +1,4 @@
+/** Chinese messages of the status bar for external clients. */
 import type { outsideBar as english } from '../en/outsideBar.ts';
 
 export const outsideBar: typeof english = {

@@ -1,3 +1,4 @@
+/** Chinese messages of the side panels: keys, watches, leases and member log. */
 import type { panels as english } from '../en/panels.ts';
 
 export const panels: typeof english = {

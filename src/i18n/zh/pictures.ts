@@ -1,3 +1,4 @@
+/** Chinese messages of the image export dialog. */
 import type { pictures as english } from '../en/pictures.ts';
 
 export const pictures: typeof english = {

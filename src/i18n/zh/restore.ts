@@ -1,3 +1,4 @@
+/** Chinese messages of the snapshot restore dialog. */
 import type { restore as english } from '../en/restore.ts';
 
 export const restore: typeof english = {

@@ -1,3 +1,4 @@
+/** Chinese messages for invalid run files and links. */
 import type { runs as english } from '../en/runs.ts';
 
 export const runs: typeof english = {

@@ -1,3 +1,4 @@
+/** Chinese messages of the dialogs that share a run and open a shared one. */
 import type { sending as english } from '../en/sending.ts';
 
 export const sending: typeof english = {

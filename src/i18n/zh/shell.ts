@@ -1,3 +1,4 @@
+/** Chinese messages of the page chrome: top bar, playback controls, action bar, timeline and toasts. */
 import type { shell as english } from '../en/shell.ts';
 
 const NUMBERS = ['零', '一', '两', '三', '四', '五', '六', '七', '八', '九'];

@@ -1,3 +1,4 @@
+/** Chinese messages of the stage: members, links, partitions and their menus. */
 import type { stage as english } from '../en/stage.ts';
 
 export const stage: typeof english = {

@@ -1,3 +1,4 @@
+/** Chinese messages of the tutorial checklist. */
 import type { tutorial as english } from '../en/tutorial.ts';
 
 export const tutorial: typeof english = {
