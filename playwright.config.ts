@@ -19,7 +19,7 @@ function definedOf(env: NodeJS.ProcessEnv): Record<string, string> {
 }
 
 /** Tests of what the page keeps in the browser, or opens there beside itself. */
-const KEEPING = /(branches|embed|kept|library|lost|marks|offline|outside|released)\.spec\.ts$/;
+const KEEPING = /(branches|embed|kept|library|lost|marks|offline|outside|recent|released)\.spec\.ts$/;
 
 export default defineConfig({
   testDir: 'tests/e2e',

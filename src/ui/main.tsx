@@ -11,11 +11,12 @@ import { behindPicture } from './frame/behind.ts';
 import type { House } from './frame/context.tsx';
 import { FIRST_LETTERS } from './frame/firstLetters.ts';
 import { wearLetters } from './frame/letters.ts';
-import { givenFirst, keepRuns, openLinks } from './kept/begin.ts';
 import { runIn } from './kept/link.ts';
 import { isInLesson } from './lessons/begun.ts';
 import { browserSettings, mount } from './mount.tsx';
+import { recordReplacedRuns } from './recent/begin.ts';
 import { createScriptingHandle } from './scripting.ts';
+import { givenFirst, keepRuns, openLinks } from './startup.ts';
 import { type StartRun, started } from './stores/runs.ts';
 
 /** So long after its start a page has all that it shows, ms. */
@@ -41,6 +42,7 @@ else if (isFree) {
     // The handle is there as soon as the code is; the picture waits for the letters.
     const { house, drawn } = mount(element, first, start, browserSettings(embed), wearLetters(FIRST_LETTERS, started(first)));
     window.etcdscope = createScriptingHandle(house);
+    if (embed === undefined) recordReplacedRuns(house);
     openLinks(house);
     if (heldClass() !== undefined) house.desk.setState({ isClass: true });
     if (embed === undefined && isInLesson())

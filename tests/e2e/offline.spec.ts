@@ -1,5 +1,9 @@
 // The page keeps itself: after one visit it opens without a network, below any path, and a newer version waits until somebody asks for it.
+
+import { once } from 'node:events';
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
@@ -46,4 +50,31 @@ test('after one visit it opens without a network, in both languages; a newer ver
   await ready(page);
   await server.close();
   rmSync(root, { recursive: true });
+});
+
+test('behind a host that redirects, later visits open from the cache', async ({ page, context }) => {
+  const site = await serve({ root: 'dist' });
+  // Redirects index.html as Go's file server does, and every other file to a second path, as a CDN may.
+  const host = createServer(async (request, response) => {
+    const path = request.url ?? '/';
+    if (path === '/index.html') return void response.writeHead(301, { location: './' }).end();
+    if (/\.(json|css|woff2)$/.test(path) && !path.startsWith('/moved/'))
+      return void response.writeHead(308, { location: `/moved${path}` }).end();
+    const file = await fetch(new URL(path.replace(/^\/moved/, ''), site.url));
+    response.writeHead(file.status, { 'content-type': file.headers.get('content-type') ?? '' });
+    response.end(Buffer.from(await file.arrayBuffer()));
+  });
+  await once(host.listen(0, '127.0.0.1'), 'listening');
+  const { port } = host.address() as AddressInfo; // it listens on TCP
+  const url = `http://127.0.0.1:${port}/`;
+  await page.goto(url);
+  await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
+  host.close().closeAllConnections();
+  await site.close();
+  await context.setOffline(true);
+  for (const address of ['', 'index.html?seed=3']) {
+    await page.goto(url + address);
+    await ready(page);
+  }
+  expect((await page.goto(`${url}run-1.schema.json`))?.status()).toBe(200);
 });

@@ -5,7 +5,8 @@ import { utf8Encode } from '../../src/base/index.ts';
 import { readRunFile, toRunFile, writeRunFile } from '../../src/runs/index.ts';
 import { wholeOf } from '../../src/ui/kept/moment.ts';
 import { fileNameOf } from '../../src/ui/kept/runFile.ts';
-import { MOST_NAME, readNote, sketchOf, tidyName } from '../../src/ui/library/savedNote.ts';
+import { MOST_NAME, readNote, tidyName } from '../../src/ui/library/savedNote.ts';
+import { sketchOf } from '../../src/ui/stores/sketch.ts';
 import { preparedState } from '../runs/lectures.ts';
 import { createFakeRun } from '../scenes/fakeRun.ts';
 

@@ -10,7 +10,9 @@ export const kept = {
     return ignored.length === 0 ? said : `${said}. Unknown here and left out: ${ignored.join(', ')}`;
   },
   gaveUp: 'The run was not opened',
-  unkept: 'This browser keeps nothing for this page: loaded anew, it begins with a fresh cluster.',
+  unkept: 'This browser keeps nothing for this page: changes are lost on reload.',
+  backToMyRun: 'Back to my run',
+  returned: 'Your run is back',
   left: 'The run that you left is still here',
   takeLeft: 'Go on with it',
   whole: 'Open in etcdscope',

@@ -12,7 +12,9 @@ export const kept: typeof english = {
     return ignored.length === 0 ? said : `${said}。这里不认识、已略过：${ignored.join('、')}`;
   },
   gaveUp: '没有打开保存的运行',
-  unkept: '浏览器不为本页保存任何内容：重新加载后会从新集群开始。',
+  unkept: '浏览器不为本页保存任何内容：刷新后改动会丢失。',
+  backToMyRun: '回到我的运行',
+  returned: '已回到你的运行',
   left: '上次离开时的运行还在',
   takeLeft: '继续',
   whole: '在 etcdscope 中打开',

@@ -7,15 +7,16 @@ import type { Checkpoint, JournalEntry, KeptRun, Run } from '../../workers/index
 import type { House } from '../frame/context.tsx';
 import type { Say } from '../frame/requests.ts';
 import type { Arrived } from '../kept/arrive.ts';
-import { reopen } from '../kept/keeper.ts';
-import type { ShelvedRun } from '../kept/shelf.ts';
-import type { Compared, Futures, Tree } from '../stores/branches.ts';
+import { hasArrived, reopen, sourceOf } from '../kept/reopen.ts';
+import { ownName } from '../kept/tab.ts';
+import type { Compared, Futures, KeptTree, Tree } from '../stores/branches.ts';
 import { started } from '../stores/runs.ts';
-import { keepApart, readApart } from './apart.ts';
+import type { ShelvedRun } from '../stores/shelved.ts';
+import { setTreeKept, treeKept } from './begun.ts';
 import { differenceOf } from './differences.ts';
-import { createTreeWriter, readTree } from './keep.ts';
+import { writeTree } from './keep.ts';
 import { leftAtPlayhead, leftNow, replayOf, withTyped } from './left.ts';
-import { alone, branchOf, changed, forked, type KeptTree, switched, without } from './tree.ts';
+import { alone, branchOf, changed, forked, switched, without } from './tree.ts';
 
 /** Up to here a run is as soon played as it is taken up in its middle, virtual µs. */
 const SHORT = 10_000_000;
@@ -48,7 +49,7 @@ export function createFutures(house: House): Futures {
     branches.getState().coming?.giveUp();
     const [place, left] = [places.get(run), places.get(old)];
     // What has left the page is kept as it is now.
-    if (left !== undefined) {
+    if (left !== undefined && hasArrived(old)) {
       const { family, id } = left;
       family.tree = changed(family.tree, id, { end: old.live() });
       family.left.set(id, leftNow(old, house.sessions(old)));
@@ -61,13 +62,21 @@ export function createFutures(house: House): Futures {
     show(run);
   });
 
-  const write = createTreeWriter();
+  /** Undefined: the run has only one branch. */
+  function branchedFamily(run: Run): Family | undefined {
+    const family = places.get(run)?.family;
+    return family !== undefined && family.tree.branches.length > 1 ? family : undefined;
+  }
 
   function show(run: Run): void {
-    const family = places.get(run)?.family;
-    const hasOthers = family !== undefined && family.tree.branches.length > 1;
-    branches.setState({ tree: hasOthers ? family.tree : undefined });
-    write(hasOthers ? kept(family) : undefined);
+    branches.setState({ tree: branchedFamily(run)?.tree });
+    // Autosave switches to a run once it has started. Until then the stored branches must remain those of the stored run.
+    void Promise.all([ownName, started(run)]).then(([tab]) => {
+      if (runs.getState().run !== run || !hasArrived(run)) return;
+      const family = branchedFamily(run);
+      if (family !== undefined || treeKept() !== undefined) writeTree(tab, family && kept(family), true);
+      setTreeKept(family && tab);
+    });
   }
 
   /** Puts the run of a branch on the page. */
@@ -185,22 +194,17 @@ export function createFutures(house: House): Futures {
     );
   }
 
-  async function bringBack(run: Run, tab: string): Promise<void> {
-    give(run, await readTree(tab));
+  function attach(run: Run, { tree, left }: KeptTree): void {
+    // A branch that the user has started in the meantime wins.
+    if (branchedFamily(run) === undefined) places.set(run, { family: { tree, left: new Map(left) }, id: tree.present });
+    show(runs.getState().run);
   }
 
-  function give(run: Run, had: KeptTree | undefined): void {
-    // Whoever has gone on from the past meanwhile has begun anew.
-    if (had === undefined || places.has(run)) return;
-    places.set(run, { family: { tree: had.tree, left: new Map(had.left) }, id: had.tree.present });
-    if (runs.getState().run === run) show(run);
-  }
-
-  function keepAs(name: string, isFleeting = false): Promise<void> {
-    const { run } = runs.getState();
-    const { tree, left } = familyOf(run);
-    const all = new Map(left).set(tree.present, leftNow(run, house.sessions(run)));
-    return keepApart(name, { tree: changed(tree, tree.present, { end: run.live() }), left: all }, isFleeting);
+  function snapshot(run: Run): KeptTree | undefined {
+    const present = hasArrived(run) ? leftNow(run, house.sessions(run)) : sourceOf(run);
+    if (present === undefined) return undefined;
+    const { tree, left } = kept(familyOf(run));
+    return { tree: changed(tree, tree.present, { end: present.live }), left: new Map(left).set(tree.present, present) };
   }
 
   /** The present tree with a change. */
@@ -221,9 +225,8 @@ export function createFutures(house: House): Futures {
   return {
     rename: (id, name) => change((tree) => changed(tree, id, { name })),
     remove,
-    bringBack: (run, tab) => void bringBack(run, tab),
-    keepAs,
-    giveKept: async (run, name) => give(run, await readApart(name)),
+    snapshot,
+    attach,
     compare: compareBranch,
     compareWith,
     comparePreVote,

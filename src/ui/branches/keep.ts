@@ -1,61 +1,113 @@
-/** A run's other futures are kept in this browser, beside the run that its tab keeps, and are there again after a reload. */
-import { type DBSchema, openDB } from 'idb';
-import { ownName, tabsInUse } from '../kept/tab.ts';
-import { setTreeKept } from './begun.ts';
-import type { KeptTree } from './tree.ts';
-import { leaveUnwritten, takeUnwritten } from './unwritten.ts';
+/**
+ * The branch store: runs with their branches, by key. A key is a tab's name (its other branches), `saved <id>` (a saved run), or the key of a
+ * recent run, which also has a summary. Writes are queued and retried; reads see queued writes.
+ */
+import { type DBSchema, type IDBPDatabase, openDB } from 'idb';
+import { commitAll } from '../kept/transaction.ts';
+import { type Batch, createWriteQueue, type WriteQueue } from '../kept/writeQueue.ts';
+import type { KeptTree } from '../stores/branches.ts';
+import type { RecentRun } from '../stores/recent.ts';
+import { leaveUnwritten, type StoredRecord, type StoredTree, takeUnwritten } from './unwritten.ts';
 
-export interface KeptTrees extends DBSchema {
-  /** By the names of tabs, or as `apart.ts` has them. Without a time it stays until somebody takes it away. */
-  readonly trees: { key: string; value: KeptTree & { readonly savedAt?: number }; indexes: { savedAt: number } };
+interface Schema extends DBSchema {
+  readonly trees: { key: string; value: StoredRecord; indexes: { savedAt: number } };
 }
 
-/** As many tabs that were closed as keep their runs. */
-const MOST_CLOSED = 12;
+/** Summaries share the object store: a new one would need a new database version, which locks out tabs that run an earlier release. */
+const SUMMARY_PREFIX = 'summary ';
+/** A temporary tree whose tab has no run any more is deleted after a day, ms. */
+const ORPHAN_LIFETIME_MS = 24 * 3_600_000;
 
-export async function withTrees<T>(work: (db: Awaited<ReturnType<typeof openDB<KeptTrees>>>) => Promise<T>): Promise<T> {
-  const db = await openDB<KeptTrees>('etcdscope.branches', 1, {
+export const savedKey = (id: number): string => `saved ${id}`;
+
+async function withDatabase<T>(work: (db: IDBPDatabase<Schema>) => Promise<T>): Promise<T> {
+  const db = await openDB<Schema>('etcdscope.branches', 1, {
     upgrade: (fresh) => void fresh.createObjectStore('trees').createIndex('savedAt', 'savedAt'),
   });
-  // Another page, maybe a newer one, may want it.
+  // Another tab may need to upgrade it.
   return work(db).finally(() => db.close());
 }
 
-/** Undefined: there is none under this tab's name, or the browser keeps nothing. */
-export function readTree(tab: string): Promise<KeptTree | undefined> {
-  const unwritten = takeUnwritten(tab);
-  return unwritten === undefined ? withTrees((db) => db.get('trees', tab)).catch(() => undefined) : Promise.resolve(unwritten);
-}
-
-/** Writes one after the other. @returns writes this tab's tree; undefined: it has none */
-export function createTreeWriter(): (kept: KeptTree | undefined) => void {
-  let last: Promise<unknown> = Promise.resolve();
-  /** What is still on its way. */
-  let unwritten: KeptTree | undefined;
-  void ownName.then((tab) => window.addEventListener('pagehide', () => leaveUnwritten(tab, unwritten)));
-
-  function write(tab: string, kept: KeptTree | undefined): void {
-    setTreeKept(kept && tab);
-    unwritten = kept;
-    last = last
-      .then(() => store(tab, kept))
-      // Where the browser keeps nothing the page has said so of the run itself.
-      .catch(() => undefined)
-      .then(() => {
-        if (unwritten === kept) unwritten = undefined;
-      });
-  }
-
-  // A page whose run is not kept keeps no branches of it; another one may still be about to.
-  return (kept) => void ownName.then((tab) => write(tab, kept));
-}
-
-function store(tab: string, kept: KeptTree | undefined): Promise<void> {
-  return withTrees(async (db) => {
-    if (kept === undefined) return db.delete('trees', tab);
-    await db.put('trees', { ...kept, savedAt: Date.now() }, tab);
-    const [tabs, inUse] = await Promise.all([db.getAllKeysFromIndex('trees', 'savedAt'), tabsInUse()]);
-    const closed = tabs.filter((other) => other !== tab && !inUse.has(other));
-    for (const other of closed.slice(0, -MOST_CLOSED)) await db.delete('trees', other);
+function commit(batch: Batch<StoredRecord>): Promise<void> {
+  return withDatabase(async (db) => {
+    const transaction = db.transaction('trees', 'readwrite');
+    await commitAll(transaction, (add) => {
+      for (const [key, value] of batch)
+        add(value === undefined ? transaction.store.delete(key) : transaction.store.put(value, key));
+    });
   });
+}
+
+let queue: WriteQueue<StoredRecord> | undefined;
+let onSettled = (_failureCount: number): void => {};
+
+/** The first use resumes the writes that were pending when the page was last unloaded. */
+function writes(): WriteQueue<StoredRecord> {
+  if (queue !== undefined) return queue;
+  const created = createWriteQueue(commit, (failureCount) => onSettled(failureCount));
+  for (const [key, value] of takeUnwritten()) created.write(key, value);
+  window.addEventListener('pagehide', () => leaveUnwritten(created.pending));
+  queue = created;
+  return created;
+}
+
+/** @param listener gets the number of consecutive failures after each attempt to write */
+export function onTreeWrite(listener: (failureCount: number) => void): void {
+  onSettled = listener;
+}
+
+/** The records whose keys are in a range. If IndexedDB is unavailable, only those that are queued. */
+async function readRange(from: string, to: string): Promise<ReadonlyMap<string, StoredRecord>> {
+  // A queued write may be committed, and leave the queue, while this reads.
+  const queuedBefore = [...writes().pending];
+  const stored = await withDatabase(async (db) => {
+    const { store } = db.transaction('trees');
+    const range = IDBKeyRange.bound(from, to);
+    const [keys, values] = await Promise.all([store.getAllKeys(range), store.getAll(range)]);
+    return keys.map((key, i) => [key, values[i]] as const);
+  }).catch(() => []);
+  const records = new Map<string, StoredRecord>();
+  for (const [key, value] of [...stored, ...queuedBefore, ...writes().pending]) {
+    if (value === undefined) records.delete(key);
+    else if (key >= from && key <= to) records.set(key, value);
+  }
+  return records;
+}
+
+const readPrefix = (prefix: string) => readRange(prefix, `${prefix}\uffff`);
+
+export async function readTree(key: string): Promise<StoredTree | undefined> {
+  const record = (await readRange(key, key)).get(key);
+  return record !== undefined && 'tree' in record ? record : undefined;
+}
+
+export async function listKeys(prefix: string): Promise<readonly string[]> {
+  return [...(await readPrefix(prefix)).keys()];
+}
+
+export async function readSummaries(): Promise<readonly RecentRun[]> {
+  return [...(await readPrefix(SUMMARY_PREFIX)).values()].filter((record) => 'kind' in record);
+}
+
+/** @param kept undefined deletes it @param isTemporary {@link deleteOrphans} may delete it */
+export function writeTree(key: string, kept: KeptTree | undefined, isTemporary = false): void {
+  writes().write(key, kept && { tree: kept.tree, left: kept.left, ...(isTemporary && { savedAt: Date.now() }) });
+}
+
+export function writeSummary(key: string, summary: RecentRun | undefined): void {
+  writes().write(SUMMARY_PREFIX + key, summary);
+}
+
+/** The branches of a deleted saved run become temporary, and permanent again on undo. */
+export async function setTemporary(key: string, isTemporary: boolean): Promise<void> {
+  const kept = await readTree(key);
+  if (kept !== undefined) writeTree(key, kept, isTemporary);
+}
+
+/** @param tabs the tabs that have a stored run */
+export async function deleteOrphans(tabs: ReadonlySet<string>): Promise<void> {
+  const old = await withDatabase((db) =>
+    db.getAllKeysFromIndex('trees', 'savedAt', IDBKeyRange.upperBound(Date.now() - ORPHAN_LIFETIME_MS)),
+  );
+  for (const key of old) if (!tabs.has(key) && !writes().pending.has(key)) writeTree(key, undefined);
 }

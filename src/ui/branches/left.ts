@@ -2,8 +2,8 @@
 import { commandAt } from '../../console/index.ts';
 import type { JournalEntry, KeptRun, Run } from '../../workers/index.ts';
 import { momentOf } from '../kept/moment.ts';
-import type { ShelvedRun } from '../kept/shelf.ts';
 import type { ConsoleTab, Sessions } from '../stores/consoles.ts';
+import type { ShelvedRun } from '../stores/shelved.ts';
 
 export function leftNow(run: Run, sessions: Sessions | undefined): ShelvedRun {
   return {

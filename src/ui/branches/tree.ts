@@ -1,12 +1,5 @@
 /** Futures of one beginning, as data; pure. */
-import type { ShelvedRun } from '../kept/shelf.ts';
 import type { Branch, Tree } from '../stores/branches.ts';
-
-/** Branches of a tab's run, with the runs of those that are not on the page. */
-export interface KeptTree {
-  readonly tree: Tree;
-  readonly left: ReadonlyMap<number, ShelvedRun>;
-}
 
 /** One future, which is on the page. */
 export function alone(): Tree {

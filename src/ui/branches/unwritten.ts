@@ -1,33 +1,51 @@
-/** Branches that were still on their way to the browser's store when the page ended: it drops them, and this one is written at once. */
-import type { ShelvedRun } from '../kept/shelf.ts';
-import type { KeptTree } from './tree.ts';
+/** IndexedDB writes are lost on unload, so the pending writes of the branch store go synchronously to sessionStorage. */
+
+import type { Batch } from '../kept/writeQueue.ts';
+import type { KeptTree } from '../stores/branches.ts';
+import type { RecentRun } from '../stores/recent.ts';
+import type { ShelvedRun } from '../stores/shelved.ts';
 
 const KEY = 'etcdscope.branches.tail';
 
-interface Unwritten {
-  readonly tab: string;
-  readonly tree: KeptTree['tree'];
-  readonly left: readonly (readonly [number, ShelvedRun])[];
-}
+/** Only temporary trees have `savedAt`, ms since 1970. */
+export type StoredTree = KeptTree & { readonly savedAt?: number };
+export type StoredRecord = StoredTree | RecentRun;
 
-/** @param tab whose they are @param kept undefined: all is written */
-export function leaveUnwritten(tab: string, kept: KeptTree | undefined): void {
+type JsonTree = Omit<StoredTree, 'left'> & { readonly left: readonly (readonly [number, ShelvedRun])[] };
+type JsonWrite = readonly [key: string, value: JsonTree | RecentRun | null];
+/** Release 7237d82 wrote only the tree of the tab itself. */
+type LegacyTail = JsonTree & { readonly tab: string };
+
+export function leaveUnwritten(pending: Batch<StoredRecord>): void {
   try {
     window.sessionStorage.removeItem(KEY);
-    if (kept === undefined) return;
-    // A checkpoint only saves time.
-    const left = [...kept.left].map(([id, run]) => [id, { ...run, checkpoint: undefined }] as const);
-    const unwritten: Unwritten = { tab, tree: kept.tree, left };
-    window.sessionStorage.setItem(KEY, JSON.stringify(unwritten));
+    const writes = [...pending].map(([key, value]): JsonWrite => [key, value === undefined ? null : toJson(value)]);
+    if (writes.length > 0) window.sessionStorage.setItem(KEY, JSON.stringify(writes));
   } catch {
-    // Forbidden, or full: there is what was written before.
+    // Forbidden or full: only the committed records remain.
   }
 }
 
-/** @param tab whose they must be */
-export function takeUnwritten(tab: string): KeptTree | undefined {
-  const text = window.sessionStorage.getItem(KEY);
-  window.sessionStorage.removeItem(KEY);
-  const unwritten = text === null ? undefined : (JSON.parse(text) as Unwritten); // nobody else writes there
-  return unwritten?.tab === tab ? { tree: unwritten.tree, left: new Map(unwritten.left) } : undefined;
+export function takeUnwritten(): Batch<StoredRecord> {
+  try {
+    // Only `leaveUnwritten`, of this release or an earlier one, writes this key.
+    const tail = JSON.parse(window.sessionStorage.getItem(KEY) ?? '[]') as readonly JsonWrite[] | LegacyTail;
+    window.sessionStorage.removeItem(KEY);
+    const writes: readonly JsonWrite[] =
+      'tab' in tail ? [[tail.tab, { tree: tail.tree, left: tail.left, savedAt: Date.now() }]] : tail;
+    return new Map(writes.map(([key, value]) => [key, value === null ? undefined : fromJson(value)]));
+  } catch {
+    return new Map(); // forbidden
+  }
+}
+
+/** Omits checkpoints, which only save time. */
+function toJson(record: StoredRecord): JsonTree | RecentRun {
+  return 'tree' in record
+    ? { ...record, left: [...record.left].map(([id, run]) => [id, { ...run, checkpoint: undefined }]) }
+    : record;
+}
+
+function fromJson(record: JsonTree | RecentRun): StoredRecord {
+  return 'tree' in record ? { ...record, left: new Map(record.left) } : record;
 }

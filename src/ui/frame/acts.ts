@@ -7,6 +7,7 @@ import type { Words } from '../../i18n/index.ts';
 import { cutState, isCut } from '../../view/index.ts';
 import type { Action, Mark, Run } from '../../workers/index.ts';
 import type { DeskStore } from '../stores/desk.ts';
+import type { RecentStore } from '../stores/recent.ts';
 import type { Restored, RunStore } from '../stores/runs.ts';
 import type { SettingsStore } from '../stores/settings.ts';
 import type { ToastStore } from '../stores/toasts.ts';
@@ -68,7 +69,7 @@ interface ClusterActs {
   giveUp(again: () => Run): void;
   /** The cluster that was here before, as it was left. */
   goBack(): void;
-  /** Says that another run is on the page, and how the one before comes back. @param back false where it cannot; left out: the two change places */
+  /** Says that another run is on the page, and how the one before comes back. @param back false where it cannot; left out: it undoes the replacement */
   tellOfChange(say: Say, back?: () => boolean): void;
 }
 
@@ -92,6 +93,7 @@ export interface Acts extends Requests, MemberActs, LinkActs, WallActs, ClusterA
 
 interface ActsNeeds {
   readonly runs: RunStore;
+  readonly recent: RecentStore;
   readonly toasts: ToastStore;
   readonly desk: DeskStore;
   readonly settings: SettingsStore;
@@ -101,7 +103,7 @@ interface ActsNeeds {
 }
 
 /** Acts on whatever run is on the page. */
-export function createActs({ runs, toasts, desk, settings, scheduler, goOn }: ActsNeeds): Acts {
+export function createActs({ runs, recent, toasts, desk, settings, scheduler, goOn }: ActsNeeds): Acts {
   const deeds = createDeeds(runs);
   const doing = createDoing({ runs, toasts, settings, scheduler, deeds });
   const isOpen = () => {
@@ -111,7 +113,7 @@ export function createActs({ runs, toasts, desk, settings, scheduler, goOn }: Ac
   const hands = { ...createRequests({ ...doing, desk, scheduler }), ...memberActs(doing), ...linkActs(doing), ...wallActs(doing) };
   return {
     ...fromThePast(hands, (act) => (isOpen() ? act() : goOn(act))),
-    ...clusterActs(doing, runs, deeds),
+    ...clusterActs(doing, runs, recent, deeds),
     ...markActs(doing, desk, deeds),
     refuse: (reason) => doing.deny(() => reason),
     missPart: () => doing.deny((words) => words.panels.missing),
@@ -283,7 +285,7 @@ function wallActs({ run, name, act, deny }: Doing): WallActs {
   };
 }
 
-function clusterActs({ show }: Doing, runs: RunStore, deeds: Deeds): ClusterActs {
+function clusterActs({ show }: Doing, runs: RunStore, recent: RecentStore, deeds: Deeds): ClusterActs {
   /** The present cluster and the one before it change places, as often as somebody likes. */
   function swap(): boolean {
     runs.getState().goBack();
@@ -291,8 +293,15 @@ function clusterActs({ show }: Doing, runs: RunStore, deeds: Deeds): ClusterActs
     return true;
   }
 
-  /** Another cluster has taken the place of the one before, which can come back until a third one comes. */
-  function tellOfChange(say: Say, undo: () => boolean = swap): void {
+  /** In a lesson or the tutorial, Undo skips the earlier steps and returns to the run that the first step replaced. */
+  function undoReplacement(): boolean {
+    const { infoOf, actions } = recent.getState();
+    if (!infoOf(runs.getState().run).isGuided) return swap();
+    void actions().then((loaded) => loaded?.returnFromGuide());
+    return true;
+  }
+
+  function tellOfChange(say: Say, undo: () => boolean = undoReplacement): void {
     const { before } = runs.getState();
     show(say, before && deeds.add({ run: before, isSwap: true, actions: [], undo }));
   }

@@ -8,6 +8,7 @@ import { type BranchStore, createBranches } from '../stores/branches.ts';
 import type { Sessions } from '../stores/consoles.ts';
 import { createDesk, type DeskStore } from '../stores/desk.ts';
 import { createPanels, type PanelStore } from '../stores/panels.ts';
+import { createRecent, type RecentStore } from '../stores/recent.ts';
 import { createRestoring, type RestoringStore } from '../stores/restoring.ts';
 import { createRuns, type RunStore, type StartRun } from '../stores/runs.ts';
 import { createSelection, type SelectionStore } from '../stores/selection.ts';
@@ -37,6 +38,8 @@ export interface House {
   readonly bringSessions: (arrived: { readonly run: Run; readonly sessions: Sessions | undefined }) => void;
   /** The run's other futures. */
   readonly branches: BranchStore;
+  /** Which runs hold the user's work, and the way back to those that were replaced. */
+  readonly recent: RecentStore;
   /** Runs that are opened from a link or a file, and sent. */
   readonly arrivals: ArrivalStore;
   /** Which panels are open, and whose view they show. */
@@ -65,6 +68,9 @@ export function createHouse(root: HTMLElement, settings: SettingsStore, first: R
     verbs.getState().leave();
     panels.getState().showMember(0);
     desk.getState().write(undefined);
+    // Its Undo would apply to the wrong run.
+    const toast = toasts.getState().current;
+    if (toast?.undo !== undefined && toast.button === undefined) toasts.getState().dismiss(toast.id);
   });
   const branches = createBranches();
   const goOn = (act: () => void) =>
@@ -72,9 +78,12 @@ export function createHouse(root: HTMLElement, settings: SettingsStore, first: R
       .getState()
       .futures()
       .then((futures) => futures?.goOn(act));
-  const acts = createActs({ runs, toasts, desk, settings, scheduler, goOn });
   let shelf: ConsoleShelf | undefined;
   const brought = new WeakMap<Run, Sessions>();
+  // While a run replays its journal, its consoles have not resumed yet.
+  const sessions = (run: Run) => (run.state().phase === 'starting' ? undefined : shelf?.known(run)) ?? brought.get(run);
+  const recent = createRecent(runs, sessions);
+  const acts = createActs({ runs, recent, toasts, desk, settings, scheduler, goOn });
   return {
     settings,
     selection,
@@ -89,12 +98,12 @@ export function createHouse(root: HTMLElement, settings: SettingsStore, first: R
       shelf ??= make();
       return shelf;
     },
-    // On its way to its moment they have not begun to go on.
-    sessions: (run) => (run.state().phase === 'starting' ? undefined : shelf?.known(run)) ?? brought.get(run),
+    sessions,
     bringSessions: ({ run, sessions }) => {
       if (sessions !== undefined) brought.set(run, sessions);
     },
     branches,
+    recent,
     arrivals: createArrivals(),
     panels,
     restoring: createRestoring(),

@@ -7,6 +7,7 @@ import type { Arrivals } from '../stores/arrivals.ts';
 import type { Branches } from '../stores/branches.ts';
 import type { Desk } from '../stores/desk.ts';
 import type { Panels } from '../stores/panels.ts';
+import type { Recent } from '../stores/recent.ts';
 import type { Restoring } from '../stores/restoring.ts';
 import type { Runs } from '../stores/runs.ts';
 import type { Selection } from '../stores/selection.ts';
@@ -27,6 +28,10 @@ export function useRun(): Run {
 
 export function useRuns<T>(select: (runs: Runs) => T, equal?: Equal<T>): T {
   return useStore(useHouse().runs, select, equal);
+}
+
+export function useRecent<T>(select: (recent: Recent) => T): T {
+  return useStore(useHouse().recent, select);
 }
 
 /** Whether there is anything to tell of a run. On its way to where it opens nothing of it is shown, and one that has failed has its past. */

@@ -45,14 +45,15 @@ export async function openFile(house: House, file: File): Promise<void> {
   }
 }
 
-/** @param name of the file; '' = it was a link @returns the run that is on the page now; undefined: it was refused */
-export function arrive(house: House, name: string, read: Result<ReadRun, RunRefusal>): Run | undefined {
+/** @param name of the file; '' = it was a link @param isGuided opened by the tutorial @returns the run that is on the page now; undefined: it was refused */
+export function arrive(house: House, name: string, read: Result<ReadRun, RunRefusal>, isGuided = false): Run | undefined {
   if (!read.ok) {
     house.arrivals.getState().refuse({ name, refusal: read.error });
     return undefined;
   }
   const arrived = beginWith(read.value);
   house.bringSessions(arrived);
+  house.recent.getState().track(arrived.run, { isGuided });
   house.acts.open(arrived.run, read.value.run.title, read.value.ignored);
   void compareMeaning(house, arrived.run, read.value.run.digests);
   return arrived.run;

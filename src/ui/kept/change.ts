@@ -1,7 +1,15 @@
 /** What is written down of a tab's run, as data. */
 import type { About, Action, Checkpoint, Examples, JournalEntry, Scenario } from '../../workers/index.ts';
 import type { ConsoleTab } from '../stores/consoles.ts';
+import type { RunInfo } from '../stores/recent.ts';
 import type { Meant } from './meant.ts';
+
+/** Links a tab's run to the recent runs. */
+export interface TabHistory {
+  readonly info: RunInfo;
+  /** Of the recent runs that left the tab. */
+  readonly keys: readonly string[];
+}
 
 /** What is small, and changes all the time. */
 export interface Place {
@@ -16,6 +24,10 @@ export interface Place {
   /** Of {@link Run.hasActed}. */
   readonly hasActed?: boolean;
   readonly about: About;
+  /** Missing in records of release 7237d82 and earlier. */
+  readonly history?: TabHistory;
+  /** The tab was found closed and its run was added to the recent runs. The tab's next write clears this. */
+  readonly isArchived?: boolean;
   /** Left out: nobody has looked yet. */
   readonly meant?: Meant | undefined;
   /** Clients of the console's sessions in their order; undefined: there were no consoles yet. */

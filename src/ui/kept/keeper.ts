@@ -1,13 +1,13 @@
-/** Nothing is lost: the run on the page is kept in this browser as it grows, and goes on where the tab is loaded anew. */
-import { type Checkpoint, type KeptTab, openKeptRun, type Run } from '../../workers/index.ts';
+/** Autosave: persists the run on the page as it grows. */
+import type { Checkpoint, Run } from '../../workers/index.ts';
 import type { House } from '../frame/context.tsx';
-import { heldPorts } from '../outside/tab.ts';
-import type { ConsoleTab, Sessions } from '../stores/consoles.ts';
-import type { Arrived } from './arrive.ts';
-import { compareMeaning } from './meaning.ts';
-import { createMeant, isOtherEngine } from './meant.ts';
-import { type LeftRun, openShelf, type Shelf, type ShelvedRun } from './shelf.ts';
-import { takeTab } from './tab.ts';
+import type { Sessions } from '../stores/consoles.ts';
+import { started } from '../stores/runs.ts';
+import { createMeant } from './meant.ts';
+import { hasArrived } from './reopen.ts';
+import type { RunContext, Shelf } from './shelf.ts';
+import { retryDelayMs } from './writeQueue.ts';
+import { reportWrite } from './writeStatus.ts';
 
 /** Real time between two looks at what is new, ms. */
 const KEEP_EVERY = 400;
@@ -18,96 +18,15 @@ const MOST_REPEATED = 20_000;
 /** A checkpoint that took long waits longer for the next: so many times what it took. */
 const REST = 10;
 
-export interface Keeper {
-  /** Opens the run that this tab had; undefined: there was none. */
-  reopen(): Arrived | undefined;
-  /** From now on the page's run is kept. */
-  keep(house: House): void;
-  /** Says that a run was left behind, and how it goes on. */
-  offerLeft(house: House): Promise<void>;
-}
-
-/** Never rejects: where the browser keeps nothing, {@link Keeper.keep} says so. @param before this tab's name, where it had one */
-export async function openKeeper(before: string | undefined): Promise<Keeper> {
-  try {
-    const mine = await takeTab(before);
-    const shelf = await openShelf(mine);
-    const shelved = before === undefined ? undefined : await shelf.read(before);
-    const arrived = shelved && reopen(shelved);
-    if (arrived !== undefined) shelf.goOn(arrived.run);
-    return {
-      reopen: () => arrived,
-      keep(house) {
-        keep(house, shelf);
-        const meant = shelved?.meant;
-        if (arrived !== undefined && meant !== undefined && isOtherEngine(meant))
-          void compareMeaning(house, arrived.run, meant.digests);
-        // Programs outside had it as well, and look for it again.
-        if (heldPorts() !== undefined)
-          import('../outside/door.ts').then(({ openDoor }) => openDoor(house)).catch(house.acts.missPart);
-      },
-      async offerLeft(house) {
-        const tabs = await shelf.tabs();
-        if (tabs.size === 0) return;
-        const withFutures = await house.branches.getState().leftBy(tabs);
-        const left = await shelf.readLeft(withFutures);
-        if (left !== undefined) offer(house, shelf, left, withFutures.has(left.tab));
-      },
-    };
-  } catch {
-    return { reopen: () => undefined, keep: (house) => house.acts.tellUnkept(), offerLeft: () => Promise.resolve() };
-  }
-}
-
-function offer(house: House, shelf: Shelf, left: LeftRun, hasFutures: boolean): void {
-  const goOn = async () => {
-    const futures = hasFutures ? await house.branches.getState().futures() : undefined;
-    // The page has said that a part of it is missing. The run stays where it is, whole.
-    if (hasFutures && futures === undefined) return;
-    const arrived = reopen(left.shelved);
-    house.bringSessions(arrived);
-    house.acts.open(arrived.run, left.shelved.about.title, []);
-    await futures?.giveKept(arrived.run, left.tab);
-    shelf.take(left, arrived.run);
-  };
-  house.toasts.getState().show({
-    say: (words) => words.kept.left,
-    undo: () => void goOn(),
-    button: (words) => words.kept.takeLeft,
-    tone: 'done',
-  });
-}
-
-/** Goes on with a run where it was left. */
-export function reopen(shelved: ShelvedRun): Arrived {
-  const { scenario, journal, live, playhead, isPlaying, undone, examples, about, sessions, checkpoint } = shelved;
-  const run = openKeptRun(
-    {
-      ...about,
-      scenario,
-      journal: [...journal, ...undone.map((action, i) => ({ at: live, order: journal.length + i, action }))],
-      end: live,
-      place: { at: playhead, isPlaying },
-      consoles: { tabs: (sessions?.tabs ?? []).map(underWay), front: 0 },
-      digests: [],
-    },
-    examples,
-    checkpoint,
-  );
-  return { run, sessions };
-}
-
-function underWay({ client, member, session }: ConsoleTab): KeptTab {
-  const { history, running } = session;
-  return { client, member, history, lines: [], ...(running === undefined ? {} : { running }) };
-}
-
-function keep(house: House, shelf: Shelf): void {
+/** Starts autosave. A failed write is retried with backoff. */
+export function autosave(house: House, shelf: Shelf): void {
   let before: readonly unknown[] = [];
   let time: readonly number[] = [];
   let writtenAt = Number.NEGATIVE_INFINITY;
   let isWriting = false;
-  let isOver = false;
+  let failureCount = 0;
+  let retryAt = 0;
+  let saved = house.runs.getState().run;
   const checkpoints = createCheckpoints();
   const lookAtMeaning = createMeant((run, meant) => {
     shelf.mean(run, meant);
@@ -120,39 +39,56 @@ function keep(house: House, shelf: Shelf): void {
     return phase === 'failed' && !isPartMissing;
   }
 
-  function look(): void {
+  /** The run on the page or, until that has started, the one that it replaced. */
+  function runToSave(): Run {
     const { run } = house.runs.getState();
+    if (hasArrived(run)) saved = run;
+    return saved;
+  }
+
+  function contextOf(run: Run): RunContext {
+    const { infoOf, keys } = house.recent.getState();
+    return { sessions: house.sessions(run), history: { info: infoOf(run), keys } };
+  }
+
+  function look(): void {
+    const run = runToSave();
     const { phase, playing, about } = run.state();
-    const sessions = house.sessions(run);
+    const context = contextOf(run);
+    const { sessions, history } = context;
     if (!playing || performance.now() - writtenAt > TIME_EVERY) time = [run.live(), run.playhead()];
-    const now = [run, phase, playing, about, run.journal().length, run.undone(), sessions, ...time];
+    const now = [run, phase, playing, about, run.journal().length, run.undone(), sessions, history.info, history.keys, ...time];
     const isSame = now.every((each, i) => each === before[i]) && !checkpoints.hasNew();
-    if (isOver || isWriting || phase === 'starting') return;
-    if (phase === 'ready') lookAtMeaning(run);
+    if (isWriting || !hasArrived(run) || performance.now() < retryAt) return;
+    if (phase === 'ready' && run === house.runs.getState().run) lookAtMeaning(run);
     if (isSame) return;
     before = now;
     writtenAt = performance.now();
     isWriting = true;
-    const work = isLost(run) ? shelf.clear() : shelf.write(run, sessions, checkpoints.take(run, sessions));
-    work
-      .catch(() => {
-        isOver = true;
-        clearInterval(timer);
-        house.acts.tellUnkept();
-      })
-      .finally(() => {
-        isWriting = false;
-      });
+    const work = isLost(run) ? shelf.clear() : shelf.write(run, context, checkpoints.take(run, sessions));
+    const settle = (failures: number) => {
+      isWriting = false;
+      failureCount = failures;
+      if (failures > 0) {
+        before = [];
+        retryAt = performance.now() + retryDelayMs(failures);
+      }
+      reportWrite(house, 'run', failures);
+    };
+    work.then(
+      () => settle(0),
+      () => settle(failureCount + 1),
+    );
   }
 
   function leave(): void {
-    const { run } = house.runs.getState();
-    if (!isOver && run.state().phase !== 'starting' && !isLost(run)) shelf.leave(run, house.sessions(run));
+    const run = runToSave();
+    if (hasArrived(run) && !isLost(run)) shelf.leave(run, contextOf(run));
   }
 
-  const timer = setInterval(look, KEEP_EVERY);
-  // Its other futures are written at once, and what is on the page is none of them.
-  house.runs.subscribe(look);
+  setInterval(look, KEEP_EVERY);
+  // The branches of a run are written as soon as it has started, and the stored run must match them.
+  house.runs.subscribe(({ run }) => void started(run).then(look));
   window.addEventListener('pagehide', leave);
 }
 

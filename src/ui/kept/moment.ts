@@ -4,6 +4,7 @@ import { ENGLISH, sayHint, type Words } from '../../i18n/index.ts';
 import type { KeptRun, KeptTab, Run } from '../../workers/index.ts';
 import type { ConsoleTab, Sessions } from '../stores/consoles.ts';
 import { becameOf, isOpenHint, withBecame } from '../stores/informHint.ts';
+import type { ShelvedRun } from '../stores/shelved.ts';
 import { keptLines, MOST_CALLS, newestLines } from './lines.ts';
 
 /** As many as the format has room for (`src/runs/`). */
@@ -21,31 +22,48 @@ export function momentOf(run: Run, sessions: Sessions | undefined, words: Words 
   const { atLive } = run.state();
   // What happened at the playhead is in the picture.
   const end = atLive ? run.live() : Math.min(run.live(), run.playhead() + 1);
-  return upTo(end, end, run, sessions, words);
+  return upTo(end, end, dataOf(run), sessions, hintsOf(run, words));
 }
 
 /** All of it: in the past it opens where somebody looks, with what came later still ahead. @param words as of {@link momentOf} */
 export function wholeOf(run: Run, sessions: Sessions | undefined, words: Words = ENGLISH): KeptRun {
-  return upTo(run.live(), run.playhead(), run, sessions, words);
+  return upTo(run.live(), run.playhead(), dataOf(run), sessions, hintsOf(run, words));
+}
+
+/** Like {@link wholeOf}, for a run that is not running. */
+export function wholeOfShelved(shelved: ShelvedRun, words: Words): KeptRun {
+  const { scenario, journal, undone, live, playhead, isPlaying, about, sessions } = shelved;
+  return upTo(live, playhead, { scenario, journal, undone, live, isPlaying, about }, sessions, (hint) => sayHint(words, hint));
+}
+
+type RunData = Pick<ShelvedRun, 'scenario' | 'journal' | 'undone' | 'live' | 'isPlaying' | 'about'>;
+
+function dataOf(run: Run): RunData {
+  const { playing, about } = run.state();
+  return { scenario: run.scenario, journal: run.journal(), undone: run.undone(), live: run.live(), isPlaying: playing, about };
+}
+
+/** Formats hints with the outcomes that the run knows by now. */
+function hintsOf(run: Run, words: Words): (hint: Hint) => string {
+  const frame = run.frame();
+  return (hint) => sayHint(words, isOpenHint(hint) ? withBecame(hint, becameOf(frame, hint)) : hint);
 }
 
 /** @param at where it opens */
-function upTo(end: number, at: number, run: Run, sessions: Sessions | undefined, words: Words): KeptRun {
-  const happened = run.journal().filter(({ at }) => at < end);
-  const undone = (end >= run.live() ? run.undone() : []).map((action, i) => ({ at: end, order: happened.length + i, action }));
+function upTo(end: number, at: number, run: RunData, sessions: Sessions | undefined, say: (hint: Hint) => string): KeptRun {
+  const happened = run.journal.filter(({ at }) => at < end);
+  const undone = (end >= run.live ? run.undone : []).map((action, i) => ({ at: end, order: happened.length + i, action }));
   const journal = [...happened, ...undone];
   const calls = new Set(journal.map(({ action }) => (action.type === 'call' ? action.call : 0)));
   const tabs = (sessions?.tabs ?? []).slice(-MOST_TABS);
-  const until = end >= run.live() ? Number.POSITIVE_INFINITY : end - 1;
-  const frame = run.frame();
-  const say = (hint: Hint) => sayHint(words, isOpenHint(hint) ? withBecame(hint, becameOf(frame, hint)) : hint);
+  const until = end >= run.live ? Number.POSITIVE_INFINITY : end - 1;
   const kept = tabs.map((tab) => keptTab(tab, { end, until, calls, say }));
   return {
-    title: run.state().about.title,
+    title: run.about.title,
     scenario: run.scenario,
     journal,
     end,
-    place: { at, isPlaying: run.state().playing },
+    place: { at, isPlaying: run.isPlaying },
     consoles: {
       tabs: newestLines(kept, ROOM_IN_FILE),
       front: Math.max(
@@ -54,7 +72,7 @@ function upTo(end: number, at: number, run: Run, sessions: Sessions | undefined,
       ),
       ...(sessions?.open === true ? { isOpen: true } : {}),
     },
-    marks: run.state().about.marks.filter(({ at }) => at <= end),
+    marks: run.about.marks.filter(({ at }) => at <= end),
     digests: [],
   };
 }

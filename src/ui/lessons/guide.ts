@@ -5,13 +5,8 @@
 import { readableKey } from '../../base/index.ts';
 import { type Lesson, loadLesson } from '../../lessons/index.ts';
 import { type KeptRun, openKeptRun, type Run } from '../../workers/index.ts';
-import { readApart } from '../branches/apart.ts';
-import { leftNow } from '../branches/left.ts';
 import type { House } from '../frame/context.tsx';
-import { reopen } from '../kept/keeper.ts';
 import { sessionsOf } from '../kept/sessions.ts';
-import type { ShelvedRun } from '../kept/shelf.ts';
-import { tabBefore } from '../kept/tab.ts';
 import { sayIn } from '../marks/say.ts';
 import type { Guide } from '../stores/desk.ts';
 import type { PanelId } from '../stores/panels.ts';
@@ -27,9 +22,6 @@ import { notePlaceOfTab, type TabPlace } from './tab.ts';
 
 /** Of a lesson's scene the first branch is the lesson: others leave it. */
 const LESSON_BRANCH = 1;
-
-/** Under which the run is kept that was on the page before the first lesson. */
-const nameOfHome = () => `before the lesson ${tabBefore() ?? ''}`;
 
 export interface Leader {
   readonly store: LedStore;
@@ -54,12 +46,10 @@ export interface Leader {
 
 /** @param parts what stands on the page while somebody is led */
 export function createLeader(house: House, parts: Pick<Guide, 'Head'> & { readonly Words: NonNullable<Guide['Words']> }): Leader {
-  const { acts, branches, desk, panels, runs, scheduler, settings } = house;
+  const { acts, branches, desk, panels, recent, runs, scheduler, settings } = house;
   const store = createLed();
   const shelf = browserShelf();
-  /** What was on the page before the first lesson. */
-  let home: ShelvedRun | undefined;
-  /** Which panels were open beside it. */
+  /** The panels that were open before the first lesson. */
   let openAtHome: readonly PanelId[] = [];
   let unfollow = (): void => {};
   /** Counts what was asked for: only the newest comes. */
@@ -71,7 +61,7 @@ export function createLeader(house: House, parts: Pick<Guide, 'Head'> & { readon
   const present = () => runs.getState().run;
   const sceneOf = ({ lesson, steps, at }: Led) => lesson.scenes[steps[at]?.scene ?? 0];
 
-  const silent: Guide = { Head: parts.Head, Words: undefined, press, keeps };
+  const silent: Guide = { Head: parts.Head, Words: undefined, press, keeps, close };
   const speaking: Guide = { ...silent, Words: parts.Words };
 
   function change(part: Partial<Led>): void {
@@ -159,6 +149,7 @@ export function createLeader(house: House, parts: Pick<Guide, 'Head'> & { readon
 
   /** Puts a run on the page that belongs there. */
   function put(run: Run): void {
+    recent.getState().track(run, { isGuided: true });
     isComing = true;
     runs.getState().open(run);
     isComing = false;
@@ -195,11 +186,7 @@ export function createLeader(house: House, parts: Pick<Guide, 'Head'> & { readon
   async function open(id: string, step = 0): Promise<void> {
     const lesson = await load(id);
     if (lesson === undefined) return;
-    if (led() === undefined) {
-      home = leftNow(present(), house.sessions(present()));
-      openAtHome = panels.getState().open;
-      void (await branches.getState().futures())?.keepAs(nameOfHome(), true);
-    }
+    if (led() === undefined) openAtHome = panels.getState().open;
     // A step opens what it speaks of (see Pointer): what another lesson has opened would lie over this one's words.
     if (led()?.lesson.id !== id) panels.setState({ open: [], entering: undefined });
     const steps = stepsOf(lesson);
@@ -329,27 +316,19 @@ export function createLeader(house: House, parts: Pick<Guide, 'Head'> & { readon
     return now?.where === 'between' ? now.steps[stepAfter(now.steps, now.at, run.playhead())]?.at : undefined;
   });
 
-  async function leave(): Promise<void> {
-    const token = ++asked;
+  function close(): void {
+    asked++;
     unfollow();
     store.setState({ led: undefined });
     desk.setState({ guide: undefined });
     panels.setState({ open: openAtHome, entering: undefined });
     openAtHome = [];
     notePlaceOfTab(undefined);
-    const name = nameOfHome();
-    const kept = await readApart(name);
-    // After a reload only what was written is left of it.
-    const left = home ?? kept?.left.get(kept.tree.present);
-    home = undefined;
-    if (left === undefined) return;
-    const arrived = reopen(left);
-    house.bringSessions(arrived);
-    if (await bring(arrived.run, token)) {
-      if (kept !== undefined) await (await branches.getState().futures())?.giveKept(arrived.run, name);
-      put(arrived.run);
-    }
-    scheduler.wake();
+  }
+
+  async function leave(): Promise<void> {
+    close();
+    await (await recent.getState().actions())?.returnFromGuide();
   }
 
   return {

@@ -9,6 +9,7 @@ import { DialogHead } from '../frame/DialogHead.tsx';
 import { useRun } from '../frame/hooks.ts';
 import { formatClock } from '../units/format.ts';
 import styles from './Library.module.css';
+import { RecentRuns } from './RecentRuns.tsx';
 import { SavedRun } from './SavedRun.tsx';
 import { MOST_NAME } from './savedNote.ts';
 import { type Library as Saved, type Trouble, useLibrary } from './useLibrary.ts';
@@ -29,7 +30,15 @@ export function Library() {
         <p className={styles.note} role="status" hidden={library.inPart === undefined}>
           {library.inPart !== undefined && words.oneFuture(library.inPart || words.unnamed)}
         </p>
-        {Array.isArray(notes) && notes.length === 0 && <p className={styles.note}>{words.none}</p>}
+        {library.mayEvict && Array.isArray(notes) && notes.length - library.deleted.size + library.recent.length > 0 && (
+          <p className={styles.eviction}>
+            <span>{words.mayEvict}</span>
+            <button type="button" className={controls.button} onClick={() => void library.exportAll()}>
+              {words.exportAll}
+            </button>
+          </p>
+        )}
+        {Array.isArray(notes) && notes.length === 0 && library.recent.length === 0 && <p className={styles.note}>{words.none}</p>}
         {Array.isArray(notes) && notes.length > 0 && (
           <ul className={styles.list} aria-label={words.list}>
             {notes.map((note) => (
@@ -37,6 +46,7 @@ export function Library() {
             ))}
           </ul>
         )}
+        <RecentRuns library={library} />
         <footer className={styles.foot}>
           <button
             type="button"

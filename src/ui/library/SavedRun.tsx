@@ -126,7 +126,7 @@ function Deleted({ name, onUndo }: { readonly name: string; readonly onUndo: () 
 }
 
 /** As this visitor writes dates, in the page's language. */
-function dateOf(ms: number, language: string): string {
+export function dateOf(ms: number, language: string): string {
   const own = navigator.languages.find((each) => each.startsWith(language)) ?? language;
   return new Intl.DateTimeFormat(own, { dateStyle: 'medium', timeStyle: 'short' }).format(ms);
 }

@@ -2,8 +2,8 @@
 import { termHue } from '../frame/hue.ts';
 import { drawings } from '../stage/geometry/drawings.ts';
 import { crownPath } from '../stage/geometry/paths.ts';
+import type { Sketch } from '../stores/sketch.ts';
 import styles from './Stamp.module.css';
-import type { Sketch } from './savedNote.ts';
 
 const WIDTH = 88;
 const HEIGHT = 56;

@@ -1,5 +1,5 @@
 /** What the list of saved runs shows of one: data that another release may have written, so nothing of it is taken on trust. */
-import { type Frame, isCut, isPresent } from '../../view/index.ts';
+import type { Sketch, SketchedMember } from '../stores/sketch.ts';
 
 export interface SavedNote {
   readonly id: number;
@@ -13,19 +13,6 @@ export interface SavedNote {
   readonly sketch: Sketch | undefined;
 }
 
-/** As much of a cluster as a stamp has room for. */
-export interface Sketch {
-  /** In the order in which they stand. */
-  readonly members: readonly SketchedMember[];
-  /** Pairs of places in `members`, from 0, that lose messages. */
-  readonly cut: readonly (readonly [number, number])[];
-}
-
-export interface SketchedMember {
-  readonly term: number;
-  readonly is: 'leader' | 'candidate' | 'follower' | 'stopped';
-}
-
 const LOOKS: readonly string[] = ['leader', 'candidate', 'follower', 'stopped'] satisfies SketchedMember['is'][];
 
 /** Letters of a name: as many as the format has room for in a title. */
@@ -35,20 +22,6 @@ export const MOST_NAME = 200;
 export function tidyName(typed: string): string {
   const letters = [...typed.replace(/\s+/g, ' ').trim()];
   return letters.slice(0, MOST_NAME).join('').trim();
-}
-
-export function sketchOf(frame: Frame): Sketch {
-  const present = frame.members.filter(isPresent);
-  const cut = present.flatMap((a, i) =>
-    present.flatMap((b, j): [number, number][] =>
-      i < j && (isCut(frame, a.ordinal, b.ordinal) || isCut(frame, b.ordinal, a.ordinal)) ? [[i, j]] : [],
-    ),
-  );
-  return { members: present.map(({ term, role, health }) => ({ term, is: health === 'up' ? lookOf(role) : 'stopped' })), cut };
-}
-
-function lookOf(role: Frame['members'][number]['role']): SketchedMember['is'] {
-  return role === 'preCandidate' ? 'candidate' : role;
 }
 
 /** Undefined: it is none, and its file could not be found either. A sketch that cannot be read is left out. */

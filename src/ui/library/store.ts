@@ -4,6 +4,7 @@
  */
 import { type DBSchema, openDB } from 'idb';
 import type { Bytes } from '../../base/index.ts';
+import { commitAll } from '../kept/transaction.ts';
 import { readNote, type SavedNote } from './savedNote.ts';
 
 interface Saved extends DBSchema {
@@ -24,6 +25,15 @@ export interface SavedStore {
   delete(id: number): Promise<void>;
 }
 
+/**
+ * 52 random bits. An id must never be reused, because Undo (in any tab) and the stored branches still refer to a deleted run by it. Counting
+ * on from the highest stored id would reuse it.
+ */
+function newSavedId(): number {
+  const [high = 0, low = 0] = crypto.getRandomValues(new Uint32Array(2));
+  return (high >>> 12) * 2 ** 32 + low;
+}
+
 /** Rejects where the browser keeps nothing. */
 export async function openSaved(): Promise<SavedStore> {
   const db = await openDB<Saved>('etcdscope.saved', 1, {
@@ -41,10 +51,16 @@ export async function openSaved(): Promise<SavedStore> {
     },
     file: (id) => db.get('files', id),
     async put(given, file) {
-      const change = db.transaction(STORES, 'readwrite');
-      const last = await change.objectStore('notes').openKeyCursor(null, 'prev');
-      const note: SavedNote = { ...given, id: given.id ?? (last?.key ?? 0) + 1 };
-      await Promise.all([change.objectStore('files').put(file, note.id), change.objectStore('notes').put(note), change.done]);
+      const note: SavedNote = { ...given, id: given.id ?? newSavedId() };
+      const attempt = async () => {
+        const change = db.transaction(STORES, 'readwrite');
+        await commitAll(change, (add) => {
+          add(change.objectStore('files').put(file, note.id));
+          add(change.objectStore('notes').put(note));
+        });
+      };
+      // The user is waiting, so it is retried only once.
+      await attempt().catch(attempt);
       return note;
     },
     async change(note) {

@@ -3,20 +3,26 @@ import { useCallback, useEffect, useRef, useState } from 'react';
 import type { Bytes } from '../../base/index.ts';
 import { libraryWords } from '../../i18n/index.ts';
 import { loadRunFormat, type RunRefusal } from '../../workers/index.ts';
-import { letGo, nameOfSaved, readApart } from '../branches/apart.ts';
+import { readTree, savedKey, setTemporary, writeTree } from '../branches/keep.ts';
 import { type House, useWords } from '../frame/context.tsx';
 import { arrive } from '../kept/arrive.ts';
 import { withMeaning } from '../kept/meaning.ts';
-import { wholeOf } from '../kept/moment.ts';
+import { wholeOf, wholeOfShelved } from '../kept/moment.ts';
 import { contentOf, fileNameOf } from '../kept/runFile.ts';
 import { isRun, takeFile } from '../kept/takeFile.ts';
+import { loadRecent } from '../recent/begin.ts';
 import { download } from '../stores/download.ts';
+import type { RecentRun } from '../stores/recent.ts';
 import { bytesOfFile } from '../stores/restoring.ts';
-import { type SavedNote, sketchOf, tidyName } from './savedNote.ts';
+import { sketchOf } from '../stores/sketch.ts';
+import { type SavedNote, tidyName } from './savedNote.ts';
 import { openSaved, type SavedStore } from './store.ts';
 
 /** So long a run that is saved waits for what it means, ms. */
 const PATIENCE = 2_000;
+
+/** Browsers drop downloads that start in quick succession. */
+const DOWNLOAD_INTERVAL_MS = 200;
 
 /** Why something came to nothing. */
 export type Trouble =
@@ -29,6 +35,10 @@ export interface Library {
   readonly notes: readonly SavedNote[] | 'none' | undefined;
   /** Those of `notes` that were deleted, with what was in them. */
   readonly deleted: ReadonlyMap<number, Bytes>;
+  /** Edited runs that were replaced, or whose tab was closed. */
+  readonly recent: readonly RecentRun[];
+  /** The browser has not promised to keep this site's storage. */
+  readonly mayEvict: boolean;
   readonly trouble: Trouble | undefined;
   /** Name of the run that was written as a file last, where it has other futures: they are not in there. */
   readonly inPart: string | undefined;
@@ -40,6 +50,10 @@ export interface Library {
   compare(note: SavedNote): Promise<void>;
   rename(note: SavedNote, name: string): Promise<void>;
   export(note: SavedNote): Promise<void>;
+  openRecent(run: RecentRun): Promise<void>;
+  exportRecent(run: RecentRun): Promise<void>;
+  /** Downloads every listed run, one file each. */
+  exportAll(): Promise<void>;
   delete(note: SavedNote): Promise<void>;
   undelete(note: SavedNote): Promise<void>;
   add(files: readonly File[]): Promise<void>;
@@ -52,6 +66,8 @@ export function useLibrary(house: House): Library {
   const [deleted, setDeleted] = useState<ReadonlyMap<number, Bytes>>(new Map());
   const [trouble, setTrouble] = useState<Trouble>();
   const [inPart, setInPart] = useState<string>();
+  const [recent, setRecent] = useState<readonly RecentRun[]>([]);
+  const [mayEvict, setMayEvict] = useState(false);
   const { acts, arrivals, branches, runs, sessions, toasts } = house;
   const words = useWords();
 
@@ -64,6 +80,11 @@ export function useLibrary(house: House): Library {
       .catch(() => setNotes('none'));
   }, []);
 
+  useEffect(() => {
+    void loadRecent(house).then(async (manager) => setRecent((await manager?.list()) ?? []));
+    void isPersistent('persisted').then((isSafe) => setMayEvict(!isSafe));
+  }, [house]);
+
   const known = Array.isArray(notes) ? (notes as readonly SavedNote[]) : [];
   const change = (note: SavedNote) => setNotes(known.map((each) => (each.id === note.id ? note : each)));
 
@@ -74,8 +95,7 @@ export function useLibrary(house: House): Library {
       if (saved === undefined) return undefined;
       setNotes((before) => [saved, ...(Array.isArray(before) ? (before as readonly SavedNote[]) : [])]);
       setTrouble(undefined);
-      // Some browsers clear what no one has asked them to keep.
-      void navigator.storage?.persist?.().catch(() => false);
+      void isPersistent('persist').then((isSafe) => setMayEvict(!isSafe));
       return saved;
     } catch {
       setTrouble({ is: 'full' });
@@ -108,17 +128,48 @@ export function useLibrary(house: House): Library {
     if (run.state().phase === 'ready') await store.current?.change({ ...note, sketch: sketchOf(run.frame()) });
   }
 
+  async function exportSaved(note: SavedNote): Promise<void> {
+    const file = await fileOf(note);
+    if (file === undefined) return;
+    const { readRunFile } = await loadRunFormat();
+    const read = readRunFile(file);
+    const about = { title: note.name, end: note.length, scenario: { members: note.members } };
+    // As it was saved, unless it has another name now; what cannot be read goes out as it is.
+    const renamed = read.ok && read.value.run.title !== note.name ? await contentOf({ ...read.value.run, title: note.name }) : read;
+    download(fileNameOf(about), renamed.ok && typeof renamed.value === 'string' ? renamed.value : file);
+    setInPart((await readTree(savedKey(note.id))) && note.name);
+  }
+
+  async function exportRecent({ key, title }: RecentRun): Promise<void> {
+    const kept = await readTree(key);
+    const shelved = kept?.left.get(kept.tree.present);
+    if (kept === undefined || shelved === undefined) return setTrouble({ is: 'gone', name: title || libraryWords(words).unnamed });
+    const whole = wholeOfShelved(shelved, words);
+    const file = await contentOf(whole);
+    if (!file.ok) return setTrouble({ is: 'refused', refusal: file.error });
+    download(fileNameOf(whole), file.value);
+    setInPart(kept.left.size > 1 ? title : undefined);
+  }
+
   /** A chunk that cannot be had (offline) ends nothing. */
   const orMiss =
     <A extends readonly unknown[]>(work: (...given: A) => Promise<void>) =>
     (...given: A) =>
       work(...given).catch(() => acts.missPart());
 
+  /** Reports a failed write in the dialog. */
+  const orFull =
+    <A extends readonly unknown[]>(work: (...given: A) => Promise<void>) =>
+    (...given: A) =>
+      work(...given).catch(() => setTrouble({ is: 'full' }));
+
   const close = useCallback(() => arrivals.getState().open(undefined), [arrivals]);
 
   return {
     notes,
     deleted,
+    recent,
+    mayEvict,
     trouble,
     inPart,
     save: orMiss(async (typed) => {
@@ -129,7 +180,7 @@ export function useLibrary(house: House): Library {
       run.describe({ ...run.state().about, title: name });
       const saved = await write({ name, savedAt: Date.now(), length, members: sketch?.members.length ?? 0, sketch }, file);
       const { tree, futures } = branches.getState();
-      if (saved !== undefined && tree !== undefined) await (await futures())?.keepAs(nameOfSaved(saved.id));
+      if (saved !== undefined && tree !== undefined) writeTree(savedKey(saved.id), (await futures())?.snapshot(run));
     }),
     download: orMiss(async (typed) => {
       const { kept, file } = (await present(typed)) ?? {};
@@ -141,15 +192,15 @@ export function useLibrary(house: House): Library {
       const file = await fileOf(note);
       if (file === undefined) return;
       const read = (await loadRunFormat()).readRunFile(file);
+      const tree = await readTree(savedKey(note.id));
+      const futures = tree && (await branches.getState().futures());
       close();
       const run = arrive(
         house,
         note.name,
         read.ok ? { ...read, value: { ...read.value, run: { ...read.value.run, title: note.name } } } : read,
       );
-      const name = nameOfSaved(note.id);
-      if (run !== undefined && (await readApart(name)) !== undefined)
-        await (await branches.getState().futures())?.giveKept(run, name);
+      if (run !== undefined && tree !== undefined) futures?.attach(run, tree);
       if (read.ok && note.sketch === undefined) void sketchOnce(note).catch(() => undefined); // the list does without
     }),
     compare: orMiss(async (note) => {
@@ -160,37 +211,36 @@ export function useLibrary(house: House): Library {
       close();
       (await branches.getState().futures())?.compareWith(read.value.run, note.name);
     }),
-    rename: orMiss(async (note, typed) => {
+    rename: orFull(async (note, typed) => {
       const name = tidyName(typed);
       if (name === '' || name === note.name) return;
       const renamed = { ...note, name };
       await store.current?.change(renamed);
       change(renamed);
     }),
-    export: orMiss(async (note) => {
-      const file = await fileOf(note);
-      if (file === undefined) return;
-      const { readRunFile } = await loadRunFormat();
-      const read = readRunFile(file);
-      const about = { title: note.name, end: note.length, scenario: { members: note.members } };
-      // As it was saved, unless it has another name now; what cannot be read goes out as it is.
-      const renamed =
-        read.ok && read.value.run.title !== note.name ? await contentOf({ ...read.value.run, title: note.name }) : read;
-      download(fileNameOf(about), renamed.ok && typeof renamed.value === 'string' ? renamed.value : file);
-      setInPart((await readApart(nameOfSaved(note.id))) && note.name);
+    export: orMiss(exportSaved),
+    openRecent: async ({ key }) => {
+      close();
+      await (await loadRecent(house))?.open(key);
+    },
+    exportRecent: orMiss(exportRecent),
+    exportAll: orMiss(async () => {
+      const saved = known.filter(({ id }) => !deleted.has(id));
+      for (const start of [...saved.map((note) => () => exportSaved(note)), ...recent.map((run) => () => exportRecent(run))]) {
+        await start();
+        await new Promise((resolve) => setTimeout(resolve, DOWNLOAD_INTERVAL_MS));
+      }
     }),
     delete: orMiss(async (note) => {
       const file = await store.current?.file(note.id);
       await store.current?.delete(note.id);
-      await letGo(nameOfSaved(note.id), true);
-      setDeleted(new Map(deleted).set(note.id, file ?? ''));
+      await setTemporary(savedKey(note.id), true);
+      setDeleted((before) => new Map(before).set(note.id, file ?? ''));
     }),
-    undelete: orMiss(async (note) => {
+    undelete: orFull(async (note) => {
       await store.current?.put(note, deleted.get(note.id) ?? '');
-      await letGo(nameOfSaved(note.id), false);
-      const left = new Map(deleted);
-      left.delete(note.id);
-      setDeleted(left);
+      await setTemporary(savedKey(note.id), false);
+      setDeleted((before) => new Map([...before].filter(([id]) => id !== note.id)));
     }),
     add: orMiss(async (files) => {
       for (const file of files) {
@@ -213,12 +263,19 @@ export function useLibrary(house: House): Library {
       if (gone.length === 0) return;
       const names = gone.map(({ name }) => name).join(', ');
       const undo = () => {
+        const offerAgain = () =>
+          toasts.getState().show({ say: (words) => libraryWords(words).notRestored(names), undo, tone: 'refused' });
         for (const note of gone) {
-          void store.current?.put(note, deleted.get(note.id) ?? '').catch(() => acts.tellUnkept());
-          void letGo(nameOfSaved(note.id), false);
+          void store.current?.put(note, deleted.get(note.id) ?? '').catch(offerAgain);
+          void setTemporary(savedKey(note.id), false);
         }
       };
       toasts.getState().show({ say: (words) => libraryWords(words).deleted(names), undo, tone: 'done' });
     },
   };
+}
+
+/** Checks ('persisted') or requests ('persist') persistent storage. Plain http has no `navigator.storage`. */
+async function isPersistent(method: 'persisted' | 'persist'): Promise<boolean> {
+  return (await navigator.storage?.[method]?.().catch(() => false)) === true;
 }

@@ -57,7 +57,10 @@ async function answer(request: Request): Promise<Response> {
   const isPage = origin + pathname === world.registration.scope;
   const cache = await caches.open(MINE);
   const address = isPage ? addressOf('index.html') : origin + pathname;
-  return (await cache.match(address)) ?? (await caches.match(address)) ?? fetch(request);
+  const cached = (await cache.match(address)) ?? (await caches.match(address));
+  if (cached === undefined) return fetch(request);
+  // Browsers reject a redirected response to a navigation, and many hosts redirect /index.html to ./. A copy is not marked as redirected.
+  return cached.redirected ? new Response(cached.body, cached) : cached;
 }
 
 world.addEventListener('install', (event) => event.waitUntil(take()));

@@ -2,6 +2,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Words } from '../../i18n/index.ts';
 import type { Examples, KeptRun, Run } from '../../workers/index.ts';
+import type { ShelvedRun } from './shelved.ts';
 
 /** Something that somebody did, as far as a name needs it. */
 export interface Done {
@@ -42,6 +43,12 @@ export interface Tree {
   readonly present: number;
 }
 
+/** A tree with the serialized runs of its branches. A tab's own tree omits the present branch, which autosave stores. */
+export interface KeptTree {
+  readonly tree: Tree;
+  readonly left: ReadonlyMap<number, ShelvedRun>;
+}
+
 /** What can be done with them. */
 export interface Futures {
   /** Begins a branch at the moment that is shown. @param act what is done in it first, at that moment; left out: nothing */
@@ -58,12 +65,10 @@ export interface Futures {
   rename(id: number, name: string): void;
   /** Takes away a branch that is not on the page; it can come back. @param name as it is shown */
   remove(id: number, name: string): void;
-  /** Gives a run that was kept its other futures. @param tab under whose name they are */
-  bringBack(run: Run, tab: string): void;
-  /** Writes the present run with all its futures under a name of their own. @param isFleeting they last as those of a closed tab */
-  keepAs(name: string, isFleeting?: boolean): Promise<void>;
-  /** Gives a run that was opened anew the futures that were written with it. */
-  giveKept(run: Run, name: string): Promise<void>;
+  /** Serializes a run with all its branches and consoles. Undefined: it has not finished starting and was not reopened from storage. */
+  snapshot(run: Run): KeptTree | undefined;
+  /** Gives a reopened run the branches that were stored with it. */
+  attach(run: Run, kept: KeptTree): void;
 }
 
 /** A run that takes the present one's place as soon as it has come to its moment. */
@@ -88,10 +93,6 @@ export interface Branches {
   readonly compared: readonly [Compared, Compared] | undefined;
   /** A chunk of its own, which comes when somebody first does something with them. Undefined: it cannot be had. */
   readonly futures: () => Promise<Futures | undefined>;
-  /** The tab's own run has come back, and with it the futures that it had. */
-  readonly bringBack: (run: Run) => void;
-  /** Which of these tabs have left other futures of their runs. What there is of other tabs goes, once it is old. */
-  readonly leftBy: (tabs: ReadonlySet<string>) => Promise<ReadonlySet<string>>;
 }
 
 export type BranchStore = StoreApi<Branches>;
@@ -102,7 +103,5 @@ export function createBranches(): BranchStore {
     coming: undefined,
     compared: undefined,
     futures: async () => undefined,
-    bringBack: () => undefined,
-    leftBy: async () => new Set(),
   }));
 }

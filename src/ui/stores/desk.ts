@@ -28,6 +28,8 @@ export interface Guide {
   press(way: 'back' | 'on' | 'play'): boolean;
   /** Whether this run stays as it is, also at live: what is done begins a branch. */
   keeps(run: Run): boolean;
+  /** Ends the lesson and leaves the run on the page. */
+  close(): void;
 }
 
 /** The members' ports are open for programs outside. */

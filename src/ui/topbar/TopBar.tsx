@@ -5,7 +5,7 @@ import { refusedUntil } from '../../view/index.ts';
 import { chooseFile } from '../frame/chooseFile.ts';
 import { useHouse, useWords } from '../frame/context.tsx';
 import controls from '../frame/controls.module.css';
-import { PHONE, useDesk, useFrame, useMedia, useMoment, useRun, useRuns, useSettings } from '../frame/hooks.ts';
+import { PHONE, useDesk, useFrame, useMedia, useMoment, useRecent, useRun, useRuns, useSettings } from '../frame/hooks.ts';
 import { Icon } from '../frame/Icon.tsx';
 import { type Choice, Menu } from '../frame/Menu.tsx';
 import { takeFile } from '../kept/takeFile.ts';
@@ -37,6 +37,7 @@ export function TopBar() {
       )}
       <div className={styles.right}>
         <Toasts />
+        <BackToMyRun />
         {phone ? <More /> : <Choices />}
       </div>
     </header>
@@ -124,6 +125,28 @@ function Scene() {
           .catch(acts.missPart)
       }
     />
+  );
+}
+
+/** Appears once a run that the user worked in has been replaced. */
+function BackToMyRun() {
+  const label = useWords().kept.backToMyRun;
+  const key = useRecent((recent) => recent.previous);
+  const actions = useRecent((recent) => recent.actions);
+  if (key === undefined) return undefined;
+  return (
+    <button
+      type="button"
+      className={`${controls.button} ${styles.back}`}
+      data-kind="quiet"
+      data-action="backToMyRun"
+      aria-label={label}
+      title={label}
+      onClick={() => void actions().then((loaded) => loaded?.open(key))}
+    >
+      <Icon name="undo" />
+      <span>{label}</span>
+    </button>
   );
 }
 

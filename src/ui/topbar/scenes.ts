@@ -31,10 +31,10 @@ export async function doorChoices(house: House, words: Words): Promise<readonly 
 }
 
 /** In the place of the present run, which can come back. */
-export async function openScene(house: House, id: string, title: string): Promise<void> {
+export async function openScene(house: House, id: string, title: string, isGuided = false): Promise<void> {
   try {
     const run = { ...(await loadScene(id)), title };
-    arrive(house, '', { ok: true, value: { run, ignored: [] } });
+    arrive(house, '', { ok: true, value: { run, ignored: [] } }, isGuided);
   } catch {
     house.acts.missPart();
   }

@@ -3,8 +3,7 @@ import { loadRunFormat, openKeptRun, type Run } from '../../workers/index.ts';
 import type { House } from '../frame/context.tsx';
 import { PHONE } from '../frame/media.ts';
 import { sessionsOf } from '../kept/sessions.ts';
-import { leaderOf, openLesson } from '../lessons/open.ts';
-import { notePlaceOfTab } from '../lessons/tab.ts';
+import { openLesson } from '../lessons/open.ts';
 import type { Sessions } from '../stores/consoles.ts';
 import { started } from '../stores/runs.ts';
 import { browserShelf } from '../stores/settings.ts';
@@ -18,34 +17,28 @@ import { ROWS } from './rows.ts';
 export async function openRow(house: House, number: number, title: string): Promise<void> {
   const row = ROWS[number - 1];
   if (row === undefined) return;
-  const { acts, arrivals, desk } = house;
+  const { acts, arrivals, desk, runs } = house;
   noteVisit(browserShelf(), ROWS.length, number);
   arrivals.getState().open(undefined);
-  const isFirst = desk.getState().tutorial === undefined;
   desk.setState({ tutorial: number });
   const { opens } = row;
   try {
-    if (opens.type === 'lesson') return await openLesson(house, opens.id, opens.step);
-    await leaveLesson(house);
-    if (opens.type === 'scene') await openScene(house, opens.id, title);
-    else await openPage(house, opens, title, isFirst);
+    if (opens.type === 'lesson') {
+      const replaced = runs.getState().run;
+      await openLesson(house, opens.id, opens.step);
+      if (!isOnPage(house, replaced)) acts.tellOfChange((words) => words.kept.opened(title, []));
+      return;
+    }
+    desk.getState().guide?.close();
+    if (opens.type === 'scene') await openScene(house, opens.id, title, true);
+    else await openPage(house, opens, title);
   } catch {
     acts.missPart();
   }
 }
 
-/** Without bringing back what was there before it: another run comes at once. */
-async function leaveLesson(house: House): Promise<void> {
-  if (house.desk.getState().guide === undefined) return;
-  const leader = await leaderOf(house);
-  leader?.store.setState({ led: undefined });
-  house.desk.setState({ guide: undefined });
-  notePlaceOfTab(undefined);
-}
-
-/** @param isFirst what was there before was somebody's own: its way back is told */
-async function openPage(house: House, goal: PageGoal, title: string, isFirst: boolean): Promise<void> {
-  const { acts, arrivals, desk, runs, scheduler } = house;
+async function openPage(house: House, goal: PageGoal, title: string): Promise<void> {
+  const { acts, arrivals, desk, recent, scheduler } = house;
   const { readRun } = await loadRunFormat();
   const read = readRun(preparedRun(goal, title));
   if (!read.ok) throw new Error(JSON.stringify(read.error));
@@ -53,8 +46,8 @@ async function openPage(house: House, goal: PageGoal, title: string, isFirst: bo
   const kept = read.value.run;
   const run = openKeptRun(kept);
   house.bringSessions({ run, sessions: typed(sessionsOf(kept.consoles), goal.command ?? '', !isPhone) });
-  if (isFirst) acts.open(run, title, []);
-  else runs.getState().open(run);
+  recent.getState().track(run, { isGuided: true });
+  acts.open(run, title, []);
   show(house, goal, isPhone);
   scheduler.wake();
   await started(run);

@@ -1,0 +1,43 @@
+/** Turns a serialized run back into a running one. */
+import { type KeptTab, openKeptRun, type Run } from '../../workers/index.ts';
+import type { ConsoleTab } from '../stores/consoles.ts';
+import type { ShelvedRun } from '../stores/shelved.ts';
+import type { Arrived } from './arrive.ts';
+
+const sources = new WeakMap<Run, ShelvedRun>();
+
+/** Continues a run where it was left. */
+export function reopen(shelved: ShelvedRun): Arrived {
+  const { scenario, journal, live, playhead, isPlaying, undone, examples, about, sessions, checkpoint } = shelved;
+  const run = openKeptRun(
+    {
+      ...about,
+      scenario,
+      journal: [...journal, ...undone.map((action, i) => ({ at: live, order: journal.length + i, action }))],
+      end: live,
+      place: { at: playhead, isPlaying },
+      consoles: { tabs: (sessions?.tabs ?? []).map(underWay), front: 0 },
+      digests: [],
+    },
+    examples,
+    checkpoint,
+  );
+  sources.set(run, { ...shelved, checkpoint: undefined });
+  return { run, sessions };
+}
+
+/** False while a run replays its journal, and if it failed to: its own journal is then incomplete and must not be persisted. */
+export function hasArrived(run: Run): boolean {
+  const { phase } = run.state();
+  return phase === 'ready' || (phase === 'failed' && run.live() > 0);
+}
+
+/** The data that a run was reopened from, if it was. */
+export function sourceOf(run: Run): ShelvedRun | undefined {
+  return sources.get(run);
+}
+
+function underWay({ client, member, session }: ConsoleTab): KeptTab {
+  const { history, running } = session;
+  return { client, member, history, lines: [], ...(running === undefined ? {} : { running }) };
+}

@@ -1,0 +1,252 @@
+/**
+ * The user's work survives whatever replaces it. A seeded model-based test opens other runs, undoes and reloads, and checks that every run
+ * that was worked in stays reachable. The other tests cover the limit, the tutorial, duplicated tabs without Web Locks, failed writes, the ids
+ * of saved runs and the eviction notice.
+ */
+import { readFileSync } from 'node:fs';
+import { expect, type Page, test } from '@playwright/test';
+import { below, createPrng } from '../../src/base/index.ts';
+import { readRunFile, toAddress } from '../../src/runs/index.ts';
+import { closeToast, consoleLines, drop, inPage, keysOf, openPlainly, prompt, ready, runLine, standing } from './page.ts';
+
+const SMALL_RUN = JSON.stringify({ format: 'etcdscope run 1', scenario: { members: 1 }, place: { at: 3 } });
+
+const backButton = (page: Page) => page.getByRole('button', { name: 'Back to my run' });
+const recentRuns = (page: Page) => page.getByRole('list', { name: 'Recent runs' });
+
+function smallLink(): string {
+  const read = readRunFile(SMALL_RUN);
+  const address = read.ok ? toAddress(read.value.run) : read;
+  if (!address.ok) throw new Error(JSON.stringify(address.error));
+  return `#run=${address.value}`;
+}
+
+async function choose(page: Page, choice: string): Promise<void> {
+  await page.getByRole('button', { name: /^Cluster:/ }).click();
+  await page.locator(`[data-choice="${choice}"]`).click();
+}
+
+/** Performs an action that replaces the run, and waits until the new run is ready. */
+async function replacing(page: Page, action: () => Promise<unknown>): Promise<void> {
+  const old = await page.evaluateHandle(() => window.etcdscope?.run());
+  await action();
+  await page.waitForFunction((run) => window.etcdscope?.run() !== run, old);
+  await standing(page);
+}
+
+async function openRow(page: Page, row: number): Promise<void> {
+  await choose(page, 'tutorial');
+  await page.locator(`[data-row="${row}"]`).click();
+}
+
+/** Enters a command. It waits for play, which is enough to make the run the user's work. */
+async function work(page: Page, name: string): Promise<void> {
+  await prompt(page).fill(`put mine ${name}`);
+  await prompt(page).press('Enter');
+  await expect.poll(() => workOf(page)).toContain(name);
+}
+
+/** The values that were put under `mine` in the run on the page. */
+function workOf(page: Page): Promise<readonly string[]> {
+  return inPage(page, (run) =>
+    [...run.journal().map(({ action }) => action), ...run.undone()].flatMap((action) =>
+      action.type === 'call' && action.request.type === 'put' && action.request.key === 'mine' ? [action.request.value] : [],
+    ),
+  );
+}
+
+async function reload(page: Page): Promise<void> {
+  await page.reload();
+  await standing(page);
+}
+
+test('in a random sequence of replacements, undo and reload, every run that was worked in stays reachable', async ({ page }) => {
+  const seed = Number(process.env.SEED ?? 1);
+  const prng = createPrng(seed, 'recent');
+  const replacements: Readonly<Record<string, () => Promise<unknown>>> = {
+    reset: () => choose(page, 'reset'),
+    size: () => choose(page, '3'),
+    link: () => page.evaluate((hash) => window.location.assign(hash), smallLink()),
+    file: () => drop(page, 'small.json', Buffer.from(SMALL_RUN)),
+    row: () => openRow(page, 10),
+    async scene() {
+      await page.getByRole('button', { name: /^Cluster:/ }).click();
+      await page.getByRole('menuitem').last().click();
+    },
+    async lesson() {
+      await page.getByRole('button', { name: 'Lessons' }).click();
+      await page.getByRole('button', { name: /Why 2N/ }).click();
+    },
+  };
+  const steps = [...Object.keys(replacements), 'undo', 'undo', 'reload', 'reload', 'back', 'work', 'work']
+    .map((step) => ({ step, order: below(prng, 1_000) }))
+    .sort((a, b) => a.order - b.order)
+    .map(({ step }) => step);
+  const trail = `SEED=${seed}: ${steps.join(', ')}`;
+
+  // The model: the names of the user's runs, ordered by when each was last on the page.
+  let model = ['run0'];
+  await openPlainly(page);
+  await work(page, 'run0');
+  for (const step of steps) {
+    const [before] = await workOf(page);
+    const previous = model.findLast((name) => name !== before);
+    const replace = replacements[step];
+    if (replace !== undefined) await replacing(page, replace);
+    else if (step === 'reload') {
+      await reload(page);
+      await expect.poll(async () => (await workOf(page))[0], trail).toBe(before);
+    } else if (step === 'undo') {
+      // Without a toast there is nothing to undo.
+      const undo = await page.evaluateHandle(() => document.querySelector<HTMLElement>('[data-action="undo"]'));
+      if (undo.asElement() !== null) await replacing(page, () => undo.evaluate((button) => button?.click()));
+    } else if (step === 'back' && previous !== undefined) {
+      await replacing(page, () => backButton(page).click());
+      expect(await workOf(page), trail).toEqual([previous]);
+    } else if (step === 'work') {
+      await replacing(page, () => choose(page, '1'));
+      await work(page, `run${model.length}`);
+    }
+    const [now] = await workOf(page);
+    if (now !== undefined) model = [...model.filter((name) => name !== now), now];
+    await expect(backButton(page), trail).toHaveCount(model.some((name) => name !== now) ? 1 : 0);
+  }
+
+  await replacing(page, () => choose(page, '1'));
+  for (const name of model) {
+    await choose(page, 'library');
+    await replacing(page, () => recentRuns(page).getByText(`put mine ${name}`).click());
+    expect(await workOf(page), trail).toEqual([name]);
+    expect((await consoleLines(page)).map(({ text }) => text).join(), trail).toContain(`put mine ${name}`);
+  }
+  await choose(page, 'library');
+  await expect(recentRuns(page).getByRole('listitem'), trail).toHaveCount(model.length - 1);
+});
+
+test('Undo in the tutorial returns to the run from before the tutorial, and the exercise is kept too', async ({ page }) => {
+  await openPlainly(page);
+  await work(page, 'own');
+  await replacing(page, () => openRow(page, 10));
+  await work(page, 'exercise');
+  for (let i = 0; i < 3; i++) await replacing(page, () => page.getByRole('button', { name: 'The next line' }).click());
+  await replacing(page, () => page.keyboard.press('Escape').then(() => page.locator('[data-action="undo"]').click()));
+  expect(await workOf(page)).toEqual(['own']);
+  await expect(page.locator('[data-region="tutorial"]')).toHaveCount(0);
+  await choose(page, 'library');
+  await expect(recentRuns(page).getByRole('listitem')).toHaveText([/put mine exercise/]);
+});
+
+test('a link in the address of a reload keeps the run of the tab with its branches', async ({ page }) => {
+  await openPlainly(page);
+  await runLine(page, 'put mine first');
+  await inPage(page, (run) => run.seek(run.live() - 1));
+  await replacing(page, () => page.getByRole('button', { name: 'Stop leader' }).click());
+  const branches = page.getByRole('list', { name: 'Futures of this run' }).getByRole('listitem');
+  await expect(branches).toHaveCount(2);
+  await page.goto('about:blank');
+  await page.goto(`./${smallLink()}`);
+  await ready(page);
+  await reload(page);
+  await expect(backButton(page)).toBeVisible();
+  await expect(branches).toHaveCount(0);
+  await replacing(page, () => backButton(page).click());
+  expect(await workOf(page)).toEqual(['first']);
+  await expect(branches).toHaveCount(2);
+});
+
+/** Removes what a page lacks on plain http at a LAN address. */
+function removeSecureApis(): void {
+  for (const name of ['locks', 'storage', 'serviceWorker']) Reflect.deleteProperty(Navigator.prototype, name);
+  Reflect.deleteProperty(Crypto.prototype, 'randomUUID');
+}
+
+test('without Web Locks, a duplicated tab and its duplicate stay apart from the original', async ({ page, context }) => {
+  await context.addInitScript(removeSecureApis);
+  const tabOf = (tab: Page) => tab.evaluate(() => sessionStorage.getItem('etcdscope.tab'));
+  await openPlainly(page);
+  await runLine(page, 'put mine shared');
+  const name = await tabOf(page);
+  const tabs = [page];
+  for (const i of [0, 1]) {
+    const original = tabs[i] ?? page;
+    await reload(original);
+    // A tab that another one opens starts with a copy of its sessionStorage, as a duplicate does.
+    const [copy] = await Promise.all([context.waitForEvent('page'), original.evaluate(() => void window.open('./'))]);
+    await standing(copy);
+    tabs.push(copy);
+  }
+  for (const [i, tab] of tabs.entries()) await work(tab, `tab${i}`);
+  for (const [i, tab] of tabs.entries()) {
+    await reload(tab);
+    expect(await workOf(tab)).toEqual(['shared', `tab${i}`]);
+  }
+  expect(await tabOf(page)).toBe(name);
+  expect(await keysOf(page, 'etcdscope', 'places')).toHaveLength(3);
+});
+
+test('failed writes are retried, and the messages about them are true', async ({ page, context }) => {
+  await page.addInitScript(() => {
+    const { put } = IDBObjectStore.prototype;
+    IDBObjectStore.prototype.put = function (this: IDBObjectStore, value, key) {
+      const fault = sessionStorage.getItem('fault');
+      if (fault === 'throw' && this.name !== 'places') throw new DOMException('full', 'QuotaExceededError');
+      const request = put.call(this, value, key);
+      // Adding the key again fails asynchronously and aborts the transaction.
+      if (fault === 'abort') this.add(value, key);
+      if (fault === 'close') {
+        this.transaction.db.close();
+        this.transaction.abort();
+      }
+      return request;
+    };
+  });
+  await openPlainly(page);
+  await expect.poll(() => keysOf(page, 'etcdscope', 'places')).toHaveLength(1);
+  const faults = ['throw', 'abort', 'close'];
+  for (const fault of faults) {
+    await page.evaluate((value) => sessionStorage.setItem('fault', value), fault);
+    await runLine(page, `put mine ${fault}`);
+    await expect(page.getByText('Autosave failed and is retrying')).toBeVisible();
+    // Even now a reload loses nothing.
+    if (fault === 'abort') await reload(page);
+    if (fault === 'abort') await expect(page.getByText('Autosave failed and is retrying')).toBeVisible();
+    await page.evaluate(() => sessionStorage.removeItem('fault'));
+    await expect(page.getByText('Autosave works again')).toBeVisible();
+  }
+  // A new tab sees only what reached the database.
+  await page.close();
+  const next = await context.newPage();
+  await openPlainly(next);
+  await replacing(next, () => next.getByRole('button', { name: 'Go on with it' }).click());
+  expect(await workOf(next)).toEqual(faults);
+});
+
+test('a run saved after a deletion gets a new id, and the list warns of eviction and exports every run', async ({ page }) => {
+  await page.addInitScript(removeSecureApis);
+  await openPlainly(page);
+  await work(page, 'replaced');
+  await replacing(page, () => choose(page, '1'));
+  await closeToast(page);
+  await choose(page, 'library');
+  const saved = page.getByRole('list', { name: 'Saved runs' }).locator('[data-saved]');
+  const names = ['first', 'second', 'third'];
+  for (const name of names) {
+    await page.getByRole('textbox', { name: 'Save the run on the page' }).fill(name);
+    await page.keyboard.press('Enter');
+    await page.getByRole('button', { name: `${name}: rename` }).click();
+    await page.getByRole('menuitem', { name: 'Delete' }).click();
+    await expect(saved).toHaveCount(0);
+  }
+  for (const [i] of names.entries()) {
+    await page.getByRole('dialog').getByRole('button', { name: 'Undo' }).first().click();
+    await expect(saved).toHaveCount(i + 1);
+  }
+  await expect(page.getByText('The browser may delete these runs')).toBeVisible();
+  const files: string[] = [];
+  page.on('download', async (download) => files.push(readFileSync(await download.path(), 'utf8')));
+  await page.getByRole('button', { name: 'Export all as files' }).click();
+  await expect.poll(() => files.length).toBe(4);
+  const runs = files.map((file) => readRunFile(file)).flatMap((read) => (read.ok ? [read.value.run] : []));
+  expect(runs.map(({ title }) => title).sort()).toEqual(['', ...names]);
+  expect(runs.find(({ title }) => title === '')?.consoles.tabs[0]?.history).toEqual(['put mine replaced']);
+});
