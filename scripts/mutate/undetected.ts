@@ -611,7 +611,7 @@ export const UNDETECTED: readonly Mistake[] = [
     'progress.ts',
     'Math.max(Math.min(rejected, hint + 1), progress.matchIndex + 1)',
     'Math.max(Math.min(rejected, hint + 1), 1)',
-    edit('invariants.ts', "    if (!(peer.matchIndex < peer.nextIndex)) broken(raft, 'matchIndex trails nextIndex');\n", ''),
+    edit('invariants.ts', "    if (!(peer.matchIndex < peer.nextIndex)) failInvariant(raft, 'matchIndex trails nextIndex');\n", ''),
   ),
   mistake(
     '9.2/35',
@@ -728,7 +728,7 @@ export const UNDETECTED: readonly Mistake[] = [
     '9.2/43b',
     'the snapshot part of a lower-term answer is dropped',
     'step.ts',
-    '    if (message.snapshot !== undefined) snapshotStored(raft, message.snapshot);\n  } else writeLine',
-    '  } else writeLine',
+    '    if (message.snapshot !== undefined) snapshotStored(raft, message.snapshot);\n  } else {',
+    '  } else {',
   ),
 ];

@@ -1,7 +1,8 @@
-/** What an assertion prints beside its sentence. */
+/** Assertions for internal invariants, and an exhaustiveness check for unions. */
+/** Values that a failed assertion prints after its message. */
 export type AssertValues = Readonly<Record<string, unknown>>;
 
-/** A bug in our own code: thrown by {@link assert}, never caught inside the engine. */
+/** Signals a bug. Thrown by {@link assert} and never caught inside the engine. */
 export class AssertionError extends Error {
   readonly values: AssertValues;
 
@@ -12,12 +13,12 @@ export class AssertionError extends Error {
   }
 }
 
-/** Throws an {@link AssertionError} that says what should have held. One fact per call, stated positively. */
+/** Throws an {@link AssertionError} if the condition is false. `fact` states one expectation, in positive form. */
 export function assert(condition: boolean, fact: string, values: AssertValues = {}): asserts condition {
   if (!condition) throw new AssertionError(fact, values);
 }
 
-/** Ends a `switch` over a closed union: a new variant is a compile error here, and a thrown bug at run time. */
+/** Ends a `switch` over a closed union: an unhandled variant is a compile error, and throws at run time. */
 export function unreachable(value: never): never {
   throw new AssertionError('a closed union has no further variant', { value });
 }

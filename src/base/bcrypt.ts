@@ -1,7 +1,8 @@
+/** Synchronous bcrypt password hashing with a caller-supplied salt, compatible with Go's golang.org/x/crypto/bcrypt. */
 import { assert } from './assert.ts';
 import type { Bytes } from './bytes.ts';
 
-/** A password's bytes that count, as Go's library has it: longer ones are refused. */
+/** Maximum password length in bytes. As in Go's library, longer passwords are rejected. */
 export const BCRYPT_MAX_PASSWORD = 72;
 export const BCRYPT_MIN_COST = 4;
 export const BCRYPT_MAX_COST = 31;
@@ -9,8 +10,8 @@ export const BCRYPT_MAX_COST = 31;
 const PREFIX = '$2a$';
 const ALPHABET = './ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789';
 const SALT_SIZE = 16;
-const SALT_LETTERS = 22;
-/** Of 24 bytes the last has never been part of it. */
+const SALT_CHARS = 22;
+/** bcrypt outputs only 23 of the 24 digest bytes. */
 const DIGEST_SIZE = 23;
 /** "OrpheanBeholderScryDoubt" as six words. */
 const TEXT = [0x4f727068, 0x65616e42, 0x65686f6c, 0x64657253, 0x63727944, 0x6f756274];
@@ -18,10 +19,10 @@ const SUBKEYS = 18;
 const BOX_WORDS = 1024;
 
 /**
- * What is kept of a password: `$2a$04$`, the salt and the digest. Provos and Mazières, "A Future-Adaptable Password Scheme",
- * USENIX 1999, section 4. The first use in a process works out the digits of π, which takes about 60 ms.
+ * Hashes a password into the form `$2a$04$` + salt + digest. Provos and Mazières, "A Future-Adaptable Password Scheme", USENIX
+ * 1999, section 4. The first call in a process computes the digits of π, which takes about 60 ms.
  *
- * @param cost 4 … 31; each step more takes twice the time, 4 about 1 ms
+ * @param cost 4 … 31; cost 4 takes about 1 ms, and each increment doubles the time
  * @param salt 16 bytes
  */
 export function bcryptHash(password: Bytes, cost: number, salt: Bytes): Bytes {
@@ -47,19 +48,19 @@ export function bcryptHash(password: Bytes, cost: number, salt: Bytes): Bytes {
     for (let n = 0; n < 64; n++) encipher(cipher);
     digest += bytesOf(cipher.block[0] ?? 0) + bytesOf(cipher.block[1] ?? 0);
   }
-  const letters = toLetters(salt) + toLetters(digest.slice(0, DIGEST_SIZE));
-  return `${PREFIX}${String(cost).padStart(2, '0')}$${letters}`;
+  const encoded = encodeBase64(salt) + encodeBase64(digest.slice(0, DIGEST_SIZE));
+  return `${PREFIX}${String(cost).padStart(2, '0')}$${encoded}`;
 }
 
-/** Is this the password that a hash was made of? What is no hash matches nothing. */
+/** Verifies a password against a hash. A malformed hash matches nothing. */
 export function bcryptMatches(hash: Bytes, password: Bytes): boolean {
   const cost = Number(/^\$2a\$(\d\d)\$[./A-Za-z0-9]{53}$/.exec(hash)?.[1] ?? 0);
   if (cost < BCRYPT_MIN_COST || cost > BCRYPT_MAX_COST || password.length > BCRYPT_MAX_PASSWORD) return false;
-  const salt = fromLetters(hash.slice(7, 7 + SALT_LETTERS)).slice(0, SALT_SIZE);
+  const salt = decodeBase64(hash.slice(7, 7 + SALT_CHARS)).slice(0, SALT_SIZE);
   return bcryptHash(password, cost, salt) === hash;
 }
 
-/** Blowfish: subkeys, four boxes one behind the other, and the two halves that are being worked on. */
+/** Blowfish state: the subkeys, the four S-boxes in one array, and the two halves of the current block. */
 interface Cipher {
   readonly subkeys: Int32Array;
   readonly boxes: Int32Array;
@@ -68,7 +69,7 @@ interface Cipher {
 
 let initial: Int32Array | undefined;
 
-/** The boxes and subkeys begin with the fraction of π. */
+/** The S-boxes and subkeys are initialized from the fractional digits of π. */
 function createCipher(): Cipher {
   initial ??= fractionOfPi(SUBKEYS + BOX_WORDS);
   return { subkeys: initial.slice(0, SUBKEYS), boxes: initial.slice(SUBKEYS), block: new Int32Array(2) };
@@ -110,7 +111,7 @@ function mix(boxes: Int32Array, word: number): number {
   return ((sum ^ (boxes[512 + ((word >>> 8) & 0xff)] as number)) + (boxes[768 + (word & 0xff)] as number)) | 0;
 }
 
-/** So many words of bytes, which begin anew when they are used up. */
+/** Reads `count` big-endian 32-bit words, cycling through the bytes. */
 function wordsOf(bytes: Bytes, count: number): number[] {
   const words: number[] = [];
   for (let at = 0; words.length < count; ) {
@@ -125,11 +126,12 @@ function bytesOf(word: number): Bytes {
   return String.fromCharCode(word >>> 24, (word >>> 16) & 0xff, (word >>> 8) & 0xff, word & 0xff);
 }
 
-/** Base64 with an alphabet of its own and no padding. */
-function toLetters(bytes: Bytes): string {
+/** Base64 with bcrypt's alphabet and no padding. */
+function encodeBase64(bytes: Bytes): string {
   let out = '';
   for (let at = 0; at < bytes.length; at += 3) {
-    const [a, b, c] = [bytes.charCodeAt(at), bytes.charCodeAt(at + 1), bytes.charCodeAt(at + 2)] as const; // NaN is 0 in bits
+    // NaN is 0 in bitwise operations.
+    const [a, b, c] = [bytes.charCodeAt(at), bytes.charCodeAt(at + 1), bytes.charCodeAt(at + 2)] as const;
     const four = [a >> 2, ((a & 3) << 4) | (b >> 4), ((b & 15) << 2) | (c >> 6), c & 63];
     const used = Math.min(3, bytes.length - at) + 1;
     for (const digit of four.slice(0, used)) out += ALPHABET.charAt(digit);
@@ -137,12 +139,12 @@ function toLetters(bytes: Bytes): string {
   return out;
 }
 
-function fromLetters(letters: string): Bytes {
+function decodeBase64(encoded: string): Bytes {
   let out = '';
   let bits = 0;
   let count = 0;
-  for (const letter of letters) {
-    bits = ((bits << 6) | ALPHABET.indexOf(letter)) & 0xffff;
+  for (const char of encoded) {
+    bits = ((bits << 6) | ALPHABET.indexOf(char)) & 0xffff;
     count += 6;
     if (count < 8) continue;
     count -= 8;
@@ -151,12 +153,12 @@ function fromLetters(letters: string): Bytes {
   return out;
 }
 
-/** The first words behind the point of π = 3.243f6a88…, by Machin's formula. */
+/** The first 32-bit words of the fractional part of π = 3.243f6a88…, by Machin's formula. */
 function fractionOfPi(words: number): Int32Array {
-  const spare = 64n;
+  const guardBits = 64n;
   const bits = BigInt(words * 32);
-  const one = 1n << (bits + spare);
-  const pi = (16n * inverseTangent(one, 5n) - 4n * inverseTangent(one, 239n)) >> spare;
+  const one = 1n << (bits + guardBits);
+  const pi = (16n * inverseTangent(one, 5n) - 4n * inverseTangent(one, 239n)) >> guardBits;
   const hex = (pi & ((1n << bits) - 1n)).toString(16).padStart(words * 8, '0');
   return Int32Array.from({ length: words }, (_, i) => Number.parseInt(hex.slice(i * 8, i * 8 + 8), 16) | 0);
 }

@@ -1,4 +1,5 @@
+/** Branded (nominal) types. */
 declare const brand: unique symbol;
 
-/** A `Base` that cannot be mixed up with another one. Made by one constructor, which is the one place that checks. */
+/** A `Base` that is not assignable from other values of that type. Each brand has one constructor, which validates the value. */
 export type Brand<Base, Name extends string> = Base & { readonly [brand]: Name };

@@ -1,16 +1,17 @@
+/** Byte strings for keys and values, with UTF-8, hex and base64 conversions. */
 import { assert } from './assert.ts';
 
 /**
- * Bytes as a string with one character (U+0000 … U+00FF) per byte: `<` is byte order, slices are free, and a clone to
- * another worker costs a fraction of many small `Uint8Array`s.
+ * Bytes as a string with one character (U+0000 … U+00FF) per byte. `<` compares in byte order, slices are cheap, and posting them
+ * to a worker costs far less than posting many small `Uint8Array`s.
  */
 export type Bytes = string;
 
 /**
- * A text that grows by single letters, in blocks. A string to which one is added again and again is a chain of as many links until somebody
- * reads it: forty bytes a letter.
+ * Builds a string from char codes in blocks. Appending one character at a time would create a rope, which costs 40 bytes per
+ * character until it is flattened.
  */
-class Letters {
+class StringBuilder {
   readonly #blocks: string[] = [];
   #codes: number[] = [];
 
@@ -30,10 +31,10 @@ class Letters {
   }
 }
 
-/** UTF-8 of a text. A lone surrogate becomes U+FFFD, as in every encoder. */
+/** Encodes text as UTF-8. A lone surrogate becomes U+FFFD. */
 export function utf8Encode(text: string): Bytes {
   if (isAscii(text)) return text;
-  const out = new Letters();
+  const out = new StringBuilder();
   for (let i = 0; i < text.length; i++) {
     let code = text.charCodeAt(i);
     if (code >= 0xd800 && code <= 0xdfff) {
@@ -61,7 +62,7 @@ export function utf8Encode(text: string): Bytes {
   return out.text();
 }
 
-/** One step of decoding: a code point and the bytes it took, or -1 for one byte that is not valid UTF-8. */
+/** A decoded code point and its size in bytes. `code` is -1 for a byte that is not valid UTF-8. */
 export interface DecodedRune {
   readonly code: number;
   readonly size: number;
@@ -87,7 +88,7 @@ export function decodeRune(bytes: Bytes, at: number): DecodedRune {
 /** The text of UTF-8 bytes; each invalid byte becomes U+FFFD. */
 export function utf8Decode(bytes: Bytes): string {
   if (isAscii(bytes)) return bytes;
-  const out = new Letters();
+  const out = new StringBuilder();
   for (let i = 0; i < bytes.length; ) {
     const { code, size } = decodeRune(bytes, i);
     if (code >= 0x10000) {
@@ -110,7 +111,7 @@ const BASE64 = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/
 
 /** Standard base64 with padding (RFC 4648 section 4). */
 export function base64Encode(bytes: Bytes): string {
-  const out = new Letters();
+  const out = new StringBuilder();
   const add = (digit: number) => out.add(digit < 0 ? 0x3d : BASE64.charCodeAt(digit & 63));
   for (let i = 0; i < bytes.length; i += 3) {
     const left = bytes.length - i;
@@ -124,12 +125,12 @@ export function base64Encode(bytes: Bytes): string {
   return out.text();
 }
 
-/** What standard base64 stands for, with padding or without; undefined: it is none. */
+/** Decodes standard base64, with or without padding. Returns undefined for invalid input. */
 export function base64Decode(text: string): Bytes | undefined {
   const digits = text.replace(/={1,2}$/, '');
   const isPadded = digits !== text;
   if (!/^[A-Za-z0-9+/]*$/.test(digits) || digits.length % 4 === 1 || (isPadded && text.length % 4 !== 0)) return undefined;
-  const out = new Letters();
+  const out = new StringBuilder();
   for (let i = 0; i < digits.length; i += 4) {
     let word = 0;
     for (let k = 0; k < 4; k++) word = (word << 6) | Math.max(0, BASE64.indexOf(digits.charAt(i + k) || 'A'));
@@ -139,7 +140,7 @@ export function base64Decode(text: string): Bytes | undefined {
   return out.text();
 }
 
-/** Checks that a string is bytes: used where data comes in from outside. */
+/** Asserts that a string holds only bytes. Use it on external input. */
 export function assertBytes(bytes: string): asserts bytes is Bytes {
   for (let i = 0; i < bytes.length; i++) assert(bytes.charCodeAt(i) <= 0xff, 'bytes have one character per byte', { at: i });
 }
@@ -149,12 +150,12 @@ function isAscii(text: string): boolean {
   return true;
 }
 
-/** Text to be read in one line: control characters, which would break it or vanish, are dots. */
+/** Replaces control characters with dots, so that text displays on one line with nothing hidden. */
 export function visible(text: string): string {
   return text.replace(/\p{Cc}/gu, '·');
 }
 
-/** A key as a command names it, to be read: `""` for the first of all (etcdctl asks for all keys from the zero byte on). */
+/** Formats a key for display. The smallest key is shown as `""`, because etcdctl sends a zero byte to mean "from the start". */
 export function readableKey(key: Bytes): string {
   return key === '' || key === '\0' ? '""' : visible(utf8Decode(key));
 }

@@ -1,24 +1,25 @@
+/** A chunked list with copy-on-write chunks, which makes Raft logs cheap to clone for checkpoints. */
 import { assert } from './assert.ts';
 
 const CHUNK_SIZE = 256;
 
 /**
- * A long list of immutable items that is cheap to copy: a copy shares all chunks and copies only the spine, so that a
- * checkpoint of a log costs one slot for 256 items. Items can be added and cut off at the end, and dropped from the front.
+ * A list of immutable items, stored in chunks of 256. A clone shares all chunks and copies only the array that points to them.
+ * Items can be appended, truncated from the end and dropped from the front.
  */
 export interface Chunks<T> {
-  /** Position of the first item that is still there; items dropped before it keep their positions. */
+  /** Position of the first retained item. Dropping items does not renumber the rest. */
   start: number;
   /** One past the position of the last item. */
   end: number;
   /** chunks[i] holds the positions (firstChunk + i) · 256 … + 255. */
   chunks: T[][];
   firstChunk: number;
-  /** Chunks below this number (absolute) may be shared with a copy: they are replaced, never changed. */
+  /** Chunks with an absolute number below this may be shared with a clone, and are copied before they change. */
   ownedFrom: number;
 }
 
-/** An empty list whose first item will stand at position `start`. */
+/** Creates an empty list whose first item will be at position `start`. */
 export function createChunks<T>(start = 0): Chunks<T> {
   const chunk = Math.floor(start / CHUNK_SIZE);
   return { start, end: start, chunks: [], firstChunk: chunk, ownedFrom: chunk };
@@ -46,19 +47,19 @@ export function chunkPush<T>(list: Chunks<T>, item: T): void {
     list.ownedFrom = number;
   } else {
     const length = list.end % CHUNK_SIZE;
-    if (chunk.length !== length) chunk.length = length; // what was cut off
+    if (chunk.length !== length) chunk.length = length; // discard truncated items
     chunk.push(item);
   }
   list.end++;
 }
 
-/** Cuts off everything at `end` and after; `end` is at least `start`. */
+/** Removes all items from position `end` on. `end` must be at least `start`. */
 export function chunkTruncate<T>(list: Chunks<T>, end: number): void {
   assert(end >= list.start && end <= list.end, 'a list is cut inside itself', { start: list.start, end: list.end, at: end });
   const keep = Math.max(0, Math.ceil(end / CHUNK_SIZE) - list.firstChunk);
   if (list.chunks.length > keep) list.chunks.length = keep;
   list.end = end;
-  // A shared last chunk is copied at the next push, which looks at `end` and not at the chunk's length.
+  // A shared last chunk is copied by the next push, which uses `end` instead of the chunk's length.
 }
 
 /** Drops everything before `start`. */
@@ -96,7 +97,7 @@ export function chunkSlice<T>(list: Chunks<T>, from: number, to: number): T[] {
   return out;
 }
 
-/** A copy that shares every chunk: from now on both sides replace what they change. */
+/** Returns a clone that shares every chunk. From now on both lists copy a chunk before changing it. */
 export function cloneChunks<T>(list: Chunks<T>): Chunks<T> {
   const shared = Math.ceil(list.end / CHUNK_SIZE);
   list.ownedFrom = Math.max(list.ownedFrom, shared);

@@ -1,10 +1,9 @@
-/** Hashes that others know as well: of ids that etcd derives, of files, of signed tokens. Bytes in, bytes out; the library's code, not ours. */
+/** SHA-1, SHA-256 and HMAC over byte strings, using @noble/hashes. Used for etcd's ids, file checksums and JWT signatures. */
 import { hmac as keyed } from '@noble/hashes/hmac.js';
 import { sha1 as sha1Of } from '@noble/hashes/legacy.js';
 import { sha256 as sha256Of, sha384, sha512 } from '@noble/hashes/sha2.js';
 import type { Bytes } from './bytes.ts';
 
-/** What a keyed hash is made with. */
 export type HmacHash = 'SHA-256' | 'SHA-384' | 'SHA-512';
 
 const HASHES = { 'SHA-256': sha256Of, 'SHA-384': sha384, 'SHA-512': sha512 } as const;
@@ -19,7 +18,7 @@ export function sha256(bytes: Bytes): Bytes {
   return textOf(sha256Of(octetsOf(bytes)));
 }
 
-/** A hash that only who has the key can make (RFC 2104): 32, 48 or 64 bytes. */
+/** HMAC (RFC 2104). Returns 32, 48 or 64 bytes, depending on the hash. */
 export function hmac(name: HmacHash, key: Bytes, text: Bytes): Bytes {
   return textOf(keyed(HASHES[name], octetsOf(key), octetsOf(text)));
 }
@@ -31,5 +30,5 @@ function octetsOf(bytes: Bytes): Uint8Array {
 }
 
 function textOf(octets: Uint8Array): Bytes {
-  return String.fromCharCode(...octets); // a digest: at most 64
+  return String.fromCharCode(...octets); // a digest has at most 64 bytes
 }

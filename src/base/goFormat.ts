@@ -1,6 +1,6 @@
-/** Durations and sizes as Go's libraries print them. */
+/** Formats durations, sizes and timestamps as Go's libraries do. */
 
-/** As time.Duration prints itself: `0s`, `5ns`, `850µs`, `3.64022ms`, `1.2s`, `1m0.5s`, `1h0m0s`. @param micros µs */
+/** Formats like Go's time.Duration: `0s`, `5ns`, `850µs`, `3.64022ms`, `1.2s`, `1m0.5s`, `1h0m0s`. @param micros µs */
 export function goDuration(micros: number): string {
   if (micros < 0) return `-${goDuration(-micros)}`;
   if (micros === 0) return '0s';
@@ -13,11 +13,11 @@ export function goDuration(micros: number): string {
   return minutes < 60 ? `${minutes}m${seconds}` : `${Math.floor(minutes / 60)}h${minutes % 60}m${seconds}`;
 }
 
-/** A number of bytes for people: `512 B`, `20 kB`, `2.1 GB`. github.com/dustin/go-humanize, Bytes */
+/** Formats a byte count like `Bytes` of github.com/dustin/go-humanize: `512 B`, `20 kB`, `2.1 GB`. */
 export function goSize(bytes: number): string {
   if (bytes < 10) return `${bytes} B`;
   const units = ['B', 'kB', 'MB', 'GB', 'TB', 'PB', 'EB'];
-  // By comparison, for a logarithm of 1000 may fall short of 1.
+  // A loop instead of a logarithm, which can round to just below a whole number.
   let unit = 0;
   let scale = 1;
   for (; bytes / scale >= 1000 && unit < units.length - 1; scale *= 1000) unit++;
@@ -35,20 +35,28 @@ function trimZeros(decimal: string): string {
   return decimal.replace(/\.?0+$/, '');
 }
 
-/** A time in UTC as zap writes it, RFC 3339 with six digits: `2026-11-22T17:19:34.603475Z`. @param epochMs ms since 1970 @param micros µs since then */
+/**
+ * Formats a UTC time as zap does, in RFC 3339 with six decimals: `2026-11-22T17:19:34.603475Z`.
+ *
+ * @param epochMs ms since 1970
+ * @param micros µs since `epochMs`
+ */
 export function goTime(epochMs: number, micros: number): string {
   const total = epochMs + Math.floor(micros / 1000);
   const days = Math.floor(total / 86_400_000);
   const ms = total - days * 86_400_000;
   const { year, month, day } = civilDate(days);
-  const date = `${two(year, 4)}-${two(month)}-${two(day)}`;
+  const date = `${pad(year, 4)}-${pad(month)}-${pad(day)}`;
   const clock = [Math.floor(ms / 3_600_000), Math.floor(ms / 60_000) % 60, Math.floor(ms / 1000) % 60]
-    .map((part) => two(part))
+    .map((part) => pad(part))
     .join(':');
-  return `${date}T${clock}.${two((ms % 1000) * 1000 + (Math.floor(micros) % 1000), 6)}Z`;
+  return `${date}T${clock}.${pad((ms % 1000) * 1000 + (Math.floor(micros) % 1000), 6)}Z`;
 }
 
-/** The date in UTC so many days after 1970-01-01; months count from 1. By eras of 400 years that begin with March. https://howardhinnant.github.io/date_algorithms.html */
+/**
+ * Converts days since 1970-01-01 to a UTC date, with months counted from 1. Uses 400-year eras that begin in March
+ * (https://howardhinnant.github.io/date_algorithms.html).
+ */
 export function civilDate(days: number): { readonly year: number; readonly month: number; readonly day: number } {
   const shifted = days + 719_468;
   const era = Math.floor(shifted / 146_097);
@@ -63,6 +71,6 @@ export function civilDate(days: number): { readonly year: number; readonly month
   return { year: yearOfEra + era * 400 + (month <= 2 ? 1 : 0), month, day };
 }
 
-function two(value: number, width = 2): string {
+function pad(value: number, width = 2): string {
   return String(value).padStart(width, '0');
 }

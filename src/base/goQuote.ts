@@ -1,3 +1,4 @@
+/** Quotes byte strings as Go's `%q` and strconv.Quote do. */
 import { type Bytes, decodeRune, utf8Encode } from './bytes.ts';
 
 const ESCAPES: Readonly<Record<number, string>> = {
@@ -15,12 +16,12 @@ const ESCAPES: Readonly<Record<number, string>> = {
 const PRINTABLE = /^[\p{L}\p{M}\p{N}\p{P}\p{S} ]$/u;
 
 /**
- * Bytes as Go's `%q` prints them, as text: `"a\n\xff"`. Go strconv.Quote.
+ * Quotes bytes as Go's `%q` does and returns text: `"a\n\xff"`.
  *
- * @param quote what stands around them and is escaped inside
+ * @param quote the delimiter, which is escaped inside the string
  */
 export function quoteGo(bytes: Bytes, quote: '"' | "'" = '"'): string {
-  let out = quote as string; // grows
+  let out = quote as string; // widened from the literal type
   for (let at = 0; at < bytes.length; ) {
     const { code, size } = decodeRune(bytes, at);
     if (code < 0) out += `\\x${hex(bytes.charCodeAt(at), 2)}`;
@@ -35,7 +36,7 @@ export function quoteGo(bytes: Bytes, quote: '"' | "'" = '"'): string {
   return out + quote;
 }
 
-/** The same as bytes. */
+/** Like {@link quoteGo}, but returns UTF-8 bytes. */
 export function quoteGoBytes(bytes: Bytes, quote: '"' | "'" = '"'): Bytes {
   return utf8Encode(quoteGo(bytes, quote));
 }

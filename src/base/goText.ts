@@ -1,8 +1,8 @@
-/** Texts as Go's standard library writes and reads them, where more than one part of this project needs them. */
+/** Ports from Go's standard library that several layers need: JSON string encoding and duration parsing. */
 import { type Bytes, decodeRune } from './bytes.ts';
 import { fail, ok, type Result } from './result.ts';
 
-/** What encoding/json writes shorter than \u. */
+/** Control characters for which encoding/json has a short escape. */
 const JSON_ESCAPES: Readonly<Record<number, string>> = { 8: '\\b', 9: '\\t', 10: '\\n', 12: '\\f', 13: '\\r' };
 
 /**
@@ -38,9 +38,9 @@ const UNIT_NS: Readonly<Record<string, number>> = {
 const MAX_DURATION_NS = 2 ** 63;
 
 /**
- * A duration as time.ParseDuration reads it, e.g. `1m30s`, `250ms`, `-1.5h`.
+ * Parses a duration as Go's time.ParseDuration does, such as `1m30s`, `250ms` or `-1.5h`.
  *
- * @returns µs, cut to a whole number; or Go's message without its `time: `
+ * @returns whole µs, truncated; or Go's error message without its `time: ` prefix
  */
 export function parseGoDuration(text: Bytes): Result<number, Bytes> {
   const invalid = `invalid duration ${quoteForTime(text)}`;
@@ -64,7 +64,7 @@ export function parseGoDuration(text: Bytes): Result<number, Bytes> {
   return ok(text.startsWith('-') && micros > 0 ? -micros : micros);
 }
 
-/** The time package quotes on its own: everything outside printable ASCII byte by byte. */
+/** Go's time package has its own quoting, which escapes control characters and non-ASCII text byte by byte. */
 function quoteForTime(text: Bytes): Bytes {
   let out = '"';
   for (let i = 0; i < text.length; i++) {

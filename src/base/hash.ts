@@ -1,15 +1,15 @@
-/** A running 64-bit hash in two lanes (mixing of MurmurHash3 by Austin Appleby, public domain). Plain data. For equality, not secrets. */
+/** A fast non-cryptographic 64-bit hash of plain data, used to compare states and traces. */
+/** Incremental hash state in two 32-bit lanes, with the mixing of MurmurHash3 (Austin Appleby, public domain). */
 export interface Hash {
   low: number;
   high: number;
 }
 
-/** An empty hash. */
 export function createHash(): Hash {
   return { low: 0x9747b28c | 0, high: 0x85ebca6b | 0 };
 }
 
-/** Takes in a number: integers up to 2^53 in full, others by their text. */
+/** Adds a number: integers up to 2^53 exactly, other numbers by their string form. */
 export function hashNumber(hash: Hash, value: number): void {
   if (Number.isInteger(value)) {
     mix(hash, value | 0);
@@ -17,20 +17,20 @@ export function hashNumber(hash: Hash, value: number): void {
   } else hashText(hash, String(value));
 }
 
-/** Takes in a text with its length. */
+/** Adds a string and its length. */
 export function hashText(hash: Hash, text: string): void {
   mix(hash, text.length);
   for (let i = 0; i < text.length; i++) mix(hash, text.charCodeAt(i));
 }
 
-/** 16 hex digits for what has been taken in so far. */
+/** The digest of the input so far, as 16 hex digits. */
 export function hashDigest(hash: Hash): string {
   return hex(finish(hash.low ^ hash.high)) + hex(finish(hash.high + Math.imul(hash.low, 0x9e3779b1)));
 }
 
 /**
- * Takes in plain data in one canonical order: fields by name, maps and arrays in their own order.
- * Two states have the same digest only if they hold the same data.
+ * Adds plain data in a canonical order: object fields sorted by name, and maps, sets and arrays in iteration order. Equal data
+ * gives equal digests.
  */
 export function hashValue(hash: Hash, value: unknown): void {
   if (value === undefined) mix(hash, 1);
@@ -68,7 +68,7 @@ export function hashValue(hash: Hash, value: unknown): void {
     mix(hash, 12);
     const record = value as Record<string, unknown>; // any object is a record of its own fields
     const keys = Object.keys(record).filter((key) => record[key] !== undefined);
-    // Without the count, { a: {}, b: 1 } would read as { a: { b: 1 } }.
+    // Without the count, { a: {}, b: 1 } would hash like { a: { b: 1 } }.
     mix(hash, keys.length);
     for (const key of keys.sort()) {
       hashText(hash, key);

@@ -1,10 +1,11 @@
+/** 64-bit ids of members, clusters, leases and requests, stored as hex strings. */
 import { assert } from './assert.ts';
 import type { Brand } from './brand.ts';
 
 /** A 64-bit id as 16 lower-case hex digits, zero-padded: the order of the strings is the order of the ids. */
 export type Id64 = Brand<string, 'Id64'>;
 
-/** The id that means "nobody". */
+/** The zero id, which means "none". */
 export const ZERO_ID = '0000000000000000' as Id64; // 16 hex digits
 
 /** @param value 0 … 2^64 - 1 */
@@ -21,19 +22,19 @@ export function formatHex(id: Id64): string {
   return id.slice(start);
 }
 
-/** Decimal, as etcd's JSON and fields writers print ids. */
+/** Unsigned decimal, as in etcdctl's `json` and `fields` output. */
 export function formatDecimal(id: Id64): string {
   return BigInt(`0x${id}`).toString();
 }
 
-/** Decimal, of an id whose number has a sign: a lease's. */
+/** Signed decimal, as etcd prints lease ids. */
 export function formatSigned(id: Id64): string {
   return BigInt.asIntN(64, BigInt(`0x${id}`)).toString();
 }
 
 /**
- * The same text as the name of a property: of those there is only one of each text, so that two are told apart by their addresses. The
- * engine compares ids several times in every step, and was a seventh slower with others.
+ * Interns a string by using it as a property name, so that comparing two ids is a pointer comparison. The engine compares ids
+ * several times per step, and was about 14% slower without this.
  */
 function intern(text: string): string {
   return Object.keys({ [text]: 0 })[0] ?? text;

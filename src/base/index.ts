@@ -1,3 +1,4 @@
+/** Public API of the shared utilities. */
 export * from './assert.ts';
 export * from './bcrypt.ts';
 export type { Brand } from './brand.ts';

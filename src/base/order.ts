@@ -1,3 +1,4 @@
+/** Comparators for `sort`. */
 /** Order of numbers, ascending. */
 export function byNumber(a: number, b: number): number {
   return a - b;

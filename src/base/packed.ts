@@ -1,22 +1,23 @@
 /**
- * Plain data as a few buffers: records, lists, maps and sets with everything that they share, cycles included. Any of several roots can be read
- * alone, and costs only what it holds: so a cluster is written down once, and each of its members reads itself.
+ * Binary serialization of plain data (objects, arrays, maps and sets) that preserves shared references and cycles. Each of several
+ * roots can be deserialized alone, at a cost proportional to its own contents, so a cluster is serialized once and each member
+ * reads only its own state.
  */
 import { assert } from './assert.ts';
 
-/** Can be sent and stored as it is; its buffers belong to it alone. */
+/** Serialized data that can be posted or stored as it is. Its buffers are not shared, so they can be transferred. */
 export interface Packed {
-  /** Where each root begins in `bytes`. */
+  /** The offset of each root in `bytes`. */
   readonly roots: readonly number[];
   readonly bytes: Uint8Array<ArrayBuffer>;
-  /** The names of the fields of each kind of record, in their order. */
+  /** The field names, in order, of each distinct object shape. */
   readonly shapes: readonly (readonly string[])[];
-  /** All texts, one behind the other, and where each ends. */
+  /** The string table: all strings concatenated. `ends` has the end offset of each. */
   readonly text: string;
   readonly ends: Uint32Array<ArrayBuffer>;
 }
 
-/** What a value begins with. A byte from {@link SMALL} on is an integer by itself. */
+/** The first byte of a value. A byte of {@link SMALL} or more encodes a small integer directly. */
 const TAG = {
   undefined: 0,
   null: 1,
@@ -30,16 +31,16 @@ const TAG = {
   map: 9,
   set: 10,
   record: 11,
-  /** What stands at another place already. */
+  /** A back reference to an object that was already written. */
   again: 12,
-  /** As its text. */
+  /** Stored as a decimal string. */
   bigint: 13,
 } as const;
-/** Added to the tag of what is meant by an {@link TAG.again}. */
+/** Added to the tag of an object that a back reference ({@link TAG.again}) points to. */
 const SHARED = 16;
 const SMALL = 32;
 
-/** Throws on what is no plain data, as a function. @param roots may share parts */
+/** Serializes values. Throws on anything but plain data, such as a function. @param roots may share references */
 export function pack(roots: readonly unknown[]): Packed {
   const out = createWriter();
   const starts = roots.map((root) => {
@@ -56,9 +57,9 @@ export function pack(roots: readonly unknown[]): Packed {
   };
 }
 
-/** Reads roots one by one: what two of them share is shared again. Throws on what {@link pack} has not written. */
+/** Returns a function that deserializes one root. References shared between roots stay shared. Throws on malformed data. */
 export function unpack(packed: Packed): (root: number) => unknown {
-  const input: Reader = { ...packed, at: 0, blanks: packed.shapes.map(blankOf), known: new Map(), texts: [] };
+  const input: Reader = { ...packed, at: 0, blanks: packed.shapes.map(templateOf), known: new Map(), texts: [] };
   return (root) => {
     const start = packed.roots[root];
     assert(start !== undefined, 'a root has a place', { root });
@@ -70,7 +71,7 @@ interface Writer {
   bytes: Uint8Array<ArrayBuffer>;
   size: number;
   readonly doubles: DataView<ArrayBuffer>;
-  /** Where each record, list, map and set stands. */
+  /** The offset of each object written so far. */
   readonly places: Map<object, number>;
   readonly shapes: (readonly string[])[];
   readonly shapeTree: ShapeNode;
@@ -79,9 +80,9 @@ interface Writer {
   readonly ends: number[];
 }
 
-/** Reached by the names of the fields before it. */
+/** A node in the trie of shapes, keyed by field names. */
 interface ShapeNode {
-  /** -1: no record ends here. */
+  /** The shape id, or -1 if no shape ends at this node. */
   shape: number;
   readonly next: Map<string, ShapeNode>;
 }
@@ -104,13 +105,13 @@ function write(out: Writer, value: unknown): void {
   if (typeof value === 'number') writeNumber(out, value);
   else if (typeof value === 'string') {
     writeByte(out, TAG.text);
-    writeCount(out, textId(out, value));
+    writeVarint(out, textId(out, value));
   } else if (value === undefined) writeByte(out, TAG.undefined);
   else if (value === null) writeByte(out, TAG.null);
   else if (typeof value === 'boolean') writeByte(out, value ? TAG.true : TAG.false);
   else if (typeof value === 'bigint') {
     writeByte(out, TAG.bigint);
-    writeCount(out, textId(out, String(value)));
+    writeVarint(out, textId(out, String(value)));
   } else {
     assert(typeof value === 'object', 'only plain data can be packed', { type: typeof value });
     writeObject(out, value);
@@ -120,34 +121,34 @@ function write(out: Writer, value: unknown): void {
 function writeObject(out: Writer, value: object): void {
   const place = out.places.get(value);
   if (place !== undefined) {
-    const tag = out.bytes[place] as number; // something was written there
+    const tag = out.bytes[place] as number; // the offset was recorded when the tag was written
     if (tag < SHARED) out.bytes[place] = tag + SHARED;
     writeByte(out, TAG.again);
-    writeCount(out, place);
+    writeVarint(out, place);
     return;
   }
   out.places.set(value, out.size);
   if (Array.isArray(value)) {
     writeByte(out, TAG.array);
-    writeCount(out, value.length);
+    writeVarint(out, value.length);
     for (let i = 0; i < value.length; i++) write(out, value[i]);
   } else if (value instanceof Map) {
     writeByte(out, TAG.map);
-    writeCount(out, value.size);
+    writeVarint(out, value.size);
     for (const [key, item] of value) {
       write(out, key);
       write(out, item);
     }
   } else if (value instanceof Set) {
     writeByte(out, TAG.set);
-    writeCount(out, value.size);
+    writeVarint(out, value.size);
     for (const item of value) write(out, item);
   } else {
     assert(Object.getPrototypeOf(value) === Object.prototype, 'only plain data can be packed');
     const record = value as Readonly<Record<string, unknown>>; // a plain object is a record of its own fields
     const names = Object.keys(record);
     writeByte(out, TAG.record);
-    writeCount(out, shapeId(out, names));
+    writeVarint(out, shapeId(out, names));
     for (const name of names) write(out, record[name]);
   }
 }
@@ -160,12 +161,12 @@ function writeNumber(out: Writer, value: number): void {
   } else if (value >= 0 && value < 256 - SMALL) writeByte(out, SMALL + value);
   else {
     writeByte(out, value < 0 ? TAG.negative : TAG.integer);
-    writeCount(out, Math.abs(value));
+    writeVarint(out, Math.abs(value));
   }
 }
 
-/** Seven bits a byte, the lowest first. @param count a safe integer that is not negative */
-function writeCount(out: Writer, count: number): void {
+/** Writes a varint: seven bits per byte, lowest first. @param count a non-negative safe integer */
+function writeVarint(out: Writer, count: number): void {
   let rest = count;
   while (rest > 0x7fff_ffff) {
     writeByte(out, (rest % 128) + 128);
@@ -213,15 +214,15 @@ function shapeId(out: Writer, names: readonly string[]): number {
 
 interface Reader extends Packed {
   at: number;
-  /** A record of each shape, to copy: made at one stroke, records have one hidden class, however many fields there are. */
+  /** One template object per shape. Copying it gives all objects of that shape one hidden class, however many fields they have. */
   readonly blanks: readonly Readonly<Record<string, unknown>>[];
-  /** What others mean as well, by its place, and where it ends; 0 = it is being read. */
+  /** Shared objects by offset, with their end offsets. `end` is 0 while the object is still being read. */
   readonly known: Map<number, { readonly value: object; readonly end: number }>;
-  /** By id. */
+  /** Cache of decoded strings, by id. */
   readonly texts: (string | undefined)[];
 }
 
-function blankOf(names: readonly string[]): Readonly<Record<string, unknown>> {
+function templateOf(names: readonly string[]): Readonly<Record<string, unknown>> {
   return JSON.parse(`{${names.map((name) => `${JSON.stringify(name)}:null`)}}`);
 }
 
@@ -247,18 +248,18 @@ function read(input: Reader): unknown {
     case TAG.true:
       return true;
     case TAG.integer:
-      return readCount(input);
+      return readVarint(input);
     case TAG.negative:
-      return -readCount(input);
+      return -readVarint(input);
     case TAG.double:
       input.at += 8;
       return new DataView(input.bytes.buffer, input.bytes.byteOffset + place + 1, 8).getFloat64(0);
     case TAG.text:
-      return readText(input, readCount(input));
+      return readText(input, readVarint(input));
     case TAG.bigint:
-      return BigInt(readText(input, readCount(input)));
+      return BigInt(readText(input, readVarint(input)));
     case TAG.again: {
-      const other = readCount(input);
+      const other = readVarint(input);
       return input.known.get(other)?.value ?? readAt(input, other);
     }
     default:
@@ -266,7 +267,7 @@ function read(input: Reader): unknown {
   }
 }
 
-/** Whoever meant it first has had it read: then it is passed over. */
+/** Reads a shared object, or skips over it if a back reference has already caused it to be read. */
 function readShared(input: Reader, place: number, tag: number): object {
   const before = input.known.get(place);
   if (before !== undefined) {
@@ -278,13 +279,13 @@ function readShared(input: Reader, place: number, tag: number): object {
   return value;
 }
 
-/** @param place of what others mean as well: what is in it may mean it, too */
+/** @param place the offset of a shared object, which is registered before its contents are read so that cycles resolve */
 function readObject(input: Reader, tag: number, place: number | undefined): object {
-  const count = readCount(input);
+  const count = readVarint(input);
   if (tag === TAG.record) {
     const record: Record<string, unknown> = { ...input.blanks[count] };
     if (place !== undefined) input.known.set(place, { value: record, end: 0 });
-    const names = input.shapes[count] as readonly string[]; // a shape was written with its names
+    const names = input.shapes[count] as readonly string[]; // every shape id has its names
     for (let i = 0; i < names.length; i++) record[names[i] as string] = read(input); // i < length
     return record;
   }
@@ -307,7 +308,7 @@ function readObject(input: Reader, tag: number, place: number | undefined): obje
   return set;
 }
 
-function readCount(input: Reader): number {
+function readVarint(input: Reader): number {
   let byte = readByte(input);
   if (byte < 128) return byte;
   let count = byte - 128;
@@ -326,7 +327,7 @@ function readByte(input: Reader): number {
   return byte;
 }
 
-/** Cut out of all texts, and the same for everybody who says it. */
+/** Slices a string from the string table. It is cached so that all uses share one instance. */
 function readText(input: Reader, id: number): string {
   const known = input.texts[id];
   if (known !== undefined) return known;

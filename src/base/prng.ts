@@ -1,3 +1,4 @@
+/** Seeded pseudo-random number streams for deterministic simulation. */
 import { assert } from './assert.ts';
 
 /** State of a small fast counter generator (sfc32, Chris Doty-Humphrey, PractRand). Plain data: a checkpoint copies it. */
@@ -9,7 +10,7 @@ export interface Prng {
 }
 
 /**
- * A stream of its own for each (seed, stream) pair, so that a new consumer does not disturb the others.
+ * Creates an independent stream for each (seed, stream) pair, so that adding a consumer does not affect the others.
  *
  * @param seed any safe integer
  * @param stream names the consumer, e.g. `link 1>3`
@@ -24,7 +25,7 @@ export function createPrng(seed: number, stream: string): Prng {
   return prng;
 }
 
-/** A 32-bit unsigned integer; moves the stream on by one. */
+/** Draws a 32-bit unsigned integer. */
 export function next(prng: Prng): number {
   const result = (prng.a + prng.b + prng.counter) | 0;
   prng.counter = (prng.counter + 1) | 0;
@@ -55,13 +56,13 @@ export function chance(prng: Prng, count: number, of: number): boolean {
   return below(prng, of) < count;
 }
 
-/** One of the items. */
+/** Draws one item uniformly. */
 export function pick<T>(prng: Prng, items: readonly T[]): T {
   assert(items.length > 0, 'something can only be picked from what is not empty');
   return items[below(prng, items.length)] as T; // below(length) is an index of the array
 }
 
-/** A copy that goes on from the same point. */
+/** Returns a copy that continues with the same sequence. */
 export function clonePrng(prng: Prng): Prng {
   return { a: prng.a, b: prng.b, c: prng.c, counter: prng.counter };
 }

@@ -1,30 +1,30 @@
 /**
- * Protocol buffers' wire format (protobuf.dev, "Encoding"): just the parts that etcd's messages use. A field that is zero or
- * empty is left out, as proto3 does.
+ * Low-level protobuf wire format (protobuf.dev, "Encoding"): the varints and length-delimited fields that etcd's messages use. Zero
+ * and empty fields are omitted, as in proto3.
  */
 import { assert } from './assert.ts';
 import type { Bytes } from './bytes.ts';
 import { type Id64, toId64, ZERO_ID } from './id64.ts';
 
-/** A field with a non-negative safe integer or a 64-bit id. Nothing for 0. */
+/** Encodes a field with a non-negative safe integer or a 64-bit id. Omitted for 0. */
 export function varintField(field: number, value: number | Id64): Bytes {
   if (value === 0 || value === ZERO_ID) return '';
   return varint(field * 8) + (typeof value === 'number' ? varint(value) : varint64(value));
 }
 
-/** A field with bytes, a UTF-8 text or a nested message. Nothing for no bytes. */
+/** Encodes a field with bytes, UTF-8 text or a nested message. Omitted if empty. */
 export function bytesField(field: number, value: Bytes): Bytes {
   return value === '' ? '' : messageField(field, value);
 }
 
-/** As {@link bytesField}, but there even when it is empty: a nested message that is set. */
+/** Like {@link bytesField}, but also encodes an empty value, as a nested message that is set requires. */
 export function messageField(field: number, value: Bytes): Bytes {
-  // What is written by one member is read by all: nothing but bytes may get into it.
+  // Every member decodes what one member encodes, so a wrong type must be caught here.
   assert(typeof value === 'string', 'a field of bytes has bytes', { field });
   return varint(field * 8 + 2) + varint(value.length) + value;
 }
 
-/** One field as it was read. */
+/** A decoded field. */
 export interface ProtobufField {
   readonly field: number;
   /** Set for a length-delimited field. */
@@ -35,7 +35,7 @@ export interface ProtobufField {
   readonly id: Id64;
 }
 
-/** All fields of a message in their order. Throws on bytes that are not a message: only our own encoders write what is read here. */
+/** Decodes all fields of a message in order. Throws on malformed input, so use it only on data from this project's encoders. */
 export function readFields(message: Bytes): ProtobufField[] {
   const fields: ProtobufField[] = [];
   let at = 0;
@@ -72,7 +72,7 @@ export function readFields(message: Bytes): ProtobufField[] {
   return fields;
 }
 
-/** How many bytes a varint takes; a negative number, which goes as its 64-bit complement, takes ten. */
+/** The encoded size of a varint. A negative number is sent as its 64-bit two's complement and takes ten bytes. */
 export function varintSize(value: number): number {
   if (value < 0) return 10;
   let size = 1;
@@ -80,19 +80,19 @@ export function varintSize(value: number): number {
   return size;
 }
 
-/** The same of 64 bits. */
+/** The encoded size of a 64-bit id as a varint. */
 export function varint64Size(id: Id64): number {
   const high = wordAt(id, 0);
   if (high === 0) return varintSize(wordAt(id, 8));
   return Math.ceil((64 - Math.clz32(high)) / 7);
 }
 
-/** Of 32 bits. */
+/** Formats a 32-bit word as 8 hex digits. */
 export function hex8(word: number): string {
   return word.toString(16).padStart(8, '0');
 }
 
-/** A non-negative safe integer. */
+/** Encodes a non-negative safe integer as a varint. */
 export function varint(value: number): Bytes {
   if (value < 0x80) return String.fromCharCode(value);
   let rest = value;
@@ -116,7 +116,7 @@ export function varint64(id: Id64): Bytes {
   return out + String.fromCharCode(low);
 }
 
-/** 32 bits of an id, from a digit on; `parseInt` takes twice as long, and every entry of the log has an id. */
+/** Parses 8 hex digits of an id. `parseInt` takes twice as long, and this runs for every log entry. */
 function wordAt(id: Id64, start: number): number {
   let word = 0;
   for (let at = start; at < start + 8; at++) {

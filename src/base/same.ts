@@ -1,4 +1,5 @@
-/** Whether two plain values say the same, maps and sets in the same order. Neither holds itself. */
+/** Structural equality for plain data. */
+/** Compares two values deeply. Maps and sets must have the same order. Cycles are not supported. */
 export function isSameData(a: unknown, b: unknown): boolean {
   if (Object.is(a, b)) return true;
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;

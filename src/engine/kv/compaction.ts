@@ -1,3 +1,4 @@
+/** MVCC compaction: takes effect for reads immediately, then removes superseded versions in incremental steps. */
 import { assert, fail, ok, type Result } from '../../base/index.ts';
 import { finishHash, hashVersion, startHash } from './hash.ts';
 import { findNewest, removeKey } from './keyTree.ts';
@@ -6,22 +7,22 @@ import { isSurvivor } from './survivor.ts';
 import type { HashKvResult, RevisionError } from './types.ts';
 import { isTombstone, sweepChunk, type Version } from './versionLog.ts';
 
-/** Hashes of finished compactions that are remembered. etcd: hashStorageMaxSize. */
+/** Number of compaction hashes retained. etcd: hashStorageMaxSize. */
 const STORED_HASHES = 10;
 
 /** What one step of physical compaction did. */
 export interface CompactStepResult {
   /** The compaction that this step finished, for the log line; undefined if none. */
   readonly finished: number | undefined;
-  /** There is more to do. */
+  /** More steps are needed. */
   readonly isPending: boolean;
-  /** Versions that are gone now. */
+  /** Number of versions removed. */
   readonly removed: number;
 }
 
 /**
- * Accepts a compaction: reads below `revision` fail from now on; what nobody can read any more goes in later steps of
- * {@link compactStep}.
+ * Schedules a compaction. Reads below `revision` fail from now on, and later calls to {@link compactStep} remove the unreachable
+ * versions.
  *
  * @returns the revision; fails with `compacted` up to the compact revision, and with `futureRevision` above the current one
  */
@@ -39,9 +40,9 @@ export function createJob(revision: number, previousRevision: number, storesHash
 }
 
 /**
- * Goes on with the oldest unfinished compaction; ends early when it is finished. Not visible to reads.
+ * Advances the oldest unfinished compaction, stopping early if it finishes. Has no effect on reads.
  *
- * @param budget versions to look at, about: at most 255 more
+ * @param budget the number of versions to scan; it may be exceeded by up to 255
  */
 export function compactStep(kv: Kv, budget: number): CompactStepResult {
   assert(!kv.isWriting, 'a compaction works between writes');
@@ -50,7 +51,7 @@ export function compactStep(kv: Kv, budget: number): CompactStepResult {
   let removed = 0;
   for (let left = budget; left > 0; ) {
     const { visited, next } = sweepChunk(kv.log, kv.owner, job.cursor, job.revision, (version) => {
-      const isKept = meet(kv, job, version);
+      const isKept = visitVersion(kv, job, version);
       if (!isKept) removed++;
       return isKept;
     });
@@ -64,12 +65,12 @@ export function compactStep(kv: Kv, budget: number): CompactStepResult {
   return { finished: undefined, isPending: true, removed };
 }
 
-/** Looks at one version at or below the job's revision. */
-function meet(kv: Kv, job: CompactionJob, version: Version): boolean {
+/** Hashes one version at or below the job's revision, and returns whether it is retained. */
+function visitVersion(kv: Kv, job: CompactionJob, version: Version): boolean {
   const isKept = isSurvivor(kv, version, job.revision);
   if (job.storesHash) job.crc = hashVersion(job.crc, version, job.previousRevision, () => isKept);
   if (!isKept && isTombstone(version)) {
-    // A key whose last change is a tombstone nobody needs is forgotten.
+    // If the dropped tombstone is the key's newest version, the key leaves the index.
     const isNewest = findNewest(kv.keys, version.kv.key)?.position === version.position;
     if (isNewest) kv.keys = removeKey(kv.keys, kv.owner, version.kv.key);
   }

@@ -1,3 +1,4 @@
+/** Evaluates the conditions of a transaction against the store. */
 import { assert, byNumber, byText, type Id64, unreachable, ZERO_ID } from '../../base/index.ts';
 import { PLAIN_RANGE, rangeAt } from './range.ts';
 import type { Kv } from './state.ts';
@@ -5,8 +6,8 @@ import { getKey } from './store.ts';
 import type { Compare, CompareResult, KeyValue } from './types.ts';
 
 /**
- * Does one condition of a transaction hold now? Every key of a range must satisfy it, and a range without keys counts as
- * one absent key. An absent key has zero everywhere, but no value: a comparison with that is false whatever it asks.
+ * Whether one condition holds now. Every key in a range must satisfy it, and an empty range counts as one absent key. An absent key
+ * has version, revisions and lease 0, and fails every value comparison.
  *
  * @see etcd-io/etcd:server/etcdserver/txn/txn.go
  */

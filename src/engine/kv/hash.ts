@@ -1,3 +1,4 @@
+/** HashKV: a CRC-32C of the store's history that matches etcd's bit for bit. */
 import { type Bytes, fail, ok, type Result, ZERO_ID } from '../../base/index.ts';
 import { checkRevision } from './range.ts';
 import type { Kv } from './state.ts';
@@ -6,9 +7,9 @@ import type { HashKvResult, KeyValue, RevisionError } from './types.ts';
 import { isTombstone, type Version, visitVersionsFrom } from './versionLog.ts';
 
 /**
- * The hash by which members compare their stores: CRC-32C over all pairs up to a revision in etcd's storage format.
- * A revision at which a compaction finished lately is answered with what that compaction saw, under the compact revision
- * before it; this holds for revision 0 as well, after `compaction 0`.
+ * Computes the hash that is used to compare members: CRC-32C over all pairs up to a revision, in etcd's storage format. For the
+ * revision of a recent compaction it returns the hash stored by that compaction, with the previous compact revision. This also
+ * applies to revision 0 after `compaction 0`.
  *
  * @param revision main revision; 0 = the current one
  * @see etcd-io/etcd:server/storage/mvcc/hash.go
@@ -16,10 +17,10 @@ import { isTombstone, type Version, visitVersionsFrom } from './versionLog.ts';
 export function hashKv(kv: Kv, revision: number): Result<HashKvResult, RevisionError> {
   const stored = kv.compactionHashes.find((hash) => hash.hashRevision === revision);
   if (stored !== undefined) return ok(stored);
-  const refusal = checkRevision(kv, revision);
-  if (refusal !== undefined) return fail(refusal);
+  const error = checkRevision(kv, revision);
+  if (error !== undefined) return fail(error);
   const hashRevision = revision === 0 ? kv.revision : revision;
-  // Where nothing is alive etcd skips nothing: what its compaction has left counts, though another one would drop it.
+  // If no key is live, etcd skips nothing: every version that the last compaction retained is hashed.
   const keptAt = hasLiveKey(kv, hashRevision) ? hashRevision : kv.compactRevision;
   let crc = startHash();
   visitVersionsFrom(kv.log, 0, (version) => {
@@ -40,16 +41,16 @@ function hasLiveKey(kv: Kv, revision: number): boolean {
   return found;
 }
 
-/** A running hash that has seen the bucket's name. */
+/** The initial CRC, which covers the name of etcd's bucket. */
 export function startHash(): number {
   return crcOf(~0, 'key');
 }
 
-/** Takes in one stored version, unless a compaction up to the hash's revision would drop it and is allowed to. */
+/** Adds one stored version to the CRC, unless it is at or below the compact revision and `isKept` rejects it. */
 export function hashVersion(crc: number, version: Version, compactRevision: number, isKept: () => boolean): number {
   const { modRevision } = version.kv;
   if (modRevision <= compactRevision && !isKept()) return crc;
-  // Releases before 3.5.16 drop a tombstone at the compact revision: without it all agree.
+  // etcd before 3.5.16 drops a tombstone at the compact revision, so it is skipped to make all releases agree.
   if (modRevision === compactRevision && isTombstone(version)) return crc;
   return crcOf(crcOf(crc, encodeRevision(version)), encodePair(version.kv));
 }
@@ -63,9 +64,9 @@ function encodeRevision(version: Version): Bytes {
   return `${uint64(version.kv.modRevision)}_${uint64(version.sub)}${isTombstone(version) ? 't' : ''}`;
 }
 
-/** The pair as protobuf (mvccpb.KeyValue): fields in order of number, those that are zero left out. */
+/** Encodes a pair as mvccpb.KeyValue: fields in numeric order, zero values omitted. */
 function encodePair(pair: KeyValue): Bytes {
-  // Nobody can put the empty key: it is the mark of a raised revision, and etcd stores nothing there (engine/server/restore/restore.ts).
+  // The empty key marks a bumped revision, for which etcd stores an empty record (engine/server/restore/restore.ts).
   if (pair.key === '') return '';
   let out = `\x0a${varint(pair.key.length)}${pair.key}`;
   if (isDeletion(pair)) return out;
@@ -102,7 +103,7 @@ function bigVarint(value: bigint): Bytes {
   return out + String.fromCharCode(Number(rest));
 }
 
-/** CRC-32 with the polynomial of Castagnoli, reflected; a table of what each byte does. */
+/** Byte-wise lookup table for CRC-32C (Castagnoli polynomial, reflected). */
 const CRC_TABLE: readonly number[] = Array.from({ length: 256 }, (_, byte) => {
   let crc = byte;
   for (let bit = 0; bit < 8; bit++) crc = crc & 1 ? (crc >>> 1) ^ 0x82f63b78 : crc >>> 1;

@@ -1,6 +1,6 @@
 /**
- * The multi-version store of a member and its watches, with etcd's semantics (etcd-io/etcd:server/storage/mvcc). State is plain data
- * that these functions change in place; `cloneKv` makes a copy on shared structure.
+ * Public API of the multi-version (MVCC) store and its watchers, with etcd's semantics (etcd-io/etcd:server/storage/mvcc). The
+ * state is plain data that these functions mutate; `cloneKv` copies it with structural sharing.
  */
 
 export { type CompactStepResult, compact, compactStep } from './compaction.ts';

@@ -1,4 +1,4 @@
-/** Looks into a store for who wants to see all of it: nothing here is part of etcd's API. */
+/** Read-only inspection of key histories and watcher backlogs, for the UI. Not part of etcd's API. */
 import type { Bytes } from '../../base/index.ts';
 import { intervalOf } from './keyInterval.ts';
 import { visitNewest } from './keyTree.ts';
@@ -6,73 +6,73 @@ import type { Kv, Watcher } from './state.ts';
 import type { KeyRange, KeyValue } from './types.ts';
 import { isTombstone, newestVersions, type Version, versionAt, visitVersionsFrom } from './versionLog.ts';
 
-/** What can still be read of one key. */
+/** The readable versions of one key. */
 export interface KeyHistory {
   readonly key: Bytes;
   /** Oldest first; a deletion has version 0. */
   readonly versions: readonly KeyValue[];
-  /** There are older ones that could be read as well. */
+  /** Older readable versions were omitted because of the limit. */
   readonly isCut: boolean;
 }
 
 /**
- * The readable versions of every key in a range, by key; what a compaction has put out of reach counts as gone, whether it
- * was swept away yet or not. Costs O(keys + versions).
+ * Returns the readable versions of every key in a range, in key order. Compacted versions are excluded even if they have not been
+ * removed yet. Costs O(keys + versions).
  *
- * @param mostKeys histories in the answer; `keyCount` counts the rest as well
- * @param mostVersions newest versions of one key
+ * @param maxKeys the limit on histories returned; `keyCount` includes the rest
+ * @param maxVersions the limit on versions per key; the newest are returned
  */
 export function keyHistories(
   kv: Kv,
   range: KeyRange,
-  mostKeys: number,
-  mostVersions: number,
+  maxKeys: number,
+  maxVersions: number,
 ): { readonly histories: readonly KeyHistory[]; readonly keyCount: number } {
   const histories: KeyHistory[] = [];
   let keyCount = 0;
   const { start, end } = intervalOf(range);
   visitNewest(kv.keys, start, end, (newest) => {
     if (isTombstone(newest) && newest.kv.modRevision <= kv.compactRevision) return;
-    if (++keyCount <= mostKeys) histories.push(historyOf(kv, newest, mostVersions));
+    if (++keyCount <= maxKeys) histories.push(historyOf(kv, newest, maxVersions));
   });
   return { histories, keyCount };
 }
 
-/** What the newest revision changed, in order; a deletion has version 0. Asked for before anything is compacted: after that it may be gone. */
+/** The changes of the newest revision, in order; a deletion has version 0. Call it before a compaction can remove them. */
 export function newestChanges(kv: Kv): readonly KeyValue[] {
   return newestVersions(kv.log).map((version) => version.kv);
 }
 
 /**
- * What a watcher has not been sent yet.
+ * Measures the backlog of events that a watcher has not been sent.
  *
- * @returns the first revision of which something may be missing, and the number of changes, counted up to `most`
+ * @returns the first revision with possibly unsent events, and the number of unsent changes, capped at `limit`
  */
 export function missedChanges(
   kv: Kv,
   { start, end, minRevision, options, state, waiting }: Readonly<Watcher>,
-  most: number,
+  limit: number,
 ): { readonly from: number; readonly count: number } {
   const from = waiting[0]?.kv.modRevision ?? minRevision;
-  let count = Math.min(most, waiting.length);
-  if (state === 'synced' || count === most) return { from, count };
+  let count = Math.min(limit, waiting.length);
+  if (state === 'synced' || count === limit) return { from, count };
   visitVersionsFrom(kv.log, minRevision, (version) => {
     const { key } = version.kv;
     const isInside = key >= start && (end === undefined || key < end);
     if (isInside && !(isTombstone(version) ? options.noDelete : options.noPut)) count++;
-    return count < most;
+    return count < limit;
   });
   return { from, count };
 }
 
-function historyOf(kv: Kv, newest: Version, most: number): KeyHistory {
+function historyOf(kv: Kv, newest: Version, limit: number): KeyHistory {
   const versions: KeyValue[] = [newest.kv];
   let oldest = newest;
   for (;;) {
-    // What was current at the compaction can be read; what it had replaced cannot.
+    // The version that was current at the compact revision is readable, but earlier ones are not.
     const before = oldest.kv.modRevision <= kv.compactRevision ? undefined : versionAt(kv.log, oldest.previous);
     if (before === undefined || (isTombstone(before) && before.kv.modRevision <= kv.compactRevision)) break;
-    if (versions.length === most) return { key: newest.kv.key, versions: versions.reverse(), isCut: true };
+    if (versions.length === limit) return { key: newest.kv.key, versions: versions.reverse(), isCut: true };
     versions.push(before.kv);
     oldest = before;
   }

@@ -1,47 +1,48 @@
+/** Nodes of the key index's B+tree, and binary search within a node using abbreviated keys. */
 import type { Bytes } from '../../base/index.ts';
 import type { KeyValue } from './types.ts';
 import type { Owner, Version } from './versionLog.ts';
 
 /**
- * A node of the key index, and how a key is found in it.
+ * A leaf or inner node of the key index.
  *
- * In a large store nearly every key lies in memory that is in no cache. So a node holds a number for each key, made of the few
- * bytes that tell its keys apart: a search compares those, which lie side by side, and looks at a key only where two numbers
- * are equal. The bytes before them, `skip` in number, are the same in all keys of the node. They are the same in the key that
- * is looked for if that shares at least so many with whatever can lie between the node's bounds; how many those are is counted
- * on the way down. Where bounds have become wider since, keys themselves are compared until the node is changed again.
+ * In a large store nearly every key access is a cache miss. Each node therefore stores an abbreviated key (`numbers`) per key: the
+ * three bytes after the node's common prefix of `skip` bytes. A search compares these contiguous numbers, and reads a full key only
+ * on a tie. This is valid if the search key has the same prefix, which holds if all keys between the node's bounds share at least
+ * `skip` bytes. That length (`shared`) is tracked during the descent. If the bounds have widened, searches compare full keys until
+ * the node is next modified.
  */
 export type KeyNode = KeyLeaf | KeyInner;
 
-interface Numbers {
+interface NodeBase {
   readonly owner: Owner;
-  /** numbers[i] is `numberOf` the key there, after `skip` bytes. */
+  /** numbers[i] is `abbreviateKey(key i, skip)`. */
   readonly numbers: number[];
-  /** Bytes with which all keys begin. */
+  /** Length of the prefix common to all keys in the node. */
   skip: number;
 }
 
-/** Its keys are those of its versions. */
-export interface KeyLeaf extends Numbers {
+/** A leaf takes its keys from its versions. */
+export interface KeyLeaf extends NodeBase {
   readonly newest: Version[];
-  /** pairs[i] is what newest[i] holds; undefined for a tombstone. */
+  /** pairs[i] is the key-value of newest[i]; undefined for a tombstone. */
   readonly pairs: (KeyValue | undefined)[];
   readonly children: undefined;
 }
 
-export interface KeyInner extends Numbers {
-  /** keys[i] <= every key below children[i] < keys[i + 1]; keys[0] and its number are never looked at. */
+export interface KeyInner extends NodeBase {
+  /** keys[i] <= every key below children[i] < keys[i + 1]. keys[0] and its abbreviation are unused. */
   readonly keys: Bytes[];
   readonly children: KeyNode[];
-  /** shared[i]: bytes that keys[i] and keys[i + 1] share at least; not looked at for the first child and the last. */
+  /** shared[i]: a lower bound on the common prefix length of keys[i] and keys[i + 1]. Unused for the first and last child. */
   readonly shared: number[];
-  /** lives[i]: keys below children[i] whose newest version is no tombstone. */
+  /** lives[i]: the number of live (not deleted) keys below children[i]. */
   readonly lives: number[];
 }
 
-/** Keys of a leaf, at most. */
+/** Maximum number of keys in a leaf. */
 const LEAF_SIZE = 64;
-/** Children of an inner node, at most: it seldom changes, so it can be large, and the tree low. */
+/** Maximum number of children of an inner node. Inner nodes rarely change, so they can be large, which keeps the tree shallow. */
 const INNER_SIZE = 256;
 
 export function createLeaf(
@@ -66,7 +67,7 @@ export function createInner(
   return { owner, keys, numbers, skip, children, shared, lives };
 }
 
-/** A node that may be changed, and whose numbers hold for keys that share `shared` bytes with all in it. */
+/** Returns a mutable node, copying it if necessary, whose abbreviated keys are valid for a common prefix of `shared` bytes. */
 export function ownNode(node: KeyNode, owner: Owner, shared: number): KeyNode {
   const own = node.owner === owner ? node : copyNode(node, owner);
   if (own.skip > shared) renumber(own, shared);
@@ -87,7 +88,7 @@ export function ownChild(node: KeyInner, owner: Owner, index: number, shared: nu
   return own;
 }
 
-/** Takes what is from `middle` on out of a node. */
+/** Moves the items from `middle` on into a new node. */
 export function splitOff(node: KeyNode, middle: number): KeyNode {
   const { owner, skip } = node;
   const numbers = node.numbers.splice(middle);
@@ -109,14 +110,15 @@ export function childAt(node: KeyInner, index: number): KeyNode {
 }
 
 export function keyAt(node: KeyNode, index: number): Bytes {
-  return node.children === undefined ? (node.newest[index] as Version).kv.key : (node.keys[index] as Bytes); // callers stay below sizeOf
+  // Callers pass an index below sizeOf.
+  return node.children === undefined ? (node.newest[index] as Version).kv.key : (node.keys[index] as Bytes);
 }
 
 export function sizeOf(node: KeyNode): number {
   return node.numbers.length;
 }
 
-/** Keys or children that a node holds at most. */
+/** The maximum number of keys or children. */
 export function mostOf(node: KeyNode): number {
   return node.children === undefined ? LEAF_SIZE : INNER_SIZE;
 }
@@ -133,10 +135,10 @@ export function countLive(node: KeyNode): number {
   return count;
 }
 
-/** Bytes that a key between the bounds of a child shares with all that can lie there. */
+/** The length of the prefix common to all keys that can lie between a child's bounds. */
 export function sharedBelow(node: KeyInner, index: number, shared: number): number {
-  // One bound of the first and the last child is a node above's, and may have moved.
-  return index === 0 || index === node.keys.length - 1 ? shared : Math.max(shared, node.shared[index] as number); // as long as keys
+  // The first and last child each take one bound from an ancestor, where it may have changed.
+  return index === 0 || index === node.keys.length - 1 ? shared : Math.max(shared, node.shared[index] as number);
 }
 
 export function renumber(node: KeyNode, skip: number): void {
@@ -145,51 +147,51 @@ export function renumber(node: KeyNode, skip: number): void {
   for (let i = 0; i < size; i++) node.numbers[i] = numberOf(keyAt(node, i), skip);
 }
 
-/** The three bytes behind the first `skip`: of two keys that share those, the one with the smaller number is the smaller. */
+/** The three bytes after the first `skip`, as a number. Among keys with the same prefix, a smaller number means a smaller key. */
 export function numberOf(key: Bytes, skip: number): number {
   if (skip + 2 < key.length) return (key.charCodeAt(skip) << 16) | (key.charCodeAt(skip + 1) << 8) | key.charCodeAt(skip + 2);
   if (skip + 1 < key.length) return (key.charCodeAt(skip) << 16) | (key.charCodeAt(skip + 1) << 8);
   return skip < key.length ? key.charCodeAt(skip) << 16 : 0;
 }
 
-/** Bytes with which both begin. */
+/** The length of the common prefix. */
 export function sharedBytes(a: Bytes, b: Bytes): number {
   let count = 0;
   while (count < a.length && count < b.length && a.charCodeAt(count) === b.charCodeAt(count)) count++;
   return count;
 }
 
-/** First index whose key is >= `key`, which lies between the node's bounds and shares `shared` bytes with all that can. */
+/** The first index whose key is >= `key`. `key` must lie within the node's bounds, whose common prefix has `shared` bytes. */
 export function lowerBound({ numbers, skip, newest, pairs }: KeyLeaf, key: Bytes, shared: number): number {
-  const isNumbered = skip <= shared;
-  const number = isNumbered ? numberOf(key, skip) : 0;
+  const canAbbreviate = skip <= shared;
+  const number = canAbbreviate ? numberOf(key, skip) : 0;
   let low = 0;
   let high = newest.length;
   while (low < high) {
     const middle = (low + high) >>> 1;
-    const other = isNumbered ? (numbers[middle] as number) : 0; // middle < newest.length
+    const other = canAbbreviate ? (numbers[middle] as number) : 0; // middle < newest.length
     if (other < number || (other === number && (pairs[middle] ?? (newest[middle] as Version).kv).key < key)) low = middle + 1;
     else high = middle;
   }
   return low;
 }
 
-/** The child in which `key` lies, the last one whose bound is <= `key`; as {@link lowerBound} otherwise. */
+/** The index of the child that covers `key`: the last whose bound is <= `key`. Preconditions as for {@link lowerBound}. */
 export function childIndex({ keys, numbers, skip }: KeyInner, key: Bytes, shared: number): number {
-  const isNumbered = skip <= shared;
-  const number = isNumbered ? numberOf(key, skip) : 0;
+  const canAbbreviate = skip <= shared;
+  const number = canAbbreviate ? numberOf(key, skip) : 0;
   let low = 1;
   let high = keys.length;
   while (low < high) {
     const middle = (low + high) >>> 1;
-    const other = isNumbered ? (numbers[middle] as number) : 0; // middle < keys.length
+    const other = canAbbreviate ? (numbers[middle] as number) : 0; // middle < keys.length
     if (other < number || (other === number && (keys[middle] as Bytes) <= key)) low = middle + 1;
     else high = middle;
   }
   return low - 1;
 }
 
-/** `splice` for one item. A loop, for `splice` makes an array of what it removed and `copyWithin` is slow on plain arrays. */
+/** Inserts one item. A loop is faster than `splice`, which allocates its result, and than `copyWithin` on plain arrays. */
 export function insertAt<T>(items: T[], index: number, item: T): void {
   for (let i = items.length; i > index; i--) items[i] = items[i - 1] as T; // i - 1 >= index
   items[index] = item;

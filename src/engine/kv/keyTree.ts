@@ -1,3 +1,8 @@
+/**
+ * The key index: a copy-on-write B+tree from each key to its newest version. Tombstones stay until compaction removes them. Leaves
+ * hold the key-values of live keys, so a read of the current revision touches nothing else. Inner nodes count the live keys of each
+ * child, so a count costs O(log n).
+ */
 import { assert, type Bytes } from '../../base/index.ts';
 import {
   childAt,
@@ -24,17 +29,12 @@ import {
 import type { KeyValue } from './types.ts';
 import { isTombstone, type Owner, type Version } from './versionLog.ts';
 
-/**
- * The key index: a B+tree from key to the newest version of that key, tombstones included until compaction removes them.
- * The pair of a live key lies in the leaf, so that a read of the present touches nothing else, and inner nodes know how
- * many live keys each child holds, so that a count costs O(log n). Nodes are copied before they are changed unless they carry
- * the store's own mark.
- */
+/** Creates an empty tree. Nodes with a different `owner` are copied before they change. */
 export function createKeyTree(owner: Owner): KeyNode {
   return createLeaf(owner, [], 0, [], []);
 }
 
-/** The pair of a key now, or undefined if it is absent. */
+/** The current key-value of a key, or undefined if it is absent. */
 export function findPair(root: KeyNode, key: Bytes): KeyValue | undefined {
   let node = root;
   let shared = 0;
@@ -47,7 +47,7 @@ export function findPair(root: KeyNode, key: Bytes): KeyValue | undefined {
   return pair?.key === key ? pair : undefined;
 }
 
-/** The newest version of a key, or undefined if the index does not know it. */
+/** The newest version of a key, including a tombstone; undefined if the key is not in the index. */
 export function findNewest(root: KeyNode, key: Bytes): Version | undefined {
   let node = root;
   let shared = 0;
@@ -61,10 +61,10 @@ export function findNewest(root: KeyNode, key: Bytes): Version | undefined {
 }
 
 /**
- * Gives a key a new newest version.
+ * Inserts or replaces the newest version of a key.
  *
- * @param change makes it from the one before, if there is one; called once
- * @returns the root from now on
+ * @param change builds the new version from the previous one, if any; called exactly once
+ * @returns the new root
  */
 export function updateNewest(root: KeyNode, owner: Owner, key: Bytes, change: (newest: Version | undefined) => Version): KeyNode {
   let top = ownNode(root, owner, 0);
@@ -104,9 +104,9 @@ export function updateNewest(root: KeyNode, owner: Owner, key: Bytes, change: (n
 }
 
 /**
- * Takes a key whose newest version is a tombstone out of the index.
+ * Removes a key whose newest version is a tombstone.
  *
- * @returns the root from now on
+ * @returns the new root
  */
 export function removeKey(root: KeyNode, owner: Owner, key: Bytes): KeyNode {
   const top = ownNode(root, owner, 0);
@@ -127,7 +127,7 @@ export function collectLive(root: KeyNode, start: Bytes, end: Bytes | undefined,
   collect(root, start, 0, end, limit, into);
 }
 
-/** @param start undefined = the whole node lies behind it; otherwise it lies in the node, and shares `shared` bytes with all in there */
+/** @param start undefined if the whole node lies after it; otherwise a key within the node's bounds, which share `shared` bytes */
 function collect(
   node: KeyNode,
   start: Bytes | undefined,
@@ -155,12 +155,12 @@ function collect(
   }
 }
 
-/** Hands over the newest version of every key in [start, end), tombstones included, in key order. */
+/** Visits the newest version of every key in [start, end), including tombstones, in key order. */
 export function visitNewest(root: KeyNode, start: Bytes, end: Bytes | undefined, visit: (newest: Version) => void): void {
   visitBelow(root, start, 0, end, visit);
 }
 
-/** `start` and `shared` as {@link collect} has them. */
+/** `start` and `shared` are as in {@link collect}. */
 function visitBelow(
   node: KeyNode,
   start: Bytes | undefined,
@@ -202,7 +202,7 @@ function removeBelow(node: KeyNode, owner: Owner, key: Bytes, shared: number): v
   else if (index > 0 && size + sizeOf(childAt(node, index - 1)) <= mostOf(child) / 2) mergeWithNext(node, owner, index - 1, shared);
 }
 
-/** The child before takes over what lay between the bounds of this one. */
+/** Removes a child. Its left sibling takes over its key range. */
 function removeChild(node: KeyInner, index: number): void {
   if (index > 0) node.shared[index - 1] = Math.min(node.shared[index - 1] ?? 0, node.shared[index] ?? 0);
   node.keys.splice(index, 1);
@@ -212,7 +212,7 @@ function removeChild(node: KeyInner, index: number): void {
   node.lives.splice(index, 1);
 }
 
-/** Moves what is in child `index + 1` into child `index`. */
+/** Merges child `index + 1` into child `index`. */
 function mergeWithNext(node: KeyInner, owner: Owner, index: number, shared: number): void {
   const left = ownChild(node, owner, index, sharedBelow(node, index, shared));
   const right = childAt(node, index + 1);
@@ -222,7 +222,7 @@ function mergeWithNext(node: KeyInner, owner: Owner, index: number, shared: numb
     left.pairs.push(...right.pairs);
   } else {
     assert(right.children !== undefined, 'children of one node have one height');
-    // The first key of an inner node is not kept up; the bound in the parent is the true one.
+    // An inner node's first key is not maintained, so the bound comes from the parent.
     const bound = node.keys[index + 1] as Bytes; // the parent has index + 2 children
     const last = sizeOf(left) - 1;
     left.shared[last] = last === 0 ? 0 : sharedBytes(left.keys[last] as Bytes, bound); // last < keys.length
@@ -236,11 +236,11 @@ function mergeWithNext(node: KeyInner, owner: Owner, index: number, shared: numb
   renumber(left, sharedBelow(node, index, shared));
 }
 
-/** Splits the full child `index`, of which the half that will not get `key` stays as full as it can. */
+/** Splits the full child `index` before `key` is inserted. */
 function splitChild(node: KeyInner, owner: Owner, index: number, key: Bytes, shared: number): void {
   const child = ownChild(node, owner, index, sharedBelow(node, index, shared));
   const size = sizeOf(child);
-  // Keys that come in ascending order would leave half-empty nodes behind.
+  // An even split would leave half-empty nodes when keys are inserted in ascending order.
   const isAppend = index === node.keys.length - 1 && keyAt(child, size - 1) < key;
   const middle = isAppend ? size - 1 : size / 2;
   const bound = keyAt(child, middle);
@@ -283,7 +283,7 @@ function countLiveBelow(root: KeyNode, key: Bytes): number {
   return count;
 }
 
-/** The first index at which nothing is below `end`, which can lie anywhere. The first child of an inner node always counts. */
+/** The first index whose keys are all >= `end`, which may lie outside the node. An inner node's first child is always included. */
 function stopAt(node: KeyNode, end: Bytes | undefined): number {
   const size = sizeOf(node);
   if (end === undefined) return size;

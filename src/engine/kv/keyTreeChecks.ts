@@ -1,4 +1,4 @@
-/** Looks into the key index, for tests and benchmarks: what holds in it, and what a search costs. */
+/** Invariant checks and search cost measurement for the key index. Used by tests and benchmarks. */
 import { assert, type Bytes } from '../../base/index.ts';
 import {
   childAt,
@@ -14,13 +14,13 @@ import {
 } from './keyNode.ts';
 import { isTombstone, type Version } from './versionLog.ts';
 
-/** What a search for a key costs, for who wants to know how it grows. */
+/** The cost of one key lookup. */
 export interface SearchCost {
-  /** On the way down, the leaf included. */
+  /** Nodes visited, including the leaf. */
   readonly nodes: number;
-  /** Of numbers, or of keys. */
+  /** Comparisons of abbreviated or full keys. */
   readonly comparisons: number;
-  /** Those that had to look at a key. */
+  /** Comparisons that had to read a full key. */
   readonly keys: number;
 }
 
@@ -54,7 +54,7 @@ function withSearch(cost: SearchCost, node: KeyNode, key: Bytes, shared: number,
   return { nodes: cost.nodes + 1, comparisons, keys };
 }
 
-/** What holds between any two writes; for tests, for it walks the whole tree. */
+/** Asserts the invariants that hold between writes. Walks the whole tree, so it is for tests only. */
 export function assertKeyTreeInvariants(root: KeyNode): void {
   if (sizeOf(root) > 0) checkNode(root, '', undefined);
 }

@@ -1,3 +1,4 @@
+/** Range reads at the current or a past revision, with limits, filters and sorting. */
 import { assert, byNumber, byText, fail, ok, type Result, unreachable } from '../../base/index.ts';
 import { intervalOf } from './keyInterval.ts';
 import { collectLive, countLiveBetween, findNewest, findPair, visitNewest } from './keyTree.ts';
@@ -5,7 +6,7 @@ import type { Kv } from './state.ts';
 import type { KeyRange, KeyValue, RangeOptions, RangeResult, RevisionError, SortTarget } from './types.ts';
 import { isTombstone, type Version, versionAtRevision } from './versionLog.ts';
 
-/** A read of the present that asks for nothing but its keys; spread behind them, which V8 does ten times faster than before them. */
+/** Default options for a read of the current revision. Spread them after the key fields: V8 does that ten times faster. */
 export const PLAIN_RANGE: Omit<RangeOptions, 'key' | 'rangeEnd'> = {
   limit: 0,
   revision: 0,
@@ -31,26 +32,26 @@ export function range(kv: Kv, options: RangeOptions): Result<RangeResult, Revisi
   return rangeAt(kv, options, kv.revision);
 }
 
-/** {@link range} where the current revision is `current`: in an open write its changes are visible already. */
+/** {@link range} with an explicit current revision, so that an open write can read its own changes. */
 export function rangeAt(kv: Kv, options: RangeOptions, current: number): Result<RangeResult, RevisionError> {
-  const refusal = checkRevision(kv, options.revision, current);
-  if (refusal !== undefined) return fail(refusal);
+  const error = checkRevision(kv, options.revision, current);
+  if (error !== undefined) return fail(error);
   const revision = options.revision > 0 ? options.revision : current;
-  const isPresent = revision === current;
+  const isCurrent = revision === current;
   if (options.countOnly) {
-    const count = isPresent ? countPresent(kv, options) : collectPast(kv, options, revision).length;
+    const count = isCurrent ? countCurrent(kv, options) : collectPast(kv, options, revision).length;
     return ok({ revision: current, kvs: [], more: false, count });
   }
 
   const limit = options.limit > 0 ? options.limit : Number.POSITIVE_INFINITY;
   const isSorted = options.sortTarget !== 'key' || options.sortOrder === 'descend';
-  // A sort or a filter needs everything first; the limit applies last.
-  const isCutLate = isSorted || hasFilter(options);
-  const found = isPresent
-    ? collectPresent(kv, options, isCutLate ? Number.POSITIVE_INFINITY : limit)
+  // Sorting and filtering need all pairs, so the limit is then applied last.
+  const needsAllPairs = isSorted || hasFilter(options);
+  const found = isCurrent
+    ? collectPresent(kv, options, needsAllPairs ? Number.POSITIVE_INFINITY : limit)
     : collectPast(kv, options, revision);
-  const isAll = isCutLate || !isPresent || found.length < limit;
-  const count = isAll ? found.length : countPresent(kv, options);
+  const isAll = needsAllPairs || !isCurrent || found.length < limit;
+  const count = isAll ? found.length : countCurrent(kv, options);
 
   let kvs = found;
   if (hasFilter(options)) kvs = kvs.filter((pair) => passesFilter(options, pair));
@@ -61,20 +62,20 @@ export function rangeAt(kv: Kv, options: RangeOptions, current: number): Result<
   return ok({ revision: current, kvs, more, count });
 }
 
-/** Why a read at `revision` is refused, if it is. For the check of a transaction's path before it runs. */
+/** Returns the error for a read at `revision`, if any. Also used to check a transaction before it runs. */
 export function checkRevision(kv: Kv, revision: number, current: number = kv.revision): RevisionError | undefined {
   if (revision > current) return { code: 'futureRevision' };
   if (revision > 0 && revision < kv.compactRevision) return { code: 'compacted' };
   return undefined;
 }
 
-function countPresent(kv: Kv, options: RangeOptions): number {
+function countCurrent(kv: Kv, options: RangeOptions): number {
   if (options.rangeEnd === '') return collectPresent(kv, options, 1).length;
   const { start, end } = intervalOf(options);
   return countLiveBetween(kv.keys, start, end);
 }
 
-/** The first `limit` pairs of a range now, in key order, as a fresh array. */
+/** The first `limit` current pairs of a range, in key order, as a new array. */
 export function collectPresent(kv: Kv, options: KeyRange, limit: number): KeyValue[] {
   if (options.rangeEnd === '') {
     const pair = findPair(kv.keys, options.key);
@@ -119,7 +120,7 @@ function passesFilter(options: RangeOptions, pair: KeyValue): boolean {
   return options.maxCreateRevision === 0 || createRevision <= options.maxCreateRevision;
 }
 
-/** In place and stable, so that equal ones keep key order in both directions. */
+/** Sorts in place. The sort is stable, so ties stay in key order in both directions. */
 function sortPairs(pairs: KeyValue[], target: SortTarget, isDescending: boolean): void {
   const sign = isDescending ? -1 : 1;
   pairs.sort((a, b) => sign * comparePairs(a, b, target));

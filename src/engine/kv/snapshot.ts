@@ -1,3 +1,4 @@
+/** Takes, restores and installs snapshots of the store. */
 import { assert } from '../../base/index.ts';
 import { createJob } from './compaction.ts';
 import { updateNewest } from './keyTree.ts';
@@ -6,31 +7,31 @@ import { createKv, type StoredVersion, toStored } from './store.ts';
 import { appendVersion, listVersions } from './versionLog.ts';
 import { unsyncWatchers } from './watch.ts';
 
-/** What a store keeps on disk and sends to a member that lags: plain data. The key-values are shared with the store. */
+/** The persistent contents of a store as plain data, for the disk and for lagging members. Key-values are shared with the store. */
 export interface KvSnapshot {
   readonly revision: number;
-  /** The last accepted compaction; its work goes on after a restart if it is not the finished one. */
+  /** The last scheduled compaction. If it is unfinished, it resumes after a restart. */
   readonly compactRevision: number;
   readonly finishedCompactRevision: number;
   /** In the order of execution. */
   readonly versions: readonly StoredVersion[];
 }
 
-/** The store without what is attached to it. Costs O(versions); taken from a clone it can wait until it is needed. */
+/** Captures the store's contents, without watchers. Costs O(versions); to defer that, clone now and snapshot the clone later. */
 export function snapshotKv(kv: Kv): KvSnapshot {
   assert(!kv.isWriting, 'a snapshot is taken between writes');
   const { revision, compactRevision, finishedCompactRevision } = kv;
   return { revision, compactRevision, finishedCompactRevision, versions: listVersions(kv.log).map(toStored) };
 }
 
-/** A store as it is after a restart: nobody watches, hashes of compactions are forgotten. */
+/** Rebuilds a store after a restart, with no watchers and no compaction hashes. */
 export function restoreKv(snapshot: KvSnapshot): Kv {
   const kv = createKv();
   load(kv, snapshot);
   return kv;
 }
 
-/** Replaces the contents by those of another member; every watcher is unsynced then. */
+/** Replaces the contents with another member's snapshot. All watchers become unsynced. */
 export function installSnapshot(kv: Kv, snapshot: KvSnapshot): void {
   assert(!kv.isWriting, 'a snapshot is installed between writes');
   const { owner, log, keys } = createKv();
@@ -48,7 +49,7 @@ function load(kv: Kv, snapshot: KvSnapshot): void {
     });
     revision = Math.max(revision, pair.modRevision);
   }
-  // Every revision from the compact one on left a version behind, if only a tombstone.
+  // Every revision from the compact revision on has at least one stored version, possibly a tombstone.
   assert(revision === snapshot.revision, 'the current revision follows from what is stored', { revision, said: snapshot.revision });
   kv.revision = revision;
   kv.compactRevision = compactRevision;

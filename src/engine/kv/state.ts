@@ -1,3 +1,4 @@
+/** State types of the store, its compaction jobs and its watchers. */
 import type { Bytes } from '../../base/index.ts';
 import type { KeyNode } from './keyNode.ts';
 import type { Event, HashKvResult, WatcherResponse, WatchOptions } from './types.ts';
@@ -5,17 +6,17 @@ import type { Owner, VersionLog } from './versionLog.ts';
 
 /** A member's key-value store: plain data, changed in place by the functions of this folder. */
 export interface Kv {
-  /** Marks what this store may change in place; see {@link Owner}. */
+  /** Copy-on-write token; see {@link Owner}. */
   owner: Owner;
   /** Main revision of the last change; 1 in an empty store. */
   revision: number;
-  /** Reads below it fail; -1 in a store that was never compacted. Moves as soon as a compaction is accepted. */
+  /** Reads below it fail; -1 if the store was never compacted. Updated as soon as a compaction is scheduled. */
   compactRevision: number;
   /** The last compaction whose physical work is done; -1 if there was none. */
   finishedCompactRevision: number;
-  /** Accepted and not finished; the first one is at work. */
+  /** Unfinished compactions. The first is running. */
   compactions: CompactionJob[];
-  /** What finished compactions hashed to, by revision, ascending; in memory only. */
+  /** Hashes of finished compactions, in ascending order of revision. Not persisted. */
   compactionHashes: HashKvResult[];
   /** Between `beginWrite` and `endWrite`. */
   isWriting: boolean;
@@ -24,58 +25,58 @@ export interface Kv {
   watchers: Watchers;
 }
 
-/** An accepted compaction and how far its physical work has come. */
+/** A scheduled compaction and the progress of its sweep. */
 export interface CompactionJob {
   readonly revision: number;
   /** The compact revision before it. */
   readonly previousRevision: number;
-  /** False if an earlier one was unfinished when it was accepted: what it meets is not what others meet. */
+  /** False if it was queued behind an unfinished compaction, because it then sees different versions than on other members. */
   readonly storesHash: boolean;
-  /** Position in the log from which versions were not looked at yet. */
+  /** Position in the version log of the first version not yet scanned. */
   cursor: number;
-  /** Running hash of the versions met. */
+  /** Running hash of the scanned versions. */
   crc: number;
 }
 
 /**
- * How a watcher gets what it has to hear: with each write; from history, with the next round of catching up; or not before
- * its stream has room again. etcd-io/etcd:server/storage/mvcc/watchable_store.go.
+ * 'synced' watchers get events with each write, 'unsynced' ones from history in the next sync round, and a 'victim' is blocked
+ * until its stream's buffer has space (etcd-io/etcd:server/storage/mvcc/watchable_store.go).
  */
 export type WatcherState = 'synced' | 'unsynced' | 'victim';
 
-/** Somebody who wants the changes of a range. Changed in place by `watch.ts` only. */
+/** A subscription to the changes in a key range. Only `watch.ts` mutates it. */
 export interface Watcher {
   readonly id: number;
   readonly options: WatchOptions;
   readonly start: Bytes;
-  /** First key behind the range; undefined = no end. */
+  /** Exclusive end of the range; undefined = unbounded. */
   readonly end: Bytes | undefined;
   /**
-   * Nothing below it is sent, what a victim waits with aside. As in etcd it moves when something is sent or caught up, so for
-   * a synced watcher it can lag behind the current revision; it matters again when a snapshot makes everybody unsynced.
+   * The lowest revision still to be sent, apart from a victim's `waiting` events. As in etcd it advances only on a send or a sync,
+   * so it can lag for a synced watcher. That matters when a snapshot makes all watchers unsynced.
    */
   minRevision: number;
   state: WatcherState;
-  /** Responses in its stream that were not taken yet. */
+  /** Number of responses in its stream that have not been taken yet. */
   buffered: number;
-  /** What found no room in the stream of a victim; empty for everybody else. */
+  /** The events that did not fit into a victim's stream. Empty for other watchers. */
   waiting: readonly Event[];
 }
 
-/** Watchers by what they look at, so that a change finds those it concerns. */
+/** Watchers indexed by key or range, to find those that match a change. */
 export interface WatcherGroup {
   readonly byKey: Map<Bytes, Set<number>>;
   readonly ranges: Set<number>;
 }
 
-/** Everything that a store knows of its watchers. */
+/** All watchers of a store and their pending responses. */
 export interface Watchers {
   readonly all: Map<number, Watcher>;
   readonly synced: WatcherGroup;
-  /** Who was served longest ago comes first. */
+  /** Least recently served first. */
   readonly unsynced: Set<number>;
-  /** Who waits longest comes first. */
+  /** Longest waiting first. */
   readonly victims: Set<number>;
-  /** In the order in which they were made. */
+  /** In creation order. */
   responses: WatcherResponse[];
 }

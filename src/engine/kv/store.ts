@@ -1,3 +1,4 @@
+/** Creates, clones, queries and digests a store. */
 import { assert, type Bytes, digestOf } from '../../base/index.ts';
 import { createKeyTree, findPair } from './keyTree.ts';
 import { type SearchCost, searchCost } from './keyTreeChecks.ts';
@@ -33,12 +34,12 @@ export function createKv(): Kv {
 }
 
 /**
- * A copy that lives on its own. Shares all key-values and both indexes, whatever their size; copies only what is attached
- * to the store (watchers, responses not taken yet, compactions at work).
+ * Returns an independent copy. Key-values and both indexes are shared, so the cost does not depend on their size. Only watchers,
+ * pending responses and running compactions are copied.
  */
 export function cloneKv(kv: Kv): Kv {
   assert(!kv.isWriting, 'a store is not copied in the middle of a write');
-  // From now on neither side owns a node: each copies what it changes.
+  // With new owner tokens, both stores copy a node before changing it.
   kv.owner = {};
   return {
     ...kv,
@@ -65,7 +66,7 @@ export function getKey(kv: Kv, key: Bytes): KeyValue | undefined {
   return findPair(kv.keys, key);
 }
 
-/** What it costs to find a key. */
+/** Measures the cost of looking up a key. */
 export function keySearchCost(kv: Kv, key: Bytes): SearchCost {
   return searchCost(kv.keys, key);
 }
@@ -78,7 +79,7 @@ export interface StoredVersion {
   readonly kv: KeyValue;
 }
 
-/** Bytes of each version that is stored, in the order in which they were made. @param from revision of the first */
+/** The size in bytes of each stored version, in write order. @param from the first revision to include */
 export function storedSizes(kv: Kv, from: number): readonly number[] {
   const sizes: number[] = [];
   visitVersionsFrom(kv.log, from, (version) => {
@@ -95,22 +96,22 @@ export interface KvState {
   readonly finishedCompactRevision: number;
   readonly compactions: readonly Omit<CompactionJob, 'cursor'>[];
   readonly compactionHashes: readonly HashKvResult[];
-  /** In the order in which they were made. */
+  /** In write order. */
   readonly versions: readonly StoredVersion[];
   readonly watchers: ReturnType<typeof watchersState>;
 }
 
 /**
- * The whole state as plain arrays in a canonical order: equal states have equal views, however they came about.
- * Costs O(versions).
+ * The whole state as plain arrays in a canonical order, so that equal states compare equal whatever their history. Costs
+ * O(versions).
  */
 export function kvState(kv: Kv): KvState {
   return { ...attachedState(kv), versions: listVersions(kv.log).map(toStored) };
 }
 
 /**
- * A digest of the whole state that costs O(changes since the last one): runs of old versions are hashed once, also for
- * clones. Stores that went the same way have the same digest; a store restored from a snapshot has another one.
+ * A digest of the whole state in O(changes since the last call): chunk digests are cached and shared with clones. Stores with the
+ * same history have the same digest, but a store restored from a snapshot has a different one.
  */
 export function kvDigest(kv: Kv): string {
   return digestOf({
@@ -119,7 +120,7 @@ export function kvDigest(kv: Kv): string {
   });
 }
 
-/** All but the versions. */
+/** The state without the versions. */
 function attachedState(kv: Kv): Omit<KvState, 'versions'> {
   return {
     revision: kv.revision,

@@ -1,11 +1,12 @@
+/** The retention rule of compaction: which versions of a key remain. */
 import { assert } from '../../base/index.ts';
 import { findNewest } from './keyTree.ts';
 import type { Kv } from './state.ts';
 import { isTombstone, type Version, versionAtRevision } from './versionLog.ts';
 
 /**
- * Does a version outlive a compaction at `revision`, which is not below its own? Of each key the newest one up to there
- * does; if that is a tombstone, only when it is of that very revision, for a watch may start there.
+ * Whether a version survives a compaction at `revision`, which must not be below the version's own. Each key's newest version up to
+ * that revision survives. A tombstone survives only if it is at exactly that revision, because a watch may start there.
  *
  *     put at 2, put at 4, deleted at 6     compacted at 3: 2 4 6     at 5: 4 6     at 6: 6     at 7: nothing is left
  */

@@ -1,39 +1,39 @@
 /**
- * What goes in and out of the store, in etcd's words. Shapes and names equal those of the v3 API, so that the server can
- * hand its own records through; revisions and counts are safe integers, keys and values {@link Bytes}.
+ * Option and result types of the store. They match the v3 API's shapes and names, so the server passes its requests through
+ * unchanged. Revisions and counts are safe integers; keys and values are {@link Bytes}.
  */
 import type { Bytes, Id64 } from '../../base/index.ts';
 
 /** One key at one revision. etcd: mvccpb.KeyValue. */
 export interface KeyValue {
   readonly key: Bytes;
-  /** Main revision of the put that began the key's present life; 0 in a deletion. */
+  /** Main revision of the put that last created the key; 0 in a deletion. */
   readonly createRevision: number;
   /** Main revision of this change. */
   readonly modRevision: number;
-  /** Writes in the key's present life; 1 after creation, 0 in a deletion. */
+  /** Number of writes since the key was last created: 1 after creation, 0 in a deletion. */
   readonly version: number;
   readonly value: Bytes;
-  /** `ZERO_ID`: no lease. The store carries it along and attaches nothing. */
+  /** `ZERO_ID`: no lease. The store only records the id; the server manages leases. */
   readonly lease: Id64;
 }
 
-/** The refusals of a read and of a compaction. etcd: mvcc.ErrCompacted, mvcc.ErrFutureRev. */
+/** Errors of reads and compactions. etcd: mvcc.ErrCompacted, mvcc.ErrFutureRev. */
 export interface RevisionError {
   readonly code: 'compacted' | 'futureRevision';
 }
 
-/** A put that wants to keep the value or the lease of a key that is absent. */
+/** A put with `ignoreValue` or `ignoreLease` on an absent key. */
 export interface PutError {
   readonly code: 'keyNotFound';
 }
 
-/** A watch over a range in which no key can lie. etcd: mvcc.ErrEmptyWatcherRange. */
+/** A watch on an empty key range. etcd: mvcc.ErrEmptyWatcherRange. */
 export interface WatchError {
   readonly code: 'emptyWatcherRange';
 }
 
-/** Keys that a request means, as etcd writes them. */
+/** A key or a key range, in etcd's convention. */
 export interface KeyRange {
   readonly key: Bytes;
   /** '' = exactly `key`; '\0' = every key from `key` on; otherwise key <= k < rangeEnd, which may be empty. */
@@ -49,10 +49,10 @@ export interface RangeOptions extends KeyRange {
   readonly limit: number;
   /** Main revision to read at; 0 or less = the current one. */
   readonly revision: number;
-  /** 'none' with a target other than the key means 'ascend'. Equal ones keep key order. */
+  /** 'none' with a target other than the key means 'ascend'. Ties stay in key order. */
   readonly sortOrder: SortOrder;
   readonly sortTarget: SortTarget;
-  /** Values are answered empty. */
+  /** Returns the pairs with empty values. */
   readonly keysOnly: boolean;
   readonly countOnly: boolean;
   /** Inclusive bounds; 0 = unset. */
@@ -63,48 +63,48 @@ export interface RangeOptions extends KeyRange {
 }
 
 export interface RangeResult {
-  /** The current revision, also for a read of the past: what the response header shows. */
+  /** The current revision, even for a historical read. It goes into the response header. */
   readonly revision: number;
   readonly kvs: readonly KeyValue[];
-  /** The limit cut something off. */
+  /** The result was truncated by the limit. */
   readonly more: boolean;
   /** Keys in the range at the revision read, before limit and filters. */
   readonly count: number;
 }
 
-/** etcd: PutRequest. Whether the previous pair is shown to the client is the server's matter. */
+/** etcd: PutRequest, without `prevKv`: the store always returns the previous pair, and the server decides whether to send it. */
 export interface PutOptions {
   readonly key: Bytes;
   readonly value: Bytes;
   readonly lease: Id64;
-  /** Keep the present value; the key must be there. */
+  /** Keeps the current value. The key must exist. */
   readonly ignoreValue: boolean;
-  /** Keep the present lease; the key must be there. */
+  /** Keeps the current lease. The key must exist. */
   readonly ignoreLease: boolean;
 }
 
 export interface PutResult {
   readonly kv: KeyValue;
-  /** The pair before; undefined for a new key. */
+  /** The previous pair; undefined for a new key. */
   readonly prevKv: KeyValue | undefined;
 }
 
 export interface DeleteResult {
   readonly deleted: number;
-  /** The pairs before, in key order. */
+  /** The deleted pairs, in key order. */
   readonly prevKvs: readonly KeyValue[];
 }
 
-/** What a write did, once it has ended. */
+/** The result of a finished write. */
 export interface WriteResult {
-  /** The current revision now. */
+  /** The store's revision after the write. */
   readonly revision: number;
   readonly changed: boolean;
 }
 
 export type CompareResult = 'equal' | 'greater' | 'less' | 'notEqual';
 
-/** One condition of a transaction. With a range, every key in it has to hold. etcd: Compare. */
+/** One condition of a transaction. With a range, it must hold for every key in the range. etcd: Compare. */
 export type Compare = KeyRange & { readonly result: CompareResult } & (
     | { readonly target: 'version'; readonly version: number }
     | { readonly target: 'create'; readonly createRevision: number }
@@ -118,11 +118,11 @@ export interface Event {
   readonly type: 'put' | 'delete';
   /** For a delete only key and modRevision are set. */
   readonly kv: KeyValue;
-  /** If asked for: the pair at modRevision - 1; undefined on creation, and where it has been compacted. */
+  /** If requested, the pair at modRevision - 1. Undefined for a creation, or if that revision was compacted. */
   readonly prevKv: KeyValue | undefined;
 }
 
-/** What a watcher wants. etcd: WatchCreateRequest. An empty key is the caller's to turn into '\0'. */
+/** etcd: WatchCreateRequest. The caller must convert an empty key to '\0'. */
 export interface WatchOptions extends KeyRange {
   /** 0 = from now on; up to the current revision: history first; above it: earlier events are dropped. */
   readonly startRevision: number;
@@ -134,9 +134,9 @@ export interface WatchOptions extends KeyRange {
 /** One message for one watcher. */
 export interface WatcherResponse {
   readonly watcherId: number;
-  /** The store's revision when it was made; 0 if the start was compacted. */
+  /** The store's revision when the response was created; 0 if the start revision was compacted. */
   readonly revision: number;
-  /** > 0: the watcher's start was compacted, it is gone; this is the oldest revision that can be read. */
+  /** Positive if the start revision was compacted and the watcher was removed: the oldest readable revision. */
   readonly compactRevision: number;
   /** By revision, then in the order of execution; a revision is never split over two responses. */
   readonly events: readonly Event[];

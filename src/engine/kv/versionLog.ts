@@ -1,9 +1,10 @@
+/** The version log: all stored versions in write order, in copy-on-write chunks, with skip pointers for historical reads. */
 import { assert } from '../../base/index.ts';
 import type { KeyValue } from './types.ts';
 
 /**
- * A mark that says who may change a node in place. Two stores that share nodes after a copy both take fresh marks, so that
- * a node with another mark is copied before it is changed. Only its identity counts.
+ * A copy-on-write token, compared by identity. A store may mutate only nodes that carry its token. Cloning gives both stores new
+ * tokens, so each copies a shared node before changing it.
  */
 export type Owner = Record<string, never>;
 
@@ -11,10 +12,9 @@ export type Owner = Record<string, never>;
 export const NOWHERE = -1;
 
 /**
- * One change of one key, immutable. A key's versions form a list from the newest to the oldest, linked by positions in the
- * log and not by references: compaction drops old versions from the log without touching newer ones, and a position that
- * is no longer there ends the list. `jump` leads further back, so that a key with n versions is read at any revision in
- * O(log n) steps (Myers, "An applicative random-access stack", 1983).
+ * One immutable change of one key. A key's versions form a list from newest to oldest, linked by log positions instead of
+ * references, so compaction can drop old versions without touching newer ones: a missing position ends the list. `jump` is a skip
+ * pointer that finds any revision among n versions in O(log n) steps (Myers, "An applicative random-access stack", 1983).
  */
 export interface Version {
   /** A tombstone if `kv.version` is 0. Its main revision is `kv.modRevision`. */
@@ -35,13 +35,13 @@ export interface Version {
 interface VersionChunk {
   readonly owner: Owner;
   readonly versions: Version[];
-  /** Digest of the versions, once it was asked for; changed only by dropping it. */
+  /** Cached digest of the versions. Cleared when they change. */
   digest: string | undefined;
 }
 
-/** All stored versions in the order in which they were made. Positions are never given twice, and have gaps after a compaction. */
+/** All stored versions in write order. Positions are never reused, and have gaps after a compaction. */
 export interface VersionLog {
-  /** May change `chunks` and `firsts` in place. */
+  /** The owner that may mutate `chunks` and `firsts`. */
   owner: Owner;
   chunks: VersionChunk[];
   /** firsts[i] is the position of the first version of chunks[i]. */
@@ -49,19 +49,19 @@ export interface VersionLog {
   nextPosition: number;
 }
 
-/** Versions a chunk holds at most. */
+/** Maximum number of versions in a chunk. */
 const CHUNK_SIZE = 256;
 
 export function createVersionLog(owner: Owner): VersionLog {
   return { owner, chunks: [], firsts: [], nextPosition: 0 };
 }
 
-/** A copy that shares every chunk, and the spine until one side changes it. Both stores must take fresh owners. */
+/** Returns a copy that shares every chunk, and the chunk list until either side changes it. Both stores must take new owners. */
 export function cloneVersionLog(log: VersionLog): VersionLog {
   return { owner: log.owner, chunks: log.chunks, firsts: log.firsts, nextPosition: log.nextPosition };
 }
 
-/** Bytes that a version takes as etcd stores it, about: a key of 17 bytes, the pair, its numbers. */
+/** Estimates a version's size in etcd's storage format: a 17-byte revision key, the key and value, and the numeric fields. */
 export function storedSizeOf({ kv }: Pick<Version, 'kv'>): number {
   return 17 + kv.key.length + kv.value.length + (kv.version === 0 ? 3 : 16);
 }
@@ -72,9 +72,9 @@ export function isTombstone(version: Version): boolean {
 }
 
 /**
- * Adds a change of a key whose newest version so far is `newest`.
+ * Appends a change of a key whose newest version so far is `newest`.
  *
- * @param oldest nobody reads below this revision any more: no jump leads past a version that is not above it
+ * @param oldest the oldest readable revision; skip pointers never jump over a version at or below it
  */
 export function appendVersion(
   log: VersionLog,
@@ -86,7 +86,7 @@ export function appendVersion(
 ): Version {
   const version = linkVersion(log, newest, kv, sub, oldest);
   log.nextPosition++;
-  ownSpine(log, owner);
+  ownChunkList(log, owner);
   const last = log.chunks.length - 1;
   const chunk = log.chunks[last];
   if (chunk === undefined || chunk.versions.length >= CHUNK_SIZE) {
@@ -103,7 +103,7 @@ export function appendVersion(
   return version;
 }
 
-/** The version at a position, or undefined if it was never there or has been compacted. */
+/** The version at a position, or undefined if there never was one or it has been compacted. */
 export function versionAt(log: VersionLog, position: number): Version | undefined {
   if (position < 0) return undefined;
   const at = chunkOf(log, position);
@@ -140,7 +140,7 @@ export function versionAtRevision(log: VersionLog, newest: Version, revision: nu
   return version;
 }
 
-/** Hands over stored versions with from <= main revision, in order, until `visit` answers false. */
+/** Visits the versions with main revision >= `from` in order, until `visit` returns false. */
 export function visitVersionsFrom(log: VersionLog, from: number, visit: (version: Version) => boolean): void {
   let low = 0;
   let high = log.chunks.length;
@@ -149,7 +149,7 @@ export function visitVersionsFrom(log: VersionLog, from: number, visit: (version
     if (firstOf(log, middle).kv.modRevision < from) low = middle + 1;
     else high = middle;
   }
-  // The chunk before may end in versions that are new enough.
+  // The previous chunk may end with versions in range.
   for (let i = Math.max(0, low - 1); i < log.chunks.length; i++) {
     for (const version of chunkAt(log, i).versions) {
       if (version.kv.modRevision >= from && !visit(version)) return;
@@ -157,17 +157,17 @@ export function visitVersionsFrom(log: VersionLog, from: number, visit: (version
   }
 }
 
-/** One bounded piece of a walk through the log that may drop versions. */
+/** The result of one bounded step of a compaction sweep. */
 export interface SweepStep {
-  /** Versions looked at. */
+  /** Number of versions scanned. */
   readonly visited: number;
-  /** Where the next piece begins; undefined at the end of the walk. */
+  /** The position at which the next step begins; undefined at the end of the sweep. */
   readonly next: number | undefined;
 }
 
 /**
- * Looks at the chunk that holds the first version at `position` or later, and drops the versions with main revision <=
- * `through` that `keep` refuses. Costs at most one chunk.
+ * Scans the chunk that holds the first version at or after `position`, and drops the versions with main revision <= `through` for
+ * which `keep` returns false. Touches at most one chunk.
  */
 export function sweepChunk(
   log: VersionLog,
@@ -224,7 +224,7 @@ export function chunkDigests(log: VersionLog, digest: (versions: readonly Versio
   });
 }
 
-/** What holds between any two writes; for tests, for it walks the whole log. */
+/** Asserts the invariants that hold between writes. Walks the whole log, so it is for tests only. */
 export function assertVersionLogInvariants(log: VersionLog): void {
   assert(log.firsts.length === log.chunks.length, 'a first position for each chunk');
   for (const [i, { versions }] of log.chunks.entries()) {
@@ -243,7 +243,7 @@ export function assertVersionLogInvariants(log: VersionLog): void {
   }
 }
 
-/** The version list stays a skew-binary list: two equal spans at its head become one of twice their length and one. */
+/** Links a new version into a skew-binary list: two equal spans of length n at the head combine into one of 2n + 1. */
 function linkVersion(log: VersionLog, newest: Version | undefined, kv: KeyValue, sub: number, oldest: number): Version {
   const position = log.nextPosition;
   if (newest === undefined) return { kv, sub, position, previous: NOWHERE, jump: NOWHERE, span: 1, jumpSpan: 0 };
@@ -253,7 +253,7 @@ function linkVersion(log: VersionLog, newest: Version | undefined, kv: KeyValue,
   if (newest.span !== newest.jumpSpan) {
     return { kv, sub, position, previous: newest.position, jump: newest.position, span: 1, jumpSpan: newest.span };
   }
-  // If the target is compacted, so is everything behind it: the list ends there.
+  // If the jump target was compacted, so were all older versions, and the list ends there.
   const over = versionAt(log, newest.jump);
   const span = 2 * newest.span + 1;
   return { kv, sub, position, previous: newest.position, jump: over?.jump ?? NOWHERE, span, jumpSpan: over?.jumpSpan ?? 0 };
@@ -280,14 +280,14 @@ function chunkOf(log: VersionLog, position: number): number {
 }
 
 function replaceChunk(log: VersionLog, owner: Owner, at: number, versions: Version[]): void {
-  ownSpine(log, owner);
+  ownChunkList(log, owner);
   const first = versions[0];
   const before = log.chunks[at - 1];
   if (first === undefined) {
     log.chunks.splice(at, 1);
     log.firsts.splice(at, 1);
   } else if (before !== undefined && before.versions.length + versions.length <= CHUNK_SIZE / 2) {
-    // Thin neighbours become one, so that the spine shrinks with what it holds.
+    // Merge sparse neighbours, so that the chunk list shrinks with the log.
     log.chunks.splice(at - 1, 2, { owner, versions: before.versions.concat(versions), digest: undefined });
     log.firsts.splice(at, 1);
   } else {
@@ -296,7 +296,7 @@ function replaceChunk(log: VersionLog, owner: Owner, at: number, versions: Versi
   }
 }
 
-function ownSpine(log: VersionLog, owner: Owner): void {
+function ownChunkList(log: VersionLog, owner: Owner): void {
   if (log.owner === owner) return;
   log.chunks = log.chunks.slice();
   log.firsts = log.firsts.slice();

@@ -1,14 +1,15 @@
+/** Watchers: delivers events to synced watchers on each write, and catches up unsynced and blocked (victim) ones from history. */
 import { assert, type Bytes, byNumber, fail, ok, type Result } from '../../base/index.ts';
 import { intervalOf } from './keyInterval.ts';
 import type { Kv, Watcher, WatcherGroup, WatcherState, Watchers } from './state.ts';
 import type { Event, WatchError, WatcherResponse, WatchOptions } from './types.ts';
 import { isTombstone, type Version, versionAt, versionAtRevision, visitVersionsFrom } from './versionLog.ts';
 
-/** Distinct revisions in one catch-up response, at most. etcd: watchBatchMaxRevs. */
+/** Limit on distinct revisions in one catch-up response. etcd: watchBatchMaxRevs. */
 const BATCH_REVISIONS = 1000;
-/** Watchers that one round of catching up serves, at most. etcd: maxWatchersPerSync. */
+/** Limit on watchers served in one sync round. etcd: maxWatchersPerSync. */
 const WATCHERS_PER_SYNC = 512;
-/** Responses that a stream holds until they are taken, at most; here each watcher has a stream of its own. etcd: chanBufLen. */
+/** Limit on buffered responses per stream. Each watcher has its own stream here. etcd: chanBufLen. */
 const STREAM_BUFFER = 128;
 
 export function createWatchers(): Watchers {
@@ -29,7 +30,7 @@ export function cloneWatchers(watchers: Watchers): Watchers {
   };
 }
 
-/** The watchers as plain data: by id, the order in which those that lag will be served, and what was not taken yet. */
+/** The watchers as plain data: all of them by id, the order of the lagging ones, and the pending responses. */
 export function watchersState(watchers: Watchers): {
   readonly all: readonly Watcher[];
   readonly unsynced: readonly number[];
@@ -42,10 +43,10 @@ export function watchersState(watchers: Watchers): {
 }
 
 /**
- * Adds a watcher under an id that is not in use. One that starts in the past is unsynced until {@link syncWatchers} has
- * caught it up; if its start was compacted, it is there that it hears so and ends.
+ * Adds a watcher under an unused id. One that starts in the past is unsynced until {@link syncWatchers} catches it up, or cancels
+ * it because its start revision was compacted.
  *
- * @returns the current revision, for the `created` answer; fails with `emptyWatcherRange` if no key can lie in the range
+ * @returns the current revision, for the `created` response; fails with `emptyWatcherRange` if the range is empty
  */
 export function createWatcher(kv: Kv, id: number, options: WatchOptions): Result<number, WatchError> {
   const { watchers } = kv;
@@ -66,7 +67,7 @@ export function createWatcher(kv: Kv, id: number, options: WatchOptions): Result
     waiting: [],
   };
   watchers.all.set(id, watcher);
-  enter(watchers, watcher, watcher.state);
+  enterState(watchers, watcher, watcher.state);
   return ok(kv.revision);
 }
 
@@ -78,27 +79,27 @@ export function createWatcher(kv: Kv, id: number, options: WatchOptions): Result
 export function cancelWatcher(kv: Kv, id: number): boolean {
   const watcher = kv.watchers.all.get(id);
   if (watcher === undefined) return false;
-  forget(kv.watchers, watcher);
+  removeWatcher(kv.watchers, watcher);
   kv.watchers.responses = kv.watchers.responses.filter((response) => response.watcherId !== id);
   return true;
 }
 
-/** A watcher as it stands, for views; undefined if there is none. */
+/** Returns a watcher for inspection, or undefined. */
 export function getWatcher(kv: Kv, id: number): Readonly<Watcher> | undefined {
   return kv.watchers.all.get(id);
 }
 
-/** How many watchers were not sent everything yet. etcd: slow_watcher_total. */
+/** The number of watchers with unsent events. etcd: slow_watcher_total. */
 export function slowWatcherCount(kv: Kv): number {
   return kv.watchers.unsynced.size + kv.watchers.victims.size;
 }
 
 /**
- * One round of catching up, which etcd makes every 100 ms. Victims first, whose streams may have room now. Then at most 512
- * unsynced watchers: each gets what it missed in one response of at most 1000 distinct revisions, or hears that its start
- * was compacted and ends. Who got all is synced; who had no room is a victim until the next round.
+ * Runs one sync round, as etcd does every 100 ms. Victims go first, because their streams may have space again. Then each of up to
+ * 512 unsynced watchers gets its missed events in one response of at most 1000 distinct revisions, or is canceled if its start was
+ * compacted. A watcher that has caught up becomes synced, and one whose stream is full becomes a victim.
  *
- * @returns how many watchers are unsynced now
+ * @returns the number of watchers that are still unsynced
  * @see etcd-io/etcd:server/storage/mvcc/watchable_store.go
  */
 export function syncWatchers(kv: Kv): number {
@@ -110,15 +111,15 @@ export function syncWatchers(kv: Kv): number {
   const batches = collectBatches(kv, chosen);
   for (const watcher of chosen) {
     const batch = batches.get(watcher.id);
-    leave(watchers, watcher);
+    leaveState(watchers, watcher);
     watcher.minRevision = batch?.moreRevision ?? Math.max(kv.revision + 1, watcher.minRevision);
-    const hadRoom = batch === undefined || send(kv, watcher, batch.versions, kv.revision);
-    enter(watchers, watcher, !hadRoom ? 'victim' : batch?.moreRevision !== undefined ? 'unsynced' : 'synced');
+    const wasSent = batch === undefined || send(kv, watcher, batch.versions, kv.revision);
+    enterState(watchers, watcher, !wasSent ? 'victim' : batch?.moreRevision !== undefined ? 'unsynced' : 'synced');
   }
   return watchers.unsynced.size;
 }
 
-/** Hands over the responses made since the last call, in the order in which they were made: every stream has room again. */
+/** Returns the responses created since the last call, in order, and empties every stream's buffer. */
 export function takeWatchResponses(kv: Kv): readonly WatcherResponse[] {
   const { all, responses } = kv.watchers;
   if (responses.length > 0) kv.watchers.responses = [];
@@ -130,9 +131,9 @@ export function takeWatchResponses(kv: Kv): readonly WatcherResponse[] {
 }
 
 /**
- * The revision that a progress notification for these watchers may promise: all events up to it were handed over.
+ * The revision that a progress notification for these watchers may report: all events up to it have been delivered.
  *
- * @returns undefined unless there is at least one, all of them are synced and none starts in the future
+ * @returns undefined unless there is at least one watcher, all are synced and none starts in the future
  */
 export function progressRevision(kv: Kv, ids: readonly number[]): number | undefined {
   const isDue = ids.every((id) => {
@@ -142,7 +143,7 @@ export function progressRevision(kv: Kv, ids: readonly number[]): number | undef
   return ids.length > 0 && isDue ? kv.revision : undefined;
 }
 
-/** Hands a write's changes, all of main revision `main`, to the synced watchers, by watcher id. */
+/** Delivers a write's changes, all of main revision `main`, to the synced watchers in order of watcher id. */
 export function notifyWatchers(kv: Kv, main: number, changes: readonly Version[]): void {
   const { all, synced } = kv.watchers;
   if (synced.byKey.size === 0 && synced.ranges.size === 0) return;
@@ -155,54 +156,54 @@ export function notifyWatchers(kv: Kv, main: number, changes: readonly Version[]
     });
   }
   for (const id of [...matched.keys()].sort(byNumber)) {
-    const watcher = all.get(id) as Watcher; // was found among them
+    const watcher = all.get(id) as Watcher; // matched ids come from `all`
     watcher.minRevision = main + 1;
     if (send(kv, watcher, matched.get(id) ?? [], main)) continue;
-    leave(kv.watchers, watcher);
-    enter(kv.watchers, watcher, 'victim');
+    leaveState(kv.watchers, watcher);
+    enterState(kv.watchers, watcher, 'victim');
   }
 }
 
-/** The store's contents were replaced: everybody has to look again from where they were. */
+/** Marks all synced watchers as unsynced after the store's contents were replaced. */
 export function unsyncWatchers(watchers: Watchers): void {
   for (const watcher of watchers.all.values()) {
     if (watcher.state !== 'synced') continue;
-    leave(watchers, watcher);
-    enter(watchers, watcher, 'unsynced');
+    leaveState(watchers, watcher);
+    enterState(watchers, watcher, 'unsynced');
   }
 }
 
-/** What victims wait with goes out where there is room; meanwhile the store went on, so most have to catch up then. */
+/** Sends the victims' waiting events where there is space. A victim becomes unsynced if the store has advanced meanwhile. */
 function moveVictims(kv: Kv): void {
   const { watchers } = kv;
   for (const id of [...watchers.victims]) {
-    const watcher = watchers.all.get(id) as Watcher; // victims are among all
+    const watcher = watchers.all.get(id) as Watcher; // every victim is in `all`
     if (watcher.buffered >= STREAM_BUFFER) continue;
     respond(watchers, watcher, { revision: watcher.minRevision - 1, compactRevision: 0, events: watcher.waiting });
-    leave(watchers, watcher);
+    leaveState(watchers, watcher);
     watcher.waiting = [];
-    enter(watchers, watcher, watcher.minRevision <= kv.revision ? 'unsynced' : 'synced');
+    enterState(watchers, watcher, watcher.minRevision <= kv.revision ? 'unsynced' : 'synced');
   }
 }
 
-/** The watchers of this round; those whose start is compacted hear it, as soon as there is room for that, and are gone. */
+/** Selects this round's watchers. One whose start was compacted is notified, once its stream has space, and removed. */
 function chooseUnsynced(kv: Kv): Watcher[] {
   const { watchers } = kv;
   const chosen: Watcher[] = [];
   let seen = 0;
   for (const id of [...watchers.unsynced]) {
     if (++seen > WATCHERS_PER_SYNC) break;
-    const watcher = watchers.all.get(id) as Watcher; // unsynced ones are among all
+    const watcher = watchers.all.get(id) as Watcher; // every unsynced id is in `all`
     if (watcher.minRevision >= kv.compactRevision) chosen.push(watcher);
     else if (watcher.buffered < STREAM_BUFFER) {
       respond(watchers, watcher, { revision: 0, compactRevision: kv.compactRevision, events: [] });
-      forget(watchers, watcher);
+      removeWatcher(watchers, watcher);
     }
   }
   return chosen;
 }
 
-/** What a watcher missed, before its filters. */
+/** A watcher's missed versions, before filtering. */
 interface Batch {
   readonly versions: Version[];
   /** Distinct revisions in it. */
@@ -216,7 +217,7 @@ function collectBatches(kv: Kv, chosen: readonly Watcher[]): ReadonlyMap<number,
   for (const watcher of chosen) joinGroup(group, watcher);
   const batches = new Map<number, Batch>();
   let openCount = chosen.length;
-  const from = chosen.reduce((least, watcher) => Math.min(least, watcher.minRevision), Number.POSITIVE_INFINITY);
+  const from = chosen.reduce((lowest, watcher) => Math.min(lowest, watcher.minRevision), Number.POSITIVE_INFINITY);
   visitVersionsFrom(kv.log, from, (version) => {
     visitMatching(kv.watchers, group, version, (watcher) => {
       let batch = batches.get(watcher.id);
@@ -238,9 +239,9 @@ function collectBatches(kv: Kv, chosen: readonly Watcher[]): ReadonlyMap<number,
 }
 
 /**
- * Makes a response of what the filters let through; nothing is sent if that is nothing.
+ * Buffers a response with the events that pass the watcher's filters. Sends nothing if none pass.
  *
- * @returns false if the stream has no room for it: the watcher has to wait with it
+ * @returns false if the stream is full; the events are then stored in `waiting`
  */
 function send(kv: Kv, watcher: Watcher, versions: readonly Version[], revision: number): boolean {
   const { noPut, noDelete, prevKv } = watcher.options;
@@ -265,10 +266,10 @@ function respond(watchers: Watchers, watcher: Watcher, response: Omit<WatcherRes
   watchers.responses.push({ watcherId: watcher.id, ...response });
 }
 
-/** The pair at the revision before a change, as far as that revision can be read. */
+/** The pair at the revision before a change, if that revision is still readable. */
 function pairBefore(kv: Kv, version: Version): Event['prevKv'] {
   const { createRevision, modRevision } = version.kv;
-  // A creation is not asked what was before it: in one transaction that may have been the key's deletion.
+  // A creation has no previous pair, even if the same transaction deleted the key first.
   if (createRevision === modRevision || modRevision - 1 < kv.compactRevision) return undefined;
   const replaced = versionAt(kv.log, version.previous);
   const before = replaced === undefined ? undefined : versionAtRevision(kv.log, replaced, modRevision - 1);
@@ -280,29 +281,29 @@ function visitMatching(watchers: Watchers, group: WatcherGroup, version: Version
   const exact = group.byKey.get(key);
   if (exact !== undefined) {
     for (const id of exact) {
-      const watcher = watchers.all.get(id) as Watcher; // groups hold ids of all
+      const watcher = watchers.all.get(id) as Watcher; // every id in a group is in `all`
       if (modRevision >= watcher.minRevision) visit(watcher);
     }
   }
   for (const id of group.ranges) {
-    const watcher = watchers.all.get(id) as Watcher; // groups hold ids of all
+    const watcher = watchers.all.get(id) as Watcher; // every id in a group is in `all`
     const isInside = key >= watcher.start && (watcher.end === undefined || key < watcher.end);
     if (isInside && modRevision >= watcher.minRevision) visit(watcher);
   }
 }
 
-function forget(watchers: Watchers, watcher: Watcher): void {
+function removeWatcher(watchers: Watchers, watcher: Watcher): void {
   watchers.all.delete(watcher.id);
-  leave(watchers, watcher);
+  leaveState(watchers, watcher);
 }
 
-/** Takes a watcher out of where its state has put it; it must {@link enter} again, or go. */
-function leave(watchers: Watchers, watcher: Watcher): void {
+/** Removes a watcher from its state's collection. The caller must then call {@link enterState} or delete it. */
+function leaveState(watchers: Watchers, watcher: Watcher): void {
   if (watcher.state === 'synced') leaveGroup(watchers.synced, watcher);
   else (watcher.state === 'unsynced' ? watchers.unsynced : watchers.victims).delete(watcher.id);
 }
 
-function enter(watchers: Watchers, watcher: Watcher, state: WatcherState): void {
+function enterState(watchers: Watchers, watcher: Watcher, state: WatcherState): void {
   watcher.state = state;
   if (state === 'synced') joinGroup(watchers.synced, watcher);
   else (state === 'unsynced' ? watchers.unsynced : watchers.victims).add(watcher.id);

@@ -1,3 +1,4 @@
+/** Write transactions: puts and deletes that share one main revision. */
 import { assert, fail, ok, type Result, ZERO_ID } from '../../base/index.ts';
 import { updateNewest } from './keyTree.ts';
 import { collectPresent, rangeAt } from './range.ts';
@@ -18,16 +19,16 @@ import type {
 import { appendVersion, isTombstone, type Version } from './versionLog.ts';
 import { notifyWatchers } from './watch.ts';
 
-/** A write transaction that is open: all its changes get one main revision, and are visible to its own reads at once. */
+/** An open write transaction. All its changes get one main revision and are immediately visible to its own reads. */
 export interface KvWrite {
   readonly kv: Kv;
   /** Main revision of its changes, if there will be any. */
   readonly main: number;
-  /** In the order of execution: the place is the sub revision. */
+  /** In execution order. The array index is the sub revision. */
   readonly changes: Version[];
 }
 
-/** Opens a write. There is one at a time, and it ends with {@link endWrite}; it cannot be taken back. */
+/** Opens a write. Only one can be open, it must end with {@link endWrite}, and it cannot be rolled back. */
 export function beginWrite(kv: Kv): KvWrite {
   assert(!kv.isWriting, 'one write at a time');
   kv.isWriting = true;
@@ -40,9 +41,9 @@ export function writeRevision(write: KvWrite): number {
 }
 
 /**
- * Sets a key. Putting the same value again is a change; a put without a lease takes the old one away.
+ * Sets a key. Putting the same value again counts as a change, and a put without a lease detaches the old one.
  *
- * @returns fails with `keyNotFound`, and changes nothing, if value or lease of an absent key are to be kept
+ * @returns fails with `keyNotFound`, changing nothing, if `ignoreValue` or `ignoreLease` is set and the key is absent
  */
 export function writePut(write: KvWrite, options: PutOptions): Result<PutResult, PutError> {
   const { kv } = write;
@@ -81,10 +82,7 @@ export function writeRange(write: KvWrite, options: RangeOptions): Result<RangeR
   return rangeAt(write.kv, options, writeRevision(write));
 }
 
-/**
- * Ends a write. The current revision moves by one if something changed, and synced watchers get the events before anybody
- * can read the new revision.
- */
+/** Ends a write. If anything changed, synced watchers get the events and then the current revision increases by one. */
 export function endWrite(write: KvWrite): WriteResult {
   const { kv, changes } = write;
   assert(kv.isWriting, 'a write is ended once');
@@ -98,7 +96,7 @@ export function endWrite(write: KvWrite): WriteResult {
 }
 
 function change(write: KvWrite, newest: Version | undefined, pair: KeyValue): Version {
-  // Once, for all that etcd's check of a transaction sees; what it does not see makes two versions of one main revision.
+  // etcd's duplicate check misses some cases, so a key can get two versions with the same main revision.
   assert(newest === undefined || newest.kv.modRevision <= write.main, 'a key changes in the order of revisions', { key: pair.key });
   const version = appendVersion(write.kv.log, write.kv.owner, newest, pair, write.changes.length, write.kv.compactRevision);
   write.changes.push(version);

@@ -1,18 +1,18 @@
-/** Changes of the configuration, one step at a time or joint (etcd-io/raft:confchange). Raft §6, thesis §4.1–4.3. */
+/** Computes the configuration that results from a simple or joint change (etcd-io/raft:confchange). Raft §6, thesis §4.1–4.3. */
 import { byText, fail, formatDecimal, ok, type Result, ZERO_ID } from '../../base/index.ts';
 import { createProgress, type Progress } from './progress.ts';
 import type { RaftRules } from './rules.ts';
 import { EMPTY_CONFIG, type Tracker } from './tracker.ts';
 import type { ConfChangeOperation, ConfState, LogIndex, MemberId, TrackerConfig } from './types.ts';
 
-/** A configuration and everybody's progress in it; what a change is made from and results in. */
+/** A configuration with the progress of each member: the input and the result of a change. */
 export interface Membership {
   readonly config: TrackerConfig;
-  /** Ascending. */
+  /** Sorted by id. */
   readonly progress: readonly Progress[];
 }
 
-/** What a change needs to know beside the membership. */
+/** The other inputs of a change. */
 export interface ChangeContext {
   readonly rules: RaftRules;
   /** The member's last index: where a new peer is probed first. */
@@ -25,7 +25,7 @@ export function changeContext(rules: RaftRules, tracker: Tracker, lastIndex: Log
   return { rules, lastIndex, maxInflight: tracker.maxInflight, maxInflightBytes: tracker.maxInflightBytes };
 }
 
-/** A change without a joint configuration in between: at most one voter comes or goes. Fails in etcd's words. */
+/** Applies a change without joint consensus, which may add or remove at most one voter. Errors use etcd's text. */
 export function changeSimply(
   context: ChangeContext,
   from: Membership,
@@ -44,19 +44,19 @@ export function changeSimply(
 }
 
 /**
- * Into a joint configuration, in which the voters of before have to agree as well. Fails in etcd's words.
+ * Enters a joint configuration, in which a majority of the previous voters must also agree. Errors use etcd's text.
  *
- * Say members 4 and 5 take the places of 2 and 3. A majority of {1 2 3} is {2 3}, one of {1 4 5} is {4 5}: if some members went
- * by the old list while others went by the new one, each pair could elect a leader for the same term. So there is a time
- * between, in which votes and acknowledgements are counted in both lists:
+ * Suppose members 4 and 5 replace 2 and 3. {2 3} is a majority of {1 2 3}, and {4 5} of {1 4 5}: if some members used the old
+ * list while others used the new one, each pair could elect a leader for the same term. The joint configuration is therefore
+ * an intermediate state in which votes and acknowledgements are counted in both lists:
  *
- *     entry        is committed by                         once it is applied, what counts is
+ *     entry        is committed by                         quorum once it is applied
  *     3  enter     two of {1 2 3}                          two of {1 2 3} and two of {1 4 5}
  *     4  leave     two of {1 2 3} and two of {1 4 5}       two of {1 4 5}
  *
  *     member                1 2 3 4 5
- *     is known to have      4 4 4 0 0     {1 2 3} has 4, {1 4 5} has 0: entry 4 is not committed
- *     is known to have      4 4 4 4 0     both have 4: it is, and 2 and 3 may go
+ *     matchIndex            4 4 4 0 0     {1 2 3} has 4, {1 4 5} has 0: entry 4 is not committed
+ *     matchIndex            4 4 4 4 0     both have 4: it is, and 2 and 3 may go
  *
  * The leader may propose to leave when it has applied entry 3, not before; with `autoLeave` it does so by itself.
  */
@@ -78,7 +78,7 @@ export function enterJoint(
   return finish(draft);
 }
 
-/** Out of a joint configuration: the incoming half stays. Fails in etcd's words. */
+/** Leaves a joint configuration, retaining the incoming half. Errors use etcd's text. */
 export function leaveJoint(from: Membership): Result<Membership, string> {
   const draft = createDraft(from);
   const broken = invariantError(from);
@@ -99,8 +99,8 @@ export function leaveJoint(from: Membership): Result<Membership, string> {
 }
 
 /**
- * The membership that a ConfState describes, made from nothing by way of ordinary changes, so that it keeps their invariants.
- * etcd-io/raft:confchange/restore.go.
+ * Rebuilds the membership of a ConfState by applying ordinary changes to an empty one, so that the same invariants hold
+ * (etcd-io/raft:confchange/restore.go).
  */
 export function restoreMembership(context: ChangeContext, confState: ConfState): Result<Membership, string> {
   const add = (nodeId: MemberId): ConfChangeOperation => ({ type: 'ConfChangeAddNode', nodeId });
@@ -121,7 +121,7 @@ export function restoreMembership(context: ChangeContext, confState: ConfState):
   return isJoint ? enterJoint(context, membership, confState.autoLeave, incoming) : ok(membership);
 }
 
-/** Do two ConfStates say the same, whatever the order of their lists? */
+/** Whether two ConfStates are equal, ignoring the order of their lists. */
 export function isEquivalent(one: ConfState, other: ConfState): boolean {
   const same = (a: readonly MemberId[], b: readonly MemberId[]) => [...a].sort(byText).join() === [...b].sort(byText).join();
   return (
@@ -133,7 +133,7 @@ export function isEquivalent(one: ConfState, other: ConfState): boolean {
   );
 }
 
-/** What is wrong with a membership, in etcd's words; undefined if nothing is. etcd-io/raft:confchange/confchange.go. */
+/** Returns etcd's text for the first violated invariant, or undefined (etcd-io/raft:confchange/confchange.go). */
 export function invariantError(membership: Membership): string | undefined {
   const { config, progress } = membership;
   const find = (id: MemberId) => progress.find((peer) => peer.id === id);
@@ -156,7 +156,7 @@ export function invariantError(membership: Membership): string | undefined {
   return undefined;
 }
 
-/** A membership while it is being changed: lists and records of its own. */
+/** A mutable copy of a membership that is being changed. */
 interface Draft {
   voters: MemberId[];
   outgoing: MemberId[];
@@ -173,7 +173,7 @@ function createDraft(from: Membership): Draft {
     learners: from.config.learners.slice(),
     learnersNext: from.config.learnersNext.slice(),
     autoLeave: from.config.autoLeave,
-    // The windows of inflights go over to the new records: only one of the two memberships is used from here on.
+    // The copies share their inflight windows with the originals, which is safe because only one membership stays in use.
     progress: from.progress.map((peer) => ({ ...peer })),
   };
 }
@@ -230,7 +230,7 @@ function addLearner(context: ChangeContext, draft: Draft, id: MemberId): void {
     return;
   }
   if (progress.isLearner) return;
-  // What is known of its log stays, whatever it is from now on.
+  // Its replication progress is preserved across the demotion.
   remove(draft.voters, id);
   remove(draft.learners, id);
   remove(draft.learnersNext, id);
@@ -276,7 +276,7 @@ function remove(ids: MemberId[], id: MemberId): void {
   if (at >= 0) ids.splice(at, 1);
 }
 
-/** How many are in one list but not in the other. */
+/** The size of the symmetric difference. */
 function countDifference(one: readonly MemberId[], other: readonly MemberId[]): number {
   return one.filter((id) => !other.includes(id)).length + other.filter((id) => !one.includes(id)).length;
 }

@@ -1,4 +1,6 @@
-/** Conf changes as etcd encodes them into entries (protobuf, etcd-io/raft:raftpb/raft.proto): their length counts in sizes. */
+/**
+ * Encodes and decodes conf changes exactly as etcd does (etcd-io/raft:raftpb/raft.proto), because entry sizes count toward limits.
+ */
 import { type Bytes, fail, type Id64, ok, type Result, toId64, ZERO_ID } from '../../base/index.ts';
 import { RaftPanic } from './panic.ts';
 import type {
@@ -24,7 +26,7 @@ const TRANSITIONS: readonly ConfChangeTransition[] = [
   'ConfChangeTransitionJointExplicit',
 ];
 
-/** Leaves a joint configuration. What an entry of a change without data means. */
+/** The change that leaves a joint configuration. A conf change entry without data decodes to this. */
 export const LEAVE_JOINT: ConfChangeV2 = {
   version: 2,
   transition: 'ConfChangeTransitionAuto',
@@ -46,21 +48,21 @@ export function encodeConfChange(change: ConfChange): Bytes {
   return change.context === undefined ? data : data + bytesField(3, change.context);
 }
 
-/** The change that an entry carries. Fails, with the decoder's words, on data that is none. */
+/** Decodes the change in an entry. Returns the decoder's error text for invalid data. */
 export function readConfChange(entry: Entry): Result<ConfChange, string> {
   const fields = decodeFields(entry.data ?? '');
   if (!fields.ok) return fields;
   return entry.type === 'EntryConfChange' ? readV1(fields.value) : readV2(fields.value);
 }
 
-/** The same where anything else is a bug. */
+/** Like {@link readConfChange}, but panics on invalid data. */
 export function decodeConfChange(entry: Entry): ConfChange {
   const change = readConfChange(entry);
   if (!change.ok) throw new RaftPanic(change.error);
   return change.value;
 }
 
-/** Every change as the general kind. */
+/** Converts any change to a ConfChangeV2. */
 export function toConfChangeV2(change: ConfChange): ConfChangeV2 {
   if (change.version === 2) return change;
   return {

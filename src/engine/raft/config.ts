@@ -1,3 +1,4 @@
+/** Options of a Raft node, with defaults and validation. */
 import { ZERO_ID } from '../../base/index.ts';
 import type { LogLevel } from './logLines.ts';
 import { APPEND_THREAD, APPLY_THREAD, type LogIndex, type MemberId, type ReadOnlyOption } from './types.ts';
@@ -8,7 +9,7 @@ export interface RaftConfig {
   /** Ticks without a leader before an election; the randomized timeout lies in [electionTicks, 2 · electionTicks). */
   readonly electionTicks: number;
   readonly heartbeatTicks: number;
-  /** Last index that the application has applied, on a restart; nothing at or below is handed out again. */
+  /** On a restart, the last index that the application has applied. Entries up to it are not returned for applying again. */
   readonly applied: LogIndex;
   readonly asyncStorageWrites: boolean;
   /** Encoded bytes of entries in one MsgApp; 0 = at most one entry, Infinity = no limit. */
@@ -17,27 +18,27 @@ export interface RaftConfig {
   readonly maxCommittedSizePerReady: number;
   /** Payload bytes of a leader's uncommitted tail; 0 = no limit. */
   readonly maxUncommittedEntriesSize: number;
-  /** Appends under way to one follower, in messages. */
+  /** Limit on in-flight MsgApp messages per follower. */
   readonly maxInflightMsgs: number;
-  /** Payload bytes under way to one follower (soft); 0 = no limit. */
+  /** Soft limit on in-flight payload bytes per follower; 0 = no limit. */
   readonly maxInflightBytes: number;
-  /** A leader that hears from no quorum steps down; votes are refused while a leader is heard. Thesis §6.2, §4.2.3. */
+  /** A leader that hears from no quorum steps down; vote requests are ignored while a leader is live. Thesis §6.2, §4.2.3. */
   readonly checkQuorum: boolean;
-  /** Ask before disturbing. Thesis §9.6. */
+  /** Runs a PreVote round before incrementing the term, so that a partitioned member cannot disrupt the cluster. Thesis §9.6. */
   readonly preVote: boolean;
   readonly readOnlyOption: ReadOnlyOption;
   readonly disableProposalForwarding: boolean;
   readonly disableConfChangeValidation: boolean;
   readonly stepDownOnRemoval: boolean;
-  /** Lines below it are not even made. */
+  /** Lines below this level are not generated. */
   readonly logLevel: LogLevel;
-  /** Successive randomized election timeouts in ticks, then from the first again; undefined or empty: drawn from the seed. */
+  /** Pinned election timeouts in ticks, used cyclically. If undefined or empty, timeouts are drawn from the seed. */
   readonly electionTimeouts: readonly number[] | undefined;
   /** Seed of the member's own stream of election timeouts. */
   readonly seed: number;
 }
 
-/** A full config from what is particular about it. `id`, ticks and `maxInflightMsgs` have no default, as in etcd-io/raft. */
+/** Fills in defaults. As in etcd-io/raft, `id`, the tick counts and `maxInflightMsgs` are required. */
 export function raftConfig(
   options: Partial<RaftConfig> & Pick<RaftConfig, 'id' | 'electionTicks' | 'heartbeatTicks' | 'maxInflightMsgs'>,
 ): RaftConfig {
@@ -64,11 +65,7 @@ export function raftConfig(
   };
 }
 
-/**
- * What is wrong with a config, in etcd's words and in etcd's order; undefined if nothing is. etcd-io/raft:raft.go (validate).
- *
- * @param hasStorage false: there is no storage to start from
- */
+/** Validates a config in etcd's order and returns etcd's error text, or undefined (etcd-io/raft:raft.go, validate). */
 export function configError(config: RaftConfig, hasStorage: boolean): string | undefined {
   if (config.id === ZERO_ID) return 'cannot use none as id';
   if (config.id === APPEND_THREAD || config.id === APPLY_THREAD) return 'cannot use local target as id';
@@ -85,7 +82,7 @@ export function configError(config: RaftConfig, hasStorage: boolean): string | u
   return undefined;
 }
 
-/** The config with its zeros resolved to what they stand for. */
+/** Replaces the special value 0 with the limit that it means. */
 export function resolveConfig(config: RaftConfig): RaftConfig {
   return {
     ...config,

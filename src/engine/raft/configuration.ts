@@ -1,4 +1,4 @@
-/** Conf changes take effect when they are applied (etcd-io/raft:raft.go, applyConfChange, switchToConfig). Raft §6, thesis §4. */
+/** Applies committed conf changes to a node (etcd-io/raft:raft.go, applyConfChange, switchToConfig). Raft §6, thesis §4. */
 import { type Result, ZERO_ID } from '../../base/index.ts';
 import {
   changeContext,
@@ -22,9 +22,10 @@ import { confStateOfConfig, createTracker, findProgress, installConfig, isVoter 
 import type { ConfChange, ConfState } from './types.ts';
 
 /**
- * Puts a committed change into force; every member does so with every committed change.
+ * Applies a committed change. Every member must call this for every committed change.
  *
- * @returns the configuration that holds from now on. Throws {@link RaftPanic} on a change that cannot be made.
+ * @returns the new configuration
+ * @throws RaftPanic if the change is invalid
  */
 export function applyConfChange(raft: Raft, change: ConfChange): ConfState {
   const result = changedMembership(raft, change);
@@ -33,9 +34,9 @@ export function applyConfChange(raft: Raft, change: ConfChange): ConfState {
 }
 
 /**
- * Starts anew with the configuration of a snapshot.
+ * Resets the tracker to a snapshot's configuration.
  *
- * @throws RaftPanic if what comes out is not that configuration
+ * @throws RaftPanic if the result differs from that configuration
  */
 export function restoreConfiguration(raft: Raft, confState: ConfState): void {
   const tracker = createTracker(raft.config.maxInflightMsgs, raft.config.maxInflightBytes);
@@ -77,7 +78,7 @@ function switchTo(raft: Raft, membership: Membership): ConfState {
   }
   if (raft.role !== 'StateLeader' || config.voters.length === 0) return confState;
 
-  // The quorum may have shrunk. If not, probe whoever is new without waiting for the next proposal.
+  // A smaller quorum may commit more entries. Otherwise, probe new peers without waiting for the next proposal.
   if (maybeCommit(raft)) broadcastAppend(raft);
   else for (const peer of raft.tracker.progress) probe(raft, peer);
   if (raft.leadTransferee !== ZERO_ID && !isVoter(config, raft.leadTransferee)) abortTransfer(raft);

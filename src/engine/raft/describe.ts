@@ -1,4 +1,4 @@
-/** The one place that puts records into words, as etcd-io/raft:util.go and rafttest print them. */
+/** Formats Raft's states, entries and messages as etcd-io/raft:util.go and rafttest print them. */
 import { type Bytes, formatDecimal, formatHex, quoteGo, ZERO_ID } from '../../base/index.ts';
 import { readConfChange } from './confCodec.ts';
 import { isEmptyHardState } from './state.ts';
@@ -18,7 +18,7 @@ import {
   type SoftState,
 } from './types.ts';
 
-/** Puts a normal entry's data into words; '' prints nothing. */
+/** Formats a normal entry's data. An empty result is omitted. */
 export type DataFormatter = (data: Bytes) => string;
 
 export function describeHardState(hardState: HardState): string {
@@ -45,7 +45,7 @@ export function describeEntry(entry: Entry, formatData: DataFormatter = quoteGo)
   return `${entry.term}/${entry.index} ${entry.type}${payload === '' ? '' : ` ${payload}`}`;
 }
 
-/** One entry a line. */
+/** One entry per line. */
 export function describeEntries(entries: readonly Entry[], formatData: DataFormatter = quoteGo): string {
   return entries.map((entry) => `${describeEntry(entry, formatData)}\n`).join('');
 }
@@ -62,7 +62,7 @@ export function describeOperations(operations: readonly ConfChangeOperation[]): 
   return operations.map(({ type, nodeId }) => OPERATION_LETTERS[type] + formatDecimal(nodeId)).join(' ');
 }
 
-/** @param indent stands before every line but the first */
+/** @param indent prefix for every line but the first */
 export function describeMessage(message: Message, formatData: DataFormatter = quoteGo, indent = ''): string {
   let text = `${describeTarget(message.from)}->${describeTarget(message.to)} ${message.type}`;
   text += ` Term:${message.term} Log:${message.logTerm}/${message.index}`;
@@ -120,7 +120,7 @@ function describeTarget(id: MemberId): string {
   }
 }
 
-/** As Go prints a list of records: the context is a list of bytes. */
+/** Uses Go's default format for a slice of structs, with the context as a list of bytes. */
 function describeReadStates(readStates: readonly ReadState[]): string {
   const one = ({ index, context }: ReadState) => `{${index} [${Array.from(context, (byte) => byte.charCodeAt(0)).join(' ')}]}`;
   return `[${readStates.map(one).join(' ')}]`;

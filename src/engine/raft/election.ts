@@ -1,4 +1,4 @@
-/** Elections: standing, voting, counting (etcd-io/raft:raft.go). Raft §5.2, §5.4.1; PreVote: thesis §9.6. */
+/** Elections: campaigning, granting votes and tallying them (etcd-io/raft:raft.go). Raft §5.2, §5.4.1; PreVote: thesis §9.6. */
 import { unreachable, ZERO_ID } from '../../base/index.ts';
 import { DEBUG, INFO, WARN, writeLine } from './lineSink.ts';
 import { lastIndex, lastTerm, someEntry } from './log.ts';
@@ -11,10 +11,10 @@ import { isPromotable, type Raft, TRANSFER_CONTEXT } from './state.ts';
 import { allVoters, recordVote, tallyVotes } from './tracker.ts';
 import type { Entry, Message } from './types.ts';
 
-/** Ask first, stand at once, or stand because the leader said so (which passes leases and skips the asking). */
+/** A PreVote round, a real election, or an election for a leadership transfer, which skips PreVote and overrides leader leases. */
 type CampaignKind = 'preElection' | 'election' | 'transfer';
 
-/** Stands for election unless something forbids it. etcd: hup. */
+/** Starts a campaign if this member is eligible. etcd: hup. */
 export function standForElection(raft: Raft, kind: CampaignKind): void {
   if (raft.role === 'StateLeader') {
     writeLine(raft.lines, DEBUG, 'alreadyLeader', [raft.id]);
@@ -24,7 +24,7 @@ export function standForElection(raft: Raft, kind: CampaignKind): void {
     writeLine(raft.lines, WARN, 'unpromotable', [raft.id]);
     return;
   }
-  // A member that does not know the configuration yet in which it would lead must not stand.
+  // A member must not campaign while it has unapplied conf changes, because its configuration may be out of date.
   if (hasUnappliedConfChange(raft)) {
     writeLine(raft.lines, WARN, 'pendingChangesBlockCampaign', [raft.id, raft.term]);
     return;
@@ -44,7 +44,7 @@ export function handleVoteRequest(raft: Raft, message: Message): void {
   writeLine(raft.lines, INFO, isGranted ? 'castVote' : 'rejectedVote', voteLine(raft, message));
   if (!isGranted) noteRefusal(raft, message, isFree ? 'newerLog' : takenBy(raft));
   const answer = createMessage(isPreVote ? 'MsgPreVoteResp' : 'MsgVoteResp', message.from);
-  // A grant carries the term it is for: a pre-candidate has not moved to it, and would ignore ours as old.
+  // A grant carries the requested term. A pre-candidate would ignore a response with this member's older term.
   answer.term = isGranted ? message.term : raft.term;
   answer.reject = !isGranted;
   send(raft, answer);
@@ -69,7 +69,7 @@ export function voteLine(raft: Raft, message: Message) {
   ] as const;
 }
 
-/** Counts an answer to the candidacy of this member's present role. */
+/** Counts a response to this member's current campaign. */
 export function handleVoteResponse(raft: Raft, message: Message): void {
   writeLine(raft.lines, INFO, message.reject ? 'receivedVoteRejection' : 'receivedVote', [
     raft.id,
@@ -107,7 +107,7 @@ function campaign(raft: Raft, kind: CampaignKind): void {
   const type = isPreVote ? 'MsgPreVote' : 'MsgVote';
   for (const id of allVoters(raft.tracker.config)) {
     if (id === raft.id) {
-      // Its own vote too counts only once it is on disk.
+      // Its own vote also counts only once it is on disk.
       const own = createMessage(isPreVote ? 'MsgPreVoteResp' : 'MsgVoteResp', id);
       own.term = term;
       send(raft, own);

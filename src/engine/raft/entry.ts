@@ -1,9 +1,10 @@
+/** Creates log entries and measures their sizes. */
 import { type Bytes, varintSize } from '../../base/index.ts';
 import type { Entry, EntryType, LogIndex, Term } from './types.ts';
 
 /**
- * One slot of the log with its encoded size counted. etcd leaves the type out of an ordinary entry but writes it on the empty
- * one that stands in for a refused conf change.
+ * Creates an entry with its encoded size precomputed. etcd omits the type field of a normal entry, except in the empty entry that
+ * replaces a rejected conf change.
  *
  * @param writesType whether the encoding has a type field; by default for conf changes only
  */
@@ -24,14 +25,14 @@ export function makeEntry(
   return { term, index, type, data, encodedSize: size };
 }
 
-/** Payload bytes: what the uncommitted quota and the in-flight bytes count. */
+/** Total payload bytes, as counted by the limits on uncommitted and in-flight data. */
 export function payloadSize(entries: readonly Entry[]): number {
   let size = 0;
   for (let i = 0; i < entries.length; i++) size += (entries[i] as Entry).data?.length ?? 0; // i < length
   return size;
 }
 
-/** Encoded bytes of all entries: what limits of messages and of applying count. */
+/** Total encoded bytes, as counted by the limits on message size and on applying. */
 export function encodedSize(entries: readonly Entry[]): number {
   let size = 0;
   for (let i = 0; i < entries.length; i++) size += (entries[i] as Entry).encodedSize; // i < length

@@ -1,4 +1,4 @@
-/** What followers and candidates do with a message of their own term (etcd-io/raft:raft.go, stepFollower, stepCandidate). */
+/** Message handlers for followers and candidates in the current term (etcd-io/raft:raft.go, stepFollower, stepCandidate). */
 import { ZERO_ID } from '../../base/index.ts';
 import { restoreConfiguration } from './configuration.ts';
 import { handleVoteResponse, standForElection } from './election.ts';
@@ -30,7 +30,7 @@ export function stepFollower(raft: Raft, message: Message): StepError | undefine
       break;
     case 'MsgTimeoutNow':
       writeLine(raft.lines, INFO, 'receivedTimeoutNow', [raft.id, raft.term, message.from]);
-      // Leadership transfers never ask first, even with PreVote: we know that we are not recovering from a partition.
+      // Leadership transfers skip PreVote, because this member is known not to be recovering from a partition.
       standForElection(raft, 'transfer');
       break;
     case 'MsgReadIndex':
@@ -50,7 +50,7 @@ export function stepFollower(raft: Raft, message: Message): StepError | undefine
   return undefined;
 }
 
-/** For candidates and pre-candidates: each counts the answers to its own question only. */
+/** Shared by candidates and pre-candidates. Each counts only the responses to its own kind of request. */
 export function stepCandidate(raft: Raft, message: Message): StepError | undefined {
   switch (message.type) {
     case 'MsgProp':
@@ -59,7 +59,7 @@ export function stepCandidate(raft: Raft, message: Message): StepError | undefin
     case 'MsgApp':
     case 'MsgHeartbeat':
     case 'MsgSnap':
-      // Somebody else leads this term. Raft §5.2.
+      // Another member has won this term. Raft §5.2.
       becomeFollower(raft, message.term, message.from);
       handleFromLeader(raft, message);
       break;
@@ -92,7 +92,7 @@ function forwardProposal(raft: Raft, message: Message): StepError | undefined {
 }
 
 function forgetLeaderNow(raft: Raft): void {
-  // A lease that answers reads must not be broken by a vote for somebody else.
+  // Lease-based reads rely on followers not voting for another member during the lease.
   if (raft.config.readOnlyOption === 'leaseBased') {
     writeLine(raft.lines, ERROR, 'notForgettingLeader', []);
   } else if (raft.lead !== ZERO_ID) {
@@ -124,7 +124,7 @@ function handleAppend(raft: Raft, message: Message): void {
       message.index,
       message.from,
     ]);
-    // Our own entries of terms later than the leader's at that place cannot match: say so at once, for a whole term.
+    // Local entries with a term above the leader's `logTerm` cannot match, so the hint skips all of them at once.
     const hint = findConflictByTerm(log, Math.min(message.index, lastIndex(log)), message.logTerm);
     answer.index = message.index;
     answer.reject = true;
@@ -169,7 +169,7 @@ function handleSnapshot(raft: Raft, message: Message): void {
   send(raft, answer);
 }
 
-/** Replaces log and configuration by a snapshot, unless there is nothing in it that we lack. */
+/** Replaces the log and configuration with a snapshot, unless the log already contains it. Returns whether it did. */
 function restore(raft: Raft, snapshot: Snapshot): boolean {
   const { log, lines } = raft;
   if (snapshot.index <= log.committed) return false;
@@ -185,7 +185,7 @@ function restore(raft: Raft, snapshot: Snapshot): boolean {
     return false;
   }
   if (termAt(log, snapshot.index) === snapshot.term) {
-    // The log already holds all of it: keep the log, and what is after the snapshot's index.
+    // The log already contains the snapshot's entry. Keep the log, including later entries, and only advance the commit index.
     writeLine(lines, INFO, 'fastForwarded', [raft.id, log.committed, lastIndex(log), lastTerm(log), snapshot.index, snapshot.term]);
     commitTo(log, snapshot.index);
     return false;

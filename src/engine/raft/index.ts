@@ -1,4 +1,4 @@
-/** The consensus engine's door. Start reading at `raft.ts` (what a driver calls) and `step.ts` (what a message does). */
+/** Public API of the Raft engine. Start reading at `raft.ts` (the driver's functions) and `step.ts` (message handling). */
 
 export {
   type ChangeContext,

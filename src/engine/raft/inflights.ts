@@ -1,10 +1,11 @@
+/** Flow control for replication: the sliding window of unacknowledged appends to one follower. */
 import { assert } from '../../base/index.ts';
 import { RaftPanic } from './panic.ts';
 import type { LogIndex } from './types.ts';
 
 /**
- * A window of appends under way to one follower, oldest first: a ring of (last index, payload bytes) that grows by doubling
- * up to `size`. The byte limit is soft: the append that passes it is still sent. etcd-io/raft:tracker/inflights.go.
+ * A ring buffer of (last index, payload bytes) per in-flight append, oldest first. It grows by doubling up to `size`. The byte
+ * limit is soft: the append that exceeds it is still sent. etcd-io/raft:tracker/inflights.go.
  */
 export interface Inflights {
   /** Capacity in messages. */
@@ -32,7 +33,7 @@ export function inflightsFull(inflights: Inflights): boolean {
   return inflights.count === inflights.size || inflights.bytes >= inflights.maxBytes;
 }
 
-/** Adds an append whose last entry is `index`. A bug if the window is full. */
+/** Adds an append whose last entry is `index`. Panics if the window is full. */
 export function addInflight(inflights: Inflights, index: LogIndex, bytes: number): void {
   if (inflightsFull(inflights)) throw new RaftPanic('cannot add into a Full inflights');
   if (inflights.count === inflights.indexes.length) grow(inflights);
@@ -45,7 +46,7 @@ export function addInflight(inflights: Inflights, index: LogIndex, bytes: number
   inflights.bytes += bytes;
 }
 
-/** Forgets all appends up to and including `index`; they come in order, so an acknowledgement covers those before it. */
+/** Frees all appends up to and including `index`. Acknowledgements are cumulative. */
 export function freeInflightsTo(inflights: Inflights, index: LogIndex): void {
   const capacity = inflights.indexes.length;
   while (inflights.count > 0 && (inflights.indexes[inflights.start] as LogIndex) <= index) {

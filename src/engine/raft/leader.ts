@@ -1,4 +1,4 @@
-/** What a leader does with a message of its own term (etcd-io/raft:raft.go, stepLeader). */
+/** Message handlers for the leader in the current term (etcd-io/raft:raft.go, stepLeader). */
 import { ZERO_ID } from '../../base/index.ts';
 import { freeInflightsTo } from './inflights.ts';
 import { DEBUG, INFO, WARN, wants, writeLine } from './lineSink.ts';
@@ -58,7 +58,7 @@ export function stepLeader(raft: Raft, message: Message): StepError | undefined 
       handleSnapshotStatus(raft, peer, message.reject);
       break;
     case 'MsgUnreachable':
-      // Appends under way are probably lost: find out where the peer is, one at a time.
+      // In-flight appends are probably lost, so fall back to probing with one append at a time.
       if (peer.state === 'StateReplicate') becomeProbe(peer);
       if (wants(raft.lines, DEBUG)) writeLine(raft.lines, DEBUG, 'unreachable', [raft.id, peer.id, describeProgress(peer)]);
       break;
@@ -71,7 +71,7 @@ export function stepLeader(raft: Raft, message: Message): StepError | undefined 
   return undefined;
 }
 
-/** Steps down unless a quorum has been heard of since the last time. Thesis §6.2. */
+/** Steps down unless a quorum has responded since the last check. Thesis §6.2. */
 function checkQuorum(raft: Raft): void {
   if (!isQuorumActive(raft.rules, raft.tracker)) {
     writeLine(raft.lines, WARN, 'quorumNotActive', [raft.id]);
@@ -80,11 +80,11 @@ function checkQuorum(raft: Raft): void {
   for (const peer of raft.tracker.progress) if (peer.id !== raft.id) peer.recentActive = false;
 }
 
-/** A peer's log does not hold the entry before an append: go back, by whole terms. Raft §5.3. */
+/** Handles a rejected append by moving `nextIndex` back, skipping whole terms. Raft §5.3. */
 function handleRefusal(raft: Raft, peer: Progress, message: Message): void {
   writeLine(raft.lines, DEBUG, 'appendRefused', [raft.id, message.rejectHint, message.logTerm, message.from, message.index]);
   let hint = message.rejectHint;
-  // The peer has skipped its own entries of later terms; our own of terms later than that cannot match either.
+  // The follower's hint skips its own later terms. Leader entries with a term above the hint's cannot match either.
   if (message.logTerm > 0) hint = findConflictByTerm(raft.log, message.rejectHint, message.logTerm).index;
   if (!maybeDecrease(peer, message.index, hint)) return;
   if (wants(raft.lines, DEBUG)) writeLine(raft.lines, DEBUG, 'decreasedProgress', [raft.id, peer.id, describeProgress(peer)]);
@@ -92,9 +92,9 @@ function handleRefusal(raft: Raft, peer: Progress, message: Message): void {
   sendAppend(raft, peer, true);
 }
 
-/** A peer's log matches up to the message's index. Raft §5.3. */
+/** Handles a successful append: the peer's log matches up to the message's index. Raft §5.3. */
 function handleAcknowledgement(raft: Raft, peer: Progress, message: Message): void {
-  // An answer that brings nothing new still ends the probing: it says that the logs agree.
+  // A response that does not advance `matchIndex` still ends probing, because it confirms that the logs match.
   const isNews = maybeUpdate(peer, message.index) || (peer.matchIndex === message.index && peer.state === 'StateProbe');
   if (!isNews) return;
   if (peer.state === 'StateProbe') becomeReplicate(peer);
@@ -107,7 +107,7 @@ function handleAcknowledgement(raft: Raft, peer: Progress, message: Message): vo
   } else if (peer.id !== raft.id && canBumpCommit(peer, raft.log.committed)) {
     sendAppend(raft, peer, true);
   }
-  // Fill the window again: the acknowledgement may have made room for more than one append.
+  // Refill the window: the acknowledgement may have freed space for more than one append.
   if (peer.id !== raft.id) while (sendAppend(raft, peer, false));
   if (peer.id === raft.leadTransferee && peer.matchIndex === lastIndex(raft.log)) {
     writeLine(raft.lines, INFO, 'timeoutNowAfterAck', [raft.id, peer.id]);
@@ -115,7 +115,7 @@ function handleAcknowledgement(raft: Raft, peer: Progress, message: Message): vo
   }
 }
 
-/** What counts is that the log goes on where the peer stands, not that it is the snapshot that was sent. */
+/** Resumes replication once the log reaches back to the peer's `matchIndex`, whichever snapshot brought the peer there. */
 function recoverFromSnapshot(raft: Raft, peer: Progress): void {
   if (peer.matchIndex + 1 < firstIndex(raft.log)) return;
   if (wants(raft.lines, DEBUG)) writeLine(raft.lines, DEBUG, 'snapshotRecovered', [raft.id, peer.id, describeProgress(peer)]);
@@ -137,11 +137,11 @@ function handleSnapshotStatus(raft: Raft, peer: Progress, failed: boolean): void
   if (wants(raft.lines, DEBUG)) {
     writeLine(raft.lines, DEBUG, failed ? 'snapshotFailed' : 'snapshotSucceeded', [raft.id, peer.id, describeProgress(peer)]);
   }
-  // If it succeeded, wait for the peer's answer; if not, for the next heartbeat's, before trying again.
+  // Before retrying, wait for the peer's MsgAppResp after a success, or for the next heartbeat response after a failure.
   peer.msgAppFlowPaused = true;
 }
 
-/** Hands leadership to a peer, as soon as it has the whole log. Thesis §3.10. */
+/** Transfers leadership to a peer as soon as it has the whole log. Thesis §3.10. */
 function handleTransfer(raft: Raft, peer: Progress): void {
   const { lines } = raft;
   if (peer.isLearner) {

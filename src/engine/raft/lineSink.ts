@@ -1,3 +1,4 @@
+/** Buffers Raft's log lines, filtered by level, until the driver takes them. */
 import { LOG_LEVELS, type LogArgument, type LogLevel, type LogLine, type LogTemplate } from './logLines.ts';
 import { RaftPanic } from './panic.ts';
 
@@ -7,9 +8,8 @@ export const WARN = 2;
 export const ERROR = 3;
 export const FATAL = 4;
 
-/** Log lines that wait for the driver. */
 export interface LineSink {
-  /** Position in {@link LOG_LEVELS}: lines below it are not made. */
+  /** The minimum level, as an index into {@link LOG_LEVELS}. */
   level: number;
   lines: LogLine[];
 }
@@ -18,7 +18,7 @@ export function createLineSink(level: LogLevel): LineSink {
   return { level: LOG_LEVELS.indexOf(level), lines: [] };
 }
 
-/** Is a line of this level wanted? Ask before making arguments that cost something. */
+/** Whether a level is enabled. Check it before building expensive arguments. */
 export function wants(sink: LineSink, level: number): boolean {
   return sink.level <= level;
 }

@@ -1,3 +1,4 @@
+/** The Raft log: one view over stable storage and the unstable tail, with the commit and apply cursors (etcd-io/raft:log.go). */
 import { encodedSize } from './entry.ts';
 import { fatal, INFO, type LineSink, writeLine } from './lineSink.ts';
 import { NO_ENTRIES } from './message.ts';
@@ -24,7 +25,7 @@ import {
   unstableTerm,
 } from './unstable.ts';
 
-/** A member's log: what storage holds, then what it does not hold yet (etcd-io/raft:log.go). */
+/** A member's log: the entries in storage, followed by those not yet persisted. */
 export interface RaftLog {
   storage: MemoryStorage;
   unstable: Unstable;
@@ -39,12 +40,12 @@ export interface RaftLog {
   maxApplyingSize: number;
   /** Nothing more is handed out for applying until something is acknowledged. */
   applyingPaused: boolean;
-  /** Lowest index that was overwritten or cut off since the driver last asked; 0 = none. */
+  /** Lowest index that was overwritten or truncated since the last `takeTruncation`; 0 = none. */
   truncatedFrom: LogIndex;
   lines: LineSink;
 }
 
-/** A log over what storage holds; everything compacted counts as applied. */
+/** Creates a log over a storage. Compacted entries count as committed and applied. */
 export function createLog(storage: MemoryStorage, lines: LineSink, maxApplyingSize: number): RaftLog {
   const compacted = storageFirstIndex(storage) - 1;
   return {
@@ -88,7 +89,7 @@ export function lastIndex(log: RaftLog): LogIndex {
   return unstable.snapshot === undefined ? storageLastIndex(log.storage) : unstable.snapshot.index;
 }
 
-/** The term of the entry at an index; undefined if it is compacted or past the end. Unstable entries first: most asks are for them. */
+/** The term at an index; undefined if compacted or past the end. Checks unstable entries first, as most lookups are for them. */
 export function termAt(log: RaftLog, index: LogIndex): Term | undefined {
   const term = unstableTerm(log.unstable, index);
   if (term !== undefined) return term;
@@ -140,7 +141,7 @@ export function logSlice(log: RaftLog, lo: LogIndex, hi: LogIndex, maxSize: numb
   const size = encodedSize(stored.value);
   if (size >= maxSize) return stored.value;
   const rest = limitEntries(unstableSlice(log.lines, unstable, unstable.offset, hi), maxSize - size);
-  // At least one unstable entry comes back even if it does not fit; here there is something without it.
+  // `limitEntries` returns one entry even if it does not fit. It can be dropped here, because the result is not empty.
   if (rest.length === 1 && size + encodedSize(rest) > maxSize) return stored.value;
   return stored.value.concat(rest);
 }
@@ -151,7 +152,7 @@ export function entriesFrom(log: RaftLog, index: LogIndex, maxSize: number): rea
   return index > last ? NO_ENTRIES : logSlice(log, index, last + 1, maxSize);
 }
 
-/** Is there an entry in [lo, hi) that the test holds for? Reads page by page, none of them empty. etcd-io/raft:log.go (scan). */
+/** Whether any entry in [lo, hi) passes the test. Scans in non-empty pages. etcd-io/raft:log.go (scan). */
 export function someEntry(log: RaftLog, lo: LogIndex, hi: LogIndex, pageSize: number, test: (entry: Entry) => boolean): boolean {
   for (let from = lo; from < hi; ) {
     const page = logSlice(log, from, hi, pageSize);
@@ -182,7 +183,7 @@ export function appendToLog(log: RaftLog, entries: readonly Entry[], from = 0): 
   return lastIndex(log);
 }
 
-/** The first index whose entry is missing or of another term; 0: all are there. Raft §5.3. */
+/** The first index whose entry is missing or has a different term; 0 if all entries match. Raft §5.3. */
 export function findConflict(log: RaftLog, entries: readonly Entry[]): LogIndex {
   for (let i = 0; i < entries.length; i++) {
     const { index, term } = entries[i] as Entry; // i < length
@@ -195,19 +196,19 @@ export function findConflict(log: RaftLog, entries: readonly Entry[]): LogIndex 
 }
 
 /**
- * The best guess at where two logs agree: the greatest index up to `index` whose term is at most `term`. Terms never fall along
- * a log, so what has a later term than the other side's entry at that place cannot be in its log. Raft §5.3 (end).
+ * Estimates where two logs match: the greatest index up to `index` whose term is at most `term`. Terms never decrease along a
+ * log, so an entry with a later term than the other log's entry at that index cannot be in it. Raft §5.3 (end).
  *
- * Both sides guess, each from what the other has named. Member 1 leads term 5; member 3 led terms 2 and 4, and nobody heard of
- * its entries:
+ * Follower and leader both use this, each with the other's index and term. Member 1 leads term 5; member 3 led terms 2 and 4,
+ * but never replicated its entries:
  *
  *     index        1 2 3 4 5 6 7
  *     member 1     1 3 3 3 3 3 5     appends 7 after 6, of term 3
- *     member 3     1 2 2 4 4 4       refuses 6; its 4 4 4 cannot match: rejectHint 3, logTerm 2
+ *     member 3     1 2 2 4 4 4       rejects 6; its 4 4 4 cannot match: rejectHint 3, logTerm 2
  *     member 1                       its 3 3 up to there cannot either: appends 2 to 7 after 1, of term 1
  *     member 3     1 3 3 3 3 3 5     accepts
  *
- * One refusal instead of five, one for each term at most instead of one for each entry.
+ * This takes one rejection instead of five: at most one per term instead of one per entry.
  *
  * @returns term 0 where the term is not known
  */
@@ -220,7 +221,7 @@ export function findConflictByTerm(log: RaftLog, index: LogIndex, term: Term): {
   return { index: 0, term: 0 };
 }
 
-/** Raises the commit index; never lowers it. Past the end is a bug, or a lie. */
+/** Raises the commit index; never lowers it. Panics if it is past the end of the log. */
 export function commitTo(log: RaftLog, committed: LogIndex): void {
   if (log.committed >= committed) return;
   const last = lastIndex(log);
@@ -255,18 +256,18 @@ export function hasNextCommittedEntries(log: RaftLog, allowUnstable: boolean): b
   return log.applying < appliableIndex(log, allowUnstable);
 }
 
-/** Entries up to `index`, of so many encoded bytes, have been handed out. */
+/** Records that entries up to `index`, totalling `size` encoded bytes, were handed out for applying. */
 export function acceptApplying(log: RaftLog, index: LogIndex, size: number, allowUnstable: boolean): void {
   if (log.committed < index) {
     fatal(log.lines, `applying(${index}) is out of range [prevApplying(${log.applying}), committed(${log.committed})]`);
   }
   log.applying = index;
   log.applyingSize += size;
-  // Paused by the budget, or because the budget cut the batch: the rest waits for an acknowledgement.
+  // Pause until the next acknowledgement if the budget is used up or has truncated this batch.
   log.applyingPaused = log.applyingSize >= log.maxApplyingSize || index < appliableIndex(log, allowUnstable);
 }
 
-/** Entries up to `index`, of so many encoded bytes, have been applied. */
+/** Records that entries up to `index`, totalling `size` encoded bytes, were applied. */
 export function logAppliedTo(log: RaftLog, index: LogIndex, size: number): void {
   if (log.committed < index || index < log.applied) {
     fatal(log.lines, `applied(${index}) is out of range [prevApplied(${log.applied}), committed(${log.committed})]`);

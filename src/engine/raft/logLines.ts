@@ -1,18 +1,18 @@
 /**
- * Log lines leave the engine as (level, template, arguments) and are put into words here, and only when somebody asks.
- * Two dialects: etcd-io/raft v3.7, in which the recorded conformance files speak, and v3.6, which is in etcd 3.6's members.
+ * Templates and formatting for Raft's log lines. The engine emits (level, template, arguments), and the text is built lazily.
+ * There are two dialects: etcd-io/raft v3.7, used by the recorded conformance files, and v3.6, used by etcd 3.6's members.
  */
 import { formatDecimal, formatHex, quoteGo } from '../../base/index.ts';
 import type { ConfChange, ConfState, MemberId, TrackerConfig } from './types.ts';
 
 export type LogLevel = 'DEBUG' | 'INFO' | 'WARN' | 'ERROR' | 'FATAL' | 'NONE';
 
-/** Ascending: a level shows itself and what comes after it. */
+/** In ascending severity. Each level enables itself and all later ones. */
 export const LOG_LEVELS: readonly LogLevel[] = ['DEBUG', 'INFO', 'WARN', 'ERROR', 'FATAL', 'NONE'];
 
 export type RaftDialect = 'v3.7' | 'v3.6';
 
-/** Kept as data until the line is read; what may change in the engine afterwards is passed as text. */
+/** Arguments stay unformatted until the line is read, so mutable engine state must be passed as text. */
 export type LogArgument = string | number | TrackerConfig | ConfChange | ConfState | readonly MemberId[];
 
 export interface LogLine {
@@ -68,7 +68,7 @@ export const TEMPLATES = {
   transferBlocksProposal: '%x [term %d] transfer leadership to %x is in progress; dropping proposal',
   receivedTimeoutNow: '%x [term %d] received MsgTimeoutNow from %x and starts an election to get leadership.',
   ignoredTimeoutNow: '%x [term %d state %s] ignored MsgTimeoutNow from %x',
-  // Nobody to forward to
+  // Forwarding to the leader
   noLeaderForProposal: '%x no leader at term %d; dropping proposal',
   notForwarding: '%x not forwarding to leader %x at term %d; dropping proposal',
   noLeaderForTransfer: '%x no leader at term %d; dropping leader transfer msg',
@@ -108,13 +108,13 @@ export const TEMPLATES = {
   missingUnstable: 'entry at index %d missing from unstable log; ignoring',
   matchedUnstableSnapshot: 'entry at index %d matched unstable snapshot; ignoring',
   mismatchedUnstable: 'entry at (index,term)=(%d,%d) mismatched with entry at (%d,%d) in unstable log; ignoring',
-  /** Whatever stopped the member, in etcd's words. */
+  /** The text of a panic. */
   fatal: '%s',
 } as const;
 
 export type LogTemplate = keyof typeof TEMPLATES;
 
-/** A line in etcd's words, without its level. */
+/** Formats a line as etcd does, without its level. */
 export function formatLogLine(line: LogLine, dialect: RaftDialect): string {
   let next = 0;
   return TEMPLATES[line.template].replace(/%[xdslcvf]/g, (verb) => formatArgument(verb, line.args[next++], dialect));
@@ -130,7 +130,7 @@ export function describeConfig(config: TrackerConfig, dialect: RaftDialect = 'v3
   return config.autoLeave ? `${text} autoleave` : text;
 }
 
-// The arguments of a template are put there by the engine beside it, so that each verb meets its own kind of argument.
+// The casts hold because each call site passes the argument types that its template's verbs expect.
 function formatArgument(verb: string, argument: LogArgument | undefined, dialect: RaftDialect): string {
   switch (verb) {
     case '%x':
@@ -156,7 +156,7 @@ function changeV37(change: ConfChange): string {
   return change.context ? `${text} context:${quoteGo(change.context)}` : text;
 }
 
-/** Go's own print of the record, fields in declared order, bytes as decimal numbers. */
+/** Go's default struct format: fields in declaration order, bytes as decimal numbers. */
 function changeV36(change: ConfChange): string {
   const context = Array.from(change.context ?? '', (byte) => byte.charCodeAt(0)).join(' ');
   if (change.version === 1) {
@@ -166,7 +166,7 @@ function changeV36(change: ConfChange): string {
   return `{${change.transition} [${changes}] [${context}]}`;
 }
 
-/** Protobuf's own text. */
+/** Protobuf's text format. */
 function confStateV37(confState: ConfState): string {
   const parts = [
     ...confState.voters.map((id) => `voters:${formatDecimal(id)}`),

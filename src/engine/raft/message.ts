@@ -1,3 +1,4 @@
+/** Creates and classifies Raft messages. */
 import { ZERO_ID } from '../../base/index.ts';
 import { APPEND_THREAD, APPLY_THREAD, type Entry, type MemberId, type Message, type MessageType } from './types.ts';
 
@@ -7,7 +8,7 @@ export type MessageDraft = { -readonly [Field in keyof Message]: Message[Field] 
 export const NO_ENTRIES: readonly Entry[] = [];
 export const NO_MESSAGES: readonly Message[] = [];
 
-/** A message with nothing else set. All messages come from here, so that all have their fields in one order. */
+/** Creates a message with default fields. All messages are created here, so that they share one object shape. */
 export function createMessage(type: MessageType, to: MemberId, from: MemberId = ZERO_ID): MessageDraft {
   return {
     type,
@@ -27,7 +28,7 @@ export function createMessage(type: MessageType, to: MemberId, from: MemberId = 
   };
 }
 
-/** The same message under another address: forwarding never writes into what was received. */
+/** Copies a message with a new recipient, so that forwarding does not mutate the received message. */
 export function readdress(message: Message, to: MemberId): MessageDraft {
   const copy = createMessage(message.type, to, message.from);
   copy.term = message.term;
@@ -44,7 +45,7 @@ export function readdress(message: Message, to: MemberId): MessageDraft {
   return copy;
 }
 
-/** Not a member but a thread of the one that storage messages go to. etcd: IsLocalMsgTarget. */
+/** Whether the id is one of the member's own storage threads. etcd: IsLocalMsgTarget. */
 export function isLocalTarget(id: MemberId): boolean {
   return id === APPEND_THREAD || id === APPLY_THREAD;
 }
@@ -67,7 +68,7 @@ export function isLocalMessage(type: MessageType): boolean {
   }
 }
 
-/** Types that answer, and so are refused from a stranger. etcd-io/raft:util.go (IsResponseMsg). */
+/** Response types, which are rejected if the sender is unknown. etcd-io/raft:util.go (IsResponseMsg). */
 export function isResponseMessage(type: MessageType): boolean {
   switch (type) {
     case 'MsgAppResp':
@@ -84,7 +85,7 @@ export function isResponseMessage(type: MessageType): boolean {
   }
 }
 
-/** What waits for the member's own disk before it may be believed. etcd-io/raft:raft.go (send). */
+/** Responses that may be sent only after the member's own state is durable. etcd-io/raft:raft.go (send). */
 export function isAcknowledgement(type: MessageType): boolean {
   return type === 'MsgAppResp' || type === 'MsgVoteResp' || type === 'MsgPreVoteResp';
 }

@@ -1,6 +1,6 @@
 /**
- * What etcd-io/raft answers with a panic, in its words: this member's state is broken, or it was handed what no correct member
- * sends. Never caught inside the engine; whoever drives the member stops it.
+ * Thrown, with the same text, where etcd-io/raft panics: the member's state is corrupt, or it received input that no correct member
+ * sends. Never caught inside the engine; the driver stops the member.
  */
 export class RaftPanic extends Error {
   constructor(text: string) {

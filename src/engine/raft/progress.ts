@@ -1,10 +1,11 @@
+/** The leader's replication state for each peer: probe, replicate or snapshot (etcd-io/raft:tracker/progress.go). */
 import { addInflight, cloneInflights, createInflights, type Inflights, inflightsFull, resetInflights } from './inflights.ts';
 import { RaftPanic } from './panic.ts';
 import type { LogIndex, MemberId, ProgressState, ProgressView } from './types.ts';
 
 /**
- * What a leader knows of one peer (etcd-io/raft:tracker/progress.go). It probes with one append at a time until it knows where
- * the logs agree, then streams; a peer that needs what is compacted gets a snapshot and silence until it has it.
+ * The leader probes with one append at a time until it finds where the logs match, then pipelines appends. A peer that needs
+ * compacted entries gets a snapshot, and no appends until it has received it.
  */
 export interface Progress {
   readonly id: MemberId;
@@ -12,19 +13,19 @@ export interface Progress {
   matchIndex: LogIndex;
   /** First index of the next append. matchIndex < nextIndex. etcd: Next. */
   nextIndex: LogIndex;
-  /** Highest commit index on its way to the peer. */
+  /** Highest commit index sent to the peer. */
   sentCommit: LogIndex;
   state: ProgressState;
-  /** Index of the snapshot under way; 0 = none. */
+  /** Index of the snapshot in flight; 0 = none. */
   pendingSnapshot: LogIndex;
-  /** Heard of in this election timeout. */
+  /** The peer has responded during the current election timeout. */
   recentActive: boolean;
   msgAppFlowPaused: boolean;
   inflights: Inflights;
   isLearner: boolean;
 }
 
-/** A peer that has just been added. It counts as active, or the first CheckQuorum would hold its silence against the leader. */
+/** Creates the progress of a new peer. It starts as active, or the first CheckQuorum could make the leader step down. */
 export function createProgress(
   id: MemberId,
   nextIndex: LogIndex,
@@ -50,7 +51,7 @@ export function cloneProgress(progress: Progress): Progress {
   return { ...progress, inflights: cloneInflights(progress.inflights) };
 }
 
-/** All that was known is forgotten, as at every change of term or role. */
+/** Resets the progress, as on every change of term or role. */
 export function restartProgress(progress: Progress, matchIndex: LogIndex, nextIndex: LogIndex): void {
   progress.matchIndex = matchIndex;
   progress.nextIndex = nextIndex;
@@ -60,7 +61,7 @@ export function restartProgress(progress: Progress, matchIndex: LogIndex, nextIn
 }
 
 export function becomeProbe(progress: Progress): void {
-  // A snapshot that has arrived need not be probed for.
+  // After a delivered snapshot, probing starts at the following index.
   const afterSnapshot = progress.state === 'StateSnapshot' ? progress.pendingSnapshot + 1 : 0;
   enterState(progress, 'StateProbe');
   progress.nextIndex = Math.max(progress.matchIndex + 1, afterSnapshot);
@@ -79,7 +80,7 @@ export function becomeSnapshot(progress: Progress, index: LogIndex): void {
   progress.sentCommit = index;
 }
 
-/** An append with so many entries and payload bytes has been sent. */
+/** Records that an append with `count` entries and `bytes` of payload was sent. */
 export function sentEntries(progress: Progress, count: number, bytes: number): void {
   switch (progress.state) {
     case 'StateReplicate':
@@ -87,7 +88,7 @@ export function sentEntries(progress: Progress, count: number, bytes: number): v
         progress.nextIndex += count;
         addInflight(progress.inflights, progress.nextIndex - 1, bytes);
       }
-      // Also after an empty append: a full window lets only one of those through for each heartbeat's answer.
+      // This also applies to an empty append: a full window allows only one per heartbeat response.
       progress.msgAppFlowPaused = inflightsFull(progress.inflights);
       break;
     case 'StateProbe':
@@ -98,12 +99,12 @@ export function sentEntries(progress: Progress, count: number, bytes: number): v
   }
 }
 
-/** Would an append tell the peer of a commit index that is not on its way yet? */
+/** Whether an append would give the peer a higher commit index than it has been sent. */
 export function canBumpCommit(progress: Progress, committed: LogIndex): boolean {
   return committed > progress.sentCommit && progress.sentCommit < progress.nextIndex - 1;
 }
 
-/** The peer's log matches up to `index`. False: that is old news. */
+/** Records that the peer's log matches up to `index`. Returns false for a stale acknowledgement. */
 export function maybeUpdate(progress: Progress, index: LogIndex): boolean {
   if (index <= progress.matchIndex) return false;
   progress.matchIndex = index;
@@ -113,9 +114,9 @@ export function maybeUpdate(progress: Progress, index: LogIndex): boolean {
 }
 
 /**
- * The peer refused the append that followed `rejected`. False: a late or repeated answer, which says nothing.
+ * Lowers `nextIndex` after the peer rejected the append that followed `rejected`. Returns false for a stale or duplicate response.
  *
- * @param hint where the logs may agree
+ * @param hint the index at which the logs may match
  */
 export function maybeDecrease(progress: Progress, rejected: LogIndex, hint: LogIndex): boolean {
   if (progress.state === 'StateReplicate') {
@@ -131,7 +132,7 @@ export function maybeDecrease(progress: Progress, rejected: LogIndex, hint: LogI
   return true;
 }
 
-/** May nothing be sent to the peer just now? */
+/** Whether appends to the peer are currently throttled. */
 export function isPaused(progress: Progress): boolean {
   return progress.state === 'StateSnapshot' || progress.msgAppFlowPaused;
 }

@@ -1,4 +1,6 @@
-/** Proposals to a leader, and what follows when entries have been applied (etcd-io/raft:raft.go). */
+/**
+ * Proposal handling on the leader, conf change validation, and automatic exit from a joint configuration (etcd-io/raft:raft.go).
+ */
 import { formatHex, ZERO_ID } from '../../base/index.ts';
 import { decodeConfChange, LEAVE_JOINT, toConfChangeV2 } from './confCodec.ts';
 import { makeEntry } from './entry.ts';
@@ -10,10 +12,10 @@ import type { Raft } from './state.ts';
 import { findProgress, isJoint } from './tracker.ts';
 import { type ConfChange, type Entry, type LogIndex, type Message, RAFT_ERROR_TEXT, type StepError } from './types.ts';
 
-/** A leader takes a proposal: appends it and sends it out, unless it is on its way out itself. */
+/** Appends and broadcasts a proposal, unless the leader was removed or is transferring leadership. */
 export function handleProposal(raft: Raft, message: Message): StepError | undefined {
   if (message.entries.length === 0) fatal(raft.lines, `${formatHex(raft.id)} stepped empty MsgProp`);
-  // Removed by a change that it has applied: it may still lead, but takes nothing new.
+  // A leader that has applied its own removal may still lead, but accepts no proposals.
   if (findProgress(raft.tracker, raft.id) === undefined) return 'proposalDropped';
   if (raft.leadTransferee !== ZERO_ID) {
     writeLine(raft.lines, DEBUG, 'transferBlocksProposal', [raft.id, raft.term, raft.leadTransferee]);
@@ -25,8 +27,8 @@ export function handleProposal(raft: Raft, message: Message): StepError | undefi
 }
 
 /**
- * Entries up to `index` have been applied. The leader of a joint configuration that is to be left by itself proposes that, once
- * the configuration is applied.
+ * Records that entries up to `index` were applied. Once a joint configuration with `autoLeave` is applied, the leader proposes to
+ * leave it.
  *
  * @param size encoded bytes of the entries
  */
@@ -48,8 +50,8 @@ export function proposalOf(entry: Entry): Message {
 }
 
 /**
- * Puts an empty entry in the place of every conf change that may not be made now: one at a time, and a joint configuration has
- * to be left before the next change. Raft §6.
+ * Replaces each conf change that is not allowed now with an empty entry. Only one change may be pending, and a joint configuration
+ * must be left before the next change. Raft §6.
  */
 function admitConfChanges(raft: Raft, entries: readonly Entry[]): readonly Entry[] {
   let admitted: Entry[] | undefined;
@@ -70,7 +72,7 @@ function admitConfChanges(raft: Raft, entries: readonly Entry[]): readonly Entry
 
 function refusal(raft: Raft, change: ConfChange): string | undefined {
   const { applied } = raft.log;
-  // Compared with what is applied, not with what is handed out: a configuration counts when it is in force.
+  // Compares with `applied`, not `applying`: a configuration takes effect only when it is applied.
   if (raft.pendingConfIndex > applied) {
     return `possible unapplied conf change at index ${raft.pendingConfIndex} (applied to ${applied})`;
   }

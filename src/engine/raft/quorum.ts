@@ -1,11 +1,12 @@
-/** Majorities, and two of them at once (etcd-io/raft:quorum). Raft §5.2, §5.4.2; joint consensus: Raft §6. */
+/** Commit index and vote result for majority and joint quorums (etcd-io/raft:quorum). Raft §5.2, §5.4.2; joint consensus: §6. */
 import type { RaftRules, VoteResult } from './rules.ts';
 import type { LogIndex, MemberId } from './types.ts';
 
 /**
- * The highest index that a quorum of one majority has acknowledged. No voters: Infinity, so that the other half decides.
+ * The highest index that a quorum of one majority configuration has acknowledged. Infinity if it has no voters, so that the other
+ * half of a joint configuration decides.
  *
- * @param acks one index a voter in the first `count` places, 0 for who has not answered; the call moves them about
+ * @param acks one index per voter in the first `count` slots, 0 if it has not responded; reordered by the call
  */
 export function quorumIndex(rules: RaftRules, acks: LogIndex[], count: number): LogIndex {
   if (count === 0) return Number.POSITIVE_INFINITY;
@@ -21,10 +22,10 @@ export function quorumIndex(rules: RaftRules, acks: LogIndex[], count: number): 
   return acks[rank] as LogIndex; // 0 <= rank < count
 }
 
-/** More voters than that are not sorted: only the one in the middle is looked for. */
+/** Above this many voters, quickselect replaces the sort. */
 const FEW = 24;
 
-/** What would stand at `rank` if the first `count` were sorted; they are moved about. C. A. R. Hoare's FIND, 1961. */
+/** Quickselect (C. A. R. Hoare's FIND, 1961): returns the value at `rank` in sorted order. Reorders the first `count` items. */
 function select(acks: LogIndex[], count: number, rank: number): LogIndex {
   let low = 0;
   let high = count - 1;
@@ -33,7 +34,7 @@ function select(acks: LogIndex[], count: number, rank: number): LogIndex {
     let i = low;
     let j = high;
     while (i <= j) {
-      while ((acks[i] as LogIndex) < pivot) i++; // stops at the pivot or at what was moved behind it
+      while ((acks[i] as LogIndex) < pivot) i++; // stops at the pivot or at a value swapped past it
       while ((acks[j] as LogIndex) > pivot) j--;
       if (i > j) break;
       const larger = acks[i] as LogIndex;
@@ -47,7 +48,7 @@ function select(acks: LogIndex[], count: number, rank: number): LogIndex {
   return acks[rank] as LogIndex;
 }
 
-/** What the votes that are in mean for one majority. No voters: won, so that the other half decides. */
+/** The vote result in one majority configuration. An empty one counts as won, so that the other half decides. */
 export function voteResult(rules: RaftRules, voters: readonly MemberId[], votes: ReadonlyMap<MemberId, boolean>): VoteResult {
   if (voters.length === 0) return 'VoteWon';
   let yes = 0;
@@ -60,7 +61,7 @@ export function voteResult(rules: RaftRules, voters: readonly MemberId[], votes:
   return rules.electionResult(yes, missing, voters.length, rules.quorumSize(voters.length));
 }
 
-/** What the votes mean for a joint configuration: both halves have to be won, either can lose. */
+/** The vote result in a joint configuration: won if both halves are won, lost if either is lost. */
 export function jointVoteResult(
   rules: RaftRules,
   incoming: readonly MemberId[],

@@ -1,4 +1,4 @@
-/** One member's consensus engine from outside (etcd-io/raft:rawnode.go, RawNode). */
+/** The functions that a driver calls on a Raft node: create, tick, step, propose and clone (etcd-io/raft:rawnode.go, RawNode). */
 import { type Bytes, clonePrng, createPrng, formatHex, ZERO_ID } from '../../base/index.ts';
 import { encodeConfChange } from './confCodec.ts';
 import { configError, type RaftConfig, resolveConfig } from './config.ts';
@@ -31,10 +31,10 @@ import {
 } from './types.ts';
 
 /**
- * A member that starts, or starts again, from what its storage holds: hard state, log, and the configuration of its snapshot.
- * The storage stays the driver's, who writes it; the engine reads it.
+ * Creates or restarts a node from its storage: hard state, log, and the snapshot's configuration. The driver owns and writes the
+ * storage; the engine only reads it.
  *
- * @throws RaftPanic with etcd's text on a config or a storage that makes no sense
+ * @throws RaftPanic with etcd's text if the config or the storage is invalid
  */
 export function createRaft(config: RaftConfig, storage: MemoryStorage, rules: RaftRules = etcdRules): Raft {
   const error = configError(config, storage !== undefined);
@@ -85,7 +85,7 @@ export function createRaft(config: RaftConfig, storage: MemoryStorage, rules: Ra
   return raft;
 }
 
-/** A member of a cluster that is being founded: one who knows its peers by configuration. */
+/** An initial member of a cluster that is being bootstrapped. */
 export interface Peer {
   readonly id: MemberId;
   /** Goes into the context of the peer's conf change. */
@@ -94,15 +94,15 @@ export interface Peer {
 
 export type BootstrapError = 'noPeers' | 'nonemptyStorage';
 
-/** etcd's words. */
+/** etcd's error texts. */
 export const BOOTSTRAP_ERROR_TEXT: Readonly<Record<BootstrapError, string>> = {
   noPeers: 'must provide at least one peer to Bootstrap',
   nonemptyStorage: "can't bootstrap a nonempty Storage",
 };
 
 /**
- * Founds a cluster: the log starts with a committed conf change for each peer, at term 1. The driver will see and apply them
- * again. etcd-io/raft:bootstrap.go.
+ * Bootstraps a cluster: the log starts with a committed conf change for each peer, at term 1. The driver later receives and applies
+ * them again. etcd-io/raft:bootstrap.go.
  */
 export function bootstrap(raft: Raft, peers: readonly Peer[]): BootstrapError | undefined {
   if (peers.length === 0) return 'noPeers';
@@ -128,9 +128,9 @@ export function tick(raft: Raft): void {
 }
 
 /**
- * Takes a message from another member, or from this member's own storage threads.
+ * Processes a message from another member, or from this member's own storage threads.
  *
- * @returns why it was refused: messages that only a member itself may step, answers from strangers, dropped proposals
+ * @returns an error for a local message type from a peer, a response from an unknown peer, or a dropped proposal
  */
 export function step(raft: Raft, message: Message): StepError | undefined {
   if (!isLocalTarget(message.from)) {
@@ -140,15 +140,15 @@ export function step(raft: Raft, message: Message): StepError | undefined {
   return stepCore(raft, message);
 }
 
-/** Stands for election now. */
+/** Starts a campaign now. */
 export function campaign(raft: Raft): StepError | undefined {
   return stepCore(raft, createMessage('MsgHup', ZERO_ID));
 }
 
 /**
- * Leaves the election timer one tick, whatever was drawn and heard: the next tick is the one at which it runs out.
+ * Fast-forwards the election timer so that it fires on the next tick.
  *
- * @returns false: nothing changed, for this member has no such timer now (it leads, or may not stand)
+ * @returns false, changing nothing, if this member is the leader or cannot campaign
  */
 export function spendElectionTimer(raft: Raft): boolean {
   if (raft.role === 'StateLeader' || !isPromotable(raft)) return false;
@@ -171,8 +171,8 @@ export function proposeConfChange(raft: Raft, change: ConfChange | undefined): S
 }
 
 /**
- * Asks for an index such that a read of what is applied up to there sees every write acknowledged before the call. The answer
- * comes as a ReadState with this context, or not at all: ask again after a while. Thesis §6.4.
+ * Requests a read index: once it is applied, a local read sees every write acknowledged before this call. The result is a ReadState
+ * with this context. The request can be lost, so the caller must retry. Thesis §6.4.
  */
 export function readIndex(raft: Raft, context: Bytes): void {
   const request = createMessage('MsgReadIndex', ZERO_ID);
@@ -180,12 +180,12 @@ export function readIndex(raft: Raft, context: Bytes): void {
   stepCore(raft, request);
 }
 
-/** Hands leadership to another voter, if this member leads or knows who does. Thesis §3.10. */
+/** Requests a leadership transfer to a voter. A follower forwards the request to its leader. Thesis §3.10. */
 export function transferLeader(raft: Raft, transferee: MemberId): void {
   stepCore(raft, createMessage('MsgTransferLeader', ZERO_ID, transferee));
 }
 
-/** A follower no longer counts on its leader: it may vote for another at once. */
+/** Makes a follower forget its leader, so that it can vote for another member immediately. */
 export function forgetLeader(raft: Raft): void {
   stepCore(raft, createMessage('MsgForgetLeader', ZERO_ID));
 }
@@ -202,7 +202,7 @@ export function reportSnapshot(raft: Raft, peer: MemberId, delivered: boolean): 
   stepCore(raft, report);
 }
 
-/** Log lines since the last call; the caller's own. */
+/** Returns the log lines written since the last call. The caller owns the array. */
 export function takeLogLines(raft: Raft): readonly LogLine[] {
   const { lines } = raft.lines;
   if (lines.length === 0) return NO_LINES;
@@ -237,8 +237,7 @@ export function raftEntryAt(raft: Raft, index: LogIndex): Entry | undefined {
 }
 
 /**
- * A copy that goes on exactly as the original would, for checkpoints. Entries and messages are shared, so that it costs a
- * spine; `rules` is the same set.
+ * Returns an independent copy for checkpoints. Entries, messages and `rules` are shared, so only the list of log chunks is copied.
  *
  * @param storage the copy's own storage; by default a copy of the original's
  */
@@ -307,7 +306,7 @@ function heartbeatTick(raft: Raft): void {
   if (raft.electionElapsed >= raft.config.electionTicks) {
     raft.electionElapsed = 0;
     if (raft.config.checkQuorum) stepOnTick(raft, createMessage('MsgCheckQuorum', ZERO_ID, raft.id));
-    // A transfer that has not come to an end in an election timeout never will.
+    // A transfer is aborted if it does not finish within one election timeout.
     if (raft.role === 'StateLeader' && raft.leadTransferee !== ZERO_ID) abortTransfer(raft);
   }
   if (raft.role !== 'StateLeader' || raft.heartbeatElapsed < raft.config.heartbeatTicks) return;

@@ -1,4 +1,4 @@
-/** Reads that see every write acknowledged before them (etcd-io/raft:read_only.go, raft.go). Raft §8, thesis §6.4. */
+/** The ReadIndex protocol for linearizable reads (etcd-io/raft:read_only.go, raft.go). Raft §8, thesis §6.4. */
 import { type Bytes, ZERO_ID } from '../../base/index.ts';
 import { ERROR, writeLine } from './lineSink.ts';
 import { termAt } from './log.ts';
@@ -10,14 +10,14 @@ import type { Raft } from './state.ts';
 import { ackQuorumIndex, isSingleVoter, isVoter } from './tracker.ts';
 import type { LogIndex, MemberId, Message } from './types.ts';
 
-/** A leader takes a read: answers it, lets a quorum confirm it, or keeps it until it may take reads. */
+/** Handles MsgReadIndex on the leader. It is postponed until the leader has committed an entry of its own term. */
 export function takeRead(raft: Raft, request: Message): void {
   const alone = isSingleVoter(raft.tracker.config);
   if (!alone && !mayTakeReads(raft)) raft.postponedReads.push(request);
   else serveRead(raft, request, alone);
 }
 
-/** Serves what was postponed, now that the commit index has moved. */
+/** Serves the postponed reads after the commit index has advanced. */
 export function releasePostponedReads(raft: Raft): void {
   if (raft.postponedReads.length === 0) return;
   if (!mayTakeReads(raft)) {
@@ -29,13 +29,13 @@ export function releasePostponedReads(raft: Raft): void {
   for (const request of requests) serveRead(raft, request, false);
 }
 
-/** A peer has answered a heartbeat that carried a position: reads that a quorum has confirmed are answered, oldest first. */
+/** Records the read position in a heartbeat response, and responds to the reads that a quorum has confirmed, oldest first. */
 export function acknowledgeRead(raft: Raft, from: MemberId, context: Bytes): void {
   const { reads } = raft;
   reads.acks.set(from, Math.max(reads.acks.get(from) ?? 0, decodePosition(context)));
   const confirmed = Math.min(
     ackQuorumIndex(raft.rules, raft.tracker.config, reads.acks),
-    reads.confirmed + reads.unconfirmed.length, // no voters at all would confirm everything
+    reads.confirmed + reads.unconfirmed.length, // an empty configuration yields Infinity
   );
   if (confirmed <= reads.confirmed) return;
   const answered = reads.unconfirmed.splice(0, confirmed - reads.confirmed);

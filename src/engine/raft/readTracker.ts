@@ -1,14 +1,15 @@
+/** State of pending ReadIndex requests, and the encoding of their positions in heartbeats. */
 import type { Bytes } from '../../base/index.ts';
 import type { LogIndex, MemberId, Message } from './types.ts';
 
 /**
- * Reads that wait for a quorum to confirm the leader. A read is a position: reads ever confirmed, then those that wait. A
- * heartbeat carries the last position; who answers it confirms every read up to there.
+ * Reads that wait for a quorum to confirm the leader. Reads are numbered consecutively, continuing from `confirmed`. A heartbeat
+ * carries the latest position, and a response acknowledges every read up to it.
  */
 export interface ReadTracker {
   confirmed: number;
   unconfirmed: { readonly request: Message; readonly index: LogIndex }[];
-  /** The highest position that each peer has answered. */
+  /** The highest position that each peer has acknowledged. */
   acks: Map<MemberId, number>;
 }
 

@@ -1,4 +1,4 @@
-/** What a member's driver has to do (etcd-io/raft:rawnode.go). With synchronous storage one Ready at a time. */
+/** Builds the Ready batches that tell the driver what to persist, send and apply (etcd-io/raft:rawnode.go). */
 import { encodedSize } from './entry.ts';
 import { acceptApplying, hasNextCommittedEntries, hasNextSnapshot, lastIndex, lastTerm, nextCommittedEntries } from './log.ts';
 import { createMessage, NO_MESSAGES } from './message.ts';
@@ -19,7 +19,7 @@ import {
 } from './types.ts';
 import { acceptInProgress, hasNextUnstableEntries, nextUnstableEntries, nextUnstableSnapshot, unstableCount } from './unstable.ts';
 
-/** Is there anything for a Ready? In constant time. */
+/** Whether a Ready would contain any work. Runs in constant time. */
 export function hasReady(raft: Raft): boolean {
   return (
     raft.messages.length > 0 ||
@@ -34,9 +34,9 @@ export function hasReady(raft: Raft): boolean {
 }
 
 /**
- * Everything that there is to do, and from now on counts as being done. With synchronous storage the driver does it and calls
- * {@link advance} before it asks again; with asynchronous storage writes all of it may be sent at once, and the answers of the
- * two threads are stepped.
+ * Returns all outstanding work and marks it as in progress. With synchronous storage, the driver must complete it and call {@link
+ * advance} before taking the next Ready. With asynchronous storage writes it may send all messages immediately, and steps the
+ * responses of the two storage threads.
  */
 export function ready(raft: Raft): Ready {
   const { log, rules } = raft;
@@ -58,7 +58,7 @@ export function ready(raft: Raft): Ready {
     const steps = raft.stepsOnAdvance;
     for (let i = 0; i < messagesAfterAppend.length; i++) {
       const message = messagesAfterAppend[i] as Message; // i < length
-      // Its own acknowledgements come before storage's: they then find their terms in the unstable part still.
+      // Self-addressed acknowledgements are stepped before the storage response, while their entries are still unstable.
       if (message.to === raft.id) steps.push(message);
       else messages.push(message);
     }
@@ -72,11 +72,11 @@ export function ready(raft: Raft): Ready {
 
 const NO_READ_STATES: readonly ReadState[] = [];
 
-/** The last Ready is done: written, sent, applied. Not for asynchronous storage writes. */
+/** Reports that the last Ready has been persisted, sent and applied. Not for asynchronous storage writes. */
 export function advance(raft: Raft): void {
   if (raft.config.asyncStorageWrites) throw new RaftPanic('Advance must not be called when using AsyncStorageWrites');
   const steps = raft.stepsOnAdvance;
-  // An error here is nobody's request that failed.
+  // Errors are ignored, because these messages are internal and have no caller to report to.
   for (let i = 0; i < steps.length; i++) stepCore(raft, steps[i] as Message); // i < length
   empty(steps);
 }
@@ -89,7 +89,7 @@ function accept(
 ): void {
   if (softState !== undefined) raft.acceptedSoftState = softState;
   if (hardState !== undefined) raft.acceptedHardState = hardState;
-  if (raft.readStates.length > 0) raft.readStates = []; // the old ones are the driver's now
+  if (raft.readStates.length > 0) raft.readStates = []; // the driver now owns the old array
   empty(raft.messages);
   empty(raft.messagesAfterAppend);
   acceptInProgress(raft.log.unstable);
@@ -97,7 +97,9 @@ function accept(
   if (last !== undefined) acceptApplying(raft.log, last.index, encodedSize(committedEntries), appliesUnstable(raft));
 }
 
-/** An entry may be applied before this member has it on disk, for a quorum has; but not while the write is not its own affair. */
+/**
+ * Committed entries may be applied before they are durable locally, because a quorum has them, but only with synchronous storage.
+ */
 function appliesUnstable(raft: Raft): boolean {
   return !raft.config.asyncStorageWrites;
 }
@@ -106,7 +108,7 @@ function softStateChanged(raft: Raft): boolean {
   return raft.lead !== raft.acceptedSoftState.lead || raft.role !== raft.acceptedSoftState.role;
 }
 
-/** What has changed is not empty: terms and the commit index only rise, and a vote is taken back with a new term. */
+/** A changed hard state is never empty: the term and commit index only rise, and a vote is cleared only with a new term. */
 function hardStateChanged(raft: Raft): boolean {
   const accepted = raft.acceptedHardState;
   return raft.log.committed !== accepted.commit || raft.term !== accepted.term || raft.vote !== accepted.vote;
@@ -130,8 +132,8 @@ function pushStorageMessages(
       append.commit = hardState.commit;
     }
     append.snapshot = snapshot;
-    // Everything that waits for this write is sent by whoever has made it. The storage's own answer comes last, and also
-    // if there is nothing new to write: an answer that was ignored for its term has to be made up for in the end.
+    // The append thread sends all responses that wait for this write. The MsgStorageAppendResp comes last and is included even if
+    // there are no new entries, to make up for an earlier one that was ignored because of its term.
     append.responses = storageResponses(raft, snapshot);
     messages.push(append);
   }
@@ -153,7 +155,7 @@ function storageAppendResponse(raft: Raft, snapshot: Snapshot | undefined): Mess
   const response = createMessage('MsgStorageAppendResp', raft.id, APPEND_THREAD);
   response.term = raft.term;
   if (unstableCount(raft.log.unstable) > 0) {
-    // The end of the log, not of this write: it tells that the log up to there is what was written.
+    // The end of the whole log, not of this write: the response confirms that the log is durable up to there.
     response.index = lastIndex(raft.log);
     response.logTerm = lastTerm(raft.log);
   }

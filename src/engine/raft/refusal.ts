@@ -1,10 +1,10 @@
-/** Why a member does not give its vote: what decided, with the numbers that did. For whoever looks on; Raft itself forgets it. */
+/** Records why a member did not grant a vote, with the deciding values, so that the UI can explain it. Raft never reads this. */
 import { ZERO_ID } from '../../base/index.ts';
 import { lastIndex, lastTerm } from './log.ts';
 import type { Raft } from './state.ts';
 import type { Message, VoteRefusal } from './types.ts';
 
-/** Keeps why the vote for which a message asks is not given. */
+/** Records the reason for not granting a vote request. */
 export function noteRefusal(
   raft: Raft,
   { from: candidate, term, logTerm, index }: Message,
@@ -34,12 +34,12 @@ export function noteRefusal(
   }
 }
 
-/** Which rule forbids a vote that is not free: one a term, or none against a known leader. */
+/** The reason why the vote is unavailable: it was already cast in this term, or a leader is known. */
 export function takenBy(raft: Raft): 'voted' | 'hearsLeader' {
   return raft.vote === ZERO_ID ? 'hearsLeader' : 'voted';
 }
 
-/** Votes that were not given since the last call; the caller's own. */
+/** Returns the refusals recorded since the last call. The caller owns the array. */
 export function takeRefusals(raft: Raft): readonly VoteRefusal[] {
   if (raft.refusals.length === 0) return NONE;
   const { refusals } = raft;

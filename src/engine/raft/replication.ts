@@ -1,4 +1,6 @@
-/** How a leader's log gets to its peers (etcd-io/raft:raft.go). Raft §5.3. */
+/**
+ * Log replication on the leader: appends, commits, heartbeats and snapshots for lagging peers (etcd-io/raft:raft.go). Raft §5.3.
+ */
 import { makeEntry, payloadSize } from './entry.ts';
 import { inflightsFull } from './inflights.ts';
 import { DEBUG, fatal, WARN, wants, writeLine } from './lineSink.ts';
@@ -13,17 +15,17 @@ import { trackerQuorumIndex } from './tracker.ts';
 import { type Entry, RAFT_ERROR_TEXT } from './types.ts';
 
 /**
- * Appends entries at the end of a leader's log, with its term and their indexes. Its own acknowledgement waits for its disk
- * like everybody's.
+ * Appends entries to the leader's log, assigning its term and the next indexes. Like a follower's, the leader's own acknowledgement
+ * waits until they are durable.
  *
- * @returns false: the uncommitted tail would grow too long
+ * @returns false if the limit on uncommitted data would be exceeded
  */
 export function appendEntries(raft: Raft, entries: readonly Entry[]): boolean {
   const last = lastIndex(raft.log);
   const stamped: Entry[] = [];
   for (let i = 0; i < entries.length; i++) {
     const entry = entries[i] as Entry; // i < length
-    // Of all normal entries, the stand-in of a refused conf change alone writes its type.
+    // The placeholder for a rejected conf change is the only normal entry that encodes its type.
     const writesType = entry.type !== 'EntryNormal' || entry === REFUSED_CHANGE;
     stamped.push(makeEntry(raft.term, last + 1 + i, entry.type, entry.data, writesType));
   }
@@ -37,7 +39,7 @@ export function appendEntries(raft: Raft, entries: readonly Entry[]): boolean {
   return true;
 }
 
-/** What stands in the log for a conf change that was refused. */
+/** The empty entry that replaces a rejected conf change. */
 export const REFUSED_CHANGE: Entry = makeEntry(0, 0, 'EntryNormal', undefined, true);
 
 /** Entries have been applied: they no longer count against the quota. */
@@ -53,7 +55,7 @@ export function maybeCommit(raft: Raft): boolean {
   return true;
 }
 
-/** To every peer, ascending; an empty append still tells the commit index. */
+/** Sends an append to every peer in id order. An empty append still carries the commit index. */
 export function broadcastAppend(raft: Raft): void {
   const peers = raft.tracker.progress;
   for (let i = 0; i < peers.length; i++) {
@@ -74,7 +76,7 @@ export function sendAppend(raft: Raft, peer: Progress, emptyAllowed: boolean): b
   const previous = peer.nextIndex - 1;
   const previousTerm = termAt(log, previous);
   if (previousTerm === undefined) return sendSnapshot(raft, peer);
-  // A full window gets no entries, but an empty append may find out that all of it was lost.
+  // A full window gets no entries, but an empty append detects whether all in-flight appends were lost.
   const isThrottled = peer.state === 'StateReplicate' && inflightsFull(peer.inflights);
   const entries = isThrottled ? NO_ENTRIES : entriesFrom(log, peer.nextIndex, raft.config.maxSizePerMsg);
   if (entries.length === 0 || entries === 'compacted') {
@@ -92,13 +94,13 @@ export function sendAppend(raft: Raft, peer: Progress, emptyAllowed: boolean): b
   return true;
 }
 
-/** To every peer, ascending, learners included; with the position of the last read that waits for a quorum. */
+/** Sends a heartbeat to every peer in id order, including learners. It carries the position of the latest unconfirmed read. */
 export function broadcastHeartbeat(raft: Raft): void {
   const { confirmed, unconfirmed } = raft.reads;
   const context = unconfirmed.length === 0 ? undefined : encodePosition(confirmed + unconfirmed.length);
   for (const peer of raft.tracker.progress) {
     if (peer.id === raft.id) continue;
-    // The peer may hold a wrong tail beyond what is known to match: it must not commit that.
+    // The peer may have conflicting entries beyond `matchIndex`, which it must not commit.
     const commit = raft.rules.heartbeatCommit(peer.matchIndex, raft.log.committed);
     const message = createMessage('MsgHeartbeat', peer.id);
     message.commit = commit;
@@ -140,7 +142,7 @@ function sendSnapshot(raft: Raft, peer: Progress): boolean {
   return true;
 }
 
-/** One proposal that is too large passes while the tail is empty, and an empty one always: a new leader's must. */
+/** Reserves quota. An oversized proposal passes if nothing is uncommitted. An empty one always passes, as a new leader's must. */
 function growUncommitted(raft: Raft, size: number): boolean {
   if (raft.uncommittedSize > 0 && size > 0 && raft.uncommittedSize + size > raft.config.maxUncommittedEntriesSize) return false;
   raft.uncommittedSize += size;

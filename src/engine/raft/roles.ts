@@ -26,7 +26,7 @@ export function becomeCandidate(raft: Raft): void {
   writeLine(raft.lines, INFO, 'becameCandidate', [raft.id, raft.term]);
 }
 
-/** Only asks: neither term nor vote nor timers change. Thesis §9.6. */
+/** Starts a PreVote round, which changes neither term, vote nor timers. Thesis §9.6. */
 export function becomePreCandidate(raft: Raft): void {
   if (raft.role === 'StateLeader') throw new RaftPanic('invalid transition [leader -> pre-candidate]');
   raft.tracker.votes.clear();
@@ -35,7 +35,7 @@ export function becomePreCandidate(raft: Raft): void {
   writeLine(raft.lines, INFO, 'becamePreCandidate', [raft.id, raft.term]);
 }
 
-/** Appends an empty entry, so that what was there before can be committed. Raft §5.4.2, §8. */
+/** Becomes leader and appends an empty entry, so that entries of earlier terms can be committed. Raft §5.4.2, §8. */
 export function becomeLeader(raft: Raft): void {
   if (raft.role === 'StateFollower') throw new RaftPanic('invalid transition [follower -> leader]');
   reset(raft, raft.term);
@@ -46,7 +46,7 @@ export function becomeLeader(raft: Raft): void {
     becomeReplicate(self);
     self.recentActive = true;
   }
-  // A conf change may be among what is not committed yet: no other until all of that is applied.
+  // The uncommitted tail may contain a conf change, so no new one is accepted until the whole tail is applied.
   raft.pendingConfIndex = lastIndex(raft.log);
   if (!appendEntries(raft, [makeEntry(0, 0, 'EntryNormal', undefined)])) throw new RaftPanic('empty entry was dropped');
   writeLine(raft.lines, INFO, 'becameLeader', [raft.id, raft.term]);

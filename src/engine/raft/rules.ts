@@ -1,6 +1,6 @@
 /**
- * The decisive rules of Raft: each a small pure function, handed to a member when it is created. {@link etcdRules} is etcd's
- * set. The break-it lab hands in a set with one rule bent; the engine never asks which.
+ * Raft's safety rules as small pure functions, injected when a node is created. {@link etcdRules} is the correct set. Tests inject
+ * sets with one rule deliberately broken; the engine does not know which set it has.
  */
 import { ZERO_ID } from '../../base/index.ts';
 import type { ConfChangeV2, Entry, HardState, LogIndex, MemberId, MessageType, ReadOnlyOption, Term } from './types.ts';
@@ -8,15 +8,15 @@ import type { ConfChangeV2, Entry, HardState, LogIndex, MemberId, MessageType, R
 export type VoteResult = 'VotePending' | 'VoteLost' | 'VoteWon';
 
 export interface RaftRules {
-  /** How many of a majority configuration's voters decide. At least 1 when there are voters. Raft §5.2. */
+  /** The quorum size of a majority configuration. At least 1 when there are voters. Raft §5.2. */
   readonly quorumSize: (voterCount: number) => number;
-  /** What a number of votes means in one majority configuration, of at least one voter. Raft §5.2. */
+  /** The result of a vote tally in one majority configuration with at least one voter. Raft §5.2. */
   readonly electionResult: (yes: number, missing: number, voterCount: number, quorum: number) => VoteResult;
-  /** May this vote be given, the logs apart? One vote a term, and none against a known leader. Raft §5.2. */
+  /** May this vote be granted, ignoring the logs? One vote per term, and none while a leader is known. Raft §5.2. */
   readonly isVoteFree: (vote: MemberId, lead: MemberId, candidate: MemberId, isFuturePreVote: boolean) => boolean;
   /** Is the candidate's last entry at least as new as ours? Raft §5.4.1. */
   readonly isUpToDate: (logTerm: Term, index: LogIndex, lastTerm: Term, lastIndex: LogIndex) => boolean;
-  /** Does a live leader's lease forbid to answer a vote request? Thesis §4.2.3. */
+  /** Does a live leader's lease require ignoring a vote request? Thesis §4.2.3. */
   readonly isLeaseHeld: (checkQuorum: boolean, lead: MemberId, electionElapsed: number, electionTicks: number) => boolean;
   /**
    * May a leader commit up to an index that a quorum has? Only through an entry of its own term. Raft §5.4.2; its Figure 8 is
@@ -25,7 +25,7 @@ export interface RaftRules {
    *     index        1 2 3
    *     member 1     1 2 4     leads term 4; entry 2 is from when it led term 2
    *     member 2     1 2       has just acknowledged entry 2
-   *     member 3     1 3       led term 3, and nobody heard of its entry
+   *     member 3     1 3       led term 3, but never replicated its entry
    *
    * Two of three have member 1's entry 2, and still it can be lost: member 3's last term is later than member 2's, so the two
    * may elect it at term 5, and its entry 2 replaces the other. When member 2 has entry 3 as well, it no longer votes for
@@ -35,32 +35,32 @@ export interface RaftRules {
   /** Does the log hold the entry that precedes an append? Raft §5.3. */
   readonly matchesPrevious: (termAtIndex: Term | undefined, logTerm: Term) => boolean;
   /**
-   * The index from which an append that matches is written, replacing everything from there on; 0: it brings nothing.
+   * The index from which a matching append is written, replacing all later entries; 0 if it contains nothing new.
    *
-   * @param conflict the first index whose entry is missing or of another term; 0: all are there
+   * @param conflict the first index whose entry is missing or has a different term; 0 if all entries match
    */
   readonly appendFrom: (entries: readonly Entry[], conflict: LogIndex) => LogIndex;
   /** The commit index that a heartbeat carries to a follower whose log matches up to `matchIndex`. Raft §5.3. */
   readonly heartbeatCommit: (matchIndex: LogIndex, committed: LogIndex) => LogIndex;
   /** Must this message wait until everything before it is on disk? Raft Figure 2 (responds after updating stable storage). */
   readonly waitsForDisk: (type: MessageType) => boolean;
-  /** What of the hard state goes to disk. Raft Figure 2 (persistent state). */
+  /** The part of the hard state that is persisted. Raft Figure 2 (persistent state). */
   readonly durableHardState: (hardState: HardState) => HardState;
   /** Must the disk be synced before the messages of a Ready are sent? */
   readonly mustSync: (entryCount: number, now: HardState, before: HardState) => boolean;
-  /** May a leader take reads: has it committed an entry of its own term? Raft §8. */
+  /** May a leader serve reads: has it committed an entry of its own term? Raft §8. */
   readonly mayTakeReads: (termAtCommitted: Term | undefined, term: Term) => boolean;
   /**
-   * Must a quorum confirm the leader before a read is answered? Raft §8, thesis §6.4.
+   * Must a quorum confirm the leader before a read is served? Raft §8, thesis §6.4.
    *
-   * @param isSingleVoter there is one voter
-   * @param isVoter it is the leader that is asked. etcd's rule takes that for granted, so a leader that was removed and left one
-   *   voter behind answers from what it has (docs/simulation.md)
+   * @param isSingleVoter the configuration has exactly one voter
+   * @param isVoter the leader is itself a voter. etcd's rule assumes this, so a removed leader with one voter remaining serves
+   * reads from its own state (docs/simulation.md)
    */
   readonly mustConfirmRead: (option: ReadOnlyOption, isSingleVoter: boolean, isVoter: boolean) => boolean;
   /** Does a change need a joint configuration? Raft §6, thesis §4.3. */
   readonly needsJoint: (change: ConfChangeV2) => boolean;
-  /** May this many voters come and go in one step without a joint configuration? Thesis §4.1. */
+  /** May this many voters be added or removed in one step without a joint configuration? Thesis §4.1. */
   readonly maySwitchInOneStep: (changedVoters: number) => boolean;
 }
 

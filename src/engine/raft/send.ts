@@ -1,3 +1,4 @@
+/** Queues outgoing messages, holding back acknowledgements until the state that they promise is durable. */
 import { ZERO_ID } from '../../base/index.ts';
 import { fatal } from './lineSink.ts';
 import { isAcknowledgement, type MessageDraft } from './message.ts';
@@ -5,8 +6,8 @@ import type { Raft } from './state.ts';
 import type { MessageType } from './types.ts';
 
 /**
- * Queues a message for the next Ready: at once, or after everything before it is on disk. A vote carries its own term, a
- * forwarded request none, everything else the member's. etcd-io/raft:raft.go (send).
+ * Queues a message for the next Ready, to be sent immediately or after all earlier state is on disk. Vote messages set their own
+ * term, forwarded requests have none, and all others get the member's. etcd-io/raft:raft.go (send).
  */
 export function send(raft: Raft, message: MessageDraft): void {
   if (message.from === ZERO_ID) message.from = raft.id;
@@ -17,7 +18,7 @@ export function send(raft: Raft, message: MessageDraft): void {
     if (message.term !== 0) fatal(raft.lines, `term should not be set when sending ${type} (was ${message.term})`);
     if (type !== 'MsgProp' && type !== 'MsgReadIndex') message.term = raft.term;
   }
-  // A member's message to itself is believed once it is on disk, whatever the rules say of others.
+  // A self-addressed acknowledgement always waits for the disk, regardless of the `waitsForDisk` rule.
   if (isAcknowledgement(type) && (message.to === raft.id || raft.rules.waitsForDisk(type))) {
     raft.messagesAfterAppend.push(message);
   } else {

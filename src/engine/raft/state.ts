@@ -1,3 +1,4 @@
+/** The state of a Raft node, with helpers for its hard state, soft state and election timeout. */
 import { type Bytes, below, type Prng, ZERO_ID } from '../../base/index.ts';
 import type { RaftConfig } from './config.ts';
 import type { LineSink } from './lineSink.ts';
@@ -9,8 +10,8 @@ import type { Tracker } from './tracker.ts';
 import type { HardState, LogIndex, MemberId, Message, RaftRole, ReadState, SoftState, Term, VoteRefusal } from './types.ts';
 
 /**
- * One member's consensus state (etcd: raft and RawNode). Plain data but for `rules`, which copies share. Only the engine's
- * functions write it; everybody may read it.
+ * One member's consensus state (etcd: raft and RawNode). Plain data except for `rules`, which clones share. Other layers may read
+ * it, but only the engine's functions write it.
  */
 export interface Raft {
   readonly config: RaftConfig;
@@ -20,7 +21,7 @@ export interface Raft {
   readonly id: MemberId;
 
   term: Term;
-  /** Whom this member voted for in `term`; `ZERO_ID` = nobody yet. */
+  /** The candidate that this member voted for in `term`; `ZERO_ID` = none yet. */
   vote: MemberId;
   role: RaftRole;
   lead: MemberId;
@@ -35,10 +36,10 @@ export interface Raft {
   /** In ticks. */
   randomizedElectionTimeout: number;
   prng: Prng;
-  /** How many timeouts have been drawn: the place in `config.electionTimeouts`. */
+  /** Number of timeouts drawn so far, which indexes `config.electionTimeouts`. */
   timeoutDraws: number;
 
-  /** Whom leadership is being handed to; `ZERO_ID` = nobody. Thesis §3.10. */
+  /** The target of a pending leadership transfer; `ZERO_ID` = none. Thesis §3.10. */
   leadTransferee: MemberId;
   /** No conf change may be proposed before this index is applied. */
   pendingConfIndex: LogIndex;
@@ -48,18 +49,18 @@ export interface Raft {
   /** Reads that came before this leader had committed an entry of its own term. */
   postponedReads: Message[];
 
-  /** For the next Ready: what may leave at once, and what waits until everything before it is on disk. */
+  /** Messages for the next Ready. Those in `messagesAfterAppend` must wait until all earlier state is on disk. */
   messages: Message[];
   messagesAfterAppend: Message[];
   readStates: ReadState[];
-  /** Steps that `advance` makes for the Ready that is out. */
+  /** Messages that `advance` steps for the outstanding Ready. */
   stepsOnAdvance: Message[];
-  /** What the last Ready told. */
+  /** The states as of the last Ready, used to detect changes. */
   acceptedSoftState: SoftState;
   acceptedHardState: HardState;
 
   lines: LineSink;
-  /** Votes that were not given, until somebody asks; see `takeRefusals`. */
+  /** Vote refusals not yet collected by `takeVoteRefusals`. */
   refusals: VoteRefusal[];
 }
 
@@ -67,7 +68,7 @@ export function hardStateOf(raft: Raft): HardState {
   return { term: raft.term, vote: raft.vote, commit: raft.log.committed };
 }
 
-/** Nothing of it has ever been written. etcd-io/raft:node.go (IsEmptyHardState). */
+/** etcd-io/raft:node.go (IsEmptyHardState). */
 export function isEmptyHardState(hardState: HardState): boolean {
   return hardState.term === 0 && hardState.vote === ZERO_ID && hardState.commit === 0;
 }
@@ -76,7 +77,7 @@ export function softStateOf(raft: Raft): SoftState {
   return { lead: raft.lead, role: raft.role };
 }
 
-/** Uniform in [electionTicks, 2 · electionTicks), redrawn at every change of term or role so that rivals drift apart. Raft §5.2. */
+/** Uniform in [electionTicks, 2 · electionTicks), redrawn on every change of term or role to break up split votes. Raft §5.2. */
 export function drawElectionTimeout(raft: Raft): void {
   const { electionTicks, electionTimeouts } = raft.config;
   const pinned = electionTimeouts === undefined ? undefined : electionTimeouts[raft.timeoutDraws % electionTimeouts.length];
@@ -84,13 +85,13 @@ export function drawElectionTimeout(raft: Raft): void {
   raft.timeoutDraws++;
 }
 
-/** May this member stand for election: a voter whose log is not about to be replaced. */
+/** Whether this member may campaign: it is a voter and has no pending snapshot. */
 export function isPromotable(raft: Raft): boolean {
   const self = raft.tracker.progress.find((peer) => peer.id === raft.id);
   return self !== undefined && !self.isLearner && raft.log.unstable.snapshot === undefined;
 }
 
-/** The context that lets a vote request pass leases. etcd: campaignTransfer. */
+/** The context that lets a vote request override leader leases. etcd: campaignTransfer. */
 export const TRANSFER_CONTEXT: Bytes = 'CampaignTransfer';
 
 export function abortTransfer(raft: Raft): void {

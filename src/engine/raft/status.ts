@@ -1,11 +1,11 @@
-/** A member's state for those who look at it (etcd-io/raft:status.go). */
+/** Read-only status reports of a Raft node (etcd-io/raft:status.go). */
 import { formatHex } from '../../base/index.ts';
 import { viewProgress } from './progress.ts';
 import { hardStateOf, type Raft, softStateOf } from './state.ts';
 import { confStateOfConfig } from './tracker.ts';
 import type { BasicStatus, ConfState, ProgressView, Status } from './types.ts';
 
-/** What costs nothing to know. */
+/** The status fields that are available in constant time. */
 export function basicStatus(raft: Raft): BasicStatus {
   return {
     id: raft.id,
@@ -16,7 +16,7 @@ export function basicStatus(raft: Raft): BasicStatus {
   };
 }
 
-/** With the configuration and, of a leader, everybody's progress. */
+/** The full status, with the configuration and, on a leader, the progress of every peer. */
 export function status(raft: Raft): Status {
   return {
     ...basicStatus(raft),
@@ -25,7 +25,7 @@ export function status(raft: Raft): Status {
   };
 }
 
-/** What this member has of every peer, ascending; current only while it leads. etcd: WithProgress. */
+/** The progress of every peer, sorted by id. Up to date only on the leader. etcd: WithProgress. */
 export function progressViews(raft: Raft): readonly ProgressView[] {
   return raft.tracker.progress.map(viewProgress);
 }

@@ -1,4 +1,7 @@
-/** One message into one member (etcd-io/raft:raft.go, Step). Terms first, then what every role does, then the role. */
+/**
+ * Processes one message: compares terms, handles the types common to all roles, then dispatches by role (etcd-io/raft:raft.go,
+ * Step).
+ */
 import { ZERO_ID } from '../../base/index.ts';
 import { handleVoteRequest, standForElection, voteLine } from './election.ts';
 import { encodedSize } from './entry.ts';
@@ -16,7 +19,7 @@ import { type Raft, TRANSFER_CONTEXT } from './state.ts';
 import type { Message, Snapshot, StepError } from './types.ts';
 import { stableSnapshotTo, stableTo } from './unstable.ts';
 
-/** Steps a message without asking where it comes from. */
+/** Steps a message without validating its sender. */
 export function stepCore(raft: Raft, message: Message): StepError | undefined {
   let error: StepError | undefined;
   if (settleTerms(raft, message)) error = dispatch(raft, message);
@@ -24,7 +27,7 @@ export function stepCore(raft: Raft, message: Message): StepError | undefined {
   return error;
 }
 
-/** Raft §5.1. @returns false: the message is dealt with */
+/** Applies the term rules of Raft §5.1. @returns false if the message needs no further handling */
 function settleTerms(raft: Raft, message: Message): boolean {
   if (message.term === 0 || message.term === raft.term) return true; // term 0: a local message
   return message.term > raft.term ? meetHigherTerm(raft, message) : answerLowerTerm(raft, message);
@@ -36,13 +39,13 @@ function meetHigherTerm(raft: Raft, message: Message): boolean {
   if (isRequest && message.context !== TRANSFER_CONTEXT) {
     const { electionTicks, checkQuorum } = raft.config;
     if (raft.rules.isLeaseHeld(checkQuorum, raft.lead, raft.electionElapsed, electionTicks)) {
-      // A live leader is heard: a member that was away must not depose it. Thesis §4.2.3.
+      // The leader is live, so a member that returns from a partition must not depose it. Thesis §4.2.3.
       writeLine(raft.lines, INFO, 'leaseNotExpired', [...voteLine(raft, message), electionTicks - raft.electionElapsed]);
       noteRefusal(raft, message, 'hearsLeader', false);
       return false;
     }
   }
-  // Asking changes no term, and a granted pre-vote carries the term that it is for.
+  // A pre-vote request changes no term, and a granted pre-vote carries the future term that it is for.
   if (type === 'MsgPreVote' || (type === 'MsgPreVoteResp' && !message.reject)) return true;
   writeLine(raft.lines, INFO, 'higherTerm', [raft.id, raft.term, type, message.from, message.term]);
   const isFromLeader = type === 'MsgApp' || type === 'MsgHeartbeat' || type === 'MsgSnap';
@@ -53,11 +56,11 @@ function meetHigherTerm(raft: Raft, message: Message): boolean {
 function answerLowerTerm(raft: Raft, message: Message): boolean {
   const { type } = message;
   if ((raft.config.checkQuorum || raft.config.preVote) && (type === 'MsgHeartbeat' || type === 'MsgApp')) {
-    // A leader that we can no longer depose by standing for election: it learns of our term from this answer, and we get
-    // out of a term that nobody shares.
+    // With CheckQuorum or PreVote, this member's campaigns cannot depose a leader of an older term. The response tells that leader
+    // the higher term, which lets this member rejoin.
     send(raft, createMessage('MsgAppResp', message.from));
   } else if (type === 'MsgPreVote') {
-    // Without an answer, members with and without PreVote could wait for each other for ever.
+    // Without a response, a cluster that mixes members with and without PreVote could deadlock.
     writeLine(raft.lines, INFO, 'rejectedVote', voteLine(raft, message));
     noteRefusal(raft, message, 'laterTerm');
     const answer = createMessage('MsgPreVoteResp', message.from);
@@ -65,8 +68,8 @@ function answerLowerTerm(raft: Raft, message: Message): boolean {
     answer.reject = true;
     send(raft, answer);
   } else if (type === 'MsgStorageAppendResp') {
-    // An old write's (term, index) may match an entry that a newer write is about to replace on disk: it proves nothing
-    // about entries. A snapshot is of what was committed, so that part holds.
+    // A stale write's (term, index) may match an entry that a newer write is about to replace on disk, so it is ignored for
+    // entries. A snapshot contains only committed state, so that part is still valid.
     if (message.index !== 0) writeLine(raft.lines, INFO, 'lowerTermStorageAppend', [raft.id, raft.term, message.term]);
     if (message.snapshot !== undefined) snapshotStored(raft, message.snapshot);
   } else {

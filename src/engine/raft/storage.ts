@@ -1,3 +1,4 @@
+/** In-memory storage for the stable part of the log, the hard state and the snapshot (etcd-io/raft:storage.go, MemoryStorage). */
 import {
   type Bytes,
   type Chunks,
@@ -17,10 +18,7 @@ import { RaftPanic } from './panic.ts';
 import type { ConfState, Entry, HardState, LogIndex, Snapshot, StorageError, Term } from './types.ts';
 import { EMPTY_HARD_STATE, EMPTY_SNAPSHOT } from './types.ts';
 
-/**
- * The stable part of a member's log, as the engine reads it (etcd-io/raft:storage.go, MemoryStorage). The driver writes it
- * once an entry is durable; the engine never does. A position of `entries` is a log index.
- */
+/** The driver writes to this once data is durable; the engine only reads it. Positions in `entries` are log indexes. */
 export interface MemoryStorage {
   hardState: HardState;
   snapshot: Snapshot;
@@ -30,13 +28,12 @@ export interface MemoryStorage {
   /** Indexes compactedIndex + 1 … */
   entries: Chunks<Entry>;
   /**
-   * What a leader sends to a follower that is too far behind: undefined = `snapshot`, 'unavailable' = not just now
-   * (etcd: ErrSnapshotTemporarilyUnavailable).
+   * Overrides the snapshot sent to lagging followers: undefined = `snapshot`; 'unavailable' = etcd's
+   * ErrSnapshotTemporarilyUnavailable.
    */
   offered: Snapshot | 'unavailable' | undefined;
 }
 
-/** Nothing stored. */
 export function createStorage(): MemoryStorage {
   return {
     hardState: EMPTY_HARD_STATE,
@@ -48,7 +45,7 @@ export function createStorage(): MemoryStorage {
   };
 }
 
-/** A copy that shares the entries: costs a spine, not a log. */
+/** Returns a copy that shares the entry chunks, so its cost is one pointer per chunk. */
 export function cloneStorage(storage: MemoryStorage): MemoryStorage {
   return {
     hardState: storage.hardState,
@@ -76,7 +73,7 @@ export function storageTerm(storage: MemoryStorage, index: LogIndex): Result<Ter
   return term === undefined ? fail('unavailable') : ok(term);
 }
 
-/** The same without saying why not; allocates nothing. */
+/** Like {@link storageTerm}, but returns undefined instead of an error and does not allocate. */
 export function knownTerm(storage: MemoryStorage, index: LogIndex): Term | undefined {
   return index === storage.compactedIndex ? storage.compactedTerm : chunkAt(storage.entries, index)?.term;
 }
@@ -108,7 +105,7 @@ export function storageEntries(
   return ok(entries);
 }
 
-/** What a leader would send to a follower that needs a snapshot. */
+/** The snapshot that a leader sends to a lagging follower. */
 export function storageSnapshot(storage: MemoryStorage): Result<Snapshot, StorageError> {
   if (storage.offered === 'unavailable') return fail('snapshotTemporarilyUnavailable');
   return ok(storage.offered ?? storage.snapshot);
@@ -175,7 +172,7 @@ export function applySnapshot(storage: MemoryStorage, snapshot: Snapshot): Resul
   return ok(undefined);
 }
 
-/** The entries of an array that fit, as a prefix. */
+/** The longest prefix that fits into `maxSize` encoded bytes, with at least one entry. */
 export function limitEntries(entries: readonly Entry[], maxSize: number): readonly Entry[] {
   const count = countWithin(entries, maxSize);
   return count === entries.length ? entries : entries.slice(0, count);

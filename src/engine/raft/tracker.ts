@@ -1,15 +1,15 @@
+/** Tracks the configuration, each peer's progress and the votes received (etcd-io/raft:tracker/tracker.go). */
 import { byText } from '../../base/index.ts';
 import { cloneProgress, type Progress } from './progress.ts';
 import { jointVoteResult, quorumIndex } from './quorum.ts';
 import type { RaftRules, VoteResult } from './rules.ts';
 import type { ConfState, LogIndex, MemberId, TrackerConfig } from './types.ts';
 
-/** A member's view of the cluster: who is in it, how far each one is, who voted (etcd-io/raft:tracker/tracker.go). */
 export interface Tracker {
   config: TrackerConfig;
-  /** Everybody in the configuration, ascending. */
+  /** Every member of the configuration, sorted by id. */
   progress: Progress[];
-  /** Those of the incoming and the outgoing voters, ascending: the same records. */
+  /** The incoming and the outgoing voters, sorted by id. These are the same records as in `progress`. */
   incoming: Progress[];
   outgoing: Progress[];
   votes: Map<MemberId, boolean>;
@@ -30,7 +30,7 @@ export function cloneTracker(tracker: Tracker): Tracker {
   return copy;
 }
 
-/** @param progress ascending, one for everybody in the configuration */
+/** @param progress one record per member of the configuration, sorted by id */
 export function installConfig(tracker: Tracker, config: TrackerConfig, progress: Progress[]): void {
   tracker.config = config;
   tracker.progress = progress;
@@ -48,7 +48,7 @@ export function isJoint(config: TrackerConfig): boolean {
   return config.votersOutgoing.length > 0;
 }
 
-/** One voter that needs nobody else. */
+/** Whether the configuration has exactly one voter and is not joint. */
 export function isSingleVoter(config: TrackerConfig): boolean {
   return config.voters.length === 1 && config.votersOutgoing.length === 0;
 }
@@ -74,7 +74,7 @@ export function confStateOfConfig(config: TrackerConfig): ConfState {
   };
 }
 
-// Scratch space, filled and read within one call: an index for each voter of a half. Never cut, so that nothing is allocated.
+// Scratch array with one index per voter, filled and read within one call. It never shrinks, which avoids allocations.
 const acks: LogIndex[] = [];
 
 /** The highest index that a quorum, or both of them, holds; `enterJoint` has an example. Raft §5.4.2, §6. */
@@ -83,7 +83,7 @@ export function trackerQuorumIndex(rules: RaftRules, tracker: Tracker): LogIndex
   return tracker.outgoing.length === 0 ? incoming : Math.min(incoming, halfIndex(rules, tracker.outgoing));
 }
 
-/** The same over acknowledgements of another kind; who has sent none counts as 0. */
+/** The same for other acknowledgements, such as read positions. A voter without one counts as 0. */
 export function ackQuorumIndex(rules: RaftRules, config: TrackerConfig, acknowledged: ReadonlyMap<MemberId, number>): number {
   return Math.min(halfAcks(rules, config.voters, acknowledged), halfAcks(rules, config.votersOutgoing, acknowledged));
 }
@@ -109,7 +109,7 @@ export function tallyVotes(
   return { granted, rejected, result: jointVoteResult(rules, voters, votersOutgoing, tracker.votes) };
 }
 
-/** Has a leader heard from a quorum since it last asked? Only voters are counted, so learners cannot help. Thesis §6.2. */
+/** Whether a quorum has responded since the last check. Learners do not count. Thesis §6.2. */
 export function isQuorumActive(rules: RaftRules, tracker: Tracker): boolean {
   const active = new Map<MemberId, boolean>();
   for (const peer of tracker.progress) active.set(peer.id, peer.recentActive);

@@ -1,7 +1,7 @@
-/** The words of Raft as data. Names of messages, states and fields are etcd-io/raft's, so that both sources can be read side by side. */
+/** Raft's data types. Messages, states and fields have etcd-io/raft's names, so that both sources can be read side by side. */
 import { type Bytes, type Id64, ZERO_ID } from '../../base/index.ts';
 
-/** A member's id; `ZERO_ID` = nobody (etcd: None). */
+/** A member's id; `ZERO_ID` = none (etcd: None). */
 export type MemberId = Id64;
 /** An election epoch; 0 before the first election, never decreases on a member. Raft §5.1. */
 export type Term = number;
@@ -22,11 +22,11 @@ export interface Entry {
   readonly type: EntryType;
   /** undefined ≠ '' only for the encoded size. A new leader's first entry is a normal entry without data. */
   readonly data: Bytes | undefined;
-  /** Bytes as etcd encodes it; counted once, by `makeEntry`. What size limits, apply budgets and storage reads count. */
+  /** Size in etcd's encoding, computed once by `makeEntry`. Used for size limits, apply budgets and storage reads. */
   readonly encodedSize: number;
 }
 
-/** What must survive a restart, besides the entries. Raft Figure 2. */
+/** Persistent state, apart from the entries. Raft Figure 2. */
 export interface HardState {
   readonly term: Term;
   readonly vote: MemberId;
@@ -35,7 +35,7 @@ export interface HardState {
 
 export type RaftRole = 'StateFollower' | 'StatePreCandidate' | 'StateCandidate' | 'StateLeader';
 
-/** What need not survive a restart. */
+/** Volatile state. */
 export interface SoftState {
   readonly lead: MemberId;
   readonly role: RaftRole;
@@ -84,30 +84,30 @@ export type MessageType =
   | 'MsgForgetLeader';
 
 /**
- * What members say to each other, to themselves and to their disks. Beside the first four fields a type uses those that are named
- * here; the others are as `createMessage` leaves them, for with all fields in one order all messages share one hidden class.
+ * A message to a peer, to the member itself or to one of its storage threads. Besides the first four fields, each type uses those
+ * listed here. The others keep the defaults from `createMessage`, so that all messages share one hidden class.
  *
  * | type | from → to | fields |
  * | --- | --- | --- |
  * | MsgApp | leader → peer | `entries`, which follow the one at `index`, of term `logTerm`; `commit` |
- * | MsgAppResp | peer → leader | accepted: `index`, up to which the logs are equal (0: only the term is news) |
- * | | | refused: `reject`; `index` as in the append; `rejectHint` and `logTerm`: up to there they may be |
- * | MsgHeartbeat | leader → peer | `commit`, as far as the peer is known to have it; `context`, the last read that waits for a quorum |
+ * | MsgAppResp | peer → leader | accepted: `index`, up to which the logs are equal (0: only reports a higher term) |
+ * | | | rejected: `reject`; `index` as in the append; `rejectHint` and `logTerm`: where the logs may match |
+ * | MsgHeartbeat | leader → peer | `commit`, capped at the peer's match index; `context`, the position of the last unconfirmed read |
  * | MsgHeartbeatResp | peer → leader | `context` as in the heartbeat |
- * | MsgSnap | leader → peer | `snapshot`; the answer is a MsgAppResp |
- * | MsgPreVote, MsgVote | candidate → voter | `index` and `logTerm` of its last entry; `context`, if the leader has asked it to stand |
+ * | MsgSnap | leader → peer | `snapshot`; the response is a MsgAppResp |
+ * | MsgPreVote, MsgVote | candidate → voter | `index` and `logTerm` of its last entry; `context`, for a leadership transfer |
  * | MsgPreVoteResp, MsgVoteResp | voter → candidate | `reject` |
- * | MsgProp | anybody → leader | `entries`, without term and index |
- * | MsgReadIndex | anybody → leader | `entries[0].data`, by which the caller knows its read again |
- * | MsgReadIndexResp | leader → who asked | `index`, to be applied before the read; `entries` as in the question |
- * | MsgTransferLeader | anybody → leader | `from`: who is to lead |
- * | MsgTimeoutNow | leader → who is to lead | none: stand for election at once |
- * | MsgHup, MsgBeat, MsgCheckQuorum | own clock | none: stand for election, send heartbeats, see whether a quorum is heard |
+ * | MsgProp | any member → leader | `entries`, without term and index |
+ * | MsgReadIndex | any member → leader | `entries[0].data`, the caller's id for the read |
+ * | MsgReadIndexResp | leader → requester | `index`, to be applied before the read; `entries` as in the request |
+ * | MsgTransferLeader | any member → leader | `from`: the transferee |
+ * | MsgTimeoutNow | leader → transferee | none: campaign immediately |
+ * | MsgHup, MsgBeat, MsgCheckQuorum | own clock | none: campaign, send heartbeats, check that a quorum is active |
  * | MsgForgetLeader | own driver | none |
- * | MsgUnreachable | own transport | `from`: who cannot be reached |
- * | MsgSnapStatus | own transport | `from`: who was sent a snapshot; `reject`: it was lost |
+ * | MsgUnreachable | own transport | `from`: the unreachable peer |
+ * | MsgSnapStatus | own transport | `from`: the snapshot's receiver; `reject`: it was lost |
  * | MsgStorageAppend | member → append thread | `entries`, `snapshot`; `term`, `vote`, `commit` if one has changed; `responses` |
- * | MsgStorageAppendResp | append thread → member | `index` and `logTerm`: up to there the log is written; `snapshot` |
+ * | MsgStorageAppendResp | append thread → member | `index` and `logTerm` of the last durable entry; `snapshot` |
  * | MsgStorageApply | member → apply thread | `entries` to apply; `responses` |
  * | MsgStorageApplyResp | apply thread → member | the same `entries` |
  */
@@ -115,22 +115,25 @@ export interface Message {
   readonly type: MessageType;
   readonly to: MemberId;
   readonly from: MemberId;
-  /** The sender's; of a pre-vote and its grant, the one to stand at. 0 in MsgProp, MsgReadIndex and most of what is local. Raft §5.1. */
+  /**
+   * The sender's term; in a pre-vote and its grant, the proposed term. 0 in MsgProp, MsgReadIndex and most local messages. Raft
+   * §5.1.
+   */
   readonly term: Term;
-  /** Of the entry at `index`; in a refusal, of the one at `rejectHint`. */
+  /** The term of the entry at `index`; in a rejection, of the entry at `rejectHint`. */
   readonly logTerm: Term;
   readonly index: LogIndex;
   readonly entries: readonly Entry[];
-  /** Up to where the receiver may commit. */
+  /** The index up to which the receiver may commit. */
   readonly commit: LogIndex;
-  /** For whom the member has voted in `term`. */
+  /** The member's vote in `term`. */
   readonly vote: MemberId;
   readonly snapshot: Snapshot | undefined;
   readonly reject: boolean;
-  /** Where the sender's log may agree with the leader's; how it is guessed: `findConflictByTerm`. */
+  /** The index at which the sender's log may match the leader's; see `findConflictByTerm`. */
   readonly rejectHint: LogIndex;
   readonly context: Bytes | undefined;
-  /** What the thread has to send once the work is done. */
+  /** Messages for the storage thread to send once its work is done. */
   readonly responses: readonly Message[];
 }
 
@@ -141,10 +144,10 @@ export interface ReadState {
 }
 
 /**
- * What the driver of a member has to do now, in order: persist `hardState`, `snapshot` and `entries` (an entry at index i
- * replaces everything stored at i and after); send `messages` (a leader may send before its own write is done); apply
- * `snapshot` and `committedEntries`, calling `applyConfChange` for each conf change; call `advance`. The arrays are the
- * driver's own: nothing that the engine does later changes them.
+ * The driver's next work, in order: persist `hardState`, `snapshot` and `entries` (an entry at index i replaces everything stored
+ * at i and after); send `messages` (a leader may send before its own write is done); apply `snapshot` and `committedEntries`,
+ * calling `applyConfChange` for each conf change; call `advance`. The driver owns the arrays, and the engine never changes them
+ * afterwards.
  */
 export interface Ready {
   /** Present iff it changed. */
@@ -163,13 +166,13 @@ export interface Ready {
 }
 
 /**
- * Why an input was refused: an outcome, not a bug. Texts: {@link RAFT_ERROR_TEXT}.
+ * Why an input was rejected. These are expected errors, not bugs. Texts: {@link RAFT_ERROR_TEXT}.
  * `snapshotTemporarilyUnavailable` and the other storage errors: etcd-io/raft:storage.go.
  */
 export type StepError = 'proposalDropped' | 'localMessage' | 'peerNotFound';
 export type StorageError = 'compacted' | 'unavailable' | 'snapshotOutOfDate' | 'snapshotTemporarilyUnavailable';
 
-/** etcd's words for every outcome. */
+/** etcd's text for each error. */
 export const RAFT_ERROR_TEXT: Readonly<Record<StepError | StorageError, string>> = {
   proposalDropped: 'raft proposal dropped',
   localMessage: 'raft: cannot step raft local message',
@@ -192,9 +195,9 @@ export interface ConfChangeV1 {
   readonly type: ConfChangeType;
   /** `ZERO_ID`: the application vetoed the change. */
   readonly nodeId: MemberId;
-  /** The application's own: etcd puts the member's description here. */
+  /** Opaque to Raft. etcd stores the member's description here. */
   readonly context: Bytes | undefined;
-  /** The application's own: etcd matches the answer to the request by it. */
+  /** Opaque to Raft. etcd uses it to match the applied change to its request. */
   readonly id: Id64 | undefined;
 }
 
@@ -203,7 +206,7 @@ export interface ConfChangeOperation {
   readonly nodeId: MemberId;
 }
 
-/** Any number of operations, by way of a joint configuration if need be. Thesis §4.3. No operation: leave it. */
+/** Any number of operations, applied through a joint configuration if necessary. An empty list leaves it. Thesis §4.3. */
 export interface ConfChangeV2 {
   readonly version: 2;
   readonly transition: ConfChangeTransition;
@@ -238,9 +241,9 @@ export interface ProgressView {
   readonly isLearner: boolean;
   readonly isPaused: boolean;
   readonly recentActive: boolean;
-  /** Index of the snapshot on its way; 0 = none. */
+  /** Index of the snapshot in flight; 0 = none. */
   readonly pendingSnapshot: LogIndex;
-  /** Appends under way, in messages. */
+  /** Number of in-flight appends. */
   readonly inflightCount: number;
 }
 
@@ -260,27 +263,29 @@ export interface Status extends BasicStatus {
   readonly progress: readonly ProgressView[];
 }
 
-/** How a leader answers linearizable reads: ask a quorum each time, or trust its lease (thesis §6.4, §6.4.1). */
+/**
+ * How a leader serves linearizable reads: by confirming with a quorum each time, or by trusting its lease (thesis §6.4, §6.4.1).
+ */
 export type ReadOnlyOption = 'safe' | 'leaseBased';
 
 export const EMPTY_CONF_STATE: ConfState = { voters: [], votersOutgoing: [], learners: [], learnersNext: [], autoLeave: false };
 export const EMPTY_HARD_STATE: HardState = { term: 0, vote: ZERO_ID, commit: 0 };
 export const EMPTY_SNAPSHOT: Snapshot = { index: 0, term: 0, confState: EMPTY_CONF_STATE, data: '' };
 
-/** Why a vote was not given. `isAnswered`: the member said no; otherwise it ignored the request, and the candidate hears nothing. */
+/** Why a vote was not granted. `isAnswered` is true if the member sent a rejection, and false if it ignored the request. */
 export type VoteRefusal = { readonly candidate: MemberId; readonly isAnswered: boolean } & (
   | {
-      /** Its own last entry is the newer one. Raft §5.4.1. */
+      /** The voter's log is more up to date. Raft §5.4.1. */
       readonly type: 'newerLog';
       readonly lastTerm: Term;
       readonly lastIndex: LogIndex;
       readonly candidateTerm: Term;
       readonly candidateIndex: LogIndex;
     }
-  /** Its one vote of this term is given. Raft §5.2. */
+  /** It has already voted in this term. Raft §5.2. */
   | { readonly type: 'voted'; readonly term: Term; readonly vote: MemberId }
-  /** It hears a leader, maybe itself. Thesis §4.2.3. */
+  /** It knows a live leader, possibly itself. Thesis §4.2.3. */
   | { readonly type: 'hearsLeader'; readonly term: Term; readonly lead: MemberId }
-  /** The candidate asks for a term that is over. Raft §5.1. */
+  /** The candidate's term is older than the voter's. Raft §5.1. */
   | { readonly type: 'laterTerm'; readonly term: Term; readonly asked: Term }
 );

@@ -1,17 +1,15 @@
+/** The unstable tail of the log: entries and a snapshot that are not yet known to be durable (etcd-io/raft:log_unstable.go). */
 import { fatal, INFO, type LineSink, writeLine } from './lineSink.ts';
 import { NO_ENTRIES } from './message.ts';
 import { empty } from './queue.ts';
 import type { Entry, LogIndex, Snapshot, Term } from './types.ts';
 
-/**
- * The end of the log that is not known to be on disk, and a snapshot that is not (etcd-io/raft:log_unstable.go).
- * `offset` may be lower than what storage holds: the next write replaces storage from there on.
- */
+/** `offset` may be below the storage's last index, in which case the next write replaces the storage from there on. */
 export interface Unstable {
   snapshot: Snapshot | undefined;
   /** The snapshot has been handed to the driver. */
   snapshotInProgress: boolean;
-  /** entries[head] has index `offset`; what is before it is done with. */
+  /** entries[head] has index `offset`. Earlier slots are already stable. */
   entries: Entry[];
   head: number;
   /** Index of the first unstable entry, or of the next one. */
@@ -61,7 +59,7 @@ export function unstableSlice(sink: LineSink, unstable: Unstable, lo: LogIndex, 
   return unstable.entries.slice(lo + shift, hi + shift);
 }
 
-/** Not yet handed out. */
+/** Whether any entries have not been handed to the driver yet. */
 export function hasNextUnstableEntries(unstable: Unstable): boolean {
   return unstable.offset + unstableCount(unstable) > unstable.offsetInProgress;
 }
@@ -71,19 +69,19 @@ export function nextUnstableEntries(unstable: Unstable): readonly Entry[] {
   return unstable.entries.slice(unstable.head + unstable.offsetInProgress - unstable.offset);
 }
 
-/** Not yet handed out. */
+/** The snapshot, unless it has already been handed to the driver. */
 export function nextUnstableSnapshot(unstable: Unstable): Snapshot | undefined {
   return unstable.snapshotInProgress ? undefined : unstable.snapshot;
 }
 
-/** Everything has been handed out. */
+/** Marks all entries and the snapshot as handed to the driver. */
 export function acceptInProgress(unstable: Unstable): void {
   const count = unstableCount(unstable);
   if (count > 0) unstable.offsetInProgress = unstable.offset + count;
   if (unstable.snapshot !== undefined) unstable.snapshotInProgress = true;
 }
 
-/** The entry (term, index) and all before it are on disk. A term that does not match tells of an overwritten entry: ignored. */
+/** Marks entries up to (term, index) as durable. Ignored if the term differs, because that entry has since been overwritten. */
 export function stableTo(sink: LineSink, unstable: Unstable, term: Term, index: LogIndex): void {
   const known = unstableTerm(unstable, index);
   if (known === undefined) {
@@ -110,14 +108,14 @@ export function stableTo(sink: LineSink, unstable: Unstable, term: Term, index: 
   }
 }
 
-/** The snapshot at `index` is on disk; another one that has come since is not. */
+/** Marks the snapshot at `index` as durable. Ignored if a newer snapshot has replaced it. */
 export function stableSnapshotTo(unstable: Unstable, index: LogIndex): void {
   if (unstable.snapshot?.index !== index) return;
   unstable.snapshot = undefined;
   unstable.snapshotInProgress = false;
 }
 
-/** Forgets everything for a snapshot. */
+/** Replaces all unstable entries with a snapshot. */
 export function restoreUnstable(unstable: Unstable, snapshot: Snapshot): void {
   unstable.offset = snapshot.index + 1;
   unstable.offsetInProgress = unstable.offset;
@@ -141,7 +139,7 @@ export function truncateAndAppend(sink: LineSink, unstable: Unstable, entries: r
   } else if (first < upper) {
     writeLine(sink, INFO, 'truncateUnstable', [first]);
     unstable.entries.length = unstable.head + first - unstable.offset;
-    // What is handed out but now cut off has to be handed out again.
+    // Replaced entries must be handed to the driver again.
     unstable.offsetInProgress = Math.min(unstable.offsetInProgress, first);
   }
   for (let i = from; i < entries.length; i++) unstable.entries.push(entries[i] as Entry); // i < length

@@ -1,6 +1,6 @@
 /**
- * The state machine: committed entries, in order, on the store (etcd-io/etcd:server/etcdserver/apply). Every member does the same, but
- * for the reads of a transaction ({@link withoutReads}).
+ * The apply loop: applies committed entries to the state machine in log order (etcd-io/etcd:server/etcdserver/apply). All members
+ * do the same work, except for the reads in a transaction ({@link withoutReads}).
  */
 import { assert, goSize } from '../../base/index.ts';
 import { currentRevision, newestChanges } from '../kv/index.ts';
@@ -26,7 +26,7 @@ import { hasRoom } from './state/quota.ts';
 import { isOwnId } from './state/requestId.ts';
 import type { Member } from './state/state.ts';
 
-/** Applies entries and answers the clients of this member that waited for them. */
+/** Applies entries and responds to this member's clients that were waiting for them. */
 export function applyEntries(member: Member, entries: readonly Entry[]): void {
   if (entries.length === 0) return;
   const isDebug = wantsDebug(member);
@@ -37,11 +37,11 @@ export function applyEntries(member: Member, entries: readonly Entry[]): void {
       applied: member.appliedIndex,
     });
     const before = currentRevision(member.kv);
-    if (isDebug) tellEntry(member, entry);
+    if (isDebug) logEntry(member, entry);
     applyEntry(member, entry);
     member.appliedIndex = entry.index;
     member.appliedTerm = entry.term;
-    if (entry.index === member.replayTo) forgetReplay(member);
+    if (entry.index === member.replayTo) resetAfterReplay(member);
     const revision = currentRevision(member.kv);
     if (revision !== before)
       member.outputs.push({ type: 'applied', index: entry.index, revision, changes: newestChanges(member.kv) });
@@ -50,15 +50,15 @@ export function applyEntries(member: Member, entries: readonly Entry[]): void {
   settleLeaderCalls(member);
 }
 
-/** What an earlier process had in its memory only is gone: the hashes of its compactions, and what it had counted. */
-function forgetReplay(member: Member): void {
+/** Resets in-memory state that log replay has rebuilt but that a restart loses in etcd: compaction hashes and counters. */
+function resetAfterReplay(member: Member): void {
   member.kv.compactionHashes = [];
   member.counters = createCounters();
 }
 
-function tellEntry(member: Member, entry: Entry): void {
+function logEntry(member: Member, entry: Entry): void {
   writeServerLine(member, 'debug', 'Applying entry', [
-    // What an earlier process of this member has applied stands in its store.
+    // etcd persists its consistent index, so entries applied before the restart count as applied.
     ['consistent-index', Math.max(member.appliedIndex, member.replayTo)],
     ['entry-index', entry.index],
     ['entry-term', entry.term],
@@ -81,52 +81,54 @@ function applyEntry(member: Member, entry: Entry): void {
   }
   const clusterCommand = decodeClusterCommand(entry.data);
   if (clusterCommand !== undefined) {
-    if (wantsDebug(member)) tellRequest(member, clusterCommandText(clusterCommand));
+    if (wantsDebug(member)) logRequest(member, clusterCommandText(clusterCommand));
     applyClusterCommand(member, clusterCommand);
     observeApply(member, clusterCommand.type === 'clusterVersion' ? 'ClusterVersionSet' : 'ClusterMemberAttrSet', true);
     return;
   }
   const command = decodeCommand(entry.data);
-  if (wantsDebug(member)) tellRequest(member, commandText(command));
+  if (wantsDebug(member)) logRequest(member, commandText(command));
   applyCommand(member, command, entry.index);
 }
 
-function tellRequest(member: Member, text: string): void {
+function logRequest(member: Member, text: string): void {
   writeServerLine(member, 'debug', 'applyEntryNormal', [['raftReq', text]]);
 }
 
 function applyCommand(member: Member, command: Command, index: LogIndex): void {
   const { requestId, request, auth } = command;
   const isNew = index > member.replayTo;
-  const own = member.writes.pending.get(requestId);
-  if (own === undefined && isForAskerOnly(request)) return;
+  const pending = member.writes.pending.get(requestId);
+  if (pending === undefined && isForAskerOnly(request)) return;
   const isFull = !hasRoom(member, request);
-  const isAwaited = own !== undefined || (!isNew && isOwnId(member, requestId)); // read back: as if its client waited again
+  // During replay, execute it as if its client were still waiting.
+  const isAwaited = pending !== undefined || (!isNew && isOwnId(member, requestId));
   const result = executeCommand(member, isAwaited ? request : withoutReads(request), auth);
   const isOverQuota = result.ok && isFull && isNew;
   if (isNew) tellApplied(member, command, result, isOverQuota);
-  else if (command.request.type === 'downgradeInfo') observeApply(member, 'DowngradeInfoSet', true); // as what else concerns the cluster
+  // Counted during replay too, like other cluster commands.
+  else if (command.request.type === 'downgradeInfo') observeApply(member, 'DowngradeInfoSet', true);
   if (!result.ok) refuseWrite(member, requestId, result.error);
   else if (isOverQuota) {
-    // It is done, but this member has run out of room with it: everybody has to know, and its client as well.
+    // The write was applied but exceeded this member's quota: raise a cluster-wide alarm and return an error to the client.
     writeServerLine(member, 'warn', 'message exceeded backend quota; raising alarm', [
       ['quota-size-bytes', member.config.quotaBytes ?? 0],
       ['quota-size', goSize(member.config.quotaBytes ?? 0)],
       ['error', 'etcdserver: no space'],
     ]);
     forgetAnswered(member, requestId);
-    raiseNoSpace(member, own?.call ?? 0);
-  } else if (own !== undefined && request.type === 'compaction' && request.physical && result.value.type === 'compaction') {
+    raiseNoSpace(member, pending?.call ?? 0);
+  } else if (pending !== undefined && request.type === 'compaction' && request.physical && result.value.type === 'compaction') {
     forgetAnswered(member, requestId);
-    const { call, startedAt } = own;
+    const { call, startedAt } = pending;
     const wait = { call, revision: request.revision, response: result.value, startedAt, appliedAt: member.now };
     member.compaction.waits = [...member.compaction.waits, wait];
     settleCompactions(member);
-  } else if (own?.login !== undefined && request.type === 'authenticate' && own.login.revision !== member.auth.revision) {
+  } else if (pending?.login !== undefined && request.type === 'authenticate' && pending.login.revision !== member.auth.revision) {
     forgetAnswered(member, requestId);
-    repeatLogin(member, own.call, request.name, own.login.password);
+    repeatLogin(member, pending.call, request.name, pending.login.password);
   } else {
-    if (own !== undefined && result.value.type !== 'leaseCheckpoint') tellWriteEnd(member, own, result.value);
+    if (pending !== undefined && result.value.type !== 'leaseCheckpoint') tellWriteEnd(member, pending, result.value);
     answerWrite(member, requestId, result.value);
   }
 }

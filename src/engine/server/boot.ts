@@ -1,4 +1,4 @@
-/** How a process begins: from its config and what its disk holds (etcd-io/etcd:server/etcdserver/bootstrap.go). */
+/** Boots a member from its config and the records on its disk (etcd-io/etcd:server/etcdserver/bootstrap.go). */
 import { assert, byText } from '../../base/index.ts';
 import { createKv, currentRevision } from '../kv/index.ts';
 import {
@@ -42,13 +42,13 @@ import type { Member } from './state/state.ts';
 const HEARTBEAT_TICKS = 1;
 const MAX_SIZE_PER_MESSAGE = 1024 * 1024;
 const MAX_INFLIGHT_MESSAGES = 512;
-/** Nobody decides a lean cluster's version: it is there. */
+/** A lean cluster starts with this version instead of setting one through the log. */
 const LEAN_VERSION = '3.6.0';
 
 /**
- * Starts a process.
+ * Starts a member process.
  *
- * @param records everything that the member's disk holds, in the order in which it was written; none = a new member
+ * @param records the member's disk contents in write order; empty for a new member
  * @param now virtual µs
  */
 export function bootMember(config: MemberConfig, records: readonly DiskRecord[], now: number): Member {
@@ -58,7 +58,7 @@ export function bootMember(config: MemberConfig, records: readonly DiskRecord[],
       id: config.id,
       electionTicks: electionTicks(config.options),
       heartbeatTicks: HEARTBEAT_TICKS,
-      maxSizePerMsg: config.oneEntry === true ? 1 : MAX_SIZE_PER_MESSAGE, // the first always goes
+      maxSizePerMsg: config.oneEntry === true ? 1 : MAX_SIZE_PER_MESSAGE, // Raft always sends at least one entry
       maxCommittedSizePerReady: MAX_SIZE_PER_MESSAGE,
       maxInflightMsgs: MAX_INFLIGHT_MESSAGES,
       asyncStorageWrites: config.storageWrites === 'async',
@@ -103,15 +103,15 @@ export function bootMember(config: MemberConfig, records: readonly DiskRecord[],
   };
   if (state !== undefined) installState(member, state);
   growFile(member);
-  if (config.boot === 'etcd' && !config.isJoining && records.length === 0) found(member);
+  if (config.boot === 'etcd' && !config.isJoining && records.length === 0) bootstrapCluster(member);
   const raftLines = takeOutputs(member);
   if (member.membership.members.length > 0) tellMembers(member, member.appliedIndex);
-  // A joining member of a lean cluster has a name to tell as well: nobody was given it.
+  // A member that joins a lean cluster must publish its name too, because it is not in the initial membership.
   if (config.boot === 'etcd' || config.isJoining) publish(member);
   advanceTicks(member);
   pump(member);
   member.compaction.compactor = createCompactor(config.options?.autoCompaction, now, currentRevision(member.kv));
-  // What a process writes first tells of its store, which here is only there when the log has been read back.
+  // The first startup log lines describe the store, which exists here only after log replay, so the outputs are reordered.
   const rest = takeOutputs(member);
   writeLinesBeforeRaft(member, records.length === 0, state !== undefined);
   member.outputs.push(...raftLines);
@@ -120,8 +120,8 @@ export function bootMember(config: MemberConfig, records: readonly DiskRecord[],
   return member;
 }
 
-/** Founds the cluster: its log begins with a conf change for each member, ascending by id. */
-function found(member: Member): void {
+/** Bootstraps a new cluster: the log begins with one conf change per member, in ascending id order. */
+function bootstrapCluster(member: Member): void {
   const members = [...member.config.cluster.members].sort((a, b) => byText(a.id, b.id));
   const error = bootstrap(
     member.raft,
@@ -130,7 +130,7 @@ function found(member: Member): void {
   assert(error === undefined, 'a new member has an empty log, and peers', { error });
 }
 
-/** What a disk holds: Raft's storage, and the applied state of the snapshot that it begins with. */
+/** Rebuilds Raft's storage from the disk records, and returns it with the applied state of the latest snapshot. */
 function readDisk(
   config: MemberConfig,
   records: readonly DiskRecord[],
@@ -138,7 +138,7 @@ function readDisk(
   const storage = createStorage();
   let state: StateSnapshot | undefined;
   if (config.boot === 'lean') {
-    // Membership is given from outside: a snapshot of nothing but the configuration (raft v3.7 takes one at index 0).
+    // Membership comes from the config, as a snapshot that holds only the configuration (raft v3.7 accepts one at index 0).
     const voters = config.cluster.members.map((member) => member.id).sort(byText);
     const confState = { voters, votersOutgoing: [], learners: [], learnersNext: [], autoLeave: false };
     applySnapshot(storage, { index: 0, term: 0, data: '', confState });

@@ -1,6 +1,6 @@
 /**
- * What one command of the log does to the state machine. The same command has the same result on every member; only the one that
- * proposed it has somebody to tell (etcd-io/etcd:server/etcdserver/apply).
+ * Executes one logged command against the state machine. A command has the same result on every member, but only the proposing
+ * member has a client to respond to (etcd-io/etcd:server/etcdserver/apply).
  */
 import { fail, formatHex, ok, type Result, unreachable } from '../../base/index.ts';
 import type { ApiErrorCode } from './api/errors.ts';
@@ -22,17 +22,17 @@ import { costOf, growFile } from './state/quota.ts';
 import { isReplay } from './state/replay.ts';
 import type { Member } from './state/state.ts';
 
-/** Does what a command says, or says why not. */
+/** Checks alarms and permissions, then executes the command. */
 export function executeCommand(member: Member, request: LoggedRequest, auth: AuthInfo): Result<LoggedResponse, ApiErrorCode> {
-  const refusal = alarmRefusal(member, request) ?? checkLogged(member, auth, request);
+  const refusal = alarmError(member, request) ?? checkLogged(member, auth, request);
   if (refusal !== undefined) return fail(refusal);
   const result = execute(member, request);
   growFile(member);
   return result;
 }
 
-/** What cannot be done while somebody's store is full, or differs from the others'. */
-function alarmRefusal({ alarms }: Member, request: LoggedRequest): ApiErrorCode | undefined {
+/** Returns the error for a request that an active CORRUPT or NOSPACE alarm blocks. */
+function alarmError({ alarms }: Member, request: LoggedRequest): ApiErrorCode | undefined {
   const isRaised = (type: AlarmType) => alarms.some(({ alarm }) => alarm === type);
   if (isRaised('corrupt') && changesStore(request)) return 'corrupt';
   return isRaised('nospace') && costOf(request) > 0 ? 'noSpace' : undefined;
@@ -96,7 +96,7 @@ function executeGrant(member: Member, { id, ttl }: LeaseGrantRequest): Result<Un
   return ok({ type: 'leaseGrant', header: headerOf(member), id, ttl: lease.value.ttl });
 }
 
-/** The keys of the lease go in one revision, in byte order. */
+/** Revokes a lease and deletes its keys in one revision, in byte order. */
 function executeRevoke(member: Member, { id }: LeaseRevokeRequest): Result<UnaryResponse, ApiErrorCode> {
   if (!member.leases.byId.has(id)) return fail('leaseNotFound');
   executeDeletes(
@@ -109,7 +109,7 @@ function executeRevoke(member: Member, { id }: LeaseRevokeRequest): Result<Unary
   return ok({ type: 'leaseRevoke', header: headerOf(member) });
 }
 
-/** The alarms that were asked about, raised or cleared. */
+/** Executes an alarm request and returns the alarms that it listed, raised or cleared. */
 function changeAlarms(member: Member, { action, memberId, alarm: type }: AlarmRequest): readonly AlarmMember[] {
   const alarm: AlarmMember = { memberId, alarm: type };
   switch (action) {
@@ -131,7 +131,7 @@ function changeAlarms(member: Member, { action, memberId, alarm: type }: AlarmRe
   }
 }
 
-/** As etcd counts: every time it is raised, even if it stands, and not what stood when the process began. */
+/** As in etcd, the gauge counts every activation, even of an active alarm, and ignores alarms from before the restart. */
 function countAlarm(member: Member, { memberId, alarm }: AlarmMember, change: number): void {
   if (isReplay(member)) return;
   const labels = [

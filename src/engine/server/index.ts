@@ -1,3 +1,4 @@
+/** Public API of the etcd member: booting, input handling, state types and snapshot files. */
 export * from './api/errors.ts';
 export type * from './api/index.ts';
 export { bootMember } from './boot.ts';

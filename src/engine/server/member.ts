@@ -1,7 +1,7 @@
 /**
- * One etcd member as a pure function of its inputs: booted from a config and what its disk holds (`boot.ts`), it takes inputs stamped
- * with virtual time, and answers with outputs. It drives Raft as etcd's server does
- * (etcd-io/etcd:server/etcdserver/raft.go); its disk is `storageWrites.ts`.
+ * The input loop of one etcd member, a pure function of its inputs. After booting (`boot.ts`), a member handles inputs stamped with
+ * virtual time and returns outputs. It drives Raft as etcd's server does (etcd-io/etcd:server/etcdserver/raft.go);
+ * `storageWrites.ts` handles the disk.
  */
 import { assert, type Id64, unreachable } from '../../base/index.ts';
 import { hasReady, type Message, ready, spendElectionTimer, step, tick } from '../raft/index.ts';
@@ -31,7 +31,7 @@ import { handleCancel, handleRequest, releaseHeld } from './requests.ts';
 import { tickBackend } from './state/quota.ts';
 import type { Member } from './state/state.ts';
 
-/** Outputs that have come up since the last time they were taken; the booting process has some as well. */
+/** Returns and clears the pending outputs. Booting produces outputs too. */
 export function takeOutputs(member: Member): readonly MemberOutput[] {
   takeRaftLines(member);
   const outputs = member.outputs;
@@ -39,7 +39,7 @@ export function takeOutputs(member: Member): readonly MemberOutput[] {
   return outputs;
 }
 
-/** Hands one input to a member. @param now virtual µs, never less than before @returns what it does about it, in order */
+/** Handles one input. @param now virtual µs, never decreasing @returns the resulting outputs, in order */
 export function handleInput(member: Member, input: MemberInput, now: number): readonly MemberOutput[] {
   assert(now >= member.now, 'time does not run backwards', { now, was: member.now });
   member.now = now;
@@ -108,8 +108,8 @@ export function handleInput(member: Member, input: MemberInput, now: number): re
 }
 
 /**
- * Raft's clock. With synchronous storage whoever writes does not look at it: one tick waits for the end of the write, the others are
- * lost. So a leader whose disk hangs does not notice by itself that nobody answers. etcd: raftNode.start.
+ * Ticks Raft. With synchronous storage Raft does not tick during a write: one tick is deferred until the write ends and the rest
+ * are dropped. A leader with a stalled disk therefore does not notice that it has lost its quorum. etcd: raftNode.start.
  */
 function tickRaft(member: Member): void {
   const { clock } = member;
@@ -119,7 +119,7 @@ function tickRaft(member: Member): void {
   tick(member.raft);
 }
 
-/** Takes Readys until one has to be waited for, or there is nothing to do. */
+/** Processes Readys until there are no more, or a disk write blocks the next one. */
 export function pump(member: Member): void {
   const { raft } = member;
   proposeWaiting(member);
@@ -129,9 +129,9 @@ export function pump(member: Member): void {
       member.links.heartbeats.clear();
       onLeader(member, rd.softState.lead);
     }
-    const lastRead = rd.readStates.at(-1); // etcd keeps only the last: it answers all reads that waited
+    const lastRead = rd.readStates.at(-1); // etcd uses only the last, which covers all waiting reads
     if (lastRead !== undefined) onReadState(member, lastRead);
-    // Committed entries are applied before this Ready is on the disk: a quorum has them.
+    // Committed entries are applied before this Ready is persisted, because a quorum already has them.
     if (rd.snapshot !== undefined) installSnapshot(member, rd.snapshot);
     applyEntries(member, rd.committedEntries);
     carryOut(member, rd);
@@ -155,7 +155,7 @@ function onMessage(member: Member, message: Message, state: StateSnapshot | unde
     member.outputs.push({ type: 'sendPeer', to: message.from, message: { type: 'snapshotReceived' } });
   }
   countReceived(member, message);
-  // A peer that is no longer known, or a proposal that cannot be taken, is refused; the sender finds out by itself.
+  // Raft rejects messages from unknown peers and proposals that it cannot accept. The sender is not notified.
   step(member.raft, message);
   const awaited = member.raft.log.unstable.snapshot;
   if (state !== undefined && awaited !== undefined && awaited === message.snapshot) member.disk.receivedState = state;
@@ -186,7 +186,7 @@ function onPeerMessage(member: Member, from: Id64, message: PeerMessage): void {
   }
 }
 
-/** What holds between any two inputs. */
+/** Invariants that hold between any two inputs. */
 function assertMember(member: Member): void {
   const { log } = member.raft;
   assert(member.appliedIndex <= log.committed, 'only committed entries are applied', {

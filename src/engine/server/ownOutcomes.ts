@@ -1,11 +1,11 @@
-/** What a member does when something that it wanted of its own accord has gone through the log, or has not. */
+/** Dispatches the outcomes of writes that a member proposed itself: lease revocations, lease checkpoints and auto-compactions. */
 import { unreachable } from '../../base/index.ts';
 import { onCleared } from './calls/leaderCalls.ts';
 import { onCheckpointed, onRevoked } from './calls/lessor.ts';
 import { onCompacted } from './disk/autoCompaction.ts';
 import type { Member } from './state/state.ts';
 
-/** Takes them in; what follows from them may end at once as well. */
+/** Handles all queued outcomes. A handler can start a write that fails immediately, hence the loop. */
 export function settleOwn(member: Member): void {
   while (member.writes.ownOutcomes.length > 0) {
     const outcomes = member.writes.ownOutcomes;

@@ -1,4 +1,7 @@
-/** The front door of a member: each request is checked, in etcd's order, and sent on its way (etcd-io/etcd:server/etcdserver/api/v3rpc). */
+/**
+ * The entry point for client requests: validates and authorizes each one in etcd's order, then dispatches it
+ * (etcd-io/etcd:server/etcdserver/api/v3rpc).
+ */
 import { BCRYPT_MAX_PASSWORD, ok, toId64, unreachable, ZERO_ID } from '../../base/index.ts';
 import type { ApiErrorCode } from './api/errors.ts';
 import type { HealthRequest, LeaseGrantRequest, PutRequest, TxnRequest, UnaryResponse } from './api/index.ts';
@@ -29,9 +32,9 @@ import { endHealth, healthWantsRead } from './status/health.ts';
 import { answerDefragment, answerHash, answerHashKv, beginSnapshot, statusOf } from './status/maintenance.ts';
 import { inspectionOf } from './status/metrics.ts';
 
-/** Takes a request in. Every call is answered, refused, or stays open until it is cancelled. */
+/** Handles a request. Every call gets a response or an error, or stays open until it is canceled. */
 export function handleRequest(member: Member, incoming: IncomingRequest): void {
-  // A member that has not been able to say who it is does not serve clients yet: they wait. So does whoever logged in with one that is ahead.
+  // Hold requests until this member has published its attributes and has applied the login that issued the token.
   if (member.changes.publication !== undefined || isAhead(member, incoming.token)) {
     member.calls.held = [...member.calls.held, incoming];
     return;
@@ -44,19 +47,19 @@ export function handleRequest(member: Member, incoming: IncomingRequest): void {
     member.outputs.push({ type: 'refuse', call: incoming.call, error });
     return;
   }
-  const code = begin(member, incoming);
+  const code = dispatch(member, incoming);
   if (code !== undefined) member.outputs.push({ type: 'refuse', call: incoming.call, error: { code } });
 }
 
-/** The member is known under its name: it serves those who waited. */
+/** Retries held requests once this member has published its attributes. */
 export function releaseHeld(member: Member): void {
   if (member.changes.publication !== undefined || member.calls.held.length === 0) return;
   const held = member.calls.held;
   member.calls.held = [];
-  for (const incoming of held) handleRequest(member, incoming); // some wait on
+  for (const incoming of held) handleRequest(member, incoming); // some may be held again
 }
 
-/** The client gave up on a call, or went away. Nothing is answered any more. */
+/** Drops all state of a call whose client canceled or disconnected. No response is sent. */
 export function handleCancel(member: Member, call: CallId): void {
   member.calls.held = member.calls.held.filter((held) => held.call !== call);
   member.compaction.waits = member.compaction.waits.filter((wait) => wait.call !== call);
@@ -68,18 +71,18 @@ export function handleCancel(member: Member, call: CallId): void {
   forgetCall(member, call);
 }
 
-function begin(member: Member, incoming: IncomingRequest): ApiErrorCode | undefined {
+function dispatch(member: Member, incoming: IncomingRequest): ApiErrorCode | undefined {
   const { call, request, requireLeader, token } = incoming;
   if (member.raft.isLearner && !isServedByLearner(request)) return 'learnerNotSupported';
   if (request.type === 'inspect') return answer(member, call, inspectionOf(member));
   if (request.type === 'health') return beginHealth(member, call, request);
   if (request.type === 'watch') return beginWatch(member, { ...incoming, request });
   if (requireLeader && member.raft.lead === ZERO_ID) return 'noLeader';
-  // Whether there is room is looked at before anything else.
+  // The quota is checked before the request is validated or authorized.
   if (isCharged(request) && !hasRoom(member, request)) return raiseNoSpace(member, call);
-  const fault = faultOf(request, member.config.options);
-  if (fault !== undefined) return fault;
-  const info = looksLater(request) ? ok(NOBODY) : authInfoOf(member, token);
+  const validationError = validateRequest(request, member.config.options);
+  if (validationError !== undefined) return validationError;
+  const info = defersAuth(request) ? ok(NOBODY) : authInfoOf(member, token);
   if (!info.ok) return info.error;
   const write = (logged: LoggedRequest) => beginWrite(member, call, logged, info.value);
   switch (request.type) {
@@ -122,13 +125,13 @@ function begin(member: Member, incoming: IncomingRequest): ApiErrorCode | undefi
     case 'status':
       return checkUser(member.auth, info.value) ?? answer(member, call, statusOf(member));
     case 'hash':
-      return unless(checkAdmin(member.auth, info.value), () => answerHash(member, call));
+      return unlessError(checkAdmin(member.auth, info.value), () => answerHash(member, call));
     case 'hashKv':
-      return unless(checkAdmin(member.auth, info.value), () => answerHashKv(member, call, request.revision));
+      return unlessError(checkAdmin(member.auth, info.value), () => answerHashKv(member, call, request.revision));
     case 'defragment':
-      return unless(checkAdmin(member.auth, info.value), () => answerDefragment(member, call));
+      return unlessError(checkAdmin(member.auth, info.value), () => answerDefragment(member, call));
     case 'snapshot':
-      return unless(checkAdmin(member.auth, info.value), () => beginSnapshot(member, call, request));
+      return unlessError(checkAdmin(member.auth, info.value), () => beginSnapshot(member, call, request));
     case 'alarm': {
       const check = request.action === 'get' ? checkUser : checkAdmin;
       return check(member.auth, info.value) ?? write(request);
@@ -174,7 +177,7 @@ function isCharged(request: IncomingRequest['request']): request is PutRequest |
   return request.type === 'put' || request.type === 'txn' || request.type === 'leaseGrant';
 }
 
-/** A learner answers only from what it has. etcd: isRPCSupportedForLearner. */
+/** A learner serves only requests that need no other member. etcd: isRPCSupportedForLearner. */
 function isServedByLearner(request: IncomingRequest['request']): boolean {
   return (
     request.type === 'status' ||
@@ -185,8 +188,8 @@ function isServedByLearner(request: IncomingRequest['request']): boolean {
   );
 }
 
-/** What is wrong with a request on its face: whoever asks is told. */
-function faultOf(request: IncomingRequest['request'], options: ServerOptions | undefined): ApiErrorCode | undefined {
+/** Validates a request without reading any state. Runs before authentication. */
+function validateRequest(request: IncomingRequest['request'], options: ServerOptions | undefined): ApiErrorCode | undefined {
   switch (request.type) {
     case 'range':
     case 'deleteRange':
@@ -206,8 +209,8 @@ function faultOf(request: IncomingRequest['request'], options: ServerOptions | u
   }
 }
 
-/** Are they those that wait for the leader first? Who asks is looked at where they are answered. */
-function looksLater(request: IncomingRequest['request']): boolean {
+/** Whether the token is resolved only when the request is served, because it may have to wait for the leader first. */
+function defersAuth(request: IncomingRequest['request']): boolean {
   switch (request.type) {
     case 'range':
     case 'memberList':
@@ -231,7 +234,7 @@ function beginHealth(member: Member, call: CallId, request: HealthRequest): unde
   else endHealth(member, call, request, undefined);
 }
 
-/** A lease without an id gets one that nobody else has; etcd keeps it positive. */
+/** Generates a unique id for a lease that has none. As in etcd, it is positive. */
 function withId(member: Member, request: LeaseGrantRequest): LeaseGrantRequest {
   if (request.id !== ZERO_ID) return request;
   return { ...request, id: toId64(BigInt.asUintN(63, BigInt(`0x${nextRequestId(member)}`))) };
@@ -241,8 +244,8 @@ function answer(member: Member, call: CallId, response: UnaryResponse): undefine
   member.outputs.push({ type: 'answer', call, response });
 }
 
-/** Goes on if there is no reason not to. */
-function unless(refusal: ApiErrorCode | undefined, act: () => void): ApiErrorCode | undefined {
-  if (refusal === undefined) act();
+/** Runs `action` unless there is an error, and returns the error. */
+function unlessError(refusal: ApiErrorCode | undefined, action: () => void): ApiErrorCode | undefined {
+  if (refusal === undefined) action();
   return refusal;
 }

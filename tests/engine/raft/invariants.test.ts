@@ -1,4 +1,4 @@
-/** The engine's own assertions: each fact, broken by hand, is told. What holds between members is for safety.test.ts. */
+/** Breaks each of the engine's local invariants and checks that it is reported. safety.test.ts covers cluster-wide properties. */
 import { expect, test } from 'vitest';
 import { assertRaftInvariants, type Raft } from '../../../src/engine/raft/index.ts';
 import { id, leader, progressOf } from './harness.ts';
@@ -10,7 +10,7 @@ test.each<[string, (raft: Raft) => void]>([
   ['what is in progress starts with what is unstable', ({ log }) => Object.assign(log.unstable, { offset: 3 })],
   ['what is in progress ends with the log', ({ log }) => Object.assign(log.unstable, { offsetInProgress: 3 })],
   ['a leader follows itself', (raft) => Object.assign(raft, { lead: id(2) })],
-  ['nobody leads before the first election', (raft) => Object.assign(raft, { term: 0 })],
+  ['a leader has a term above 0', (raft) => Object.assign(raft, { term: 0 })],
   ['matchIndex trails nextIndex', (raft) => Object.assign(progressOf(raft, 2), { matchIndex: 2 })],
   ['only a replicating peer has appends in flight', (raft) => Object.assign(progressOf(raft, 2).inflights, { count: 1 })],
 ])('%s', (fact, break_) => {

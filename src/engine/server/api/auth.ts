@@ -1,10 +1,10 @@
-/** The service Auth: users, roles and what they may do. */
+/** Request and response types of etcd's Auth service: users, roles and permissions. */
 import type { Bytes } from '../../../base/index.ts';
 import type { PlainResponse, ResponseHeader } from './header.ts';
 
 /** etcd: authpb.Permission. */
 export interface Permission {
-  /** A number that etcd has no name for is kept, and grants nothing. */
+  /** An unknown enum number is preserved and grants no access. */
   readonly access: 'read' | 'write' | 'readwrite' | number;
   readonly key: Bytes;
   /** As in a range: '' = exactly `key`, '\0' = every key from `key` on. */
@@ -12,8 +12,8 @@ export interface Permission {
 }
 
 /**
- * Users and roles. Names, passwords and tokens are {@link Bytes} (UTF-8). Which user asks is told by the token that travels
- * beside a request; etcdctl gets one by `authenticate` before each of its calls.
+ * Names, passwords and tokens are {@link Bytes} (UTF-8). The token sent with a request identifies its user; etcdctl calls
+ * `authenticate` for a new token before each call.
  */
 export type AuthRequest =
   | { readonly type: 'authEnable' }
@@ -31,7 +31,7 @@ export type AuthRequest =
   | { readonly type: 'authRoleGet'; readonly role: Bytes }
   | { readonly type: 'authRoleList' }
   | { readonly type: 'authRoleDelete'; readonly role: Bytes }
-  /** `permission` undefined: none was given, which is refused. */
+  /** A request with an undefined `permission` is rejected. */
   | { readonly type: 'authRoleGrantPermission'; readonly name: Bytes; readonly permission: Permission | undefined }
   | { readonly type: 'authRoleRevokePermission'; readonly role: Bytes; readonly key: Bytes; readonly rangeEnd: Bytes };
 

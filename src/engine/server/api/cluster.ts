@@ -1,4 +1,4 @@
-/** The service Cluster: who belongs to it. */
+/** Request and response types of etcd's Cluster service: listing and changing members. */
 import type { Id64 } from '../../../base/index.ts';
 import type { ResponseHeader } from './header.ts';
 
@@ -57,20 +57,20 @@ export interface MemberPromoteRequest {
   readonly id: Id64;
 }
 
-/** To a change of the membership: the members as they are now, by id. */
+/** Response to a membership change: the resulting members, sorted by id. */
 export type MembersResponse<Type extends string> = Type extends string
   ? { readonly type: Type; readonly header: ResponseHeader; readonly members: readonly MemberInfo[] }
   : never;
 
 /**
- * A new member takes a voter's place, in one step through a joint configuration (Raft §6). Not of etcd's gRPC services: Raft's
- * library can, etcd does not ask for it.
+ * Replaces a voter with a new member in one step, using joint consensus (Raft §6). This is an extension: etcd's Raft library
+ * supports it, but etcd's gRPC API does not expose it.
  */
 export interface MemberReplaceRequest {
   readonly type: 'memberReplace';
-  /** Who leaves. */
+  /** The voter to remove. */
   readonly id: Id64;
-  /** Of who comes. */
+  /** Peer URLs of the new member. */
   readonly peerUrls: readonly string[];
 }
 

@@ -1,9 +1,9 @@
-/** What every answer begins with. */
+/** The response header shared by all API responses. */
 import type { Id64 } from '../../../base/index.ts';
 
 /**
- * etcd: ResponseHeader. 0 or `ZERO_ID` where the response leaves the field out: about members there is no revision, operations inside a
- * transaction tell nothing else, and defragment and move-leader have no header at all.
+ * etcd: ResponseHeader. Omitted fields are 0 or `ZERO_ID`: membership responses have no revision, operations inside a transaction
+ * have only the revision, and defragment and move-leader have no header at all.
  */
 export interface ResponseHeader {
   readonly clusterId: Id64;
@@ -13,7 +13,7 @@ export interface ResponseHeader {
   readonly raftTerm: number;
 }
 
-/** A response that says no more than that it was done; one for each of the types. */
+/** A response that contains only a header. Distributes over a union of type names. */
 export type PlainResponse<Type extends string> = Type extends string
   ? { readonly type: Type; readonly header: ResponseHeader }
   : never;

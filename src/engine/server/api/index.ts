@@ -1,6 +1,6 @@
 /**
- * The v3 API as data: what a client asks a member, and what comes back. Fields follow etcd's protobuf messages
- * (etcd-io/etcd:api/etcdserverpb/rpc.proto); a field that protobuf leaves out when it is zero is zero here.
+ * Request and response types of the etcd v3 API. Fields follow etcd's protobuf messages (etcd-io/etcd:api/etcdserverpb/rpc.proto);
+ * a field that protobuf omits is zero here.
  * Keys and values are {@link Bytes}; 64-bit ids are {@link Id64}; revisions, terms and counts are safe integers.
  */
 import type { AuthRequest, AuthResponse } from './auth.ts';
@@ -22,7 +22,7 @@ export type * from './maintenance.ts';
 export * from './pages.ts';
 export type * from './watch.ts';
 
-/** Requests that are answered once. */
+/** Requests with a single response. */
 export type UnaryRequest =
   | KvRequest
   | WatchProgressRequest
@@ -32,7 +32,7 @@ export type UnaryRequest =
   | AuthRequest
   | InspectRequest
   | HealthRequest;
-/** Requests that open a stream of answers. */
+/** Requests that open a response stream. */
 export type StreamRequest = WatchRequest | SnapshotRequest;
 export type ApiRequest = UnaryRequest | StreamRequest;
 
@@ -53,7 +53,7 @@ export type CallOutcome =
   | { readonly ok: true; readonly response: UnaryResponse }
   | { readonly ok: false; readonly error: ApiError };
 
-/** The method of etcd's gRPC services that a request is sent to; '' for those that are none of etcd's. */
+/** The gRPC method for each request type; '' for requests that are not part of etcd's gRPC API. */
 export const METHODS = {
   range: 'KV/Range',
   put: 'KV/Put',

@@ -1,4 +1,4 @@
-/** The service KV: keys read, written and compacted (etcd-io/etcd:api/etcdserverpb/rpc.proto, api/mvccpb/kv.proto). */
+/** Request and response types of etcd's KV service (etcd-io/etcd:api/etcdserverpb/rpc.proto, api/mvccpb/kv.proto). */
 import type { Bytes, Id64 } from '../../../base/index.ts';
 import type { PlainResponse, ResponseHeader } from './header.ts';
 
@@ -7,7 +7,7 @@ export interface KeyValue {
   readonly key: Bytes;
   readonly createRevision: number;
   readonly modRevision: number;
-  /** Writes in the key's present life; 1 after creation, 0 in a deletion. */
+  /** Number of writes since the key was last created: 1 after creation, 0 in a tombstone. */
   readonly version: number;
   readonly value: Bytes;
   /** `ZERO_ID`: no lease. */
@@ -26,11 +26,11 @@ export interface RangeRequest {
   readonly rangeEnd: Bytes;
   /** 0 = no limit. */
   readonly limit: number;
-  /** 0 or less = the current one. */
+  /** 0 or less = the current revision. */
   readonly revision: number;
   readonly sortOrder: SortOrder;
   readonly sortTarget: SortTarget;
-  /** Answered from the member's own store, without asking the leader. */
+  /** Served from the member's local store, without contacting the leader. */
   readonly serializable: boolean;
   readonly keysOnly: boolean;
   readonly countOnly: boolean;
@@ -84,7 +84,7 @@ export interface DeleteRangeResponse {
 
 export type CompareResult = 'equal' | 'greater' | 'less' | 'notEqual';
 
-/** One condition of a transaction. With a range, every key in it has to hold. etcd: Compare. */
+/** One condition of a transaction. With a range, it must hold for every key in the range. etcd: Compare. */
 export type Compare = { readonly key: Bytes; readonly rangeEnd: Bytes; readonly result: CompareResult } & (
   | { readonly target: 'version'; readonly version: number }
   | { readonly target: 'create'; readonly createRevision: number }
@@ -93,7 +93,7 @@ export type Compare = { readonly key: Bytes; readonly rangeEnd: Bytes; readonly 
   | { readonly target: 'lease'; readonly lease: Id64 }
 );
 
-/** An operation without content, which the gateway can carry; always refused. */
+/** A RequestOp with no field set, which the JSON gateway can produce. Always rejected. */
 export interface EmptyOperation {
   readonly type: 'empty';
 }
@@ -104,13 +104,13 @@ export type TxnOperation = RangeRequest | PutRequest | DeleteRangeRequest | TxnR
 /** etcd: TxnRequest. */
 export interface TxnRequest {
   readonly type: 'txn';
-  /** All have to hold; none at all is true. */
+  /** All conditions must hold. An empty list is true. */
   readonly compare: readonly Compare[];
   readonly success: readonly TxnOperation[];
   readonly failure: readonly TxnOperation[];
 }
 
-/** etcd: ResponseOp. Inner headers have only the revision, that of a nested transaction nothing. */
+/** etcd: ResponseOp. Inner headers contain only the revision; a nested transaction's header is empty. */
 export type TxnOperationResponse = RangeResponse | PutResponse | DeleteRangeResponse | TxnResponse;
 
 export interface TxnResponse {
@@ -126,7 +126,7 @@ export interface TxnResponse {
 export interface CompactionRequest {
   readonly type: 'compaction';
   readonly revision: number;
-  /** The answer waits until this member has done the work. */
+  /** Delays the response until this member has finished removing the old revisions. */
   readonly physical: boolean;
 }
 

@@ -1,13 +1,13 @@
-/** The service Lease. */
+/** Request and response types of etcd's Lease service. */
 import type { Bytes, Id64 } from '../../../base/index.ts';
 import type { PlainResponse, ResponseHeader } from './header.ts';
 
 /** etcd: LeaseGrantRequest. */
 export interface LeaseGrantRequest {
   readonly type: 'leaseGrant';
-  /** `ZERO_ID`: the member chooses. */
+  /** `ZERO_ID`: the member generates an id. */
   readonly id: Id64;
-  /** Seconds; what is below the minimum is raised to it. */
+  /** Seconds. A value below the minimum TTL is raised to the minimum. */
   readonly ttl: number;
 }
 
@@ -25,7 +25,7 @@ export interface LeaseRevokeRequest {
   readonly id: Id64;
 }
 
-/** etcd: LeaseKeepAliveRequest: one message of a keep-alive stream, and the one answer to it. */
+/** etcd: LeaseKeepAliveRequest. Each message of a keep-alive stream is modelled as one unary call. */
 export interface LeaseKeepAliveRequest {
   readonly type: 'leaseKeepAlive';
   readonly id: Id64;
@@ -35,7 +35,7 @@ export interface LeaseKeepAliveResponse {
   readonly type: 'leaseKeepAlive';
   readonly header: ResponseHeader;
   readonly id: Id64;
-  /** Seconds; 0: there is no such lease (any more). */
+  /** Seconds; 0 if the lease does not exist. */
   readonly ttl: number;
 }
 
@@ -43,7 +43,7 @@ export interface LeaseKeepAliveResponse {
 export interface LeaseTimeToLiveRequest {
   readonly type: 'leaseTimeToLive';
   readonly id: Id64;
-  /** The attached keys are wanted as well. */
+  /** Whether to return the attached keys. */
   readonly keys: boolean;
 }
 
@@ -66,7 +66,7 @@ export interface LeaseLeasesRequest {
 export interface LeaseLeasesResponse {
   readonly type: 'leaseLeases';
   readonly header: ResponseHeader;
-  /** Those that expire first come first. */
+  /** Sorted by expiry, earliest first. */
   readonly leases: readonly Id64[];
 }
 

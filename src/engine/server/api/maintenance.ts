@@ -1,4 +1,4 @@
-/** The service Maintenance: one member looked at and looked after. */
+/** Request and response types of etcd's Maintenance service: status, hashes, alarms, defragmentation, snapshots and downgrades. */
 import type { Bytes, Id64 } from '../../../base/index.ts';
 import type { PlainResponse, ResponseHeader } from './header.ts';
 
@@ -10,11 +10,11 @@ export interface StatusRequest {
 export interface StatusResponse {
   readonly type: 'status';
   readonly header: ResponseHeader;
-  /** Of the server, `3.6.14`. */
+  /** Server version, such as `3.6.14`. */
   readonly version: string;
   /** Bytes. */
   readonly dbSize: number;
-  /** `ZERO_ID`: none is known. */
+  /** `ZERO_ID` if no leader is known. */
   readonly leader: Id64;
   /** The member's committed index. */
   readonly raftIndex: number;
@@ -30,7 +30,7 @@ export interface StatusResponse {
   readonly downgradeInfo: { readonly enabled: boolean; readonly targetVersion: string };
 }
 
-/** etcd: HashRequest. Of everything that is stored; for tests. */
+/** etcd: HashRequest. Hashes the whole store; intended for tests. */
 export interface HashRequest {
   readonly type: 'hash';
 }
@@ -44,7 +44,7 @@ export interface HashResponse {
 /** etcd: HashKVRequest. */
 export interface HashKvRequest {
   readonly type: 'hashKv';
-  /** 0 = the current one. */
+  /** 0 = the current revision. */
   readonly revision: number;
 }
 
@@ -57,7 +57,7 @@ export interface HashKvResponse {
   readonly hashRevision: number;
 }
 
-/** etcd: AlarmType. A number that etcd has no name for is kept, and keeps nobody from anything. */
+/** etcd: AlarmType. An unknown enum number is preserved and blocks no requests. */
 export type AlarmType = 'none' | 'nospace' | 'corrupt' | number;
 
 export interface AlarmMember {
@@ -69,7 +69,7 @@ export interface AlarmMember {
 export interface AlarmRequest {
   readonly type: 'alarm';
   readonly action: 'get' | 'activate' | 'deactivate';
-  /** With `get` it says nothing: all members. */
+  /** Ignored by `get`, which lists the alarms of all members. */
   readonly memberId: Id64;
   readonly alarm: AlarmType;
 }
@@ -102,29 +102,29 @@ export interface DowngradeRequest {
 export interface DowngradeResponse {
   readonly type: 'downgrade';
   readonly header: ResponseHeader;
-  /** The cluster's. */
+  /** The cluster version. */
   readonly version: string;
 }
 
-/** etcd: SnapshotRequest; opens a stream that ends by itself behind its last part. */
+/** etcd: SnapshotRequest. Opens a stream that ends after the last chunk. */
 export interface SnapshotRequest {
   readonly type: 'snapshot';
-  /** For etcd's own client, which takes only whole pages for complete; left out: it is ours. */
+  /** Pads the file to whole pages, which etcd's own client requires of a complete snapshot. Default: false. */
   readonly isWhole?: boolean;
 }
 
-/** One part of a member's whole store. The parts make a file in the format of `snapshotFile.ts`. */
+/** One chunk of a snapshot file (format: `snapshotFile.ts`). */
 export interface SnapshotResponse {
   readonly type: 'snapshot';
   readonly header: ResponseHeader;
-  /** Bytes that are still to come; 0 in the last part. */
+  /** 0 in the last chunk. */
   readonly remainingBytes: number;
   readonly blob: Bytes;
   /** Storage version, `3.6.0`. */
   readonly version: string;
 }
 
-/** Those that are answered once. */
+/** The unary maintenance requests. */
 export type MaintenanceRequest =
   | StatusRequest
   | HashRequest

@@ -1,11 +1,8 @@
-/** What a member tells on its own pages (`/version`, `/health`, `/metrics`); part of no service of etcd's. */
+/** Request and response types behind a member's HTTP endpoints (`/version`, `/health`, `/metrics`). Not part of the gRPC API. */
 import type { ResponseHeader } from './header.ts';
 import type { AlarmMember } from './maintenance.ts';
 
-/**
- * What a member tells on its own pages (`/version`, `/health`, `/metrics`) about itself, at once and to everybody; no method of
- * etcd's gRPC services.
- */
+/** Fetches the data for a member's HTTP endpoints. Answered immediately and without authentication. */
 export interface InspectRequest {
   readonly type: 'inspect';
 }
@@ -15,9 +12,9 @@ export interface InspectResponse {
   readonly header: ResponseHeader;
   /** The member's clock, ms since 1970. */
   readonly wallTime: number;
-  /** Of the server, `3.6.14`. */
+  /** Server version, such as `3.6.14`. */
   readonly version: string;
-  /** `3.6.0`; '': not decided yet. */
+  /** `3.6.0`, or '' until the leader has set it. */
   readonly clusterVersion: string;
   readonly storageVersion: string;
   readonly hasLeader: boolean;
@@ -26,45 +23,45 @@ export interface InspectResponse {
   readonly metrics: readonly MetricSample[];
   readonly histograms: readonly HistogramSample[];
   readonly commandLine: readonly string[];
-  /** As etcd writes it in JSON. */
+  /** Raft's status in etcd's JSON format. */
   readonly raftStatus: string;
 }
 
-/** One number that a member counts or measures, named as etcd's Prometheus metrics are. */
+/** One counter or gauge value, under its Prometheus name in etcd. */
 export interface MetricSample {
   readonly name: string;
-  /** In the order in which they are shown. */
+  /** In display order. */
   readonly labels: readonly (readonly [name: string, value: string])[];
   readonly value: number;
 }
 
-/** Values that a member has measured, by their size. */
+/** One Prometheus histogram. */
 export interface HistogramSample {
   readonly name: string;
-  /** In the order in which they are shown. */
+  /** In display order. */
   readonly labels: readonly (readonly [name: string, value: string])[];
-  /** How many values were at most so big; ascending. */
+  /** Cumulative counts of observations up to each bound, in ascending order. */
   readonly buckets: readonly (readonly [bound: number, count: number])[];
-  /** How many values there were, and what they come to together. */
+  /** Number of observations. */
   readonly count: number;
   readonly sum: number;
 }
 
-/** The checks of each of the pages that have some, in the order in which we make them; etcd's order is random. */
+/** The checks behind `/livez` and `/readyz`, in the order in which they run here. etcd's order is random. */
 export const HEALTH_CHECKS = {
   livez: ['serializable_read'],
   readyz: ['data_corruption', 'serializable_read', 'linearizable_read', 'non_learner'],
 } as const;
 
-/** How a member is, as its own pages say it; part of no version of etcd's API. */
+/** A request to `/health`, `/livez` or `/readyz`. */
 export interface HealthRequest {
   readonly type: 'health';
   readonly page: 'health' | 'livez' | 'readyz';
-  /** One check alone, by its name; undefined: all of the page. */
+  /** The name of a single check to run; undefined runs all checks of the endpoint. */
   readonly part: string | undefined;
-  /** Alarms, or checks, that do not count. */
+  /** Alarms or checks to ignore. */
   readonly excluded: readonly string[];
-  /** Nobody else is asked. Of `health` only. */
+  /** Skips the leader check and the linearizable read. For `/health` only. */
   readonly serializable: boolean;
 }
 
@@ -72,6 +69,6 @@ export interface HealthResponse {
   readonly type: 'health';
   readonly header: ResponseHeader;
   readonly isHealthy: boolean;
-  /** Of `health` why not, or ''; of the others a line for each check. */
+  /** For `/health`, the failure reason or ''. For the other endpoints, one line per check. */
   readonly reason: string;
 }

@@ -1,4 +1,4 @@
-/** The service Watch. One stream of ours is one watch. */
+/** Request and response types of etcd's Watch service. Inside the engine each stream carries exactly one watch. */
 import type { Bytes } from '../../../base/index.ts';
 import type { ResponseHeader } from './header.ts';
 import type { KeyValue } from './kv.ts';
@@ -14,14 +14,14 @@ export interface WatchRequest {
   readonly progressNotify: boolean;
   readonly noPut: boolean;
   readonly noDelete: boolean;
-  /** Large responses come in parts; all but the last have `fragment`. Left out: false. */
+  /** Splits large responses into fragments; all but the last have `fragment` set. Default: false. */
   readonly fragment?: boolean;
 }
 
 /**
- * etcd: WatchProgressRequest. Asks for the revision up to which the streams have had everything. Answered at once by an empty
- * response; the progress itself comes as a message without events on each of the streams, and only if all of them are synced
- * and none waits for a future revision.
+ * etcd: WatchProgressRequest. Requests the revision up to which the streams have received all events. The call gets an empty
+ * response immediately. The progress notification is a message without events on each stream, and is sent only if all of the
+ * watchers are synced and none starts at a future revision.
  */
 export interface WatchProgressRequest {
   readonly type: 'watchProgress';
@@ -43,9 +43,9 @@ export interface WatchResponse {
   readonly created: boolean;
   readonly canceled: boolean;
   readonly cancelReason: string;
-  /** > 0: the start was compacted; this is the oldest revision still there. */
+  /** Positive if the start revision was compacted: the oldest revision still available. */
   readonly compactRevision: number;
-  /** More of the same response follows. Left out: false. */
+  /** More fragments of this response follow. Default: false. */
   readonly fragment?: boolean;
   readonly events: readonly WatchEvent[];
 }

@@ -1,6 +1,7 @@
 /**
- * Unary calls from their arrival to their end: for the line that etcd's server writes of those that took long, at level debug of
- * all (etcd-io/etcd:server/etcdserver/api/v3rpc/interceptor.go), and for what its clients' connections have carried.
+ * Tracks unary calls from request to response, like etcd's gRPC interceptor
+ * (etcd-io/etcd:server/etcdserver/api/v3rpc/interceptor.go). Logs `request stats` for slow calls (for all calls at debug level) and
+ * counts client traffic in bytes.
  */
 import { goDuration, goTime } from '../../../base/index.ts';
 import type { ApiErrorCode } from '../api/errors.ts';
@@ -19,21 +20,21 @@ const WARNING_DURATION = 300_000;
 const UNARY = labelsOf('unary');
 const STREAM = labelsOf('stream');
 
-/** A request has arrived. */
+/** Counts an incoming request and, if it is unary, records its start time. */
 export function noteRequest(member: Member, { call, request }: IncomingRequest): void {
   const { type } = request;
   const opensStream = type === 'watch' || type === 'snapshot';
-  if (!opensStream && METHODS[type] === '') return; // no part of etcd's API
+  if (!opensStream && METHODS[type] === '') return; // not part of etcd's API
   const isStream = opensStream || type === 'leaseKeepAlive';
   member.counters.etcd_network_client_grpc_received_bytes_total += requestSize(request);
-  if (request.type === 'watchProgress') return; // goes over a stream that is there
+  if (request.type === 'watchProgress') return; // sent on an existing stream
   addCount(member.meters, 'etcd_server_client_requests_total', isStream ? STREAM : UNARY, 1);
   if (!isStream) member.calls.open.set(call, { request, startedAt: member.now });
 }
 
-/** Looks through the outputs for calls that have ended. To be called when all of an input's outputs are there. */
+/** Scans the outputs for responses and errors, and ends their calls. Call it after an input has produced all of its outputs. */
 export function noteAnswers(member: Member): void {
-  // Lines are written meanwhile, behind what is looked at.
+  // `endCall` appends log lines to the outputs, so only the original length is scanned.
   const { length } = member.outputs;
   for (let i = 0; i < length; i++) {
     const output = member.outputs[i];
@@ -46,7 +47,7 @@ export function noteAnswers(member: Member): void {
   }
 }
 
-/** The client has gone. */
+/** Ends a call that its client canceled. */
 export function forgetCall(member: Member, call: CallId): void {
   endCall(member, call, 'canceled');
 }
@@ -62,7 +63,7 @@ function endCall(member: Member, id: CallId, outcome: UnaryResponse | ApiErrorCo
   writeServerLine(member, isDebug ? 'debug' : 'warn', 'request stats', [
     ['start time', goTime(member.config.epoch, call.startedAt)],
     ['time spent', goDuration(spent)],
-    // Which address a client has is nothing that a member here knows.
+    // Simulated clients have no network address.
     ['remote', 'No remote client info.'],
     ['response type', `/etcdserverpb.${METHODS[call.request.type]}`],
     ['request count', requestCount],
@@ -73,7 +74,7 @@ function endCall(member: Member, id: CallId, outcome: UnaryResponse | ApiErrorCo
   ]);
 }
 
-/** Clients say which version of the API they speak; ours all speak one. */
+/** Labels of `etcd_server_client_requests_total`. All simulated clients use the same API version. */
 function labelsOf(type: string): Labels {
   return [
     ['client_api_version', '3.6'],
@@ -90,12 +91,12 @@ interface Counts {
 }
 
 const NO_COUNTS: Counts = { requestCount: -1, requestBytes: -1, responseCount: -1, responseBytes: -1, content: '' };
-/** Refusals at the door, before anybody has looked at what is asked. */
-const TURNED_AWAY: readonly ApiErrorCode[] = ['learnerNotSupported', 'noLeader', 'invalidClientApiVersion', 'notCapable'];
+/** Errors that etcd returns before the request reaches its handler. */
+const INTERCEPTOR_ERRORS: readonly ApiErrorCode[] = ['learnerNotSupported', 'noLeader', 'invalidClientApiVersion', 'notCapable'];
 
-/** Only of what is asked of the store is more told than how long it took. */
+/** Request and response statistics. Only KV requests have them. */
 function countsOf(request: UnaryRequest, outcome: UnaryResponse | ApiErrorCode): Counts {
-  if (typeof outcome === 'string' && TURNED_AWAY.includes(outcome)) return NO_COUNTS;
+  if (typeof outcome === 'string' && INTERCEPTOR_ERRORS.includes(outcome)) return NO_COUNTS;
   const response = typeof outcome === 'string' ? undefined : outcome;
   const responseBytes = response === undefined ? 0 : responseSize(response);
   switch (request.type) {
@@ -124,11 +125,11 @@ function countsOf(request: UnaryRequest, outcome: UnaryResponse | ApiErrorCode):
   }
 }
 
-/** What was taken of a transaction: nothing, if nothing was. */
+/** Statistics of the executed branch of a transaction; the request counts are 0 if it failed. */
 function txnCounts(request: TxnRequest, response: UnaryResponse | undefined, responseBytes: number): Counts {
   if (response?.type !== 'txn') return { requestCount: 0, requestBytes: 0, responseCount: 0, responseBytes, content: '' };
   const taken = response.succeeded ? request.success : request.failure;
-  // The field's tag and length around an operation do not count.
+  // The field tag and length prefix of each operation are not counted.
   const requestBytes = taken.reduce((sum, operation) => sum + operationSize(operation), 0);
   return { requestCount: taken.length, requestBytes, responseCount: 0, responseBytes, content: redactedTxnText(request) };
 }

@@ -1,4 +1,4 @@
-/** JSON Web Tokens as etcd makes and reads them (RFC 7519; etcd-io/etcd:server/auth/jwt.go over golang-jwt/jwt v5). */
+/** Signs and verifies JSON Web Tokens as etcd does (RFC 7519; etcd-io/etcd:server/auth/jwt.go with golang-jwt/jwt v5). */
 import {
   type Bytes,
   base64Decode,
@@ -16,7 +16,7 @@ import { isKnownMethod, JWT_HASHES, type JwtProvider } from '../process/authToke
 
 const SECOND = 1_000_000;
 
-/** Why a token is not taken, as etcd logs it; `error`: in the words of its library. */
+/** Why a token is invalid: etcd's log message and, in `error`, the text from golang-jwt. */
 export interface JwtRefusal {
   readonly message: string;
   readonly error?: string;
@@ -24,7 +24,7 @@ export interface JwtRefusal {
 
 type Claims = Readonly<Record<string, unknown>>;
 
-/** A token for who has just logged in. @param wallTime µs since 1970 */
+/** Issues a token for an authenticated user. @param wallTime µs since 1970 */
 export function signJwt(provider: JwtProvider, { user, revision }: AuthInfo, wallTime: number): Bytes {
   const header = `{"alg":"${provider.method}","typ":"JWT"}`;
   const expiresAt = Math.floor((wallTime + provider.ttl) / SECOND);
@@ -33,7 +33,7 @@ export function signJwt(provider: JwtProvider, { user, revision }: AuthInfo, wal
   return `${text}.${encodeSegment(signatureOf(provider, text))}`;
 }
 
-/** Whom a token stands for: the user, and the auth store's revision when he logged in. @param wallTime µs since 1970 */
+/** Verifies a token and returns its user and the auth revision at which it was issued. @param wallTime µs since 1970 */
 export function readJwt(provider: JwtProvider, token: Bytes, wallTime: number): Result<AuthInfo, JwtRefusal> {
   const claims = verify(provider, token, wallTime);
   if (!claims.ok) return fail({ message: 'failed to parse a JWT token', error: claims.error });
@@ -43,7 +43,7 @@ export function readJwt(provider: JwtProvider, token: Bytes, wallTime: number): 
   return ok({ user: utf8Encode(username), revision: Math.max(0, Math.trunc(revision)) });
 }
 
-/** The claims of a token that is whole, signed with the key, and valid now. Everything is looked at in the library's order. */
+/** Returns the claims if the token is well formed, correctly signed and currently valid. Checks run in golang-jwt's order. */
 function verify(provider: JwtProvider, token: Bytes, wallTime: number): Result<Claims, string> {
   const malformed = (what: string) => fail(`token is malformed: ${what}`);
   const [first = '', second, third, ...rest] = token.split('.');
@@ -61,24 +61,26 @@ function verify(provider: JwtProvider, token: Bytes, wallTime: number): Result<C
   if (alg !== provider.method) return fail('token is unverifiable: error while executing keyfunc: invalid signing method');
   if (signature.value !== signatureOf(provider, `${first}.${second}`))
     return fail('token signature is invalid: signature is invalid');
-  const faults = [expiryFault(claims.value, wallTime), beginFault(claims.value, wallTime)].filter((fault) => fault !== undefined);
-  return faults.length === 0 ? claims : fail(`token has invalid claims: ${faults.join(', ')}`);
+  const errors = [expiryError(claims.value, wallTime), notBeforeError(claims.value, wallTime)].filter(
+    (fault) => fault !== undefined,
+  );
+  return errors.length === 0 ? claims : fail(`token has invalid claims: ${errors.join(', ')}`);
 }
 
-function expiryFault(claims: Claims, wallTime: number): string | undefined {
+function expiryError(claims: Claims, wallTime: number): string | undefined {
   const time = timeOf(claims, 'exp');
   if (!time.ok) return time.error;
   return time.value === undefined || wallTime < time.value ? undefined : 'token is expired';
 }
 
-/** No token of etcd's own has it, but somebody else with the key may have made one. */
-function beginFault(claims: Claims, wallTime: number): string | undefined {
+/** etcd never sets `nbf`, but another holder of the key can issue a token that does. */
+function notBeforeError(claims: Claims, wallTime: number): string | undefined {
   const time = timeOf(claims, 'nbf');
   if (!time.ok) return time.error;
   return time.value === undefined || wallTime >= time.value ? undefined : 'token is not valid yet';
 }
 
-/** µs since 1970 of a claim in seconds, whose fractions do not count; undefined: there is none, or it is 0. */
+/** Converts a time claim from seconds (truncated) to µs since 1970. Undefined if the claim is missing or 0. */
 function timeOf(claims: Claims, name: string): Result<number | undefined, string> {
   if (!Object.hasOwn(claims, name)) return ok(undefined);
   const seconds = claims[name];
@@ -90,10 +92,10 @@ function signatureOf({ method, key }: JwtProvider, text: Bytes): Bytes {
   return hmac(JWT_HASHES[method], key, text);
 }
 
-type SegmentFault = { readonly step: 'base64' | 'JSON'; readonly fault: string };
+type SegmentError = { readonly step: 'base64' | 'JSON'; readonly fault: string };
 
-/** A segment that holds an object of JSON; `null` counts as one without fields, as it does for Go. @param type what Go would put it into */
-function readObject(segment: Bytes, type: string): Result<Claims, SegmentFault> {
+/** Decodes a segment as a JSON object. As in Go, `null` is an empty object. @param type the Go type named in error messages */
+function readObject(segment: Bytes, type: string): Result<Claims, SegmentError> {
   const bytes = decodeSegment(segment);
   if (!bytes.ok) return fail({ step: 'base64', fault: bytes.error });
   const text = utf8Decode(bytes.value);
@@ -101,16 +103,16 @@ function readObject(segment: Bytes, type: string): Result<Claims, SegmentFault> 
   try {
     value = JSON.parse(text);
   } catch {
-    return fail({ step: 'JSON', fault: jsonFault(text) });
+    return fail({ step: 'JSON', fault: jsonError(text) });
   }
   if (value === null) return ok({});
   const kind = typeof value === 'boolean' ? 'bool' : Array.isArray(value) ? 'array' : typeof value;
-  if (kind === 'object') return ok(value as Claims); // neither null nor a list
+  if (kind === 'object') return ok(value as Claims); // neither null nor an array
   return fail({ step: 'JSON', fault: `json: cannot unmarshal ${kind} into Go value of type ${type}` });
 }
 
-/** Go names the first character that cannot be; of texts that begin as JSON, it is said here only that they do not end so. */
-function jsonFault(text: string): string {
+/** Approximates Go's JSON errors: an invalid first character is named, and any other problem is reported as an unexpected end. */
+function jsonError(text: string): string {
   const first = text.trimStart().charAt(0);
   if (first === '' || /[[{"\dtfn-]/.test(first)) return 'unexpected end of JSON input';
   return `invalid character '${first}' looking for beginning of value`;
@@ -120,7 +122,7 @@ function encodeSegment(bytes: Bytes): Bytes {
   return base64Encode(bytes).replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '');
 }
 
-/** Base64 for addresses, without padding (RFC 4648 section 5). */
+/** Decodes unpadded base64url (RFC 4648 section 5). */
 function decodeSegment(segment: Bytes): Result<Bytes, string> {
   const wrong = segment.search(/[^\w-]/);
   const at = wrong >= 0 ? wrong : segment.length % 4 === 1 ? segment.length - 1 : -1;

@@ -1,6 +1,6 @@
 /**
- * Questions about leases that only the leader can answer: it is asked by its own clients, and by all other members for theirs
- * (etcd-io/etcd:server/etcdserver/v3_server.go, server/lease/leasehttp).
+ * Lease keep-alive and time-to-live requests. Only the leader tracks expiry, so it serves them for its own clients and the other
+ * members forward theirs to it (etcd-io/etcd:server/etcdserver/v3_server.go, server/lease/leasehttp).
  */
 import { type Bytes, ZERO_ID } from '../../../base/index.ts';
 import type { MemberId } from '../../raft/index.ts';
@@ -19,25 +19,25 @@ import { beginRead } from './reads.ts';
 import { authInfoOf } from './tokens.ts';
 
 const SECOND = 1_000_000;
-/** What a member waits until it has applied what is committed. etcd: applyTimeout. */
-const APPLY_WAIT = 1 * SECOND;
-/** Between two attempts to reach the leader. */
-const PEER_PAUSE = 50_000;
-/** A leader whose clock has stood still for longer has to ask whether it still leads: three ticks. */
-const ACTIVE = 300_000;
+/** How long the leader waits to apply its committed entries before the request fails. etcd: applyTimeout. */
+const APPLY_TIMEOUT = 1 * SECOND;
+/** Delay between attempts to reach the leader, in virtual µs. */
+const RETRY_DELAY = 50_000;
+/** A leader whose Raft has not ticked for this long (three ticks) must confirm its leadership first. */
+const MAX_TICK_AGE = 300_000;
 
-/** Carries on with what waits for the leader. */
+/** Times out or retries pending calls. */
 export function tickLeaderCalls(member: Member): void {
   for (const call of member.lessor.leaderCalls) {
     const { state, seeksSince } = call;
     const isLate = seeksSince !== undefined && member.now - seeksSince >= requestTimeout(member);
     if (state.type === 'applying' && member.now >= state.until) refuse(member, call, 'timeoutWaitAppliedIndex');
     else if (isLate) refuse(member, call, state.type === 'pausing' && state.isLeaderless ? 'noLeader' : 'timeout');
-    else if (state.type === 'pausing' && member.now >= state.at) ask(member, call);
+    else if (state.type === 'pausing' && member.now >= state.at) route(member, call);
   }
 }
 
-/** Takes in a client's question, or says why not. */
+/** Starts a client's request, or returns the error that rejects it. */
 export function beginLeaderCall(
   member: Member,
   call: CallId,
@@ -45,65 +45,66 @@ export function beginLeaderCall(
   token: Bytes | undefined,
 ): ApiErrorCode | undefined {
   const caller: LeaderCaller = { type: 'client', call, header: headerOf(member), token };
-  const refusal = request.type === 'leaseTimeToLive' ? rightsRefusal(member, caller, request) : undefined;
+  const refusal = request.type === 'leaseTimeToLive' ? permissionError(member, caller, request) : undefined;
   if (refusal === undefined) begin(member, caller, request);
   return refusal;
 }
 
-/** The client no longer waits. */
+/** Drops a call that its client canceled. */
 export function cancelLeaderCall(member: Member, call: CallId): void {
   member.lessor.leaderCalls = member.lessor.leaderCalls.filter(({ caller }) => caller.type !== 'client' || caller.call !== call);
 }
 
-/** A peer asks for its client. */
+/** Handles a request that a peer forwarded for its client. */
 export function handleLeaderRequest(member: Member, peer: MemberId, id: number, request: LeaderRequest): void {
   begin(member, { type: 'peer', peer, id }, request);
 }
 
-/** The peer that was asked answers. */
+/** Handles the leader's reply to a forwarded request. */
 export function handleLeaderOutcome(member: Member, peer: MemberId, id: number, outcome: LeaderOutcome): void {
   const call = member.lessor.leaderCalls.find(({ state }) => state.type === 'sent' && state.to === peer && state.id === id);
-  if (call === undefined) return; // its client has given up
+  if (call === undefined) return; // the client canceled
   if (outcome.ok) answer(member, call, outcome.answer);
-  else pause(member, call);
+  else scheduleRetry(member, call);
 }
 
-/** A send to this peer was refused: what it was asked may never have reached it. */
+/** Schedules a retry of the calls forwarded to an unreachable peer, which may not have received them. */
 export function onPeerLost(member: Member, peer: MemberId): void {
-  for (const call of member.lessor.leaderCalls) if (call.state.type === 'sent' && call.state.to === peer) pause(member, call);
+  for (const call of member.lessor.leaderCalls)
+    if (call.state.type === 'sent' && call.state.to === peer) scheduleRetry(member, call);
 }
 
-/** A checkpoint was cleared, or could not be: the lease that waited for it is renewed either way, as in etcd. */
+/** Renews the lease that was waiting for its checkpoint to be cleared. As in etcd, it does so even if clearing failed. */
 export function onCleared(member: Member, { requestId }: OwnOutcome): void {
   const call = member.lessor.leaderCalls.find(({ state }) => state.type === 'clearing' && state.requestId === requestId);
   if (call !== undefined) renew(member, call);
 }
 
-/** Entries were applied, or reads confirmed: answers what has waited for that, and goes on with ended leases. */
+/** Resumes calls that were waiting for applied entries or a confirmed read, and proposes more revocations of expired leases. */
 export function settleLeaderCalls(member: Member): void {
   proposeRevokes(member);
   for (const call of member.lessor.leaderCalls) {
     const { state, request } = call;
-    if (state.type === 'checked') endCheck(member, call, state.isConfirmed);
-    else if (state.type === 'applying' && member.appliedIndex >= state.index) answerHere(member, call);
-    else if (state.type === 'revoking' && !member.leases.byId.has(request.id)) answerHere(member, call);
+    if (state.type === 'checked') onLeadershipChecked(member, call, state.isConfirmed);
+    else if (state.type === 'applying' && member.appliedIndex >= state.index) serveLocally(member, call);
+    else if (state.type === 'revoking' && !member.leases.byId.has(request.id)) serveLocally(member, call);
     else if (state.type === 'revoking' && !member.lessor.isPrimary) notPrimary(member, call);
   }
 }
 
 function begin(member: Member, caller: LeaderCaller, request: LeaderRequest): void {
-  const begun: LeaderCall = { caller, request, seeksSince: undefined, state: { type: 'new' } };
-  member.lessor.leaderCalls = [...member.lessor.leaderCalls, begun];
-  ask(member, begun);
+  const call: LeaderCall = { caller, request, seeksSince: undefined, state: { type: 'new' } };
+  member.lessor.leaderCalls = [...member.lessor.leaderCalls, call];
+  route(member, call);
 }
 
-/** Brings a question on its way: here, if this member leads; else to the leader; else it waits for one. */
-function ask(member: Member, call: LeaderCall): void {
+/** Serves the call locally on the leader. Otherwise forwards it to the leader, or waits until one is known. */
+function route(member: Member, call: LeaderCall): void {
   const { lead, role } = member.raft;
   const { request, caller } = call;
   if (role === 'StateLeader') {
-    if (request.type === 'leaseKeepAlive' && caller.type === 'client' && member.now - member.clock.tickedAt >= ACTIVE)
-      check(member, call);
+    if (request.type === 'leaseKeepAlive' && caller.type === 'client' && member.now - member.clock.tickedAt >= MAX_TICK_AGE)
+      confirmLeadership(member, call);
     else waitApplied(member, call);
     return;
   }
@@ -111,25 +112,25 @@ function ask(member: Member, call: LeaderCall): void {
     notPrimary(member, call);
     return;
   }
-  const refusal = lead !== ZERO_ID && request.type === 'leaseKeepAlive' ? rightsRefusal(member, caller, request) : undefined;
+  const refusal = lead !== ZERO_ID && request.type === 'leaseKeepAlive' ? permissionError(member, caller, request) : undefined;
   if (refusal !== undefined) refuse(member, call, refusal);
   else if (lead === ZERO_ID) {
-    seek(member, call, { type: 'pausing', at: member.now + electionTimeout(member), isLeaderless: true });
+    startWaiting(member, call, { type: 'pausing', at: member.now + electionTimeout(member), isLeaderless: true });
   } else {
     const id = ++member.lessor.leaderRequestCount;
-    seek(member, call, { type: 'sent', to: lead, id });
+    startWaiting(member, call, { type: 'sent', to: lead, id });
     member.outputs.push({ type: 'sendPeer', to: lead, message: { type: 'leaderRequest', id, request } });
   }
 }
 
-/** This member may have stood still for so long that another leads: whoever renews a lease then promises what he cannot keep. */
-function check(member: Member, call: LeaderCall): void {
+/** Confirms leadership with a ReadIndex. A stalled member may have been deposed, and a lease that it renewed could expire early. */
+function confirmLeadership(member: Member, call: LeaderCall): void {
   const read = ++member.lessor.leaderRequestCount;
-  replace(member, call, { ...call, state: { type: 'checking', read } });
+  replaceCall(member, call, { ...call, state: { type: 'checking', read } });
   beginRead(member, { call: 0, request: { type: 'leadership', read }, token: undefined, startedAt: member.now });
 }
 
-function endCheck(member: Member, call: LeaderCall, isConfirmed: boolean): void {
+function onLeadershipChecked(member: Member, call: LeaderCall, isConfirmed: boolean): void {
   const { lead } = member.raft;
   const self = member.config.id;
   if (isConfirmed && lead === self) {
@@ -146,17 +147,17 @@ function endCheck(member: Member, call: LeaderCall, isConfirmed: boolean): void 
 }
 
 function waitApplied(member: Member, call: LeaderCall): void {
-  const state = { type: 'applying' as const, index: member.raft.log.committed, until: member.now + APPLY_WAIT };
+  const state = { type: 'applying' as const, index: member.raft.log.committed, until: member.now + APPLY_TIMEOUT };
   const waiting = { ...call, state };
-  replace(member, call, waiting);
-  if (member.appliedIndex >= state.index) answerHere(member, waiting);
+  replaceCall(member, call, waiting);
+  if (member.appliedIndex >= state.index) serveLocally(member, waiting);
 }
 
-function answerHere(member: Member, call: LeaderCall): void {
+function serveLocally(member: Member, call: LeaderCall): void {
   const { lessor, leases, now } = member;
   const { request, caller } = call;
   const refusal =
-    request.type === 'leaseKeepAlive' && caller.type === 'client' ? rightsRefusal(member, caller, request) : undefined;
+    request.type === 'leaseKeepAlive' && caller.type === 'client' ? permissionError(member, caller, request) : undefined;
   if (refusal !== undefined) {
     refuse(member, call, refusal);
     return;
@@ -170,14 +171,14 @@ function answerHere(member: Member, call: LeaderCall): void {
   const endsAt = lessor.endsAt.get(request.id);
   if (endsAt === undefined) notPrimary(member, call);
   else if (request.type === 'leaseTimeToLive') {
-    const ttl = Math.trunc((endsAt - now) / SECOND) || 0; // below 0 while it cannot be revoked; never -0
+    const ttl = Math.trunc((endsAt - now) / SECOND) || 0; // negative while the revocation is pending; `|| 0` avoids -0
     const keys = request.keys ? keysOfLease(leases, request.id) : [];
     answer(member, call, { type: 'leaseTimeToLive', ttl, grantedTtl: lease.ttl, keys });
-  } else if (endsAt <= now) replace(member, call, { ...call, state: { type: 'revoking' } });
+  } else if (endsAt <= now) replaceCall(member, call, { ...call, state: { type: 'revoking' } });
   else if (hasCheckpoint(member, lease)) {
     const requestId = clearCheckpoint(member, lease.id);
     if (requestId === undefined) renew(member, call);
-    else replace(member, call, { ...call, state: { type: 'clearing', requestId } });
+    else replaceCall(member, call, { ...call, state: { type: 'clearing', requestId } });
   } else renew(member, call);
 }
 
@@ -192,39 +193,39 @@ function renew(member: Member, call: LeaderCall): void {
   answer(member, call, { type: 'leaseKeepAlive', ttl: lease.ttl });
 }
 
-/** This member cannot answer, because it does not count time (yet, or any more). */
+/** Handles a call on a member whose lessor is not primary: a peer gets an error, a client's call is retried. */
 function notPrimary(member: Member, call: LeaderCall): void {
   if (call.caller.type === 'peer') refuse(member, call, 'notPrimaryLessor');
-  else pause(member, call);
+  else scheduleRetry(member, call);
 }
 
-function pause(member: Member, call: LeaderCall): void {
-  seek(member, call, { type: 'pausing', at: member.now + PEER_PAUSE, isLeaderless: false });
+function scheduleRetry(member: Member, call: LeaderCall): void {
+  startWaiting(member, call, { type: 'pausing', at: member.now + RETRY_DELAY, isLeaderless: false });
 }
 
-/** The answer is to come from somewhere else: from now on there is a time by which it has to be there. */
-function seek(member: Member, call: LeaderCall, state: LeaderCall['state']): void {
-  replace(member, call, { ...call, seeksSince: call.seeksSince ?? member.now, state });
+/** Moves a call to a forwarding or retry state, and starts its request timeout if that is not running yet. */
+function startWaiting(member: Member, call: LeaderCall, state: LeaderCall['state']): void {
+  replaceCall(member, call, { ...call, seeksSince: call.seeksSince ?? member.now, state });
 }
 
-function answer(member: Member, call: LeaderCall, said: LeaderAnswer): void {
-  replace(member, call, undefined);
+function answer(member: Member, call: LeaderCall, reply: LeaderAnswer): void {
+  replaceCall(member, call, undefined);
   const { caller, request } = call;
   if (caller.type === 'peer') {
-    respondToPeer(member, caller, { ok: true, answer: said });
+    respondToPeer(member, caller, { ok: true, answer: reply });
     return;
   }
   const { id } = request;
-  if (said.type === 'leaseKeepAlive') {
-    const { header } = caller; // as it was when the request came: the lease is renewed no earlier than it says
-    member.outputs.push({ type: 'answer', call: caller.call, response: { type: 'leaseKeepAlive', header, id, ttl: said.ttl } });
+  if (reply.type === 'leaseKeepAlive') {
+    const { header } = caller; // taken when the request arrived, so the renewal is no older than the header
+    member.outputs.push({ type: 'answer', call: caller.call, response: { type: 'leaseKeepAlive', header, id, ttl: reply.ttl } });
     return;
   }
-  member.outputs.push({ type: 'answer', call: caller.call, response: { ...said, header: headerOf(member), id } });
+  member.outputs.push({ type: 'answer', call: caller.call, response: { ...reply, header: headerOf(member), id } });
 }
 
-/** Whoever keeps a lease alive must be allowed to write its keys, and whoever wants to see them to read them. */
-function rightsRefusal(
+/** A keep-alive requires write permission on the lease's keys, and listing the keys requires read permission. */
+function permissionError(
   member: Member,
   { token }: Extract<LeaderCaller, { type: 'client' }>,
   request: LeaderRequest,
@@ -237,7 +238,7 @@ function rightsRefusal(
 }
 
 function refuse(member: Member, call: LeaderCall, code: ApiErrorCode): void {
-  replace(member, call, undefined);
+  replaceCall(member, call, undefined);
   const { caller } = call;
   if (caller.type === 'client') member.outputs.push({ type: 'refuse', call: caller.call, error: { code } });
   else respondToPeer(member, caller, { ok: false, code });
@@ -247,7 +248,7 @@ function respondToPeer(member: Member, { peer, id }: Extract<LeaderCaller, { typ
   member.outputs.push({ type: 'sendPeer', to: peer, message: { type: 'leaderOutcome', id, outcome } });
 }
 
-function replace(member: Member, call: LeaderCall, next: LeaderCall | undefined): void {
+function replaceCall(member: Member, call: LeaderCall, next: LeaderCall | undefined): void {
   member.lessor.leaderCalls = member.lessor.leaderCalls.flatMap((other) =>
     other !== call ? [other] : next === undefined ? [] : [next],
   );

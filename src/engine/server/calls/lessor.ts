@@ -1,6 +1,6 @@
 /**
- * The leader's clock of leases. Only a leader that has applied an entry of its own term counts time; it ends leases through
- * the log, and writes there from time to time how long they have left (etcd-io/etcd:server/lease/lessor.go and
+ * The lessor: tracks lease expiry on the leader. It becomes primary once the leader has applied an entry of its own term, then
+ * revokes expired leases through the log and periodically checkpoints their remaining TTLs (etcd-io/etcd:server/lease/lessor.go and
  * server/etcdserver/server.go).
  */
 import { byNumber, byText, type Id64 } from '../../../base/index.ts';
@@ -18,23 +18,23 @@ import { tellOwnToken } from './tokens.ts';
 import { beginOwnWrite, selfInfo } from './writes.ts';
 
 const SECOND = 1_000_000;
-/** Between two looks for leases that have ended. */
-const LOOK_INTERVAL = SECOND / 2;
-/** etcd: defaultLeaseRevokeRate, a second. */
+/** Interval between scans for expired leases. */
+const SCAN_INTERVAL = SECOND / 2;
+/** Revocations per second. etcd: defaultLeaseRevokeRate. */
 const REVOKE_RATE = 1_000;
-const MAX_ENDED_PER_LOOK = REVOKE_RATE / 2;
-/** Of so many leases, those that may end in one second after a change of leader: the rest of the rate is for others. */
-const MAX_ENDS_PER_SECOND = (3 * REVOKE_RATE) / 4;
-/** Revocations under way at most. etcd: maxPendingRevokes. */
+const MAX_EXPIRED_PER_SCAN = REVOKE_RATE / 2;
+/** Expiries allowed per second after a leader change. The remaining quarter of the revoke rate is left for other leases. */
+const MAX_EXPIRIES_PER_SECOND = (3 * REVOKE_RATE) / 4;
+/** Limit on pending revocations. etcd: maxPendingRevokes. */
 const MAX_REVOKES = 16;
 /** etcd: defaultLeaseCheckpointInterval, 5 min. */
 const CHECKPOINT_INTERVAL = 300 * SECOND;
-/** Leases in one entry. etcd: maxLeaseCheckpointBatchSize. */
+/** Limit on leases per checkpoint entry. etcd: maxLeaseCheckpointBatchSize. */
 const MAX_CHECKPOINTS = 1_000;
 
 /**
- * This member leads and has applied all entries of earlier terms: every lease gets what it had left at its last checkpoint, or
- * its whole time, and an election timeout more.
+ * Makes the lessor primary, once this leader has applied all entries of earlier terms. Each lease restarts with its checkpointed
+ * remaining TTL (or else its full TTL) plus one election timeout.
  */
 export function promoteLessor(member: Member): void {
   const { lessor } = member;
@@ -49,11 +49,11 @@ export function promoteLessor(member: Member): void {
     if (remainingOf(member, lease) === lease.ttl) lessor.extended.add(lease.id);
     scheduleCheckpoint(member, lease);
   }
-  if (lessor.endsAt.size >= REVOKE_RATE) spreadEnds(member);
+  if (lessor.endsAt.size >= REVOKE_RATE) spreadExpiries(member);
 }
 
-/** So many leases would end at once that the log would be busy with them for long: they are spread over the seconds that follow. */
-function spreadEnds(member: Member): void {
+/** Spreads expiries over the following seconds, so that mass revocation does not flood the log. */
+function spreadExpiries(member: Member): void {
   const { lessor, now } = member;
   const inOrder = [...lessor.endsAt].sort(([a, endA], [b, endB]) => byNumber(endA, endB) || byText(a, b));
   let windowStart = (inOrder[0]?.[1] ?? now) - now;
@@ -69,16 +69,16 @@ function spreadEnds(member: Member): void {
     }
     count++;
     const lease = member.leases.byId.get(id);
-    if (count <= MAX_ENDS_PER_SECOND || lease === undefined) continue;
-    // The more have gone before, the later; what it would have had beyond the window's start counts.
-    const delay = Math.floor((SECOND * count) / MAX_ENDS_PER_SECOND) - (left - windowStart);
+    if (count <= MAX_EXPIRIES_PER_SECOND || lease === undefined) continue;
+    // The delay grows with the number of earlier leases in the window, less this lease's own offset into the window.
+    const delay = Math.floor((SECOND * count) / MAX_EXPIRIES_PER_SECOND) - (left - windowStart);
     windowEnd = windowStart + delay;
     lessor.endsAt.set(id, now + electionTimeout(member) + delay + remainingOf(member, lease) * SECOND);
     scheduleCheckpoint(member, lease);
   }
 }
 
-/** This member does not lead any more. */
+/** Stops tracking expiry when this member loses leadership. */
 export function demoteLessor(member: Member): void {
   const { lessor } = member;
   if (!lessor.isPrimary) return;
@@ -90,19 +90,19 @@ export function demoteLessor(member: Member): void {
   lessor.checkpoints.length = 0;
 }
 
-/** A lease was granted. */
+/** Starts the timer of a newly granted lease and schedules its first checkpoint. */
 export function startLease(member: Member, lease: Lease): void {
   renewLease(member, lease);
   if (member.lessor.isPrimary) scheduleCheckpoint(member, lease);
 }
 
-/** Its time begins anew. */
+/** Restarts a lease's timer. */
 export function renewLease(member: Member, lease: Lease): void {
   member.lessor.extended.delete(lease.id);
   if (member.lessor.isPrimary) member.lessor.endsAt.set(lease.id, member.now + remainingOf(member, lease) * SECOND);
 }
 
-/** A lease is gone. */
+/** Removes a revoked lease from the lessor. */
 export function endLease(member: Member, id: Id64): void {
   member.lessor.endsAt.delete(id);
   member.lessor.extended.delete(id);
@@ -110,53 +110,53 @@ export function endLease(member: Member, id: Id64): void {
   member.lessor.remaining.delete(id);
 }
 
-/** All leases that this member knows; at the leader those that end first come first. */
+/** Returns all lease ids. On the leader they are sorted by expiry, earliest first. */
 export function leasesInOrder(member: Member): readonly Id64[] {
   const { endsAt } = member.lessor;
   const ids = listLeases(member.leases).map(({ id }) => id);
   return ids.sort((a, b) => byNumber(endsAt.get(a) ?? 0, endsAt.get(b) ?? 0));
 }
 
-/** Ends leases whose time is over, and takes checkpoints that are due. */
+/** Revokes expired leases and takes the checkpoints that are due. */
 export function tickLessor(member: Member): void {
-  // Whoever waits for a checkpoint does not look at the clock.
-  if (!isTimeFor(member, LOOK_INTERVAL) || member.lessor.checkpointing !== undefined) return;
-  revokeEnded(member);
+  // As in etcd, the loop is blocked while a checkpoint is being replicated.
+  if (!isTimeFor(member, SCAN_INTERVAL) || member.lessor.checkpointing !== undefined) return;
+  revokeExpired(member);
   takeCheckpoints(member);
 }
 
-/** Looks for leases whose time is over; they end when their revocations are applied. */
-function revokeEnded(member: Member): void {
+/** Queues expired leases for revocation. A lease is removed only when its revocation is applied. */
+function revokeExpired(member: Member): void {
   const { lessor, now, raft } = member;
   if (!lessor.isPrimary || raft.role !== 'StateLeader') return;
   const due = [...lessor.endsAt].filter(([id, at]) => at <= now && (lessor.revoking.get(id) ?? 0) <= now);
   lessor.due = due
     .sort((a, b) => byNumber(a[1], b[1]))
-    .slice(0, MAX_ENDED_PER_LOOK)
+    .slice(0, MAX_EXPIRED_PER_SCAN)
     .map(([id]) => id);
   proposeRevokes(member);
 }
 
-/** Proposes revocations of ended leases, so many that the log is not swamped; more when these are applied. */
+/** Proposes queued revocations, keeping at most {@link MAX_REVOKES} pending. Called again as they are applied. */
 export function proposeRevokes(member: Member): void {
   const { lessor, now } = member;
   if (lessor.due.length === 0) return;
-  let underWay = 0;
-  for (const retryAt of lessor.revoking.values()) if (retryAt > now) underWay++;
-  const room = Math.max(0, MAX_REVOKES - underWay);
-  const next = lessor.due.slice(0, room);
-  lessor.due = lessor.due.slice(room);
+  let pending = 0;
+  for (const retryAt of lessor.revoking.values()) if (retryAt > now) pending++;
+  const capacity = Math.max(0, MAX_REVOKES - pending);
+  const next = lessor.due.slice(0, capacity);
+  lessor.due = lessor.due.slice(capacity);
   for (const id of next) {
     if (!lessor.endsAt.has(id)) continue;
     lessor.revoking.set(id, now + requestTimeout(member));
-    // A lease ends whoever owns its keys: the member acts as root. Refused during a hand-over of leadership, it is tried again.
+    // The member acts as root, so expiry ignores key permissions. A proposal dropped during a leadership transfer is retried.
     const info = selfInfo(member);
     tellOwnToken(member, info);
     beginOwnWrite(member, { type: 'leaseRevoke', id }, info);
   }
 }
 
-/** A revocation of the member's own has ended. */
+/** Counts or logs the outcome of a revocation that this member proposed. */
 export function onRevoked(member: Member, id: Id64, { error }: OwnOutcome): void {
   if (error === undefined) {
     member.counters.etcd_debugging_server_lease_expired_total++;
@@ -169,12 +169,12 @@ export function onRevoked(member: Member, id: Id64, { error }: OwnOutcome): void
   writeServerLine(member, 'warn', 'failed to revoke lease', fields);
 }
 
-/** Seconds that a lease has from now on, if this member begins to count. */
+/** The TTL in seconds with which a lease's timer restarts: its checkpointed remainder, or else its full TTL. */
 function remainingOf({ lessor }: Member, { id, ttl, remainingTtl }: Lease): number {
   return (lessor.remaining.get(id) ?? remainingTtl) || ttl;
 }
 
-/** Only leases that have longer than the interval are worth it. */
+/** Schedules a checkpoint if the feature is enabled and the lease outlasts the checkpoint interval. */
 function scheduleCheckpoint(member: Member, lease: Lease): void {
   if (!isEnabled(member.config.options, 'LeaseCheckpoint') || remainingOf(member, lease) * SECOND <= CHECKPOINT_INTERVAL) return;
   if (wantsDebug(member)) {
@@ -183,16 +183,16 @@ function scheduleCheckpoint(member: Member, lease: Lease): void {
   member.lessor.checkpoints.push({ id: lease.id, at: member.now + CHECKPOINT_INTERVAL });
 }
 
-/** Writes into the log what leases have left whose checkpoint is due; what is too much for one entry follows when that is applied. */
+/** Proposes the remaining TTLs of leases whose checkpoint is due. Those beyond one batch follow after that entry is applied. */
 function takeCheckpoints(member: Member): void {
   const { lessor, now } = member;
   const checkpoints: LeaseCheckpointRequest['checkpoints'][number][] = [];
   while (checkpoints.length < MAX_CHECKPOINTS && (lessor.checkpoints[0]?.at ?? Number.POSITIVE_INFINITY) <= now) {
-    const id = lessor.checkpoints.shift()?.id as Id64; // there is a first one
+    const id = lessor.checkpoints.shift()?.id as Id64; // the loop condition found a first element
     const lease = member.leases.byId.get(id);
     const left = (lessor.endsAt.get(id) ?? now) - now;
     const remainingTtl = Math.ceil(left / SECOND);
-    // Gone, ended, or just renewed: there is nothing to say of it.
+    // Skip leases that were revoked, have expired or were just renewed.
     if (lease === undefined || left <= 0 || remainingTtl >= lease.ttl) continue;
     if (wantsDebug(member))
       writeServerLine(member, 'debug', 'Checkpointing lease', [leaseField(id), ['remainingTTL', remainingTtl]]);
@@ -201,40 +201,40 @@ function takeCheckpoints(member: Member): void {
   if (checkpoints.length > 0) lessor.checkpointing = beginOwnWrite(member, { type: 'leaseCheckpoint', checkpoints }, NOBODY);
 }
 
-/** A lease that was checkpointed is renewed: the next leader has to know. @returns the id of the request */
+/** Clears the checkpoint of a lease that is being renewed, so that the next leader uses the full TTL. @returns the request id */
 export function clearCheckpoint(member: Member, id: Id64): Id64 | undefined {
   return beginOwnWrite(member, { type: 'leaseCheckpoint', checkpoints: [{ id, remainingTtl: 0 }] }, NOBODY);
 }
 
-/** Does a renewal have to be told? */
+/** Whether renewing this lease must first clear a checkpoint through the log. */
 export function hasCheckpoint(member: Member, lease: Lease): boolean {
   const isTaken = (member.lessor.remaining.get(lease.id) ?? lease.remainingTtl) > 0;
   return isTaken && isEnabled(member.config.options, 'LeaseCheckpoint');
 }
 
-/** A checkpoint was applied; every member does the same. */
+/** Applies a checkpoint entry. Runs on every member. */
 export function applyCheckpoints(member: Member, { checkpoints }: LeaseCheckpointRequest): void {
   const { lessor, leases, membership, config } = member;
   const [major = 0, minor = 0] = membership.clusterVersion.split('.').map(Number);
-  const isKept = isEnabled(config.options, 'LeaseCheckpointPersist') || major > 3 || (major === 3 && minor >= 6);
+  const isPersisted = isEnabled(config.options, 'LeaseCheckpointPersist') || major > 3 || (major === 3 && minor >= 6);
   for (const { id, remainingTtl } of checkpoints) {
     if (!leases.byId.has(id)) continue;
     lessor.remaining.delete(id);
-    if (isKept) checkpointLease(leases, id, remainingTtl);
+    if (isPersisted) checkpointLease(leases, id, remainingTtl);
     else if (!isReplay(member)) lessor.remaining.set(id, remainingTtl);
     const lease = leases.byId.get(id);
     if (lessor.isPrimary && lease !== undefined) scheduleCheckpoint(member, lease);
   }
 }
 
-/** A checkpoint of the member's own has ended, well or not. */
+/** Continues with the next batch after this member's checkpoint proposal has succeeded or failed. */
 export function onCheckpointed(member: Member, { requestId }: OwnOutcome): void {
   if (member.lessor.checkpointing !== requestId) return;
   member.lessor.checkpointing = undefined;
   if (member.lessor.isPrimary) takeCheckpoints(member);
 }
 
-/** A lease's id as the lessor's lines have it: a signed number. */
+/** The lessor logs lease ids as signed decimals. */
 function leaseField(id: Id64): LineField {
   return ['leaseID', BigInt.asIntN(64, BigInt(`0x${id}`))];
 }

@@ -1,4 +1,7 @@
-/** Passwords: hashed by the member that takes them in, looked at by the member where somebody logs in (etcd-io/etcd:server/etcdserver/v3_server.go). */
+/**
+ * Password hashing and the Authenticate call. The member that receives a request hashes or verifies the password, so the log never
+ * contains it (etcd-io/etcd:server/etcdserver/v3_server.go).
+ */
 import { assert, BCRYPT_MAX_PASSWORD, BCRYPT_MIN_COST, type Bytes, bcryptHash, digestOf, utf8Decode } from '../../../base/index.ts';
 import type { ApiErrorCode } from '../api/errors.ts';
 import { NOBODY } from '../codec/logged.ts';
@@ -11,13 +14,13 @@ import type { Member } from '../state/state.ts';
 import { makeLetters } from './tokens.ts';
 import { beginWrite } from './writes.ts';
 
-/** What is kept of a password, with a salt of this member's own: it is made once, and travels in the entry. @param password at most 72 bytes */
+/** Hashes a password with bcrypt. The hash is computed once and replicated in the entry. @param password at most 72 bytes */
 export function hashPassword(member: Member, password: Bytes): Bytes {
   assert(password.length <= BCRYPT_MAX_PASSWORD, 'a password that is too long has been refused', { length: password.length });
   return bcryptHash(password, member.config.options?.bcryptCost ?? BCRYPT_MIN_COST, saltOf(member));
 }
 
-/** Somebody logs in: if the password is right, everybody is told of his token by way of the log. */
+/** Verifies a password and, if it is correct, proposes an entry that registers the new token on every member. */
 export function beginLogin(member: Member, call: CallId, name: Bytes, password: Bytes): ApiErrorCode | undefined {
   const { auth } = member;
   const refusal = checkPassword(auth, name, password);
@@ -36,14 +39,14 @@ export function beginLogin(member: Member, call: CallId, name: Bytes, password: 
   return refusal;
 }
 
-/** Users or roles have changed since the password was looked at: it is looked at again. */
+/** Verifies the password again, because users or roles changed while the login was being replicated. */
 export function repeatLogin(member: Member, call: CallId, name: Bytes, password: Bytes): void {
   writeServerLine(member, 'info', 'revision when password checked became stale; retrying');
   const code = beginLogin(member, call, name, password);
   if (code !== undefined) member.outputs.push({ type: 'refuse', call, error: { code } });
 }
 
-/** Sixteen bytes that no other password of the cluster gets. */
+/** Derives a 16-byte salt that is unique in the cluster. */
 function saltOf(member: Member): Bytes {
   const id = nextRequestId(member);
   const digits = digestOf([member.config.seed, id, 0]) + digestOf([member.config.seed, id, 1]);

@@ -27,17 +27,17 @@ import { beginWrite } from './writes.ts';
 /** etcd: readIndexRetryTime, 500 ms. */
 const RETRY_TIME = 500_000;
 
-/** Takes a linearizable read in; it shares the next ReadIndex with others that wait. */
+/** Queues a linearizable read. All queued reads share the next ReadIndex round. */
 export function beginRead(member: Member, read: PendingRead): void {
   member.reads.waiting = [...member.reads.waiting, read];
   startRound(member);
 }
 
-/** Answers a read from the store as it stands. */
+/** Serves a read from the current local store. */
 export function answerRead(member: Member, read: PendingRead): void {
   const { call } = read;
   if (read.request.type === 'leadership') {
-    noteLeadership(member, read.request.read, true);
+    reportLeadership(member, read.request.read, true);
     return;
   }
   if (read.request.type === 'health') {
@@ -46,13 +46,13 @@ export function answerRead(member: Member, read: PendingRead): void {
   }
   const result = resultOf(member, read);
   if (result === undefined) return;
-  tellReadEnd(member, read, result.ok ? result.value : result.error);
+  logFinishedRead(member, read, result.ok ? result.value : result.error);
   if (result.ok) {
     member.outputs.push({ type: 'answer', call, response: result.value });
   } else member.outputs.push({ type: 'refuse', call, error: { code: result.error } });
 }
 
-/** Undefined: it goes on as a write. */
+/** Executes a read. Returns undefined if the response is sent later, for example because the request continues as a write. */
 function resultOf(member: Member, { call, request, token }: PendingRead): Result<UnaryResponse, ApiErrorCode> | undefined {
   const info = request.type === 'authenticate' ? ok(NOBODY) : authInfoOf(member, token);
   if (!info.ok) return info;
@@ -62,7 +62,7 @@ function resultOf(member: Member, { call, request, token }: PendingRead): Result
       if (refusal !== undefined) return fail(refusal);
       const result = range(member.kv, request);
       countRange(member, result.ok);
-      if (isOfOtherRevision(member, info.value)) return fail('authRevisionOld');
+      if (hasOtherAuthRevision(member, info.value)) return fail('authRevisionOld');
       if (!result.ok) return fail(result.error.code);
       const { kvs, more, count } = result.value;
       return ok({ type: 'range', header: headerOf(member), kvs, more, count });
@@ -71,7 +71,7 @@ function resultOf(member: Member, { call, request, token }: PendingRead): Result
       const refusal = member.auth.isEnabled ? checkTxn(member, info.value, request) : undefined;
       if (refusal !== undefined) return fail(refusal);
       const result = readTxn(member, request, headerOf(member));
-      return isOfOtherRevision(member, info.value) ? fail('authRevisionOld') : result;
+      return hasOtherAuthRevision(member, info.value) ? fail('authRevisionOld') : result;
     }
     case 'memberList': {
       const refusal = checkUser(member.auth, info.value);
@@ -85,20 +85,20 @@ function resultOf(member: Member, { call, request, token }: PendingRead): Result
     case 'downgrade': {
       const code = beginDowngrade(member, call, request, info.value);
       if (code !== undefined) return fail(code);
-      // Changes of it go through the log; a check, and an end of nothing, do not.
+      // Enabling and canceling go through the log. Validating, and canceling when no downgrade is in progress, do not.
       if (request.action === 'enable' || (request.action === 'cancel' && member.downgrade !== '')) return undefined;
       return ok({ type: 'downgrade', header: headerOf(member), version: shortClusterVersion(member) });
     }
     case 'health':
     case 'leadership':
-      return undefined; // it is answered elsewhere
+      return undefined; // handled by `answerRead`
     default:
       return unreachable(request);
   }
 }
 
-/** A signed token may be of users and roles that this member has yet to hear of. */
-function isOfOtherRevision({ auth }: Member, info: AuthInfo): boolean {
+/** A JWT can carry an auth revision that this member has not applied yet. */
+function hasOtherAuthRevision({ auth }: Member, info: AuthInfo): boolean {
   return info.revision !== 0 && info.revision !== auth.revision;
 }
 
@@ -116,16 +116,16 @@ function beginDowngrade(
   return action === 'enable' ? beginWrite(member, call, { type: 'downgradeInfo', target: target.value }, info) : undefined;
 }
 
-/** Raft has confirmed a round: its reads wait for nothing but the apply. */
+/** Handles Raft's confirmation of a round. Its reads then wait only for the read index to be applied. */
 export function onReadState(member: Member, state: ReadState): void {
   const { round } = member.reads;
   if (round === undefined) {
-    // An answer to a round that was given up: whoever waits next meets it.
+    // A late response to an abandoned round. As in etcd, it is logged when the next round starts.
     member.reads.staleContext ??= state.context;
     return;
   }
   if (!round.contexts.includes(state.context)) {
-    tellStale(member, state.context);
+    logStaleResponse(member, state.context);
     return;
   }
   member.reads.round = undefined;
@@ -148,7 +148,7 @@ export function releaseReads(member: Member): void {
   }
 }
 
-/** Another leader is known than before: a round that was asked of the old one may never be answered. */
+/** Handles a leader change: logs and counts it, and fails the current round, which the old leader may never confirm. */
 export function onLeader(member: Member, leader: MemberId): void {
   const before = member.clock.knownLeader;
   if (leader !== member.config.id) demoteLessor(member);
@@ -168,14 +168,14 @@ export function onLeader(member: Member, leader: MemberId): void {
   startRound(member);
 }
 
-/** The first entry of a term was applied: a leader that could not confirm reads before can do so now. */
+/** Resends the pending ReadIndex after a term's first entry is applied, because the leader cannot confirm reads before that. */
 export function onFirstCommitInTerm(member: Member): void {
   if (member.reads.round === undefined) return;
   writeServerLine(member, 'info', 'first commit in current term: resending ReadIndex request');
-  askAgain(member);
+  sendReadIndex(member);
 }
 
-/** Asks again for a round without an answer, and gives up on one that has waited too long. */
+/** Retries an unconfirmed round, and fails it after the request timeout. */
 export function tickReads(member: Member): void {
   const { round } = member.reads;
   if (round === undefined) return;
@@ -192,43 +192,43 @@ export function tickReads(member: Member): void {
       ['sent-request-id', BigInt(`0x${round.contexts[0] ?? ZERO_ID}`)],
       ['retry-timeout', '500ms'],
     ]);
-    askAgain(member);
+    sendReadIndex(member);
   }
 }
 
-/** The client no longer waits. The round that its read was part of goes on, and others wait for it as before. */
+/** Removes a canceled read. Its round continues for the other reads. */
 export function cancelRead(member: Member, call: CallId): void {
-  const keep = (reads: readonly PendingRead[]) => {
-    const gone = reads.find((read) => read.call === call);
-    if (gone === undefined) return reads;
-    tellUnagreed(member, gone, 'canceled');
-    return reads.filter((read) => read !== gone);
+  const withoutCall = (reads: readonly PendingRead[]) => {
+    const canceled = reads.find((read) => read.call === call);
+    if (canceled === undefined) return reads;
+    logUnconfirmedRead(member, canceled, 'canceled');
+    return reads.filter((read) => read !== canceled);
   };
-  member.reads.waiting = keep(member.reads.waiting);
+  member.reads.waiting = withoutCall(member.reads.waiting);
   const { round } = member.reads;
-  if (round !== undefined) member.reads.round = { ...round, reads: keep(round.reads) };
-  member.reads.confirmed = member.reads.confirmed.map((confirmed) => ({ ...confirmed, reads: keep(confirmed.reads) }));
+  if (round !== undefined) member.reads.round = { ...round, reads: withoutCall(round.reads) };
+  member.reads.confirmed = member.reads.confirmed.map((confirmed) => ({ ...confirmed, reads: withoutCall(confirmed.reads) }));
 }
 
-/** Nobody agreed to a read: of transactions nothing is told then. */
-function tellUnagreed(member: Member, { request, startedAt }: PendingRead, code: ApiErrorCode): void {
+/** Logs a slow read that ended without ReadIndex confirmation. As in etcd, only ranges are logged, not transactions. */
+function logUnconfirmedRead(member: Member, { request, startedAt }: PendingRead, code: ApiErrorCode): void {
   if (request.type === 'range') tellRangeEnd(member, request, startedAt, code);
 }
 
-/** A client's read has ended: it may have taken long. */
-function tellReadEnd(member: Member, { request, startedAt }: PendingRead, outcome: UnaryResponse | ApiErrorCode): void {
+/** Logs a finished read if it was slow. */
+function logFinishedRead(member: Member, { request, startedAt }: PendingRead, outcome: UnaryResponse | ApiErrorCode): void {
   if (request.type === 'range') tellRangeEnd(member, request, startedAt, outcome);
   else if (request.type === 'txn') tellReadTxnEnd(member, request, startedAt, outcome);
 }
 
-/** Whether the quorum still knows this member as its leader: whoever asked goes on with that. */
-function noteLeadership(member: Member, read: number, isConfirmed: boolean): void {
+/** Passes the result of a leadership check to the lease call that requested it. */
+function reportLeadership(member: Member, read: number, isConfirmed: boolean): void {
   member.lessor.leaderCalls = member.lessor.leaderCalls.map((call) =>
     call.state.type === 'checking' && call.state.read === read ? { ...call, state: { type: 'checked', isConfirmed } } : call,
   );
 }
 
-function tellStale(member: Member, context: string): void {
+function logStaleResponse(member: Member, context: string): void {
   const message =
     'ignored out-of-date read index response; local node read indexes queueing up and waiting to be in sync with leader';
   writeServerLine(member, 'warn', message, [['received-request-id', BigInt(`0x${context}`)]]);
@@ -240,12 +240,12 @@ function startRound(member: Member): void {
   if (reads.round !== undefined || reads.waiting.length === 0) return;
   reads.round = { contexts: [], reads: reads.waiting, startedAt: member.now, retryAt: 0 };
   reads.waiting = [];
-  if (reads.staleContext !== undefined) tellStale(member, reads.staleContext);
+  if (reads.staleContext !== undefined) logStaleResponse(member, reads.staleContext);
   reads.staleContext = undefined;
-  askAgain(member);
+  sendReadIndex(member);
 }
 
-function askAgain(member: Member): void {
+function sendReadIndex(member: Member): void {
   const { round } = member.reads;
   if (round === undefined) return;
   const context = nextRequestId(member);
@@ -256,13 +256,13 @@ function askAgain(member: Member): void {
 function refuseRead(member: Member, read: PendingRead, code: ApiErrorCode): void {
   if (read.request.type === 'leadership') {
     writeServerLine(member, 'warn', "Failed to check current member's leadership", [['error', internalText(code)]]);
-    noteLeadership(member, read.request.read, false);
+    reportLeadership(member, read.request.read, false);
     return;
   }
   if (read.request.type === 'health') {
     endHealth(member, read.call, read.request, code);
     return;
   }
-  tellUnagreed(member, read, code);
+  logUnconfirmedRead(member, read, code);
   member.outputs.push({ type: 'refuse', call: read.call, error: { code } });
 }

@@ -1,6 +1,6 @@
 /**
- * Who has logged in. Of simple tokens (etcd-io/etcd:server/auth/simple_token.go) every member learns through the log, and forgets them when
- * it stops; the others (`jwt.ts`) say it themselves, to any member.
+ * Issues and resolves auth tokens. Simple tokens (etcd-io/etcd:server/auth/simple_token.go) are replicated through the log and held
+ * in memory, so a restart loses them. JWTs (`jwt.ts`) are self-contained, and any member can verify them.
  */
 import { assert, type Bytes, digestOf, fail, ok, type Result, utf8Decode } from '../../../base/index.ts';
 import type { ApiErrorCode } from '../api/errors.ts';
@@ -18,74 +18,74 @@ const TOKEN_TTL = 300;
 const SECOND = 1_000_000;
 const LETTERS = 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ';
 
-/** What an entry carries of the token of a log-in: the letters of one that nobody else has, or nothing where it says itself whose it is. */
+/** Generates the unique prefix of a simple token, which the login entry carries. Returns '' for JWTs. */
 export function makeLetters(member: Member): Bytes {
   if (member.logins.provider.type === 'jwt') return '';
   const digest = digestOf([member.config.seed, nextRequestId(member)]);
-  let letters = '';
+  let prefix = '';
   for (const digit of digest) {
-    const letter = LETTERS[(Number.parseInt(digit, 16) * 7 + letters.length * 3) % LETTERS.length];
+    const letter = LETTERS[(Number.parseInt(digit, 16) * 7 + prefix.length * 3) % LETTERS.length];
     assert(letter !== undefined, 'an alphabet has no gap');
-    letters += letter;
+    prefix += letter;
   }
-  return letters;
+  return prefix;
 }
 
 /**
- * The token of a log-in that is applied. A simple one has the number of its entry: everybody makes the same of it. One that is signed
- * has the time at which this member makes it, and only the member that was asked has somebody to give it to.
+ * Builds the token when a login is applied. A simple token ends in the applied index, so it is identical on all members. A JWT
+ * depends on the local time, and only the member that received the request returns it to a client.
  */
-export function makeToken(member: Member, user: Bytes, letters: Bytes): Bytes {
+export function makeToken(member: Member, user: Bytes, prefix: Bytes): Bytes {
   const { logins, appliedIndex, auth } = member;
   const { provider } = logins;
-  if (provider.type === 'simple') return `${letters}.${appliedIndex}`;
+  if (provider.type === 'simple') return `${prefix}.${appliedIndex}`;
   return signJwt(provider, { user, revision: auth.revision }, wallTime(member));
 }
 
-/** Has this member yet to apply the log-in that a simple token comes from? What is asked with it waits for that. */
+/** Whether a simple token comes from a login that this member has not applied yet. Requests with such a token wait. */
 export function isAhead({ auth, appliedIndex, logins }: Member, token: Bytes | undefined): boolean {
   if (!auth.isEnabled || token === undefined || logins.provider.type !== 'simple') return false;
   const index = /^[^.]+\.(\d+)$/.exec(withoutScheme(token))?.[1];
   return index !== undefined && Number(index) > appliedIndex;
 }
 
-/** A log-in was applied. */
+/** Registers the token of an applied login. */
 export function addToken(member: Member, token: Bytes, user: Bytes): void {
-  if (isReplay(member)) return; // it was another process that its client knew
+  if (isReplay(member)) return; // tokens do not survive a restart
   if (member.logins.provider.type === 'simple') member.logins.tokens.set(token, { user, expiresAt: member.now + ttlOf(member) });
-  else tellSigned(member, { user, revision: member.auth.revision }, token);
+  else logJwtIssued(member, { user, revision: member.auth.revision }, token);
 }
 
-/** A user is gone, or has another password. What is signed ends with the auth store's revision. */
+/** Invalidates the simple tokens of a user who was deleted or changed password. JWTs are invalidated by the auth revision. */
 export function dropTokens(member: Member, user: Bytes): void {
   for (const [token, { user: other }] of member.logins.tokens) if (other === user) member.logins.tokens.delete(token);
 }
 
-/** Whom a token stands for. */
+/** Resolves a token to its user and auth revision. */
 export function authInfoOf(member: Member, given: Bytes | undefined): Result<AuthInfo, ApiErrorCode> {
   const { auth, logins } = member;
   const { provider } = logins;
   if (!auth.isEnabled || given === undefined) return ok(NOBODY);
   const token = withoutScheme(given);
-  const info = provider.type === 'simple' ? infoOfSimple(member, token) : infoOfSigned(member, provider, token);
+  const info = provider.type === 'simple' ? infoOfSimple(member, token) : infoOfJwt(member, provider, token);
   if (info !== undefined) return ok(info);
   writeServerLine(member, 'warn', 'invalid auth token', [['token-fingerprint', fingerprintOf(token)]]);
   return fail('invalidAuthToken');
 }
 
-/** Its use keeps it alive. */
+/** Looks up a simple token and extends its expiry. */
 function infoOfSimple(member: Member, token: Bytes): AuthInfo | undefined {
   const known = member.logins.tokens.get(token);
   if (known === undefined || known.expiresAt <= member.now) {
-    if (known !== undefined) forgetToken(member, token, known.user);
+    if (known !== undefined) deleteExpiredToken(member, token, known.user);
     return undefined;
   }
   member.logins.tokens.set(token, { ...known, expiresAt: member.now + ttlOf(member) });
   return { user: known.user, revision: member.auth.revision };
 }
 
-/** Nobody has used it for too long. */
-function forgetToken(member: Member, token: Bytes, user: Bytes): void {
+/** Deletes an expired simple token. */
+function deleteExpiredToken(member: Member, token: Bytes, user: Bytes): void {
   member.logins.tokens.delete(token);
   writeServerLine(member, 'debug', 'deleted a simple token', [
     ['user-name', utf8Decode(user)],
@@ -93,7 +93,7 @@ function forgetToken(member: Member, token: Bytes, user: Bytes): void {
   ]);
 }
 
-function infoOfSigned(member: Member, provider: JwtProvider, token: Bytes): AuthInfo | undefined {
+function infoOfJwt(member: Member, provider: JwtProvider, token: Bytes): AuthInfo | undefined {
   const info = readJwt(provider, token, wallTime(member));
   if (info.ok) return info.value;
   const { message, error } = info.error;
@@ -101,15 +101,15 @@ function infoOfSigned(member: Member, provider: JwtProvider, token: Bytes): Auth
   return undefined;
 }
 
-/** A member gives itself a token for what it asks in root's name: nothing but the line shows it. */
+/** Logs the JWT that etcd issues for its own requests as root. The token has no other effect here. */
 export function tellOwnToken(member: Member, info: AuthInfo): void {
   const { auth, logins } = member;
   const { provider } = logins;
   if (auth.isEnabled && provider.type === 'jwt' && wantsDebug(member))
-    tellSigned(member, info, signJwt(provider, info, wallTime(member)));
+    logJwtIssued(member, info, signJwt(provider, info, wallTime(member)));
 }
 
-function tellSigned(member: Member, { user, revision }: AuthInfo, token: Bytes): void {
+function logJwtIssued(member: Member, { user, revision }: AuthInfo, token: Bytes): void {
   if (!wantsDebug(member)) return;
   writeServerLine(member, 'debug', 'created/assigned a new JWT token', [
     ['user-name', utf8Decode(user)],
@@ -118,7 +118,7 @@ function tellSigned(member: Member, { user, revision }: AuthInfo, token: Bytes):
   ]);
 }
 
-/** Over HTTP it may come with its scheme. */
+/** Strips the `Bearer ` prefix that HTTP clients may send. */
 function withoutScheme(token: Bytes): Bytes {
   return token.startsWith('Bearer ') ? token.slice('Bearer '.length) : token;
 }

@@ -1,6 +1,6 @@
 /**
- * Transactions: what is refused before and after consensus, and what is done
- * (etcd-io/etcd:server/etcdserver/api/v3rpc/key.go and server/etcdserver/txn/txn.go).
+ * Validates and executes transactions, puts and deletes (etcd-io/etcd:server/etcdserver/api/v3rpc/key.go and
+ * server/etcdserver/txn/txn.go).
  */
 import { assert, type Bytes, fail, ok, type Result, unreachable, ZERO_ID } from '../../../base/index.ts';
 import {
@@ -39,12 +39,12 @@ import { type Counters, countUse, createUse, type StoreUse } from '../parts/coun
 /** etcd: DefaultMaxTxnOps. */
 const MAX_OPERATIONS = 128;
 
-/** What is wrong with a transaction on its face. @param most operations in each list */
-export function checkTxnRequest(txn: TxnRequest, most = MAX_OPERATIONS): ApiErrorCode | undefined {
-  return checkLists(txn, most) ?? findDuplicate(txn.success) ?? findDuplicate(txn.failure);
+/** Validates a transaction without reading the store. @param maxOps the limit on operations in each list */
+export function checkTxnRequest(txn: TxnRequest, maxOps = MAX_OPERATIONS): ApiErrorCode | undefined {
+  return checkLists(txn, maxOps) ?? findDuplicate(txn.success) ?? findDuplicate(txn.failure);
 }
 
-/** What is wrong with a put on its face. */
+/** Validates a put without reading the store. */
 export function checkPutRequest(request: PutRequest): ApiErrorCode | undefined {
   if (request.key === '') return 'emptyKey';
   if (request.ignoreValue && request.value !== '') return 'valueProvided';
@@ -52,29 +52,29 @@ export function checkPutRequest(request: PutRequest): ApiErrorCode | undefined {
   return undefined;
 }
 
-/** Nothing but plain reads in both branches: no log is needed. A nested transaction counts as a write. */
+/** Whether both branches contain only ranges, so that no log entry is needed. A nested transaction counts as a write. */
 export function isReadOnly({ success, failure }: TxnRequest): boolean {
   return success.every(isRange) && failure.every(isRange);
 }
 
-/** A read-only transaction that this member may answer by itself. */
+/** Whether all operations are serializable ranges, which this member can serve without contacting the leader. */
 export function isSerializable({ success, failure }: TxnRequest): boolean {
   return [...success, ...failure].every((operation) => operation.type === 'range' && operation.serializable);
 }
 
-/** A state machine, and what is counted of its store. */
+/** A state machine with its metric counters. */
 type Store = StateMachine & { readonly counters: Counters };
 
 /** Executes a read-only transaction. */
 export function readTxn(store: Store, txn: TxnRequest, header: ResponseHeader): Result<TxnResponse, ApiErrorCode> {
-  const use = createUse();
-  const result = readBranch(store.kv, txn, header, use);
-  countUse(store.counters, use);
+  const stats = createUse();
+  const result = readBranch(store.kv, txn, header, stats);
+  countUse(store.counters, stats);
   return result;
 }
 
-function readBranch(kv: Kv, txn: TxnRequest, header: ResponseHeader, use: StoreUse): Result<TxnResponse, ApiErrorCode> {
-  const succeeded = conditionsHold(kv, txn, use);
+function readBranch(kv: Kv, txn: TxnRequest, header: ResponseHeader, stats: StoreUse): Result<TxnResponse, ApiErrorCode> {
+  const succeeded = conditionsHold(kv, txn, stats);
   const branch = succeeded ? txn.success : txn.failure;
   for (const operation of branch) {
     const refusal = operation.type === 'range' ? checkRead(kv, operation) : undefined;
@@ -85,38 +85,38 @@ function readBranch(kv: Kv, txn: TxnRequest, header: ResponseHeader, use: StoreU
     assert(operation.type === 'range', 'a read-only transaction only reads');
     const result = range(kv, operation);
     if (!result.ok) return fail(result.error.code);
-    use.ranges++;
+    stats.ranges++;
     const { kvs, more, count } = result.value;
     responses.push({ type: 'range', header: innerHeader(header.revision), kvs, more, count });
   }
   return ok({ type: 'txn', header, succeeded, responses });
 }
 
-/** Executes a transaction that may write: as a whole or not at all. `headerNow` makes the outer header when it is done. */
+/** Executes a write transaction atomically. `headerNow` builds the outer header after execution. */
 export function executeTxn(store: Store, txn: TxnRequest, headerNow: () => ResponseHeader): Result<TxnResponse, ApiErrorCode> {
-  // Every condition on the way is evaluated, and every operation on it checked, before anything is changed.
-  const look = createUse();
-  const path = choosePath(store.kv, txn, look);
-  const refusal = checkPath(store, path, look);
-  countUse(store.counters, look);
+  // All conditions are evaluated and all selected operations are checked before anything changes.
+  const checkStats = createUse();
+  const path = choosePath(store.kv, txn, checkStats);
+  const refusal = checkPath(store, path, checkStats);
+  countUse(store.counters, checkStats);
   if (refusal !== undefined) return fail(refusal);
   const responses = inWrite(store, (open) => path.steps.map((step) => executeStep(open, step)));
   return ok({ type: 'txn', header: headerNow(), succeeded: path.succeeded, responses });
 }
 
-/** Sets a key, and hangs it on its lease. */
+/** Writes a key and attaches it to its lease. */
 export function executePut(store: Store, request: PutRequest): Result<PutResult, ApiErrorCode> {
   if (lacksLease(store, request)) return fail('leaseNotFound');
   const result = inWrite(store, (open) => putKey(open, request));
   return result.ok ? result : fail(result.error.code);
 }
 
-/** Deletes ranges in one revision, and takes their keys off their leases. */
+/** Deletes ranges in one revision and detaches the deleted keys from their leases. */
 export function executeDeletes(store: Store, requests: readonly Omit<DeleteRangeRequest, 'type'>[]): readonly DeleteResult[] {
   return inWrite(store, (open) => requests.map((request) => deleteKeys(open, request)));
 }
 
-/** A write that is open, and what it does. */
+/** An open store write and its operation counts. */
 interface OpenWrite {
   readonly store: Store;
   readonly write: KvWrite;
@@ -131,32 +131,32 @@ function inWrite<T>(store: Store, change: (open: OpenWrite) => T): T {
   return result;
 }
 
-function putKey({ store, write, use }: OpenWrite, request: PutRequest): Result<PutResult, PutError> {
-  if (keeps(request) || request.prevKv) use.ranges++;
+function putKey({ store, write, use: stats }: OpenWrite, request: PutRequest): Result<PutResult, PutError> {
+  if (reusesPrevious(request) || request.prevKv) stats.ranges++;
   const result = writePut(write, request);
   if (!result.ok) return result;
   const { kv, prevKv } = result.value;
   moveKey(store.leases, prevKv, kv);
-  use.puts++;
-  use.putSize += kv.key.length + kv.value.length;
+  stats.puts++;
+  stats.putSize += kv.key.length + kv.value.length;
   return result;
 }
 
-function deleteKeys({ store, write, use }: OpenWrite, request: Omit<DeleteRangeRequest, 'type'>): DeleteResult {
-  if (request.prevKv) use.ranges++;
-  use.deletes++;
+function deleteKeys({ store, write, use: stats }: OpenWrite, request: Omit<DeleteRangeRequest, 'type'>): DeleteResult {
+  if (request.prevKv) stats.ranges++;
+  stats.deletes++;
   const result = writeDelete(write, request);
   for (const pair of result.prevKvs) moveKey(store.leases, pair, undefined);
   return result;
 }
 
-/** Does a put hang its key on a lease that is not there? */
+/** Whether a put names a lease that does not exist. */
 function lacksLease({ leases }: StateMachine, { lease }: PutRequest): boolean {
   return lease !== ZERO_ID && !leases.byId.has(lease);
 }
 
-/** Does a put keep something of what was there? */
-function keeps({ ignoreValue, ignoreLease }: PutRequest): boolean {
+/** Whether a put reuses the key's current value or lease. */
+function reusesPrevious({ ignoreValue, ignoreLease }: PutRequest): boolean {
   return ignoreValue || ignoreLease;
 }
 
@@ -169,7 +169,7 @@ function isRange(operation: TxnOperation): boolean {
   return operation.type === 'range';
 }
 
-/** Lists that are too long or hold something malformed; a nested level gets what its parent's longest list leaves. */
+/** Checks list lengths and each operation. A nested transaction's budget is its parent's budget less the parent's longest list. */
 function checkLists({ compare, success, failure }: TxnRequest, budget: number): ApiErrorCode | undefined {
   const longest = Math.max(compare.length, success.length, failure.length);
   if (longest > budget) return 'tooManyOperations';
@@ -198,8 +198,8 @@ function checkOperation(operation: TxnOperation, budget: number): ApiErrorCode |
 }
 
 /**
- * A key that could be put twice, or be put where it is deleted. What a nested transaction deletes counts for what stands behind
- * it and for the puts of the levels above, not for what it or an earlier one beside it puts: etcd's order of looking.
+ * Detects a key that could be put twice, or both put and deleted. As in etcd, a nested transaction's deletes conflict with later
+ * nested transactions and with puts at outer levels, but not with its own puts or those of earlier siblings.
  */
 function findDuplicate(operations: readonly TxnOperation[]): ApiErrorCode | undefined {
   return touchedBy(operations) === undefined ? 'duplicateKey' : undefined;
@@ -234,7 +234,7 @@ function touchedBy(operations: readonly TxnOperation[]): Touched | undefined {
   return { puts, deletes };
 }
 
-/** As etcd's check has it: "\0" as the end of a range, which stands for all that follows, is no more than the key "\0" to it. */
+/** As in etcd's check, a `rangeEnd` of "\0" is compared as an ordinary key here, although it normally means "no upper bound". */
 function contains({ key, rangeEnd }: DeleteRangeRequest, point: Bytes): boolean {
   return rangeEnd === '' ? point === key : point >= key && point < rangeEnd;
 }
@@ -248,28 +248,28 @@ interface Path {
   readonly steps: readonly Step[];
 }
 
-/** All conditions hold; none is looked at behind one that does not. */
-function conditionsHold(kv: Kv, { compare }: TxnRequest, use: StoreUse): boolean {
+/** Evaluates the conditions in order, stopping at the first that fails. */
+function conditionsHold(kv: Kv, { compare }: TxnRequest, stats: StoreUse): boolean {
   return compare.every((condition) => {
-    use.ranges++;
+    stats.ranges++;
     return compareHolds(kv, condition);
   });
 }
 
-function choosePath(kv: Kv, txn: TxnRequest, use: StoreUse): Path {
-  const succeeded = conditionsHold(kv, txn, use);
+function choosePath(kv: Kv, txn: TxnRequest, stats: StoreUse): Path {
+  const succeeded = conditionsHold(kv, txn, stats);
   const steps = (succeeded ? txn.success : txn.failure).map((operation): Step => {
-    assert(operation.type !== 'empty', 'an empty operation was refused at the door');
-    return operation.type === 'txn' ? choosePath(kv, operation, use) : operation;
+    assert(operation.type !== 'empty', 'an empty operation was rejected by request validation');
+    return operation.type === 'txn' ? choosePath(kv, operation, stats) : operation;
   });
   return { type: 'path', succeeded, steps };
 }
 
-function checkPath(machine: StateMachine, { steps }: Path, use: StoreUse): ApiErrorCode | undefined {
+function checkPath(machine: StateMachine, { steps }: Path, stats: StoreUse): ApiErrorCode | undefined {
   for (const step of steps) {
     let code: ApiErrorCode | undefined;
-    if (step.type === 'path') code = checkPath(machine, step, use);
-    else if (step.type === 'put') code = checkPut(machine, step, use);
+    if (step.type === 'path') code = checkPath(machine, step, stats);
+    else if (step.type === 'put') code = checkPut(machine, step, stats);
     else if (step.type === 'range') code = checkRead(machine.kv, step);
     if (code !== undefined) return code;
   }
@@ -277,18 +277,18 @@ function checkPath(machine: StateMachine, { steps }: Path, use: StoreUse): ApiEr
 }
 
 /**
- * What is wrong with a read of a transaction. By itself a read at a negative revision is one of the present; here it is compared with the
- * compact revision as any other, which is -1 before the first compaction. etcd: checkRange.
+ * Checks the revision of a range inside a transaction. A standalone range treats a negative revision as the current one; here it is
+ * compared with the compact revision, which is -1 before the first compaction. etcd: checkRange.
  */
 function checkRead(kv: Kv, { revision }: RangeRequest): ApiErrorCode | undefined {
   if (revision < 0 && revision < compactRevision(kv)) return 'compacted';
   return checkRevision(kv, revision)?.code;
 }
 
-/** What is wrong with a put of a transaction: its key comes before its lease here. */
-function checkPut(machine: StateMachine, request: PutRequest, use: StoreUse): ApiErrorCode | undefined {
-  if (keeps(request)) {
-    use.ranges++;
+/** Checks a put inside a transaction. Unlike a standalone put, the key is checked before the lease. */
+function checkPut(machine: StateMachine, request: PutRequest, stats: StoreUse): ApiErrorCode | undefined {
+  if (reusesPrevious(request)) {
+    stats.ranges++;
     if (getKey(machine.kv, request.key) === undefined) return 'keyNotFound';
   }
   return lacksLease(machine, request) ? 'leaseNotFound' : undefined;
@@ -306,7 +306,7 @@ function executeStep(open: OpenWrite, step: Step): TxnOperationResponse {
     }
     case 'put': {
       const result = putKey(open, step);
-      // The key may have been deleted earlier in this transaction: etcd's check, too, looked at the state before it.
+      // The put can fail if this transaction deleted the key earlier: as in etcd, the check saw the state before the transaction.
       const prevKv = result.ok && step.prevKv ? result.value.prevKv : undefined;
       return { type: 'put', header: innerHeader(writeRevision(write)), prevKv };
     }

@@ -1,4 +1,7 @@
-/** Watches: streams of this member, fed by its own store (etcd-io/etcd:server/etcdserver/api/v3rpc/watch.go). */
+/**
+ * Watch streams: opens them, forwards events from the local store and sends progress notifications
+ * (etcd-io/etcd:server/etcdserver/api/v3rpc/watch.go).
+ */
 import { type Bytes, ZERO_ID } from '../../../base/index.ts';
 import { cancelWatcher, createWatcher, progressRevision, syncWatchers, takeWatchResponses } from '../../kv/index.ts';
 import { type ApiErrorCode, describeApiError } from '../api/errors.ts';
@@ -13,18 +16,18 @@ import type { Member } from '../state/state.ts';
 import { authInfoOf } from './tokens.ts';
 
 /** etcd: maxNoLeaderCnt. */
-const MAX_LEADERLESS_LOOKS = 3;
+const MAX_LEADERLESS_CHECKS = 3;
 /** 10 min, in virtual µs. */
 const NOTIFY_INTERVAL = 600_000_000;
 
 type WatchIncoming = IncomingRequest & { readonly request: WatchRequest };
 
-/** Opens a stream: its first message says that the watcher is there, or why not. */
+/** Opens a watch stream. Its first message confirms the watcher or gives the reason why it was canceled. */
 export function beginWatch(member: Member, { call, request, requireLeader, token }: WatchIncoming): ApiErrorCode | undefined {
   if (requireLeader && member.raft.lead === ZERO_ID) return 'noLeader';
-  // An empty key stands for the first of all keys.
+  // An empty key means the smallest possible key.
   const key = request.key === '' ? '\0' : request.key;
-  const refusal = permissionRefusal(member, key, request.rangeEnd, token) ?? create(member, call, { ...request, key });
+  const refusal = permissionError(member, key, request.rangeEnd, token) ?? create(member, call, { ...request, key });
   respond(member, call, { created: true, canceled: refusal !== undefined, cancelReason: refusal ?? '' });
   if (refusal !== undefined) return undefined;
   const notifyAt = request.progressNotify ? member.now + notifyInterval(member) : undefined;
@@ -32,15 +35,15 @@ export function beginWatch(member: Member, { call, request, requireLeader, token
   return undefined;
 }
 
-/** Says how far the watchers of one connection have come, if all of them have had everything. */
+/** Sends a progress notification to the watchers of one connection, if all of them are synced. */
 export function askProgress(member: Member, watches: readonly CallId[]): void {
   const revision = progressRevision(member.kv, watches);
   if (revision === undefined) return;
   for (const call of watches) respond(member, call, { header: { ...headerOf(member), revision } });
 }
 
-/** In the full form in which gRPC has it: the reason travels inside a message. */
-function permissionRefusal(member: Member, key: Bytes, rangeEnd: Bytes, token: Bytes | undefined): string | undefined {
+/** Returns a permission error in gRPC's full text form, because it is sent as the `cancelReason` of a message. */
+function permissionError(member: Member, key: Bytes, rangeEnd: Bytes, token: Bytes | undefined): string | undefined {
   const info = authInfoOf(member, token);
   const code = info.ok ? checkRange(member.auth, info.value, 'read', key, rangeEnd) : info.error;
   if (code === undefined) return undefined;
@@ -49,51 +52,51 @@ function permissionRefusal(member: Member, key: Bytes, rangeEnd: Bytes, token: B
 }
 
 function create(member: Member, call: CallId, request: WatchRequest): string | undefined {
-  // A negative start lies before any history.
+  // A negative start revision precedes all history.
   if (request.startRevision < 0) return 'etcdserver: mvcc: required revision has been compacted';
   return createWatcher(member.kv, call, request).ok ? undefined : 'mvcc: watcher range is empty';
 }
 
-/** Sends on what the store has for the watchers. */
+/** Sends the store's pending watch responses to their streams. */
 export function drainWatches(member: Member): void {
   for (const { watcherId, revision, compactRevision, events } of takeWatchResponses(member.kv)) {
     const watch = member.calls.watches.get(watcherId);
     member.counters.etcd_debugging_mvcc_events_total += events.length;
-    const isGone = compactRevision > 0;
-    if (isGone) member.calls.watches.delete(watcherId);
+    const isCompacted = compactRevision > 0;
+    if (isCompacted) member.calls.watches.delete(watcherId);
     else if (watch?.isQuiet === true) member.calls.watches.set(watcherId, { ...watch, isQuiet: false });
     const header = { ...headerOf(member), revision };
-    const whole = responseOf(member, { header, canceled: isGone, compactRevision, events });
+    const whole = responseOf(member, { header, canceled: isCompacted, compactRevision, events });
     const parts = watch?.isFragmented === true ? fragments(whole, maxMessageBytes(member.config.options)) : [whole];
     for (const response of parts) member.outputs.push({ type: 'stream', call: watcherId, response });
   }
 }
 
-/** A response in parts that a client takes in one message each. @param most bytes of one. etcd: sendFragments. */
-function fragments(whole: WatchResponse, most: number): readonly WatchResponse[] {
-  if (whole.events.length < 2 || responseSize(whole) < most) return [whole];
-  const bare = responseSize({ ...whole, fragment: true, events: [] });
-  const runs: WatchEvent[][] = [];
+/** Splits a response into fragments that each fit into one message. etcd: sendFragments. @param maxBytes the message size limit */
+function fragments(whole: WatchResponse, maxBytes: number): readonly WatchResponse[] {
+  if (whole.events.length < 2 || responseSize(whole) < maxBytes) return [whole];
+  const emptySize = responseSize({ ...whole, fragment: true, events: [] });
+  const batches: WatchEvent[][] = [];
   let size = 0;
   for (const event of whole.events) {
-    const more = watchEventSize(event);
-    const run = runs.at(-1);
-    if (run !== undefined && size + more < most) {
-      run.push(event);
-      size += more;
+    const eventSize = watchEventSize(event);
+    const batch = batches.at(-1);
+    if (batch !== undefined && size + eventSize < maxBytes) {
+      batch.push(event);
+      size += eventSize;
     } else {
-      runs.push([event]);
-      size = bare + more;
+      batches.push([event]);
+      size = emptySize + eventSize;
     }
   }
-  return runs.map((events, i) => ({ ...whole, ...(i < runs.length - 1 ? { fragment: true } : {}), events }));
+  return batches.map((events, i) => ({ ...whole, ...(i < batches.length - 1 ? { fragment: true } : {}), events }));
 }
 
-/** Lets watchers that are behind catch up; once an election timeout, looks whether streams have to end for want of a leader. */
-export function tickWatches(member: Member, isLook: boolean): void {
+/** Syncs lagging watchers. Once per election timeout, also checks whether streams that require a leader must be closed. */
+export function tickWatches(member: Member, isLeaderCheckDue: boolean): void {
   syncWatchers(member.kv);
   notifyProgress(member);
-  if (!isLook) return;
+  if (!isLeaderCheckDue) return;
   member.clock.leaderlessLooks = member.raft.lead === ZERO_ID ? member.clock.leaderlessLooks + 1 : 0;
   if (!isLeaderless(member)) return;
   for (const watch of [...member.calls.watches.values()]) {
@@ -103,12 +106,12 @@ export function tickWatches(member: Member, isLook: boolean): void {
   }
 }
 
-/** Has it been without a leader for so long that streams which want one end? */
+/** Whether the member has had no leader for so long that streams which require one are closed. */
 export function isLeaderless(member: Member): boolean {
-  return member.clock.leaderlessLooks >= MAX_LEADERLESS_LOOKS;
+  return member.clock.leaderlessLooks >= MAX_LEADERLESS_CHECKS;
 }
 
-/** Tells watchers that want to know it, and have heard nothing for long, that nothing has been kept from them. */
+/** Sends periodic progress notifications to watchers that requested them and had no events during the interval. */
 function notifyProgress(member: Member): void {
   for (const [call, watch] of [...member.calls.watches]) {
     if (watch.notifyAt === undefined || member.now < watch.notifyAt) continue;
@@ -121,7 +124,7 @@ function notifyInterval({ config }: Member): number {
   return config.options?.watchProgressNotifyInterval ?? NOTIFY_INTERVAL;
 }
 
-/** The client ended its stream. */
+/** Closes a stream that its client canceled. */
 export function cancelWatch(member: Member, call: CallId): void {
   if (!member.calls.watches.delete(call)) return;
   cancelWatcher(member.kv, call);

@@ -1,5 +1,5 @@
 /**
- * Writes: proposed, replicated, committed, applied, answered
+ * The write path: proposes requests to Raft, tracks them until they are applied or time out, and responds to their clients
  * (etcd-io/etcd:server/etcdserver/v3_server.go, processInternalRaftRequestOnce).
  */
 import { assert, fail, type Id64, ok, type Result, ZERO_ID } from '../../../base/index.ts';
@@ -19,52 +19,52 @@ import type { Member } from '../state/state.ts';
 
 /** etcd: maxGapBetweenApplyAndCommitIndex. */
 const MAX_APPLY_GAP = 5_000;
-type WriteEnd = Pick<PendingWrite, 'refusal' | 'login'>;
+type CompletionData = Pick<PendingWrite, 'refusal' | 'login'>;
 
-/** Nobody outside asked. */
+/** The call id of a write that the member started itself. */
 const NO_CALL: CallId = 0;
 
 /**
- * Takes a write in: it becomes a proposal now, or as soon as this member knows a leader.
+ * Starts a write. It is proposed now, or as soon as this member knows a leader.
  *
- * @param auth who asks
- * @param more what has to be known at its end
+ * @param auth the requesting user
+ * @param extra data needed when the write completes
  */
 export function beginWrite(
   member: Member,
   call: CallId,
   request: LoggedRequest,
   auth: AuthInfo,
-  more: WriteEnd = {},
+  extra: CompletionData = {},
 ): ApiErrorCode | undefined {
-  const entered = enter(member, call, request, auth, more);
-  return entered.ok ? undefined : entered.error;
+  const enqueued = enqueueWrite(member, call, request, auth, extra);
+  return enqueued.ok ? undefined : enqueued.error;
 }
 
 /**
- * Takes in a write that the member itself wants. What comes of it is found among `ownOutcomes`.
+ * Starts a write on the member's own behalf. Its result is added to `ownOutcomes`.
  *
- * @returns the id of the request; undefined: it was refused at once, which is an outcome as well
+ * @returns the request id, or undefined if the write was rejected immediately (which also adds an outcome)
  */
 export function beginOwnWrite(member: Member, request: OwnRequest, auth: AuthInfo): Id64 | undefined {
-  const entered = enter(member, NO_CALL, request, auth);
-  if (entered.ok) return entered.value;
-  endOwn(member, ZERO_ID, request, member.now, entered.error);
+  const enqueued = enqueueWrite(member, NO_CALL, request, auth);
+  if (enqueued.ok) return enqueued.value;
+  recordInternalOutcome(member, ZERO_ID, request, member.now, enqueued.error);
   return undefined;
 }
 
-function enter(
+function enqueueWrite(
   member: Member,
   call: CallId,
   request: LoggedRequest,
   auth: AuthInfo,
-  more: WriteEnd = {},
+  extra: CompletionData = {},
 ): Result<Id64, ApiErrorCode> {
   if (member.raft.log.committed > member.appliedIndex + MAX_APPLY_GAP) return fail('tooManyRequests');
   const requestId = nextRequestId(member);
   const data = encodeCommand({ requestId, request, auth });
   if (data.length > maxRequestBytes(member.config.options)) return fail('requestTooLarge');
-  const write: PendingWrite = { requestId, call, request, startedAt: member.now, ...more };
+  const write: PendingWrite = { requestId, call, request, startedAt: member.now, ...extra };
   member.writes.pending.set(requestId, write);
   member.writes.waitingProposals = [...member.writes.waitingProposals, { requestId, call, data }];
   proposeWaiting(member);
@@ -72,13 +72,19 @@ function enter(
   return ok(requestId);
 }
 
-/** What the member itself wanted has come to an end. Alarms and the like want no answer. */
-function endOwn(member: Member, requestId: Id64, request: LoggedRequest, startedAt: number, error: ApiErrorCode | undefined): void {
+/** Records the outcome of an internal write. Some, such as alarms, need none. */
+function recordInternalOutcome(
+  member: Member,
+  requestId: Id64,
+  request: LoggedRequest,
+  startedAt: number,
+  error: ApiErrorCode | undefined,
+): void {
   if (!isOwnRequest(request)) return;
   member.writes.ownOutcomes = [...member.writes.ownOutcomes, { requestId, request, startedAt, error }];
 }
 
-/** A bent rule: the client is told before anybody knows whether it will be true. */
+/** Responds before the write is committed. Only reached when tests inject a broken `mayAnswerWrite` rule. */
 function answerEarly(member: Member, { requestId, request }: PendingWrite): void {
   const header = { ...headerOf(member), revision: currentRevision(member.kv) + 1 };
   if (request.type === 'put') answerWrite(member, requestId, { type: 'put', header, prevKv: undefined });
@@ -92,7 +98,7 @@ export function proposeWaiting(member: Member): void {
   member.writes.waitingProposals = [];
   for (const proposal of waiting) {
     if (proposal.change !== undefined) {
-      // Nobody is told when a conf change is dropped: its client waits until it has enough.
+      // A dropped conf change is not reported, so its client waits until its own deadline.
       proposeConfChange(member.raft, proposal.change);
       if (proposal.call > 0) member.outputs.push({ type: 'proposed', call: proposal.call, requestId: proposal.requestId });
     } else if (propose(member.raft, proposal.data) !== undefined) {
@@ -103,7 +109,7 @@ export function proposeWaiting(member: Member): void {
   }
 }
 
-/** Ends writes that have waited too long. */
+/** Fails writes that have exceeded the request timeout. */
 export function tickWrites(member: Member): void {
   for (const write of [...member.writes.pending.values()]) {
     if (member.now - write.startedAt < requestTimeout(member)) continue;
@@ -113,13 +119,13 @@ export function tickWrites(member: Member): void {
   }
 }
 
-/** Answers the client of a write, if it is one of ours and still waits. */
+/** Responds to a write's client, if the write is pending on this member. */
 export function answerWrite(member: Member, requestId: Id64, response: LoggedResponse): void {
   const write = member.writes.pending.get(requestId);
   if (write === undefined) return;
   member.writes.pending.delete(requestId);
   const { call, refusal, request, startedAt } = write;
-  if (call === NO_CALL) endOwn(member, requestId, request, startedAt, undefined);
+  if (call === NO_CALL) recordInternalOutcome(member, requestId, request, startedAt, undefined);
   else if (refusal !== undefined) member.outputs.push({ type: 'refuse', call, error: { code: refusal } });
   else {
     assert(response.type !== 'leaseCheckpoint', 'no client asks for a checkpoint');
@@ -127,38 +133,38 @@ export function answerWrite(member: Member, requestId: Id64, response: LoggedRes
   }
 }
 
-/** Tells the client of a write that it was refused. */
+/** Fails a pending write with an error. */
 export function refuseWrite(member: Member, requestId: Id64, code: ApiErrorCode): void {
   const write = member.writes.pending.get(requestId);
   if (write === undefined) return;
-  forgetWrite(member, write);
+  dropWrite(member, write);
   const { call, refusal, request, startedAt } = write;
-  if (call === NO_CALL) endOwn(member, requestId, request, startedAt, code);
+  if (call === NO_CALL) recordInternalOutcome(member, requestId, request, startedAt, code);
   else member.outputs.push({ type: 'refuse', call, error: { code: refusal ?? code } });
 }
 
-/** A write has been done, and its client is told later. */
+/** Removes an applied write from the pending set when the caller will send the response later. */
 export function forgetAnswered(member: Member, requestId: Id64): void {
   member.writes.pending.delete(requestId);
 }
 
-/** This member's store is full: everybody is told by way of the log, and then the client. */
+/** Proposes a NOSPACE alarm for this member, and fails the client's call after the alarm is applied. */
 export function raiseNoSpace(member: Member, call: CallId): ApiErrorCode | undefined {
   const request = { type: 'alarm' as const, action: 'activate' as const, memberId: member.config.id, alarm: 'nospace' as const };
   return beginWrite(member, call, request, selfInfo(member), { refusal: 'noSpace' });
 }
 
-/** A member asks for itself: as root, where users are told apart. */
+/** The identity of the member's own requests: root if auth is enabled. */
 export function selfInfo({ auth }: Member): AuthInfo {
   return auth.isEnabled ? { user: ROOT, revision: auth.revision } : NOBODY;
 }
 
-/** The client no longer waits. A proposal that Raft has taken goes on; one that waits for a leader is dropped. */
+/** Drops a canceled write. A proposal that Raft has accepted continues; one that is waiting for a leader is discarded. */
 export function cancelWrite(member: Member, call: CallId): void {
-  for (const write of [...member.writes.pending.values()]) if (write.call === call) forgetWrite(member, write);
+  for (const write of [...member.writes.pending.values()]) if (write.call === call) dropWrite(member, write);
 }
 
-function forgetWrite(member: Member, write: PendingWrite): void {
+function dropWrite(member: Member, write: PendingWrite): void {
   member.writes.pending.delete(write.requestId);
   member.writes.waitingProposals = member.writes.waitingProposals.filter((proposal) => proposal.requestId !== write.requestId);
 }

@@ -1,4 +1,4 @@
-/** Entries that members write of their own accord, proposed and applied: who they are, and which version the cluster has. */
+/** Proposes and applies the entries that members write themselves: member attributes (publishing) and the cluster version. */
 import { formatHex, goDuration } from '../../../base/index.ts';
 import { type ClusterCommand, encodeClusterCommand } from '../codec/requestCodec.ts';
 import { CLUSTER_VERSION, OLD_STORAGE_VERSION, STORAGE_VERSION } from '../codec/versions.ts';
@@ -15,7 +15,7 @@ import type { Member } from '../state/state.ts';
 /** etcd: monitorVersionInterval, 4 s, in virtual µs. */
 const VERSION_INTERVAL = 4_000_000;
 
-/** Applies one; every member does the same. */
+/** Applies a cluster command. Runs on every member. */
 export function applyClusterCommand(member: Member, command: ClusterCommand): void {
   if (command.type === 'clusterVersion') {
     setClusterVersion(member, command.version);
@@ -39,7 +39,7 @@ export function applyClusterCommand(member: Member, command: ClusterCommand): vo
   writeServingLines(member);
 }
 
-/** Says, by way of the log, what this member is called; again if nothing comes of it. */
+/** Proposes this member's name and client URLs. {@link tickCluster} retries after a timeout. */
 export function publish(member: Member): void {
   const requestId = nextRequestId(member);
   const { name, clientUrls } = member.config.attributes;
@@ -47,7 +47,7 @@ export function publish(member: Member): void {
   proposeCluster(member, { type: 'memberAttributes', requestId, id: member.config.id, name, clientUrls });
 }
 
-/** The leader asks all others for their versions, from time to time and when its term begins; those that are down do not say. */
+/** On the leader, checks the peers' versions, periodically and at the start of a term. Logs a warning for unreachable peers. */
 export function watchVersions(member: Member): void {
   const { membership, config, links, raft } = member;
   if (raft.role !== 'StateLeader') return;
@@ -55,14 +55,14 @@ export function watchVersions(member: Member): void {
   decideClusterVersion(member);
 }
 
-/** The leader decides which version the cluster has, once it has committed something. */
+/** Proposes the initial cluster version, once the leader has committed an entry. */
 function decideClusterVersion(member: Member): void {
   if (member.config.boot === 'lean' || member.raft.role !== 'StateLeader' || member.membership.clusterVersion !== '') return;
   writeServerLine(member, 'info', 'setting up initial cluster version using v3 API', [['cluster-version', '3.6']]);
   proposeCluster(member, { type: 'clusterVersion', requestId: nextRequestId(member), version: CLUSTER_VERSION });
 }
 
-/** A tenth of a second has passed. */
+/** Retries a timed-out publication, monitors peer versions and retries a delayed storage version update. */
 export function tickCluster(member: Member): void {
   const { publication } = member.changes;
   if (publication !== undefined && member.now - publication.proposedAt >= requestTimeout(member)) {
@@ -111,7 +111,7 @@ function setClusterVersion(member: Member, version: string): void {
     raiseStorageVersion(member);
     return;
   }
-  // The history comes at once, and with it the version: the store that is asked has not yet been written to.
+  // A joining member receives the version with the rest of the log, before its backend is first committed, so etcd retries later.
   const error = 'missing term information';
   writeServerLine(member, 'warn', 'Failed to detect schema version', [['error', error]]);
   writeServerLine(member, 'error', 'failed to update storage version', [
@@ -121,7 +121,7 @@ function setClusterVersion(member: Member, version: string): void {
   member.changes.storageVersionDue = member.now + VERSION_INTERVAL;
 }
 
-/** A new store has the version before; it is raised as soon as the cluster has its own. */
+/** A new store starts at the previous version and is upgraded as soon as the cluster version is set. */
 function raiseStorageVersion(member: Member): void {
   writeServerLine(member, 'info', 'cluster version differs from storage version.', [
     ['cluster-version', member.membership.clusterVersion],
@@ -130,7 +130,7 @@ function raiseStorageVersion(member: Member): void {
   writeServerLine(member, 'info', 'updated storage version', [['new-storage-version', STORAGE_VERSION]]);
 }
 
-/** Major and minor. */
+/** Returns `major.minor`. */
 function shortVersion(version: string): string {
   return version.split('.').slice(0, 2).join('.');
 }

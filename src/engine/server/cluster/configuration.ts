@@ -1,4 +1,4 @@
-/** A committed conf change takes effect: in Raft, and among the members that clients see (etcd-io/etcd:server/etcdserver/server.go). */
+/** Applies a committed conf change to Raft and to the membership that clients see (etcd-io/etcd:server/etcdserver/server.go). */
 import { ZERO_ID } from '../../../base/index.ts';
 import { applyConfChange, type ConfChangeV1, type LogIndex } from '../../raft/index.ts';
 import type { ApiErrorCode } from '../api/errors.ts';
@@ -20,10 +20,10 @@ import { isReplay } from '../state/replay.ts';
 import type { Member } from '../state/state.ts';
 import { finishConfigure } from './configure.ts';
 
-/** A removed member ends that long after it has learned of it, so that its last acknowledgements still leave; virtual µs. */
+/** Delay before a removed member exits, so that its last acknowledgements are still sent. In virtual µs. */
 const STOP_DELAY = 1_000_000;
 
-/** Makes the change, and tells the client that asked for the change. */
+/** Validates and applies a conf change, then responds to the client that requested it. */
 export function applyConfiguration(member: Member, index: LogIndex, change: ConfChangeV1): void {
   const context = decodeMemberContext(change.context);
   const before = member.membership;
@@ -39,7 +39,7 @@ export function applyConfiguration(member: Member, index: LogIndex, change: Conf
   finishConfigure(member, change, refusal);
 }
 
-/** A committed change that is not made: Raft is told of one that concerns nobody. */
+/** Rejects a committed change. Raft still receives it, but with node id 0, which makes it a no-op. */
 export function refuseChange(member: Member, change: ConfChangeV1, refusal: ApiErrorCode): void {
   applyConfChange(member.raft, { ...change, nodeId: ZERO_ID });
   writeServerLine(member, 'error', 'Validation on configuration change failed', [
@@ -48,12 +48,12 @@ export function refuseChange(member: Member, change: ConfChangeV1, refusal: ApiE
   ]);
 }
 
-/** Says who is in the cluster, for whoever starts its members. */
+/** Emits the current member list for the simulation, which starts the members' processes. */
 export function tellMembers(member: Member, index: number): void {
   member.outputs.push({ type: 'members', index, members: member.membership.members });
 }
 
-/** This member does not belong to the cluster any more. */
+/** Schedules the exit of this member after its removal from the cluster. */
 export function beginStop(member: Member): void {
   if (member.changes.stopAt !== undefined) return;
   member.changes.stopAt = member.now + STOP_DELAY;
@@ -61,9 +61,9 @@ export function beginStop(member: Member): void {
   writeServerLine(member, 'warn', 'data-dir used by this member must be removed');
 }
 
-/** Who was removed: its transport is turned away, and this member ends if it is itself. */
+/** Disconnects a removed peer, or begins to stop if this member was the one removed. */
 export function forgetMember(member: Member, change: ConfChangeV1): void {
-  // Its transport is turned away, now and whenever it connects again: so it learns of it even if it got no log any more.
+  // The peer is notified now and on every reconnect, so it learns of its removal even if it receives no more entries.
   if (member.links.peers.delete(change.nodeId)) {
     countInactive(member, change.nodeId);
     member.outputs.push({ type: 'sendPeer', to: change.nodeId, message: { type: 'removed' } });
@@ -72,11 +72,11 @@ export function forgetMember(member: Member, change: ConfChangeV1): void {
   if (change.nodeId === member.config.id) beginStop(member);
 }
 
-/** The change in etcd's own log. */
+/** Logs a membership change as etcd does. */
 export function writeChange(member: Member, before: Membership, change: ConfChangeV1, context: MemberContext): void {
   const { nodeId: id } = change;
-  const isAgain = isReplay(member);
-  const about = (verb: string, urls: readonly string[], isLearner: boolean): LineField[] => [
+  const isReplayed = isReplay(member);
+  const peerFields = (verb: string, urls: readonly string[], isLearner: boolean): LineField[] => [
     ...whoseLine(member),
     idField(`${verb}-peer-id`, id),
     [`${verb}-peer-${verb === 'added' ? 'peer-' : ''}urls`, urls],
@@ -86,33 +86,33 @@ export function writeChange(member: Member, before: Membership, change: ConfChan
     case 'ConfChangeAddNode':
     case 'ConfChangeAddLearnerNode':
       if (context.isPromote) {
-        const message = isAgain ? 'ignore already promoted member in v3store' : 'promote member';
+        const message = isReplayed ? 'ignore already promoted member in v3store' : 'promote member';
         writeServerLine(member, 'info', message, [...whoseLine(member), idField('promoted-member-id', id)]);
       } else {
         const isLearner = change.type === 'ConfChangeAddLearnerNode';
-        const message = isAgain ? 'ignore already added member' : 'added member';
-        writeServerLine(member, 'info', message, about('added', context.peerUrls, isLearner));
+        const message = isReplayed ? 'ignore already added member' : 'added member';
+        writeServerLine(member, 'info', message, peerFields('added', context.peerUrls, isLearner));
         const added = findMember(member.membership, id);
-        const isNew = !isAgain && id !== member.config.id && !member.config.cluster.members.some((other) => other.id === id);
+        const isNew = !isReplayed && id !== member.config.id && !member.config.cluster.members.some((other) => other.id === id);
         if (isNew && added !== undefined) writeNewPeer(member, added);
       }
       return;
     case 'ConfChangeRemoveNode': {
       const removed = findMember(before, id);
-      const fields = about('removed-remote', removed?.peerUrls ?? [], removed?.isLearner ?? false);
-      const message = isAgain ? 'ignore already removed member' : 'removed member';
-      writeServerLine(member, 'info', message, isAgain ? fields.slice(0, 3) : fields);
-      if (!isAgain && id !== member.config.id) writeLostPeer(member, id);
+      const fields = peerFields('removed-remote', removed?.peerUrls ?? [], removed?.isLearner ?? false);
+      const message = isReplayed ? 'ignore already removed member' : 'removed member';
+      writeServerLine(member, 'info', message, isReplayed ? fields.slice(0, 3) : fields);
+      if (!isReplayed && id !== member.config.id) writeLostPeer(member, id);
       return;
     }
     case 'ConfChangeUpdateNode':
       writeServerLine(
         member,
         'info',
-        isAgain ? 'ignored already updated member' : 'updated member',
-        about('updated-remote', context.peerUrls, false),
+        isReplayed ? 'ignored already updated member' : 'updated member',
+        peerFields('updated-remote', context.peerUrls, false),
       );
-      if (!isAgain && id !== member.config.id) writeUpdatedPeer(member, id, context.peerUrls);
+      if (!isReplayed && id !== member.config.id) writeUpdatedPeer(member, id, context.peerUrls);
       return;
   }
 }

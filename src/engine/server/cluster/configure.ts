@@ -1,6 +1,6 @@
 /**
- * Requests that change who is in the cluster, and who leads it
- * (etcd-io/etcd:server/etcdserver/server.go). A change goes through the log; what does not need the log is checked at once.
+ * Handles requests to add, remove, update and promote members and to transfer leadership
+ * (etcd-io/etcd:server/etcdserver/server.go). Checks that need no consensus run first; the change itself goes through the log.
  */
 import { assert, byText, formatHex, type Id64, ZERO_ID } from '../../../base/index.ts';
 import { type ConfChange, type ConfChangeType, type ConfChangeV1, progressViews, transferLeader } from '../../raft/index.ts';
@@ -31,12 +31,12 @@ import { headerOf, NO_HEADER } from '../state/header.ts';
 import { nextRequestId } from '../state/requestId.ts';
 import type { Member } from '../state/state.ts';
 
-/** etcd: HealthInterval, 5 s: that long a peer has to be connected to count. */
+/** How long a peer must have been connected to count as healthy. etcd: HealthInterval, 5 s. */
 export const HEALTH_INTERVAL = 5_000_000;
 /** etcd: readyPercentThreshold. */
-const READY_SHARE = 0.9;
+const READY_THRESHOLD = 0.9;
 
-/** Takes a change in. Returns the refusal where it does not need the log to be refused. */
+/** Starts a membership change. Returns an error if the request is rejected before it is proposed. */
 export function beginConfigure(
   member: Member,
   call: CallId,
@@ -47,13 +47,13 @@ export function beginConfigure(
       const peerUrls = keptPeerUrls(request.peerUrls);
       assert(peerUrls !== undefined, 'the addresses were looked at first');
       const added = { ...nameless(newMemberId(member, peerUrls), peerUrls), isLearner: request.isLearner };
-      const refusal = addRefusal(member, added);
+      const refusal = addError(member, added);
       if (refusal !== undefined) return refusal;
       const type = request.isLearner ? 'ConfChangeAddLearnerNode' : 'ConfChangeAddNode';
       return configure(member, { call, asker: undefined, type: request.type }, type, added, false);
     }
     case 'memberRemove': {
-      const refusal = removeRefusal(member, request.id);
+      const refusal = removeError(member, request.id);
       if (refusal !== undefined) return refusal;
       return configure(
         member,
@@ -64,7 +64,7 @@ export function beginConfigure(
       );
     }
     case 'memberUpdate': {
-      // A real member does not look at the addresses, and dies of those that are none: only here is that refused.
+      // A real member does not validate the URLs and crashes on invalid ones. This implementation rejects them.
       const isKnown = member.membership.members.some(({ id }) => id === request.id);
       if (isKnown && keptPeerUrls(request.peerUrls) === undefined) return 'badMemberUrls';
       return configure(
@@ -76,13 +76,13 @@ export function beginConfigure(
       );
     }
     case 'memberPromote': {
-      // Only the leader knows how far the learner is.
+      // Only the leader knows the learner's progress.
       if (member.raft.role !== 'StateLeader') {
         member.changes.waitingPromotions = [
           ...member.changes.waitingPromotions,
           { call, id: request.id, startedAt: member.now, askedOf: ZERO_ID },
         ];
-        askPromotions(member);
+        forwardPromotions(member);
         return undefined;
       }
       return promote(member, { call, asker: undefined, type: request.type }, request.id);
@@ -90,7 +90,7 @@ export function beginConfigure(
   }
 }
 
-/** A change was applied, or refused as it was: its client, if it is one of ours, is told. */
+/** Responds to the client or forwarding peer that is waiting for a change which was just applied or rejected. */
 export function finishConfigure(member: Member, change: ConfChangeV1, refusal: ApiErrorCode | undefined): void {
   const pending = change.id === undefined ? undefined : member.changes.configurations.get(change.id);
   if (pending === undefined) return;
@@ -121,7 +121,7 @@ export function finishConfigure(member: Member, change: ConfChangeV1, refusal: A
   }
 }
 
-/** A peer's client wants a learner promoted. */
+/** Handles a learner promotion forwarded by a peer. */
 export function onPromote(member: Member, from: Id64, call: CallId, id: Id64): void {
   const refusal =
     member.raft.role === 'StateLeader' ? promote(member, { call, asker: from, type: 'memberPromote' }, id) : 'notLeader';
@@ -129,14 +129,14 @@ export function onPromote(member: Member, from: Id64, call: CallId, id: Id64): v
   member.outputs.push({ type: 'sendPeer', to: from, message: { type: 'promoted', call, error: { code: refusal } } });
 }
 
-/** The leader has answered. */
+/** Handles the leader's reply to a forwarded promotion. */
 export function onPromoted(member: Member, call: CallId, error: ApiError | undefined): void {
   const promotion = member.changes.waitingPromotions.find((other) => other.call === call);
   if (promotion === undefined) return;
   if (error?.code === 'notLeader') {
-    // It was, a moment ago: whoever leads now is asked with the next tick.
-    const again = { ...promotion, askedOf: ZERO_ID };
-    member.changes.waitingPromotions = member.changes.waitingPromotions.map((other) => (other === promotion ? again : other));
+    // The leader has changed. The next tick forwards the request to the new one.
+    const retry = { ...promotion, askedOf: ZERO_ID };
+    member.changes.waitingPromotions = member.changes.waitingPromotions.map((other) => (other === promotion ? retry : other));
     return;
   }
   member.changes.waitingPromotions = member.changes.waitingPromotions.filter((other) => other !== promotion);
@@ -148,7 +148,7 @@ export function onPromoted(member: Member, call: CallId, error: ApiError | undef
   }
 }
 
-/** Asks the leader for promotions, and gives up on those that have waited too long. */
+/** Fails promotions that have timed out, and forwards the others to the leader. */
 export function tickPromotions(member: Member): void {
   for (const promotion of member.changes.waitingPromotions) {
     if (member.now - promotion.startedAt < requestTimeout(member)) continue;
@@ -156,10 +156,10 @@ export function tickPromotions(member: Member): void {
     const code = member.raft.lead === ZERO_ID ? 'noLeader' : 'timeout';
     member.outputs.push({ type: 'refuse', call: promotion.call, error: { code } });
   }
-  askPromotions(member);
+  forwardPromotions(member);
 }
 
-function askPromotions(member: Member): void {
+function forwardPromotions(member: Member): void {
   const { lead } = member.raft;
   const waiting = member.changes.waitingPromotions.filter(({ askedOf }) => askedOf !== lead);
   if (lead === ZERO_ID || waiting.length === 0) return;
@@ -175,19 +175,19 @@ function askPromotions(member: Member): void {
   for (const { call, id } of waiting) member.outputs.push({ type: 'sendPeer', to: lead, message: { type: 'promote', call, id } });
 }
 
-function promote(member: Member, who: Omit<PendingConfiguration, 'requestId'>, id: Id64): ApiErrorCode | undefined {
-  const refusal = promoteRefusal(member, id);
+function promote(member: Member, requester: Omit<PendingConfiguration, 'requestId'>, id: Id64): ApiErrorCode | undefined {
+  const refusal = promoteError(member, id);
   if (refusal !== undefined) countPromotion(member, refusal);
-  return refusal ?? configure(member, who, 'ConfChangeAddNode', nameless(id, []), true);
+  return refusal ?? configure(member, requester, 'ConfChangeAddNode', nameless(id, []), true);
 }
 
-/** The leader counts, whoever was asked. */
+/** The leader counts promotions, whichever member received the request. */
 function countPromotion({ counters, meters }: Member, refusal: ApiErrorCode | undefined): void {
   if (refusal === undefined) counters.etcd_server_learner_promote_successes++;
   else addCount(meters, 'etcd_server_learner_promote_failures', [['Reason', internalText(refusal)]], 1);
 }
 
-/** The client no longer waits; what was proposed goes on. */
+/** Drops a canceled request. A change that was already proposed continues. */
 export function cancelConfigure(member: Member, call: CallId): void {
   for (const pending of [...member.changes.configurations.values()]) {
     if (pending.call !== call) continue;
@@ -198,7 +198,7 @@ export function cancelConfigure(member: Member, call: CallId): void {
   member.changes.waitingPromotions = member.changes.waitingPromotions.filter((promotion) => promotion.call !== call);
 }
 
-/** Hands leadership over; answered when this member has seen the new leader. */
+/** Starts a leadership transfer. The client gets its response when this member sees the new leader. */
 export function beginMove(member: Member, call: CallId, target: Id64): ApiErrorCode | undefined {
   if (member.raft.lead !== member.config.id) return 'notLeader';
   const transferee = findMember(member.membership, target);
@@ -215,7 +215,7 @@ export function beginMove(member: Member, call: CallId, target: Id64): ApiErrorC
   return undefined;
 }
 
-/** Looks, every heartbeat, whether a transfer has come to its end. */
+/** Polls on every tick for completed leadership transfers. */
 export function tickMoves(member: Member): void {
   for (const move of member.changes.moves) {
     if (member.raft.lead !== move.target) continue;
@@ -230,28 +230,29 @@ export function tickMoves(member: Member): void {
   }
 }
 
-/** Why a learner cannot be promoted now; asked at the leader. */
-function promoteRefusal(member: Member, id: Id64): ApiErrorCode | undefined {
+/** Returns the reason why a learner cannot be promoted yet. Runs on the leader. */
+function promoteError(member: Member, id: Id64): ApiErrorCode | undefined {
   const progress = progressViews(member.raft);
   const own = progress.find((peer) => peer.id === member.config.id)?.matchIndex ?? 0;
   const learner = progress.find((peer) => peer.id === id);
   if (learner === undefined) return 'memberNotFound';
-  if (learner.matchIndex < own * READY_SHARE) {
+  if (learner.matchIndex < own * READY_THRESHOLD) {
     writeServerLine(member, 'error', 'rejecting promote learner: learner is not ready', [
       ['learner-ready-percent', learner.matchIndex / own],
-      ['ready-percent-threshold', READY_SHARE],
+      ['ready-percent-threshold', READY_THRESHOLD],
     ]);
     return 'learnerNotReady';
   }
   if (!isStrict(member) || hasStartedQuorumWhenPromoted(member.membership)) return undefined;
-  return rejectUnstarted(member, 'promote', ZERO_ID, [['requested-member-remove-id', formatHex(id)]]); // its name in etcd, too
+  // Etcd uses this field name too.
+  return rejectUnstarted(member, 'promote', ZERO_ID, [['requested-member-remove-id', formatHex(id)]]);
 }
 
 function isStrict({ config }: Member): boolean {
   return config.options?.strictReconfigCheck ?? true;
 }
 
-function addRefusal(member: Member, added: MemberInfo): ApiErrorCode | undefined {
+function addError(member: Member, added: MemberInfo): ApiErrorCode | undefined {
   if (!isStrict(member)) return undefined;
   const { membership } = member;
   if (!added.isLearner && !hasStartedQuorumWithOneMore(membership)) {
@@ -272,14 +273,14 @@ function addRefusal(member: Member, added: MemberInfo): ApiErrorCode | undefined
   return 'unhealthyCluster';
 }
 
-function removeRefusal(member: Member, id: Id64): ApiErrorCode | undefined {
+function removeError(member: Member, id: Id64): ApiErrorCode | undefined {
   if (!isStrict(member)) return undefined;
   const { membership } = member;
   if (findMember(membership, id)?.isLearner === true) return undefined;
   if (!hasStartedQuorumWithout(membership, id)) {
     return rejectUnstarted(member, 'remove', id, [['requested-member-remove-id', formatHex(id)]]);
   }
-  // Who is not there anyway is no loss.
+  // Removing a disconnected member cannot reduce availability.
   if (id !== member.config.id && !member.links.peers.has(id)) return undefined;
   const voters = votersOf(membership);
   const connected = connectedSince(member, voters, member.now - HEALTH_INTERVAL);
@@ -295,7 +296,7 @@ function removeRefusal(member: Member, id: Id64): ApiErrorCode | undefined {
   return 'unhealthyCluster';
 }
 
-/** Those that have started would not be a quorum any more. @param without a voter that is not to count */
+/** Logs and returns the error for a change after which the started members would be no quorum. @param without a voter to exclude */
 function rejectUnstarted(
   member: Member,
   change: 'add' | 'remove' | 'promote',
@@ -319,7 +320,7 @@ function rejectUnstarted(
 
 function configure(
   member: Member,
-  who: Omit<PendingConfiguration, 'requestId'>,
+  requester: Omit<PendingConfiguration, 'requestId'>,
   changeType: ConfChangeType,
   about: MemberInfo,
   isPromote: boolean | undefined,
@@ -333,11 +334,11 @@ function configure(
     context: changeType === 'ConfChangeRemoveNode' ? undefined : context,
     id: requestId,
   };
-  proposeChange(member, { requestId, ...who }, change);
+  proposeChange(member, { requestId, ...requester }, change);
   return undefined;
 }
 
-/** Hands a change to Raft, or keeps it until somebody leads; whoever waits for it is told when it is applied. */
+/** Proposes a conf change, or queues it until a leader is known. The requester gets a response when it is applied. */
 export function proposeChange(member: Member, pending: PendingConfiguration, change: ConfChange): void {
   const { requestId, call, asker } = pending;
   member.changes.configurations.set(requestId, pending);
@@ -346,22 +347,22 @@ export function proposeChange(member: Member, pending: PendingConfiguration, cha
   proposeWaiting(member);
 }
 
-/** The id of a member that is added now. */
+/** Derives the id of a new member from its peer URLs and the current time. */
 export function newMemberId(member: Member, peerUrls: readonly string[]): Id64 {
   return addedMemberId(peerUrls, Math.floor((member.config.epoch + member.now / 1000) / 1000));
 }
 
-/** A member as a conf change tells of it. */
+/** A member as a conf change describes it: without name or client URLs. */
 export function nameless(id: Id64, peerUrls: readonly string[]): MemberInfo {
   return { id, name: '', peerUrls, clientUrls: [], isLearner: false };
 }
 
 /**
- * A new member's peer URLs as etcd keeps them, in order and without blanks around them; undefined where there are none or one is none:
- * it wants scheme, host and port, and no path (etcd-io/etcd:client/pkg/types/urls.go).
+ * Normalizes a new member's peer URLs as etcd does (trimmed and sorted). Returns undefined if the list is empty or a URL is
+ * invalid: each needs a scheme, a host and a port, and no path (etcd-io/etcd:client/pkg/types/urls.go).
  */
 export function keptPeerUrls(urls: readonly string[]): readonly string[] | undefined {
-  const kept = urls.map((url) => url.trim().replace(/^[A-Za-z]+:/, (scheme) => scheme.toLowerCase()));
-  const isValid = kept.every((url) => /^(?:https?:\/\/[^/?#]*:\d*(?:[?#].*)?|unixs?:.*)$/.test(url));
-  return isValid && kept.length > 0 ? kept.sort(byText) : undefined;
+  const normalized = urls.map((url) => url.trim().replace(/^[A-Za-z]+:/, (scheme) => scheme.toLowerCase()));
+  const isValid = normalized.every((url) => /^(?:https?:\/\/[^/?#]*:\d*(?:[?#].*)?|unixs?:.*)$/.test(url));
+  return isValid && normalized.length > 0 ? normalized.sort(byText) : undefined;
 }

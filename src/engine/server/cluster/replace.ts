@@ -1,6 +1,6 @@
 /**
- * A voter for another voter in one step, through a joint configuration (Raft §6): while it lasts, an entry needs a majority of the
- * old voters and one of the new. Raft's library can, etcd's API cannot ask for it; it is here to be seen.
+ * Replaces one voter with another in a single step, using joint consensus (Raft §6): in the joint configuration an entry needs a
+ * majority of both the old and the new voters. etcd's Raft library supports this but its API does not; it is offered for teaching.
  */
 import { assert, type Bytes, type Id64, toId64, utf8Decode, utf8Encode, ZERO_ID } from '../../../base/index.ts';
 import { applyConfChange, type ConfChangeV1, type ConfChangeV2, type LogIndex } from '../../raft/index.ts';
@@ -24,7 +24,7 @@ import type { Member } from '../state/state.ts';
 import { forgetMember, refuseChange, tellMembers, writeChange } from './configuration.ts';
 import { finishConfigure, HEALTH_INTERVAL, keptPeerUrls, nameless, newMemberId, proposeChange } from './configure.ts';
 
-/** Takes the request in. Returns the refusal where it does not need the log to be refused. */
+/** Starts a replacement. Returns an error if the request is rejected before it is proposed. */
 export function beginReplace(member: Member, call: CallId, request: MemberReplaceRequest): ApiErrorCode | undefined {
   const { id } = request;
   const peerUrls = keptPeerUrls(request.peerUrls);
@@ -50,45 +50,46 @@ export function beginReplace(member: Member, call: CallId, request: MemberReplac
   return undefined;
 }
 
-/** A committed change of several members takes effect: the joint configuration is entered, or, without operations, left. */
+/** Applies a committed ConfChangeV2. One with changes enters the joint configuration, and an empty one leaves it. */
 export function applyReplacement(member: Member, index: LogIndex, change: ConfChangeV2): void {
-  if (change.changes.length === 0) leave(member, change);
-  else enter(member, change);
+  if (change.changes.length === 0) leaveJoint(member, change);
+  else enterJoint(member, change);
   tellMembers(member, index);
 }
 
-function enter(member: Member, change: ConfChangeV2): void {
+function enterJoint(member: Member, change: ConfChangeV2): void {
   const { requestId, context } = decodeReplacement(change.context);
   const [add, remove] = change.changes.map((one): ConfChangeV1 => ({ ...one, version: 1, context: undefined, id: requestId }));
   assert(add !== undefined && remove !== undefined, 'members propose one for one', { changes: change.changes.length });
   const before = member.membership;
-  const about = decodeMemberContext(context);
-  const most = maxLearners(member.config.options);
-  const refusal = changeRefusal(before, add, about, most) ?? changeRefusal(before, remove, about, most);
+  const memberContext = decodeMemberContext(context);
+  const learnerLimit = maxLearners(member.config.options);
+  const refusal =
+    changeRefusal(before, add, memberContext, learnerLimit) ?? changeRefusal(before, remove, memberContext, learnerLimit);
   if (refusal !== undefined) refuseChange(member, add, refusal);
   else {
     applyConfChange(member.raft, change);
-    member.membership = changeMembers(before, add, about);
-    writeChange(member, before, add, about);
+    member.membership = changeMembers(before, add, memberContext);
+    writeChange(member, before, add, memberContext);
   }
   finishConfigure(member, add, refusal);
 }
 
-function leave(member: Member, change: ConfChangeV2): void {
+function leaveJoint(member: Member, change: ConfChangeV2): void {
   const { voters, votersOutgoing } = member.raft.tracker.config;
-  const gone = votersOutgoing.filter((id) => !voters.includes(id));
+  const removed = votersOutgoing.filter((id) => !voters.includes(id));
   applyConfChange(member.raft, change);
-  for (const nodeId of gone) {
+  for (const nodeId of removed) {
     const remove: ConfChangeV1 = { version: 1, type: 'ConfChangeRemoveNode', nodeId, context: undefined, id: undefined };
     const before = member.membership;
     if (findMember(before, nodeId) === undefined) continue;
-    member.membership = changeMembers(before, remove, NOTHING);
-    writeChange(member, before, remove, NOTHING);
+    member.membership = changeMembers(before, remove, EMPTY_CONTEXT);
+    writeChange(member, before, remove, EMPTY_CONTEXT);
     forgetMember(member, remove);
   }
 }
 
-const NOTHING = { peerUrls: [], isLearner: false, isPromote: false };
+const EMPTY_CONTEXT = { peerUrls: [], isLearner: false, isPromote: false };
 
 function encodeReplacement(requestId: Id64, added: MemberInfo): Bytes {
   return utf8Encode(`${requestId} `) + encodeMemberContext(added, undefined);

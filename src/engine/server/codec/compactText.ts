@@ -1,34 +1,34 @@
 /**
- * Messages as github.com/golang/protobuf prints them on one line, which is how etcd's log shows requests: `key:"a" lease:119 `.
- * Fields that are zero are left out, each of the others has a blank behind it.
+ * Formats messages in the compact text format of github.com/golang/protobuf, which etcd's log uses for requests: `key:"a" lease:119
+ * `. Zero fields are omitted, and every other field is followed by a space.
  */
 import { type Bytes, utf8Encode } from '../../../base/index.ts';
 import { type Message, type PlacedField, plainText, propertiesOf, wordName } from './message.ts';
 
 export function compactText<T>(message: Message<T>, value: NoInfer<T>): string {
-  const held = propertiesOf(message, value);
+  const properties = propertiesOf(message, value);
   let out = '';
   for (const field of message.fields) {
-    const one = held[field.property];
-    if (one === undefined || one === field.zero) continue;
-    for (const item of Array.isArray(one) ? one : [one]) out += fieldText(field, item);
+    const fieldValue = properties[field.property];
+    if (fieldValue === undefined || fieldValue === field.zero) continue;
+    for (const item of Array.isArray(fieldValue) ? fieldValue : [fieldValue]) out += fieldText(field, item);
   }
   return out;
 }
 
-/** One value of a field, even if it is zero. */
+/** Formats one field value, even if it is zero. */
 export function fieldText(field: PlacedField, value: unknown): string {
   return `${field.name}:${valueText(field, value)} `;
 }
 
 function valueText({ kind, message }: PlacedField, value: unknown): string {
   if (kind === 'message') return `<${compactText(message(), value)}>`;
-  if (kind === 'bytes' || kind === 'string') return quote(value as Bytes); // as its kind says, here and below
+  if (kind === 'bytes' || kind === 'string') return quote(value as Bytes); // `kind` determines the type, here and below
   if (kind === 'text') return quote(utf8Encode(value as string));
   return kind === 'enum' && typeof value === 'string' ? wordName(value) : plainText(kind, value);
 }
 
-/** What is not printable ASCII is octal, but for a few that have a letter. */
+/** Quotes bytes. Anything but printable ASCII gets an octal escape, except for `\n`, `\r` and `\t`. */
 function quote(bytes: Bytes): string {
   let out = '"';
   for (let at = 0; at < bytes.length; at++) {

@@ -1,16 +1,16 @@
-/** A message read from its bytes (protobuf.dev, "Encoding"), whoever wrote them. */
+/** Decodes protobuf messages from untrusted bytes (protobuf.dev, "Encoding"). */
 import { type Bytes, fail, hex8, type Id64, ok, type Result, toId64, utf8Decode } from '../../../base/index.ts';
 import { isDelimited, type Message, messageOf, type PlacedField, put, toSafe } from './message.ts';
 
-/** Messages inside messages: as many as protobuf-go takes are more than our stack does. */
+/** Nesting limit. It is lower than protobuf-go's, which would overflow the JavaScript stack. */
 const MAX_DEPTH = 1_000;
 
-/** Unknown fields are passed over. @returns fails with the words of protobuf-go */
+/** Skips unknown fields. @returns the message, or protobuf-go's error text */
 export function decode<T>(message: Message<T>, bytes: Bytes): Result<T, string> {
   try {
-    return ok(new Reader(bytes).message(message, bytes.length, 0) as T); // what is read is what is described
+    return ok(new Reader(bytes).message(message, bytes.length, 0) as T); // the reader follows the descriptor of T
   } catch (error) {
-    if (error instanceof Flaw) return fail(error.text);
+    if (error instanceof DecodeError) return fail(error.text);
     throw error;
   }
 }
@@ -25,8 +25,8 @@ function goName(name: string): string {
   return name.replace(/(?:^|_)([a-z])/g, (_, letter: string) => letter.toUpperCase());
 }
 
-/** Ends the reading from however deep it is. */
-class Flaw {
+/** Thrown to abort decoding from any depth; caught in {@link decode}. */
+class DecodeError {
   readonly text: string;
   constructor(text: string) {
     this.text = text;
@@ -44,42 +44,42 @@ class Reader {
   }
 
   message(type: Message, to: number, depth: number): unknown {
-    if (depth >= MAX_DEPTH) throw new Flaw('exceeded max recursion depth');
-    const held: Record<string, unknown> = { ...type.blank };
+    if (depth >= MAX_DEPTH) throw new DecodeError('exceeded max recursion depth');
+    const properties: Record<string, unknown> = { ...type.blank };
     while (this.#at < to) {
       const tag = this.#varint(to);
       const wire = tag & 7;
-      if (tag < 8) throw new Flaw(`proto: illegal tag 0 (wire type ${wire})`);
+      if (tag < 8) throw new DecodeError(`proto: illegal tag 0 (wire type ${wire})`);
       const field = type.byNumber.get(tag >>> 3);
       if (field !== undefined && !fitsWireType(field, wire))
-        throw new Flaw(`proto: wrong wireType = ${wire} for field ${goName(field.name)}`);
-      if (wire === 2) this.#delimited(held, field, to, depth);
+        throw new DecodeError(`proto: wrong wireType = ${wire} for field ${goName(field.name)}`);
+      if (wire === 2) this.#delimited(properties, field, to, depth);
       else if (wire === 0) {
         const value = this.#number(field, to);
-        if (field !== undefined) put(held, field, value);
+        if (field !== undefined) put(properties, field, value);
       } else if (wire === 1) this.#skip(8, to);
       else if (wire === 5) this.#skip(4, to);
-      else throw new Flaw(`proto: illegal wireType ${wire}`);
+      else throw new DecodeError(`proto: illegal wireType ${wire}`);
     }
-    return messageOf(type, held);
+    return messageOf(type, properties);
   }
 
-  #delimited(held: Record<string, unknown>, field: PlacedField | undefined, to: number, depth: number): void {
+  #delimited(properties: Record<string, unknown>, field: PlacedField | undefined, to: number, depth: number): void {
     const size = this.#varint(to);
     const start = this.#at;
     const end = start + size;
-    if (this.#high > 0 || end > to) throw new Flaw('unexpected EOF');
-    if (field?.kind === 'message') put(held, field, this.message(field.message(), end, depth + 1));
+    if (this.#high > 0 || end > to) throw new DecodeError('unexpected EOF');
+    if (field?.kind === 'message') put(properties, field, this.message(field.message(), end, depth + 1));
     else if (field !== undefined && isDelimited(field.kind)) {
       const bytes = this.#bytes.slice(start, end);
-      put(held, field, field.kind === 'text' ? utf8Decode(bytes) : bytes);
-    } else if (field !== undefined) while (this.#at < end) put(held, field, this.#number(field, end)); // packed
+      put(properties, field, field.kind === 'text' ? utf8Decode(bytes) : bytes);
+    } else if (field !== undefined) while (this.#at < end) put(properties, field, this.#number(field, end)); // packed
     this.#at = end;
   }
 
   #skip(size: number, to: number): void {
     this.#at += size;
-    if (this.#at > to) throw new Flaw('unexpected EOF');
+    if (this.#at > to) throw new DecodeError('unexpected EOF');
   }
 
   #number(field: PlacedField | undefined, to: number): unknown {
@@ -89,7 +89,7 @@ class Reader {
       case 'bool':
         return low !== 0 || high !== 0;
       case 'enum':
-        return field.words[low] ?? low | 0; // 32 bits with a sign
+        return field.words[low] ?? low | 0; // an unknown value stays a signed 32-bit number
       case 'uint32':
         return low;
       case 'lease':
@@ -102,12 +102,12 @@ class Reader {
     }
   }
 
-  /** Its lower 32 bits; the upper ones are in `#high`. */
+  /** Reads a varint. Returns its lower 32 bits and stores the upper 32 in `#high`. */
   #varint(to: number): number {
     let low = 0;
     let high = 0;
     for (let shift = 0; shift < 70; shift += 7) {
-      if (this.#at >= to) throw new Flaw('unexpected EOF');
+      if (this.#at >= to) throw new DecodeError('unexpected EOF');
       const byte = this.#bytes.charCodeAt(this.#at++);
       const bits = byte & 0x7f;
       if (shift < 28) low |= bits << shift;
@@ -119,6 +119,6 @@ class Reader {
       this.#high = high >>> 0;
       return low >>> 0;
     }
-    throw new Flaw('proto: integer overflow');
+    throw new DecodeError('proto: integer overflow');
   }
 }

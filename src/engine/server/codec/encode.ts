@@ -1,21 +1,21 @@
-/** A message's bytes, and how many there are (protobuf.dev, "Encoding"). What is zero is left out, as proto3 does. */
+/** Encodes protobuf messages and computes their sizes (protobuf.dev, "Encoding"). Zero values are omitted, as in proto3. */
 import { type Bytes, type Id64, toId64, utf8Encode, varint, varint64, varint64Size, varintSize } from '../../../base/index.ts';
 import { type Message, type PlacedField, propertiesOf } from './message.ts';
 
 export function encode<T>(message: Message<T>, value: NoInfer<T>): Bytes {
-  const held = propertiesOf(message, value);
+  const properties = propertiesOf(message, value);
   let out = '';
   for (const field of message.fields) {
-    const one = held[field.property];
-    if (one === undefined || one === field.zero) continue;
-    if (!Array.isArray(one)) out += encodeField(field, one);
-    else if (field.kind !== 'enum') for (const item of one) out += encodeField(field, item);
-    else if (one.length > 0) out += delimited(field, one.map((word) => varint(field.words.indexOf(word))).join(''));
+    const fieldValue = properties[field.property];
+    if (fieldValue === undefined || fieldValue === field.zero) continue;
+    if (!Array.isArray(fieldValue)) out += encodeField(field, fieldValue);
+    else if (field.kind !== 'enum') for (const item of fieldValue) out += encodeField(field, item);
+    else if (fieldValue.length > 0) out += delimited(field, fieldValue.map((name) => varint(field.words.indexOf(name))).join(''));
   }
   return out;
 }
 
-/** One value of a field, even if it is zero. Its kind says what it is; for numbers JavaScript's type does so faster. */
+/** Encodes one field value, even if it is zero. Numbers and booleans are detected with `typeof`, which is faster than `kind`. */
 export function encodeField(field: PlacedField, value: unknown): Bytes {
   if (field.kind === 'message') {
     const inner = encode(field.message(), value);
@@ -23,7 +23,7 @@ export function encodeField(field: PlacedField, value: unknown): Bytes {
   }
   if (typeof value === 'number') return field.tag + signed(value);
   if (typeof value === 'boolean') return field.tag + (value ? '\x01' : '\0');
-  const text = value as string; // nothing else is left
+  const text = value as string; // all remaining kinds are strings
   if (field.kind === 'bytes' || field.kind === 'string') return delimited(field, text);
   if (field.kind === 'lease' || field.kind === 'id') return field.tag + varint64(text as Id64);
   return field.kind === 'enum' ? field.tag + varint(field.words.indexOf(text)) : delimited(field, utf8Encode(text));
@@ -33,7 +33,7 @@ function delimited({ tag }: PlacedField, bytes: Bytes): Bytes {
   return tag + varint(bytes.length) + bytes;
 }
 
-/** A negative number goes as its 64-bit complement. */
+/** A negative number is encoded as its 64-bit two's complement. */
 function signed(value: number): Bytes {
   return value < 0 ? varint64(toId64(BigInt.asUintN(64, BigInt(value)))) : varint(value);
 }
@@ -41,14 +41,14 @@ function signed(value: number): Bytes {
 /** How many bytes {@link encode} would write. */
 export function sizeOf<T>(message: Message<T>, value: NoInfer<T>): number {
   if (message.measure !== undefined) return message.measure(value as never);
-  const held = propertiesOf(message, value);
+  const properties = propertiesOf(message, value);
   let size = 0;
   for (const field of message.fields) {
-    const one = held[field.property];
-    if (one === undefined || one === field.zero) continue;
-    if (!Array.isArray(one)) size += fieldSize(field, one);
-    else if (field.kind !== 'enum') for (const item of one) size += fieldSize(field, item);
-    else if (one.length > 0) size += delimitedSize(field, one.length); // no enum has more than 127 words
+    const fieldValue = properties[field.property];
+    if (fieldValue === undefined || fieldValue === field.zero) continue;
+    if (!Array.isArray(fieldValue)) size += fieldSize(field, fieldValue);
+    else if (field.kind !== 'enum') for (const item of fieldValue) size += fieldSize(field, item);
+    else if (fieldValue.length > 0) size += delimitedSize(field, fieldValue.length); // no enum has more than 127 values
   }
   return size;
 }
@@ -60,7 +60,7 @@ function fieldSize(field: PlacedField, value: unknown): number {
   }
   if (typeof value === 'number') return field.tag.length + varintSize(value);
   if (typeof value === 'boolean') return field.tag.length + 1;
-  const text = value as string; // nothing else is left
+  const text = value as string; // all remaining kinds are strings
   if (field.kind === 'bytes' || field.kind === 'string') return delimitedSize(field, text.length);
   if (field.kind === 'lease' || field.kind === 'id') return field.tag.length + varint64Size(text as Id64);
   return field.kind === 'enum' ? field.tag.length + 1 : delimitedSize(field, utf8Encode(text).length);

@@ -1,4 +1,7 @@
-/** What an entry of the log may hold: etcd-io/etcd:api/etcdserverpb/raft_internal.proto, api/membershippb/membership.proto */
+/**
+ * Protobuf descriptors for the contents of log entries (etcd-io/etcd:api/etcdserverpb/raft_internal.proto,
+ * api/membershippb/membership.proto).
+ */
 import { type Bytes, base64Decode, base64Encode, type Id64 } from '../../../base/index.ts';
 import type { AuthInfo, LoggedRequest } from './logged.ts';
 import {
@@ -21,14 +24,14 @@ import {
 } from './message.ts';
 import { NewPassword, NewUser, REQUESTS } from './messages.ts';
 
-/** What members write of their own accord: which version the cluster has, and who they are. */
+/** Changes that members propose themselves: the cluster version and their own attributes. */
 export type ClusterChange =
   | { readonly type: 'clusterVersion'; readonly version: string }
   | { readonly type: 'memberAttributes'; readonly id: Id64; readonly name: string; readonly clientUrls: readonly string[] };
 
 type Logged<T extends string> = Extract<LoggedRequest | ClusterChange, { readonly type: T }>;
 
-/** Whose request it is, and at which revision of the auth store. */
+/** The request id, the requesting user and the auth revision. */
 export interface RequestHeader extends AuthInfo {
   readonly requestId: Id64;
 }

@@ -1,4 +1,4 @@
-/** Requests as they stand in the log. What is secret or chosen by chance has been replaced by the member that proposed them. */
+/** Types of the requests stored in log entries. The proposing member has already hashed passwords and chosen random values. */
 import type { Bytes, Id64 } from '../../../base/index.ts';
 import type {
   AlarmRequest,
@@ -14,18 +14,18 @@ import type {
   UnaryResponse,
 } from '../api/index.ts';
 
-/** As {@link AuthRequest}, but passwords are hashes, and whoever is authenticated has a token already. */
+/** Like {@link AuthRequest}, but with password hashes, and with a token instead of a password in `authenticate`. */
 export type LoggedAuthRequest =
   | Exclude<AuthRequest, { type: 'authenticate' | 'authUserAdd' | 'authUserChangePassword' }>
-  /** `token` is its letters; its number comes when the entry is applied. */
+  /** `token` is the prefix of a simple token. The index is appended when the entry is applied. */
   | { readonly type: 'authenticate'; readonly name: Bytes; readonly token: Bytes }
   | { readonly type: 'authUserAdd'; readonly name: Bytes; readonly passwordHash: Bytes; readonly noPassword: boolean }
   | { readonly type: 'authUserChangePassword'; readonly name: Bytes; readonly passwordHash: Bytes };
 
-/** How long leases have left, as their leader says so that the next one knows. */
+/** Remaining lease TTLs, replicated by the leader so that its successor can continue from them. */
 export interface LeaseCheckpointRequest {
   readonly type: 'leaseCheckpoint';
-  /** @property remainingTtl seconds; 0 = the lease was renewed, and has all of its time */
+  /** @property remainingTtl seconds; 0 = the lease was renewed and has its full TTL */
   readonly checkpoints: readonly { readonly id: Id64; readonly remainingTtl: number }[];
 }
 
@@ -43,24 +43,23 @@ export type LoggedRequest =
   | { readonly type: 'downgradeInfo'; readonly target: string }
   | LoggedAuthRequest;
 
-/** What comes of them: an answer for a client, or for the member itself. */
+/** The result of applying a request: a client response, or an internal one. */
 export type LoggedResponse = UnaryResponse | PlainResponse<'leaseCheckpoint'>;
 
-/** Users, roles and tokens: what the auth store answers to. */
+/** Whether the auth store handles this request. */
 export function isLoggedAuth(request: LoggedRequest): request is LoggedAuthRequest {
   return request.type.startsWith('auth');
 }
 
-/** Questions that change nothing: members that have nobody to tell do not answer them. */
+/** Whether the request is a read-only auth query, which only the member with the waiting client executes. */
 export function isForAskerOnly({ type }: LoggedRequest): boolean {
   return type === 'authUserGet' || type === 'authRoleGet' || type === 'authStatus';
 }
 
 /**
- * A request as a member executes it where nobody waits for the answer: a transaction's own reads are left out. One of them that cannot be
- * done, of a revision that is compacted or is yet to come, or by a user who may not, ends the transaction where its client waits, and
- * nowhere else: from then on the members differ, as those of etcd 3.6.14 do
- * (etcd-io/etcd:server/etcdserver/server.go, removeNeedlessRangeReqs).
+ * Removes a transaction's top-level ranges, as members without a waiting client do before executing it. If one of those ranges
+ * fails (compacted or future revision, or permission denied), the transaction fails only on the member with the client, and the
+ * members diverge, as they do in etcd 3.6.14 (etcd-io/etcd:server/etcdserver/server.go, removeNeedlessRangeReqs).
  */
 export function withoutReads<R extends LoggedRequest>(request: R): R | TxnRequest {
   if (request.type !== 'txn') return request;
@@ -70,11 +69,11 @@ export function withoutReads<R extends LoggedRequest>(request: R): R | TxnReques
   return { ...request, success: others(request.success), failure: others(request.failure) };
 }
 
-/** Who asks, as the member that took the request knew it. etcd: auth.AuthInfo. */
+/** The requesting user, as resolved by the member that received the request. etcd: auth.AuthInfo. */
 export interface AuthInfo {
-  /** '' = nobody. */
+  /** '' = anonymous. */
   readonly user: Bytes;
-  /** The auth store's revision at that time; 0 = nobody. */
+  /** The auth revision at that time; 0 = anonymous. */
   readonly revision: number;
 }
 

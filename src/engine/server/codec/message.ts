@@ -1,58 +1,58 @@
 /**
- * How a message of etcd's is described: for each property of ours the field that holds it, in the order of the .proto file. From such a
- * description follow a message's bytes and their number, the message that is read from them, and its texts.
+ * Builders for protobuf message descriptors. A descriptor maps each property of a TypeScript type to a field, in the order of the
+ * .proto file. Encoding, decoding, sizes and text formats are all driven by descriptors.
  */
 import { type Bytes, formatDecimal, formatSigned, type Id64, varint, ZERO_ID } from '../../../base/index.ts';
 
-/** @template T our form of it */
+/** @template T the TypeScript representation of the message */
 export interface Message<T = unknown> {
   readonly fields: readonly PlacedField[];
   readonly byNumber: ReadonlyMap<number, PlacedField>;
-  /** Their properties where nothing was said. */
+  /** The properties of a message with no fields set. */
   readonly blank: object;
-  /** Makes the fields' properties of ours; undefined, as the next: they are the same. */
+  /** Converts a T to field properties. Undefined, like `fromFields`, if the two have the same shape. */
   readonly spread: ((value: never) => object) | undefined;
-  /** And back; it gives undefined for what is nothing that we know. */
+  /** Converts field properties to a T. Returns undefined for an unknown variant. */
   readonly gather: ((held: never) => T | undefined) | undefined;
-  /** Its size, where that is asked too often to go from field to field. */
+  /** Optional fast path for the encoded size of a frequently measured message. */
   readonly measure: ((value: never) => number) | undefined;
 }
 
 /**
- * What a field is, and how we hold it: numbers are safe integers, a `text` is a string whose UTF-8 is on the wire, `lease` and `id` are an
- * int64 and a uint64 that nobody computes with, an enum is a word.
+ * A field's protobuf type and its representation here: numbers are safe integers, `text` is a string sent as UTF-8, `lease` and
+ * `id` are an int64 and a uint64 held as opaque ids, and an enum value is its name.
  */
 export type Kind = 'bytes' | 'string' | 'text' | 'bool' | 'int64' | 'uint64' | 'uint32' | 'lease' | 'id' | 'enum' | 'message';
 
 export interface Field<T> {
-  /** In the .proto file. */
+  /** The field name in the .proto file. */
   readonly name: string;
   readonly kind: Kind;
-  /** What our property holds where the field is left out. */
+  /** The property's value when the field is absent. */
   readonly zero: T;
-  /** Left out: its place among the fields, counted from 1. */
+  /** Default: the field's position, counted from 1. */
   readonly number?: number;
   readonly isList?: boolean;
-  /** Full name of the oneof that it is part of; such a field is there even if it is zero. */
+  /** Full name of the oneof that contains the field. A oneof field is encoded even if it is zero. */
   readonly oneof?: string;
-  /** Of an enum, by their numbers. A number without a word stands for itself. */
+  /** Enum value names, indexed by number. An unknown number is kept as a number. */
   readonly words?: readonly string[];
   readonly message?: () => Message;
-  /** A message that is left out if nothing is in it. */
+  /** Omit this message field when it is empty. */
   readonly isSparse?: boolean;
 }
 
 export interface PlacedField extends Required<Field<unknown>> {
-  /** Ours. */
+  /** The TypeScript property name. */
   readonly property: string;
-  /** What stands before it on the wire. */
+  /** The encoded tag that precedes the value on the wire. */
   readonly tag: Bytes;
 }
 
-/** A field for each property; `type`, which tells our unions apart, stands for itself. */
+/** One field per property. The `type` discriminant of a union may be given as a constant instead. */
 type FieldsOf<T> = { readonly [P in keyof T]-?: P extends 'type' ? T[P] | Field<T[P]> : Field<T[P]> };
 
-/** T is what the place asks for where the description stands, or given. */
+/** Builds a descriptor. T is given explicitly or inferred from the expected return type. */
 export function message<T extends object>(properties: FieldsOf<NoInfer<T>>): Message<T> {
   const fields: PlacedField[] = [];
   const blank: Record<string, unknown> = {};
@@ -63,7 +63,7 @@ export function message<T extends object>(properties: FieldsOf<NoInfer<T>>): Mes
     const { name, kind, zero, isList = false, oneof = '', words = [], message = noMessage, isSparse = false } = field;
     const { number = fields.length + 1 } = field;
     const tag = varint(number * 8 + (isDelimited(kind) || isList ? 2 : 0));
-    // All of one shape: they are looked at for each value of each message.
+    // All fields get the same object shape, because they are read in the hot loop of every codec.
     fields.push({ property, name, kind, zero, number, tag, isList, oneof, words, message, isSparse });
   }
   const byNumber = new Map(fields.map((field) => [field.number, field]));
@@ -74,21 +74,21 @@ function noMessage(): Message {
   throw new Error('a field of another kind has no message');
 }
 
-/** A message that we hold in another form than etcd. */
-export function reshaped<T, Held extends object>(
-  held: Message<Held>,
-  spread: (value: T) => Held,
-  gather: (held: Held) => T | undefined,
+/** Adapts a descriptor to a TypeScript type whose shape differs from etcd's message. */
+export function reshaped<T, Fields extends object>(
+  held: Message<Fields>,
+  spread: (value: T) => Fields,
+  gather: (held: Fields) => T | undefined,
 ): Message<T> {
   return { ...held, spread, gather };
 }
 
-/** One of several messages, told apart by their type. */
+/** One optional property per variant of a union, keyed by its `type`. */
 export type Choice<T extends { readonly type: string }> = {
   readonly [P in T['type']]?: Extract<T, { readonly type: P }> | undefined;
 };
 
-/** A message that is one of several. @param oneof its full name @param none what it stands for if there is none in it */
+/** A message that consists of one oneof. @param oneof its full name @param none the value when no field is set */
 export function choice<T extends { readonly type: string }, None = never>(
   oneof: string,
   types: FieldsOf<Choice<T>>,
@@ -116,29 +116,29 @@ export function word<const Word extends string>(name: string, ...words: readonly
   return { name, kind: 'enum', words, zero: words[0] };
 }
 
-/** A message that is always there, unless it was read and missing: what was left out is left out again. */
+/** A required message field. If it is missing on decoding it gets a default, which is omitted again on encoding. */
 export function one<T>(name: string, of: Message<T>): Field<T> {
-  const zero = (of.gather === undefined ? of.blank : of.gather(of.blank as never)) as T; // our form of its blank
+  const zero = (of.gather === undefined ? of.blank : of.gather(of.blank as never)) as T; // the empty message as a T
   return { name, kind: 'message', message: () => of, zero };
 }
 
-/** The same, but left out if nothing is in it. */
+/** Like {@link one}, but omitted when the message is empty. */
 export function sparse<T>(name: string, of: Message<T>): Field<T> {
   return { ...one(name, of), isSparse: true };
 }
 
-/** A message that may be missing. @param of a function where the message is described further down */
+/** An optional message field. @param of a descriptor, or a function that returns one for forward references */
 export function maybe<T>(name: string, of: Message<T> | (() => Message<T>)): Field<T | undefined> {
   return { name, kind: 'message', message: typeof of === 'function' ? of : () => of, zero: undefined };
 }
 
-const NOTHING: readonly never[] = [];
+const EMPTY_LIST: readonly never[] = [];
 
 export function list<T>(field: Field<T>): Field<readonly Exclude<T, undefined>[]> {
-  return { ...field, isList: true, zero: NOTHING };
+  return { ...field, isList: true, zero: EMPTY_LIST };
 }
 
-/** Fields of which one is there. @param oneof its full name */
+/** Marks a field as part of a oneof. @param oneof its full name */
 export function oneOf<T>(oneof: string, field: Field<T>): Field<T | undefined> {
   return { ...field, oneof, zero: undefined };
 }
@@ -147,42 +147,43 @@ export function at<T>(number: number, field: Field<T>): Field<T> {
   return { ...field, number };
 }
 
-/** Whether its length stands before it on the wire. */
+/** Whether the kind is length-delimited on the wire. */
 export function isDelimited(kind: Kind): boolean {
   return kind === 'bytes' || kind === 'string' || kind === 'text' || kind === 'message';
 }
 
-/** What its fields hold, by our properties. */
+/** Returns a value's field properties. */
 export function propertiesOf<T>(message: Message<T>, value: T): Readonly<Record<string, unknown>> {
-  return (message.spread === undefined ? value : message.spread(value as never)) as Readonly<Record<string, unknown>>; // ours are records
+  // Messages are records.
+  return (message.spread === undefined ? value : message.spread(value as never)) as Readonly<Record<string, unknown>>;
 }
 
-/** An enum's word as etcd writes it: NOT_EQUAL. */
+/** Converts an enum value name to etcd's spelling: `notEqual` becomes NOT_EQUAL. */
 export function wordName(word: string): string {
   return word.replace(/[A-Z]/g, '_$&').toUpperCase();
 }
 
-/** A number, as which leases and ids are printed as well, or a boolean. */
+/** Formats a number or a boolean. Lease and member ids are printed in decimal. */
 export function plainText(kind: Kind, value: unknown): string {
-  if (kind === 'lease') return formatSigned(value as Id64); // as its kind says
+  if (kind === 'lease') return formatSigned(value as Id64); // `kind` determines the type
   return kind === 'id' ? formatDecimal(value as Id64) : String(value);
 }
 
-/** Takes in what was read of a field. Of one that is there once, the last counts. */
+/** Stores a decoded field value. Repeated fields append; for other fields the last value wins. */
 export function put(held: Record<string, unknown>, { property, isList, zero }: PlacedField, value: unknown): void {
-  if (value === undefined) return; // nothing that we know
+  if (value === undefined) return; // an unknown variant
   const before = held[property];
   if (!isList) held[property] = value;
   else if (before === zero) held[property] = [value];
-  else (before as unknown[]).push(value); // it was made here
+  else (before as unknown[]).push(value); // the array was created in the branch above
 }
 
-/** Ours, of what all its fields hold. */
+/** Converts decoded field properties to the message's TypeScript representation. */
 export function messageOf(message: Message, held: object): unknown {
   return message.gather === undefined ? held : message.gather(held as never);
 }
 
-/** Beyond what a number holds exactly, everything is as far away as the farthest. */
+/** Clamps a number to the safe integer range. */
 export function toSafe(value: number): number {
   return Math.max(Number.MIN_SAFE_INTEGER, Math.min(Number.MAX_SAFE_INTEGER, value));
 }

@@ -1,10 +1,10 @@
-/** How many bytes the API's messages take on a client's wire. Our own have none. */
+/** Computes the wire sizes of API requests and responses. Messages that are not part of etcd's API have size 0. */
 import { ZERO_ID } from '../../../base/index.ts';
 import type { ApiRequest, ApiResponse, ResponseHeader, TxnOperation, WatchEvent, WatchResponse } from '../api/index.ts';
 import { sizeOf } from './encode.ts';
 import { type Asked, REQUESTS, RESPONSES, RequestOp, WatchRequest } from './messages.ts';
 
-/** What a member takes of its clients, and what their library sends unless told otherwise: 2 MiB. */
+/** The default limit on a request message, both in the member and in the client library: 2 MiB. */
 export const MAX_MESSAGE_SIZE = 2 * 1024 * 1024;
 
 export function requestSize(request: ApiRequest): number {
@@ -13,7 +13,7 @@ export function requestSize(request: ApiRequest): number {
       return sizeOf(WatchRequest, { create: request });
     case 'watchProgress':
       return sizeOf(WatchRequest, { progress: {} });
-    case 'authUserAdd': // etcd's own client always sends options, even if nothing is in them
+    case 'authUserAdd': // etcd's own client always sends `options`, even when empty
       return sizeOf(REQUESTS.authUserAdd, request) + (request.noPassword ? 0 : 2);
     case 'inspect':
     case 'health':
@@ -24,7 +24,7 @@ export function requestSize(request: ApiRequest): number {
   }
 }
 
-/** @param hasWholeHeader false: as it comes from the store, with nothing but the revision in its header */
+/** @param hasWholeHeader false measures the response as the store returns it, with only the revision in its header */
 export function responseSize(response: ApiResponse, hasWholeHeader = true): number {
   if (response.type === 'inspect' || response.type === 'health' || response.type === 'memberReplace') return 0;
   const { revision } = response.header;
@@ -32,17 +32,17 @@ export function responseSize(response: ApiResponse, hasWholeHeader = true): numb
   return sizeOf<ApiResponse>(RESPONSES[response.type], hasWholeHeader ? response : { ...response, header });
 }
 
-/** A message of nothing but a header. */
+/** Size of a response that contains only a header. */
 export function headerOnlySize(header: ResponseHeader): number {
   return sizeOf(RESPONSES.compaction, { type: 'compaction', header });
 }
 
-/** Of one operation of a transaction, wrapped as it stands there. */
+/** Size of one transaction operation, wrapped in its RequestOp. */
 export function operationSize(operation: TxnOperation): number {
   return sizeOf(RequestOp, operation);
 }
 
-/** Of one event of a watch's message, as it stands there. */
+/** Size that one event adds to a watch response. */
 export function watchEventSize(event: WatchEvent): number {
   return sizeOf<Partial<WatchResponse>>(RESPONSES.watch, { events: [event] });
 }

@@ -1,8 +1,8 @@
 /**
- * etcd's messages, each field once: etcd-io/etcd:api/etcdserverpb/rpc.proto and raft_internal.proto, api/mvccpb/kv.proto,
- * api/authpb/auth.proto, api/membershippb/membership.proto. The bytes and the JSON of clients, the entries of the log and its lines, sizes
- * and two of etcdctl's writers follow from here; what etcd prints by hand (redacted lines, the writer `fields`) is by hand here as well. Over
- * 400 lines, for it is one table.
+ * Protobuf descriptors of etcd's API messages (etcd-io/etcd:api/etcdserverpb/rpc.proto and raft_internal.proto,
+ * api/mvccpb/kv.proto, api/authpb/auth.proto, api/membershippb/membership.proto). They drive the gRPC and JSON encodings, log
+ * entries, log lines, sizes and two of etcdctl's output formats. Output that etcd formats by hand (redacted log lines, the `fields`
+ * format) is hand-written here too. Over 400 lines because it is a single table.
  */
 import { type Bytes, type Id64, varint64Size, varintSize, ZERO_ID } from '../../../base/index.ts';
 import type * as api from '../api/index.ts';
@@ -41,7 +41,7 @@ export const KeyValue: Message<api.KeyValue> = {
   measure: pairSize,
 };
 
-/** The only size by hand: answers have many pairs, and each is measured. Field by field that takes four times as long. */
+/** The only hand-written size function. Responses contain many key-values, and the generic path is four times slower. */
 function pairSize({ key, createRevision, modRevision, version, value, lease }: api.KeyValue): number {
   const numbers = varintFieldSize(createRevision) + varintFieldSize(modRevision) + varintFieldSize(version);
   return numbers + bytesFieldSize(key) + bytesFieldSize(value) + (lease === ZERO_ID ? 0 : 1 + varint64Size(lease));
@@ -120,17 +120,17 @@ interface Comparison {
   readonly rangeEnd: Bytes;
 }
 
-const SIDE = 'etcdserverpb.Compare.target_union';
+const COMPARE_ONEOF = 'etcdserverpb.Compare.target_union';
 export const Compare = reshaped<api.Compare, Comparison>(
   message<Comparison>({
     result: word('result', 'equal', 'greater', 'less', 'notEqual'),
     target: word('target', 'version', 'create', 'mod', 'value', 'lease'),
     key: bytes('key'),
-    version: oneOf(SIDE, int64('version')),
-    createRevision: oneOf(SIDE, int64('create_revision')),
-    modRevision: oneOf(SIDE, int64('mod_revision')),
-    value: oneOf(SIDE, bytes('value')),
-    lease: oneOf(SIDE, lease('lease')),
+    version: oneOf(COMPARE_ONEOF, int64('version')),
+    createRevision: oneOf(COMPARE_ONEOF, int64('create_revision')),
+    modRevision: oneOf(COMPARE_ONEOF, int64('mod_revision')),
+    value: oneOf(COMPARE_ONEOF, bytes('value')),
+    lease: oneOf(COMPARE_ONEOF, lease('lease')),
     rangeEnd: at(64, bytes('range_end')),
   }),
   (compare) => compare,
@@ -138,13 +138,13 @@ export const Compare = reshaped<api.Compare, Comparison>(
 );
 
 /**
- * A comparison with a side of another kind than its target is one with zero. A result that nobody knows always holds, and what nobody knows
- * to compare is always equal. etcd-io/etcd:server/etcdserver/txn/txn.go, compareKV
+ * Normalizes a decoded comparison as etcd evaluates it. An operand that does not match the target counts as zero, an unknown result
+ * always holds, and an unknown target compares as equal (etcd-io/etcd:server/etcdserver/txn/txn.go, compareKV).
  */
-function compareOf(held: Comparison): api.Compare {
-  const { key, rangeEnd, result, target, version = 0, createRevision = 0, modRevision = 0, value = '', lease = ZERO_ID } = held;
+function compareOf(fields: Comparison): api.Compare {
+  const { key, rangeEnd, result, target, version = 0, createRevision = 0, modRevision = 0, value = '', lease = ZERO_ID } = fields;
   const always: api.Compare = { key, rangeEnd, result: 'greater', target: 'version', version: -1 };
-  // A value that is not there holds against nothing.
+  // A value comparison always fails for a missing key.
   if (typeof result === 'number') return target === 'value' ? { ...always, version: 0 } : always;
   switch (target) {
     case 'version':
@@ -181,10 +181,10 @@ const Txn: Message<api.TxnRequest> = message<api.TxnRequest>({
 
 // Watches.
 
-/** A watch with the number that its client gave it; left out or zero: the member chooses. */
+/** A watch request with its client-assigned id. If the id is missing or zero, the member assigns one. */
 export type WatchCreation = api.WatchRequest & { readonly watchId?: Id64 };
 
-/** What a client says on a stream of watches, one of them at a time. */
+/** A client message on a watch stream. Exactly one field is set. */
 export interface WatchWords {
   readonly create?: WatchCreation | undefined;
   readonly cancel?: { readonly watchId: Id64 } | undefined;
@@ -212,20 +212,20 @@ const WatchCreate = reshaped<WatchCreation, Filtered>(
   }),
   ({ filters, ...rest }) => ({ ...rest, noPut: filters.includes('noput'), noDelete: filters.includes('nodelete') }),
 );
-const WATCH = 'etcdserverpb.WatchRequest.request_union';
+const WATCH_ONEOF = 'etcdserverpb.WatchRequest.request_union';
 export const WatchRequest = message<WatchWords>({
-  create: oneOf(WATCH, maybe('create_request', WatchCreate)),
-  cancel: oneOf(WATCH, maybe('cancel_request', message<{ readonly watchId: Id64 }>({ watchId: lease('watch_id') }))),
-  progress: oneOf(WATCH, maybe('progress_request', message({}))),
+  create: oneOf(WATCH_ONEOF, maybe('create_request', WatchCreate)),
+  cancel: oneOf(WATCH_ONEOF, maybe('cancel_request', message<{ readonly watchId: Id64 }>({ watchId: lease('watch_id') }))),
+  progress: oneOf(WATCH_ONEOF, maybe('progress_request', message({}))),
 });
 
 // Requests.
 
-/** What is sent to a method of its own. */
+/** Requests that have their own gRPC method. */
 export type Asked = Exclude<api.ApiRequest, { readonly type: 'watch' | 'watchProgress' | 'memberReplace' | 'inspect' | 'health' }>;
 type ByType<T extends { readonly type: string }> = { readonly [P in T['type']]: Message<Extract<T, { readonly type: P }>> };
 
-/** A new user: clients send a password, the log has its hash, in Base64. */
+/** A new user. Clients send the password; the log stores its hash in Base64. */
 export interface NewUser {
   readonly name: Bytes;
   readonly password?: Bytes;
@@ -238,7 +238,7 @@ export const NewUser = message<NewUser>({
   options: sparse('options', message({ noPassword: bool('no_password') })),
   hashed: string('hashedPassword'),
 });
-/** A user's new password, in the same way. */
+/** A password change, with the same two forms. */
 export const NewPassword = message<Omit<NewUser, 'options'>>({
   name: string('name'),
   password: string('password'),
@@ -305,7 +305,7 @@ export const REQUESTS: ByType<Asked> = {
   }),
 };
 
-// Answers.
+// Responses.
 
 export const ResponseHeader = message<api.ResponseHeader>({
   clusterId: id('cluster_id'),
@@ -322,10 +322,10 @@ const LeaseStatus = reshaped<Id64, { readonly id: Id64 }>(
   ({ id }) => id,
 );
 
-/** What answers them, and what comes on streams. */
+/** Responses that have a protobuf message, including stream messages. */
 export type Answer =
   | Exclude<api.ApiResponse, { readonly type: 'watch' | 'memberReplace' | 'inspect' | 'health' }>
-  /** Where several watches share a stream, with the number of one. */
+  /** `watchId` identifies the watch when several share a stream. */
   | (api.WatchResponse & { readonly watchId?: Id64 });
 
 const RangeResponse = message<api.RangeResponse>({
@@ -350,7 +350,7 @@ const ResponseOp: Message<api.TxnOperationResponse> = choice<api.TxnOperationRes
 });
 const responses = list(one('responses', ResponseOp));
 const succeeded = bool('succeeded');
-/** Inside another one it has a header with nothing in it. */
+/** A nested transaction's response always includes its header, even though that is empty. */
 const InnerTxnResponse: Message<api.TxnResponse> = message({
   type: 'txn',
   header: one('header', ResponseHeader),

@@ -1,4 +1,4 @@
-/** What is in a log entry, as bytes: etcd's InternalRaftRequest. */
+/** Encodes and decodes the data of log entries as etcd's InternalRaftRequest. */
 import { assert, type Bytes, type Id64 } from '../../../base/index.ts';
 import { decode } from './decode.ts';
 import { encodeField } from './encode.ts';
@@ -8,49 +8,49 @@ import type { PlacedField } from './message.ts';
 
 export type { LoggedRequest } from './logged.ts';
 
-/** What an entry asks every member to do. */
+/** A request that every member executes when it applies the entry. */
 export interface Command {
-  /** Chosen by the member that proposed it, so that it finds its client again. */
+  /** Chosen by the proposing member, which uses it to find the waiting client. */
   readonly requestId: Id64;
   readonly request: LoggedRequest;
   readonly auth: AuthInfo;
 }
 
-/** What members write of their own accord. */
+/** A command that a member proposes itself. */
 export type ClusterCommand = ClusterChange & { readonly requestId: Id64 };
 
-/** The fields of an entry, by the type of what is in them. */
+/** The fields of InternalRaftRequest, by request type. */
 const FIELDS: ReadonlyMap<string, PlacedField> = new Map(InternalRaftRequest.fields.map((field) => [field.property, field]));
 
-/** The field of an entry that has what is of this type. */
+/** Returns the InternalRaftRequest field for a request type. */
 export function entryField(type: LoggedRequest['type'] | ClusterChange['type'] | 'header'): PlacedField {
   const field = FIELDS.get(type);
   assert(field !== undefined, 'an entry has a place for each type');
   return field;
 }
 
-/** The bytes of an entry's data. */
+/** Encodes a command as entry data. */
 export function encodeCommand({ requestId, request, auth }: Command): Bytes {
   return encodeField(entryField(request.type), request) + encodeHeader(requestId, auth);
 }
 
-/** The command in an entry's data, which only {@link encodeCommand} writes. */
+/** Decodes entry data that {@link encodeCommand} produced. */
 export function decodeCommand(data: Bytes): Command {
   const [{ requestId, user, revision }, request] = decodeEntry(data);
-  return { requestId, request: request as LoggedRequest, auth: { user, revision } }; // the cluster's own begin in another way
+  return { requestId, request: request as LoggedRequest, auth: { user, revision } }; // cluster commands are decoded separately
 }
 
-/** These begin with their header, requests of clients with what they ask. */
+/** A cluster command is encoded header first and a client request header last, which tells the two apart. */
 export function encodeClusterCommand(command: ClusterCommand): Bytes {
   return encodeHeader(command.requestId, NOBODY) + encodeField(entryField(command.type), command);
 }
 const HEADER_TAG: Bytes = '\xa2\x06';
 
-/** Undefined for an entry of another kind. */
+/** Returns undefined if the entry is not a cluster command. */
 export function decodeClusterCommand(data: Bytes): ClusterCommand | undefined {
   if (!data.startsWith(HEADER_TAG)) return undefined;
   const [{ requestId }, change] = decodeEntry(data);
-  return { ...(change as ClusterChange), requestId }; // it begins like one
+  return { ...(change as ClusterChange), requestId }; // only cluster commands begin with the header
 }
 
 function encodeHeader(requestId: Id64, { user, revision }: AuthInfo): Bytes {
@@ -60,8 +60,8 @@ function encodeHeader(requestId: Id64, { user, revision }: AuthInfo): Bytes {
 function decodeEntry(data: Bytes): readonly [RequestHeader, LoggedRequest | ClusterChange] {
   const entry = decode(InternalRaftRequest, data);
   assert(entry.ok, 'an entry holds what was written into it');
-  // The header is always there, and before the one thing that is asked.
-  const [header, said] = Object.values(entry.value) as unknown as [RequestHeader, LoggedRequest | ClusterChange | undefined];
-  assert(said !== undefined, 'an entry with data holds a command');
-  return [header, said];
+  // The header is always the first property, followed by exactly one request.
+  const [header, request] = Object.values(entry.value) as unknown as [RequestHeader, LoggedRequest | ClusterChange | undefined];
+  assert(request !== undefined, 'an entry with data holds a command');
+  return [header, request];
 }

@@ -1,6 +1,6 @@
 /**
- * Requests as etcd's log shows them (etcd-io/etcd:api/etcdserverpb/raft_internal_stringer.go): in full at level debug, elsewhere
- * without what is secret, and with the sizes of values in the place of values.
+ * Formats requests for the server log (etcd-io/etcd:api/etcdserverpb/raft_internal_stringer.go): in full at debug level, otherwise
+ * redacted, with secrets removed and values replaced by their sizes.
  */
 import { utf8Decode } from '../../../base/index.ts';
 import type { Compare, DeleteRangeRequest, PutRequest, RangeRequest, TxnOperation, TxnRequest } from '../api/index.ts';
@@ -9,12 +9,12 @@ import type { Message } from './message.ts';
 import { Compare as Comparison, REQUESTS, RequestOp } from './messages.ts';
 import { type ClusterCommand, type Command, entryField } from './requestCodec.ts';
 
-/** A command of the log, with nothing left out. */
+/** Formats a command in full. */
 export function commandText({ requestId, auth, request }: Command): string {
   return fieldText(entryField('header'), { requestId, ...auth }) + fieldText(entryField(request.type), request);
 }
 
-/** The same for eyes that should not see everything. */
+/** Formats a command without secrets or values. */
 export function redactedCommandText(command: Command): string {
   const { requestId, auth, request } = command;
   const header = fieldText(entryField('header'), { requestId, ...auth }).trimEnd();
@@ -38,7 +38,6 @@ export function redactedCommandText(command: Command): string {
   }
 }
 
-/** An entry that members write of their own accord. */
 export function clusterCommandText(command: ClusterCommand): string {
   return fieldText(entryField('header'), { requestId: command.requestId }) + fieldText(entryField(command.type), command);
 }
@@ -63,7 +62,7 @@ export function redactedTxnText({ compare, success, failure }: TxnRequest): stri
   return `compare:<${compare.map(redactedCompareText).join(' ')}> success:<${list(success)}> failure:<${list(failure)}>`;
 }
 
-/** What is not redacted keeps the blank behind it, and gets another one in a list; as in etcd. */
+/** As in etcd, an operation that is not redacted keeps its trailing space, so a list shows two spaces after it. */
 function redactedOperationText(operation: TxnOperation): string {
   if (operation.type === 'put') return `request_put:<${redactedPutText(operation)}>`;
   return operation.type === 'txn' ? `request_txn:<${redactedTxnText(operation)}>` : compactText(RequestOp, operation);
@@ -74,7 +73,7 @@ function redactedCompareText(compare: Compare): string {
   return compactText(SizedComparison, { ...compare, value });
 }
 
-/** The message with a value's size in the place of the value. etcd: loggablePutRequest, loggableValueCompare. */
+/** Derives a descriptor with `value_size` in place of `value`. etcd: loggablePutRequest, loggableValueCompare. */
 function withSize({ fields, ...rest }: Message): Message<object> {
   const size = { name: 'value_size', kind: 'int64', zero: 0 } as const;
   return {

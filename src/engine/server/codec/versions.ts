@@ -1,7 +1,7 @@
-/** Versions that etcd's members and their stores tell each other. */
+/** The cluster and storage versions that members report. */
 
-/** What our members are. */
+/** The cluster version that the leader sets. */
 export const CLUSTER_VERSION = '3.6.0';
-/** What their stores are, and what a new one is until its cluster has a version. */
+/** The storage version. A new store has `OLD_STORAGE_VERSION` until the cluster version is set. */
 export const STORAGE_VERSION = '3.6.0';
 export const OLD_STORAGE_VERSION = '3.5.0';

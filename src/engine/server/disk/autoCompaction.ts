@@ -1,6 +1,6 @@
 /**
- * Compactions that the leader asks for by itself, so that history does not grow for ever
- * (etcd-io/etcd:server/etcdserver/api/v3compactor). Every member keeps the time, only the leader acts.
+ * Automatic compaction, periodic or by revision count, which bounds the key history
+ * (etcd-io/etcd:server/etcdserver/api/v3compactor). Every member runs the timer, but only the leader proposes compactions.
  */
 import { goDuration } from '../../../base/index.ts';
 import { currentRevision } from '../../kv/index.ts';
@@ -14,7 +14,7 @@ import type { AutoCompaction } from '../process/options.ts';
 import type { LineField, LineLevel } from '../process/serverLine.ts';
 import type { Member } from '../state/state.ts';
 
-/** A tenth of a second has passed. */
+/** Runs the compactor's check when it is due, and proposes a compaction if one is needed. */
 export function tickCompactor(member: Member): void {
   const { compactor } = member.compaction;
   const config = member.config.options?.autoCompaction;
@@ -23,34 +23,34 @@ export function tickCompactor(member: Member): void {
   const isPaused = member.clock.knownLeader !== member.config.id;
   const revision = isPaused ? undefined : dueRevision(member, config, compactor);
   if (revision === undefined) {
-    // Looks are an interval apart, however late the tick that has them done.
+    // Checks stay exactly one interval apart, even if the tick that runs one is late.
     member.compaction.compactor = {
       ...compactor,
       lookAt: compactor.lookAt + lookInterval(config),
-      samples: sampled(member, config, compactor),
+      samples: nextSamples(member, config, compactor),
     };
     return;
   }
   member.compaction.compactor = { ...compactor, lookAt: undefined, isWarm: true };
-  tell(member, 'info', `starting auto ${config.mode} compaction`, revision, config);
+  logCompaction(member, 'info', `starting auto ${config.mode} compaction`, revision, config);
   beginOwnWrite(member, { type: 'compaction', revision, physical: false }, NOBODY);
 }
 
-/** A compaction of the member's own has gone through the log, or has not. */
+/** Logs the outcome of an automatic compaction and schedules the next check. */
 export function onCompacted(member: Member, { request, startedAt, error }: OwnOutcome): void {
   const { compactor } = member.compaction;
   const config = member.config.options?.autoCompaction;
   if (compactor === undefined || config === undefined || request.type !== 'compaction') return;
   const { revision } = request;
-  const isDone = error === undefined || error === 'compacted'; // somebody was faster
-  const rest = { lookAt: member.now + lookInterval(config), samples: sampled(member, config, compactor) };
+  const isDone = error === undefined || error === 'compacted'; // another request compacted it first
+  const rest = { lookAt: member.now + lookInterval(config), samples: nextSamples(member, config, compactor) };
   if (isDone) {
-    tell(member, 'info', `completed auto ${config.mode} compaction`, revision, config, [
+    logCompaction(member, 'info', `completed auto ${config.mode} compaction`, revision, config, [
       ['took', goDuration(member.now - startedAt)],
     ]);
     member.compaction.compactor = { ...compactor, ...rest, lastRevision: revision, lastSuccess: member.now };
   } else {
-    tell(member, 'warn', `failed auto ${config.mode} compaction`, revision, config, [
+    logCompaction(member, 'warn', `failed auto ${config.mode} compaction`, revision, config, [
       ['retry-interval', goDuration(lookInterval(config))],
       ['error', internalText(error)],
     ]);
@@ -58,7 +58,7 @@ export function onCompacted(member: Member, { request, startedAt, error }: OwnOu
   }
 }
 
-/** The revision to compact at now; undefined: none. */
+/** The revision to compact at now, or undefined if no compaction is due. */
 function dueRevision(member: Member, config: AutoCompaction, compactor: Compactor): number | undefined {
   if (config.mode === 'revision') {
     const revision = currentRevision(member.kv) - config.retention;
@@ -69,14 +69,14 @@ function dueRevision(member: Member, config: AutoCompaction, compactor: Compacto
   return member.now - compactor.lastSuccess < interval || revision === compactor.lastRevision ? undefined : revision;
 }
 
-/** The samples with that of now; those that are older than the period go. */
-function sampled(member: Member, config: AutoCompaction, { samples }: Compactor): readonly number[] {
+/** Appends the current revision to the samples and drops those older than the retention period. */
+function nextSamples(member: Member, config: AutoCompaction, { samples }: Compactor): readonly number[] {
   if (config.mode === 'revision') return samples;
-  const most = Math.floor(config.period / lookInterval(config)) + 1;
-  return [...samples, currentRevision(member.kv)].slice(-most);
+  const maxSamples = Math.floor(config.period / lookInterval(config)) + 1;
+  return [...samples, currentRevision(member.kv)].slice(-maxSamples);
 }
 
-function tell(
+function logCompaction(
   member: Member,
   level: LineLevel,
   message: string,
@@ -84,9 +84,9 @@ function tell(
   config: AutoCompaction,
   more: readonly LineField[] = [],
 ): void {
-  const kept: LineField =
+  const retention: LineField =
     config.mode === 'periodic'
       ? ['compact-period', goDuration(config.period)]
       : ['revision-compaction-retention', config.retention];
-  writeServerLine(member, level, message, [['revision', revision], kept, ...more]);
+  writeServerLine(member, level, message, [['revision', revision], retention, ...more]);
 }

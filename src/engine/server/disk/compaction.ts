@@ -1,5 +1,5 @@
 /**
- * Compactions as a member carries them out: accepted at once, worked off in batches, and told in its log
+ * Executes compactions on a member: accepts them immediately, removes old revisions in batches and logs the progress
  * (etcd-io/etcd:server/storage/mvcc/kvstore_compaction.go).
  */
 import { fail, goDuration, ok, type Result } from '../../../base/index.ts';
@@ -14,32 +14,32 @@ import { bytesInUse, databaseBytes, freePages } from '../state/quota.ts';
 import { isReplay } from '../state/replay.ts';
 import type { Member } from '../state/state.ts';
 
-/** Revisions that are looked at in one step. etcd: --compaction-batch-limit. */
+/** Revisions scanned per step. etcd: --compaction-batch-limit. */
 const BATCH = 1_000;
-/** Steps in one tick: etcd pauses 10 ms between two. */
+/** etcd pauses 10 ms between steps. */
 const STEPS_PER_TICK = 10;
 
-/** Reads below the revision fail from now on; the work is begun, and carried on with the ticks if it is much. */
+/** Starts a compaction. Reads below the revision fail from now on; work beyond the first batch continues on later ticks. */
 export function executeCompaction(member: Member, revision: number): Result<UnaryResponse, ApiErrorCode> {
   const isFirst = member.kv.compactions.length === 0;
   const result = compact(member.kv, revision);
   if (!result.ok) return fail(result.error.code);
-  member.counters.etcd_mvcc_range_total++; // for the revision of its answer etcd looks at a key
+  member.counters.etcd_mvcc_range_total++; // etcd reads a key to get the response's revision
   if (isFirst) {
     member.compaction.startedAt = member.now;
-    writeLine(member, 'compact tree index', [['revision', revision]]);
+    logUnlessReplay(member, 'compact tree index', [['revision', revision]]);
     step(member);
   }
   return ok({ type: 'compaction', header: headerOf(member) });
 }
 
-/** Carries on with compactions, and tells those who waited for the end of one. */
+/** Continues pending compactions and responds to the clients of those that finish. */
 export function tickCompaction(member: Member): void {
   for (let i = 0; i < STEPS_PER_TICK && member.kv.compactions.length > 0; i++) step(member);
   settleCompactions(member);
 }
 
-/** Answers those whose compaction is done. */
+/** Responds to clients whose physical compaction has finished. */
 export function settleCompactions(member: Member): void {
   if (member.compaction.waits.length === 0) return;
   const isDone = (revision: number) => member.kv.finishedCompactRevision >= revision;
@@ -58,17 +58,17 @@ function step(member: Member): void {
   if (finished === undefined) return;
   freePages(member);
   const stored = kv.compactionHashes.findLast(({ hashRevision }) => hashRevision === finished);
-  writeLine(member, 'finished scheduled compaction', [
+  logUnlessReplay(member, 'finished scheduled compaction', [
     ['compact-revision', finished],
     ['took', goDuration(member.now - member.compaction.startedAt)],
-    // One that had to wait for another has seen what others have not: it has no hash to compare.
+    // A compaction that was queued behind another saw different revisions than on other members, so it stores no hash.
     ...(stored === undefined ? [] : [['hash', stored.hash] as const]),
     ...sizeFields('current-db-size', databaseBytes(member)),
     ...sizeFields('current-db-size-in-use', bytesInUse(member)),
   ]);
   if (stored !== undefined) {
     const { hash: value, compactRevision } = stored;
-    writeLine(member, 'storing new hash', [
+    logUnlessReplay(member, 'storing new hash', [
       ['hash', value],
       ['revision', finished],
       ['compact-revision', compactRevision],
@@ -76,10 +76,10 @@ function step(member: Member): void {
   }
   member.compaction.startedAt = member.now;
   const next = kv.compactions[0];
-  if (next !== undefined) writeLine(member, 'compact tree index', [['revision', next.revision]]);
+  if (next !== undefined) logUnlessReplay(member, 'compact tree index', [['revision', next.revision]]);
 }
 
-/** What an earlier process of this member has written already is not written again. */
-function writeLine(member: Member, message: string, fields: readonly LineField[]): void {
+/** Logs a line, except during log replay. */
+function logUnlessReplay(member: Member, message: string, fields: readonly LineField[]): void {
   if (!isReplay(member)) writeServerLine(member, 'info', message, fields);
 }

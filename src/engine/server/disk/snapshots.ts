@@ -1,5 +1,5 @@
 /**
- * Snapshots: taken by count, written, sent to a follower that lags, and put in the place of our own state
+ * Raft snapshots: takes them by entry count, writes them to disk, sends them to lagging followers and installs received ones
  * (etcd-io/etcd:server/etcdserver/server.go, snapshot_merge.go).
  */
 import { assert, formatHex, goDuration, goSize, type Id64 } from '../../../base/index.ts';
@@ -38,23 +38,23 @@ const MEMORY_SNAPSHOT_COUNT = 100;
 const RELEASE_DELAY = 30_000_000;
 
 /**
- * Snapshots by count, as etcd takes them: in memory every hundred entries, and then the log is compacted;
- * on the disk after many more, and then what it replaces is dropped.
+ * Takes snapshots by entry count, as etcd does. An in-memory snapshot every 100 entries lets the log be compacted; a disk snapshot
+ * every `snapshotCount` entries replaces the older disk records.
  */
 export function takeSnapshots(member: Member): void {
   const { config, raft, appliedIndex } = member;
   const { storage } = raft.log;
-  if (appliedIndex > raft.log.applied) return; // a leader's snapshot is applied and not yet safe: what is stored ends before it
+  if (appliedIndex > raft.log.applied) return; // a received snapshot is applied but not yet durable, so the storage ends before it
   const isDiskDue = appliedIndex - member.disk.snapshotIndex > config.snapshotCount;
   if (!isDiskDue && appliedIndex <= storage.snapshot.index + Math.min(MEMORY_SNAPSHOT_COUNT, config.snapshotCount)) return;
-  createSnapshot(storage, appliedIndex, confStateOf(raft), ''); // its state is this member's, and is taken when it is sent
+  createSnapshot(storage, appliedIndex, confStateOf(raft), ''); // no data: the applied state is captured when it is sent
   if (isDiskDue) writeSnapshot(member, storage.snapshot);
-  if (member.disk.sentSnapshots.length > 0) return; // whoever gets one needs what comes after it
+  if (member.disk.sentSnapshots.length > 0) return; // the receiver needs the entries that follow its snapshot
   const index = Math.max(1, appliedIndex - config.catchUpEntries);
   if (compactStorage(storage, index).ok) writeServerLine(member, 'debug', 'compacted Raft logs', [['compact-index', index]]);
 }
 
-/** A snapshot, and what was written beyond it: with that, nothing that was written before is needed. */
+/** Writes a snapshot with the hard state and all later entries, so that earlier disk records can be dropped. */
 function writeSnapshot(member: Member, snapshot: Snapshot): void {
   assert(member.appliedIndex === snapshot.index, 'the state that is written is the one at the snapshot', { index: snapshot.index });
   writeServerLine(member, 'info', 'triggering snapshot', [
@@ -89,7 +89,7 @@ function writeSnapshot(member: Member, snapshot: Snapshot): void {
   writeServerLine(member, 'info', 'saved snapshot to disk', [['snapshot-index', snapshot.index]]);
 }
 
-/** The newest hard state that is on the disk, or on its way there. */
+/** The newest hard state that is on disk or being written. */
 function writtenHardState({ disk, raft }: Member): HardState {
   return disk.writing.findLast(({ ready }) => ready?.hardState !== undefined)?.ready?.hardState ?? raft.log.storage.hardState;
 }
@@ -104,7 +104,7 @@ function writtenEntriesAfter(raft: Raft, index: LogIndex): Entry[] {
   return entries;
 }
 
-/** Raft's snapshot leaves as the applied state of this moment. etcd: createMergedSnapshotMessage. */
+/** Sends a MsgSnap with the current applied state. etcd: createMergedSnapshotMessage. */
 export function sendSnapshot(member: Member, message: Message): void {
   const { raft, appliedIndex } = member;
   const term = raftTermAt(raft, appliedIndex);
@@ -120,7 +120,7 @@ export function sendSnapshot(member: Member, message: Message): void {
     ['bytes', size],
     ['size', goSize(size)],
   ] as const;
-  writeServerLine(member, 'info', 'sending merged snapshot', [...ends(member, message.to), ...sizes]);
+  writeServerLine(member, 'info', 'sending merged snapshot', [...endpointFields(member, message.to), ...sizes]);
   writeServerLine(member, 'info', 'sending database snapshot', [
     ['snapshot-index', appliedIndex],
     idField('remote-peer-id', message.to),
@@ -131,7 +131,7 @@ export function sendSnapshot(member: Member, message: Message): void {
   member.outputs.push({ type: 'send', message: { ...message, snapshot }, state, size });
 }
 
-/** The leader's state takes the place of ours. */
+/** Replaces the applied state with the one received from the leader. */
 export function installSnapshot(member: Member, snapshot: Snapshot): void {
   const state = member.disk.receivedState;
   assert(state !== undefined, 'a snapshot comes with its state', { index: snapshot.index });
@@ -146,14 +146,14 @@ export function installSnapshot(member: Member, snapshot: Snapshot): void {
   member.disk.receivedState = undefined;
   const before = member.membership.members;
   installState(member, state);
-  member.changes.storageVersionDue = undefined; // the store that came has it
-  member.lessor.remaining.clear(); // what is not in the state was never on this member's disk
-  defragment(member); // the leader's file takes the place of ours
+  member.changes.storageVersionDue = undefined; // the received store is already upgraded
+  member.lessor.remaining.clear(); // these checkpoints were never persisted on this member
+  defragment(member); // the leader's database file replaces the local one
   member.appliedIndex = snapshot.index;
   member.disk.snapshotIndex = snapshot.index;
   tellMembers(member, snapshot.index);
   if (member.membership.removed.includes(member.config.id)) beginStop(member);
-  writeRestoreLines(member, before);
+  logRestore(member, before);
   releaseReads(member);
   writeServerLine(member, 'info', 'applied snapshot', [
     ['current-snapshot-index', member.disk.snapshotIndex],
@@ -163,19 +163,19 @@ export function installSnapshot(member: Member, snapshot: Snapshot): void {
   ]);
 }
 
-/** A leader's state has arrived: etcd has it in a file before Raft hears of it. */
+/** Logs and counts the arrival of a snapshot, which etcd saves to a file before passing the message to Raft. */
 export function writeReceivedSnapshot(member: Member, message: Message, state: StateSnapshot): void {
   const { snapshot } = message;
   if (snapshot === undefined) return;
   const size = stateSize(state);
   const messageSize = raftMessageSize(message);
-  const about: LineField[] = [
+  const fields: LineField[] = [
     idField('local-member-id', member.config.id),
     idField('remote-snapshot-sender-id', message.from),
     ['incoming-snapshot-index', snapshot.index],
   ];
   writeServerLine(member, 'info', 'receiving database snapshot', [
-    ...about,
+    ...fields,
     ...sizeFields('incoming-snapshot-message-size', messageSize),
   ]);
   const path = `${member.config.attributes.name}.etcd/member/snap/${snapshot.index.toString(16).padStart(16, '0')}.snap.db`;
@@ -186,69 +186,69 @@ export function writeReceivedSnapshot(member: Member, message: Message, state: S
   ]);
   const took: LineField = ['download-took', '0s'];
   writeServerLine(member, 'info', 'received and saved database snapshot', [
-    ...about,
+    ...fields,
     ...sizeFields('incoming-snapshot-size', size),
     took,
   ]);
   addCount(member.meters, 'etcd_network_peer_received_bytes_total', [['From', formatHex(message.from)]], size);
 }
 
-/** Everything is taken anew from the leader's state, and the others are connected to anew. */
-function writeRestoreLines(member: Member, before: readonly MemberInfo[]): void {
-  const tell = (message: string) => writeServerLine(member, 'info', message);
+/** Logs etcd's steps of restoring each store from a snapshot and reconnecting to the peers. */
+function logRestore(member: Member, before: readonly MemberInfo[]): void {
+  const log = (message: string) => writeServerLine(member, 'info', message);
   writeOpenLines(member);
-  tell('applySnapshot: opened snapshot backend');
-  tell('restoring lease store');
-  tell('restored lease store');
-  tell('restoring mvcc store');
+  log('applySnapshot: opened snapshot backend');
+  log('restoring lease store');
+  log('restored lease store');
+  log('restoring mvcc store');
   writeStoreLines(member);
   writeServerLine(member, 'info', 'restored mvcc store', [['consistent-index', member.appliedIndex]]);
-  tell('restoring alarm store');
-  tell('closing old backend file');
-  tell('restored alarm store');
-  tell('restoring auth store');
-  tell('restored auth store');
-  tell('restoring v2 store');
-  tell('closed old backend file');
-  tell('restored v2 store');
-  tell('restoring cluster configuration');
+  log('restoring alarm store');
+  log('closing old backend file');
+  log('restored alarm store');
+  log('restoring auth store');
+  log('restored auth store');
+  log('restoring v2 store');
+  log('closed old backend file');
+  log('restored v2 store');
+  log('restoring cluster configuration');
   writeStoredCluster(member);
-  tell('restored cluster configuration');
-  tell('removing old peers from network');
+  log('restored cluster configuration');
+  log('removing old peers from network');
   for (const { id } of before) if (id !== member.config.id) writeLostPeer(member, id);
-  tell('removed old peers from network');
-  tell('adding peers from new cluster configuration');
+  log('removed old peers from network');
+  log('adding peers from new cluster configuration');
   for (const peer of member.membership.members) {
     if (peer.id === member.config.id) continue;
     writeNewPeer(member, peer);
     if (member.links.peers.has(peer.id)) writePeerActive(member, peer.id);
   }
-  tell('added peers from new cluster configuration');
+  log('added peers from new cluster configuration');
 }
 
-function ends(member: Member, to: Id64): LineField[] {
+function endpointFields(member: Member, to: Id64): LineField[] {
   return [idField('from', member.config.id), idField('to', to)];
 }
 
-/** Forgets snapshots that arrived so long ago that their receiver has had time to go on from there. */
+/** Releases delivered snapshots once their receivers have had time to catch up, which lets log compaction resume. */
 export function tickSnapshots(member: Member): void {
   if (member.disk.sentSnapshots.length === 0) return;
-  const isUnderWay = ({ releaseAt }: SentSnapshot) => releaseAt === undefined || member.now < releaseAt;
-  for (const sent of member.disk.sentSnapshots) if (!isUnderWay(sent)) writeSent(member, sent);
-  member.disk.sentSnapshots = member.disk.sentSnapshots.filter(isUnderWay);
+  const isHeld = ({ releaseAt }: SentSnapshot) => releaseAt === undefined || member.now < releaseAt;
+  for (const sent of member.disk.sentSnapshots) if (!isHeld(sent)) logSnapshotReleased(member, sent);
+  member.disk.sentSnapshots = member.disk.sentSnapshots.filter(isHeld);
 }
 
-/** A snapshot does not count any more. */
-function writeSent(member: Member, { peer, size, sentAt }: SentSnapshot): void {
+/** Logs the release of a sent snapshot. */
+function logSnapshotReleased(member: Member, { peer, size, sentAt }: SentSnapshot): void {
   writeServerLine(member, 'info', 'sent merged snapshot', [
-    ...ends(member, peer),
+    ...endpointFields(member, peer),
     ['bytes', size],
     ['size', goSize(size)],
     ['took', goDuration(member.now - sentAt)],
   ]);
 }
 
-/** A snapshot has arrived: it counts a while longer, so that its receiver can go on from there. */
+/** Handles a delivery confirmation. The snapshot blocks log compaction for a while longer, so that its receiver can catch up. */
 export function onSnapshotReceived(member: Member, peer: Id64): void {
   for (const sent of member.disk.sentSnapshots) {
     if (sent.peer !== peer || sent.releaseAt !== undefined) continue;
@@ -265,9 +265,9 @@ export function onSnapshotReceived(member: Member, peer: Id64): void {
   reportSnapshot(member.raft, peer, true);
 }
 
-/** A snapshot will not arrive. */
+/** Releases a snapshot that could not be delivered and reports the failure to Raft. */
 export function onSnapshotLost(member: Member, peer: Id64): void {
-  for (const sent of member.disk.sentSnapshots) if (sent.peer === peer) writeSent(member, sent);
+  for (const sent of member.disk.sentSnapshots) if (sent.peer === peer) logSnapshotReleased(member, sent);
   member.disk.sentSnapshots = member.disk.sentSnapshots.filter((sent) => sent.peer !== peer);
   reportSnapshot(member.raft, peer, false);
 }

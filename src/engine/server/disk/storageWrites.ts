@@ -1,8 +1,11 @@
 /**
- * How a member's disk and its Raft keep step, in Raft's two ways. 'sync', as etcd's server (etcd-io/etcd:server/etcdserver/raft.go):
- * one Ready at a time, a leader sends while it writes, a follower after, and nothing new is taken meanwhile. 'async': every
- * Ready at once, its writes in a queue, and with each what may be said only when it is safe (etcd-io/raft:doc.go, "Usage with
- * Asynchronous Storage Writes").
+ * Persists Raft's Ready output and sends its messages, in either of Raft's two storage modes.
+ *
+ * 'sync', as in etcd's server (etcd-io/etcd:server/etcdserver/raft.go): one Ready at a time. A leader sends while it writes, a
+ * follower sends afterwards, and no new Ready is taken meanwhile.
+ *
+ * 'async': every Ready is taken immediately and its write is queued, along with the messages that must wait until it is durable
+ * (etcd-io/raft:doc.go, "Usage with Asynchronous Storage Writes").
  */
 import { assert, goDuration } from '../../../base/index.ts';
 import { advance, appendToStorage, applySnapshot, type Message, type Ready, setHardState, step } from '../../raft/index.ts';
@@ -16,15 +19,15 @@ import type { DiskRecord } from '../process/input.ts';
 import type { Member } from '../state/state.ts';
 import { sendSnapshot, takeSnapshots } from './snapshots.ts';
 
-/** Whether the next Ready may be taken from Raft: with synchronous storage not while one is being written. */
+/** Whether the next Ready may be taken from Raft. With synchronous storage, not while a write is in progress. */
 export function mayTakeReady({ config, disk }: Member): boolean {
   return config.storageWrites === 'async' || disk.writing.length === 0;
 }
 
-/** Sends and writes what a Ready says, once its committed entries are applied. */
+/** Sends a Ready's messages and starts its disk write. Call it after applying the committed entries. */
 export function carryOut(member: Member, rd: Ready): void {
   if (member.config.storageWrites === 'sync') {
-    // A leader's own disk is one of many: the others may write at the same time. Thesis §10.2.1.
+    // A leader may write to its own disk in parallel with replicating to the followers. Thesis §10.2.1.
     const isLeader = member.raft.role === 'StateLeader';
     if (isLeader) send(member, rd.messages);
     write(member, rd, isLeader ? NO_MESSAGES : rd.messages);
@@ -40,10 +43,10 @@ export function carryOut(member: Member, rd: Ready): void {
   }
   send(member, messages);
   if (append !== undefined) write(member, rd, append.responses);
-  if (apply !== undefined) conclude(member, apply.responses); // it took no time
+  if (apply !== undefined) deliverResponses(member, apply.responses); // applying takes no virtual time
 }
 
-/** Everything that was written before `position` is safe. */
+/** Completes all writes up to `position`, which are now durable. */
 export function onSynced(member: Member, position: number): void {
   for (let first = member.disk.writing[0]; first !== undefined && first.position <= position; first = member.disk.writing[0]) {
     member.disk.writing = member.disk.writing.slice(1);
@@ -67,7 +70,7 @@ function measureSync(member: Member, { startedAt }: Writing): void {
 
 const NO_MESSAGES: readonly Message[] = [];
 
-/** @param after what may be said only when the write, and those before it, are safe */
+/** @param after messages to send only when this write and all earlier ones are durable */
 function write(member: Member, rd: Ready, after: readonly Message[]): void {
   const records = recordsOf(member, rd);
   const replaces = rd.snapshot !== undefined;
@@ -89,16 +92,16 @@ function recordsOf(member: Member, { snapshot, hardState, entries }: Ready): Dis
     assert(member.appliedIndex === snapshot.index, 'a state is written as it was received', { applied: member.appliedIndex });
     records.push({ type: 'snapshot', snapshot, state: takeState(member) });
   }
-  // What a snapshot replaces held the hard state as well.
-  const kept = snapshot === undefined ? hardState : (hardState ?? member.raft.acceptedHardState);
-  if (kept !== undefined) records.push({ type: 'hardState', hardState: kept });
+  // A snapshot replaces all earlier records, so the hard state must be written again.
+  const hardStateToWrite = snapshot === undefined ? hardState : (hardState ?? member.raft.acceptedHardState);
+  if (hardStateToWrite !== undefined) records.push({ type: 'hardState', hardState: hardStateToWrite });
   if (entries.length > 0) records.push({ type: 'entries', entries });
   return records;
 }
 
-/** A write is safe: Raft's storage knows it, and what waited for it is said. */
+/** Completes a durable write: updates Raft's storage and sends the messages that waited for it. */
 function finish(member: Member, { ready, after }: Writing): void {
-  if (ready === undefined) return; // a snapshot of its own: Raft has no part in it
+  if (ready === undefined) return; // a local snapshot, which does not involve Raft
   const { raft } = member;
   const { storage } = raft.log;
   const { snapshot, hardState, entries } = ready;
@@ -108,12 +111,12 @@ function finish(member: Member, { ready, after }: Writing): void {
   if (member.config.storageWrites === 'sync') {
     send(member, after);
     advance(raft);
-  } else conclude(member, after);
+  } else deliverResponses(member, after);
   takeSnapshots(member);
 }
 
-/** What was done for Raft is told: to itself, and to others. */
-function conclude(member: Member, responses: readonly Message[]): void {
+/** Delivers the responses to a storage message: sends those for peers and steps those for the local Raft. */
+function deliverResponses(member: Member, responses: readonly Message[]): void {
   const { id } = member.raft;
   send(
     member,
@@ -122,14 +125,14 @@ function conclude(member: Member, responses: readonly Message[]): void {
   for (const response of responses) if (response.to === id) step(member.raft, response);
 }
 
-/** Of several acknowledgements to one leader at one time only the last is sent, as etcd's transport does. */
+/** Sends messages to peers. As in etcd, only the last MsgAppResp of a batch is sent. */
 function send(member: Member, messages: readonly Message[]): void {
   let lastAck = -1;
   messages.forEach((message, i) => {
     if (message.type === 'MsgAppResp') lastAck = i;
   });
   messages.forEach((message, i) => {
-    assert(message.to !== member.raft.id, 'nobody sends to itself', { type: message.type });
+    assert(message.to !== member.raft.id, 'a member does not send to itself', { type: message.type });
     if (message.type === 'MsgHeartbeat') watchHeartbeat(member, message.to);
     if (message.type === 'MsgSnap') sendSnapshot(member, message);
     else if (message.type !== 'MsgAppResp' || i === lastAck) {

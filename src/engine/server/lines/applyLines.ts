@@ -1,4 +1,4 @@
-/** What is told of a command that was applied, and counted of it (etcd-io/etcd:server/etcdserver/apply/uber_applier.go). */
+/** Log lines and metrics for applied commands (etcd-io/etcd:server/etcdserver/apply/uber_applier.go). */
 import type { Result } from '../../../base/index.ts';
 import type { ApiErrorCode } from '../api/errors.ts';
 import type { TxnOperation, UnaryResponse } from '../api/index.ts';
@@ -14,7 +14,7 @@ import type { Member } from '../state/state.ts';
 import { tellAuthRefused } from './authLines.ts';
 import { writeServerLine } from './lines.ts';
 
-/** @param isOverQuota it was done, and is held to have failed for want of room */
+/** @param isOverQuota the command was executed, but is reported as failed because it exceeded the quota */
 export function tellApplied(
   member: Member,
   command: Command,
@@ -23,13 +23,13 @@ export function tellApplied(
 ): void {
   const { request } = command;
   const error = isOverQuota ? 'noSpace' : result.ok ? undefined : result.error;
-  // Who is not allowed to administer is turned away before anything is tried.
+  // etcd rejects admin requests from other users before it measures or logs anything.
   if (needsAdmin(request) && (error === 'permissionDenied' || error === 'userEmpty')) return;
   const isFailure = error !== undefined && error !== 'compacted';
   observeApply(member, OPERATIONS[request.type], !isFailure);
   if (!isFailure) return;
   tellAuthRefused(member, command, error);
-  const size = sizeOf(member, request, error, result.ok ? result.value : undefined);
+  const size = failedResponseSize(member, request, error, result.ok ? result.value : undefined);
   writeServerLine(member, 'warn', 'failed to apply request', [
     ['took', '0s'],
     ['request', redactedCommandText(asApplied(member, command))],
@@ -38,7 +38,7 @@ export function tellApplied(
   ]);
 }
 
-/** An operation was applied, which takes no time here. */
+/** Records an apply in the duration histogram. Applying takes no virtual time. */
 export function observeApply(member: Member, op: string, isSuccess: boolean): void {
   const labels = [
     ['op', op],
@@ -48,20 +48,21 @@ export function observeApply(member: Member, op: string, isSuccess: boolean): vo
   observe(member.meters, 'etcd_server_apply_duration_seconds', 0, labels);
 }
 
-/** Some failures come with a response that nobody gets to see. */
-function sizeOf(
+/** The size of the response that etcd builds for some failed requests and logs but never sends. */
+function failedResponseSize(
   member: Member,
   request: LoggedRequest,
   error: ApiErrorCode,
   response: LoggedResponse | undefined,
 ): number | undefined {
-  if (response !== undefined) return responseSize(response as UnaryResponse, false); // only puts, grants and transactions are charged
+  // Only puts, grants and transactions exceed the quota.
+  if (response !== undefined) return responseSize(response as UnaryResponse, false);
   if (request.type === 'leaseRevoke' && error === 'leaseNotFound') return headerOnlySize(headerOf(member));
   if (request.type === 'leaseGrant' && error !== 'noSpace' && error !== 'corrupt') return 0;
   return isForAskerOnly(request) && (error === 'permissionDenied' || error === 'userEmpty') ? 0 : undefined;
 }
 
-/** Who has nobody to tell what a transaction reads does not see the reads, as in etcd; here they are only not shown. */
+/** The command as this member executed it: without a transaction's ranges if no client is waiting here, as in etcd. */
 function asApplied(member: Member, command: Command): Command {
   const { request, requestId } = command;
   if (request.type !== 'txn' || member.writes.pending.has(requestId)) return command;
@@ -72,7 +73,7 @@ function asApplied(member: Member, command: Command): Command {
   };
 }
 
-/** `unknown`: etcd has forgotten to name it. */
+/** The `op` label of each request type. etcd has no name for `authStatus` and reports it as `unknown`. */
 const OPERATIONS = {
   put: 'Put',
   deleteRange: 'DeleteRange',

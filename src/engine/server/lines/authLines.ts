@@ -1,4 +1,4 @@
-/** What a member writes of changes to users and roles (etcd-io/etcd:server/auth/store.go). */
+/** Log lines for changes to users, roles and permissions (etcd-io/etcd:server/auth/store.go). */
 import { type Bytes, hexEncode, sha256, utf8Decode } from '../../../base/index.ts';
 import type { ApiErrorCode } from '../api/errors.ts';
 import type { TxnRequest } from '../api/index.ts';
@@ -11,46 +11,50 @@ import { isReplay } from '../state/replay.ts';
 import type { Member } from '../state/state.ts';
 import { wantsDebug, writeServerLine } from './lines.ts';
 
-/** A request was applied that changed users, roles, or whether they matter. */
+/** Logs a successfully applied auth request. */
 export function tellAuthDone(member: Member, before: AuthState, request: LoggedAuthRequest, token: Bytes): void {
-  const tell = (message: string, ...fields: readonly LineField[]) => write(member, 'info', message, fields);
+  const logInfo = (message: string, ...fields: readonly LineField[]) => logUnlessReplay(member, 'info', message, fields);
   const user = (name: Bytes): LineField => ['user-name', utf8Decode(name)];
   const rolesOf = (auth: AuthState, name: Bytes) => (findUser(auth, name)?.roles ?? []).map(utf8Decode);
-  // Whatever changes rights has them looked up anew, but for the end of all of them.
+  // etcd refreshes its permission cache after every change, except for disabling auth and adding a role.
   if (member.auth !== before && request.type !== 'authDisable' && request.type !== 'authRoleAdd') {
-    write(member, 'debug', 'Refreshing rangePermCache', []);
+    logUnlessReplay(member, 'debug', 'Refreshing rangePermCache', []);
   }
   switch (request.type) {
     case 'authEnable':
-      tell(before.isEnabled ? 'authentication is already enabled; ignored auth enable request' : 'enabled authentication');
+      logInfo(before.isEnabled ? 'authentication is already enabled; ignored auth enable request' : 'enabled authentication');
       return;
     case 'authDisable':
-      if (before.isEnabled) tell('disabled authentication');
+      if (before.isEnabled) logInfo('disabled authentication');
       return;
     case 'authenticate':
       if (wantsDebug(member)) {
-        write(member, 'debug', 'authenticated a user', [user(request.name), ['token-fingerprint', fingerprintOf(token)]]);
+        logUnlessReplay(member, 'debug', 'authenticated a user', [user(request.name), ['token-fingerprint', fingerprintOf(token)]]);
       }
       return;
     case 'authUserAdd':
-      tell('added a user', user(request.name));
+      logInfo('added a user', user(request.name));
       return;
     case 'authUserDelete':
-      tell('deleted a user', user(request.name), ['user-roles', rolesOf(before, request.name)]);
+      logInfo('deleted a user', user(request.name), ['user-roles', rolesOf(before, request.name)]);
       return;
     case 'authUserChangePassword':
-      tell('changed a password of a user', user(request.name), ['user-roles', rolesOf(before, request.name)]);
+      logInfo('changed a password of a user', user(request.name), ['user-roles', rolesOf(before, request.name)]);
       return;
     case 'authUserGrantRole': {
       const roles: LineField = ['user-roles', rolesOf(member.auth, request.user)];
       const role = utf8Decode(request.role);
-      if (member.auth !== before) tell('granted a role to a user', user(request.user), roles, ['added-role-name', role]);
+      if (member.auth !== before) logInfo('granted a role to a user', user(request.user), roles, ['added-role-name', role]);
       else
-        write(member, 'warn', 'ignored grant role request to a user', [user(request.user), roles, ['duplicate-role-name', role]]);
+        logUnlessReplay(member, 'warn', 'ignored grant role request to a user', [
+          user(request.user),
+          roles,
+          ['duplicate-role-name', role],
+        ]);
       return;
     }
     case 'authUserRevokeRole':
-      tell(
+      logInfo(
         'revoked a role from a user',
         user(request.user),
         ['old-user-roles', rolesOf(before, request.user)],
@@ -59,15 +63,15 @@ export function tellAuthDone(member: Member, before: AuthState, request: LoggedA
       );
       return;
     case 'authRoleAdd':
-      tell('created a role', ['role-name', utf8Decode(request.name)]);
+      logInfo('created a role', ['role-name', utf8Decode(request.name)]);
       return;
     case 'authRoleDelete':
-      tell('deleted a role', ['role-name', utf8Decode(request.role)]);
+      logInfo('deleted a role', ['role-name', utf8Decode(request.role)]);
       return;
     case 'authRoleGrantPermission': {
       const { permission } = request;
       if (permission === undefined) return;
-      tell(
+      logInfo(
         'granted/updated a permission to a user',
         ['user-name', utf8Decode(request.name)],
         ['permission-name', String(permission.access).toUpperCase()],
@@ -77,7 +81,7 @@ export function tellAuthDone(member: Member, before: AuthState, request: LoggedA
       return;
     }
     case 'authRoleRevokePermission':
-      tell(
+      logInfo(
         'revoked a permission on range',
         ['role-name', utf8Decode(request.role)],
         ['key', utf8Decode(request.key)],
@@ -89,39 +93,39 @@ export function tellAuthDone(member: Member, before: AuthState, request: LoggedA
   }
 }
 
-/** A request was applied, and refused for what the auth store says of it. */
+/** Logs a request that the auth store rejected when it was applied. */
 export function tellAuthRefused(member: Member, { request, auth: info }: Command, code: ApiErrorCode): void {
   const { auth } = member;
   if (code === 'authRevisionOld') {
-    write(member, 'warn', 'request auth revision is less than current node auth revision', [
+    logUnlessReplay(member, 'warn', 'request auth revision is less than current node auth revision', [
       ['current node auth revision', auth.revision],
       ['request auth revision', info.revision],
       ['request key', utf8Decode(firstKeyOf(request))],
       ['error', internalText(code)],
     ]);
   } else if (code === 'permissionDenied' && findUser(auth, info.user) === undefined && firstKeyOf(request) !== '') {
-    write(member, 'error', 'cannot find a user for permission check', [['user-name', utf8Decode(info.user)]]);
+    logUnlessReplay(member, 'error', 'cannot find a user for permission check', [['user-name', utf8Decode(info.user)]]);
   } else if (code === 'invalidAuthManagement') {
     if (request.type === 'authUserDelete') {
-      write(member, 'error', "cannot delete 'root' user", [['user-name', utf8Decode(request.name)]]);
+      logUnlessReplay(member, 'error', "cannot delete 'root' user", [['user-name', utf8Decode(request.name)]]);
     } else if (request.type === 'authUserRevokeRole') {
       const fields: LineField[] = [
         ['user-name', utf8Decode(request.user)],
         ['role-name', utf8Decode(request.role)],
       ];
-      write(member, 'error', "'root' user cannot revoke 'root' role", fields);
+      logUnlessReplay(member, 'error', "'root' user cannot revoke 'root' role", fields);
     } else if (request.type === 'authRoleDelete' && request.role === ROOT) {
-      write(member, 'error', "cannot delete 'root' role", [['role-name', utf8Decode(request.role)]]);
+      logUnlessReplay(member, 'error', "cannot delete 'root' role", [['role-name', utf8Decode(request.role)]]);
     }
   }
 }
 
-/** A token in a line: not itself, for who has it may use it. */
+/** A short hash that identifies a token in the log without revealing it. */
 export function fingerprintOf(token: Bytes): string {
   return hexEncode(sha256(token).slice(0, 6));
 }
 
-/** The key whose rights are looked at first. */
+/** The first key whose permissions are checked. */
 function firstKeyOf(request: LoggedRequest): Bytes {
   if (request.type === 'put' || request.type === 'deleteRange') return request.key;
   return request.type === 'txn' ? firstKeyOfTxn(request) : '';
@@ -133,7 +137,7 @@ function firstKeyOfTxn({ compare, success, failure }: TxnRequest): Bytes {
   return 'type' in first && first.type === 'txn' ? firstKeyOfTxn(first) : first.key;
 }
 
-function write(member: Member, level: LineLevel, message: string, fields: readonly LineField[]): void {
-  // What an earlier process of this member has told already is not told again.
+function logUnlessReplay(member: Member, level: LineLevel, message: string, fields: readonly LineField[]): void {
+  // Replayed entries were already logged before the restart.
   if (!isReplay(member)) writeServerLine(member, level, message, fields);
 }

@@ -1,34 +1,34 @@
-/** A member's own log lines, as data. Raft's come between them, in the order in which all were written. */
+/** Emits server log lines as member outputs, interleaved with Raft's lines in the order in which they were written. */
 import { formatHex, goSize, type Id64 } from '../../../base/index.ts';
 import { takeLogLines } from '../../raft/index.ts';
 import type { LineField, LineLevel } from '../process/serverLine.ts';
 import type { Member } from '../state/state.ts';
 
-/** Are lines of level debug wanted? Ask before making fields that cost something. */
+/** Whether debug logging is enabled. Check it before building expensive fields. */
 export function wantsDebug({ config }: Member): boolean {
   return config.options?.logLevel === 'debug';
 }
 
-/** Writes a line behind everything that Raft has written so far. */
+/** Emits a log line, after any pending lines from Raft. */
 export function writeServerLine(member: Member, level: LineLevel, message: string, fields: readonly LineField[] = []): void {
   if (level === 'debug' && !wantsDebug(member)) return;
   takeRaftLines(member);
   member.outputs.push({ type: 'log', line: { level, logger: '', message, fields } });
 }
 
-/** What etcd's wrapper around Raft says of leaders: `raft.node: …` (etcd-io/raft:node.go). */
+/** Emits a `raft.node: …` line about a leader change (etcd-io/raft:node.go). */
 export function writeNodeLine(member: Member, message: string): void {
   takeRaftLines(member);
   const text = `raft.node: ${formatHex(member.config.id)} ${message} at term ${member.raft.term}`;
   member.outputs.push({ type: 'log', line: { level: 'info', logger: 'raft', message: text, fields: [] } });
 }
 
-/** Hands out what Raft has written. */
+/** Moves Raft's pending log lines to the member's outputs. */
 export function takeRaftLines(member: Member): void {
   for (const line of takeLogLines(member.raft)) member.outputs.push({ type: 'log', line });
 }
 
-/** `cluster-id` and `local-member-id`, with which many lines begin. */
+/** The `cluster-id` and `local-member-id` fields with which many lines begin. */
 export function whoseLine(member: Member): LineField[] {
   return [
     ['cluster-id', formatHex(member.config.cluster.clusterId)],
@@ -36,12 +36,12 @@ export function whoseLine(member: Member): LineField[] {
   ];
 }
 
-/** An id as log lines print it. */
+/** A field with an id in etcd's hex format. */
 export function idField(name: string, id: Id64): LineField {
   return [name, formatHex(id)];
 }
 
-/** Bytes, and the same as people read it. */
+/** Two fields for one size: in bytes, and human-readable. */
 export function sizeFields(name: string, bytes: number): LineField[] {
   return [
     [`${name}-bytes`, bytes],

@@ -1,7 +1,7 @@
 /**
- * What a member writes while it starts (etcd-io/etcd:server/embed/etcd.go, server/etcdserver/bootstrap.go).
- * There is no file and no socket here: paths are those that etcd would use in a data directory of the member's name, what takes
- * time in a real process takes none, and places that depend on the machine are left out.
+ * Log lines of a starting member (etcd-io/etcd:server/embed/etcd.go, server/etcdserver/bootstrap.go).
+ * A member has no files or sockets: paths are those that etcd would use in a data directory named after the member, durations are
+ * zero, and machine-dependent fields are omitted.
  */
 import { goDuration } from '../../../base/index.ts';
 import { currentRevision } from '../../kv/index.ts';
@@ -16,16 +16,17 @@ import { writeNewPeer, writeNewRemote } from './peerLines.ts';
 
 /** etcd: server version. */
 const VERSION = '3.6.14';
-const UNKEPT = 'Detected that checkpointing is enabled without persistence. Consider enabling feature gate LeaseCheckpointPersist';
-const SINGLE_PORT = 'Running http and grpc server on single port. This is not recommended for production.';
+const CHECKPOINT_WARNING =
+  'Detected that checkpointing is enabled without persistence. Consider enabling feature gate LeaseCheckpointPersist';
+const SINGLE_PORT_WARNING = 'Running http and grpc server on single port. This is not recommended for production.';
 
-/** How the process was started. */
+/** The command line of the equivalent etcd process. */
 export function commandLineOf(config: MemberConfig): readonly string[] {
-  const words = ['etcd', `--name=${config.attributes.name}`, `--initial-cluster=${initialCluster(config)}`];
-  return config.isJoining ? [...words, '--initial-cluster-state=existing'] : words;
+  const args = ['etcd', `--name=${config.attributes.name}`, `--initial-cluster=${initialCluster(config)}`];
+  return config.isJoining ? [...args, '--initial-cluster-state=existing'] : args;
 }
 
-/** Everything up to the start of Raft. To be called before Raft's lines are taken. @param isFirst it has nothing on its disk */
+/** Logs the steps before Raft starts. Call it before emitting Raft's lines. @param isFirst the disk is empty */
 export function writeLinesBeforeRaft(member: Member, isFirst: boolean, hasSnapshot: boolean): void {
   const { config } = member;
   const { clientUrls } = config.attributes;
@@ -33,8 +34,9 @@ export function writeLinesBeforeRaft(member: Member, isFirst: boolean, hasSnapsh
   const write = (level: 'info' | 'warn', message: string, fields: readonly LineField[] = [], logger = '') =>
     member.outputs.push({ type: 'log', line: { level, logger, message, fields } });
   const checkFlags = () => {
-    write('warn', SINGLE_PORT);
-    if (isEnabled(config.options, 'LeaseCheckpoint') && !isEnabled(config.options, 'LeaseCheckpointPersist')) write('warn', UNKEPT);
+    write('warn', SINGLE_PORT_WARNING);
+    if (isEnabled(config.options, 'LeaseCheckpoint') && !isEnabled(config.options, 'LeaseCheckpointPersist'))
+      write('warn', CHECKPOINT_WARNING);
   };
   checkFlags();
   write('info', 'Running: ', [['args', commandLineOf(config)]]);
@@ -53,7 +55,7 @@ export function writeLinesBeforeRaft(member: Member, isFirst: boolean, hasSnapsh
   write('info', 'configuring client listeners', [['listen-client-urls', clientUrls]]);
   write('info', 'starting an etcd server', serverFields(config, isFirst));
   writeOpenLines(member);
-  // What was committed before has been applied before: etcd's store knows how far.
+  // etcd persists its consistent index, which covers everything committed before the restart.
   const consistentIndex = isFirst ? 0 : Math.max(member.replayTo, member.disk.snapshotIndex);
   write('info', 'restore consistentIndex', [['index', consistentIndex]]);
   if (!isFirst) {
@@ -71,7 +73,7 @@ export function writeLinesBeforeRaft(member: Member, isFirst: boolean, hasSnapsh
       ...sizeFields('backend-size-in-use', bytesInUse(member)),
     ]);
     write('info', 'Bootstrapping WAL from snapshot');
-    write('info', 'restarting local member', [...whose(config), ['commit-index', member.replayTo]]);
+    write('info', 'restarting local member', [...identityFields(config), ['commit-index', member.replayTo]]);
   }
   write('info', 'bootstrapping cluster');
   write('info', 'bootstrapping storage');
@@ -85,13 +87,13 @@ export function writeLinesBeforeRaft(member: Member, isFirst: boolean, hasSnapsh
   }
   write('info', 'bootstrapping raft');
   if (isFirst) {
-    const [cluster, local] = whose(config);
+    const [cluster, local] = identityFields(config);
     write('info', 'starting local member', [local, cluster]);
   }
   write('info', 'bootstrap successfully');
 }
 
-/** From there to the first tick. */
+/** Logs the steps between Raft's start and the first tick. */
 export function writeLinesAfterRaft(member: Member): void {
   const { config, logins } = member;
   const { provider } = logins;
@@ -99,10 +101,10 @@ export function writeLinesAfterRaft(member: Member): void {
   else if (provider.unknown.length > 0) writeServerLine(member, 'warn', 'unknown JWT options', [['keys', provider.unknown]]);
   writeStoreLines(member);
   writeServerLine(member, 'debug', 'Refreshing rangePermCache');
-  writeQuotaLine(member);
+  logQuota(member);
   const known = member.membership.members.length > 0 ? member.membership.members : config.cluster.members;
   const peers = known.filter(({ id }) => id !== config.id);
-  // Before its log says who is in the cluster, it asks those whom it was told of.
+  // A joining member learns the membership from the log. Until then it contacts the peers in its config.
   if (config.isJoining && member.membership.members.length === 0) for (const peer of peers) writeNewRemote(member, peer);
   for (const peer of peers) writeNewPeer(member, peer);
   const version = member.membership.clusterVersion;
@@ -143,7 +145,7 @@ export function writeLinesAfterRaft(member: Member): void {
   }
 }
 
-/** A member that is known under its name serves clients. */
+/** Logs that the member serves clients, which it does once it has published its attributes. */
 export function writeServingLines(member: Member): void {
   writeServerLine(member, 'info', 'ready to serve client requests');
   writeServing(member);
@@ -157,7 +159,7 @@ export function writeServingLines(member: Member): void {
   }
 }
 
-/** The service for clients is there, or there again. */
+/** Logs that the gRPC service is available, at startup or after a defragmentation. */
 export function writeServing(member: Member): void {
   writeServerLine(member, 'info', 'grpc service status changed', [
     ['service', ''],
@@ -165,7 +167,7 @@ export function writeServing(member: Member): void {
   ]);
 }
 
-/** The database's file is opened. */
+/** Logs the opening of the backend database. */
 export function writeOpenLines(member: Member): void {
   const path = `${dataDir(member.config)}/member/snap/db`;
   writeDbLines(member);
@@ -175,7 +177,7 @@ export function writeOpenLines(member: Member): void {
   ]);
 }
 
-/** What the library of the database's file says when it opens one. */
+/** Logs bbolt's own lines for opening a database file. */
 export function writeDbLines({ config, outputs }: Member): void {
   const path = `${dataDir(config)}/member/snap/db`;
   const write = (message: string) => outputs.push({ type: 'log', line: { level: 'info', logger: 'bbolt', message, fields: [] } });
@@ -185,7 +187,7 @@ export function writeDbLines({ config, outputs }: Member): void {
   write(`Opening bbolt db (${path}) successfully`);
 }
 
-/** What the store says of the key-values in it. */
+/** Logs the restored revision and compaction state of the key-value store. */
 export function writeStoreLines(member: Member): void {
   const compacted = member.kv.finishedCompactRevision;
   if (compacted > 0) {
@@ -195,14 +197,14 @@ export function writeStoreLines(member: Member): void {
     ]);
   }
   writeServerLine(member, 'info', 'kvstore restored', [['current-rev', currentRevision(member.kv)]]);
-  // A compaction that was accepted and not finished, or that a restored store was marked with.
+  // An unfinished compaction, or the one that a restore with `--mark-compacted` scheduled.
   const unfinished = member.kv.compactions[0];
   if (unfinished === undefined) return;
   writeServerLine(member, 'info', 'resume scheduled compaction', [['scheduled-compact-revision', unfinished.revision]]);
   writeServerLine(member, 'info', 'compact tree index', [['revision', unfinished.revision]]);
 }
 
-/** Who is in the cluster, as the store says. */
+/** Logs the membership and cluster version recovered from the store. */
 export function writeStoredCluster(member: Member): void {
   const { members, clusterVersion } = member.membership;
   const short: LineField[] = clusterVersion === '' ? [] : [['cluster-version', shortVersion(clusterVersion)]];
@@ -218,7 +220,7 @@ export function writeStoredCluster(member: Member): void {
   if (short.length > 0) writeServerLine(member, 'info', 'set cluster version from store', short);
 }
 
-function writeQuotaLine(member: Member): void {
+function logQuota(member: Member): void {
   const configured = member.config.quotaBytes ?? 0;
   const name: LineField = ['quota-name', 'v3-applier'];
   if (configured < 0) {
@@ -294,17 +296,17 @@ function serverFields(config: MemberConfig, isFirst: boolean): LineField[] {
   ];
 }
 
-/** A count of revisions is shown as a time as well, in ns. */
+/** As in etcd, a retention given in revisions is printed as a duration of that many nanoseconds. */
 function compactionFields(config: AutoCompaction | undefined): LineField[] {
-  const kept = goDuration(config === undefined ? 0 : config.mode === 'periodic' ? config.period : config.retention / 1000);
+  const retention = goDuration(config === undefined ? 0 : config.mode === 'periodic' ? config.period : config.retention / 1000);
   return [
     ['auto-compaction-mode', config?.mode ?? 'periodic'],
-    ['auto-compaction-retention', kept],
-    ['auto-compaction-interval', kept],
+    ['auto-compaction-retention', retention],
+    ['auto-compaction-interval', retention],
   ];
 }
 
-function whose({ cluster, id }: MemberConfig): [LineField, LineField] {
+function identityFields({ cluster, id }: MemberConfig): [LineField, LineField] {
   return [idField('cluster-id', cluster.clusterId), idField('local-member-id', id)];
 }
 

@@ -1,4 +1,7 @@
-/** Everything that the log decides: equal on all members that have applied the same entries. Snapshots hold it (`stateSnapshot.ts`). */
+/**
+ * The replicated state machine: state that is identical on all members that have applied the same entries. Snapshots contain it
+ * (`stateSnapshot.ts`).
+ */
 import { byText } from '../../../base/index.ts';
 import { type Kv, kvState } from '../../kv/index.ts';
 import type { AlarmMember } from '../api/index.ts';
@@ -9,12 +12,12 @@ import type { Membership } from './membership.ts';
 export interface StateMachine {
   readonly kv: Kv;
   leases: Leases;
-  /** Replaced, never changed. */
+  /** Immutable; replaced on change. */
   auth: AuthState;
-  /** By member, then by kind; replaced, never changed. */
+  /** Sorted by member, then by type. Immutable; replaced on change. */
   alarms: readonly AlarmMember[];
   membership: Membership;
-  /** The version that the cluster goes back to, `3.5.0`; '' = no downgrade is under way. */
+  /** The downgrade target version, such as `3.5.0`; '' if no downgrade is in progress. */
   downgrade: string;
 }
 
@@ -25,7 +28,7 @@ export function stateView({ kv, leases, auth, alarms, membership, downgrade }: S
   return view satisfies Record<keyof StateMachine, unknown>;
 }
 
-/** Alarms with one more, or as they were. */
+/** Adds an alarm unless it is already active. */
 export function withAlarm(alarms: readonly AlarmMember[], alarm: AlarmMember): readonly AlarmMember[] {
   if (alarms.some((other) => isSameAlarm(other, alarm))) return alarms;
   return [...alarms, alarm].sort((a, b) => byText(a.memberId, b.memberId) || byText(String(b.alarm), String(a.alarm)));

@@ -1,4 +1,4 @@
-/** Users and roles, as every member knows them (etcd-io/etcd:server/auth/store.go). A state is never changed in place. */
+/** The auth store: replicated users and roles (etcd-io/etcd:server/auth/store.go). The state is immutable. */
 import { type Bytes, bcryptMatches, byText, fail, ok, type Result, unreachable } from '../../../base/index.ts';
 import type { ApiErrorCode } from '../api/errors.ts';
 import type { AuthResponse, Permission, ResponseHeader } from '../api/index.ts';
@@ -8,7 +8,7 @@ export const ROOT: Bytes = 'root';
 
 export interface User {
   readonly name: Bytes;
-  /** Undefined: nobody can log in as this user by a password. */
+  /** Undefined if the user cannot log in with a password. */
   readonly passwordHash: Bytes | undefined;
   /** In byte order. */
   readonly roles: readonly Bytes[];
@@ -16,21 +16,21 @@ export interface User {
 
 export interface Role {
   readonly name: Bytes;
-  /** By key, then by end. */
+  /** Sorted by key. Permissions with the same key stay in the order of their grants. */
   readonly permissions: readonly Permission[];
 }
 
 export interface AuthState {
   readonly isEnabled: boolean;
-  /** Grows with each change; 1 at first. */
+  /** Starts at 1 and increases with each change. */
   readonly revision: number;
-  /** By name. */
+  /** Sorted by name. */
   readonly users: readonly User[];
-  /** By name. */
+  /** Sorted by name. */
   readonly roles: readonly Role[];
 }
 
-/** Nobody is known and everybody may do everything. */
+/** The initial state: auth is disabled and there are no users or roles. */
 export const NO_AUTH: AuthState = { isEnabled: false, revision: 1, users: [], roles: [] };
 
 export function findUser(auth: AuthState, name: Bytes): User | undefined {
@@ -41,7 +41,7 @@ export function findRole(auth: AuthState, name: Bytes): Role | undefined {
   return auth.roles.find((role) => role.name === name);
 }
 
-/** Is this the user's password? */
+/** Verifies a user's password. Returns undefined if it is correct. */
 export function checkPassword(auth: AuthState, name: Bytes, password: Bytes): ApiErrorCode | undefined {
   if (!auth.isEnabled) return 'authNotEnabled';
   const user = findUser(auth, name);
@@ -51,9 +51,9 @@ export function checkPassword(auth: AuthState, name: Bytes, password: Bytes): Ap
 }
 
 /**
- * A change of users and roles, or a question about them; the asking user's rights have been looked at.
+ * Applies a change or a query to the auth store. The caller has already checked the requesting user's permissions.
  *
- * @param token what a log-in is answered with
+ * @param token the token to return for `authenticate`
  */
 export function applyAuth(
   auth: AuthState,
@@ -61,29 +61,29 @@ export function applyAuth(
   header: ResponseHeader,
   token: Bytes,
 ): Result<{ readonly auth: AuthState; readonly response: AuthResponse }, ApiErrorCode> {
-  const same = (response: AuthResponse) => ok({ auth, response });
+  const unchanged = (response: AuthResponse) => ok({ auth, response });
   switch (request.type) {
     case 'authStatus':
-      return same({ type: 'authStatus', header, enabled: auth.isEnabled, authRevision: auth.revision });
+      return unchanged({ type: 'authStatus', header, enabled: auth.isEnabled, authRevision: auth.revision });
     case 'authenticate':
       if (!auth.isEnabled) return fail('authNotEnabled');
-      // The password was looked at before; meanwhile the user may have gone, or come back without one.
+      // The password was verified before proposing. Since then the user may have been deleted, or re-created without a password.
       return findUser(auth, request.name)?.passwordHash === undefined
         ? fail('authFailed')
-        : same({ type: 'authenticate', header, token });
+        : unchanged({ type: 'authenticate', header, token });
     case 'authUserGet': {
       const user = findUser(auth, request.name);
-      return user === undefined ? fail('userNotFound') : same({ type: 'authUserGet', header, roles: user.roles });
+      return user === undefined ? fail('userNotFound') : unchanged({ type: 'authUserGet', header, roles: user.roles });
     }
     case 'authUserList':
-      return same({ type: 'authUserList', header, users: auth.users.map((user) => user.name) });
+      return unchanged({ type: 'authUserList', header, users: auth.users.map((user) => user.name) });
     case 'authRoleGet': {
       const role = findRole(auth, request.role);
       if (role === undefined) return fail('roleNotFound');
-      return same({ type: 'authRoleGet', header, permissions: role.name === ROOT ? [ROOT_PERMISSION] : role.permissions });
+      return unchanged({ type: 'authRoleGet', header, permissions: role.name === ROOT ? [ROOT_PERMISSION] : role.permissions });
     }
     case 'authRoleList':
-      return same({ type: 'authRoleList', header, roles: auth.roles.map((role) => role.name) });
+      return unchanged({ type: 'authRoleList', header, roles: auth.roles.map((role) => role.name) });
     default: {
       const changed = change(auth, request);
       return changed.ok ? ok({ auth: changed.value, response: { type: request.type, header } }) : changed;
@@ -103,7 +103,7 @@ function change(auth: AuthState, request: AuthChange): Result<AuthState, ApiErro
     case 'authEnable':
       return enable(auth);
     case 'authDisable':
-      return ok(auth.isEnabled ? next(auth, { isEnabled: false }) : auth);
+      return ok(auth.isEnabled ? withNextRevision(auth, { isEnabled: false }) : auth);
     case 'authUserAdd': {
       const { name, passwordHash, noPassword } = request;
       if (name === '') return fail('userEmpty');
@@ -113,11 +113,11 @@ function change(auth: AuthState, request: AuthChange): Result<AuthState, ApiErro
     case 'authUserDelete':
       if (auth.isEnabled && request.name === ROOT) return fail('invalidAuthManagement');
       if (findUser(auth, request.name) === undefined) return fail('userNotFound');
-      return ok(next(auth, { users: auth.users.filter((user) => user.name !== request.name) }));
+      return ok(withNextRevision(auth, { users: auth.users.filter((user) => user.name !== request.name) }));
     case 'authUserChangePassword': {
       const user = findUser(auth, request.name);
       if (user === undefined) return fail('userNotFound');
-      // Who logs in without a password has none to change.
+      // A user created without a password stays without one.
       const passwordHash = user.passwordHash === undefined ? undefined : request.passwordHash;
       return ok(withUser(auth, { ...user, passwordHash }));
     }
@@ -136,16 +136,16 @@ function change(auth: AuthState, request: AuthChange): Result<AuthState, ApiErro
     case 'authRoleRevokePermission': {
       const role = findRole(auth, request.role);
       if (role === undefined) return fail('roleNotFound');
-      const kept = role.permissions.filter((one) => one.key !== request.key || one.rangeEnd !== request.rangeEnd);
-      if (kept.length === role.permissions.length) return fail('permissionNotGranted');
-      return ok(withRole(auth, { ...role, permissions: kept }));
+      const remaining = role.permissions.filter((one) => one.key !== request.key || one.rangeEnd !== request.rangeEnd);
+      if (remaining.length === role.permissions.length) return fail('permissionNotGranted');
+      return ok(withRole(auth, { ...role, permissions: remaining }));
     }
     default:
       return unreachable(request);
   }
 }
 
-/** Needs a user `root` who has the role `root`. It is no change of the auth store's revision. */
+/** Requires a user `root` with the role `root`. Does not change the auth revision. */
 function enable(auth: AuthState): Result<AuthState, ApiErrorCode> {
   if (auth.isEnabled) return ok(auth);
   const root = findUser(auth, ROOT);
@@ -156,7 +156,7 @@ function enable(auth: AuthState): Result<AuthState, ApiErrorCode> {
 function grantRole(auth: AuthState, name: Bytes, role: Bytes): Result<AuthState, ApiErrorCode> {
   const user = findUser(auth, name);
   if (user === undefined) return fail('userNotFound');
-  // The role `root` stands for everything, whether somebody has added it or not.
+  // The role `root` can be granted even if it has not been added.
   if (role !== ROOT && findRole(auth, role) === undefined) return fail('roleNotFound');
   return ok(user.roles.includes(role) ? auth : withUser(auth, { ...user, roles: [...user.roles, role].sort(byText) }));
 }
@@ -175,7 +175,7 @@ function deleteRole(auth: AuthState, name: Bytes): Result<AuthState, ApiErrorCod
   const users = auth.users.map((user) =>
     user.roles.includes(name) ? { ...user, roles: user.roles.filter((one) => one !== name) } : user,
   );
-  return ok(next(auth, { users, roles: auth.roles.filter((role) => role.name !== name) }));
+  return ok(withNextRevision(auth, { users, roles: auth.roles.filter((role) => role.name !== name) }));
 }
 
 function grantPermission(auth: AuthState, name: Bytes, permission: Permission | undefined): Result<AuthState, ApiErrorCode> {
@@ -185,11 +185,11 @@ function grantPermission(auth: AuthState, name: Bytes, permission: Permission | 
   if (!isRange) return fail('invalidAuthManagement');
   const role = findRole(auth, name);
   if (role === undefined) return fail('roleNotFound');
-  // As in etcd only the first permission with this key is looked at: behind another range, one that there is already comes again.
+  // As in etcd, only the first permission with this key is compared, so regranting a later one adds a duplicate.
   const at = role.permissions.findIndex((one) => one.key >= key);
   const first = role.permissions[at];
-  const isThere = first?.key === key && first.rangeEnd === rangeEnd;
-  const permissions = isThere
+  const isGranted = first?.key === key && first.rangeEnd === rangeEnd;
+  const permissions = isGranted
     ? role.permissions.with(at, permission)
     : [...role.permissions, permission].sort((a, b) => byText(a.key, b.key));
   return ok(withRole(auth, { ...role, permissions }));
@@ -197,14 +197,14 @@ function grantPermission(auth: AuthState, name: Bytes, permission: Permission | 
 
 function withUser(auth: AuthState, user: User): AuthState {
   const others = auth.users.filter(({ name }) => name !== user.name);
-  return next(auth, { users: [...others, user].sort((a, b) => byText(a.name, b.name)) });
+  return withNextRevision(auth, { users: [...others, user].sort((a, b) => byText(a.name, b.name)) });
 }
 
 function withRole(auth: AuthState, role: Role): AuthState {
   const others = auth.roles.filter(({ name }) => name !== role.name);
-  return next(auth, { roles: [...others, role].sort((a, b) => byText(a.name, b.name)) });
+  return withNextRevision(auth, { roles: [...others, role].sort((a, b) => byText(a.name, b.name)) });
 }
 
-function next(auth: AuthState, fields: Partial<AuthState>): AuthState {
+function withNextRevision(auth: AuthState, fields: Partial<AuthState>): AuthState {
   return { ...auth, ...fields, revision: auth.revision + 1 };
 }

@@ -1,41 +1,40 @@
 /**
- * How big a store would be as a database of etcd's: there is no file here, its size is modelled as bbolt's grows. A change writes the last
- * leaf of the tree anew, in another place, and what it took before is free for the change after the next. Leaves are split by bytes, but
- * not below two pairs: of large values up to four are written again with each new one, so that the file outgrows what it holds.
- * See etcd-io/bbolt:node.go (spill, splitIndex).
+ * Models the size that the store would have as a bbolt database file. Each change copies the B+tree's last leaf to new pages, and
+ * the old pages become reusable two changes later. Leaves split by size but keep at least two pairs, so up to four large values are
+ * rewritten with each new one and the file grows faster than its contents. See etcd-io/bbolt:node.go (spill, splitIndex).
  */
 
 const PAGE_SIZE = 4096;
 /** Pages of an empty database: two of meta data, the free list, and the buckets' roots. */
 const EMPTY_PAGES = 5;
-/** etcd fills the pages of its keys up to nine tenths. */
+/** etcd fills key pages to 90%. */
 const PAGE_FILL = 0.9 * PAGE_SIZE;
-/** Bytes of a page before its pairs, and before each of them. */
+/** Bytes of a page header and of each pair's header. */
 const PAGE_HEADER = 16;
 const PAIR_HEADER = 16;
-/** Pairs that each half of a leaf that is split has at least. */
-const FEWEST_PAIRS = 2;
+/** Minimum number of pairs in each half of a split leaf. */
+const MIN_PAIRS = 2;
 
-/** Bytes of a database that holds pairs of so many bytes, about. */
+/** Estimates the file size in bytes for pairs that total `storedSize` bytes. */
 export function databaseSize(storedSize: number): number {
   return PAGE_SIZE * (EMPTY_PAGES + Math.ceil(storedSize / PAGE_FILL));
 }
 
-/** A database's file. Immutable. */
+/** The page layout of a database file. Immutable. */
 export interface DatabaseFile {
-  /** It never has fewer, unless it is written anew. */
+  /** Total pages. Only defragmentation reduces it. */
   readonly pages: number;
-  /** Pages that can be written to, in runs that lie together. */
+  /** Lengths of the contiguous runs of free pages. */
   readonly free: readonly number[];
-  /** What the last change has left: the next one cannot use it yet. */
+  /** Runs released by the last change, which the next change cannot reuse yet. */
   readonly left: readonly number[];
-  /** The last leaf: bytes of its pairs. */
+  /** Sizes in bytes of the pairs in the last leaf. */
   readonly leaf: readonly number[];
-  /** There are others, and above them a branch, which takes a page and one to be written to next. */
+  /** Whether there are several leaves. Their branch node takes two pages: one in use and one for its next copy. */
   readonly hasBranch: boolean;
 }
 
-/** Its one leaf is a page of these. */
+/** The only leaf of an empty file is one of its initial pages. */
 const EMPTY_FILE: DatabaseFile = { pages: EMPTY_PAGES, free: [], left: [], leaf: [], hasBranch: false };
 
 export function fileSize({ pages }: DatabaseFile): number {
@@ -47,12 +46,12 @@ export function usedSize({ pages, free }: DatabaseFile): number {
   return PAGE_SIZE * free.reduce((rest, run) => rest - run, pages);
 }
 
-/** A file that was written at once. @param sizes bytes of all pairs, as the store counts them, in order */
+/** The layout of a file written in one transaction. @param sizes the stored size of each pair in bytes, in order */
 export function writeFile(sizes: readonly number[]): DatabaseFile {
   return addPairs(EMPTY_FILE, sizes);
 }
 
-/** One change: pairs come in at the end. */
+/** Appends pairs in one transaction. */
 export function addPairs(file: DatabaseFile, sizes: readonly number[]): DatabaseFile {
   const leaves = splitLeaf([...file.leaf, ...sizes.map((size) => PAIR_HEADER + size)]);
   const before = pagesOf(file.leaf);
@@ -61,7 +60,7 @@ export function addPairs(file: DatabaseFile, sizes: readonly number[]): Database
   let isInPlace = false;
   leaves.forEach((leaf, i) => {
     const wanted = pagesOf(leaf);
-    // Single pages are written anew with every change of anything: one is always to spare.
+    // Every transaction rewrites single pages anyway, so one spare page is always available.
     if (i === 0 && before === 1 && wanted === 1) isInPlace = true;
     else if (!takeRun(free, wanted)) pages += wanted;
   });
@@ -70,7 +69,7 @@ export function addPairs(file: DatabaseFile, sizes: readonly number[]): Database
   return { pages, free, left: isInPlace ? [] : [before], leaf: leaves.at(-1) ?? [], hasBranch };
 }
 
-/** Pairs are gone, and what they took is free, as if it lay together. @param sizes of those that are there */
+/** The layout after a compaction. Freed pages are treated as one contiguous run. @param sizes the sizes of the remaining pairs */
 export function keepPairs(file: DatabaseFile, sizes: readonly number[]): DatabaseFile {
   const kept = writeFile(sizes);
   if (file.pages <= kept.pages) return kept;
@@ -81,7 +80,7 @@ function pagesOf(leaf: readonly number[]): number {
   return Math.ceil(leaf.reduce((sum, size) => sum + size, PAGE_HEADER) / PAGE_SIZE);
 }
 
-/** Takes pages out of the smallest run that has enough of them; bbolt takes any. */
+/** Allocates pages from the smallest run that is large enough. bbolt takes any such run. */
 function takeRun(free: number[], wanted: number): boolean {
   let best = -1;
   for (const [i, run] of free.entries()) if (run >= wanted && run < (free[best] ?? Number.POSITIVE_INFINITY)) best = i;
@@ -96,12 +95,12 @@ function splitLeaf(pairs: readonly number[]): readonly (readonly number[])[] {
   const leaves: number[][] = [];
   let rest = pairs.reduce((sum, size) => sum + size, PAGE_HEADER);
   let from = 0;
-  while (pairs.length - from > 2 * FEWEST_PAIRS && rest >= PAGE_SIZE) {
+  while (pairs.length - from > 2 * MIN_PAIRS && rest >= PAGE_SIZE) {
     let to = from;
     let size = PAGE_HEADER;
-    for (; to < pairs.length - FEWEST_PAIRS - 1; to++) {
+    for (; to < pairs.length - MIN_PAIRS - 1; to++) {
       const next = pairs[to] ?? 0;
-      if (to - from >= FEWEST_PAIRS && size + next > PAGE_FILL) break;
+      if (to - from >= MIN_PAIRS && size + next > PAGE_FILL) break;
       size += next;
     }
     leaves.push(pairs.slice(from, to));

@@ -1,15 +1,15 @@
-/** Who is who: member and cluster ids as etcd computes them from the start configuration (etcd-io/etcd:server/etcdserver/api/membership). */
+/** Derives member and cluster ids from the initial configuration, as etcd does (etcd-io/etcd:server/etcdserver/api/membership). */
 import { byText, hexEncode, type Id64, sha1, utf8Encode } from '../../../base/index.ts';
 import type { MemberInfo } from '../api/index.ts';
 
-/** How a member of a new cluster introduces itself. */
+/** The name and URLs of a member of a new cluster. */
 export interface MemberAddress {
   readonly name: string;
   readonly peerUrls: readonly string[];
   readonly clientUrls: readonly string[];
 }
 
-/** A cluster as all its members know it from the start. */
+/** The cluster id and the initial members, known to all members at startup. */
 export interface ClusterIdentity {
   readonly clusterId: Id64;
   /** In the order of the addresses. */
@@ -32,7 +32,7 @@ export function identifyCluster(addresses: readonly MemberAddress[], token: stri
   return { clusterId: firstEightBytes(sha1(ids.map(bytesOfId).join(''))), members };
 }
 
-/** The id that a hash begins with. */
+/** Converts the first 8 bytes of a hash to an id. */
 export function firstEightBytes(bytes: string): Id64 {
   return hexEncode(bytes.slice(0, 8)) as Id64; // 16 hex digits
 }

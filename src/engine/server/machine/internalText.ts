@@ -1,8 +1,11 @@
-/** How the server's own log names a failure: not in the words of the API, but in those of the part that failed. */
+/** Error texts for the server log, which shows the message of the failing component instead of the API's. */
 import { type ApiErrorCode, describeApiError } from '../api/errors.ts';
 
-/** Parts below the server name themselves, or nobody (etcd-io/etcd:server/lease/lessor.go, server/auth/store.go, server/storage/mvcc, server/etcdserver/api/membership). */
-const WORDS: Readonly<Partial<Record<ApiErrorCode, string>>> = {
+/**
+ * Messages that differ from the API's (etcd-io/etcd:server/lease/lessor.go, server/auth/store.go, server/storage/mvcc,
+ * server/etcdserver/api/membership).
+ */
+const INTERNAL_MESSAGES: Readonly<Partial<Record<ApiErrorCode, string>>> = {
   compacted: 'mvcc: required revision has been compacted',
   futureRevision: 'mvcc: required revision is a future revision',
   leaseNotFound: 'lease not found',
@@ -37,7 +40,7 @@ const WORDS: Readonly<Partial<Record<ApiErrorCode, string>>> = {
   invalidAuthManagement: 'auth: invalid auth management',
 };
 
-/** A failure as a log line's field `error` has it. */
+/** The text for the `error` field of a log line. */
 export function internalText(code: ApiErrorCode): string {
-  return WORDS[code] ?? describeApiError({ code }).text;
+  return INTERNAL_MESSAGES[code] ?? describeApiError({ code }).text;
 }

@@ -1,6 +1,6 @@
 /**
- * Leases as every member knows them: which there are, and which keys hang on them. When they end is the leader's own affair
- * (`lessor.ts`). etcd-io/etcd:server/lease/lessor.go.
+ * The replicated lease table: the leases and their attached keys (etcd-io/etcd:server/lease/lessor.go). Only the leader tracks
+ * expiry (`../calls/lessor.ts`).
  */
 import { assert, type Bytes, byText, fail, type Id64, ok, type Result, ZERO_ID } from '../../../base/index.ts';
 import type { ApiErrorCode } from '../api/errors.ts';
@@ -17,22 +17,22 @@ export interface Lease {
   readonly ttl: number;
   /** Seconds that were left at its last checkpoint; 0 = none was taken, or it has been renewed since. */
   readonly remainingTtl: number;
-  /** Whoever this is, may change `keys` in place. */
+  /** Copy-on-write token: only the table with the same `owner` may mutate `keys`. */
   readonly owner: object;
   readonly keys: Set<Bytes>;
 }
 
 export interface Leases {
-  /** Of this copy: a lease with another owner is copied before its keys change. */
+  /** Copy-on-write token: a lease with a different owner is copied before its keys change. */
   owner: object;
   readonly byId: Map<Id64, Lease>;
 }
 
-/** What is kept of a lease on disk: its keys are found again in the store. */
+/** The persisted form of a lease. Its keys are recovered from the store. */
 export interface StoredLease {
   readonly id: Id64;
   readonly ttl: number;
-  /** Left out: 0. */
+  /** Default: 0. */
   readonly remainingTtl?: number;
 }
 
@@ -40,13 +40,13 @@ export function createLeases(): Leases {
   return { owner: {}, byId: new Map() };
 }
 
-/** A copy on shared key sets: each side copies what it changes from now on. */
+/** Returns a copy that shares its key sets with the original. Both copy a set before changing it. */
 export function cloneLeases(leases: Leases): Leases {
   leases.owner = {};
   return { owner: {}, byId: new Map(leases.byId) };
 }
 
-/** Leases as they were stored; keys hang on those that their newest pairs name. */
+/** Rebuilds the table from persisted leases, and attaches each key to the lease of its newest version. */
 export function restoreLeases(stored: readonly StoredLease[], pairs: Iterable<KeyValue>): Leases {
   const leases = createLeases();
   for (const { id, ttl, remainingTtl } of stored) {
@@ -65,12 +65,12 @@ export function listLeases(leases: Leases): readonly Lease[] {
   return [...leases.byId.values()].sort((a, b) => byText(a.id, b.id));
 }
 
-/** The keys that hang on a lease, in byte order. */
+/** The keys attached to a lease, in byte order. */
 export function keysOfLease(leases: Leases, id: Id64): readonly Bytes[] {
   return [...(leases.byId.get(id)?.keys ?? [])].sort(byText);
 }
 
-/** Adds a lease. @param ttl seconds; what is below the minimum is raised to it */
+/** Adds a lease. @param ttl seconds; a value below the minimum is raised to the minimum */
 export function grantLease(leases: Leases, id: Id64, ttl: number): Result<Lease, ApiErrorCode> {
   if (id === ZERO_ID) return fail('leaseNotFound');
   if (ttl > MAX_LEASE_TTL) return fail('leaseTtlTooLarge');
@@ -80,23 +80,23 @@ export function grantLease(leases: Leases, id: Id64, ttl: number): Result<Lease,
   return ok(lease);
 }
 
-/** What is kept of all leases, by id. */
+/** The persisted form of all leases, sorted by id. */
 export function storeLeases(leases: Leases): readonly StoredLease[] {
   return listLeases(leases).map(({ id, ttl, remainingTtl }) => ({ id, ttl, ...(remainingTtl > 0 ? { remainingTtl } : {}) }));
 }
 
-/** Notes how long a lease has left, for the next leader. @param remainingTtl seconds; 0 = all of its time */
+/** Records a lease's remaining TTL for the next leader. @param remainingTtl seconds; 0 = the full TTL */
 export function checkpointLease(leases: Leases, id: Id64, remainingTtl: number): void {
   const lease = leases.byId.get(id);
   if (lease !== undefined) leases.byId.set(id, { ...lease, remainingTtl });
 }
 
-/** Takes a lease away; its keys are the caller's to delete before. */
+/** Removes a lease. The caller must delete its keys first. */
 export function dropLease(leases: Leases, id: Id64): void {
   assert(leases.byId.delete(id), 'a lease is dropped once', { id });
 }
 
-/** A key was written: it hangs on the lease of its newest pair, and on no other. */
+/** After a put or delete, detaches the key from its previous lease and attaches it to the new one. */
 export function moveKey(leases: Leases, previous: KeyValue | undefined, next: KeyValue | undefined): void {
   const from = previous?.lease ?? ZERO_ID;
   const to = next?.lease ?? ZERO_ID;

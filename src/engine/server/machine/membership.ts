@@ -1,6 +1,6 @@
 /**
- * Who belongs to the cluster, as the applied log says, and what may be changed in it
- * (etcd-io/etcd:server/etcdserver/api/membership). A value that is replaced, never changed.
+ * Cluster membership as of the applied log, and the validation of membership changes
+ * (etcd-io/etcd:server/etcdserver/api/membership). The state is immutable.
  */
 import { type Bytes, byText, type Id64, sha1, utf8Decode, utf8Encode } from '../../../base/index.ts';
 import type { ConfChangeV1 } from '../../raft/index.ts';
@@ -10,9 +10,9 @@ import { firstEightBytes } from './identity.ts';
 import { internalText } from './internalText.ts';
 
 export interface Membership {
-  /** By id. */
+  /** Sorted by id. */
   readonly members: readonly MemberInfo[];
-  /** Ids that can never come back, ascending. */
+  /** Ids of removed members, which can never rejoin. Sorted. */
   readonly removed: readonly Id64[];
   /** `3.6.0`; '' until the leader has decided it. */
   readonly clusterVersion: string;
@@ -22,14 +22,13 @@ export interface Membership {
 export interface MemberContext {
   readonly peerUrls: readonly string[];
   readonly isLearner: boolean;
-  /** A learner that is there becomes a voter. */
+  /** The change promotes an existing learner to a voter. */
   readonly isPromote: boolean;
 }
 
-/** Nobody is known yet. */
 export const EMPTY_MEMBERSHIP: Membership = { members: [], removed: [], clusterVersion: '' };
 
-/** A cluster that was told who is in it. */
+/** A membership with a given list of members. */
 export function membershipOf(members: readonly MemberInfo[], clusterVersion: string): Membership {
   return { members: sorted(members), removed: [], clusterVersion };
 }
@@ -47,7 +46,7 @@ export function addedMemberId(peerUrls: readonly string[], unixSeconds: number):
   return firstEightBytes(sha1(utf8Encode([...peerUrls].sort(byText).join('') + String(unixSeconds))));
 }
 
-/** What goes into the context of a conf change. */
+/** Encodes a member as the JSON context of a conf change. */
 export function encodeMemberContext(member: MemberInfo, isPromote: boolean | undefined): Bytes {
   const fields = [`"id":${BigInt(`0x${member.id}`)}`, `"peerURLs":${jsonList(member.peerUrls)}`];
   if (member.isLearner) fields.push('"isLearner":true');
@@ -57,7 +56,7 @@ export function encodeMemberContext(member: MemberInfo, isPromote: boolean | und
   return utf8Encode(`{${fields.join(',')}}`);
 }
 
-/** What {@link encodeMemberContext} wrote. The name is left out: a member says itself what it is called, once it has started. */
+/** Decodes the output of {@link encodeMemberContext}. The name is ignored: a member publishes its own after it starts. */
 export function decodeMemberContext(context: Bytes | undefined): MemberContext {
   if (context === undefined || context === '') return { peerUrls: [], isLearner: false, isPromote: false };
   const parsed = JSON.parse(utf8Decode(context)) as { peerURLs?: string[] | null; isLearner?: boolean; isPromote?: boolean };
@@ -65,9 +64,9 @@ export function decodeMemberContext(context: Bytes | undefined): MemberContext {
 }
 
 /**
- * Why a committed change is not made. Looked at by every member when it applies the entry; undefined = it is made.
+ * Validates a committed change. Every member runs this when it applies the entry.
  *
- * @param maxLearners that there may be
+ * @returns the reason to reject the change, or undefined if it is valid
  */
 export function changeRefusal(
   membership: Membership,
@@ -97,13 +96,13 @@ export function changeRefusal(
   }
 }
 
-/** etcd's own words for a refusal, as its log has them. */
+/** The text that etcd logs for a rejected change. */
 export function changeRefusalText(membership: Membership, id: Id64, code: ApiErrorCode): string {
   const isRemoved = code === 'memberNotFound' && membership.removed.includes(id);
   return isRemoved ? 'membership: ID removed' : internalText(code);
 }
 
-/** The members after a change that was not refused. */
+/** Returns the membership after a valid change. */
 export function changeMembers(membership: Membership, change: ConfChangeV1, context: MemberContext): Membership {
   const { nodeId: id } = change;
   const others = membership.members.filter((member) => member.id !== id);
@@ -126,7 +125,7 @@ export function changeMembers(membership: Membership, change: ConfChangeV1, cont
   }
 }
 
-/** A member has said what it is called and where it listens. One that is not there (any more) says nothing. */
+/** Records a member's published name and client URLs. Does nothing for an unknown member. */
 export function publishMember(membership: Membership, id: Id64, name: string, clientUrls: readonly string[]): Membership {
   const members = membership.members.map((member) => (member.id === id ? { ...member, name, clientUrls } : member));
   return { ...membership, members };
@@ -136,7 +135,7 @@ export function publishMember(membership: Membership, id: Id64, name: string, cl
 export function hasStartedQuorumWithOneMore(membership: Membership): boolean {
   const voters = votersOf(membership);
   const started = voters.filter(isStarted).length;
-  // The second member of a cluster of one may be added before the first of them is known to have started: recovery.
+  // A one-member cluster may always add a second member, which is needed for recovery.
   if (started === 1 && voters.length === 1) return true;
   return started >= quorumOf(voters.length + 1);
 }
@@ -158,14 +157,14 @@ export function quorumOf(count: number): number {
   return Math.floor(count / 2) + 1;
 }
 
-/** As etcd's logs print a member. */
+/** Formats a member as etcd's log does. */
 export function describeMember(member: MemberInfo): string {
   const id = BigInt(`0x${member.id}`).toString(16);
   const raft = `{PeerURLs:[${member.peerUrls.join(' ')}] IsLearner:${member.isLearner}}`;
   return `{ID:${id} RaftAttributes:${raft} Attributes:{Name:${member.name} ClientURLs:[${member.clientUrls.join(' ')}]}}`;
 }
 
-/** Has it said what it is called? */
+/** A member counts as started once it has published its name. */
 export function isStarted(member: MemberInfo): boolean {
   return member.name !== '';
 }

@@ -1,4 +1,7 @@
-/** Who may do what (etcd-io/etcd:server/auth/range_perm_cache.go and server/etcdserver/apply/apply_auth.go). */
+/**
+ * Permission checks for keys, leases and admin requests (etcd-io/etcd:server/auth/range_perm_cache.go and
+ * server/etcdserver/apply/apply_auth.go).
+ */
 import { type Bytes, byText, unreachable, ZERO_ID } from '../../../base/index.ts';
 import type { ApiErrorCode } from '../api/errors.ts';
 import type { Compare, Permission, PutRequest, TxnOperation, TxnRequest } from '../api/index.ts';
@@ -6,25 +9,25 @@ import type { AuthInfo, LoggedRequest } from '../codec/logged.ts';
 import { type AuthState, findRole, findUser, ROOT } from './auth.ts';
 import { keysOfLease, type Leases } from './leases.ts';
 
-/** What the decisions are made on. */
+/** The state that permission checks read. */
 export interface Rights {
   readonly auth: AuthState;
   readonly leases: Leases;
 }
 
-/** Some known user has to be asking. */
+/** Requires an authenticated user. */
 export function checkUser(auth: AuthState, info: AuthInfo): ApiErrorCode | undefined {
   return auth.isEnabled && info.user === '' ? 'userEmpty' : undefined;
 }
 
-/** The asking user has to have the role `root`. */
+/** Requires a user with the role `root`. */
 export function checkAdmin(auth: AuthState, info: AuthInfo): ApiErrorCode | undefined {
   if (!auth.isEnabled) return undefined;
   if (info.user === '') return 'userEmpty';
   return isRoot(auth, info.user) ? undefined : 'permissionDenied';
 }
 
-/** The asking user has to have a right on every key of a range. */
+/** Requires the given access to every key in a range. */
 export function checkRange(
   auth: AuthState,
   info: AuthInfo,
@@ -34,7 +37,7 @@ export function checkRange(
 ): ApiErrorCode | undefined {
   if (!auth.isEnabled) return undefined;
   if (info.revision === 0) return 'userEmpty';
-  // Rights may have been taken away since the member that took the request looked at them.
+  // Permissions may have been revoked since the request was received.
   if (info.revision < auth.revision) return 'authRevisionOld';
   const user = findUser(auth, info.user);
   if (user === undefined) return 'permissionDenied';
@@ -45,30 +48,30 @@ export function checkRange(
   return covers(granted, key, rangeEnd) ? undefined : 'permissionDenied';
 }
 
-/** The right to write all keys of a lease: whoever keeps it alive, keeps them. */
-export function checkLeaseWrite(rights: Rights, info: AuthInfo, lease: PutRequest['lease']): ApiErrorCode | undefined {
-  return checkUser(rights.auth, info) ?? checkLeaseKeys(rights, info, lease);
+/** Requires write permission on all keys of a lease, because renewing it keeps them alive. */
+export function checkLeaseWrite(state: Rights, info: AuthInfo, lease: PutRequest['lease']): ApiErrorCode | undefined {
+  return checkUser(state.auth, info) ?? checkLeaseKeys(state, info, lease);
 }
 
-/** The right to read all keys of some leases. */
-export function checkLeaseRead(rights: Rights, info: AuthInfo, leases: readonly PutRequest['lease'][]): ApiErrorCode | undefined {
-  const keys = leases.flatMap((lease) => keysOfLease(rights.leases, lease));
-  return checkUser(rights.auth, info) ?? first(keys, (key) => checkRange(rights.auth, info, 'read', key, ''));
+/** Requires read permission on all keys of the given leases. */
+export function checkLeaseRead(state: Rights, info: AuthInfo, leases: readonly PutRequest['lease'][]): ApiErrorCode | undefined {
+  const keys = leases.flatMap((lease) => keysOfLease(state.leases, lease));
+  return checkUser(state.auth, info) ?? firstError(keys, (key) => checkRange(state.auth, info, 'read', key, ''));
 }
 
-/** The rights that a request in the log needs, looked at when it is applied: the same on every member. */
-export function checkLogged(rights: Rights, info: AuthInfo, request: LoggedRequest): ApiErrorCode | undefined {
-  const { auth } = rights;
+/** Checks the permissions for a logged request at apply time, so the result is the same on every member. */
+export function checkLogged(state: Rights, info: AuthInfo, request: LoggedRequest): ApiErrorCode | undefined {
+  const { auth } = state;
   if (!auth.isEnabled) return undefined;
   switch (request.type) {
     case 'put':
-      return checkPut(rights, info, request);
+      return checkPut(state, info, request);
     case 'deleteRange':
     case 'txn':
-      return checkOperation(rights, info, request);
+      return checkOperation(state, info, request);
     case 'leaseRevoke':
-      return checkLeaseKeys(rights, info, request.id);
-    // The member that took them in has looked already.
+      return checkLeaseKeys(state, info, request.id);
+    // Already checked by the member that received the request.
     case 'leaseGrant':
     case 'leaseCheckpoint':
     case 'compaction':
@@ -77,7 +80,8 @@ export function checkLogged(rights: Rights, info: AuthInfo, request: LoggedReque
     case 'authenticate':
       return undefined;
     case 'authUserGet':
-      return info.user === request.name ? undefined : checkAdmin(auth, info); // also nobody, of nobody: there is no such user
+      // An anonymous query for '' passes, then finds no user.
+      return info.user === request.name ? undefined : checkAdmin(auth, info);
     case 'authRoleGet':
       return findUser(auth, info.user)?.roles.includes(request.role) ? undefined : checkAdmin(auth, info);
     default:
@@ -85,34 +89,34 @@ export function checkLogged(rights: Rights, info: AuthInfo, request: LoggedReque
   }
 }
 
-/** Does a request of the log want the role `root`, whoever asks? */
+/** Whether a logged request always requires the role `root`. */
 export function needsAdmin({ type }: LoggedRequest): boolean {
   return type.startsWith('auth') && type !== 'authenticate' && type !== 'authUserGet' && type !== 'authRoleGet';
 }
 
-/** The rights that a transaction needs: those of both branches, whichever is taken. */
-export function checkTxn(rights: Rights, info: AuthInfo, txn: TxnRequest): ApiErrorCode | undefined {
-  const { auth } = rights;
+/** Requires the permissions for the conditions and for both branches, whichever is taken. */
+export function checkTxn(state: Rights, info: AuthInfo, txn: TxnRequest): ApiErrorCode | undefined {
+  const { auth } = state;
   return (
-    first(txn.compare, ({ key, rangeEnd }: Compare) => checkRange(auth, info, 'read', key, rangeEnd)) ??
-    first(txn.success, (operation) => checkOperation(rights, info, operation)) ??
-    first(txn.failure, (operation) => checkOperation(rights, info, operation))
+    firstError(txn.compare, ({ key, rangeEnd }: Compare) => checkRange(auth, info, 'read', key, rangeEnd)) ??
+    firstError(txn.success, (operation) => checkOperation(state, info, operation)) ??
+    firstError(txn.failure, (operation) => checkOperation(state, info, operation))
   );
 }
 
-function checkOperation(rights: Rights, info: AuthInfo, operation: TxnOperation): ApiErrorCode | undefined {
-  const { auth } = rights;
+function checkOperation(state: Rights, info: AuthInfo, operation: TxnOperation): ApiErrorCode | undefined {
+  const { auth } = state;
   switch (operation.type) {
     case 'range':
       return checkRange(auth, info, 'read', operation.key, operation.rangeEnd);
     case 'put':
-      return checkPut(rights, info, operation);
+      return checkPut(state, info, operation);
     case 'deleteRange': {
       const { key, rangeEnd, prevKv } = operation;
       return checkRange(auth, info, 'write', key, rangeEnd) ?? (prevKv ? checkRange(auth, info, 'read', key, rangeEnd) : undefined);
     }
     case 'txn':
-      return checkTxn(rights, info, operation);
+      return checkTxn(state, info, operation);
     case 'empty':
       return undefined;
     default:
@@ -120,32 +124,32 @@ function checkOperation(rights: Rights, info: AuthInfo, operation: TxnOperation)
   }
 }
 
-function checkPut(rights: Rights, info: AuthInfo, { key, lease, prevKv }: PutRequest): ApiErrorCode | undefined {
-  const { auth } = rights;
+function checkPut(state: Rights, info: AuthInfo, { key, lease, prevKv }: PutRequest): ApiErrorCode | undefined {
+  const { auth } = state;
   return (
     checkRange(auth, info, 'write', key, '') ??
-    // Whoever attaches a key may end the lease, and with it the other keys on it.
-    (lease === ZERO_ID ? undefined : checkLeaseKeys(rights, info, lease)) ??
+    // Attaching a key to a lease requires write permission on the lease's other keys, as revoking it does.
+    (lease === ZERO_ID ? undefined : checkLeaseKeys(state, info, lease)) ??
     (prevKv ? checkRange(auth, info, 'read', key, '') : undefined)
   );
 }
 
-/** Root may, however its rights stood when it asked: leases end in its name. */
+/** Root passes even with an old auth revision, because expired leases are revoked as root. */
 function checkLeaseKeys({ auth, leases }: Rights, info: AuthInfo, lease: PutRequest['lease']): ApiErrorCode | undefined {
   if (isRoot(auth, info.user)) return undefined;
-  return first(keysOfLease(leases, lease), (key) => checkRange(auth, info, 'write', key, ''));
+  return firstError(keysOfLease(leases, lease), (key) => checkRange(auth, info, 'write', key, ''));
 }
 
 function isRoot(auth: AuthState, user: Bytes): boolean {
   return findUser(auth, user)?.roles.includes(ROOT) ?? false;
 }
 
-/** Every key of [key, rangeEnd) lies in some permission; several may cover it together. Where no key can lie in it, `key` itself has to. */
+/** Whether the permissions together cover [key, rangeEnd). For an empty range, `key` itself must be covered. */
 function covers(permissions: readonly Permission[], key: Bytes, rangeEnd: Bytes): boolean {
   const end = endOf(key, rangeEnd);
   let covered = key;
   for (const permission of [...permissions].sort((a, b) => byText(a.key, b.key))) {
-    if (permission.key > covered) break; // a gap, and all that follow begin even later
+    if (permission.key > covered) break; // a gap: all remaining permissions start even later
     const reach = endOf(permission.key, permission.rangeEnd);
     if (reach === undefined) return true;
     if (reach > covered) covered = reach;
@@ -153,13 +157,13 @@ function covers(permissions: readonly Permission[], key: Bytes, rangeEnd: Bytes)
   return end !== undefined && covered > key && covered >= end;
 }
 
-/** The first key behind a range; undefined = it has no end. */
+/** The exclusive end of a range; undefined if it is unbounded. */
 function endOf(key: Bytes, rangeEnd: Bytes): Bytes | undefined {
   if (rangeEnd === '\0') return undefined;
   return rangeEnd === '' ? `${key}\0` : rangeEnd;
 }
 
-function first<T>(items: readonly T[], check: (item: T) => ApiErrorCode | undefined): ApiErrorCode | undefined {
+function firstError<T>(items: readonly T[], check: (item: T) => ApiErrorCode | undefined): ApiErrorCode | undefined {
   for (const item of items) {
     const code = check(item);
     if (code !== undefined) return code;

@@ -1,4 +1,4 @@
-/** Everything that applied entries have made, as it stands on a disk and on its way to a member that lags. */
+/** Captures and installs the state machine's contents, for snapshots on disk and snapshots sent to lagging followers. */
 import { installSnapshot, type KvSnapshot, snapshotKv, storedSizeOf } from '../../kv/index.ts';
 import type { AlarmMember } from '../api/index.ts';
 import type { StateMachine } from './applied.ts';
@@ -11,20 +11,20 @@ import type { Membership } from './membership.ts';
 export interface StateSnapshot {
   readonly kv: KvSnapshot;
   readonly membership: Membership;
-  /** By id. */
+  /** Sorted by id. */
   readonly leases: readonly StoredLease[];
   readonly auth: AuthState;
   readonly alarms: readonly AlarmMember[];
   readonly downgrade: string;
 }
 
-/** The applied state as it stands; costs O(versions). */
+/** Captures the current applied state in O(versions). */
 export function takeState(machine: StateMachine): StateSnapshot {
   const { membership, auth, alarms, downgrade } = machine;
   return { kv: snapshotKv(machine.kv), membership, leases: storeLeases(machine.leases), auth, alarms, downgrade };
 }
 
-/** Replaces the applied state. Who watches is unsynced then. */
+/** Replaces the applied state. All watchers become unsynced. */
 export function installState(machine: StateMachine, state: StateSnapshot): void {
   installSnapshot(machine.kv, state.kv);
   machine.membership = state.membership;
@@ -37,7 +37,7 @@ export function installState(machine: StateMachine, state: StateSnapshot): void 
   machine.downgrade = state.downgrade;
 }
 
-/** How many bytes it takes to send it: etcd sends its database. */
+/** The transfer size in bytes, estimated as the size of the database file that etcd would send. */
 export function stateSize({ kv }: StateSnapshot): number {
   return databaseSize(kv.versions.reduce((size, version) => size + storedSizeOf(version), 0));
 }

@@ -1,4 +1,4 @@
-/** Whom a member has to answer, whatever it was that they asked. */
+/** Member state for open client calls and watch streams. */
 import type { Bytes } from '../../../base/index.ts';
 import type { ApiRequest, UnaryRequest } from '../api/index.ts';
 import type { CallId } from '../process/input.ts';
@@ -7,15 +7,15 @@ export interface Calls {
   /** Unary calls that have not ended. */
   readonly open: Map<CallId, OpenCall>;
   readonly watches: Map<CallId, OpenWatch>;
-  /** Requests that came before this member was known under its name. */
+  /** Requests held until this member has published its attributes or applied the login of their token. */
   held: readonly IncomingRequest[];
-  /** Ids given out so far. */
+  /** Counter for request ids. */
   idCount: number;
-  /** Traces written so far. */
+  /** Counter for trace ids. */
   traceCount: number;
 }
 
-/** What reaches a member as a request, once it is clear that it will be worked on. */
+/** A client request that has reached the member. */
 export interface IncomingRequest {
   readonly call: CallId;
   readonly request: ApiRequest;
@@ -33,13 +33,13 @@ export interface OpenWatch {
   readonly call: CallId;
   readonly requireLeader: boolean;
   readonly isFragmented: boolean;
-  /** Virtual µs of the next progress notification; undefined: none is wanted. */
+  /** Virtual µs of the next progress notification; undefined if the client requested none. */
   readonly notifyAt: number | undefined;
-  /** Nothing was sent since the last one was due. */
+  /** No events were sent in the current notification interval. */
   readonly isQuiet: boolean;
 }
 
-/** @param wallTime ms since 1970: a process that begins later counts from further on, so that no id comes twice */
+/** @param wallTime ms since 1970. It seeds the id counter, so a restarted process does not reuse request ids. */
 export function createCalls(wallTime: number): Calls {
   const idCount = (Math.floor(wallTime) % 2 ** 40) * 256;
   return { open: new Map(), watches: new Map(), held: [], idCount, traceCount: 0 };

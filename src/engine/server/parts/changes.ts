@@ -1,4 +1,4 @@
-/** Changes to the cluster that a member has a part in: its own arrival and end, and what it was asked for. */
+/** Member state for pending cluster changes: its own publication and removal, conf changes, promotions and leadership transfers. */
 import type { Id64 } from '../../../base/index.ts';
 import type {
   MemberAddRequest,
@@ -10,15 +10,15 @@ import type {
 import type { CallId } from '../process/input.ts';
 
 export interface Changes {
-  /** Set until this member is known under its name. */
+  /** Set until this member's attributes have been published. */
   publication: Publication | undefined;
-  /** When it tries again to give its store the cluster's version, virtual µs; undefined = it has it. */
+  /** Virtual µs at which to retry the storage version update; undefined if no retry is pending. */
   storageVersionDue: number | undefined;
   /** By request id. */
   readonly configurations: Map<Id64, PendingConfiguration>;
   moves: readonly PendingMove[];
   waitingPromotions: readonly PendingPromotion[];
-  /** Virtual µs at which a removed member ends; undefined = it stays. */
+  /** Virtual µs at which this member exits; undefined unless it was removed. */
   stopAt: number | undefined;
 }
 
@@ -30,21 +30,21 @@ export type ConfigureRequest =
   | MemberPromoteRequest
   | MemberReplaceRequest;
 
-/** A change that this member's client, or a peer, waits for. There is no limit but the client's own. */
+/** A conf change that a client or peer is waiting for. Only the client's deadline limits the wait. */
 export interface PendingConfiguration {
   readonly requestId: Id64;
   readonly call: CallId;
-  /** The peer whose client it is; undefined = our own. */
+  /** The peer that forwarded the request; undefined for this member's own client. */
   readonly asker: Id64 | undefined;
   readonly type: ConfigureRequest['type'];
 }
 
-/** A promotion that has to be asked of the leader. */
+/** A learner promotion that must be forwarded to the leader. */
 export interface PendingPromotion {
   readonly call: CallId;
   readonly id: Id64;
   readonly startedAt: number;
-  /** The leader that it was asked of; `ZERO_ID` = none yet. */
+  /** The leader that it was last forwarded to; `ZERO_ID` = none yet. */
   readonly askedOf: Id64;
 }
 
@@ -56,7 +56,7 @@ export interface PendingMove {
   readonly startedAt: number;
 }
 
-/** A member that has started and waits to be known under its name; until then it serves no client. */
+/** A pending proposal of this member's attributes. The member serves no clients until it is applied. */
 export interface Publication {
   readonly requestId: Id64;
   readonly proposedAt: number;

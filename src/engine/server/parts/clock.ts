@@ -1,20 +1,20 @@
-/** A member's clock, and the leaders that it has seen come and go by it. */
+/** Member state for ticks and leader tracking. */
 import { ZERO_ID } from '../../../base/index.ts';
 import type { MemberId } from '../../raft/index.ts';
 
 export interface Clock {
   ticks: number;
-  /** Raft has yet to hear of a tick that came while the disk was written to. */
+  /** A tick arrived during a disk write and has not been passed to Raft yet. */
   owesTick: boolean;
-  /** Virtual µs of the last tick that Raft has heard of. */
+  /** Virtual µs of Raft's last tick. */
   tickedAt: number;
-  /** Election ticks are skipped once, when peers are connected; set until then. */
+  /** The initial election tick advance is still pending. It happens once, when peers are connected. */
   mayAdvanceTicks: boolean;
-  /** The leader that was last told to the rest of the server. */
+  /** The leader in the last soft state that the server processed. */
   knownLeader: MemberId;
   /** When this member itself was last elected, virtual µs; undefined = never. etcd: leadElectedTime. */
   electedAt: number | undefined;
-  /** Successive looks, an election timeout apart, at which no leader was known. */
+  /** Consecutive checks, one election timeout apart, that found no leader. */
   leaderlessLooks: number;
 }
 

@@ -1,43 +1,43 @@
-/** Compactions that a member works on, and the compactor that asks for them by itself (`autoCompaction.ts`). */
+/** Member state for running compactions and for the automatic compactor (`autoCompaction.ts`). */
 import type { UnaryResponse } from '../api/index.ts';
 import type { CallId } from '../process/input.ts';
 import type { AutoCompaction } from '../process/options.ts';
 
 export const HOUR = 3_600_000_000;
-/** Looks in one interval. etcd: retryDivisor. */
+/** Checks per compaction interval. etcd: retryDivisor. */
 const LOOKS = 10;
 /** etcd: revInterval, 5 min. */
 const REVISION_INTERVAL = 300_000_000;
 
 export interface Compaction {
-  /** Virtual µs at which the one at work began. */
+  /** Virtual µs at which the running compaction began. */
   startedAt: number;
   waits: readonly PhysicalWait[];
-  /** undefined: no compactions but those that somebody asks for. */
+  /** Undefined if auto-compaction is disabled. */
   compactor: Compactor | undefined;
 }
 
-/** A compaction that is applied, and whose client wants to know when its work is done. */
+/** An applied physical compaction whose client is waiting for it to finish. */
 export interface PhysicalWait {
   readonly call: CallId;
   readonly revision: number;
   readonly response: UnaryResponse;
-  /** Of the call, and when it was applied; virtual µs. */
+  /** When the call began and when it was applied, in virtual µs. */
   readonly startedAt: number;
   readonly appliedAt: number;
 }
 
-/** Where the compactor of a member is in its round; times in virtual µs. */
+/** State of the automatic compactor. Times are in virtual µs. */
 export interface Compactor {
-  /** When it looks again; undefined: it waits for the compaction that it asked for. */
+  /** Time of the next check; undefined while a proposed compaction is pending. */
   readonly lookAt: number | undefined;
-  /** Revisions at its last looks, the oldest first. Periodic only. */
+  /** The revision at each recent check, oldest first. Periodic mode only. */
   readonly samples: readonly number[];
-  /** That of the last compaction that went well. */
+  /** Revision of the last successful compaction. */
   readonly lastRevision: number;
-  /** Of the last one that went well, or the start of the process. Periodic only. */
+  /** Time of the last successful compaction, or of the process start. Periodic mode only. */
   readonly lastSuccess: number;
-  /** The first whole period has gone by. Periodic only. */
+  /** The first full period has elapsed. Periodic mode only. */
   readonly isWarm: boolean;
 }
 
@@ -45,14 +45,14 @@ export function createCompaction(now: number): Compaction {
   return { startedAt: now, waits: [], compactor: undefined };
 }
 
-/** Of a process that has read its store back. Undefined: none is wanted. */
+/** Creates the compactor after log replay. Returns undefined if auto-compaction is disabled. */
 export function createCompactor(config: AutoCompaction | undefined, now: number, revision: number): Compactor | undefined {
   if (config === undefined) return undefined;
   const samples = config.mode === 'periodic' ? [revision] : [];
   return { lookAt: now + lookInterval(config), samples, lastRevision: 0, lastSuccess: now, isWarm: false };
 }
 
-/** Virtual µs between two looks: a tenth of the period, at most of an hour; or five minutes. */
+/** Virtual µs between checks: 5 min in revision mode, otherwise a tenth of the period, up to 6 min. */
 export function lookInterval(config: AutoCompaction): number {
   return config.mode === 'revision' ? REVISION_INTERVAL : Math.min(config.period, HOUR) / LOOKS;
 }

@@ -1,7 +1,7 @@
-/** What a member has counted since its process began: for its `/metrics`, and for nothing else. */
+/** Unlabelled Prometheus counters since the process started. Used only for `/metrics`. */
 import { type Meters, observe } from './meters.ts';
 
-/** Named as etcd's metrics. Changed in place; a copy of the member has its own. */
+/** Keyed by etcd's metric names. Mutated in place; each clone of a member has its own. */
 export type Counters = Record<(typeof COUNTERS)[number], number>;
 
 const COUNTERS = [
@@ -33,9 +33,9 @@ export function createCounters(): Counters {
   return Object.fromEntries(COUNTERS.map((name) => [name, 0])) as Counters; // one number for each name
 }
 
-/** What one transaction of the store does (etcd-io/etcd:server/storage/mvcc/metrics_txn.go). */
+/** Operation counts of one store transaction (etcd-io/etcd:server/storage/mvcc/metrics_txn.go). */
 export interface StoreUse {
-  /** Also what a condition looks at, and what a put or a deletion looks at before it. */
+  /** Includes the reads for conditions and the reads that precede a put or a delete. */
   ranges: number;
   puts: number;
   deletes: number;
@@ -47,7 +47,7 @@ export function createUse(): StoreUse {
   return { ranges: 0, puts: 0, deletes: 0, putSize: 0 };
 }
 
-/** Counts a transaction of the store that is over. Several operations are a transaction to etcd's counter, whatever the client called them. */
+/** Counts a finished store transaction. etcd's txn counter counts any with several operations, whatever the request type. */
 export function countUse(counters: Counters, { ranges, puts, deletes, putSize }: StoreUse): void {
   counters.etcd_mvcc_range_total += ranges;
   counters.etcd_mvcc_put_total += puts;
@@ -56,8 +56,11 @@ export function countUse(counters: Counters, { ranges, puts, deletes, putSize }:
   if (ranges + puts + deletes > 1) counters.etcd_mvcc_txn_total++;
 }
 
-/** Counts a read of a range by itself: it is a transaction of its own. */
-export function countRange({ counters, meters }: { readonly counters: Counters; readonly meters: Meters }, isFine: boolean): void {
+/** Counts a standalone range, which is its own store transaction. */
+export function countRange(
+  { counters, meters }: { readonly counters: Counters; readonly meters: Meters },
+  isSuccess: boolean,
+): void {
   counters.etcd_mvcc_range_total++;
-  observe(meters, 'etcd_server_range_duration_seconds', 0, [['success', String(isFine)]]);
+  observe(meters, 'etcd_server_range_duration_seconds', 0, [['success', String(isSuccess)]]);
 }

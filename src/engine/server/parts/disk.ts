@@ -1,4 +1,4 @@
-/** A member's disk, and the snapshots that come to it or leave. */
+/** Member state for pending disk writes, the modelled database file and snapshots in transit. */
 import type { LogIndex, MemberId, Message, Ready } from '../../raft/index.ts';
 import { type DatabaseFile, writeFile } from '../machine/databaseSize.ts';
 import type { StateSnapshot } from '../machine/stateSnapshot.ts';
@@ -6,30 +6,30 @@ import type { StateSnapshot } from '../machine/stateSnapshot.ts';
 export interface Disk {
   /** Records written so far, by this process and those before it. */
   position: number;
-  /** In their order; with synchronous storage at most one. */
+  /** Pending writes in order; at most one with synchronous storage. */
   writing: readonly Writing[];
   /** Last index that a snapshot on the disk covers. */
   snapshotIndex: LogIndex;
-  /** The database as it would stand on this member's disk; see `databaseSize.ts`. */
+  /** The modelled layout of the database file; see `databaseSize.ts`. */
   file: DatabaseFile;
-  /** Up to this revision of the store. */
+  /** The last store revision included in `file`. */
   fileRevision: number;
   sentSnapshots: readonly SentSnapshot[];
-  /** The applied state that came with the snapshot which Raft is about to hand out. */
+  /** The applied state of a received snapshot, held until Raft returns that snapshot in a Ready. */
   receivedState: StateSnapshot | undefined;
 }
 
-/** A write under way. */
+/** A disk write that is not durable yet. */
 export interface Writing {
-  /** undefined: a snapshot of this member's own is being written. */
+  /** Undefined for a local snapshot. */
   readonly ready: Ready | undefined;
-  /** It is safe when everything before it on the disk is. */
+  /** The write is durable once the disk is synced up to this position. */
   readonly position: number;
   /** Virtual µs. */
   readonly startedAt: number;
-  /** It is being synced. */
+  /** Whether the write requested a sync. */
   readonly sync: boolean;
-  /** What may be said only then. */
+  /** Messages to send once the write is durable. */
   readonly after: readonly Message[];
 }
 
@@ -40,11 +40,11 @@ export interface SentSnapshot {
   /** Virtual µs. */
   readonly sentAt: number;
   readonly size: number;
-  /** Virtual µs until which it counts after it has arrived; undefined = it is under way. */
+  /** Virtual µs until which it blocks log compaction after delivery; undefined while in transit. */
   readonly releaseAt: number | undefined;
 }
 
-/** @param position behind the last record that is there @param snapshotIndex of the snapshot that it begins with */
+/** @param position the position after the last record on disk @param snapshotIndex the index of the snapshot on disk */
 export function createDisk(position: number, snapshotIndex: LogIndex): Disk {
   return {
     position,

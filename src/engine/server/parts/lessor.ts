@@ -1,28 +1,28 @@
-/** What a member knows of the time that leases have left, and what it has asked its leader about them. */
+/** Member state for lease expiry and for lease requests that wait for the leader. */
 import type { Bytes, Id64 } from '../../../base/index.ts';
 import type { MemberId } from '../../raft/index.ts';
 import type { ResponseHeader } from '../api/index.ts';
 import type { CallId, LeaderRequest } from '../process/input.ts';
 
 export interface Lessor {
-  /** Counts time. Elsewhere leases last for ever. */
+  /** Only the primary lessor tracks expiry. On other members leases never expire. */
   isPrimary: boolean;
-  /** Virtual µs at which each lease ends; empty unless primary. */
+  /** Virtual µs at which each lease expires; empty unless primary. */
   readonly endsAt: Map<Id64, number>;
-  /** Leases to which this member, as a new leader, gave their whole time again, and which nobody has renewed since. */
+  /** Leases whose full TTL this member restarted on becoming leader, and that have not been renewed since. */
   readonly extended: Set<Id64>;
-  /** Ended leases whose revocation was proposed, and when to try again. */
+  /** Expired leases whose revocation was proposed, with the time at which to retry. */
   readonly revoking: Map<Id64, number>;
-  /** Ended leases whose turn has not come. */
+  /** Expired leases queued for revocation. */
   due: readonly Id64[];
-  /** Checkpoints to be taken, in the order of their times; a lease may be in it more than once, as in etcd. Changed in place. */
+  /** Scheduled checkpoints in time order. As in etcd, a lease can appear more than once. Mutated in place. */
   readonly checkpoints: ScheduledCheckpoint[];
-  /** The checkpoint that is on its way through the log: nothing else is looked at meanwhile, as in etcd. */
+  /** Request id of the checkpoint being replicated. As in etcd, it blocks the expiry scan. */
   checkpointing: Id64 | undefined;
-  /** Seconds that were left at a checkpoint that this process remembers and its disk does not. */
+  /** Checkpointed remaining TTLs, in seconds, that are held in memory but not persisted. */
   readonly remaining: Map<Id64, number>;
   leaderCalls: readonly LeaderCall[];
-  /** Requests to the leader so far. */
+  /** Counter for the ids of forwarded requests and leadership checks. */
   leaderRequestCount: number;
 }
 
@@ -36,24 +36,24 @@ export type LeaderCaller =
   | { readonly type: 'client'; readonly call: CallId; readonly header: ResponseHeader; readonly token: Bytes | undefined }
   | { readonly type: 'peer'; readonly peer: MemberId; readonly id: number };
 
-/** A question that only the leader can answer, on its way. */
+/** A pending lease request that only the leader can serve. */
 export interface LeaderCall {
   readonly caller: LeaderCaller;
   readonly request: LeaderRequest;
-  /** Virtual µs since when the leader is looked for elsewhere, which has an end; undefined = this member answers, however long it takes. */
+  /** Virtual µs of the first forward or retry, which starts the request timeout. Undefined while it is served locally. */
   readonly seeksSince: number | undefined;
   readonly state:
     | { readonly type: 'new' }
-    /** Nobody leads, or the leader could not be reached: tried again then. */
+    /** There is no leader, or it is unreachable. The call is retried at `at`. */
     | { readonly type: 'pausing'; readonly at: number; readonly isLeaderless: boolean }
-    /** This member may have ceased to lead without knowing it: it asks, with a read of this number. */
+    /** This member may have been deposed, and is confirming its leadership with the read that has this id. */
     | { readonly type: 'checking'; readonly read: number }
     | { readonly type: 'checked'; readonly isConfirmed: boolean }
-    /** This is the leader, and it must have applied so much first. */
+    /** This member is the leader and must apply up to `index` first. */
     | { readonly type: 'applying'; readonly index: number; readonly until: number }
-    /** The lease has ended, and goes as soon as its revocation is applied. */
+    /** The lease has expired, and the call waits for its revocation to be applied. */
     | { readonly type: 'revoking' }
-    /** It is renewed as soon as its checkpoint is cleared by this request. */
+    /** The renewal waits for this request to clear the lease's checkpoint. */
     | { readonly type: 'clearing'; readonly requestId: Id64 }
     | { readonly type: 'sent'; readonly to: MemberId; readonly id: number };
 }

@@ -1,14 +1,14 @@
-/** A member's connections to the others. */
+/** Member state for peer connections, health probes and heartbeat timing. */
 import type { MemberId } from '../../raft/index.ts';
 
 export interface Links {
-  /** Those that are connected. */
+  /** Connected peers. */
   readonly peers: Map<MemberId, Connection>;
   /** Peers whose connection was lost, and to whom nothing has been sent since. */
   readonly lostWriters: Set<MemberId>;
-  /** Of each other member. */
+  /** One per peer. */
   readonly probes: Map<MemberId, Probe>;
-  /** When the last heartbeat to each peer left, virtual µs; since the last change of leader. */
+  /** Virtual µs of the last heartbeat sent to each peer. Cleared on a leader change. */
   readonly heartbeats: Map<MemberId, number>;
 }
 
@@ -18,11 +18,11 @@ export interface Connection {
   readonly roundTrip: number;
 }
 
-/** How a peer is looked after; all in virtual µs. */
+/** State of one peer's health prober. Times are in virtual µs. */
 export interface Probe {
   readonly nextProbe: number;
   readonly nextLook: number;
-  /** Smoothed, from 0 on. */
+  /** Moving average, starting from 0. */
   readonly roundTrip: number;
 }
 

@@ -1,18 +1,18 @@
-/** Who has logged in. */
+/** Member state for authentication: the token provider and the active simple tokens. */
 import type { Bytes } from '../../../base/index.ts';
 import type { TokenProvider } from '../process/authToken.ts';
 
 export interface Logins {
-  /** Of `config.options.authToken`. */
+  /** Parsed from `config.options.authToken`. */
   readonly provider: TokenProvider;
-  /** By token; of simple ones only. */
+  /** Simple tokens only; JWTs need no state. */
   readonly tokens: Map<Bytes, Token>;
 }
 
 /** etcd's simple tokens: in memory only. */
 export interface Token {
   readonly user: Bytes;
-  /** Virtual µs; each use puts it off. */
+  /** Virtual µs. Each use extends it. */
   readonly expiresAt: number;
 }
 

@@ -1,14 +1,14 @@
-/** What a member has measured, or counted apart by labels, since its process began: for its `/metrics`, and for nothing else. */
+/** Labelled Prometheus counters, gauges and histograms since the process started. Used only for `/metrics`. */
 
-/** In the order in which they are shown. */
+/** In display order. */
 export type Labels = readonly (readonly [name: string, value: string])[];
 
-/** Changed in place; a copy of the member has its own. */
+/** Mutated in place; each clone of a member has its own. */
 export interface Meters {
   /** By name and labels. */
   readonly counts: Map<string, LabelledCount>;
   readonly histograms: Map<string, Histogram>;
-  /** How far the store was written when it was committed last. */
+  /** The applied index at the last backend commit. */
   committedIndex: number;
 }
 
@@ -21,13 +21,13 @@ export interface LabelledCount {
 export interface Histogram {
   readonly name: HistogramName;
   readonly labels: Labels;
-  /** So many values were at most as big as the bound in the same place, and bigger than the one before. */
+  /** Observations per bucket, not cumulative: above the previous bound and up to the bound at the same index. */
   readonly counts: number[];
   count: number;
   sum: number;
 }
 
-/** Upper bounds, each twice the one before: as etcd's. */
+/** Upper bucket bounds as in etcd, each twice the previous one. */
 const BOUNDS = {
   etcd_debugging_lease_ttl_total: powersFrom(1, 24),
   etcd_disk_backend_commit_duration_seconds: powersFrom(0.001, 14),
@@ -41,8 +41,8 @@ const BOUNDS = {
 
 export type HistogramName = keyof typeof BOUNDS;
 
-/** Those that are shown before anything was measured; the others have labels. */
-const PLAIN: readonly HistogramName[] = [
+/** Unlabelled histograms, which are exported even before their first observation. */
+const UNLABELLED_HISTOGRAMS: readonly HistogramName[] = [
   'etcd_debugging_lease_ttl_total',
   'etcd_disk_backend_commit_duration_seconds',
   'etcd_disk_wal_fsync_duration_seconds',
@@ -52,7 +52,7 @@ const PLAIN: readonly HistogramName[] = [
 
 export function createMeters(): Meters {
   const meters: Meters = { counts: new Map(), histograms: new Map(), committedIndex: 0 };
-  for (const name of PLAIN) histogramOf(meters, name, NO_LABELS);
+  for (const name of UNLABELLED_HISTOGRAMS) histogramOf(meters, name, NO_LABELS);
   return meters;
 }
 
@@ -68,7 +68,7 @@ export function boundsOf(name: HistogramName): readonly number[] {
   return BOUNDS[name];
 }
 
-/** Adds to a count; 0 makes it seen. */
+/** Adds to a counter. Adding 0 creates the series. */
 export function addCount(meters: Meters, name: string, labels: Labels, value: number): void {
   const key = keyOf(name, labels);
   const count = meters.counts.get(key);
@@ -76,12 +76,12 @@ export function addCount(meters: Meters, name: string, labels: Labels, value: nu
   else count.value += value;
 }
 
-/** Replaces a number that goes up and down. */
+/** Sets a gauge. */
 export function setCount(meters: Meters, name: string, labels: Labels, value: number): void {
   meters.counts.set(keyOf(name, labels), { name, labels, value });
 }
 
-/** Takes a measured value in. */
+/** Records an observation in a histogram. */
 export function observe(meters: Meters, name: HistogramName, value: number, labels: Labels = NO_LABELS): void {
   const histogram = histogramOf(meters, name, labels);
   histogram.count++;

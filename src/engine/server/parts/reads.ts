@@ -1,24 +1,24 @@
-/** Linearizable reads on their way: they wait for a round, the round for Raft, and what it has confirmed for the apply. */
+/** Member state for linearizable reads. A read waits for a ReadIndex round, then for its confirmation, then for the apply. */
 import type { Bytes } from '../../../base/index.ts';
 import type { LogIndex } from '../../raft/index.ts';
 import type { UnaryRequest } from '../api/index.ts';
 import type { CallId } from '../process/input.ts';
 
 export interface Reads {
-  /** For the next round. */
+  /** Reads queued for the next round. */
   waiting: readonly PendingRead[];
   round: ReadRound | undefined;
   confirmed: readonly ConfirmedReads[];
-  /** An answer from Raft that nobody has taken: to a round that was given up. */
+  /** The context of a late response to an abandoned round, not yet logged. */
   staleContext: string | undefined;
 }
 
-/** A read that must not be answered from an old store. */
+/** A client read, or an internal leadership check. */
 export interface PendingRead {
   readonly call: CallId;
   readonly request:
     | Extract<UnaryRequest, { type: 'range' | 'memberList' | 'txn' | 'authenticate' | 'downgrade' | 'health' }>
-    /** Nothing is read: a call to the leader wants to know whether this member still is it. */
+    /** Reads nothing: it only confirms, for a lease request, that this member is still the leader. */
     | { readonly type: 'leadership'; readonly read: number };
   readonly token: Bytes | undefined;
   /** Virtual µs. */
@@ -27,20 +27,20 @@ export interface PendingRead {
 
 /** Reads that share one ReadIndex. */
 export interface ReadRound {
-  /** Name the round in Raft, the last one first; a resent round has one more. */
+  /** The round's ReadIndex contexts, newest first. Each retry adds one. */
   readonly contexts: readonly string[];
-  /** Those whose clients still wait; perhaps none. */
+  /** The reads that have not been canceled. May be empty. */
   readonly reads: readonly PendingRead[];
   /** Virtual µs at which it began. */
   readonly startedAt: number;
-  /** Virtual µs at which it is asked again. */
+  /** Virtual µs at which the ReadIndex is resent. */
   readonly retryAt: number;
 }
 
 /** Reads whose index is known and that wait for this member to apply it. */
 export interface ConfirmedReads {
   readonly index: LogIndex;
-  /** Of the round, and when its index was known; virtual µs. */
+  /** When the round began and when it was confirmed, in virtual µs. */
   readonly startedAt: number;
   readonly confirmedAt: number;
   readonly reads: readonly PendingRead[];

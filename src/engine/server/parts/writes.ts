@@ -1,4 +1,4 @@
-/** What a member wants of the log, for its clients and for itself. */
+/** Member state for pending writes, both from clients and internal. */
 import type { Bytes, Id64 } from '../../../base/index.ts';
 import type { ConfChange } from '../../raft/index.ts';
 import type { ApiErrorCode } from '../api/errors.ts';
@@ -6,42 +6,42 @@ import type { LoggedRequest } from '../codec/logged.ts';
 import type { CallId } from '../process/input.ts';
 
 export interface Writes {
-  /** Those that it has to answer, by request id. */
+  /** Writes proposed by this member that are not applied yet, by request id. */
   readonly pending: Map<Id64, PendingWrite>;
   waitingProposals: readonly WaitingProposal[];
-  /** How writes of the member's own have ended; taken in before the input is done with. */
+  /** Outcomes of internal writes. They are handled before the current input ends. */
   ownOutcomes: readonly OwnOutcome[];
 }
 
 /** A write that this member has to answer. */
 export interface PendingWrite {
   readonly requestId: Id64;
-  /** 0 = the member itself wants it. */
+  /** 0 = an internal write. */
   readonly call: CallId;
   readonly request: LoggedRequest;
   readonly startedAt: number;
-  /** However it ends, its client is told this: an alarm that is raised before a call is refused. */
+  /** The error to return whatever the outcome. Used when an alarm is raised before a call is rejected. */
   readonly refusal?: ApiErrorCode;
-  /** A log-in: the password, and the auth store's revision when it was right. */
+  /** For a login: the password, and the auth revision at which it was verified. */
   readonly login?: { readonly password: Bytes; readonly revision: number };
 }
 
 /** A proposal that waits for this member to know a leader. */
 export interface WaitingProposal {
   readonly requestId: Id64;
-  /** 0 = no client asked. */
+  /** 0 = an internal proposal. */
   readonly call: CallId;
   readonly data: Bytes;
   /** A conf change instead of data. */
   readonly change?: ConfChange;
 }
 
-/** Writes that a member wants of its own accord, and whose end it has to know. */
+/** Writes that a member proposes itself and whose outcome it must handle. */
 export type OwnRequest = Extract<LoggedRequest, { type: 'leaseRevoke' | 'leaseCheckpoint' | 'compaction' }>;
 
-/** How one of them has ended. `error` undefined: it was done. */
+/** The outcome of an internal write. `error` is undefined on success. */
 export interface OwnOutcome {
-  /** `ZERO_ID`: it was refused before it had one. */
+  /** `ZERO_ID` if the write was rejected immediately. */
   readonly requestId: Id64;
   readonly request: OwnRequest;
   readonly startedAt: number;

@@ -1,4 +1,6 @@
-/** Patience with the first election (etcd-io/etcd:server/etcdserver/server.go). */
+/**
+ * Initial election tick advance: shortens a starting member's first election timeout (etcd-io/etcd:server/etcdserver/server.go).
+ */
 import { goDuration } from '../../../base/index.ts';
 import { tick as tickRaft } from '../../raft/index.ts';
 import { idField, writeServerLine } from '../lines/lines.ts';
@@ -7,12 +9,12 @@ import type { LineField } from '../process/serverLine.ts';
 import type { Member } from '../state/state.ts';
 import { electionTimeout } from './timeouts.ts';
 
-/** etcd: rafthttp.ConnReadTimeout, 5 s, in virtual µs. */
-const ADVANCE_PATIENCE = 5_000_000;
+/** How long to wait for peer connections, in virtual µs. etcd: rafthttp.ConnReadTimeout, 5 s. */
+const CONNECT_TIMEOUT = 5_000_000;
 
 /**
- * Most of the first election timeout is skipped: at once by the only member; by others when more than one peer is connected,
- * for then a leader would have been heard. etcd: --initial-election-tick-advance.
+ * Skips most of the first election timeout. A single member does so immediately. Others wait until more than one peer is connected,
+ * because an existing leader would have been heard by then. etcd: --initial-election-tick-advance.
  */
 export function advanceTicks(member: Member): void {
   if (!member.clock.mayAdvanceTicks) return;
@@ -20,7 +22,7 @@ export function advanceTicks(member: Member): void {
   const tick = tickOf(config.options);
   const count = Math.max(config.isJoining ? 2 : config.cluster.members.length, member.membership.members.length);
   if (count > 1 && member.links.peers.size <= 1) {
-    if (member.clock.ticks * tick >= ADVANCE_PATIENCE) member.clock.mayAdvanceTicks = false;
+    if (member.clock.ticks * tick >= CONNECT_TIMEOUT) member.clock.mayAdvanceTicks = false;
     return;
   }
   member.clock.mayAdvanceTicks = false;

@@ -1,4 +1,4 @@
-/** What goes over the links between members: how many bytes, and whether a leader's heartbeats leave in time. */
+/** Metrics for peer traffic: bytes sent and received, and late heartbeats. */
 import { formatHex, goDuration, varint64Size, varintSize } from '../../../base/index.ts';
 import type { Entry, MemberId, Message, Snapshot } from '../../raft/index.ts';
 import { idField, writeServerLine } from '../lines/lines.ts';
@@ -6,7 +6,7 @@ import { addCount } from '../parts/meters.ts';
 import { tickOf } from '../process/options.ts';
 import type { Member } from '../state/state.ts';
 
-/** A heartbeat leaves: a leader that is late with it may lose its place (etcd-io/etcd:server/etcdserver/raft.go, processMessages). */
+/** Warns when a heartbeat is sent late, which risks an election (etcd-io/etcd:server/etcdserver/raft.go, processMessages). */
 export function watchHeartbeat(member: Member, to: MemberId): void {
   const interval = tickOf(member.config.options);
   const last = member.links.heartbeats.get(to);
@@ -23,19 +23,18 @@ export function watchHeartbeat(member: Member, to: MemberId): void {
   ]);
 }
 
-/** A message of Raft's leaves. */
 export function countSent(member: Member, message: Message): void {
   addCount(member.meters, 'etcd_network_peer_sent_bytes_total', [['To', formatHex(message.to)]], raftMessageSize(message));
 }
 
-/** A message of Raft's has arrived. */
 export function countReceived(member: Member, message: Message): void {
   addCount(member.meters, 'etcd_network_peer_received_bytes_total', [['From', formatHex(message.from)]], raftMessageSize(message));
 }
 
 /** Bytes of a message on the wire: most fields are written even when they are zero (etcd-io/raft:raftpb/raft.proto). */
 export function raftMessageSize(message: Message): number {
-  let size = 2 + 1 + varint64Size(message.to) + 1 + varint64Size(message.from) + 2 + 1 + varint64Size(message.vote); // type, to, from, reject, vote
+  // Type, to, from, reject, vote.
+  let size = 2 + 1 + varint64Size(message.to) + 1 + varint64Size(message.from) + 2 + 1 + varint64Size(message.vote);
   size += 1 + varintSize(message.term);
   size += 1 + varintSize(message.logTerm);
   size += 1 + varintSize(message.index);
@@ -47,7 +46,7 @@ export function raftMessageSize(message: Message): number {
   return size;
 }
 
-/** A read's number is 8 bytes there; the word of a transfer is itself. */
+/** A ReadIndex context (16 hex digits here) takes 8 bytes in etcd. A leadership transfer's context is sent as text. */
 function contextSize(context: string): number {
   return /^[0-9a-f]{16}$/.test(context) ? 8 : context.length;
 }
@@ -58,13 +57,13 @@ function entrySize({ term, index, data }: Entry): number {
 
 function snapshotSize({ data, index, term, confState }: Snapshot): number {
   const { voters, votersOutgoing, learners, learnersNext } = confState;
-  let ids = 2; // whether it leaves a joint configuration by itself
+  let ids = 2; // autoLeave
   for (const list of [voters, votersOutgoing, learners, learnersNext]) for (const id of list) ids += 1 + varint64Size(id);
   const meta = delimitedSize(ids) + 1 + varintSize(index) + 1 + varintSize(term);
   return (data === '' ? 0 : delimitedSize(data.length)) + delimitedSize(meta);
 }
 
-/** Of a field with so many bytes in it; none has a number above 15. */
+/** Size of a length-delimited field. The tag takes one byte, because no field number exceeds 15. */
 function delimitedSize(size: number): number {
   return 1 + varintSize(size) + size;
 }

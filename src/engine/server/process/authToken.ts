@@ -1,19 +1,19 @@
-/** What log-ins are remembered by: etcd's `--auth-token` (etcd-io/etcd:server/auth/store.go, options.go). */
+/** Parses etcd's `--auth-token` flag into a token provider: simple or JWT (etcd-io/etcd:server/auth/store.go, options.go). */
 import { type Bytes, byText, fail, type HmacHash, ok, parseGoDuration, type Result, utf8Encode } from '../../../base/index.ts';
 
 export type TokenProvider =
-  /** Every member keeps who has logged in, until it stops. */
+  /** Every member holds the tokens in memory until it stops. */
   { readonly type: 'simple' } | JwtProvider;
 
-/** A token says itself whom it stands for, and is signed: whoever has the key can make one, and look at one. */
+/** Signed, self-contained tokens. Any holder of the key can issue and verify them. */
 export interface JwtProvider {
   readonly type: 'jwt';
   readonly method: JwtMethod;
-  /** What every member signs with. */
+  /** The HMAC key shared by all members. */
   readonly key: Bytes;
-  /** Virtual µs; it is not put off by use. */
+  /** Virtual µs. Using a token does not extend it. */
   readonly ttl: number;
-  /** Options that mean nothing, by name. */
+  /** Names of unrecognized options. */
   readonly unknown: readonly string[];
 }
 
@@ -23,19 +23,19 @@ export const JWT_HASHES: Readonly<Record<JwtMethod, HmacHash>> = { HS256: 'SHA-2
 
 /** etcd: DefaultTTL, 5 min. */
 const JWT_TTL = 300_000_000;
-/** What etcd knows beside {@link JwtMethod}: these sign with one key and are looked at with another, both from files. */
+/** The other methods that etcd supports. They need a key pair from files. */
 const ASYMMETRIC = /^(?:[RPE]S(?:256|384|512)|EdDSA)$/;
 
-/** A signing method that etcd's library knows, whether it is one of ours or not. */
+/** Whether etcd's JWT library knows a signing method, even if it is unsupported here. */
 export function isKnownMethod(name: string): boolean {
   return name in JWT_HASHES || ASYMMETRIC.test(name) || name === 'none';
 }
 
 /**
- * Reads the flag as etcd does; only that `priv-key` is the key itself, where etcd names a file that holds it, for a member
- * has no other files: `jwt,priv-key=hush,sign-method=HS256,ttl=10m`.
+ * Parses the flag as etcd does, except that `priv-key` is the key itself instead of a file name, because a member has no file
+ * system: `jwt,priv-key=hush,sign-method=HS256,ttl=10m`.
  *
- * @returns fails with what etcd says when it does not start, and in brackets with what it has logged before
+ * @returns the provider, or etcd's startup error followed in parentheses by the message that it logs first
  */
 export function readAuthToken(text: string): Result<TokenProvider, string> {
   const [type, ...pairs] = text.split(',');
@@ -63,7 +63,7 @@ function readJwtOptions(given: ReadonlyMap<string, string>): Result<JwtProvider,
   if (key === '') return fail('auth: missing key data');
   const known = ['sign-method', 'pub-key', 'priv-key', 'ttl'];
   const unknown = [...given.keys()].filter((option) => !known.includes(option)).sort(byText);
-  return ok({ type: 'jwt', method: name as JwtMethod, key, ttl: ttl.value, unknown }); // what else is known has been refused
+  return ok({ type: 'jwt', method: name as JwtMethod, key, ttl: ttl.value, unknown }); // other known methods were rejected above
 }
 
 function invalid(logged: string): Result<never, string> {

@@ -1,4 +1,4 @@
-/** What a member is told at its start. */
+/** The startup configuration of a member. */
 import type { MemberId, RaftRules } from '../../raft/index.ts';
 import type { ClusterIdentity } from '../machine/identity.ts';
 import type { ServerOptions } from './options.ts';
@@ -7,38 +7,38 @@ import type { ServerRules } from './rules.ts';
 /** Immutable, shared by copies. */
 export interface MemberConfig {
   readonly id: MemberId;
-  /** The cluster at its beginning. */
+  /** The cluster id and the initial members. */
   readonly cluster: ClusterIdentity;
   /**
-   * 'lean': membership is given and the log begins empty. 'etcd': as the real server, the log begins with a conf change for
-   * each member, and each member publishes itself by way of the log.
+   * 'lean': membership comes from the config and the log begins empty. 'etcd': as in the real server, the log begins with a conf
+   * change for each member, and each member publishes its attributes through the log.
    */
   readonly boot: 'lean' | 'etcd';
-  /** A new member of a cluster that runs: it founds none. */
+  /** Joins an existing cluster instead of bootstrapping one. */
   readonly isJoining: boolean;
-  /** What it says of itself once it has started. */
+  /** The member's own name and URLs. It publishes the name and client URLs after starting. */
   readonly attributes: { readonly name: string; readonly peerUrls: readonly string[]; readonly clientUrls: readonly string[] };
   /** Entries that are applied between two snapshots on the disk. etcd: --snapshot-count. */
   readonly snapshotCount: number;
-  /** Entries that stay in memory behind a snapshot, for followers that lag. etcd: --snapshot-catchup-entries. */
+  /** Entries kept in memory before a snapshot's index, for lagging followers. etcd: --snapshot-catchup-entries. */
   readonly catchUpEntries: number;
-  /** How Raft and the disk keep step; etcd's server writes synchronously. */
+  /** Raft's storage mode. etcd's server writes synchronously. */
   readonly storageWrites: 'sync' | 'async';
-  /** Position on the disk of the first record that is still there. */
+  /** Disk position of the first retained record. */
   readonly diskStart: number;
-  /** Of the member's own random stream. */
+  /** Seed of the member's own random stream. */
   readonly seed: number;
   readonly preVote: boolean;
   readonly checkQuorum: boolean;
   /** Wall time at virtual 0, ms since 1970: request ids derive from it. */
   readonly epoch: number;
-  /** Flags of its process; left out: etcd's defaults. */
+  /** Process flags. Default: etcd's defaults. */
   readonly options?: ServerOptions;
-  /** Of the store, in bytes; 0 or left out: etcd's default of 2 GiB; negative: none. */
+  /** Backend quota in bytes. 0 or undefined: etcd's default of 2 GiB; negative: no quota. */
   readonly quotaBytes?: number;
-  /** Pinned election timeouts in ticks; undefined: drawn. */
+  /** Pinned election timeouts in ticks. Default: random. */
   readonly electionTimeouts?: readonly number[];
-  /** An append carries one entry at most; left out: as many as fit. */
+  /** Limits each MsgApp to one entry. Default: as many as fit. */
   readonly oneEntry?: boolean;
   readonly raftRules: RaftRules;
   readonly serverRules: ServerRules;

@@ -1,4 +1,4 @@
-/** What goes into a member and what comes out: all of its dealings with the world, as data. */
+/** The inputs and outputs of a member, as plain data. They are its only interface to the simulation. */
 import type { Bytes, Id64 } from '../../../base/index.ts';
 import type { KeyValue } from '../../kv/index.ts';
 import type { Entry, HardState, LogIndex, LogLine, MemberId, Message, Snapshot } from '../../raft/index.ts';
@@ -14,13 +14,13 @@ import type {
 import type { StateSnapshot } from '../machine/stateSnapshot.ts';
 import type { ServerLine } from './serverLine.ts';
 
-/** A client's number for a call or a stream, unique in a run. */
+/** Identifies a client's call or stream. Unique within a run. */
 export type CallId = number;
 
 export type MemberInput =
-  /** A tenth of a second of the member's own clock has passed. */
+  /** One heartbeat interval (100 ms by default) has passed on the member's clock. */
   | { readonly type: 'tick' }
-  /** The election timer runs out now, as if all of it had passed without a word from a leader. */
+  /** Fires the election timer now, as if no leader had been heard for a full timeout. */
   | { readonly type: 'electionTimeout' }
   /** A peer's message has arrived. */
   | {
@@ -33,29 +33,29 @@ export type MemberInput =
       readonly type: 'request';
       readonly call: CallId;
       readonly request: ApiRequest;
-      /** Streams: end it when this member has had no leader for three election timeouts. */
+      /** For streams: close the stream when this member has had no leader for three election timeouts. */
       readonly requireLeader: boolean;
-      /** Of the user who asks, from an `authenticate`; left out: nobody. */
+      /** The token from an `authenticate` call. Undefined for an anonymous request. */
       readonly token?: Bytes | undefined;
     }
-  /** The client gave up, or its connection is gone. */
+  /** The client canceled the call or disconnected. */
   | { readonly type: 'cancel'; readonly call: CallId }
-  /** Everything that was written before `position` is safe on the disk. */
+  /** All records before `position` are durable. */
   | { readonly type: 'synced'; readonly position: number }
   /** A send to this peer was refused. */
   | { readonly type: 'unreachable'; readonly peer: MemberId }
-  /** The connection to a peer is there, or gone. `roundTrip`: what it took to make it, virtual µs. */
+  /** A peer connected or disconnected. `roundTrip` is the time that connecting took, in virtual µs. */
   | { readonly type: 'peer'; readonly peer: MemberId; readonly isConnected: true; readonly roundTrip: number }
   | { readonly type: 'peer'; readonly peer: MemberId; readonly isConnected: false }
   /** A snapshot will not reach a peer. */
   | { readonly type: 'snapshotLost'; readonly peer: MemberId }
-  /** A peer says something beside Raft. */
+  /** A peer's message outside the Raft protocol has arrived. */
   | { readonly type: 'peerMessage'; readonly from: MemberId; readonly message: PeerMessage };
 
-/** What only the leader knows. */
+/** Requests that only the leader can serve. */
 export type LeaderRequest = LeaseKeepAliveRequest | LeaseTimeToLiveRequest;
 
-/** What the leader says to it. An unknown lease has 0 seconds after a keep-alive, and -1 when it is asked about. */
+/** The leader's reply. For an unknown lease, `ttl` is 0 in a keep-alive and -1 in a time-to-live reply. */
 export type LeaderAnswer =
   | { readonly type: 'leaseKeepAlive'; readonly ttl: number }
   | { readonly type: 'leaseTimeToLive'; readonly ttl: number; readonly grantedTtl: number; readonly keys: readonly Bytes[] };
@@ -64,22 +64,22 @@ export type LeaderOutcome =
   | { readonly ok: true; readonly answer: LeaderAnswer }
   | { readonly ok: false; readonly code: ApiErrorCode };
 
-/** What members say to each other beside Raft. */
+/** Messages between members outside the Raft protocol. etcd sends these over peer HTTP. */
 export type PeerMessage =
-  /** Asked of the leader: only it knows how far a learner is. */
+  /** Forwards a promotion to the leader, which alone knows the learner's progress. */
   | { readonly type: 'promote'; readonly call: CallId; readonly id: Id64 }
-  /** The answer. `error` undefined: it was done. */
+  /** The reply to `promote`. `error` is undefined on success. */
   | { readonly type: 'promoted'; readonly call: CallId; readonly error: ApiError | undefined }
-  /** Asked of the leader for a client of the sender, who has a number for it. */
+  /** Forwards a client's lease request to the leader. The sender chooses `id`. */
   | { readonly type: 'leaderRequest'; readonly id: number; readonly request: LeaderRequest }
-  /** The answer. */
+  /** The reply to `leaderRequest`. */
   | { readonly type: 'leaderOutcome'; readonly id: number; readonly outcome: LeaderOutcome }
   /** A snapshot has been received. */
   | { readonly type: 'snapshotReceived' }
-  /** Whoever is told this was removed for good. */
+  /** Notifies the receiver that it was permanently removed from the cluster. */
   | { readonly type: 'removed' };
 
-/** What a member writes; an entry at index i replaces everything at i and after. */
+/** A record on a member's disk. An entry at index i replaces all entries from i on. */
 export type DiskRecord =
   | { readonly type: 'hardState'; readonly hardState: HardState }
   | { readonly type: 'entries'; readonly entries: readonly Entry[] }
@@ -90,14 +90,14 @@ export type MemberOutput =
   | {
       readonly type: 'send';
       readonly message: Message;
-      /** With MsgSnap: the applied state, and about how many bytes it takes. */
+      /** With MsgSnap: the applied state and its estimated size in bytes. */
       readonly state?: StateSnapshot;
       readonly size?: number;
     }
   | { readonly type: 'sendPeer'; readonly to: MemberId; readonly message: PeerMessage }
   /**
-   * `sync`: a `synced` input must follow when it is safe. `position` counts records, behind the last of these. `replaces`:
-   * once it is safe, nothing that was written before these records is needed any more.
+   * `position` is the disk position after the last of these records. `sync`: a `synced` input must follow when they are durable.
+   * `replaces`: once they are durable, all earlier records can be dropped.
    */
   | {
       readonly type: 'write';
@@ -106,18 +106,18 @@ export type MemberOutput =
       readonly sync: boolean;
       readonly replaces: boolean;
     }
-  /** The one answer to a unary call. */
+  /** The response to a unary call. */
   | { readonly type: 'answer'; readonly call: CallId; readonly response: UnaryResponse }
-  /** The refusal of a call, or the end of a stream. */
+  /** An error that ends a call or a stream. */
   | { readonly type: 'refuse'; readonly call: CallId; readonly error: ApiError }
   /** One message of a stream. */
   | { readonly type: 'stream'; readonly call: CallId; readonly response: StreamResponse }
-  /** A call was handed to Raft, here or by way of the leader; its entry will carry this id. */
+  /** A call was proposed to the local Raft, which may forward it to the leader. Its entry will carry this request id. */
   | { readonly type: 'proposed'; readonly call: CallId; readonly requestId: Id64 }
-  /** An entry was applied that moved the store's revision, to `revision`; a deletion has version 0. */
+  /** An applied entry advanced the store to `revision`. A deletion has version 0. */
   | { readonly type: 'applied'; readonly index: LogIndex; readonly revision: number; readonly changes: readonly KeyValue[] }
   /** The members as they are after `index` was applied. */
   | { readonly type: 'members'; readonly index: LogIndex; readonly members: readonly MemberInfo[] }
-  /** The process ends by itself: it was removed from the cluster. */
+  /** The process exits because the member was removed from the cluster. */
   | { readonly type: 'exit' }
   | { readonly type: 'log'; readonly line: LogLine | ServerLine };

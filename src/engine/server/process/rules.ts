@@ -1,4 +1,4 @@
-/** The server's part of the decisive rules; Raft's own are in `engine/raft`. Each is one pure function, handed in at boot. */
+/** The server's safety rules, as pure functions injected at boot so that tests can break them. Raft's are in `engine/raft`. */
 
 export interface ServerRules {
   /**

@@ -1,14 +1,13 @@
-/** A line of etcd's server, as data. */
+/** The structured form of a server log line. */
 
 export type LineLevel = 'debug' | 'info' | 'warn' | 'error';
 
-/** A field of a line, as JSON prints it; a number that is too long for a number is a bigint. */
+/** A field name and its JSON value. Integers beyond the safe range are bigints. */
 export type LineField = readonly [name: string, value: string | number | bigint | boolean | readonly string[]];
 
-/** One line of etcd's server. */
 export interface ServerLine {
   readonly level: LineLevel;
-  /** '' or `raft`. */
+  /** '', `raft` or `bbolt`. */
   readonly logger: string;
   readonly message: string;
   readonly fields: readonly LineField[];

@@ -1,6 +1,7 @@
 /**
- * A new cluster from a saved store, as `etcdutl snapshot restore` makes one (etcd-io/etcd:etcdutl/snapshot/v3_snapshot.go): keys,
- * revisions, leases, users and alarms are kept; who belonged to the old cluster, and its log, are forgotten.
+ * Creates the disk records of a new cluster from a snapshot, like `etcdutl snapshot restore`
+ * (etcd-io/etcd:etcdutl/snapshot/v3_snapshot.go). Keys, revisions, leases, users and alarms are preserved; the old membership and
+ * log are discarded.
  */
 import { assert, byText, ZERO_ID } from '../../../base/index.ts';
 import type { KvSnapshot } from '../../kv/index.ts';
@@ -16,10 +17,10 @@ import { MOST } from './stateShape.ts';
 const FIRST_TERM = 1;
 
 /**
- * What each member of the new cluster has on its disk before it has ever run. The log counts as if it had begun, as any cluster's,
- * with an entry for each member: the store stands behind the last of them.
+ * Returns the initial disk records for each member of the new cluster. The snapshot's index is the member count, as if the log had
+ * begun with the usual conf change per member.
  *
- * @param members of the new cluster, as they are known before they have said anything of themselves
+ * @param members the members of the new cluster, before they have published their attributes
  */
 export function restoredRecords(
   saved: StateSnapshot,
@@ -40,7 +41,7 @@ export function restoredRecords(
   const membership = membershipOf(members, saved.membership.clusterVersion);
   const kv = bump === 0 ? saved.kv : bumpRevision(saved.kv, bump);
   const state: StateSnapshot = { ...saved, membership, kv };
-  // etcd writes it into each disk that the first member has the vote of that term.
+  // etcd records a vote for the first member on every disk.
   const hardState: HardState = { term: FIRST_TERM, vote: voters[0] ?? ZERO_ID, commit: index };
   return [
     { type: 'snapshot', snapshot, state },
@@ -49,13 +50,13 @@ export function restoredRecords(
 }
 
 /**
- * The store as if much had happened since it was saved, and been compacted: whoever has seen revisions that were lost does not meet
- * them again with other contents, and whoever watches from one of them is told that it is gone.
+ * Raises the revision and marks everything below it as compacted. Clients that saw revisions lost since the snapshot then never see
+ * them reused for other contents, and a watch from one of them gets a compaction error.
  */
 function bumpRevision(kv: KvSnapshot, amount: number): KvSnapshot {
-  // A store that was never written to stands at revision 1, and etcdutl finds nothing in it: it counts from 0.
+  // An empty store is at revision 1, but etcdutl finds no versions in it and counts from 0.
   const revision = (kv.versions.at(-1)?.kv.modRevision ?? 0) + amount;
-  // The revision has to be somewhere. etcdutl stores nothing at it, which is a version of the key without a name that nobody can ask for.
-  const mark = { key: '', value: '', createRevision: revision, modRevision: revision, version: 1, lease: ZERO_ID };
-  return { ...kv, revision, compactRevision: revision, versions: [...kv.versions, { sub: 0, kv: mark }] };
+  // etcdutl persists the revision by storing an empty record at it: a version of the empty key, which no request can read.
+  const marker = { key: '', value: '', createRevision: revision, modRevision: revision, version: 1, lease: ZERO_ID };
+  return { ...kv, revision, compactRevision: revision, versions: [...kv.versions, { sub: 0, kv: marker }] };
 }

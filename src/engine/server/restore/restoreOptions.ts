@@ -1,11 +1,11 @@
-/** What `etcdutl snapshot restore` is told of revisions (etcd-io/etcd:etcdutl/etcdutl/snapshot_command.go). */
+/** Parses the revision flags of `etcdutl snapshot restore` (etcd-io/etcd:etcdutl/etcdutl/snapshot_command.go). */
 import { fail, ok, type Result } from '../../../base/index.ts';
 import { MOST } from './stateShape.ts';
 
 export interface RestoreOptions {
-  /** Added to the newest revision that was saved; 0 = it stays. etcdutl: --bump-revision. */
+  /** Added to the snapshot's latest revision; 0 leaves it unchanged. etcdutl: --bump-revision. */
   readonly bumpRevision: number;
-  /** Everything below the newest revision counts as compacted: both or neither. etcdutl: --mark-compacted. */
+  /** Marks all earlier revisions as compacted. Must be set exactly when `bumpRevision` is. etcdutl: --mark-compacted. */
   readonly markCompacted: boolean;
 }
 
@@ -13,22 +13,22 @@ export interface RestoreOptions {
 export const NO_BUMP: RestoreOptions = { bumpRevision: 0, markCompacted: false };
 
 /**
- * The flags as somebody types them.
+ * Parses the flags from user input.
  *
- * @param bump of `--bump-revision`; '' = it is left out
- * @param latest the newest revision that was saved
- * @returns fails with what etcdutl prints behind `Error: `
+ * @param bump the value of `--bump-revision`; '' if omitted
+ * @param latest the snapshot's latest revision
+ * @returns the options, or the message that etcdutl prints after `Error: `
  */
 export function readRestoreOptions(bump: string, markCompacted: boolean, latest: number): Result<RestoreOptions, string> {
   const bumpRevision = Number(bump);
-  const isWhole = /^\d*$/.test(bump);
-  // etcd counts to 2^63; here a store has to have room to go on.
-  if (!isWhole || bumpRevision + latest > MOST) {
+  const isInteger = /^\d*$/.test(bump);
+  // etcd allows up to 2^63. Here revisions are safe integers, and the store needs headroom for later writes.
+  if (!isInteger || bumpRevision + latest > MOST) {
     const text = JSON.stringify(bump);
-    const fault = isWhole ? 'value out of range' : 'invalid syntax';
-    return fail(`invalid argument ${text} for "--bump-revision" flag: strconv.ParseUint: parsing ${text}: ${fault}`);
+    const reason = isInteger ? 'value out of range' : 'invalid syntax';
+    return fail(`invalid argument ${text} for "--bump-revision" flag: strconv.ParseUint: parsing ${text}: ${reason}`);
   }
-  // It calls its own flag by another name.
+  // etcdutl's message misnames its own flag.
   if (bumpRevision > 0 !== markCompacted) return fail('--mark-compacted required if --revision-bump > 0');
   return ok({ bumpRevision, markCompacted });
 }

@@ -1,9 +1,9 @@
 /**
- * A member's store as a file: what `snapshot save` downloads, and what a new cluster can be started from. Our own format,
- * where etcd's is its database:
+ * Encodes and decodes the snapshot files that `snapshot save` downloads and that a new cluster can be restored from. The format
+ * is etcdscope's own; real etcd snapshots are bbolt databases.
  *
- *     "etcdscope snapshot 1\n"    what it is
- *     4 bytes, big endian         length of what follows
+ *     "etcdscope snapshot 1\n"    magic string
+ *     4 bytes, big endian         length of the JSON
  *     JSON in UTF-8               the {@link StateSnapshot}; bytes of keys, values and names as code points U+0000 … U+00FF
  *     32 bytes                    SHA-256 of everything before, as at the end of etcd's
  */
@@ -13,38 +13,38 @@ import { findFlaw } from './stateShape.ts';
 
 const MAGIC: Bytes = 'etcdscope snapshot 1\n';
 const BODY_AT = MAGIC.length + 4;
-/** Of what stands at its end. */
+/** Size of the SHA-256 checksum at the end of the file. */
 export const HASH_SIZE = 32;
 const PAGE_SIZE = 512;
-/** What etcd's own snapshots are: a bbolt database has this in its first page. */
+/** The magic number in the first page of a bbolt database, which is the format of real etcd snapshots. */
 const DATABASE_MAGIC: Bytes = '\xed\xda\x0c\xed';
 const DATABASE_MAGIC_AT = 16;
 
-/** Why a file is not taken, and where in it that shows. Positions and sizes in bytes. */
+/** Why a file is invalid, and where. Positions and sizes are in bytes. */
 export type SnapshotFileError =
-  /** It is something else. `begins`: its first bytes. `isDatabase`: it is a database of etcd's own. */
+  /** The file has another format. `begins` holds its first bytes; `isDatabase` is set for a real etcd database. */
   | { readonly code: 'foreign'; readonly begins: Bytes; readonly isDatabase: boolean }
-  /** The file should be of size `said` by what stands at `at`, and is of another. */
+  /** The length field at `at` implies a file size of `said`, but the actual size is `size`. */
   | { readonly code: 'size'; readonly at: number; readonly said: number; readonly size: number }
-  /** The hash that stands at `at` is not that of everything before it. Both in hex. */
+  /** The checksum stored at `at` (`said`) differs from the computed one (`is`). Both are in hex. */
   | { readonly code: 'hash'; readonly at: number; readonly said: string; readonly is: string }
-  /** The hash fits, but no member writes such a state: `path` leads to the first thing that is not as it must be. */
+  /** The checksum is correct but the state is invalid. `path` names the first invalid value. */
   | { readonly code: 'state'; readonly path: string };
 
 /**
- * The file that holds a state.
+ * Encodes a state as a snapshot file.
  *
- * @param isWhole spaces at the end of the JSON make the size a hash more than whole pages: etcd's own client takes no other file for complete
+ * @param padToPages pads the JSON with spaces so that the file is whole pages plus the checksum, as etcd's own client requires
  */
-export function encodeSnapshotFile(state: StateSnapshot, isWhole = false): Bytes {
+export function encodeSnapshotFile(state: StateSnapshot, padToPages = false): Bytes {
   const text = utf8Encode(JSON.stringify(state));
-  const missing = isWhole ? (PAGE_SIZE - ((BODY_AT + text.length) % PAGE_SIZE)) % PAGE_SIZE : 0;
+  const missing = padToPages ? (PAGE_SIZE - ((BODY_AT + text.length) % PAGE_SIZE)) % PAGE_SIZE : 0;
   const body = text + ' '.repeat(missing);
   const content = MAGIC + uint32(body.length) + body;
   return content + sha256(content);
 }
 
-/** The state in a file. Nothing is read of a file whose hash does not fit. */
+/** Decodes a snapshot file. The contents are parsed only after the checksum has been verified. */
 export function decodeSnapshotFile(file: Bytes): Result<StateSnapshot, SnapshotFileError> {
   if (!file.startsWith(MAGIC)) {
     const isDatabase = file.slice(DATABASE_MAGIC_AT, DATABASE_MAGIC_AT + DATABASE_MAGIC.length) === DATABASE_MAGIC;
@@ -60,7 +60,7 @@ export function decodeSnapshotFile(file: Bytes): Result<StateSnapshot, SnapshotF
   return readState(file.slice(BODY_AT, hashAt));
 }
 
-/** Tells a file from any other: 8 hex digits of its hash. */
+/** A short id for a file: the last 8 hex digits of its checksum. */
 export function snapshotFileId(file: Bytes): string {
   return hexEncode(file.slice(-4));
 }
@@ -83,5 +83,5 @@ function readState(body: Bytes): Result<StateSnapshot, SnapshotFileError> {
     return fail({ code: 'state', path: '' });
   }
   const path = findFlaw(state);
-  return path === undefined ? ok(state as StateSnapshot) : fail({ code: 'state', path }); // it has the shape
+  return path === undefined ? ok(state as StateSnapshot) : fail({ code: 'state', path }); // validated above
 }

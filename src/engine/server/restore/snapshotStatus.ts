@@ -1,21 +1,21 @@
-/** What `etcdutl snapshot status` tells of a file. */
+/** Computes the summary that `etcdutl snapshot status` prints for a snapshot file. */
 import type { Bytes } from '../../../base/index.ts';
 import type { KvSnapshot } from '../../kv/index.ts';
 import { decodeSnapshotFile, snapshotFileId } from './snapshotFile.ts';
 
 export interface SnapshotStatus {
-  /** 32 bits that tell it from others. */
+  /** The last 32 bits of the file's checksum. */
   readonly hash: number;
   readonly revision: number;
-  /** Keys that are there at that revision. */
+  /** Number of live keys at that revision. */
   readonly keyCount: number;
   /** Bytes. */
   readonly size: number;
-  /** Of the store's format. */
+  /** The storage version. */
   readonly version: string;
 }
 
-/** @returns undefined for a file that is no snapshot, or is damaged */
+/** @returns undefined if the file is damaged or not a snapshot */
 export function snapshotStatus(file: Bytes): SnapshotStatus | undefined {
   const decoded = decodeSnapshotFile(file);
   if (!decoded.ok) return undefined;
@@ -29,12 +29,12 @@ export function snapshotStatus(file: Bytes): SnapshotStatus | undefined {
   };
 }
 
-/** Keys that are there at the newest revision. */
+/** Counts the live keys at the latest revision. */
 export function countKeys({ versions }: KvSnapshot): number {
   const keys = new Set<Bytes>();
   for (const { kv: pair } of versions) {
     if (pair.version === 0) keys.delete(pair.key);
-    else if (pair.key !== '') keys.add(pair.key); // a revision that was raised is no key that can be read
+    else if (pair.key !== '') keys.add(pair.key); // the empty key only marks a bumped revision
   }
   return keys.size;
 }

@@ -1,91 +1,91 @@
 /**
- * Whether something that came from outside is a state that a member could have written. What the store asserts of its contents is
- * looked at here first: a file that somebody made is an outcome, not a bug.
+ * Validates untrusted data as a {@link StateSnapshot}. It checks everything that the store would assert, so that a hand-edited file
+ * produces an error instead of an assertion failure.
  */
 import { ZERO_ID } from '../../../base/index.ts';
 import type { KeyValue } from '../api/index.ts';
 import { MAX_LEASE_TTL, MIN_LEASE_TTL } from '../machine/leases.ts';
 import type { StateSnapshot } from '../machine/stateSnapshot.ts';
 
-/** Where the first thing lies that is not as it must be; undefined = all is. */
-type Look = (value: unknown, path: string) => string | undefined;
+/** Returns the path of the first invalid value, or undefined if the value is valid. */
+type Validator = (value: unknown, path: string) => string | undefined;
 
-/** @returns the way to the first thing that is not as it must be, `kv.versions[3].kv.key`; undefined = it is a {@link StateSnapshot} */
+/** @returns the path of the first invalid value, such as `kv.versions[3].kv.key`, or undefined for a valid {@link StateSnapshot} */
 export function findFlaw(state: unknown): string | undefined {
-  return STATE(state, '') ?? findDisorder(state as StateSnapshot); // it has the shape
+  return STATE(state, '') ?? checkOrder(state as StateSnapshot); // STATE has checked the shape
 }
 
-/** Half of what a number counts exactly: a store that goes on from there has as much room again. */
+/** Half of the safe integer range, which leaves the other half for later writes. */
 export const MOST = 2 ** 52;
 
-const text: Look = (value, path) => (typeof value === 'string' ? undefined : path);
-const flag: Look = (value, path) => (typeof value === 'boolean' ? undefined : path);
-const count: Look = between(0, MOST);
-/** Of a compaction; -1 = there was none. */
-const revision: Look = (value, path) => (value === -1 ? undefined : count(value, path));
-const bytes: Look = (value, path) => (typeof value === 'string' && !/[^\0-\xff]/.test(value) ? undefined : path);
-const id: Look = (value, path) => (typeof value === 'string' && /^[0-9a-f]{16}$/.test(value) ? undefined : path);
+const text: Validator = (value, path) => (typeof value === 'string' ? undefined : path);
+const flag: Validator = (value, path) => (typeof value === 'boolean' ? undefined : path);
+const count: Validator = between(0, MOST);
+/** A compact revision; -1 if there has been no compaction. */
+const revision: Validator = (value, path) => (value === -1 ? undefined : count(value, path));
+const bytes: Validator = (value, path) => (typeof value === 'string' && !/[^\0-\xff]/.test(value) ? undefined : path);
+const id: Validator = (value, path) => (typeof value === 'string' && /^[0-9a-f]{16}$/.test(value) ? undefined : path);
 
-function between(least: number, most: number): Look {
-  return (value, path) =>
-    typeof value === 'number' && Number.isInteger(value) && value >= least && value <= most ? undefined : path;
+function between(min: number, max: number): Validator {
+  return (value, path) => (typeof value === 'number' && Number.isInteger(value) && value >= min && value <= max ? undefined : path);
 }
 
-function list(each: Look): Look {
+function list(each: Validator): Validator {
   return (value, path) => {
     if (!Array.isArray(value)) return path;
     for (const [i, item] of value.entries()) {
-      const flaw = each(item, `${path}[${i}]`);
-      if (flaw !== undefined) return flaw;
+      const invalidPath = each(item, `${path}[${i}]`);
+      if (invalidPath !== undefined) return invalidPath;
     }
     return undefined;
   };
 }
 
-/** Records in the order of a text in them, none twice. */
-function listBy(name: 'id' | 'name', each: Look): Look {
+/** A list of records in strictly ascending order of one string field. */
+function listBy(name: 'id' | 'name', each: Validator): Validator {
   return (value, path) => {
-    const flaw = list(each)(value, path);
-    if (flaw !== undefined) return flaw;
-    const names = (value as readonly Readonly<Record<typeof name, string>>[]).map((item) => item[name]); // `each` looked at them
+    const invalidPath = list(each)(value, path);
+    if (invalidPath !== undefined) return invalidPath;
+    const names = (value as readonly Readonly<Record<typeof name, string>>[]).map((item) => item[name]); // `each` checked the items
     const at = names.findIndex((one, i) => i > 0 && one <= (names[i - 1] ?? ''));
     return at < 0 ? undefined : `${path}[${at}].${name}`;
   };
 }
 
-function record(fields: Readonly<Record<string, Look>>): Look {
+function record(fields: Readonly<Record<string, Validator>>): Validator {
   return (value, path) => {
     if (typeof value !== 'object' || value === null) return path;
-    for (const [name, look] of Object.entries(fields)) {
-      const flaw = look((value as Readonly<Record<string, unknown>>)[name], path === '' ? name : `${path}.${name}`); // any field may be asked for
-      if (flaw !== undefined) return flaw;
+    for (const [name, validate] of Object.entries(fields)) {
+      // Any object can be indexed.
+      const invalidPath = validate((value as Readonly<Record<string, unknown>>)[name], path === '' ? name : `${path}.${name}`);
+      if (invalidPath !== undefined) return invalidPath;
     }
     return undefined;
   };
 }
 
-function oneOf(...words: readonly string[]): Look {
-  return (value, path) => (words.includes(value as string) ? undefined : path); // includes compares whatever it is given
+function oneOf(...allowed: readonly string[]): Validator {
+  return (value, path) => (allowed.includes(value as string) ? undefined : path); // `includes` accepts any value at run time
 }
 
-function orNumber(look: Look): Look {
-  return (value, path) => (Number.isSafeInteger(value) ? undefined : look(value, path));
+function orNumber(validate: Validator): Validator {
+  return (value, path) => (Number.isSafeInteger(value) ? undefined : validate(value, path));
 }
 
-function optional(look: Look): Look {
-  return (value, path) => (value === undefined ? undefined : look(value, path));
+function optional(validate: Validator): Validator {
+  return (value, path) => (value === undefined ? undefined : validate(value, path));
 }
 
 const PAIR = record({ key: bytes, value: bytes, createRevision: count, modRevision: count, version: count, lease: id });
-/** A put, or a tombstone, of which nothing but its key and its revision is kept. */
-const CHANGE: Look = (value, path) => {
-  const flaw = PAIR(value, path);
-  if (flaw !== undefined) return flaw;
-  const { key, createRevision, modRevision, version, value: kept, lease } = value as KeyValue; // it has the shape
-  // A revision that was raised (`restore.ts`): nothing else has no key.
-  const isMark = version === 1 && createRevision === modRevision && kept === '' && lease === ZERO_ID;
-  if (key === '' && !isMark) return `${path}.key`;
-  if (version === 0) return createRevision === 0 && kept === '' && lease === ZERO_ID ? undefined : `${path}.version`;
+/** A put, or a tombstone, which has only a key and a revision. */
+const CHANGE: Validator = (value, path) => {
+  const invalidPath = PAIR(value, path);
+  if (invalidPath !== undefined) return invalidPath;
+  const { key, createRevision, modRevision, version, value: storedValue, lease } = value as KeyValue; // PAIR has checked the shape
+  // Only the marker of a bumped revision (`restore.ts`) may have an empty key.
+  const isBumpMarker = version === 1 && createRevision === modRevision && storedValue === '' && lease === ZERO_ID;
+  if (key === '' && !isBumpMarker) return `${path}.key`;
+  if (version === 0) return createRevision === 0 && storedValue === '' && lease === ZERO_ID ? undefined : `${path}.version`;
   return createRevision > 0 && createRevision <= modRevision ? undefined : `${path}.createRevision`;
 };
 const LEASE = record({
@@ -114,8 +114,8 @@ const STATE = record({
   downgrade: text,
 });
 
-/** Versions are in the order of execution, and the newest of them is the store's revision. */
-function findDisorder({ kv }: StateSnapshot): string | undefined {
+/** Checks that versions are in execution order and that the store's revisions are consistent with them. */
+function checkOrder({ kv }: StateSnapshot): string | undefined {
   let before = { main: 1, sub: Number.MAX_SAFE_INTEGER };
   for (const [i, { sub, kv: pair }] of kv.versions.entries()) {
     const isLater = pair.modRevision > before.main || (pair.modRevision === before.main && sub > before.sub);

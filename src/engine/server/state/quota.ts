@@ -1,6 +1,6 @@
 /**
- * How big a member's store is, and when it is full (etcd-io/etcd:server/storage/quota.go). As etcd's database it
- * never shrinks but by a defragmentation.
+ * Tracks the size of a member's database and enforces the backend quota (etcd-io/etcd:server/storage/quota.go). As in etcd, only
+ * defragmentation shrinks the database.
  */
 import { currentRevision, PLAIN_RANGE, range, storedSizeOf, storedSizes } from '../../kv/index.ts';
 import type { TxnOperation, TxnRequest } from '../api/index.ts';
@@ -12,21 +12,21 @@ import type { Member } from './state.ts';
 /** etcd: DefaultQuotaBytes, 2 GiB. */
 export const DEFAULT_QUOTA = 2_147_483_648;
 
-/** What a put costs beside its key and value, and what a lease costs. etcd: kvOverhead, leaseOverhead. */
+/** Bytes charged for a put in addition to its key and value, and for a lease. etcd: kvOverhead, leaseOverhead. */
 const PUT_OVERHEAD = 256;
 const LEASE_COST = 64;
 
-/** Bytes of the database's file: it has what was deleted as well, until it is defragmented. */
+/** Size of the database file in bytes, including free pages. */
 export function databaseBytes({ disk }: Member): number {
   return fileSize(disk.file);
 }
 
-/** Bytes of its pages that hold something. */
+/** Bytes in pages that are not free. */
 export function bytesInUse({ disk }: Member): number {
   return usedSize(disk.file);
 }
 
-/** Called when the store has changed: the file grows with it. */
+/** Adds the revisions written since the last call to the modelled file. */
 export function growFile({ kv, disk }: Member): void {
   const revision = currentRevision(kv);
   if (revision === disk.fileRevision) return;
@@ -34,7 +34,7 @@ export function growFile({ kv, disk }: Member): void {
   disk.fileRevision = revision;
 }
 
-/** Called when a compaction has done its work: there is room in the file, which is as large as before. */
+/** Frees the pages of compacted revisions. The file keeps its size. */
 export function freePages({ kv, disk }: Member): void {
   disk.file = keepPairs(disk.file, storedSizes(kv, 0));
 }
@@ -45,49 +45,49 @@ export function defragment({ kv, disk }: Member): void {
   disk.fileRevision = currentRevision(kv);
 }
 
-/** Bytes; what etcd calls for by a flag, or the default; infinite when it is switched off. */
+/** The effective quota in bytes; infinite if it is disabled. */
 export function quotaOf(member: Member): number {
   const quota = member.config.quotaBytes ?? 0;
   if (quota === 0) return DEFAULT_QUOTA;
   return quota < 0 ? Number.POSITIVE_INFINITY : quota;
 }
 
-/** etcd commits what was written to its database every tenth of a second; here that takes no time. */
+/** Counts a backend commit if entries were applied. etcd commits every 100 ms; here a commit takes no virtual time. */
 export function tickBackend({ meters, appliedIndex }: Member): void {
   if (appliedIndex === meters.committedIndex) return;
   meters.committedIndex = appliedIndex;
   observe(meters, 'etcd_disk_backend_commit_duration_seconds', 0);
 }
 
-/** Is there room for a request? One that adds nothing always fits. */
+/** Whether a request fits within the quota. One that adds no data always fits. */
 export function hasRoom(member: Member, request: LoggedRequest): boolean {
   const cost = costOf(request);
   return cost === 0 || databaseBytes(member) + cost < quotaOf(member);
 }
 
-/** What key and value of one more put must stay below, in bytes. */
+/** Exclusive limits on the size in bytes (key plus value) of one more put. */
 export interface PutRoom {
   readonly room: number;
-  /** The same once the file is written anew. */
+  /** The limit after a defragmentation. */
   readonly defragmented: number;
-  /** The same if nothing but the newest version of each key was left before. */
+  /** The limit after compacting to the current revision and defragmenting. */
   readonly compacted: number;
 }
 
-/** Costs a look at everything that is stored. */
+/** Computes the limits by scanning the whole store. */
 export function roomForPut(member: Member): PutRoom {
   const { kv } = member;
   const newest = range(kv, { ...PLAIN_RANGE, key: '\0', rangeEnd: '\0' });
   const kept = newest.ok ? newest.value.kvs.map((pair) => storedSizeOf({ kv: pair })) : [];
-  const roomIn = (size: number) => quotaOf(member) - PUT_OVERHEAD - size;
+  const headroomAt = (size: number) => quotaOf(member) - PUT_OVERHEAD - size;
   return {
-    room: roomIn(databaseBytes(member)),
-    defragmented: roomIn(fileSize(writeFile(storedSizes(kv, 0)))),
-    compacted: roomIn(fileSize(writeFile(kept))),
+    room: headroomAt(databaseBytes(member)),
+    defragmented: headroomAt(fileSize(writeFile(storedSizes(kv, 0)))),
+    compacted: headroomAt(fileSize(writeFile(kept))),
   };
 }
 
-/** Bytes that a request is charged. A transaction costs its dearer branch. */
+/** Bytes charged to the quota for a request. A transaction is charged for its larger branch. */
 export function costOf(request: LoggedRequest): number {
   switch (request.type) {
     case 'put':

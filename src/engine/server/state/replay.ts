@@ -1,8 +1,9 @@
+/** Detects log replay after a restart. */
 import type { Member } from './state.ts';
 
 /**
- * Does the process read back what an earlier one has applied already? Its state comes of that anew; what etcd has in its store is
- * neither told nor counted again.
+ * Whether the member is reapplying entries that were committed before it restarted. Replay rebuilds the state that etcd would load
+ * from its database, so it must not repeat log lines or metrics.
  */
 export function isReplay(member: Member): boolean {
   return member.appliedIndex < member.replayTo;

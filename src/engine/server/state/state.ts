@@ -1,7 +1,7 @@
 /**
- * The state of one member: plain data beside the raft and the store that it drives, in parts (`../parts/`). A field is added to the part
- * that it belongs to, and to that part's `create…`. Copies and digests have it then: what a copy would share although it changes in place
- * does not compile, and a digest leaves out only what it names.
+ * The state of one member, with cloning and digests: its Raft node, its state machine, and plain data grouped by feature
+ * (`../parts/`). Add a new field to its group and to that group's `create…` function. Clones and digests then include it: mutable
+ * state that a clone would share does not compile, and the digest omits only what it names.
  */
 import { digestOf } from '../../../base/index.ts';
 import { cloneKv } from '../../kv/index.ts';
@@ -45,9 +45,9 @@ export interface Member extends StateMachine {
   outputs: MemberOutput[];
   /** Last index that has been applied to the store. */
   appliedIndex: LogIndex;
-  /** Of the last entry that this process has applied; 0 = none yet. A snapshot does not count. etcd: setTerm. */
+  /** Term of the last entry that this process applied; 0 = none yet. Snapshots do not update it. etcd: setTerm. */
   appliedTerm: Term;
-  /** Entries up to here were committed before this process began: their side effects are history. */
+  /** Entries up to this index were committed before this process started, and are replayed without side effects. */
   readonly replayTo: LogIndex;
   readonly clock: Clock;
   readonly links: Links;
@@ -63,7 +63,7 @@ export interface Member extends StateMachine {
   readonly meters: Meters;
 }
 
-/** A copy that goes on exactly as the original would; what is immutable is shared. */
+/** Returns an independent copy that behaves exactly like the original. Immutable data is shared. */
 export function cloneMember(member: Member): Member {
   return copyWith(member, {
     raft: cloneRaft,
@@ -90,14 +90,14 @@ export function memberDigest(member: Member): string {
   return digestOf({
     ...member,
     ...stateView(member),
-    config: undefined, // what it was told does not change
+    config: undefined, // the config never changes
     raft: raftView(raft),
-    // What is being written is among Raft's entries already.
+    // The contents of pending writes are already in Raft's entries.
     disk: { ...disk, writing: disk.writing.map(({ position }) => position) },
   });
 }
 
-/** What decides how a raft goes on; a log that is stored in other pieces is the same log. */
+/** The Raft state that determines future behaviour, independent of how the log is chunked in memory. */
 function raftView(raft: Raft) {
   const entries: (Entry | undefined)[] = [];
   for (let index = raftFirstIndex(raft); index <= raftLastIndex(raft); index++) entries.push(raftEntryAt(raft, index));

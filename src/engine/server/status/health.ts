@@ -1,6 +1,6 @@
 /**
- * How a member says that it is well: `/health`, `/livez` and `/readyz`
- * (etcd-io/etcd:server/etcdserver/api/etcdhttp/health.go). Whoever asks needs no rights: it reads in root's name, and reads nothing.
+ * Serves `/health`, `/livez` and `/readyz` (etcd-io/etcd:server/etcdserver/api/etcdhttp/health.go). They need no credentials: etcd
+ * runs their reads as root and returns no data.
  */
 import { ZERO_ID } from '../../../base/index.ts';
 import type { ApiErrorCode } from '../api/errors.ts';
@@ -17,26 +17,26 @@ import { describeAlarm } from './maintenance.ts';
 type CheckedPage = keyof typeof HEALTH_CHECKS;
 type Check = (typeof HEALTH_CHECKS)[CheckedPage][number];
 
-/** Does the answer want a read that the leader has agreed to? If there is a reason against it anyway, it does not. */
+/** Whether the request needs a linearizable read. `/health` skips it if an alarm or a missing leader already fails the check. */
 export function healthWantsRead(member: Member, request: HealthRequest): boolean {
-  if (request.page === 'health') return !request.serializable && faultBeforeRead(member, request, false) === undefined;
+  if (request.page === 'health') return !request.serializable && failureBeforeRead(member, request, false) === undefined;
   return checksOf(request).includes('linearizable_read');
 }
 
-/** Answers. @param failure of that read, if it was wanted */
+/** Sends the health response. @param failure the error of the linearizable read, if one was made and failed */
 export function endHealth(member: Member, call: CallId, request: HealthRequest, failure: ApiErrorCode | undefined): void {
   const { isHealthy, reason } =
-    request.page === 'health' ? judge(member, request, failure) : judgeByChecks(member, request.page, request, failure);
+    request.page === 'health' ? evaluateHealth(member, request, failure) : evaluateChecks(member, request.page, request, failure);
   member.outputs.push({ type: 'answer', call, response: { type: 'health', header: headerOf(member), isHealthy, reason } });
 }
 
-interface Judgement {
+interface HealthResult {
   readonly isHealthy: boolean;
   readonly reason: string;
 }
 
-function judge(member: Member, request: HealthRequest, failure: ApiErrorCode | undefined): Judgement {
-  let reason = failure === undefined ? faultBeforeRead(member, request, true) : undefined;
+function evaluateHealth(member: Member, request: HealthRequest, failure: ApiErrorCode | undefined): HealthResult {
+  let reason = failure === undefined ? failureBeforeRead(member, request, true) : undefined;
   if (failure !== undefined) {
     reason = `RANGE ERROR:${internalText(failure)}`;
     writeServerLine(member, 'warn', 'serving /health false; Range fails', [['error', internalText(failure)]]);
@@ -56,32 +56,37 @@ function judge(member: Member, request: HealthRequest, failure: ApiErrorCode | u
   return { isHealthy: false, reason };
 }
 
-/** @param isTold it is said in the log as well */
-function faultBeforeRead(member: Member, { excluded, serializable }: HealthRequest, isTold: boolean): string | undefined {
+/** Returns the `/health` failure that is known without a read: an alarm or no leader. @param shouldLog also log the findings */
+function failureBeforeRead(member: Member, { excluded, serializable }: HealthRequest, shouldLog: boolean): string | undefined {
   for (const each of member.alarms) {
     const name = String(each.alarm).toUpperCase();
     const alarm = ['alarm', describeAlarm(each)] as const;
     if (excluded.includes(name)) {
-      if (isTold) writeServerLine(member, 'debug', '/health excluded alarm', [alarm]);
+      if (shouldLog) writeServerLine(member, 'debug', '/health excluded alarm', [alarm]);
       continue;
     }
-    if (isTold) writeServerLine(member, 'warn', 'serving /health false due to an alarm', [alarm]);
+    if (shouldLog) writeServerLine(member, 'warn', 'serving /health false due to an alarm', [alarm]);
     return `ALARM ${typeof each.alarm === 'number' ? 'UNKNOWN' : name}`;
   }
   if (serializable || member.raft.lead !== ZERO_ID) return undefined;
-  if (isTold) writeServerLine(member, 'warn', 'serving /health false; no leader');
+  if (shouldLog) writeServerLine(member, 'warn', 'serving /health false; no leader');
   return 'RAFT NO LEADER';
 }
 
-function judgeByChecks(member: Member, page: CheckedPage, request: HealthRequest, failure: ApiErrorCode | undefined): Judgement {
+function evaluateChecks(
+  member: Member,
+  page: CheckedPage,
+  request: HealthRequest,
+  failure: ApiErrorCode | undefined,
+): HealthResult {
   const names = checksOf(request);
   let isHealthy = true;
   let reason = '';
   for (const name of names) {
-    const fault = faultOf(member, name, failure);
-    if (fault !== undefined) isHealthy = false;
-    reason += fault === undefined ? `[+]${name} ok\n` : `[-]${name} failed: ${fault}\n`;
-    count(member, page, name, fault === undefined);
+    const error = runCheck(member, name, failure);
+    if (error !== undefined) isHealthy = false;
+    reason += error === undefined ? `[+]${name} ok\n` : `[-]${name} failed: ${error}\n`;
+    countCheck(member, page, name, error === undefined);
   }
   const path = ['path', request.part === undefined ? `/${page}` : `/${page}/${request.part}`] as const;
   if (!isHealthy) writeServerLine(member, 'error', 'Health check error', [path, ['reason', reason], ['status-code', 503]]);
@@ -101,13 +106,13 @@ function checksOf({ page, part, excluded }: HealthRequest): readonly Check[] {
   return all.filter((name) => (part === undefined ? !excluded.includes(name) : name === part));
 }
 
-function faultOf(member: Member, name: Check, failure: ApiErrorCode | undefined): string | undefined {
+function runCheck(member: Member, name: Check, failure: ApiErrorCode | undefined): string | undefined {
   switch (name) {
     case 'data_corruption':
       return member.alarms.some(({ alarm }) => alarm === 'corrupt') ? 'alarm activated: CORRUPT' : undefined;
     case 'serializable_read':
       countRange(member, true);
-      return undefined; // a member that answers can read its own store
+      return undefined; // a running member can always read its own store
     case 'linearizable_read':
       if (failure === undefined) countRange(member, true);
       return failure === undefined ? undefined : internalText(failure);
@@ -116,7 +121,7 @@ function faultOf(member: Member, name: Check, failure: ApiErrorCode | undefined)
   }
 }
 
-function count({ meters }: Member, type: string, name: string, isFine: boolean): void {
+function countCheck({ meters }: Member, type: string, name: string, isSuccess: boolean): void {
   setCount(
     meters,
     'etcd_server_healthcheck',
@@ -124,11 +129,11 @@ function count({ meters }: Member, type: string, name: string, isFine: boolean):
       ['name', name],
       ['type', type],
     ],
-    isFine ? 1 : 0,
+    isSuccess ? 1 : 0,
   );
   const labels = [
     ['name', name],
-    ['status', isFine ? 'success' : 'error'],
+    ['status', isSuccess ? 'success' : 'error'],
     ['type', type],
   ] as const;
   addCount(meters, 'etcd_server_healthchecks_total', labels, 1);

@@ -1,4 +1,7 @@
-/** What a member says of itself, and what is done on it alone (etcd-io/etcd:server/etcdserver/api/v3rpc/maintenance.go). */
+/**
+ * Maintenance requests that one member serves locally: status, hashes, defragmentation and snapshot downloads
+ * (etcd-io/etcd:server/etcdserver/api/v3rpc/maintenance.go).
+ */
 import { digestOf, formatDecimal, goSize, ZERO_ID } from '../../../base/index.ts';
 import { hashKv, kvState } from '../../kv/index.ts';
 import type { AlarmMember, SnapshotRequest, StatusResponse } from '../api/index.ts';
@@ -14,12 +17,12 @@ import { headerOf, NO_HEADER } from '../state/header.ts';
 import { bytesInUse, databaseBytes, defragment, quotaOf } from '../state/quota.ts';
 import type { Member } from '../state/state.ts';
 
-/** What our members are. */
+/** The etcd version that members report. */
 const VERSION = '3.6.14';
-/** Bytes of one part of a snapshot's stream. etcd: snapshotSendBufferSize. */
-const PART_SIZE = 32 * 1024;
+/** Bytes per chunk of a snapshot stream. etcd: snapshotSendBufferSize. */
+const CHUNK_SIZE = 32 * 1024;
 
-/** How the member is. Asked of nobody else. */
+/** Builds the status response from local state. */
 export function statusOf(member: Member): StatusResponse {
   const { raft, alarms } = member;
   const errors = alarms.map(describeAlarm);
@@ -41,13 +44,13 @@ export function statusOf(member: Member): StatusResponse {
   };
 }
 
-/** A protobuf message as Go prints it: with a blank at its end. */
+/** Formats an alarm as Go prints a protobuf message, with a trailing space. */
 export function describeAlarm({ memberId, alarm }: AlarmMember): string {
-  const who = memberId === ZERO_ID ? '' : `memberID:${formatDecimal(memberId)} `;
-  return who + (alarm === 'none' ? '' : `alarm:${String(alarm).toUpperCase()} `);
+  const memberField = memberId === ZERO_ID ? '' : `memberID:${formatDecimal(memberId)} `;
+  return memberField + (alarm === 'none' ? '' : `alarm:${String(alarm).toUpperCase()} `);
 }
 
-/** The hash by which members are compared. */
+/** Responds with the key-value hash that is used to compare members. */
 export function answerHashKv(member: Member, call: CallId, revision: number): void {
   const result = hashKv(member.kv, revision);
   if (!result.ok) member.outputs.push({ type: 'refuse', call, error: result.error });
@@ -57,14 +60,14 @@ export function answerHashKv(member: Member, call: CallId, revision: number): vo
   }
 }
 
-/** A hash of everything that is stored, on this member at this moment. */
+/** Responds with a hash of this member's whole key-value store. */
 export function answerHash(member: Member, call: CallId): void {
   observe(member.meters, 'etcd_mvcc_hash_duration_seconds', 0);
   const hash = Number.parseInt(digestOf(kvState(member.kv).versions).slice(0, 8), 16);
   member.outputs.push({ type: 'answer', call, response: { type: 'hash', header: headerOf(member), hash } });
 }
 
-/** Rewrites the database without what is free in it; the member does nothing else meanwhile, and no time goes by. */
+/** Rewrites the database without its free pages. This is atomic and takes no virtual time. */
 export function answerDefragment(member: Member, call: CallId): void {
   const fileSize = databaseBytes(member);
   const inUse = bytesInUse(member);
@@ -90,7 +93,7 @@ export function answerDefragment(member: Member, call: CallId): void {
   member.outputs.push({ type: 'answer', call, response: { type: 'defragment', header: NO_HEADER } });
 }
 
-/** Sends this member's store, part after part. */
+/** Streams this member's state as a snapshot file, in chunks. */
 export function beginSnapshot(member: Member, call: CallId, { isWhole }: SnapshotRequest): void {
   const file = encodeSnapshotFile(takeState(member), isWhole);
   const size = file.length - HASH_SIZE;
@@ -103,8 +106,8 @@ export function beginSnapshot(member: Member, call: CallId, { isWhole }: Snapsho
     ['total-bytes', size],
     ['checksum-size', HASH_SIZE],
   ]);
-  for (let at = 0; at < file.length; at += PART_SIZE) {
-    const blob = file.slice(at, at + PART_SIZE);
+  for (let at = 0; at < file.length; at += CHUNK_SIZE) {
+    const blob = file.slice(at, at + CHUNK_SIZE);
     const remainingBytes = file.length - at - blob.length;
     const response = { type: 'snapshot' as const, header: headerOf(member), remainingBytes, blob, version: STORAGE_VERSION };
     member.outputs.push({ type: 'stream', call, response });

@@ -1,4 +1,7 @@
-/** What a member tells about itself on its own pages (etcd-io/etcd:server/etcdserver/metrics.go, server/storage/mvcc/metrics.go). */
+/**
+ * Collects the data for `/metrics`, `/version` and `/debug/vars` (etcd-io/etcd:server/etcdserver/metrics.go,
+ * server/storage/mvcc/metrics.go).
+ */
 import { formatHex, ZERO_ID } from '../../../base/index.ts';
 import { compactRevision, currentRevision, PLAIN_RANGE, range, slowWatcherCount } from '../../kv/index.ts';
 import { status, statusJson } from '../../raft/index.ts';
@@ -12,7 +15,6 @@ import { bytesInUse, DEFAULT_QUOTA, databaseBytes } from '../state/quota.ts';
 import type { Member } from '../state/state.ts';
 import { statusOf } from './maintenance.ts';
 
-/** Everything at once, as it is now. */
 export function inspectionOf(member: Member): InspectResponse {
   const { version, storageVersion, isLearner } = statusOf(member);
   return {
@@ -42,11 +44,11 @@ function metricsOf(member: Member): MetricSample[] {
     etcd_debugging_mvcc_compact_revision: compactRevision(kv),
     etcd_debugging_mvcc_current_revision: currentRevision(kv),
     etcd_debugging_mvcc_keys_total: keyCount(member),
-    etcd_debugging_mvcc_pending_events_total: 0, // what is there is sent before anybody can look
+    etcd_debugging_mvcc_pending_events_total: 0, // events are always sent before the next input
     etcd_debugging_mvcc_slow_watcher_total: slowWatcherCount(kv),
     etcd_debugging_mvcc_watch_stream_total: member.calls.watches.size,
     etcd_debugging_mvcc_watcher_total: member.calls.watches.size,
-    etcd_disk_defrag_inflight: 0, // it takes no time
+    etcd_disk_defrag_inflight: 0, // defragmentation takes no virtual time
     etcd_mvcc_db_total_size_in_bytes: databaseBytes(member),
     etcd_mvcc_db_total_size_in_use_in_bytes: bytesInUse(member),
     etcd_server_has_leader: isOn(raft.lead !== ZERO_ID),
@@ -55,8 +57,8 @@ function metricsOf(member: Member): MetricSample[] {
     etcd_server_proposals_applied_total: member.appliedIndex,
     etcd_server_proposals_committed_total: raft.log.committed,
     etcd_server_proposals_pending: member.writes.pending.size,
-    etcd_server_quota_backend_bytes: config.quotaBytes || DEFAULT_QUOTA, // below 0: it is switched off
-    etcd_server_snapshot_apply_in_progress_total: 0, // nor does that
+    etcd_server_quota_backend_bytes: config.quotaBytes || DEFAULT_QUOTA, // negative if the quota is disabled
+    etcd_server_snapshot_apply_in_progress_total: 0, // applying a snapshot takes no virtual time
   };
   return [
     ...Object.entries(samples).map(([name, value]): MetricSample => ({ name, labels: [], value })),
@@ -74,7 +76,7 @@ function keyCount({ kv }: Member): number {
   return all.ok ? all.value.count : 0;
 }
 
-/** Members, this one included, and those that were. */
+/** One sample per member, including this one: 1 for current members and 0 for removed ones. */
 function knownPeers(member: Member): MetricSample[] {
   const { members, removed } = member.membership;
   const sample = (id: Member['config']['id'], value: number): MetricSample => ({
@@ -85,8 +87,8 @@ function knownPeers(member: Member): MetricSample[] {
   return [...members.map(({ id }) => sample(id, 1)), ...removed.map((id) => sample(id, 0))];
 }
 
-/** etcd's gates, and those of them that are open by default. */
-const GATES: readonly (readonly [name: string, stage: 'ALPHA' | 'BETA', isOpen: boolean])[] = [
+/** etcd's feature gates and their defaults. */
+const GATES: readonly (readonly [name: string, stage: 'ALPHA' | 'BETA', isDefault: boolean])[] = [
   ['AllAlpha', 'ALPHA', false],
   ['AllBeta', 'BETA', false],
   ['CompactHashCheck', 'ALPHA', false],
@@ -99,27 +101,27 @@ const GATES: readonly (readonly [name: string, stage: 'ALPHA' | 'BETA', isOpen: 
 ];
 
 function features({ config }: Member): MetricSample[] {
-  return GATES.map(([name, stage, isOpen]) => {
+  return GATES.map(([name, stage, isDefault]) => {
     const labels: Labels = [
       ['name', name],
       ['stage', stage],
     ];
-    const value = isOpen || isEnabled(config.options, name as FeatureGate) ? 1 : 0; // a name that is none is never enabled
+    const value = isDefault || isEnabled(config.options, name as FeatureGate) ? 1 : 0; // unsupported gates are never in the options
     return { name: 'etcd_server_feature_enabled', labels, value };
   });
 }
 
-/** Nothing while it is not decided. */
+/** Empty until the cluster version is set. */
 function clusterVersion({ membership }: Member): MetricSample[] {
   const version = membership.clusterVersion.split('.').slice(0, 2).join('.');
   return version === '' ? [] : [{ name: 'etcd_cluster_version', labels: [['cluster_version', version]], value: 1 }];
 }
 
 function sampleOf({ name, labels, counts, count, sum }: Histogram): HistogramSample {
-  let below = 0;
+  let cumulative = 0;
   const buckets = boundsOf(name).map((bound, i) => {
-    below += counts[i] ?? 0;
-    return [bound, below] as const;
+    cumulative += counts[i] ?? 0;
+    return [bound, cumulative] as const;
   });
   return { name, labels, buckets, count, sum };
 }
