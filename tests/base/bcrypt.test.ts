@@ -1,4 +1,7 @@
-/** bcrypt: vectors of the openwall suite, hashes that a real etcd 3.6.14 has written, and that nothing but the password matches. */
+/**
+ * Tests bcrypt against the Openwall vectors and hashes written by a real etcd 3.6.14, and checks that only the right password
+ * matches.
+ */
 import { expect, test } from 'vitest';
 import { base64Encode, bcryptHash, bcryptMatches } from '../../src/base/index.ts';
 
@@ -11,14 +14,14 @@ test('known hashes', () => {
   expect(bcryptMatches('$2a$05$CCCCCCCCCCCCCCCCCCCCC.7uG0VCzI2bS7j6ymqJi9CdcdxiRTWNy', '')).toBe(true);
 });
 
-test("a real etcd's hashes, of a default cost of 10", { tags: 'long' }, () => {
+test('verifies hashes from a real etcd, with its default cost of 10', { tags: 'long' }, () => {
   const hash = '$2a$10$PM/hZsfLPwXEKu.CCgKzseY96ps8KQvETtKT5XnCmggzmIVBiQzHa';
   expect(bcryptMatches(hash, 'r')).toBe(true);
   expect(bcryptMatches(hash, 'R')).toBe(false);
   expect(base64Encode(hash)).toBe('JDJhJDEwJFBNL2hac2ZMUHdYRUt1LkNDZ0t6c2VZOTZwczhLUXZFVHRLVDVYbkNtZ2d6bUlWQmlRekhh');
 });
 
-test('what was hashed matches, and nothing else does', () => {
+test('matches the hashed password and no other', () => {
   const hash = bcryptHash('päss\0word', 4, SALT);
   expect(hash).toHaveLength(60);
   expect(hash.startsWith('$2a$04$')).toBe(true);

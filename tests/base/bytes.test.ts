@@ -1,4 +1,4 @@
-// Our own UTF-8 and base64 against Node's, for any text and any bytes; the engine has no TextEncoder.
+// Compares the UTF-8 and base64 codecs with Node's on arbitrary input. The engine cannot use TextEncoder.
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
@@ -105,19 +105,19 @@ describe('UTF-8', () => {
   });
 });
 
-describe('text to be read', () => {
+describe('text for display', () => {
   it('has no control characters', () => {
     expect(visible('a\tb\n\u0085c 键')).toBe('a·b··c 键');
     fc.assert(fc.property(anyText, (text) => visible(text).length === text.length && !/\p{Cc}/u.test(visible(text))));
   });
 
-  it('names the first of all keys as a person would', () => {
+  it('shows the smallest key as ""', () => {
     expect([utf8Encode(''), '\0', utf8Encode('键'), 'a\0'].map(readableKey)).toEqual(['""', '""', '键', 'a·']);
   });
 });
 
 describe('base64', () => {
-  it('is what Buffer prints', () => {
+  it('encodes as Buffer does', () => {
     fc.assert(
       fc.property(anyBytes, (bytes) => {
         expect(base64Encode(bytes)).toBe(Buffer.from(bytes, 'latin1').toString('base64'));
@@ -132,7 +132,7 @@ describe('base64', () => {
 });
 
 it('reads and writes texts that are longer than a block', () => {
-  // Characters of one to four bytes: a block ends in the midst of each.
+  // Characters of one to four bytes, shifted so that a block boundary falls inside each.
   for (const shift of ['', 'a', 'ab', 'abc']) {
     const text = shift + '\u{1f451}é中z'.repeat(3_000);
     const bytes = Buffer.from(text).toString('latin1');
@@ -143,7 +143,7 @@ it('reads and writes texts that are longer than a block', () => {
   }
 });
 
-it('assertBytes lets bytes pass and nothing else', () => {
+it('assertBytes accepts only byte strings', () => {
   expect(() => assertBytes('\x00\xff')).not.toThrow();
   expect(() => assertBytes('a\u0100')).toThrow('bytes have one character per byte {"at":1}');
 });

@@ -1,4 +1,4 @@
-// Long lists against plain arrays: any sequence of operations on a family of copies, each of which must stay what its own array is.
+// Model-based tests of the chunked list: random operations on a list and its clones, each compared with its own plain array.
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
@@ -12,7 +12,7 @@ import {
   createChunks,
 } from '../../src/base/index.ts';
 
-/** A list and the obvious model of it. */
+/** A list and its model. */
 interface Pair {
   readonly list: Chunks<number>;
   readonly model: { start: number; items: number[] };
@@ -41,8 +41,8 @@ function check({ list, model }: Pair): void {
   expect(chunkAt(list, model.start)).toBe(model.items[0]);
 }
 
-describe('a list of chunks', () => {
-  it('is what a plain array is, and so are its copies, whatever is done to any of them', { tags: 'long' }, () => {
+describe('a chunked list', () => {
+  it('behaves like a plain array, and so do its clones, under any sequence of operations', { tags: 'long' }, () => {
     let serial = 0;
     const run = (start: number, operations: readonly Operation[]): void => {
       const family: Pair[] = [{ list: createChunks<number>(start), model: { start, items: [] } }];
@@ -83,7 +83,7 @@ describe('a list of chunks', () => {
     expect(chunkAt(list, 1000)).toBeUndefined();
   });
 
-  it('lets both sides cut and append after a copy without seeing each other', () => {
+  it('isolates a clone and its original when both truncate and append', () => {
     const list = createChunks<string>(1);
     for (let i = 1; i <= 10; i++) chunkPush(list, `old ${i}`);
     const copy = cloneChunks(list);
@@ -96,7 +96,7 @@ describe('a list of chunks', () => {
     expect(chunkAt(list, 11)).toBe('old 11');
   });
 
-  it('lets go of the chunks that lie wholly before its start', () => {
+  it('releases chunks that lie entirely before its start', () => {
     const list = createChunks<number>();
     for (let i = 0; i < 1000; i++) chunkPush(list, i);
     chunkDrop(list, 600);
@@ -105,7 +105,7 @@ describe('a list of chunks', () => {
     expect(chunkAt(list, 599)).toBeUndefined();
   });
 
-  it('is not cut, dropped or read outside itself', () => {
+  it('rejects truncating, dropping and slicing out of bounds', () => {
     const list = createChunks<number>(10);
     chunkPush(list, 1);
     expect(() => chunkTruncate(list, 9)).toThrow('a list is cut inside itself');

@@ -1,14 +1,14 @@
-/** Hashes of bytes against Node's own, for all lengths around the edges of their blocks, and long inputs. */
+/** Compares SHA and HMAC with Node's, for lengths around the block boundaries and for long inputs. */
 import { createHash, createHmac } from 'node:crypto';
 import { expect, test } from 'vitest';
 import { hmac, sha1, sha256 } from '../../src/base/index.ts';
 
-/** Bytes that differ from place to place. */
+/** Bytes that vary with their position. */
 function bytesOf(length: number): string {
   return Array.from({ length }, (_, i) => String.fromCharCode((i * 31 + length) & 0xff)).join('');
 }
 
-test('SHA-1 and SHA-256 are the standard’s', () => {
+test('SHA-1 and SHA-256 match Node’s', () => {
   for (const length of [0, 1, 3, 54, 55, 56, 57, 63, 64, 65, 119, 120, 128, 1000, 100_003]) {
     const bytes = bytesOf(length);
     expect(sha1(bytes), `${length}`).toBe(createHash('sha1').update(bytes, 'latin1').digest('binary'));
@@ -16,7 +16,7 @@ test('SHA-1 and SHA-256 are the standard’s', () => {
   }
 });
 
-test('HMAC is the standard’s, with keys below, at and above the size of a block', () => {
+test('HMAC matches Node’s, with keys below, at and above the block size', () => {
   for (const [name, node] of [
     ['SHA-256', 'sha256'],
     ['SHA-384', 'sha384'],

@@ -1,4 +1,4 @@
-// Digests of plain data: equal for equal data however it was built, different for everything that differs.
+// Tests that digests are equal for equal data, however it was built, and differ for different data.
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createHash, digestOf, hashDigest, hashNumber, hashText } from '../../src/base/index.ts';
@@ -29,7 +29,7 @@ const data: fc.Arbitrary<unknown> = fc.letrec((tie) => ({
   ),
 })).value;
 
-/** A text that names a value completely: what the digest must tell apart, without any hashing. */
+/** A complete description of a value, as a reference for which values the digest must distinguish. */
 function spell(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(spell).join()}]`;
   if (value instanceof Map) return `Map(${[...value].map(([key, item]) => `${spell(key)}:${spell(item)}`).join()})`;
@@ -90,20 +90,20 @@ describe('a digest', () => {
       [new Uint8Array([1]), 2 ** 32],
       [new Uint8Array([1, 3]), undefined],
     ],
-  ])('tells %o from %o', (a, b) => {
+  ])('distinguishes %o from %o', (a, b) => {
     expect(digestOf(a)).not.toBe(digestOf(b));
   });
 
-  it('takes a missing field and an undefined one for the same', () => {
+  it('treats a missing field like an undefined one', () => {
     expect(digestOf({ a: 1, b: undefined })).toBe(digestOf({ a: 1 }));
   });
 
-  it('is 16 hex digits, and never changes: stored runs are compared by it', () => {
+  it('is 16 hex digits and stable, because stored runs are compared by it', () => {
     expect(digestOf({ term: 2, log: [1, 'a', true, null, 5n] })).toMatchInlineSnapshot(`"8eed020801e18139"`);
     expect(digestOf(undefined)).toMatch(/^[0-9a-f]{16}$/);
   });
 
-  it('spreads: a change of one bit turns about half of the bits', () => {
+  it('avalanches: changing one input bit flips about half of the output bits', () => {
     const bits = (text: string) => BigInt(`0x${text}`);
     const turned: number[] = [];
     for (let i = 0; i < 500; i++) {
@@ -117,7 +117,7 @@ describe('a digest', () => {
   });
 });
 
-it('a running hash can be read at any time and goes on', () => {
+it('an incremental hash can be read at any time and then continued', () => {
   const hash = createHash();
   hashNumber(hash, 1);
   const first = hashDigest(hash);

@@ -1,4 +1,4 @@
-/** Plain data that is packed and read again is the same data: by its values, by their order, and by what is shared. */
+/** Round-trip tests of binary serialization: values, order and shared references are preserved. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { pack, unpack } from '../../src/base/index.ts';
@@ -19,7 +19,7 @@ const plain = fc.letrec((tie) => ({
   ),
 })).value;
 
-test('any plain data comes back, root by root in any order', () => {
+test('any plain data round-trips, with roots read in any order', () => {
   fc.assert(
     fc.property(fc.array(plain), fc.nat(), (roots, first) => {
       const read = unpack(structuredClone(pack([...roots, roots])));
@@ -30,7 +30,7 @@ test('any plain data comes back, root by root in any order', () => {
   );
 });
 
-test('what was one is one again, whoever is read first, and may hold itself', () => {
+test('shared references and cycles are preserved, whichever root is read first', () => {
   const shared: Record<string, unknown> = { name: 'shared', more: [1] };
   shared.self = shared;
   const roots = [[shared, { shared }], new Map([['of', shared]]), shared.more];
@@ -54,7 +54,7 @@ test('what was one is one again, whoever is read first, and may hold itself', ()
   }
 });
 
-test('fields keep their order, and what is no plain data is refused', () => {
+test('fields keep their order, and values that are not plain data are rejected', () => {
   expect(Object.keys(unpack(pack([{ b: 1, a: 2 }]))(0) as object)).toEqual(['b', 'a']);
   expect(() => pack([{ rule: () => 1 }])).toThrow('only plain data');
   expect(() => pack([new Date(0)])).toThrow('only plain data');

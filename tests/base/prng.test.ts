@@ -1,4 +1,4 @@
-// The seeded streams: the same numbers for ever, apart from each other, in their range, without a bias.
+// Tests that the seeded streams are stable, independent, within range and unbiased.
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { below, between, chance, clonePrng, createPrng, next, type Prng, pick } from '../../src/base/index.ts';
@@ -7,7 +7,7 @@ function draw(prng: Prng, count: number): number[] {
   return Array.from({ length: count }, () => next(prng));
 }
 
-/** sfc32 as PractRand states it, in 64-bit integers cut to 32: slow and obvious. */
+/** A reference implementation of sfc32 from PractRand, using 64-bit integers truncated to 32 bits. */
 function referenceDraw(state: Prng, count: number): number[] {
   const cut = (value: bigint) => value & 0xffff_ffffn;
   let [a, b, c, counter] = [state.a, state.b, state.c, state.counter].map((word) => BigInt(word >>> 0)) as [
@@ -54,14 +54,14 @@ describe('a stream', () => {
     `);
   });
 
-  it('is its own for each seed and each name, also where only the high half of the seed differs', () => {
+  it('differs for each seed and name, even if only the high half of the seed differs', () => {
     const names = ['', 'a', 'b', 'link 1>2', 'link 2>1'];
     const seeds = [0, 1, -1, 2 ** 32, 2 ** 32 + 1, Number.MAX_SAFE_INTEGER, Number.MIN_SAFE_INTEGER];
     const streams = seeds.flatMap((seed) => names.map((name) => draw(createPrng(seed, name), 4).join()));
     expect(new Set(streams).size).toBe(seeds.length * names.length);
   });
 
-  it('goes on from the same point in a copy, and alone', () => {
+  it('continues independently from the same point in a clone', () => {
     const prng = createPrng(7, 'x');
     draw(prng, 10);
     const copy = clonePrng(prng);
@@ -69,13 +69,13 @@ describe('a stream', () => {
     expect(draw(prng, 20)).toEqual(ahead);
   });
 
-  it('wants a whole seed', () => {
+  it('requires an integer seed', () => {
     expect(() => createPrng(0.5, '')).toThrow('a seed is a safe integer');
   });
 });
 
 describe('a range', () => {
-  it('holds every draw', () => {
+  it('contains every draw', () => {
     const bounds = fc.oneof(fc.integer({ min: 1, max: 2 ** 32 }), fc.constantFrom(1, 2, 3, 2 ** 31 + 1, 2 ** 32 - 1, 2 ** 32));
     fc.assert(
       fc.property(fc.maxSafeInteger(), bounds, (seed, bound) => {
@@ -88,7 +88,7 @@ describe('a range', () => {
     );
   });
 
-  it('has no favourites: chi-squared over 10 values, and over the thirds of a bound that a remainder would bend', () => {
+  it('is unbiased: chi-squared over 10 values, and over the thirds of a bound with modulo bias', () => {
     const chiSquared = (bound: number, cells: number, draws: number): number => {
       const prng = createPrng(42, `chi ${bound}`);
       const counts = new Array<number>(cells).fill(0);
@@ -110,7 +110,7 @@ describe('a range', () => {
     expect(between(prng, 5, 5)).toBe(5);
   });
 
-  it('is not empty', () => {
+  it('must not be empty', () => {
     const prng = createPrng(3, 'empty');
     for (const bound of [0, -1, 1.5, 2 ** 32 + 1]) expect(() => below(prng, bound)).toThrow('a bound is in 1 … 2^32');
     expect(() => between(prng, 2, 1)).toThrow('a bound is in 1 … 2^32');
@@ -118,7 +118,7 @@ describe('a range', () => {
   });
 });
 
-it('chance is true as often as it says, and always and never at its ends', () => {
+it('chance is true at the given rate, including always and never', () => {
   const prng = createPrng(5, 'chance');
   const times = (count: number, of: number) => Array.from({ length: 10_000 }, () => chance(prng, count, of)).filter(Boolean).length;
   expect(times(0, 7)).toBe(0);

@@ -1,4 +1,4 @@
-/** Varints of protocol buffers: as many bytes as are said, and read as they were written. */
+/** Tests the sizes and round trips of protobuf varints. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { readFields, toId64, varint64Size, varintField, varintSize } from '../../src/base/index.ts';
@@ -12,12 +12,12 @@ test.each([
   [2_097_151, 3],
   [Number.MAX_SAFE_INTEGER, 8],
   [-1, 10],
-])('a number takes a byte for each seven bits: %i %i', (value, bytes) => {
+])('a varint takes one byte per seven bits: %i %i', (value, bytes) => {
   expect(varintSize(value)).toBe(bytes);
   expect(varint64Size(toId64(BigInt.asUintN(64, BigInt(value))))).toBe(bytes);
 });
 
-test('what is written is read, in the bytes that it takes', { tags: 'long' }, () => {
+test('varints round-trip and have the computed size', { tags: 'long' }, () => {
   const bits = fc.nat(63).chain((most) => fc.bigInt({ min: 1n, max: 2n ** BigInt(most + 1) - 1n }));
   fc.assert(
     fc.property(bits, (value) => {

@@ -1,10 +1,10 @@
-/** Plain data says the same as its copy, and not as one that was changed anywhere. */
+/** Tests structural equality: plain data equals its copy and differs from any modified one. */
 import { expect, test } from 'vitest';
 import { isSameData } from '../../src/base/index.ts';
 
 const make = (deep: unknown) => ({ a: [1, new Map([['k', { deep }]])], b: new Set([Number.NaN]), c: undefined });
 
-test('says the same', () => {
+test('a value equals its copy', () => {
   expect(isSameData(make('x'), make('x'))).toBe(true);
   expect(isSameData(make(['x']), make(['x']))).toBe(true);
 });
@@ -19,7 +19,7 @@ test.each([
   [new Map([[1, 2]]), new Map([[1, 3]])],
   [null, {}],
   [0, '0'],
-])('does not: %#', (a, b) => {
+])('a modified value differs: %#', (a, b) => {
   expect(isSameData(a, b)).toBe(false);
   expect(isSameData(b, a)).toBe(false);
 });

@@ -1,4 +1,4 @@
-// The small parts: assertions, results, orders and 64-bit ids.
+// Tests assertions, results, comparators and 64-bit ids.
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
@@ -18,24 +18,24 @@ import {
 const uint64 = fc.bigInt({ min: 0n, max: (1n << 64n) - 1n });
 
 describe('assert', () => {
-  it('lets a fact pass', () => {
+  it('passes when the condition holds', () => {
     expect(() => assert(true, 'a fact')).not.toThrow();
   });
 
-  it('throws its sentence with the values, also those that JSON does not know', () => {
+  it('throws its message with the values, including those that JSON does not support', () => {
     expect(() => assert(false, 'terms grow')).toThrow(new AssertionError('terms grow', {}));
     expect(() => assert(false, 'terms grow', { from: 2, to: 1n })).toThrow('terms grow {"from":2,"to":"1"}');
   });
 
-  it('keeps the values for whoever looks at the error', () => {
+  it('exposes the values on the error', () => {
     const error = new AssertionError('terms grow', { from: 2 });
     expect(error).toMatchObject({ name: 'AssertionError', values: { from: 2 } });
     expect(error).toBeInstanceOf(Error);
   });
 });
 
-it('unreachable throws with the variant that should not be', () => {
-  const variant = { type: 'MsgNew' } as never; // what an unknown sender may hand in
+it('unreachable throws with the unexpected variant', () => {
+  const variant = { type: 'MsgNew' } as never; // as an unknown sender might send
   expect(() => unreachable(variant)).toThrow('a closed union has no further variant {"value":{"type":"MsgNew"}}');
 });
 
@@ -44,7 +44,7 @@ it('a result is a value or an error', () => {
   expect(fail('compacted')).toEqual({ ok: false, error: 'compacted' });
 });
 
-it('orders are total and know no locale', () => {
+it('comparators are total and ignore the locale', () => {
   expect([3, -1, 10, 2].sort(byNumber)).toEqual([-1, 2, 3, 10]);
   expect(['é', 'z', 'Z', 'a', ''].sort(byText)).toEqual(['', 'Z', 'a', 'z', 'é']);
   expect(byText('a', 'a')).toBe(0);

@@ -92,7 +92,7 @@ export type MessageType =
  * | MsgApp | leader → peer | `entries`, which follow the one at `index`, of term `logTerm`; `commit` |
  * | MsgAppResp | peer → leader | accepted: `index`, up to which the logs are equal (0: only reports a higher term) |
  * | | | rejected: `reject`; `index` as in the append; `rejectHint` and `logTerm`: where the logs may match |
- * | MsgHeartbeat | leader → peer | `commit`, capped at the peer's match index; `context`, the position of the last unconfirmed read |
+ * | MsgHeartbeat | leader → peer | `commit`, capped at the peer's match index; `context`, the last unconfirmed read |
  * | MsgHeartbeatResp | peer → leader | `context` as in the heartbeat |
  * | MsgSnap | leader → peer | `snapshot`; the response is a MsgAppResp |
  * | MsgPreVote, MsgVote | candidate → voter | `index` and `logTerm` of its last entry; `context`, for a leadership transfer |

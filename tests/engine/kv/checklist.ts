@@ -1,9 +1,9 @@
 /**
- * The tests of etcd's own store (etcd-io/etcd:server/storage/mvcc). A test of this folder that stands for one of them has its name before
- * the first colon of its title; tests/tooling/checklists.test.ts sees that none is without one.
+ * The tests of etcd's MVCC store (etcd-io/etcd:server/storage/mvcc). A test in this folder that covers one of them names it before
+ * the first colon of its title; tests/tooling/checklists.test.ts checks that all are covered.
  */
 
-/** Names, by the files that they are in. */
+/** Test names by upstream file. */
 export const UPSTREAM_TESTS: Readonly<Record<string, string>> = {
   'kv_test.go': `
     TestKVRange TestKVTxnRange TestKVRangeRev TestKVTxnRangeRev TestKVRangeBadRev TestKVTxnRangeBadRev

@@ -1,4 +1,4 @@
-/** Compaction and restoring: what is left, what can still be read; and etcd's tests of them. */
+/** Tests which versions remain stored and readable after compaction and restore, including ports of etcd's tests. */
 import { describe, expect, test } from 'vitest';
 import { below, createPrng, pick, toId64, ZERO_ID } from '../../../src/base/index.ts';
 import {
@@ -53,14 +53,14 @@ describe('survivors', () => {
     expect(stored(kv, 'other')).toEqual(['7', '8']);
   });
 
-  test('one after the other ends as the last alone', () => {
+  test('successive compactions give the same result as the last one alone', () => {
     const kv = example();
     for (const revision of [2, 4, 6, 8]) compactFully(kv, revision);
     expect(stored(kv, 'k')).toEqual([]);
     expect(stored(kv, 'other')).toEqual(['8']);
   });
 
-  test('TestKVCompactReserveLastValue: what was current at the compaction is read one revision later', () => {
+  test('TestKVCompactReserveLastValue: the version current at the compaction stays readable at the next revision', () => {
     const kv = createKv();
     put(kv, 'foo', 'bar0', { lease: toId64(1) });
     put(kv, 'foo', 'bar1', { lease: toId64(2) });
@@ -76,7 +76,7 @@ describe('survivors', () => {
     });
   });
 
-  test('what a transaction put after it had deleted it stays, unlike in etcd 3.6.14, which loses it and ends', () => {
+  test('a key deleted and put in one transaction survives, unlike in etcd 3.6.14, which loses it and crashes', () => {
     const kv = createKv();
     put(kv, 'k', 'old');
     const write = beginWrite(kv);
@@ -89,7 +89,7 @@ describe('survivors', () => {
     ]);
   });
 
-  test('a key that was forgotten begins anew', () => {
+  test('a key removed by compaction starts again at version 1', () => {
     const kv = example();
     compactFully(kv, 8);
     put(kv, 'k', 'again');
@@ -98,8 +98,8 @@ describe('survivors', () => {
   });
 });
 
-describe('accepting', () => {
-  test('TestKVCompactBad: at or below the compact revision, or above the current one, is refused', () => {
+describe('scheduling', () => {
+  test('TestKVCompactBad: a revision at or below the compact revision, or above the current one, is rejected', () => {
     const kv = example();
     expect(compactRevision(kv)).toBe(-1);
     expect(compact(kv, -1)).toEqual({ ok: false, error: { code: 'compacted' } });
@@ -112,7 +112,7 @@ describe('accepting', () => {
     expect(currentRevision(kv)).toBe(8);
   });
 
-  test('takes effect on reads at once, and on what is stored in steps', () => {
+  test('affects reads immediately and removes versions in steps', () => {
     const kv = createKv();
     for (let i = 0; i < 1000; i++) put(kv, 'a', String(i));
     compact(kv, 1001);
@@ -139,7 +139,7 @@ describe('accepting', () => {
     expect(stored(kv, 'k')).toEqual(['6t']);
   });
 
-  test('writes go on between the steps and are not touched', () => {
+  test('writes between steps are unaffected', () => {
     const kv = createKv();
     for (let i = 0; i < 600; i++) put(kv, `k${i % 7}`, String(i));
     compact(kv, 601);
@@ -150,7 +150,7 @@ describe('accepting', () => {
 });
 
 describe('snapshots', () => {
-  test('a restored store is the same, also after it travelled as JSON', () => {
+  test('a restored store equals the original, also after a JSON round trip', () => {
     const kv = example();
     compactFully(kv, 4);
     const restored = restoreKv(JSON.parse(JSON.stringify(snapshotKv(kv))));
@@ -161,7 +161,7 @@ describe('snapshots', () => {
     expect(stored(kv, 'k')).toEqual(['4t', '5', '6t']);
   });
 
-  test('TestCompactAllAndRestore: the revision does not fall when all its keys were compacted away', () => {
+  test('TestCompactAllAndRestore: the revision does not decrease when all keys were compacted away', () => {
     const kv = createKv();
     put(kv, 'a', '1');
     del(kv, 'a');
@@ -185,7 +185,7 @@ describe('snapshots', () => {
         return other;
       },
     ],
-  ])('TestRestoreContinueUnfinishedCompaction: reads below it fail, and it goes on, after %s', (_, restore) => {
+  ])('TestRestoreContinueUnfinishedCompaction: reads below it fail, and it resumes, after %s', (_, restore) => {
     const kv = example();
     must(compact(kv, 6));
     const restored = restore(kv);
@@ -196,7 +196,7 @@ describe('snapshots', () => {
     expect(stored(restored, 'k')).toEqual(['6t']);
   });
 
-  test('TestStoreRestore: the revision is that of the last change, a deletion too; an older compaction stays', () => {
+  test('TestStoreRestore: the revision is that of the last change, even a deletion, and an older compaction is preserved', () => {
     const tombstone = { key: 'foo', value: '', createRevision: 0, modRevision: 5, version: 0, lease: ZERO_ID };
     const pair = { key: 'foo', value: 'bar', createRevision: 4, modRevision: 4, version: 1, lease: ZERO_ID };
     const versions = [pair, tombstone].map((each) => ({ sub: 0, kv: each }));
@@ -208,7 +208,7 @@ describe('snapshots', () => {
     expect(put(kv, 'foo', '')).toBe(6);
   });
 
-  test('TestRestoreDelete: what was deleted stays deleted, what was put is there', () => {
+  test('TestRestoreDelete: deleted keys stay deleted and other keys are restored', () => {
     const prng = createPrng(1, 'TestRestoreDelete');
     const kv = createKv();
     const keys = new Set<string>();
@@ -231,7 +231,7 @@ describe('snapshots', () => {
     expect(currentRevision(restored)).toBe(currentRevision(kv));
   });
 
-  test('TestKVSnapshot: a snapshot holds what was there, whatever happens meanwhile', () => {
+  test('TestKVSnapshot: a snapshot is unaffected by later changes', () => {
     const kv = createKv();
     for (const key of ['foo', 'foo1', 'foo2']) put(kv, key, `${key} value`, { lease: toId64(1) });
     const before = must(range(kv, rangeOptions('a', 'z')));
@@ -291,7 +291,7 @@ describe('snapshots', () => {
     expect(keyHistories(restored, everything, 10, 10)).toEqual(keyHistories(kv, everything, 10, 10));
   });
 
-  test('installing one makes watchers look again: what they missed, once', () => {
+  test('installing a snapshot sends watchers their missed events exactly once', () => {
     const leader = example();
     const follower = restoreKv(snapshotKv(leader));
     put(leader, 'k', 'ahead');
@@ -315,7 +315,7 @@ describe('snapshots', () => {
   });
 });
 
-test('the sizes of what is stored follow writes, compaction and restoring', () => {
+test('stored sizes track writes, compaction and restore', () => {
   const kv = createKv();
   const sizesOfAll = () =>
     kvState(kv).versions.map(({ kv: pair }) => 17 + pair.key.length + pair.value.length + (pair.version === 0 ? 3 : 16));

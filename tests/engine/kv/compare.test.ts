@@ -1,4 +1,4 @@
-/** Conditions of transactions: every target with every operator against a table. */
+/** Table tests of transaction conditions: every target with every operator. */
 import { describe, expect, test } from 'vitest';
 import { toId64, ZERO_ID } from '../../../src/base/index.ts';
 import { type Compare, type CompareResult, compareHolds, createKv } from '../../../src/engine/kv/index.ts';
@@ -52,7 +52,7 @@ describe('one key', () => {
     expect(holding(target, key)).toEqual(RESULTS.filter((result) => (HOLD[order] as readonly string[]).includes(result)));
   });
 
-  test.each(['never', 'gone'])('%s is absent: zero everywhere, and no value at all', (key) => {
+  test.each(['never', 'gone'])('%s is absent: numeric targets are zero, and value comparisons fail', (key) => {
     expect(holding({ target: 'version', version: 0 }, key)).toEqual(['equal']);
     expect(holding({ target: 'create', createRevision: 0 }, key)).toEqual(['equal']);
     expect(holding({ target: 'mod', modRevision: 1 }, key)).toEqual(['less', 'notEqual']);
@@ -63,13 +63,13 @@ describe('one key', () => {
 });
 
 describe('a range', () => {
-  test('every key has to hold', () => {
+  test('the condition must hold for every key', () => {
     expect(holding({ target: 'mod', modRevision: 2 }, 'a', 'c')).toEqual(['greater', 'notEqual']);
     expect(holding({ target: 'mod', modRevision: 3 }, 'a', 'c')).toEqual([]);
     expect(holding({ target: 'value', value: 'l' }, '\0', '\0')).toEqual(['greater', 'notEqual']);
   });
 
-  test('an empty one is one absent key', () => {
+  test('an empty range counts as one absent key', () => {
     expect(holding({ target: 'version', version: 0 }, 'x', '\0')).toEqual(['equal']);
     expect(holding({ target: 'value', value: '' }, 'x', '\0')).toEqual([]);
     expect(holding({ target: 'create', createRevision: 0 }, 'b', 'a')).toEqual(['equal']);

@@ -1,4 +1,4 @@
-/** The hash by which members compare their stores, against recorded ones; and etcd's tests of it. */
+/** Tests HashKV against hashes recorded from etcd, including ports of etcd's tests. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { utf8Encode } from '../../../src/base/index.ts';
@@ -26,7 +26,7 @@ describe('hashKv', () => {
         const [command, first, second = ''] = args;
         if (command === 'put') put(kv, utf8Encode(first), utf8Encode(second));
         else if (command === 'compact') {
-          compact(kv, Number(first)); // some are refused, as etcd refused them
+          compact(kv, Number(first)); // some are rejected, as they were by etcd
           while (compactStep(kv, 5000).isPending);
         } else if ([first, second].includes('--prefix')) del(kv, '\0', '\0');
         else del(kv, first);
@@ -38,7 +38,7 @@ describe('hashKv', () => {
     }
   });
 
-  test('TestHashKVWithCompactedAndFutureRevisions: above the current and below the compact revision is refused, equal to it is fine', () => {
+  test('TestHashKVWithCompactedAndFutureRevisions: future and compacted revisions are rejected, the compact revision is accepted', () => {
     const kv = example();
     compactFully(kv, 5);
     expect(hashKv(kv, 9)).toEqual({ ok: false, error: { code: 'futureRevision' } });
@@ -64,7 +64,9 @@ describe('hashKv', () => {
     expect(new Set(hashes).size).toBe(1);
   });
 
-  test('TestHashKVWhenCompacting: one hash for each compact revision, between any two steps of the work', { tags: 'long' }, () => {
+  test('TestHashKVWhenCompacting: the hash for a compact revision is the same between any two compaction steps', {
+    tags: 'long',
+  }, () => {
     const kv = createKv();
     for (let i = 2; i <= 2000; i++) put(kv, 'foo', `bar${i}`);
     const hashes = new Map<number, Set<number>>();
@@ -99,7 +101,7 @@ describe('hashKv', () => {
     }
   });
 
-  test('TestHasherStore, TestHasherStoreFull: a finished compaction is answered with the compact revision before it, for the last ten', () => {
+  test('TestHasherStore, TestHasherStoreFull: the last ten compactions return their stored hash and previous compact revision', () => {
     const kv = createKv();
     for (let i = 0; i < 20; i++) put(kv, 'a', String(i));
     const before = must(hashKv(kv, 3));
@@ -112,7 +114,7 @@ describe('hashKv', () => {
     expect(hashKv(kv, 3)).toEqual({ ok: false, error: { code: 'compacted' } });
   });
 
-  test('after `compaction 0` revision 0 hashes to the bucket name for good, until a restart', () => {
+  test('after `compaction 0`, revision 0 returns the hash of the bucket name until a restart', () => {
     const kv = example();
     const real = must(hashKv(kv, 0));
     compactFully(kv, 0);
@@ -123,7 +125,7 @@ describe('hashKv', () => {
     expect(must(hashKv(restored, 8)).hash).toBe(real.hash);
   });
 
-  test('the physical work does not show in a hash, and a lease does', () => {
+  test('physical compaction does not change a hash, but a lease does', () => {
     const kv = example();
     compact(kv, 6);
     const before = [7, 8].map((revision) => must(hashKv(kv, revision)));
@@ -174,7 +176,7 @@ describe('hashKv', () => {
         [3919322507, 505, 577],
       ],
     ],
-  ])('%s: each as etcd has it', (_, half, expected) => {
+  ])('%s: each hash matches etcd’s', (_, half, expected) => {
     const kv = createKv();
     expected.forEach(([hash, compactRevision, hashRevision], round) => {
       const start = round * 71;
@@ -186,7 +188,7 @@ describe('hashKv', () => {
   });
 });
 
-/** The keys of etcd's hash tests: seven take turns, two come once in a while. */
+/** The keys of etcd's hash tests: seven in rotation and two occasional ones. */
 function keyAt(i: number): string {
   if (i % 71 === 30) return i % 142 === 30 ? 'zenek' : 'xavery';
   return ['alice', 'bob', 'celine', 'dominik', 'eve', 'frederica', 'gorge'][i % 7] ?? '';

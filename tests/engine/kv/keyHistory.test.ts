@@ -1,4 +1,4 @@
-/** What can still be read of each key, and what a watcher has missed: against the naive list of all writes. */
+/** Compares key histories and watcher backlogs with a naive list of all writes. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
@@ -24,7 +24,7 @@ const operation = fc.oneof(
 
 const everything = { key: '\0', rangeEnd: '\0' };
 
-test('tells of every readable revision what a read there answers, swept or not', { tags: 'long' }, () => {
+test('a history matches a read at every readable revision, before and after the sweep', { tags: 'long' }, () => {
   fc.assert(
     fc.property(fc.array(operation, { minLength: 1, maxLength: 40 }), (operations) => {
       const kv = createKv();
@@ -39,7 +39,7 @@ test('tells of every readable revision what a read there answers, swept or not',
         });
         expect(told).toEqual(read);
       }
-      // Nothing that was put out of reach is told.
+      // No compacted version is listed.
       for (const { versions } of histories) {
         expect(versions.filter((version) => version.modRevision < compactRevision(kv)).length).toBeLessThanOrEqual(1);
       }
@@ -48,7 +48,7 @@ test('tells of every readable revision what a read there answers, swept or not',
   );
 });
 
-test('keeps to its limits and says what it leaves out', () => {
+test('respects its limits and reports truncation', () => {
   const kv = createKv();
   for (let i = 0; i < 5; i++) for (const key of KEYS) put(kv, key, String(i));
   const { histories, keyCount } = keyHistories(kv, everything, 2, 3);
@@ -59,7 +59,7 @@ test('keeps to its limits and says what it leaves out', () => {
   ]);
 });
 
-test('counts what a watcher has missed, through its filters', () => {
+test('counts a watcher’s missed changes, applying its filters', () => {
   const kv = createKv();
   put(kv, 'a', '1');
   put(kv, 'b', '1');
@@ -77,7 +77,7 @@ test('counts what a watcher has missed, through its filters', () => {
   expect(missedChanges(kv, watcher(1), 2)).toEqual({ from: 2, count: 2 });
   syncWatchers(kv);
   expect(missedChanges(kv, watcher(1), 100)).toEqual({ from: 6, count: 0 });
-  // A victim misses what it waits with and what came after that.
+  // A victim's backlog includes its waiting events and all later changes.
   for (let i = 0; i < 130; i++) put(kv, 'a', 'x');
   expect(getWatcher(kv, 1)?.state).toBe('victim');
   // One message from history and 127 puts, 6 to 132, are in its stream.

@@ -1,6 +1,6 @@
 /**
- * The generations of a key, read and compacted: the tables of etcd's key_index_test.go and index_test.go. Where
- * those begin at revision 1, everything comes one later here, for that is the first revision a store can give.
+ * Tests reading and compacting a key's generations, with the tables of etcd's key_index_test.go and index_test.go. Tables that
+ * begin at revision 1 are shifted by one, because a store's first write gets revision 2.
  */
 import { describe, expect, test } from 'vitest';
 import { ZERO_ID } from '../../../src/base/index.ts';
@@ -41,7 +41,7 @@ function plan(kv: Kv, key: string, revisions: string): Kv {
 const THREE = '2 4 6t 8 10 12t 14 15.1 16t';
 const threeGenerations = (): Kv => plan(createKv(), 'foo', THREE);
 
-/** A generation a string: what created it, as far as that can be told, and its revisions with their versions. */
+/** One string per generation: its create revision, where known, and its revisions with their versions. */
 function generations(kv: Kv, key: string): string[] {
   const all: string[] = [];
   let open: string | undefined;
@@ -57,7 +57,7 @@ function generations(kv: Kv, key: string): string[] {
   return open === undefined ? all : [...all, open];
 }
 
-/** Revisions of a key from one on. */
+/** A key's revisions from `revision` on. */
 function since(kv: Kv, key: string, revision: number): number[] {
   const found: number[] = [];
   visitVersionsFrom(kv.log, revision, ({ kv: pair }) => {
@@ -74,7 +74,7 @@ function at(kv: Kv, key: string, revision: number): number[] | undefined {
 }
 
 describe('one key', () => {
-  test('TestKeyIndexGet: the newest change of the generation that lives at the revision', () => {
+  test('TestKeyIndexGet: returns the newest change of the generation that is live at the revision', () => {
     const kv = threeGenerations();
     compactFully(kv, 4);
     const found = Array.from({ length: 18 }, (_, revision) => [revision, at(kv, 'foo', revision)] as const);
@@ -99,14 +99,14 @@ describe('one key', () => {
     }
   });
 
-  test('TestKeyIndexPut: a first put creates a generation, the next one counts', () => {
+  test('TestKeyIndexPut: the first put creates a generation and the next increments the version', () => {
     const kv = plan(createKv(), 'foo', '5');
     expect(generations(kv, 'foo')).toEqual(['5: 5(1)']);
     plan(kv, 'foo', '7');
     expect(generations(kv, 'foo')).toEqual(['5: 5(1) 7(2)']);
   });
 
-  test('TestKeyIndexRestore: what is left of a generation knows its beginning and counts on', () => {
+  test('TestKeyIndexRestore: a restored generation keeps its create revision and version count', () => {
     const pair = { key: 'foo', value: '', createRevision: 5, modRevision: 7, version: 2, lease: ZERO_ID };
     const kv = restoreKv({ revision: 7, compactRevision: 7, finishedCompactRevision: 7, versions: [{ sub: 0, kv: pair }] });
     expect(generations(kv, 'foo')).toEqual(['5: 7(2)']);
@@ -114,7 +114,7 @@ describe('one key', () => {
     expect(generations(kv, 'foo')).toEqual(['5: 7(2) 8(3)']);
   });
 
-  test('TestKeyIndexTombstone: a deletion closes a generation, and there is nothing to delete behind it', () => {
+  test('TestKeyIndexTombstone: a deletion closes a generation, and a second deletion finds nothing', () => {
     const kv = plan(createKv(), 'foo', '5 7t');
     expect(generations(kv, 'foo')).toEqual(['5: 5(1) 7t']);
     plan(kv, 'foo', '8 9 15t');
@@ -125,7 +125,7 @@ describe('one key', () => {
   const FIRST = '2: 2(1) 4(2) 6t';
   const SECOND = '8: 8(1) 10(2) 12t';
   const THIRD = '14: 14(1) 15(2) 16t';
-  /** Compact revision, what is kept at or below it, generations. A lone tombstone does not tell when its generation began. */
+  /** Compact revision, versions retained at or below it, generations. A lone tombstone does not record its create revision. */
   const COMPACTED: readonly (readonly [number, string[], string[]])[] = [
     [1, [], [FIRST, SECOND, THIRD]],
     [2, ['2'], [FIRST, SECOND, THIRD]],
@@ -161,7 +161,7 @@ describe('one key', () => {
     }
   });
 
-  test('TestKeyIndexCompactOnFurtherRev: beyond its last change the key keeps that one', () => {
+  test('TestKeyIndexCompactOnFurtherRev: compacting beyond a key’s last change retains that change', () => {
     const kv = plan(createKv(), 'foo', '2 3');
     put(kv, 'filler', '');
     compactFully(kv, 4);
@@ -175,7 +175,7 @@ describe('one key', () => {
     expect(created).toEqual([none, none, 2, 2, 2, 2, none, none, 8, 8, 8, 8, none, none]);
   });
 
-  test('TestGenerationWalk: from the newest back to the first that is old enough', () => {
+  test('TestGenerationWalk: walks from the newest version back to the first that is old enough', () => {
     const kv = plan(createKv(), 'foo', '2 4 6');
     put(kv, 'filler', '');
     expect([7, 6, 5, 4, 3, 2, 1].map((revision) => getKeyAt(kv, 'foo', revision)?.modRevision)).toEqual([
@@ -189,7 +189,7 @@ describe('one key', () => {
     ]);
   });
 
-  test('TestRestoreTombstone: a key of which only its deletion is left is absent, and can be put again', () => {
+  test('TestRestoreTombstone: a key with only a tombstone is absent and can be put again', () => {
     const tombstone = { key: 'foo', value: '', createRevision: 0, modRevision: 16, version: 0, lease: ZERO_ID };
     const kv = restoreKv({ revision: 16, compactRevision: 15, finishedCompactRevision: 15, versions: [{ sub: 0, kv: tombstone }] });
     expect(generations(kv, 'foo')).toEqual(['?: 16t']);

@@ -1,6 +1,6 @@
 /**
- * The key index with thousands of keys, three levels deep: puts, deletions, compactions that take keys out, and clones,
- * against a plain map that is sorted for every question. Which keys and when is drawn from a seeded stream.
+ * Compares the key index with a plain sorted map, on thousands of keys and three tree levels. Puts, deletions, compactions that
+ * remove keys, and clones are drawn from a seeded stream.
  *
  * @module-tag long
  */
@@ -25,10 +25,10 @@ const numbered = (count: number): string[] => Array.from({ length: count }, (_, 
 const KEYS = numbered(6_000);
 /** Enough for a third level. */
 const MANY = numbered(20_000);
-/** Every word of up to nine of three bytes: they begin alike in all ways, and continue each other. */
+/** Every string of up to nine bytes from a three-byte alphabet, which covers all patterns of shared prefixes. */
 const WORDS = (function wordsFrom(start: string): string[] {
   return start.length === 9 ? [start] : [start, ...['\0', 'm', '\xff'].flatMap((letter) => wordsFrom(start + letter))];
-})('').slice(2); // not the empty one, and not the one that means no end
+})('').slice(2); // omits '' and '\0', which have special meanings as range ends
 
 /** A store and the values that its keys should have. */
 interface Pair {
@@ -61,8 +61,8 @@ describe('the index and a sorted map agree', () => {
     60_000,
   );
 
-  test('what lay between two keys is found in a neighbour, when all between them has gone', () => {
-    // Whole leaves and inner nodes go, and those beside them have bounds that are wider than their keys tell.
+  test('keys in an emptied range are routed to a neighbouring node', () => {
+    // Whole leaves and inner nodes are removed, so their neighbours get wider bounds than their keys suggest.
     for (let seed = 1; seed <= 6; seed++) {
       const prng = createPrng(seed, 'gaps');
       const keys = seed % 2 === 0 ? WORDS.slice(0, 6_000) : MANY.slice(0, 6_000);
@@ -80,7 +80,7 @@ describe('the index and a sorted map agree', () => {
         put(pair.kv, '\xff'.repeat(10), 'moves the revision past the tombstones');
         pair.values.set('\xff'.repeat(10), 'moves the revision past the tombstones');
         compactFully(pair.kv, currentRevision(pair.kv));
-        // Looked for before anything is put there, then put in random order.
+        // Look the keys up before inserting them, then insert them in random order.
         const behind = [...pair.values.keys()].filter((key) => key >= (keys[from] ?? '')).length;
         for (const key of keys.slice(from, to)) {
           expect(must(range(pair.kv, rangeOptions(key, '\0', { countOnly: true }))).count).toBe(behind);
@@ -92,7 +92,7 @@ describe('the index and a sorted map agree', () => {
     }
   }, 60_000);
 
-  test('ascending order leaves full nodes, deleting in order empties them', () => {
+  test('ascending inserts leave full nodes, and deleting in order empties them', () => {
     const pair: Pair = { kv: createKv(), values: new Map() };
     for (const key of KEYS) {
       put(pair.kv, key, key);
@@ -111,7 +111,7 @@ describe('the index and a sorted map agree', () => {
     expect(countNodes(pair.kv.keys)).toBe(1);
   });
 
-  test('keys deleted here and there leave no thin nodes behind', () => {
+  test('scattered deletions leave no sparse nodes', () => {
     const kv = createKv();
     write(kv, (open) => {
       for (const key of KEYS) writePut(open, putOptions(key, key));
@@ -120,11 +120,11 @@ describe('the index and a sorted map agree', () => {
     put(kv, 'z', '');
     compactFully(kv, currentRevision(kv));
     assertKeyTreeInvariants(kv.keys);
-    // 301 keys are left of 6000, and thin neighbours were merged.
+    // 301 of 6000 keys remain, and sparse neighbours were merged.
     expect(countNodes(kv.keys)).toBeLessThan(25);
   });
 
-  test('two inner nodes become one although the second had lost its first child', () => {
+  test('two inner nodes merge correctly after the second has lost its first child', () => {
     const kv = createKv();
     for (const key of MANY) put(kv, key, key);
     // In ascending order leaves hold 63 keys and inner nodes 255 leaves: here the second inner node begins.
@@ -135,11 +135,11 @@ describe('the index and a sorted map agree', () => {
     const back = MANY[first + 1] ?? '';
     put(kv, back, 'back');
     for (const [i, key] of MANY.entries()) {
-      // The last leaf of the first inner node stays too full to take in its neighbour.
+      // The last leaf of the first inner node stays too full to merge with its neighbour.
       const isKept = i % 100 === 0 || key === back || (i >= first - 31 && i < first);
       if (!isKept) del(kv, key);
       if (i % 200 !== 199) continue;
-      // Little by little, for later merges would hide a wrong bound.
+      // Proceed in small steps, because later merges would hide a wrong bound.
       put(kv, 'z', '');
       compactFully(kv, currentRevision(kv));
       assertKeyTreeInvariants(kv.keys);
@@ -148,7 +148,7 @@ describe('the index and a sorted map agree', () => {
   });
 });
 
-test('a search compares as many as a binary search over all keys would, and looks at no more keys in a large index than in a small one', () => {
+test('a lookup makes as many comparisons as a binary search, and reads no more full keys in a large index than in a small one', () => {
   for (const [count, nodes] of [
     [50, 1],
     [1_000, 2],
@@ -162,7 +162,7 @@ test('a search compares as many as a binary search over all keys would, and look
     expect(mean('nodes')).toBe(nodes);
     expect(mean('comparisons')).toBeLessThan(Math.log2(count) + 1);
     expect(mean('comparisons')).toBeGreaterThan(Math.log2(count) - 1);
-    // Nearly all of them in the root, for there is nothing with which all keys would begin.
+    // Nearly all of them are in the root, whose keys have no common prefix.
     expect(mean('keys')).toBeLessThan(7);
   }
 });

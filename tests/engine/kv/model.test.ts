@@ -1,11 +1,11 @@
 /**
- * The store against the list of all changes (`model.ts`): random transactions, conditions, reads at random revisions,
- * compactions in random steps, restarts, snapshots of members that are ahead, clones that go their own way, and watchers
- * that come and go and whose streams are emptied now and then. Every answer is the model's; now and then so is everything
- * that is stored; and each watcher hears every change once, in order, whole revisions at a time.
+ * Model-based test of the store against a list of all changes (`model.ts`). It runs random transactions, conditions, historical
+ * reads, incremental compactions, restarts, snapshot installs, diverging clones, and watchers whose streams are drained at random.
+ * Every result must match the model, the stored versions are compared periodically, and each watcher must receive every change
+ * once, in order and in whole revisions.
  *
- * 100,000 operations, times KV_RUNS. A failure tells its run and its operation; what a run did is counted and asked for,
- * for one in which nothing happens proves nothing.
+ * Runs 100,000 operations times KV_RUNS. A failure names its run and operation. Coverage counters are asserted, so that the test
+ * cannot pass vacuously.
  *
  * @module-tag long
  */
@@ -66,23 +66,23 @@ import { getKeyAt } from './support.ts';
 
 const RUNS = Number(process.env.KV_RUNS ?? 1);
 
-/** A store, what it should be, and who watches it. */
+/** A store with its model and its watchers. */
 interface Pair {
   kv: Kv;
   readonly model: Model;
   readonly watchers: Map<number, Heard>;
 }
 
-/** What a watcher has heard. */
+/** The progress of one watcher. */
 interface Heard {
   readonly options: WatchOptions;
-  /** It has heard everything that is due before. */
+  /** The watcher has received all events before this revision. */
   next: number;
-  /** Behind its last event, or its start: as far back as it may look. */
+  /** The revision after its last event, or its start: the oldest revision that it may still need. */
   floor: number;
 }
 
-/** What has happened, so that a run is known to have been one. */
+/** Coverage counters. */
 const counts = {
   compactions: 0,
   refusedReads: 0,
@@ -94,12 +94,12 @@ const counts = {
   hashes: 0,
 };
 
-/** `expect(…).toEqual`, which is slow, only where it has something to say. */
+/** Calls the slow `expect(…).toEqual` only if a fast comparison finds a difference. */
 function same(actual: unknown, expected: unknown): void {
   if (!isDeepStrictEqual(actual, expected)) expect(actual).toEqual(expected);
 }
 
-/** Carries steps out on up to three stores that began as one. */
+/** Runs random steps on a store and up to two clones of it. */
 function run(seed: number, operations: number, flavour: Flavour): void {
   const prng = createPrng(seed, 'kv against its model');
   const pairs: Pair[] = [{ kv: createKv(), model: createModel(), watchers: new Map() }];
@@ -164,7 +164,7 @@ function apply(pair: Pair, step: Exclude<Step, { type: 'clone' }>): void {
       applyWatch(pair, step.id, step.options);
       return;
     case 'cancel':
-      // A compaction has ended it, and it has yet to hear so.
+      // A compaction has canceled the watcher, but its response has not been taken yet.
       if (watchers.has(step.id) && getWatcher(kv, step.id) === undefined) take(pair);
       else expect(cancelWatcher(kv, step.id)).toBe(watchers.delete(step.id));
       return;
@@ -247,9 +247,9 @@ function applyInstall({ kv, model }: Pair, writes: readonly (readonly Change[])[
   counts.installs++;
 }
 
-/** As it comes from a disk or another member. */
+/** A snapshot after a JSON round trip. */
 function travelled(kv: Kv): KvSnapshot {
-  return JSON.parse(JSON.stringify(snapshotKv(kv))) as KvSnapshot; // what was just written
+  return JSON.parse(JSON.stringify(snapshotKv(kv))) as KvSnapshot; // parses what was just serialized
 }
 
 function applyWatch({ kv, model, watchers }: Pair, id: number, options: WatchOptions): void {
@@ -265,7 +265,7 @@ function applyWatch({ kv, model, watchers }: Pair, id: number, options: WatchOpt
   watchers.set(id, { options, next: start, floor: start });
 }
 
-/** Whoever is synced has heard everything now, and a progress notification promises no more than that. */
+/** Drains the streams. Synced watchers must then have all events, and progress notifications must not report more. */
 function take(pair: Pair): void {
   const { kv, model, watchers } = pair;
   for (const response of takeWatchResponses(kv)) hear(pair, response);
@@ -290,7 +290,7 @@ function hear({ model, watchers }: Pair, { watcherId, revision, compactRevision,
     return;
   }
   const last = events.at(-1)?.kv.modRevision ?? 0;
-  // Neither less nor more than what is due up to there: nothing lost, nothing twice, no revision in two pieces.
+  // Exactly the expected events: none lost, none duplicated, and no revision split.
   const expected = modelEvents(model, watcher.options, watcher.next, last);
   same(
     events.map(({ type, kv }) => ({ type, kv })),
@@ -298,10 +298,10 @@ function hear({ model, watchers }: Pair, { watcherId, revision, compactRevision,
   );
   same([events.length > 0, last <= revision, revision <= model.revision], [true, true, true]);
   for (const { kv: pair, prevKv } of events) {
-    // A creation has none, not even where the transaction deleted the key first.
+    // A creation has no previous pair, even if the transaction deleted the key first.
     const hasBefore = watcher.options.prevKv && pair.createRevision !== pair.modRevision;
     const before = hasBefore ? modelGet(model, pair.key, pair.modRevision - 1) : undefined;
-    // Compacted since, it may have been there in time.
+    // If that revision has been compacted since, the pair may or may not have been available.
     const mayLack = pair.modRevision - 1 < model.compactRevision;
     if (prevKv !== undefined || !mayLack) same(prevKv, before);
   }
@@ -315,10 +315,10 @@ function sync({ kv }: Pair): void {
   syncWatchers(kv);
 }
 
-/** Streams that are emptied bring everybody up to date: who was caught by a compaction has heard so, all others are synced. */
+/** Syncs and drains until every watcher is either synced or canceled by a compaction. */
 function settle(pair: Pair): void {
   const { kv, model, watchers } = pair;
-  // A victim goes out in the first round, history in batches of 1,000 revisions behind it.
+  // Victims are served in the first round, then history follows in batches of 1,000 revisions.
   for (let round = 0; round < 4 + model.revision / 1000; round++) {
     take(pair);
     sync(pair);
@@ -348,7 +348,7 @@ function rebuilt(model: Model): Kv {
   return restoreKv({ revision, compactRevision, finishedCompactRevision: compactRevision, versions: modelStored(model) });
 }
 
-/** Everything that is stored, once all physical work is done; in a copy, for that goes on in steps. */
+/** Compares all stored versions, after finishing the pending compactions in a clone. */
 function checkWhole({ kv, model }: Pair): void {
   const copy = cloneKv(kv);
   while (compactStep(copy, 1000).isPending);
@@ -388,7 +388,7 @@ test.each<[string, number, number, Flavour]>([
   60_000 * RUNS,
 );
 
-test('and it was not for nothing', () => {
+test('the runs covered every kind of event', () => {
   console.log(JSON.stringify(counts));
   expect(counts.compactions).toBeGreaterThan(1_000);
   expect(counts.refusedReads).toBeGreaterThan(3_000);

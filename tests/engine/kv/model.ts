@@ -1,7 +1,6 @@
 /**
- * A store as slow and obvious as it can be: the list of all changes ever made. It never forgets; what may be read, and what
- * is still stored, follows from the compact revision. The list is kept by key as well, so that a question about one key
- * looks through its own changes only.
+ * A naive reference model of the store: the list of all changes ever made. Nothing is removed; the compact revision determines what
+ * is readable and what should be stored. Changes are also indexed by key.
  */
 import { ZERO_ID } from '../../../src/base/index.ts';
 import type { Compare, Event, KeyRange, KeyValue, RangeOptions, RangeResult, WatchOptions } from '../../../src/engine/kv/index.ts';
@@ -12,7 +11,7 @@ export interface ModelChange {
 }
 
 export interface Model {
-  /** In the order in which they were made. */
+  /** In write order. */
   readonly changes: ModelChange[];
   readonly byKey: Map<string, ModelChange[]>;
   revision: number;
@@ -54,7 +53,7 @@ export function modelDelete(model: Model, main: number, sub: number, key: string
   addChange(model, { sub, kv: { key, value: '', lease: ZERO_ID, createRevision: 0, modRevision: main, version: 0 } });
 }
 
-/** Adds a change that comes behind all others. */
+/** Appends a change. */
 export function addChange(model: Model, change: ModelChange): void {
   const { key } = change.kv;
   model.changes.push(change);
@@ -111,7 +110,7 @@ function sides(compare: Compare, pair: KeyValue | undefined): readonly [number, 
   return [pair?.lease ?? ZERO_ID, compare.lease];
 }
 
-/** What is stored once all physical work is done. */
+/** The versions that should be stored once all compactions have finished. */
 export function modelStored(model: Model): ModelChange[] {
   const at = model.compactRevision;
   const newest = new Set([...model.byKey.keys()].map((key) => lastChange(model, key, at)));
@@ -121,7 +120,7 @@ export function modelStored(model: Model): ModelChange[] {
   });
 }
 
-/** The changes that a watcher has to see between two revisions, both included, without the pairs before them. */
+/** The events that a watcher must receive between two revisions, inclusive, without previous pairs. */
 export function modelEvents(model: Model, options: WatchOptions, from: number, to: number): Omit<Event, 'prevKv'>[] {
   const { changes } = model;
   let first = changes.length;

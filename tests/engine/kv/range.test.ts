@@ -1,4 +1,4 @@
-/** Ranges, rule by rule; and TestKVRange* of etcd's kv_test.go. */
+/** Tests range reads: key selection, revisions, limits, filters and sorting. Includes TestKVRange* of etcd's kv_test.go. */
 import { describe, expect, test } from 'vitest';
 import { createKv, range } from '../../../src/engine/kv/index.ts';
 import { compactFully, del, keysOf, must, put, rangeOptions } from './support.ts';
@@ -13,7 +13,7 @@ function letters() {
 
 const ALL = ['\0', '\0'] as const;
 
-describe('which keys', () => {
+describe('key selection', () => {
   test.each([
     ['b', '', ['b']],
     ['bb', '', []],
@@ -27,7 +27,7 @@ describe('which keys', () => {
     expect(keysOf(letters(), rangeOptions(key, end))).toEqual(expected);
   });
 
-  test('bytes order keys: 0xff is above all, and a key is below its own extensions', () => {
+  test('keys sort in byte order: 0xff is last, and a key precedes its extensions', () => {
     const kv = createKv();
     for (const key of ['\xff', 'a\0', 'a', '\xff\xff', '\x7f', '\x80']) put(kv, key, '');
     expect(keysOf(kv, rangeOptions(...ALL))).toEqual(['a', 'a\0', '\x7f', '\x80', '\xff', '\xff\xff']);
@@ -35,8 +35,8 @@ describe('which keys', () => {
   });
 });
 
-describe('which revision', () => {
-  test('0 and less read the present, a past one the past, and the header is always the current one', () => {
+describe('revision selection', () => {
+  test('0 or less reads the current revision, and the header always has the current revision', () => {
     const kv = letters();
     for (const revision of [-1, 0, 7]) {
       expect(must(range(kv, rangeOptions('c', '', { revision })))).toMatchObject({
@@ -53,7 +53,7 @@ describe('which revision', () => {
     expect(must(range(kv, rangeOptions(...ALL, { revision: 1 })))).toMatchObject({ count: 0 });
   });
 
-  test('above the current one is refused, below the compact one too, equal to it is fine', () => {
+  test('future and compacted revisions are rejected, the compact revision is accepted', () => {
     const kv = letters();
     expect(range(kv, rangeOptions('a', '', { revision: 8 }))).toEqual({ ok: false, error: { code: 'futureRevision' } });
     compactFully(kv, 5);
@@ -82,7 +82,7 @@ describe('which revision', () => {
 });
 
 describe('limit, count, more', () => {
-  test('count ignores the limit; more only if the limit cut something', () => {
+  test('count ignores the limit, and more is set only if the result was truncated', () => {
     const kv = letters();
     for (const revision of [0, 6]) {
       expect(must(range(kv, rangeOptions(...ALL, { limit: 2, revision })))).toMatchObject({ count: 5, more: true });
@@ -94,7 +94,7 @@ describe('limit, count, more', () => {
     }
   });
 
-  test('countOnly answers the number alone, whatever limit and filters say', () => {
+  test('countOnly returns only the count, regardless of limit and filters', () => {
     const kv = letters();
     for (const revision of [0, 6]) {
       const options = rangeOptions(...ALL, { countOnly: true, limit: 2, minModRevision: 100, revision });
@@ -104,7 +104,7 @@ describe('limit, count, more', () => {
     expect(must(range(kv, rangeOptions('d', 'b', { countOnly: true })))).toMatchObject({ count: 0 });
   });
 
-  test('a filter that drops everything leaves the count and no more', () => {
+  test('a filter that drops everything leaves the count unchanged and more false', () => {
     const options = rangeOptions(...ALL, { minModRevision: 100, limit: 1 });
     expect(must(range(letters(), options))).toEqual({ revision: 7, kvs: [], more: false, count: 5 });
   });
@@ -145,13 +145,13 @@ describe('sort', () => {
     ['ascend', 'value', ['c', 'a', 'b', 'd', 'e']],
     ['descend', 'value', ['e', 'd', 'b', 'a', 'c']],
     ['none', 'version', ['a', 'b', 'd', 'e', 'c']],
-    // Equal ones keep key order in both directions.
+    // Ties stay in key order in both directions.
     ['descend', 'version', ['c', 'a', 'b', 'd', 'e']],
   ] as const)('%s by %s', (sortOrder, sortTarget, expected) => {
     expect(keysOf(letters(), rangeOptions(...ALL, { sortOrder, sortTarget }))).toEqual(expected);
   });
 
-  test('the limit cuts what is sorted', () => {
+  test('the limit applies after sorting', () => {
     const answer = must(range(letters(), rangeOptions(...ALL, { sortOrder: 'descend', limit: 2 })));
     expect(answer).toMatchObject({ kvs: [{ key: 'e' }, { key: 'd' }], more: true, count: 5 });
   });

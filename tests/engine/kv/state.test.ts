@@ -1,4 +1,4 @@
-/** Clones and the views that a member's digest stands on: a member's state is data that is copied and compared. */
+/** Tests the clones, digests and canonical views of a store. */
 import { expect, test } from 'vitest';
 import {
   cloneKv,
@@ -44,7 +44,7 @@ test('every change of any kind changes the digest, and only a change does', () =
   }
 });
 
-test('two stores that went the same way have one digest; a clone too, until it goes its own', () => {
+test('stores with the same history have the same digest, and so does a clone until it diverges', () => {
   const [kv, twin] = [filled(), filled()];
   const early = cloneKv(kv);
   expect(kvDigest(early)).toBe(kvDigest(kv));
@@ -61,7 +61,7 @@ test('two stores that went the same way have one digest; a clone too, until it g
   expect(kvDigest(kv)).toBe(kvDigest(twin));
 });
 
-test('the state of a restored store is the same, whatever its inner form', () => {
+test('a restored store has the same canonical state despite a different internal layout', () => {
   const kv = filled();
   compactFully(kv, 650);
   expect({ ...kvState(restoreKv(snapshotKv(kv))), compactionHashes: [] }).toEqual({ ...kvState(kv), compactionHashes: [] });
@@ -76,7 +76,7 @@ test('a key at a past revision', () => {
   expect(getKeyAt(kv, 'b', currentRevision(kv))).toBeUndefined();
 });
 
-test('there is no clone in the middle of a write', () => {
+test('cloning is rejected during a write', () => {
   const kv = createKv();
   kv.isWriting = true;
   expect(() => cloneKv(kv)).toThrow('not copied in the middle of a write');

@@ -1,4 +1,4 @@
-/** Random things to do to a store. */
+/** Generates random store operations for the model test. */
 import { below, between, chance, type Id64, type Prng, pick, toId64, ZERO_ID } from '../../../src/base/index.ts';
 import type { Compare, KeyRange, PutOptions, RangeOptions, WatchOptions } from '../../../src/engine/kv/index.ts';
 import type { Model } from './model.ts';
@@ -9,14 +9,14 @@ export type Change =
   | { readonly type: 'range'; readonly options: RangeOptions };
 
 export type Step =
-  /** A transaction: its conditions are asked, its changes made whatever they say. */
+  /** A transaction. Its conditions are evaluated, and its changes are made regardless of the result. */
   | { readonly type: 'write'; readonly conditions: readonly Compare[]; readonly changes: readonly Change[] }
   | { readonly type: 'range'; readonly options: RangeOptions }
   | { readonly type: 'compact'; readonly revision: number }
   | { readonly type: 'compactStep'; readonly budget: number }
-  /** The process ends and comes back with what it has stored. */
+  /** Restarts from a snapshot of the store. */
   | { readonly type: 'restart' }
-  /** Another member went on alone, and its snapshot replaces what is here. */
+  /** Installs the snapshot of another member that has made further writes. */
   | { readonly type: 'install'; readonly writes: readonly (readonly Change[])[]; readonly compactTo: number }
   | { readonly type: 'watch'; readonly id: number; readonly options: WatchOptions }
   | { readonly type: 'cancel'; readonly id: number }
@@ -27,14 +27,14 @@ export type Step =
   | { readonly type: 'hash'; readonly revision: number }
   | { readonly type: 'whole' };
 
-/** What a run is like. */
+/** Parameters of a run. */
 export interface Flavour {
   readonly keys: readonly string[];
-  /** Changes of one transaction, at most. */
+  /** Maximum number of changes in a transaction. */
   readonly bulk: number;
-  /** How far back reads and compactions go, at most. */
+  /** Maximum number of revisions that reads and compactions go back. */
   readonly depth: number;
-  /** Steps between two times that responses are taken, about. */
+  /** Approximate number of steps between draining the streams. */
   readonly takeEvery: number;
 }
 
@@ -68,7 +68,7 @@ export function drawStep(prng: Prng, flavour: Flavour, model: Model): Step {
     case 'range':
       return { type, options: drawRange(prng, flavour, model) };
     case 'compact': {
-      // Mostly a tenth of what can be read is given up, so that there is a past to read.
+      // Usually compact only a tenth of the readable history, so that historical reads stay possible.
       const some = Math.floor((model.revision - model.compactRevision) / 10);
       return { type, revision: chance(prng, 1, 5) ? drawRevision(prng, depth, model) : model.compactRevision + some };
     }

@@ -1,6 +1,6 @@
 /**
- * The tests of etcd's kv_test.go: each asks alone and inside a transaction. What they have of compaction, hashes and
- * restoring is in compaction.test.ts and hash.test.ts, what they have of blocking in write.test.ts.
+ * Ports of etcd's kv_test.go, each run standalone and inside a transaction. Its compaction, hash and restore tests are in
+ * compaction.test.ts and hash.test.ts, and its blocking tests in write.test.ts.
  */
 import { describe, expect, test } from 'vitest';
 import { toId64, ZERO_ID } from '../../../src/base/index.ts';
@@ -26,7 +26,7 @@ function threeKeys(): Kv {
   return kv;
 }
 
-/** A write that does other things as well: their order and company must not matter. */
+/** Runs `body` in a write with unrelated operations, which must not affect the result. */
 function amongOthers<T>(kv: Kv, body: (open: KvWrite) => T): T {
   const open = beginWrite(kv);
   must(writeRange(open, rangeOptions('\0', '\0')));
@@ -68,7 +68,7 @@ describe.each<readonly [string, string, string, string, typeof range]>([
     }
   });
 
-  test(`${atRevision}: as it was then, under the revision of now`, () => {
+  test(`${atRevision}: returns the historical pairs with the current revision`, () => {
     for (const [revision, count] of [
       [-1, 3],
       [0, 3],
@@ -91,7 +91,7 @@ describe.each<readonly [string, string, string, string, typeof range]>([
     expect(refusals).toEqual(['fine', 'fine', 'compacted', 'compacted', 'fine', 'futureRevision', 'futureRevision']);
   });
 
-  test(`${withLimit}: so many, and the count of all`, () => {
+  test(`${withLimit}: returns at most the limit, with the full count`, () => {
     for (const [limit, most] of [
       [-1, 3],
       [0, 3],
@@ -124,7 +124,7 @@ describe.each<readonly [string, string, (kv: Kv, key: string, value: string, lea
     }
   });
 
-  test(`${sameLease}: is a change like any other`, () => {
+  test(`${sameLease}: counts as a change`, () => {
     const kv = createKv();
     expect([putOne(kv, 'foo', 'bar', 1), putOne(kv, 'foo', 'bar', 1)]).toEqual([2, 3]);
     expect(getKey(kv, 'foo')).toMatchObject({ modRevision: 3, version: 2, lease: toId64(1) });
@@ -150,7 +150,7 @@ describe.each<readonly [string, string, DeleteOne]>([
     (kv, key, rangeEnd) => amongOthers(kv, (open) => writeDelete(open, { key, rangeEnd })),
   ],
 ])('deletions: %s', (ofRanges, manyTimes, deleteOne) => {
-  test(`${ofRanges}: count what they found, and move the revision only if that is something`, () => {
+  test(`${ofRanges}: return the number deleted, and advance the revision only if it is positive`, () => {
     for (const [key, rangeEnd, deleted, revision] of [
       ['foo', '', 1, 5],
       ['foo', 'foo1', 1, 5],
@@ -173,7 +173,7 @@ describe.each<readonly [string, string, DeleteOne]>([
   });
 });
 
-describe('one after the other', () => {
+describe('sequences', () => {
   const born = (revision: number) => ({
     key: 'foo',
     value: 'bar',

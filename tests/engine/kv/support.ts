@@ -1,4 +1,4 @@
-/** Short words for what the tests of the store do all the time. */
+/** Shared helpers for the store's tests. */
 import { type Id64, toId64, ZERO_ID } from '../../../src/base/index.ts';
 import {
   beginWrite,
@@ -50,7 +50,7 @@ export function watchOptions(key: string, rangeEnd: string, more: Partial<WatchO
   return { key, rangeEnd, startRevision: 0, prevKv: false, noPut: false, noDelete: false, ...more };
 }
 
-/** The worked example of 1.2 one revision later, for the first write gets 2: puts at 2, 3; delete 4; put 5; delete 6; another key at 7, 8. */
+/** An example store: one key put at 2 and 3, deleted at 4, put at 5 and deleted at 6; another key written at 7 and 8. */
 export function example(): Kv {
   const kv = createKv();
   put(kv, 'k', '1');
@@ -83,7 +83,7 @@ export function keysOf(kv: Kv, options: RangeOptions): string[] {
   return must(range(kv, options)).kvs.map((pair) => pair.key);
 }
 
-/** Compacts and waits for the physical work, in the smallest steps. */
+/** Compacts and runs the sweep to completion, in the smallest steps. */
 export function compactFully(kv: Kv, revision: number): void {
   must(compact(kv, revision));
   while (compactStep(kv, 1).isPending);
@@ -106,7 +106,7 @@ export function describeEvents(events: readonly Event[]): string[] {
   );
 }
 
-/** The value of a result that has to be a success. */
+/** Unwraps a result that must be a success. */
 export function must<T>(result: { readonly ok: true; readonly value: T } | { readonly ok: false; readonly error: unknown }): T {
   if (!result.ok) throw new Error(`refused: ${JSON.stringify(result.error)}`);
   return result.value;

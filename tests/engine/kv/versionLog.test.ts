@@ -1,6 +1,6 @@
 /**
- * The links of a key's versions: where they lead, and in how many steps any revision is reached. Correct answers are for
- * the model test; this is about not walking through all versions for them.
+ * Tests the skip pointers between a key's versions: their targets, and the number of steps to reach any revision. The model test
+ * covers correctness; this covers the O(log n) bound.
  */
 import { expect, test } from 'vitest';
 import { ZERO_ID } from '../../../src/base/index.ts';
@@ -36,7 +36,7 @@ function append(log: VersionLog, owner: Owner, newest: Version | undefined, key:
   return appendVersion(log, owner, newest, kv, 0, -1);
 }
 
-/** Versions looked up on the way from `newest` to `revision`, counted by a log that counts. */
+/** Counts the version lookups on the way from `newest` to `revision`. */
 function stepsTo(log: VersionLog, newest: Version, revision: number): number {
   let steps = 0;
   const counting: VersionLog = {
@@ -50,7 +50,7 @@ function stepsTo(log: VersionLog, newest: Version, revision: number): number {
   return steps;
 }
 
-test('a jump leads as far back as its span says', { tags: 'long' }, () => {
+test('a jump goes back exactly its span', { tags: 'long' }, () => {
   const { log } = fill();
   for (const version of listVersions(log)) {
     const target = versionAt(log, version.jump);
@@ -60,7 +60,7 @@ test('a jump leads as far back as its span says', { tags: 'long' }, () => {
   assertVersionLogInvariants(log);
 });
 
-test('any of 5000 versions is reached in a few dozen steps, also after a compaction took the oldest', { tags: 'long' }, () => {
+test('any of 5000 versions is reached in a few dozen steps, also after the oldest were compacted', { tags: 'long' }, () => {
   const { log, owner, newest } = fill();
   const worst = () => {
     let most = 0;

@@ -1,4 +1,4 @@
-/** Watches, rule by rule; and the tests of etcd's watchable_store_test.go. */
+/** Tests watchers: live events, catch-up, victims, filters and progress. Includes ports of etcd's watchable_store_test.go. */
 import { describe, expect, test } from 'vitest';
 import {
   cancelWatcher,
@@ -19,13 +19,13 @@ import {
 } from '../../../src/engine/kv/index.ts';
 import { compactFully, del, describeEvents, must, put, putOptions, watch, watchOptions, write } from './support.ts';
 
-/** What was handed over since the last call: watcher, revision, events. */
+/** The responses since the last call, as watcher, revision and events. */
 function taken(kv: Kv): [number, number, string[]][] {
   return takeWatchResponses(kv).map(({ watcherId, revision, events }) => [watcherId, revision, describeEvents(events)]);
 }
 
-describe('from now on', () => {
-  test('TestWatch, TestWatcherWatchPrefix: each write is handed over inside its commit, to whom it concerns', () => {
+describe('synced watchers', () => {
+  test('TestWatch, TestWatcherWatchPrefix: each write is delivered to the matching watchers as it commits', () => {
     const kv = createKv();
     put(kv, 'a', '0');
     watch(kv, 1, watchOptions('a', ''));
@@ -45,7 +45,7 @@ describe('from now on', () => {
     expect(taken(kv)).toEqual([]);
   });
 
-  test('created answers the current revision', () => {
+  test('creation returns the current revision', () => {
     const kv = createKv();
     put(kv, 'a', '0');
     expect(createWatcher(kv, 1, watchOptions('a', ''))).toEqual({ ok: true, value: 2 });
@@ -63,7 +63,7 @@ describe('from now on', () => {
     expect(taken(kv)).toEqual([[1, 3, ['PUT b=1@3', 'PUT a=2@3', 'DELETE c@3']]]);
   });
 
-  test('TestWatchFutureRev: a future start drops what comes before', () => {
+  test('TestWatchFutureRev: a future start revision skips earlier events', () => {
     const kv = createKv();
     watch(kv, 1, watchOptions('a', '', { startRevision: 4 }));
     for (let i = 2; i <= 5; i++) put(kv, 'a', String(i));
@@ -73,7 +73,7 @@ describe('from now on', () => {
     ]);
   });
 
-  test('TestWatcherWatchWrongRange: a range in which no key can lie is refused', () => {
+  test('TestWatcherWatchWrongRange: an empty range is rejected', () => {
     const kv = createKv();
     for (const end of ['a', 'b']) {
       expect(createWatcher(kv, 1, watchOptions('b', end))).toEqual({ ok: false, error: { code: 'emptyWatcherRange' } });
@@ -90,7 +90,7 @@ describe('from now on', () => {
     expect(taken(kv)).toEqual([[1, 5, ['DELETE foo_0@5', 'DELETE foo_1@5', 'DELETE foo_2@5']]]);
   });
 
-  test('TestWatchResponseEventsNotSharedAcrossWatchers: each has events of its own, as it asked for them', () => {
+  test('TestWatchResponseEventsNotSharedAcrossWatchers: each watcher gets its own events, according to its options', () => {
     const kv = createKv();
     put(kv, 'a', '1');
     watch(kv, 1, watchOptions('a', '', { prevKv: true }));
@@ -109,8 +109,8 @@ describe('from now on', () => {
   });
 });
 
-describe('from the past', () => {
-  test('TestSyncWatchers: history comes with the next round, in one response of the current revision, then the present', () => {
+describe('unsynced watchers', () => {
+  test('TestSyncWatchers: the next round sends the history in one response at the current revision, then live events follow', () => {
     const kv = createKv();
     put(kv, 'a', '1');
     put(kv, 'b', '2');
@@ -149,7 +149,7 @@ describe('from the past', () => {
     );
   });
 
-  test('a round serves 512 watchers, the others next time', () => {
+  test('a round serves 512 watchers and leaves the rest for the next', () => {
     const kv = createKv();
     put(kv, 'a', '1');
     for (let id = 1; id <= 600; id++) watch(kv, id, watchOptions('a', '', { startRevision: 2 }));
@@ -159,7 +159,7 @@ describe('from the past', () => {
     expect(taken(kv)).toHaveLength(88);
   });
 
-  test('who still lags goes behind those who wait', { tags: 'long' }, () => {
+  test('a watcher that still lags moves to the back of the queue', { tags: 'long' }, () => {
     const kv = createKv();
     for (let i = 0; i < 1001; i++) put(kv, 'a', String(i));
     for (let id = 1; id <= 513; id++) watch(kv, id, watchOptions(id <= 512 ? 'a' : 'b', '', { startRevision: 2 }));
@@ -169,7 +169,7 @@ describe('from the past', () => {
     expect(getWatcher(kv, 512)?.state).toBe('unsynced');
   });
 
-  test('TestWatchCompacted: a start below the compact revision hears so and is gone; equal to it is fine, also at a deletion', () => {
+  test('TestWatchCompacted: a start below the compact revision is canceled; one equal to it works, even at a deletion', () => {
     const kv = createKv();
     put(kv, 'a', '1');
     del(kv, 'a');
@@ -186,7 +186,7 @@ describe('from the past', () => {
     expect(cancelWatcher(kv, 1)).toBe(false);
   });
 
-  test('a compaction that overtakes a slow watcher ends it', () => {
+  test('a compaction that overtakes a slow watcher cancels it', () => {
     const kv = createKv();
     for (let i = 0; i < 1500; i++) put(kv, 'a', String(i));
     watch(kv, 1, watchOptions('a', '', { startRevision: 2 }));
@@ -199,7 +199,7 @@ describe('from the past', () => {
     ]);
   });
 
-  test('TestWatchNoEventLossOnCompact: nothing is lost to a compaction of what was not handed over yet but is above it', () => {
+  test('TestWatchNoEventLossOnCompact: undelivered events above the compact revision are not lost', () => {
     const kv = createKv();
     for (let i = 0; i < 5; i++) put(kv, 'a', String(i));
     watch(kv, 1, watchOptions('a', '', { startRevision: 4 }));
@@ -214,7 +214,7 @@ describe('from the past', () => {
     ]);
   });
 
-  test('TestRangeEvents: any start has what comes from there on, a deletion of two keys as two', () => {
+  test('TestRangeEvents: any start revision gets all later events, and deleting two keys gives two events', () => {
     const kv = createKv();
     for (const key of ['foo1', 'foo2', 'foo3']) put(kv, key, 'bar');
     del(kv, 'foo1', 'foo3');
@@ -234,7 +234,7 @@ describe('from the past', () => {
     [true, false],
     [false, true],
     [true, true],
-  ])('TestWatchRestore: whatever a start, a new store misses nothing; a round before: %s, after: %s', (before, after) => {
+  ])('TestWatchRestore: no events are missed after a restore, for any start; sync before: %s, after: %s', (before, after) => {
     const kv = createKv();
     const starts = [0, 1, 2, 3, 4];
     for (const [id, startRevision] of starts.entries()) watch(kv, id, watchOptions('foo', '', { startRevision }));
@@ -251,7 +251,7 @@ describe('from the past', () => {
   });
 });
 
-describe('a stream that is full', () => {
+describe('a full stream', () => {
   const BUFFER = 128;
 
   /** A watcher of `a` whose stream is full at revision 129, and puts after that. */
@@ -263,7 +263,7 @@ describe('a stream that is full', () => {
     return kv;
   }
 
-  test('TestWatchVictims: 128 responses fit; the next one makes a victim, which waits with it and hears nothing more', () => {
+  test('TestWatchVictims: 128 responses fit; the next makes the watcher a victim, which holds it and gets no more', () => {
     const kv = overfilled(0);
     expect(getWatcher(kv, 1)).toMatchObject({ state: 'synced', buffered: BUFFER, waiting: [] });
     expect(slowWatcherCount(kv)).toBe(0);
@@ -274,7 +274,7 @@ describe('a stream that is full', () => {
     expect(progressRevision(kv, [1])).toBeUndefined();
     expect(progressRevision(kv, [2])).toBe(132);
     expect(describeEvents(getWatcher(kv, 1)?.waiting ?? [])).toEqual(['PUT a=late@130']);
-    // Nobody has taken anything: there is no room yet.
+    // The stream has not been drained, so it is still full.
     expect(syncWatchers(kv)).toBe(0);
     expect(getWatcher(kv, 1)?.state).toBe('victim');
     const [first, ...rest] = taken(kv);
@@ -283,7 +283,7 @@ describe('a stream that is full', () => {
     expect(rest).toHaveLength(BUFFER);
   });
 
-  test('with room again it gets the same batch, then what came meanwhile, from history', () => {
+  test('after draining, a victim gets its held batch and then the later events from history', () => {
     const kv = overfilled(2);
     takeWatchResponses(kv);
     expect(syncWatchers(kv)).toBe(0);
@@ -297,7 +297,7 @@ describe('a stream that is full', () => {
     expect(taken(kv)).toEqual([[1, 132, ['PUT a=now@132']]]);
   });
 
-  test('a victim that missed nothing meanwhile is synced at once', () => {
+  test('a victim that missed no later events is synced immediately', () => {
     const kv = overfilled(1);
     takeWatchResponses(kv);
     put(kv, 'b', 'other');
@@ -307,7 +307,7 @@ describe('a stream that is full', () => {
     expect(getWatcher(kv, 1)).toMatchObject({ state: 'synced', waiting: [] });
   });
 
-  test('history that finds no room waits as well, and goes on where it was cut', () => {
+  test('a catch-up batch that does not fit is held too, and catch-up resumes after it', () => {
     const kv = overfilled(0);
     const other = cloneKv(kv);
     for (let i = 0; i < 1500; i++) put(other, 'a', 'x');
@@ -323,7 +323,7 @@ describe('a stream that is full', () => {
     expect(getWatcher(kv, 1)).toMatchObject({ state: 'synced', minRevision: 1630, waiting: [] });
   });
 
-  test('a compacted start is told when there is room', () => {
+  test('a compacted start is reported once the stream has space', () => {
     const kv = overfilled(0);
     const other = cloneKv(kv);
     for (let i = 0; i < 3; i++) put(other, 'a', 'x');
@@ -337,7 +337,7 @@ describe('a stream that is full', () => {
     expect(getWatcher(kv, 1)).toBeUndefined();
   });
 
-  test('what a victim waits with reaches it, also when a compaction has overtaken it', () => {
+  test('a victim’s held events are delivered even after a compaction has overtaken it', () => {
     const kv = overfilled(2);
     takeWatchResponses(kv);
     put(kv, 'a', 'x');
@@ -363,7 +363,7 @@ describe('a stream that is full', () => {
 });
 
 describe('events', () => {
-  test('the previous pair comes on request, not for a creation, nor where it is compacted', () => {
+  test('the previous pair is included on request, except for a creation or if it is compacted', () => {
     const kv = createKv();
     watch(kv, 1, watchOptions('a', '', { prevKv: true }));
     watch(kv, 2, watchOptions('a', ''));
@@ -379,7 +379,7 @@ describe('events', () => {
     put(kv, 'a', '4');
     put(kv, 'a', '5');
     takeWatchResponses(kv);
-    // The pairs below are still stored, for the physical work has not begun: that must not show.
+    // The compacted pairs are still stored because the sweep has not begun, but they must not be returned.
     must(compact(kv, 6));
     watch(kv, 3, watchOptions('a', '', { prevKv: true, startRevision: 6 }));
     syncWatchers(kv);
@@ -414,7 +414,7 @@ describe('events', () => {
 });
 
 describe('cancel and progress', () => {
-  test('TestWatchStreamCancelWatcherByID: a cancelled watcher gets nothing more, and a cancel of nobody says so', () => {
+  test('TestWatchStreamCancelWatcherByID: a cancelled watcher gets nothing more, and an unknown id returns false', () => {
     const kv = createKv();
     for (const [id, key, end] of [
       [1, 'a', ''],
@@ -435,7 +435,7 @@ describe('cancel and progress', () => {
     ]);
   });
 
-  test('TestWatcherRequestProgressAll, TestWatcherRequestProgressBadId: progress is all or nothing: somebody lags, or starts in the future, or nobody is there', () => {
+  test('TestWatcherRequestProgressAll, TestWatcherRequestProgressBadId: no progress if any watcher lags, starts in the future or is unknown', () => {
     const kv = createKv();
     put(kv, 'a', '1');
     watch(kv, 1, watchOptions('a', ''));
@@ -470,7 +470,7 @@ describe('cancel and progress', () => {
     expect(progressRevision(kv, [1])).toBe(after);
   });
 
-  test('TestWatcherWatchID, TestWatcherRequestsCustomID: one at a time has an id, and it stands on what it gets', () => {
+  test('TestWatcherWatchID, TestWatcherRequestsCustomID: ids are unique, and each response carries its watcher’s id', () => {
     const kv = createKv();
     for (let id = 0; id < 20; id++) {
       put(kv, 'foo', 'before');
@@ -485,7 +485,7 @@ describe('cancel and progress', () => {
     expect(createWatcher(kv, 1, watchOptions('foo', '')).ok).toBe(true);
   });
 
-  test('TestStressWatchCancelClose: many come and go between writes, and nobody is left behind', () => {
+  test('TestStressWatchCancelClose: creating and cancelling many watchers between writes leaks none', () => {
     const kv = createKv();
     const heard = new Map<number, number>();
     for (let id = 0; id < 1000; id++) watch(kv, id, watchOptions('foo', id % 2 === 0 ? '' : 'fop'));
@@ -494,14 +494,14 @@ describe('cancel and progress', () => {
       for (let i = 0; i < 10; i++) cancelWatcher(kv, round * 10 + i);
       for (const { watcherId } of takeWatchResponses(kv)) heard.set(watcherId, (heard.get(watcherId) ?? 0) + 1);
     }
-    // Cancelled in round n before the streams were emptied: it has heard the rounds before.
+    // A watcher cancelled in round n, before the streams were drained, has received only the earlier rounds.
     expect([...heard].every(([id, count]) => count === Math.floor(id / 10))).toBe(true);
     expect(heard.size).toBe(990);
     expect(kv.watchers).toEqual(createKv().watchers);
   });
 });
 
-test('a clone has watchers and responses of its own', () => {
+test('a clone has its own watchers and responses', () => {
   const kv = createKv();
   put(kv, 'a', '1');
   watch(kv, 1, watchOptions('a', ''));

@@ -1,4 +1,4 @@
-/** Revisions, puts and deletes, rule by rule. Each test sets up a store and looks at the answers. */
+/** Tests revisions, puts and deletes in write transactions. */
 import { describe, expect, test } from 'vitest';
 import { ZERO_ID } from '../../../src/base/index.ts';
 import {
@@ -80,7 +80,7 @@ describe('revisions', () => {
 });
 
 describe('put', () => {
-  test('a lease is replaced by the one of the request, also by none', () => {
+  test('a put replaces the lease, or removes it if the request has none', () => {
     const kv = createKv();
     put(kv, 'a', '1', { lease: LEASE });
     expect(getKey(kv, 'a')?.lease).toBe(LEASE);
@@ -88,7 +88,7 @@ describe('put', () => {
     expect(getKey(kv, 'a')?.lease).toBe(ZERO_ID);
   });
 
-  test('ignoreLease keeps the lease, ignoreValue keeps the value and takes the lease', () => {
+  test('ignoreLease keeps the lease; ignoreValue keeps the value and sets the lease', () => {
     const kv = createKv();
     put(kv, 'a', '1', { lease: LEASE });
     put(kv, 'a', '2', { ignoreLease: true });
@@ -97,7 +97,7 @@ describe('put', () => {
     expect(getKey(kv, 'a')).toMatchObject({ value: '2', lease: ZERO_ID, version: 3 });
   });
 
-  test.each([{ ignoreValue: true }, { ignoreLease: true }])('%o on an absent key is refused and changes nothing', (more) => {
+  test.each([{ ignoreValue: true }, { ignoreLease: true }])('%o on an absent key is rejected and changes nothing', (more) => {
     const kv = createKv();
     put(kv, 'gone', '1');
     del(kv, 'gone');
@@ -107,7 +107,7 @@ describe('put', () => {
     expect(endWrite(open)).toEqual({ revision: 3, changed: false });
   });
 
-  test('the previous pair comes along, and none for a new key', () => {
+  test('returns the previous pair, or none for a new key', () => {
     const kv = createKv();
     const open = beginWrite(kv);
     expect(must(writePut(open, putOptions('a', '1'))).prevKv).toBeUndefined();
@@ -119,7 +119,7 @@ describe('put', () => {
 });
 
 describe('delete', () => {
-  test('counts and shows what it deleted, in key order, under one revision', () => {
+  test('returns the count and the deleted pairs in key order, in one revision', () => {
     const kv = createKv();
     for (const key of ['c', 'a', 'b', 'd']) put(kv, key, key);
     const open = beginWrite(kv);
@@ -130,7 +130,7 @@ describe('delete', () => {
     expect(must(range(kv, rangeOptions('\0', '\0'))).kvs.map((pair) => pair.key)).toEqual(['d']);
   });
 
-  test('a second delete finds nothing and leaves the revision', () => {
+  test('a second delete finds nothing and does not advance the revision', () => {
     const kv = createKv();
     put(kv, 'a', '1');
     expect(del(kv, 'a')).toBe(3);
@@ -172,8 +172,8 @@ describe('inside a write', () => {
     endWrite(open);
   });
 
-  // etcd's check of a transaction does not see every way to change a key twice.
-  test('a key that changes twice has both changes in its history, and the later one is what it is', () => {
+  // etcd's duplicate check misses some ways to change a key twice in a transaction.
+  test('a key changed twice has both versions in its history, and the later one wins', () => {
     const kv = createKv();
     put(kv, 'a', 'old');
     put(kv, 'b', 'old');
@@ -213,7 +213,7 @@ describe('inside a write', () => {
     expect(() => endWrite(open)).toThrow('a write is ended once');
   });
 
-  test('TestKVTxnNonBlockRange: nobody else reads in the middle of a write; who reads from a copy is not disturbed', () => {
+  test('TestKVTxnNonBlockRange: outside reads are rejected during a write, and reads from a clone are unaffected', () => {
     const kv = createKv();
     put(kv, 'foo', '1');
     const reader = cloneKv(kv);

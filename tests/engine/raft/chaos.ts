@@ -1,7 +1,7 @@
 /**
- * A few members whose links, disks and processes do what a script says: messages are reordered, lost and repeated, writes take their
- * time or are torn, members crash and start again from what was synced, others join and leave. Everything is in the script, so that a
- * failing one can be shortened and read. What must hold throughout is checked after each step (promises.ts).
+ * A scripted fault-injection cluster: messages are reordered, lost and duplicated, writes are delayed or torn, members crash and
+ * restart from their synced state, and others join and leave. The script determines everything, so a failing one can be shrunk and
+ * printed. The safety properties are checked after each step (promises.ts).
  */
 import {
   advance,
@@ -59,37 +59,37 @@ import {
   type Promises,
 } from './promises.ts';
 
-/** Members there are; the last of them join later, or never. */
+/** Total number of members. The last ones join later, or never. */
 export const MEMBERS = 6;
 
 export interface Scenario {
-  /** Founders: members 1 … voters. */
+  /** The initial voters are members 1 … voters. */
   readonly voters: number;
   readonly isAsync: boolean;
-  /** No change leaves fewer. */
+  /** Conf changes never leave fewer voters than this. */
   readonly leastVoters: number;
   readonly config: Partial<RaftConfig>;
 }
 
-/** Stands for whoever leads, at the highest term. */
+/** A placeholder for the leader of the highest term. */
 export const LEADER = MEMBERS;
 
-/** Something that happens. Members count from 0; a message's number is taken modulo how many there are. */
+/** One step of a script. Members count from 0, and a message's position is taken modulo the queue length. */
 export type Action =
   | { readonly do: 'tick'; readonly member: number; readonly count: number }
   | { readonly do: 'campaign' | 'propose' | 'read' | 'forget' | 'leave' | 'compact'; readonly member: number }
   | { readonly do: 'change'; readonly member: number; readonly operations: readonly Operation[]; readonly isExplicit: boolean }
   | { readonly do: 'transfer' | 'unreachable'; readonly member: number; readonly to: number }
   | { readonly do: 'report'; readonly member: number; readonly to: number; readonly delivered: boolean }
-  /** A message that is on its way, from anywhere in the queue. */
+  /** Acts on an in-flight message at any position in the queue. */
   | { readonly do: 'deliver' | 'lose' | 'repeat'; readonly at: number }
-  /** The member's driver goes on by one step: takes a Ready, writes it, sends and applies it. */
+  /** Advances a member's driver by one step: take a Ready, write it, or send and apply it. */
   | { readonly do: 'drive' | 'apply'; readonly member: number }
-  /** What was not synced is lost, but for a few entries that were just being written. */
+  /** Unsynced data is lost, except for `torn` entries of the write in progress. */
   | { readonly do: 'crash'; readonly member: number; readonly torn: number }
-  /** Of some members (bits of ordinals - 1), those that have crashed start again. */
+  /** Restarts the crashed members in the bit mask `among`. */
   | { readonly do: 'start'; readonly among: number }
-  /** Some members work and talk to each other without any fault, for so many messages; one may stand first. */
+  /** Runs some members without faults for a number of messages. One of them may campaign first. */
   | { readonly do: 'run'; readonly among: number; readonly messages: number; readonly stands: number | undefined };
 
 export interface Operation {
@@ -103,14 +103,14 @@ interface Process extends Observed {
   /** Undefined: crashed. */
   raft: Raft | undefined;
   durable: MemoryStorage;
-  /** Synchronous storage: the Ready under way, and how far it is. */
+  /** Synchronous storage: the outstanding Ready and its stage. */
   current: Ready | undefined;
   isWritten: boolean;
   isSent: boolean;
-  /** Asynchronous storage: what the two threads have still to do. */
+  /** Asynchronous storage: the queues of the two threads. */
   appends: Message[];
   applies: Message[];
-  /** The application's own count. */
+  /** The application's own applied index. */
   applied: number;
 }
 
@@ -121,11 +121,11 @@ export interface World {
   readonly promises: Promises;
   wire: Message[];
   proposals: number;
-  /** After every call into an engine: where a test bends what no rule can. */
+  /** Runs after every call into an engine, to inject bugs that no rule can express. */
   readonly sabotage: (raft: Raft) => void;
 }
 
-/** Before anything has happened. The founders share a snapshot at 1; who joins has nothing. */
+/** Creates the initial state. The initial voters share a snapshot at index 1, and later members start empty. */
 export function createWorld(scenario: Scenario, rules: RaftRules, sabotage: (raft: Raft) => void = () => undefined): World {
   const founded = snapshotAt(1, 1, upTo(scenario.voters));
   const processes = upTo(MEMBERS).map((number): Process => {
@@ -155,14 +155,14 @@ export function createWorld(scenario: Scenario, rules: RaftRules, sabotage: (raf
   return world;
 }
 
-/** @throws what a broken promise or a broken invariant throws */
+/** @throws if a safety property or an engine invariant is violated */
 export function play(world: World, script: readonly Action[]): World {
   for (const action of script) perform(world, action);
   observeAll(world.promises, world.processes);
   return world;
 }
 
-/** A line for each action, for people. */
+/** Formats a script with one line per action. */
 export function describeScript(scenario: Scenario, script: readonly Action[]): string {
   return [JSON.stringify(scenario), ...script.map((action) => JSON.stringify(action))].join('\n');
 }
@@ -197,8 +197,8 @@ function perform(world: World, action: Action): void {
       propose(raft, `p${++world.proposals}`);
       break;
     case 'read':
-      // Where there is one voter, etcd's leader answers at once with what it has: also one that was removed, and one that has just
-      // started and does not know yet how far it had committed (read.test.ts).
+      // With a single voter, etcd's leader serves reads from its own state immediately, even if it was removed or has just
+      // restarted and does not know its commit index yet (read.test.ts).
       if (world.scenario.leastVoters > 1) readIndex(raft, noteAsked(world.promises));
       break;
     case 'forget':
@@ -212,7 +212,7 @@ function perform(world: World, action: Action): void {
       change(raft, action.operations, action.isExplicit, world.scenario.leastVoters);
       break;
     case 'transfer':
-      // A request that is forwarded twice stops etcd's members as well.
+      // A request that is forwarded twice panics in etcd too.
       if (raft.role === 'StateLeader') transferLeader(raft, processOf(world, action.to).id);
       break;
     case 'unreachable':
@@ -255,7 +255,7 @@ function look(world: World, process: Process): void {
 
 // Links.
 
-/** What is on its way is bounded: the oldest is lost. */
+/** Limit on in-flight messages. The oldest is dropped. */
 const WIRE = 60;
 
 function send(world: World, process: Process, messages: readonly Message[]): void {
@@ -299,7 +299,7 @@ function run(world: World, bits: number, messages: number, stands: number | unde
     for (const process of running) settle(world, process);
     const now = world.wire.filter((message) => isAmong(message.from) && isAmong(message.to));
     world.wire = world.wire.filter((message) => !now.includes(message));
-    world.wire.unshift(...now.splice(left)); // enough: these stay on their way
+    world.wire.unshift(...now.splice(left)); // the budget is used up, so these stay in flight
     for (const message of now) receive(world, message);
     left -= now.length;
     isBusy = now.length > 0;
@@ -408,7 +408,7 @@ function applyNext(world: World, process: Process, raft: Raft): void {
 
 function applyEntries(world: World, process: Process, raft: Raft, entries: readonly Entry[]): void {
   for (const entry of entries) {
-    if (entry.index <= process.applied) continue; // a snapshot has come first
+    if (entry.index <= process.applied) continue; // already covered by a snapshot
     noteApplied(world.promises, process, entry, process.applied);
     process.applied = entry.index;
     if (entry.type === 'EntryNormal') continue;
@@ -437,7 +437,7 @@ function compact(process: Process, raft: Raft): void {
   sync(process, raft);
 }
 
-/** A leader's proposal may be anything that leaves enough voters; a follower forwards additions only. */
+/** A leader may propose any change that leaves enough voters. A follower forwards only additions. */
 function change(raft: Raft, operations: readonly Operation[], isExplicit: boolean, leastVoters: number): void {
   const isLeader = raft.role === 'StateLeader';
   const changes = operations

@@ -1,9 +1,9 @@
 /**
- * The tests of etcd-io/raft. A test of this folder that stands for one of them has its name before the first colon of its title;
- * tests/tooling/checklists.test.ts sees that none is without one.
+ * The tests of etcd-io/raft. A test in this folder that covers one of them names it before the first colon of its title;
+ * tests/tooling/checklists.test.ts checks that all are covered.
  */
 
-/** Names, by the files that they are in. */
+/** Test names by upstream file. */
 export const UPSTREAM_TESTS: Readonly<Record<string, string>> = {
   'raft_test.go': `
     TestProgressLeader TestProgressResumeByHeartbeatResp TestProgressPaused TestProgressFlowControl

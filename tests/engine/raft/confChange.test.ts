@@ -1,4 +1,6 @@
-/** Changes of who is in the cluster, as a member makes them (Raft §6, thesis §4). Titles: checklist.ts. The maths: maths.test.ts. */
+/**
+ * Tests proposing and applying conf changes (Raft §6, thesis §4). Titles cite checklist.ts; property tests are in maths.test.ts.
+ */
 import { describe, expect, test } from 'vitest';
 import { ZERO_ID } from '../../../src/base/index.ts';
 import { isEquivalent } from '../../../src/engine/raft/confChange.ts';
@@ -52,7 +54,7 @@ const conf = (voters: readonly number[], more: Partial<ConfState> = {}): ConfSta
   ...more,
 });
 
-/** Handles one Ready; what is applied is up to `apply`. */
+/** Handles one Ready, passing committed entries to `apply`. */
 function handle(raft: Raft, apply: (entry: Entry) => void = () => undefined): void {
   const { hardState, entries, committedEntries } = ready(raft);
   if (hardState !== undefined) setHardState(raft.storage, hardState);
@@ -82,20 +84,20 @@ describe('proposing', () => {
   test.each([
     [[], 0],
     [[1, 1], 2],
-  ])('TestNewLeaderPendingConfig: a leader elected over a log of terms %j admits none before %i is applied', (terms, pending) => {
+  ])('TestNewLeaderPendingConfig: a leader elected with log terms %j accepts no change before %i is applied', (terms, pending) => {
     const raft = member(1, { voters: [1], terms, term: 1 });
     campaign(raft);
     handle(raft);
     expect([raft.role, raft.pendingConfIndex]).toEqual(['StateLeader', pending]);
   });
 
-  test('without validation too, a change is remembered as pending', () => {
+  test('a change is recorded as pending even with validation disabled', () => {
     const raft = leader({ config: { disableConfChangeValidation: true } });
     for (const number of [4, 5]) proposeConfChange(raft, v1('Add', number));
     expect([raft.pendingConfIndex, raftEntryAt(raft, 3)?.type]).toEqual([3, 'EntryConfChange']);
   });
 
-  test('pending is measured by what is applied, not by what is handed out', () => {
+  test('a change is pending until it is applied, not just handed out', () => {
     const raft = leader({ voters: [1] });
     proposeConfChange(raft, v1('Add', 2));
     handle(raft);
@@ -113,14 +115,14 @@ describe('proposing', () => {
     expect(logLines(raft).at(-1)).toMatch(/not in joint state; refusing empty conf change$/);
   });
 
-  test('a refused change takes an index and counts as accepted; a joint configuration has to be left first', () => {
+  test('a rejected change still takes an index and returns no error; a joint configuration must be left first', () => {
     const raft = leader({ voters: [1, 2], votersOutgoing: [1] });
     expect(proposeConfChange(raft, v1('Add', 3))).toBeUndefined();
     expect(raftEntryAt(raft, 2)).toMatchObject({ type: 'EntryNormal', data: undefined });
     expect(logLines(raft).at(-1)).toMatch(/must transition out of joint config first$/);
   });
 
-  test('who steps down forgets which change was pending', () => {
+  test('stepping down clears the pending change', () => {
     const raft = leader();
     proposeConfChange(raft, v1('Remove', 3));
     step(raft, message('MsgHeartbeat', 2, 1, { term: 2 }));
@@ -129,13 +131,13 @@ describe('proposing', () => {
 });
 
 describe('applying', () => {
-  test('TestAddNode: a voter more', () => {
+  test('TestAddNode: adds a voter', () => {
     const raft = member(1, { voters: [1] });
     expect(applyConfChange(raft, v1('Add', 2))).toEqual(conf([1, 2]));
     expect(progressOf(raft, 2)).toMatchObject({ isLearner: false, recentActive: true, sentCommit: 0 });
   });
 
-  test('TestAddLearner: learners are added, promoted and demoted, oneself included', () => {
+  test('TestAddLearner: learners are added, promoted and demoted, including the local member', () => {
     const raft = member(1, { voters: [1] });
     const is = () => [
       confStateOf(raft).voters,
@@ -156,7 +158,7 @@ describe('applying', () => {
   test.each([
     ['TestRemoveNode: a voter less', { voters: [1, 2] }],
     ['TestRemoveLearner: a learner less', { voters: [1], learners: [2] }],
-  ])('%s; without any voter the member stops', (_title, options) => {
+  ])('%s; removing the last voter panics', (_title, options) => {
     const raft = member(1, options);
     expect(applyConfChange(raft, v1('Remove', 2))).toEqual(conf([1]));
     expect(raft.tracker.progress.map((peer) => peer.id)).toEqual([id(1)]);
@@ -164,7 +166,7 @@ describe('applying', () => {
   });
 
   test.each([[[1, 2, 3]], [[3, 2, 1]]])(
-    'TestRaftNodes: whatever their order, %j, voters are told ascending',
+    'TestRaftNodes: voters given in the order %j are reported in ascending order',
     (voters: number[]) => {
       const raft = member(1, { voters });
       expect([confStateOf(raft).voters, allVoters(raft.tracker.config)]).toEqual([ids([1, 2, 3]), ids([1, 2, 3])]);
@@ -179,7 +181,7 @@ describe('applying', () => {
     expect(sent(raft)).toMatchObject([{ type: 'MsgApp', to: id(2), index: 1, entries: [{ index: 2 }] }]);
   });
 
-  test('a demotion keeps what is known of the member’s log', () => {
+  test('a demotion preserves the member’s progress', () => {
     const raft = leader();
     const { matchIndex, nextIndex, state } = progressOf(raft, 3);
     applyConfChange(raft, v1('AddLearner', 3));
@@ -196,13 +198,13 @@ describe('applying', () => {
   });
 });
 
-describe('a change from proposal to force', () => {
+describe('a change from proposal to application', () => {
   const swap = [v1('Add', 2), v1('AddLearner', 1), v1('AddLearner', 3)];
   const joint = { votersOutgoing: ids([1]), learners: ids([3]), learnersNext: ids([1]) };
   const swapped = conf([2], { learners: ids([1, 3]) });
   const learning = { votersOutgoing: ids([1]), learners: ids([2]) };
 
-  // What holds while it is joint, and afterwards; undefined: it is not joint at all.
+  // The configuration while joint and afterwards; undefined if it is never joint.
   test.each<[string, ConfChange, ConfState, ConfState | undefined]>([
     ['v1', v1('Add', 2), conf([1, 2]), undefined],
     ['one operation', v2('Auto', v1('Add', 2)), conf([1, 2]), undefined],
@@ -233,7 +235,7 @@ describe('a change from proposal to force', () => {
       });
     }
     expect(state).toEqual(during);
-    // Left by itself: by an entry that is proposed at once, without data.
+    // An automatic leave is proposed immediately, as an entry without data.
     expect(raft.pendingConfIndex).toBe(during.autoLeave ? 4 : 3);
     if (after === undefined) return expect(ready(raft).entries).toEqual([]);
     const context = during.autoLeave ? undefined : 'manual';
@@ -249,13 +251,13 @@ describe('a change from proposal to force', () => {
     expect(applyConfChange(raft, decodeConfChange(leaving))).toEqual(after);
   });
 
-  test('TestRawNodeJointAutoLeave: a deposed leader does not leave by itself; elected again, it does once that is applied', () => {
+  test('TestRawNodeJointAutoLeave: a deposed leader does not auto-leave, but does so after it is re-elected', () => {
     const raft = leader({ voters: [1] });
     const change = v2('JointImplicit', v1('AddLearner', 2));
     proposeConfChange(raft, change);
     for (let i = 0; i < 2; i++) {
       handle(raft, () => {
-        // Deposed just before the change is in force.
+        // Deposed just before the change is applied.
         step(raft, message('MsgHeartbeat', 2, 1, { term: 2 }));
         applyConfChange(raft, change);
       });
@@ -286,7 +288,7 @@ describe('a change from proposal to force', () => {
     expect(confStateOf(raft)).toEqual(conf([1, 2, 3]));
   });
 
-  test('TestRawNodeProposeAddDuplicateNode, TestNodeProposeAddDuplicateNode: adding a voter that is one is harmless, and does not block what comes next', () => {
+  test('TestRawNodeProposeAddDuplicateNode, TestNodeProposeAddDuplicateNode: adding an existing voter is harmless and does not block later changes', () => {
     const raft = leader({ voters: [1] });
     const applied: (string | undefined)[] = [];
     for (const number of [1, 1, 2]) {
@@ -313,7 +315,7 @@ describe('a leader that is removed', () => {
     propose(raft, 'x');
     settle(raft);
     acknowledge(raft, 2, 2);
-    settle(raft); // commits the change and puts it into force
+    settle(raft); // commits and applies the change
     expect(confStateOf(raft)).toEqual(conf([2, 3]));
     return raft;
   }
@@ -326,13 +328,13 @@ describe('a leader that is removed', () => {
     expect(raft.log.committed).toBe(3);
   });
 
-  test('goes on beating', () => {
+  test('continues to send heartbeats', () => {
     const raft = removed();
     tick(raft);
     expect(sent(raft).map((one) => [one.type, one.to])).toEqual([2, 3].map((to) => ['MsgHeartbeat', id(to)]));
   });
 
-  test('takes no proposals and says nothing, or steps down if it is told to', () => {
+  test('silently drops proposals, or steps down if configured to', () => {
     const raft = removed();
     logLines(raft);
     expect([propose(raft, 'x'), raft.role, logLines(raft)]).toEqual(['proposalDropped', 'StateLeader', []]);
@@ -344,7 +346,7 @@ describe('a leader that is removed', () => {
   });
 });
 
-describe('what a change says', () => {
+describe('properties of a change', () => {
   test.each<[string, ConfChangeV2, boolean]>([
     ['no operation', v2('Auto'), true],
     ['no operation, with a context', { ...v2('Auto'), context: 'some context' }, true],
@@ -373,7 +375,7 @@ describe('what a change says', () => {
     expect([isEquivalent(one, other), isEquivalent(other, one)]).toEqual([equivalent, equivalent]);
   });
 
-  test('an entry of a change that is committed on a follower is handed out as it was proposed', () => {
+  test('a follower returns a committed conf change entry exactly as it was proposed', () => {
     const raft = member(1, { term: 1 });
     const change = v2('JointExplicit', v1('Add', 4), v1('Remove', 2));
     const entries = [{ ...entry(1, 1), type: 'EntryConfChangeV2' as const, data: encodeConfChange(change) }];

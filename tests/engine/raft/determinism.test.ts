@@ -1,6 +1,6 @@
 /**
- * A member is a function of its inputs: the same inputs give the same outputs, a copy made half-way goes on as the original does,
- * and neither disturbs the other. Random clusters with losses, reordering, duplicates, compaction and conf changes.
+ * Tests determinism on random clusters with loss, reordering, duplicates, compaction and conf changes: the same inputs give the
+ * same outputs, and a clone made midway behaves like the original without affecting it.
  */
 import { describe, expect, test } from 'vitest';
 import { below, chance, createPrng, digestOf, type Prng, pick } from '../../../src/base/index.ts';
@@ -104,7 +104,7 @@ function handle(world: World, raft: Raft): void {
 }
 
 function proposeChange(world: World, raft: Raft): void {
-  // Nobody is removed or demoted: the last voter would take its member down with it.
+  // No member is removed or demoted, because removing the last voter would panic.
   const [type, number] = chance(world.prng, 1, 2)
     ? (['ConfChangeAddNode', 1 + below(world.prng, 6)] as const)
     : (['ConfChangeAddLearnerNode', 7 + below(world.prng, 2)] as const);
@@ -129,7 +129,7 @@ describe('determinism', () => {
     }
   });
 
-  test('a copy made half-way goes on as the original does, and neither disturbs the other', { tags: 'long' }, () => {
+  test('a clone made midway behaves like the original, and neither affects the other', { tags: 'long' }, () => {
     let truncations = 0;
     for (let seed = 1; seed <= 40; seed++) {
       const original = createWorld(seed);
@@ -138,18 +138,18 @@ describe('determinism', () => {
       const late = cloneWorld(early);
       original.trace = [];
       play(original, 400);
-      // The copy of a copy starts only when the others are done: what they did must not show in it.
+      // The second clone runs only after the others have finished, so any shared state would show.
       play(early, 400);
       play(late, 400);
       expect(early.trace).toEqual(original.trace);
       expect(late.trace).toEqual(original.trace);
       truncations += original.trace.filter((line) => line.includes('found conflict')).length;
     }
-    // The runs are worth something: logs were overwritten in them.
+    // Coverage check: the runs overwrote log entries.
     expect(truncations).toBeGreaterThan(2);
   });
 
-  test('pinned election timeouts stand in for the stream, in order and from the first again', () => {
+  test('pinned election timeouts replace the random stream and repeat cyclically', () => {
     const raft = member(1, { config: { electionTimeouts: [12, 17, 14] } });
     const drawn = [raft.randomizedElectionTimeout];
     for (let term = 1; term <= 4; term++) {

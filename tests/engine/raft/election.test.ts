@@ -1,6 +1,6 @@
 /**
- * Elections: standing, voting, counting, PreVote, leases and CheckQuorum. A title begins with the test of etcd-io/raft that
- * has the same content, where there is one (checklist.ts).
+ * Tests elections: campaigning, voting, tallying, PreVote, leases and CheckQuorum. A title begins with the name of the equivalent
+ * etcd-io/raft test, if there is one (checklist.ts).
  */
 import { describe, expect, test } from 'vitest';
 import { ZERO_ID } from '../../../src/base/index.ts';
@@ -62,17 +62,17 @@ function inRole(role: RaftRole): Raft {
   return raft;
 }
 
-/** Steps what waits for the member's own disk. */
+/** Steps the messages that were waiting for the member's own disk. */
 function stored(raft: Raft, messages: readonly Message[]): void {
   for (const one of messages) if (one.to === raft.id) step(raft, one);
 }
 
-/** Takes what waits for the member's disk out of its hands: it comes later, or never. */
+/** Takes the messages that wait for the member's disk, so that a test can deliver them late or never. */
 function takeWaiting(raft: Raft): readonly Message[] {
   return raft.messagesAfterAppend.splice(0);
 }
 
-describe('who wins', () => {
+describe('election outcomes', () => {
   test.each<[number, number[], MemberOptions, string, number]>([
     [3, [], {}, LEADER, 1],
     [3, [3], {}, LEADER, 1],
@@ -119,7 +119,7 @@ describe('who wins', () => {
   });
 
   test.each([{}, PRE_VOTE])(
-    'TestLeaderElectionOverwriteNewerLogs, TestLeaderElectionOverwriteNewerLogsPreVote: who has older entries loses at a term that is taken, wins the next and overwrites (%j)',
+    'TestLeaderElectionOverwriteNewerLogs, TestLeaderElectionOverwriteNewerLogsPreVote: a member with older entries loses one election, wins the next and overwrites newer entries (%j)',
     (options) => {
       const make = (number: number, more: MemberOptions) => member(number, { voters: [1, 2, 3, 4, 5], ...options, ...more });
       const net = network(
@@ -141,7 +141,7 @@ describe('who wins', () => {
     expect(candidate({ voters: [1], ...options }).role).toBe(LEADER);
   });
 
-  test('TestDuelingCandidates: a candidate with a short log deposes the leader, and all end as followers of nobody', () => {
+  test('TestDuelingCandidates: a candidate with a short log deposes the leader, and all end as leaderless followers', () => {
     const net = cluster(3);
     cut(net, 1, 3);
     act(net, 1, campaign);
@@ -156,7 +156,7 @@ describe('who wins', () => {
     expect([...net.members.values()].map(logOf)).toEqual(['1/1', '1/1', '']);
   });
 
-  test('TestDuelingPreCandidates: asked first, the others refuse it, and the leader stays', () => {
+  test('TestDuelingPreCandidates: with PreVote the others reject it, and the leader stays', () => {
     const net = cluster(3, PRE_VOTE);
     cut(net, 1, 3);
     act(net, 1, campaign);
@@ -170,7 +170,7 @@ describe('who wins', () => {
     ]);
   });
 
-  test('TestCandidateConcede: a candidate takes the leader of its own term, and its log', () => {
+  test('TestCandidateConcede: a candidate accepts the leader of its own term and that leader’s log', () => {
     const net = cluster(3);
     isolate(net, 1);
     act(net, 1, campaign);
@@ -194,7 +194,7 @@ describe('who wins', () => {
     expect(raft.role).toBe(LEADER);
   });
 
-  test('both halves are asked, each member once', () => {
+  test('votes are requested from both halves, once per member', () => {
     const raft = member(1, { voters: [1, 2, 3], votersOutgoing: [1, 2, 5] });
     campaign(raft);
     expect(sent(raft).map((one) => one.to)).toEqual([2, 3, 5].map(id));
@@ -203,7 +203,7 @@ describe('who wins', () => {
 
 describe('voting', () => {
   test.each([FOLLOWER, PRE_CANDIDATE, CANDIDATE, LEADER])(
-    'TestVoteFromAnyState: a %s gives its vote to a better candidate of the next term',
+    'TestVoteFromAnyState: a %s grants its vote to a better candidate of the next term',
     (role) => {
       const raft = inRole(role);
       settle(raft);
@@ -215,7 +215,7 @@ describe('voting', () => {
   );
 
   test.each([FOLLOWER, PRE_CANDIDATE, CANDIDATE, LEADER])(
-    'TestPreVoteFromAnyState: a %s says that it would, and nothing changes',
+    'TestPreVoteFromAnyState: a %s grants the pre-vote without changing its state',
     (role) => {
       const raft = inRole(role);
       settle(raft);
@@ -257,7 +257,7 @@ describe('voting', () => {
   });
 
   test.each([PRE_CANDIDATE, CANDIDATE, LEADER])(
-    'TestRecvMsgVote, TestRecvMsgPreVote: a %s that has voted for itself refuses at its own term',
+    'TestRecvMsgVote, TestRecvMsgPreVote: a %s that has voted for itself rejects requests of its own term',
     (role) => {
       for (const type of ['MsgVote', 'MsgPreVote'] as const) {
         const raft = inRole(role);
@@ -276,7 +276,7 @@ describe('voting', () => {
     expect(sent(raft)).toMatchObject([{ type: 'MsgVoteResp', to: id(1), reject: false }]);
   });
 
-  test('nobody votes at the current term while it knows a leader, even if its vote is free', () => {
+  test('a member that knows a leader grants no vote in the current term, even if it has not voted', () => {
     const raft = member(1, { term: 1 });
     step(raft, message('MsgHeartbeat', 2, 1, { term: 1 }));
     settle(raft);
@@ -386,7 +386,7 @@ describe('roles and terms', () => {
     },
   );
 
-  test('TestCandidateDeliversPreCandidateSelfVoteAfterBecomingCandidate: its own pre-vote that comes late is no vote', () => {
+  test('TestCandidateDeliversPreCandidateSelfVoteAfterBecomingCandidate: a late self pre-vote does not count as a vote', () => {
     const raft = member(1, PRE_VOTE);
     campaign(raft);
     const preVote = takeWaiting(raft);
@@ -401,7 +401,7 @@ describe('roles and terms', () => {
     expect(raft.role).toBe(LEADER);
   });
 
-  test.each([{}, PRE_VOTE])('TestCampaignWhileLeader, TestPreCampaignWhileLeader: a leader does not stand (%j)', (options) => {
+  test.each([{}, PRE_VOTE])('TestCampaignWhileLeader, TestPreCampaignWhileLeader: a leader does not campaign (%j)', (options) => {
     const raft = leader({ voters: [1], ...options });
     campaign(raft);
     settle(raft);
@@ -427,7 +427,7 @@ describe('timers', () => {
     [15, 0.6],
     [18, 0.9],
     [20, 1],
-  ])('TestPastElectionTimeout: after %i ticks of silence a share of %d stands', (count, share) => {
+  ])('TestPastElectionTimeout: after %i ticks without a leader, a fraction of %d campaigns', (count, share) => {
     const rounds = 2000;
     const raft = member(1);
     let standing = 0;
@@ -450,20 +450,20 @@ describe('timers', () => {
   });
 });
 
-describe('who may stand', () => {
+describe('eligibility', () => {
   test.each<[number[], boolean]>([
     [[1], true],
     [[1, 2, 3], true],
     [[], false],
     [[2, 3], false],
-  ])('TestPromotable: of voters %j, member 1 may stand: %s', (voters, expected) => {
+  ])('TestPromotable: with voters %j, member 1 may campaign: %s', (voters, expected) => {
     const raft = member(1, { voters });
     expect(isPromotable(raft)).toBe(expected);
     ticks(raft, 40);
     expect(raft.role === FOLLOWER).toBe(!expected);
   });
 
-  test('TestLearnerElectionTimeout: a learner that hears nothing goes on waiting', () => {
+  test('TestLearnerElectionTimeout: a learner does not campaign when its timer expires', () => {
     const raft = member(2, { voters: [1], learners: [2], term: 1 });
     ticks(raft, 50);
     expect([raft.role, raft.term]).toEqual([FOLLOWER, 1]);
@@ -480,7 +480,7 @@ describe('who may stand', () => {
     expect(roles(net)).toEqual([FOLLOWER, LEADER]);
   });
 
-  test('TestLearnerCampaign: a learner neither stands when told to nor obeys MsgTimeoutNow', () => {
+  test('TestLearnerCampaign: a learner ignores both MsgHup and MsgTimeoutNow', () => {
     const net = network(...[1, 2].map((number) => member(number, { voters: [1], learners: [2] })));
     act(net, 2, campaign);
     expect(at(net, 2).role).toBe(FOLLOWER);
@@ -496,7 +496,7 @@ describe('who may stand', () => {
     expect([raft.role, raft.term, sent(raft)]).toEqual([FOLLOWER, 0, []]);
   });
 
-  test('TestNonPromotableVoterWithCheckQuorum: who is not in its own configuration still votes and follows', () => {
+  test('TestNonPromotableVoterWithCheckQuorum: a member outside its own configuration still votes and follows', () => {
     const net = network(member(1, { voters: [1, 2], ...CHECK_QUORUM }), member(2, { voters: [1], ...CHECK_QUORUM }));
     act(net, 2, (raft) => ticks(raft, 20));
     expect(at(net, 2).role).toBe(FOLLOWER);
@@ -504,7 +504,7 @@ describe('who may stand', () => {
     expect([roles(net), at(net, 2).lead]).toEqual([[LEADER, FOLLOWER], id(1)]);
   });
 
-  test('nobody stands with a pending snapshot', () => {
+  test('a member with a pending snapshot does not campaign', () => {
     const raft = member(1, { voters: [1, 2] });
     step(raft, message('MsgSnap', 2, 1, { term: 1, snapshot: snapshotAt(11, 11, [1, 2]) }));
     ticks(raft, 30);
@@ -541,7 +541,7 @@ describe('who may stand', () => {
 });
 
 describe('CheckQuorum', () => {
-  test('TestLeaderStepdownWhenQuorumActive: who hears from a quorum goes on leading', () => {
+  test('TestLeaderStepdownWhenQuorumActive: a leader with an active quorum stays leader', () => {
     const raft = leader(CHECK_QUORUM);
     for (let i = 0; i < 25; i++) {
       answerHeartbeat(raft, 2);
@@ -550,7 +550,7 @@ describe('CheckQuorum', () => {
     expect(raft.role).toBe(LEADER);
   });
 
-  test('TestLeaderStepdownWhenQuorumLost: who does not steps down', () => {
+  test('TestLeaderStepdownWhenQuorumLost: a leader without an active quorum steps down', () => {
     const raft = leader(CHECK_QUORUM);
     ticks(raft, 11);
     expect(raft.role).toBe(LEADER); // the election's answers count once
@@ -558,9 +558,9 @@ describe('CheckQuorum', () => {
     expect([raft.role, raft.term, raft.lead]).toEqual([FOLLOWER, 1, ZERO_ID]);
   });
 
-  test('a tick checks the quorum first, and who steps down does not beat', () => {
+  test('a tick checks the quorum first, and a leader that steps down sends no heartbeat', () => {
     const raft = leader(CHECK_QUORUM, []);
-    // An election's votes do not count as signs of life: the first check already fails.
+    // Votes do not count as activity, so the first check already fails.
     ticks(raft, 9);
     expect(types(sent(raft))).toEqual(Array(18).fill('MsgHeartbeat'));
     tick(raft);
@@ -578,7 +578,7 @@ describe('CheckQuorum', () => {
   test.each([
     [[2, 4, 5], LEADER],
     [[2, 3], FOLLOWER],
-  ])('the outgoing half has to be heard as well, %j: %s', (heard, role) => {
+  ])('the outgoing half must be active too, %j: %s', (heard, role) => {
     const raft = leader({ voters: [1, 2, 3], votersOutgoing: [4, 5], ...CHECK_QUORUM });
     ticks(raft, 10); // clears the activity of the election
     for (const peer of heard) answerHeartbeat(raft, peer);
@@ -614,7 +614,7 @@ describe('leases', () => {
     expect(sent(raft)).toMatchObject([{ type: 'MsgVoteResp', reject: false }]);
   });
 
-  test('TestLeaderSupersedingWithCheckQuorum: a challenger is not heard, and elected once the voter’s lease is over', () => {
+  test('TestLeaderSupersedingWithCheckQuorum: a challenger is ignored until the voter’s lease expires, then elected', () => {
     const net = cluster(3, { config: { checkQuorum: true, electionTimeouts: [19] } });
     act(net, 1, campaign);
     act(net, 3, campaign);
@@ -637,7 +637,7 @@ describe('leases', () => {
     expect(roles(net)).toEqual([FOLLOWER, FOLLOWER, LEADER]);
   });
 
-  test('TestFreeStuckCandidateWithCheckQuorum: a candidate that nobody hears answers the old leader, which steps down', () => {
+  test('TestFreeStuckCandidateWithCheckQuorum: an ignored candidate responds to the old leader, which steps down', () => {
     const net = cluster(3, { config: { checkQuorum: true, electionTimeouts: [19] } });
     act(net, 1, campaign);
     isolate(net, 1);
@@ -660,7 +660,7 @@ describe('leases', () => {
     [{ preVote: true }, 2],
     [{ checkQuorum: true }, 2],
   ])(
-    'TestFreeStuckCandidateWithCheckQuorum: a stale leader is answered only where votes can be refused (%j), and never its snapshots',
+    'TestFreeStuckCandidateWithCheckQuorum: a stale leader is answered only with CheckQuorum or PreVote (%j), and never its snapshots',
     (config, answers) => {
       const raft = member(1, { term: 5, config });
       for (const type of ['MsgApp', 'MsgHeartbeat', 'MsgSnap'] as const) step(raft, message(type, 2, 1, { term: 3 }));
@@ -703,7 +703,7 @@ describe('leases', () => {
 });
 
 describe('PreVote', () => {
-  test('TestNodeWithSmallerTermCanCompleteElection: a member that was away and the rest can still elect', () => {
+  test('TestNodeWithSmallerTermCanCompleteElection: a cluster with a previously partitioned member can still elect a leader', () => {
     const net = cluster(3, { term: 1, ...PRE_VOTE });
     isolate(net, 3);
     act(net, 1, campaign);
@@ -742,12 +742,12 @@ describe('PreVote', () => {
     act(net, 1, campaign);
     isolate(net, 1);
     act(net, 3, campaign);
-    expect(roles(net)).toEqual([LEADER, FOLLOWER, PRE_CANDIDATE]); // member 2 counts on its leader still
+    expect(roles(net)).toEqual([LEADER, FOLLOWER, PRE_CANDIDATE]); // member 2 still follows the old leader
     act(net, 2, campaign);
     expect(roles(net)).toEqual([LEADER, LEADER, FOLLOWER]);
   });
 
-  /** Members 1 and 2 at term 2 with an entry more; member 3, which knew no PreVote when it was cut off, at term 4. */
+  /** Members 1 and 2 are at term 2 with one more entry. Member 3 was partitioned without PreVote and is at term 4. */
   function halfMigrated(): Network {
     const net = cluster(3, { term: 1, ...PRE_VOTE });
     isolate(net, 3);
@@ -770,7 +770,7 @@ describe('PreVote', () => {
     expect([at(net, 2).role, at(net, 3).role]).toEqual([LEADER, FOLLOWER]);
   });
 
-  test('TestPreVoteMigrationWithFreeStuckPreCandidate: nor does it stay where it is', () => {
+  test('TestPreVoteMigrationWithFreeStuckPreCandidate: a stuck pre-candidate of a higher term rejoins', () => {
     const net = halfMigrated();
     for (let i = 0; i < 2; i++) {
       act(net, 3, campaign);
@@ -789,7 +789,7 @@ describe('PreVote', () => {
     expect(sent(raft)).toMatchObject([{ type: 'MsgPreVoteResp', term: 5, reject: true }]);
   });
 
-  test('a rejected pre-vote of a higher term is believed', () => {
+  test('a pre-vote rejection with a higher term raises the term', () => {
     const raft = member(1, { term: 1, ...PRE_VOTE });
     campaign(raft);
     step(raft, message('MsgPreVoteResp', 2, 1, { term: 5, reject: true }));
@@ -798,13 +798,13 @@ describe('PreVote', () => {
 });
 
 describe('a new leader', () => {
-  test('counts itself as active and replicating before its own disk has answered', () => {
+  test('counts itself as active and replicating before its own write is durable', () => {
     const raft = candidate();
     step(raft, message('MsgVoteResp', 2, 1, { term: 1 }));
     expect(raft.tracker.progress[0]).toMatchObject({ id: id(1), state: 'StateReplicate', recentActive: true });
   });
 
-  test('has its own vote and its own entry only once they are on its disk', () => {
+  test('counts its own vote and its own entry only once they are on disk', () => {
     const raft = member(1, { voters: [1] });
     campaign(raft);
     expect([raft.role, types(ready(raft).messages)]).toEqual([CANDIDATE, []]);
@@ -814,7 +814,7 @@ describe('a new leader', () => {
     expect(raft.log.committed).toBe(1);
   });
 
-  test('forgetting a leader leaves timer, term and vote; leaders and candidates forget nobody', () => {
+  test('forgetting the leader preserves timer, term and vote, and does nothing on leaders and candidates', () => {
     const raft = member(1, { term: 1, vote: 3 });
     step(raft, message('MsgHeartbeat', 2, 1, { term: 1 }));
     ticks(raft, 4);

@@ -1,10 +1,10 @@
-/** The worked examples that stand in the engine's comments, played: whoever changes the one changes the other. */
+/** Runs the worked examples in the engine's comments. Update the comments and these tests together. */
 import { describe, expect, test } from 'vitest';
 import { campaign, etcdRules, type Message, proposeConfChange, type RaftRules, tick } from '../../../src/engine/raft/index.ts';
 import { id, ids, logOf, member, upTo, v1, v2 } from './harness.ts';
 import { act, at, cut, deliver, heal, isolate, type Network, network } from './network.ts';
 
-test('a refused append is followed by one that both sides have guessed (log.ts, findConflictByTerm)', () => {
+test('a rejected append is retried at the index that both sides’ hints give (log.ts, findConflictByTerm)', () => {
   const net = network(
     member(1, { terms: [1, 3, 3, 3, 3, 3], term: 4 }),
     member(2, { terms: [1], term: 4 }),
@@ -37,7 +37,7 @@ describe('an entry of an older term (rules.ts, mayCommit)', () => {
     return net;
   }
 
-  /** Member 3 stands until it leads or has lost at two terms. */
+  /** Member 3 campaigns until it wins or has lost in two terms. */
   function member3Stands(net: Network): void {
     heal(net);
     isolate(net, 1);
@@ -59,7 +59,7 @@ describe('an entry of an older term (rules.ts, mayCommit)', () => {
     expect(logOf(at(net, 2))).toBe('1/1 3/2 5/3');
   });
 
-  test('is committed with the first of the leader’s own, and then stays', () => {
+  test('is committed with the leader’s first own entry, and is then safe', () => {
     const net = countedEntry(etcdRules);
     next(net);
     expect(at(net, 1).log.committed).toBe(3);
@@ -70,7 +70,7 @@ describe('an entry of an older term (rules.ts, mayCommit)', () => {
 });
 
 describe('from {1 2 3} to {1 4 5} (confChange.ts, enterJoint)', () => {
-  /** The change is in force at members 1, 2 and 3; members 4 and 5 have not heard of it. */
+  /** The change is applied on members 1, 2 and 3. Members 4 and 5 have not received it. */
   function jointCluster(): Network {
     const net = network(...upTo(5).map((number) => member(number, { terms: [1], term: 1, commit: 1 })));
     act(net, 1, campaign);
@@ -81,7 +81,7 @@ describe('from {1 2 3} to {1 4 5} (confChange.ts, enterJoint)', () => {
     return net;
   }
 
-  test('the entry that leaves is committed by both halves, and then the new one is alone', () => {
+  test('leaving the joint configuration is committed by both halves, then only the new half counts', () => {
     const net = jointCluster();
     expect(at(net, 1).tracker.progress.map((peer) => peer.matchIndex)).toEqual([4, 4, 4, 0, 0]);
     expect(at(net, 1).log.committed).toBe(3);
@@ -93,7 +93,7 @@ describe('from {1 2 3} to {1 4 5} (confChange.ts, enterJoint)', () => {
     expect(at(net, 1).tracker.config).toMatchObject({ voters: ids([1, 4, 5]), votersOutgoing: [] });
   });
 
-  test('until then the old majority elects nobody without the new one', () => {
+  test('while joint, the old majority cannot elect a leader without the new one', () => {
     const net = jointCluster();
     isolate(net, 1);
     act(net, 2, campaign);
@@ -107,7 +107,7 @@ function next(net: Network): void {
   deliver(net, net.held.shift() as Message);
 }
 
-/** What a leader and a peer have said to each other about their logs. */
+/** The appends and responses exchanged between a leader and a peer. */
 function appendsBetween(net: Network, leader: number, peer: number): string[] {
   return net.trace.flatMap(({ type, from, to, index, logTerm, reject, rejectHint }) => {
     if (type === 'MsgApp' && from === id(leader) && to === id(peer)) return [`after ${index}, of term ${logTerm}`];

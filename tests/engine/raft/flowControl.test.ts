@@ -1,4 +1,6 @@
-/** How much a leader sends to whom, and when it waits. Titles begin with what the test stands for: checklist.ts. */
+/**
+ * Tests replication flow control: probing, the in-flight window and size limits. Titles cite the upstream tests in checklist.ts.
+ */
 import { describe, expect, test } from 'vitest';
 import { campaign, propose, type Raft, readIndex, reportUnreachable, step, tick } from '../../../src/engine/raft/index.ts';
 import { sendAppend } from '../../../src/engine/raft/replication.ts';
@@ -29,7 +31,7 @@ function proposeMany(raft: Raft, count: number, data = 'somedata'): void {
 }
 
 describe('progress', () => {
-  test('TestProgressLeader: a leader’s own match stays where it was until its disk has answered', () => {
+  test('TestProgressLeader: a leader’s own match index advances only after its write is durable', () => {
     const raft = candidate({ voters: [1, 2] });
     step(raft, message('MsgVoteResp', 2, 1, { term: 1 }));
     proposeMany(raft, 5, 'foo');
@@ -50,7 +52,7 @@ describe('progress', () => {
     }
   });
 
-  test('TestSendAppendForProgressReplicate: who replicates is sent every entry at once', () => {
+  test('TestSendAppendForProgressReplicate: a replicating peer is sent every entry immediately', () => {
     const raft = leader({ voters: [1, 2] });
     for (let i = 0; i < 10; i++) {
       propose(raft, 'somedata');
@@ -58,7 +60,7 @@ describe('progress', () => {
     }
   });
 
-  test('TestSendAppendForProgressSnapshot: who waits for a snapshot is sent nothing', () => {
+  test('TestSendAppendForProgressSnapshot: a peer that waits for a snapshot is sent nothing', () => {
     const raft = leader({ voters: [1, 2] });
     Object.assign(progressOf(raft, 2), { state: 'StateSnapshot', pendingSnapshot: 10, nextIndex: 11 });
     proposeMany(raft, 10);
@@ -74,7 +76,7 @@ describe('a peer that is probed', () => {
     expect(counts(raft)).toEqual([1]);
   });
 
-  test('TestSendAppendForProgressProbe: one append, then silence over heartbeats until one is answered, then exactly one more', () => {
+  test('TestSendAppendForProgressProbe: one append is sent, then exactly one more after each heartbeat response', () => {
     const raft = leader({ voters: [1, 2] });
     reportUnreachable(raft, id(2));
     proposeMany(raft, 3);
@@ -106,7 +108,7 @@ describe('a peer that is probed', () => {
     expect(peer).toMatchObject({ state: 'StateReplicate', msgAppFlowPaused: false });
   });
 
-  test('an empty append does not make it wait', () => {
+  test('an empty append does not pause it', () => {
     const raft = leader({ voters: [1, 2] });
     reportUnreachable(raft, id(2));
     answerHeartbeat(raft, 2);
@@ -114,7 +116,7 @@ describe('a peer that is probed', () => {
     expect(progressOf(raft, 2).msgAppFlowPaused).toBe(false);
   });
 
-  test('being unreachable does not make one of a peer that waits for a snapshot', () => {
+  test('MsgUnreachable does not move a peer from the snapshot state to probing', () => {
     const raft = leader({ voters: [1, 2] });
     const peer = progressOf(raft, 2);
     peer.state = 'StateSnapshot';
@@ -169,7 +171,7 @@ describe('the window', () => {
     }
   });
 
-  test('TestProgressFlowControl: an acknowledgement refills it, within messages, their size and the bytes on their way', () => {
+  test('TestProgressFlowControl: an acknowledgement refills it, within the limits on messages, message size and in-flight bytes', () => {
     const raft = candidate({ voters: [1, 2], config: { maxInflightMsgs: 3, maxSizePerMsg: 2048, maxInflightBytes: 9000 } });
     // Two small entries fit into a message; a large one goes alone, and two of them are more than the window.
     step(raft, message('MsgVoteResp', 2, 1, { term: 1 }));
@@ -188,7 +190,7 @@ describe('the window', () => {
     expect(acknowledged).toBe(23);
   });
 
-  test('its bytes are those of the payload on its way, and the append that passes the limit still goes', () => {
+  test('it counts in-flight payload bytes, and the append that exceeds the limit is still sent', () => {
     const raft = leader({ voters: [1, 2], config: { maxInflightBytes: 300, maxSizePerMsg: 300 } });
     proposeMany(raft, 5, 'x'.repeat(100));
     expect([counts(raft), progressOf(raft, 2).inflights.bytes]).toEqual([[1, 1, 1], 300]);
@@ -197,8 +199,8 @@ describe('the window', () => {
   });
 });
 
-describe('commit indexes on their way', () => {
-  test('they follow heartbeats down and are clipped by refusals', () => {
+describe('the sent commit index', () => {
+  test('is lowered by heartbeats and clipped by rejections', () => {
     const raft = leader();
     proposeMany(raft, 3);
     settle(raft);
@@ -207,11 +209,11 @@ describe('commit indexes on their way', () => {
     const peer = progressOf(raft, 2);
     expect([peer.matchIndex, peer.sentCommit]).toEqual([1, 4]);
     tick(raft);
-    expect(peer.sentCommit).toBe(1); // the heartbeat told only what is known to match
+    expect(peer.sentCommit).toBe(1); // the heartbeat's commit index was capped at the match index
     answerHeartbeat(raft, 2);
     expect(peer.sentCommit).toBe(4);
     refuse(raft, 2, 4, 1);
-    // Probing from 2 on again; the probe itself told the commit index anew.
+    // Probing restarts at 2, and the probe carried the commit index again.
     expect([peer.state, peer.nextIndex, peer.sentCommit]).toEqual(['StateProbe', 2, 4]);
     reportUnreachable(raft, id(2));
     expect(peer.nextIndex).toBe(2);
@@ -219,7 +221,7 @@ describe('commit indexes on their way', () => {
 });
 
 describe('limits', () => {
-  test('TestAppendPagination: messages are as full as they may be, and never fuller', () => {
+  test('TestAppendPagination: messages are filled up to the size limit and never beyond', () => {
     const net = cluster(3, { config: { maxSizePerMsg: 2048 } });
     act(net, 1, campaign);
     isolate(net, 1);
@@ -247,7 +249,7 @@ describe('limits', () => {
     acknowledge(raft, 2);
     settle(raft);
     expect(raft.uncommittedSize).toBe(0);
-    // One proposal of twice the size passes while the tail is empty, and nothing after it but what is empty.
+    // A proposal of twice the quota passes while nothing is uncommitted. After it, only empty proposals pass.
     const batch = { entries: Array.from({ length: 2 * count }, () => entry(0, 0, data)) };
     expect(step(raft, message('MsgProp', 1, 1, batch))).toBeUndefined();
     expect(propose(raft, data)).toBe('proposalDropped');

@@ -1,4 +1,4 @@
-/** A member for unit tests, and what a test does to it. Its writes reach its storage at once (`settle`). */
+/** Builders and helpers for unit tests of one Raft node. `settle` persists its writes immediately. */
 import { toId64, ZERO_ID } from '../../../src/base/index.ts';
 import {
   advance,
@@ -99,7 +99,7 @@ export function member(number: number, options: MemberOptions = {}): Raft {
   return createRaft(config, storage, options.rules);
 }
 
-/** Member 1 has stood for election and asked for votes. */
+/** Member 1 as a candidate that has requested votes. */
 export function candidate(options: MemberOptions = {}): Raft {
   const raft = member(1, options);
   campaign(raft);
@@ -108,9 +108,9 @@ export function candidate(options: MemberOptions = {}): Raft {
 }
 
 /**
- * Member 1 leads, at the term after `options.term`, and has sent everything that there is to send.
+ * Member 1 as leader in the term after `options.term`, with all pending messages sent.
  *
- * @param acknowledging who has acknowledged its empty entry, and so replicates; by default everybody
+ * @param acknowledging the peers that have acknowledged its empty entry and are replicating; by default all
  */
 export function leader(options: MemberOptions = {}, acknowledging?: readonly number[]): Raft {
   const raft = candidate(options);
@@ -126,12 +126,12 @@ export function leader(options: MemberOptions = {}, acknowledging?: readonly num
   return raft;
 }
 
-/** A peer has all of the leader's log, or what is said. */
+/** Steps a peer's acknowledgement of `index`, by default the leader's last index. */
 export function acknowledge(raft: Raft, from: number, index: number = raftLastIndex(raft)): void {
   step(raft, message('MsgAppResp', from, 1, { term: raft.term, index }));
 }
 
-/** A peer does not have the entry at `index`; `rejectHint` is what it has instead. */
+/** Steps a peer's rejection of the append that followed `index`. */
 export function refuse(raft: Raft, from: number, index: number, rejectHint: number, logTerm = 0): void {
   step(raft, message('MsgAppResp', from, 1, { term: raft.term, index, reject: true, rejectHint, logTerm }));
 }
@@ -144,7 +144,7 @@ export function ticks(raft: Raft, count: number): void {
   for (let i = 0; i < count; i++) tick(raft);
 }
 
-/** What a leader knows of a peer; a test may write it. */
+/** A peer's progress on the leader. Tests may mutate it. */
 export function progressOf(raft: Raft, number: number): Progress {
   const progress = raft.tracker.progress.find((peer) => peer.id === id(number));
   if (progress === undefined) throw new Error(`no progress for ${number}`);
@@ -157,7 +157,7 @@ export function compactAll(raft: Raft): void {
   compactStorage(raft.storage, raft.log.applied);
 }
 
-/** What a driver has seen of one member's Readys. */
+/** The collected contents of one member's Readys. */
 export interface Settled {
   readonly messages: readonly Message[];
   readonly applied: readonly Entry[];

@@ -1,7 +1,7 @@
 /**
- * Every line that Raft can write, at its level. The calls are read from the engine's sources: each line has one level there, and as many
- * arguments as its words have places. They are compared both ways with those of etcd-io/raft (testdata/logLines.txt); what the lines say
- * in a run is in the recordings.
+ * Checks every log line that Raft can write. The calls are read from the engine's source: each template must have one level and as
+ * many arguments as placeholders. Templates are compared in both directions with those of etcd-io/raft (testdata/logLines.txt). The
+ * recordings cover the lines of actual runs.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
@@ -9,16 +9,16 @@ import { TEMPLATES } from '../../../src/engine/raft/logLines.ts';
 
 const ENGINE = 'src/engine/raft';
 
-/** What stands for an argument. */
+/** The placeholder for an argument. */
 const PLACE = '¤';
 
-/** Nobody can bring these about: a conflict lies within what is appended, storage is a record that fails in no other way. */
+/** Upstream lines that are unreachable here: a conflict is always within the appended entries, and storage has no other errors. */
 const NEVER = [`index, ${PLACE}, is out of range [${PLACE}]`, `unexpected error (${PLACE})`];
 
 interface Call {
   readonly level: string;
   readonly names: readonly string[];
-  /** Undefined: made elsewhere. */
+  /** Undefined if the arguments are built elsewhere. */
   readonly argumentCount: number | undefined;
 }
 
@@ -73,7 +73,7 @@ describe('lines of the engine', () => {
     expect(names('ERROR')).toEqual(['notForgettingLeader', 'invalidReadIndexResponse', 'readReleasedTooEarly']);
   });
 
-  test('each is given as many arguments as it has places', () => {
+  test('each is given as many arguments as it has placeholders', () => {
     for (const { names, argumentCount } of calls) {
       if (argumentCount === undefined) continue;
       for (const name of names) expect([name, argumentCount]).toEqual([name, placesOf(name)]);
@@ -103,7 +103,7 @@ describe('lines of etcd-io/raft', () => {
   });
 });
 
-/** @param start behind the opening parenthesis */
+/** @param start the position after the opening parenthesis */
 function readCall(source: string, start: number): Call {
   const parts = splitArguments(source, start);
   const [, level = '', which = '', list = ''] = parts;
@@ -115,7 +115,7 @@ function readCall(source: string, start: number): Call {
   };
 }
 
-/** What stands between commas up to the bracket that ends it all; texts of the engine's calls hold no brackets. */
+/** Splits at top-level commas up to the closing bracket. String literals in the engine's calls contain no brackets. */
 function splitArguments(source: string, start: number): string[] {
   const parts: string[] = [];
   let depth = 0;
@@ -144,7 +144,10 @@ function wordsOf(name: string): string {
   return TEMPLATES[name as keyof typeof TEMPLATES].replaceAll(/%[xdslcvf]/g, PLACE);
 }
 
-/** What our words have to be for a Go format. Two of ours spell out what Go fills in: a message's type, and the state of the log. */
+/**
+ * The pattern that a template must match for a Go format. Two templates spell out values that Go fills in: a message type and the
+ * log's state.
+ */
 function patternOf(format: string): RegExp {
   const words = format.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&');
   const text = `(?:${PLACE}|MsgStorageAppendResp|committed=[^\\]]+)`;

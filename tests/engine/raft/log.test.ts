@@ -1,4 +1,4 @@
-/** A member's log: what is stored, and after it what is not. Tables after upstream's of the same names (checklist.ts). */
+/** Tests the Raft log across stable and unstable entries. The tables follow the upstream tests of the same names (checklist.ts). */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
@@ -62,7 +62,7 @@ function logWith(terms: readonly number[], options: LogOptions = {}): RaftLog {
 
 const indexes = (slice: readonly Entry[] | 'compacted') => (slice === 'compacted' ? slice : slice.map((one) => one.index));
 
-/** All of it, as terms. */
+/** The terms of all entries. */
 const termsOf = (log: RaftLog) => upTo(lastIndex(log)).map((index) => termAt(log, index));
 
 describe('conflicts', () => {
@@ -82,7 +82,7 @@ describe('conflicts', () => {
     expect(findConflict(logWith([1, 2, 3]), entriesOf(terms, from))).toBe(conflict);
   });
 
-  // The snapshot's index and term, then terms; looked for from an index down.
+  // Columns: the snapshot's index and term, the entries' terms, then the search and its result.
   test.each<[number, number, number[], number, number, number]>([
     [0, 0, [2, 2, 5, 5, 5], 100, 2, 100],
     [0, 0, [2, 2, 5, 5, 5], 5, 6, 5],
@@ -147,7 +147,7 @@ describe('appending', () => {
     expect(() => appendToLog(log, entriesOf([3], 2))).toThrow('after(1) is out of range [committed(2)]');
   });
 
-  // The log is 1/1 2/2 3/3, committed 1: an append after prev, with a commit index and terms; what it is answered and leaves.
+  // The log is 1/1 2/2 3/3, committed 1. Columns: previous entry, commit index, appended terms, response, resulting commit index.
   test.each<[string, number, number[], string, number]>([
     ['2/3', 3, [4], 'refused', 1],
     ['3/4', 3, [4], 'refused', 1],
@@ -177,9 +177,9 @@ describe('appending', () => {
       ).toEqual(terms.map((term, i) => `${term}/${index + 1 + i}`));
   });
 
-  test('TestLogMaybeAppend: a conflict with what is committed stops the member', () => {
+  test('TestLogMaybeAppend: a conflict with a committed entry panics', () => {
     const raft = member(1, { terms: [1, 2, 3], term: 4, commit: 2 });
-    // No leader sends such a thing: the entry is not the one after the index that the append names.
+    // No correct leader sends this: the entry does not follow the append's previous index.
     const wrong = message('MsgApp', 2, 1, { term: 4, index: 2, logTerm: 2, entries: entriesOf([9], 2) });
     expect(() => step(raft, wrong)).toThrow('entry 2 conflict with committed entry [committed(2)]');
   });
@@ -282,7 +282,7 @@ describe('applying', () => {
     }
   });
 
-  // Of 100 bytes at most; up to 5 is committed, up to 4 stable.
+  // The budget is 100 bytes. Entries are committed up to 5 and stable up to 4.
   test.each(
     [3, 4, 5].flatMap((index) =>
       [true, false].flatMap((allowUnstable) =>
@@ -388,7 +388,7 @@ describe('terms and bounds', () => {
     [150, 50],
     [199, 99],
     [200, undefined],
-  ])('TestTerm: over a snapshot 100/1 and 99 entries, that of %i is %s', (index, term) => {
+  ])('TestTerm: with a snapshot at 100/1 and 99 entries, the term of %i is %s', (index, term) => {
     expect(termAt(logWith(upTo(99), { snapshot: { index: 100, term: 1 } }), index)).toBe(term);
   });
 
@@ -398,7 +398,7 @@ describe('terms and bounds', () => {
     [104, undefined],
     [105, 1],
     [106, undefined],
-  ])('TestTermWithUnstableSnapshot: with one pending at 105, that of %i is %s', (index, term) => {
+  ])('TestTermWithUnstableSnapshot: with a pending snapshot at 105, the term of %i is %s', (index, term) => {
     const log = logWith([], { snapshot: { index: 100, term: 1 } });
     restoreLog(log, snapshotAt(105, 1, [1]));
     expect([termAt(log, index), firstIndex(log), lastIndex(log)]).toEqual([term, 106, 105]);
@@ -429,7 +429,7 @@ describe('terms and bounds', () => {
     );
   });
 
-  test('an entry is found where it is, stored or not', () => {
+  test('an entry is found whether it is stable or unstable', () => {
     const log = logWith([1, 2, 3, 4], { stored: 2 });
     compactStorage(log.storage, 1);
     expect([0, 1, 2, 3, 4, 5].map((index) => entryAt(log, index)?.term)).toEqual([undefined, undefined, 2, 3, 4, undefined]);
@@ -463,7 +463,7 @@ describe('slices', () => {
     return expected;
   }
 
-  test('TestSlice: the longest prefix within the size, and never less than one entry, across the seam', () => {
+  test('TestSlice: returns the longest prefix within the size, and at least one entry, across stable and unstable entries', () => {
     fc.assert(
       fc.property(arbitrary, (given) => {
         const { log, lo, hi, max } = cut(given);
@@ -473,7 +473,7 @@ describe('slices', () => {
     );
   });
 
-  test('TestSlice: an unstable entry that does not fit is left out, if there is something without it', () => {
+  test('TestSlice: an unstable entry that does not fit is omitted unless the result would be empty', () => {
     const size = entry(1, 1).encodedSize;
     const log = logWith([1, 1, 1], { stored: 1 });
     const upToSize = (max: number) => indexes(logSlice(log, 1, 4, max));
@@ -488,7 +488,7 @@ describe('slices', () => {
     expect(indexes(logSlice(log, 2, 4, size - 1))).toEqual([2]);
   });
 
-  test('TestScan: pages of any size see the same entries as a slice, each once, and stop where they are told to', () => {
+  test('TestScan: pages of any size visit the same entries as a slice, once each, and stop on request', () => {
     fc.assert(
       fc.property(arbitrary, fc.nat(12), (given, stop) => {
         const { log, lo, hi, max } = cut(given);
@@ -505,7 +505,7 @@ describe('slices', () => {
     );
   });
 
-  test('TestScan: what is compacted cannot be looked through', () => {
+  test('TestScan: compacted entries cannot be scanned', () => {
     const log = logWith([1, 1, 1], { stored: 3 });
     compactStorage(log.storage, 2);
     expect(() => someEntry(log, 1, 4, NO_LIMIT, () => false)).toThrow(

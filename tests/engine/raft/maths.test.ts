@@ -1,4 +1,4 @@
-/** Quorums and configuration changes against slow, obvious versions. */
+/** Property tests of quorums and configuration changes against naive reference implementations. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { ok } from '../../../src/base/index.ts';
@@ -50,7 +50,7 @@ describe('quorum', () => {
     );
   });
 
-  test('TestQuick: the same of many voters, which are not sorted', { tags: 'long' }, () => {
+  test('TestQuick: the same holds for many voters, where quickselect is used', { tags: 'long' }, () => {
     const many = fc
       .integer({ min: 1, max: 20_000 })
       .chain((max) => fc.array(fc.integer({ min: 0, max }), { minLength: 20, maxLength: 300 }));
@@ -64,11 +64,11 @@ describe('quorum', () => {
     );
   });
 
-  test('only the first places of a longer scratch array count', () => {
+  test('only the first slots of a longer scratch array count', () => {
     expect(quorumIndex(etcdRules, [5, 4, 3, 99, 99], 3)).toBe(4);
   });
 
-  test('a vote is won, lost or open as counting every way the missing votes can fall says', () => {
+  test('the vote result matches an enumeration of all outcomes of the missing votes', () => {
     fc.assert(
       fc.property(voterSet, ballots, (voters, votes) => {
         expect(voteResult(etcdRules, voters, votes)).toBe(slowVote(voters, votes));
@@ -77,7 +77,7 @@ describe('quorum', () => {
     );
   });
 
-  test('a joint vote is both votes, whichever comes first', () => {
+  test('a joint vote combines both halves, in either order', () => {
     fc.assert(
       fc.property(voterSet, voterSet, ballots, (one, other, votes) => {
         const results = [slowVote(one, votes), slowVote(other, votes)];
@@ -95,7 +95,7 @@ describe('quorum', () => {
       fc.property(voterSet, voterSet, reached, (one, other, indexes) => {
         const ack = (voter: MemberId) => indexes[Number(`0x${voter}`) - 1] ?? 0;
         const halves = [one, other].filter((half) => half.length > 0).map((half) => slowCommitted(half.map(ack)));
-        const expected = Math.min(...halves); // Infinity if there is nobody
+        const expected = Math.min(...halves); // Infinity if there are no voters
         const tracker = createTracker(10, 0);
         const everybody = [...new Set([...one, ...other])].sort();
         const peers = everybody.map((voter) => Object.assign(createProgress(voter, 10, false, 10, 0), { matchIndex: ack(voter) }));
@@ -108,7 +108,7 @@ describe('quorum', () => {
     );
   });
 
-  test('a quorum is active if both halves would elect whoever all active voters vote for', { tags: 'long' }, () => {
+  test('a quorum is active if the active voters could win an election in both halves', { tags: 'long' }, () => {
     const active = fc.array(fc.boolean(), { minLength: 12, maxLength: 12 });
     fc.assert(
       fc.property(voterSet, voterSet, active, fc.nat(12), (one, other, flags, learners) => {
@@ -129,7 +129,7 @@ describe('quorum', () => {
     );
   });
 
-  test('any two quorums of one majority meet, for every size', () => {
+  test('any two quorums of one majority configuration intersect, for every size', () => {
     for (let size = 1; size <= 15; size++) expect(2 * etcdRules.quorumSize(size)).toBeGreaterThan(size);
   });
 });
@@ -140,11 +140,11 @@ const operation = fc
     fc.integer({ min: 2, max: 9 }),
   )
   .map(([type, number]): ConfChangeOperation => ({ type, nodeId: id(number) }));
-/** Member 1 stays a voter, so that nothing fails for want of voters. */
+/** Member 1 stays a voter, so that no change fails by removing all voters. */
 const start = fc.array(operation, { maxLength: 8 }).map((operations) => simply(simply(nothing, [add(1)]), operations));
 
 describe('configuration changes', () => {
-  test('TestConfChangeQuick: a list of changes one by one comes to the same as jointly, left by itself or not', {
+  test('TestConfChangeQuick: changes applied one by one equal a joint change, with or without auto-leave', {
     tags: 'long',
   }, () => {
     fc.assert(
@@ -214,7 +214,7 @@ describe('configuration changes', () => {
     expect(must(restoreMembership(context, EMPTY_CONF_STATE)).config).toEqual(EMPTY_CONFIG);
   });
 
-  test('what is broken has a name', () => {
+  test('each violated invariant has its error text', () => {
     const from = simply(nothing, [add(1), add(2)]);
     const { config, progress } = from;
     const say = (changes: Partial<Membership['config']>, peers = progress) =>
@@ -232,7 +232,7 @@ describe('configuration changes', () => {
     expect(say({})).toBeUndefined();
   });
 
-  test('a configuration reads as in etcd, of either version', () => {
+  test('a configuration is formatted as in both etcd versions', () => {
     const config = {
       voters: ids([1, 0x1f]),
       votersOutgoing: ids([2, 3]),
@@ -261,7 +261,7 @@ function must<T>(result: { readonly ok: true; readonly value: T } | { readonly o
   return result.value;
 }
 
-/** What two memberships have to agree in; a progress that was kept and one that was made anew may differ in the rest. */
+/** The fields in which two memberships must agree. A retained progress and a re-created one may differ in the others. */
 function shape({ config, progress }: Membership) {
   return { config, progress: progress.map((peer) => [peer.id, peer.isLearner]) };
 }

@@ -15,7 +15,7 @@ import { id, type MemberOptions, member, settle, upTo } from './harness.ts';
 
 export interface Network {
   readonly members: ReadonlyMap<MemberId, Raft>;
-  /** Links that lose everything, as `1>2`. */
+  /** Links that drop all messages, as `1>2`. */
   readonly cut: Set<string>;
   readonly ignored: Set<MessageType>;
   /** Types that are kept in `held` instead of being delivered. */
@@ -53,7 +53,7 @@ export function at(net: Network, number: number): Raft {
   return raft;
 }
 
-/** Steps messages and everything that follows from them, until nobody has anything to say. */
+/** Steps messages and all resulting messages until the network is idle. */
 export function deliver(net: Network, ...first: readonly Message[]): void {
   const queue = [...first];
   const collect = () => {
@@ -73,13 +73,13 @@ export function deliver(net: Network, ...first: readonly Message[]): void {
   for (let next = queue.shift(); next !== undefined; next = queue.shift()) {
     const raft = net.members.get(next.to);
     if (raft === undefined) continue;
-    // A member's own hup or proposal may be refused: that is the test's business.
+    // A local MsgHup or proposal may be rejected. The test checks that itself.
     step(raft, next);
     collect();
   }
 }
 
-/** Everything a member has been made to do outside of `deliver` takes its course. */
+/** Runs an action on a member, then delivers the resulting messages. */
 export function act(net: Network, number: number, action: (raft: Raft) => unknown): void {
   action(at(net, number));
   deliver(net);
@@ -101,7 +101,7 @@ export function heal(net: Network): void {
   net.holding.clear();
 }
 
-/** What everybody is, from member 1 on. */
+/** The role of each member, from member 1 on. */
 export function roles(net: Network): string[] {
   return [...net.members.values()].map((raft) => raft.role);
 }

@@ -1,6 +1,6 @@
 /**
- * "In Search of an Understandable Consensus Algorithm" (extended version), section by section: each test sets a member up
- * directly, does one thing and looks at the answer. Titles begin with the test of etcd-io/raft with the same content (checklist.ts).
+ * Tests the Raft paper ("In Search of an Understandable Consensus Algorithm", extended version) section by section. Each test sets
+ * up a member directly, performs one action and checks the result. Titles cite the equivalent etcd-io/raft tests (checklist.ts).
  */
 import { describe, expect, test } from 'vitest';
 import { ZERO_ID } from '../../../src/base/index.ts';
@@ -48,7 +48,7 @@ describe('§5.1 Raft basics', () => {
 });
 
 describe('§5.2 Leader election', () => {
-  test('TestLeaderBcastBeat: a leader beats to everybody in every interval', () => {
+  test('TestLeaderBcastBeat: a leader sends heartbeats to all peers every interval', () => {
     for (const heartbeatTicks of [1, 3]) {
       const raft = leader({ config: { heartbeatTicks } }, []);
       for (let i = 0; i < 10; i++) propose(raft, 'x');
@@ -66,7 +66,7 @@ describe('§5.2 Leader election', () => {
   test.each<[string, () => Raft]>([
     ['TestFollowerStartElection', () => member(1, { term: 1 })],
     ['TestCandidateStartNewElection', () => candidate()],
-  ])('%s: who hears nothing stands at the next term, votes for itself and asks everybody', (_title, create) => {
+  ])('%s: on timeout it campaigns in the next term, votes for itself and requests all votes', (_title, create) => {
     const raft = create();
     for (let i = 0; i < 19 && raft.term === 1; i++) tick(raft);
     expect([raft.term, raft.role, raft.vote]).toEqual([2, 'StateCandidate', id(1)]);
@@ -166,7 +166,7 @@ describe('§5.3 Log replication', () => {
     expect(sent(raft)).toEqual([append, { ...append, to: id(3) }]);
   });
 
-  test('TestLeaderCommitEntry: what a quorum has is committed, applied, and told to everybody', () => {
+  test('TestLeaderCommitEntry: an entry on a quorum is committed and applied, and the commit index is broadcast', () => {
     const raft = leader();
     propose(raft, 'some data');
     settle(raft);
@@ -210,7 +210,7 @@ describe('§5.3 Log replication', () => {
     [['some data', 'some data2'], 2],
     [['some data2', 'some data'], 2],
     [['some data', 'some data2'], 1],
-  ])('TestFollowerCommitEntry: a follower told %j and commit %i applies up to it', (data, commit) => {
+  ])('TestFollowerCommitEntry: a follower that receives %j with commit %i applies up to it', (data, commit) => {
     const raft = member(1, { term: 1 });
     const entries = data.map((one, i) => entry(1, i + 1, one));
     step(raft, message('MsgApp', 2, 1, { term: 1, entries, commit }));
@@ -279,7 +279,7 @@ describe('§5.4.1 Election restriction', () => {
     [[1], 2],
     [[1, 2], 3],
   ])(
-    'TestVoteRequest: over a log of terms %j a vote request of term %i names the last entry and goes to everybody else',
+    'TestVoteRequest: over a log of terms %j a vote request of term %i names the last entry and goes to all peers',
     (terms, term) => {
       const raft = member(1);
       const entries = terms.map((one, i) => entry(one, i + 1));
@@ -323,7 +323,7 @@ describe('§5.4.2 Committing entries from previous terms', () => {
     expect(raft.log.committed).toBe(committed);
   });
 
-  test('Figure 8: what old leaders left does not commit by count, and a newer log may overwrite it', () => {
+  test('Figure 8: entries of earlier terms are not committed by counting replicas, and a newer log may overwrite them', () => {
     const net = network(
       member(1, { terms: [1, 2], term: 3 }),
       member(2, { terms: [1, 2], term: 3 }),
@@ -344,7 +344,7 @@ describe('§5.4.2 Committing entries from previous terms', () => {
 });
 
 describe('§6 Cluster membership changes, §7 Log compaction, §8 Client interaction', () => {
-  test('a member outside the configuration does not stand', () => {
+  test('a member outside the configuration does not campaign', () => {
     const raft = member(4, { voters: [1, 2, 3] });
     ticks(raft, 40);
     expect(raft.role).toBe('StateFollower');

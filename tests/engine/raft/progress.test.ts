@@ -1,4 +1,4 @@
-/** What a leader knows of one peer, and the window of appends on their way to it. Tables after upstream's (checklist.ts). */
+/** Tests a peer's progress and its in-flight window. The tables follow the upstream tests (checklist.ts). */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { describeProgress, type Progress } from '../../../src/engine/raft/index.ts';
@@ -25,13 +25,13 @@ import {
 } from '../../../src/engine/raft/progress.ts';
 import { id } from './harness.ts';
 
-/** Probed, active, match 1, next 5, unless said otherwise. */
+/** By default probing and active, with match 1 and next 5. */
 function progress(changes: Partial<Progress> = {}): Progress {
   return Object.assign(createProgress(id(1), 5, false, 256, 0), { matchIndex: 1 }, changes);
 }
 
 describe('progress', () => {
-  test('TestProgressString: reads as in etcd', () => {
+  test('TestProgressString: is formatted as in etcd', () => {
     const peer = Object.assign(createProgress(id(1), 2, true, 1, 0), {
       matchIndex: 1,
       state: 'StateSnapshot' as const,
@@ -59,7 +59,7 @@ describe('progress', () => {
     expect(isPaused(progress({ state, msgAppFlowPaused }))).toBe(paused);
   });
 
-  test('TestProgressResume: a refusal of the probe and an acknowledgement of something new end the pause, nothing else does', () => {
+  test('TestProgressResume: only a rejection of the probe or a new acknowledgement ends the pause', () => {
     const peer = progress({ matchIndex: 0, nextIndex: 2, msgAppFlowPaused: true });
     expect([maybeDecrease(peer, 5, 1), peer.msgAppFlowPaused]).toEqual([false, true]);
     expect([maybeDecrease(peer, 1, 1), peer.msgAppFlowPaused]).toEqual([true, false]);
@@ -107,7 +107,7 @@ describe('progress', () => {
     [4, true, 4, 5],
     [5, true, 5, 6],
     [9, true, 9, 10],
-  ])('TestProgressUpdate: match 3, next 5: an acknowledgement of %i is news: %s, match %i, next %i', (index, news, match, next) => {
+  ])('TestProgressUpdate: match 3, next 5: an acknowledgement of %i updates: %s, match %i, next %i', (index, news, match, next) => {
     const peer = progress({ matchIndex: 3, nextIndex: 5 });
     expect([maybeUpdate(peer, index), peer.matchIndex, peer.nextIndex]).toEqual([news, match, next]);
   });
@@ -126,14 +126,14 @@ describe('progress', () => {
     ['StateProbe', 7, 10, 9, 2, true, 8],
     ['StateSnapshot', 0, 10, 5, 5, false, 10],
   ] as const)(
-    'TestProgressMaybeDecr: %s match %i next %i: a refusal of %i with hint %i counts: %s, next %i',
+    'TestProgressMaybeDecr: %s match %i next %i: a rejection of %i with hint %i counts: %s, next %i',
     (state, match, next, rejected, hint, counts, after) => {
       const peer = progress({ state, matchIndex: match, nextIndex: next });
       expect([maybeDecrease(peer, rejected, hint), peer.matchIndex, peer.nextIndex]).toEqual([counts, match, after]);
     },
   );
 
-  test('a refusal clips the commit index on its way; an append may tell a later one only of what the peer is to have', () => {
+  test('a rejection clips the sent commit index, and an append can raise it only for entries sent to the peer', () => {
     for (const state of ['StateReplicate', 'StateProbe'] as const) {
       const peer = progress({ state, matchIndex: 2, nextIndex: 10, sentCommit: 9 });
       expect([maybeDecrease(peer, 9, 4), peer.nextIndex, peer.sentCommit]).toEqual(
@@ -144,7 +144,7 @@ describe('progress', () => {
     expect([bump(3, 9), bump(4, 9), bump(3, 3), bump(3, 4)]).toEqual([true, false, false, true]);
   });
 
-  test('the window is looked at after an empty append as well', () => {
+  test('the window is also checked after an empty append', () => {
     const peer = Object.assign(createProgress(id(1), 5, false, 1, 0), { state: 'StateReplicate' as const });
     sentEntries(peer, 1, 1);
     expect(peer.msgAppFlowPaused).toBe(true);
@@ -155,7 +155,7 @@ describe('progress', () => {
 });
 
 describe('a new term', () => {
-  test('all that was known of a peer is forgotten, but not who it is', () => {
+  test('resets a peer’s progress but preserves its identity', () => {
     const peer = createProgress(id(1), 5, true, 4, 100);
     becomeReplicate(peer);
     sentEntries(peer, 2, 10);
@@ -163,7 +163,7 @@ describe('a new term', () => {
     Object.assign(peer, { matchIndex: 3, sentCommit: 6, msgAppFlowPaused: true });
     restartProgress(peer, 7, 8);
     const fresh = Object.assign(createProgress(id(1), 8, true, 4, 100), { matchIndex: 7, recentActive: false });
-    // What is left in the window's slots is nobody's.
+    // Stale values in the window's slots are unused.
     expect({ ...peer, inflights: { ...peer.inflights, indexes: [], sizes: [] } }).toEqual(fresh);
   });
 });
@@ -174,7 +174,7 @@ describe('the window', () => {
   };
   const state = (inflights: Inflights) => [inflights.count, inflights.bytes];
 
-  test('TestInflightsAdd: count and bytes, also after it has gone once round', () => {
+  test('TestInflightsAdd: tracks count and bytes, also after the ring wraps around', () => {
     const inflights = createInflights(10, 0);
     fill(inflights, 0, 5);
     expect(state(inflights)).toEqual([5, 510]);
@@ -206,7 +206,7 @@ describe('the window', () => {
   });
 
   test.each([
-    ['no room at all', 0, 0, 0, 0, 0],
+    ['zero capacity', 0, 0, 0, 0, 0],
     ['one', 1, 0, 1, 1, 2],
     ['one, of too many bytes', 1, 10, 1, 1, 2],
     ['several', 15, 0, 15, 6, 22],

@@ -1,6 +1,6 @@
 /**
- * What Raft promises (Raft Figure 3), looked at from outside: what each member's log, disk and messages show, and nothing of how it
- * decides. Beside it what makes the promises true: one vote a term, a quorum of disks under every commit.
+ * Checks Raft's safety properties (Raft Figure 3) from the outside, using only each member's log, disk and messages. Also checks
+ * the rules that they depend on: one vote per term, and a quorum of disks for every commit.
  */
 import { assert, ZERO_ID } from '../../../src/base/index.ts';
 import {
@@ -19,13 +19,13 @@ import {
   type Term,
 } from '../../../src/engine/raft/index.ts';
 
-/** One member as the checks see it, and what they have seen of it. */
+/** One member and the checker's record of it. */
 export interface Observed {
   readonly id: MemberId;
   readonly raft: Raft | undefined;
-  /** What a crash would leave. */
+  /** The state that would survive a crash. */
   readonly durable: MemoryStorage;
-  /** Entries that have been looked at, by index. */
+  /** Entries already checked, by index. */
   known: (Entry | undefined)[];
   checkedCommit: LogIndex;
   /** The last term that it was seen to lead. */
@@ -34,19 +34,19 @@ export interface Observed {
 
 export interface Promises {
   readonly leaders: Map<Term, MemberId>;
-  /** Whom a member has voted for in a term. */
+  /** The vote of each member in each term. */
   readonly votes: Map<string, MemberId>;
-  /** The one entry of an index and term there may be, and the term of the entry before it. */
+  /** The unique entry for each index and term, with the term of the preceding entry. */
   readonly entries: Map<string, { readonly entry: Entry; readonly before: Term }>;
   /** By index: the term of the entry, and in which term it was committed. */
   readonly committed: ({ readonly term: Term; readonly inTerm: Term } | undefined)[];
-  /** Of each read, by its context: the index that its answer must have reached. */
+  /** For each read context, the minimum index that its response must have. */
   readonly reads: Map<string, LogIndex>;
-  /** What happened at all: a check of nothing proves nothing. */
+  /** Coverage counters, so that the checks cannot pass vacuously. */
   readonly seen: Record<'leaders' | 'committed' | 'overwritten' | 'snapshots' | 'joint' | 'applied' | 'reads' | 'restarts', number>;
 }
 
-/** @param founded everybody starts from a snapshot here, of term 1 */
+/** @param founded the index of the term 1 snapshot from which the initial members start */
 export function createPromises(founded: LogIndex): Promises {
   const committed: Promises['committed'] = [];
   committed[founded] = { term: 1, inTerm: 1 };
@@ -54,26 +54,26 @@ export function createPromises(founded: LogIndex): Promises {
   return { leaders: new Map(), votes: new Map(), entries: new Map(), committed, reads: new Map(), seen };
 }
 
-/** A process has started: what it knew is gone, and all that it has is looked at anew. */
+/** Resets the record of a restarted member, so that its whole state is checked again. */
 export function noteStarted(member: Observed): void {
   member.known = [];
   member.checkedCommit = 0;
   member.ledTerm = 0;
 }
 
-/** Looks at a member after it has done something. */
+/** Checks a member after each of its steps. */
 export function observe(promises: Promises, member: Observed, all: readonly Observed[]): void {
   const { raft } = member;
   if (raft === undefined) return;
   checkLog(promises, member, raft);
   checkCommit(promises, member, raft, all);
-  // Its vote for itself is one once it is on its disk; before that a crash makes it undone.
+  // A self-vote counts only once it is on disk, because a crash before that undoes it.
   const { term, vote } = member.durable.hardState;
   if (vote !== ZERO_ID) noteVote(promises, raft.id, term, vote);
   if (raft.role === 'StateLeader') checkLeader(promises, member, raft);
 }
 
-/** Everything at once, from the beginning: nothing has changed that was looked at before. */
+/** Rechecks all members from the beginning, to detect changes to entries that were already checked. */
 export function observeAll(promises: Promises, all: readonly Observed[]): void {
   for (const member of all) {
     member.known = [];
@@ -82,13 +82,13 @@ export function observeAll(promises: Promises, all: readonly Observed[]): void {
   }
 }
 
-/** A message leaves a member. */
+/** Checks a message that a member sends. */
 export function noteSent(promises: Promises, from: MemberId, message: Message): void {
   const { type, term, to, reject, index, logTerm, entries } = message;
   if (type === 'MsgVoteResp' && !reject) noteVote(promises, from, term, to);
   if (type === 'MsgSnap') promises.seen.snapshots++;
   if (type !== 'MsgApp') return;
-  // A slice of a log: what follows the entry that it names, of terms that do not fall, up to the leader's own.
+  // An append is a log slice: consecutive entries after the previous index, with non-decreasing terms up to the leader's.
   let before = { index, term: logTerm };
   for (const entry of entries) {
     const follows = entry.index === before.index + 1 && entry.term >= before.term && entry.term <= term;
@@ -101,11 +101,11 @@ export function noteSent(promises: Promises, from: MemberId, message: Message): 
 export function noteApplied(promises: Promises, member: Observed, entry: Entry, applied: LogIndex): void {
   assert(entry.index === applied + 1, 'entries are applied one after the other', { id: member.id, index: entry.index, applied });
   const committed = promises.committed[entry.index];
-  assert(committed?.term === entry.term, 'everybody applies the same entries', { id: member.id, entry, committed });
+  assert(committed?.term === entry.term, 'all members apply the same entries', { id: member.id, entry, committed });
   promises.seen.applied++;
 }
 
-/** A change is in force: every quorum of before and every one of now have a member in common. */
+/** Checks an applied conf change: every old quorum must intersect every new one. */
 export function noteChanged(before: ConfState, now: ConfState): void {
   const changed = difference(before.voters, now.voters);
   const isSafe =
@@ -117,14 +117,14 @@ export function noteChanged(before: ConfState, now: ConfState): void {
   assert(isSafe, 'one voter comes or goes, or both halves decide', { before, now });
 }
 
-/** Somebody asks for a read. @returns its context */
+/** Records a read request. @returns its context */
 export function noteAsked(promises: Promises): string {
   const context = `r${promises.reads.size}`;
   promises.reads.set(context, promises.committed.length - 1);
   return context;
 }
 
-/** A read is answered. */
+/** Checks a read's response. */
 export function noteRead(promises: Promises, index: LogIndex, context: string): void {
   const needed = promises.reads.get(context);
   assert(needed !== undefined && index >= needed, 'a read sees all that was committed when it was asked for', {
@@ -135,14 +135,14 @@ export function noteRead(promises: Promises, index: LogIndex, context: string): 
   promises.seen.reads++;
 }
 
-/** Log Matching: an index and a term name one entry, and one log up to it. Looked at from the end back to what is known. */
+/** Log Matching: an index and a term identify one entry and one log prefix. Scans back from the end to the checked entries. */
 function checkLog(promises: Promises, member: Observed, raft: Raft): void {
   const last = raftLastIndex(raft);
   const first = raftFirstIndex(raft);
   if (member.known.length > last + 1) member.known.length = last + 1;
   for (let index = last; index >= first; index--) {
     const entry = raftEntryAt(raft, index);
-    assert(entry !== undefined && entry.index === index, 'an entry stands at its index', { id: raft.id, index, entry });
+    assert(entry !== undefined && entry.index === index, 'an entry is stored at its own index', { id: raft.id, index, entry });
     const known = member.known[index];
     if (known === entry) return;
     if (known !== undefined) promises.seen.overwritten++;
@@ -159,7 +159,7 @@ function checkLog(promises: Promises, member: Observed, raft: Raft): void {
   }
 }
 
-/** Nobody's committed prefix differs from anybody else's, and a quorum of disks is under each commit. */
+/** Committed prefixes agree on all members, and each committed entry is on a quorum of disks. */
 function checkCommit(promises: Promises, member: Observed, raft: Raft, all: readonly Observed[]): void {
   for (let index = Math.max(member.checkedCommit + 1, raftFirstIndex(raft) - 1); index <= raft.log.committed; index++) {
     const term = raftTermAt(raft, index);
@@ -215,7 +215,7 @@ function noteVote(promises: Promises, voter: MemberId, term: Term, candidate: Me
   promises.votes.set(vote, candidate);
 }
 
-/** How many are in one list only. */
+/** The size of the symmetric difference. */
 function difference(one: readonly MemberId[], other: readonly MemberId[]): number {
   return [...one, ...other].filter((voter) => one.includes(voter) !== other.includes(voter)).length;
 }

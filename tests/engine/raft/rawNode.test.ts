@@ -1,4 +1,4 @@
-/** What a member tells its driver, and what the driver answers: Readys, both kinds of storage, starts. Titles: checklist.ts. */
+/** Tests the driver interface: Readys, both storage modes, startup and status. Titles cite the upstream tests in checklist.ts. */
 import { describe, expect, test } from 'vitest';
 import { ZERO_ID } from '../../../src/base/index.ts';
 import {
@@ -34,8 +34,8 @@ function next(raft: Raft, done: Ready): Ready {
 
 const indexes = (entries: readonly { readonly index: number }[]) => entries.map((one) => one.index);
 
-describe('what step takes', () => {
-  // local: only a member itself may step it. response: refused from a stranger.
+describe('messages that step accepts', () => {
+  // Columns: local (only the member itself may step it), and response (rejected from an unknown peer).
   test.each<[MessageType, boolean, boolean]>([
     ['MsgHup', true, false],
     ['MsgBeat', true, false],
@@ -69,13 +69,13 @@ describe('what step takes', () => {
     if (response && !local) expect(step(raft, message(type, 9, 1, fields))).toBe('peerNotFound');
   });
 
-  test('an answer of a member that is gone is refused', () => {
+  test('a response from a removed member is rejected', () => {
     expect(step(leader(), message('MsgAppResp', 9, 1, { term: 1 }))).toBe('peerNotFound');
   });
 });
 
 describe('a Ready', () => {
-  test('TestRawNodeConsumeReady: asking whether there is one takes nothing, taking it takes all, and advancing leaves what has come since', () => {
+  test('TestRawNodeConsumeReady: hasReady consumes nothing, ready consumes everything, and advance preserves newer work', () => {
     const raft = leader({ voters: [1, 2] });
     propose(raft, 'x');
     expect([hasReady(raft), hasReady(raft), raft.messages.length]).toEqual([true, true, 1]);
@@ -87,7 +87,7 @@ describe('a Ready', () => {
     expect(indexes(ready(raft).entries)).toEqual([3]);
   });
 
-  test('TestNodeAdvance: what is committed comes after the one that wrote it is done', () => {
+  test('TestNodeAdvance: committed entries follow after the Ready that wrote them is advanced', () => {
     const raft = leader({ voters: [1] });
     propose(raft, 'foo');
     const first = ready(raft);
@@ -96,7 +96,7 @@ describe('a Ready', () => {
     expect([second.entries, indexes(second.committedEntries), second.mustSync]).toEqual([[], [2], false]);
   });
 
-  test('two of them without advance are a bug, when the first one has steps left', () => {
+  test('two Readys without advance panic if the first has pending steps', () => {
     const raft = leader({ voters: [1] });
     propose(raft, 'x');
     ready(raft);
@@ -104,7 +104,7 @@ describe('a Ready', () => {
     expect(() => ready(raft)).toThrow('two accepted Ready structs without call to Advance');
   });
 
-  test('TestSoftStateEqual: it tells role and leader when one of them has changed', () => {
+  test('TestSoftStateEqual: includes the soft state when role or leader has changed', () => {
     const raft = member(1, { term: 1 });
     step(raft, message('MsgHeartbeat', 2, 1, { term: 1 }));
     const first = ready(raft);
@@ -119,7 +119,7 @@ describe('a Ready', () => {
     expect(ready(raft).softState).toEqual({ lead: ZERO_ID, role: 'StatePreCandidate' });
   });
 
-  test('TestIsHardStateEqual: it tells term, vote and commit index when one of them has changed', () => {
+  test('TestIsHardStateEqual: includes the hard state when term, vote or commit index has changed', () => {
     const raft = member(1, { terms: [1, 1], term: 1 });
     expect(hasReady(raft)).toBe(false);
     const change = (changes: Partial<Raft>) => {
@@ -151,7 +151,7 @@ describe('a Ready', () => {
     expect(ready(raft)).toMatchObject({ snapshot: { index: 11 }, mustSync: false });
   });
 
-  test('what has been handed out does not change when the engine goes on', () => {
+  test('a returned Ready does not change when the engine continues', () => {
     const raft = member(1, { term: 1, config: { asyncStorageWrites: true } });
     takeLogLines(raft);
     const lines = takeLogLines(raft);
@@ -169,7 +169,7 @@ describe('a Ready', () => {
     expect([JSON.stringify(first), JSON.stringify(second)]).toEqual([before, later]);
   });
 
-  test('what was being written and is cut off is handed out again', () => {
+  test('entries that are replaced while being written are handed out again', () => {
     const raft = member(1, { term: 1 });
     step(raft, message('MsgApp', 2, 1, { term: 1, entries: [entry(1, 1), entry(1, 2), entry(1, 3)] }));
     ready(raft); // all three are being written
@@ -211,7 +211,7 @@ describe('starting', () => {
     expect(hasReady(raft)).toBe(false);
   });
 
-  test('TestNodeStart: founding a cluster is a change for each peer, committed at once, and applied again by the driver', () => {
+  test('TestNodeStart: bootstrap commits one conf change per peer immediately, and the driver applies them again', () => {
     const raft = member(1, { voters: [] });
     expect(bootstrap(raft, [])).toBe('noPeers');
     const peers = ids([1]).map((one) => ({ id: one, context: undefined }));
@@ -241,7 +241,7 @@ describe('starting', () => {
     expect(hasReady(raft)).toBe(false);
   });
 
-  test('founding names all peers, with their contexts', () => {
+  test('bootstrap includes all peers with their contexts', () => {
     const raft = member(1, { voters: [] });
     bootstrap(
       raft,
@@ -263,7 +263,7 @@ describe('starting', () => {
     expect(hasReady(raft)).toBe(false);
   });
 
-  test('TestRawNodeRestartFromSnapshot, TestNodeRestartFromSnapshot: nor what is in the snapshot', () => {
+  test('TestRawNodeRestartFromSnapshot, TestNodeRestartFromSnapshot: entries in the snapshot are not applied again', () => {
     const raft = member(1, { voters: [1, 2], snapshotIndex: 2, terms: [1], term: 1, commit: 3 });
     const first = ready(raft);
     expect(first).toMatchObject({ hardState: undefined, softState: undefined, snapshot: undefined, entries: [], mustSync: false });
@@ -272,7 +272,7 @@ describe('starting', () => {
     expect(hasReady(raft)).toBe(false);
   });
 
-  test('TestRawNodeRestart: nor what the application says it has applied', () => {
+  test('TestRawNodeRestart: entries up to the configured applied index are not applied again', () => {
     const raft = member(1, { terms: [1, 1, 1], term: 1, commit: 2, config: { applied: 1 } });
     expect(indexes(ready(raft).committedEntries)).toEqual([2]);
     expect(() => member(1, { snapshotIndex: 5, config: { applied: 4 } })).toThrow(
@@ -327,7 +327,7 @@ describe('applying in batches', () => {
   test('TestCommitPaginationWithAsyncStorageWrites: with asynchronous writes the rest waits for an acknowledgement', () => {
     const raft = member(1, { voters: [1], config: { maxCommittedSizePerReady: 2048, asyncStorageWrites: true } });
     const acknowledgements: Message[] = [];
-    /** Writes at once, and gives the indexes that are to be applied. */
+    /** Completes writes immediately and returns the indexes to apply. */
     const pump = (): number[][] => {
       const batches: number[][] = [];
       while (hasReady(raft)) {
@@ -392,7 +392,7 @@ describe('asynchronous storage', () => {
     expect(indexes(ready(raft).committedEntries)).toEqual([1]);
   });
 
-  test('the storage’s answer names the end of the log, also when there is nothing new to write', () => {
+  test('the storage response names the end of the log, even when there is nothing new to write', () => {
     const raft = member(1, ASYNC);
     step(raft, message('MsgApp', 2, 1, { term: 1, entries: [entry(1, 1), entry(1, 2)] }));
     ready(raft);
@@ -405,7 +405,7 @@ describe('asynchronous storage', () => {
     expect(appendOf(raft)).toMatchObject({ entries: [{ index: 3 }], term: 0, vote: ZERO_ID, commit: 0 });
   });
 
-  test('an answer of an older term proves nothing about entries', () => {
+  test('a storage response of an older term does not mark entries as stable', () => {
     const raft = member(1, ASYNC);
     step(raft, message('MsgApp', 2, 1, { term: 1, entries: [entry(1, 1)] }));
     const stored = appendOf(raft)?.responses.at(-1);
@@ -414,7 +414,7 @@ describe('asynchronous storage', () => {
     expect(raft.log.unstable.offset).toBe(1);
   });
 
-  test('refusals too wait for what is written before them', () => {
+  test('rejections also wait for earlier writes', () => {
     const raft = member(1, ASYNC);
     step(raft, message('MsgApp', 2, 1, { term: 1, index: 5, logTerm: 1 }));
     step(raft, message('MsgVote', 3, 1, { term: 2, index: 0, logTerm: 0 }));
@@ -426,7 +426,7 @@ describe('asynchronous storage', () => {
     ]);
   });
 
-  test('advance is not for it', () => {
+  test('advance must not be called', () => {
     expect(() => advance(member(1, ASYNC))).toThrow('Advance must not be called when using AsyncStorageWrites');
   });
 });

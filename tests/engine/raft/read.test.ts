@@ -1,4 +1,4 @@
-/** Linearizable reads (Raft §8, thesis §6.4). No data file of etcd-io/raft uses them. Titles: checklist.ts. */
+/** Tests linearizable reads (Raft §8, thesis §6.4), which no etcd-io/raft data file covers. Titles cite checklist.ts. */
 import { describe, expect, test } from 'vitest';
 import {
   advance,
@@ -43,7 +43,7 @@ function readsOf(net: Network, askers: readonly number[]): readonly (ReadState |
   });
 }
 
-describe('who asks', () => {
+describe('requesters', () => {
   test.each([
     ['TestReadOnlyOptionSafe', {}],
     ['TestReadOnlyOptionLease', LEASE],
@@ -53,12 +53,12 @@ describe('who asks', () => {
     );
   });
 
-  test('TestReadOnlyWithLearner: so does a learner', () => {
+  test('TestReadOnlyWithLearner: a learner gets the commit index of its request', () => {
     const net = network(...[1, 2].map((number) => member(number, { voters: [1], learners: [2] })));
     expect(readsOf(net, [1, 2, 1, 2])).toEqual([11, 21, 31, 41].map((index, round) => ({ index, context: `ctx${round}` })));
   });
 
-  test('TestReadOnlyWithLearner: but its answer confirms nothing', () => {
+  test('TestReadOnlyWithLearner: a learner’s heartbeat response confirms nothing', () => {
     const raft = leader({ voters: [1, 2], learners: [3] });
     step(raft, message('MsgReadIndex', 3, 1, { entries: [entry(0, 0, 'ctx')] }));
     const beats = sent(raft);
@@ -68,14 +68,14 @@ describe('who asks', () => {
     expect(sent(raft)).toMatchObject([{ type: 'MsgReadIndexResp', to: id(3), index: 1, entries: [{ data: 'ctx' }] }]);
   });
 
-  test('TestRawNodeReadIndex: a read is a step with its context, and its answer is told once', () => {
+  test('TestRawNodeReadIndex: a read is stepped with its context, and its result is returned once', () => {
     const raft = leader({ voters: [1] });
     readIndex(raft, 'somedata');
     expect(settle(raft).readStates).toEqual([{ index: 1, context: 'somedata' }]);
     expect(settle(raft).readStates).toEqual([]);
   });
 
-  test('a follower forwards it as it was asked for', () => {
+  test('a follower forwards a read unchanged', () => {
     const raft = member(2, { term: 1 });
     step(raft, message('MsgHeartbeat', 1, 2, { term: 1 }));
     settle(raft);
@@ -85,7 +85,7 @@ describe('who asks', () => {
     ]);
   });
 
-  test('TestNodeReadIndexToOldLeader: who led before forwards it to the one who leads now, for the same asker', () => {
+  test('TestNodeReadIndexToOldLeader: a former leader forwards a read to the new one, preserving the requester', () => {
     const net = cluster(3);
     act(net, 1, campaign);
     act(net, 3, campaign);
@@ -134,7 +134,7 @@ describe('when it is answered', () => {
     expect(answers.at(-1)?.index).toBe(4);
   });
 
-  test('TestReadOnlyDuplicateRequest: an old request again and answers that come late confirm nothing of a deposed leader', () => {
+  test('TestReadOnlyDuplicateRequest: a duplicate request and late responses do not confirm a deposed leader', () => {
     const net = cluster(3);
     act(net, 1, campaign);
     const request = message('MsgReadIndex', 2, 1, { entries: [entry(0, 0, 'A')] });
@@ -168,7 +168,7 @@ describe('when it is answered', () => {
     expect(raft.reads.unconfirmed).toHaveLength(1);
   });
 
-  test('TestRaftFreesReadOnlyMem: what is confirmed is forgotten', () => {
+  test('TestRaftFreesReadOnlyMem: confirmed reads are freed', () => {
     const raft = leader({ voters: [1, 2] });
     step(raft, message('MsgReadIndex', 2, 1, { entries: [entry(0, 0, 'ctx')] }));
     const beats = sent(raft);
@@ -227,7 +227,7 @@ describe('when it is answered', () => {
     expect(settle(raft).readStates).toEqual([{ index: raft.log.committed, context: 'ctx' }]);
   });
 
-  test('at once by a leader that is removed and leaves one voter, as in etcd-io/raft: it is the driver’s to stop it', () => {
+  test('immediately by a removed leader with one voter left, as in etcd-io/raft, where the driver must stop it', () => {
     const raft = leader();
     applyConfChange(raft, v2('Auto', v1('Remove', 1), v1('Remove', 3)));
     readIndex(raft, 'joint');

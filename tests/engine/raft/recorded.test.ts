@@ -1,6 +1,6 @@
 /**
- * Plays what was recorded from the real etcd-io/raft through our engine and compares every answer, log lines included.
- * Upstream's own files are not part of this repository; `npm run conformance -- FOLDER` plays those of a clone of etcd-io/raft.
+ * Replays recordings of the real etcd-io/raft through the engine and compares all output, including log lines. Upstream's own data
+ * files are not in this repository; `npm run conformance -- FOLDER` runs those from a clone of etcd-io/raft.
  */
 import { dirname } from 'node:path';
 import { describe, expect, test } from 'vitest';
@@ -22,7 +22,7 @@ describe('scenes', () => {
   test.each(listDataFiles(`${RECORDED}/scenes`))('%s', expectSameAnswers);
 });
 
-describe('the maths alone', () => {
+describe('quorums and conf changes', () => {
   test.each(listDataFiles(`${RECORDED}/quorum`))('TestDataDriven, TestDescribe: %s', expectSameAnswers);
   test.each(listDataFiles(`${RECORDED}/confchange`))('TestConfChangeDataDriven: %s', expectSameAnswers);
 });

@@ -1,4 +1,4 @@
-/** The log on its way from the leader to the others, and its commit. Titles begin with what the test stands for: checklist.ts. */
+/** Tests log replication and commit. Titles cite the upstream tests in checklist.ts. */
 import { describe, expect, test } from 'vitest';
 import { ZERO_ID } from '../../../src/base/index.ts';
 import {
@@ -55,7 +55,7 @@ describe('proposals', () => {
     }
   });
 
-  test('TestLearnerLogReplication: a learner gets the entries and is followed; the voter alone commits', () => {
+  test('TestLearnerLogReplication: a learner gets the entries and its progress is tracked, but only the voter counts for commit', () => {
     const net = network(...[1, 2].map((number) => member(number, { voters: [1], learners: [2], term: 1 })));
     act(net, 1, campaign);
     deliver(net, proposal(1, 'somedata'));
@@ -87,14 +87,17 @@ describe('proposals', () => {
     expect(at(net, 1).term).toBe(1);
   });
 
-  test.each([[[]], [[3]]])('TestProposalByProxy: a follower’s proposal gets there as well, with %j silent', (silent: number[]) => {
-    const net = cluster(3, {}, silent);
-    act(net, 1, campaign);
-    act(net, 2, (raft) => propose(raft, 'somedata'));
-    for (const raft of net.members.values()) expect([logOf(raft), raft.log.committed]).toEqual(['1/1 1/2', 2]);
-  });
+  test.each([[[]], [[3]]])(
+    'TestProposalByProxy: a follower’s proposal is forwarded and replicated, with %j silent',
+    (silent: number[]) => {
+      const net = cluster(3, {}, silent);
+      act(net, 1, campaign);
+      act(net, 2, (raft) => propose(raft, 'somedata'));
+      for (const raft of net.members.values()) expect([logOf(raft), raft.log.committed]).toEqual(['1/1 1/2', 2]);
+    },
+  );
 
-  test('TestDisableProposalForwarding: unless it is told not to forward', () => {
+  test('TestDisableProposalForwarding: a follower drops proposals if forwarding is disabled', () => {
     for (const [disableProposalForwarding, error] of [
       [false, undefined],
       [true, 'proposalDropped'],
@@ -109,7 +112,7 @@ describe('proposals', () => {
     }
   });
 
-  test('a forwarded proposal has neither place nor size yet', () => {
+  test('a forwarded proposal has no index or size yet', () => {
     const raft = member(2, { term: 1 });
     step(raft, message('MsgHeartbeat', 1, 2, { term: 1 }));
     settle(raft);
@@ -119,7 +122,7 @@ describe('proposals', () => {
     expect(forwarded?.entries).toEqual([{ term: 0, index: 0, type: 'EntryNormal', data: 'x', encodedSize: 0 }]);
   });
 
-  test('a proposal without entries stops the leader', () => {
+  test('a proposal without entries panics on the leader', () => {
     expect(() => step(leader(), message('MsgProp', 1, 1))).toThrow('1 stepped empty MsgProp');
   });
 });
@@ -188,25 +191,25 @@ describe('commit', () => {
     expect(settle(raft).applied.map((one) => one.data)).toEqual(['hello']);
   });
 
-  test('an acknowledgement is answered with the commit index alone, unless that is on its way', () => {
+  test('an acknowledgement triggers an empty append with the commit index, unless that was already sent', () => {
     const raft = leader({}, []);
-    acknowledge(raft, 2, 1); // commits 1, and tells both
+    acknowledge(raft, 2, 1); // commits 1 and notifies both peers
     settle(raft);
     for (let i = 0; i < 2; i++) propose(raft, 'x');
     settle(raft);
-    acknowledge(raft, 2, 3); // commits 3, and tells member 2; member 3 is probed and waits
+    acknowledge(raft, 2, 3); // commits 3 and notifies member 2; member 3 is paused while probing
     expect(sent(raft)).toMatchObject([{ to: id(2), commit: 3 }]);
     acknowledge(raft, 3, 1);
     expect(sent(raft)).toMatchObject([{ to: id(3), index: 1, commit: 3, entries: [{ index: 2 }, { index: 3 }] }]);
     acknowledge(raft, 3, 2);
     expect(sent(raft)).toEqual([]);
-    tick(raft); // a heartbeat tells member 3 what it is known to have, so that the rest has to be told again
+    tick(raft); // the heartbeat caps member 3's commit index at its match index, so the rest must be sent again
     settle(raft);
     acknowledge(raft, 3, 3);
     expect(sent(raft)).toMatchObject([{ to: id(3), index: 3, commit: 3, entries: [] }]);
   });
 
-  test('each acknowledgement that moves the commit index tells it at once', () => {
+  test('each acknowledgement that advances the commit index broadcasts it immediately', () => {
     const raft = leader({ voters: [1, 2] });
     for (let i = 0; i < 2; i++) propose(raft, 'x');
     settle(raft);
@@ -217,7 +220,7 @@ describe('commit', () => {
 });
 
 describe('a leader', () => {
-  test('TestLeaderMsgAppSelfAckAfterTermChange: its own acknowledgement that comes after its term is harmless', () => {
+  test('TestLeaderMsgAppSelfAckAfterTermChange: a self-acknowledgement that arrives after a term change is harmless', () => {
     const raft = leader();
     propose(raft, 'somedata');
     const late = raft.messagesAfterAppend.splice(0);
@@ -246,7 +249,7 @@ describe('a leader', () => {
     ['StateLeader', 2],
     ['StateCandidate', 0],
     ['StateFollower', 0],
-  ] as const)('TestRecvMsgBeat: a %s that is told to beat sends %i heartbeats', (role, count) => {
+  ] as const)('TestRecvMsgBeat: a %s that steps MsgBeat sends %i heartbeats', (role, count) => {
     const raft = role === 'StateLeader' ? leader() : member(1, { terms: [1, 1], term: 1 });
     if (role === 'StateCandidate') campaign(raft);
     settle(raft);
@@ -279,8 +282,8 @@ describe('a leader', () => {
 
   // The leader's log is 1/1 1/2 1/3, its own empty entry the last; peer 2 is probed at 3.
   test.each([
-    ['a refusal of another append than the probe', 3, true, 3, 0, 3, []],
-    ['a refusal of the probe', 2, true, 2, 0, 2, [[1, 0]]],
+    ['a rejection of an append other than the probe', 3, true, 3, 0, 3, []],
+    ['a rejection of the probe', 2, true, 2, 0, 2, [[1, 0]]],
     ['an acknowledgement of older entries', 2, false, 2, 2, 4, [[2, 2]]],
     ['an acknowledgement of nothing', 0, false, 0, 0, 4, [[0, 0]]],
   ] as const)('TestLeaderAppResp: %s', (_what, index, reject, rejectHint, match, next, appends) => {
@@ -293,13 +296,13 @@ describe('a leader', () => {
     expect(toPeer.map((one) => [one.index, one.commit])).toEqual(appends);
   });
 
-  test('TestLeaderAppResp: an acknowledgement that brings nothing new is silent, unless it ends a probe', () => {
+  test('TestLeaderAppResp: a stale acknowledgement sends nothing, unless it ends a probe', () => {
     const raft = leader();
     for (let i = 0; i < 3; i++) propose(raft, 'x');
     settle(raft);
     acknowledge(raft, 2, 4);
     settle(raft);
-    tick(raft); // tells member 3 only what it is known to hold, so that there is a commit index to tell it
+    tick(raft); // caps member 3's commit index at its match index, so a higher one remains to be sent
     settle(raft);
     acknowledge(raft, 3, 1);
     expect(sent(raft)).toEqual([]);
@@ -328,7 +331,7 @@ describe('a follower', () => {
     for (const raft of net.members.values()) expect(logOf(raft)).toBe('1/1 2/2 3/3 3/4');
   });
 
-  test('TestStepIgnoreOldTermMsg: so it does not restart the timer, name a leader or commit', () => {
+  test('TestStepIgnoreOldTermMsg: a message of an older term does not reset the timer, set the leader or commit', () => {
     const raft = member(1, { terms: [1], term: 2 });
     ticks(raft, 3);
     step(raft, message('MsgApp', 2, 1, { term: 1, index: 1, logTerm: 1, commit: 1 }));
@@ -400,7 +403,7 @@ describe('a follower', () => {
     expect(sent(raft)).toMatchObject([{ type: 'MsgAppResp', index: 2, reject: false }]);
   });
 
-  test('a commit index past the end of the log stops the member', () => {
+  test('a commit index past the end of the log panics', () => {
     const raft = member(1, { terms: [1, 1], term: 1, commit: 2 });
     const text = 'tocommit(3) is out of range [lastIndex(2)]. Was the raft log corrupted, truncated, or lost?';
     expect(() => step(raft, message('MsgHeartbeat', 2, 1, { term: 1, commit: 3 }))).toThrow(text);
@@ -409,7 +412,7 @@ describe('a follower', () => {
 });
 
 describe('backtracking', () => {
-  // Whom the follower's answer hints at, and where the leader tries next; the follower may have compacted up to an index.
+  // Columns include the follower's compacted index, the hint in its response, and the leader's next probe.
   test.each<[number[], number[], number, string, string]>([
     [[1, 2, 2, 4, 4, 4, 4], [1, 2, 2, 3, 3, 3, 3, 3, 3, 3, 3], 0, '3/7', '2/3'],
     [[1, 2, 2, 3, 4, 4, 4, 5], [1, 2, 2, 3, 3, 3, 3, 3, 3, 3, 3], 0, '3/8', '3/4'],
@@ -424,7 +427,7 @@ describe('backtracking', () => {
     'TestFastLogRejection: leader %j, follower %j, compacted to %i: the hint is %s, the next probe follows %s',
     (leaderTerms, followerTerms, compacted, hint, next) => {
       const raft = leader({ terms: leaderTerms, term: 8 }, []);
-      // A follower that has compacted more than it has committed cannot be, but must not do harm either.
+      // A follower cannot compact beyond its commit index, but that state must be harmless too.
       const follower =
         compacted === 0
           ? member(2, { terms: followerTerms, term: 9 })
@@ -455,7 +458,7 @@ describe('backtracking', () => {
     expect(net.trace.filter((one) => one.type === 'MsgAppResp' && one.reject).length).toBeLessThan(probes);
   });
 
-  test('TestLogReplicationWithReorderedMessage: a late refusal below what matches makes the leader resend from there', () => {
+  test('TestLogReplicationWithReorderedMessage: a late rejection with a hint below the match index makes the leader resend from there', () => {
     const raft = leader({ voters: [1, 2] }, []);
     acknowledge(raft, 2, 0); // from now on appends follow each other without waiting
     const follower = member(2, { voters: [1, 2] });
@@ -478,28 +481,28 @@ describe('backtracking', () => {
     expect(sent(raft)).toMatchObject([{ type: 'MsgApp', index: 1, entries: [{ index: 2 }] }]);
   });
 
-  test('a stale refusal is not acted upon, and next never falls to match', () => {
+  test('a stale rejection is ignored, and next never drops to match', () => {
     const raft = leader({ voters: [1, 2] });
     for (let i = 0; i < 4; i++) propose(raft, 'x');
     settle(raft);
     acknowledge(raft, 2, 3);
     settle(raft);
     logLines(raft);
-    // Replicating: a refusal at or below match is old.
+    // Replicating: a rejection at or below match is stale.
     refuse(raft, 2, 3, 1);
     expect(progressOf(raft, 2)).toMatchObject({ state: 'StateReplicate', nextIndex: 6 });
     refuse(raft, 2, 5, 0);
     expect(progressOf(raft, 2)).toMatchObject({ state: 'StateProbe', matchIndex: 3, nextIndex: 4 });
     // The line shows the state before the change.
     expect(logLines(raft)).toContain('DEBUG 1 decreased progress of 2 to [StateReplicate match=3 next=4 inflight=2]');
-    // Probing: only the refusal of the one probe counts.
+    // Probing: only the rejection of the outstanding probe counts.
     refuse(raft, 2, 5, 0);
     expect(progressOf(raft, 2).nextIndex).toBe(4);
     refuse(raft, 2, 3, 0);
     expect(progressOf(raft, 2).nextIndex).toBe(4);
   });
 
-  test('a refusal without a term is believed as it is', () => {
+  test('a rejection hint without a term is used unchanged', () => {
     const raft = leader({ terms: [1, 1, 1, 1, 1], term: 1 }, [2]);
     refuse(raft, 3, 5, 3);
     expect(progressOf(raft, 3).nextIndex).toBe(4);
@@ -507,7 +510,7 @@ describe('backtracking', () => {
 });
 
 describe('messages', () => {
-  test('a message is never written to, forwarded or refused', () => {
+  test('a message is never mutated, whether it is forwarded or rejected', () => {
     const follower = member(1, { term: 1 });
     step(follower, message('MsgHeartbeat', 2, 1, { term: 1 }));
     const raft = leader({ voters: [1] });
@@ -521,7 +524,7 @@ describe('messages', () => {
     expect(raft.log.unstable.entries.map((one) => one.type)).toEqual(['EntryNormal', 'EntryNormal']);
   });
 
-  test('what is forwarded is the same message under another address', () => {
+  test('a forwarded message differs only in its recipient', () => {
     const raft = member(1, { term: 1 });
     step(raft, message('MsgHeartbeat', 2, 1, { term: 1 }));
     settle(raft);
@@ -540,13 +543,13 @@ describe('messages', () => {
     for (const type of ['MsgProp', 'MsgReadIndex'] as const) {
       step(raft, message(type, 3, 1, fields));
       expect(sent(raft)).toEqual([message(type, 3, 2, fields)]);
-      // Its term too, which a request has none of: what came with one goes no further.
+      // The term is copied too. Requests have none, so one with a term cannot be forwarded.
       const withTerm = message(type, 3, 1, { ...fields, term: 1 });
       expect(() => step(raft, withTerm)).toThrow(`term should not be set when sending ${type} (was 1)`);
     }
   });
 
-  test('an answer to a lower term is an acknowledgement of nothing, and no line', () => {
+  test('the response to a lower term is an empty MsgAppResp, and nothing is logged', () => {
     const raft = member(1, { terms: [1, 1], term: 5, commit: 2, config: { preVote: true } });
     settle(raft);
     logLines(raft);

@@ -1,6 +1,6 @@
 /**
- * Each rule decides where it should: a member with one rule bent does the one wrong thing that the break-it lab shows,
- * and a member with etcd's rules does not.
+ * Tests that each injected rule takes effect: a member with one rule broken shows the expected misbehaviour, and a member with
+ * etcd's rules does not. Each title names the broken rule.
  */
 import { describe, expect, test } from 'vitest';
 import { ZERO_ID } from '../../../src/base/index.ts';
@@ -20,7 +20,7 @@ import {
 } from '../../../src/engine/raft/index.ts';
 import { entry, id, ids, logOf, type MemberOptions, member, message, sent, settle } from './harness.ts';
 
-/** The same story with etcd's rules and with some bent. */
+/** Runs the same scenario with etcd's rules and with some of them broken. */
 function both<T>(bent: Partial<RaftRules>, story: (rules: RaftRules) => T): { readonly etcd: T; readonly bent: T } {
   return { etcd: story(etcdRules), bent: story({ ...etcdRules, ...bent }) };
 }
@@ -161,7 +161,7 @@ describe('rules', () => {
     expect(result).toEqual({ etcd: 0, bent: 2 });
   });
 
-  test('leases, votes and syncs ask their rules too', () => {
+  test('leases, votes and syncs also use their rules', () => {
     const lease = both({ isLeaseHeld: () => false }, (rules) => {
       const raft = member(1, { rules, term: 1, config: { checkQuorum: true } });
       step(raft, message('MsgHeartbeat', 2, 1, { term: 1 }));

@@ -1,7 +1,7 @@
 /**
- * Raft's promises under random scripts: Election Safety, Log Matching, Leader Completeness, State Machine Safety, equal committed
- * prefixes, reads that miss nothing (promises.ts), while members, disks and links fail (chaos.ts). A script that breaks one is
- * shortened and printed. RAFT_SCRIPTS plays so many times as many of them, PROPERTY_SEED others.
+ * Checks Raft's safety properties (promises.ts) under random scripts of member, disk and link faults (chaos.ts): Election Safety,
+ * Log Matching, Leader Completeness, State Machine Safety, equal committed prefixes and linearizable reads. A failing script is
+ * shrunk and printed. RAFT_SCRIPTS multiplies the number of scripts, and PROPERTY_SEED selects others.
  *
  * @module-tag long
  */
@@ -31,7 +31,7 @@ const anyOrLeader = fc.oneof(member, fc.constant(LEADER));
 const leader = fc.constant(LEADER);
 const at = fc.nat(59);
 const everybody = 2 ** MEMBERS - 1;
-/** Often all of them, or all but one or two: less than a quorum does not get far. */
+/** Usually all members, or all but one or two, because less than a quorum makes no progress. */
 const among = fc.oneof(
   { weight: 2, arbitrary: fc.constant(everybody) },
   { weight: 4, arbitrary: fc.tuple(member, member).map(([one, other]) => everybody & ~(1 << one) & ~(1 << other)) },
@@ -42,7 +42,7 @@ const messages = fc.oneof(fc.integer({ min: 1, max: 15 }), fc.constant(80));
 const type = fc.constantFrom('ConfChangeAddNode', 'ConfChangeRemoveNode', 'ConfChangeAddLearnerNode');
 const operations = fc.array(fc.record({ type, member }), { minLength: 1, maxLength: 3 });
 
-/** Something that one member does alone. */
+/** An action on a single member. */
 const alone = <const Do extends string>(...words: readonly Do[]) =>
   fc.record({ do: fc.constantFrom(...words), member: anyOrLeader });
 
@@ -64,7 +64,7 @@ const actions: fc.Arbitrary<Action> = fc.oneof(
 
 const scripts = fc.array(actions, { minLength: 20, maxLength: 120, size: 'max' });
 
-/** Throws with what was broken and the script that breaks it, a line for each action. */
+/** Throws with the violated property and the failing script, one line per action. */
 function report(run: fc.RunDetails<[Scenario, Action[]]>): void {
   if (!run.failed) return;
   const [scenario, script] = run.counterexample ?? [];
@@ -73,8 +73,8 @@ function report(run: fc.RunDetails<[Scenario, Action[]]>): void {
   throw new Error(`${which}\n${describeScript(scenario, script)}`, { cause: run.errorInstance });
 }
 
-describe('whatever fails', () => {
-  test('TestLogSlice, TestEntryID: no promise of Raft is broken', () => {
+describe('under random faults', () => {
+  test('TestLogSlice, TestEntryID: no safety property is violated', () => {
     const seen = new Map<string, number>();
     fc.assert(
       fc.property(scenarios, scripts, (scenario, script) => {
@@ -83,12 +83,12 @@ describe('whatever fails', () => {
       }),
       { numRuns: SCRIPTS, reporter: report },
     );
-    // The scripts are worth something: of all that can happen a good deal has.
+    // Coverage check: each kind of event occurred often enough.
     for (const [what, count] of seen) expect([what, count]).toEqual([what, expect.toSatisfy((n: number) => n > SCRIPTS / 20)]);
     expect(seen.size).toBe(8);
   });
 
-  test('a script that fails is printed, and shortened', () => {
+  test('a failing script is shrunk and printed', () => {
     const wrong = { ...etcdRules, isVoteFree: () => true };
     const property = fc.property(scenarios, scripts, (scenario, script) => void play(createWorld(scenario, wrong), script));
     const failing = () => fc.assert(property, { numRuns: SCRIPTS, reporter: report });
@@ -98,10 +98,10 @@ describe('whatever fails', () => {
 
 interface Mistake {
   readonly name: string;
-  /** What is noticed; more than one thing may break. */
+  /** The expected violation. More than one property may break. */
   readonly broken: RegExp;
   readonly rules?: Partial<RaftRules>;
-  /** For what no rule can bend: after every call into an engine. */
+  /** Injects a bug that no rule can express. Runs after every call into an engine. */
   readonly sabotage?: (raft: Raft) => void;
 }
 
@@ -137,7 +137,7 @@ const mistakes: readonly Mistake[] = [
     rules: { appendFrom: (entries) => entries[0]?.index ?? 0 },
   },
   {
-    name: 'heartbeats tell the leader’s own commit index',
+    name: 'heartbeats carry the leader’s own commit index',
     broken: /out of range|prefixes never differ/,
     rules: { heartbeatCommit: (_match, committed) => committed },
   },
@@ -164,7 +164,7 @@ const mistakes: readonly Mistake[] = [
   { name: 'a new leader reads before its first commit', broken: /read sees all/, rules: { mayTakeReads: () => true } },
 ];
 
-test.each(mistakes)('it is noticed if $name', ({ broken, rules, sabotage }) => {
+test.each(mistakes)('a violation is detected if $name', ({ broken, rules, sabotage }) => {
   const run = fc.check(
     fc.property(
       scenarios,

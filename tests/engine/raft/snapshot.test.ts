@@ -1,4 +1,4 @@
-/** Snapshots: made up for what is compacted, sent, stored, reported. Titles begin with what the test stands for: checklist.ts. */
+/** Tests restoring, sending and reporting snapshots. Titles cite the upstream tests in checklist.ts. */
 import { describe, expect, test } from 'vitest';
 import {
   applySnapshot,
@@ -55,7 +55,7 @@ function receive(raft: Raft, snapshot: Snapshot): void {
 }
 
 describe('restoring', () => {
-  test('TestRestore: a snapshot sets the end of the log and the voters, once; nobody stands before it is stored', () => {
+  test('TestRestore: a snapshot sets the last index and the voters once, and blocks campaigning until it is stored', () => {
     const raft = member(1, { voters: [1, 2] });
     receive(raft, snapshotAt(11, 11, [1, 2, 3]));
     expect([raftLastIndex(raft), raftTermAt(raft, 11), raft.log.committed]).toEqual([11, 11, 11]);
@@ -67,7 +67,7 @@ describe('restoring', () => {
     expect(raft.role).toBe('StateFollower');
   });
 
-  test('TestRestoreWithLearner: learners are learners', () => {
+  test('TestRestoreWithLearner: learners are restored as learners', () => {
     const raft = member(3, { voters: [1, 2], learners: [3] });
     receive(raft, snapshotAt(11, 11, [1, 2], { learners: ids([3]) }));
     expect(raftLastIndex(raft)).toBe(11);
@@ -79,7 +79,7 @@ describe('restoring', () => {
     expect(raft.isLearner).toBe(true);
   });
 
-  test('TestRestoreWithVotersOutgoing: a voter of the outgoing half alone restores, and does not stand before', () => {
+  test('TestRestoreWithVotersOutgoing: a voter of only the outgoing half restores, and does not campaign before that', () => {
     const raft = member(1, { voters: [1, 2] });
     receive(raft, snapshotAt(11, 11, [2, 3, 4], { votersOutgoing: ids([1, 2, 3]) }));
     expect([raftLastIndex(raft), allVoters(raft.tracker.config)]).toEqual([11, ids([1, 2, 3, 4])]);
@@ -116,7 +116,7 @@ describe('restoring', () => {
     ]);
   });
 
-  test('TestRestoreFromSnapMsg: who sends a snapshot leads', () => {
+  test('TestRestoreFromSnapMsg: the sender of a snapshot becomes the known leader', () => {
     const raft = member(2, { voters: [1, 2] });
     step(raft, message('MsgSnap', 1, 2, { term: 2, snapshot: snapshotAt(11, 11, [1, 2]) }));
     expect([raft.lead, raft.term, raftLastIndex(raft)]).toEqual([id(1), 2, 11]);
@@ -160,7 +160,7 @@ describe('restoring', () => {
     expect([raft.log.applied, raft.log.unstable.snapshot]).toEqual([11, undefined]);
   });
 
-  test('what it cuts off is reported, once', () => {
+  test('the truncation by a snapshot is reported once', () => {
     const raft = member(1, { terms: [1, 1, 1, 1], term: 1, commit: 2 });
     receive(raft, snapshotAt(3, 9, [1, 2]));
     expect([takeTruncation(raft), takeTruncation(raft)]).toEqual([3, undefined]);
@@ -197,7 +197,7 @@ describe('sending', () => {
     expect(progressOf(raft, 2)).toMatchObject({ state: 'StateSnapshot', pendingSnapshot: 11, nextIndex: 12, sentCommit: 11 });
   });
 
-  test('TestIgnoreProvidingSnap: none goes to a peer that has not been heard of', () => {
+  test('TestIgnoreProvidingSnap: no snapshot is sent to an inactive peer', () => {
     const raft = leaderOfSnapshot('StateProbe');
     Object.assign(progressOf(raft, 2), { nextIndex: 11, recentActive: false });
     logLines(raft);
@@ -207,13 +207,13 @@ describe('sending', () => {
     expect(progressOf(raft, 2).state).toBe('StateProbe');
   });
 
-  test('TestPendingSnapshotPauseReplication: who waits for one is sent no entries', () => {
+  test('TestPendingSnapshotPauseReplication: a peer with a pending snapshot is sent no entries', () => {
     const raft = leaderOfSnapshot('StateSnapshot');
     propose(raft, 'somedata');
     expect(sent(raft)).toEqual([]);
   });
 
-  test('a snapshot that cannot be had just now is tried again later', () => {
+  test('a temporarily unavailable snapshot is retried later', () => {
     const raft = leaderOfSnapshot('StateProbe');
     raft.storage.offered = 'unavailable';
     refuse(raft, 2, 11, 0);
@@ -229,21 +229,21 @@ describe('sending', () => {
     expect(() => refuse(raft, 2, 3, 0)).toThrow('need non-empty snapshot');
   });
 
-  test('TestSlowNodeRestore: a member that was away for longer than the log goes back catches up by a snapshot', () => {
+  test('TestSlowNodeRestore: a member that missed compacted entries catches up with a snapshot', () => {
     const net = cluster(3);
     act(net, 1, campaign);
     isolate(net, 3);
     for (let i = 0; i < 100; i++) deliver(net, proposal(1, ''));
     compactAll(at(net, 1));
     net.cut.clear();
-    // The leader sends no snapshot to a peer before it has heard of it again.
+    // The leader sends a snapshot only after the peer is active again.
     while (!progressOf(at(net, 1), 3).recentActive) act(net, 1, tick);
     for (let i = 0; i < 2; i++) deliver(net, proposal(1, ''));
     expect(at(net, 3).log.committed).toBe(at(net, 1).log.committed);
     expect(net.trace.filter((one) => one.type === 'MsgSnap').length).toBe(1);
   });
 
-  test('TestLearnerReceiveSnapshot: a learner is brought up to the commit index by one', () => {
+  test('TestLearnerReceiveSnapshot: a snapshot brings a learner up to the commit index', () => {
     const conf = { voters: [1], learners: [2] };
     const net = network(member(1, { ...conf, snapshotIndex: 11, term: 1 }), member(2, conf));
     act(net, 1, campaign);
@@ -270,7 +270,7 @@ describe('sending', () => {
   });
 });
 
-describe('how it went', () => {
+describe('snapshot status', () => {
   test.each([
     ['TestSnapshotFailure', false, 1],
     ['TestSnapshotSucceed', true, 12],
@@ -287,7 +287,7 @@ describe('how it went', () => {
     expect(sent(raft)).toEqual([]);
   });
 
-  test('TestSnapshotAbort: an acknowledgement of the snapshot’s index ends it as well, and replication goes on', () => {
+  test('TestSnapshotAbort: an acknowledgement of the snapshot’s index resumes replication', () => {
     const raft = leaderOfSnapshot('StateSnapshot');
     logLines(raft);
     acknowledge(raft, 2, 11);

@@ -1,4 +1,4 @@
-/** Stable storage as the engine reads it. Tables after upstream's of the same names (checklist.ts). */
+/** Tests MemoryStorage. The tables follow the upstream tests of the same names (checklist.ts). */
 import { describe, expect, test } from 'vitest';
 import {
   appendToStorage,
@@ -104,7 +104,7 @@ describe('writing', () => {
     expect(() => appendToStorage(stored(), [entry(9, 7)])).toThrow('missing log entry [last: 5, append at: 7]');
   });
 
-  test('TestStorageAppend: what was read before does not change', () => {
+  test('TestStorageAppend: previously returned entries do not change', () => {
     const storage = stored();
     const before = storageEntries(storage, 4, 6);
     appendToStorage(storage, [entry(9, 4)]);
@@ -145,7 +145,7 @@ describe('snapshots', () => {
     expect(() => createSnapshot(storage, 6, undefined, '')).toThrow('snapshot 6 is out of bound lastindex(5)');
   });
 
-  test('TestStorageApplySnapshot: one replaces everything, an older one is out of date, and a configuration alone will do to begin with', () => {
+  test('TestStorageApplySnapshot: a snapshot replaces everything, an older one is rejected, and an initial one may hold only a configuration', () => {
     const storage = createStorage();
     const founding = { ...EMPTY_SNAPSHOT, confState: { ...EMPTY_CONF_STATE, voters: ids(upTo(3)) } };
     expect(applySnapshot(storage, founding)).toEqual({ ok: true, value: undefined });
@@ -163,7 +163,7 @@ describe('snapshots', () => {
     expect(storage.snapshot).toEqual(snapshotAt(4, 4, [1, 2]));
   });
 
-  test('what is offered to followers may be another one, or none just now', () => {
+  test('the snapshot offered to followers can be overridden or temporarily unavailable', () => {
     const storage = stored();
     storage.offered = snapshotAt(5, 5, [1]);
     expect(storageSnapshot(storage)).toEqual({ ok: true, value: storage.offered });
@@ -172,7 +172,7 @@ describe('snapshots', () => {
   });
 });
 
-test('a copy and its original do not disturb each other', () => {
+test('a clone and its original are independent', () => {
   const storage = stored();
   const copy = cloneStorage(storage);
   expect(copy).toEqual(storage);

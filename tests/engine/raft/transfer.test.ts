@@ -1,4 +1,4 @@
-/** Handing leadership to another member (thesis §3.10). Titles begin with what the test stands for: checklist.ts. */
+/** Tests leadership transfer (thesis §3.10). Titles cite the upstream tests in checklist.ts. */
 import { describe, expect, test } from 'vitest';
 import { ZERO_ID } from '../../../src/base/index.ts';
 import { applyConfChange, campaign, propose, type Raft, step, tick, transferLeader } from '../../../src/engine/raft/index.ts';
@@ -50,7 +50,7 @@ describe('to a member that has the whole log', () => {
     ['the leader', 1, 2],
     ['the member itself', 2, 1],
   ])(
-    'TestLeaderTransferToUpToDateNode, TestLeaderTransferToUpToDateNodeFromFollower: asked of %s it happens at once, and back again',
+    'TestLeaderTransferToUpToDateNode, TestLeaderTransferToUpToDateNodeFromFollower: requested on %s, it happens immediately, and so does the transfer back',
     (_who, first, second) => {
       const net = led();
       act(net, first, (raft) => transferLeader(raft, id(2)));
@@ -67,7 +67,7 @@ describe('to a member that has the whole log', () => {
     },
   );
 
-  test('TestLeaderTransferWithCheckQuorum: it passes leases and does not ask first', () => {
+  test('TestLeaderTransferWithCheckQuorum: it overrides leases and skips PreVote', () => {
     const net = led({ config: { checkQuorum: true, preVote: true } });
     net.trace.length = 0;
     act(net, 1, (raft) => transferLeader(raft, id(2)));
@@ -80,8 +80,8 @@ describe('to a member that has the whole log', () => {
   });
 });
 
-describe('to one that does not', () => {
-  test('TestLeaderTransferToSlowFollower: it is brought up first', () => {
+describe('to a lagging member', () => {
+  test('TestLeaderTransferToSlowFollower: the member catches up first', () => {
     const net = led();
     isolate(net, 3);
     deliver(net, proposal(1, 'x'));
@@ -124,7 +124,7 @@ describe('to one that does not', () => {
   });
 });
 
-describe('to nobody', () => {
+describe('to an invalid target', () => {
   test.each([
     ['TestLeaderTransferToSelf: to the leader itself', 1],
     ['TestLeaderTransferToNonExistingNode: to a member that does not exist', 4],
@@ -186,7 +186,7 @@ describe('while one is pending', () => {
     expect(state(raft)).toEqual([LEADER, id(1), ZERO_ID]);
   });
 
-  test('TestLeaderTransferDemoteNode: so does its demotion, when it is a voter of neither half', () => {
+  test('TestLeaderTransferDemoteNode: the target’s demotion ends it, once it is a voter in neither half', () => {
     const raft = pending();
     applyConfChange(raft, v2('Auto', v1('Remove', 3), v1('AddLearner', 3)));
     expect(raft.leadTransferee).toBe(id(3)); // it votes in the outgoing half still

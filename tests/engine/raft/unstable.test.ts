@@ -1,4 +1,4 @@
-/** The end of a log that is not known to be on disk. Tables after upstream's of the same names (checklist.ts). */
+/** Tests the unstable tail of the log. The tables follow the upstream tests of the same names (checklist.ts). */
 import { describe, expect, test } from 'vitest';
 import { formatLogLine } from '../../../src/engine/raft/index.ts';
 import { createLineSink } from '../../../src/engine/raft/lineSink.ts';
@@ -37,7 +37,7 @@ function unstableWith(terms: readonly number[], offset: number, offsetInProgress
 
 const shape = (unstable: Unstable) => [unstable.offset, unstable.offsetInProgress, unstableCount(unstable)];
 
-describe('what it knows', () => {
+describe('indexes and terms', () => {
   // First and last index of a log over it, whose storage is empty.
   test.each<[number[], number, boolean, number, number]>([
     [[1], 5, false, 1, 5],
@@ -154,7 +154,7 @@ describe('becoming stable', () => {
     },
   );
 
-  test('why an answer is ignored is told', () => {
+  test('the reason for ignoring a storage response is logged', () => {
     const unstable = unstableWith([2, 2, 2], 5, 8, true);
     const lines = sink();
     for (const [term, index] of [
@@ -176,7 +176,7 @@ describe('becoming stable', () => {
     ]);
   });
 
-  test('only the snapshot at the very index', () => {
+  test('only a snapshot at exactly that index becomes stable', () => {
     const unstable = unstableWith([], 5, 5, true);
     unstable.snapshotInProgress = true;
     for (const index of [3, 5]) {
@@ -187,7 +187,7 @@ describe('becoming stable', () => {
     expect([unstable.snapshot, unstable.snapshotInProgress]).toEqual([undefined, false]);
   });
 
-  test('of a long tail what is stable is forgotten, and the rest stays where it was', () => {
+  test('stable entries are dropped from a long tail, and the rest keep their indexes', () => {
     const unstable = unstableWith(Array(1000).fill(1), 1, 1001);
     for (let index = 1; index <= 1000; index++) {
       stableTo(sink(), unstable, 1, index);
@@ -207,7 +207,7 @@ describe('replacing', () => {
     expect(unstable).toEqual({ ...createUnstable(7), snapshot: newer });
   });
 
-  // Terms from 5 on, in progress before; terms from an index on that come; offset, in progress and terms afterwards.
+  // Columns: terms from 5 on, in-progress offset; appended terms and their first index; resulting offsets and terms.
   test.each<[number[], number, number[], number, number, number, number[]]>([
     [[1], 5, [1, 1], 6, 5, 5, [1, 1, 1]],
     [[1], 6, [1, 1], 6, 5, 6, [1, 1, 1]],

@@ -1,4 +1,4 @@
-/** What the engine says and how it is encoded: texts, log lines, sizes, conf changes as bytes, configs. Titles: checklist.ts. */
+/** Tests config validation, entry sizes, conf change encoding, and text formats. Titles cite the upstream tests in checklist.ts. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { quoteGo, toId64, utf8Encode, ZERO_ID } from '../../../src/base/index.ts';
@@ -79,7 +79,7 @@ describe('configs', () => {
     });
   });
 
-  test('lines below the level are not made', () => {
+  test('lines below the level are not generated', () => {
     expect(member(1, { config: { logLevel: 'WARN' } }).lines.lines).toEqual([]);
   });
 });
@@ -108,26 +108,26 @@ describe('sizes', () => {
     ).toBe(count);
   });
 
-  test('TestPayloadSizeOfEmptyEntry: payload is data alone', () => {
+  test('TestPayloadSizeOfEmptyEntry: the payload size counts only the data', () => {
     expect([undefined, '', 'abc'].map((data) => payloadSize([makeEntry(1, 1, 'EntryNormal', data)]))).toEqual([0, 0, 3]);
   });
 });
 
 describe('conf changes as bytes', () => {
-  test('they take the bytes that they take in etcd', () => {
+  test('they have the same encoding as in etcd', () => {
     expect(encodeConfChange(v1('Add', 3))).toBe('\x10\x00\x18\x03');
     expect(encodeConfChange(v2('Auto', v1('Remove', 2), v1('Remove', 2))).length).toBe(2 + 2 * 6);
     expect(encodeConfChange(v2('Auto')).length).toBe(2);
   });
 
-  test('absent data is the change that leaves a joint configuration; data that breaks off is an error', () => {
+  test('absent data decodes as leaving a joint configuration, and truncated data is an error', () => {
     expect(decodeConfChange(makeEntry(1, 1, 'EntryConfChangeV2', undefined))).toEqual(v2('Auto'));
     expect(() => decodeConfChange(makeEntry(1, 1, 'EntryConfChange', '\x10'))).toThrow('unexpected EOF');
     const tooLong = `\x18${'\x80'.repeat(10)}\x01`; // a number of more than 64 bits
     expect(() => decodeConfChange(makeEntry(1, 1, 'EntryConfChange', tooLong))).toThrow();
   });
 
-  test('fields that are not known are left out', () => {
+  test('unknown fields are skipped', () => {
     const unknown = '\x4a\x02zz\x50\x07'; // field 9, two bytes; field 10, the number 7
     const simple: ConfChange = { version: 1, type: 'ConfChangeRemoveNode', nodeId: id(1), context: 'c', id: id(2) };
     expect(decodeConfChange(makeEntry(1, 1, 'EntryConfChange', encodeConfChange(simple) + unknown))).toEqual(simple);
@@ -138,7 +138,7 @@ describe('conf changes as bytes', () => {
     expect(decodeConfChange(makeEntry(1, 1, 'EntryConfChangeV2', padded))).toEqual(general);
   });
 
-  test('a change is read as it was written, whatever its ids', () => {
+  test('a change round-trips with any ids', () => {
     const types = ['ConfChangeAddNode', 'ConfChangeRemoveNode', 'ConfChangeUpdateNode', 'ConfChangeAddLearnerNode'] as const;
     const transitions = [
       'ConfChangeTransitionAuto',
@@ -184,7 +184,7 @@ describe('texts', () => {
     for (const [bytes, quoted] of cases) expect(quoteGo(bytes)).toBe(quoted);
   });
 
-  test('TestDescribeEntry: an entry, with its data quoted or as a formatter says', () => {
+  test('TestDescribeEntry: an entry’s data is quoted or passed to a formatter', () => {
     const hello = entry(1, 2, 'hello\x00world');
     expect(describeEntry(hello)).toBe('1/2 EntryNormal "hello\\x00world"');
     expect(describeEntry(hello, (data) => data.toUpperCase())).toBe('1/2 EntryNormal HELLO\x00WORLD');
@@ -201,7 +201,7 @@ describe('texts', () => {
     expect(describeReady(ready(raft))).toBe('<empty Ready>');
   });
 
-  test('a message with everything, and a Ready with everything', () => {
+  test('a message and a Ready with every field set', () => {
     const snapshot = snapshotAt(1, 2, [1]);
     const answer = { ...message('MsgStorageAppendResp', 0, 1, { term: 3, index: 4, logTerm: 2, snapshot }), from: APPEND_THREAD };
     const entries = [entry(1, 2, 'a'), makeEntry(1, 3, 'EntryNormal', undefined)];
@@ -258,7 +258,7 @@ describe('texts', () => {
     );
   });
 
-  test('a panic says that it is one', () => {
+  test('a panic is named RaftPanic', () => {
     expect(String(new RaftPanic('removed all voters'))).toBe('RaftPanic: removed all voters');
   });
 
@@ -280,7 +280,7 @@ describe('texts', () => {
     ]);
   });
 
-  test('and decimal in states and operations', () => {
+  test('ids are decimal in states and operations', () => {
     expect(describeSoftState({ lead: id(10), role: 'StateLeader' })).toBe('Lead:10 State:StateLeader');
     expect(describeConfState({ ...EMPTY_CONF_STATE, voters: ids([10, 11]) })).toBe(
       'Voters:[10 11] VotersOutgoing:[] Learners:[] LearnersNext:[] AutoLeave:false',
@@ -288,7 +288,7 @@ describe('texts', () => {
     expect(describeOperations([{ type: 'ConfChangeAddNode', nodeId: id(12) }])).toBe('v12');
   });
 
-  test('log lines in the words of two versions', () => {
+  test('log lines in both dialects', () => {
     const config = { ...member(1).tracker.config, voters: ids([10]) };
     const say = (change: ConfChange, version: 'v3.6' | 'v3.7') =>
       formatLogLine({ level: 'INFO', template: 'ignoringConfChange', args: [id(10), change, config, 'why'] }, version);

@@ -1,4 +1,4 @@
-/** Users, roles and what they may do, through a member. */
+/** Tests users, roles, permissions and tokens through a member's API. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Bytes } from '../../../src/base/index.ts';
@@ -61,7 +61,7 @@ function guarded(count: number): Cluster {
   return cluster;
 }
 
-test('users and roles: each mistake has its own answer, and each change its revision', () => {
+test('users and roles: each invalid request has its own error, and each change advances the auth revision', () => {
   const cluster = ledCluster(1);
   const revision = () => must(call(cluster, 1, { type: 'authStatus' }), 'authStatus').authRevision;
   expect(revision()).toBe(1);
@@ -101,7 +101,7 @@ test('users and roles: each mistake has its own answer, and each change its revi
   });
 });
 
-test('permissions stand by key, a second grant on the same range replaces the first', () => {
+test('permissions are sorted by key, and a second grant on the same range replaces the first', () => {
   const cluster = ledCluster(1);
   all(cluster, [
     { type: 'authRoleAdd', name: 'r' },
@@ -115,7 +115,7 @@ test('permissions stand by key, a second grant on the same range replaces the fi
   ]);
 });
 
-test('nobody, a wrong password, and a user without one', () => {
+test('anonymous requests, wrong passwords and users without a password are rejected', () => {
   const cluster = guarded(1);
   const requests = [get('pub/x'), put('pub/x', 'v'), { type: 'memberList', linearizable: true }, { type: 'status' }] as const;
   for (const request of requests) expect([request.type, call(cluster, 1, request)]).toEqual([request.type, 'userEmpty']);
@@ -123,12 +123,12 @@ test('nobody, a wrong password, and a user without one', () => {
   expect(call(cluster, 1, { type: 'authenticate', name: 'nobody', password: 'no' })).toBe('authFailed');
   expect(call(cluster, 1, { type: 'authenticate', name: 'carol', password: '' })).toBe('passwordNotUsed');
   expect(call(cluster, 1, get('pub/x'), 'made.up')).toBe('invalidAuthToken');
-  // As a real 3.6.14 answered through its gateway: nobody may ask about itself, and is not there.
+  // As a real 3.6.14 responded through its gateway: the anonymous user may query itself, and is not found.
   expect(call(cluster, 1, { type: 'authUserGet', name: '' })).toBe('userNotFound');
   expect(call(cluster, 1, { type: 'authUserGet', name: 'alice' })).toBe('userEmpty');
 });
 
-test('what is wrong with a request on its face is told to whoever asks; who may read is looked at when the leader has been heard', () => {
+test('invalid requests are rejected before authentication, and read permissions are checked after ReadIndex', () => {
   const cluster = guarded(3);
   const root = login(cluster, 1, 'root', 'rootpw');
   const alice = login(cluster, 1, 'alice', 'pw1');
@@ -136,7 +136,7 @@ test('what is wrong with a request on its face is told to whoever asks; who may 
   const txn = (operation: TxnOperation): UnaryRequest => ({ type: 'txn', compare: [], success: [operation], failure: [] });
   const grants = (version: string): UnaryRequest => ({ type: 'downgrade', action: 'validate', version });
   const long = { name: 'x', password: 'x'.repeat(80) };
-  // As a real 3.6.14 answered that two of its three members had left: each within a few milliseconds, or not in seven seconds.
+  // As a real 3.6.14 responded with two of three members down: either within milliseconds, or not within seven seconds.
   const cases: readonly (readonly [UnaryRequest, Bytes, string | undefined])[] = [
     [get(''), 'made.up', 'emptyKey'],
     [put('', ''), 'made.up', 'emptyKey'],
@@ -157,12 +157,12 @@ test('what is wrong with a request on its face is told to whoever asks; who may 
   ];
   const calls = cases.map(([request, token]) => ask(cluster, 1, request, { token }));
   expect(calls.map((number) => outcomeOf(cluster, number))).toEqual(cases.map(([, , code]) => code));
-  pass(cluster, 15_000_000); // the first had a round of its own, the others the next
+  pass(cluster, 15_000_000); // the first read has its own round, and the others share the next
   const late = calls.filter((_, i) => cases[i]?.[2] === undefined).map((number) => outcomeOf(cluster, number));
   expect(late).toEqual(['timeout', 'timeout', 'timeout', 'timeout']);
 });
 
-test('a user may do what his roles say, at every member', () => {
+test('a user’s roles are enforced on every member', () => {
   const cluster = guarded(3);
   const token = login(cluster, 2, 'alice', 'pw1');
   pass(cluster, 200_000);
@@ -172,7 +172,7 @@ test('a user may do what his roles say, at every member', () => {
     expect(mayDo(get('pub/', { rangeEnd: 'pub0' }))).toBe(true);
     expect(mayDo(get('pub/', { rangeEnd: 'pub1' }))).toBe(false);
     expect(mayDo(put('pub/x', 'v'))).toBe(false);
-    // A range with its ends exchanged has no key in it. etcd 3.6.14 looks at the first end.
+    // A reversed range is empty. etcd 3.6.14 checks only its start key.
     expect(mayDo(get('pub/x', { rangeEnd: 'a' }))).toBe(true);
     expect(mayDo(get('pub0', { rangeEnd: 'pub/x' }))).toBe(false);
     expect(mayDo(get('pub0', { rangeEnd: 'pub0' }))).toBe(false);
@@ -198,7 +198,7 @@ test('a user may do what his roles say, at every member', () => {
   }
 });
 
-test('a lease with other keys on it is not his to attach to or to end', () => {
+test('a user cannot attach to or revoke a lease that has keys they may not write', () => {
   const cluster = guarded(1);
   const root = login(cluster, 1, 'root', 'rootpw');
   const alice = login(cluster, 1, 'alice', 'pw1');
@@ -209,7 +209,7 @@ test('a lease with other keys on it is not his to attach to or to end', () => {
   expect(call(cluster, 1, { type: 'leaseRevoke', id }, alice)).toBe('permissionDenied');
   expect(call(cluster, 1, { type: 'leaseTimeToLive', id, keys: true }, alice)).toBe('permissionDenied');
   must(call(cluster, 1, { type: 'leaseTimeToLive', id, keys: false }, alice), 'leaseTimeToLive');
-  // Its time runs out all the same.
+  // The lease still expires.
   pass(cluster, 62_000_000);
   expect(must(call(cluster, 1, get('secret'), root), 'range').count).toBe(0);
 });
@@ -227,7 +227,7 @@ test('a watch without the right is cancelled with the reason in full', () => {
   expect(reasonOf('pub/x')).toEqual([true, true, 'rpc error: code = InvalidArgument desc = etcdserver: user name is empty']);
 });
 
-test('root stays root while auth is on, and nothing is guarded when it is off again', () => {
+test('root cannot be removed while auth is enabled, and nothing is checked after it is disabled', () => {
   const cluster = guarded(1);
   const root = login(cluster, 1, 'root', 'rootpw');
   for (const request of [
@@ -240,7 +240,7 @@ test('root stays root while auth is on, and nothing is guarded when it is off ag
   must(call(cluster, 1, put('anything', 'v')), 'put');
 });
 
-test('a token lives for five minutes from its last use, and not in another process', { tags: 'long' }, () => {
+test('a token expires five minutes after its last use, and does not survive a restart', { tags: 'long' }, () => {
   const cluster = guarded(3);
   const token = login(cluster, 1, 'alice', 'pw1');
   pass(cluster, 299_000_000);
@@ -258,7 +258,7 @@ test('a token lives for five minutes from its last use, and not in another proce
   must(call(cluster, 2, get('pub/x'), fresh), 'range');
 });
 
-test('a new password ends the old tokens', () => {
+test('a password change invalidates existing tokens', () => {
   const cluster = guarded(1);
   const root = login(cluster, 1, 'root', 'rootpw');
   const alice = login(cluster, 1, 'alice', 'pw1');
@@ -289,7 +289,7 @@ test('TestAuthLeaseKeepAlive, TestAuthLeaseTimeToLive, TestAuthLeaseGrantLeases:
     expect(
       must(call(cluster, ordinal, { type: 'leaseTimeToLive', id: others, keys: false }, alice), 'leaseTimeToLive').keys,
     ).toEqual([]);
-    // Who may not read all of the keys does not see which leases there are.
+    // Listing leases requires read permission on all of their keys.
     expect(call(cluster, ordinal, { type: 'leaseLeases' }, alice)).toBe('permissionDenied');
     expect(must(call(cluster, ordinal, { type: 'leaseLeases' }, root), 'leaseLeases').leases).toHaveLength(3);
     expect(call(cluster, ordinal, { type: 'leaseKeepAlive', id: mine })).toBe('userEmpty');
@@ -298,7 +298,7 @@ test('TestAuthLeaseKeepAlive, TestAuthLeaseTimeToLive, TestAuthLeaseGrantLeases:
   expect(must(call(cluster, 1, { type: 'leaseLeases' }, alice), 'leaseLeases').leases).toHaveLength(3);
 });
 
-test('TestAuthAlarm, TestAuthCompact: who is not root is turned away at the door, and nothing of it is in the log', () => {
+test('TestAuthAlarm, TestAuthCompact: requests from users other than root are rejected before they reach the log', () => {
   const cluster = guarded(1);
   const alice = login(cluster, 1, 'alice', 'pw1');
   const before = logOf(cluster, 1).length;
@@ -311,7 +311,7 @@ test('TestAuthAlarm, TestAuthCompact: who is not root is turned away at the door
   expect(must(alarm('get'), 'alarm').alarms).toEqual([]);
 });
 
-test("a password's hash is made once, by who takes it in, with a salt of its own, and travels in the entry", () => {
+test('the receiving member hashes a password once, with a unique salt, and the entry carries the hash', () => {
   const cluster = ledCluster(3, { options: { bcryptCost: 5 } });
   for (const name of ['a', 'b'])
     must(call(cluster, 2, { type: 'authUserAdd', name, password: 'same', noPassword: false }), 'authUserAdd');
@@ -327,7 +327,7 @@ test("a password's hash is made once, by who takes it in, with a salt of its own
   expect(call(cluster, 1, long)).toBe('passwordTooLong');
 });
 
-/** A member whose disk is slow: what is asked before it is done is in the log, and not applied. */
+/** A member with a slow disk: requests made before the sync completes are in the log but not applied. */
 function slowMember() {
   const bench = createLedBench(1);
   const { member } = handOf(bench, 1);
@@ -347,7 +347,7 @@ function slowMember() {
   return { member, request, outcome, settled, settle: () => settle(bench) };
 }
 
-test('a password is looked at again if users have changed since', () => {
+test('a password is verified again if users changed during the login', () => {
   const { member, request, outcome, settled, settle } = slowMember();
   const root = must(settled({ type: 'authenticate', name: 'root', password: 'rootpw' }), 'authenticate').token;
   const logins = () => commandsIn(member).filter(({ type }) => type === 'authenticate').length;
@@ -357,7 +357,7 @@ test('a password is looked at again if users have changed since', () => {
   settle();
   expect(outcome(fine)).toMatchObject({ type: 'answer', response: { type: 'authenticate' } });
   expect(logins()).toBe(3); // root's, and alice's twice
-  // Now the password is not his any more when the first entry comes to be applied.
+  // This time the password has changed when the first login entry is applied.
   request({ type: 'authUserChangePassword', name: 'alice', password: 'new' }, root);
   const late = request(logIn);
   settle();
@@ -365,7 +365,7 @@ test('a password is looked at again if users have changed since', () => {
   expect(logins()).toBe(4);
 });
 
-test('TestAuthRevisionConsistency: what was asked before rights changed is refused if it is applied after', () => {
+test('TestAuthRevisionConsistency: a request made before a permission change is rejected if it is applied after it', () => {
   const { request, outcome, settled, settle } = slowMember();
   const alice = must(settled({ type: 'authenticate', name: 'alice', password: 'pw1' }), 'authenticate').token;
   const root = must(settled({ type: 'authenticate', name: 'root', password: 'rootpw' }), 'authenticate').token;
@@ -378,7 +378,7 @@ test('TestAuthRevisionConsistency: what was asked before rights changed is refus
   expect(outcome(again)).toMatchObject({ type: 'answer', response: { type: 'put' } });
 });
 
-test('root ends a lease, and one ends in its name, however rights have changed since it was asked', () => {
+test('revocations by root, including lease expiry, succeed despite a newer auth revision', () => {
   const { member, request, outcome, settled, settle } = slowMember();
   const root = must(settled({ type: 'authenticate', name: 'root', password: 'rootpw' }), 'authenticate').token;
   const id = toId64(9);
@@ -392,10 +392,10 @@ test('root ends a lease, and one ends in its name, however rights have changed s
   expect(outcome(late)).toMatchObject({ type: 'answer', response: { type: 'leaseRevoke' } });
 });
 
-test('who logged in at a member that is ahead waits at one that is not', () => {
+test('a token from a login that a member has not applied yet makes the request wait', () => {
   const cluster = guarded(3);
   isolate(cluster, 3);
-  // Its serializable reads know nothing of what has been decided without it.
+  // Its serializable reads do not see entries committed without it.
   for (let i = 0; i < 5; i++) login(cluster, 1, 'alice', 'pw1');
   const alice = login(cluster, 1, 'alice', 'pw1');
   const waiting = ask(cluster, 3, get('mine', { serializable: true }), { token: alice });
@@ -412,7 +412,7 @@ test('a range is allowed exactly if every key in it is', { tags: 'long' }, () =>
   const end = fc.constantFrom('', '\0', 'b', 'd', 'f', 'g');
   const permission = fc.record({ access: fc.constantFrom('read' as const, 'write' as const), key: letter, rangeEnd: end });
   const within = (key: string, from: string, to: string) => (to === '' ? key === from : key >= from && (to === '\0' || key < to));
-  // Between any two letters there are keys as well; beyond the last there are as many as one likes.
+  // The samples include keys between any two letters and beyond the last.
   const keys = ['a', 'b', 'c', 'd', 'e', 'f', 'g'].flatMap((k) => [k, `${k}\0`, `${k}x`]);
   let allowed = 0;
   fc.assert(

@@ -1,6 +1,6 @@
 /**
- * Compactions that the leader asks for by itself (etcd-io/etcd:server/etcdserver/api/v3compactor): when, at
- * which revision, by whom, and what its log says of them.
+ * Tests automatic compaction (etcd-io/etcd:server/etcdserver/api/v3compactor): its timing, target revision, leader-only execution
+ * and log lines.
  */
 import { expect, test } from 'vitest';
 import { type AutoCompaction, optionsError } from '../../../src/engine/server/index.ts';
@@ -16,20 +16,20 @@ const putSome = (cluster: Cluster, count: number) => {
   for (let i = 0; i < count; i++) call(cluster, leaderOf(cluster), put('k', `${i}`));
 };
 
-test('nobody asks for one unless told to', { tags: 'long' }, () => {
+test('is disabled by default', { tags: 'long' }, () => {
   const cluster = ledCluster(1);
   putSome(cluster, 10);
   pass(cluster, 3 * HOUR);
   expect(compactedAt(cluster)).toEqual([]);
 });
 
-test('TestPeriodicMinutes: every period, at the revision that a period before was current', () => {
+test('TestPeriodicMinutes: compacts every period, at the revision that was current one period earlier', () => {
   const cluster = clusterOf(1, { mode: 'periodic', period: 30 * S });
   putSome(cluster, 9); // revision 10, at 1.5 s
   pass(cluster, 28.4 * S); // 29.9 s after the start
   expect(compactedAt(cluster)).toEqual([]);
   pass(cluster, 0.3 * S);
-  // As the real one does: what was current when it started.
+  // As in real etcd, the first target is the revision at startup.
   expect(compactedAt(cluster)).toEqual([1]);
   putSome(cluster, 5);
   pass(cluster, 30.2 * S);
@@ -41,27 +41,27 @@ test('TestPeriodicMinutes: every period, at the revision that a period before wa
   expect(compactedAt(cluster)).toEqual([1, 10, 15]);
 });
 
-test('a process that starts with a store begins to count there', () => {
+test('a restarted member starts sampling at its restored revision', () => {
   const cluster = clusterOf(1, { mode: 'periodic', period: 30 * S });
   putSome(cluster, 9);
   stop(cluster, 1);
   start(cluster, 1);
   pass(cluster, 32 * S);
-  // As a real 3.6.14 did it, with a period of 5 s and 5 puts before it was stopped: at 6, five seconds after it was there again.
+  // A real 3.6.14 with a 5 s period, stopped after 5 puts, compacted at revision 6 five seconds after its restart.
   expect(compactedAt(cluster)).toEqual([10]);
 });
 
-test('TestPeriodicHourly: a longer period is kept, but compacted to every hour', { tags: 'long' }, () => {
+test('TestPeriodicHourly: a period longer than an hour is retained, but compaction runs hourly', { tags: 'long' }, () => {
   const cluster = clusterOf(1, { mode: 'periodic', period: 2 * HOUR });
   for (let tenths = 0; tenths < 42; tenths++) {
     pass(cluster, tenths === 0 ? 359 * S - 1.5 * S : 360 * S);
     putSome(cluster, 1);
   }
-  // Look n comes after n writes; those of 2, 3 and 4 hours remember what 21 looks before them saw, or the start.
+  // Check n follows n writes. The checks at 2, 3 and 4 hours use the sample from 21 checks earlier, or the initial one.
   expect(compactedAt(cluster)).toEqual([1, 10, 20]);
 });
 
-test('TestPeriodicPause: followers keep the time and do nothing; a new leader goes on with what it has seen', {
+test('TestPeriodicPause: followers sample but do not compact, and a new leader continues from its samples', {
   tags: 'long',
 }, () => {
   const cluster = clusterOf(3, { mode: 'periodic', period: 30 * S });
@@ -73,7 +73,7 @@ test('TestPeriodicPause: followers keep the time and do nothing; a new leader go
   pass(cluster, 3.5 * S);
   const leader = leaderOf(cluster);
   putSome(cluster, 2);
-  // Its own last success was its start: it compacts with its first look as a leader, and finds that done.
+  // Its last success is its start time, so it compacts on its first check as leader and finds that already done.
   expect(compactedAt(cluster, leader)).toEqual([1, 1]);
   expect(linesOf(cluster, leader, 'completed auto periodic compaction')).toHaveLength(1);
   pass(cluster, 30 * S);
@@ -82,7 +82,9 @@ test('TestPeriodicPause: followers keep the time and do nothing; a new leader go
   expect(compactedAt(cluster, leader)).toEqual([1, 1, 10, 12]);
 });
 
-test('TestRevision, TestRevisionPause: every five minutes from the start, so many revisions stay', { tags: 'long' }, () => {
+test('TestRevision, TestRevisionPause: compacts every five minutes, retaining the configured number of revisions', {
+  tags: 'long',
+}, () => {
   const cluster = clusterOf(3, { mode: 'revision', retention: 5 });
   putSome(cluster, 20); // revision 21
   pass(cluster, 298.4 * S);
@@ -97,14 +99,14 @@ test('TestRevision, TestRevisionPause: every five minutes from the start, so man
   for (const ordinal of [1, 2, 3]) expect(memberOf(cluster, ordinal).kv.compactRevision).toBe(19);
 });
 
-test('fewer revisions than stay: none', () => {
+test('does not compact while there are fewer revisions than the retention', () => {
   const cluster = clusterOf(1, { mode: 'revision', retention: 50 });
   putSome(cluster, 20);
   pass(cluster, 1_000 * S);
   expect(compactedAt(cluster)).toEqual([]);
 });
 
-test('its lines, in the words of 3.6.14', () => {
+test('logs the same lines as etcd 3.6.14', () => {
   const periodic = clusterOf(1, { mode: 'periodic', period: 30 * S });
   putSome(periodic, 9);
   pass(periodic, 60 * S);
@@ -126,7 +128,7 @@ test('its lines, in the words of 3.6.14', () => {
   ]);
 });
 
-test('one that comes to nothing is tried again with the next look; one that somebody else did is done', () => {
+test('a failed compaction is retried at the next check, and one already done by a client counts as a success', () => {
   const cluster = clusterOf(3, { mode: 'periodic', period: 30 * S });
   putSome(cluster, 9);
   pass(cluster, 28 * S);
@@ -144,7 +146,7 @@ test('one that comes to nothing is tried again with the next look; one that some
   expect(linesOf(other, 1, 'failed to apply request')).toEqual([]);
 });
 
-test('options that mean nothing are refused', () => {
+test('invalid options are rejected', () => {
   expect(optionsError({ autoCompaction: { mode: 'periodic', period: 0 } })).toMatch(/retention/);
   expect(optionsError({ autoCompaction: { mode: 'revision', retention: -1 } })).toMatch(/retention/);
   expect(optionsError({ autoCompaction: { mode: 'revision', retention: 1_000 } })).toBeUndefined();

@@ -1,11 +1,11 @@
-/** What a member knows of time, of terms and of elections: as etcd's server notes them, which is not always as its Raft does. */
+/** Tests how the server tracks ticks, terms and elections. As in etcd, its view can differ from that of its Raft. */
 import { expect, test } from 'vitest';
 import { handleInput, type MemberInput, type MemberOutput } from '../../../src/engine/server/index.ts';
 import { ask, call, get, grant, heal, isolate, leaderOf, ledCluster, memberOf, must, outcomeOf, pass, put } from './cluster.ts';
 
 const SECOND = 1_000_000;
 
-test('a leader whose disk hangs does not look at the clock: one tick waits for the write, the others are lost', () => {
+test('a leader with a stalled disk does not tick Raft: one tick is deferred and the rest are dropped', () => {
   const cluster = ledCluster(3);
   const leader = memberOf(cluster, 1);
   let { now } = cluster;
@@ -21,7 +21,7 @@ test('a leader whose disk hangs does not look at the clock: one tick waits for t
     ({ type }) => type === 'write',
   );
   if (write?.type !== 'write') throw new Error('a leader writes what is proposed');
-  // Nobody answers for five election timeouts: it would have given up leading after one.
+  // No follower responds for five election timeouts. With a working disk it would step down after one.
   expect(heartbeats(ticks(50))).toBe(0);
   expect(leader.raft.role).toBe('StateLeader');
   expect(heartbeats(give({ type: 'synced', position: write.position }))).toBe(2);
@@ -31,7 +31,7 @@ test('a leader whose disk hangs does not look at the clock: one tick waits for t
   expect(leader.raft.role).not.toBe('StateLeader');
 });
 
-test('with asynchronous storage nobody waits for the disk', () => {
+test('with asynchronous storage, ticks do not wait for the disk', () => {
   const cluster = ledCluster(3, { storageWrites: 'async' });
   const leader = memberOf(cluster, 1);
   const request = { type: 'request', call: 999, request: put('k', 'v'), requireLeader: false, token: undefined } as const;
@@ -40,7 +40,7 @@ test('with asynchronous storage nobody waits for the disk', () => {
   expect(leader.raft.role).not.toBe('StateLeader');
 });
 
-test('a keep-alive at a leader whose disk hangs is not answered before it knows that it still leads', () => {
+test('a leader with a stalled disk confirms its leadership before it answers a keep-alive', () => {
   const cluster = ledCluster(3);
   const leader = memberOf(cluster, 1);
   const id = grant(cluster, 1, 60);
@@ -52,11 +52,11 @@ test('a keep-alive at a leader whose disk hangs is not answered before it knows 
   expect(give(asked(999, { type: 'leaseKeepAlive', id }), SECOND / 2).some(({ type }) => type === 'answer')).toBe(false);
 });
 
-test('only who was elected says that a write was lost with the leader before', () => {
+test('only the newly elected member attributes a timeout to the previous leader’s failure', () => {
   const codes = [2, 3].map((asker) => {
     const cluster = ledCluster(3);
     isolate(cluster, 1);
-    const write = ask(cluster, asker, put('k', 'v')); // proposed to a leader that hears nothing
+    const write = ask(cluster, asker, put('k', 'v')); // forwarded to a leader that receives nothing
     pass(cluster, 8 * SECOND);
     expect(leaderOf(cluster)).toBeGreaterThan(0);
     const [elected] = [2, 3].filter((ordinal) => memberOf(cluster, ordinal).raft.role === 'StateLeader');
@@ -65,16 +65,16 @@ test('only who was elected says that a write was lost with the leader before', (
   });
   expect(codes).toEqual([
     [true, 'timeoutDueToLeaderFail'],
-    [false, 'timeoutDueToConnectionLost'], // here no transport tells of connections
+    [false, 'timeoutDueToConnectionLost'], // this harness reports no peer connections
   ]);
 });
 
-test('an answer has the term of what was applied last, not of an election that came to nothing', () => {
+test('a response header has the last applied term, not that of a failed election', () => {
   const cluster = ledCluster(3);
   const termOf = (ordinal: number) => must(call(cluster, ordinal, { type: 'status' }), 'status');
   const before = termOf(2);
   expect([before.raftTerm, before.header.raftTerm]).toEqual([1, 1]);
-  // Without pre-votes somebody who is alone counts terms up.
+  // Without PreVote an isolated member keeps incrementing its term.
   const alone = ledCluster(3, { preVote: false });
   isolate(alone, 3);
   pass(alone, 10 * SECOND);

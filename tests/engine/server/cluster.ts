@@ -1,4 +1,6 @@
-/** A few members wired together without a simulation: messages arrive at once and in order, disks are instant, time goes by ticks. */
+/**
+ * A test cluster without the simulation: messages arrive immediately and in order, disks are instant, and time advances in ticks.
+ */
 import { type Bytes, type Id64, ZERO_ID } from '../../../src/base/index.ts';
 import { etcdRules, raftEntryAt, raftFirstIndex, raftLastIndex } from '../../../src/engine/raft/index.ts';
 import {
@@ -24,7 +26,7 @@ import {
   type WatchRequest,
 } from '../../../src/engine/server/index.ts';
 
-/** What a call has come to: an answer, a refusal's code, or undefined while it is open. */
+/** A call's response or error code; undefined while it is open. */
 export type Outcome = UnaryResponse | ApiErrorCode | undefined;
 
 interface Node {
@@ -41,7 +43,7 @@ export interface Cluster {
   readonly streams: Map<number, StreamResponse[]>;
   /** The server's own log lines, by ordinal - 1. */
   readonly lines: ServerLine[][];
-  /** Directed links, `from>to` by ordinal, that lose everything. */
+  /** Directed links that drop all messages, as `from>to` by ordinal. */
   readonly cut: Set<string>;
   nextCall: number;
 }
@@ -110,7 +112,7 @@ export function leaderOf(cluster: Cluster): number {
   return cluster.nodes.findIndex(({ member }) => member?.raft.role === 'StateLeader') + 1;
 }
 
-/** Its process is gone; its disk stays. */
+/** Crashes a member. Its disk is preserved. */
 export function stop(cluster: Cluster, ordinal: number): void {
   nodeOf(cluster, ordinal).member = undefined;
 }
@@ -132,7 +134,7 @@ export function heal(cluster: Cluster): void {
   cluster.cut.clear();
 }
 
-/** Lets time go by, µs. */
+/** Advances time by `duration` µs. */
 export function pass(cluster: Cluster, duration: number): void {
   const until = cluster.now + duration;
   while (cluster.now + TICK <= until) {
@@ -141,7 +143,7 @@ export function pass(cluster: Cluster, duration: number): void {
   }
 }
 
-/** Asks a member; what comes of it is found by {@link outcomeOf}. */
+/** Sends a request to a member. Read the result with {@link outcomeOf}. */
 export function ask(
   cluster: Cluster,
   ordinal: number,
@@ -157,12 +159,12 @@ export function outcomeOf(cluster: Cluster, call: number): Outcome {
   return cluster.answers.get(call) ?? cluster.refusals.get(call);
 }
 
-/** Asks and says what came of it at once. */
+/** Sends a request and returns its immediate outcome. */
 export function call(cluster: Cluster, ordinal: number, request: ApiRequest, token?: Bytes): Outcome {
   return outcomeOf(cluster, ask(cluster, ordinal, request, token === undefined ? {} : { token }));
 }
 
-/** The answer to a request that must be answered at once. */
+/** Asserts that an outcome is a response of the given type. */
 export function must<Type extends UnaryResponse['type']>(outcome: Outcome, type: Type): Extract<UnaryResponse, { type: Type }> {
   if (outcome === undefined || typeof outcome === 'string' || outcome.type !== type)
     throw new Error(`came to ${JSON.stringify(outcome)}`);
@@ -226,12 +228,12 @@ export function linesOf(cluster: Cluster, ordinal: number, ...messages: string[]
   return (cluster.lines[ordinal - 1] ?? []).filter(({ message }) => messages.includes(message));
 }
 
-/** What a member's log holds of commands, the oldest first. */
+/** The commands in a member's Raft log, oldest first. */
 export function logOf(cluster: Cluster, ordinal: number): readonly LoggedRequest[] {
   return commandsIn(memberOf(cluster, ordinal));
 }
 
-/** The same of a member. */
+/** The same for a `Member`. */
 export function commandsIn({ raft }: Member): readonly LoggedRequest[] {
   const commands: LoggedRequest[] = [];
   for (let index = raftFirstIndex(raft); index <= raftLastIndex(raft); index++) {

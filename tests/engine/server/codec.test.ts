@@ -1,4 +1,4 @@
-/** Commands in the log: what was encoded is decoded again, whatever it is, and takes as many bytes as the door counts. */
+/** Property tests of the log entry codec: every command round-trips, and its size matches the size that the request limit uses. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { readFields, toId64 } from '../../../src/base/index.ts';
@@ -58,7 +58,7 @@ const { txn } = fc.letrec((tie) => ({
   }),
   operation: fc.oneof({ depthSize: 'small' }, range, put, del, fc.constant({ type: 'empty' as const }), tie('txn')),
 }));
-/** Of an enum, one without a name. */
+/** An enum number without a name. */
 const nameless = fc.oneof(fc.integer({ min: 3, max: 2 ** 31 - 1 }), fc.integer({ min: -(2 ** 31), max: -1 }));
 const permission = fc.record({
   access: fc.oneof(fc.constantFrom('read' as const, 'write' as const, 'readwrite' as const), nameless),
@@ -103,7 +103,7 @@ const request = fc.oneof(
   auth,
 );
 
-test('a command comes out of an entry as it went in', { tags: 'long' }, () => {
+test('a command round-trips through an entry', { tags: 'long' }, () => {
   const types = new Set<string>();
   fc.assert(
     fc.property(request, id, bytes, fc.nat(), (drawn, requestId, user, revision) => {
@@ -116,10 +116,10 @@ test('a command comes out of an entry as it went in', { tags: 'long' }, () => {
   expect(types.size).toBe(26);
 });
 
-/** A client's own message of these is another. */
+/** Request types whose logged form differs from the client's message. */
 const REWRITTEN = ['authenticate', 'authUserAdd', 'authUserChangePassword', 'leaseCheckpoint', 'downgradeInfo'];
 
-test('a request takes as many bytes as are counted before it is taken in', { tags: 'long' }, () => {
+test('an encoded request has the size that was computed on arrival', { tags: 'long' }, () => {
   fc.assert(
     fc.property(request, id, (drawn, requestId) => {
       fc.pre(!REWRITTEN.includes(drawn.type));

@@ -1,6 +1,6 @@
 /**
- * JSON Web Tokens: what etcd 3.6.14, run with `--auth-token jwt,…` and a key of the same bytes, made, answered and logged. Its tokens are
- * taken here, and ours are its own to the byte; each token that it refused is refused in its words, and so are options of the flag.
+ * Compares JWT handling with etcd 3.6.14 run with `--auth-token jwt,…` and the same key. Its tokens are accepted here, tokens
+ * issued here match byte for byte, and invalid tokens and flag options get the same error texts.
  */
 import { createHmac } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
@@ -19,13 +19,13 @@ function providerOf(text: string): JwtProvider {
 
 const HS256 = providerOf('jwt,priv-key=hush-hush,sign-method=HS256');
 
-/** A token of whatever somebody with the key signs. */
+/** Signs an arbitrary header and claims with the key. */
 function made(header: string, claims: string, hash = 'sha256'): Bytes {
   const text = [header, claims].map((part) => Buffer.from(part).toString('base64url')).join('.');
   return `${text}.${createHmac(hash, 'hush-hush').update(text).digest('base64url')}`;
 }
 
-describe('a token that etcd made', () => {
+describe('a token issued by etcd', () => {
   const user = utf8Encode('a<b>&é');
   test.each([
     [
@@ -56,14 +56,14 @@ describe('a token that etcd made', () => {
   });
 });
 
-describe('a token that somebody else made', () => {
+describe('a token from another issuer', () => {
   const header = '{"alg":"HS256","typ":"JWT"}';
   test.each([
     ['{"username":"root","revision":3}', { user: 'root', revision: 3 }],
     ['{"username":"root","revision":4,"exp":0}', { user: 'root', revision: 4 }],
     ['{"username":"root","revision":4,"exp":99999999999.5,"iat":99999999999}', { user: 'root', revision: 4 }],
     ['{"username":"","revision":0}', { user: '', revision: 0 }],
-  ])('%s is taken', (claims, info) => {
+  ])('%s is accepted', (claims, info) => {
     expect(readJwt(HS256, made(header, claims), NOW)).toEqual({ ok: true, value: info });
   });
 
@@ -73,7 +73,7 @@ describe('a token that somebody else made', () => {
     ['{"username":7,"revision":3}', 'failed to obtain user claims from jwt token'],
     ['{"username":"root","revision":"3"}', 'failed to obtain revision claims from jwt token'],
     ['null', 'failed to obtain user claims from jwt token'],
-  ])('%s is not: it says too little', (claims, message) => {
+  ])('%s is rejected for a missing claim', (claims, message) => {
     expect(readJwt(HS256, made(header, claims), NOW)).toEqual({ ok: false, error: { message } });
   });
 
@@ -119,13 +119,13 @@ describe('a token that somebody else made', () => {
     ['nothing', 'token is malformed: token contains an invalid number of segments'],
     ['', 'token is malformed: token contains an invalid number of segments'],
     ['a.b.c.d', 'token is malformed: token contains an invalid number of segments'],
-  ])('%s is not', (token, error) => {
+  ])('%s is rejected', (token, error) => {
     expect(readJwt(HS256, token, NOW)).toEqual({ ok: false, error: { message: 'failed to parse a JWT token', error } });
   });
 });
 
 describe('--auth-token', () => {
-  test('is read as etcd reads it, but for the key, which is the text itself', () => {
+  test('is parsed as in etcd, except that the key is given inline', () => {
     expect(readAuthToken('simple')).toEqual({ ok: true, value: { type: 'simple' } });
     expect(readAuthToken('simple,foo=bar')).toEqual({ ok: true, value: { type: 'simple' } });
     const provider = { type: 'jwt', method: 'HS256', key: 'hush-hush', ttl: 300 * SECOND, unknown: [] };
@@ -154,7 +154,7 @@ describe('--auth-token', () => {
       `jwt,sign-method=${method},priv-key=k,pub-key=p`,
       `${method} signs with a key from a file, and here are none: take HS256, HS384 or HS512`,
     ]),
-  ])('%s starts no member', (text, error) => {
+  ])('%s prevents startup', (text, error) => {
     expect(readAuthToken(text)).toEqual({ ok: false, error });
   });
 });

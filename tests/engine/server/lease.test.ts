@@ -1,4 +1,4 @@
-/** Leases through members: granted, kept alive, asked about, ended; and what becomes of them when the leader changes. */
+/** Tests leases through members: grant, keep-alive, time-to-live, expiry and leader changes. */
 import { expect, test } from 'vitest';
 import { toId64, ZERO_ID } from '../../../src/base/index.ts';
 import {
@@ -28,7 +28,7 @@ const S = 1_000_000;
 const ttlOf = (cluster: Cluster, ordinal: number, id: ReturnType<typeof toId64>) =>
   must(call(cluster, ordinal, { type: 'leaseTimeToLive', id, keys: true }), 'leaseTimeToLive');
 
-test('TestLessorGrant, TestLessorMaxTTL: granting: the minimum, the maximum, an id that is used, and one that is chosen', () => {
+test('TestLessorGrant, TestLessorMaxTTL: a grant enforces the minimum and maximum TTL, rejects a used id and generates a missing one', () => {
   const cluster = ledCluster(1);
   const grantTtl = (id: number, ttl: number) => call(cluster, 1, { type: 'leaseGrant', id: toId64(id), ttl });
   expect(must(grantTtl(5, 60), 'leaseGrant')).toMatchObject({ id: toId64(5), ttl: 60, header: { revision: 1 } });
@@ -42,7 +42,7 @@ test('TestLessorGrant, TestLessorMaxTTL: granting: the minimum, the maximum, an 
   expect(Number.parseInt(chosen.slice(0, 4), 16)).toBe(Number.parseInt(memberOf(cluster, 1).config.id.slice(12), 16) & 0x7fff);
 });
 
-test('TestLessorRevoke, TestLessorDetach: a key hangs on the lease of its last put, and goes with it', () => {
+test('TestLessorRevoke, TestLessorDetach: a key is attached to the lease of its last put, and is deleted with it', () => {
   const cluster = ledCluster(1);
   const one = grant(cluster, 1, 60);
   const other = grant(cluster, 1, 60);
@@ -74,7 +74,7 @@ test('revoking a lease without keys leaves the revision as it is', () => {
   expect(must(call(cluster, 1, { type: 'leaseRevoke', id }), 'leaseRevoke').header.revision).toBe(2);
 });
 
-test('trap, the end of a lease: it comes by the log, on all members, up to a second after its time', () => {
+test('trap, the end of a lease: it expires through the log, on all members, up to a second after its TTL', () => {
   const cluster = ledCluster(3);
   const id = grant(cluster, 2, 5);
   call(cluster, 3, put('k', 'v', { lease: id }));
@@ -90,7 +90,7 @@ test('trap, the end of a lease: it comes by the log, on all members, up to a sec
   expect(must(call(cluster, 2, { type: 'leaseLeases' }), 'leaseLeases').leases).toEqual([]);
 });
 
-test('TestLessorRenew: keep-alive and time-to-live are answered by the leader, whoever is asked', () => {
+test('TestLessorRenew: the leader serves keep-alive and time-to-live, whichever member receives them', () => {
   const cluster = ledCluster(3);
   const id = grant(cluster, 1, 10);
   call(cluster, 1, put('k', 'v', { lease: id }));
@@ -109,7 +109,7 @@ test('TestLessorRenew: keep-alive and time-to-live are answered by the leader, w
   expect(valuesAt(cluster, 1)).toEqual({});
 });
 
-test('trap, the end of a lease: an unknown lease is no error: 0 seconds when it is kept alive, -1 when it is asked about', () => {
+test('trap, the end of a lease: an unknown lease is not an error: keep-alive returns 0 and time-to-live returns -1', () => {
   const cluster = ledCluster(3);
   for (const ordinal of [1, 2]) {
     expect(must(call(cluster, ordinal, { type: 'leaseKeepAlive', id: toId64(9) }), 'leaseKeepAlive').ttl).toBe(0);
@@ -117,11 +117,11 @@ test('trap, the end of a lease: an unknown lease is no error: 0 seconds when it 
   }
 });
 
-test('TestLessorExpire: keep-alive of a lease that has ended waits until it is revoked, and then says so', () => {
+test('TestLessorExpire: a keep-alive of an expired lease waits for its revocation, then returns 0', () => {
   const cluster = ledCluster(3);
   const id = grant(cluster, 1, 2);
   pass(cluster, 1.9 * S);
-  // No revocation can be committed: nobody else is there.
+  // Without a quorum the revocation cannot commit.
   stop(cluster, 2);
   stop(cluster, 3);
   pass(cluster, 0.5 * S);
@@ -133,7 +133,7 @@ test('TestLessorExpire: keep-alive of a lease that has ended waits until it is r
   expect(must(outcomeOf(cluster, waiting), 'leaseKeepAlive').ttl).toBe(0);
 });
 
-test('trap, the end of a lease: a new leader gives every lease its whole time again, and an election timeout more', () => {
+test('trap, the end of a lease: a new leader restarts every lease with its full TTL plus an election timeout', () => {
   const cluster = ledCluster(3);
   const id = grant(cluster, 1, 10);
   call(cluster, 1, put('k', 'v', { lease: id }));
@@ -150,7 +150,7 @@ test('trap, the end of a lease: a new leader gives every lease its whole time ag
   expect(valuesAt(cluster, 2)).toEqual({});
 });
 
-test('without a leader: the words depend on whether one was known', () => {
+test('without a leader, the error depends on whether one was known before', () => {
   const cluster = ledCluster(3);
   const id = grant(cluster, 1, 60);
   stop(cluster, 1);
@@ -161,11 +161,11 @@ test('without a leader: the words depend on whether one was known', () => {
   pass(cluster, 8 * S);
   expect(outcomeOf(cluster, early)).toMatch(/^(timeout|noLeader)$/);
   expect(outcomeOf(cluster, late)).toBe('noLeader');
-  // A list needs nobody.
+  // Listing leases needs no leader.
   expect(must(call(cluster, 2, { type: 'leaseLeases' }), 'leaseLeases').leases).toEqual([id]);
 });
 
-test('a cut-off leader answers until it steps down; then its client hears of no leader', () => {
+test('a partitioned leader responds until it steps down, then its client gets a no-leader error', () => {
   const cluster = ledCluster(3);
   const id = grant(cluster, 1, 60);
   isolate(cluster, 1);
@@ -193,9 +193,9 @@ test('TestLessorRecover: a restarted member has its leases and their keys again'
   expect(keysAt(2)).toEqual(keysAt(1));
 });
 
-test('TestLessorRenewExtendPileup: many leases that end at once are spread by a new leader', { tags: 'long' }, () => {
+test('TestLessorRenewExtendPileup: a new leader spreads out leases that would expire together', { tags: 'long' }, () => {
   const cluster = ledCluster(3);
-  // Those of 31 seconds overlap what has been put off of those of 30.
+  // The 31 s leases overlap with the delayed 30 s leases.
   for (let i = 1; i <= 3_000; i++) call(cluster, 1, { type: 'leaseGrant', id: toId64(i), ttl: 30 + (i % 2) });
   stop(cluster, 1);
   while (leaderOf(cluster) === 0) pass(cluster, 0.1 * S);
@@ -210,7 +210,7 @@ test('TestLessorRenewExtendPileup: many leases that end at once are spread by a 
   }
   for (const [second, count] of perSecond) expect(count, `${second}`).toBeLessThanOrEqual(1_000);
   for (const second of [0, 1, 2]) expect(perSecond.get(second), `${second}`).toBeGreaterThanOrEqual(500);
-  // They go as fast as they end.
+  // They are revoked as fast as they expire.
   const left = () => must(call(cluster, 2, { type: 'leaseLeases' }), 'leaseLeases').leases.length;
   pass(cluster, 31.5 * S);
   expect(left()).toBeLessThan(3_000);

@@ -1,6 +1,6 @@
 /**
- * The leader's clock of leases, after etcd-io/etcd:server/lease/lessor_test.go: checkpoints of what leases have
- * left, when the clock changes hands, and what a leader does that has stood still. Through members, in virtual time.
+ * Tests the lessor through members in virtual time, following etcd-io/etcd:server/lease/lessor_test.go: checkpoints, leader
+ * changes, stalled leaders and revocations.
  */
 import { describe, expect, test } from 'vitest';
 import { type Id64, toId64 } from '../../../src/base/index.ts';
@@ -36,7 +36,7 @@ const keepAlive = (cluster: Cluster, ordinal: number, id: Id64) => call(cluster,
 const checkpointsIn = (cluster: Cluster, ordinal = 1) =>
   logOf(cluster, ordinal).flatMap((request) => (request.type === 'leaseCheckpoint' ? [request.checkpoints] : []));
 
-/** Stops the leader, and waits until another one counts. */
+/** Stops the leader and waits until another member's lessor is primary. */
 function changeLeader(cluster: Cluster): number {
   stop(cluster, leaderOf(cluster));
   while (leaderOf(cluster) === 0) pass(cluster, 0.1 * S);
@@ -45,14 +45,16 @@ function changeLeader(cluster: Cluster): number {
 }
 
 describe('checkpoints', () => {
-  test('are not taken unless their gate is open', { tags: 'long' }, () => {
+  test('are not taken unless their feature gate is enabled', { tags: 'long' }, () => {
     const cluster = ledCluster(1);
     grant(cluster, 1, 1_000);
     pass(cluster, 700 * S);
     expect(checkpointsIn(cluster)).toEqual([]);
   });
 
-  test('TestLessorCheckpointScheduling: every five minutes, of leases that have longer than that', { tags: 'long' }, () => {
+  test('TestLessorCheckpointScheduling: are taken every five minutes, for leases with more time left than that', {
+    tags: 'long',
+  }, () => {
     const cluster = ledCluster(3, CHECKPOINTS);
     const long = grant(cluster, 1, 1_000);
     grant(cluster, 2, 300);
@@ -61,16 +63,16 @@ describe('checkpoints', () => {
     pass(cluster, 301 * S);
     expect(checkpointsIn(cluster)).toEqual([[{ id: long, remainingTtl: 700 }], [{ id: long, remainingTtl: 400 }]]);
     for (const ordinal of [1, 2, 3]) expect(memberOf(cluster, ordinal).leases.byId.get(long)?.remainingTtl).toBe(400);
-    // The one at 900 s leaves 100: after that there is nothing to save.
+    // The checkpoint at 900 s leaves 100 s, which needs no further checkpoint.
     pass(cluster, 395 * S);
     expect(checkpointsIn(cluster).at(-1)).toEqual([{ id: long, remainingTtl: expect.closeTo(100, 0) }]);
     expect(checkpointsIn(cluster)).toHaveLength(3);
-    // It ends when it would have ended without them.
+    // The lease expires at the same time as without checkpoints.
     pass(cluster, 6 * S);
     expect(must(call(cluster, 1, { type: 'leaseLeases' }), 'leaseLeases').leases).toEqual([]);
   });
 
-  test('are taken of a thousand leases in one entry; the rest follows when that is applied', { tags: 'long' }, () => {
+  test('are batched by 1000 leases per entry, and the rest follow when it is applied', { tags: 'long' }, () => {
     const cluster = ledCluster(1, CHECKPOINTS);
     for (let i = 1; i <= 1_200; i++) call(cluster, 1, { type: 'leaseGrant', id: toId64(i), ttl: 1_000 });
     pass(cluster, 299 * S);
@@ -79,7 +81,7 @@ describe('checkpoints', () => {
     expect(checkpointsIn(cluster).map((each) => each.length)).toEqual([1_000, 200]);
   });
 
-  test('TestLessorCheckpointsRestoredOnPromote: a new leader gives a lease what it had left, and an election timeout', {
+  test('TestLessorCheckpointsRestoredOnPromote: a new leader gives a lease its remaining TTL plus an election timeout', {
     tags: 'long',
   }, () => {
     const without = ledCluster(3);
@@ -108,7 +110,7 @@ describe('checkpoints', () => {
     expect(memberOf(other, leader).leases.byId.size).toBe(0);
   });
 
-  test('TestLessorRenewWithCheckpointer: a renewal clears the checkpoint by a checkpoint of 0, and only if there is one', {
+  test('TestLessorRenewWithCheckpointer: a renewal clears an existing checkpoint by writing a checkpoint of 0', {
     tags: 'long',
   }, () => {
     const cluster = ledCluster(3, CHECKPOINTS);
@@ -126,7 +128,7 @@ describe('checkpoints', () => {
     expect(checkpointsIn(cluster)).toHaveLength(2);
   });
 
-  test('a renewal waits for that until the entry is applied', { tags: 'long' }, () => {
+  test('a renewal waits until the clearing entry is applied', { tags: 'long' }, () => {
     const cluster = ledCluster(3, CHECKPOINTS);
     const id = grant(cluster, 1, 1_000);
     pass(cluster, 301 * S);
@@ -148,7 +150,7 @@ describe('checkpoints', () => {
     ['', false, 1_000],
   ])('TestLessorCheckpointPersistenceAfterRestart: cluster version %j, persistence %j: %i s are left', (version, persist, left) => {
     const featureGates = persist ? (['LeaseCheckpoint', 'LeaseCheckpointPersist'] as const) : (['LeaseCheckpoint'] as const);
-    // Once the checkpoint is in a snapshot, and once it is read back from the log behind one.
+    // First with the checkpoint replayed from the log, then with it inside a snapshot.
     for (const putsAfter of [0, 20]) {
       const cluster = ledCluster(1, { snapshotCount: 10, options: { featureGates } });
       const member = memberOf(cluster, 1);
@@ -162,13 +164,13 @@ describe('checkpoints', () => {
       start(cluster, 1);
       pass(cluster, 2.5 * S);
       expect(memberOf(cluster, 1).membership.clusterVersion).toBe(version);
-      // The clock began less than two seconds ago, with a second more than was left.
+      // The timer started less than two seconds ago, with the remaining TTL plus one second.
       expect(ttlOf(cluster, 1, id)).toBeGreaterThanOrEqual(left - 1);
       expect(ttlOf(cluster, 1, id)).toBeLessThanOrEqual(left + 1);
     }
   });
 
-  test("a leader's state takes the place of what was only remembered", { tags: 'long' }, () => {
+  test('installing a snapshot discards checkpoints that were only in memory', { tags: 'long' }, () => {
     const cluster = ledCluster(3, { ...CHECKPOINTS, snapshotCount: 20, catchUpEntries: 5 });
     const members = [1, 2, 3].map((ordinal) => memberOf(cluster, ordinal));
     for (const member of members) member.membership = { ...member.membership, clusterVersion: '3.5.0' };
@@ -184,14 +186,14 @@ describe('checkpoints', () => {
     pass(cluster, 2 * S);
     expect(linesOf(cluster, 2, 'applied snapshot')).toHaveLength(1);
     lead(2);
-    // etcd's lessor recovers from the new database, in which there are no checkpoints then (lessor.go, Recover).
+    // etcd's lessor recovers from the new database, which has no checkpoints (lessor.go, Recover).
     expect(ttlOf(cluster, 2, id)).toBeGreaterThan(990);
-    // Who was sent nothing remembers.
+    // A member that received no snapshot still has the checkpoint.
     lead(3);
     expect(ttlOf(cluster, 3, id)).toBeLessThan(710);
   });
 
-  test('nothing else is looked at until the checkpoint has gone through the log', { tags: 'long' }, () => {
+  test('a pending checkpoint blocks the expiry scan', { tags: 'long' }, () => {
     const cluster = ledCluster(3, CHECKPOINTS);
     grant(cluster, 1, 1_000);
     pass(cluster, 0.2 * S);
@@ -209,7 +211,7 @@ describe('checkpoints', () => {
     expect(revokes()).toBe(1);
   });
 
-  test('a copy of the member goes on as the original does', () => {
+  test('a cloned member behaves like the original', () => {
     const cluster = ledCluster(1, CHECKPOINTS);
     grant(cluster, 1, 1_000);
     pass(cluster, 299 * S);
@@ -227,7 +229,7 @@ describe('checkpoints', () => {
     expect(memberDigest(copy)).toBe(memberDigest(member));
   });
 
-  test('lines of level debug tell of them', () => {
+  test('are logged at debug level', () => {
     const cluster = ledCluster(1, { options: { featureGates: ['LeaseCheckpoint'], logLevel: 'debug' } });
     call(cluster, 1, { type: 'leaseGrant', id: 'f000000000000001' as Id64, ttl: 1_000 });
     pass(cluster, 301 * S);
@@ -247,7 +249,7 @@ describe('checkpoints', () => {
   });
 });
 
-test('TestLessorExpireAndDemote: a renewal that waits for the end of its lease goes to the next leader', () => {
+test('TestLessorExpireAndDemote: a renewal that waits for its lease’s revocation is forwarded to the next leader', () => {
   const cluster = ledCluster(3);
   const id = grant(cluster, 1, 2);
   pass(cluster, 1.9 * S);
@@ -261,11 +263,11 @@ test('TestLessorExpireAndDemote: a renewal that waits for the end of its lease g
   );
   heal(cluster);
   pass(cluster, 0.5 * S);
-  // The next leader gave it all its time again.
+  // The next leader restarted its full TTL.
   expect(must(outcomeOf(cluster, waiting), 'leaseKeepAlive').ttl).toBe(2);
 });
 
-test('TestLeaseQueue: leases end in the order of their times, whatever the order in which they began', () => {
+test('TestLeaseQueue: leases expire in order of expiry time, not of creation', () => {
   const cluster = ledCluster(1);
   const ttls = [9, 3, 7, 5, 11, 4];
   ttls.forEach((ttl, i) => {
@@ -278,7 +280,7 @@ test('TestLeaseQueue: leases end in the order of their times, whatever the order
   expect(ended).toEqual([2, 6, 4, 3, 1, 5].map(toId64));
 });
 
-test('TestLeaseConcurrentKeys: the keys of a lease in a copy are not touched by what the original does', () => {
+test('TestLeaseConcurrentKeys: a clone’s lease keys are unaffected by changes to the original', () => {
   const cluster = ledCluster(1);
   const id = grant(cluster, 1, 100);
   for (let i = 0; i < 10; i++) call(cluster, 1, put(`foo${i}`, 'v', { lease: id }));
@@ -288,13 +290,13 @@ test('TestLeaseConcurrentKeys: the keys of a lease in a copy are not touched by 
   expect(copy.leases.byId.get(id)?.keys.size).toBe(10);
 });
 
-describe('a leader that has stood still', () => {
-  test('asks whether it still leads before it renews a lease', () => {
+describe('a stalled leader', () => {
+  test('confirms its leadership before it renews a lease', () => {
     const cluster = ledCluster(3);
     const id = grant(cluster, 1, 10);
-    cluster.now += 0.4 * S; // nobody ticks
+    cluster.now += 0.4 * S; // no member ticks
     expect(must(keepAlive(cluster, 1, id), 'leaseKeepAlive').ttl).toBe(10);
-    // Nobody answers it: it does not promise anything.
+    // Without confirmation from a quorum it does not renew the lease.
     isolate(cluster, 1);
     cluster.now += 0.4 * S;
     const waiting = ask(cluster, 1, { type: 'leaseKeepAlive', id });
@@ -308,7 +310,7 @@ describe('a leader that has stood still', () => {
     ]);
   });
 
-  test('does so for its own clients only, and not while its clock runs', () => {
+  test('confirms only for its own clients, and not while it is ticking', () => {
     const cluster = ledCluster(3);
     const id = grant(cluster, 1, 10);
     isolate(cluster, 1);
@@ -317,7 +319,7 @@ describe('a leader that has stood still', () => {
 });
 
 describe('revocations', () => {
-  test('sixteen at a time are under way', () => {
+  test('at most sixteen are pending at a time', () => {
     const cluster = ledCluster(3);
     for (let i = 0; i < 40; i++) grant(cluster, 1, 2);
     pass(cluster, 1.9 * S);
@@ -328,12 +330,12 @@ describe('revocations', () => {
       [...memberOf(cluster, 1).writes.pending.values()].filter(({ request }) => request.type === 'leaseRevoke').length;
     expect(underWay()).toBe(16);
     start(cluster, 2);
-    // As soon as those are applied, the next are asked for.
+    // As soon as those are applied, the next are proposed.
     pass(cluster, 2 * S);
     expect(memberOf(cluster, 1).leases.byId.size).toBe(0);
   });
 
-  test('that come to nothing are told and tried again', () => {
+  test('failures are logged and retried', () => {
     const cluster = ledCluster(3);
     const id = grant(cluster, 1, 2);
     call(cluster, 1, put('k', 'v', { lease: id }));

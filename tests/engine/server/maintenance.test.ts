@@ -32,7 +32,7 @@ const compact = (revision: number, physical = false) => ({ type: 'compaction' as
 const hash = (cluster: Cluster, ordinal: number, revision = 0) =>
   must(call(cluster, ordinal, { type: 'hashKv', revision }), 'hashKv');
 
-test('compaction: once at 0, never backwards, never ahead; the revision itself stays readable', () => {
+test('compaction works once at 0, rejects past and future revisions, and keeps its revision readable', () => {
   const cluster = ledCluster(3);
   for (let i = 0; i < 4; i++) call(cluster, 1, put('a', `${i}`));
   expect(call(cluster, 2, compact(-1))).toBe('compacted');
@@ -58,7 +58,7 @@ test('a physical compaction is answered when the work is done', { tags: 'long' }
   expect(memberOf(cluster, 1).kv.finishedCompactRevision).toBe(5_800);
 });
 
-test('every member tells of a compaction once, also when it starts again', () => {
+test('every member logs a compaction once, and not again after a restart', () => {
   const cluster = ledCluster(3);
   call(cluster, 1, put('a', '1'));
   call(cluster, 1, compact(2));
@@ -73,7 +73,7 @@ test('every member tells of a compaction once, also when it starts again', () =>
   expect(memberOf(cluster, 3).kv.finishedCompactRevision).toBe(2);
 });
 
-test('trap, hashes after a compaction: members agree; after one at 0 a member says 1084519789 until it restarts', () => {
+test('trap, hashes after a compaction: members agree; after a compaction at 0 a member reports 1084519789 until it restarts', () => {
   const cluster = ledCluster(3);
   for (let i = 0; i < 20; i++) call(cluster, 1, put(`k${i % 3}`, `${i}`));
   call(cluster, 1, del('k1'));
@@ -90,7 +90,7 @@ test('trap, hashes after a compaction: members agree; after one at 0 a member sa
   expect(call(cluster, 1, { type: 'hashKv', revision: 99 })).toBe('futureRevision');
 });
 
-test('trap, the quota: writes are refused, and it is alarmed, until compaction, defragmentation and disarming', () => {
+test('trap, the quota: an alarm is raised and writes are rejected until compaction, defragmentation and disarming', () => {
   const cluster = ledCluster(3, { quotaBytes: 64 * 1024 });
   const id = grant(cluster, 1, 600);
   let puts = 0;
@@ -98,7 +98,7 @@ test('trap, the quota: writes are refused, and it is alarmed, until compaction, 
   expect(puts).toBeGreaterThan(14); // etcd 3.6.14 takes 17
   expect(puts).toBeLessThan(20);
   expect(alarms(cluster, 2)).toContainEqual({ memberId: memberOf(cluster, 1).config.id, alarm: 'nospace' });
-  // It holds on all members.
+  // The alarm applies to all members.
   expect(call(cluster, 2, put('a', 'v'))).toBe('noSpace');
   expect(call(cluster, 3, { type: 'leaseGrant', id: ZERO_ID, ttl: 60 })).toBe('noSpace');
   const txn = (...success: Parameters<typeof call>[2][]) =>
@@ -134,7 +134,7 @@ test('an alarm survives a restart', () => {
   expect(must(call(cluster, 1, get('a')), 'range').count).toBe(0);
 });
 
-test('a corrupt store stops what changes stores, on all members, and nothing else', () => {
+test('a CORRUPT alarm blocks only store changes, on all members', () => {
   const cluster = ledCluster(3);
   const id = grant(cluster, 1, 60);
   const alarm = { memberId: memberOf(cluster, 2).config.id, alarm: 'corrupt' as const };
@@ -154,7 +154,7 @@ test('a corrupt store stops what changes stores, on all members, and nothing els
   must(call(cluster, 3, put('a', 'v')), 'put');
 });
 
-test('status says who leads, and that nobody does', () => {
+test('status reports the leader, or that there is none', () => {
   const cluster = ledCluster(3);
   const leader = memberOf(cluster, 1).config.id;
   expect(must(call(cluster, 2, { type: 'status' }), 'status')).toMatchObject({
@@ -174,7 +174,7 @@ test('status says who leads, and that nobody does', () => {
   });
 });
 
-test('a downgrade may be asked for one minor version down, once at a time', () => {
+test('a downgrade is allowed by one minor version, one at a time', () => {
   const cluster = ledCluster(1);
   const downgrade = (action: 'validate' | 'enable' | 'cancel', version = '') =>
     call(cluster, 1, { type: 'downgrade', action, version });
@@ -191,7 +191,7 @@ test('a downgrade may be asked for one minor version down, once at a time', () =
   expect(must(call(cluster, 1, { type: 'status' }), 'status').downgradeInfo).toEqual({ enabled: false, targetVersion: '' });
 });
 
-test('TestCtlV3SnapshotCorrupt: a snapshot comes in parts, holds everything, and is refused when it is damaged', {
+test('TestCtlV3SnapshotCorrupt: a snapshot is streamed in chunks, contains the whole state, and is rejected if damaged', {
   tags: 'long',
 }, () => {
   const cluster = ledCluster(1);
@@ -210,7 +210,7 @@ test('TestCtlV3SnapshotCorrupt: a snapshot comes in parts, holds everything, and
     const damaged = file.slice(0, at) + String.fromCharCode(file.charCodeAt(at) ^ 1) + file.slice(at + 1);
     expect(decodeSnapshotFile(damaged)).toMatchObject({ ok: false, error: { code: 'hash', at: size - 32 } });
   }
-  // Its length stands behind the 21 bytes that say what it is.
+  // The length field follows the 21-byte magic string.
   for (const cut of [file.slice(0, -1), file.slice(0, 21), `${file}\0`]) {
     const said = cut.length > 25 ? size : 57;
     expect(decodeSnapshotFile(cut)).toEqual({ ok: false, error: { code: 'size', at: 21, said, size: cut.length } });
@@ -218,7 +218,7 @@ test('TestCtlV3SnapshotCorrupt: a snapshot comes in parts, holds everything, and
   expect(encodeSnapshotFile(takeState(memberOf(cluster, 1)))).toBe(file);
 });
 
-test('a member that is sent a state, or reads one back, has all that the log has decided', { tags: 'long' }, () => {
+test('a member that receives or reloads a snapshot has the whole replicated state', { tags: 'long' }, () => {
   const cluster = ledCluster(3, { snapshotCount: 20, catchUpEntries: 5, options: { featureGates: ['LeaseCheckpoint'] } });
   isolate(cluster, 3);
   const id = grant(cluster, 1, 600);
@@ -254,7 +254,7 @@ test('a member that is sent a state, or reads one back, has all that the log has
   for (const ordinal of [1, 3]) expect(takeState(memberOf(cluster, ordinal))).toEqual(state);
 });
 
-test('a snapshot in memory covers more than a hundred entries behind the one before; the log keeps what laggards may need', () => {
+test('in-memory snapshots are more than 100 entries apart, and the log retains entries for lagging followers', () => {
   const cluster = ledCluster(1, { catchUpEntries: 5 });
   const { storage } = memberOf(cluster, 1).raft.log;
   const indexes = new Set<number>();
@@ -266,7 +266,7 @@ test('a snapshot in memory covers more than a hundred entries behind the one bef
   expect(raftFirstIndex(memberOf(cluster, 1).raft)).toBe(202 - 5 + 1);
 });
 
-test('while a snapshot is on its way, and half a minute more, the log keeps what comes behind it', { tags: 'long' }, () => {
+test('the log is not compacted while a snapshot is in transit, or for 30 s afterwards', { tags: 'long' }, () => {
   const cluster = ledCluster(3, { snapshotCount: 20, catchUpEntries: 5 });
   const { raft } = memberOf(cluster, 1);
   const write = (count: number) => {
@@ -289,7 +289,7 @@ test('while a snapshot is on its way, and half a minute more, the log keeps what
   expect(raftFirstIndex(raft)).toBeGreaterThan(first + 60);
 });
 
-test('a file that is not a snapshot, or holds what no member writes, is refused with the place', () => {
+test('a foreign file or an invalid state is rejected with the location of the error', () => {
   const cluster = ledCluster(1);
   for (const key of ['a', 'b', 'c']) call(cluster, 1, put(key, '1'));
   const refuse = (file: string) => {
@@ -304,7 +304,7 @@ test('a file that is not a snapshot, or holds what no member writes, is refused 
 
   const state = takeState(memberOf(cluster, 1));
   const { kv } = state;
-  // Whoever writes a file by hand can write a hash that fits as well.
+  // A hand-edited file can have a valid checksum.
   const made = (changes: object) => refuse(encodeSnapshotFile({ ...state, ...changes }));
   expect(made({})).toBeUndefined();
   expect(made({ kv: undefined })).toEqual({ code: 'state', path: 'kv' });
@@ -318,7 +318,7 @@ test('a file that is not a snapshot, or holds what no member writes, is refused 
   expect(made({ kv: { ...kv, versions: wide } })).toEqual({ code: 'state', path: 'kv.versions[0].kv.value' });
   const lease = { id: toId64(9), ttl: 5 };
   expect(made({ leases: [lease] })).toBeUndefined();
-  // A store that is restored goes on: neither may a lease get lost on the way, nor a revision run out of numbers.
+  // A restored store must stay usable: no lease may be lost, and revisions must have headroom.
   for (const [leases, path] of [
     [[{ ...lease, id: 'no id' }], 'leases[0].id'],
     [[{ ...lease, id: ZERO_ID }], 'leases[0].id'],
@@ -344,7 +344,7 @@ test('a file that is not a snapshot, or holds what no member writes, is refused 
   const user = { name: 'u', roles: [] };
   expect(made({ auth: { ...state.auth, users: [user, user] } })).toEqual({ code: 'state', path: 'auth.users[1].name' });
   expect(made({ alarms: [{ memberId: '0000000000000001', alarm: 'fire' }] })).toEqual({ code: 'state', path: 'alarms[0].alarm' });
-  const text = encodeSnapshotFile('{' as never); // a text is a text in JSON
+  const text = encodeSnapshotFile('{' as never); // a string is valid JSON
   expect(refuse(text)).toEqual({ code: 'state', path: '' });
 });
 
@@ -362,7 +362,7 @@ test('progress: all streams of a connection or none', () => {
   expect(cluster.streams.get(one)?.at(-1)).toMatchObject({ events: [], created: false, canceled: false, header: { revision: 2 } });
 });
 
-test('a watch that wants it is told every ten minutes that nothing was kept from it', { tags: 'long' }, () => {
+test('a watch with progressNotify gets a notification after ten idle minutes', { tags: 'long' }, () => {
   const cluster = ledCluster(1);
   const quiet = ask(cluster, 1, watch('a', { progressNotify: true }));
   const silent = ask(cluster, 1, watch('a'));
@@ -373,11 +373,11 @@ test('a watch that wants it is told every ten minutes that nothing was kept from
   expect(cluster.streams.get(silent)).toHaveLength(1);
   call(cluster, 1, put('a', '1'));
   pass(cluster, 600_000_000);
-  // The event was enough.
+  // The event replaced the notification for that interval.
   expect(cluster.streams.get(quiet)).toHaveLength(3);
 });
 
-test('a large response comes in fragments only if they are wanted', () => {
+test('a large response is fragmented only on request', () => {
   const cluster = ledCluster(1);
   const big = 'x'.repeat(900_000);
   for (let i = 0; i < 5; i++) call(cluster, 1, put(`b${i}`, big));
@@ -403,7 +403,7 @@ test('a fragment holds as many events as fit to the byte', { tags: 'long' }, () 
   const number = ask(cluster, 1, watch('g', { rangeEnd: 'h', startRevision: 403, fragment: true }));
   pass(cluster, 300_000);
   const counts = (cluster.streams.get(number) ?? []).map((part) => part.type === 'watch' && [part.events.length, part.fragment]);
-  // Of a real 3.6.14 with this store: revisions 403 … 1392 from its gateway.
+  // Recorded from the gateway of a real 3.6.14 with this store: revisions 403 … 1392.
   expect(counts).toEqual([
     [0, undefined],
     [943, true],
@@ -411,7 +411,7 @@ test('a fragment holds as many events as fit to the byte', { tags: 'long' }, () 
   ]);
 });
 
-test('a copy of a member goes its own way', () => {
+test('a cloned member is independent of the original', () => {
   const cluster = ledCluster(1);
   const id = grant(cluster, 1, 60);
   call(cluster, 1, put('a', '1', { lease: id }));
@@ -425,7 +425,7 @@ test('a copy of a member goes its own way', () => {
   expect(memberDigest(memberOf(cluster, 1))).not.toBe(before);
 });
 
-test("no request is ever forgotten: too large, without a key, at nobody's leader", () => {
+test('every rejected request gets an error: too large, empty key, no leader', () => {
   const cluster = ledCluster(3);
   expect(call(cluster, 1, put('a', 'x'.repeat(1_572_864)))).toBe('requestTooLarge');
   stop(cluster, 1);

@@ -1,4 +1,4 @@
-/** One member, driven by hand: when it writes, sends, applies and answers. */
+/** Drives members input by input to test when they write, send, apply and respond. */
 import { describe, expect, test } from 'vitest';
 import { raftLastIndex } from '../../../src/engine/raft/index.ts';
 import {
@@ -11,7 +11,7 @@ import {
 } from '../../../src/engine/server/index.ts';
 import { answersTo, ask, createBench, createLedBench, feed, get, handOf, put, sent, settle, sync, tick } from './support.ts';
 
-/** What kinds of output came, in order, those of the trace left out. */
+/** The kinds of the outputs in order, without those that only feed the trace. */
 const kinds = (outputs: readonly MemberOutput[]) =>
   outputs
     .filter(({ type }) => type === 'send' || type === 'write' || type === 'answer' || type === 'refuse')
@@ -24,7 +24,7 @@ describe('one Ready at a time', () => {
     expect(kinds(outputs)).toEqual(['MsgApp', 'MsgApp', 'write']);
     const [toSecond] = sent(outputs);
     if (toSecond === undefined) throw new Error('an append was sent');
-    // Its own disk first: nobody else has it, nothing is answered.
+    // Only its own disk has the entry, so there is no response yet.
     expect(kinds(sync(bench, 1))).toEqual([]);
     const second = bench.hands.findIndex((hand) => hand.config.id === toSecond.to) + 1;
     feed(bench, second, { type: 'message', message: toSecond });
@@ -34,14 +34,14 @@ describe('one Ready at a time', () => {
     expect(answersTo(handOf(bench, 1), 1)).toMatchObject([{ type: 'answer', response: { type: 'put', header: { revision: 2 } } }]);
   });
 
-  test('a leader alone does not answer before its disk has it', () => {
+  test('a single-member leader does not respond before the entry is durable', () => {
     const bench = createLedBench(1);
     expect(kinds(ask(bench, 1, 1, put('k', 'v')))).toEqual(['write']);
     expect(answersTo(handOf(bench, 1), 1)).toEqual([]);
     expect(kinds(sync(bench, 1))).toContain('answer');
   });
 
-  test('what comes in while it writes waits for the next one', () => {
+  test('proposals that arrive during a write wait for the next Ready', () => {
     const bench = createLedBench(1);
     ask(bench, 1, 1, put('a', '1'));
     for (const call of [2, 3, 4]) expect(kinds(ask(bench, 1, call, put('b', `${call}`)))).toEqual([]);
@@ -53,7 +53,7 @@ describe('one Ready at a time', () => {
     expect(answersTo(handOf(bench, 1), 4)).toMatchObject([{ response: { header: { revision: 5 } } }]);
   });
 
-  test('a follower acknowledges when its disk has it, and only the last of several', () => {
+  test('a follower acknowledges after its sync, and sends only the last of several acknowledgements', () => {
     const bench = createLedBench(3);
     const appends = [1, 2, 3].flatMap((call) => sent(ask(bench, 1, call, put('k', `${call}`))));
     appends.push(...sent(sync(bench, 1))); // the second and third proposal travel when the first is on the leader's disk
@@ -69,7 +69,7 @@ describe('one Ready at a time', () => {
     expect(handOf(bench, 2).unsynced).toEqual([]);
   });
 
-  test('a vote is not given before it is on disk', () => {
+  test('a vote is not sent before it is on disk', () => {
     const bench = createBench(3);
     let votes = [] as ReturnType<typeof sent>;
     for (let ticks = 0; ticks < 25 && votes.length === 0; ticks++) votes = sent(tick(bench, 1));
@@ -78,7 +78,7 @@ describe('one Ready at a time', () => {
     const [granted] = sent(feed(bench, 2, { type: 'message', message: preVote }));
     if (granted === undefined) throw new Error('a pre-vote promises nothing, so it needs no disk');
     const campaign = feed(bench, 1, { type: 'message', message: granted });
-    expect(kinds(campaign)).toEqual(['write']); // its vote for itself, before it asks for others
+    expect(kinds(campaign)).toEqual(['write']); // it persists its own vote before requesting others
     const vote = sent(sync(bench, 1)).find((message) => message.to === handOf(bench, 2).config.id);
     if (vote?.type !== 'MsgVote') throw new Error('now it asks for votes');
     expect(kinds(feed(bench, 2, { type: 'message', message: vote }))).toEqual(['write']);
@@ -102,7 +102,7 @@ describe('a write', () => {
     expect(handOf(bench, 1).outputs.some((output) => output.type === 'answer')).toBe(false);
   });
 
-  test('trap, a proposal without an answer: that found no leader for seven seconds gets the plain deadline', () => {
+  test('trap, a proposal without an answer: with no leader for seven seconds, it fails with a plain deadline error', () => {
     const bench = createBench(3);
     ask(bench, 2, 7, put('k', 'v'));
     const began = bench.now;
@@ -113,11 +113,11 @@ describe('a write', () => {
     expect(answersTo(handOf(bench, 2), 7)).toMatchObject([{ type: 'refuse', error: { code: 'deadlineExceeded' } }]);
   });
 
-  test('trap, a proposal without an answer: that was forwarded and lost is not sent again, and times out after seven seconds', () => {
+  test('trap, a proposal without an answer: if forwarded and lost, it is not resent and times out after seven seconds', () => {
     const bench = createLedBench(3);
     for (let i = 0; i < 50; i++) settle(bench, sent(tick(bench, 1))); // long after the election
     feed(bench, 2, { type: 'peer', peer: handOf(bench, 1).config.id, isConnected: true, roundTrip: 0 });
-    expect(kinds(ask(bench, 2, 7, put('k', 'v')))).toEqual(['MsgProp']); // nobody gets it
+    expect(kinds(ask(bench, 2, 7, put('k', 'v')))).toEqual(['MsgProp']); // never delivered
     const began = bench.now;
     const goOn = () => {
       expect(sent(tick(bench, 2))).toEqual([]);
@@ -129,7 +129,7 @@ describe('a write', () => {
     expect(answersTo(handOf(bench, 2), 7)).toMatchObject([{ type: 'refuse', error: { code: 'timeout' } }]);
   });
 
-  test('trap, a proposal without an answer: that a leader took and nobody acknowledged times out after seven seconds', () => {
+  test('trap, a proposal without an answer: if the leader gets no acknowledgements, it times out after seven seconds', () => {
     const bench = createLedBench(3);
     for (let i = 0; i < 50; i++) settle(bench, sent(tick(bench, 1))); // long after the election
     ask(bench, 1, 7, put('k', 'v'));
@@ -141,7 +141,7 @@ describe('a write', () => {
     expect(answersTo(handOf(bench, 1), 7)).toMatchObject([{ type: 'refuse', error: { code: 'timeout' } }]);
   });
 
-  test('that is given up before a leader is known is never proposed', () => {
+  test('is never proposed if it is canceled before a leader is known', () => {
     const bench = createBench(3);
     ask(bench, 2, 7, put('k', 'v'));
     feed(bench, 2, { type: 'cancel', call: 7 });
@@ -152,7 +152,7 @@ describe('a write', () => {
     expect(handOf(bench, 2).outputs.some((output) => output.type === 'proposed' || output.type === 'answer')).toBe(false);
   });
 
-  test('that is given up later takes effect all the same, and tells nobody', () => {
+  test('still takes effect if it is canceled later, but gets no response', () => {
     const bench = createLedBench(3);
     const appends = sent(ask(bench, 1, 7, put('k', 'v')));
     feed(bench, 1, { type: 'cancel', call: 7 });
@@ -168,16 +168,16 @@ describe('a write', () => {
     ['a lease that is to be ignored', put('k', 'v', { ignoreLease: true, lease: '0000000000000001' as never }), 'leaseProvided'],
     ['more than a megabyte and a half', put('k', 'v'.repeat(1_572_864)), 'requestTooLarge'],
     ['a delete without a key', { type: 'deleteRange', key: '', rangeEnd: '', prevKv: false }, 'emptyKey'],
-  ])('with %s is refused at once', (_, request, code) => {
+  ])('with %s is rejected immediately', (_, request, code) => {
     const bench = createLedBench(3);
     expect(kinds(ask(bench, 1, 1, request))).toEqual(['refuse']);
     expect(answersTo(handOf(bench, 1), 1)).toMatchObject([{ error: { code } }]);
   });
 
   test.each<[string, ReturnType<typeof put>, string]>([
-    ['a lease that nobody granted', put('k', 'v', { lease: '0000000000000001' as never }), 'leaseNotFound'],
+    ['an unknown lease', put('k', 'v', { lease: '0000000000000001' as never }), 'leaseNotFound'],
     ['the value of a key that is not there', put('k', '', { ignoreValue: true }), 'keyNotFound'],
-  ])('with %s is refused when it is applied, and moves no revision', (_, request, code) => {
+  ])('with %s is rejected when it is applied, and does not advance the revision', (_, request, code) => {
     const bench = createLedBench(3);
     settle(bench, sent(ask(bench, 1, 1, request)));
     expect(answersTo(handOf(bench, 1), 1)).toMatchObject([{ type: 'refuse', error: { code } }]);
@@ -187,12 +187,12 @@ describe('a write', () => {
 });
 
 describe('a read', () => {
-  test('that may be stale is answered at once, without anybody', () => {
+  test('is served immediately and locally if it is serializable', () => {
     const bench = createBench(3);
     expect(kinds(ask(bench, 2, 1, get('k', true)))).toEqual(['answer']);
   });
 
-  test('waits for a quorum to confirm the leader; those that come meanwhile share the next round', () => {
+  test('waits for a quorum to confirm the leader, and reads that arrive meanwhile share the next round', () => {
     const bench = createLedBench(3);
     const first = sent(ask(bench, 1, 1, get('k')));
     expect(first.map(({ type }) => type)).toEqual(['MsgHeartbeat', 'MsgHeartbeat']);
@@ -211,7 +211,7 @@ describe('a read', () => {
     expect([2, 3].map((call) => answersTo(handOf(bench, 1), call).length)).toEqual([1, 1]);
   });
 
-  test('without an answer is asked again every half second, under another name', () => {
+  test('is retried every 500 ms with a new context while unconfirmed', () => {
     const bench = createLedBench(3);
     const contexts = new Set<string>();
     const collect = (outputs: readonly MemberOutput[]) => {
@@ -225,11 +225,11 @@ describe('a read', () => {
     expect(contexts.size).toBe(2);
   });
 
-  test('does not outlive another leader', () => {
+  test('fails when the leader changes', () => {
     const bench = createLedBench(3);
-    ask(bench, 2, 1, get('k')); // its question to member 1 is lost
+    ask(bench, 2, 1, get('k')); // its request to member 1 is lost
     for (let ticks = 0; ticks < 45 && handOf(bench, 3).member.raft.role !== 'StateLeader'; ticks++) {
-      tick(bench, 2); // patience runs out on both
+      tick(bench, 2); // both election timers expire
       const out = sent(tick(bench, 3)).filter((message) => message.to !== handOf(bench, 1).config.id);
       settle(bench, out);
     }
@@ -240,7 +240,7 @@ describe('a read', () => {
 });
 
 describe('a process', () => {
-  test('that boots from its disk is where it was, with the same digest each time', () => {
+  test('recovers its state from disk, with the same digest each time', () => {
     const bench = createLedBench(1);
     for (let call = 1; call <= 5; call++) {
       ask(bench, 1, call, put(`k${call % 2}`, `${call}`));
@@ -267,7 +267,7 @@ describe('a process', () => {
     expect(memberDigest(one)).not.toBe(memberDigest(two));
   });
 
-  test('can be copied: both go on alike, and neither disturbs the other', () => {
+  test('can be cloned: both behave identically and independently', () => {
     const bench = createLedBench(3);
     ask(bench, 1, 1, put('k', 'v'));
     ask(bench, 1, 2, get('k'));
@@ -284,7 +284,7 @@ describe('a process', () => {
     expect(memberDigest(member)).toBe(memberDigest(copy));
   });
 
-  test('does not take time that runs backwards', () => {
+  test('rejects time that runs backwards', () => {
     const bench = createLedBench(1);
     expect(() => handleInput(handOf(bench, 1).member, { type: 'tick' }, bench.now - 1)).toThrow('time does not run backwards');
   });

@@ -1,4 +1,7 @@
-/** Sizes of the API's messages, as a real etcd 3.6.14 has told them in its `request stats`; tests/console/wire.test.ts has them all. */
+/**
+ * Compares message sizes with the `request stats` logged by a real etcd 3.6.14. tests/console/wire.test.ts covers all message
+ * types.
+ */
 import { expect, test } from 'vitest';
 import { type Id64, toId64 } from '../../../src/base/index.ts';
 import { headerOnlySize, operationSize, requestSize, responseSize } from '../../../src/engine/server/codec/messageSize.ts';
@@ -12,7 +15,7 @@ const HEADER: ResponseHeader = {
   raftTerm: 2,
 };
 
-test("as a real etcd's log has them", () => {
+test('sizes match a real etcd’s log', () => {
   expect(requestSize(put('a', '1'))).toBe(6);
   expect(requestSize(put('x', '', { ignoreValue: true }))).toBe(5);
   expect(requestSize(put('la', '1', { lease: '09aaa2112d053e08' as Id64 }))).toBe(17);
@@ -26,6 +29,6 @@ test("as a real etcd's log has them", () => {
   expect(headerOnlySize(HEADER)).toBe(27);
   const pair = { key: 'p', createRevision: 67, modRevision: 67, version: 1, value: '1', lease: toId64(0) };
   expect(responseSize({ type: 'range', header: HEADER, kvs: [pair], more: false, count: 1 })).toBe(43);
-  // As it comes from the store: `range_response_count:1 size:22` is what etcd's log tells of a longer one.
+  // As returned by the store. etcd logs `range_response_count:1 size:22` for a longer pair.
   expect(responseSize({ type: 'range', header: HEADER, kvs: [pair], more: false, count: 1 }, false)).toBe(20);
 });

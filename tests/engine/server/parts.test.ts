@@ -1,16 +1,16 @@
 /**
- * A member's state in parts: a copy shares nothing that changes, and a digest has everything. Every field that there is gets changed in a
- * copy, whatever its name: a new one is looked at from its first day.
+ * Tests that a clone of a member shares no mutable state and that the digest covers every field. Fields are enumerated at run time,
+ * so new ones are covered automatically.
  */
 import { expect, test } from 'vitest';
 import { cloneMember, handleInput, type Member, memberDigest } from '../../../src/engine/server/index.ts';
 import { copyFlat, copyWith } from '../../../src/engine/server/parts/copy.ts';
 import { ask, type Cluster, call, get, grant, heal, isolate, ledCluster, memberOf, must, pass, put, watch } from './cluster.ts';
 
-/** Not parts: these have copies of their own, or are replaced as a whole. */
+/** Excluded fields: they have their own clone functions or are immutable. */
 const WHOLES: readonly string[] = ['config', 'raft', 'kv', 'leases', 'auth', 'membership'];
 
-/** A leader with something in every part, part of it under way: it has just been cut off. */
+/** A leader that has just been isolated, with pending work in every part of its state. */
 function busyCluster(): Cluster {
   const cluster = ledCluster(3, { options: { autoCompaction: { mode: 'periodic', period: 3_600_000_000 } } });
   const leader = memberOf(cluster, 1);
@@ -34,16 +34,17 @@ function busyCluster(): Cluster {
   return cluster;
 }
 
-/** The records that a member consists of, itself among them. */
+/** The member and the records that it consists of. */
 function recordsOf(member: Member): ReadonlyMap<string, Record<string, unknown>> {
-  const own = member as unknown as Record<string, Record<string, unknown>>; // a record of records, but for what is left out below
+  // The fields that are not records are filtered out below.
+  const own = member as unknown as Record<string, Record<string, unknown>>;
   const parts = Object.entries(own).filter(
     ([name, value]) => typeof value === 'object' && !Array.isArray(value) && !WHOLES.includes(name),
   );
   return new Map([['member', own], ...parts]);
 }
 
-/** In place where that is possible. */
+/** Changes a field, in place where possible. */
 function change(record: Record<string, unknown>, field: string): void {
   const value = record[field];
   if (value instanceof Map) value.set('planted', 'planted');
@@ -52,7 +53,7 @@ function change(record: Record<string, unknown>, field: string): void {
   else record[field] = 'planted';
 }
 
-test('whatever is changed in a copy stays out of the original, and is in the digest', { tags: 'long' }, () => {
+test('a change to any field of a clone leaves the original unchanged and alters the digest', { tags: 'long' }, () => {
   const member = memberOf(busyCluster(), 1);
   const before = memberDigest(member);
   const records = recordsOf(member);
@@ -68,7 +69,7 @@ test('whatever is changed in a copy stays out of the original, and is in the dig
   }
 });
 
-test('a copy stays as it was while the original goes on, in every part', { tags: 'long' }, () => {
+test('no part of a clone changes while the original continues', { tags: 'long' }, () => {
   const cluster = busyCluster();
   const member = memberOf(cluster, 1);
   const copy = cloneMember(member);
@@ -83,7 +84,7 @@ test('a copy stays as it was while the original goes on, in every part', { tags:
   expect(memberDigest(copy)).toBe(before);
 });
 
-test('what a copy would share although it changes in place does not compile', () => {
+test('mutable state that a clone would share does not compile', () => {
   const list = [{ count: 0 }];
   const byName = new Map([['a', new Set([1])]]);
   const either: { readonly inner: { name: string } | undefined } = { inner: { name: 'a' } };

@@ -1,4 +1,4 @@
-/** Requests as etcd's log shows them: each text was written by a real etcd 3.6.14 at level debug. */
+/** Compares request formatting with text logged by a real etcd 3.6.14 at debug level. */
 import { describe, expect, test } from 'vitest';
 import { type Id64, toId64, ZERO_ID } from '../../../src/base/index.ts';
 import { clusterCommandText, commandText, rangeText, redactedCommandText } from '../../../src/engine/server/codec/requestText.ts';
@@ -70,7 +70,7 @@ const cases: readonly [request: LoggedRequest, plain: string | undefined, redact
     'auth_user_add:<name:"root" options:<> hashedPassword:"JDJhJDEwJFBNL2hac2ZMUHdYRUt1LkNDZ0t6c2VZOTZwczhLUXZFVHRLVDVYbkNtZ2d6bUlWQmlRekhh" > ',
     'auth_user_add:<name:root>',
   ],
-  // Bytes between quotes, a name without them: a real 3.6.14 wrote `auth_user_add:<name:é>`.
+  // Byte fields are quoted but names are not: a real 3.6.14 logged `auth_user_add:<name:é>`.
   [
     { type: 'authUserAdd', name: '\xc3\xa9', passwordHash: '', noPassword: true },
     'auth_user_add:<name:"\\303\\251" options:<no_password:true > > ',
@@ -115,7 +115,7 @@ const cases: readonly [request: LoggedRequest, plain: string | undefined, redact
   [{ type: 'alarm', action: 'get', memberId: ZERO_ID, alarm: 'none' }, 'alarm:<> ', 'alarm:<> '],
 ];
 
-describe('in full, and without what should not be seen', () => {
+describe('full and redacted text', () => {
   test.each(cases)('%j', (request, plain, redacted, auth) => {
     const command = { requestId: ID, request, auth: auth ?? NOBODY };
     const header = auth === undefined ? H : HB;
@@ -124,7 +124,7 @@ describe('in full, and without what should not be seen', () => {
   });
 });
 
-test('what members tell each other', () => {
+test('cluster commands', () => {
   const attributes = {
     type: 'memberAttributes' as const,
     requestId: ID,
@@ -140,7 +140,7 @@ test('what members tell each other', () => {
   );
 });
 
-test('a range, every field of it', () => {
+test('a range with every field set', () => {
   expect(rangeText(get('a', { revision: 99 }))).toBe('key:"a" revision:99 ');
   const whole = get('"\\\n\r\0\x7f', {
     rangeEnd: '\0',

@@ -1,4 +1,4 @@
-/** Members driven by hand: nothing ticks, arrives or is synced unless a test says so. */
+/** A harness for driving members manually: no tick, delivery or sync happens unless the test triggers it. */
 import { ZERO_ID } from '../../../src/base/index.ts';
 import type { Message } from '../../../src/engine/raft/index.ts';
 import {
@@ -15,13 +15,13 @@ import {
 } from '../../../src/engine/server/index.ts';
 import { advance, createKernel, freshScenario } from '../../../src/sim/index.ts';
 
-/** A member with everything that it put out, and its disk. */
+/** A member with all of its outputs and its disk. */
 export interface Hand {
   readonly config: MemberConfig;
   member: Member;
   readonly outputs: MemberOutput[];
   readonly disk: DiskRecord[];
-  /** Written, and not yet said to be safe. */
+  /** Positions of writes that have not been reported as synced. */
   unsynced: number[];
 }
 
@@ -32,7 +32,7 @@ export interface Bench {
 
 /** A cluster as the simulation would start it. */
 export function createBench(members: number): Bench {
-  // The first thing that a kernel asks for is that its members are booted: with these configurations.
+  // A kernel's first request is to boot its members, which yields their configs.
   const first = advance(createKernel(freshScenario(members, 1)), 1, 'horizons').next();
   const work = first.done === true ? [] : first.value;
   const hands = work.flatMap((item): Hand[] => {
@@ -53,7 +53,7 @@ export function handOf(bench: Bench, ordinal: number): Hand {
   return hand;
 }
 
-/** Hands one input over, a microsecond later. @returns what came of it */
+/** Sends one input, one microsecond later. @returns the resulting outputs */
 export function feed(bench: Bench, ordinal: number, input: MemberInput): readonly MemberOutput[] {
   const hand = handOf(bench, ordinal);
   bench.now++;
@@ -68,7 +68,7 @@ export function tick(bench: Bench, ordinal: number): readonly MemberOutput[] {
   return feed(bench, ordinal, { type: 'tick' });
 }
 
-/** Everything that was written is safe. */
+/** Reports all pending writes as durable. */
 export function sync(bench: Bench, ordinal: number): readonly MemberOutput[] {
   const hand = handOf(bench, ordinal);
   const [position, ...rest] = hand.unsynced;
@@ -91,7 +91,7 @@ export function sent(outputs: readonly MemberOutput[]): Message[] {
   return outputs.flatMap((output) => (output.type === 'send' ? [output.message] : []));
 }
 
-/** Delivers messages, and what comes of them, and syncs, until nothing moves. */
+/** Delivers messages and syncs disks until the cluster is idle. */
 export function settle(bench: Bench, first: readonly Message[] = []): void {
   const queue = first.slice();
   for (let moves = 0; moves < 10_000; moves++) {
@@ -108,7 +108,7 @@ export function settle(bench: Bench, first: readonly Message[] = []): void {
   throw new Error('a cluster comes to rest');
 }
 
-/** A cluster whose member 1 leads and whose members are at rest. */
+/** An idle cluster led by member 1. */
 export function createLedBench(members: number): Bench {
   const bench = createBench(members);
   for (let ticks = 0; ticks < 25 && handOf(bench, 1).member.raft.role !== 'StateLeader'; ticks++)
@@ -142,7 +142,7 @@ export function get(key: string, serializable = false): RangeRequest {
   };
 }
 
-/** What a call was told. */
+/** The outputs addressed to a call. */
 export function answersTo(hand: Hand, call: number): MemberOutput[] {
   return hand.outputs.filter((output) => (output.type === 'answer' || output.type === 'refuse') && output.call === call);
 }

@@ -1,4 +1,4 @@
-/** Transactions through a member: what is refused, what is compared with, what is done. */
+/** Tests the validation, conditions and execution of transactions through a member. */
 import fc from 'fast-check';
 import { beforeEach, expect, test } from 'vitest';
 import { toId64 } from '../../../src/base/index.ts';
@@ -37,7 +37,7 @@ const txn = (compare: readonly Compare[], success: readonly TxnOperation[], fail
 const run = (request: TxnRequest): TxnResponse => must(call(cluster, 1, request), 'txn');
 const revision = () => memberOf(cluster, 1).kv.revision;
 
-test('the branch that is taken is done in one revision, and reads see what was written before them', () => {
+test('the selected branch executes in one revision, and its reads see its earlier writes', () => {
   call(cluster, 1, put('a', '1'));
   const done = run(txn([version('a', 1)], [get('b'), put('b', 'x'), get('b'), del('a'), get('a')], [put('c', 'no')]));
   expect(done.succeeded).toBe(true);
@@ -56,7 +56,7 @@ test('a branch without a change leaves the revision as it is', () => {
   expect(revision()).toBe(2);
 });
 
-test('conditions, also those of nested transactions, are looked at before anything is done', () => {
+test('all conditions, including nested ones, are evaluated before any operation', () => {
   const nested = txn([version('a', 0)], [put('n', 'then')], [put('n', 'else')]);
   const done = run(txn([], [put('a', '1'), nested]));
   expect(valuesAt(cluster, 1)).toEqual({ a: '1', n: 'then' });
@@ -64,14 +64,14 @@ test('conditions, also those of nested transactions, are looked at before anythi
   expect(inner?.type === 'txn' && inner.succeeded && inner.header.revision === 0).toBe(true);
 });
 
-test('all conditions have to hold, and none is true', () => {
+test('all conditions must hold, and an empty list is true', () => {
   const branch = (...conditions: readonly Compare[]) => run(txn(conditions, [get('a')])).succeeded;
   const { version: made = 0 } = must(call(cluster, 1, get('a')), 'range').kvs[0] ?? {};
   const [yes, no] = [version('a', made), version('a', made + 1)];
   expect([branch(), branch(yes, yes), branch(yes, no), branch(no, yes)]).toEqual([true, true, false, false]);
 });
 
-test('a value compared with an absent key is never right', () => {
+test('a value comparison with an absent key is always false', () => {
   const value = (result: Compare['result']): Compare => ({ key: 'no', rangeEnd: '', target: 'value', value: 'x', result });
   for (const result of ['equal', 'notEqual', 'less', 'greater'] as const)
     expect(run(txn([value(result)], [])).succeeded).toBe(false);
@@ -85,12 +85,12 @@ test('a lease can be compared', () => {
   expect(run(txn([lease(78)], [])).succeeded).toBe(false);
 });
 
-test('what is wrong on its face is refused before consensus, and does not reach the log', () => {
+test('an invalid transaction is rejected before it reaches the log', () => {
   const index = memberOf(cluster, 1).raft.log.committed;
   const many = Array.from({ length: 129 }, (_, i) => put(`k${i}`, ''));
   expect(call(cluster, 1, txn([], many))).toBe('tooManyOperations');
   expect(call(cluster, 1, txn([], many.slice(0, 100), []))).not.toBe('tooManyOperations');
-  // A nested level gets what the longest list above it leaves.
+  // A nested level's budget is its parent's budget less the parent's longest list.
   const inner = txn([], many.slice(0, 28));
   expect(call(cluster, 1, txn([], [...many.slice(28, 128), inner].slice(-100)))).not.toBe('tooManyOperations');
   expect(call(cluster, 1, txn([], [...many.slice(28, 128), inner]))).toBe('tooManyOperations');
@@ -106,7 +106,7 @@ test.each([
   ['two puts', [put('a', '1'), put('a', '2')], true],
   ['a put and a delete of it', [put('a', '1'), del('a')], true],
   ['a delete and a put in its range', [del('a', 'c'), put('b', '1')], true],
-  ['a put behind the range', [del('a', 'b'), put('b', '1')], false],
+  ['a put after the range', [del('a', 'b'), put('b', '1')], false],
   ['a put in a range with an open end, which the check does not see', [put('z', '1'), del('a', '\0')], false],
   ['two deletes', [del('a', 'c'), del('b')], false],
   ['then and else of one nested', [txn([], [put('a', '1')], [put('a', '2')])], false],
@@ -115,7 +115,7 @@ test.each([
   ['two nested ones', [txn([], [put('a', '1')]), txn([], [put('a', '2')])], true],
   ['a nested delete after a nested put', [txn([], [put('a', '1')]), txn([], [del('a')])], false],
   ['a nested put after a nested delete', [txn([], [del('a')]), txn([], [put('a', '1')])], true],
-  ['a put behind both', [txn([], [txn([], [del('a')])]), put('a', '1')], true],
+  ['a put after both', [txn([], [txn([], [del('a')])]), put('a', '1')], true],
   ['a delete in the other branch', [txn([], [put('a', '1')], [del('a')])], false],
 ] as const)('a key must not change twice: %s', (_, operations, isRefused) => {
   expect(call(cluster, 1, txn([], operations)) === 'duplicateKey').toBe(isRefused);
@@ -142,7 +142,7 @@ test('the taken branch is checked again when it is applied, and fails as a whole
   expect(revision()).toBe(3);
 });
 
-test('a transaction that only reads takes no place in the log; a nested one does', () => {
+test('a read-only transaction needs no log entry, but a nested one does', () => {
   const { raft } = memberOf(cluster, 1);
   const before = raft.log.committed;
   expect(run(txn([version('a', 0)], [get('a')], [get('b')])).succeeded).toBe(true);
@@ -159,7 +159,7 @@ test('without a quorum a read-only transaction waits for its round, and a serial
   expect(must(call(three, 2, serial), 'txn').responses).toHaveLength(1);
   const first = ask(three, 2, txn([], [get('a')]));
   pass(three, 3_000_000);
-  // A round is under way: this one waits for its end, and then for its own.
+  // A round is already pending, so this read waits for it to end and then for its own.
   const second = ask(three, 2, txn([], [get('a')]));
   pass(three, 3_900_000);
   expect(outcomeOf(three, first)).toBeUndefined();
