@@ -1,4 +1,4 @@
-/** What a lesson has. Times stand in its runs, texts in both of the page's languages. */
+/** Types of lessons, challenges and scenes. Their texts are in English and Chinese. */
 import type { KeptRun } from '../runs/index.ts';
 
 export interface Both {
@@ -6,33 +6,33 @@ export interface Both {
   readonly zh: string;
 }
 
-/** What a menu says of a lesson. */
+/** A lesson's menu entry. */
 export interface LessonHead {
-  /** As L01. */
+  /** For example `L01`. */
   readonly id: string;
-  /** With a show of hands at each question. */
+  /** Duration in class, including a show of hands for each question. */
   readonly minutes: number;
   readonly title: Both;
 }
 
 export interface Lesson extends LessonHead {
-  /** Where to look, from the start on; it gives no answer away. Left out: the page says enough. */
+  /** A hint about where to look, shown from the start. It must not give an answer away. */
   readonly look?: Both;
-  /** One after the other: each is a run of its own, with marks at its moments. It begins at its `place`, and is over at its `end`. */
+  /** Played in order. Each is a separate run with marks, played from its `place` to its `end`. */
   readonly scenes: readonly KeptRun[];
   readonly challenge: Challenge;
 }
 
-/** What comes after a lesson: somebody works on a cluster of their own. */
+/** A task that the user solves on their own after a lesson. */
 export interface Challenge {
   readonly text: Both;
-  /** Said to whoever has done it. */
+  /** Shown when the goal is reached. */
   readonly why?: Both;
-  /** Where they begin, with everything unlocked. */
+  /** The starting state, with all controls enabled. */
   readonly run: KeptRun;
-  /** For `isReached`. Left out: it is thought about, and nobody can reach it. */
+  /** A condition for `isReached`. Omitted for a question that is only to be thought about. */
   readonly goal?: string;
-  /** What is said of tries that miss it: of the first whose condition holds. */
+  /** Feedback for failed attempts: the first entry whose condition holds is shown. */
   readonly missed?: readonly Miss[];
 }
 
@@ -41,9 +41,9 @@ export interface Miss {
   readonly text: Both;
 }
 
-/** A state to begin with, worth seeing by itself. */
+/** The menu entry of a scene: a prepared cluster state. */
 export interface SceneHead {
-  /** As twoLeaders. */
+  /** For example `twoLeaders`. */
   readonly id: string;
   readonly title: Both;
   /** One sentence: what to try. */

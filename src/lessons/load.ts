@@ -1,9 +1,9 @@
-/** Reads what was compiled from `sources/`. */
+/** Lazy-loads the compiled lessons and scenes, one chunk each. */
 import { assert } from '../base/index.ts';
 import { type Json, type KeptRun, readRun } from '../runs/index.ts';
 import type { Both, Challenge, Lesson, LessonHead } from './lesson.ts';
 
-/** A lesson as it stands in `compiled/`: its runs as they stand in files. */
+/** A lesson in `compiled/`, with its runs in the run file format. */
 export interface CompiledLesson extends LessonHead {
   readonly look?: Both;
   readonly scenes: readonly Json[];
@@ -43,7 +43,7 @@ export async function loadScene(id: string): Promise<KeptRun> {
   return runOf((await chunk()).default as Json); // as above
 }
 
-/** Throws where a run in it is none. */
+/** Throws if one of its runs is invalid. */
 export function readLesson({ scenes, challenge, ...head }: CompiledLesson): Lesson {
   return { ...head, scenes: scenes.map(runOf), challenge: { ...challenge, run: runOf(challenge.run) } };
 }

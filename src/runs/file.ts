@@ -1,4 +1,4 @@
-/** A run as a file that people read and edit: `*.etcdscope.json`. */
+/** Reads and writes run files (`*.etcdscope.json`), and reports errors with their line. */
 import { type Bytes, fail, ok, type Result, readText, utf8Encode } from '../base/index.ts';
 import { readRun, writeRun } from './format/run.ts';
 import type { KeptRun } from './kept/keptRun.ts';
@@ -17,36 +17,35 @@ export interface ReadRun {
 }
 
 /**
- * The file's bytes, or why no release could read them again: a run may be past the limits of `kept/limits.ts`.
+ * Serializes a run and checks that it can be read back. Fails if the run exceeds `kept/limits.ts`.
  *
- * @param schema as of {@link writeRunFile}
+ * @param schema see {@link writeRunFile}
  */
 export function toRunFile(run: KeptRun, schema?: string): Result<Bytes, RunRefusal> {
   const file = writeRunFile(run, schema);
   const read = readRunFile(file);
   if (read.ok) return ok(file);
-  // Nobody has the lines of a file that was never there.
+  // The file was never written, so a line number would not help.
   return fail(read.error.code === 'content' ? { ...read.error, line: 0 } : read.error);
 }
 
 /**
- * The file's bytes.
+ * Serializes a run without checking it.
  *
- * @param run within the limits of `kept/limits.ts`, or it cannot be read again
- * @param schema the address of `public/run-1.schema.json`, by which an editor knows the format
+ * @param run must be within `kept/limits.ts`, or the file cannot be read back
+ * @param schema URL of `public/run-1.schema.json`, for editors
  */
 export function writeRunFile(run: KeptRun, schema?: string): Bytes {
   return utf8Encode(`${print(writeRun(run, schema))}\n`);
 }
 
-/** Reads a file, or says why it is none. */
+/** Decodes and parses a run file. */
 export function readRunFile(file: Bytes): Result<ReadRun, RunRefusal> {
   if (file.length > MOST_FILE_BYTES) return fail({ code: 'long', unit: 'bytes', count: file.length, most: MOST_FILE_BYTES });
   const text = readText(file);
   return text.ok ? readRunText(text.value) : fail({ code: 'encoding', flaw: text.error });
 }
 
-/** Reads the text of a file. */
 export function readRunText(text: string): Result<ReadRun, RunRefusal> {
   const json = parseJson(text, MOST_THINGS);
   if (!json.ok) {

@@ -1,6 +1,6 @@
 /**
- * What a run means, for comparison with a later release: what clients were answered, and what members hold. A trace's digest changes with
- * every new kind of row; this one only where a run goes otherwise.
+ * Digest of a run's observable results (client responses and member state), for comparison across releases. The trace digest changes
+ * with every new kind of row; this one changes only if the run behaves differently.
  */
 import { assert, createHash, type Hash, hashDigest, hashNumber, hashValue } from '../base/index.ts';
 import { currentRevision, PLAIN_RANGE, range } from '../engine/kv/index.ts';
@@ -8,37 +8,37 @@ import { raftFirstIndex, raftLastIndex, raftTermAt } from '../engine/raft/index.
 import type { ApiResponse } from '../engine/server/index.ts';
 import type { ClientNews, Host, InlineRun } from '../sim/index.ts';
 
-/** Of what is taken in below; digests of different versions say nothing about each other. */
+/** Version of the hashed content. Digests of different versions are not comparable. */
 const VERSION = 1;
 
-/** What clients have been told so far, by call. */
+/** Running hash of the responses to each call. */
 export type Answers = Map<number, Hash>;
 
-/** Takes in what has become known, `Released.news`, in its order. When it was told is no part of it. */
+/** Hashes `Released.news` in order, without its timing. */
 export function noteAnswers(answers: Answers, news: readonly ClientNews[]): void {
   for (const item of news) {
-    if (item.type === 'failed') continue; // the client asks again
+    if (item.type === 'failed') continue; // the client retries
     const hash = answers.get(item.call) ?? createHash();
     answers.set(item.call, hash);
-    if (item.type === 'message') hashValue(hash, meant(item.response));
-    else if (item.outcome.type === 'ok') hashValue(hash, meant(item.outcome.response));
+    if (item.type === 'message') hashValue(hash, hashableResponse(item.response));
+    else if (item.outcome.type === 'ok') hashValue(hash, hashableResponse(item.outcome.response));
     else hashValue(hash, item.outcome);
   }
 }
 
-/** The digest at the moment at which a run stands. @param answers all that was told before */
+/** The digest at the run's current time. @param answers all responses so far */
 export function meaningOf({ hosts }: Pick<InlineRun, 'hosts'>, answers: Answers): string {
   const hash = createHash();
-  for (const [call, told] of [...answers].sort(([a], [b]) => a - b)) hashValue(hash, [call, hashDigest(told)]);
+  for (const [call, callHash] of [...answers].sort(([a], [b]) => a - b)) hashValue(hash, [call, hashDigest(callHash)]);
   for (const [ordinal, host] of [...hosts].sort(([a], [b]) => a - b)) {
     hashNumber(hash, ordinal);
-    takeMember(hash, host);
+    hashMember(hash, host);
   }
   return `${VERSION}:${hashDigest(hash)}`;
 }
 
-/** Index and term say which entry it is (Raft §5.3), and the store what came of it. */
-function takeMember(hash: Hash, { member: { raft, kv } }: Host): void {
+/** Index and term identify an entry (Raft §5.3), and the store shows its effect. */
+function hashMember(hash: Hash, { member: { raft, kv } }: Host): void {
   hashValue(hash, [raft.term, raft.log.committed, raftFirstIndex(raft), raftLastIndex(raft)]);
   for (let index = raftFirstIndex(raft); index <= raftLastIndex(raft); index++) hashNumber(hash, raftTermAt(raft, index) ?? 0);
   const everything = range(kv, { ...PLAIN_RANGE, key: '\0', rangeEnd: '\0' });
@@ -48,7 +48,7 @@ function takeMember(hash: Hash, { member: { raft, kv } }: Host): void {
     hashValue(hash, [key, value, createRevision, modRevision, version]);
 }
 
-/** What members tell of themselves, as sizes and metrics, is no answer about the cluster. */
-function meant(response: ApiResponse): ApiResponse | string {
+/** Sizes and metrics are implementation details, so only the type of such a response is hashed. */
+function hashableResponse(response: ApiResponse): ApiResponse | string {
   return response.type === 'inspect' || response.type === 'status' ? response.type : response;
 }

@@ -1,4 +1,4 @@
-/** The format for editors: they complete, explain and check with it what somebody writes. */
+/** JSON Schema of the run format, for completion and validation in editors. */
 import { REQUEST_DEFINITIONS } from './format/requests.ts';
 import { RUN_SCHEMA } from './format/run.ts';
 import { BYTES } from './format/units.ts';

@@ -87,7 +87,7 @@ describe('every form of step', () => {
     ]);
   });
 
-  test('signals reach etcdctl alone: it cleans up after those that it can hear, and waits for what it runs', () => {
+  test('signals reach only etcdctl, which cleans up after catchable ones and waits for its child', () => {
     const { records } = play(1, [
       ...['SIGINT', 'SIGTERM', 'SIGKILL', 'SIGHUP'].flatMap((signal) => [
         { args: ['lock', signal], background: true, name: signal },
@@ -193,7 +193,7 @@ describe('every form of step', () => {
     expect(records[4]).toMatchObject({ status: null, contentType: null, cors: null, response: '', error: 'timeout' });
   });
 
-  test('what cannot be done is said', () => {
+  test('reports a step that cannot be played', () => {
     const twice = { args: ['watch', 'k'], background: true, name: 'w' };
     expect(() => play(1, [twice, twice])).toThrow('session.json: steps[1].name "w" is still running');
   });
@@ -251,7 +251,7 @@ describe('a broken file', () => {
     expect(() => readSession(path)).toThrow(`${path}${message}`);
   });
 
-  test('however it is broken, is told in one line', { tags: 'long' }, () => {
+  test('is reported in one line, however it is broken', { tags: 'long' }, () => {
     const good = JSON.stringify({
       members: 1,
       steps: [
@@ -286,7 +286,7 @@ describe('a broken file', () => {
     );
     fc.assert(
       fc.property(fc.nat(), strange, (which, value) => {
-        // Some value in the file is another one.
+        // Replaces one value in the file.
         const places: [Record<string, unknown>, string][] = [];
         const whole: unknown = JSON.parse(good, function (this: Record<string, unknown>, key, item: unknown) {
           if (key !== '') places.push([this, key]);

@@ -1,10 +1,10 @@
-/** Everything that lessons and scenes say stands there in both languages, and the right answer is not the one that differs. */
+/** Every text of the built-in lessons and scenes exists in both languages, and the correct answer does not stand out. */
 import { describe, expect, it } from 'vitest';
 import { type Both, LESSONS, loadLesson, SCENES } from '../../src/lessons/index.ts';
 import type { Mark, Saying } from '../../src/runs/index.ts';
 
 const CHINESE = /\p{Script=Han}/u;
-/** What is typed is typed the same. */
+/** Commands are identical in both languages. */
 const commandsIn = (text: string) => [...text.matchAll(/`([^`]+)`/g)].map(([, command]) => command);
 
 function expectBoth(saying: Saying | Both): void {
@@ -31,7 +31,7 @@ function expectMark(mark: Mark): void {
 }
 
 describe.each(LESSONS)('$id', ({ id, title, minutes }) => {
-  it('says all in both languages, and asks', async () => {
+  it('has every text in both languages, and has a question', async () => {
     const lesson = await loadLesson(id);
     expect(lesson).toMatchObject({ id, title, minutes });
     for (const text of [title, lesson.challenge.text, ...(lesson.look === undefined ? [] : [lesson.look])]) expectBoth(text);

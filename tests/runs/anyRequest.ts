@@ -1,4 +1,4 @@
-/** Any request, with any bytes: written from the API's types and not from the format, which must have a place for each field. */
+/** Arbitrary API requests. They are derived from the API's types and not from the format, so a field that the format lacks is caught. */
 import fc from 'fast-check';
 import type { Bytes, Id64 } from '../../src/base/index.ts';
 import type { AlarmType, ApiRequest, Compare, Permission, TxnOperation } from '../../src/engine/server/index.ts';
@@ -6,7 +6,7 @@ import type { AlarmType, ApiRequest, Compare, Permission, TxnOperation } from '.
 type Type = ApiRequest['type'];
 type Of<Name extends Type> = Extract<ApiRequest, { readonly type: Name }>;
 
-/** Text nearly always; else what is no UTF-8. */
+/** Usually text, sometimes invalid UTF-8. */
 export const anyBytes: fc.Arbitrary<Bytes> = fc.oneof(
   { weight: 4, arbitrary: fc.constantFrom('name', 'color', '/cron/jobs/job1', 'a b', '', '\0', '"\\\n', 'Z\xc3\xbcrich') },
   {
@@ -88,7 +88,7 @@ const permission: fc.Arbitrary<Permission> = fc.record({
   rangeEnd: anyBytes,
 });
 
-/** One for each type: what the API gets has to be here as well. */
+/** One generator for each request type; a new type must be added here. */
 const REQUESTS: { readonly [Name in Type]: fc.Arbitrary<Of<Name>> } = {
   put,
   range,

@@ -1,4 +1,4 @@
-/** Any run that can be kept, on the microsecond. */
+/** Arbitrary valid runs, with times in microseconds. */
 import fc from 'fast-check';
 import { type ConsoleLine, type KeptRun, type Mark, type Saying, TOPICS } from '../../src/runs/index.ts';
 import {
@@ -62,7 +62,7 @@ const anyAction: fc.Arbitrary<Action> = fc.oneof(
   fc.record({ type: fc.constant('cancel' as const), call: many(20) }),
 );
 
-/** Calls have numbers of their own, in any order. */
+/** Call numbers are unique but unordered. */
 const anyJournal = fc
   .tuple(fc.array(fc.tuple(moment, anyAction), { maxLength: 12 }), fc.boolean())
   .map(([acts, isReversed]): readonly JournalEntry[] => {
@@ -73,7 +73,7 @@ const anyJournal = fc
     });
   });
 
-/** Of a cluster that has committed `shared`; each member may have more. */
+/** Logs that share the committed prefix `shared`; each member may have more entries. */
 const anyLogs = fc
   .tuple(
     fc.integer({ min: 0, max: 4 }),

@@ -1,6 +1,6 @@
 /**
- * Whatever a file or a link has become on its way: it is refused, with a reason that has a place, or it is a run that can be played. Nothing
- * throws, and no more is read than is there.
+ * A corrupted file or link is either rejected with a located error or read as a playable run. The reader never throws and never reads
+ * past its input.
  */
 import { describe, expect, it } from 'vitest';
 import { below, createPrng, fail, type Prng, type Result } from '../../src/base/index.ts';
@@ -18,7 +18,7 @@ const LINKS = RUNS.map((run) => {
   return address.ok ? address.value : '';
 });
 
-/** One to three wounds: letters changed, put in, left out, doubled, or the end cut off. */
+/** Applies one to three mutations: characters replaced, inserted, deleted or duplicated, or a truncation. */
 function damage(text: string, prng: Prng, letters: string): string {
   let hurt = text;
   for (let wounds = 1 + below(prng, 3); wounds > 0; wounds--) {
@@ -38,7 +38,7 @@ function damage(text: string, prng: Prng, letters: string): string {
   return hurt;
 }
 
-/** Counts what became of it. */
+/** Counts the outcomes. */
 function judge(read: Read, counts: Map<string, number>): void {
   const code = read.ok ? 'run' : read.error.code === 'content' ? `content ${read.error.problem.code}` : read.error.code;
   counts.set(code, (counts.get(code) ?? 0) + 1);
@@ -62,7 +62,7 @@ const IN_FILES = '{}[]",:0123456789.-eE\\ \n\0\xffatsnu';
 const IN_LINKS = 'ABCxyz019-_.% ';
 
 describe('a damaged link', () => {
-  /** White space, and what ends a sentence, hurts nobody: then it is the very run. */
+  /** White space and trailing punctuation are harmless and must yield the same run. */
   const readLink = (text: string): Read => {
     const read = fromAddress(text);
     if (read.ok) expect(RUNS).toContainEqual(read.value.run);
@@ -82,14 +82,14 @@ describe('a damaged link', () => {
   });
 });
 
-describe('a link that somebody made', () => {
-  it('is read no further than it may be long', { tags: 'long' }, () => {
+describe('a crafted link', () => {
+  it('is decoded only up to the size limit', { tags: 'long' }, () => {
     const endless = squeeze(' '.repeat(5_000), runOdds());
     expect(endless.length).toBeLessThan(100);
     expect(unsqueeze(endless, runOdds(), 5_000)).toHaveLength(5_000);
     expect(unsqueeze(endless, runOdds(), 4_999)).toBeUndefined();
   });
-  it('is refused, or a run, whatever its bytes say', { tags: 'long' }, () => {
+  it('is rejected or read as a run, whatever its bytes', { tags: 'long' }, () => {
     const prng = createPrng(1, 'bytes');
     const counts = new Map<string, number>();
     for (let i = 0; i < 300; i++) {
@@ -107,7 +107,7 @@ describe('a damaged file', () => {
   });
   it('is refused, or another run, twenty thousand times', { tags: 'long' }, () => {
     const counts = hurtMany(FILES, IN_FILES, 20_000, readRunFile);
-    // Each kind of refusal was met, and some wounds hurt nothing but a number.
+    // Every kind of error occurred, and some mutations changed only a number.
     for (const code of ['run', 'syntax', 'encoding', 'foreign', 'content unknown', 'content kind', 'content order', 'content act'])
       expect(counts.get(code), code).toBeGreaterThan(10);
   });

@@ -1,4 +1,4 @@
-/** What docs/run-format.md shows can be read. */
+/** The examples in docs/run-format.md are valid. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { utf8Encode } from '../../src/base/index.ts';

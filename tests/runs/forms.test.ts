@@ -1,4 +1,4 @@
-/** Any run comes back from its file and from its link as it was, and plays as it did. */
+/** Any run round-trips through a file and a link, and replays identically. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { encodeSnapshotFile } from '../../src/engine/server/index.ts';
@@ -8,7 +8,7 @@ import { anyRun } from './anyRun.ts';
 import { preparedState } from './lectures.ts';
 import { play } from './play.ts';
 
-/** By both forms, one after the other. */
+/** Round-trips through both forms. */
 function sendOn(run: KeptRun): KeptRun {
   const address = toAddress(run);
   expect(address.ok && address.value).toMatch(/^1[\w-]*[A-Za-z0-9]$/);
@@ -53,7 +53,7 @@ describe('a run that begins with a snapshot', () => {
     { restoreOptions: { bumpRevision: 0, markCompacted: false } },
     { snapshot, restoreOptions: { bumpRevision: 9, markCompacted: false } },
     { snapshot, restoreOptions: { bumpRevision: -1, markCompacted: true } },
-  ])('is refused where no cluster starts like that', (options) => {
+  ])('is rejected with invalid restore options', (options) => {
     expect(readRunFile(writeRunFile(from(options)))).toMatchObject({ ok: false, error: { problem: { code: 'snapshot' } } });
   });
 });

@@ -1,10 +1,10 @@
-/** Runs as people make them on the page: what a link has to hold. Drawn from a seed; acts fall on any microsecond. */
+/** Seeded generators of typical classroom runs, for measuring link sizes. Actions fall on arbitrary microseconds. */
 import { below, createPrng, type Prng, utf8Encode, ZERO_ID } from '../../src/base/index.ts';
 import type { ApiRequest } from '../../src/engine/server/index.ts';
 import type { ConsoleTab, KeptRun } from '../../src/runs/index.ts';
 import { type Action, callText, freshScenario, type JournalEntry, SECOND } from '../../src/sim/index.ts';
 
-/** `split` after three puts, with a member stopped: a state that somebody prepared for a lecture. */
+/** A state prepared for a lecture: three puts, a partition and a crashed member. */
 export function preparedState(seed: number): KeptRun {
   const lecture = createLecture(seed);
   lecture.type(0, putOf('name', 'etcd'));
@@ -15,7 +15,7 @@ export function preparedState(seed: number): KeptRun {
   return lecture.keep('What a majority is for');
 }
 
-/** Of ten minutes: mostly typed commands, and now and then a fault and its end. */
+/** Ten minutes of typed commands, with an occasional fault and repair. */
 export function longDemo(seed: number, acts: number): KeptRun {
   const lecture = createLecture(seed);
   const { prng } = lecture;
@@ -47,7 +47,7 @@ interface Lecture {
   keep(title: string): KeptRun;
 }
 
-/** A page that has opened: its examples are written, its consoles are clients 2 and 3. */
+/** The page's initial state: the example keys are written, and the consoles are clients 2 and 3. */
 function createLecture(seed: number): Lecture {
   const prng = createPrng(seed, 'lecture');
   const journal: JournalEntry[] = [];

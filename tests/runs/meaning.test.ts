@@ -1,4 +1,4 @@
-/** The digest of what a run means: the same however it is played, another as soon as somebody is answered or holds something else. */
+/** The result digest is independent of how a run is stepped, and changes with any response or stored value. */
 import { expect, it } from 'vitest';
 import { utf8Encode } from '../../src/base/index.ts';
 import type { KeptRun } from '../../src/runs/index.ts';
@@ -10,7 +10,7 @@ const UNTIL = 20 * SECOND;
 const run = preparedState(3);
 const meaningOf = (other: KeptRun, stride?: number) => play(other, UNTIL, stride).meaning;
 
-/** With another act in the place of the one in this place. */
+/** Replaces one journal entry. */
 function instead(at: number, change: (action: Action) => Action): KeptRun {
   return { ...run, journal: run.journal.map((entry, i) => (i === at ? { ...entry, action: change(entry.action) } : entry)) };
 }
@@ -19,7 +19,7 @@ it('is the same in steps of any size', { tags: 'long' }, () => {
   expect(meaningOf(run, 170_003)).toBe(meaningOf(run));
 });
 
-it('is another where something else is stored, answered or stopped', { tags: 'long' }, () => {
+it('changes with a stored value, a response or a crash', { tags: 'long' }, () => {
   const otherValue = instead(4, (action) =>
     action.type === 'call' && action.request.type === 'put'
       ? { ...action, request: { ...action.request, value: utf8Encode('3') } }

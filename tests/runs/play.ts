@@ -1,8 +1,8 @@
-/** A kept run, played in one thread. */
+/** Replays a saved run inline. */
 import { type Answers, type KeptRun, meaningOf, noteAnswers } from '../../src/runs/index.ts';
 import { advanceInline, createInlineRun, type SimTime, traceDigest } from '../../src/sim/index.ts';
 
-/** @param stride how far it goes at once: nothing may depend on that */
+/** @param stride time per advance; the result must not depend on it */
 export function play(
   { scenario, journal }: KeptRun,
   until: SimTime,

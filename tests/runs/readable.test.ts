@@ -1,4 +1,4 @@
-/** Files that people wrote by hand: what is clear is forgiven, everything else is refused with its place. */
+/** Hand-written run files: unambiguous variations are accepted, and everything else is rejected with its location. */
 import { describe, expect, it } from 'vitest';
 import { utf8Encode } from '../../src/base/index.ts';
 import { type Problem, readRunFile, writeRunFile } from '../../src/runs/index.ts';
@@ -7,7 +7,7 @@ import { preparedState } from './lectures.ts';
 const HEAD = '"format": "etcdscope run 1"';
 const read = (text: string) => readRunFile(utf8Encode(text));
 
-/** What was read, or why it was not. */
+/** The run or the error. */
 function outcome(text: string) {
   const result = read(text);
   return result.ok ? result.value.run : result.error;
@@ -40,7 +40,7 @@ describe('a file', () => {
 `);
   });
 
-  it('needs no more than to say what it is', () => {
+  it('needs only the format field', () => {
     expect(outcome(`{${HEAD}}`)).toMatchObject({ journal: [], end: 0, place: { at: 0, isPlaying: false } });
   });
 
@@ -138,7 +138,7 @@ describe('a file is refused', () => {
     expect(read(`{\n${HEAD},\n${field}\n}`)).toEqual({ ok: false, error: { code: 'content', path, line: 3, problem } });
   });
 
-  it('for an act without a word of its own, or with two', () => {
+  it('for a journal entry with no action or with two', () => {
     for (const act of ['{ "at": 1 }', '{ "at": 1, "stop": 1, "start": 2 }'])
       expect(outcome(`{${HEAD}, "journal": [${act}]}`)).toMatchObject({ path: 'journal[0]', problem: { code: 'act' } });
   });

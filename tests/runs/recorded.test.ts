@@ -1,4 +1,4 @@
-/** Files and links that were sent before this release open, and mean what they meant (tests/recorded/runs/README.md). */
+/** Files and links from earlier releases still open and produce the same digests (tests/recorded/runs/README.md). */
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { fromAddress, type KeptRun, readRunFile } from '../../src/runs/index.ts';
@@ -8,7 +8,7 @@ const FOLDER = new URL('../recorded/runs/', import.meta.url);
 const LINKS: Readonly<Record<string, string>> = JSON.parse(readFileSync(new URL('links.json', FOLDER), 'utf8')); // by name
 const NAMES = readdirSync(FOLDER).flatMap((file) => /^(.*)\.etcdscope\.json$/.exec(file)?.[1] ?? []);
 
-/** Digests that are others since, by name and moment (µs), each with what was corrected. */
+/** Digests that have changed since, by name and time (µs), each with the correction that caused it. */
 const CORRECTED: Readonly<Record<string, { readonly digest: string; readonly why: string }>> = {};
 
 function open(name: string): KeptRun {
@@ -17,7 +17,7 @@ function open(name: string): KeptRun {
   return read.value.run;
 }
 
-it('takes for usual what was usual when version 1 began', () => {
+it('keeps the defaults of version 1', () => {
   const read = readRunFile('{"format": "etcdscope run 1"}');
   expect(read.ok && read.value.run.scenario).toEqual({
     seed: 1,
@@ -44,7 +44,7 @@ describe.each(NAMES)('%s', (name) => {
   it('opens from its file and from its link', () => {
     expect(fromAddress(LINKS[name] ?? '')).toEqual({ ok: true, value: { run: open(name), ignored: [] } });
   });
-  it('means what it meant', { tags: 'long' }, () => {
+  it('produces the recorded digests', { tags: 'long' }, () => {
     const run = open(name);
     expect(run.digests.at(-1)?.at).toBe(run.end);
     for (const { at, digest } of run.digests) {

@@ -1,6 +1,6 @@
 /**
- * What editors are told is what is read. The file in `public/` is written anew by `npx vitest run tests/runs/schema.test.ts -u`; here files
- * are changed in one place, and the schema has to refuse what the reader refuses, and nothing else.
+ * The JSON Schema agrees with the reader: files are mutated in one place, and the schema must reject exactly those that the reader
+ * rejects. `npx vitest run tests/runs/schema.test.ts -u` regenerates the file in `public/`.
  */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
@@ -10,11 +10,11 @@ import { anyRun } from './anyRun.ts';
 import { isValid } from './jsonSchema.ts';
 import { longDemo } from './lectures.ts';
 
-/** What a schema cannot say, for it takes two things to see it. */
+/** Problems that span several fields, which a schema cannot express. */
 const BEYOND: readonly Problem['code'][] = ['order', 'twice', 'latency', 'logs', 'flags', 'snapshot', 'answer'];
 const SCHEMA = runSchema();
 
-it('is at hand for editors', async () => {
+it('is up to date in public/', async () => {
   await expect(`${JSON.stringify(SCHEMA, undefined, 1)}\n`).toMatchFileSnapshot('../../public/run-1.schema.json');
 });
 
@@ -45,7 +45,7 @@ function judgeMany(runs: readonly Parameters<typeof writeRunFile>[0][], count: n
   expect(verdicts.refused).toBeGreaterThan(count / 3);
 }
 
-/** A link from a member to itself has the form of one. */
+/** The schema's pattern cannot exclude a link from a member to itself. */
 function isLoop(problem: Problem): boolean {
   return problem.code === 'kind' && problem.expected === 'links';
 }
@@ -53,7 +53,7 @@ function isLoop(problem: Problem): boolean {
 const OTHERS = [0, 1, -1, 2.5, 1e9, 12, '', 'x', '1-3', 'put', true, null, [], {}, ['a', 'b'], { base64: 'eA==' }, { en: 'a' }];
 const NAMES = ['at', 'stop', 'x', 'members', 'text', 'type', 'key', 'wall', 'base64', '2', '1>3'];
 
-/** Another value, another name, or one thing less, somewhere. */
+/** Replaces a value, renames a key or deletes an item at a random position. */
 function change(json: unknown, prng: Prng): unknown {
   if (typeof json !== 'object' || json === null || below(prng, 8) === 0) return OTHERS[below(prng, OTHERS.length)];
   const entries = Object.entries(json);

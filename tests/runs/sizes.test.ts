@@ -1,4 +1,4 @@
-/** How long a link is, with runs as people make them: a code that is read from the last row of a hall has few dots. */
+/** Link lengths of typical runs. A QR code must be coarse enough to scan from the back of a classroom. */
 import { expect, it } from 'vitest';
 import { toAddress } from '../../src/runs/index.ts';
 import { longDemo, preparedState } from './lectures.ts';

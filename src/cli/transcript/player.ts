@@ -26,7 +26,7 @@ import { UsageError } from '../words/options.ts';
 import type { Capture, EndpointChoice, FaultVerb, Session, Step } from './session.ts';
 import { createStage, type Stage } from './stage.ts';
 
-/** What came of one step. */
+/** The result of one step. */
 export interface StepRecord {
   readonly group: string;
   /** Counts from 1. */
@@ -39,18 +39,18 @@ export interface Transcript {
   readonly records: readonly StepRecord[];
 }
 
-/** A cluster is left alone for that long before the first step, as the recordings were. */
+/** The cluster runs this long before the first step, as in the recordings. */
 const SETTLE = 6 * SECOND;
-/** A process takes about that long to start, ms: whoever was waiting for the one before is served first. */
+/** Typical start-up time of a process. Requests that were waiting on the previous process are served first. */
 const START_MS = 20;
-/** About that long after a process has ended comes what is done by hand, ms: members have told each other what it changed. */
-const HAND_MS = 5;
-/** For what a program still does when it was interrupted. */
-const PATIENCE = 8 * SECOND;
-/** An answer that is no stream is waited for no longer. */
-const HTTP_PATIENCE_MS = 15_000;
-/** One more than a third of the seeds would be enough for three members; a cluster that nobody leads by then is a bug. */
-const MOST_SEEDS = 1_000;
+/** Delay before a fault or typed input, so that the previous command's change has replicated. */
+const MANUAL_DELAY_MS = 5;
+/** Time that an interrupted program gets to clean up. */
+const CLEANUP_TIMEOUT = 8 * SECOND;
+/** Timeout of a non-streaming HTTP request. */
+const HTTP_TIMEOUT_MS = 15_000;
+/** With three members about one seed in three elects the first, so reaching this limit is a bug. */
+const MAX_SEEDS = 1_000;
 
 /** Plays all steps. @param onStep called before each one */
 export function playSession(session: Session, onStep: (done: number) => void = () => {}): Transcript {
@@ -63,9 +63,9 @@ export function playSession(session: Session, onStep: (done: number) => void = (
   return { head: player.head, records: player.records };
 }
 
-/** A cluster on a loopback network whose first member leads: of the seeds, counted from 1, the first one with which it does. */
+/** Starts a loopback cluster with the lowest seed for which the first member becomes leader. */
 function startCluster({ members, quota, authToken }: Session): InlineRun {
-  for (let seed = 1; seed <= MOST_SEEDS; seed++) {
+  for (let seed = 1; seed <= MAX_SEEDS; seed++) {
     const scenario: Scenario = {
       ...freshScenario(members, seed),
       latency: 200,
@@ -81,7 +81,7 @@ function startCluster({ members, quota, authToken }: Session): InlineRun {
     advanceInline(run, SETTLE);
     if (leaderInline(run) === 1) return run;
   }
-  throw new Error(`the first of ${members} members leads with none of ${MOST_SEEDS} seeds`);
+  throw new Error(`the first of ${members} members leads with none of ${MAX_SEEDS} seeds`);
 }
 
 type CommandStep = Extract<Step, { type: 'run' | 'start' }>;
@@ -115,7 +115,7 @@ class Player {
     this.#lookAround();
   }
 
-  /** @param at the step's place in the file, for what cannot be done */
+  /** @param at index of the step, for error messages */
   play(step: Step, at: number): void {
     switch (step.type) {
       case 'run':
@@ -125,7 +125,7 @@ class Player {
         this.#start(step, at);
         break;
       case 'write':
-        this.#wait(HAND_MS);
+        this.#wait(MANUAL_DELAY_MS);
         this.#background.get(step.name)?.collected.running.write(utf8Encode(this.#fill(step.stdin)));
         this.#wait(step.waitMs);
         break;
@@ -137,7 +137,7 @@ class Player {
         this.#wait(step.ms);
         break;
       case 'fault':
-        this.#wait(HAND_MS);
+        this.#wait(MANUAL_DELAY_MS);
         this.#fault(step.members, step.verb);
         break;
       case 'http':
@@ -145,7 +145,7 @@ class Player {
     }
   }
 
-  /** What still runs at the end is interrupted. */
+  /** Interrupts the background commands that are still running. */
   interruptRest(): void {
     for (const background of this.#background.values()) {
       const signal = this.#interrupt(background.collected, 'SIGINT') ?? this.#kill(background.collected);
@@ -192,14 +192,14 @@ class Player {
     return { collected: collectRun(program, this.#stage.createTarget(), stdin, stdinOpen), args };
   }
 
-  /** Asks the first member over HTTP. */
+  /** Sends an HTTP request to the first member. */
   #ask(step: Extract<Step, { type: 'http' }>): void {
     const http = {
       method: step.method,
       path: this.#fill(step.path),
       ...(step.body === undefined ? {} : { body: this.#fill(step.body) }),
     };
-    // Without variables, as in the recordings; but for the token.
+    // As in the recordings, variables are substituted only in the token.
     const headers = Object.entries(step.headers);
     const token = step.token === undefined ? [] : [['Authorization', this.#fill(step.token)] as const];
     const answer: { head: HttpHead | undefined; body: Bytes } = { head: undefined, body: '' };
@@ -211,12 +211,12 @@ class Player {
     };
     const program = exchange(request, this.head.endpoints[0] ?? '', answer);
     const collected = collectRun(program, this.#stage.createTarget(), '', false);
-    const patience = (step.streamMs ?? HTTP_PATIENCE_MS) * MILLISECOND;
-    this.#stage.pass(this.#run.kernel.now + patience, () => collected.exit !== undefined);
+    const timeout = (step.streamMs ?? HTTP_TIMEOUT_MS) * MILLISECOND;
+    this.#stage.pass(this.#run.kernel.now + timeout, () => collected.exit !== undefined);
     const isCut = collected.exit === undefined;
     if (isCut) this.#interrupt(collected, 'SIGINT');
     this.#kill(collected);
-    // Who recorded speaks HTTP and nothing else: where another protocol begins, they hear nothing.
+    // The recorder speaks only HTTP, so it records nothing after a protocol upgrade.
     const isOther = answer.head?.status === 101;
     const head = isOther ? undefined : answer.head;
     const response = isOther ? '' : utf8Decode(answer.body);
@@ -250,8 +250,8 @@ class Player {
     this.#recordCommand(background.step, args, collected, { signal });
   }
 
-  /** Interrupts a program that still runs, and lets it clean up if the signal does. @returns the signal, if it died of it */
-  #interrupt(collected: CollectedRun, signal: string, patience = PATIENCE): string | undefined {
+  /** Signals a running program and lets it clean up if the signal allows that. @returns the signal, if it terminated the program */
+  #interrupt(collected: CollectedRun, signal: string, timeout = CLEANUP_TIMEOUT): string | undefined {
     const exit = () => collected.exit;
     if (exit() !== undefined) return undefined;
     if (signal !== 'SIGINT' && signal !== 'SIGTERM') {
@@ -259,7 +259,7 @@ class Player {
       return signal;
     }
     collected.running.interrupt();
-    this.#stage.pass(this.#run.kernel.now + patience, () => exit() !== undefined);
+    this.#stage.pass(this.#run.kernel.now + timeout, () => exit() !== undefined);
     return exit()?.signal === undefined ? undefined : signal;
   }
 
@@ -276,7 +276,7 @@ class Player {
     const indexes =
       who === 'leader' ? [leader] : who === 'followers' ? this.head.members.map((_, i) => i).filter((i) => i !== leader) : who;
     for (const index of indexes) {
-      if (index < 0) continue; // nobody has ever led
+      if (index < 0) continue; // there has never been a leader
       const member = index + 1;
       actInline(this.#run, { type: ACTION_OF[verb], member });
     }
@@ -286,7 +286,7 @@ class Player {
     this.#stage.pass(this.#run.kernel.now + ms * MILLISECOND);
   }
 
-  /** Learns who leads; without a leader what was known stays, as in the recordings. */
+  /** Updates the leader and follower variables. Without a leader they keep their values, as in the recordings. */
   #lookAround(): void {
     const leader = leaderInline(this.#run);
     if (leader === 0) return;
@@ -359,7 +359,7 @@ class Player {
   }
 }
 
-/** One exchange as a program; what is answered grows in `answer`. */
+/** One HTTP exchange as a program. The response accumulates in `answer`. */
 function* exchange(request: HttpRequest, endpoint: string, answer: { head: HttpHead | undefined; body: Bytes }): Program {
   yield* serveHttp(request, endpoint, {
     // biome-ignore lint/correctness/useYield: what comes is only kept
@@ -384,7 +384,7 @@ function addressOf(endpoint: string): string {
     .replace(/\/$/, '');
 }
 
-/** As etcd prints ids. */
+/** Drops leading zeros, as etcd does when it prints ids. */
 function shortHex(id: string): string {
   return id.replace(/^0+(?=.)/, '');
 }

@@ -1,4 +1,4 @@
-/** A session file as data (tests/recorded/etcdctl/README.md), checked field by field, so that a mistake is told with its place. */
+/** Reads and validates a session file (tests/recorded/etcdctl/README.md). Errors name the path of the field. */
 import { suggestName } from '../../base/index.ts';
 import { optionsError } from '../../engine/server/index.ts';
 import { readJson, UsageError } from '../words/options.ts';
@@ -6,7 +6,6 @@ import { readJson, UsageError } from '../words/options.ts';
 /** Which members a command talks to. */
 export type EndpointChoice = string | number | undefined;
 
-/** What is done to members. */
 export type FaultVerb = 'pause' | 'resume' | 'kill' | 'start';
 
 /** Variable → regular expression with one group. */
@@ -14,7 +13,7 @@ export type Capture = Readonly<Record<string, RegExp>>;
 
 interface CommandFields {
   readonly args: readonly string[];
-  /** Standard input from the start. */
+  /** Initial standard input. */
   readonly stdin: string;
   readonly env: Readonly<Record<string, string>>;
   readonly endpoints: EndpointChoice;
@@ -53,32 +52,32 @@ export type Step =
       readonly path: string;
       readonly body: string | undefined;
       readonly headers: Readonly<Record<string, string>>;
-      /** Who asks: an `Authorization` header; undefined: none. */
+      /** Value of the `Authorization` header. */
       readonly token: string | undefined;
-      /** A stream is cut after that; undefined: it is none. */
+      /** A streaming response is cut off after this time; undefined for an ordinary request. */
       readonly streamMs: number | undefined;
       readonly capture: Capture;
     };
 
 /** A session, ready to play. */
 export interface Session {
-  /** Where it was read from, for what cannot be played. */
+  /** Path of the file, for error messages. */
   readonly file: string;
   /** '' where the file gives none. */
   readonly name: string;
   /** 1 to 9. */
   readonly members: number;
-  /** Of the members' stores, in bytes; undefined: the default. */
+  /** Backend quota in bytes; undefined for the default. */
   readonly quota: number | undefined;
-  /** As etcd's flag --auth-token, but for the key (`ServerOptions.authToken`); undefined: the default. */
+  /** etcd's --auth-token, with the key inline (`ServerOptions.authToken`); undefined for the default. */
   readonly authToken: string | undefined;
   readonly steps: readonly Step[];
   /** One line for each field or step that has no effect. */
   readonly warnings: readonly string[];
 }
 
-/** Longer than any session waits, and far from what a number can hold. */
-const LONGEST_MS = 24 * 3_600_000;
+/** Upper limit of any wait or timeout. */
+const MAX_WAIT_MS = 24 * 3_600_000;
 
 /** Documentation and recorded results: accepted anywhere, and not needed to play a session. */
 const INERT_FIELDS = ['note', 'head', 'records'];
@@ -114,11 +113,11 @@ export function readSession(path: string): Session {
 }
 
 function readStep(step: Fields, members: number): Step {
-  if (step.has('sleepMs')) return { type: 'sleep', ms: step.integer('sleepMs', undefined, 0, LONGEST_MS) };
+  if (step.has('sleepMs')) return { type: 'sleep', ms: step.integer('sleepMs', undefined, 0, MAX_WAIT_MS) };
   if (step.has('member')) return readFault(step, members);
   if (step.has('http')) return readHttp(step.record('http', HTTP_FIELDS), readCapture(step));
   if (step.has('write')) {
-    const waitMs = step.integer('waitMs', 300, 0, LONGEST_MS);
+    const waitMs = step.integer('waitMs', 300, 0, MAX_WAIT_MS);
     return { type: 'write', name: step.text('write'), stdin: step.text('stdin'), waitMs };
   }
   if (step.has('stop')) {
@@ -126,14 +125,14 @@ function readStep(step: Fields, members: number): Step {
       type: 'stop',
       name: step.text('stop'),
       signal: step.text('signal', 'SIGINT'),
-      waitMs: step.integer('waitMs', 300, 0, LONGEST_MS),
+      waitMs: step.integer('waitMs', 300, 0, MAX_WAIT_MS),
       closeStdin: step.flag('closeStdin'),
-      timeoutMs: step.integer('timeoutMs', 8_000, 0, LONGEST_MS),
+      timeoutMs: step.integer('timeoutMs', 8_000, 0, MAX_WAIT_MS),
     };
   }
   if (step.has('await')) {
-    const waitMs = step.integer('waitMs', 300, 0, LONGEST_MS);
-    return { type: 'await', name: step.text('await'), waitMs, timeoutMs: step.integer('timeoutMs', 8_000, 0, LONGEST_MS) };
+    const waitMs = step.integer('waitMs', 300, 0, MAX_WAIT_MS);
+    return { type: 'await', name: step.text('await'), waitMs, timeoutMs: step.integer('timeoutMs', 8_000, 0, MAX_WAIT_MS) };
   }
   if (step.has('args')) return readCommand(step, members);
   return step.refuse('', 'is none of args, write, stop, await, sleepMs, member, http');
@@ -149,10 +148,10 @@ function readCommand(step: Fields, members: number): Step {
     note: step.has('note') ? step.text('note') : undefined,
   };
   if (step.flag('background')) {
-    const waitMs = step.integer('waitMs', 400, 0, LONGEST_MS);
+    const waitMs = step.integer('waitMs', 400, 0, MAX_WAIT_MS);
     return { type: 'start', ...fields, name: step.text('name'), stdinOpen: step.flag('stdinOpen'), waitMs };
   }
-  const timeoutMs = step.integer('timeoutMs', 20_000, 0, LONGEST_MS);
+  const timeoutMs = step.integer('timeoutMs', 20_000, 0, MAX_WAIT_MS);
   return { type: 'run', ...fields, timed: step.flag('timed'), timeoutMs, retry: step.integer('retry', 0, 0, 1_000) };
 }
 
@@ -217,7 +216,7 @@ function readHttp(http: Fields, capture: Capture): Step {
     body: text,
     headers: http.textsByName('headers'),
     token: http.has('token') ? http.text('token') : undefined,
-    streamMs: http.has('streamMs') ? http.integer('streamMs', undefined, 0, LONGEST_MS) : undefined,
+    streamMs: http.has('streamMs') ? http.integer('streamMs', undefined, 0, MAX_WAIT_MS) : undefined,
     capture,
   };
 }
@@ -226,7 +225,7 @@ function isIntegerIn(value: unknown, min: number, max: number): value is number 
   return typeof value === 'number' && Number.isSafeInteger(value) && value >= min && value <= max;
 }
 
-/** The fields of one object of a file, with where it stands. */
+/** Typed access to the fields of one JSON object. Errors include the object's path. */
 class Fields {
   readonly #record: Readonly<Record<string, unknown>>;
   readonly #file: string;

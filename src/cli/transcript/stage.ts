@@ -1,11 +1,11 @@
-/** An inline run with the programs that wait in it: virtual time passes for all of them together. */
+/** Drives an inline run and the console programs that wait on it, in shared virtual time. */
 import { actInline, advanceInline, type Caller, createCallers, type InlineRun, type SimTime } from '../../sim/index.ts';
 
 export interface Stage {
   readonly run: InlineRun;
-  /** A client of its own for each process. */
+  /** Creates a separate client for each process. */
   createTarget(): Caller;
-  /** Lets virtual time pass until `until`, or until `isOver` says so after something happened. */
+  /** Advances virtual time to `until`, or until `isOver` returns true after an event. */
   pass(until: SimTime, isOver?: () => boolean): void;
 }
 
@@ -23,9 +23,9 @@ export function createStage(run: InlineRun, ordinalOf: (endpoint: string) => num
     createTarget: () => callers.of(++clients),
     pass(until, isOver = () => false) {
       while (live() < until && !isOver()) {
-        // Who has slept too long already is woken now.
+        // An overdue sleeper is woken immediately.
         const next = Math.min(until, Math.max(live(), callers.nextWake(Number.NEGATIVE_INFINITY)));
-        // Whoever waits goes on in the microsecond after its answer, so with somebody waiting each instant is looked at.
+        // Stopping at each trace row lets a waiting program continue in the microsecond after its response.
         const { news } = advanceInline(run, next, callers.isWaiting() ? 'row' : undefined);
         callers.take(news, live());
       }

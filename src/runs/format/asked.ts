@@ -1,23 +1,23 @@
-/** Requests by etcdctl's short words: `"put": ["name", "etcd"]` is `"ask": {"type": "put", "key": "name", "value": "etcd"}`. */
+/** Shorthand for simple requests: `"put": ["name", "etcd"]` means `"ask": {"type": "put", "key": "name", "value": "etcd"}`. */
 import type { ApiRequest } from '../../engine/server/index.ts';
 import { list } from '../shape/groups.ts';
 import type { Json, JsonObject, Shape } from '../shape/shape.ts';
 import { REQUEST } from './requests.ts';
 import { BYTES } from './units.ts';
 
-/** Words for requests that have a key, and a value to put, and nothing else. */
+/** Shorthand keys, for requests that have only a key (and a value, for `put`). */
 const TYPES = { put: 'put', get: 'range', del: 'deleteRange', watch: 'watch' } as const;
 export type ShortWord = keyof typeof TYPES;
 
 const PAIR = list(BYTES, { least: 2, most: 2 });
 
-/** The word that says all of a request, if there is one. */
+/** The shorthand that expresses the whole request, if there is one. */
 export function shortWordOf(request: ApiRequest): ShortWord | undefined {
   const words = Object.keys(TYPES) as ShortWord[]; // its own names
   const word = words.find((each) => TYPES[each] === request.type);
   if (word === undefined) return undefined;
-  const said = Object.keys(REQUEST.write(request) as JsonObject); // a record's
-  return said.every((name) => name === 'type' || name === 'key' || (name === 'value' && word === 'put')) ? word : undefined;
+  const fields = Object.keys(REQUEST.write(request) as JsonObject); // a record's
+  return fields.every((name) => name === 'type' || name === 'key' || (name === 'value' && word === 'put')) ? word : undefined;
 }
 
 export function shortly(word: ShortWord): Shape<ApiRequest> {

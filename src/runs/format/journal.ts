@@ -1,4 +1,4 @@
-/** The journal as a list of acts, each with what is usual left out. */
+/** Converts between the journal and its compact entries in a file, omitting defaults. */
 import { unreachable } from '../../base/index.ts';
 import type { ApiRequest } from '../../engine/server/index.ts';
 import { type Action, callText, type JournalEntry, SECOND } from '../../sim/index.ts';
@@ -13,14 +13,14 @@ type Call = Extract<Action, { type: 'call' }>;
 const ACTS = list(SAID, { most: MOST_ACTS });
 
 export const JOURNAL: Shape<readonly JournalEntry[]> = {
-  check: (json, spot) => ACTS.check(json, spot) ?? findDisorder(read(json), json as readonly Json[], spot), // a list, as checked
+  check: (json, spot) => ACTS.check(json, spot) ?? checkOrder(read(json), json as readonly Json[], spot), // a list, as checked
   read,
   write(journal) {
     let before = 0;
     const acts = journal.map(({ at, action }) => {
-      const said = sayAction(action, before + 1);
+      const entry = entryOf(action, before + 1);
       if (action.type === 'call') before = action.call;
-      return { at, ...said };
+      return { at, ...entry };
     });
     return ACTS.write(acts);
   },
@@ -29,15 +29,15 @@ export const JOURNAL: Shape<readonly JournalEntry[]> = {
 
 function read(json: Json): readonly JournalEntry[] {
   let before = 0;
-  return ACTS.read(json).map((said, order) => {
-    const action = actionOf(said, before + 1);
+  return ACTS.read(json).map((entry, order) => {
+    const action = actionOf(entry, before + 1);
     if (action.type === 'call') before = action.call;
-    return { at: said.at, order, action };
+    return { at: entry.at, order, action };
   });
 }
 
-/** Acts are in order of time, and calls have numbers of their own. */
-function findDisorder(journal: readonly JournalEntry[], json: readonly Json[], spot: Spot): Flaw | undefined {
+/** Checks that entries are in time order and that call numbers are unique. */
+function checkOrder(journal: readonly JournalEntry[], json: readonly Json[], spot: Spot): Flaw | undefined {
   const calls = new Set<number>();
   let before = 0;
   for (const { at, order, action } of journal) {
@@ -56,29 +56,29 @@ function hasNumber(act: Json | undefined): boolean {
   return typeof act === 'object' && act !== null && 'call' in act;
 }
 
-/** @param nextCall a call's number where none is said */
-function actionOf(said: Said, nextCall: number): Action {
-  const { stop, start, pause, resume, electionTimeout, cut, heal, wall, slow, latency, cancel } = said;
+/** @param nextCall the default call number */
+function actionOf(entry: Said, nextCall: number): Action {
+  const { stop, start, pause, resume, electionTimeout, cut, heal, wall, slow, latency, cancel } = entry;
   if (stop !== undefined) return { type: 'crash', member: stop };
   if (start !== undefined) return { type: 'restart', member: start };
   if (pause !== undefined) return { type: 'pause', member: pause };
   if (resume !== undefined) return { type: 'resume', member: resume };
   if (electionTimeout !== undefined) return { type: 'electionTimeout', members: electionTimeout };
-  if (heal !== undefined) return { type: 'heal', cause: said.cause ?? 'all', links: heal };
+  if (heal !== undefined) return { type: 'heal', cause: entry.cause ?? 'all', links: heal };
   if (cut !== undefined) {
-    const { cause = 'hand' } = said;
+    const { cause = 'hand' } = entry;
     const [x1 = 0, y1 = 0, x2 = 0, y2 = 0] = wall ?? [];
-    // Its shape refuses `all` for a cut.
+    // Validation has already rejected `all` as the cause of a cut.
     const how = { type: 'cut', cause: cause === 'all' ? 'hand' : cause, links: cut } as const;
     return wall === undefined ? how : { ...how, wall: { x1, y1, x2, y2 } };
   }
   if (slow !== undefined) return { type: 'slow', links: slow, ...(latency !== undefined && { latency }) };
-  const request = said.ask ?? said.put ?? said.get ?? said.del ?? said.watch;
-  return request === undefined ? { type: 'cancel', call: cancel ?? 0 } : callOf(said, request, nextCall);
+  const request = entry.ask ?? entry.put ?? entry.get ?? entry.del ?? entry.watch;
+  return request === undefined ? { type: 'cancel', call: cancel ?? 0 } : callOf(entry, request, nextCall);
 }
 
-function callOf(said: Said, request: ApiRequest, nextCall: number): Call {
-  const { client = 1, to = [1], call = nextCall, timeout = usualTimeout(request), token, login, once } = said;
+function callOf(entry: Said, request: ApiRequest, nextCall: number): Call {
+  const { client = 1, to = [1], call = nextCall, timeout = defaultTimeout(request), token, login, once } = entry;
   return {
     type: 'call',
     client,
@@ -86,15 +86,15 @@ function callOf(said: Said, request: ApiRequest, nextCall: number): Call {
     endpoints: to,
     request,
     timeout: timeout === 'never' ? undefined : timeout,
-    requireLeader: said.requireLeader ?? request.type === 'watch',
+    requireLeader: entry.requireLeader ?? request.type === 'watch',
     ...(token !== undefined && { token }),
     ...(login !== undefined && { login }),
     ...(once !== undefined && { once }),
-    text: said.text ?? callText(request),
+    text: entry.text ?? callText(request),
   };
 }
 
-function sayAction(action: Action, nextCall: number): Omit<Said, 'at'> {
+function entryOf(action: Action, nextCall: number): Omit<Said, 'at'> {
   switch (action.type) {
     case 'crash':
       return { stop: action.member };
@@ -130,7 +130,7 @@ function sayCall(call: Call, nextCall: number): Omit<Said, 'at'> {
     client: unless(call.client, 1),
     to: endpoints.length === 1 && endpoints[0] === 1 ? undefined : endpoints,
     call: unless(call.call, nextCall),
-    timeout: unless(call.timeout ?? 'never', usualTimeout(request)),
+    timeout: unless(call.timeout ?? 'never', defaultTimeout(request)),
     requireLeader: unless(call.requireLeader, request.type === 'watch'),
     token,
     login,
@@ -139,8 +139,8 @@ function sayCall(call: Call, nextCall: number): Omit<Said, 'at'> {
   };
 }
 
-/** etcdctl's own; a stream goes on until somebody ends it. */
-function usualTimeout({ type }: ApiRequest): number | 'never' {
+/** etcdctl's default timeout; streams have none. */
+function defaultTimeout({ type }: ApiRequest): number | 'never' {
   return type === 'watch' || type === 'snapshot' ? 'never' : 5 * SECOND;
 }
 

@@ -1,4 +1,4 @@
-/** How requests for keys stand in a file: fields as in etcd's API, without those that are zero. */
+/** Shapes of KV requests: the fields of etcd's API, with zero values omitted. */
 import { ZERO_ID } from '../../base/index.ts';
 import type { Compare, RangeRequest, TxnOperation, TxnRequest } from '../../engine/server/index.ts';
 import { list, type Named, named, needed, record, usually, variants } from '../shape/groups.ts';

@@ -1,4 +1,4 @@
-/** What stood in a console: `{"at": 4.2, "out": "OK"}`. */
+/** Shapes of saved console lines: `{"at": 4.2, "out": "OK"}`. */
 import type { ConsoleLine, ErrorLine, HintLine, PrintedLine, ReadLine, TypedLine } from '../kept/keptRun.ts';
 import { MOST_LINES } from '../kept/limits.ts';
 import { list, needed, perhaps, record, usually } from '../shape/groups.ts';
@@ -6,36 +6,36 @@ import { flawAt, isObject, type Shape } from '../shape/shape.ts';
 import { integer, word } from '../shape/values.ts';
 import { CALL, MEMBER, MOMENT, TEXT } from './units.ts';
 
-/** Calls of one command that a run remembers. */
+/** Maximum number of calls saved for one command. */
 export const MOST_CALLS = 1_000;
 
 const at = needed(MOMENT);
 
-/** By the word that says what kind of line it is. */
+/** The shape of each kind of line, by its key. */
 const LINES = {
   typed: record<TypedLine>(
     {
       at,
       typed: needed(TEXT, 'A command, as it was typed'),
-      member: perhaps(MEMBER, 'The member that was asked; left out: the one that the console asks'),
+      member: perhaps(MEMBER, 'The member that it was sent to; default: the tab’s member'),
       until: perhaps(MOMENT, 'When it ended'),
-      exit: usually(integer(0, 255), 0, 'How it ended'),
-      signal: perhaps(word('SIGINT', 'SIGKILL'), 'What ended it'),
+      exit: usually(integer(0, 255), 0, 'Exit code'),
+      signal: perhaps(word('SIGINT', 'SIGKILL'), 'The signal that ended it'),
       calls: usually(list(CALL, { most: MOST_CALLS }), [], 'Its calls, by their numbers in the journal'),
     },
     'ignored',
   ),
-  read: record<ReadLine>({ at, read: needed(TEXT, 'Typed for the command above, which has read it') }, 'ignored'),
+  read: record<ReadLine>({ at, read: needed(TEXT, 'Input read by the command') }, 'ignored'),
   out: record<PrintedLine>(
     {
       at,
       out: needed(TEXT, 'Printed'),
-      revision: perhaps(integer(0, Number.MAX_SAFE_INTEGER), 'Of the store: the change that it tells of'),
+      revision: perhaps(integer(0, Number.MAX_SAFE_INTEGER), 'Store revision of the change that it reports'),
     },
     'ignored',
   ),
   err: record<ErrorLine>({ at, err: needed(TEXT, 'Printed on standard error') }, 'ignored'),
-  hint: record<HintLine>({ at, hint: needed(TEXT, 'What the page said to it') }, 'ignored'),
+  hint: record<HintLine>({ at, hint: needed(TEXT, 'A hint from the page') }, 'ignored'),
 } as const;
 
 type Word = keyof typeof LINES;
@@ -53,7 +53,7 @@ const LINE: Shape<ConsoleLine> = {
   schema: { type: 'object', oneOf: WORDS.map((each) => LINES[each].schema) },
 };
 
-/** Of a line, here or in a file. */
+/** Works on a parsed line and on its JSON. */
 function shapeOf(line: object): Shape<ConsoleLine> {
   return LINES[WORDS.find((each) => each in line) ?? 'out'] as Shape<ConsoleLine>; // it takes the lines that have its word
 }

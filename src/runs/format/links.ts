@@ -1,6 +1,6 @@
 /**
- * Directed links as people write them: `1-3` is a link both ways, `1>3` one way, `1,2-3,4,5` each of the first with each of the others,
- * `1,2,3` each with each, and `all` every link that there can be. Several stand one after the other.
+ * Parses and prints sets of directed links: `1-3` is both directions, `1>3` one direction, `1,2-3,4,5` all links between two groups,
+ * `1,2,3` all links within a group, and `all` every possible link. Parts are separated by spaces.
  */
 import { MAX_MEMBERS } from '../../sim/index.ts';
 import { flawAt, type Shape } from '../shape/shape.ts';
@@ -9,21 +9,21 @@ export type Links = readonly (readonly [number, number])[];
 
 const PART = '([1-9](,[1-9])*[->][1-9](,[1-9])*|[1-9](,[1-9])+)';
 const FORM = new RegExp(`^(all|${PART}( ${PART})*)?$`);
-/** No act names more: each link, and each again. */
-const MOST_LENGTH = 4 * MAX_MEMBERS * MAX_MEMBERS;
+/** Long enough to list every link separately. */
+const MAX_LENGTH = 4 * MAX_MEMBERS * MAX_MEMBERS;
 
 export const LINKS: Shape<Links> = {
   check(json, spot) {
-    const links = typeof json === 'string' && json.length <= MOST_LENGTH && FORM.test(json) ? parse(json) : undefined;
-    const isGood = links?.every(([from, to]) => from !== to) === true;
-    return isGood ? undefined : flawAt(spot, { code: 'kind', expected: 'links' });
+    const links = typeof json === 'string' && json.length <= MAX_LENGTH && FORM.test(json) ? parse(json) : undefined;
+    const isValid = links?.every(([from, to]) => from !== to) === true;
+    return isValid ? undefined : flawAt(spot, { code: 'kind', expected: 'links' });
   },
   read: (json) => parse(json as string), // as checked
   write: (links) => print(links),
-  schema: { type: 'string', pattern: FORM.source, maxLength: MOST_LENGTH },
+  schema: { type: 'string', pattern: FORM.source, maxLength: MAX_LENGTH },
 };
 
-/** The links that a text names; undefined: it names none as they are written here. */
+/** Undefined if the text is not in this notation. */
 export function linksIn(text: string): Links | undefined {
   return LINKS.check(text, { trail: undefined, ignored: [] }) === undefined ? LINKS.read(text) : undefined;
 }
@@ -50,7 +50,7 @@ interface Group {
   readonly sign: '-' | '>';
 }
 
-/** In the order of the links: whoever reads it gets the very same. */
+/** Preserves the order of the links, so that parsing returns the same list. */
 function print(links: Links): string {
   const members = [...new Set(links.flat())].sort((a, b) => a - b);
   if (members.length > 2 && String(links) === String(linksAmong(members))) {

@@ -1,4 +1,4 @@
-/** What is said at moments of a run: `{"at": 4.2, "say": "…"}`, or a question with its answers. */
+/** Shapes of captions (`{"at": 4.2, "say": "…"}`) and questions. */
 
 import type { SimTime } from '../../sim/index.ts';
 import { type Answer, type Mark, type Saying, TOPICS, type Topic } from '../kept/keptRun.ts';
@@ -8,38 +8,38 @@ import { flawAt, inside, isObject, type Json, type Shape } from '../shape/shape.
 import { flag, text, word } from '../shape/values.ts';
 import { MOMENT } from './units.ts';
 
-const WORDS = text(MOST_TEXT);
-const BOTH = record({ en: needed(WORDS), zh: needed(WORDS) });
+const MARK_TEXT = text(MOST_TEXT);
+const BILINGUAL = record({ en: needed(MARK_TEXT), zh: needed(MARK_TEXT) });
 
 const SAYING: Shape<Saying> = {
   check(json, spot) {
-    if (typeof json === 'string') return WORDS.check(json, spot);
-    return isObject(json) ? BOTH.check(json, spot) : flawAt(spot, { code: 'kind', expected: 'saying' });
+    if (typeof json === 'string') return MARK_TEXT.check(json, spot);
+    return isObject(json) ? BILINGUAL.check(json, spot) : flawAt(spot, { code: 'kind', expected: 'saying' });
   },
-  read: (json) => (typeof json === 'string' ? WORDS.read(json) : BOTH.read(json)),
-  write: (saying) => (typeof saying === 'string' ? WORDS.write(saying) : BOTH.write(saying)),
-  schema: { anyOf: [WORDS.schema, BOTH.schema] },
+  read: (json) => (typeof json === 'string' ? MARK_TEXT.read(json) : BILINGUAL.read(json)),
+  write: (saying) => (typeof saying === 'string' ? MARK_TEXT.write(saying) : BILINGUAL.write(saying)),
+  schema: { anyOf: [MARK_TEXT.schema, BILINGUAL.schema] },
 };
 
 const ANSWER = record<Answer>(
-  { text: needed(SAYING), isRight: usually(flag, false), why: usually(SAYING, '', 'Why it is right, or what is mistaken in it') },
+  { text: needed(SAYING), isRight: usually(flag, false), why: usually(SAYING, '', 'Why the answer is right or wrong') },
   'ignored',
 );
-const OF = perhaps(word(...TOPICS), 'What it speaks of: a member, or a part of the page');
+const OF = perhaps(word(...TOPICS), 'The member or part of the page to point at');
 
-interface Said {
+interface MarkFields {
   readonly at: SimTime;
   readonly of?: Topic | undefined;
 }
 
-const CAPTION = record<Said & { readonly say: Saying }>(
+const CAPTION = record<MarkFields & { readonly say: Saying }>(
   { at: needed(MOMENT), say: needed(SAYING, 'A caption'), of: OF },
   'ignored',
 );
-const QUESTION = record<Said & { readonly ask: Saying; readonly answers: readonly Answer[] }>(
+const QUESTION = record<MarkFields & { readonly ask: Saying; readonly answers: readonly Answer[] }>(
   {
     at: needed(MOMENT),
-    ask: needed(SAYING, 'A question; time stops there, as at a caption'),
+    ask: needed(SAYING, 'A question; playback pauses at it'),
     of: OF,
     answers: needed(list(ANSWER, { least: 2, most: MOST_ANSWERS })),
   },

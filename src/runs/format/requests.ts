@@ -1,4 +1,4 @@
-/** How any request stands in a file. The compiler demands a place for each field that etcd's API gets. */
+/** Shapes of all API requests. A new request field does not compile until it is added here. */
 import { ZERO_ID } from '../../base/index.ts';
 import type { ApiRequest, Permission, SnapshotRequest, WatchRequest } from '../../engine/server/index.ts';
 import { list, named, needed, perhaps, record, usually, variants } from '../shape/groups.ts';
@@ -92,7 +92,7 @@ export const REQUEST = named('request', () =>
 
 export const REQUEST_DEFINITIONS = [REQUEST, ...KV_DEFINITIONS];
 
-/** etcd keeps a number that it has no name for. */
+/** An enum by name, or by number: etcd preserves values that it has no name for. */
 function wordOrNumber<const W extends string>(...words: readonly W[]): Shape<W | number> {
   const one = word(...words);
   return {

@@ -1,4 +1,4 @@
-/** All of a kept run as JSON. */
+/** Converts a whole run to and from JSON. */
 import { fail, ok, type Result } from '../../base/index.ts';
 import type { SimTime } from '../../sim/index.ts';
 import {
@@ -19,7 +19,7 @@ import { MARKS } from './marks.ts';
 import { SCENARIO } from './scenario.ts';
 import { CALL, CLIENT, MEMBER, MOMENT, TEXT } from './units.ts';
 
-/** Says what a file is, and by which version of the format. */
+/** Identifies the file type and the format version. */
 const NAME = `etcdscope run ${FORMAT_VERSION}`;
 const FORMAT = /^etcdscope run ([1-9][0-9]{0,8})$/;
 
@@ -27,9 +27,9 @@ const RUNNING = record<RunningCommand>({ line: needed(TEXT), calls: usually(list
 const TAB = record<ConsoleTab>(
   {
     client: needed(CLIENT, 'Its number in the journal'),
-    member: usually(MEMBER, 1, 'The member that it asks'),
+    member: usually(MEMBER, 1, 'The member that it connects to'),
     history: usually(list(TEXT, { most: MOST_LINES }), [], 'Typed lines, the oldest first'),
-    lines: usually(CONSOLE_LINES, [], 'What stood in it, the oldest first'),
+    lines: usually(CONSOLE_LINES, [], 'Scrollback, oldest first'),
     running: perhaps(RUNNING, 'A command that has not ended'),
   },
   'ignored',
@@ -37,36 +37,36 @@ const TAB = record<ConsoleTab>(
 const CONSOLES = record<Consoles>(
   {
     tabs: usually(list(TAB, { most: MOST_TABS }), []),
-    front: usually(integer(0, MOST_TABS - 1), 0, 'Position of the one in front'),
-    isOpen: perhaps(flag, 'Whether more than the prompt is to be seen of them'),
+    front: usually(integer(0, MOST_TABS - 1), 0, 'Index of the active tab'),
+    isOpen: perhaps(flag, 'Whether the console panel is expanded'),
   },
   'ignored',
 );
 const DIGEST = record<MomentDigest>({ at: needed(MOMENT), digest: needed(TEXT) }, 'ignored');
 
-/** As it is said: place and end follow from the acts where they are left out. */
-interface SaidRun extends Omit<KeptRun, 'end' | 'place'> {
+/** As in a file, where `place` and `end` may be omitted and then follow from the journal. */
+interface RunFields extends Omit<KeptRun, 'end' | 'place'> {
   readonly end?: SimTime | undefined;
   readonly place: { readonly at?: SimTime | undefined; readonly isPlaying: boolean };
 }
 
-const PLACE = record<SaidRun['place']>(
-  { at: perhaps(MOMENT, 'Left out: where the run ends'), isPlaying: usually(flag, false) },
+const PLACE = record<RunFields['place']>(
+  { at: perhaps(MOMENT, 'Default: the end of the run'), isPlaying: usually(flag, false) },
   'ignored',
 );
 
-const RUN = record<SaidRun & { readonly format: string; readonly $schema?: string | undefined }>(
+const RUN = record<RunFields & { readonly format: string; readonly $schema?: string | undefined }>(
   {
-    $schema: perhaps(TEXT, 'Where editors find this description'),
-    format: needed(word(NAME), 'What this file is'),
+    $schema: perhaps(TEXT, 'URL of this schema'),
+    format: needed(word(NAME), 'File type and version'),
     title: usually(text(MOST_TITLE), ''),
-    scenario: usually(SCENARIO, SCENARIO.read({}), 'The cluster; what is left out is usual'),
-    journal: usually(JOURNAL, [], 'What was done, in order of time'),
-    end: perhaps(MOMENT, 'How far it was played, in seconds; left out: to its last act, or its place'),
+    scenario: usually(SCENARIO, SCENARIO.read({}), 'The cluster; omitted fields have their defaults'),
+    journal: usually(JOURNAL, [], 'Actions, in time order'),
+    end: perhaps(MOMENT, 'How far it was played, in seconds; default: the last action or place'),
     place: usually(PLACE, { isPlaying: false }, 'Where the page opens'),
     consoles: usually(CONSOLES, { tabs: [], front: 0 }),
     marks: usually(MARKS, [], 'Captions and questions'),
-    digests: usually(list(DIGEST, { most: MOST_MARKS + 1 }), [], 'What it meant when it was kept'),
+    digests: usually(list(DIGEST, { most: MOST_MARKS + 1 }), [], 'Result digests, to detect a replay that differs'),
   },
   'ignored',
 );
@@ -78,20 +78,20 @@ export type FormatRefusal =
   | { readonly code: 'newer'; readonly version: number; readonly known: number }
   | ({ readonly code: 'content' } & Flaw);
 
-/** @param schema an address for editors */
+/** @param schema URL of the JSON Schema, for editors */
 export function writeRun(run: KeptRun, schema?: string): Json {
   const { end, place, ...rest } = run;
-  const lastAct = lastActOf(run);
+  const lastAction = lastActionTime(run);
   return RUN.write({
     $schema: schema,
     format: NAME,
     ...rest,
-    end: end === Math.max(lastAct, place.at) ? undefined : end,
-    place: { ...place, at: place.at === end && end === lastAct ? undefined : place.at },
+    end: end === Math.max(lastAction, place.at) ? undefined : end,
+    place: { ...place, at: place.at === end && end === lastAction ? undefined : place.at },
   });
 }
 
-/** @returns with the ways to what it did not know and left out */
+/** @returns the run, and the unknown fields that were ignored */
 export function readRun(json: Json): Result<{ readonly run: KeptRun; readonly ignored: readonly Flaw[] }, FormatRefusal> {
   const format = isObject(json) && typeof json.format === 'string' ? FORMAT.exec(json.format) : null;
   if (format === null) return fail({ code: 'foreign' });
@@ -100,9 +100,9 @@ export function readRun(json: Json): Result<{ readonly run: KeptRun; readonly ig
   const spot: Spot = { trail: undefined, ignored: [] };
   const flaw = RUN.check(json, spot);
   if (flaw !== undefined) return fail({ code: 'content', ...flaw });
-  const { format: _, $schema, end: saidEnd, place, ...rest } = RUN.read(json);
-  const lastAct = lastActOf(rest);
-  const end = saidEnd ?? Math.max(lastAct, place.at ?? 0);
+  const { format: _, $schema, end: givenEnd, place, ...rest } = RUN.read(json);
+  const lastAction = lastActionTime(rest);
+  const end = givenEnd ?? Math.max(lastAction, place.at ?? 0);
   const run: KeptRun = {
     ...rest,
     consoles: { ...rest.consoles, front: Math.min(rest.consoles.front, Math.max(0, rest.consoles.tabs.length - 1)) },
@@ -111,11 +111,13 @@ export function readRun(json: Json): Result<{ readonly run: KeptRun; readonly ig
     end,
     place: { at: place.at ?? end, isPlaying: place.isPlaying },
   };
-  const isOver = end >= lastAct && end >= run.place.at;
-  return isOver ? ok({ run, ignored: spot.ignored }) : fail({ code: 'content', ...flawAt(inside(spot, 'end'), { code: 'order' }) });
+  const isEndValid = end >= lastAction && end >= run.place.at;
+  return isEndValid
+    ? ok({ run, ignored: spot.ignored })
+    : fail({ code: 'content', ...flawAt(inside(spot, 'end'), { code: 'order' }) });
 }
 
-function lastActOf({ journal }: Pick<KeptRun, 'journal'>): SimTime {
+function lastActionTime({ journal }: Pick<KeptRun, 'journal'>): SimTime {
   return journal.at(-1)?.at ?? 0;
 }
 

@@ -1,4 +1,4 @@
-/** What was done, in short words: `{"at": 4.2, "stop": 2}`. */
+/** The compact form of a journal entry in a file: `{"at": 4.2, "stop": 2}`. */
 import type { Bytes } from '../../base/index.ts';
 import type { ApiRequest } from '../../engine/server/index.ts';
 import { type CutCause, MAX_MEMBERS, type SimTime } from '../../sim/index.ts';
@@ -10,8 +10,8 @@ import { LINKS, type Links } from './links.ts';
 import { REQUEST } from './requests.ts';
 import { BYTES, CALL, CLIENT, duration, MEMBER, MOMENT, TEXT } from './units.ts';
 
-/** An act as it is said: exactly one word of {@link ACTS}, and what belongs to it. Without the rest it is as usual. */
-export interface Said extends CallSaid, Partial<Readonly<Record<ShortWord | 'ask', ApiRequest | undefined>>> {
+/** Has exactly one key of {@link ACTS}, plus that action's options. Omitted options have their defaults. */
+export interface Said extends CallOptions, Partial<Readonly<Record<ShortWord | 'ask', ApiRequest | undefined>>> {
   readonly at: SimTime;
   readonly stop?: number | undefined;
   readonly start?: number | undefined;
@@ -24,13 +24,13 @@ export interface Said extends CallSaid, Partial<Readonly<Record<ShortWord | 'ask
   /** Two points: x, y, x, y. */
   readonly wall?: readonly number[] | undefined;
   readonly slow?: Links | undefined;
-  /** Of the links that are slow from then on. */
+  /** New one-way latency of the `slow` links. */
   readonly latency?: SimTime | undefined;
   readonly cancel?: number | undefined;
 }
 
-/** How something is asked. */
-interface CallSaid {
+/** Options of a client request. */
+interface CallOptions {
   readonly client?: number | undefined;
   readonly to?: readonly number[] | undefined;
   readonly call?: number | undefined;
@@ -42,82 +42,87 @@ interface CallSaid {
   readonly text?: string | undefined;
 }
 
-type Word = Exclude<keyof Said, keyof CallSaid | 'at' | 'cause' | 'wall' | 'latency'>;
+type ActionKey = Exclude<keyof Said, keyof CallOptions | 'at' | 'cause' | 'wall' | 'latency'>;
 
-const at = needed(MOMENT, 'When, in seconds since the start');
-const calling = {
-  client: perhaps(CLIENT, 'Who asks; left out: client 1'),
-  to: perhaps(oneOrMore(integer(0, MAX_MEMBERS)), 'The member that is asked, or several in turn; left out: n1; 0: nobody is there'),
-  call: perhaps(CALL, 'Its number in the run; left out: one more than that of the call before'),
-  timeout: perhaps(orNever(duration(0)), 'Seconds until the client gives up; left out: 5, and never for a stream'),
-  requireLeader: perhaps(flag, 'Whether a member without a leader ends the stream; left out: that of a watch'),
-  token: perhaps(BYTES, 'Of the user who asks'),
-  login: perhaps(record({ name: needed(BYTES), password: usually(BYTES, '') }), 'The user, to log in again'),
-  once: perhaps(flag, 'Whether each endpoint is asked once at most'),
-  text: perhaps(TEXT, 'What the timeline calls it; left out: the command'),
+const at = needed(MOMENT, 'Seconds since the start');
+const callFields = {
+  client: perhaps(CLIENT, 'Client number; default: 1'),
+  to: perhaps(
+    oneOrMore(integer(0, MAX_MEMBERS)),
+    'Target member, or a list tried in order; default: 1; 0 is an unreachable address',
+  ),
+  call: perhaps(CALL, 'Call number; default: the previous number plus 1'),
+  timeout: perhaps(orNever(duration(0)), 'Client timeout in seconds; default: 5, or never for a stream'),
+  requireLeader: perhaps(flag, 'Whether a member without a leader ends the stream; default: true for a watch'),
+  token: perhaps(BYTES, 'Auth token'),
+  login: perhaps(record({ name: needed(BYTES), password: usually(BYTES, '') }), 'Credentials for renewing the token'),
+  once: perhaps(flag, 'Whether each endpoint is tried at most once'),
+  text: perhaps(TEXT, 'Label on the timeline; default: the command'),
 };
 
-/** By the word that says what is done. */
-const ACTS: { readonly [Name in Word]: Shape<Said> } = {
-  stop: record({ at, stop: needed(MEMBER, 'Ends this member’s process: its memory is lost, what is on its disk stays') }),
+/** The shape of each action, by its key. */
+const ACTS: { readonly [Name in ActionKey]: Shape<Said> } = {
+  stop: record({ at, stop: needed(MEMBER, 'Crashes this member; only synced data survives') }),
   start: record({ at, start: needed(MEMBER, 'Starts this member from its disk') }),
   pause: record({ at, pause: needed(MEMBER, 'Stops this member’s process as SIGSTOP does') }),
-  resume: record({ at, resume: needed(MEMBER, 'Lets a paused process go on') }),
+  resume: record({ at, resume: needed(MEMBER, 'Resumes a paused member') }),
   electionTimeout: record({
     at,
-    electionTimeout: needed(list(MEMBER, { most: MAX_MEMBERS }), 'Members whose election timers run out in this moment'),
+    electionTimeout: needed(list(MEMBER, { most: MAX_MEMBERS }), 'Members whose election timeouts are triggered'),
   }),
   cut: record({
     at,
-    cut: needed(LINKS, 'Links that lose everything: "1-3", "1>3" one way, "1,2-3,4,5" between groups'),
-    cause: perhaps(pattern<CutCause>('cause', /^(hand|isolate:[1-9]|wall:[0-9]{1,9})$/), 'Left out: hand'),
-    wall: perhaps(list(fraction(-10, 10), { least: 4, most: 4 }), 'Where a wall is drawn: x, y, x, y as parts of the stage'),
+    cut: needed(LINKS, 'Links that drop all messages: "1-3", "1>3" one way, "1,2-3,4,5" between groups'),
+    cause: perhaps(pattern<CutCause>('cause', /^(hand|isolate:[1-9]|wall:[0-9]{1,9})$/), 'Default: hand'),
+    wall: perhaps(
+      list(fraction(-10, 10), { least: 4, most: 4 }),
+      'Line that draws the partition: x, y, x, y as fractions of the stage',
+    ),
   }),
   heal: record({
     at,
-    heal: needed(LINKS, 'Links that carry again: "all", or as for cut'),
+    heal: needed(LINKS, 'Links to restore: "all", or as for cut'),
     cause: perhaps(
       pattern<CutCause | 'all'>('cause', /^(all|hand|isolate:[1-9]|wall:[0-9]{1,9})$/),
-      'The one cause that is taken away; left out: all',
+      'The cause to remove; default: all',
     ),
   }),
   slow: record({
     at,
-    slow: needed(LINKS, 'Links whose latency is another from then on'),
-    latency: perhaps(duration(1), 'One way, in seconds; left out: as the scenario has it'),
+    slow: needed(LINKS, 'Links whose latency changes'),
+    latency: perhaps(duration(1), 'One way, in seconds; default: the scenario’s latency'),
   }),
-  put: record({ at, put: needed(shortly('put'), 'Key and value'), ...calling }),
-  get: record({ at, get: needed(shortly('get'), 'A key'), ...calling }),
-  del: record({ at, del: needed(shortly('del'), 'A key'), ...calling }),
-  watch: record({ at, watch: needed(shortly('watch'), 'A key'), ...calling }),
-  ask: record({ at, ask: needed(REQUEST, 'Any other request'), ...calling }),
-  cancel: record({ at, cancel: needed(CALL, 'Number of a call that its client no longer waits for') }),
+  put: record({ at, put: needed(shortly('put'), 'Key and value'), ...callFields }),
+  get: record({ at, get: needed(shortly('get'), 'A key'), ...callFields }),
+  del: record({ at, del: needed(shortly('del'), 'A key'), ...callFields }),
+  watch: record({ at, watch: needed(shortly('watch'), 'A key'), ...callFields }),
+  ask: record({ at, ask: needed(REQUEST, 'Any other request'), ...callFields }),
+  cancel: record({ at, cancel: needed(CALL, 'Number of the call to cancel') }),
 };
-const WORDS = Object.keys(ACTS) as Word[]; // its own names
+const ACTION_KEYS = Object.keys(ACTS) as ActionKey[]; // its own names
 
-/** The act of one line. */
 export const SAID: Shape<Said> = {
   check(json, spot) {
     if (!isObject(json)) return flawAt(spot, { code: 'kind', expected: 'object' });
-    const [word, another] = WORDS.filter((each) => json[each] !== undefined);
+    const [word, another] = ACTION_KEYS.filter((each) => json[each] !== undefined);
     for (const name of word === undefined ? Object.keys(json) : []) {
-      const problem = unknownField(name, WORDS);
+      const problem = unknownField(name, ACTION_KEYS);
       if (problem.suggestion !== undefined) return flawAt(inside(spot, name), problem);
     }
-    if (word === undefined || another !== undefined) return flawAt(spot, { code: 'act', words: WORDS });
+    if (word === undefined || another !== undefined) return flawAt(spot, { code: 'act', words: ACTION_KEYS });
     return ACTS[word].check(json, spot);
   },
-  read: (json) => ACTS[wordOf(json as Partial<Record<Word, Json>>)].read(json), // as checked
-  write: (said) => ACTS[wordOf(said)].write(said),
-  schema: { type: 'object', oneOf: WORDS.map((word) => ACTS[word].schema) },
+  read: (json) => ACTS[actionKeyOf(json as Partial<Record<ActionKey, Json>>)].read(json), // as checked
+  write: (entry) => ACTS[actionKeyOf(entry)].write(entry),
+  schema: { type: 'object', oneOf: ACTION_KEYS.map((word) => ACTS[word].schema) },
 };
 
-/** Of an act that has one. */
-function wordOf(said: Partial<Readonly<Record<Word, unknown>>>): Word {
-  return WORDS.find((word) => said[word] !== undefined) ?? 'cancel';
+/** The action's key; the entry must have passed `check`. */
+function actionKeyOf(entry: Partial<Readonly<Record<ActionKey, unknown>>>): ActionKey {
+  return ACTION_KEYS.find((word) => entry[word] !== undefined) ?? 'cancel';
 }
 
-/** A single one stands without brackets. */
+/** A list of numbers; a single one is written without brackets. */
 function oneOrMore<T extends number>(each: Shape<T>): Shape<readonly T[]> {
   const several = list(each, { most: 100 });
   return {

@@ -1,6 +1,6 @@
 /**
- * The scenario, without what is usual. What is usual is said here and not taken from `freshScenario`: a run that leaves something out has to
- * be the same run after that has changed.
+ * Shape of the scenario. Its defaults are declared here and not taken from `freshScenario`, so that a file that omits a field still
+ * describes the same run after `freshScenario` changes.
  */
 import {
   decodeSnapshotFile,
@@ -18,21 +18,21 @@ import { byLink, byMember } from './tables.ts';
 import { BYTES, duration, MEMBER, NUMBER, TEXT } from './units.ts';
 
 const COUNT = integer(1, Number.MAX_SAFE_INTEGER);
-/** Ticks of a pinned election timeout: etcd draws 10 to 19, and a large one keeps a member quiet. */
+/** A pinned election timeout in ticks. etcd draws from 10 to 19; a large value keeps a member from campaigning. */
 const TICKS = integer(10, 100_000);
 
-/** Before a run nobody has voted for longer. */
+/** A term in a preset log. */
 const TERM = integer(1, 1_000_000);
 const LOG = record<PresetLog>({
-  terms: needed(list(TERM, { most: 1_000 }), 'Of each entry; that of index 3 and term 2 is: put i3 t2'),
-  term: needed(TERM, 'Its own'),
-  vote: usually(integer(0, MAX_MEMBERS), 0, 'For whom it voted in that term; 0: nobody'),
+  terms: needed(list(TERM, { most: 1_000 }), 'Term of each entry; the entry at index 3 of term 2 is: put i3 t2'),
+  term: needed(TERM, 'Current term'),
+  vote: usually(integer(0, MAX_MEMBERS), 0, 'The member it voted for in that term; 0: none'),
   commit: usually(integer(0, 1_000), 0, 'The last index that it knows to be committed'),
 });
 
 const OPTIONS = record<ServerOptions>({
-  heartbeatInterval: perhaps(duration(1), 'From tick to tick, in seconds; left out: 0.1'),
-  electionTimeout: perhaps(duration(1), 'In seconds; left out: 1'),
+  heartbeatInterval: perhaps(duration(1), 'In seconds; default: 0.1'),
+  electionTimeout: perhaps(duration(1), 'In seconds; default: 1'),
   logLevel: perhaps(word('debug', 'info')),
   autoCompaction: perhaps(
     variants<'mode', NonNullable<ServerOptions['autoCompaction']>>('mode', {
@@ -54,14 +54,14 @@ const OPTIONS = record<ServerOptions>({
 const RESTORE = record<RestoreOptions>({ bumpRevision: usually(NUMBER, 0), markCompacted: usually(flag, false) });
 
 const FIELDS = record<Scenario>({
-  seed: usually(integer(1 - 2 ** 32, 2 ** 32 - 1), 1, 'Feeds everything that is drawn'),
-  members: usually(MEMBER, 5, 'How many found the cluster'),
+  seed: usually(integer(1 - 2 ** 32, 2 ** 32 - 1), 1, 'Seed of all randomness'),
+  members: usually(MEMBER, 5, 'Number of founding members'),
   epoch: usually(scaled(1_000, 0, 2 ** 52), 1_767_225_600_000, 'Wall time at the start, in seconds since 1970'),
   latency: usually(duration(1), 10 * MILLISECOND, 'From member to member, one way, in seconds'),
-  jitter: usually(duration(0), 2 * MILLISECOND, 'By so much a message may take longer, or less long, in seconds'),
+  jitter: usually(duration(0), 2 * MILLISECOND, 'Maximum deviation from the latency, in seconds'),
   uneven: usually(byLink(duration(1)), {}, 'Links that differ: { "1-3": 0.08 } both ways, "1>3" one way, in seconds'),
   clientLatency: usually(duration(1), 1 * MILLISECOND, 'Between a client and a member, one way, in seconds'),
-  diskSync: usually(duration(0), 2 * MILLISECOND, 'What a write to a disk takes, in seconds'),
+  diskSync: usually(duration(0), 2 * MILLISECOND, 'Duration of a disk sync, in seconds'),
   storageWrites: usually(word('sync', 'async'), 'sync'),
   preVote: usually(flag, true),
   checkQuorum: usually(flag, true),
@@ -72,27 +72,24 @@ const FIELDS = record<Scenario>({
     byMember(list(TICKS, { least: 1, most: 1_000 })),
     'By member: { "2": [15, 12] }, in ticks of 0.1 seconds',
   ),
-  logs: perhaps(byMember(LOG), 'What is on disks before the run, by member; only where boot is lean'),
+  logs: perhaps(byMember(LOG), 'Initial logs, by member; only where boot is lean'),
   oneEntry: perhaps(flag, 'Whether an append carries one entry at most'),
   options: perhaps(OPTIONS, 'Flags of the members’ processes'),
   quotaBytes: usually(NUMBER, 0, 'Of each member’s store, in bytes; 0: 2 GiB; below 0: none'),
   bandwidth: usually(COUNT, 10_000_000, 'Bytes of a snapshot that a link carries in a second'),
   naming: usually(word('explorer', 'loopback'), 'explorer'),
-  clientPorts: perhaps(
-    list(integer(1, 65_535), { most: MAX_MEMBERS }),
-    'At 127.0.0.1, where programs reached the members, one after the other',
-  ),
-  snapshot: perhaps(BYTES, 'What snapshot save wrote: the members start with it'),
+  clientPorts: perhaps(list(integer(1, 65_535), { most: MAX_MEMBERS }), 'The members’ client ports on 127.0.0.1, in order'),
+  snapshot: perhaps(BYTES, 'A file from snapshot save that the members start from'),
   restoreOptions: perhaps(RESTORE),
 });
 
 export const SCENARIO: Shape<Scenario> = {
   ...FIELDS,
-  check: (json, spot) => FIELDS.check(json, spot) ?? findDiscord(FIELDS.read(json), spot),
+  check: (json, spot) => FIELDS.check(json, spot) ?? checkConsistency(FIELDS.read(json), spot),
 };
 
-/** What is wrong only together. */
-function findDiscord(scenario: Scenario, spot: Spot): Flaw | undefined {
+/** Checks the constraints that span several fields. */
+function checkConsistency(scenario: Scenario, spot: Spot): Flaw | undefined {
   const { latency, jitter, uneven, options, snapshot, restoreOptions } = scenario;
   if (latency <= jitter) return flawAt(inside(spot, 'latency'), { code: 'latency' });
   if (Object.values(uneven).some((time) => time <= jitter)) return flawAt(inside(spot, 'uneven'), { code: 'latency' });
@@ -103,6 +100,6 @@ function findDiscord(scenario: Scenario, spot: Spot): Flaw | undefined {
   if (saved?.ok === false) return flawAt(inside(spot, 'snapshot'), { code: 'snapshot' });
   if (restoreOptions === undefined) return undefined;
   const { bumpRevision, markCompacted } = restoreOptions;
-  const isGood = saved !== undefined && readRestoreOptions(String(bumpRevision), markCompacted, saved.value.kv.revision).ok;
-  return isGood ? undefined : flawAt(inside(spot, 'restoreOptions'), { code: 'snapshot' });
+  const isValid = saved !== undefined && readRestoreOptions(String(bumpRevision), markCompacted, saved.value.kv.revision).ok;
+  return isValid ? undefined : flawAt(inside(spot, 'restoreOptions'), { code: 'snapshot' });
 }

@@ -1,4 +1,4 @@
-/** What a scenario says of single members and links, each under its name. */
+/** Shapes of the scenario's per-member and per-link settings. */
 import type { SimTime } from '../../sim/index.ts';
 import { flawAt, inside, isObject, type Json, type JsonObject, type Shape } from '../shape/shape.ts';
 
@@ -13,7 +13,7 @@ export function byMember<T>(each: Shape<T>): Shape<Readonly<Record<number, T>>> 
   };
 }
 
-/** By link, as `Scenario.uneven` names it; in the file also both ways at once: `1-3`. */
+/** Keyed by directed link, as in `Scenario.uneven`. A file may also name both directions at once: `1-3`. */
 export function byLink(each: Shape<SimTime>): Shape<Readonly<Record<string, SimTime>>> {
   const form = /^([1-9])[->](?!\1)[1-9]$/;
   const check = table(form, each);
@@ -34,14 +34,14 @@ export function byLink(each: Shape<SimTime>): Shape<Readonly<Record<string, SimT
       return Object.fromEntries(entries.flatMap(([name, item]) => directed(name).map((link) => [link, each.read(item)])));
     },
     write(values) {
-      const said: Record<string, Json> = {};
+      const written: Record<string, Json> = {};
       for (const [link, value] of Object.entries(values)) {
         const [from = '', to = ''] = link.split('>');
-        const isEven = values[`${to}>${from}`] === value;
-        if (!isEven) said[link] = each.write(value);
-        else if (from < to) said[`${from}-${to}`] = each.write(value);
+        const isSymmetric = values[`${to}>${from}`] === value;
+        if (!isSymmetric) written[link] = each.write(value);
+        else if (from < to) written[`${from}-${to}`] = each.write(value);
       }
-      return said;
+      return written;
     },
     schema: { type: 'object', patternProperties: { [form.source]: each.schema }, additionalProperties: false },
   };

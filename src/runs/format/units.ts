@@ -7,15 +7,13 @@ import { bytes, integer, scaled, text } from '../shape/values.ts';
 
 export const BYTES = named('bytes', () => bytes);
 export const TEXT = text(MOST_TEXT);
-/** What a 64-bit integer of etcd's can be here. */
+/** The range supported for etcd's 64-bit integers. */
 export const NUMBER = integer(Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER);
 /** An ordinal: 1 is n1. */
 export const MEMBER = integer(1, MAX_MEMBERS);
-/** As a client numbers itself. */
 export const CLIENT = integer(1, 1_000_000);
-/** As who asks numbers it. */
 export const CALL = integer(1, Number.MAX_SAFE_INTEGER);
 /** Virtual time since the run's start, in seconds. */
 export const MOMENT: Shape<SimTime> = scaled(SECOND, 0, LAST_MOMENT);
-/** In seconds; a century at most, which a number tells from a microsecond more. @param least µs */
+/** In seconds, up to a century, so that a double still resolves microseconds. @param least µs */
 export const duration = (least: SimTime): Shape<SimTime> => scaled(SECOND, least, 100 * 365 * 24 * 3600 * SECOND);

@@ -1,26 +1,26 @@
-/** A run as it is kept and sent: what happened in it, where somebody stood, and what is said about it. */
+/** Types of a saved or shared run: scenario and journal, plus the playhead, consoles and marks. */
 import type { JournalEntry, Scenario, SimTime } from '../../sim/index.ts';
 
-/** Of the format. A release that writes what this one cannot read counts on. */
+/** Incremented when a release writes files that earlier releases cannot read. */
 export const FORMAT_VERSION = 1;
 
-/** Scenario and journal are the run; everything else is how it is shown. */
+/** Scenario and journal determine the run. The other fields affect only its display. */
 export interface KeptRun {
-  /** '' = it has none. */
+  /** '' if untitled. */
   readonly title: string;
   readonly scenario: Scenario;
   readonly journal: readonly JournalEntry[];
-  /** How far it had been played: never before its last act, nor before `place`. */
+  /** How far it was played; not earlier than the last action or `place`. */
   readonly end: SimTime;
   readonly place: Place;
   readonly consoles: Consoles;
-  /** In order of time; of one moment in the order in which they are said. */
+  /** In time order; marks at the same time are in display order. */
   readonly marks: readonly Mark[];
-  /** What it meant when it was kept, at its marks and at its end: whoever plays it later can compare. In order of time. */
+  /** Result digests at the marks and at the end, in time order, to detect a replay that differs. */
   readonly digests: readonly MomentDigest[];
 }
 
-/** Where the page stands. */
+/** The playhead. */
 export interface Place {
   readonly at: SimTime;
   readonly isPlaying: boolean;
@@ -28,44 +28,43 @@ export interface Place {
 
 export interface Consoles {
   readonly tabs: readonly ConsoleTab[];
-  /** Position in `tabs` of the one in front; 0 where there are none. */
+  /** Index of the active tab; 0 if there are no tabs. */
   readonly front: number;
-  /** Whether more than the prompt was to be seen of them. */
+  /** Whether the console panel was expanded. */
   readonly isOpen?: boolean | undefined;
 }
 
 export interface ConsoleTab {
   /** The client's number in the journal. */
   readonly client: number;
-  /** Ordinal of the member that it asks. */
+  /** Ordinal of the member that it connects to. */
   readonly member: number;
   /** Typed lines, the oldest first. */
   readonly history: readonly string[];
-  /** What stands there, the oldest first. Of a command that is `running` nothing: it says all of it again. */
+  /** Scrollback, oldest first. Excludes the output of the `running` command, which is reproduced by replay. */
   readonly lines: readonly ConsoleLine[];
-  /** Left out: nothing. */
   readonly running?: RunningCommand;
 }
 
-/** A line of a console, as text: whoever says it differently later changes nothing in it. */
+/** Stored as rendered text, so that later changes of wording do not affect it. */
 export type ConsoleLine = TypedLine | ReadLine | PrintedLine | ErrorLine | HintLine;
 
-/** Typed at the prompt: a command begins. */
+/** A command entered at the prompt. */
 export interface TypedLine {
   readonly at: SimTime;
   readonly typed: string;
-  /** Ordinal of the member that was asked; left out: the one that its console asks now. */
+  /** Ordinal of the member that it was sent to; by default the tab's member. */
   readonly member?: number | undefined;
-  /** When the command ended; left out: nobody can tell. */
+  /** When the command ended, if known. */
   readonly until?: SimTime | undefined;
-  /** How it ended, unless by a signal. */
+  /** Exit code; meaningless if `signal` is set. */
   readonly exit: number;
   readonly signal?: 'SIGINT' | 'SIGKILL' | undefined;
-  /** Of the journal, by their numbers. */
+  /** Call numbers in the journal. */
   readonly calls: readonly number[];
 }
 
-/** Typed for the command that was under way, and read by it. Passwords are never among them. */
+/** Input read by the running command. Passwords are never saved. */
 export interface ReadLine {
   readonly at: SimTime;
   readonly read: string;
@@ -74,7 +73,7 @@ export interface ReadLine {
 export interface PrintedLine {
   readonly at: SimTime;
   readonly out: string;
-  /** Of the store: the change that the line tells of. */
+  /** The store revision of the change that the line reports. */
   readonly revision?: number | undefined;
 }
 
@@ -84,26 +83,26 @@ export interface ErrorLine {
   readonly err: string;
 }
 
-/** What the page said to it, in the language of whoever kept the run. */
+/** A hint from the page, in the language in use when the run was saved. */
 export interface HintLine {
   readonly at: SimTime;
   readonly hint: string;
 }
 
-/** A command that has not ended, as an open watch. */
+/** A command that has not exited, such as a watch. */
 export interface RunningCommand {
   /** As typed. */
   readonly line: string;
-  /** Of the journal, by their numbers: what it waits for. */
+  /** Journal numbers of the calls that it is waiting for. */
   readonly calls: readonly number[];
 }
 
-/** Said in one language, or in both of the page's. */
+/** A text in one language, or in English and Chinese. */
 export type Saying = string | { readonly en: string; readonly zh: string };
 
 export type Mark = Caption | Question;
 
-/** What a mark can speak of: a member, or a part of the page. */
+/** Targets that a mark can point at: a member or a part of the page. */
 export const TOPICS = [
   ...(['n1', 'n2', 'n3', 'n4', 'n5', 'n6', 'n7', 'n8', 'n9'] as const),
   ...(['stage', 'log', 'needed', 'console', 'timeline'] as const),
@@ -115,30 +114,28 @@ export interface Caption {
   readonly type: 'caption';
   readonly at: SimTime;
   readonly text: Saying;
-  /** Left out: of no single thing. */
   readonly of?: Topic;
 }
 
-/** What is answered changes nothing in the run. */
+/** The user's answer does not affect the run. */
 export interface Question {
   readonly type: 'question';
   readonly at: SimTime;
   readonly text: Saying;
-  /** As of a caption. */
   readonly of?: Topic;
-  /** Two or more; at least one is right. */
+  /** Two or more; at least one is correct. */
   readonly answers: readonly Answer[];
 }
 
 export interface Answer {
   readonly text: Saying;
   readonly isRight: boolean;
-  /** Why it is right, or what is mistaken in it. */
+  /** Explains why the answer is right or wrong. */
   readonly why: Saying;
 }
 
 export interface MomentDigest {
   readonly at: SimTime;
-  /** As `meaningOf` makes it. */
+  /** Computed by `meaningOf`. */
   readonly digest: string;
 }

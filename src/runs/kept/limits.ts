@@ -1,13 +1,13 @@
-/** What a kept run may have at most: nothing that is opened can fill the memory, or hold a page up for long. */
+/** Size limits of a saved run, so that opening one cannot exhaust memory or block the page for long. */
 import { SECOND, type SimTime } from '../../sim/index.ts';
 
-/** Bytes of a file. Nearly all of a large one is the snapshot that the run begins with. */
+/** A large file consists mostly of the snapshot that the run starts from. */
 export const MOST_FILE_BYTES = 50_000_000;
-/** Names do not count, everything else in a file does. */
+/** JSON values in a file; keys are not counted. */
 export const MOST_THINGS = 3_000_000;
-/** Of the text for an address. */
+/** Length of the value of `#run=`. */
 export const MOST_ADDRESS_CHARACTERS = 16_000;
-/** Of what is in it: reading ends there. */
+/** Decompressed size of a link; decoding stops there. */
 export const MOST_PACKED_BYTES = 100_000;
 
 export const LAST_MOMENT: SimTime = 24 * 3600 * SECOND;
@@ -15,10 +15,10 @@ export const MOST_ACTS = 100_000;
 export const MOST_MARKS = 1_000;
 export const MOST_ANSWERS = 10;
 export const MOST_TABS = 50;
-/** Typed lines that a tab remembers, and lines that stand in it. */
+/** Applies separately to a tab's history and its scrollback. */
 export const MOST_LINES = 10_000;
-/** Characters of a title, and of anything else that is said. */
+/** Characters of a title, and of any other text. */
 export const MOST_TITLE = 200;
 export const MOST_TEXT = 10_000_000;
-/** Steps of a hash of a password, as a power of two: etcd's own default, a tenth of a second. */
+/** etcd's default, which takes about 0.1 s per password. */
 export const MOST_BCRYPT_COST = 10;

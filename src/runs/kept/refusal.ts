@@ -1,49 +1,49 @@
-/** Why a file or a link is no run: data, for which `i18n` has the sentences. */
+/** Errors from reading a run file or link, as data. `i18n` has the messages. */
 import type { TextFlaw } from '../../base/index.ts';
 
 export type RunRefusal =
-  /** It is no text. */
+  /** The bytes are not valid text. */
   | { readonly code: 'encoding'; readonly flaw: TextFlaw }
-  /** It is no JSON from here on; line and column count from 1. `found` is '' at the end of the text. */
+  /** Invalid JSON. Line and column are 1-based; `found` is '' at the end of the text. */
   | { readonly code: 'syntax'; readonly line: number; readonly column: number; readonly found: string }
-  /** It is something else: nothing says that it is a run. */
+  /** Valid JSON without the `format` field of a run. */
   | { readonly code: 'foreign' }
   /** It was written by a later release. */
   | { readonly code: 'newer'; readonly version: number; readonly known: number }
-  /** A link that is not whole, or that was changed on its way. */
+  /** The link is truncated or corrupted. */
   | { readonly code: 'damaged' }
-  /** More than a file, or a link, may have. */
+  /** A size limit is exceeded. */
   | { readonly code: 'long'; readonly unit: 'bytes' | 'characters' | 'things'; readonly count: number; readonly most: number }
-  /** One thing in it cannot be. `path` as `journal[3].at`; `line` counts from 1, 0 in a link. */
+  /** A field is invalid. `path` looks like `journal[3].at`; `line` is 1-based, and 0 for a link. */
   | { readonly code: 'content'; readonly path: string; readonly line: number; readonly problem: Problem };
 
-/** What cannot be about one thing. */
+/** Why a field is invalid. */
 export type Problem =
   | { readonly code: 'missing' }
   /** An unknown field that cannot be ignored. `suggestion` is the field that it is probably a misspelling of. */
   | { readonly code: 'unknown'; readonly suggestion?: string }
-  /** Something else is expected. */
+  /** The value has the wrong type. */
   | { readonly code: 'kind'; readonly expected: Kind }
   | { readonly code: 'range'; readonly least: number; readonly most: number }
-  /** A text, or a list, of more than `most`. */
+  /** A string or list longer than `most`. */
   | { readonly code: 'long'; readonly most: number }
   | { readonly code: 'short'; readonly least: number }
   | { readonly code: 'word'; readonly words: readonly string[] }
-  /** It is earlier than what stands before it. */
+  /** A time earlier than the preceding one. */
   | { readonly code: 'order' }
-  /** The same number, or name, stands there already. */
+  /** A duplicate number or key. */
   | { readonly code: 'twice'; readonly value: number | string }
-  /** An act, or a line of a console, has none of the words that say what it is, or several. */
+  /** A journal entry or console line must have exactly one of these keys. */
   | { readonly code: 'act'; readonly words: readonly string[] }
-  /** A link would take no time, or less: its latency is not above the jitter. */
+  /** A link's latency is not greater than the jitter. */
   | { readonly code: 'latency' }
-  /** Flags that a member does not start with, in etcd's own words. */
+  /** Flags that etcd rejects, with etcd's message. */
   | { readonly code: 'flags'; readonly why: string }
-  /** No run of Raft has left such logs, or the cluster begins otherwise. */
+  /** Raft cannot produce these preset logs, or `boot` is not `lean`. */
   | { readonly code: 'logs' }
-  /** No cluster starts from this snapshot, or not with these options. */
+  /** The snapshot or its restore options are invalid. */
   | { readonly code: 'snapshot' }
-  /** Not one of the answers to a question is right. */
+  /** A question has no correct answer. */
   | { readonly code: 'answer' };
 
 export type Kind = 'number' | 'integer' | 'text' | 'flag' | 'list' | 'object' | 'bytes' | 'id' | 'links' | 'cause' | 'saying';

@@ -1,4 +1,4 @@
-/** Shapes of things that hold others. */
+/** Shapes of containers: lists, records and tagged unions. */
 import { flawAt, inside, isObject, type Json, type JsonObject, type Shape, type Spot, unknownField } from './shape.ts';
 
 export function list<T>(
@@ -22,9 +22,9 @@ export function list<T>(
   };
 }
 
-/** What a record has under one name. */
+/** A field of a record. */
 export interface Field<T> {
-  /** Undefined: it must be there. */
+  /** The default; undefined for a required field. */
   readonly usual: { readonly value: T } | undefined;
   check: Shape<T>['check'];
   read(json: Json): T;
@@ -32,18 +32,18 @@ export interface Field<T> {
   readonly schema: JsonObject;
 }
 
-/** Must be there. @param about for editors */
+/** A required field. @param about its description in the JSON Schema */
 export function needed<T>(shape: Shape<T>, about?: string): Field<T> {
   return { ...shape, schema: describe(shape.schema, about), usual: undefined };
 }
 
-/** Is left out where it is as usual. */
+/** A field with a default, which is omitted when written. */
 export function usually<T>(shape: Shape<T>, value: T, about?: string): Field<T> {
   const schema = { ...describe(shape.schema, about), default: shape.write(value) };
   return { ...shape, schema, usual: { value } };
 }
 
-/** Is there or not. */
+/** An optional field without a default. */
 export function perhaps<T>(shape: Shape<T>, about?: string): Field<T | undefined> {
   return {
     check: shape.check,
@@ -56,7 +56,7 @@ export function perhaps<T>(shape: Shape<T>, about?: string): Field<T | undefined
 
 export type Fields<T> = { readonly [Name in keyof T]-?: Field<T[Name]> };
 
-/** Fields by name. @param others what becomes of names that it does not know: a run would be another without them */
+/** @param others how unknown fields are treated: `refused` where ignoring one would change the simulation */
 export function record<T extends object>(fields: Fields<T>, others: 'refused' | 'ignored' = 'refused'): Shape<T> {
   const entries = Object.entries(fields) as [keyof T & string, Field<T[keyof T]>][]; // each under its name
   const known = new Set<string>(entries.map(([name]) => name));
@@ -100,8 +100,8 @@ export function record<T extends object>(fields: Fields<T>, others: 'refused' | 
       for (const [name, field] of entries) {
         const own = value[name];
         if (own === undefined || own === field.usual?.value) continue;
-        const said = field.write(own);
-        if (field.usual?.value === undefined || !isSame(said, field.write(field.usual.value))) json[name] = said;
+        const written = field.write(own);
+        if (field.usual?.value === undefined || !isSame(written, field.write(field.usual.value))) json[name] = written;
       }
       return json;
     },
@@ -114,7 +114,7 @@ export function record<T extends object>(fields: Fields<T>, others: 'refused' | 
   };
 }
 
-/** Records that say by one of their fields what they are. */
+/** A union of records, discriminated by the field `tag`. */
 export function variants<Tag extends string, T extends { readonly [Name in Tag]: string }>(
   tag: Tag,
   shapes: { readonly [Name in T[Tag]]: Shape<Omit<Extract<T, { readonly [Key in Tag]: Name }>, Tag>> },
@@ -144,7 +144,7 @@ export function variants<Tag extends string, T extends { readonly [Name in Tag]:
   };
 }
 
-/** A shape that stands once in a schema, under `definitions`. It may hold itself. */
+/** A shape that appears once in the schema, under `definitions`. It may be recursive. */
 export interface Named<T> extends Shape<T> {
   definition(): readonly [name: string, schema: JsonObject];
 }

@@ -1,28 +1,28 @@
 /**
- * JSON with places: what is wrong in a file is said with its line. A comma behind the last thing of a list is forgiven; a name that stands
- * twice in a record is not, for one of the two would be lost.
+ * A JSON parser that reports positions, so that errors can name their line. It accepts trailing commas and rejects duplicate keys,
+ * because one of the two values would be lost.
  */
 import { fail, ok, type Result } from '../../base/index.ts';
 import type { Json } from './shape.ts';
 
 export interface JsonFlaw {
-  /** `text`: it is no JSON from here on; `twice`: this name stood there before; `many`: there are too many things in it. */
+  /** `text`: a syntax error; `twice`: a duplicate key; `many`: too many values. */
   readonly code: 'text' | 'twice' | 'many';
   /** Position in the text. */
   readonly at: number;
 }
 
-/** No run goes as deep; whoever reads on takes a step of a stack for each. */
-const MOST_DEPTH = 100;
+/** Deeper than any run; bounds the recursion. */
+const MAX_DEPTH = 100;
 
-/** @param most things in it, of any kind */
+/** @param most maximum number of values */
 export function parseJson(text: string, most: number): Result<Json, JsonFlaw> {
   const parser: Parser = { text, most, at: 0, depth: 0, flaw: undefined, way: [], reached: 0, found: 0 };
   const json = parseAll(parser);
   return json === undefined ? fail(parser.flaw ?? { code: 'text', at: parser.at }) : ok(json);
 }
 
-/** Position of a thing in a text that {@link parseJson} takes; where it is not there, that of the nearest thing around it. */
+/** Offset of the value at a path, or of its nearest existing ancestor. The text must be valid for {@link parseJson}. */
 export function findInJson(text: string, way: readonly (string | number)[]): number {
   const parser: Parser = { text, most: Number.POSITIVE_INFINITY, at: 0, depth: 0, flaw: undefined, way, reached: 0, found: 0 };
   parseAll(parser);
@@ -32,12 +32,12 @@ export function findInJson(text: string, way: readonly (string | number)[]): num
 interface Parser {
   readonly text: string;
   readonly way: readonly (string | number)[];
-  /** Things that may still come. */
+  /** Number of values that may still follow. */
   most: number;
   at: number;
   depth: number;
   flaw: JsonFlaw | undefined;
-  /** How many steps of the way have been found, and where the last of them is. */
+  /** Number of path segments matched so far, and the offset of the last one. */
   reached: number;
   found: number;
 }
@@ -48,7 +48,7 @@ function parseAll(parser: Parser): Json | undefined {
   return parser.at === parser.text.length ? json : undefined;
 }
 
-/** undefined: it is none; `at` stands where that shows. */
+/** Returns undefined on an error, with `at` pointing at it. */
 function parseValue(parser: Parser): Json | undefined {
   skipSpace(parser);
   if (--parser.most < 0) return stop(parser, 'many', parser.at);
@@ -58,9 +58,9 @@ function parseValue(parser: Parser): Json | undefined {
     case '[':
       return parseList(parser);
     case '"':
-      return parseText(parser);
+      return parseString(parser);
     default:
-      return parseWord(parser);
+      return parseLiteral(parser);
   }
 }
 
@@ -68,13 +68,13 @@ function parseRecord(parser: Parser): Json | undefined {
   const record: Record<string, Json> = Object.create(null); // `__proto__` is a name like others
   return parseItems(parser, '}', () => {
     const at = parser.at;
-    const name = parser.text[at] === '"' ? parseText(parser) : undefined;
+    const name = parser.text[at] === '"' ? parseString(parser) : undefined;
     if (name === undefined) return false;
     if (name in record) return stop(parser, 'twice', at) !== undefined;
     skipSpace(parser);
     if (parser.text[parser.at] !== ':') return false;
     parser.at++;
-    const value = parseStep(parser, name, at);
+    const value = parseChild(parser, name, at);
     if (value === undefined) return false;
     record[name] = value;
     return true;
@@ -86,7 +86,7 @@ function parseRecord(parser: Parser): Json | undefined {
 function parseList(parser: Parser): Json | undefined {
   const list: Json[] = [];
   return parseItems(parser, ']', () => {
-    const value = parseStep(parser, list.length, parser.at);
+    const value = parseChild(parser, list.length, parser.at);
     if (value === undefined) return false;
     list.push(value);
     return true;
@@ -95,9 +95,9 @@ function parseList(parser: Parser): Json | undefined {
     : undefined;
 }
 
-/** What stands between two brackets, with commas. @param parseItem false: there is none */
+/** Parses comma-separated items up to the closing bracket. @param parseItem returns false on an error */
 function parseItems(parser: Parser, end: string, parseItem: () => boolean): boolean {
-  if (parser.depth === MOST_DEPTH) return false;
+  if (parser.depth === MAX_DEPTH) return false;
   parser.depth++;
   parser.at++;
   for (skipSpace(parser); parser.text[parser.at] !== end; skipSpace(parser)) {
@@ -111,8 +111,8 @@ function parseItems(parser: Parser, end: string, parseItem: () => boolean): bool
   return true;
 }
 
-/** A thing inside another, which may lie on the way. */
-function parseStep(parser: Parser, key: string | number, at: number): Json | undefined {
+/** Parses a child value, and records its offset if it is on the requested path. */
+function parseChild(parser: Parser, key: string | number, at: number): Json | undefined {
   const { way, depth, reached } = parser;
   if (reached !== depth - 1 || way[reached] !== key) return parseValue(parser);
   parser.reached++;
@@ -120,7 +120,7 @@ function parseStep(parser: Parser, key: string | number, at: number): Json | und
   return parseValue(parser);
 }
 
-function parseText(parser: Parser): string | undefined {
+function parseString(parser: Parser): string | undefined {
   const { text, at } = parser;
   let isPlain = true;
   let end = at + 1;
@@ -140,8 +140,8 @@ function parseText(parser: Parser): string | undefined {
   return isPlain ? text.slice(at + 1, end) : JSON.parse(text.slice(at, end + 1));
 }
 
-/** A number, or one of the three words. */
-function parseWord(parser: Parser): Json | undefined {
+/** A number, `true`, `false` or `null`. */
+function parseLiteral(parser: Parser): Json | undefined {
   const form = /(?:-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?|true|false|null)(?![\w.])/y;
   form.lastIndex = parser.at;
   const word = form.exec(parser.text)?.[0];

@@ -1,4 +1,4 @@
-/** JSON as people read it: what fits into a line stands in one. */
+/** Pretty-prints JSON, keeping each value on one line if it fits. */
 import { isObject, type Json } from './shape.ts';
 
 const WIDTH = 100;
@@ -13,7 +13,7 @@ export function print(json: Json, indent = ''): string {
   return `${open}\n${items.join(',\n')}\n${indent}${close}`;
 }
 
-/** In one line of at most `room` characters; undefined: it takes more. */
+/** Undefined if the value needs more than `room` characters. */
 function printFlat(json: Json, room: number): string | undefined {
   if (typeof json === 'string' && json.length > room) return undefined;
   if (typeof json !== 'object' || json === null) {
@@ -33,7 +33,7 @@ function printFlat(json: Json, room: number): string | undefined {
   return line + close;
 }
 
-/** Each with what stands before it. */
+/** The children of a container, each with its key prefix. */
 function itemsOf(json: Extract<Json, object>): readonly (readonly [string, Json])[] {
   return isObject(json)
     ? Object.entries(json).map(([name, item]) => [`${JSON.stringify(name)}: `, item])

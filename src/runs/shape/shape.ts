@@ -1,6 +1,4 @@
-/**
- * How something stands in a file: one declaration checks, reads and writes it, and says it to editors (JSON Schema, draft 7).
- */
+/** `Shape`: one declaration that validates, decodes and encodes a JSON value, and describes it as JSON Schema (draft 7). */
 import { suggestName } from '../../base/index.ts';
 import type { Problem } from '../kept/refusal.ts';
 
@@ -9,19 +7,19 @@ export interface JsonObject {
   readonly [name: string]: Json;
 }
 
-/** The way to a thing, from there back to the whole. */
+/** A JSON path, as a linked list from the leaf to the root. */
 export interface Trail {
   readonly up: Trail | undefined;
   readonly key: string | number;
 }
 
-/** What is wrong, and where. */
+/** A validation error and its path. */
 export interface Flaw {
   readonly trail: Trail | undefined;
   readonly problem: Problem;
 }
 
-/** Where a check stands. */
+/** The context of a validation. */
 export interface Spot {
   readonly trail: Trail | undefined;
   /** Collects the unknown fields that can be ignored without changing the simulation. */
@@ -29,14 +27,14 @@ export interface Spot {
 }
 
 export interface Shape<T> {
-  /** The first thing that is not as it must be; undefined: all is, and `read` takes it. */
+  /** Returns the first error. If there is none, `read` accepts the value. */
   check(json: Json, spot: Spot): Flaw | undefined;
   read(json: Json): T;
   write(value: T): Json;
   readonly schema: JsonObject;
 }
 
-/** One step further in. */
+/** The context of a child value. */
 export function inside(spot: Spot, key: string | number): Spot {
   return { trail: { up: spot.trail, key }, ignored: spot.ignored };
 }
@@ -51,7 +49,7 @@ export function unknownField(name: string, candidates: readonly string[]): Extra
   return { code: 'unknown', ...(suggestion !== undefined && { suggestion }) };
 }
 
-/** `journal[3].put[0]`; '' = the whole. */
+/** Formats a path as `journal[3].put[0]`; '' for the root. */
 export function pathOf(trail: Trail | undefined): string {
   return keysOf(trail).reduce<string>(
     (path, key) => (typeof key === 'number' ? `${path}[${key}]` : path === '' ? key : `${path}.${key}`),
@@ -59,7 +57,7 @@ export function pathOf(trail: Trail | undefined): string {
   );
 }
 
-/** From the whole to the thing. */
+/** The path's keys from the root to the leaf. */
 export function keysOf(trail: Trail | undefined): readonly (string | number)[] {
   const keys: (string | number)[] = [];
   for (let step = trail; step !== undefined; step = step.up) keys.push(step.key);

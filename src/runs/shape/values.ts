@@ -1,19 +1,18 @@
-/** Shapes of single things. */
+/** Shapes of scalar values. */
 import { type Bytes, base64Decode, base64Encode, type Id64, utf8Decode, utf8Encode } from '../../base/index.ts';
 import type { Kind, Problem } from '../kept/refusal.ts';
 import { flawAt, isObject, type Json, type JsonObject, type Shape } from './shape.ts';
 
-/** An integer. */
 export function integer(least: number, most: number): Shape<number> {
   const schema = { type: 'integer', minimum: least, maximum: most };
-  return plain(schema, (json) => notWithin(json, least, most) ?? (Number.isInteger(json) ? undefined : kind('integer')));
+  return plain(schema, (json) => checkRange(json, least, most) ?? (Number.isInteger(json) ? undefined : kind('integer')));
 }
 
-/** Counted in parts here, in wholes in the file: 4,160,000 µs are 4.16 seconds. What is finer than a part is rounded. */
+/** An integer in memory and a decimal in the file: 4,160,000 µs is 4.16 seconds. Finer fractions are rounded. */
 export function scaled(parts: number, least: number, most: number): Shape<number> {
   return {
     check(json, spot) {
-      const problem = notWithin(json, least / parts, most / parts);
+      const problem = checkRange(json, least / parts, most / parts);
       return problem && flawAt(spot, problem);
     },
     read: (json) => Math.round((json as number) * parts), // a number, as checked
@@ -22,14 +21,14 @@ export function scaled(parts: number, least: number, most: number): Shape<number
   };
 }
 
-/** Any number between two. */
+/** Any number in a closed range. */
 export function fraction(least: number, most: number): Shape<number> {
-  return plain({ type: 'number', minimum: least, maximum: most }, (json) => notWithin(json, least, most));
+  return plain({ type: 'number', minimum: least, maximum: most }, (json) => checkRange(json, least, most));
 }
 
 export const flag: Shape<boolean> = plain({ type: 'boolean' }, (json) => (typeof json === 'boolean' ? undefined : kind('flag')));
 
-/** Whole characters: half of a pair becomes U+FFFD, as in every encoder. */
+/** A string of at most `most` code points. Lone surrogates become U+FFFD. */
 export function text(most: number): Shape<string> {
   return {
     check(json, spot) {
@@ -42,12 +41,12 @@ export function text(most: number): Shape<string> {
   };
 }
 
-/** One of a few words. */
+/** A string enum. */
 export function word<const W extends string>(...words: readonly W[]): Shape<W> {
   return plain({ enum: words }, (json) => (words.includes(json as W) ? undefined : { code: 'word', words })); // includes compares whatever it is given
 }
 
-/** A text of a pattern, which makes it a `kind`. */
+/** A string that matches `form`; `expected` names it in errors. */
 export function pattern<T extends string>(expected: Kind, form: RegExp): Shape<T> {
   return plain({ type: 'string', pattern: form.source }, (json) =>
     typeof json === 'string' && form.test(json) ? undefined : kind(expected),
@@ -58,18 +57,18 @@ export const id64: Shape<Id64> = pattern('id', /^[0-9a-f]{16}$/);
 
 const BASE64 = /^[A-Za-z0-9+/]*={0,2}$/;
 
-/** Keys and values are text nearly always; others say that they are not. */
+/** A byte string: text if it is valid UTF-8, otherwise `{"base64": …}`. */
 export const bytes: Shape<Bytes> = {
   check(json, spot) {
     if (typeof json === 'string') return undefined;
-    const coded = codedIn(json);
+    const coded = base64In(json);
     const isCoded = coded !== undefined && coded.length % 4 === 0 && BASE64.test(coded);
     return isCoded ? undefined : flawAt(spot, kind('bytes'));
   },
-  read: (json) => (typeof json === 'string' ? utf8Encode(json) : (base64Decode(codedIn(json) ?? '') ?? '')), // as checked
+  read: (json) => (typeof json === 'string' ? utf8Encode(json) : (base64Decode(base64In(json) ?? '') ?? '')), // as checked
   write(value) {
-    const said = utf8Decode(value);
-    return utf8Encode(said) === value ? said : { base64: base64Encode(value) };
+    const decoded = utf8Decode(value);
+    return utf8Encode(decoded) === value ? decoded : { base64: base64Encode(value) };
   },
   schema: {
     anyOf: [
@@ -84,15 +83,15 @@ export const bytes: Shape<Bytes> = {
   },
 };
 
-function codedIn(json: Json): string | undefined {
+function base64In(json: Json): string | undefined {
   return isObject(json) && typeof json.base64 === 'string' && Object.keys(json).length === 1 ? json.base64 : undefined;
 }
 
-/** What stands in the file as it is here. */
-function plain<T extends Json>(schema: JsonObject, look: (json: Json) => Problem | undefined): Shape<T> {
+/** A value that is the same in memory and in the file. */
+function plain<T extends Json>(schema: JsonObject, validate: (json: Json) => Problem | undefined): Shape<T> {
   return {
     check(json, spot) {
-      const problem = look(json);
+      const problem = validate(json);
       return problem && flawAt(spot, problem);
     },
     read: (json) => json as T, // as checked
@@ -101,7 +100,7 @@ function plain<T extends Json>(schema: JsonObject, look: (json: Json) => Problem
   };
 }
 
-function notWithin(json: Json, least: number, most: number): Problem | undefined {
+function checkRange(json: Json, least: number, most: number): Problem | undefined {
   if (typeof json !== 'number') return kind('number');
   return json >= least && json <= most ? undefined : { code: 'range', least, most };
 }

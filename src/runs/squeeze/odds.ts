@@ -1,58 +1,58 @@
 /**
- * The next bit of a text, foretold from what came before it: each context (the last letter, the last two, …) has its own opinion, and they
- * are weighed by how right they were. Sums, products and quotients of floats are the same on every machine; nothing else is used.
+ * Context-mixing model for link compression. Each context (the last byte, the last two, …) predicts the next bit, and a mixer weights the
+ * predictions by their past accuracy. It uses only floating-point sums, products and quotients, which are the same on every machine.
  *
- * A text can only be read by the odds it was written with: whatever changes a number in this file needs a new version of the address.
+ * A link can be decoded only by the model that encoded it: changing any number in this file requires a new link version.
  */
 import type { Bytes } from '../../base/index.ts';
 
-/** The odds and what they have learned from. */
+/** The model's state. */
 export interface Odds {
-  /** By context and the bits of the letter so far: the chance of a 1 in 65,536ths, times 256, and how often that was asked. */
+  /** Per context and partial byte: the probability of a 1 (in 65,536ths) times 256, plus a hit count. */
   readonly cells: Uint32Array;
-  /** For each longest known context, the weight of every opinion. */
+  /** Mixer weights: one set for each longest matching context. */
   readonly weights: Float64Array;
   readonly opinions: Float64Array;
-  /** Hashes of what each context stands behind, and where the cells for the present half of a letter begin. */
+  /** Hash of each context, and the offset of its cells for the current nibble. */
   readonly contexts: Int32Array;
   readonly blocks: Int32Array;
-  /** The last letters, the newest in the lowest byte. */
+  /** The most recent bytes, the newest in the low byte. */
   recent: number;
   before: number;
-  /** The word that is being written, and the one before it. */
+  /** Hashes of the current and the previous word. */
   word: number;
   wordBefore: number;
-  /** What is being written between quotes, and what stood between the last ones. */
+  /** State of the current and the previous quoted string. */
   isQuoted: boolean;
   quote: number;
   quoteBefore: number;
-  /** Bits of the letter so far, behind a leading 1; and those of its present half. */
+  /** Bits of the current byte and of the current nibble, each after a leading 1. */
   bits: number;
   node: number;
-  /** The longest context that has been here before, and what all came to. */
+  /** The longest context seen before, and the mixed prediction. */
   known: number;
   chance: number;
 }
 
-/** Letters that contexts look back. Two more know words and quotes, each with the one before it. */
+/** Context orders in bytes. Two more contexts cover words and quoted strings, each paired with its predecessor. */
 const LENGTHS = [0, 1, 2, 3, 4, 6];
 const CONTEXTS = LENGTHS.length + 2;
-/** With fewer, contexts of a long run get into each other's way. */
+/** With a smaller table, the contexts of a long run collide. */
 const CELL_BITS = 18;
 const CELLS = 1 << CELL_BITS;
 const EVEN_CHANCE = 32_768 * 256;
 const FIRST_WEIGHT = 0.25;
 const LEARNING = 0.015;
-/** An opinion moves by one part in its count, and a bit faster; never by less than one in so many. */
+/** Adaptation rate by hit count: about 1/count, and at least 1/30. */
 const STEPS = Float64Array.from({ length: 256 }, (_, count) => Math.max(1 / (count + 1.3), 1 / 30));
-/** Points in each unit of the logistic scale, which goes from -8 to 8. */
+/** Table entries per unit of the logistic domain, which is -8 to 8. */
 const FINE = 256;
 const HALF = 8 * FINE;
 const TO_CHANCE = logistic();
 const FROM_CHANCE = inverse();
 const QUOTE = 0x22;
 
-/** Odds that have read a text. */
+/** A model trained on a text. */
 export function oddsAfter(text: Bytes): Odds {
   const odds = createOdds();
   for (let at = 0; at < text.length; at++) {
@@ -64,7 +64,7 @@ export function oddsAfter(text: Bytes): Odds {
   return odds;
 }
 
-/** A copy that learns on by itself. */
+/** An independent copy. */
 export function cloneOdds(odds: Odds): Odds {
   const { cells, weights, opinions, contexts, blocks } = odds;
   return {
@@ -77,7 +77,7 @@ export function cloneOdds(odds: Odds): Odds {
   };
 }
 
-/** How likely a 1 is, between 1 and 65,535 of 65,536. */
+/** Probability that the next bit is 1, from 1 to 65,535 out of 65,536. */
 export function foretell(odds: Odds): number {
   const { cells, weights, opinions, blocks, node } = odds;
   let known = 0;
@@ -95,7 +95,7 @@ export function foretell(odds: Odds): number {
   return Math.min(65_535, Math.max(1, Math.floor(odds.chance * 65_536)));
 }
 
-/** Takes in the bit that came, after {@link foretell}. */
+/** Updates the model with the actual bit. Call it after {@link foretell}. */
 export function learn(odds: Odds, bit: 0 | 1): void {
   const { cells, weights, opinions, blocks, node, known } = odds;
   const surprise = (bit - odds.chance) * LEARNING;
@@ -111,8 +111,8 @@ export function learn(odds: Odds, bit: 0 | 1): void {
   }
   odds.bits = odds.bits * 2 + bit;
   odds.node = odds.node * 2 + bit;
-  if (odds.bits >= 256) takeLetter(odds, odds.bits - 256);
-  if (odds.node >= 16) beginHalf(odds);
+  if (odds.bits >= 256) finishByte(odds, odds.bits - 256);
+  if (odds.node >= 16) beginNibble(odds);
 }
 
 function createOdds(): Odds {
@@ -134,36 +134,36 @@ function createOdds(): Odds {
     known: 0,
     chance: 0.5,
   };
-  beginHalf(odds);
+  beginNibble(odds);
   return odds;
 }
 
-/** Contexts for the next letter. */
-function takeLetter(odds: Odds, letter: number): void {
+/** Updates the contexts after a complete byte. */
+function finishByte(odds: Odds, byte: number): void {
   const { contexts } = odds;
   odds.before = ((odds.before << 8) | (odds.recent >>> 24)) & 0xffff;
-  odds.recent = (odds.recent << 8) | letter;
+  odds.recent = (odds.recent << 8) | byte;
   odds.bits = 1;
-  const isLetter = letter >= 128 || ((letter | 32) >= 97 && (letter | 32) <= 122);
-  if (isLetter) odds.word = mix(odds.word + letter);
+  const isLetter = byte >= 128 || ((byte | 32) >= 97 && (byte | 32) <= 122);
+  if (isLetter) odds.word = mix(odds.word + byte);
   else if (odds.word !== 0) [odds.wordBefore, odds.word] = [odds.word, 0];
-  if (letter === QUOTE) {
+  if (byte === QUOTE) {
     if (odds.isQuoted) odds.quoteBefore = odds.quote;
     odds.isQuoted = !odds.isQuoted;
     odds.quote = 0;
-  } else if (odds.isQuoted) odds.quote = mix(odds.quote + letter);
+  } else if (odds.isQuoted) odds.quote = mix(odds.quote + byte);
   for (let i = 0; i < LENGTHS.length; i++) {
     const length = LENGTHS[i] as number;
     const last = length >= 4 ? odds.recent : odds.recent & ((1 << (8 * length)) - 1);
     const earlier = length === 6 ? odds.before + 1 : 0;
     contexts[i] = mix(Math.imul(last, 0x2c1b3c6d) + Math.imul(earlier, 0x297a2d39) + length);
   }
-  contexts[CONTEXTS - 2] = mix(mix(odds.wordBefore + letter) + odds.word);
-  contexts[CONTEXTS - 1] = mix(mix(odds.quoteBefore + letter) + odds.quote);
+  contexts[CONTEXTS - 2] = mix(mix(odds.wordBefore + byte) + odds.word);
+  contexts[CONTEXTS - 1] = mix(mix(odds.quoteBefore + byte) + odds.quote);
 }
 
-/** The cells of half a letter lie together, 15 of them: a step from one to the next is one that the machine has at hand. */
-function beginHalf(odds: Odds): void {
+/** The 15 cells of a nibble are adjacent, for cache locality. */
+function beginNibble(odds: Odds): void {
   const { contexts, blocks } = odds;
   odds.node = 1;
   for (let i = 0; i < CONTEXTS; i++) {
@@ -190,7 +190,7 @@ function logistic(): Float64Array {
   return chances;
 }
 
-/** The x of each 4096th. */
+/** Inverse of the logistic function, in 4,096 steps. */
 function inverse(): Float64Array {
   const points = new Float64Array(4096);
   let at = 0;

@@ -1,13 +1,13 @@
 /**
- * What the odds have read before the first letter of any run: all the words of the format, and the tutorial's keys. The usual comes last.
- * Addresses of version 1 can only be read after this very text.
+ * The text that primes the compression model: the format's keys and the tutorial's values, with the most common last. Links of version 1
+ * can be decoded only with exactly these bytes.
  */
 import { utf8Encode } from '../../base/index.ts';
 import { cloneOdds, type Odds, oddsAfter } from './odds.ts';
 
 let learned: Odds | undefined;
 
-/** What is expected of a run before its first letter. */
+/** A fresh copy of the primed model. */
 export function runOdds(): Odds {
   learned ??= oddsAfter(SAMPLE);
   return cloneOdds(learned);

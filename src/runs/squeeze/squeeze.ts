@@ -1,15 +1,15 @@
 /**
- * Short texts in few bytes: an arithmetic coder over {@link Odds} that have read a sample before. DEFLATE makes more than twice as much of a
- * short run, for it has to say every letter once; and a browser's comes as a stream, too late for a click that copies a link.
+ * Arithmetic coder for links, driven by a primed model ({@link Odds}). DEFLATE's output is more than twice as long for a short run, and
+ * the browser's implementation is asynchronous, which is too late for a click that copies a link.
  */
 import type { Bytes } from '../../base/index.ts';
 import { foretell, learn, type Odds } from './odds.ts';
 
-/** Ends a text: no other byte of it is 0. */
+/** Terminates the text, which contains no other zero byte. */
 const END = 0;
 const MOST = 0xffff_ffff;
 
-/** @param text without a zero byte @param odds what is expected; they learn on */
+/** @param text must not contain a zero byte @param odds the model, which is updated in place */
 export function squeeze(text: Bytes, odds: Odds): Bytes {
   const out: number[] = [];
   let [low, high] = [0, MOST];
@@ -27,7 +27,7 @@ export function squeeze(text: Bytes, odds: Odds): Bytes {
       }
     }
   }
-  // Zeros follow behind the end: the shortest number that lies between the two.
+  // The decoder pads with zeros, so the shortest number inside the interval is enough.
   const unit = [0x100_0000, 0x1_0000, 0x100, 1].find((each) => Math.ceil(low / each) * each <= high) ?? 1;
   const last = Math.ceil(low / unit) * unit;
   out.push(last >>> 24, (last >>> 16) & 255, (last >>> 8) & 255, last & 255);
@@ -35,7 +35,7 @@ export function squeeze(text: Bytes, odds: Odds): Bytes {
   return out.map((byte) => String.fromCharCode(byte)).join('');
 }
 
-/** @param odds as they were for {@link squeeze} @returns undefined where the text has more than `most` bytes; reading ends there */
+/** @param odds in the same state as for {@link squeeze} @returns undefined as soon as the text exceeds `most` bytes */
 export function unsqueeze(bytes: Bytes, odds: Odds, most: number): Bytes | undefined {
   const out: string[] = [];
   let [low, high, value] = [0, MOST, 0];
@@ -62,7 +62,7 @@ export function unsqueeze(bytes: Bytes, odds: Odds, most: number): Bytes | undef
   return undefined;
 }
 
-/** Where the part of a 1 ends. */
+/** Upper end of the subinterval for a 1 bit. */
 function split(low: number, high: number, chance: number): number {
   return low + Math.floor(((high - low) * chance) / 65_536);
 }
