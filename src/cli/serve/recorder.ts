@@ -32,8 +32,6 @@ interface Segment {
 
 /** The run from some moment until now. */
 export interface Recording {
-  /** When it starts, in the time of the served run. */
-  readonly from: SimTime;
   readonly scenario: Scenario;
   /** The store to start from, in place of the scenario's. */
   readonly state: StateSnapshot | undefined;
@@ -46,8 +44,8 @@ export interface Recorder {
   note(actions: readonly JournalEntry[]): void;
   /** The time from which the run can be replayed; 0: from its start. */
   since(): SimTime;
-  /** One recording from the start of each segment, the longest first. */
-  recordings(): readonly Recording[];
+  /** The run from {@link since} on. */
+  recording(): Recording;
   /** The current store and faults, without requests; undefined if no member has ever run. */
   current(): Recording | undefined;
 }
@@ -55,7 +53,9 @@ export interface Recorder {
 /** @param initialState the store that the run started from, if it is too large to be in the scenario */
 export function createRecorder(run: InlineRun, initialState?: StateSnapshot): Recorder {
   const { kernel } = run;
-  let segments: readonly Segment[] = [{ from: 0, state: initialState, faults: [], actions: kernel.journal.slice(0, kernel.done) }];
+  let segments: readonly [Segment, ...Segment[]] = [
+    { from: 0, state: initialState, faults: [], actions: kernel.journal.slice(0, kernel.done) },
+  ];
   let forgotten = forgetJournal(kernel, 0);
   let segmentBytes = 0;
   /** Stays referenced after it has crashed, so that the store is known while all members are down. */
@@ -69,7 +69,7 @@ export function createRecorder(run: InlineRun, initialState?: StateSnapshot): Re
     const shift = state === undefined ? 0 : HEAD_START - from;
     const all = [...faults.map((action) => ({ at: from, action })), ...actions];
     const journal = all.map(({ at, action }, order) => ({ at: at + shift, order, action }));
-    return { from, scenario: kernel.scenario, state, journal, end: kernel.now + shift };
+    return { scenario: kernel.scenario, state, journal, end: kernel.now + shift };
   }
 
   return {
@@ -89,13 +89,11 @@ export function createRecorder(run: InlineRun, initialState?: StateSnapshot): Re
       segments = [segment, next];
       segmentBytes = 0;
     },
-    since: () => segments[0]?.from ?? 0,
-    recordings: () =>
-      segments.map((segment, i) =>
-        recordingOf(
-          segment,
-          segments.slice(i).flatMap(({ actions }) => actions),
-        ),
+    since: () => segments[0].from,
+    recording: () =>
+      recordingOf(
+        segments[0],
+        segments.flatMap(({ actions }) => actions),
       ),
     current() {
       const segment = segmentFromNow();

@@ -1,4 +1,4 @@
-// Who may write a file: one process at a time, whatever those have left behind that are gone. The processes are made up.
+// The lock of a keep file: one process at a time, and lock files of dead processes are ignored. The processes are simulated.
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -6,13 +6,13 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import { claimFile } from '../../../src/cli/serve/claim.ts';
 
 let folder: string;
-/** When each process that there is began. */
-let births: Map<number, string>;
-const claimBy = (pid: number, name = 'kept') => claimFile(join(folder, name), pid, (other) => births.get(other));
+/** The start time of each live process. */
+let startTimes: Map<number, string>;
+const claimBy = (pid: number, name = 'kept') => claimFile(join(folder, name), pid, (other) => startTimes.get(other));
 
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'etcdscope-claim-'));
-  births = new Map([
+  startTimes = new Map([
     [11, '100'],
     [12, '200'],
   ]);
@@ -20,7 +20,7 @@ beforeEach(() => {
 
 afterEach(() => rmSync(folder, { recursive: true }));
 
-test('a second process is refused, by the name of the first, until that one gives the file back', () => {
+test('a second process is refused with the id of the first, until that one releases the lock', () => {
   const release = claimBy(11);
   expect(() => claimBy(12)).toThrow(`${join(folder, 'kept')} is kept by process 11 `);
   expect(() => claimBy(11)).toThrow('process 11 ');
@@ -32,11 +32,11 @@ test('a second process is refused, by the name of the first, until that one give
 
 test.each([
   ['is dead', undefined],
-  ['is dead, and whose number another has', '300'],
-])('a process that %s holds nothing', (_, birth) => {
+  ['is dead, and whose id was reused,', '300'],
+])('a process that %s holds no lock', (_, startTime) => {
   claimBy(11);
-  births.delete(11);
-  if (birth !== undefined) births.set(11, birth);
+  startTimes.delete(11);
+  if (startTime !== undefined) startTimes.set(11, startTime);
   claimBy(12)();
   expect(readdirSync(folder)).toEqual([]);
 });

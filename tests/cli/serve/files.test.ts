@@ -1,4 +1,4 @@
-// Where a run cannot be written: refused at the start, and kept elsewhere where it is seen only at the end.
+// An unwritable path is refused at startup. If it becomes unwritable later, the run is saved elsewhere.
 import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -9,7 +9,7 @@ import { runCli } from '../support.ts';
 const folder = mkdtempSync(join(tmpdir(), 'etcdscope-files-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-test.each(['save', 'keep'])('--%s into a folder that is not there is refused before anything runs', { tags: 'long' }, (option) => {
+test.each(['save', 'keep'])('--%s into a missing folder is refused before anything runs', { tags: 'long' }, (option) => {
   const path = join(folder, 'no', 'file');
   const { code, stdout, stderr } = runCli('serve', ['--port', '0', `--${option}`, path]);
   expect({ code, stdout, said: stderr.split('\n')[0] }).toEqual({
@@ -19,11 +19,11 @@ test.each(['save', 'keep'])('--%s into a folder that is not there is refused bef
   });
 });
 
-test('a run whose folder has gone meanwhile is in another file, which is named', () => {
+test('a run whose folder was removed is saved to another file, which the message names', () => {
   const path = join(folder, 'gone', 'run.json');
-  const said = saveRun(path, Buffer.from('{}')) ?? '';
-  const other = said.split(': the run is in ')[1] ?? '';
-  expect(said).toContain(path);
+  const message = saveRun(path, Buffer.from('{}')) ?? '';
+  const other = message.split(': the run is in ')[1] ?? '';
+  expect(message).toContain(path);
   expect(readFileSync(other, 'utf8')).toBe('{}');
   rmSync(dirname(other), { recursive: true });
   mkdirSync(dirname(path));

@@ -8,7 +8,7 @@ import { LAST_MOMENT, readRunFile } from '../../../src/runs/index.ts';
 import { actInline, advanceInline, type InlineRun, SECOND } from '../../../src/sim/index.ts';
 import { newRun, put, send, stateOf } from './keepSupport.ts';
 
-/** 6 MB as JSON: nine of them exceed a run file. */
+/** 6 MB as JSON: seven of them exceed a run file. */
 const ZEROS = '\0'.repeat(1_000_000);
 
 function saved(recorder: Recorder) {
@@ -41,7 +41,7 @@ test.each([
   ['running', false],
   ['crashed', true],
 ])('deleted large values are left out, with the member %s', (_, isCrashed) => {
-  const { run, recorder } = largeRun([...'123456789']);
+  const { run, recorder } = largeRun([...'1234567']);
   recorder.note(send(run, put('small', 'x')));
   recorder.note(send(run, { type: 'deleteRange', key: '0', rangeEnd: 'a', prevKv: false }));
   if (isCrashed) actInline(run, { type: 'crash', member: 1 });
@@ -50,7 +50,7 @@ test.each([
   expect(warning).toContain('starts from the current store, compacted');
   expect(kept.journal.map(({ action }) => action.type)).toEqual(isCrashed ? ['crash'] : []);
   const again = repeatRun({ ...kept, journal: [] }, [1]);
-  expect([keysOf(again), stateOf(again).kv.revision]).toEqual([['small'], 12]);
+  expect([keysOf(again), stateOf(again).kv.revision]).toEqual([['small'], 10]);
 });
 
 test('a run of more than a day starts from the current store, with its history', () => {
@@ -64,6 +64,8 @@ test('a run of more than a day starts from the current store, with its history',
 });
 
 test('a store that does not fit even without its history is refused with the limit', () => {
-  const { recorder } = largeRun([...'123456789']);
-  expect(encodeRun(recorder, () => expect.unreachable())).toContain('does not fit a run file of 50,000,000 bytes');
+  const { recorder } = largeRun([...'1234567']);
+  expect(encodeRun(recorder, () => expect.unreachable())).toContain(
+    'store alone does not fit (a run file has at most 50,000,000 bytes)',
+  );
 });
