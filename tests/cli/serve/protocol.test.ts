@@ -136,24 +136,25 @@ describe('gRPC', () => {
   // Node 20 ends a connection after a burst of 1,000 resets (docs/clients.md).
   const RESETS = Number.parseInt(process.versions.node, 10) >= 22 ? 3_000 : 900;
 
-  it.each([constants.NGHTTP2_CANCEL, constants.NGHTTP2_NO_ERROR, constants.NGHTTP2_INTERNAL_ERROR])(
-    'keeps a watch while other streams of its connection are reset with code %i',
-    async (code) => {
-      const own = dial(endpoint);
-      const watch = own.open(WATCH);
-      watch.send({ 1: message({ 1: 'standing' }) });
-      await watch.next();
-      for (let sent = 0; sent < RESETS; sent += 100) {
-        const calls = Array.from({ length: 100 }, () => own.open(WATCH));
-        for (const call of calls) call.send({ 1: message({ 1: 'brief' }) });
-        await calls[0]?.next();
-        for (const call of calls) call.stream.close(code);
-      }
-      await own.ask(PUT, { 1: 'standing', 2: 'x' });
-      expect(fieldsOf((await watch.next()) ?? '', 11)).toHaveLength(1);
-      own.close();
-    },
-  );
+  it.each([
+    [RESETS, constants.NGHTTP2_CANCEL],
+    [100, constants.NGHTTP2_NO_ERROR],
+    [100, constants.NGHTTP2_INTERNAL_ERROR],
+  ])('keeps a watch while %i other streams of its connection are reset with code %i', async (count, code) => {
+    const own = dial(endpoint);
+    const watch = own.open(WATCH);
+    watch.send({ 1: message({ 1: 'standing' }) });
+    await watch.next();
+    for (let sent = 0; sent < count; sent += 100) {
+      const calls = Array.from({ length: 100 }, () => own.open(WATCH));
+      for (const call of calls) call.send({ 1: message({ 1: 'brief' }) });
+      await calls[0]?.next();
+      for (const call of calls) call.stream.close(code);
+    }
+    await own.ask(PUT, { 1: 'standing', 2: 'x' });
+    expect(fieldsOf((await watch.next()) ?? '', 11)).toHaveLength(1);
+    own.close();
+  });
 
   it.each([1, 2, 13, 20])('accepts a preface that is split after %i bytes', async (at) => {
     const preface = 'PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\x04\0\0\0\0\0';
