@@ -1,13 +1,13 @@
-/** `alias` and `unalias` at the prompt: a function of that name, which lives on between lines and is known in loops and pipes as well. */
+/** Implements `alias` and `unalias` as shell functions, which persist between lines and also work in loops and pipelines. */
 import { tokenize, type Variables } from '../console/index.ts';
 
-/** What a line defines, and what it takes away; undefined: it does neither. */
+/** The function definitions that a line adds, and the names that it removes. */
 export interface Aliases {
   readonly functions: readonly string[];
   readonly removed: readonly string[];
 }
 
-/** @param line a whole command @param variables what `$NAME` stands for when it is defined */
+/** @param variables expands `$NAME` when the alias is defined @returns undefined if the line is neither command */
 export function readAliases(line: string, variables: Variables): Aliases | undefined {
   if (!/^\s*(?:un)?alias\s/.test(line)) return undefined;
   const tokens = tokenize(line, variables);
@@ -17,11 +17,11 @@ export function readAliases(line: string, variables: Variables): Aliases | undef
   return { functions: args.flatMap(defineFunction), removed: [] };
 }
 
-/** `NAME=VALUE`; one that only asks for a name defines nothing. */
+/** `NAME=VALUE`; a bare name is a query and defines nothing. */
 function defineFunction(word: string): string[] {
   const [, name, value = ''] = /^([A-Za-z_][\w.-]*)=([\s\S]*\S)\s*$/.exec(word) ?? [];
   if (name === undefined) return [];
-  // `alias etcdctl='docker exec etcd etcdctl'`: the name in it is that of the program.
+  // `alias etcdctl='docker exec etcd etcdctl'`: inside the alias, the name means the program.
   const itself = new RegExp(`^(?:[^'"|;&]*[\\s/])?${name.replaceAll('.', '\\.')}(?=\\s|$)`).exec(value)?.[0];
   const body = itself === undefined ? value : `command ${name}${value.slice(itself.length)}`;
   return [`${name}() { ${body} "$@"; }`];

@@ -1,17 +1,17 @@
-/** What is known around a script before it runs, and what is said where it asks for more. */
+/** What static analysis knows about the shell around a script, and the error that it reports for an unsupported construct. */
 import type { ScriptNode } from 'just-bash';
 import { type Hint, isElsewhere } from '../console/index.ts';
 import { isNode } from './tree.ts';
 
-/** Whoever knows the shell around a script. */
+/** The session that a script is analyzed in. */
 export interface Around {
   /** Whether there is a program, a builtin or a function of that name. */
   knows(name: string): boolean;
-  /** Undefined: it is no script. */
+  /** Undefined if the text does not parse. */
   read(text: string): ScriptNode | undefined;
 }
 
-/** What a script asks for and cannot have. */
+/** An unsupported construct or a missing program in a script. */
 export interface Objection {
   readonly text: string;
   readonly hint: Hint | undefined;
@@ -19,10 +19,10 @@ export interface Objection {
   readonly line: number;
 }
 
-/** Programs whose answers name containers and the like, in which a command is to run. */
+/** Programs that print the names of containers or pods to run a command in. */
 export const NAMES_PLACES = /^(?:kubectl|docker|docker-compose|podman|nerdctl|crictl|oc|minikube)$/;
 
-/** Whether nothing of that name can be called; a file of one's own is none of them. */
+/** True if no such command exists. A path to the user's own script does not count as missing. */
 export function isMissing(name: string, around: Pick<Around, 'knows'>): boolean {
   const plain = name.replace(/^\/(?:usr\/)?(?:local\/)?s?bin\//, '');
   return !around.knows(plain) && (!plain.includes('/') || isElsewhere(plain));

@@ -1,4 +1,4 @@
-/** The part of the shell that is loaded when a line needs it. */
+/** Entry point of the lazy-loaded part of the shell. */
 import type { Bytes } from '../base/index.ts';
 import type { ScriptShell, Scripts } from '../console/index.ts';
 import type { Clock } from './clock.ts';
@@ -8,9 +8,9 @@ import { Run } from './run.ts';
 import type { Unmade } from './unmade.ts';
 
 /**
- * @param functions names of those that lines have defined; grows
- * @param unmade what lines could not fill; grows as well
- * @param files what is there already
+ * @param functions names of the functions defined so far; the shell adds to it
+ * @param unmade variables and files left empty by missing programs; the shell adds to it
+ * @param files saved before the shell was loaded
  */
 export function createBash(
   functions: Set<string>,

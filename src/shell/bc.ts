@@ -1,4 +1,4 @@
-/** `echo '(1+2)*3' | bc`: sums as scripts do them, with as many digits behind the point as `scale` says. */
+/** A subset of `bc`: arbitrary-precision expressions and variables, with `scale`, `ibase` and `obase`. */
 import type { ExecResult } from 'just-bash/browser';
 
 /** A decimal: digits / 10^scale. */
@@ -30,7 +30,7 @@ const BINDS: Readonly<Record<string, number>> = {
   '^': 4,
 };
 
-/** @param isLong of `-l`: twenty digits */
+/** @param isLong `-l`, which sets the scale to 20 */
 export function calculate(script: string, isLong: boolean): ExecResult {
   const variables = new Map([
     ['scale', integer(isLong ? 20n : 0n)],
@@ -84,7 +84,7 @@ function evaluate(expression: string, variables: ReadonlyMap<string, Decimal>): 
     if (!/[\dA-Z]/.test(token)) throw new Fault('syntax error');
     return parseNumber(token, Number(variables.get('ibase')?.digits));
   };
-  /** Takes operators that bind at least so much. */
+  /** Precedence climbing: consumes operators of at least the precedence `least`. */
   const binary = (first: Decimal, least: number): Decimal => {
     let left = first;
     for (;;) {

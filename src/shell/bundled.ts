@@ -1,16 +1,16 @@
-/** Where just-bash's own programs would differ from those of a terminal. */
+/** Adjusts the arguments and output of just-bash's utilities where they differ from GNU coreutils. */
 import type { ExecResult } from 'just-bash/browser';
 import { toNormalDiff } from './normalDiff.ts';
 import { readHighEscapes, release, toText } from './raw.ts';
 import { fillForm, formOf } from './seq.ts';
 import { sizeOf } from './sizes.ts';
 
-/** Those that count bytes: to them what is no text comes as it is. */
+/** Utilities that work on bytes, and so get non-UTF-8 input unescaped. */
 export const BYTEWISE: ReadonlySet<string> = new Set(
   'cat tee wc head tail base64 md5sum sha1sum sha256sum gzip gunzip zcat file strings split'.split(' '),
 );
 
-/** Arguments as the bundled program takes them: `-n 1` for `-n1`. */
+/** Rewrites arguments into the forms that just-bash accepts. */
 export function adaptArguments(name: string, args: string[]): string[] {
   switch (name) {
     case 'seq':
@@ -62,11 +62,11 @@ function adaptPrintf(args: readonly string[]): string[] {
   );
 }
 
-/** What a bundled program answers, as a terminal's prints it. */
+/** Rewrites just-bash's output into GNU's format. */
 export function adaptResult(name: string, args: readonly string[], result: ExecResult): ExecResult {
   const isPlainDiff =
     name === 'diff' && result.exitCode === 1 && !args.some((arg) => /^-\w*[uUqcy]|^--(?:brief|unified|help)/.test(arg));
-  // What carried bytes came in with has gone out as it was.
+  // Escaped bytes pass through these two unchanged, and are unescaped here.
   if (name === 'tr' || name === 'cut') return { ...result, stdout: isText(result) ? result.stdout : release(result.stdout) };
   const form = name === 'seq' ? formOf(args) : undefined;
   if (form !== undefined) return { ...result, stdout: fillForm(form, result.stdout) };
@@ -79,7 +79,7 @@ function isText({ stdoutKind, stdoutEncoding }: ExecResult): boolean {
   return stdoutKind === 'text' || (stdoutKind === undefined && stdoutEncoding !== 'binary');
 }
 
-/** `head -n -2`, `head -c -2`: all but the last; undefined: it is another call. */
+/** Parses `head -n -2` and `head -c -2`; undefined if the count is not negative. */
 export function allButLast(
   args: readonly string[],
 ): { readonly unit: 'n' | 'c'; readonly count: number; readonly others: string[] } | undefined {
@@ -96,7 +96,7 @@ export function allButLast(
   };
 }
 
-/** As bash's `time` tells it. @param took µs */
+/** Formats a duration as bash's `time` does. @param took µs */
 export function describeTime(took: number, isPosix: boolean): string {
   const seconds = took / 1_000_000;
   if (isPosix) return `real ${seconds.toFixed(2)}\nuser 0.00\nsys 0.00\n`;

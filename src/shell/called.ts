@@ -1,9 +1,9 @@
-/** How people call programs: by their path, as somebody else, under another program that changes nothing here. */
+/** Normalizes how a program is invoked: strips paths, `sudo`, container commands and wrappers such as `nohup`. */
 import type { SimpleCommandNode, WordNode } from 'just-bash';
 import { commandIn, plainName } from '../console/index.ts';
 import { type Assignment, literalOf, word, wordsOf } from './tree.ts';
 
-/** Makes `sudo … /usr/local/bin/etcdctl`, `nohup etcdctl` and `--endpoints=… get` etcdctl, called as everywhere else. */
+/** Rewrites `sudo … /usr/local/bin/etcdctl`, `nohup etcdctl` and `--endpoints=… get` to a plain `etcdctl` call. */
 export function callPlainly(command: SimpleCommandNode): void {
   if (command.name === null) return;
   skipWrappers(command);
@@ -24,7 +24,7 @@ export function callPlainly(command: SimpleCommandNode): void {
   if (replaced !== undefined) Object.assign(command, replaced);
 }
 
-/** What runs another program, and how many words of its own it has before it: nothing of that is felt here. */
+/** Wrappers that have no effect in the simulation, with their own arguments. */
 const WRAPPERS =
   /^(?:nohup|setsid|unbuffer|nice(?: (?:-n ?-?\d+|-\d+|--adjustment=-?\d+))?|ionice(?: -\w ?\d)*|stdbuf(?: -[ioe] ?\w+)+) /;
 
@@ -35,7 +35,7 @@ function skipWrappers(command: SimpleCommandNode): void {
   [command.name = null, ...command.args] = [command.name, ...command.args].slice(count) as [WordNode, ...WordNode[]]; // one is behind the blank
 }
 
-/** What comes to the same here. */
+/** An equivalent for `su`, `man etcdctl` and loading completions. */
 function replacement(command: SimpleCommandNode): Partial<SimpleCommandNode> | undefined {
   const [name = '', ...args] = wordsOf(command);
   switch (name) {
@@ -50,19 +50,19 @@ function replacement(command: SimpleCommandNode): Partial<SimpleCommandNode> | u
     case 'source':
     case '.':
     case 'eval':
-      // The console completes by itself.
+      // The console has its own completion.
       return JSON.stringify(command.args).includes('"completion"') ? { name: word(':'), args: [] } : undefined;
     default:
       return undefined;
   }
 }
 
-/** What a word begins with, for one that does not mean itself: `NAME=$X` sets a variable all the same. */
+/** The literal prefix of a word with expansions: `NAME=$X` is still an assignment. */
 function beginOf({ parts: [first] }: WordNode): string {
   return first?.type === 'Literal' ? first.value : '?';
 }
 
-/** NAME=value, where it stands as a word. */
+/** Converts the word `NAME=value` to an assignment node. */
 function toAssignment({ parts }: WordNode): Assignment {
   const [first, ...others] = parts;
   const [, name = '', value = ''] = /^([A-Za-z_]\w*)=([\s\S]*)$/.exec(first?.type === 'Literal' ? first.value : '') ?? [];

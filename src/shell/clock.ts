@@ -1,7 +1,7 @@
-/** The wall's time that belongs to the virtual one, as a script reads it. */
+/** The wall clock and random numbers that scripts see, both derived from virtual time. */
 import { createPrng, type Prng } from '../base/index.ts';
 
-/** µs that readings may run ahead of the clock: more, and it was set back, as when a branch is begun. */
+/** Readings may run ahead of the source by this many µs. A larger gap means that time was rewound, as by a new branch. */
 const LEAD = 1_000_000;
 
 export class Clock {
@@ -15,8 +15,8 @@ export class Clock {
   }
 
   /**
-   * µs since 1970. Programs compute in no virtual time, but no two of them look at one moment: whoever makes keys of the time gets as many as
-   * he asks for, and of two files one is newer.
+   * µs since 1970, strictly increasing. Commands take no virtual time, but keys made from timestamps must differ, and of two files
+   * one must be newer.
    */
   now(): number {
     const now = this.#source();
@@ -24,19 +24,19 @@ export class Clock {
     return this.#last;
   }
 
-  /** Numbers that a run repeats, and of which two consoles have different ones: they begin at the moment of the first. */
+  /** Reproducible. Seeded by the time of first use, so that two consoles get different numbers. */
   random(): Prng {
     this.#random ??= createPrng(this.now(), 'shell');
     return this.#random;
   }
 
-  /** When a file is written. */
+  /** The modification time for a file written now. */
   stamp(): Date {
     return new Moment(this.now());
   }
 }
 
-/** A date that knows µs. */
+/** A Date with microsecond precision. */
 export class Moment extends Date {
   readonly #ms: number;
 

@@ -1,4 +1,7 @@
-/** Every program that a script finds by its name: just-bash's, the console's, and the small ones of ours. */
+/**
+ * Registers every command that a script can call: just-bash's utilities, the console's programs, our utilities and internal
+ * commands.
+ */
 import { type CustomCommand, defineCommand, type ExecResult, getCommandNames } from 'just-bash/browser';
 import { below } from '../base/index.ts';
 import { COMMAND_NAMES, hintForFailed, hintForProgram, quoteWord, sayMissing } from '../console/index.ts';
@@ -38,13 +41,13 @@ import { callWithItems } from './xargs.ts';
 
 const BUNDLED: ReadonlySet<string> = new Set(getCommandNames());
 
-/** µs that pass in a loop for this many turns, so that one without end ends by Ctrl-C as any other. */
+/** Every TURNS loop iterations take TURNS_TAKE µs of virtual time, so that Ctrl-C can interrupt an infinite loop. */
 const TURNS = 50;
 const TURNS_TAKE = 25_000;
 
 type Run = (args: string[], context: Context) => Promise<ExecResult>;
 
-/** @param hear gets each call before it runs; false: the script is over */
+/** @param hear called before each command; returns false if the script has been stopped */
 export function commandsOf(
   host: Host,
   jobs: Parameters<Host['startBeside']>[0][],
@@ -78,12 +81,12 @@ export function commandsOf(
 
   const miss = (words: string[], context: Context): ExecResult => {
     const hint = hintForProgram(words);
-    // `nohup ./etcd > etcd.log 2>&1 &`: that it runs already is news wherever its errors go.
+    // `nohup ./etcd > etcd.log 2>&1 &`: show the hint that etcd is already running even if stderr is redirected.
     if (hint.code === 'notHere' && hint.shownBy === 'start' && host.endsOf(context).includes('e')) host.io.hint(hint);
     return host.show({ stdout: '', stderr: sayMissing(words), exitCode: 127 }, host.endsOf(context), hint);
   };
 
-  /** Runs what a trap says, with the variables of the shell that has ended. @returns what it printed for whoever reads that */
+  /** Runs a trap's action with the variables of the shell that exited. @returns its captured output */
   const runAction = async (action: string, sources: ReadonlyMap<string, string>, { cwd, env, exec }: Context): Promise<string> => {
     const result = await exec?.([...sources.values(), action].join('\n'), {
       cwd,
@@ -92,7 +95,7 @@ export function commandsOf(
     return result?.stdout ?? '';
   };
 
-  /** A shell of its own has traps of its own, and lets go of what it has locked. */
+  /** Runs a child shell, which has its own traps and releases its file locks on exit. */
   const inShell = async (
     context: Context,
     sources: ReadonlyMap<string, string>,
@@ -159,7 +162,7 @@ export function commandsOf(
         (await exec?.(quoteWord(name), { cwd, env: Object.fromEntries(env), args: words })) ?? ended(127);
       return host.show(await host.within(ends, () => callWithItems(args, readerOf(context, ends), run)), ends);
     }),
-    // The scrollback is not its to clear in the middle of a script.
+    // A script does not clear the scrollback.
     own('clear', async () => ended(0)),
     own('dd', async (args, context) => {
       const { stdin, fs, cwd } = context;
@@ -173,7 +176,7 @@ export function commandsOf(
       for (const each of names) flag.includes('n') ? host.home.shared.delete(each) : host.home.shared.add(each);
       return ended(0);
     }),
-    // Unheard: the variables are still those of the subshell.
+    // Bypasses `hear`, so that the recorded variables remain the subshell's.
     defineCommand(OWN.left, async (_args, context) => {
       const said = { ...ended(statusIn(context)), stdoutKind: 'text' as const };
       for (const action of host.home.allTraps.takeInner(context.env.get(SHELL) ?? ''))
@@ -290,7 +293,7 @@ async function callBundled(name: string, args: string[], context: Context, ends:
   return result === undefined || isRounded(name, args, result.stdout) ? unsupported(name, 'an integer beyond 2^53') : result;
 }
 
-/** Runs a program again with the bytes that its input carries; undefined: there are none. */
+/** Calls a utility again with its input unescaped; undefined if the input has no escaped bytes. */
 async function callRaw(name: string, args: string[], context: Context, ends: string): Promise<ExecResult | undefined> {
   const stdin = String(context.stdin);
   const raw = bytesOf(stdin, ends);
@@ -313,7 +316,7 @@ function readerOf({ stdin, fs, cwd }: Context, ends: string): (path: string | un
   };
 }
 
-/** What `set -x` tells of a command. */
+/** The line that `set -x` prints for a command. */
 function traceOf(words: readonly string[], context: Context): string {
   const quoted = words.map((each) => (/^[\w@%+=:,./-]+$/.test(each) ? each : `'${each.replaceAll("'", "'\\''")}'`));
   return `${context.env.get('PS4') ?? '+ '}${quoted.join(' ')}\n`;

@@ -1,4 +1,4 @@
-/** `date` in virtual time, with what GNU date reads behind `-d`: a day, a time, and how far from there. */
+/** Runs `date` in virtual time, and parses GNU date's `-d` syntax: a day, a time and relative offsets. */
 
 const SECOND = 1_000_000;
 const UNITS: Readonly<Record<string, readonly [months: number, micros: number]>> = {
@@ -20,12 +20,12 @@ const DAYS = 'sun mon tue wed thu fri sat'.split(' ');
 const WORDS: Readonly<Record<string, number>> = { now: 0, today: 0, yesterday: -1, tomorrow: 1 };
 const COUNTS: Readonly<Record<string, number>> = { next: 1, last: -1, this: 0 };
 
-/** What has been read so far. */
+/** The parser's state. */
 interface Read {
   day: readonly [year: number, month: number, day: number] | undefined;
-  /** µs of the day; undefined: that of now, or midnight where a day is named. */
+  /** µs since midnight. Undefined means the current time, or midnight if a day is given. */
   time: number | undefined;
-  /** µs that the clock there is ahead of UTC. */
+  /** The time zone's offset from UTC, in µs. */
   ahead: number;
   months: number;
   micros: number;
@@ -90,7 +90,7 @@ function setDay(read: Read, [year, month = '', day]: readonly (string | undefine
   read.day = [Number(year ?? Number.NaN), named < 0 ? Number(month) - 1 : named, Number(day)];
 }
 
-/** What `-d` says, µs since 1970; undefined: it is no date. @param now µs since 1970 */
+/** Parses the value of `-d` into µs since 1970; undefined if it is invalid. @param now µs since 1970 */
 export function readDate(text: string, now: number): number | undefined {
   let left = text.toLowerCase().replace(/\s+/g, ' ').trim();
   const read: Read = { day: undefined, time: undefined, ahead: 0, months: 0, micros: 0, weekday: undefined };
@@ -120,7 +120,7 @@ function daysTo({ weekday }: Read, start: Date): number {
   return ahead + 7 * (count > 0 && ahead > 0 ? count - 1 : count);
 }
 
-/** Arguments for a `date` that knows seconds and no clock. @param now µs since 1970 @param zone `$TZ` */
+/** Gives just-bash's `date` an explicit time, in whole seconds. @param now µs since 1970 @param zone `$TZ` */
 export function adaptDate(args: readonly string[], now: number, zone: string | undefined): string[] {
   const flags: string[] = [];
   let format: string | undefined;
@@ -137,7 +137,7 @@ export function adaptDate(args: readonly string[], now: number, zone: string | u
   }
   const isUtc = zone === undefined || zone === '' || flags.some((flag) => /^(?:-u|--utc|--universal)$/.test(flag));
   const at = given === undefined ? now : readDate(given, now);
-  // Wherever the day begins at another time, or it is no date at all, the program itself tells.
+  // Leave invalid dates, and calendar dates in other time zones, to just-bash.
   if (at === undefined || (!isUtc && given !== undefined && /\d[-:/]\d/.test(given))) return [...args];
   const shown = format === undefined ? [] : [`+${fillIn(format, at, isUtc)}`];
   return [...flags, '-d', `@${Math.floor(at / SECOND)}`, ...shown];
@@ -154,7 +154,7 @@ function isoFormat(precise: string, between: string): string {
   return time === undefined ? '%Y-%m-%d' : `%Y-%m-%d${between}${time}%:z`;
 }
 
-/** Fills in what the program's own format lacks: parts of a second, and numbers without zeros in front. */
+/** Expands the directives that just-bash lacks: fractions of a second and unpadded numbers. */
 function fillIn(format: string, at: number, isUtc: boolean): string {
   const date = new Date(Math.floor(at / 1000));
   const nanos = `${String(((at % SECOND) + SECOND) % SECOND).padStart(6, '0')}000`;

@@ -1,7 +1,7 @@
-/** Bytes as people look at them: xxd, hexdump, od. */
+/** The hex dump utilities: xxd, hexdump and od. */
 import type { Bytes } from '../base/index.ts';
 
-/** Flags one by one, as `-t x1` and `-C`, and the files that are named. */
+/** Separates options from paths, and joins each option with its value (`-t x1` becomes `-tx1`). */
 export function readFlags(args: readonly string[]): { readonly flags: readonly string[]; readonly paths: readonly string[] } {
   const flags: string[] = [];
   const paths: string[] = [];
@@ -38,7 +38,7 @@ export function dumpPairs(given: readonly string[], data: Bytes): Bytes | undefi
   return lines.join('');
 }
 
-/** `hexdump -C`, and `hexdump` with its words of two bytes, the second first. */
+/** `hexdump -C`, and plain `hexdump` with its little-endian 16-bit words. */
 export function dumpWords(flags: readonly string[], data: Bytes): Bytes | undefined {
   if (flags.some((flag) => !/^-[Cv]+$/.test(flag))) return undefined;
   if (data === '') return '';
@@ -87,7 +87,7 @@ const characters = (row: Bytes): string[] =>
     (NAMED[byte] ?? (/[ -~]/.test(byte) ? byte : byte.charCodeAt(0).toString(8).padStart(3, '0'))).padStart(4),
   );
 
-/** A row by the type that was asked for. */
+/** Formats a row, by od's type name. */
 const CELLS: Readonly<Record<string, (row: Bytes) => string[]>> = {
   x1: each((code) => ` ${code.toString(16).padStart(2, '0')}`),
   o1: octal,
@@ -99,7 +99,7 @@ const CELLS: Readonly<Record<string, (row: Bytes) => string[]>> = {
   o2: words(8, 6),
 };
 
-/** Rows behind their offsets; those that repeat the one before are one `*`. */
+/** Prints each row after its offset, and collapses repeated rows into `*`. */
 function collapse(data: Bytes, isAll: boolean, offset: (at: number) => string, show: (row: Bytes) => string): string {
   const rows = rowsOf(data);
   const lines = rows.map((row, at) => {
@@ -113,7 +113,7 @@ function hexOf(bytes: Bytes): string[] {
   return Array.from(bytes, (byte) => byte.charCodeAt(0).toString(16).padStart(2, '0'));
 }
 
-/** Two bytes each, the second first. */
+/** Little-endian 16-bit words. */
 function wordsOf(row: Bytes, base: number, width: number): string[] {
   return rowsOf(row, 2).map((pair) =>
     (pair.charCodeAt(0) + 256 * (pair.length > 1 ? pair.charCodeAt(1) : 0)).toString(base).padStart(width, '0'),

@@ -1,7 +1,7 @@
 /**
- * just-bash hands out what a script printed at its end only; so that it comes as it is printed, each program writes to the terminal
- * itself wherever the terminal is where its output goes. Where it goes elsewhere (into a pipe, a file, a substitution) the script says so
- * in a variable in front of the command, which functions hand on as any other.
+ * Tracks where each command's stdin, stdout and stderr go. just-bash returns output only when a script ends, so commands stream to
+ * the terminal themselves. A command that is piped, redirected or substituted learns this from a prefix variable, which functions
+ * inherit.
  */
 import type { CommandNode, SimpleCommandNode, WordNode } from 'just-bash';
 import type { Bytes } from '../base/index.ts';
@@ -9,27 +9,27 @@ import { release } from './raw.ts';
 import { type Assignment, literalOf, type Redirection } from './tree.ts';
 
 /**
- * The variable: a letter for each end that is not the terminal's (`i`, or `f` for a file's bytes; `o`, `e`), `s` where output goes to the terminal as errors do, and
- * `h9,` where a `head` takes 9 lines.
+ * The variable has a letter for each redirected stream: `i` (stdin from a pipe), `f` (from a file), `o` (stdout), `e` (stderr). `s`
+ * means that stdout goes to the terminal's stderr, and `h9,` that a following `head` takes 9 lines.
  */
 export const ENDS = '__ends';
 
-/** Set while `set -x` holds. */
+/** Set while `set -x` is on. */
 export const TRACED = '__traced';
 
-/** Names the shell inside others that runs a command: `wait` waits for its own jobs alone. Not set at the prompt. */
+/** Identifies the subshell or job that runs a command, so that `wait` sees only its own jobs. Unset at the prompt. */
 export const SHELL = '__shell';
 
-/** Which ends of a command are something else than the terminal. */
+/** Which of a command's streams are redirected away from the terminal. */
 export interface Ends {
   readonly input: boolean;
-  /** Input is a file, so its bytes come as they are: what comes through a pipe is text. */
+  /** Input comes from a file, as raw bytes. A pipe carries escaped text. */
   readonly isFile: boolean;
   readonly output: boolean;
   readonly errors: boolean;
-  /** What is printed comes as errors do. */
+  /** Stdout goes to the terminal's stderr. */
   readonly isError: boolean;
-  /** In a function, whoever calls it decides. */
+  /** False inside a function, where the caller's redirections decide. */
   readonly isKnown: boolean;
 }
 
@@ -42,7 +42,7 @@ export const TERMINAL: Ends = {
   isKnown: true,
 };
 
-/** Where a command's ends are behind its redirections. `2>&1` goes where output goes, `>&2` to the terminal or wherever errors go. */
+/** Applies a command's redirections. `2>&1` follows stdout, and `>&2` follows stderr. */
 export function redirected(ends: Ends, redirections: readonly Redirection[]): Ends {
   let { input, isFile, output, errors, isError } = ends;
   for (const { operator, fd, target } of redirections) {
@@ -60,18 +60,18 @@ export function redirected(ends: Ends, redirections: readonly Redirection[]): En
   return { ...ends, input, isFile, output, errors, isError };
 }
 
-/** Whether standard input is given, and not typed. */
+/** Whether stdin comes from a pipe or a file instead of the keyboard. */
 export function isGiven(marks: string): boolean {
   return /[if]/.test(marks);
 }
 
-/** Standard input as bytes. @param marks of the command; the last one about its input counts */
+/** Standard input as bytes. @param marks the command's stream letters; the last one about stdin counts */
 export function bytesOf(stdin: unknown, marks: string): Bytes {
   const given = String(stdin);
   return marks.lastIndexOf('f') > marks.lastIndexOf('i') ? given : release(given);
 }
 
-/** Tells a command its ends. @param head lines that a `head` behind it takes */
+/** Adds the prefix variable to a command. @param head the number of lines that a following `head` takes */
 export function mark(command: SimpleCommandNode, ends: Ends, head: number | undefined): void {
   const { input, isFile, output, errors, isError } = ends;
   const letters = `${input ? (isFile ? 'f' : 'i') : ''}${output ? 'o' : ''}${errors ? 'e' : ''}${isError && !output ? 's' : ''}`;
@@ -79,13 +79,13 @@ export function mark(command: SimpleCommandNode, ends: Ends, head: number | unde
   if (marks !== '') command.assignments.push(addTo(ENDS, marks));
 }
 
-/** NAME=$NAME, with something behind it. */
+/** The assignment `NAME=${NAME-}TEXT`. */
 export function addTo(name: string, text: string): Assignment {
   const parts: WordNode['parts'] = [
     {
       type: 'ParameterExpansion',
       parameter: name,
-      // Nothing, where it is not set.
+      // Empty if unset, also under `set -u`.
       operation: { type: 'DefaultValue', word: { type: 'Word', parts: [] }, checkEmpty: false },
     },
     { type: 'Literal', value: text },
@@ -93,7 +93,7 @@ export function addTo(name: string, text: string): Assignment {
   return { type: 'Assignment', name, value: { type: 'Word', parts }, append: false, array: null };
 }
 
-/** How many lines a `head` behind a pipe takes; undefined: it is none, or takes what only its end can tell. */
+/** The number of lines that `head` takes; undefined for another command, or a `head` that needs all its input. */
 export function linesOfHead(command: CommandNode | undefined): number | undefined {
   if (command?.type !== 'SimpleCommand' || literalOf(command.name) !== 'head') return undefined;
   const args = command.args.map((arg) => literalOf(arg) ?? '?').join(' ');

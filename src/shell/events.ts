@@ -1,18 +1,18 @@
-/** What `watch KEY -- CMD` hands to its command, where a shell runs it and not etcdctl. */
+/** Passes the event variables of `watch KEY -- CMD` from etcdctl to a command that the shell runs. */
 import type { Bytes } from '../base/index.ts';
 import { toText } from './raw.ts';
 
-/** Stands around the variables of an event; etcdctl prints none. */
+/** Delimits an event's variables in etcdctl's output. */
 const MARK = '\x01';
 const NAMES = ['ETCD_WATCH_REVISION', 'ETCD_WATCH_EVENT_TYPE', 'ETCD_WATCH_KEY', 'ETCD_WATCH_VALUE'];
-/** Run by etcdctl for each event: it hands them on. */
+/** The command that etcdctl runs for each event; it prints the variables. */
 export const HAND_ON = ['--', 'sh', '-c', `/bin/echo "${NAMES.map((name) => `${MARK}$${name}`).join('')}${MARK}"`];
 const EVENT = new RegExp(`${MARK}${`([^${MARK}]*)${MARK}`.repeat(NAMES.length)}\\n`);
 
-/** For a command, by their names. */
+/** Environment variables by name. */
 export type Variables = Readonly<Record<string, string>>;
 
-/** What a watch has printed, and in between the variables for which its command is to run. */
+/** Splits a watch's output into text and the variables of each event. */
 export function eventsIn(printed: Bytes): (string | Variables)[] {
   const parts = toText(printed).split(EVENT);
   const events: (string | Variables)[] = [];

@@ -1,16 +1,16 @@
 /**
- * `trap … ERR`: the shell knows no such trap, so whatever fails where nobody looks at its status is followed by what the trap says, as
- * `COMMAND || eval "$(__failed $? LINE)"`.
+ * Implements `trap … ERR`, which just-bash lacks. Each command whose status is not tested is rewritten to `COMMAND || eval
+ * "$(__failed $? LINE)"`.
  */
 import type { CommandNode, PipelineNode, ScriptNode, SimpleCommandNode, StatementNode, WordNode } from 'just-bash';
 import { command, isNode, lineOf, literalOf, pipeline, statement, type TreeNode, word, wordsOf } from './tree.ts';
 
-/** Our program that says what is to be done, given a status and a line. */
+/** The internal command that prints the trap's action, given a status and a line number. */
 export const FAILED = '__failed';
-/** Set where somebody looks at the status of a function: what fails inside it is expected to. */
+/** Set while a function's status is being tested; failures inside it do not trigger the trap. */
 export const TESTED = '__tested';
 
-/** Whether a script sets such a trap, and whether functions have it too. */
+/** Whether a script sets an ERR trap, and whether functions inherit it (`set -E`). */
 export function errorTrapIn(script: TreeNode): { readonly isSet: boolean; readonly isInherited: boolean } {
   let [isSet, isInherited] = [false, false];
   const look = (node: unknown): void => {
@@ -29,14 +29,14 @@ export function errorTrapIn(script: TreeNode): { readonly isSet: boolean; readon
 }
 
 interface Followed {
-  /** Functions and subshells have the trap as well. */
+  /** Functions and subshells inherit the trap. */
   readonly isInherited: boolean;
   readonly isFunction: (name: string) => boolean;
-  /** Lines that stand before the script and are not of it. */
+  /** The number of prelude lines before the user's script. */
   readonly linesBefore: number;
 }
 
-/** @param statements of a script; changed */
+/** @param statements changed in place */
 export function followFailures(statements: readonly StatementNode[], { isInherited, isFunction, linesBefore }: Followed): void {
   const visit = (node: unknown, isTested: boolean): void => {
     if (Array.isArray(node)) for (const item of node) visit(item, isTested);
@@ -62,7 +62,7 @@ export function followFailures(statements: readonly StatementNode[], { isInherit
         visit(node.body, isTested);
         return;
       case 'FunctionDef':
-        // Whoever calls it says whether it is tested.
+        // The caller decides whether it is tested.
         if (isInherited) visit(node.body, false);
         return;
       case 'Subshell':
@@ -94,7 +94,7 @@ export function followFailures(statements: readonly StatementNode[], { isInherit
   visit(statements, false);
 }
 
-/** Others fail by what is in them. */
+/** Other compound commands fail only through the commands inside them. */
 function failsItself({ commands }: PipelineNode): boolean {
   const [first, ...others] = commands;
   const isOwn = (one: CommandNode) => /^(?:SimpleCommand|Subshell|ConditionalCommand|ArithmeticCommand)$/.test(one.type);

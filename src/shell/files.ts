@@ -1,4 +1,4 @@
-/** A session's files in memory, with the two devices that people fill keys from, and `dd`, by which they do. */
+/** A session's in-memory file system, with the devices used to generate values, and `dd`. */
 import { type ExecResult, type IFileSystem, InMemoryFs } from 'just-bash/browser';
 import { type Bytes, next, type Prng } from '../base/index.ts';
 import type { Clock } from './clock.ts';
@@ -7,11 +7,11 @@ import { join, toBytes, toText } from './raw.ts';
 import { failed } from './result.ts';
 import { sizeOf } from './sizes.ts';
 
-/** All that a session's files may have together. */
+/** The limit for all of a session's files together. */
 const TOTAL_SIZE = 64 * 1024 * 1024;
-/** Devices have no end; whoever reads all of one gets that much, or what the script needs. */
+/** Devices are endless; reading a whole one returns this many bytes, or as many as the script needs. */
 const DEVICE_SIZE = 64 * 1024;
-/** More than any request may have. */
+/** Larger than any valid request. */
 const LARGEST_COPY = 16 * 1024 * 1024;
 
 const DEVICES: ReadonlyMap<string, (random: Prng) => number> = new Map([
@@ -23,7 +23,7 @@ const DEVICES: ReadonlyMap<string, (random: Prng) => number> = new Map([
 type Options = Parameters<InMemoryFs['writeFile']>[2];
 
 export class Files extends InMemoryFs {
-  /** What a device gives to whoever reads all of it. */
+  /** The number of bytes that reading a whole device returns. */
   deviceSize = DEVICE_SIZE;
 
   readonly #clock: Clock;
@@ -38,7 +38,7 @@ export class Files extends InMemoryFs {
     return path === '/' || this.getAllPaths().some((one) => one === path || one.startsWith(`${path}/`));
   }
 
-  /** @param largest of the sizes that a script cuts out of a device; most of what is random may be sifted out before */
+  /** Sizes the devices for a script. @param largest its largest `head -c`; a filter may drop most random bytes before that */
   provide(largest: number): void {
     this.deviceSize = Math.min(Math.max(this.deviceSize, DEVICE_SIZE, largest * 5), LARGEST_COPY);
   }
@@ -52,7 +52,7 @@ export class Files extends InMemoryFs {
   }
 
   override async readFileBytes(path: string): ReturnType<InMemoryFs['readFileBytes']> {
-    // Its bytes are texts with one character a byte, as ours.
+    // just-bash's byte strings have one character per byte, like ours.
     return join(await this.readFileBuffer(path)) as unknown as Awaited<ReturnType<InMemoryFs['readFileBytes']>>;
   }
 
@@ -69,7 +69,7 @@ export class Files extends InMemoryFs {
   override mkdirSync(path: string, options?: Parameters<InMemoryFs['mkdirSync']>[1]): void {
     const count = this.getAllPaths().length;
     super.mkdirSync(path, options);
-    // In memory it is done at once.
+    // The in-memory operation completes synchronously.
     if (this.getAllPaths().length > count) void this.#stamp(path);
   }
 
@@ -78,7 +78,7 @@ export class Files extends InMemoryFs {
     await this.#stamp(to);
   }
 
-  /** Undefined: it is none. */
+  /** Undefined if the path is not a device. */
   readDevice(path: string, size: number): Uint8Array | undefined {
     const device = DEVICES.get(path);
     if (device === undefined) return undefined;
@@ -88,14 +88,14 @@ export class Files extends InMemoryFs {
     return data;
   }
 
-  /** Written now, by virtual time. */
+  /** Sets the modification time to the current virtual time. */
   async #stamp(path: string): Promise<void> {
     const now = this.#clock.stamp();
     await super.utimes(path, now, now);
   }
 }
 
-/** Text with the bytes that it carries. */
+/** Unescapes the non-UTF-8 bytes in text that is written. */
 function asBytes(content: string | Uint8Array, options: Options): [content: string | Uint8Array, options: Options] {
   return typeof content === 'string' && isText(options) ? [toBuffer(toBytes(content)), undefined] : [content, options];
 }
@@ -139,7 +139,7 @@ export async function copyBlocks(
   return { stdout: to === undefined ? toText(copied) : '', stdoutKind: 'text', stderr, exitCode: 0 };
 }
 
-/** A file's bytes; undefined: there is none. */
+/** A file's bytes; undefined if it does not exist. */
 export async function readBytes(files: IFileSystem, folder: string, path: string): Promise<Bytes | undefined> {
   try {
     return join(await files.readFileBuffer(files.resolvePath(folder, path)));
@@ -148,7 +148,7 @@ export async function readBytes(files: IFileSystem, folder: string, path: string
   }
 }
 
-/** Puts a text into a file of its own, changed. @returns its path; the one given where there is no such file */
+/** Writes a transformed copy of a text file. @returns the copy's path, or the given path if the file does not exist */
 export async function copyText(
   files: IFileSystem,
   folder: string,

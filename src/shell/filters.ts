@@ -1,11 +1,13 @@
-/** What just-bash's sed, jq and awk read otherwise than those of a terminal, put so that they mean the same. */
+/**
+ * Rewrites sed, jq and awk programs: inlines `-f FILE`, fixes escapes and formats, and uses virtual time and seeded random numbers.
+ */
 import { below } from '../base/index.ts';
 import type { Clock } from './clock.ts';
 
-/** A file's text, or standard input's; undefined: there is no such file. */
+/** Reads a file as text, or stdin for an undefined path; undefined if the file does not exist. */
 type Read = (path: string | undefined) => Promise<string | undefined>;
 
-/** Programs whose arguments have a program in them, or name a file that has one. */
+/** Returns the arguments with the program rewritten. Other commands' arguments are unchanged. */
 export async function adaptFilter(name: string, args: readonly string[], clock: Clock, read: Read): Promise<string[]> {
   switch (name) {
     case 'sed': {
@@ -27,7 +29,7 @@ export async function adaptFilter(name: string, args: readonly string[], clock: 
   }
 }
 
-/** `-f FILE`, `-nf FILE`, `--file=FILE`: what is in them. A file that is not there stays for the program, which says so. */
+/** Reads the programs named by `-f FILE`, `-nf FILE` and `--file=FILE`. A missing file is left for the utility to report. */
 async function takeFiles(args: readonly string[], read: Read) {
   const programs: string[] = [];
   const others: string[] = [];
@@ -48,14 +50,14 @@ async function takeFiles(args: readonly string[], read: Read) {
   return { programs, others };
 }
 
-/** In front of the first word that is no option. */
+/** Inserts the program before the first operand. */
 function insertProgram(args: readonly string[], program: string): string[] {
   let at = 0;
   while (at < args.length && args[at]?.startsWith('-') === true && args[at] !== '-') at += 1 + (TAKES[args[at] ?? ''] ?? 0);
   return [...args.slice(0, at), program, ...args.slice(at)];
 }
 
-/** Options that take the next words with them. */
+/** The number of values that each option takes. */
 const TAKES: Readonly<Record<string, number>> = {
   '--arg': 2,
   '--argjson': 2,
@@ -70,7 +72,10 @@ const TAKES: Readonly<Record<string, number>> = {
   '--from-file': 1,
 };
 
-/** @param named stands before a program @param joined is in one word with it; without any, the first word that is no option is one */
+/**
+ * @param named an option followed by a program @param joined an option with one attached; otherwise the first operand is the
+ * program
+ */
 function adaptAt(args: readonly string[], named: RegExp | undefined, joined: RegExp | undefined, adapt: (text: string) => string) {
   const adapted = [...args];
   let isNamed = args.some((arg) => named?.test(arg) || joined?.test(arg) || /^(?:-f|--file|--from-file)/.test(arg));
@@ -89,7 +94,7 @@ function adaptAt(args: readonly string[], named: RegExp | undefined, joined: Reg
   return adapted;
 }
 
-/** `s/"/\\"/`: just-bash's sed takes one backslash for two before it looks at what they mean. */
+/** `s/"/\\"/`: just-bash's sed collapses two backslashes into one before it interprets them. */
 function keepBackslashes(script: string): string {
   let kept = '';
   let at = 0;
@@ -97,7 +102,7 @@ function keepBackslashes(script: string): string {
     kept += script.slice(at, until);
     at = until;
   };
-  /** Behind the next delimiter that no backslash stands before. */
+  /** The position after the next unescaped delimiter. */
   const behind = (delimiter: string, from: number): number => {
     let end = from;
     while (end < script.length && script[end] !== delimiter) end += script[end] === '\\' ? 2 : 1;
@@ -118,7 +123,7 @@ function keepBackslashes(script: string): string {
           ? replacement
           : replacement.replace(/\\([\s\S])/g, (pair, next: string) => (next === '\\' ? '\\\\\\\\' : pair));
       at = end;
-      // Its flags are no commands.
+      // Skip the flags, which would be read as commands.
       while (/[gpiIemM\d]/.test(script[at] ?? '')) copy(at + 1);
       if (script[at] === 'w') copy(lineEnd());
     } else if (/[aic]/.test(letter)) {
@@ -134,7 +139,7 @@ function keepBackslashes(script: string): string {
   return kept;
 }
 
-/** jq's formats for lists, as it defines them itself. */
+/** jq's formats for arrays, defined as jq defines them. */
 const FORMATS: Readonly<Record<string, readonly [name: string, definition: string]>> = {
   '@sh': [
     '__sh',
@@ -159,7 +164,7 @@ function defineFormats(filter: string, now: () => number): string {
   return definitions + adapted.replace(/(^|[^\w.$"@])now(?![\w":])/g, (_, before: string) => `${before}${now() / 1_000_000}`);
 }
 
-/** `@sh "echo \(.a)"`: each part that is filled in goes through the format. */
+/** `@sh "echo \(.a)"`: applies the format to each interpolation. */
 function formatTexts(filter: string, format: string, name: string): string {
   const head = new RegExp(`${format}\\s+"`, 'g');
   let done = '';
@@ -183,7 +188,7 @@ function formatTexts(filter: string, format: string, name: string): string {
   return done + filter.slice(at);
 }
 
-/** Where the bracket closes that is open. */
+/** The position of the parenthesis that closes the open one. */
 function closing(text: string, from: number): number {
   let depth = 1;
   for (const { 0: found, index } of text.slice(from).matchAll(/"(?:[^"\\]|\\.)*"|[()]/g)) {
@@ -198,10 +203,10 @@ function callLength(program: string): string {
   return program.replace(/"(?:[^"\\]|\\.)*"|(?<![\w$])length\b(?!\s*\()/g, (found) => (found === 'length' ? 'length($0)' : found));
 }
 
-/** Largest of the numbers among which awk's chance goes round: each is 16807 times the one before, without those that fit. */
+/** The modulus of the Park-Miller generator behind `rand()`; the multiplier is 16807. */
 const ROUND = 2_147_483_647;
 
-/** `rand()` and `srand()` by chance that a run repeats, and the time by its clock. */
+/** Replaces `rand()` and `srand()` with a reproducible generator, and `systime()` with virtual time. */
 function repeatChance(program: string, clock: Clock): string {
   let usesChance = false;
   const seconds = () => String(Math.floor(clock.now() / 1_000_000));

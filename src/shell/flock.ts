@@ -1,4 +1,4 @@
-/** `flock FILE COMMAND`, and `flock 200` on a file that a script holds open: jobs take turns. */
+/** `flock FILE COMMAND` and `flock 200`: mutual exclusion between jobs. */
 import type { ExecResult } from 'just-bash/browser';
 import { quoteWord, type Waiting } from '../console/index.ts';
 import type { Context, Host } from './host.ts';
@@ -7,9 +7,9 @@ import { ended, failed } from './result.ts';
 interface Wish {
   readonly isPatient: boolean;
   readonly unlocks: boolean;
-  /** µs; undefined: as long as it takes. */
+  /** The timeout in µs; undefined waits forever. */
   readonly patience: number | undefined;
-  /** Of the exit, where somebody else has it. */
+  /** The exit status if the lock is not acquired. */
   readonly conflict: number;
   readonly words: readonly string[];
 }
@@ -59,7 +59,7 @@ function readWish(args: readonly string[]): Wish {
   };
 }
 
-/** False: the descriptor had it already; undefined: it stays somebody else's. */
+/** True if newly acquired, false if the descriptor already held it, undefined if not acquired. */
 async function takeLock(
   host: Host,
   descriptor: string | undefined,
@@ -87,11 +87,11 @@ async function takeLock(
     await host.pause(Promise.race([awaited, slept]), () => (isHeld() ? waiting : undefined), cancel);
     cancel();
   }
-  // At once: others have been woken as well.
+  // Take it synchronously, because other waiters have been woken too.
   return home.locks.take(shell, path, descriptor);
 }
 
-/** The file for which a descriptor is open; undefined: it is not. */
+/** The file that a descriptor is open on; undefined if it is closed. */
 function pathOf(descriptor: string, { fileDescriptors }: Context): string | undefined {
   const entry = fileDescriptors?.get(Number(descriptor)) ?? '';
   const [, size] = /^__rw__:(\d+):/.exec(entry) ?? [];

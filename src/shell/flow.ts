@@ -1,4 +1,4 @@
-/** A command without end whose lines are read as they come: what {@link flowOf} made of `watch k | grep x` calls these. */
+/** Buffers the output of a streaming command and hands it out in batches, for the loop that {@link rewriteStream} generates. */
 import type { ExecResult } from 'just-bash/browser';
 import type { ProgramExit, RunningProgram } from '../console/index.ts';
 import { bytesOf } from './ends.ts';
@@ -9,13 +9,13 @@ import { ended } from './result.ts';
 
 export class Flow {
   readonly #program: RunningProgram;
-  /** Printed, and not handed on yet. */
+  /** Output that has not been handed out yet. */
   #lines = '';
   #exit: ProgramExit | undefined;
   #wake = (): void => {};
-  /** A loop behind has read all that came. */
+  /** The downstream `while` loop has read the whole batch. */
   isDry = true;
-  /** Lines that a `head` behind has let through. */
+  /** The number of lines that a downstream `head` has passed. */
   taken = 0;
 
   constructor(host: Host, words: readonly string[], context: Context) {
@@ -33,13 +33,13 @@ export class Flow {
     host.onStop(() => program.kill());
   }
 
-  /** Waits for lines. Its status is a failure where no more come. */
+  /** Waits for a complete line. Fails once the stream has ended. */
   async more(host: Host, isLoop: boolean): Promise<ExecResult> {
     if (isLoop && !this.isDry) this.end();
     while (!this.#lines.includes('\n') && this.#exit === undefined) {
       const letGo = host.attend(this.#program);
       await new Promise<void>((resolve) => {
-        // From here on it computes: no time passes before what came is where it belongs.
+        // Detach at once: the script then counts as busy, so no virtual time passes until the batch is processed.
         this.#wake = () => {
           letGo();
           resolve();
@@ -53,7 +53,7 @@ export class Flow {
     return ended(this.#lines === '' ? 1 : 0);
   }
 
-  /** All whole lines that came, and what is left when it has ended. */
+  /** Takes all complete lines, and the remainder once the command has exited. */
   take(): string {
     const until = this.#exit === undefined ? this.#lines.lastIndexOf('\n') + 1 : this.#lines.length;
     const taken = this.#lines.slice(0, until);
@@ -62,7 +62,7 @@ export class Flow {
     return toText(taken);
   }
 
-  /** `head -n COUNT` over all that comes. */
+  /** `head -n COUNT` across all batches. */
   head(context: Context, count: number): string {
     const lines = bytesOf(context.stdin, '').split(/(?<=\n)/);
     const passed = lines.slice(0, Math.max(0, count - this.taken));
@@ -71,7 +71,7 @@ export class Flow {
     return toText(passed.join(''));
   }
 
-  /** Whoever read has enough. */
+  /** Kills the command, because the reader has finished. */
   end(): void {
     this.#lines = '';
     this.#program.kill();

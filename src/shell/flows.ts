@@ -1,6 +1,6 @@
 /**
- * `watch k | grep x`: a command without end in front of those that read line by line. A pipe of just-bash passes on what came when its
- * command has ended; so the script begins the command, and runs what stands behind it for each batch of lines that comes.
+ * Rewrites pipelines such as `watch k | grep x`. A just-bash pipe passes output on only after its command has exited, so the
+ * rewritten script starts the streaming command and runs the rest of the pipeline for each batch of lines.
  */
 import type { CommandNode, SimpleCommandNode, StatementNode } from 'just-bash';
 import { endlessCommand } from '../console/index.ts';
@@ -10,12 +10,12 @@ import { heldIn } from './held.ts';
 import { command, pipeline, type Redirection, statement, word, wordsOf } from './tree.ts';
 import { isWatchUtility } from './watchUsage.ts';
 
-/** Programs of ours that such a script calls. */
+/** The internal commands that the rewritten pipeline calls. */
 export const FLOW = {
   begin: '__begin_flow',
   more: '__more',
   lines: '__lines',
-  /** The loop behind has read all that came, and wants more. */
+  /** The downstream loop has read the whole batch. */
   dry: '__dry',
   head: '__head',
   /** Runs the command of a watch for each event that comes. */
@@ -23,7 +23,7 @@ export const FLOW = {
   enough: '__enough',
 } as const;
 
-/** What a command is called that does not end by itself. */
+/** The name of a command that runs until it is interrupted; undefined for any other. */
 export function endlessOf(command: SimpleCommandNode): string | undefined {
   const all = wordsOf(command);
   // `$ETCDCTL watch k`
@@ -37,10 +37,9 @@ export function endlessOf(command: SimpleCommandNode): string | undefined {
 }
 
 /**
- * The same as a loop; undefined: something behind it takes all or nothing.
- *
- * @param isAwaited somebody waits for its end
- * @param isKnown as of {@link heldIn}
+ * The pipeline as a loop over batches; undefined if it does not stream, or a later stage needs all its input.
+ * @param isAwaited the pipeline's own output is captured
+ * @param isKnown see {@link findExecCommand}
  */
 export function flowOf(
   commands: readonly CommandNode[],
@@ -84,7 +83,7 @@ export function flowOf(
   return { type: 'Subshell', body: [...emptied, statement(pipeline(source)), statement(pipeline(loop))], redirections: [] };
 }
 
-/** Place of the `--` in `watch k -- CMD`, where only a shell can run the command. */
+/** The position of `--` in `watch k -- CMD`, if CMD needs the shell. */
 function reactionOf(command: SimpleCommandNode, isKnown: (name: string) => boolean): number | undefined {
   const words = wordsOf(command);
   return heldIn(words[0] === 'etcdctl' ? words.slice(1) : words, isKnown)?.kind === 'watch' ? words.indexOf('--') : undefined;
@@ -94,7 +93,7 @@ function isOutput({ operator, fd }: Redirection): boolean {
   return (operator === '>' || operator === '>>' || operator === '>|') && (fd ?? 1) === 1;
 }
 
-/** Whether lines may be handed to a command in batches. */
+/** Whether a command can process its input in batches of lines. */
 function readsLines(reader: CommandNode, isLast: boolean): boolean {
   if (reader.type === 'While') return isLast;
   if (reader.type !== 'SimpleCommand') return false;
@@ -129,7 +128,7 @@ function readsLines(reader: CommandNode, isLast: boolean): boolean {
   }
 }
 
-/** Lets a command add to the files that it would write anew each time. @returns what empties them before */
+/** Makes a command append to the files that it would overwrite for each batch. @returns statements that truncate them once */
 function appendOnly(writer: CommandNode): StatementNode[] {
   if (writer.type === 'FunctionDef') return [];
   const emptied: StatementNode[] = [];

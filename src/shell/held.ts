@@ -1,22 +1,22 @@
-/** `lock NAME CMD` and `watch KEY -- CMD`, where only a shell can run the command. Known before the shell is loaded. */
+/** Detects `lock NAME CMD` and `watch KEY -- CMD` whose command needs the shell. Available before the shell is loaded. */
 import { commandIn, endlessCommand, plainName, tokenize } from '../console/index.ts';
 import { isShellName } from './names.ts';
 import { isWatchUtility } from './watchUsage.ts';
 
 export interface Held {
   readonly kind: 'lock' | 'watch';
-  /** Behind `etcdctl`, without the command. */
+  /** etcdctl's arguments, without the command. */
   readonly words: readonly string[];
   readonly command: readonly string[];
 }
 
-/** What etcdctl runs by itself, without a shell. */
+/** Programs that the console's etcdctl runs without the shell. */
 const PLAIN = /^(?:\/(?:usr\/)?bin\/)?(?:echo|true|false|sleep|curl|etcdctl)$/;
-/** What its own `sh -c` lacks: pipes, substitutions, files, loops. */
+/** Syntax that the console's own `sh -c` lacks: pipes, substitutions, files and loops. */
 const NEEDS_SHELL =
   /`|\$[({]|(?<!\|)\|(?!\|)|<|>(?!&|\s*\/dev\/null)|(?<![&>])&(?![&\d])|(?:^|[;&|\s])(?:for|while|until|if|case|\{|\()(?=\s|$)/;
 
-/** Undefined: there is no such command, or etcdctl runs it by itself. @param words behind `etcdctl` */
+/** Undefined if there is no command, or etcdctl can run it itself. @param words etcdctl's arguments */
 export function heldIn(words: readonly string[], isKnown: (name: string) => boolean): Held | undefined {
   const dashes = words.indexOf('--');
   const before = dashes < 0 ? words : words.slice(0, dashes);

@@ -1,4 +1,4 @@
-/** Runs the command of a `lock` while it holds, and that of a `watch` for each event. */
+/** Runs the command of `lock` while the lock is held, and the command of `watch` for each event. */
 import type { ExecResult } from 'just-bash/browser';
 import { type Bytes, utf8Decode } from '../base/index.ts';
 import { type ProgramExit, quoteWord } from '../console/index.ts';
@@ -49,7 +49,7 @@ export async function runHolding(host: Host, { kind, words, command }: Held, con
       const result = await runFor(host, command, variablesOf(data), context);
       show(result);
       const status = result.exitCode;
-      // Giving back its key takes time.
+      // Releasing the lock takes virtual time.
       const letGo = host.attend(program);
       program.interrupt();
       await begun.exit;
@@ -68,7 +68,7 @@ export async function runHolding(host: Host, { kind, words, command }: Held, con
   return { ...printed, exitCode: exit?.code ?? 130 };
 }
 
-/** `watch k -- CMD | grep x`: what the command says of each event that comes through the pipe. */
+/** `watch k -- CMD | grep x`: runs CMD for each event that arrives on stdin. */
 export async function runForEvents(host: Host, command: readonly string[], context: Context): Promise<ExecResult> {
   const ends = host.endsOf(context);
   const printed = { ...ended(0), stdoutKind: 'text' as const };
@@ -88,13 +88,13 @@ async function runFor(
   context: Context,
 ): Promise<ExecResult> {
   const { cwd, env, exec } = context;
-  // In front of the command they are handed on to whatever it runs.
+  // As prefix assignments, the variables are exported to the command's children.
   const set = Object.entries(variables).map(([variable, value]) => `${variable}='${value.replaceAll("'", "'\\''")}' `);
   const run = async () => (await exec?.(set.join('') + quoteWord(name), { cwd, env: Object.fromEntries(env), args })) ?? ended(127);
   return await host.within(host.endsOf(context), run);
 }
 
-/** Of a lock that is held. @param answer as JSON: its key */
+/** The environment for a lock's command. @param answer etcdctl's JSON output, which has the lock's key */
 function variablesOf(answer: Bytes): Record<string, string> {
   const { header, kvs } = JSON.parse(answer) as { header?: { revision?: number }; kvs?: { key?: string }[] }; // etcdctl's own form
   return { ETCD_LOCK_KEY: utf8Decode(atob(kvs?.[0]?.key ?? '')), ETCD_LOCK_REV: String(header?.revision ?? '') };

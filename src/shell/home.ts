@@ -1,4 +1,6 @@
-/** What lives on between a session's scripts: files, functions, arrays, the folder; and what tells whether a text is a script. */
+/**
+ * The shell state that persists between lines (files, functions, arrays, working directory), and the syntax check of pasted text.
+ */
 import type { ScriptNode, SimpleCommandNode } from 'just-bash';
 import { Bash, getCommandNames } from 'just-bash/browser';
 import type { Bytes } from '../base/index.ts';
@@ -20,17 +22,17 @@ import { Traps } from './traps.ts';
 import { literalOf, nameOf } from './tree.ts';
 import { findUnmade, type Unmade } from './unmade.ts';
 
-/** How just-bash says that a script is not over. */
+/** just-bash's error messages for incomplete input. */
 const OPEN = /Expected (\w+), got EOF|got EOF|looking for matching [`'](.)/;
-/** Words without which a script is not over. */
+/** The closing word for each token that the parser can expect. */
 const ENDINGS: Readonly<Record<string, string>> = { DONE: 'done', FI: 'fi', ESAC: 'esac', RBRACE: '}', RPAREN: ')' };
-/** Stands behind a text to see whether it is over: it has to come out as a command of its own. */
+/** A sentinel appended to a text. The text is complete if the sentinel parses as a command of its own. */
 const BEHIND = '__behind';
 
-/** What these bring, only the run can tell. */
+/** Commands that can define functions which are known only at run time. */
 const BRINGS_FUNCTIONS = /(?:^|[\s;&|(])(?:source|\.|eval|alias)\s/;
 
-/** Options of `set -o` that the lines after it keep. */
+/** The `set -o` options that persist between lines. */
 const LASTING: ReadonlySet<string> = new Set(['errexit', 'pipefail', 'nounset', 'noglob', 'noclobber']);
 
 /** What lives on between scripts. */
@@ -39,25 +41,25 @@ export class Home {
   readonly fs: Files;
   readonly functions: Set<string>;
   readonly unmade: Unmade;
-  /** Lines that define them, and arrays, again. */
+  /** Source text that restores the functions and open descriptors in the next script; `arrays` does so for arrays. */
   readonly definitions = new Map<string, string>();
   arrays = '';
   /** Variables declared with `-i`. */
   readonly integers = new Set<string>();
-  /** Of `set -o`, those that concern the next line too. */
+  /** The `set -o` options that are on. */
   options: readonly string[] = [];
-  /** `set -x`: commands are told as they run. */
+  /** `set -x` is on. */
   isTraced = false;
-  /** When `$SECONDS` was 0, s of virtual time. */
+  /** The virtual time at which `$SECONDS` was 0, in seconds. */
   since = 0;
   readonly jobs = new Jobs();
   readonly locks = new Locks();
-  /** Functions that scripts inside a script have as well. */
+  /** Functions exported to child shells with `export -f`. */
   readonly shared = new Set<string>();
   readonly allTraps = new Traps();
-  /** Of the prompt's own shell, by their signal. */
+  /** The traps of the prompt's own shell, by signal. */
   readonly traps = this.allTraps.of('');
-  /** `set -E`: functions and subshells have its trap for errors too. */
+  /** `set -E`: functions and subshells inherit the ERR trap. */
   sharesErrorTrap = false;
   folder = HOME;
   readonly #parser: Bash;
@@ -70,7 +72,7 @@ export class Home {
     this.#parser = new Bash({ fs: this.fs, cwd: HOME, defenseInDepth: false });
   }
 
-  /** The files as somebody sees them who stands in a folder. */
+  /** The file system, with paths relative to `folder`. */
   diskAt(folder: string): Disk {
     return {
       hasFolder: (path) => this.fs.hasFolder(this.fs.resolvePath(folder, path)),
@@ -78,14 +80,14 @@ export class Home {
     };
   }
 
-  /** @param written left out: now */
+  /** @param written the modification time; now by default */
   save(path: string, data: Bytes, written = this.clock.stamp()): void {
     const whole = this.fs.resolvePath(this.folder, path);
     try {
       this.fs.mkdirSync(whole.slice(0, whole.lastIndexOf('/')) || '/', { recursive: true });
       this.fs.writeFileSync(whole, toBuffer(data), undefined, { mtime: written });
     } catch {
-      // No room: whoever typed has the file all the same.
+      // The file system is full; the user still gets the file as a download.
     }
   }
 
@@ -93,7 +95,7 @@ export class Home {
     return this.options.length > 0 || this.traps.size > 0 || this.isTraced || this.integers.size > 0;
   }
 
-  /** The shell has ended, and the next one begins without its options. */
+  /** Resets options, traps and locks after the shell has exited. */
   leave(): void {
     this.options = [];
     this.isTraced = false;
@@ -102,12 +104,15 @@ export class Home {
     this.locks.release('');
   }
 
-  /** @param all as `$SHELLOPTS` has them */
+  /** @param all the value of `$SHELLOPTS` */
   keepOptions(all: string): void {
     this.options = all.split(':').filter((option) => LASTING.has(option));
   }
 
-  /** Keeps the functions that a script defines, each by a statement of its own: another one would do more when it is said again. */
+  /**
+   * Persists the functions that a script defines in statements of their own. Replaying any other statement would repeat its
+   * effects.
+   */
   define(text: string): void {
     const { script } = this.#read(text);
     if (script !== undefined) findUnmade(script, this, this.unmade);
@@ -121,7 +126,7 @@ export class Home {
       if (command.type === 'SimpleCommand' && literalOf(command.name) === 'unset' && literalOf(command.args[0]) === '-f')
         for (const name of command.args.map(literalOf)) this.#forget(name ?? '');
       if (command.type === 'SimpleCommand') this.#trackIntegers(command, sourceText);
-      // `exec 3>&1`: what stays open is opened again, and a file written on.
+      // `exec 3>&1`: the next script reopens the descriptor, and appends if it is a file.
       if (command.type === 'SimpleCommand' && literalOf(command.name) === 'exec' && command.args.length === 0)
         for (const { fd } of command.redirections) this.definitions.set(`${fd}>`, sourceText.replace(/(?<![>&])>(?![>&|])/g, '>>'));
     }
@@ -136,24 +141,24 @@ export class Home {
     return PROGRAMS.has(name) || name.startsWith('__') || this.functions.has(name);
   }
 
-  /** A script as it is to run: what it names by `alias` becomes a function. */
+  /** Appends a function definition for each alias that the text defines. */
   prepare(text: string, env: Readonly<Record<string, string>>): string {
     const aliases = readAliases(text, (name) => env[name]);
     for (const name of aliases?.removed ?? []) this.#forget(name);
     return [text, ...(aliases?.functions ?? [])].join('\n');
   }
 
-  /** As of {@link Around}; for whoever calls it without its home. */
+  /** See {@link AnalysisContext}. An arrow function, so that it can be passed unbound. */
   readonly read = (text: string): ScriptNode | undefined => this.#read(text).script;
 
-  /** Throws where the text is no script. */
+  /** Throws on a syntax error. */
   parse(text: string): ScriptNode {
     return this.#parser.transform(readSource(text)).ast;
   }
 
-  /** What `eval` and `source` are to read. @param jobs as of {@link rewrite} */
+  /** Rewrites the text that `eval` or `source` is about to run. @param jobs see {@link rewrite} */
   rewriteText(text: string, jobs: ScriptNode['statements']): string {
-    // Words alone need nothing.
+    // Plain words need no rewriting.
     if (!/[|&`<>$]|\(\(|\blet\b|-(?:eq|ne|[lg][te])\b/.test(text)) return text;
     const { script } = this.#read(text);
     if (script === undefined) return text;
@@ -162,10 +167,12 @@ export class Home {
     return printScript(script);
   }
 
-  /** A judge of one paste, whose commands know what those before them have defined, and what they could not make. */
+  /**
+   * Creates the checker for one paste. It tracks the functions that earlier commands define and the values that they leave empty.
+   */
   judgePaste(env: Readonly<Record<string, string>>): PasteJudge {
     const defined = new Set<string>();
-    // Somebody may have set them since.
+    // Skip variables that the user has set since.
     const unmade: Unmade = new Map([...this.unmade].filter(([name]) => (env[name.replace('$', '')] ?? '') === ''));
     let knowsAll = false;
     const around: Around = { read: this.read, knows: (name) => knowsAll || defined.has(name) || this.knows(name) };
@@ -180,14 +187,14 @@ export class Home {
     };
   }
 
-  /** What a script in a file asks for in vain: it would write nothing where a value belongs. */
+  /** Finds a missing program in a child script whose output would be used as a value. */
   missingIn(text: string, functions: ReadonlySet<string>): Objection | undefined {
     const script = this.read(text);
     const knows = (name: string) => BRINGS_FUNCTIONS.test(text) || functions.has(name) || this.knows(name);
     return script === undefined ? undefined : findUnmade(script, { read: this.read, knows }, new Map());
   }
 
-  /** Words alone, which need no shell: only what they use can be wrong. */
+  /** Checks a line of plain words, in which only the variables can be at fault. */
   #judgeValues(text: string, around: Around, unmade: Unmade): Verdict {
     const script = this.read(text);
     const objection = script === undefined ? undefined : findUnmade(script, around, unmade);
@@ -202,7 +209,7 @@ export class Home {
     };
     const alone = this.#read(text);
     const behind = this.#read(`${text}\n${BEHIND}\n`);
-    // What it goes on in, a command of its own would not be: `a &&`, `a \\`.
+    // The sentinel was absorbed, so the text continues on the next line: `a &&`, `a \\`.
     if (behind.fault === undefined && nameOf(behind.script.statements.at(-1)) !== BEHIND) return open;
     if (alone.fault !== undefined) {
       const { message, line } = alone.fault;
@@ -243,7 +250,7 @@ export class Home {
   }
 }
 
-/** What `declare -a` prints, as lines that a script can begin with: just-bash splits the values that stand behind `declare`. */
+/** Turns the output of `declare -a` into plain assignments, because just-bash splits values that follow `declare`. */
 function defineAgain(declared: string): string {
   return declared
     .replace(/^declare -a (?:PIPESTATUS|BASH_\w+|FUNCNAME|DIRSTACK|GROUPS)=.*$/gm, '')
@@ -260,7 +267,7 @@ function wrong(message: string, line: number): Verdict {
   return { is: 'wrong', fault: { code: 'shell', text, hint: undefined, line } };
 }
 
-/** Programs by name that a rewritten script finds. */
+/** The names of all commands that a rewritten script can call. */
 const PROGRAMS: ReadonlySet<string> = new Set([
   ...SHELL_BUILTINS,
   ...SHELL_PROGRAMS,

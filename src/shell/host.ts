@@ -1,4 +1,4 @@
-/** What the programs of a script may ask of whoever runs it. */
+/** The interface through which commands reach the running script: its terminal, virtual time, jobs and signals. */
 import type { StatementNode } from 'just-bash';
 import type { defineCommand, ExecResult } from 'just-bash/browser';
 import type { Bytes } from '../base/index.ts';
@@ -13,45 +13,45 @@ export interface Host {
   readonly script: Script;
   readonly target: ConsoleTarget;
   readonly io: ProgramIo;
-  /** Empty at the prompt; a job's is one of its own, by its pid. */
+  /** Identifies a job's shell by its pid; empty at the prompt. */
   readonly shell: string;
-  /** All variables as the last program has found them. */
+  /** The variables as the most recent command saw them. */
   variables(): Record<string, string>;
-  /** Functions that the script has, by their name: as they were typed. */
+  /** The source text of the script's functions, by name. */
   sources(): ReadonlyMap<string, string>;
-  /** Makes a program the one that the script waits for. @returns what lets go of it */
+  /** Makes a program the foreground program, which gets input and Ctrl-C. @returns a function that detaches it */
   attend(program: RunningProgram): () => void;
-  /** Waits for what is no program: an interrupt ends the script. @param asked undefined: nothing more is waited for */
+  /** Waits without a foreground program; Ctrl-C ends the script. @param asked returns undefined once the wait is over */
   pause(until: Promise<unknown>, asked: () => Waiting | undefined, cancel?: () => void): Promise<void>;
-  /** Lets virtual time pass, µs. */
+  /** Sleeps in virtual time, µs. */
   pass(duration: number): Promise<void>;
-  /** What was typed before anybody asked. */
+  /** Takes the input that was typed before any program read it. */
   takeTyped(): { readonly data: Bytes; readonly isClosed: boolean };
-  /** Kills the program that the script waits for. @returns false: it waits for none */
+  /** Kills the foreground program. @returns false if there is none */
   killProgram(): boolean;
   stop(signal: 'SIGINT' | 'SIGKILL'): void;
-  /** Ends a program like {@link stop}: what is under way where the script is interrupted. */
+  /** Registers a callback for {@link stop}, to end a program that is not in the foreground. */
   onStop(kill: () => void): void;
-  /** Ends that a program has, with those around it. */
+  /** A command's stream letters, including those of the commands that run it. */
   endsOf(context: Context): string;
-  /** Runs a program that runs others, as `bash -c` and `xargs`: its ends are theirs as well. */
+  /** Runs a command such as `bash -c` or `xargs`, whose children inherit its redirections. */
   within<T>(ends: string, work: () => Promise<T>): Promise<T>;
-  /** Writes to the terminal what goes there, and leaves the rest to the script. */
+  /** Writes the streams that go to the terminal, and returns the rest for just-bash. */
   show(result: ExecResult, ends: string, hint?: Hint): ExecResult;
-  /** Hears of the script's last line. @param arrays as `declare -a` and `declare -A` print them */
+  /** Called after the script's last line. @param arrays the output of `declare -a` and `declare -A` */
   finish(arrays: readonly string[]): void;
-  /** Starts a job. @param text as it was typed */
+  /** Starts a background job. @param text its source text */
   startBeside(job: StatementNode, text: string, context: Context): Job;
 }
 
-/** What an interrupted script gets to do: nothing. Its promises are let go with it. */
+/** Suspends an interrupted script for good; the promise is garbage-collected with it. */
 export function never(): Promise<never> {
   return new Promise(() => {});
 }
 
 const OF_SHELL: ReadonlySet<string> = new Set('? _ PWD OLDPWD OPTIND SHELLOPTS BASHOPTS'.split(' '));
 
-/** Set by every shell, or by ours: no variable of whoever typed. */
+/** True for variables set by just-bash or by the rewriter, not by the user. */
 export function isOfShell(name: string): boolean {
   return OF_SHELL.has(name) || name.startsWith('__');
 }

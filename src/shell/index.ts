@@ -1,4 +1,4 @@
-/** The shell of one console session. Nothing of it is loaded before a line needs it. */
+/** The shell of one console session. just-bash is lazy-loaded when a line first needs it. */
 import type { ScriptShell, Scripts } from '../console/index.ts';
 import { Clock } from './clock.ts';
 import { FOLDERS, foldersOf, HOME, wholePath } from './folders.ts';
@@ -6,9 +6,9 @@ import { isHeld } from './held.ts';
 import { isShellName } from './names.ts';
 import type { Unmade } from './unmade.ts';
 
-/** Files, functions and the folder live as long as what this returns. */
+/** Files, functions and the working directory last as long as the returned object. */
 export function createScripts(): Scripts {
-  /** Made by commands while there was no shell yet. */
+  /** Files that commands saved before the shell was loaded. */
   const files: [path: string, data: string, written: Date][] = [];
   let source = (): number => 0;
   const clock = new Clock(() => source());

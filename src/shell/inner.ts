@@ -1,14 +1,14 @@
-/** `bash FILE`, `bash -ec TEXT`, `… | bash`: a script inside another is read as the one around it. */
+/** Extracts the script of `bash FILE`, `bash -ec TEXT` or `… | bash`, so that it is preprocessed like the outer script. */
 import { readSource } from './source.ts';
 
 interface Inner {
   readonly text: string;
-  /** As `$0` has it. */
+  /** The value of `$0`. */
   readonly name: string;
   readonly args: readonly string[];
 }
 
-/** Undefined: there is no such file, or nothing to run. @param read a file's text, or standard input's */
+/** Undefined if the file is missing or there is nothing to run. @param read reads a file as text, or stdin */
 export async function readInner(
   args: readonly string[],
   read: (path: string | undefined) => Promise<string | undefined>,

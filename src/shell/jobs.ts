@@ -1,24 +1,24 @@
-/** Jobs in the background. They live on between lines, and what they print comes in between. */
+/** The table of background jobs, and signal delivery. Jobs outlive the line that started them. */
 import type { PausableTarget, ProgramExit, RunningProgram } from '../console/index.ts';
 
 export interface Job {
   /** From 1, as `%1` names it. */
   readonly number: number;
-  /** As `$!` has it. */
+  /** The value of `$!`. */
   readonly pid: number;
   readonly text: string;
-  /** The shell that started it; empty: the prompt's, which tells of it. */
+  /** The shell that started it. Empty for the prompt, which reports the job's start and end. */
   readonly shell: string;
   readonly program: RunningProgram;
   /** The job's own connection to the cluster and the clock; paused while the job is stopped. */
   readonly target: PausableTarget;
-  /** How it ended; undefined: it runs. */
+  /** The exit status; undefined while it runs. */
   status: number | undefined;
   readonly end: Promise<number>;
 }
 
 const FIRST_PID = 1001;
-/** Those that end a job, and how the shell tells of it. */
+/** The signals that end a job, with the exit status and the word that the shell reports. */
 export const SIGNALS: Readonly<Record<string, { readonly status: number; readonly said: string }>> = {
   HUP: { status: 129, said: 'Hangup' },
   INT: { status: 130, said: 'Interrupt' },
@@ -29,14 +29,14 @@ export const SIGNALS: Readonly<Record<string, { readonly status: number; readonl
 export class Jobs {
   #all: readonly Job[] = [];
   #started = 0;
-  /** How those ended that are over, by pid: whoever waits for them late still hears of it. */
+  /** The exit statuses of finished jobs by pid, for a later `wait`. */
   readonly #ended = new Map<number, number>();
   /** Signals that were sent, by the job's pid. */
   readonly #sent = new Map<number, string>();
   /** Signals that stopped jobs will handle when they resume, by pid. */
   readonly #pending = new Map<number, string>();
 
-  /** @param begin starts it, and tells of its end once @param say tells of it at the terminal */
+  /** @param begin starts the program, and calls `exited` once @param say prints a notification */
   start(
     text: string,
     shell: string,
@@ -65,12 +65,12 @@ export class Jobs {
     return job;
   }
 
-  /** @param shell leaves out those of others */
+  /** @param shell only the jobs of this shell */
   running(shell?: string): readonly Job[] {
     return shell === undefined ? this.#all : this.#all.filter((job) => job.shell === shell);
   }
 
-  /** `$!`; undefined: there was none yet. */
+  /** `$!`; undefined before the first job. */
   lastPid(): number | undefined {
     return this.#started === 0 ? undefined : FIRST_PID + this.#started - 1;
   }
@@ -84,7 +84,7 @@ export class Jobs {
     return this.#all.find((job) => String(job.pid) === name);
   }
 
-  /** How the job of that pid has ended; undefined: it runs, or there was none. */
+  /** The exit status; undefined if the job is running or unknown. */
   statusOf(pid: string): number | undefined {
     return this.#ended.get(Number(pid));
   }
@@ -98,7 +98,7 @@ export class Jobs {
       .join('');
   }
 
-  /** What catches a signal ends by itself, as `lock` does, which gives back its key first. */
+  /** A program that catches the signal exits by itself: `lock` first releases its key. A stopped job handles only KILL at once. */
   signal(job: Job, signal: string): void {
     if (signal === 'STOP' || signal === 'TSTP') job.target.pause();
     else if (signal === 'CONT') {

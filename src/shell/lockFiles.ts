@@ -1,7 +1,7 @@
-/** `exec 9< FILE; flock 9`: just-bash forgets the name of a file that is open for reading alone, and a lock is of the file. */
+/** Supports `exec 9< FILE; flock 9`. A lock needs the file's path, which just-bash does not keep for read-only descriptors. */
 import { isNode, literalOf, type Redirection } from './tree.ts';
 
-/** Opens files for writing as well whose descriptor a script locks. @param script changed */
+/** Opens read-write every descriptor that the script locks. @param script changed in place */
 export function openForLocks(script: unknown): void {
   const locked = new Set<string>();
   const opened: Redirection[] = [];

@@ -1,9 +1,9 @@
-/** Files that `flock` holds for somebody. */
+/** The table of file locks held by `flock`. */
 
 interface Lock {
-  /** The one that holds it, as {@link Host.shell} names it. */
+  /** The holder, as {@link Host.shell} identifies it. */
   readonly shell: string;
-  /** Descriptor by which it is held; undefined: by a command. */
+  /** Undefined for `flock FILE COMMAND`. */
   readonly descriptor: string | undefined;
   readonly free: Promise<void>;
   readonly release: () => void;
@@ -13,13 +13,13 @@ interface Lock {
 export class Locks {
   readonly #held = new Map<string, Lock>();
 
-  /** What comes when it is free; undefined: it is, or that descriptor has it already. */
+  /** Resolves when the lock is released; undefined if it is free or this descriptor already holds it. */
   heldFrom(shell: string, descriptor: string | undefined, path: string): Promise<void> | undefined {
     const lock = this.#held.get(path);
     return descriptor !== undefined && lock?.shell === shell && lock.descriptor === descriptor ? undefined : lock?.free;
   }
 
-  /** False: the shell had it already. */
+  /** False if it was already held. */
   take(shell: string, path: string, descriptor: string | undefined): boolean {
     if (this.#held.has(path)) return false;
     let release = (): void => {};
@@ -30,12 +30,12 @@ export class Locks {
     return true;
   }
 
-  /** Paths of what a shell holds. */
+  /** The paths that a shell has locked. */
   heldBy(shell: string): readonly string[] {
     return [...this.#held].filter(([, lock]) => lock.shell === shell).map(([path]) => path);
   }
 
-  /** @param except stay held */
+  /** @param except paths that stay locked */
   release(shell: string, except: readonly string[] = []): void {
     for (const path of this.heldBy(shell)) if (!except.includes(path)) this.#free(path);
   }
@@ -44,7 +44,7 @@ export class Locks {
     if (this.#held.get(path)?.shell === shell) this.#free(path);
   }
 
-  /** A descriptor was closed. */
+  /** Releases the locks held through a descriptor that was closed. */
   close(shell: string, descriptor: string): void {
     for (const path of this.heldBy(shell)) if (this.#held.get(path)?.descriptor === descriptor) this.#free(path);
   }

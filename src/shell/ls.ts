@@ -1,4 +1,4 @@
-/** `ls` as it prints into a pipe: one name a line, in the order that is asked for. */
+/** `ls`, with the output that it gives to a pipe: one name per line. */
 import type { ExecResult, FsStat } from 'just-bash/browser';
 import type { ToolInput } from './tool.ts';
 
@@ -84,7 +84,7 @@ class Listing {
     }
   }
 
-  /** What a folder has, and with `-R` those in it. */
+  /** Lists a directory, and with `-R` its subdirectories. */
   async #open({ name, path, stat }: Entry, hasHead: boolean): Promise<string[]> {
     const inside: Entry[] = [];
     for (const each of await this.#input.fs.readdir(path)) {
@@ -125,7 +125,7 @@ class Listing {
       .join('');
   }
 
-  /** The year instead of the time, for what is half a year from now. */
+  /** Shows the year instead of the time for dates more than six months away. */
   #time({ mtime }: FsStat): string {
     const [, day = '', month = '', year = '', time = ''] = /^\w+, (\d+) (\w+) (\d+) (\d+:\d+)/.exec(mtime.toUTCString()) ?? [];
     const isNear = Math.abs(this.#input.now() / 1000 - mtime.getTime()) < HALF_A_YEAR;

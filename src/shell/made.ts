@@ -1,4 +1,6 @@
-/** Small programs that make values: of chance, which a run repeats, and of the machine. */
+/**
+ * Utilities for reproducible random values (uuidgen, openssl rand, shuf) and system information (uname, nproc, hostname), and cmp.
+ */
 import type { ExecResult } from 'just-bash/browser';
 import { type Bytes, below, next, type Prng } from '../base/index.ts';
 import { readBytes } from './files.ts';
@@ -30,13 +32,13 @@ function toHex(bytes: readonly number[]): string {
   return bytes.map((byte) => byte.toString(16).padStart(2, '0')).join('');
 }
 
-/** Version 4: all but six bits are of chance. */
+/** Version 4: all but six bits are random. */
 function makeUuid(random: Prng): string {
   const bytes = makeBytes(random, 16).map((byte, at) => (at === 6 ? (byte & 0x0f) | 0x40 : at === 8 ? (byte & 0x3f) | 0x80 : byte));
   return toHex(bytes).replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
 }
 
-/** `openssl rand -hex 16`; the rest of it is not here. */
+/** `openssl rand -hex 16`; no other subcommand is supported. */
 async function makeSecret([command, ...args]: readonly string[], { random }: ToolInput): Promise<ExecResult> {
   const count = Number(args.findLast((arg) => /^\d+$/.test(arg)));
   if (command !== 'rand' || Number.isNaN(count) || args.some((arg) => /^-(?!hex$|base64$)/.test(arg)))

@@ -1,4 +1,4 @@
-/** Stands for `node:zlib` in a page: gzip, gunzip and tar -z say that they cannot. */
+/** Replaces `node:zlib` in the browser, where gzip and gunzip fail with an error. */
 
 export const constants = {};
 

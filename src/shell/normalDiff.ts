@@ -1,4 +1,4 @@
-/** `diff A B` as a terminal prints it; just-bash knows the unified form alone. */
+/** Converts just-bash's unified diff to the normal format of `diff A B`. */
 
 /** @param unified with any context @returns commands as `2,3c2`, with the lines that differ */
 export function toNormalDiff(unified: string): string {
@@ -18,7 +18,7 @@ export function toNormalDiff(unified: string): string {
     const rest = `${line.slice(1)}\n`;
     if (hunk !== null) {
       flush();
-      // A side without lines is told by the line before it.
+      // An empty range is numbered by the line before it.
       left = Number(hunk[1]) - (hunk[2] === '0' ? 0 : 1);
       right = Number(hunk[3]) - (hunk[4] === '0' ? 0 : 1);
     } else if (/^(?:=+|--- .*|\+\+\+ .*)$/.test(line) && left + right + gone.length + come.length === 0) continue;
@@ -39,7 +39,7 @@ export function toNormalDiff(unified: string): string {
   return out;
 }
 
-/** @param last line of the side so far */
+/** @param last the range's last line */
 function rangeOf(last: number, count: number): string {
   return count < 2 ? String(last) : `${last - count + 1},${last}`;
 }

@@ -1,4 +1,4 @@
-/** The console's programs in a script: etcdctl, etcdutl, curl and what they run. */
+/** Runs the console's programs (etcdctl, etcdutl, curl) inside a script. */
 import type { ExecResult } from 'just-bash/browser';
 import { type Bytes, utf8Decode } from '../base/index.ts';
 import {
@@ -15,16 +15,16 @@ import { type Context, type Host, variablesIn } from './host.ts';
 import { toBytes, toText } from './raw.ts';
 import { failed } from './result.ts';
 
-/** Bytes that Linux hands to a program in one word: MAX_ARG_STRLEN without its NUL. */
+/** Linux's limit for one argument, in bytes: MAX_ARG_STRLEN without the NUL. */
 const LONGEST_ARGUMENT = 131_071;
 
 interface Begun {
   readonly program: RunningProgram;
-  /** Once all that it wrote into files is there. */
+  /** Resolves after the program's files have been written. */
   readonly exit: Promise<ProgramExit>;
 }
 
-/** Starts a program; what it prints goes to `print`, and where that leaves it, to the terminal. */
+/** Starts a program. Its output goes to `print`, and to the terminal if `print` returns false. */
 export function begin(
   host: Host,
   words: readonly string[],
@@ -40,7 +40,7 @@ export function begin(
     isPiped,
     encode: toBytes,
   };
-  // No argument has a NUL: bash drops them where they would come into one.
+  // bash drops NUL bytes from arguments.
   const plain = words.map((each) => each.replaceAll('\0', ''));
   const files: Promise<void>[] = [];
   const { cwd } = context;
@@ -57,7 +57,7 @@ export function begin(
     stderr: (data) => {
       if (!print('stderr', data)) host.io.stderr(data);
     },
-    // An empty answer is news to whoever looks at it, not to a script that does.
+    // Hints about an empty result are for the user, so they are dropped when a script captures the output.
     hint: (hint) => {
       if (!marks.includes('o') || !/^(?:nothingFound|noSuchKey)$/.test(hint.code)) host.io.hint(hint);
     },
@@ -67,7 +67,7 @@ export function begin(
       files.push(saveBytes(fs, cwd, path, data));
       host.io.save?.(name, data, path);
     },
-    // What is given is not typed: nobody is asked for it.
+    // Do not prompt the user for input that comes from a pipe.
     waiting: (waiting) => {
       const isForInput = waiting?.for === 'input' || (waiting?.for === 'stream' && waiting.input);
       if (!isPiped || !isForInput) host.io.waiting?.(waiting);

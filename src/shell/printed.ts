@@ -1,4 +1,4 @@
-/** A tree as text again. `eval` and `source` read text, so what they read is rewritten and printed for them. */
+/** Serializes a rewritten syntax tree, for `eval` and `source`, which take text. */
 import type { ScriptNode, WordNode } from 'just-bash';
 import { Bash } from 'just-bash/browser';
 import type { Redirection } from './tree.ts';
@@ -12,7 +12,7 @@ export function printScript(ast: ScriptNode): string {
   return printer.transform(':').script;
 }
 
-/** just-bash prints a here-document or a newline in a word so that it is not read back. */
+/** just-bash prints here-documents, and newlines in words, in a form that it cannot parse again. */
 function makePrintable(node: unknown): void {
   if (Array.isArray(node)) for (const item of node) makePrintable(item);
   else if (typeof node === 'object' && node !== null) {
@@ -34,7 +34,7 @@ function toHereString(node: Redirection): void {
   if (node.target.type !== 'HereDoc') return;
   const parts = [...node.target.content.parts];
   const last = parts.at(-1);
-  // A here-string ends its text in a newline by itself.
+  // A here-string appends its own newline.
   if (last?.type === 'Literal') parts.splice(-1, 1, { type: 'Literal', value: last.value.replace(/\n$/, '') });
   node.operator = '<<<';
   node.target = { type: 'Word', parts: [{ type: 'DoubleQuoted', parts }] };

@@ -1,16 +1,16 @@
 /**
- * Bytes that are no text. The shell's strings are text, and so is what goes through its pipes. A byte from 0x80 on that belongs to no
- * UTF-8 goes through as a character of Unicode's private use, and is a byte again wherever bytes count: in a file, in a key, in `wc -c`.
+ * Carries binary data through just-bash, whose strings and pipes are Unicode text. A byte that is not valid UTF-8 is escaped as a
+ * private-use character, and unescaped wherever bytes matter: in a file, a key or `wc -c`.
  */
 import { type Bytes, decodeRune, utf8Encode } from '../base/index.ts';
 
 /** U+EF80 … U+EFFF stand for the bytes 0x80 … 0xFF. */
 const OFFSET = 0xef00;
 const CARRIED = /[\uef80-\uefff]/;
-/** The same as they stand in UTF-8. */
+/** The UTF-8 prefixes of those characters. */
 const CARRIED_BYTES = /\xee[\xbe\xbf]/;
 
-/** Any bytes as text of which {@link toBytes} makes the same bytes again. */
+/** Decodes any bytes losslessly; {@link toBytes} is the inverse. */
 export function toText(bytes: Bytes): string {
   if (!/[\x80-\xff]/.test(bytes)) return bytes;
   const units = new Uint16Array(bytes.length);
@@ -33,7 +33,7 @@ export function toBytes(text: string): Bytes {
   return CARRIED.test(text) ? release(utf8Encode(text)) : utf8Encode(text);
 }
 
-/** What came through a pipe as UTF-8, with the bytes that were carried. */
+/** Unescapes the UTF-8 bytes that came through a pipe. */
 export function release(piped: Bytes): Bytes {
   if (!CARRIED_BYTES.test(piped)) return piped;
   const bytes = new Uint8Array(piped.length);
@@ -49,7 +49,7 @@ export function release(piped: Bytes): Bytes {
   return join(bytes.subarray(0, count));
 }
 
-/** A text of character codes, or of bytes. */
+/** Builds a string from character codes or bytes. */
 export function join(codes: Uint8Array | Uint16Array): string {
   const parts: string[] = [];
   for (let at = 0; at < codes.length; at += 8192) parts.push(String.fromCharCode(...codes.subarray(at, at + 8192)));
@@ -60,11 +60,11 @@ const HIGH = { hex: String.raw`\\x[89a-fA-F][0-9a-fA-F]`, octal: String.raw`\\[2
 const ESCAPES = {
   /** In `$'…'` and in the format of printf. */
   quoted: new RegExp(String.raw`\\\\|((?:${HIGH.hex}|${HIGH.octal})+)`, 'g'),
-  /** Behind `echo -e`, and for `%b`. */
+  /** In `echo -e` and `%b`. */
   echo: new RegExp(String.raw`\\\\|((?:${HIGH.hex}|${HIGH.zero})+)`, 'g'),
 };
 
-/** `\xe4\xbd\xa0` and `\377` as what they stand for; the shell itself would take each for a character of that number. */
+/** Decodes `\xe4\xbd\xa0` and `\377` as bytes; just-bash would read each escape as a code point. */
 export function readHighEscapes(text: string, kind: keyof typeof ESCAPES): string {
   return text.replace(ESCAPES[kind], (whole, escapes: string | undefined) => {
     if (escapes === undefined) return whole;

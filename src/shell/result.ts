@@ -1,4 +1,4 @@
-/** Answers of programs that say little. */
+/** Constructors for command results without stdout. */
 import type { ExecResult } from 'just-bash/browser';
 
 export function ended(exitCode: number): ExecResult {

@@ -1,4 +1,7 @@
-/** Prepares a script's tree for our programs, and finds what in it cannot be had. */
+/**
+ * The main rewriting pass over a script's syntax tree: marks redirections, inserts internal commands and finds unsupported
+ * constructs.
+ */
 import type { CommandNode, PipelineNode, ScriptNode, SimpleCommandNode, StatementNode, WordNode } from 'just-bash';
 import { type Hint, isElsewhere } from '../console/index.ts';
 import { type Around, collectFunctions, isMissing, NAMES_PLACES, type Objection } from './around.ts';
@@ -23,14 +26,14 @@ import {
   wordsOf,
 } from './tree.ts';
 
-/** Programs of ours that a rewritten script calls. */
+/** The internal commands that a rewritten script calls. */
 export const OWN = {
   ...FLOW,
   begin: '__begin',
   beginFlow: FLOW.begin,
   end: '__end',
   missing: '__missing',
-  /** The same, and it has not failed. */
+  /** Like `missing`, but exits with 0. */
   unneeded: '__unneeded',
   turn: '__turn',
   clock: '__clock',
@@ -41,9 +44,9 @@ export const OWN = {
   seconds: '__seconds',
   random: '__random',
   look: '__look',
-  /** Hears that subshells are over which may have set traps. */
+  /** Runs the EXIT traps of subshells that have ended. */
   left: '__left',
-  /** Hears of descriptors above 2 that are not open any more. */
+  /** Reports that descriptors above 2 were closed. */
   closed: '__closed',
   /** Rewrites what `eval` and `source` are about to read. */
   text: '__text',
@@ -55,20 +58,20 @@ export const LAST_JOB = '__last_job';
 
 type Operation = Extract<WordNode['parts'][number], { readonly type: 'ParameterExpansion' }>['operation'];
 
-/** These print nothing that could be in somebody's way, and take a variable in front of them for their own. */
+/** Builtins that get no stream letters: their output needs no streaming, and they would keep a prefix variable. */
 const SILENT = new Set('local declare typeset export readonly return break continue exit shift unset set let'.split(' '));
 
 /**
- * @param jobs takes what is to run in the background; `__job N` starts the Nth
- * @returns the first thing that cannot be had
+ * @param jobs receives the background statements; `__job N` starts the Nth
+ * @returns the first unsupported construct
  */
 export function rewrite(script: ScriptNode, around: Around, jobs: StatementNode[] = []): Objection | undefined {
   const defined = new Set<string>();
   const objections: Objection[] = [];
   let subshells = 0;
-  /** Commands beside which something of ours stands already. */
+  /** Commands that `withOwn` has already wrapped. */
   const inner = new Set<CommandNode>();
-  /** Of the command that is looked at; and of the one around, for what stands in a substitution counts its own. */
+  /** The current command's line; `outside` is the enclosing command's, because a substitution numbers its own lines. */
   let line = 1;
   let outside: number | undefined;
 
@@ -108,7 +111,7 @@ export function rewrite(script: ScriptNode, around: Around, jobs: StatementNode[
         tellVirtualTime(node);
         break;
       case 'ArithmeticExpression':
-        // just-bash would read the text again, and not what became of it.
+        // Otherwise just-bash would parse the text again and ignore the rewritten tree.
         if (/SECONDS|EPOCH|RANDOM|\$\(|`/.test(node.originalText ?? '')) node.originalText = '';
         break;
       case 'ArithVariable':
@@ -116,7 +119,7 @@ export function rewrite(script: ScriptNode, around: Around, jobs: StatementNode[
         else return;
         break;
       case 'Assignment':
-        // From now on it counts from there.
+        // Assigning to SECONDS restarts the count from that value.
         if (node.name === 'SECONDS' && node.value !== null)
           Object.assign(node, { name: '__since', value: substitution(OWN.seconds, [node.value]) });
         break;
@@ -124,11 +127,11 @@ export function rewrite(script: ScriptNode, around: Around, jobs: StatementNode[
         node.items = node.items.flatMap(splitRange);
         break;
       case 'FunctionDef':
-        // Its ends are those of whoever calls it.
+        // A function's streams are its caller's.
         visit(node.body, { ...TERMINAL, isKnown: false });
         return;
       case 'For':
-        // just-bash would split them.
+        // Without a word list, just-bash would split the positional parameters.
         node.words ??= [{ type: 'Word', parts: [{ type: 'DoubleQuoted', parts: [ALL] }] }];
         visitLoop(node, ends);
         return;
@@ -160,7 +163,7 @@ export function rewrite(script: ScriptNode, around: Around, jobs: StatementNode[
 
   const visitPipeline = (node: PipelineNode, ends: Ends): void => {
     for (const each of node.commands) if (each.type === 'SimpleCommand') callPlainly(each);
-    // Nothing comes for a grep to fail at.
+    // Drop the later stages: a grep would fail on the empty output.
     if (outside !== undefined && isUnneeded(node.commands[0])) node.commands.length = 1;
     const flow = flowOf(node.commands, ends.output, (name) => defined.has(name) || around.knows(name));
     if (flow !== undefined) Object.assign(node, { commands: [flow], pipeStderr: [] });
@@ -191,7 +194,7 @@ export function rewrite(script: ScriptNode, around: Around, jobs: StatementNode[
     if (node.timed === true) timeIt(node);
   };
 
-  /** `POD=$(kubectl get pod …)`: a name that nobody needs here, and no reason for `set -e` to end. */
+  /** `POD=$(kubectl get pod …)`: the name is not needed here, so the missing program must not trigger `set -e`. */
   const isUnneeded = (one: CommandNode | undefined): boolean => {
     const name = one?.type === 'SimpleCommand' ? literalOf(one.name) : undefined;
     return name !== undefined && NAMES_PLACES.test(name) && !defined.has(name) && isMissing(name, around);
@@ -217,7 +220,7 @@ export function rewrite(script: ScriptNode, around: Around, jobs: StatementNode[
       object('exec does not redirect what follows here: { COMMANDS; } > FILE does');
     if (name === undefined || SILENT.has(name)) {
       if (node.name === null || name !== undefined) return;
-      // `$CMD get a`, `"$@"`: where its first word is none, just-bash takes the next, and as many as they are.
+      // `$CMD get a`, `"$@"`: after an empty command name, just-bash splits the next word into name and arguments.
       node.args.unshift(node.name);
       node.name = { type: 'Word', parts: [{ type: 'ParameterExpansion', parameter: ENDS, operation: NOTHING }] };
     } else if (/^\.{0,2}\//.test(name) && !/^(?:\/usr)?\/bin\//.test(name) && !isElsewhere(name)) {
@@ -245,7 +248,7 @@ export function rewrite(script: ScriptNode, around: Around, jobs: StatementNode[
 /** `$@`. */
 const ALL = { type: 'ParameterExpansion', parameter: '@', operation: null } as const;
 
-/** Variables that are new each time: clocks, and chance. */
+/** Variables that are computed on each use, with the command that computes them. */
 const CLOCKS: ReadonlyMap<string, readonly [name: string, ...args: string[]]> = new Map([
   ['SECONDS', [OWN.seconds]],
   ['EPOCHSECONDS', ['date', '+%s']],
@@ -260,7 +263,7 @@ function tellVirtualTime(node: Extract<TreeNode, { readonly type: 'ParameterExpa
   Object.assign(node, { type: 'CommandSubstitution', body, legacy: false });
 }
 
-/** `${X+}`: set or not, it is nothing. */
+/** `${X+}`, which is empty whether or not X is set. */
 const NOTHING: Operation = { type: 'UseAlternative', word: { type: 'Word', parts: [] }, checkEmpty: false };
 
 /** `"$(NAME ARGS)"`. */
@@ -270,12 +273,12 @@ function substitution(name: string, args: readonly WordNode[]): WordNode {
   return { type: 'Word', parts: [{ type: 'DoubleQuoted', parts: [{ type: 'CommandSubstitution', body, legacy: false }] }] };
 }
 
-/** Something of ours before or behind a command that just-bash takes for less than it is. */
+/** Adds internal commands around a command that just-bash handles incompletely. */
 function withOwn(one: CommandNode): CommandNode {
   const name = one.type === 'SimpleCommand' ? literalOf(one.name) : undefined;
-  // What a subshell has set is seen once more, for its trap.
+  // Record the subshell's variables once more, for its trap.
   if (name === 'exit') return group(command(OWN.look), one);
-  // A loop that goes on has not failed.
+  // `continue` resets the status to 0.
   if (name === 'continue') return group(command(':'), one);
   const hasTrap = one.type === 'Subshell' && JSON.stringify(one.body).includes('"value":"trap"');
   return hasTrap ? group(one, command(OWN.left)) : one;
@@ -285,7 +288,7 @@ function group(...commands: CommandNode[]): CommandNode {
   return { type: 'Group', body: commands.map((each) => statement(pipeline(each))), redirections: [] };
 }
 
-/** `( flock 200; … ) 200>FILE`: whoever has locked a file lets go of it when it is closed. */
+/** `( flock 200; … ) 200>FILE`: closing the descriptor releases the lock. */
 function tellClosed(around: CommandNode): CommandNode {
   const isExec = around.type === 'SimpleCommand' && literalOf(around.name) === 'exec' && around.args.length === 0;
   if (around.type === 'FunctionDef' || (around.type === 'SimpleCommand' && !isExec)) return around;
@@ -295,7 +298,7 @@ function tellClosed(around: CommandNode): CommandNode {
   return group(around, command(OWN.closed, ...closed));
 }
 
-/** `time` in virtual time: the pipeline between two looks at the clock. */
+/** `time` in virtual time: reads the clock before and after the pipeline. */
 function timeIt(node: PipelineNode): void {
   const inner: PipelineNode = { ...node, timed: false };
   const form = node.timePosix === true ? 'posix' : 'bash';
@@ -304,7 +307,10 @@ function timeIt(node: PipelineNode): void {
   Object.assign(node, { timed: false, negated: false, commands: [group], pipeStderr: [] });
 }
 
-/** `set -eux`: just-bash would tell of our programs as well, so we do the telling. Undefined: it is no `set` that has an x. */
+/**
+ * `set -eux`: we trace commands ourselves, because just-bash would show the internal ones. Undefined if the command is not `set
+ * -x`.
+ */
 function splitTracing(node: SimpleCommandNode): CommandNode | undefined {
   const [name, ...args] = wordsOf(node);
   const at = args.findIndex(
@@ -324,7 +330,7 @@ function splitTracing(node: SimpleCommandNode): CommandNode | undefined {
   return { type: 'Group', body, redirections: [] };
 }
 
-/** just-bash ends a range after 10,000, and says nothing of it. */
+/** just-bash silently truncates a range after 10,000 items. */
 const LONGEST_RANGE = 10_000;
 
 /** `{1..20000}` as `{1..10000}` and `{10001..20000}`. */
@@ -342,7 +348,7 @@ function splitRange(item: BraceItem): BraceItem[] {
   });
 }
 
-/** Programs that would wait for somebody to type: `cat > f`, `read X`. */
+/** Commands that would read from the keyboard: `cat > f`, `read X`. */
 function readsTyped({ name, args }: SimpleCommandNode): boolean {
   const called = literalOf(name);
   if (called === 'read' && args.some((arg) => literalOf(arg)?.startsWith('-u'))) return false;

@@ -1,4 +1,4 @@
-/** One script from its start to its end, by just-bash; etcdctl and curl in it are the console's own, and time is virtual. */
+/** Runs one script in just-bash, in virtual time, with the console's etcdctl and curl. Handles Ctrl-C, `exit` and traps. */
 import type { ScriptNode, StatementNode } from 'just-bash';
 import { Bash, type ExecResult } from 'just-bash/browser';
 import { type Bytes, utf8Encode } from '../base/index.ts';
@@ -27,16 +27,16 @@ import { readSource } from './source.ts';
 import { followStatuses } from './statuses.ts';
 import { isDefinition, nameOf, sourcesIn } from './tree.ts';
 
-/** What runs in the background: a part of another script, already rewritten. */
+/** A background job: already rewritten statements of the parent script. */
 interface Part {
   readonly statements: readonly StatementNode[];
   readonly jobs: StatementNode[];
   readonly folder: string;
 }
-/** Stands for it. */
+/** The placeholder that those statements replace. */
 const PART = '__part';
 
-/** One script under way. */
+/** A running script. */
 export class Run implements RunningProgram, Host {
   readonly home: Home;
   readonly script: Script;
@@ -45,24 +45,24 @@ export class Run implements RunningProgram, Host {
   readonly shell: string;
   readonly #part: Part | undefined;
   readonly #abort = new AbortController();
-  /** What the script waits for: a program, or something that is none. Scripts do one thing after the other. */
+  /** The foreground program, or else the current wait. A script waits for one thing at a time. */
   #program: RunningProgram | undefined;
   #pause: { readonly asked: () => Waiting | undefined; readonly cancel: () => void } | undefined;
   readonly #kills: (() => void)[] = [];
-  /** Ends of the program that runs other programs, as `bash -c` and `xargs`: theirs as well. */
+  /** The stream letters of an enclosing command such as `bash -c` or `xargs`. */
   #around = '';
-  /** What is to run in the background, by the number that the rewritten script has for it. */
+  /** The background statements, indexed as `__job N` refers to them. */
   readonly #jobs: StatementNode[];
   #functions: readonly StatementNode[] = [];
-  /** Variables that every script begins with, and all of them as the last command has seen them. */
+  /** The initial variables, and the variables as the most recent command saw them. */
   #before: ReadonlyMap<string, string> = new Map();
   #seen: readonly [name: string, value: string][] = [];
-  /** Its last line has run: nothing has ended the shell before. */
+  /** The last line has run, so the shell did not exit early. */
   #isWhole = false;
-  /** Interrupted: nothing of it begins any more. */
+  /** Interrupted: no further command starts. */
   #isStopped = false;
   #isOver = false;
-  /** Typed before anybody asked. */
+  /** Input typed before any program read it. */
   #typed: Bytes = '';
   #isClosed = false;
 
@@ -77,7 +77,7 @@ export class Run implements RunningProgram, Host {
     this.#start().then(
       (exit) => this.#end(exit),
       (error: unknown) => {
-        // Whatever just-bash throws beside what a script can do is told as a shell's own failure.
+        // Report unexpected exceptions from just-bash as shell errors.
         this.io.stderr(utf8Encode(`bash: ${error instanceof Error ? error.message : String(error)}\n`));
         this.#end({ code: 2, signal: undefined });
       },
@@ -99,7 +99,7 @@ export class Run implements RunningProgram, Host {
     else this.#program.closeInput();
   }
 
-  /** A program may catch it and end by itself: then the script goes on, as after a shell's child that did. */
+  /** If the program catches the signal and exits by itself, the script continues, as in bash. */
   interrupt(): void {
     if (this.#program === undefined) this.stop('SIGINT');
     else this.#program.interrupt();
@@ -114,7 +114,7 @@ export class Run implements RunningProgram, Host {
     return this.#program !== undefined;
   }
 
-  /** What is under way gets to write its file; nothing begins any more but what a trap says. */
+  /** The running command may still write its file; after that only a trap's action runs. */
   stop(signal: 'SIGINT' | 'SIGKILL'): void {
     if (this.#isOver) return;
     const exit: ProgramExit = { code: undefined, signal };
@@ -254,7 +254,7 @@ export class Run implements RunningProgram, Host {
       customCommands: commandsOf(this, this.#jobs, (context) => this.#hear(context)),
       sleep: (ms) => this.pass(ms * 1000),
       processInfo: { uid: 0, gid: 0 },
-      // Our own code runs between a script's commands.
+      // just-bash's sandbox would block our own code, which runs between a script's commands.
       defenseInDepth: false,
       executionLimits: {
         maxExecutionTimeMs: Number.POSITIVE_INFINITY,
@@ -271,7 +271,7 @@ export class Run implements RunningProgram, Host {
       ...home.definitions.values(),
       home.arrays,
       ...[...home.integers].map((name) => `declare -i ${name}`),
-      // `set -e` minds the last of a list alone.
+      // Restores `$?`. `set -e` looks only at the last command of a list.
       `${OWN.begin} ${status} && :`,
       text,
       `${OWN.end} $? "$(declare -a)" "$(declare -A)"`,
@@ -279,17 +279,17 @@ export class Run implements RunningProgram, Host {
     const whole = readSource(lines.filter((line) => line !== '').join('\n'));
     const result = await bash.exec(whole, { rawScript: true, signal: this.#abort.signal });
     if (this.#isStopped) return await never();
-    // What the shell itself said; programs have written for themselves.
+    // The shell's own output; commands have already written theirs.
     if (result.stdout !== '') this.io.stdout(toBytes(result.stdout), undefined);
     if (result.stderr !== '') this.io.stderr(toBytes(result.stderr));
-    // just-bash forgets what a script has set that ends before its last line.
+    // just-bash discards the variables of a script that exits early.
     const env = this.#isWhole ? result.env : { ...result.env, ...this.variables() };
     if (this.#part === undefined) await this.#leaveBehind(text, env);
     else await this.#runTraps([...home.allTraps.takeInner(this.shell), home.allTraps.take(this.shell)], env);
     return { code: result.exitCode, signal: undefined };
   }
 
-  /** What the next line finds: functions, options, variables, the folder; and what is to be done where the shell has ended. */
+  /** Persists functions, options, variables and the working directory. If the shell exited, runs its EXIT traps. */
   async #leaveBehind(text: string, env: Readonly<Record<string, string>>): Promise<void> {
     const { home } = this;
     home.define(text);
@@ -304,7 +304,7 @@ export class Run implements RunningProgram, Host {
     this.script.leave();
   }
 
-  /** Rewrites a script, or puts the part of another in its place. */
+  /** Rewrites the script, and replaces the placeholder with a job's statements. */
   #prepare(ast: ScriptNode): ScriptNode {
     this.home.fs.provide(largestCut(ast.statements.map(({ sourceText }) => sourceText).join('\n')));
     followStatuses(ast, this.home);
@@ -316,7 +316,7 @@ export class Run implements RunningProgram, Host {
       : { ...ast, statements: ast.statements.flatMap((each) => (nameOf(each) === PART ? part : [each])) };
   }
 
-  /** Every program passes here before it runs. */
+  /** Records the variables before each command. @returns false if the script has been stopped */
   #hear(context: Context): boolean {
     if (this.#isStopped) return false;
     this.#seen = [...context.env];
@@ -339,14 +339,14 @@ export class Run implements RunningProgram, Host {
     this.#program = undefined;
   }
 
-  /** What a job does besides, with the functions that it has. */
+  /** Rewrites a trap's action to run in a job, with the job's functions. */
   #partOf(text: string): readonly StatementNode[] {
     const ast = this.home.parse(text);
     rewrite(ast, this.home, this.#jobs);
     return [...this.#functions, ...ast.statements];
   }
 
-  /** Hands on the variables that whoever typed has set, now or before. */
+  /** Passes the user's variables on to the session. */
   #keep(variables: readonly (readonly [name: string, value: string])[]): void {
     if (this.#part !== undefined) return;
     const { options, setEnv } = this.script;

@@ -1,13 +1,13 @@
-/** `seq -f 'key%03g' 5`: just-bash counts, and the numbers are put into the form here. */
+/** `seq -f 'key%03g' 5`: formats the numbers that just-bash's seq generates. */
 
 interface Form {
   readonly format: string;
   readonly separator: string;
-  /** Arguments without these. */
+  /** The remaining arguments. */
   readonly others: string[];
 }
 
-/** Undefined: no form is given. */
+/** Undefined if no format is given. */
 export function formOf(args: readonly string[]): Form | undefined {
   const others: string[] = [];
   const found: Record<string, string> = {};
@@ -20,7 +20,7 @@ export function formOf(args: readonly string[]): Form | undefined {
   return found.f === undefined ? undefined : { format: found.f, separator: found.s ?? '\n', others };
 }
 
-/** @param numbers one a line */
+/** @param numbers one per line */
 export function fillForm({ format, separator }: Form, numbers: string): string {
   const filled = numbers
     .split('\n')

@@ -1,9 +1,9 @@
-/** Where the answer of a program goes that hands it out at its end. */
+/** Routes a finished command's output to the terminal or back to the script. */
 import type { ExecResult } from 'just-bash/browser';
 import type { Hint, ProgramIo } from '../console/index.ts';
 import { toBytes, toText } from './raw.ts';
 
-/** Writes to the terminal what goes there. @param ends as of a command's marks @returns what is left for the script */
+/** Writes the streams that go to the terminal. @param ends the command's stream letters @returns the rest, for the script */
 export function showResult(io: ProgramIo, result: ExecResult, ends: string, hint: Hint | undefined): ExecResult {
   const { stderr, exitCode, internalStdinConsumed } = result;
   const isBytes = result.stdoutKind === 'bytes' || (result.stdoutKind === undefined && result.stdoutEncoding === 'binary');
@@ -21,7 +21,7 @@ export function showResult(io: ProgramIo, result: ExecResult, ends: string, hint
   }
   if (ends.includes('e')) left.stderr = stderr;
   else if (stderr !== '') io.stderr(toBytes(stderr));
-  // Beside what is seen: an error, or a list that is empty.
+  // Show a hint only if its subject is visible: an error, or an empty list.
   if (hint !== undefined && !ends.includes(exitCode === 0 ? 'o' : 'e')) io.hint(hint);
   return left;
 }

@@ -1,4 +1,4 @@
-/** Sizes as head, tail, dd and truncate take them. */
+/** Parses the sizes that head, tail, dd and truncate accept. */
 
 const UNITS: Readonly<Record<string, number>> = { '': 0, K: 1, M: 2, G: 3 };
 
@@ -10,7 +10,7 @@ export function sizeOf(text: string): number {
   return Number(digits) * (rest === 'B' ? 1000 : 1024) ** (UNITS[unit.toUpperCase()] ?? 0);
 }
 
-/** The largest size that a script cuts out with `head -c`; where only its run can tell, more than a request may have. */
+/** The largest `head -c` size in a script. A size known only at run time counts as larger than a valid request. */
 export function largestCut(script: string): number {
   const cuts = [...script.matchAll(/\bhead\b[^|;\n]*?\s(?:-c\s*|--bytes[= ])"?([^\s"|;)]+)/g)].map(([, size = '']) => size);
   return Math.max(0, ...cuts.map((size) => (size.startsWith('$') ? 2 * 1024 * 1024 : sizeOf(size) || 0)));

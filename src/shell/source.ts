@@ -1,19 +1,19 @@
-/** What just-bash reads otherwise than bash, put so that both mean the same. */
+/** Preprocesses source text where just-bash's parser differs from bash's. */
 import { readHighEscapes } from './raw.ts';
 
-/** Here-documents, comments, escapes and quotes, so that what follows is looked for only between them. */
+/** Here-documents, comments, escapes and quotes. They are masked, so that the patterns below match only outside them. */
 const QUOTES =
   /(?<!<)<<(?!<)-?[ \t]*['"\\]?(?<end>\w+)['"]?[^\n]*\n(?:[\s\S]*?\n)?\t*\k<end>(?=\n|$)|(?<comment>(?<![^\s;&|()])#.*)|\\[\s\S]|(?<!\$)'[^']*'|"(?:[^"\\]|\\[\s\S])*"|\$'(?<bytes>(?:[^'\\]|\\[\s\S])*)'/g;
-/** They stand for quotes and comments: characters of private use, which no script has. */
+/** Private-use characters that mask quotes and comments. */
 const QUOTE = '\uee00';
 const COMMENT = '\uee01';
-/** Where a word begins that reads like an assignment. */
+/** A word that starts like an assignment. */
 const ASSIGNS = /^[A-Za-z_]\w*\+?=/;
 /** `for kv in a=1 b=2`: words, not assignments. */
 const LOOP_WORDS = /(\bfor\s+\w+\s+in\s)([^;\n]*)/g;
 /** `(( x <<= 1 ))`, in which just-bash takes `<<` for a here-document. */
 const ARITHMETIC_COMMAND = /(?<![$(]|\bfor\s*)\(\(((?:[^()\n]|\((?:[^()\n]|\([^()\n]*\))*\))*)\)\)/g;
-/** What declares arrays with their values. */
+/** Builtins that can declare an array with its values. */
 const DECLARES = /(?<![\w$-])(declare|typeset|local|readonly|export)(?=[ \t])/g;
 
 export function readSource(script: string): string {
@@ -44,7 +44,10 @@ function escapeItems(plain: string): string {
   return escaped;
 }
 
-/** `declare -A m=([db]="my app")` as `{ declare -A m; m=([db]="my app"); }`: behind its name just-bash splits values at their blanks. */
+/**
+ * Rewrites `declare -A m=([db]="my app")` to `{ declare -A m; m=([db]="my app"); }`, because just-bash splits values after
+ * `declare`.
+ */
 function splitDeclarations(plain: string): string {
   if (!plain.includes('=(')) return plain;
   let done = '';
@@ -56,7 +59,7 @@ function splitDeclarations(plain: string): string {
     if (arrays.length === 0) continue;
     const names = words.map((each) => (arrays.includes(each) ? each.slice(0, each.search(/\+?=/)) : each));
     const declared = [name, ...names].join(' ');
-    // What is for reading only has its values before.
+    // A read-only array gets its values before it becomes read-only.
     const isFixed = name === 'readonly' || words.some((each) => /^-\w*r/.test(each));
     const kind = words.some((each) => /^-\w*A/.test(each)) ? '-A' : '-a';
     const first = [name === 'local' ? name : 'declare', kind, ...names.filter((each) => /^\w+$/.test(each))].join(' ');
@@ -67,7 +70,7 @@ function splitDeclarations(plain: string): string {
   return done + plain.slice(at);
 }
 
-/** The words of a command up to its end, with what stands in brackets in one. */
+/** The remaining words of a command; a parenthesized list belongs to one word. */
 function wordsFrom(plain: string, from: number): { readonly words: readonly string[]; readonly end: number } {
   const words: string[] = [];
   let end = from;
@@ -81,7 +84,7 @@ function wordsFrom(plain: string, from: number): { readonly words: readonly stri
       else if (plain[at] === ')') depth--;
       at++;
     }
-    // It goes on in the next line.
+    // The parenthesis is not closed.
     if (depth > 0) return { words: [], end };
     if (at === start) break;
     words.push(plain.slice(start, at));

@@ -1,4 +1,4 @@
-/** What a script's failures lead to, where just-bash knows less than a shell: `set -e` and `trap … ERR`. */
+/** Applies the rewrites for `set -e` and `trap … ERR` to the user's statements. */
 import type { ScriptNode } from 'just-bash';
 import { collectFunctions } from './around.ts';
 import { errorTrapIn, followFailures } from './failures.ts';
@@ -7,7 +7,7 @@ import { OWN } from './rewrite.ts';
 import { easeTested, isStrict } from './strict.ts';
 import { beginningOf, isDefinition, lineOf } from './tree.ts';
 
-/** @param ast changed, but for what stands around the lines of whoever typed */
+/** @param ast changed in place, except for the prelude and epilogue around the user's lines */
 export function followStatuses(ast: ScriptNode, home: Home): void {
   const { isSet, isInherited } = errorTrapIn(ast);
   home.sharesErrorTrap ||= isInherited;

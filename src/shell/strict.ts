@@ -1,11 +1,11 @@
 /**
- * `set -e` where somebody looks at the status: there a shell lets functions and groups go on behind a failure, and in a substitution in any
- * case. just-bash does that in conditions alone, so these become one.
+ * bash suspends `set -e` inside functions and groups whose status is tested, and in substitutions. just-bash does so only in
+ * conditions, so these are rewritten into conditions.
  */
 import type { PipelineNode, StatementNode, WordNode } from 'just-bash';
 import { command, isNode, literalOf, pipeline, statement, type TreeNode, wordsOf } from './tree.ts';
 
-/** Whether a script sets the option, or begins with it. */
+/** Whether a script or its prelude turns on `set -e`. */
 export function isStrict(node: unknown): boolean {
   if (Array.isArray(node)) return node.some(isStrict);
   if (typeof node !== 'object' || node === null) return false;
@@ -16,7 +16,7 @@ export function isStrict(node: unknown): boolean {
   return Object.values(node).some(isStrict);
 }
 
-/** @param statements changed @param isFunction by its name @param keep our program that ends with a given status */
+/** @param statements changed in place @param keep the internal command that exits with a given status */
 export function easeTested(statements: readonly StatementNode[], isFunction: (name: string) => boolean, keep: string): void {
   const visit = (node: unknown): void => {
     if (Array.isArray(node)) node.forEach(visit);
@@ -34,7 +34,7 @@ export function easeTested(statements: readonly StatementNode[], isFunction: (na
       node.body.statements.unshift(statement(pipeline(command('set', '+e'))));
   };
 
-  /** One program alone has nothing that could go on. */
+  /** A single program has no later command that could be skipped. */
   const runsMore = ({ commands }: PipelineNode): boolean =>
     commands.some((each) => each.type !== 'SimpleCommand' || isFunction(literalOf(each.name) ?? ''));
 

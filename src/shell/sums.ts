@@ -1,17 +1,17 @@
 /**
- * `$(( $(etcdctl get n --print-value-only) + 1 ))`: in a sum just-bash runs a command without the script's variables, so what it prints is
- * put into a variable before.
+ * Moves command substitutions out of the arithmetic that just-bash evaluates, as in `$(( n += $(etcdctl get …) ))`. just-bash would
+ * run them without the script's variables.
  */
 import type { ScriptNode, WordNode } from 'just-bash';
 import type { Assignment } from './tree.ts';
 
-/** Takes the commands out of a part's sums. @param parse reads a script @returns the variables that stand for them */
+/** Replaces each substitution with a variable. @returns the assignments of those variables */
 export function takeOutOfSums(part: unknown, parse: (text: string) => ScriptNode | undefined): Assignment[] {
   const taken: Assignment[] = [];
   const look = (value: unknown): void => {
     if (Array.isArray(value)) value.forEach(look);
     else if (typeof value === 'object' && value !== null) {
-      // Commands there have sums of their own.
+      // Nested commands are handled when they are visited.
       if ('type' in value && (value.type === 'CommandSubstitution' || value.type === 'ProcessSubstitution')) return;
       const body = isInSum(value) ? parse(value.command) : undefined;
       if (body === undefined) Object.values(value).forEach(look);

@@ -1,4 +1,4 @@
-/** Programs that set and ask when a file was written, by virtual time. */
+/** `touch`, and the arguments that make `find`, `date` and `printf` use virtual time. */
 import type { ExecResult, IFileSystem } from 'just-bash/browser';
 import { type Clock, Moment } from './clock.ts';
 import { adaptDate, readDate } from './dates.ts';
@@ -43,7 +43,7 @@ export async function touch(args: readonly string[], { fs, folder, now }: ToolIn
   return ended(0);
 }
 
-/** `202601311200.30` as a date that is read. */
+/** Converts the `touch -t` stamp `202601311200.30` to `date -d` syntax. */
 function plainStamp(stamp: string): string {
   return stamp.replace(
     /^(\d{8})(\d\d)(\d\d)(?:\.(\d\d))?$/,
@@ -51,7 +51,7 @@ function plainStamp(stamp: string): string {
   );
 }
 
-/** µs since 1970; undefined: there is no such file. */
+/** µs since 1970; undefined if the file does not exist. */
 async function writtenAt(fs: IFileSystem, folder: string, path: string): Promise<number | undefined> {
   try {
     return Math.round((await fs.stat(fs.resolvePath(folder, path))).mtime.getTime() * 1000);
@@ -62,9 +62,7 @@ async function writtenAt(fs: IFileSystem, folder: string, path: string): Promise
 
 const AGES: Readonly<Record<string, number>> = { '-mtime': 86_400, '-mmin': 60 };
 
-/**
- * `find -mtime +7`: the bundled one would ask the machine's clock. Files that were written when the border was stand for it.
- */
+/** `find -mtime +7`: just-bash would use the real clock, so age tests become `-newer` with a reference file at the cutoff. */
 async function compareTimes(args: readonly string[], fs: IFileSystem, start: number): Promise<string[]> {
   let count = 0;
   const standIn = async (micros: number): Promise<string> => {
@@ -88,7 +86,7 @@ async function compareTimes(args: readonly string[], fs: IFileSystem, start: num
       const before = (age: number) => standIn(start - age * unit * 1_000_000);
       const age = Number(digits);
       if (sign === '-') adapted.push('-newer', await before(age));
-      // Days are counted whole: +7 is 8 days old.
+      // Ages are whole days: +7 means at least 8 days old.
       else if (sign === '+') adapted.push('!', '-newer', await before(arg === '-mtime' ? age + 1 : age));
       else adapted.push('!', '-newer', await before(age), '-newer', await before(age + 1));
     }
@@ -97,7 +95,7 @@ async function compareTimes(args: readonly string[], fs: IFileSystem, start: num
   return adapted;
 }
 
-/** Arguments of programs that would ask the machine's clock. */
+/** Rewrites the arguments of utilities that would read the real clock. */
 export async function adaptTimes(
   name: string,
   args: string[],
@@ -113,11 +111,11 @@ export async function adaptTimes(
   const path = joined ? (args[at] ?? '').slice('--reference='.length) : (args[at + 1] ?? '');
   const written = await writtenAt(fs, cwd, path);
   const others = args.filter((_, place) => place !== at && (joined || place !== at + 1));
-  // Without such a file the program says what is wrong.
+  // If the file is missing, `date` reports it.
   return written === undefined ? args : adaptDate(others, written, env.get('TZ'));
 }
 
-/** What `printf` takes from its words: `%(%F)T` a time, and a `*` a number of its own. */
+/** The directives that consume printf's arguments: `%(%F)T` takes a time, and `*` takes an extra number. */
 const FIELDS = /%%|%[-+ #0]*(\*|\d*)(?:\.(\*|\d*))?(?:\([^)]*\)(T)|[a-zA-Z])/g;
 
 /** `printf '%(%F %T)T'`: without a time, or with -1, it is now. */

@@ -1,4 +1,4 @@
-/** What a small program of ours is given. */
+/** The interface of the utilities that we implement ourselves. */
 import type { ExecResult, IFileSystem } from 'just-bash/browser';
 import type { Bytes, Prng } from '../base/index.ts';
 
@@ -6,7 +6,7 @@ export interface ToolInput {
   readonly stdin: () => Bytes;
   readonly fs: IFileSystem;
   readonly folder: string;
-  /** Lines that a `head` behind it takes. */
+  /** The number of lines that a following `head` takes. */
   readonly lines: number | undefined;
   /** µs since 1970. */
   readonly now: () => number;

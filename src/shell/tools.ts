@@ -1,4 +1,4 @@
-/** Small programs that people use around etcdctl and that just-bash lacks. */
+/** The table of utilities that we implement because just-bash lacks them, and the smallest of them. */
 import type { ExecResult } from 'just-bash/browser';
 import type { Bytes } from '../base/index.ts';
 import { calculate } from './bc.ts';
@@ -46,7 +46,7 @@ export const TOOLS: ReadonlyMap<string, Tool> = new Map<string, Tool>([
 
 const ENOUGH_LINES = 100_000;
 
-/** What files have, one behind the other; without any, standard input. */
+/** Concatenates files, or reads stdin if there are none. */
 async function readAll(name: string, paths: readonly string[], { stdin, fs, folder }: ToolInput): Promise<Bytes | ExecResult> {
   if (paths.length === 0) return stdin();
   let all = '';
@@ -84,7 +84,7 @@ async function showAll(args: readonly string[], input: ToolInput): Promise<ExecR
   return typeof data === 'string' ? printed(data) : data;
 }
 
-/** `head -n -2`; undefined: just-bash's own head can do what is asked. */
+/** `head -n -2`; undefined if just-bash's head can handle the arguments. */
 export function headButLast(args: readonly string[]): Tool | undefined {
   const asked = allButLast(args);
   if (asked === undefined) return undefined;
@@ -100,7 +100,7 @@ export function headButLast(args: readonly string[]): Tool | undefined {
   };
 }
 
-/** `yes`: as much as somebody takes. */
+/** `yes`: prints as many lines as a following `head` takes. */
 async function sayAgain(args: readonly string[], { lines = ENOUGH_LINES }: ToolInput): Promise<ExecResult> {
   return { stdout: `${args.length === 0 ? 'y' : args.join(' ')}\n`.repeat(lines), stderr: '', exitCode: 0, stdoutKind: 'text' };
 }

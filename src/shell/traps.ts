@@ -1,13 +1,13 @@
-/** `trap COMMANDS EXIT INT`: what a shell does when it ends, or is interrupted. */
+/** The `trap` builtin, and the table of each shell's traps. */
 import type { ExecResult } from 'just-bash/browser';
 import { ended, failed } from './result.ts';
 
 const NAMES: Readonly<Record<string, string>> = { 0: 'EXIT', 1: 'HUP', 2: 'INT', 3: 'QUIT', 15: 'TERM' };
 const KNOWN = /^(?:EXIT|HUP|INT|QUIT|TERM|ERR|DEBUG|RETURN|USR[12]|PIPE|CHLD|TSTP|WINCH)$/;
 
-/** What shells have set, each by its signal. */
+/** Trap actions by shell and signal. */
 export class Traps {
-  /** By the shell that set them, as `SHELL` names it; the prompt's is ''. */
+  /** Keyed by the shell's id; the prompt's is ''. */
   readonly #shells = new Map<string, Map<string, string>>([['', new Map()]]);
 
   of(shell: string): Map<string, string> {
@@ -16,14 +16,14 @@ export class Traps {
     return traps;
   }
 
-  /** Takes what a shell that is no prompt's was to do at its end. */
+  /** Removes a job's traps. @returns its EXIT action */
   take(shell: string): string | undefined {
     const action = this.#shells.get(shell)?.get('EXIT');
     this.#shells.delete(shell);
     return action;
   }
 
-  /** Takes what subshells of a shell were to do at their end: all of them are over. */
+  /** Removes the traps of a shell's finished subshells. @returns their EXIT actions */
   takeInner(shell: string): readonly string[] {
     const inner = [...this.#shells.keys()].filter(
       (each) => each.startsWith(shell) && /^(?:\d+\.)+$/.test(each.slice(shell.length)),
@@ -34,7 +34,7 @@ export class Traps {
   }
 }
 
-/** @param traps by their signal, as bash names it; changed */
+/** @param traps by signal name; changed in place */
 export function setTrap(traps: Map<string, string>, args: readonly string[]): ExecResult {
   const [action, ...signals] = args.filter((arg, at) => !(at === 0 && /^-(?:p|-)$/.test(arg)));
   if (action === undefined) {

@@ -1,10 +1,10 @@
-/** Parts of a script's tree: how they are made, and what a word says. */
+/** Helpers that build and inspect just-bash's syntax tree. */
 import type { CommandNode, PipelineNode, ScriptNode, SimpleCommandNode, StatementNode, WordNode } from 'just-bash';
 
 export type Redirection = SimpleCommandNode['redirections'][number];
 export type Assignment = SimpleCommandNode['assignments'][number];
 
-/** Every node of a tree that is looked at by its kind. */
+/** The node types that the rewriting passes distinguish. */
 export type TreeNode =
   | ScriptNode
   | StatementNode
@@ -23,7 +23,7 @@ export function isNode(value: unknown): value is TreeNode {
   return typeof value === 'object' && value !== null && 'type' in value;
 }
 
-/** A word that means itself. */
+/** The text of a word without expansions; undefined for any other. */
 export function literalOf(given: WordNode | null | undefined): string | undefined {
   let text = '';
   const add = (parts: WordNode['parts']): boolean =>
@@ -36,7 +36,7 @@ export function literalOf(given: WordNode | null | undefined): string | undefine
   return given != null && add(given.parts) ? text : undefined;
 }
 
-/** The words of a command, `?` for those that do not mean themselves. */
+/** The words of a command, with `?` for each one that has expansions. */
 export function wordsOf({ name, args }: SimpleCommandNode): string[] {
   return [name, ...args].map((each) => literalOf(each) ?? '?');
 }
@@ -63,7 +63,7 @@ export function statement(pipelines: PipelineNode | PipelineNode[], operators: S
   return { type: 'Statement', pipelines: [pipelines].flat(), operators, background: false };
 }
 
-/** The word with which a statement begins. */
+/** The name of a statement's first command. */
 export function beginningOf({ pipelines }: StatementNode): string | undefined {
   const first = pipelines[0]?.commands[0];
   return first?.type === 'SimpleCommand' ? literalOf(first.name) : undefined;
@@ -74,7 +74,7 @@ export function isDefinition({ pipelines }: StatementNode): boolean {
   return pipelines[0]?.commands[0]?.type === 'FunctionDef';
 }
 
-/** Functions that statements define, by their name: as they were typed. */
+/** The source text of the functions that the statements define, by name. */
 export function sourcesIn(statements: readonly StatementNode[]): ReadonlyMap<string, string> {
   return new Map(
     statements.flatMap(({ pipelines, sourceText = '' }) => {
@@ -84,7 +84,7 @@ export function sourcesIn(statements: readonly StatementNode[]): ReadonlyMap<str
   );
 }
 
-/** Of a statement that is one word. */
+/** The command name, if the statement is a single word. */
 export function nameOf(statement: StatementNode | undefined): string | undefined {
   const [command, ...others] = (statement?.pipelines ?? []).flatMap(({ commands }) => commands);
   return command?.type === 'SimpleCommand' && others.length === 0 && command.args.length === 0
@@ -92,7 +92,7 @@ export function nameOf(statement: StatementNode | undefined): string | undefined
     : undefined;
 }
 
-/** From 1. */
+/** A node's line number, from 1. */
 export function lineOf(node: unknown): number {
   let line = 0;
   const look = (value: unknown): void => {

@@ -1,7 +1,7 @@
 /**
- * What a program would have made that is not here. It may name the place where a command runs, as in `kubectl exec $(kubectl get pod …) --
- * etcdctl …`, for here is one machine; and it may be missing at the terminal, where an error says so. Anywhere else it would be an empty
- * value that nobody sees.
+ * Finds where the output of a missing program would silently become an empty value. Two uses are harmless: output to the terminal,
+ * where the error is visible, and the name of a container, as in `kubectl exec $(kubectl get pod …) -- etcdctl …`, which is dropped
+ * anyway.
  */
 import type { CommandNode, PipelineNode, ScriptNode, SimpleCommandNode, StatementNode, WordNode } from 'just-bash';
 import { COMMAND_NAMES, type Hint, hintForProgram, sayMissing } from '../console/index.ts';
@@ -9,38 +9,38 @@ import { type Around, collectFunctions, isMissing, NAMES_PLACES, type Objection 
 import { callPlainly } from './called.ts';
 import { type Assignment, isNode, lineOf, literalOf, type Redirection, type TreeNode, wordsOf } from './tree.ts';
 
-/** Why there is nothing. */
+/** Why a value is empty. */
 interface Cause {
-  /** What the shell says of the program. */
+  /** The shell's error message for the program. */
   readonly text: string;
-  /** Variable or file in which it would be, where the program itself stands further up. */
+  /** The variable or file that carried the value from an earlier command. */
   readonly via: string | undefined;
   readonly hint: Hint | undefined;
-  /** Its answers name containers and the like: a variable may have one. */
+  /** The program prints container names, which a variable may hold. */
   readonly namesPlaces: boolean;
 }
 
-/** What would have it, with the cause: variables as `$NAME`, files by their path. */
+/** The variables (as `$NAME`) and files (by path) that were left empty, with the cause. */
 export type Unmade = Map<string, Cause>;
 
-/** Where something was to go: hears why it does not come. */
+/** A destination of output; it is called if that output is missing. */
 type Goal = (cause: Cause) => void;
 
-/** Nobody is misled there. */
+/** The terminal, where the user sees the error. */
 const SHOWN: Goal = () => {};
 
-/** They do something with what they read; others hand it on. */
+/** Commands that act on their input; all others pass it on. */
 const TAKERS: ReadonlySet<string> = new Set([
   ...['etcdctl', 'curl', 'xargs', 'bash', 'sh', 'source', '.', 'eval', 'read', 'mapfile', 'readarray'],
   ...COMMAND_NAMES,
 ]);
 const DECLARES = /^(?:export|local|declare|typeset|readonly)$/;
-/** Behind `||` they put nothing in its place. */
+/** After `||`, these provide no fallback value. */
 const MAKES_NOTHING = /^(?:true|false|:|exit|return|break|continue)$/;
-/** Calls of functions that are followed: enough for any script, and an end where they call each other. */
+/** Limits how many function calls are followed, so that recursion ends. */
 const MOST_CALLS = 500;
 
-/** @param unmade by what came before; changed @returns the first thing that would be empty */
+/** @param unmade from earlier commands; changed in place @returns the first value that would be empty */
 export function findUnmade(script: ScriptNode, around: Around, unmade: Unmade): Objection | undefined {
   const defined = new Set<string>();
   collectFunctions(script, defined);
@@ -48,7 +48,7 @@ export function findUnmade(script: ScriptNode, around: Around, unmade: Unmade): 
   const functions = new Map<string, CommandNode>();
   const objections: Objection[] = [];
   let callsLeft = MOST_CALLS;
-  /** Of the command around: what stands in a substitution counts its own. */
+  /** The enclosing command's line, because a substitution numbers its own lines. */
   let line = 1;
   let depth = 0;
 
@@ -148,7 +148,7 @@ export function findUnmade(script: ScriptNode, around: Around, unmade: Unmade): 
         visitAssignment({ type: 'Assignment', name: variable, value: arg, append: added === '+', array: null });
       else if (gone) visit(arg, SHOWN);
       else if (name === 'echo' || name === 'printf') visit(arg, output);
-      // `eval $(minikube docker-env)`: where containers are, and nothing more.
+      // `eval $(minikube docker-env)` only says where containers run.
       else if (name === 'eval') visit(arg, (cause) => !cause.namesPlaces && asValue(cause));
       else if (name === 'etcdctl' && isAddress(node.args, at)) visit(arg, SHOWN);
       else visit(arg, asValue);
@@ -169,7 +169,7 @@ export function findUnmade(script: ScriptNode, around: Around, unmade: Unmade): 
     else if (!append) unmade.delete(`$${name}`);
   };
 
-  /** What a command does with what it reads. */
+  /** The destination of a command's input. */
   const readBy = (reader: CommandNode, goal: Goal): Goal => {
     const name = reader.type === 'SimpleCommand' ? literalOf(reader.name) : undefined;
     if (reader.type !== 'SimpleCommand' || name === undefined || TAKERS.has(name) || functions.has(name)) return asValue;
@@ -182,7 +182,7 @@ export function findUnmade(script: ScriptNode, around: Around, unmade: Unmade): 
     };
   };
 
-  /** Where output goes behind redirections. */
+  /** The destination of stdout after redirections. */
   const outputOf = (redirections: readonly Redirection[], goal: Goal): Goal => {
     let output = goal;
     for (const { operator, fd, target } of redirections) {
@@ -203,7 +203,7 @@ export function findUnmade(script: ScriptNode, around: Around, unmade: Unmade): 
   return objections[0];
 }
 
-/** `$(uuidgen || echo none)`: somebody has thought of it. */
+/** `$(uuidgen || echo none)` has a fallback. */
 function hasOther({ operators, pipelines }: StatementNode): boolean {
   const [last, ...others] = pipelines.at(-1)?.commands ?? [];
   if (operators.at(-1) !== '||' || last?.type !== 'SimpleCommand') return false;
@@ -215,7 +215,7 @@ function hasDefault(operation: object | null): boolean {
   return operation !== null && 'type' in operation && /^(?:DefaultValue|AssignDefault|ErrorIfUnset)$/.test(String(operation.type));
 }
 
-/** `--endpoints=http://$IP:2379`: without its host it is the member that is asked anyway. */
+/** `--endpoints=http://$IP:2379`: an empty host means the default member. */
 function isAddress(args: readonly WordNode[], at: number): boolean {
   const arg = args[at];
   if (arg === undefined || !(beginOf(arg).startsWith('--endpoints=') || literalOf(args[at - 1]) === '--endpoints')) return false;
@@ -232,12 +232,12 @@ function isHalf({ name, args }: SimpleCommandNode): boolean {
   return literalOf(name) === 'openssl' && literalOf(args[0]) !== 'rand';
 }
 
-/** Without the name of whoever says it. */
+/** The error message without the `bash:` prefix. */
 function said(node: SimpleCommandNode): string {
   return sayMissing(wordsOf(node)).replace(/^bash: |\n$/g, '');
 }
 
-/** The members run already, but that is no value. */
+/** Omits the hint that the members already run, which does not explain an empty value. */
 function hintFor(node: SimpleCommandNode): Hint {
   const hint = hintForProgram(wordsOf(node));
   return hint.code === 'notHere' ? { ...hint, shownBy: undefined } : hint;
@@ -247,7 +247,7 @@ function beginOf({ parts: [first] }: WordNode): string {
   return first?.type === 'Literal' ? first.value : '';
 }
 
-/** One that a variable names is known by how it is written. */
+/** A path with expansions is identified by its syntax. */
 function pathOf(target: WordNode): string {
   return literalOf(target) ?? JSON.stringify(target.parts);
 }

@@ -1,11 +1,11 @@
-/** `xargs` with its quotes, and `-L`. */
+/** `xargs`, with quoting and `-L`. */
 import type { ExecResult } from 'just-bash/browser';
 import { ended, failed } from './result.ts';
 
 interface Asked {
-  /** By default blanks part the items, and quotes keep them together. */
+  /** By default, whitespace separates items and quotes group them. */
   delimiter: string | undefined;
-  /** Stands for a line in the command. */
+  /** The placeholder of `-I`. */
   place: string | undefined;
   items: number;
   lines: number;
@@ -32,7 +32,7 @@ const LONG: Readonly<Record<string, string>> = {
   'arg-file': 'a',
 };
 
-/** What follows the options is the command. Undefined: an option is none, and named. */
+/** Parses the options; the rest is the command. @returns a string for an unknown option */
 function readAsked(args: readonly string[]): Asked | string {
   const asked: Asked = {
     delimiter: undefined,
@@ -85,7 +85,7 @@ function readAsked(args: readonly string[]): Asked | string {
   return asked;
 }
 
-/** Items of each line; undefined: a quote is not closed. */
+/** The items of each line; undefined if a quote is not closed. */
 function readLines(text: string): string[][] | undefined {
   const lines: string[][] = [[]];
   const form = /\n|[^\S\n]+|((?:\\[\s\S]|"[^"\n]*"|'[^'\n]*'|[^\s\\"'])+)|([\s\S])/g;
@@ -123,9 +123,9 @@ function callsOf(asked: Asked, text: string): string[][] | undefined {
   return groups.map((group) => [...command, ...group]);
 }
 
-/** One item, whatever blanks it has. */
+/** Unquotes a whole line as one item. */
 function unquoteLine(line: string): string | undefined {
-  // Blanks between words are kept: they are no ends here.
+  // Spaces do not separate items here.
   const read = readLines(
     line.trimStart().replace(/\\[\s\S]|"[^"]*"|'[^']*'|\s/g, (found) => (/^\s$/.test(found) ? `\\${found}` : found)),
   );
@@ -144,7 +144,7 @@ function chunks<T>(all: readonly T[], size: number): T[][] {
   return groups;
 }
 
-/** @param read a file, or standard input @param run calls a program */
+/** @param read reads a file, or stdin @param run runs a command */
 export async function callWithItems(
   args: readonly string[],
   read: (path: string | undefined) => Promise<string | undefined>,

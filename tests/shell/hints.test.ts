@@ -1,4 +1,4 @@
-/** What stands beside an answer at the prompt, in words: typed in front of a cluster of ours. What etcdctl prints is not touched by it. */
+/** The hints that accompany etcdctl's output at the prompt. They never change the output itself. */
 import { expect, test } from 'vitest';
 import { utf8Decode } from '../../src/base/index.ts';
 import { Terminal } from '../../src/cli/shell/terminal.ts';
@@ -26,7 +26,7 @@ function openPrompt(members = 1) {
   };
 }
 
-test('addresses as people write them reach a member, for etcdctl and for curl', async () => {
+test('common address forms reach a member, in etcdctl and curl', async () => {
   const enter = openPrompt(3);
   await enter('put k v');
   for (const address of [
@@ -50,7 +50,7 @@ test('addresses as people write them reach a member, for etcdctl and for curl', 
   expect((await enter('--endpoints=localhost:2379 --command-timeout=1us put k v')).err).toContain('/localhost:2379"');
 });
 
-test('big values: through a pipe up to the limit of a request, as a word up to that of a system', async () => {
+test('large values: a pipe is limited by the request size, an argument by the system limit', async () => {
   const enter = openPrompt();
   const limit = (await enter("head -c 2000000 /dev/zero | tr '\\0' x | etcdctl put big")).err;
   expect(limit).toContain('etcdserver: request is too large');
@@ -62,7 +62,7 @@ test('big values: through a pipe up to the limit of a request, as a word up to t
   expect((await enter(`etcdctl put big "$(head -c 131071 /dev/zero | tr '\\0' x)"`)).out).toBe('OK\n');
 });
 
-test('an empty answer: the question that was asked', async () => {
+test('an empty result gets a hint about the query', async () => {
   const enter = openPrompt();
   expect((await enter('get "" --prefix')).hint).toBe('The store is empty.');
   await enter('put k v');
@@ -84,7 +84,7 @@ test('an empty answer: the question that was asked', async () => {
   expect((await enter('get a z --keys-only')).hint).toBe('');
 });
 
-test('programs and files of a real machine: what shows the same here', { tags: 'long' }, async () => {
+test('programs and files of a real machine get a hint to their equivalent', { tags: 'long' }, async () => {
   const enter = openPrompt();
   for (const [line, err, hint] of [
     ['./etcd --name infra0', 'bash: ./etcd: No such file or directory\n', /run already.*Member log.*Running:/],
@@ -106,7 +106,7 @@ test('programs and files of a real machine: what shows the same here', { tags: '
     expect(await enter(line), line).toMatchObject({ err, hint: expect.stringMatching(hint) });
 });
 
-test('commands and flags of an older etcdctl: those of today', async () => {
+test('obsolete etcdctl commands and flags get a hint to the current ones', async () => {
   const enter = openPrompt();
   for (const [line, today] of [
     ['etcdctl ls /app', 'get /app --prefix --keys-only'],
@@ -125,7 +125,7 @@ test('commands and flags of an older etcdctl: those of today', async () => {
   expect((await enter('set -- a b; echo $2')).out).toBe('b\n');
 });
 
-test('characters that look like others are stored as they were typed, and named', async () => {
+test('lookalike characters are stored as typed, with a hint', async () => {
   const enter = openPrompt();
   expect(await enter('put k “hello”')).toMatchObject({ out: 'OK\n', hint: expect.stringMatching(/^“ is no quote .* Type "/) });
   expect((await enter('get k --print-value-only')).out).toBe('“hello”\n');
@@ -145,7 +145,7 @@ test('characters that look like others are stored as they were typed, and named'
     expect(await enter(line), line).toMatchObject({ out: 'OK\n', hint: '' });
 });
 
-test('words that etcdctl drops', async () => {
+test('arguments that etcdctl ignores', async () => {
   const enter = openPrompt();
   for (const [line, hint] of [
     ['put k hello world', 'etcdctl took no notice of world. Perhaps: put k "hello world"'],
@@ -158,7 +158,7 @@ test('words that etcdctl drops', async () => {
   expect((await enter('get k --print-value-only')).out).toBe('it\n');
 });
 
-test('txn: the comparison, the operation or the empty line that was meant', async () => {
+test('txn hints at the intended comparison, operation or empty line', async () => {
   const enter = openPrompt();
   await enter('put key1 a');
   for (const [lines, hint] of [
@@ -202,7 +202,7 @@ test('etcdutl reads what snapshot save wrote', async () => {
   expect((await enter('echo x > x.db; etcdutl snapshot status x.db')).err).toBe('Error: invalid database\n');
 });
 
-test('a file goes where people save it, or they hear which folder is missing', async () => {
+test('a file is saved at its path, or the missing directory is named', async () => {
   const paths = [
     '~/a.db',
     '$PWD/b.db',
@@ -232,14 +232,14 @@ test('a file goes where people save it, or they hear which folder is missing', a
   }
 });
 
-test('what is said of this place is said once', async () => {
+test('a hint about the environment is shown once', async () => {
   const enter = openPrompt();
   const hint = 'Certificates are not checked here: the members speak plain HTTP.';
   expect((await enter('etcdctl --cacert=ca.pem put a 1\nfor i in 1 2; do curl -ks https://n1:2379/health; done')).hint).toBe(hint);
   expect((await enter('etcdctl --cacert=ca.pem get b')).hint).toMatch(/^No key b exists/);
 });
 
-test('words that stand for others are named, and nothing runs', async () => {
+test('placeholders are named, and nothing runs', async () => {
   const enter = openPrompt();
   for (const [line, err, names] of [
     ['snapshot save <file>', "bash: syntax error near unexpected token `newline'\n", '<file>'],
@@ -256,17 +256,17 @@ test('words that stand for others are named, and nothing runs', async () => {
   expect((await enter('put a "<b>"; put b <<E\n<html> x\nE\necho c > f; cat <f >g; cat g')).out).toBe('OK\nOK\nc\n');
 });
 
-test('a full store: what makes room, in its order', () => {
+test('a full store lists the recovery steps in order', () => {
   expect(sayHint(ENGLISH, { code: 'refused', error: 'noSpace' })).toMatch(/compaction .*, defrag .*, alarm disarm/);
   expect(sayHint(CHINESE, { code: 'refused', error: 'noSpace' })).toMatch(/compaction .*defrag .*alarm disarm/);
 });
 
-test('no beginning of a command, which etcdctl takes for the whole, is a program of other machines', () => {
+test('no abbreviation of an etcdctl command is taken for a missing program', () => {
   const beginnings = ROOT.children.flatMap(({ name }) => Array.from(name, (_, at) => name.slice(0, at + 1)));
   expect(beginnings.filter(isElsewhere)).toEqual([]);
 });
 
-test('a member’s name where its id belongs: Tab puts it there', async () => {
+test('Tab replaces a member name with its id', async () => {
   const enter = openPrompt(3);
   for (const line of ['member remove n2', 'member promote n2', 'move-leader n2'])
     expect(await enter(line)).toMatchObject({

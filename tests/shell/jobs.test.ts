@@ -1,17 +1,17 @@
 /**
- * What runs beside the prompt, and what never ends: jobs in the background, lines of a watch through a pipe, and what ends a shell in the
- * middle of a paste. Pasted in front of a cluster; each case says what is printed, or what the store holds afterwards.
+ * Background jobs, streaming pipelines, and exits in the middle of a paste, at the prompt of a simulated cluster.
+ * Each case checks the output or the final contents of the store.
  */
 import { describe, expect, test } from 'vitest';
 import { openPrompt } from './support.ts';
 
-/** What all commands of a paste printed, and what jobs said between them. */
+/** The output of a paste's commands and jobs. */
 async function printed(text: string): Promise<string> {
   const entered = await openPrompt().paste(text);
   return entered.map(({ out, err }) => out + err).join('');
 }
 
-describe('what ends a shell ends a paste', () => {
+describe('exiting the shell ends a paste', () => {
   test.each([
     ['exit', 'exit'],
     ['a status', 'exit 3'],
@@ -32,19 +32,19 @@ describe('what ends a shell ends a paste', () => {
     expect(await prompt.store()).toEqual({ a: '1', c: '3' });
   });
 
-  test('a shell inside another ends alone, and with nothing behind it nothing is said', async () => {
+  test('a child shell exits alone, and a final exit gives no hint', async () => {
     const prompt = openPrompt();
     await prompt.paste('(exit 3)\nbash -c "exit 4"\nput a 1');
     expect((await prompt.paste('exit'))[0]?.hints).toEqual([]);
     expect(await prompt.store()).toEqual({ a: '1' });
   });
 
-  test('a trap of a job runs at its end, and leaves that of the prompt', async () => {
+  test('a job runs its own EXIT trap, not that of the prompt', async () => {
     const entered = await openPrompt().paste("trap 'echo bye' EXIT\n{ trap 'echo job is over' EXIT; echo job; } &\nwait; exit");
     expect(entered.map(({ out }) => out).join('')).toBe('job\njob is over\nbye\n');
   });
 
-  test('what a watch runs for each event goes through a pipe', async () => {
+  test('the output of a watch command can be piped', async () => {
     const entered = await openPrompt().paste(
       `put b 5\n( sleep 0.5; put k 1; put k 2 ) &\nwatch k -- sh -c 'echo "$ETCD_WATCH_KEY $(etcdctl get b --print-value-only)"' | grep 5 | head -2`,
       5,
@@ -52,19 +52,19 @@ describe('what ends a shell ends a paste', () => {
     expect(entered.at(-1)?.out.replaceAll('OK\n', '')).toBe('"k" 5\n"k" 5\n');
   });
 
-  test('a trap hears of Ctrl-C', async () => {
+  test('Ctrl-C runs the INT trap', async () => {
     const entered = await openPrompt().paste("trap 'echo $i' INT\ni=5\nwhile true; do sleep 1; done");
     expect(entered.at(-1)).toMatchObject({ out: '5\n', exit: 130 });
   });
 
-  test('set -x tells the commands that were typed, as they run', async () => {
+  test('set -x traces the typed commands as they run', async () => {
     const entered = await openPrompt().paste("set -ex\nput a '1 2'\nfor i in 1; do get a | cat; done\nset +x\nput b 1");
     expect(entered.map(({ err }) => err).join('')).toBe("+ put a '1 2'\n+ get a\n+ cat\n");
   });
 });
 
 describe('jobs', () => {
-  test('a watch tells what happens meanwhile, until it is killed', async () => {
+  test('a background watch prints events until it is killed', async () => {
     expect(await printed('etcdctl watch foo &\netcdctl put foo 1\nsleep 0.1\njobs\nkill %1\nsleep 0.1\netcdctl put foo 2')).toBe(
       '[1] 1001\nOK\nPUT\nfoo\n1\n[1]+  Running                 etcdctl watch foo &\n[1]+  Terminated              etcdctl watch foo\nOK\n',
     );
@@ -109,7 +109,7 @@ describe('jobs', () => {
   });
 });
 
-describe('a watch in front of a pipe', () => {
+describe('a watch at the start of a pipeline', () => {
   const changes = '(sleep 0.5; put foo 1; put foo xx; put foo 3) > /dev/null &\nsleep 0.1\n';
   test.each([
     ['grep', 'watch foo | grep x', 'xx\n'],
@@ -146,7 +146,7 @@ test.each(['kill $!; cat log', 'cat log; kill $!'])('what a watch was told is in
   expect(entered.at(-1)?.out).toBe('PUT\na\n1\n');
 });
 
-describe('what etcdctl runs takes a shell', () => {
+describe('commands of lock and watch that need the shell', () => {
   test.each<[string, string, Record<string, string>]>([
     [
       'counting under a lock',

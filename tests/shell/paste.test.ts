@@ -1,6 +1,6 @@
 /**
- * What people paste from tutorials, issues and scripts, at the prompt in front of a cluster: each case says what is printed, or what the store
- * holds afterwards. What is refused leaves the store as it was, wherever in the paste the fault stands.
+ * Pastes from tutorials, issues and scripts, at the prompt of a simulated cluster. Each case checks the output or the final
+ * contents of the store. A refused paste leaves the store unchanged, wherever its error is.
  */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -12,7 +12,7 @@ async function printed(text: string, members = 1): Promise<string> {
   return entered.map(({ out, err }) => out + err).join('');
 }
 
-describe('a session as it stands on a screen', () => {
+describe('a session copied from a terminal', () => {
   test('a tutorial runs as it is printed', { tags: 'long' }, async () => {
     const prompt = openPrompt();
     const entered = await prompt.paste(readTutorial());
@@ -201,7 +201,7 @@ describe('a shell', () => {
     expect(await printed(text)).toBe(name.startsWith('$?') ? '1\n1\n0\n' : out);
   });
 
-  test('an alias lives on between lines, until it is taken away', async () => {
+  test('an alias persists between lines until it is removed', async () => {
     const prompt = openPrompt();
     await prompt.paste("alias ctl='etcdctl --endpoints=http://127.0.0.1:2379' nothing");
     expect(await prompt.paste('ctl put a 1')).toMatchObject([{ out: 'OK\n', exit: 0 }]);
@@ -253,7 +253,7 @@ describe('virtual time', () => {
     expect(Object.keys(await prompt.store())).not.toContain('after');
   });
 
-  test('only what runs last is ended by the end of the paste', async () => {
+  test('only the last command of a paste is interrupted', async () => {
     const entered = await openPrompt().paste('sleep 3\nfor i in 1 2 3; do put k $i; sleep 1; done\nget k\nsleep 3');
     expect(entered.map(({ out, exit }) => [out, exit])).toEqual([
       ['', 0],
@@ -263,18 +263,18 @@ describe('virtual time', () => {
     ]);
   });
 
-  test('what a loop has counted is there after its Ctrl-C', async () => {
+  test('variables set by a loop survive Ctrl-C', async () => {
     const prompt = openPrompt();
     await prompt.paste('i=0; while true; do i=$((i+1)); sleep 0.9; done');
     expect((await prompt.paste('echo $i'))[0]?.out).toBe('3\n');
   });
 
-  test('what catches Ctrl-C ends by itself, and its script goes on', async () => {
+  test('a program that catches Ctrl-C exits by itself, and the script continues', async () => {
     const [held] = await openPrompt().paste('etcdctl lock l; echo "then $?"');
     expect([held?.out, held?.exit]).toEqual([expect.stringMatching(/^l\/[0-9a-f]+\n\nthen 0\n$/), 0]);
   });
 
-  test('a head behind a watch has enough after its lines', async () => {
+  test('head ends a watch after its lines', async () => {
     const prompt = openPrompt();
     await prompt.paste('put k 1');
     const [watched] = await prompt.paste('etcdctl watch k --rev=1 | head -n 3');
@@ -282,7 +282,7 @@ describe('virtual time', () => {
   });
 });
 
-describe('what commands read', () => {
+describe('input to commands', () => {
   test.each<[string, string, Record<string, string>]>([
     ['a transaction, then commands', 'txn\nversion("k") = "0"\n\nput k yes\n\nput k no\n\nput after 1', { k: 'yes', after: '1' }],
     ['one that failed', 'put k a\ntxn\nversion("k") > 0\n\nput k changed\n\n\nput after 1', { k: 'a', after: '1' }],
@@ -308,7 +308,7 @@ describe('what commands read', () => {
     expect(await prompt.store()).toEqual({ a: '1' });
   });
 
-  test('whoever pasted is asked, and the paste goes on', async () => {
+  test('a command prompts the user, and the paste continues', async () => {
     const { terminal, store, paste } = openPrompt();
     const { shell } = terminal;
     shell.submit('user add root\nput a 1');
@@ -322,7 +322,7 @@ describe('what commands read', () => {
     expect((await paste('user list'))[0]?.out).toBe('root\n');
   });
 
-  test('a line that was left is no command of etcdctl', async () => {
+  test('an unread input line is not run as an etcdctl command', async () => {
     const entered = await openPrompt().paste('txn\nversion("k") > 0\n\nput k a\nput k b\n\n');
     expect(entered.slice(1).map(({ err, hints }) => [err, hints])).toEqual([
       ['bash: put: command not found\n', ['unread']],
@@ -331,7 +331,7 @@ describe('what commands read', () => {
   });
 });
 
-describe('what is refused', () => {
+describe('refused pastes', () => {
   test.each<[string, string, string, readonly string[]]>([
     ['a loop without end', 'for i in 1 2; do\n  put k$i 1', 'bash: syntax error: unexpected end of file\n', []],
     ['a word where none may be', 'put a 1\ndone', "bash: line 2: syntax error near unexpected token `done'\n", ['nothingRan']],
@@ -379,7 +379,7 @@ describe('what is refused', () => {
     expect(await prompt.store()).toEqual({});
   });
 
-  test('nothing of it runs, wherever the fault stands', { tags: 'long' }, async () => {
+  test('nothing runs, wherever the error is', { tags: 'long' }, async () => {
     const good = [
       'put a 1',
       'etcdctl put b 2',

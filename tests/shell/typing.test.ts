@@ -1,4 +1,4 @@
-/** Typing line by line, as the page and a terminal have it: what goes on is kept until it is whole, and is one entry afterwards. */
+/** Line-by-line input: incomplete commands are buffered, and become one history entry. */
 import { describe, expect, test } from 'vitest';
 import { completeLine, historyOf } from '../../src/cli/shell/converse.ts';
 import { inLines, typeInto } from '../../src/console/index.ts';
@@ -40,7 +40,7 @@ describe('a command over several lines', () => {
     expect(await typing.store()).toEqual(store);
   });
 
-  test('comes back as one, and Ctrl-C drops it', async () => {
+  test('is recalled as one entry, and Ctrl-C discards it', async () => {
     const { shell, enter, store } = openTyping();
     await enter('put k "a', 'b"');
     shell.historyUp();
@@ -54,7 +54,7 @@ describe('a command over several lines', () => {
     expect(await store()).toEqual({ k: 'a\nb', after: '1' });
   });
 
-  test('Ctrl-D ends it as it is', async () => {
+  test('Ctrl-D submits it unfinished', async () => {
     const { shell, enter, pass } = openTyping();
     await enter('for i in 1 2; do');
     shell.endOfInput();
@@ -66,14 +66,14 @@ describe('a command over several lines', () => {
     ]);
   });
 
-  test('lines that come while it is not known yet belong to it', async () => {
+  test('lines typed while the shell is loading belong to it', async () => {
     const { shell, store, pass } = openTyping();
     await Promise.all(['for i in 1 2; do', 'put k$i $i', 'done', 'put after 1'].map((line) => shell.enter(line)));
     await pass();
     expect(await store()).toEqual({ k1: '1', k2: '2', after: '1' });
   });
 
-  test('what a command reads is its own', async () => {
+  test('lines that a command reads go to that command', async () => {
     const { shell, enter, store } = openTyping();
     await enter('put k', "it's", 'for');
     expect(shell.begun()).toBe('');
@@ -82,7 +82,7 @@ describe('a command over several lines', () => {
     expect(await store()).toEqual({ k: "it's\nfor\n" });
   });
 
-  test('a paste that is not over goes on as well', async () => {
+  test('an incomplete paste continues too', async () => {
     const { shell, enter, store } = openTyping();
     await enter('put a 1\nfor i in 1 2; do\n  put k$i 1\n');
     expect(shell.begun()).not.toBe('');
@@ -91,7 +91,7 @@ describe('a command over several lines', () => {
   });
 });
 
-test('the quote that a text ends in', () => {
+test('finds the unclosed quote of a text', () => {
   for (const [text, quote] of [
     ["put k it's\n", "'"],
     ['for i in 1; do put "a \'\n', '"'],
@@ -102,7 +102,7 @@ test('the quote that a text ends in', () => {
     expect(openQuoteIn(text), text).toBe(quote);
 });
 
-test('Tab in a terminal offers what the page does', async () => {
+test('Tab completes the same in a terminal as in the page', async () => {
   const { terminal, paste } = openPrompt(3);
   await paste('put alpha 1\nput "al b" 2\nuser add bob:x');
   for (const [line, offered, typed] of [
@@ -117,7 +117,7 @@ test('Tab in a terminal offers what the page does', async () => {
     expect(completeLine(line, terminal), line).toEqual([offered, typed]);
 });
 
-test('the up-arrow of a terminal brings back whole entries, and nothing that a command has read', async () => {
+test('the up arrow recalls whole entries, without the input of commands', async () => {
   const { terminal, paste } = openPrompt();
   await paste('for i in 1 2; do\nput k$i $i\ndone\nuser add bob\nsecret\nsecret\nget k1');
   const kept = historyOf(terminal.shell);
@@ -125,7 +125,7 @@ test('the up-arrow of a terminal brings back whole entries, and nothing that a c
   expect(inLines(kept.at(-1) ?? '')).toBe('for i in 1 2; do\nput k$i $i\ndone');
 });
 
-test('whatever a shell finds open is asked about', async () => {
+test('every incomplete construct prompts for another line', async () => {
   const { shell } = openTyping();
   const parts = [
     'for i in 1',

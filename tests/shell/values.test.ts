@@ -1,4 +1,4 @@
-/** Values that programs make for a key: what makes none is refused before anything of its paste runs, and a run repeats its chance and its clock. */
+/** Values produced by programs: a missing program refuses the whole paste, and random numbers and the clock are reproducible. */
 import { expect, test } from 'vitest';
 import { openPrompt } from './support.ts';
 
@@ -60,14 +60,14 @@ test.each([
   expect(await prompt.store()).toEqual({ x: '1' });
 });
 
-test('the same of a script in a file', async () => {
+test('a script file with a missing program is refused too', async () => {
   const prompt = openPrompt();
   const entered = await prompt.paste(`cat > job.sh <<'EOF'\nput a 1\nput x "$(nosuch)"\nEOF\nbash job.sh`);
   expect(entered.at(-1)).toMatchObject({ err: 'job.sh: line 2: nosuch: command not found\n', exit: 127 });
   expect(await prompt.store()).toEqual({});
 });
 
-test('what a paste defines, and what it has something else for, is not missing', { tags: 'long' }, async () => {
+test('functions defined in the paste and commands with a fallback are not missing', { tags: 'long' }, async () => {
   const prompt = openPrompt();
   await prompt.paste(
     `make() { echo 5; }\nput a $(make)\nput b $(nosuch || echo 3)\nPOD=$(kubectl get pods -o name)\nkubectl exec $POD -- etcdctl put c 1\nnosuch\nput d 1`,
@@ -75,7 +75,7 @@ test('what a paste defines, and what it has something else for, is not missing',
   expect(await prompt.store()).toEqual({ a: '5', b: '3', c: '1', d: '1' });
 });
 
-test('chance is different each time, and the same in the same run', { tags: 'long' }, async () => {
+test('random values differ between calls and repeat in the same run', { tags: 'long' }, async () => {
   const script = [
     'for i in 1 2 3; do put q/$(uuidgen) $(openssl rand -hex 8); done',
     'put r/$RANDOM$RANDOM $((RANDOM % 100 + 1000))$(shuf -i 1-100000 -n 1)',
@@ -105,7 +105,7 @@ test.each([
   expect(await prompt.store()).toEqual({ n: '3' });
 });
 
-test('a lock is waited for as long as somebody says, and is free when its job has ended', { tags: 'long' }, async () => {
+test('flock waits up to its timeout, and a lock is released when its job ends', { tags: 'long' }, async () => {
   const prompt = openPrompt();
   await prompt.paste('( flock 9; sleep 9 ) 9>f &');
   const [late] = await prompt.paste('flock -w 1 f echo no; echo $?; flock -nE 7 f true; echo $?');
