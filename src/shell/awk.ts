@@ -12,8 +12,6 @@ const FUNCTIONS =
   'atan2 close cos exp fflush gensub gsub index int length log match rand sin split sprintf sqrt srand sub substr tolower toupper';
 const KEYWORDS = 'if else while do for in print printf return exit delete getline';
 const UNSUPPORTED_VARIABLES = /^(?:RS|RT|FPAT|FIELDWIDTHS|IGNORECASE|CONVFMT|PROCINFO)$/;
-/** `-v` would define an unrelated variable of the same name. */
-const BUILT_IN_VARIABLES = /^(?:FS|OFS|ORS|OFMT|SUBSEP|NR)$/;
 
 /**
  * In awk a separator of one character is literal and a longer one is a regular expression. just-bash reads FS always as a regular
@@ -35,20 +33,31 @@ export async function runAwk(
   const [program, ...operands] = parsed.value.operands;
   if (program === undefined) return await run([]);
   const assignments = parsed.value.options.map(([option, value]) => (option === 'F' ? `FS=${value}` : value));
+  // Assignments before the first file take effect after the BEGIN blocks.
+  const firstFile = operands.findIndex((operand) => !/^[A-Za-z_]\w*=/.test(operand));
+  const late = operands.splice(0, firstFile < 0 ? operands.length : firstFile);
   const tokens: string[] = program.match(TOKEN) ?? [];
-  const missing = findUnsupported(tokens, assignments);
+  const missing = findUnsupported(tokens, [...assignments, ...late]);
   if (missing !== undefined) return unsupported('awk', missing);
 
-  let setup = '__FS = " "';
-  const variables = assignments.flatMap((assignment) => {
-    const [name = ''] = assignment.split('=');
-    if (!BUILT_IN_VARIABLES.test(name)) return ['-v', assignment];
-    setup += name === 'FS' ? '; __setFS(__givenFS)' : `; ${name} = __given${name}`;
+  const variables: string[] = [];
+  // `-v` ignores built-in variables, so each value is passed under a name of its own and assigned in a BEGIN block.
+  const assign = (assignment: string): string => {
+    const [, name = '', value = ''] = /^([^=]*)=?(.*)$/s.exec(assignment) ?? [];
+    const given = `__given${variables.length}`;
     // An escape that awk does not know stands for its character.
-    return ['-v', `__given${assignment.replace(/^FS=\\([|.$*+?^])$/, 'FS=$1')}`];
-  });
+    variables.push('-v', `${given}=${name === 'FS' ? value.replace(/^\\([|.$*+?^])$/, '$1') : value}`);
+    return name === 'FS' ? `__setFS(${given})` : `${name} = ${given}`;
+  };
+  const begin = (statements: readonly string[]) => `BEGIN { ${statements.join('; ')} }`;
+  const parts = [
+    begin(['__FS = " "', ...assignments.map(assign)]),
+    rewriteSeparators(tokens),
+    begin(late.map(assign)),
+    FUNCTIONS_ADDED,
+  ];
   const files = operands.join() === '-' ? [] : operands;
-  const result = await run([...variables, `BEGIN { ${setup} }\n${rewriteSeparators(tokens)}${FUNCTIONS_ADDED}`, ...files]);
+  const result = await run([...variables, parts.join('\n'), ...files]);
   if (/start index out of bounds/.test(result.stderr)) return unsupported('awk', 'a separator that can be empty');
   if (!/%[-+ \d.]*[diu]/.test(program)) return result;
   // `%d` pads the 17 significant digits of a large number with zeros, which no real awk does.

@@ -64,11 +64,11 @@ export async function runGrep(
 /** The non-empty matches. @param isLongest POSIX takes the longest alternative where JavaScript takes the first */
 function matchesIn(line: string, source: string, flags: string, isLongest: boolean): string[] {
   const matches: string[] = [];
-  const search = new RegExp(source, `${flags}g`);
+  const search = compile(source, `${flags}g`);
   for (let found = search.exec(line); found !== null; found = search.exec(line)) {
     let end = search.lastIndex;
     while (isLongest && end < line.length) {
-      const longer = new RegExp(`(?:${source})(?!.{${line.length - end}})`, `${flags}y`);
+      const longer = compile(`(?:${source})(?![^]{${[...line.slice(end)].length}})`, `${flags}y`);
       longer.lastIndex = found.index;
       if (!longer.test(line)) break;
       end = longer.lastIndex;
@@ -76,9 +76,18 @@ function matchesIn(line: string, source: string, flags: string, isLongest: boole
     // `\K` is translated into the group `skipped`.
     const match = line.slice(found.index + (found.groups?.skipped?.length ?? 0), end);
     if (match !== '') matches.push(match);
-    search.lastIndex = Math.max(end, found.index + 1);
+    search.lastIndex = Math.max(end, found.index + String.fromCodePoint(line.codePointAt(found.index) ?? 0).length);
   }
   return matches;
+}
+
+/** Unicode mode keeps surrogate pairs together, but rejects some escapes that grep accepts. */
+function compile(source: string, flags: string): RegExp {
+  try {
+    return new RegExp(source, `${flags}u`);
+  } catch {
+    return new RegExp(source, flags);
+  }
 }
 
 const CLASSES: Readonly<Record<string, string>> = {

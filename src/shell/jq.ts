@@ -7,6 +7,8 @@ import { failed } from './result.ts';
 const TAKES_NAME_AND_VALUE = /^--(?:arg|argjson|slurpfile|rawfile)$/;
 const LONG_NUMBER = /(?<![\w.])\d{16,21}(?![\w.])/g;
 const STRING = /"(?:[^"\\]|\\.)*"/g;
+const FILTER_FAILED = 5;
+const CAUGHT = '__caught_error__';
 let tempFiles = 0;
 
 /** @param run just-bash's jq @param read a file's text, or standard input's */
@@ -35,12 +37,15 @@ export async function runJq(
     : [];
   const input = texts.join('');
   const standIns = standInsFor([input, given, ...options].join('\n'));
-  if (standIns.size === 0 || texts.includes(undefined)) return renameErrors(await run([...options, filter, ...files]));
+  if (standIns.size === 0 || texts.includes(undefined))
+    return await runEachInput(filter, (each) => run([...options, each, ...files]));
 
   const substitute = (text: string, map = standIns) => text.replace(LONG_NUMBER, (digits) => map.get(digits) ?? digits);
   const path = `/tmp/.jq-input-${tempFiles++}`;
   await fs.writeFile(path, substitute(input));
-  const result = await run([...[...options, filter].map((arg) => substitute(arg)), ...(readsFiles ? [path] : files)]);
+  const result = await runEachInput(filter, (each) =>
+    run([...[...options, each].map((arg) => substitute(arg)), ...(readsFiles ? [path] : files)]),
+  );
   await fs.rm(path);
   const originals = new Map([...standIns].map(([original, standIn]) => [standIn, original]));
   const printed = result.stdout.match(LONG_NUMBER)?.filter(isUnsafe) ?? [];
@@ -48,7 +53,7 @@ export async function runJq(
   const computes = /[-+*/]=?\s*\d|\d\s*[-+*/]/.test(given.replace(STRING, '""'));
   if (printed.some((digits) => (originals.has(digits) ? computes : !input.includes(digits))))
     return unsupported('jq', 'arithmetic in a filter that prints an integer beyond 2^53');
-  return renameErrors({ ...result, stdout: substitute(result.stdout, originals), stderr: substitute(result.stderr, originals) });
+  return { ...result, stdout: substitute(result.stdout, originals), stderr: substitute(result.stderr, originals) };
 }
 
 function isUnsafe(digits: string): boolean {
@@ -67,7 +72,11 @@ function standInsFor(text: string): ReadonlyMap<string, string> {
   return standIns;
 }
 
-/** just-bash calls every error a parse error. */
-function renameErrors(result: ExecResult): ExecResult {
-  return { ...result, stderr: result.stderr.replace(/^jq: parse error: (?!.*(?:position|JSON))/, 'jq: error: ') };
+/** After an error jq goes on with the next input. just-bash discards all output, so the filter is run again with its errors caught. */
+async function runEachInput(filter: string, run: (filter: string) => Promise<ExecResult>): Promise<ExecResult> {
+  const result = await run(filter);
+  if (result.exitCode !== FILTER_FAILED) return result;
+  const { stdout } = await run(`try (${filter}) catch "${CAUGHT}"`);
+  const stderr = result.stderr.replace(/^jq: parse error: (?!.*(?:position|JSON))/, 'jq: error: ');
+  return { ...result, stdout: stdout.replace(new RegExp(`"?${CAUGHT}"?\\n?`, 'g'), ''), stderr };
 }

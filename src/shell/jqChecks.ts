@@ -15,6 +15,8 @@ const DEFINITIONS = String.raw`
 def __shown: "\(type) (\(tojson))";
 def __expect(name; types): type as $type | if (types | contains($type)) then . else error("\(__shown) cannot be the input of \(name)") end;
 def __indexes: if type == "array" then range(length) elif type == "object" then keys_unsorted[] else error("Cannot iterate over \(__shown)") end;
+def __index(i): i as $i | if [type, ($i | type)] | .[0] == "null" or . == ["array", "number"] or . == ["object", "string"] then $i
+  else error("Cannot index \(type) with \($i | tojson)") end;
 def __computed: if . == null then error("the operands of an arithmetic operator have the wrong types") else . end;
 `;
 
@@ -92,8 +94,9 @@ export function addChecks(filter: string): CheckedFilter {
     const checked = tokens.map((token, place) => {
       const [previous = '', next = ''] = [tokens[place - 1], tokens[place + 1]];
       const isSuffix = token.startsWith('[') && /[\w.)\]}"?]$/.test(previous) && !usesPaths;
-      // just-bash evaluates an index with the indexed value as its input. The first rewrite relies on that, the second corrects it.
+      // just-bash evaluates an index with the indexed value as its input. Two rewrites rely on that, the third corrects it.
       if (isSuffix && /^\[\s*\]$/.test(token) && next !== '?') return '[__indexes]';
+      if (isSuffix && /^\[\s*(?:\d+|"[^"]*"|\$\w+)\s*\]$/.test(token)) return `[__index(${token.slice(1, -1)})]`;
       if (isSuffix && /^\[[\s(]*\.[^:]*$/.test(token) && isPlain) {
         needsInput = true;
         return `[$__input | ${token.slice(1)}`;
