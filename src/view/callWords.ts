@@ -1,21 +1,25 @@
-/** A call as people read it. */
+/** Formats a call as a short etcdctl command. */
 import type { CallFrame } from './frame/frame.ts';
 
-/** A call in etcdctl's own words: `put color green`. @param most characters of a key or a value, a longer one ends in an ellipsis */
-export function callWords(call: CallFrame, most = 18): string {
-  const short = (text: string) => (text.length > most ? `${text.slice(0, most - 1)}…` : text);
+/**
+ * For example `put color green`.
+ *
+ * @param maxLength a longer key or value is truncated with an ellipsis
+ */
+export function callWords(call: CallFrame, maxLength = 18): string {
+  const truncate = (text: string) => (text.length > maxLength ? `${text.slice(0, maxLength - 1)}…` : text);
   switch (call.kind) {
     case 'put':
-      return `put ${short(call.key)} ${short(call.value)}`;
+      return `put ${truncate(call.key)} ${truncate(call.value)}`;
     case 'get':
-      return `get ${short(call.key)}`;
+      return `get ${truncate(call.key)}`;
     case 'delete':
-      return `del ${short(call.key)}`;
+      return `del ${truncate(call.key)}`;
     case 'watch':
-      return `watch ${short(call.key)}`;
+      return `watch ${truncate(call.key)}`;
     case 'memberList':
       return 'member list';
     case 'other':
-      return short(call.key);
+      return truncate(call.key);
   }
 }

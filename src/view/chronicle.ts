@@ -1,4 +1,4 @@
-/** The whole run for the timeline: lanes, terms and what people did, built once as the rows come in. */
+/** Builds the timeline (member lanes, term bands and user actions) incrementally from the recorded rows. */
 import { type Action, ROW_KIND, type Row } from '../sim/index.ts';
 import type { LaneSegment, Role, TermBand, Timeline, TimelineEvent } from './frame/frame.ts';
 import { type Recording, recordedRow } from './recording.ts';
@@ -6,14 +6,13 @@ import { type Recording, recordedRow } from './recording.ts';
 export interface Chronicle {
   position: number;
   readonly segments: LaneSegment[];
-  /** Position in `segments` of each member's current one, by ordinal - 1; -1 = none yet. */
+  /** Index in `segments` of each member's current segment, by ordinal - 1; -1 = none yet. */
   readonly current: number[];
   readonly bands: TermBand[];
   readonly events: TimelineEvent[];
   timeline: Timeline;
 }
 
-/** The timeline of nothing. */
 export function createChronicle(members: number): Chronicle {
   return {
     position: 0,
@@ -25,11 +24,11 @@ export function createChronicle(members: number): Chronicle {
   };
 }
 
-/** Takes in what was recorded since. @returns the timeline up to live */
+/** Processes the rows recorded since the last call. Returns the timeline up to live. */
 export function chronicle(state: Chronicle, recording: Recording): Timeline {
   const { live } = recording;
   if (state.position === recording.count && state.timeline.live === live) return state.timeline;
-  for (; state.position < recording.count; state.position++) takeIn(state, recordedRow(recording, state.position), recording);
+  for (; state.position < recording.count; state.position++) addRow(state, recordedRow(recording, state.position), recording);
   state.timeline = {
     live,
     segments: state.segments.map((segment) => (segment.to > live ? { ...segment, to: live } : segment)),
@@ -39,15 +38,19 @@ export function chronicle(state: Chronicle, recording: Recording): Timeline {
   return state.timeline;
 }
 
-/** Takes in a run up to where its recording begins. @param turns as of `turnsOf` */
-export function recallChronicle(state: Chronicle, turns: readonly Row[], recording: Recording): void {
-  for (const row of turns) takeIn(state, row, recording);
+/**
+ * Restores the timeline before a recording that starts at a checkpoint.
+ *
+ * @param rows the result of `timelineRows`
+ */
+export function recallChronicle(state: Chronicle, rows: readonly Row[], recording: Recording): void {
+  for (const row of rows) addRow(state, row, recording);
   state.position = recording.first;
 }
 
 const ROLES: readonly Role[] = ['follower', 'preCandidate', 'candidate', 'leader'];
 
-function takeIn(state: Chronicle, row: Row, recording: Recording): void {
+function addRow(state: Chronicle, row: Row, recording: Recording): void {
   switch (row.kind) {
     case ROW_KIND.action: {
       const action = recording.actions.get(row.ref);
@@ -66,7 +69,7 @@ function takeIn(state: Chronicle, row: Row, recording: Recording): void {
       const role = ROLES[row.p] ?? 'follower';
       const current = state.segments[state.current[row.a - 1] ?? -1];
       if (current?.role !== role || current.term !== row.term) beginSegment(state, row.a, row.time, row.term, role);
-      noteTerm(state, row);
+      updateTermBands(state, row);
       return;
     }
     default:
@@ -88,7 +91,7 @@ function beginSegment(state: Chronicle, member: number, time: number, term: numb
   state.segments.push({ member, from: time, to: Number.POSITIVE_INFINITY, term, role });
 }
 
-function noteTerm(state: Chronicle, row: Row): void {
+function updateTermBands(state: Chronicle, row: Row): void {
   const last = state.bands.at(-1);
   if (row.term > (last?.term ?? 0)) {
     if (last !== undefined) state.bands[state.bands.length - 1] = { ...last, to: row.time };

@@ -1,6 +1,6 @@
 /**
- * The statement over the stage for a picture: who leads, what goes on or is wrong, and why that is so. No words: `explain/explanation.ts` has
- * the closed union that every language puts into its own.
+ * Derives the headline above the stage from a frame: who leads, what is happening, and why. The result is data
+ * (`explain/explanation.ts`), which each language formats.
  */
 
 import { explainElection } from './explain/election.ts';
@@ -18,21 +18,21 @@ import { alarmAt } from './frame/stores.ts';
 
 export type { Explanation, Note, Refused, Said, Why, Work } from './explain/explanation.ts';
 
-/** After so long without a majority a leader is about to resign, µs (thesis §6.2; etcd checks every election timeout, 1 s). */
-const SOON_RESIGNS = 700_000;
+/** After this long without hearing a majority, a leader is about to step down, µs (thesis §6.2; etcd checks once a second). */
+const STEP_DOWN_WARNING = 700_000;
 
-/** The statement for a picture. Silences are rounded down to 100 ms. */
+/** The headline for a frame. Silence durations are rounded down to 100 ms. */
 export function explain(frame: Frame): Explanation {
   const leaders = frame.members.filter((member) => member.health === 'up' && member.role === 'leader');
   leaders.sort((a, b) => b.term - a.term);
   const [leader, older] = leaders;
-  if (leader === undefined) return explainNobody(frame);
-  if (older !== undefined) return explainTwo(frame, leader, older, leaders.length);
+  if (leader === undefined) return explainNoLeader(frame);
+  if (older !== undefined) return explainTwoLeaders(frame, leader, older, leaders.length);
   if (!reachesQuorum(frame, leader)) return explainCutOff(frame, leader);
-  return { said: { type: 'leads', leader: leader.name, term: leader.term }, ...explainLed(frame, leader) };
+  return { said: { type: 'leads', leader: leader.name, term: leader.term }, ...explainActivity(frame, leader) };
 }
 
-function explainNobody(frame: Frame): Explanation {
+function explainNoLeader(frame: Frame): Explanation {
   const running = votersOf(frame).filter((member) => member.health === 'up');
   if (!running.some((member) => canLead(frame, member))) {
     const reached = Math.max(0, ...running.map((member) => votersReached(frame, member)));
@@ -40,27 +40,27 @@ function explainNobody(frame: Frame): Explanation {
     return { said: { type: 'noQuorum' }, note: waiting(frame), why };
   }
   const former = frame.members[frame.lastLeader - 1];
-  const never = frame.members.every((member) => member.term === 0);
+  const isFirstTerm = frame.members.every((member) => member.term === 0);
   const said: Said =
-    never && former === undefined
+    isFirstTerm && former === undefined
       ? { type: 'nobodyYet' }
       : { type: 'nobody', stopped: former?.health === 'up' ? undefined : former?.name, isPaused: former?.health === 'paused' };
   const election = explainElection(frame);
   if (election !== undefined) return { said, ...election };
-  const beaten = frame.members.find((member) => member.health === 'up' && member.refusals.some(({ isAnswered }) => isAnswered));
-  const refused = beaten === undefined ? undefined : refusedBy(frame, beaten);
-  if (beaten !== undefined && refused !== undefined) {
-    return { said, note: { type: 'notElected', candidate: beaten.name }, why: { type: 'refused', refused } };
+  const rejected = frame.members.find((member) => member.health === 'up' && member.refusals.some(({ isAnswered }) => isAnswered));
+  const refused = rejected === undefined ? undefined : refusedBy(frame, rejected);
+  if (rejected !== undefined && refused !== undefined) {
+    return { said, note: { type: 'notElected', candidate: rejected.name }, why: { type: 'refused', refused } };
   }
   const first = firstTimer(frame);
   const why: Why = first === undefined ? { type: 'goesOn' } : { type: 'firstTimer', member: first.name };
   return { said, note: { type: 'timersRun' }, why };
 }
 
-function explainTwo(frame: Frame, current: MemberFrame, old: MemberFrame, leaders: number): Explanation {
+function explainTwoLeaders(frame: Frame, current: MemberFrame, old: MemberFrame, leaders: number): Explanation {
   const able = reachesQuorum(frame, current);
   const said: Said = { type: 'twoLeaders', leaders, current: current.name, able };
-  // The current leader writes to it, and everybody else answers it.
+  // The old leader learns the new term from the current leader's messages, or from any other member's response.
   const from = hears(frame, old, current)
     ? current
     : frame.members.find((member) => member.term > old.term && reaches(frame, old, member));
@@ -68,7 +68,7 @@ function explainTwo(frame: Frame, current: MemberFrame, old: MemberFrame, leader
     return { said, note: undefined, why: { type: 'learns', old: old.name, from: from.name, term: from.term } };
   }
   const silence = silenceOf(frame, old);
-  const soon = silence >= SOON_RESIGNS;
+  const soon = silence >= STEP_DOWN_WARNING;
   return { said, note: undefined, why: { type: 'resigns', old: old.name, silence, soon, current: current.name } };
 }
 
@@ -83,16 +83,16 @@ function explainCutOff(frame: Frame, leader: MemberFrame): Explanation {
   return { said, note: waiting(frame), why };
 }
 
-/** A write under way does not matter: it will be refused. */
+/** Takes precedence over a write in progress, which will be rejected anyway. */
 function explainAlarm(frame: Frame, leader: MemberFrame): Finding | undefined {
   const alarm = alarmAt(frame, leader);
   return alarm === undefined ? undefined : { note: { type: 'alarm', alarm }, why: { type: 'alarm', alarm } };
 }
 
-/** What goes on under a leader that can commit, the most telling first. */
-function explainLed(frame: Frame, leader: MemberFrame): Pick<Explanation, 'note' | 'why'> {
+/** The most relevant activity under a leader that can commit. */
+function explainActivity(frame: Frame, leader: MemberFrame): Pick<Explanation, 'note' | 'why'> {
   const election = explainElection(frame);
-  // Those who reach too few ask again and again: whatever is written meanwhile matters more.
+  // A candidate that cannot reach a quorum campaigns forever, so client requests take precedence over it.
   const mayWin = frame.members.some((member) => isStanding(member) && reachesQuorum(frame, member));
   return (
     explainReplaced(frame, leader) ??

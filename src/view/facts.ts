@@ -1,4 +1,7 @@
-/** What the stage says about a frame, as data: no pixels, no words. Everything here is a pure function of the frame. */
+/**
+ * Pure selectors for the stage: a member's label, votes, latest log cells, applied value, election timer and available membership
+ * actions.
+ */
 import { isPastRequest } from './frame/election.ts';
 import type { CallFrame, Fill, Frame, MemberFrame } from './frame/frame.ts';
 import { crownOf, fillAt, isCompacted, newestIndex } from './frame/logGrid.ts';
@@ -11,7 +14,7 @@ import { entryText } from './frame/texts.ts';
 /** etcd's default election timeout, µs: a voter heard within it still counts for its leader. Raft §5.2, thesis §6.2. */
 export const ELECTION_TIMEOUT = 1_000_000;
 
-/** The word beside a member, as a key; followers of a leader have none. */
+/** The label next to a member, as a message key. An ordinary follower has none. */
 export type RoleWord =
   | {
       readonly type:
@@ -25,7 +28,7 @@ export type RoleWord =
         | 'removed'
         | 'catchingUp';
     }
-  /** What it answered to the candidate of now. */
+  /** How it responded to the current candidate. */
   | { readonly type: 'voted' | 'refused' | 'ignored'; readonly name: string };
 
 export function roleWord(frame: Frame, member: MemberFrame): RoleWord | undefined {
@@ -44,29 +47,32 @@ export function roleWord(frame: Frame, member: MemberFrame): RoleWord | undefine
       const voted =
         member.leader === 0 && member.vote !== 0 && member.vote !== member.ordinal ? frame.members[member.vote - 1] : undefined;
       if (voted !== undefined) return { type: 'voted', name: voted.name };
-      const refused = refusedWord(frame, member);
+      const refused = refusalLabel(frame, member);
       if (refused !== undefined) return refused;
       return catchUp(frame, member) === undefined ? undefined : { type: 'catchingUp' };
     }
   }
 }
 
-/** Whom it did not give its vote, and whether it said so. */
-function refusedWord(frame: Frame, member: MemberFrame): RoleWord | undefined {
+/** The candidate that this member did not vote for, and whether it rejected or ignored the request. */
+function refusalLabel(frame: Frame, member: MemberFrame): RoleWord | undefined {
   const { ordinal, leader, changedAt } = member;
   for (const candidate of frame.members) {
     const refusal = candidate.health === 'up' ? refusalsOf(frame, candidate).find(({ voter }) => voter === ordinal) : undefined;
-    // Who has found a leader since is done with that election.
+    // A member that has found a leader since the refusal is done with that election.
     if (refusal !== undefined && (leader === 0 || refusal.at >= changedAt) && !isPastRequest(frame, member, candidate))
       return { type: refusal.isAnswered ? 'refused' : 'ignored', name: candidate.name };
   }
   return undefined;
 }
 
-/** What one voter means to a candidate. */
+/** The state of one voter's vote, from a candidate's point of view. */
 export type VoteMark = 'granted' | 'refused' | 'waiting' | 'unreachable';
 
-/** One mark per voter, those of both halves of a joint configuration, in order of ordinals; empty unless the member is a candidate of either kind. */
+/**
+ * One mark per voter in order of ordinals, including both halves of a joint configuration. Empty unless the member is a
+ * (pre-)candidate.
+ */
 export function voteMarks(frame: Frame, member: MemberFrame): readonly VoteMark[] {
   if (member.role !== 'candidate' && member.role !== 'preCandidate') return [];
   return votersOf(frame).map((voter) => {
@@ -76,7 +82,7 @@ export function voteMarks(frame: Frame, member: MemberFrame): readonly VoteMark[
   });
 }
 
-/** Six indices, the same at every member: the newest anywhere is the last. */
+/** The last `cells` log indexes, the same for every member. They end at the highest index of any member. */
 export function newestWindow(frame: Frame, cells: number): readonly number[] {
   const newest = Math.max(cells, newestIndex(frame));
   return Array.from({ length: cells }, (_, i) => newest - cells + 1 + i);
@@ -89,7 +95,7 @@ export interface MiniCell {
   readonly fill: Fill | 'none' | 'compacted';
 }
 
-/** What this member has at each index, by what it knows itself. */
+/** This member's entry at each index, with its state as far as the member itself knows. */
 export function miniCells(member: MemberFrame, window: readonly number[]): readonly MiniCell[] {
   return window.map((index) => {
     if (isCompacted(member, index)) return { index, term: 0, fill: 'compacted' };
@@ -98,13 +104,12 @@ export function miniCells(member: MemberFrame, window: readonly number[]): reado
   });
 }
 
-/** How far the search for the newest put looks back. */
+/** Number of entries searched for the latest put. */
 const LOOK_BACK = 4_000;
 
 /**
- * The key whose value stands under every member: that of the newest put in the most up-to-date log (Raft §5.4.1), applied or not, so
- * that a write is looked at from the moment somebody has it. undefined = nothing was put yet, and the members
- * began with nothing.
+ * The key whose value is shown under every member: that of the latest put in the most up-to-date log (Raft §5.4.1), applied or not,
+ * so that a write is followed from the moment any member has it. Undefined if there is no put and the initial store is empty.
  */
 export function followedKey(frame: Frame): string | undefined {
   let first: MemberFrame | undefined;
@@ -132,7 +137,7 @@ export interface KeptValue {
   readonly index: number;
 }
 
-/** A key as a member has it: its last change within what the member applied. What is applied never changes (Raft §5.4.3). */
+/** A key's value at a member: its last change up to the member's applied index. Applied entries never change (Raft §5.4.3). */
 export function keptValue({ changes, begun }: Frame, { appliedIndex }: MemberFrame, key: string): KeptValue {
   const ofKey = changes.get(key) ?? [];
   let low = 0;
@@ -145,17 +150,17 @@ export function keptValue({ changes, begun }: Frame, { appliedIndex }: MemberFra
   }
   const last = ofKey[low - 1];
   if (last !== undefined) return { value: last.value, index: last.index };
-  // Whoever joined later has nothing of what the others began with until it has caught up.
+  // A member that joined later lacks the initial store until it has caught up.
   return { value: appliedIndex >= begun.index ? begun.values.get(key) : undefined, index: 0 };
 }
 
-/** What is left of a follower's or candidate's patience at `time`, 1 … 0; undefined where no timer runs. Raft §5.2. */
+/** The remaining fraction of the election timer at `time`, 1 … 0; undefined if no timer is running. Raft §5.2. */
 export function timerLeft(member: Pick<MemberFrame, 'health' | 'timerFrom' | 'timerAt'>, time: number): number | undefined {
   if (member.health !== 'up' || member.timerAt <= member.timerFrom) return undefined;
   return Math.max(0, Math.min(1, (member.timerAt - time) / (member.timerAt - member.timerFrom)));
 }
 
-/** Of a leader, by every other voter, ascending: whether it heard it within an election timeout. */
+/** For each other voter, in ascending order: whether this leader has heard from it within an election timeout. */
 export function heardOfLate(
   member: Pick<MemberFrame, 'ordinal' | 'heardAt'>,
   voters: readonly number[],
@@ -169,7 +174,7 @@ export function heardOfLate(
     });
 }
 
-/** The call whose words stand beside its path: the newest that waits or was answered a moment ago; watches stay quiet. */
+/** The call that is labelled on the stage: the latest open or just ended call, other than a watch. */
 export function spokenCall(frame: Frame): CallFrame | undefined {
   for (let i = frame.calls.length - 1; i >= 0; i--) {
     const call = frame.calls[i];
@@ -178,54 +183,55 @@ export function spokenCall(frame: Frame): CallFrame | undefined {
   return undefined;
 }
 
-/** Why a verb makes no sense now, as a key. */
+/** Why an action is unavailable, as a message key. */
 export type Reason =
   | { readonly type: 'noLeader' | 'lastVoter' | 'full' }
   | { readonly type: 'notRunning' | 'behind'; readonly name: string }
   | { readonly type: 'unreachable'; readonly leader: string; readonly name: string };
 
-/** What can be done with a member of the cluster beside stopping it: each verb with the reason that is against it now. */
+/** A membership action on a member. `against` says why it is unavailable now, if it is. */
 export interface MembershipVerb {
   readonly id: 'makeLeader' | 'promote' | 'replace' | 'remove';
   readonly against: Reason | undefined;
 }
 
-/** A learner must have so much of what its leader has. etcd: readyPercentThreshold. */
-const READY = 0.9;
+/** A learner must have this fraction of the leader's log to be promoted. etcd: readyPercentThreshold. */
+const PROMOTION_THRESHOLD = 0.9;
 
 export function membershipVerbs(frame: Frame, member: MemberFrame): readonly MembershipVerb[] {
   if (standingOf(member) === 'removed') return [];
   const leader = topLeader(frame);
-  const verbs: MembershipVerb[] = [];
-  if (member.isLearner) verbs.push({ id: 'promote', against: againstPromotion(member, leader) });
-  // By its place: the member at hand may be from a moment before.
-  else if (member.ordinal !== leader?.ordinal) verbs.push({ id: 'makeLeader', against: againstLeading(frame, member, leader) });
+  const actions: MembershipVerb[] = [];
+  if (member.isLearner) actions.push({ id: 'promote', against: whyNotPromotable(member, leader) });
+  // Compare ordinals, because `member` may come from an earlier frame.
+  else if (member.ordinal !== leader?.ordinal)
+    actions.push({ id: 'makeLeader', against: whyNotTransferable(frame, member, leader) });
   const voters = votersOf(frame);
   if (member.isVoter && voters.length > 1) {
     const full = freePlace(frame) === undefined;
-    verbs.push({ id: 'replace', against: leader === undefined ? { type: 'noLeader' } : full ? { type: 'full' } : undefined });
+    actions.push({ id: 'replace', against: leader === undefined ? { type: 'noLeader' } : full ? { type: 'full' } : undefined });
   }
   const against: Reason | undefined =
     leader === undefined ? { type: 'noLeader' } : member.isVoter && voters.length === 1 ? { type: 'lastVoter' } : undefined;
-  verbs.push({ id: 'remove', against });
-  return verbs;
+  actions.push({ id: 'remove', against });
+  return actions;
 }
 
-function againstLeading(frame: Frame, member: MemberFrame, leader: MemberFrame | undefined): Reason | undefined {
+function whyNotTransferable(frame: Frame, member: MemberFrame, leader: MemberFrame | undefined): Reason | undefined {
   if (leader === undefined) return { type: 'noLeader' };
   if (member.health !== 'up') return { type: 'notRunning', name: member.name };
   if (!reaches(frame, leader, member)) return { type: 'unreachable', leader: leader.name, name: member.name };
   return undefined;
 }
 
-function againstPromotion(member: MemberFrame, leader: MemberFrame | undefined): Reason | undefined {
+function whyNotPromotable(member: MemberFrame, leader: MemberFrame | undefined): Reason | undefined {
   if (leader === undefined) return { type: 'noLeader' };
   if (member.health !== 'up') return { type: 'notRunning', name: member.name };
   const match = leader.progress[member.ordinal - 1]?.match ?? 0;
-  return match < READY * logEnd(leader.log) ? { type: 'behind', name: member.name } : undefined;
+  return match < PROMOTION_THRESHOLD * logEnd(leader.log) ? { type: 'behind', name: member.name } : undefined;
 }
 
-/** Does the member at this ordinal lead, as far as it knows? */
+/** Whether the member with this ordinal is running and considers itself leader. */
 export function leadsNow(frame: Frame, member: number): boolean {
   const { role, health } = frame.members[member - 1] ?? { role: 'follower', health: 'stopped' };
   return role === 'leader' && health === 'up';

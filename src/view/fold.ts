@@ -1,4 +1,4 @@
-/** The fold of trace rows into the state of the picture: one row at a time, forward only. */
+/** Folds (reduces) trace rows into the view state, one row at a time and forward only. */
 import { isLinked, linkIndex, MESSAGE_CODE, pairIndex, ROW_KIND, type Row, SILENCE } from '../sim/index.ts';
 import { beginCall, callState, settleCalls, updateCall } from './fold/calls.ts';
 import { foldSend, settleFlights } from './fold/flights.ts';
@@ -6,7 +6,7 @@ import { askAgain, foldMember, foldRefusal } from './fold/members.ts';
 import type { Fold, FoldContext } from './fold/state.ts';
 import type { WallFrame } from './frame/frame.ts';
 
-/** Takes in the next row. */
+/** Applies the next row. */
 export function foldRow(fold: Fold, row: Row, context: FoldContext): void {
   fold.position++;
   const member = fold.members[row.a - 1];
@@ -47,7 +47,7 @@ export function foldRow(fold: Fold, row: Row, context: FoldContext): void {
   fold.revision++;
 }
 
-/** Forgets what can no longer be seen at `time`, after noting who was heard. */
+/** Removes the messages and calls that are no longer visible at `time`, after recording which followers each leader has heard. */
 export function settleFold(fold: Fold, time: number): void {
   settleFlights(fold, time);
   settleCalls(fold, time);
@@ -55,16 +55,16 @@ export function settleFold(fold: Fold, time: number): void {
 
 function foldLink(fold: Fold, { a, b, p, time }: Row): void {
   const pair = pairIndex(a, b);
-  const wasWhole = isLinked(fold.cut, a, b);
+  const wasLinked = isLinked(fold.cut, a, b);
   fold.cut[linkIndex(a, b)] = p === 1;
   fold.topology++;
   const isWhole = isLinked(fold.cut, a, b);
-  if (wasWhole && !isWhole) fold.partedAt[pair] = time;
-  else if (!wasWhole && isWhole) {
+  if (wasLinked && !isWhole) fold.partedAt[pair] = time;
+  else if (!wasLinked && isWhole) {
     const partedAt = fold.partedAt[pair] ?? 0;
-    // Silence is noticed after a while; a process that has ended since comes back to no connection.
-    const isGone = time - partedAt >= SILENCE || [a, b].some((one) => (fold.members[one - 1]?.since ?? 0) > partedAt);
-    if (isGone) fold.rejoinedAt[pair] = time;
+    // The connection was lost if the cut outlasted the transport's timeout, or if either process has restarted since.
+    const wasDisconnected = time - partedAt >= SILENCE || [a, b].some((one) => (fold.members[one - 1]?.since ?? 0) > partedAt);
+    if (wasDisconnected) fold.rejoinedAt[pair] = time;
   }
 }
 

@@ -1,3 +1,4 @@
+/** Public API of `view`. */
 export { callWords } from './callWords.ts';
 export { type Chronicle, chronicle, createChronicle } from './chronicle.ts';
 export { refusalIn, refusedBy } from './explain/refusals.ts';

@@ -1,4 +1,6 @@
-/** Keys as the screen asks: ribbons over revisions, and the store as it was at any of them. All from one member's own store. */
+/**
+ * Data for the keys panel: each key's versions as a ribbon over revisions, and the store at any revision, from one member's store.
+ */
 
 import { committedTerm } from './frame/fate.ts';
 import type { Frame } from './frame/frame.ts';
@@ -10,7 +12,7 @@ export interface PastVersion {
   readonly createRevision: number;
   readonly modRevision: number;
   readonly version: number;
-  /** Decoded for reading; its beginning, where it is long. */
+  /** Decoded as UTF-8, and truncated if long. */
   readonly value: string;
   /** Hex without leading zeroes; '' = none. */
   readonly lease: string;
@@ -18,25 +20,25 @@ export interface PastVersion {
 
 export interface PastKey {
   readonly key: string;
-  /** What can still be read, oldest first. */
+  /** The uncompacted versions, oldest first. */
   readonly versions: readonly PastVersion[];
   /** There are older ones that are not listed. */
   readonly isCut: boolean;
 }
 
-/** A member's store at a moment: what it is, and what can still be read of its past. */
+/** A member's store at one time, with its uncompacted versions. */
 export interface PastStore {
   readonly isUp: boolean;
   readonly revision: number;
   /** Reads below it fail; -1 = never compacted. */
   readonly compactRevision: number;
-  /** In byte order, those with the prefix that was asked for; the first few hundred. */
+  /** The first few hundred keys with the requested prefix, in byte order. */
   readonly keys: readonly PastKey[];
   /** Keys with that prefix, those not listed included. */
   readonly keyCount: number;
 }
 
-/** What a revision goes back to. */
+/** The log entry and call that created a revision. */
 export interface MadeBy {
   readonly term: number;
   readonly index: number;
@@ -44,12 +46,12 @@ export interface MadeBy {
   readonly call: number;
 }
 
-/** One stretch of a ribbon: a value for as long as it held, or what a deletion left. */
+/** One segment of a ribbon: the revisions during which a value was current, or the key was deleted. */
 export interface RibbonBar {
   readonly kind: 'value' | 'deleted';
   /** Revision that made it. */
   readonly from: number;
-  /** Revision that ended it; one behind the newest while nothing has. */
+  /** The revision that ended it; the store's revision + 1 for the current one. */
   readonly to: number;
   readonly isCurrent: boolean;
   readonly version: PastVersion;
@@ -60,14 +62,14 @@ export interface KeyRibbon {
   readonly bars: readonly RibbonBar[];
 }
 
-/** One key of the store as it was. */
+/** One key at a given revision. */
 export interface KeyRow {
   readonly key: string;
   readonly version: PastVersion;
   readonly isDeleted: boolean;
 }
 
-/** Whose store is shown while nobody chose: the leader's; without one, that of the member that has applied most. Ordinal. */
+/** Ordinal of the member whose store is shown by default: the leader, or else the running member that has applied most. */
 export function storeMember(frame: Frame): number {
   const leader = topLeader(frame);
   if (leader !== undefined) return leader.ordinal;
@@ -79,19 +81,19 @@ export function storeMember(frame: Frame): number {
   return best?.ordinal ?? 0;
 }
 
-/** The version that a read at `revision` would find; a deletion too. Undefined: the key was not there yet. */
+/** The version that was current at `revision`, which may be a deletion. Undefined if the key did not exist yet. */
 export function versionAt({ versions }: PastKey, revision: number): PastVersion | undefined {
   return versions.findLast((version) => version.modRevision <= revision);
 }
 
-/** The oldest revision at which everything listed can be told; never below the compaction. */
+/** The oldest revision for which all listed keys are known; never below the compact revision. */
 export function oldestReadable(store: PastStore): number {
   let oldest = Math.max(1, store.compactRevision);
   for (const { versions, isCut } of store.keys) if (isCut) oldest = Math.max(oldest, versions[0]?.modRevision ?? 0);
   return oldest;
 }
 
-/** A key's stretches that touch the revisions `from` … `to`. */
+/** A key's segments that overlap the revisions `from` … `to`. */
 export function keyRibbon({ key, versions }: PastKey, store: PastStore, from: number, to: number): KeyRibbon {
   const bars: RibbonBar[] = [];
   versions.forEach((version, at) => {
@@ -104,7 +106,7 @@ export function keyRibbon({ key, versions }: PastKey, store: PastStore, from: nu
   return { key, bars };
 }
 
-/** The store at a revision, in byte order; keys that were deleted by then are marked, those that came later are left out. */
+/** The store at a revision, in byte order. Keys deleted by then are marked; keys created later are omitted. */
 export function keyRows(store: PastStore, revision: number): readonly KeyRow[] {
   const rows: KeyRow[] = [];
   for (const key of store.keys) {
@@ -114,7 +116,7 @@ export function keyRows(store: PastStore, revision: number): readonly KeyRow[] {
   return rows;
 }
 
-/** The entry that made a revision; undefined where the page has not seen one. */
+/** The entry that created a revision; undefined if the trace does not contain it. */
 export function entryOfRevision(frame: Frame, revision: number): MadeBy | undefined {
   const index = frame.revisions.get(revision);
   if (index === undefined) return undefined;
@@ -123,7 +125,7 @@ export function entryOfRevision(frame: Frame, revision: number): MadeBy | undefi
   return { term, index, call: entryText(frame.texts, term, index)?.call ?? 0 };
 }
 
-/** The revision that an entry made; 0 = none, or not applied yet. */
+/** The revision that an entry created; 0 = none, or not applied yet. */
 export function revisionOfEntry(frame: Frame, term: number, index: number): number {
   return committedTerm(frame, index) === term ? (frame.revisionAt.get(index) ?? 0) : 0;
 }

@@ -1,15 +1,15 @@
-/** Leases as the screen asks: how long each has, by whose clock, and which keys go with it. */
+/** Data for the leases panel: each lease's remaining time, the member whose clock expires it, and its keys. */
 
 export interface PastLease {
   /** Hex without leading zeroes, as etcdctl prints it. */
   readonly id: string;
   /** As granted, seconds. */
   readonly ttl: number;
-  /** Virtual µs at which the leader will end it; 0 while nobody counts. */
+  /** When the leader will expire it, virtual µs; 0 while there is no leader to track expiry. */
   readonly endsAt: number;
-  /** A new leader gave it its whole time again, and an election timeout more; nobody has renewed it since. */
+  /** A new leader has extended it to its full TTL plus an election timeout, and no client has renewed it since. */
   readonly isExtended: boolean;
-  /** Decoded for reading, in byte order; the first few. */
+  /** The first few keys in byte order, decoded as UTF-8. */
   readonly keys: readonly string[];
   /** Keys, those not listed included. */
   readonly keyCount: number;
@@ -18,18 +18,22 @@ export interface PastLease {
 export interface PastLeases {
   /** By id. */
   readonly leases: readonly PastLease[];
-  /** The leader whose clock decides; 0 = nobody counts, no lease can end. Ordinal. */
+  /** Ordinal of the leader whose clock expires leases; 0 = none, so no lease can expire. */
   readonly clock: number;
 }
 
 export type LeaseClock =
-  /** `share` of the granted time that is left, 0 … 1; a new leader gives more than was granted, which counts as all. */
+  /** `share` is the remaining fraction of the TTL, 0 … 1. It is capped, because a new leader extends a lease beyond its TTL. */
   | { readonly type: 'running'; readonly seconds: number; readonly share: number }
   | { readonly type: 'paused' }
-  /** Its time is over and its revocation is on its way through the log. */
+  /** It has expired, and its revocation is being replicated. */
   | { readonly type: 'ended' };
 
-/** What is left of a lease. @param now virtual µs */
+/**
+ * A lease's remaining time.
+ *
+ * @param now virtual µs
+ */
 export function leaseClock({ ttl, endsAt }: PastLease, now: number): LeaseClock {
   if (endsAt === 0) return { type: 'paused' };
   if (now >= endsAt) return { type: 'ended' };

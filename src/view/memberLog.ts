@@ -1,11 +1,11 @@
-/** A member's own log as the screen asks: etcd's lines, filtered, up to a moment. */
+/** Data for the server log panel: filters and formats a member's etcd log lines. */
 
-/** Ascending: a level shows itself and what comes after it. */
+/** In ascending severity. A filter level shows that level and all higher ones. */
 export const LINE_LEVELS = ['debug', 'info', 'warn', 'error'] as const;
 export type LineLevel = (typeof LINE_LEVELS)[number];
 
 export interface PastLine {
-  /** Counts the lines of this process: names a line. */
+  /** Line number within its process; it identifies the line. */
   readonly number: number;
   /** Virtual µs. */
   readonly time: number;
@@ -18,34 +18,34 @@ export interface PastLine {
 
 export interface LineFilter {
   readonly level: LineLevel;
-  /** In message or fields, in any case; '' = all. */
+  /** Searched in the message and fields, ignoring case; '' matches all. */
   readonly text: string;
 }
 
 export interface PastLines {
   /** The newest last. */
   readonly lines: readonly PastLine[];
-  /** Older ones that match and are not listed. */
+  /** Number of older matching lines that are not listed. */
   readonly earlier: number;
   readonly names: MemberNames;
 }
 
-/** What people call members, by their ids in hex. */
+/** Members' display names, by hex id. */
 export type MemberNames = ReadonlyMap<string, string>;
 
-/** Whether a line passes: as etcd writes it, or with the members' names. */
+/** Whether a line matches the filter, either as etcd writes it or with names in place of ids. */
 export function passesFilter(line: PastLine, { level, text }: LineFilter, names: MemberNames): boolean {
   if (LINE_LEVELS.indexOf(line.level) < LINE_LEVELS.indexOf(level)) return false;
   const written = prettyLine(line);
   return text === '' || `${written}\n${nameMembers(written, names)}`.toLowerCase().includes(text.toLowerCase());
 }
 
-/** A text of etcd's with names in place of ids. */
+/** Replaces member ids in a text with the members' names. */
 export function nameMembers(text: string, names: MemberNames): string {
   return text.replace(/\b[0-9a-f]{8,16}\b/g, (id) => names.get(id) ?? id);
 }
 
-/** Message and fields in one line for people. */
+/** Message and fields as one human-readable line. */
 function prettyLine({ message, fields }: PastLine): string {
   return [message, ...fields.map(prettyField)].join(' ');
 }
@@ -55,8 +55,9 @@ export function prettyField([name, value]: PastLine['fields'][number]): string {
 }
 
 /**
- * The line as etcd's zap writes it, without `caller`, which is a place in another source.
- * @param ts RFC 3339 with six digits, of the line's time
+ * The line as etcd's zap logger writes it, but without `caller`, which would refer to etcd's Go source.
+ *
+ * @param ts the line's time in RFC 3339, with six fractional digits
  */
 export function jsonLine({ level, logger, message, fields }: PastLine, ts: string): string {
   const head = { level, ts, ...(logger === '' ? {} : { logger }), msg: message };

@@ -1,22 +1,24 @@
-/** *Auto*: how fast time should pass, by what goes on. */
+/** Chooses the automatic playback speed, and the size of a step, from the cluster's activity. */
 import type { Flight, Frame, MemberFrame } from './frame/frame.ts';
 import { isCut } from './frame/links.ts';
 import { isAnybodyRefused } from './frame/refused.ts';
 import { neededNow } from './needed/index.ts';
 
-/** Slow while something decides, calm while a leader is heard, as it is while one can only wait. */
+/**
+ * 'decide': slow motion while a decision is in progress; 'calm': all members hear a leader; 'wait': real time, waiting for
+ * timeouts.
+ */
 export type Gear = 'decide' | 'calm' | 'wait';
 
 /** Virtual seconds per real second. */
 export const GEAR_FACTOR: Readonly<Record<Gear, number>> = { decide: 1 / 50, calm: 1 / 10, wait: 1 };
 
-/** The gear that a picture asks for. */
 export function gearOf(frame: Frame): Gear {
   if (isDeciding(frame)) return 'decide';
-  return frame.members.every((member) => hearsLeader(frame, member)) && isAnswered(frame) ? 'calm' : 'wait';
+  return frame.members.every((member) => hearsLeader(frame, member)) && hasNoPendingCall(frame) ? 'calm' : 'wait';
 }
 
-/** It runs, and its leader's heartbeats can reach it; nobody is asked of a member that does not run. */
+/** Whether its leader's heartbeats can reach it. A member that is not running counts as true. */
 function hearsLeader(frame: Frame, member: MemberFrame): boolean {
   if (member.health !== 'up') return true;
   const leader = frame.members[member.leader - 1];
@@ -24,30 +26,30 @@ function hearsLeader(frame: Frame, member: MemberFrame): boolean {
   return leader === member || !isCut(frame, leader.ordinal, member.ordinal);
 }
 
-/** No client waits for an answer: a watch waits for nothing. */
-function isAnswered(frame: Frame): boolean {
+/** No client is waiting for a response; watches do not count. */
+function hasNoPendingCall(frame: Frame): boolean {
   return frame.calls.every((call) => call.state !== 'open' || call.kind === 'watch');
 }
 
-/** How far a step goes: to the next row that `stop` asks for, and no further than `until`, virtual µs. */
+/** A step ends at the next row that matches `stop`, and no later than `until` (virtual µs). */
 export interface Stride {
   readonly stop: 'decision' | 'heartbeat';
   readonly until: number;
 }
 
 /**
- * The next step of a picture. While a leader is heard and nobody asks for anything, the next decision may be minutes away: then steps go
- * from its heartbeats to their being heard, and on to the next.
+ * The limit of the next step. In an idle cluster the next decision may be minutes away, so steps alternate between the sending of
+ * the heartbeats and their arrival.
  */
 export function strideOf(frame: Frame): Stride {
-  const isQuiet = isAnswered(frame) && (gearOf(frame) === 'calm' || neededNow(frame).type === 'calm');
-  if (!isQuiet) return { stop: 'decision', until: Number.POSITIVE_INFINITY };
-  const beats = frame.flights.filter((flight) => flight.kind === 'heartbeat' && flight.lostAt === undefined);
-  const heardAt = Math.max(0, ...beats.map((flight) => flight.arrivesAt));
+  const isIdle = hasNoPendingCall(frame) && (gearOf(frame) === 'calm' || neededNow(frame).type === 'calm');
+  if (!isIdle) return { stop: 'decision', until: Number.POSITIVE_INFINITY };
+  const heartbeats = frame.flights.filter((flight) => flight.kind === 'heartbeat' && flight.lostAt === undefined);
+  const heardAt = Math.max(0, ...heartbeats.map((flight) => flight.arrivesAt));
   return heardAt > frame.time ? { stop: 'decision', until: heardAt } : { stop: 'heartbeat', until: Number.POSITIVE_INFINITY };
 }
 
-/** The first instant at which somebody loses patience, if nothing is heard until then; Infinity where nobody can. */
+/** The earliest time at which an election timer expires unless it is reset; Infinity if no timer is running. */
 export function earliestDeadline(frame: Frame): number {
   let earliest = Number.POSITIVE_INFINITY;
   for (const member of frame.members) if (member.timerAt > 0) earliest = Math.min(earliest, member.timerAt);
@@ -78,7 +80,7 @@ function isDecisive(flight: Flight): boolean {
   }
 }
 
-/** What is lost, or goes to a member that is down, decides nothing. */
+/** A message that is lost, or addressed to a member that is down, decides nothing. */
 function arrives(frame: Frame, flight: Flight): boolean {
   return flight.lostAt === undefined && frame.members[flight.to - 1]?.health === 'up';
 }

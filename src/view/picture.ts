@@ -1,6 +1,6 @@
 /**
- * What the screen knows of a run at one moment, without any row before it: a page that goes on from there has the whole timeline, and says of
- * entries and keys what it would have said. It grows with the run, and a copy shares what it holds.
+ * The view's part of a checkpoint: the folded state, plus what is needed to show the whole timeline, entry texts and key changes
+ * without the earlier rows. It is updated as the run proceeds, and clones share their structure.
  */
 import { type Chunks, chunkPush, chunkSlice, cloneChunks, createChunks } from '../base/index.ts';
 import type { Action, ChangeNote, EntryRecord, Released, StoreNote } from '../sim/index.ts';
@@ -13,16 +13,16 @@ import { SETTLE_EVERY } from './projector.ts';
 
 export interface Picture {
   readonly fold: Fold;
-  /** Of processes and roles: what the timeline is drawn from, but for what people did. */
+  /** The boot, stop and role rows. With the user actions, they make up the timeline. */
   readonly turns: Chunks<Row>;
   readonly entries: Chunks<EntryRecord>;
   readonly changes: Chunks<ChangeNote>;
   readonly stores: Chunks<StoreNote>;
-  /** Index of the entry that made each revision, by revision; 0 = nobody told. */
+  /** Index of the entry that created each revision, by revision; 0 = unknown. */
   revisions: Chunks<number>;
 }
 
-/** What a picture looks up while it grows: the same for all copies. */
+/** Lookup tables for updating a view checkpoint, shared by all of its clones. */
 export interface PictureContext {
   readonly actions: { get(order: number): Action | undefined };
   readonly texts: Map<string, EntryText>;
@@ -34,7 +34,7 @@ export function createPictureContext({ entries }: Picture, actionAt: (order: num
   return { actions: { get: actionAt }, texts };
 }
 
-/** A picture of the start. */
+/** The view checkpoint at time 0. */
 export function createPicture(members: number): Picture {
   return {
     fold: createFold(members),
@@ -57,35 +57,40 @@ export function clonePicture({ fold, turns, entries, changes, stores, revisions 
   };
 }
 
-/** Takes in what became known. */
+/** Applies newly released output. */
 export function growPicture(
-  picture: Picture,
+  checkpoint: Picture,
   { rows, entries, changes, stores }: Pick<Released, 'rows' | 'entries' | 'changes' | 'stores'>,
   context: PictureContext,
 ): void {
-  const { fold } = picture;
+  const { fold } = checkpoint;
   keepTexts(context.texts, entries);
-  for (const entry of entries) chunkPush(picture.entries, entry);
-  for (const change of changes) chunkPush(picture.changes, change);
-  for (const store of stores) chunkPush(picture.stores, store);
+  for (const entry of entries) chunkPush(checkpoint.entries, entry);
+  for (const change of changes) chunkPush(checkpoint.changes, change);
+  for (const store of stores) chunkPush(checkpoint.stores, store);
   for (const row of rows) {
     if (fold.position % SETTLE_EVERY === 0) settleFold(fold, row.time);
     foldRow(fold, row, context);
-    if (row.kind === ROW_KIND.apply) keepRevisions(picture, row);
-    else if (row.kind === ROW_KIND.boot || row.kind === ROW_KIND.stop || row.kind === ROW_KIND.role) chunkPush(picture.turns, row);
+    if (row.kind === ROW_KIND.apply) recordRevisions(checkpoint, row);
+    else if (row.kind === ROW_KIND.boot || row.kind === ROW_KIND.stop || row.kind === ROW_KIND.role)
+      chunkPush(checkpoint.turns, row);
   }
 }
 
-/** Every member tells of each revision; the first of them is believed. */
-function keepRevisions(picture: Picture, { p, q, index }: Row): void {
+/** Every member reports each revision; the first report is kept. */
+function recordRevisions(checkpoint: Picture, { p, q, index }: Row): void {
   const first = p - q + 1;
-  if (picture.revisions.end === 0) picture.revisions = createChunks(first);
-  const { revisions } = picture;
+  if (checkpoint.revisions.end === 0) checkpoint.revisions = createChunks(first);
+  const { revisions } = checkpoint;
   while (revisions.end <= p) chunkPush(revisions, revisions.end < first ? 0 : index - (p - revisions.end));
 }
 
-/** The rows of the whole run that a timeline is drawn from, in order of time. @param acts what people did, with its time */
-export function turnsOf({ turns }: Picture, acts: readonly { readonly at: SimTime; readonly order: number }[]): readonly Row[] {
-  const rows = acts.map(({ at, order }) => makeRow(at, ROW_KIND.action, { ref: order }));
+/**
+ * The rows from which the timeline is built, in time order.
+ *
+ * @param actions the executed journal entries
+ */
+export function turnsOf({ turns }: Picture, actions: readonly { readonly at: SimTime; readonly order: number }[]): readonly Row[] {
+  const rows = actions.map(({ at, order }) => makeRow(at, ROW_KIND.action, { ref: order }));
   return rows.concat(chunkSlice(turns, turns.start, turns.end)).sort((a, b) => a.time - b.time);
 }

@@ -1,4 +1,4 @@
-/** The playhead's picture: the fold stands anywhere in the recording, with a keyframe every few thousand rows. */
+/** Computes the `Frame` at any playhead by folding the recording forward from the nearest keyframe. */
 import { assert, cloneChunks } from '../base/index.ts';
 import { cloneFold, createFold, type Fold, type FoldedMember } from './fold/state.ts';
 import { foldRow, settleFold } from './fold.ts';
@@ -8,13 +8,13 @@ import { foundersConfig, quorumOf } from './frame/quorum.ts';
 import { type Recording, recordedRow, recordedTime } from './recording.ts';
 
 /** Rows between two keyframes. */
-const KEYFRAME_EVERY = 2_048;
-/** Rows after which flights that have landed are cleared while folding a long way. */
+const KEYFRAME_INTERVAL = 2_048;
+/** During a long fold, messages that have arrived are cleared after this many rows. */
 export const SETTLE_EVERY = 256;
 
 export interface Projector {
   readonly recording: Recording;
-  /** Folds at every so many rows, ascending; the first is where the recording begins. Never changed. */
+  /** Immutable copies of the fold at regular positions, ascending. The first is at the start of the recording. */
   readonly keyframes: Fold[];
   fold: Fold;
   time: number;
@@ -25,7 +25,11 @@ export interface Projector {
   names: readonly string[];
 }
 
-/** A picture of the start. @param names of the members, by ordinal - 1 */
+/**
+ * A projector at time 0.
+ *
+ * @param names the members' names, by ordinal - 1
+ */
 export function createProjector(recording: Recording, names: readonly string[]): Projector {
   const fold = createFold(recording.members);
   const projector: Projector = {
@@ -65,13 +69,13 @@ export function createProjector(recording: Recording, names: readonly string[]):
   return projector;
 }
 
-/** Stands at `time`: everything up to and including it has happened. @returns the picture */
+/** Moves to `time` and returns the frame, which includes the rows at that instant. */
 export function project(projector: Projector, time: number): Frame {
-  if (time < projector.time || hasKeyframeBetween(projector, time)) standAtKeyframe(projector, time);
+  if (time < projector.time || hasKeyframeBetween(projector, time)) seekToKeyframe(projector, time);
   const { recording, fold } = projector;
   while (fold.position < recording.count && recordedTime(recording, fold.position) <= time) {
     const row = recordedRow(recording, fold.position);
-    // What landed before this row was heard before it.
+    // Messages that arrived before this row must be processed before it.
     if (fold.position % SETTLE_EVERY === 0) settleFold(fold, row.time);
     foldRow(fold, row, recording);
     keepKeyframe(projector.keyframes, fold);
@@ -82,24 +86,24 @@ export function project(projector: Projector, time: number): Frame {
   return projector.frame;
 }
 
-/** Begins again with a fold of the rows that a recording leaves out. */
+/** Restarts from a checkpoint's fold, which stands for the rows that the recording lacks. */
 export function beginAt(projector: Projector, fold: Fold): void {
   projector.keyframes.splice(0, projector.keyframes.length, fold);
-  standAt(projector, fold);
+  loadKeyframe(projector, fold);
 }
 
-/** Keeps a copy of a fold that has come so far for the first time. */
+/** Stores a copy of the fold the first time that it reaches a keyframe position. */
 export function keepKeyframe(keyframes: Fold[], fold: Fold): void {
   const last = keyframes.at(-1)?.position ?? -1;
-  if (fold.position % KEYFRAME_EVERY === 0 && fold.position > last) keyframes.push(cloneFold(fold));
+  if (fold.position % KEYFRAME_INTERVAL === 0 && fold.position > last) keyframes.push(cloneFold(fold));
 }
 
-/** Counts discrete changes of the picture. */
+/** Counts discrete changes of the frame. */
 export function projectorRevision(projector: Projector): number {
   return projector.fold.revision;
 }
 
-/** A way forward longer than the distance of two keyframes passes one, and is shortened by it. */
+/** Whether a keyframe lies between the current position and `time`, so that a forward seek can skip to it. */
 function hasKeyframeBetween({ recording, keyframes, fold }: Projector, time: number): boolean {
   const last = keyframes.at(-1);
   if (last === undefined || last.position <= fold.position) return false;
@@ -107,34 +111,34 @@ function hasKeyframeBetween({ recording, keyframes, fold }: Projector, time: num
   return next !== undefined && recordedTime(recording, next.position - 1) <= time;
 }
 
-/** Takes up the last keyframe before `time`. */
-function standAtKeyframe(projector: Projector, time: number): void {
+/** Loads the last keyframe before `time`. */
+function seekToKeyframe(projector: Projector, time: number): void {
   const { recording, keyframes } = projector;
   const keyframe = keyframes[keyframeBefore(keyframes, ({ position }) => recordedTime(recording, position - 1) <= time)];
   assert(keyframe !== undefined, 'there is a keyframe of the start');
-  standAt(projector, keyframe);
+  loadKeyframe(projector, keyframe);
 }
 
-function standAt(projector: Projector, keyframe: Fold): void {
+function loadKeyframe(projector: Projector, keyframe: Fold): void {
   projector.fold = cloneFold(keyframe);
   projector.versions = [];
   projector.topology = -1;
 }
 
-/** The place of the last keyframe that is `before` something; the first always is. */
+/** Binary search for the last keyframe that satisfies `before`, which the first always does. */
 function keyframeBefore(keyframes: readonly Fold[], before: (keyframe: Fold) => boolean): number {
   let low = 0;
   let high = keyframes.length - 1;
   while (low < high) {
     const middle = (low + high + 1) >> 1;
     if (before(keyframes[middle] as Fold))
-      low = middle; // middle is inside
+      low = middle; // middle is in range
     else high = middle - 1;
   }
   return low;
 }
 
-/** Makes the frame anew where something changed; what did not is the same object as before. */
+/** Rebuilds the frame. Unchanged parts keep their object identity. */
 function refresh(projector: Projector): void {
   const { fold, frame, names } = projector;
   const shown = fold.members.slice(0, fold.count);
@@ -179,7 +183,7 @@ function refresh(projector: Projector): void {
   };
 }
 
-/** What a map holds, in its order; the list of before where that holds the very same. */
+/** The map's values in order; returns `before` itself if it holds the same objects. */
 function listOf<T>(map: ReadonlyMap<number, T>, before: readonly T[]): readonly T[] {
   if (map.size === before.length) {
     let at = 0;

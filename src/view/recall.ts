@@ -1,4 +1,4 @@
-/** A recording that begins in the middle of a run, and what becomes of it when the rows before are there as well. */
+/** Restores a recording from a view checkpoint, and later backfills the rows before it. */
 import { assert, chunkAt, chunkSlice } from '../base/index.ts';
 import { type JournalEntry, type RowBatch, rowAt } from '../sim/index.ts';
 import { type Chronicle, recallChronicle } from './chronicle.ts';
@@ -8,18 +8,22 @@ import { type Picture, turnsOf } from './picture.ts';
 import { beginAt, keepKeyframe, type Projector, SETTLE_EVERY } from './projector.ts';
 import { record } from './recording.ts';
 
-const NO_ROWS = { count: 0 } as RowBatch; // whoever counts the rows looks at no column
+const NO_ROWS = { count: 0 } as RowBatch; // no column is read when `count` is 0
 
-/** Puts a picture into a projector, its recording and its timeline, none of which has begun. @param past what people had done before `live` */
+/**
+ * Loads a view checkpoint into a new projector, its recording and a new timeline.
+ *
+ * @param past the journal entries before `live`
+ */
 export function recall(
   projector: Projector,
-  history: Chronicle,
-  picture: Picture,
+  timeline: Chronicle,
+  checkpoint: Picture,
   past: readonly JournalEntry[],
   live: number,
 ): void {
   const { recording } = projector;
-  const { fold, entries, changes, stores, revisions } = picture;
+  const { fold, entries, changes, stores, revisions } = checkpoint;
   recording.first = recording.count = fold.position;
   record(
     recording,
@@ -38,11 +42,11 @@ export function recall(
     recording.revisions.set(revision, index);
     recording.revisionAt.set(index, revision);
   }
-  recallChronicle(history, turnsOf(picture, past), recording);
+  recallChronicle(timeline, turnsOf(checkpoint, past), recording);
   beginAt(projector, fold);
 }
 
-/** The rows that a recording leaves out, as they come in. */
+/** The rows before the checkpoint, collected as they are replayed. */
 export interface Retraced {
   readonly batches: RowBatch[];
   readonly keyframes: Fold[];
@@ -53,7 +57,7 @@ export function createRetraced(members: number): Retraced {
   return { batches: [], keyframes: [createFold(members)], fold: createFold(members) };
 }
 
-/** Takes in the next of them. */
+/** Appends the next batch of replayed rows. */
 export function retrace({ batches, keyframes, fold }: Retraced, rows: RowBatch, { recording }: Projector): void {
   batches.push(rows);
   for (let i = 0; i < rows.count; i++) {
@@ -64,9 +68,9 @@ export function retrace({ batches, keyframes, fold }: Retraced, rows: RowBatch, 
   }
 }
 
-/** All of them are there: the recording has the whole run. */
-export function complete({ recording, keyframes }: Projector, retraced: Retraced): void {
-  const { fold, batches } = retraced;
+/** Prepends the completed backfill, after which the recording covers the whole run. */
+export function complete({ recording, keyframes }: Projector, backfill: Retraced): void {
+  const { fold, batches } = backfill;
   assert(fold.position === recording.first, 'what was missing is there', { count: fold.position, missing: recording.first });
   const starts: number[] = [];
   let count = 0;
@@ -77,5 +81,5 @@ export function complete({ recording, keyframes }: Projector, retraced: Retraced
   recording.batches.unshift(...batches);
   recording.starts.unshift(...starts);
   recording.first = 0;
-  keyframes.unshift(...retraced.keyframes);
+  keyframes.unshift(...backfill.keyframes);
 }

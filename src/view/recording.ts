@@ -1,10 +1,10 @@
-/** The trace as the page keeps it: every row that came in, what people did, what entries say. Grows at its end only. */
+/** The main thread's append-only store of the trace: all row batches, user actions, entry texts and key changes. */
 import type { Action, ChangeNote, EntryRecord, FoundingStore, JournalEntry, Row, RowBatch, StoreNote } from '../sim/index.ts';
 import { ROW_KIND, rowAt } from '../sim/index.ts';
 import type { EntryText } from './frame/frame.ts';
 import { keepTexts } from './frame/texts.ts';
 
-/** What comes with one advance. */
+/** The output of one advance. */
 export interface Increment {
   readonly rows: RowBatch;
   readonly actions: readonly JournalEntry[];
@@ -15,33 +15,32 @@ export interface Increment {
 
 export interface Recording {
   readonly members: number;
-  /** What the members began with; set before the first row. */
+  /** The members' initial store; set before the first row. */
   begun: FoundingStore;
   readonly batches: RowBatch[];
   /** starts[i] = rows before batch i. */
   readonly starts: number[];
-  /** Rows before this one are not here: the recording begins in the middle of a run. */
+  /** Position of the first available row; > 0 if the recording starts at a checkpoint. */
   first: number;
   /** One past the last row. */
   count: number;
-  /** Everything before it is in the rows. */
+  /** The rows cover every event before this time. */
   live: number;
   /** By order in the journal. */
   readonly actions: Map<number, Action>;
   readonly texts: Map<string, EntryText>;
-  /** Index of the entry that made each revision of the store: the same on every member. */
+  /** Index of the entry that created each revision of the store; the same on every member. */
   readonly revisions: Map<number, number>;
-  /** The way back: the revision that the entry at an index made. */
+  /** The inverse of `revisions`: the revision that the entry at an index created. */
   readonly revisionAt: Map<number, number>;
-  /** What happened to each key, by ascending index. */
+  /** The changes of each key, by ascending index. */
   readonly changes: Map<string, ChangeNote[]>;
-  /** What members said of their stores: of each in the order of time. */
+  /** The members' store notes, in time order for each member. */
   readonly stores: StoreNote[];
-  /** The newest entry that each call became. */
+  /** The latest log entry of each call. */
   readonly entryOfCall: Map<number, EntryText>;
 }
 
-/** A recording of nothing. */
 export function createRecording(members: number): Recording {
   return {
     members,
@@ -61,7 +60,7 @@ export function createRecording(members: number): Recording {
   };
 }
 
-/** Takes in what became known up to `live`. */
+/** Appends the output of an advance that ended at `live`. */
 export function record(recording: Recording, increment: Increment, live: number): void {
   for (const entry of increment.actions) recording.actions.set(entry.order, entry.action);
   keepTexts(recording.texts, increment.entries);
@@ -73,7 +72,7 @@ export function record(recording: Recording, increment: Increment, live: number)
   }
   recording.stores.push(...increment.stores);
   if (increment.rows.count > 0) {
-    keepRevisions(recording, increment.rows);
+    recordRevisions(recording, increment.rows);
     recording.batches.push(increment.rows);
     recording.starts.push(recording.count);
     recording.count += increment.rows.count;
@@ -87,13 +86,13 @@ export function recordedRow(recording: Recording, position: number): Row {
   return rowAt(recording.batches[batch] as RowBatch, position - (recording.starts[batch] as number)); // batchOf finds a batch
 }
 
-/** Its time alone. */
+/** The time of a row, without reading its other columns. */
 export function recordedTime(recording: Recording, position: number): number {
   const batch = batchOf(recording, position);
   return (recording.batches[batch] as RowBatch).time[position - (recording.starts[batch] as number)] as number; // as above
 }
 
-/** How many rows lie before, or at, `time`; no fewer than are missing. */
+/** Number of rows at or before `time`; at least `first`. */
 export function rowsUpTo(recording: Recording, time: number): number {
   let low = recording.first;
   let high = recording.count;
@@ -105,7 +104,7 @@ export function rowsUpTo(recording: Recording, time: number): number {
   return low;
 }
 
-function keepRevisions({ revisions, revisionAt }: Recording, rows: RowBatch): void {
+function recordRevisions({ revisions, revisionAt }: Recording, rows: RowBatch): void {
   for (let i = 0; i < rows.count; i++) {
     if (rows.kind[i] !== ROW_KIND.apply) continue;
     const { index, p, q } = rowAt(rows, i);
@@ -123,7 +122,7 @@ function batchOf(recording: Recording, position: number): number {
   while (low < high) {
     const middle = (low + high + 1) >> 1;
     if ((starts[middle] as number) <= position)
-      low = middle; // middle is inside
+      low = middle; // middle is in range
     else high = middle - 1;
   }
   return low;

@@ -1,13 +1,13 @@
-/** Watches as the screen asks: who looks at what, how far it has come, and what it still has to hear. */
+/** Data for the watches panel: each watch's key range, its position, and the changes that it has yet to receive. */
 
-/** What was asked for. Texts are decoded for reading. */
+/** A watch's request, decoded for display. */
 export interface PastWatch {
   readonly call: number;
   readonly client: number;
-  /** The words that were typed. */
+  /** The command as typed. */
   readonly text: string;
   readonly key: string;
-  /** How the range is meant: one key, all with a prefix, all from a key on, all, or up to `rangeEnd`. */
+  /** The kind of range: one key, a prefix, all keys from `key` on, all keys, or up to `rangeEnd`. */
   readonly range: 'key' | 'prefix' | 'from' | 'all' | 'range';
   readonly rangeEnd: string;
   /** 0 = from when it was opened. */
@@ -17,32 +17,31 @@ export interface PastWatch {
   readonly prevKv: boolean;
 }
 
-/** One that a member holds open. */
+/** A watch that a member holds open. */
 export interface OpenWatch extends PastWatch {
   /** Ordinal. */
   readonly member: number;
-  /** Of that member's store. */
+  /** The current revision of that member's store. */
   readonly revision: number;
-  /** As etcd calls it: sent with each write, from history, or not before its stream has room. */
+  /** etcd's states: 'synced' gets each write, 'unsynced' reads from history, 'victim' waits for space in its stream. */
   readonly state: 'synced' | 'unsynced' | 'victim';
   /** Nothing below it is left to be sent. */
   readonly minRevision: number;
-  /** Changes that it was not sent yet. */
+  /** Changes not sent to it yet. */
   readonly missed: number;
 }
 
-/** One that no member holds: its client looks for a member. */
+/** A watch that no member holds, because its client is connecting. */
 export interface AwayWatch extends PastWatch {
-  /** Where it will go on; 0 = it was not created yet. */
+  /** The revision from which it will resume; 0 = not created yet. */
   readonly nextRevision: number;
 }
 
-/** One that is over. */
 export interface PastEndedWatch extends PastWatch {
   readonly time: number;
-  /** > 0: its start was compacted; the oldest revision that can be read. */
+  /** If > 0, the start revision was compacted, and this is the oldest readable one. */
   readonly compactRevision: number;
-  /** The server's words; '' when the client itself ended it. */
+  /** The server's message; '' if the client cancelled the watch. */
   readonly reason: string;
 }
 
@@ -54,18 +53,17 @@ export interface PastWatches {
   readonly ended: readonly PastEndedWatch[];
 }
 
-/** How far an open watch has come. */
+/** The progress of an open watch. */
 export type WatchPosition =
   /** Everything up to the store's revision was sent. */
   | { readonly type: 'synced'; readonly revision: number }
-  /** It waits for a revision that is not there yet. */
+  /** Its start revision is in the future. */
   | { readonly type: 'ahead'; readonly start: number; readonly revision: number }
   /** It reads history: everything up to `at` was sent. */
   | { readonly type: 'catchingUp'; readonly at: number; readonly revision: number; readonly missed: number }
-  /** Its stream is full: what comes after `at` waits until there is room. */
+  /** Its stream is full, so the changes after `at` are delayed. */
   | { readonly type: 'heldUp'; readonly at: number; readonly revision: number; readonly missed: number };
 
-/** Where a watch stands. */
 export function watchPosition({ state, revision, minRevision, startRevision, missed }: OpenWatch): WatchPosition {
   const at = Math.max(0, minRevision - 1);
   if (state !== 'synced') return { type: state === 'victim' ? 'heldUp' : 'catchingUp', at, revision, missed };
@@ -73,7 +71,7 @@ export function watchPosition({ state, revision, minRevision, startRevision, mis
   return { type: 'synced', revision };
 }
 
-/** Whether a change of `key` is within what it watches. */
+/** Whether the key `changed` is within the watch's range. */
 export function watchConcerns({ key, range, rangeEnd }: PastWatch, changed: string): boolean {
   switch (range) {
     case 'key':

@@ -1,21 +1,21 @@
-/** What candidates do, and why they are refused. */
+/** Explains an election in progress: PreVote, vote requests, split votes and rejections. */
 import { canSucceed, frontRunner, isStanding, splitVote } from '../frame/election.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { hears } from '../frame/reach.ts';
 import type { Finding, Note, Why } from './explanation.ts';
 import { refusedBy } from './refusals.ts';
 
-/** What candidates do, told of the one that is ahead; undefined while there are none. */
+/** Describes the election from the front runner's point of view; undefined if there is no candidate and no split vote. */
 export function explainElection(frame: Frame): Finding | undefined {
-  const standing = frame.members.filter(isStanding);
-  const front = frontRunner(frame, standing);
+  const candidates = frame.members.filter(isStanding);
+  const front = frontRunner(frame, candidates);
   const split = explainSplit(frame);
   if (split !== undefined || front === undefined) return split;
-  const rivals = standing.filter(({ role, term }) => role === front.role && term === front.term);
-  return front.role === 'candidate' ? explainCampaign(frame, front, rivals) : explainRehearsal(frame, front, rivals);
+  const rivals = candidates.filter(({ role, term }) => role === front.role && term === front.term);
+  return front.role === 'candidate' ? explainCampaign(frame, front, rivals) : explainPreVote(frame, front, rivals);
 }
 
-/** Each of several has voted for itself: nobody is ahead, or nobody has won. */
+/** Several candidates have voted for themselves, and none is ahead or none can win. */
 function explainSplit(frame: Frame): Finding | undefined {
   const split = splitVote(frame);
   if (split === undefined) return undefined;
@@ -57,7 +57,7 @@ function explainCampaign(frame: Frame, candidate: MemberFrame, rivals: readonly 
   return { note, why };
 }
 
-function explainRehearsal(frame: Frame, first: MemberFrame, rivals: readonly MemberFrame[]): Finding {
+function explainPreVote(frame: Frame, first: MemberFrame, rivals: readonly MemberFrame[]): Finding {
   const note: Note = { type: 'rehearses', candidates: rivals.map((member) => member.name), term: first.term + 1 };
   const refused = canSucceed(frame, first) ? undefined : refusedBy(frame, first);
   if (refused !== undefined) return { note, why: { type: 'refused', refused } };

@@ -1,14 +1,16 @@
-/** What the statement over the stage can say: facts, which every language puts into its own words. Members go by name, times are virtual µs. */
+/**
+ * The data types of the headline above the stage, which each language formats. Members are identified by name; times are virtual
+ * µs.
+ */
 
 import type { Alarm } from '../frame/stores.ts';
 
-/** What a client wants. */
 export type Work = 'put' | 'delete' | 'read';
 
-/** Why a candidate did not get a vote. `ago`: virtual µs before the request came. */
+/** Why a voter did not vote for a candidate. `ago`: virtual µs before the request arrived. */
 export type Refused =
   | {
-      /** By term and index of the last entries: the voter's is newer. */
+      /** The voter's last entry is newer than the candidate's, by term and index. */
       readonly type: 'newerLog';
       readonly voter: string;
       readonly term: number;
@@ -41,31 +43,31 @@ export type Refused =
       readonly isAnswered: boolean;
     };
 
-/** First half of the statement: who leads. */
+/** First part of the headline: who leads. */
 export type Said =
   | { readonly type: 'leads'; readonly leader: string; readonly term: number }
-  /** So many at once. `able`: the one of the highest term can commit. */
+  /** Several members consider themselves leader. `able`: the one with the highest term can commit. */
   | { readonly type: 'twoLeaders'; readonly leaders: number; readonly current: string; readonly able: boolean }
-  /** It leads, but reaches too few. */
+  /** The leader cannot reach a quorum. */
   | { readonly type: 'cutOffLeader'; readonly leader: string; readonly term: number }
-  /** Nobody has ever led. */
+  /** No leader has been elected yet. */
   | { readonly type: 'nobodyYet' }
-  /** `stopped`: the leader that was, when it was stopped or paused. */
+  /** No current leader. `stopped`: the previous leader, if it was stopped or paused. */
   | { readonly type: 'nobody'; readonly stopped: string | undefined; readonly isPaused: boolean }
-  /** Too few run, or can reach each other, to elect anybody. */
+  /** Too few voters are running or connected to elect a leader. */
   | { readonly type: 'noQuorum' };
 
-/** Second half: what goes on, or what is wrong. */
+/** Second part of the headline: what is happening, or what is wrong. */
 export type Note =
   | { readonly type: 'rehearses'; readonly candidates: readonly string[]; readonly term: number }
   | { readonly type: 'campaigns'; readonly candidate: string; readonly term: number }
   | { readonly type: 'rivals'; readonly candidates: readonly string[]; readonly term: number }
-  /** The votes of that term are given, and nobody has enough. */
+  /** The votes of that term are cast, and no candidate has a majority. */
   | { readonly type: 'nobodyWon'; readonly term: number }
-  /** It asked, and was refused. */
+  /** The candidate was rejected. */
   | { readonly type: 'notElected'; readonly candidate: string }
   | { readonly type: 'timersRun' }
-  /** A leader's empty first entry is on its way. */
+  /** A new leader's no-op entry is being replicated. */
   | { readonly type: 'firstEntry' }
   | { readonly type: 'asked'; readonly work: Work }
   | { readonly type: 'copied'; readonly work: Work }
@@ -74,28 +76,28 @@ export type Note =
   | { readonly type: 'answered'; readonly work: Work }
   | { readonly type: 'waits'; readonly work: Work }
   | { readonly type: 'replaces'; readonly members: readonly string[]; readonly index: number }
-  /** A new learner catches up before it may count. */
+  /** A lagging member or a new learner is catching up. */
   | { readonly type: 'catchesUp'; readonly member: string; readonly isLearner: boolean }
-  /** The leader asks another to take its place. Thesis §3.10. */
+  /** Leadership transfer. Thesis §3.10. */
   | { readonly type: 'handsOver'; readonly to: string }
-  /** Writes are refused. */
+  /** An alarm blocks writes. */
   | { readonly type: 'alarm'; readonly alarm: Alarm }
-  /** Two configurations stand. Raft §6. */
+  /** Joint consensus. Raft §6. */
   | { readonly type: 'joint' }
   | { readonly type: 'stopped' | 'paused'; readonly members: readonly string[] }
-  /** The cluster was told of them, and they have never run. */
+  /** They have been added to the cluster, but have never run. */
   | { readonly type: 'joining'; readonly members: readonly string[] }
   | { readonly type: 'threw'; readonly members: readonly string[] }
-  /** Links to or from the leader are cut: `deaf` do not hear it, the others it does not hear. */
+  /** Links to or from the leader are cut: `deaf` cannot hear the leader, and the leader cannot hear `mute`. */
   | { readonly type: 'cutOff'; readonly deaf: readonly string[]; readonly mute: readonly string[] }
   | { readonly type: 'linksCut'; readonly count: number };
 
-/** The line under the statement. */
+/** The line below the headline, which gives the reason. */
 export type Why =
-  /** Everybody runs and hears the leader. Of `members` voters any `spare` may fail; learners count for nothing. */
+  /** All members are running and hear the leader. Any `spare` of the `members` voters may fail; learners do not count. */
   | { readonly type: 'calm'; readonly members: number; readonly learners: number; readonly spare: number }
   | { readonly type: 'alone' }
-  /** The same with a fault. `vital`: while none may fail, those without whom nobody can lead. */
+  /** Fault tolerance while there is a fault. `vital`: if `spare` is 0, the members whose loss would prevent any leader. */
   | {
       readonly type: 'spare';
       readonly running: number;
@@ -108,7 +110,7 @@ export type Why =
   | { readonly type: 'tooFew'; readonly reached: number; readonly members: number; readonly needed: number }
   | { readonly type: 'firstTimer'; readonly member: string }
   | { readonly type: 'rehearsal'; readonly candidate: string; readonly granted: number; readonly needed: number }
-  /** `coming`: voters whose grant is on its way; `unaware`: running members that have not heard of the term. */
+  /** `coming`: voters whose vote is in flight; `unaware`: running members that have not heard of the term. */
   | {
       readonly type: 'votes';
       readonly candidate: string;
@@ -118,7 +120,7 @@ export type Why =
       readonly unaware: readonly string[];
     }
   | { readonly type: 'refused'; readonly refused: Refused }
-  /** `isOver`: nobody can win any more; `next` is whose timer opens the next term, while it is known. */
+  /** `isOver`: no candidate can win any more. `next`: the member whose timer will start the next term, if known. */
   | {
       readonly type: 'splitVotes';
       readonly candidates: readonly { readonly name: string; readonly votes: number }[];
@@ -128,17 +130,17 @@ export type Why =
     }
   | { readonly type: 'firstEntry'; readonly leader: string; readonly counted: number; readonly needed: number }
   | { readonly type: 'sent'; readonly member: string }
-  /** A follower passes it on. */
+  /** A follower forwards the request to the leader. */
   | { readonly type: 'passedOn'; readonly member: string; readonly leader: string }
-  /** It would pass it on, but the link is cut. */
+  /** The follower cannot forward it, because the link is cut. */
   | { readonly type: 'cannotPass'; readonly member: string; readonly leader: string }
-  /** It has passed it on to a leader that never got it. */
+  /** The forwarded request never reached a leader. */
   | { readonly type: 'lostOnWay'; readonly member: string }
-  /** Nobody answers there. */
+  /** The member that was contacted is not running. */
   | { readonly type: 'notRunning'; readonly member: string }
-  /** The member that was asked knows no leader. */
+  /** The member that was contacted knows no leader. */
   | { readonly type: 'knowsNoLeader'; readonly member: string }
-  /** `spare`: so many disks may be lost with the last one needed. */
+  /** `spare`: the number of voters beyond the quorum. */
   | {
       readonly type: 'counting';
       readonly leader: string;
@@ -148,8 +150,9 @@ export type Why =
     }
   | { readonly type: 'readChecks'; readonly leader: string }
   /**
-   * `spreads`: somebody who hears the leader does not know of it yet. `asked`: who answers; undefined = it has stopped. A follower has to apply
-   * the entry first; `isDeaf`: it does not even know of the commit, and does not hear the leader.
+   * The entry is committed. `spreads`: some reachable member does not know yet. `asked`: the member that will respond; undefined if
+   * it has stopped. `follows`: it is a follower, and must apply the entry first. `isDeaf`: it has not learned of the commit and
+   * cannot hear the leader.
    */
   | {
       readonly type: 'onMajority';
@@ -167,9 +170,9 @@ export type Why =
       readonly soon: boolean;
       readonly current: string;
     }
-  /** The old leader hears somebody of the newer term: its own ends with the next message. Raft §5.1. */
+  /** The old leader can hear a member of the newer term, and will step down at the next message. Raft §5.1. */
   | { readonly type: 'learns'; readonly old: string; readonly from: string; readonly term: number }
-  /** `isHeard`: its messages arrive at a majority, and the answers are lost. */
+  /** `isHeard`: the leader's messages reach a majority, but the responses are lost. */
   | {
       readonly type: 'silent';
       readonly leader: string;
@@ -180,12 +183,12 @@ export type Why =
     }
   | { readonly type: 'neverCommitted'; readonly leader: string; readonly index: number; readonly term: number }
   | { readonly type: 'lags'; readonly leader: string; readonly member: string; readonly has: number; readonly last: number }
-  /** What the member lacks is compacted: the leader sends the state at `index` instead. Raft §7. */
+  /** The entries that the member lacks are compacted, so the leader sends a snapshot at `index`. Raft §7. */
   | { readonly type: 'snapshot'; readonly leader: string; readonly member: string; readonly index: number }
   | { readonly type: 'handsOver'; readonly leader: string; readonly to: string; readonly term: number }
-  /** A majority of the old and one of the new voters are needed. */
+  /** Majorities of both the old and the new voters are needed. */
   | { readonly type: 'joint'; readonly old: number; readonly new: number }
-  /** What still works, and what ends it. */
+  /** Explains what still works during the alarm, and how to clear it. */
   | { readonly type: 'alarm'; readonly alarm: Alarm }
   | { readonly type: 'goesOn' };
 
@@ -195,7 +198,7 @@ export interface Explanation {
   readonly why: Why;
 }
 
-/** Something that goes on, and why. */
+/** An activity with its reason. */
 export interface Finding {
   readonly note: Note;
   readonly why: Why;

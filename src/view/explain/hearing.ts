@@ -1,8 +1,8 @@
-/** Since when a leader has not heard a majority. */
+/** Measures how long a leader has not heard from a majority, which is what CheckQuorum acts on. */
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { canDecide, votersOf } from '../frame/membership.ts';
 
-/** How long the leader has not heard a majority: the newest answer of the last voter that completes one. In whole 100 ms. */
+/** Time since the latest response of the voter that completes a majority, µs, rounded down to 100 ms. */
 export function silenceOf(frame: Frame, leader: MemberFrame): number {
   const heardAt = (ordinal: number) => (ordinal === leader.ordinal ? frame.time : leader.heardAt[ordinal - 1] || leader.changedAt);
   const ordinals = votersOf(frame).map(({ ordinal }) => ordinal);

@@ -1,4 +1,7 @@
-/** Members that come, take over, fail or lag under a leader that can commit. */
+/**
+ * Explains the state of the other members under a leader that can commit: log conflicts, transfers, joint consensus, faults and
+ * lag.
+ */
 import { chunkAt } from '../../base/index.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { cutPairs } from '../frame/links.ts';
@@ -8,23 +11,23 @@ import { hears, reaches } from '../frame/reach.ts';
 import type { Finding, Why } from './explanation.ts';
 import { standing } from './standing.ts';
 
-/** An entry that contradicts the leader's, at a member that can hear it. Raft §5.3. */
+/** A reachable member has an entry that conflicts with the leader's. Raft §5.3. */
 export function explainReplaced(frame: Frame, leader: MemberFrame): Finding | undefined {
-  const wrong = frame.members.filter((member) => reaches(frame, leader, member) && conflictAt(member, leader) !== undefined);
-  const [first] = wrong;
+  const conflicting = frame.members.filter((member) => reaches(frame, leader, member) && conflictAt(member, leader) !== undefined);
+  const [first] = conflicting;
   const index = first === undefined ? undefined : conflictAt(first, leader);
   if (first === undefined || index === undefined) return undefined;
   const term = chunkAt(first.log, index) ?? 0;
   return {
-    note: { type: 'replaces', members: wrong.map((member) => member.name), index },
+    note: { type: 'replaces', members: conflicting.map((member) => member.name), index },
     why: { type: 'neverCommitted', leader: leader.name, index, term },
   };
 }
 
-/** Whom the leader has asked to take its place, as soon as the order flies. Thesis §3.10. */
+/** A leadership transfer, while its MsgTimeoutNow is in flight. Thesis §3.10. */
 export function explainTransfer(frame: Frame, leader: MemberFrame): Finding | undefined {
-  const order = transferOf(frame);
-  const to = order?.from === leader.ordinal ? frame.members[order.to - 1]?.name : undefined;
+  const transfer = transferOf(frame);
+  const to = transfer?.from === leader.ordinal ? frame.members[transfer.to - 1]?.name : undefined;
   if (to === undefined) return undefined;
   return { note: { type: 'handsOver', to }, why: { type: 'handsOver', leader: leader.name, to, term: leader.term } };
 }
@@ -79,11 +82,11 @@ function lags(member: MemberFrame, leader: MemberFrame): boolean {
   return (member.isVoter || member.isLearner) && member.log.end - 1 < leader.commitIndex;
 }
 
-/** The first index at which two logs hold entries of different terms; undefined when one continues the other. */
+/** The first index at which two logs have different terms; undefined if one is a prefix of the other. */
 function conflictAt(member: MemberFrame, leader: MemberFrame): number | undefined {
   const last = Math.min(member.log.end, leader.log.end) - 1;
   let found: number | undefined;
-  // Backwards: logs that agree somewhere agree everywhere before (Log Matching, Raft §5.3).
+  // Search backwards: logs that agree at an index agree at all earlier ones (Log Matching, Raft §5.3).
   for (let index = last; index > 0 && chunkAt(member.log, index) !== chunkAt(leader.log, index); index--) {
     if (chunkAt(member.log, index) === undefined || chunkAt(leader.log, index) === undefined) break; // compacted
     found = index;

@@ -1,20 +1,20 @@
-/** Why a candidate was refused, or not even answered: by name, with the numbers that decided. */
+/** Explains why a candidate's vote request was rejected or ignored, with the names and numbers that decided it. */
 import type { Frame, MemberFrame, Refusal } from '../frame/frame.ts';
 import { refusalsOf } from '../frame/refused.ts';
 import type { Finding, Refused } from './explanation.ts';
 
-/** The most telling first: what a log or a vote forbids says more than that somebody hears a leader. */
-const ORDER: readonly Refusal['type'][] = ['newerLog', 'voted', 'laterTerm', 'hearsLeader'];
+/** Most informative first: a newer log or a cast vote explains more than a voter that still hears a leader. */
+const PRIORITY: readonly Refusal['type'][] = ['newerLog', 'voted', 'laterTerm', 'hearsLeader'];
 
-/** What is to be said of those who did not vote for it; undefined while nobody refuses. */
+/** The most informative reason why voters did not vote for the candidate; undefined if none refused. */
 export function refusedBy(frame: Frame, candidate: MemberFrame): Refused | undefined {
   const refusals = [...refusalsOf(frame, candidate)].sort(
-    (a, b) => ORDER.indexOf(a.type) - ORDER.indexOf(b.type) || a.voter - b.voter,
+    (a, b) => PRIORITY.indexOf(a.type) - PRIORITY.indexOf(b.type) || a.voter - b.voter,
   );
   const [first] = refusals;
   if (first === undefined) return undefined;
   if (first.type !== 'hearsLeader') return refusalIn(frame, candidate, first);
-  // All who hear the same leader are told in one breath, and the leader among them need not be.
+  // Group the voters that hear the same leader, leaving out the leader itself.
   const alike = refusals.filter((other) => other.type === 'hearsLeader' && other.leader === first.leader);
   const followers = alike.filter((other) => other.voter !== first.leader);
   if (followers.length === 0) return refusalIn(frame, candidate, first);
@@ -28,17 +28,19 @@ export function refusedBy(frame: Frame, candidate: MemberFrame): Refused | undef
   };
 }
 
-/** Somebody that asked for votes under this leader, and found it again a moment later. Whom it has beaten is not worth a word. */
+/**
+ * A member that campaigned during this leader's reign and is a follower again. Candidates that this leader defeated are skipped.
+ */
 export function explainVain(frame: Frame, leader: MemberFrame): Finding | undefined {
   for (const member of frame.members) {
-    const isOfNow = member.refusals.some(({ at }) => at >= leader.changedAt);
-    const refused = isOfNow && member.health === 'up' && member.role === 'follower' ? refusedBy(frame, member) : undefined;
+    const isCurrent = member.refusals.some(({ at }) => at >= leader.changedAt);
+    const refused = isCurrent && member.health === 'up' && member.role === 'follower' ? refusedBy(frame, member) : undefined;
     if (refused !== undefined) return { note: { type: 'notElected', candidate: member.name }, why: { type: 'refused', refused } };
   }
   return undefined;
 }
 
-/** The same of one voter. */
+/** Converts one voter's refusal, replacing ordinals with names. */
 export function refusalIn(frame: Frame, candidate: MemberFrame, refusal: Refusal): Refused {
   const voter = nameOf(frame, refusal.voter);
   switch (refusal.type) {

@@ -1,4 +1,4 @@
-/** What a led cluster can still lose, while nothing else is to be told. */
+/** Explains how many more failures a cluster with a leader can tolerate; the default when nothing else is happening. */
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { votersOf } from '../frame/membership.ts';
 import { hears, toleranceOf } from '../frame/reach.ts';
@@ -9,9 +9,9 @@ export function standing(frame: Frame, leader: MemberFrame): Why {
   if (voters.length === 1) return { type: 'alone' };
   const { running, spare, vital } = toleranceOf(frame);
   const learners = frame.members.filter((member) => member.isLearner);
-  const fed = [...voters, ...learners].filter((member) => member !== leader);
+  const followers = [...voters, ...learners].filter((member) => member !== leader);
   const counts = { members: voters.length, learners: learners.length, spare };
-  return spare > 0 && running === voters.length && fed.every((member) => hears(frame, member, leader))
+  return spare > 0 && running === voters.length && followers.every((member) => hears(frame, member, leader))
     ? { type: 'calm', ...counts }
     : { type: 'spare', ...counts, running, needed: frame.quorum, vital };
 }

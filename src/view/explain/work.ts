@@ -1,4 +1,4 @@
-/** How far a leader is with what clients ask, and with its own first entry. */
+/** Explains the progress of the latest client request, and of a new leader's no-op entry. */
 import { chunkAt } from '../../base/index.ts';
 import { fateOf, wayOf } from '../frame/fate.ts';
 import type { CallFrame, Frame, MemberFrame } from '../frame/frame.ts';
@@ -8,8 +8,8 @@ import type { Finding, Note, Why, Work } from './explanation.ts';
 import { standing } from './standing.ts';
 
 export function explainWork(frame: Frame, leader: MemberFrame): Finding | undefined {
-  const call = frame.calls.findLast((candidate) => workOf(candidate) !== undefined && isLively(candidate, frame.time));
-  const work = call === undefined ? undefined : workOf(call);
+  const call = frame.calls.findLast((candidate) => operationOf(candidate) !== undefined && isInProgress(candidate, frame.time));
+  const work = call === undefined ? undefined : operationOf(call);
   if (call === undefined || work === undefined) return undefined;
   const needed = frame.quorum;
   const asked = frame.members[call.member - 1];
@@ -31,7 +31,7 @@ export function explainWork(frame: Frame, leader: MemberFrame): Finding | undefi
   if (asked === undefined || asked.health !== 'up')
     return { note: { type: 'waits', work }, why: { type: 'notRunning', member: name } };
   if (call.index > 0) {
-    // It was written, by a leader that has lost its lead since: nobody passes it on any more.
+    // A leader that has since been deposed appended the entry, and no member forwards the request again.
     return {
       note: { type: 'waits', work },
       why: { type: 'neverCommitted', leader: leader.name, index: call.index, term: call.term },
@@ -49,15 +49,15 @@ export function explainWork(frame: Frame, leader: MemberFrame): Finding | undefi
   return { note: { type: 'waits', work }, why: standing(frame, leader) };
 }
 
-function onMajority(frame: Frame, leader: MemberFrame, { index, member: place }: CallFrame): Why {
-  const asked = frame.members[place - 1];
+function onMajority(frame: Frame, leader: MemberFrame, { index, member: ordinal }: CallFrame): Why {
+  const asked = frame.members[ordinal - 1];
   const spreads = frame.members.some((member) => member.commitIndex < index && reaches(frame, leader, member));
   const name = asked?.health === 'up' ? asked.name : undefined;
   const isDeaf = asked !== undefined && asked.commitIndex < index && !hears(frame, asked, leader);
   return { type: 'onMajority', asked: name, follows: asked !== leader, isDeaf, index, needed: frame.quorum, spreads };
 }
 
-/** A leader commits nothing of older terms before an entry of its own is committed. Raft §5.4.2. */
+/** A leader commits no entry of an older term until one of its own term is committed. Raft §5.4.2. */
 export function explainFirstEntry(frame: Frame, leader: MemberFrame): Finding | undefined {
   const last = leader.log.end - 1;
   if (last < 1 || leader.commitIndex >= last || chunkAt(leader.log, leader.commitIndex) === leader.term) return undefined;
@@ -65,14 +65,14 @@ export function explainFirstEntry(frame: Frame, leader: MemberFrame): Finding | 
   return { note: { type: 'firstEntry' }, why: { type: 'firstEntry', leader: leader.name, counted, needed: frame.quorum } };
 }
 
-/** A call that nobody can serve now. */
+/** Describes the latest open call, for when no leader can serve it. */
 export function waiting(frame: Frame): Note | undefined {
-  const call = frame.calls.findLast((candidate) => candidate.state === 'open' && workOf(candidate) !== undefined);
-  const work = call === undefined ? undefined : workOf(call);
+  const call = frame.calls.findLast((candidate) => candidate.state === 'open' && operationOf(candidate) !== undefined);
+  const work = call === undefined ? undefined : operationOf(call);
   return work === undefined ? undefined : { type: 'waits', work };
 }
 
-function workOf(call: CallFrame): Work | undefined {
+function operationOf(call: CallFrame): Work | undefined {
   switch (call.kind) {
     case 'put':
     case 'delete':
@@ -84,12 +84,12 @@ function workOf(call: CallFrame): Work | undefined {
   }
 }
 
-/** Open, or with its answer still on the wire. */
-function isLively(call: CallFrame, time: number): boolean {
+/** The call is open, or its response is still in flight. */
+function isInProgress(call: CallFrame, time: number): boolean {
   return call.state === 'open' || (call.answer !== undefined && time <= call.answer.arrivesAt);
 }
 
-/** Voters' disks that the leader has counted for `index`: its own when synced, and those of acks that arrived. Raft §5.3. */
+/** Voters that the leader counts for `index`: itself once synced, and those whose acknowledgement has arrived. Raft §5.3. */
 function countedAt(frame: Frame, leader: MemberFrame, index: number): number {
   return votersOf(frame).filter((voter) =>
     voter.ordinal === leader.ordinal ? leader.durableIndex >= index : (leader.progress[voter.ordinal - 1]?.match ?? 0) >= index,

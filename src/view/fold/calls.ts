@@ -1,19 +1,19 @@
-/** Calls of clients, from the action that begins one to its end. */
+/** Folds client calls, from the action that starts one until shortly after its end. */
 import { readableKey, utf8Decode, visible } from '../../base/index.ts';
 import { type Action, OUTCOME_CODE, type Row } from '../../sim/index.ts';
 import type { CallFrame } from '../frame/frame.ts';
 import { entryText } from '../frame/texts.ts';
 import type { Fold, FoldContext } from './state.ts';
 
-/** How long a call that ended stays to be seen; virtual µs. */
-const CALL_LINGERS = 400_000;
+/** How long an ended call stays visible, virtual µs. */
+const CALL_LINGER_TIME = 400_000;
 
 export function beginCall(
   fold: Fold,
   { call, client, request, timeout, text }: Extract<Action, { type: 'call' }>,
   time: number,
 ): void {
-  const [kind, value] = requestWords(request);
+  const [kind, value] = kindAndValueOf(request);
   fold.calls.set(call, {
     id: call,
     client,
@@ -33,7 +33,7 @@ export function beginCall(
   });
 }
 
-/** The calls that asked for the entries that a leader appends. */
+/** Links the entries that a leader appends to the calls that proposed them. */
 export function linkCalls(fold: Fold, row: Row, context: FoldContext): void {
   for (let index = row.index; index < row.index + row.p; index++) {
     const call = entryText(context.texts, row.term, index)?.call ?? 0;
@@ -46,10 +46,10 @@ export function updateCall(fold: Fold, id: number, fields: Partial<CallFrame>): 
   if (call !== undefined) fold.calls.set(id, { ...call, ...fields });
 }
 
-/** Forgets what ended a while before `time`. */
+/** Removes the calls that ended at least `CALL_LINGER_TIME` before `time`. */
 export function settleCalls(fold: Fold, time: number): void {
   for (const call of fold.calls.values()) {
-    if (call.state === 'open' || time < call.endedAt + CALL_LINGERS) continue;
+    if (call.state === 'open' || time < call.endedAt + CALL_LINGER_TIME) continue;
     fold.calls.delete(call.id);
     fold.revision++;
   }
@@ -61,7 +61,7 @@ export function callState(code: number): CallFrame['state'] {
   return code === OUTCOME_CODE.timeout ? 'timeout' : 'canceled';
 }
 
-function requestWords(request: Extract<Action, { type: 'call' }>['request']): [CallFrame['kind'], string] {
+function kindAndValueOf(request: Extract<Action, { type: 'call' }>['request']): [CallFrame['kind'], string] {
   switch (request.type) {
     case 'put':
       return ['put', visible(utf8Decode(request.value))];

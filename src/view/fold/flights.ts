@@ -1,10 +1,10 @@
-/** Messages between members, from the moment at which one is sent until nothing of it can be seen. */
+/** Folds the messages in flight between members, from their send row until they arrive or fade out. */
 import { MESSAGE_CODE, type Row } from '../../sim/index.ts';
 import type { Flight, FlightKind } from '../frame/frame.ts';
 import type { Fold } from './state.ts';
 
-/** How long something that was lost stays to be seen; virtual µs. */
-const LOSS_FADES = 150_000;
+/** How long a lost message stays visible, virtual µs. */
+const LOSS_FADE_TIME = 150_000;
 
 export function foldSend(fold: Fold, row: Row): void {
   const kind = KINDS[row.p] ?? 'other';
@@ -25,23 +25,23 @@ export function foldSend(fold: Fold, row: Row): void {
     count: row.q,
     sentAt: row.time,
     arrivesAt: row.time + travel,
-    lostAt: row.r < 0 ? row.time + Math.floor(travel / 2) : undefined, // where the cut is drawn
+    lostAt: row.r < 0 ? row.time + Math.floor(travel / 2) : undefined, // halfway, where the cut is drawn
     carriesRead,
   });
-  if (!QUIET.has(kind) || carriesRead) fold.revision++;
+  if (!HEARTBEAT_KINDS.has(kind) || carriesRead) fold.revision++;
 }
 
-/** Forgets what can no longer be seen at `time`, after noting who was heard. */
+/** Removes the messages that are no longer visible at `time`, and records the responses that reached a leader. */
 export function settleFlights(fold: Fold, time: number): void {
   for (const flight of fold.flights.values()) {
-    if (flight.lostAt !== undefined ? time < flight.lostAt + LOSS_FADES : time < flight.arrivesAt) continue;
+    if (flight.lostAt !== undefined ? time < flight.lostAt + LOSS_FADE_TIME : time < flight.arrivesAt) continue;
     fold.flights.delete(flight.id);
-    if (!QUIET.has(flight.kind) || flight.carriesRead) fold.revision++;
-    if (flight.lostAt === undefined && ANSWERS.has(flight.kind)) hear(fold, flight);
+    if (!HEARTBEAT_KINDS.has(flight.kind) || flight.carriesRead) fold.revision++;
+    if (flight.lostAt === undefined && RESPONSE_KINDS.has(flight.kind)) recordHeard(fold, flight);
   }
 }
 
-function hear(fold: Fold, flight: Flight): void {
+function recordHeard(fold: Fold, flight: Flight): void {
   const leader = fold.members[flight.to - 1];
   if (leader === undefined || leader.role !== 'leader' || flight.arrivesAt < leader.changedAt) return;
   if (leader.heardAt[flight.from - 1] === flight.arrivesAt) return;
@@ -49,13 +49,14 @@ function hear(fold: Fold, flight: Flight): void {
   leader.version++;
 }
 
-const QUIET: ReadonlySet<FlightKind> = new Set(['heartbeat', 'heartbeatAck']);
-const ANSWERS: ReadonlySet<FlightKind> = new Set(['heartbeatAck', 'ack', 'reject']);
+const HEARTBEAT_KINDS: ReadonlySet<FlightKind> = new Set(['heartbeat', 'heartbeatAck']);
+const RESPONSE_KINDS: ReadonlySet<FlightKind> = new Set(['heartbeatAck', 'ack', 'reject']);
 
 const KINDS: readonly FlightKind[] = (() => {
   const kinds: FlightKind[] = new Array<FlightKind>(Object.keys(MESSAGE_CODE).length).fill('other');
   for (const [name, code] of Object.entries(MESSAGE_CODE)) {
-    kinds[code] = name === 'heartbeatRead' ? 'heartbeat' : name === 'heartbeatAckRead' ? 'heartbeatAck' : (name as FlightKind); // the two others are named alike
+    // All other codes are named like their kind.
+    kinds[code] = name === 'heartbeatRead' ? 'heartbeat' : name === 'heartbeatAckRead' ? 'heartbeatAck' : (name as FlightKind);
   }
   return kinds;
 })();

@@ -1,4 +1,4 @@
-/** What a row says of one member, and of who belongs to the cluster. */
+/** Folds the rows that change a member's state or the cluster's configuration. */
 import { chunkDrop, chunkPush, chunkTruncate, createChunks } from '../../base/index.ts';
 import { MAX_MEMBERS, REFUSAL_CODE, ROW_KIND, type Row } from '../../sim/index.ts';
 import { extendCommitted } from '../frame/fate.ts';
@@ -19,7 +19,7 @@ export function foldMember(fold: Fold, member: FoldedMember, row: Row, context: 
       member.durableIndex = 0;
       member.firstIndex = 1;
       member.hasStarted = true;
-      leaveLead(fold, row.a);
+      clearLeader(fold, row.a);
       fold.count = Math.max(fold.count, row.a);
       member.since = row.time;
       member.changedAt = row.time;
@@ -51,7 +51,7 @@ export function foldMember(fold: Fold, member: FoldedMember, row: Row, context: 
       break;
     case ROW_KIND.append:
       for (let i = 0; i < row.p; i++) chunkPush(member.log, row.term);
-      // Who is elected takes in what waited with it before its new role is told.
+      // A new leader appends its pending proposals before its role row is emitted, so a candidate counts as well.
       if (row.q === 0 && member.role !== 'follower') linkCalls(fold, row, context);
       else extendCommitted(fold.committed, member.log, member.commitIndex); // read back from its disk
       break;
@@ -71,11 +71,11 @@ export function foldMember(fold: Fold, member: FoldedMember, row: Row, context: 
       member.appliedIndex = row.index;
       break;
     case ROW_KIND.progress:
-      member.progress[row.b - 1] = { match: row.index, next: row.p, state: FEEDS[row.q] ?? 'probe' };
+      member.progress[row.b - 1] = { match: row.index, next: row.p, state: PROGRESS_STATES[row.q] ?? 'probe' };
       break;
     case ROW_KIND.snapshot:
       member.log = createChunks<number>(row.index);
-      chunkPush(member.log, row.term); // the entry behind which the log begins: its term is known
+      chunkPush(member.log, row.term); // the term of the snapshot's last entry is known
       member.firstIndex = row.index + 1;
       break;
     case ROW_KIND.compact:
@@ -94,9 +94,9 @@ export function foldMember(fold: Fold, member: FoldedMember, row: Row, context: 
 function foldRole(fold: Fold, member: FoldedMember, row: Row): void {
   const role = ROLES[row.p] ?? 'follower';
   const isNew = role !== member.role || row.term !== member.term;
-  // It leads, or has lost the leader that it found meanwhile: what was said to it before is over.
+  // Earlier refusals are obsolete once it leads, or has lost the leader that it found in the meantime.
   if (row.r === row.a || (row.r === 0 && member.leader !== 0)) member.refusals = [];
-  // It goes along with the next election: only that its own term was too old is still worth telling.
+  // When it follows a newer term, only the refusals caused by its stale term remain relevant.
   if (role === 'follower' && row.term > member.term)
     member.refusals = member.refusals.filter((refusal) => refusal.type === 'laterTerm');
   if (isNew || row.r !== member.leader) member.changedAt = row.time;
@@ -106,14 +106,14 @@ function foldRole(fold: Fold, member: FoldedMember, row: Row): void {
   member.leader = row.r;
   if (!isNew) return;
   if (role === 'leader' && row.term >= fold.led.term) fold.led = { term: row.term, member: row.a };
-  else if (role !== 'leader') leaveLead(fold, row.a);
+  else if (role !== 'leader') clearLeader(fold, row.a);
   const n = fold.count;
   member.votes = role === 'candidate' || role === 'preCandidate' ? new Array<Vote>(n).fill('waiting') : [];
   member.progress = role === 'leader' ? new Array<PeerProgress | undefined>(n).fill(undefined) : [];
   member.heardAt = role === 'leader' ? new Array<number>(n).fill(0) : [];
 }
 
-/** Why a vote was not given, as the candidate's affair. */
+/** Stores a vote refusal with the candidate that received it. */
 export function foldRefusal(fold: Fold, row: Row): void {
   const candidate = fold.members[row.b - 1];
   const refusal = refusalOf(row);
@@ -123,22 +123,22 @@ export function foldRefusal(fold: Fold, row: Row): void {
 }
 
 function refusalOf({ time: at, a: voter, term, index, p, q, r, ref }: Row): Refusal | undefined {
-  const who = { voter, at, isAnswered: ref === 1 };
+  const common = { voter, at, isAnswered: ref === 1 };
   switch (p) {
     case REFUSAL_CODE.newerLog:
-      return { ...who, type: 'newerLog', term, index, candidateTerm: q, candidateIndex: r };
+      return { ...common, type: 'newerLog', term, index, candidateTerm: q, candidateIndex: r };
     case REFUSAL_CODE.voted:
-      return { ...who, type: 'voted', term, vote: q };
+      return { ...common, type: 'voted', term, vote: q };
     case REFUSAL_CODE.hearsLeader:
-      return { ...who, type: 'hearsLeader', leader: q, ago: r };
+      return { ...common, type: 'hearsLeader', leader: q, ago: r };
     case REFUSAL_CODE.laterTerm:
-      return { ...who, type: 'laterTerm', term, asked: q };
+      return { ...common, type: 'laterTerm', term, asked: q };
     default:
       return undefined;
   }
 }
 
-/** It asks a voter anew: what that one said before is over. */
+/** A candidate sends a new request to a voter, which makes that voter's earlier response obsolete. */
 export function askAgain(fold: Fold, candidate: number, voter: number): void {
   const member = fold.members[candidate - 1];
   if (member === undefined) return;
@@ -147,11 +147,11 @@ export function askAgain(fold: Fold, candidate: number, voter: number): void {
   member.version++;
 }
 
-function leaveLead(fold: Fold, member: number): void {
+function clearLeader(fold: Fold, member: number): void {
   if (fold.led.member === member) fold.led = { ...fold.led, member: 0 };
 }
 
-/** The newest configuration counts, whoever was the first to apply it. An empty one is that of a process that knows nothing yet. */
+/** Keeps the latest configuration that any member has applied. An empty one comes from a new process and is ignored. */
 function foldConfig(fold: Fold, row: Row): void {
   if (row.index < fold.config.index || row.p === 0) return;
   const config: ConfigFrame = {
@@ -177,4 +177,4 @@ function ordinalsIn(mask: number): number[] {
 }
 
 const ROLES: readonly Role[] = ['follower', 'preCandidate', 'candidate', 'leader'];
-const FEEDS: readonly FeedState[] = ['probe', 'replicate', 'snapshot'];
+const PROGRESS_STATES: readonly FeedState[] = ['probe', 'replicate', 'snapshot'];

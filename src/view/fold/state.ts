@@ -1,4 +1,4 @@
-/** What is known of a run at one row: plain data that goes on from there. */
+/** The accumulator of the fold: the view state after a number of rows, as plain data. */
 import { type Chunks, chunkPush, cloneChunks, createChunks } from '../../base/index.ts';
 import { type Action, linkTable, MAX_MEMBERS } from '../../sim/index.ts';
 import type {
@@ -36,19 +36,19 @@ export interface FoldedMember {
   passed: Pick<Flight, 'id' | 'sentAt' | 'arrivesAt'> | undefined;
   changedAt: number;
   since: number;
-  /** Counts its changes. */
+  /** Incremented on every change. */
   version: number;
 }
 
 export interface Fold {
-  /** Rows taken in. */
+  /** Number of rows folded. */
   position: number;
-  /** All places, by ordinal - 1. */
+  /** All slots, by ordinal - 1. */
   readonly members: FoldedMember[];
-  /** Places that are shown: the founders', and those of whom the cluster has been told since. */
+  /** Number of slots shown: the initial members and those added since. */
   count: number;
   config: ConfigFrame;
-  /** As in the frame. */
+  /** These three are as in `Frame`. */
   readonly cut: boolean[];
   readonly partedAt: number[];
   readonly rejoinedAt: number[];
@@ -56,23 +56,23 @@ export interface Fold {
   readonly flights: Map<number, Flight>;
   readonly calls: Map<number, CallFrame>;
   flag: number;
-  /** As in the frame; grows at its end only. */
+  /** As in `Frame`; append-only. */
   readonly committed: Chunks<number>;
-  /** The newest term that had a leader, and who leads it; as in the frame. */
+  /** The latest term that had a leader, and that leader (`lastLedTerm` and `lastLeader` in `Frame`). */
   led: { readonly term: number; readonly member: number };
-  /** Counts what a person may see change, but not heartbeats and timers. */
+  /** Counts visible changes, except heartbeats and timers. */
   revision: number;
-  /** Counts changes of who can reach whom. */
+  /** Counts changes of reachability. */
   topology: number;
 }
 
-/** What the fold looks up beside the rows. */
+/** Data that the fold looks up besides the rows. */
 export interface FoldContext {
   readonly actions: Pick<ReadonlyMap<number, Action>, 'get'>;
   readonly texts: ReadonlyMap<string, EntryText>;
 }
 
-/** Before the first row: nobody runs yet. */
+/** The state before the first row, with no member running. */
 export function createFold(members: number): Fold {
   return {
     position: 0,
@@ -115,7 +115,7 @@ export function createFold(members: number): Fold {
   };
 }
 
-/** A copy that goes on by itself. */
+/** An independent copy. */
 export function cloneFold(fold: Fold): Fold {
   return {
     ...fold,

@@ -1,84 +1,84 @@
-/** Whom to ask, where the member at hand cannot answer: the page's own verbs go to somebody who can. */
+/** Chooses the member to which the UI sends a request, and predicts when etcd will accept a membership change. */
 import { isLinked, pairIndex, SILENCE } from '../../sim/index.ts';
 import type { Frame, MemberFrame } from './frame.ts';
 import { topLeader } from './lookup.ts';
 import { canLead, decidingLeader, reaches } from './reach.ts';
 
-/** What a request needs of the member that takes it in: 'any' a leader in reach, changes of members connections that have lasted. */
+/** The kind of request. 'any' needs a member that reaches a leader; membership changes also need long-lived peer connections. */
 export type Wish =
   | { readonly type: 'any' }
-  /** Only the leader does it. */
+  /** Only the leader serves it. */
   | { readonly type: 'lead' }
   | { readonly type: 'add' }
-  /** `member`: ordinal of the one that goes. */
+  /** `member`: ordinal of the member that leaves. */
   | { readonly type: 'remove' | 'replace'; readonly member: number };
 
 /**
- * So long members have to be connected before etcd changes who belongs, virtual µs (etcd: HealthInterval, strict-reconfig-check), and the
- * round trip that a connection takes to come.
+ * How long members must have been connected before etcd accepts a membership change (HealthInterval, strict-reconfig-check), plus
+ * the round trip that establishes a connection; virtual µs.
  */
-const CONNECTED_FOR = 5_050_000;
+const MIN_CONNECTED_TIME = 5_050_000;
 
 /**
- * The member to ask instead of `member`, an ordinal; undefined where that one is as good as any. A running voter is left only for one
- * that reaches a leader when it does not, or that takes the wish earlier. A learner answers no such request.
+ * A better endpoint than the member with ordinal `member`; undefined if there is none. A running voter is only replaced by one that
+ * reaches a leader when it does not, or that accepts the request earlier. Learners serve none of these requests.
  */
-export function otherToAsk(frame: Frame, member: number, wish: Wish = { type: 'any' }): MemberFrame | undefined {
-  const me = frame.members[member - 1];
+export function otherToAsk(frame: Frame, member: number, need: Wish = { type: 'any' }): MemberFrame | undefined {
+  const current = frame.members[member - 1];
   const leader = decidingLeader(frame);
-  if (wish.type === 'lead') {
+  if (need.type === 'lead') {
     const leads = leader ?? topLeader(frame);
-    return leads === me ? undefined : leads;
+    return leads === current ? undefined : leads;
   }
   const running = frame.members.filter((one) => one.isVoter && one.health === 'up');
   const serving = running.filter((one) => (leader === undefined ? canLead(frame, one) : reaches(frame, one, leader)));
-  const takes = (one: MemberFrame) => Math.max(frame.time, changeOpensAt(frame, one, wish) ?? Number.POSITIVE_INFINITY);
+  const acceptsAt = (one: MemberFrame) => Math.max(frame.time, changeOpensAt(frame, one, need) ?? Number.POSITIVE_INFINITY);
   const best = [...(serving.length > 0 ? serving : running)].sort(
-    (a, b) => takes(a) - takes(b) || Number(b === leader) - Number(a === leader),
+    (a, b) => acceptsAt(a) - acceptsAt(b) || Number(b === leader) - Number(a === leader),
   )[0];
-  if (best === undefined || best === me) return undefined;
-  const stays = me !== undefined && (leader === undefined ? running : serving).includes(me);
-  return stays && takes(me) <= takes(best) ? undefined : best;
+  if (best === undefined || best === current) return undefined;
+  const isUsable = current !== undefined && (leader === undefined ? running : serving).includes(current);
+  return isUsable && acceptsAt(current) <= acceptsAt(best) ? undefined : best;
 }
 
-/** When the first of those who can answer takes a change of members, virtual µs; undefined: now, or nobody says when. */
-export function refusedUntil(frame: Frame, wish: Wish): number | undefined {
+/** The earliest time at which any serving member accepts a membership change, virtual µs; undefined if now, or unknown. */
+export function refusedUntil(frame: Frame, need: Wish): number | undefined {
   const leader = decidingLeader(frame);
   if (leader === undefined) return undefined;
   const serving = frame.members.filter((one) => one.isVoter && reaches(frame, one, leader));
-  const opens = Math.min(...serving.map((one) => changeOpensAt(frame, one, wish) ?? Number.POSITIVE_INFINITY));
+  const opens = Math.min(...serving.map((one) => changeOpensAt(frame, one, need) ?? Number.POSITIVE_INFINITY));
   return opens > frame.time && Number.isFinite(opens) ? opens : undefined;
 }
 
-/** From when on a member takes a change of members: enough of the others must have been connected to it for long enough. */
-export function changeOpensAt(frame: Frame, asked: MemberFrame, wish: Wish): number | undefined {
+/** When this member starts to accept a membership change: once enough voters have been connected to it for long enough. */
+export function changeOpensAt(frame: Frame, asked: MemberFrame, need: Wish): number | undefined {
   const { voters } = frame.config;
   const all = voters.length + frame.config.unplacedVoters;
   const majority = (of: number) => Math.floor(of / 2) + 1;
-  const among = wish.type === 'replace' ? voters.filter((one) => one !== wish.member) : voters;
+  const among = need.type === 'replace' ? voters.filter((one) => one !== need.member) : voters;
   let needed = 0;
-  if (wish.type === 'replace') needed = majority(all);
-  else if (wish.type === 'add') needed = all === 1 ? 0 : majority(all + 1);
-  else if (wish.type === 'remove') {
-    const gone = frame.members[wish.member - 1];
-    // Who is not there anyway is no loss, nor is a learner.
-    const isThere = gone === asked || (gone !== undefined && connectedSince(frame, asked, gone) !== undefined);
-    needed = gone?.isVoter === true && isThere ? majority(all - 1) + 1 : 0;
+  if (need.type === 'replace') needed = majority(all);
+  else if (need.type === 'add') needed = all === 1 ? 0 : majority(all + 1);
+  else if (need.type === 'remove') {
+    const leaving = frame.members[need.member - 1];
+    // Removing a learner or a disconnected member cannot cost the quorum.
+    const isConnected = leaving === asked || (leaving !== undefined && connectedSince(frame, asked, leaving) !== undefined);
+    needed = leaving?.isVoter === true && isConnected ? majority(all - 1) + 1 : 0;
   }
   if (needed === 0) return 0;
   const since = among
     .flatMap((one) => (one === asked.ordinal ? 0 : (connectedSince(frame, asked, frame.members[one - 1]) ?? [])))
     .sort((a, b) => a - b)[needed - 1];
-  return since === undefined ? undefined : since + CONNECTED_FOR;
+  return since === undefined ? undefined : since + MIN_CONNECTED_TIME;
 }
 
-/** Since when two members have been connected, but for the round trip that it takes; undefined: they are not. */
+/** When two members became connected, ignoring the handshake's round trip; undefined if they are not connected. */
 function connectedSince(frame: Frame, one: MemberFrame, other: MemberFrame | undefined): number | undefined {
   if (other === undefined || one.health !== 'up' || other.health !== 'up') return undefined;
   const pair = pairIndex(one.ordinal, other.ordinal);
   const since = Math.max(one.since, other.since, frame.rejoinedAt[pair] ?? 0);
   if (isLinked(frame.cut, one.ordinal, other.ordinal)) return since;
-  // It is silent, which takes them a while to notice.
+  // The link is cut, but the members only notice after a timeout.
   const partedAt = frame.partedAt[pair] ?? 0;
   return since <= partedAt && frame.time - partedAt < SILENCE ? since : undefined;
 }

@@ -1,62 +1,62 @@
-/** An election as it stands: what each voter means to a candidate, who is ahead, and votes that split. Raft §5.2. */
+/** Selectors for an election in progress: each voter's ballot state, the front runner, and split votes. Raft §5.2. */
 import type { Frame, MemberFrame } from './frame.ts';
 import { canDecide, firstTimer, idleState, votersOf } from './membership.ts';
 import { decidingLeader, reaches } from './reach.ts';
 
-/** What is known of one voter on the way to a leader. */
+/** The state of one voter's vote for a candidate. */
 export type BallotState =
   /** The candidate's own vote. */
   | 'itself'
   | 'granted'
   | 'grantSent'
-  /** It has decided for the candidate and writes that down before it says so. Raft §5.2, Figure 2. */
+  /** The voter is persisting its vote before it responds. Raft §5.2, Figure 2. */
   | 'writing'
   | 'refusalSent'
-  /** The request is on its way. */
+  /** The request is in flight. */
   | 'asked'
-  /** The candidate's own vote is still being written: nobody is asked before. */
+  /** The candidate is still persisting its own vote, and sends no requests until then. */
   | 'unasked'
-  /** Nothing is on its way in either direction. */
+  /** No message is in flight in either direction. */
   | 'waiting'
   | 'refused'
-  /** It hears a leader and does not answer. Thesis §4.2.3. */
+  /** The voter hears a leader and ignores the request. Thesis §4.2.3. */
   | 'ignored'
   | 'unreachable'
   | 'stopped'
   /** It has never run. */
   | 'joining';
 
-/** No vote comes from there any more. */
+/** States from which no vote can come any more. */
 const CLOSED: readonly BallotState[] = ['refusalSent', 'refused', 'ignored', 'unreachable', 'stopped', 'joining'];
-/** The voter has heard the request, and did not say yes. */
+/** The voter received the request and did not grant it. */
 const REFUSED: readonly BallotState[] = ['refusalSent', 'refused', 'ignored'];
-/** A vote that it has, or will have unless a message is lost. */
-const PROMISED: readonly BallotState[] = ['itself', 'granted', 'grantSent', 'writing'];
+/** Votes that the candidate has, or will have unless a message is lost. */
+const GRANTED: readonly BallotState[] = ['itself', 'granted', 'grantSent', 'writing'];
 
 export function ballotState(frame: Frame, candidate: MemberFrame, member: MemberFrame): BallotState {
   const vote = candidate.votes[member.ordinal - 1];
-  if (member === candidate) return vote === 'granted' ? 'itself' : 'writing'; // its own vote goes to its disk first
+  if (member === candidate) return vote === 'granted' ? 'itself' : 'writing'; // its own vote is persisted first
   if (vote === 'granted') return 'granted';
   if (vote === 'refused') return 'refused';
-  const rehearsal = candidate.role === 'preCandidate';
-  const between = frame.flights.filter((flight) => flight.lostAt === undefined);
-  const back = between.filter((flight) => flight.from === member.ordinal && flight.to === candidate.ordinal);
-  // What it has sent arrives, also when it has stopped since.
-  if (back.some((flight) => flight.kind === (rehearsal ? 'preVoteGranted' : 'voteGranted'))) return 'grantSent';
-  if (back.some((flight) => flight.kind === (rehearsal ? 'preVoteRefused' : 'voteRefused'))) return 'refusalSent';
+  const isPreVote = candidate.role === 'preCandidate';
+  const inFlight = frame.flights.filter((flight) => flight.lostAt === undefined);
+  const responses = inFlight.filter((flight) => flight.from === member.ordinal && flight.to === candidate.ordinal);
+  // A response in flight arrives even if its sender has stopped since.
+  if (responses.some((flight) => flight.kind === (isPreVote ? 'preVoteGranted' : 'voteGranted'))) return 'grantSent';
+  if (responses.some((flight) => flight.kind === (isPreVote ? 'preVoteRefused' : 'voteRefused'))) return 'refusalSent';
   if (member.health !== 'up') return idleState(member);
   if (candidate.refusals.some(({ voter, isAnswered }) => voter === member.ordinal && !isAnswered)) return 'ignored';
   if (!reaches(frame, candidate, member)) return 'unreachable';
-  const asked = between.some(
+  const asked = inFlight.some(
     (flight) =>
-      flight.from === candidate.ordinal && flight.to === member.ordinal && flight.kind === (rehearsal ? 'preVote' : 'vote'),
+      flight.from === candidate.ordinal && flight.to === member.ordinal && flight.kind === (isPreVote ? 'preVote' : 'vote'),
   );
   if (asked) return 'asked';
-  if (!rehearsal && member.term === candidate.term && member.vote === candidate.ordinal) return 'writing';
+  if (!isPreVote && member.term === candidate.term && member.vote === candidate.ordinal) return 'writing';
   return candidate.votes[candidate.ordinal - 1] === 'granted' ? 'waiting' : 'unasked';
 }
 
-/** Whether the votes that may still come are enough for what it asks: to lead, or to ask for votes in earnest. */
+/** Whether the candidate can still reach a majority of votes or pre-votes. */
 export function canSucceed(frame: Frame, candidate: MemberFrame): boolean {
   return canDecide(
     frame,
@@ -66,38 +66,38 @@ export function canSucceed(frame: Frame, candidate: MemberFrame): boolean {
   );
 }
 
-/** Votes that it has and those on their way to it. */
-function promisedTo(frame: Frame, candidate: MemberFrame): number {
-  return votersOf(frame).filter((voter) => PROMISED.includes(ballotState(frame, candidate, voter))).length;
+/** Votes received plus votes in flight. */
+function expectedVotes(frame: Frame, candidate: MemberFrame): number {
+  return votersOf(frame).filter((voter) => GRANTED.includes(ballotState(frame, candidate, voter))).length;
 }
 
 export function isStanding({ health, role }: MemberFrame): boolean {
   return health === 'up' && (role === 'candidate' || role === 'preCandidate');
 }
 
-/** Whether a voter is past what it answered to a candidate: it has said yes to another that stands, or heard one that asks for a newer term. */
+/** Whether a voter's response to a candidate is obsolete: it has since voted for a rival, or refused one with a newer term. */
 export function isPastRequest(frame: Frame, voter: MemberFrame, candidate: MemberFrame): boolean {
   return frame.members.some((other) => {
     if (other === candidate || !isStanding(other)) return false;
     const state = ballotState(frame, other, voter);
-    return PROMISED.includes(state) || (termAsked(other) > termAsked(candidate) && REFUSED.includes(state));
+    return GRANTED.includes(state) || (campaignTerm(other) > campaignTerm(candidate) && REFUSED.includes(state));
   });
 }
 
-/** The term that it wants, or the last one that it knows. */
-function termAsked({ role, term }: MemberFrame): number {
+/** The term that it campaigns for, or otherwise its current term. */
+function campaignTerm({ role, term }: MemberFrame): number {
   return role === 'preCandidate' ? term + 1 : term;
 }
 
-/** Of those that stand the one to speak of: who can still succeed, is further on its way, and has more votes. */
-export function frontRunner(frame: Frame, standing: readonly MemberFrame[]): MemberFrame | undefined {
-  const ranks = standing.map((member) => ({
+/** The candidate to describe: ranked by whether it can still win, candidate before pre-candidate, term, and votes. */
+export function frontRunner(frame: Frame, campaigning: readonly MemberFrame[]): MemberFrame | undefined {
+  const ranks = campaigning.map((member) => ({
     member,
     rank: [
       Number(canSucceed(frame, member)),
       Number(member.role === 'candidate'),
       member.term,
-      promisedTo(frame, member),
+      expectedVotes(frame, member),
       -member.ordinal,
     ],
   }));
@@ -105,24 +105,24 @@ export function frontRunner(frame: Frame, standing: readonly MemberFrame[]): Mem
   return ranks[0]?.member;
 }
 
-/** Several wanted one term, and none of them is ahead. */
+/** Several candidates in one term, none of them ahead. */
 export interface SplitVote {
   readonly term: number;
-  /** Who stood in it, by ordinal, and the votes that were given to each. */
+  /** The candidates of that term in order of ordinals, with the votes cast for each. */
   readonly candidates: readonly { readonly member: MemberFrame; readonly votes: number }[];
   /** None of them can win any more. */
   readonly isOver: boolean;
-  /** Whose timer opens the next term; undefined while some still stand, for they draw anew when they give up. */
+  /** The member whose timer will start the next term; undefined while candidates remain, because they draw new timeouts. */
   readonly next: MemberFrame | undefined;
 }
 
-/** The newest term as long as nobody has led it, several want it or wanted it, and nobody's votes are on the way to a majority. */
+/** The split vote of the latest term, if it has no leader and several candidates, none of which is approaching a majority. */
 export function splitVote(frame: Frame): SplitVote | undefined {
   const voters = votersOf(frame);
   const running = voters.filter((member) => member.health === 'up');
   const term = Math.max(0, ...running.map((member) => member.term));
   if (term <= frame.lastLedTerm || decidingLeader(frame) !== undefined) return undefined;
-  if (running.some((member) => member.role === 'preCandidate')) return undefined; // the next term begins
+  if (running.some((member) => member.role === 'preCandidate')) return undefined; // the next election has begun
   const ofTerm = voters.filter((member) => member.term === term);
   const candidates = ofTerm
     .filter((member) => member.vote === member.ordinal)

@@ -1,4 +1,7 @@
-/** What becomes of an entry: the one place that knows, for the log, the sentences and the console. Raft §5.3, §5.4. */
+/**
+ * Decides whether an entry is, can still be, or can never be committed. The log grid, the headline and the console all use it. Raft
+ * §5.3, §5.4.
+ */
 import { type Chunks, chunkPush } from '../../base/index.ts';
 import type { CallFrame, Flight, Frame, MemberFrame } from './frame.ts';
 import { logEnd, logTerm } from './lookup.ts';
@@ -7,58 +10,58 @@ import { hasQuorum } from './quorum.ts';
 import { decidingLeader, isAhead } from './reach.ts';
 
 export type Fate =
-  /** For ever. */
+  /** Final. */
   | 'committed'
-  /** Another entry is committed in its place. */
+  /** Another entry is committed at its index. */
   | 'replaced'
   /** The leader that can commit has it. */
   | 'leads'
-  /** The leader that can commit has another in its place: it goes where that leader is heard. */
+  /** The leader that can commit does not have it, and will overwrite it on every member that it reaches. */
   | 'yields'
-  /** Nobody can commit now, nobody who holds it can be elected any more (too many logs are newer, Raft §5.4.1), and nobody gets it now. */
+  /** No leader can commit now, no member that holds it can be elected (Raft §5.4.1), and it is not in flight to another member. */
   | 'lost'
-  /** Who leads next decides. */
+  /** The next leader decides. */
   | 'open';
 
-/** Term of the committed entry at `index`; 0 where nothing is committed yet, and where it was compacted before anybody told. */
+/** Term of the committed entry at `index`; 0 if it is not committed yet, or was compacted before the trace reported it. */
 export function committedTerm(frame: Frame, index: number): number {
   return logTerm(frame.committed, index);
 }
 
-/** What becomes of the entry of this term at `index`. */
+/** The fate of the entry with this term and index. */
 export function fateOf(frame: Frame, term: number, index: number): Fate {
-  const truth = committedTerm(frame, index);
-  if (truth !== 0) return truth === term ? 'committed' : 'replaced';
+  const committed = committedTerm(frame, index);
+  if (committed !== 0) return committed === term ? 'committed' : 'replaced';
   const leader = decidingLeader(frame);
   if (leader !== undefined) return logTerm(leader.log, index) === term ? 'leads' : 'yields';
   const isHeld = frame.members.some((member) => logTerm(member.log, index) === term && canStillWin(frame, member));
-  return isHeld || frame.flights.some((flight) => mayBring(flight, term, index)) ? 'open' : 'lost';
+  return isHeld || frame.flights.some((flight) => mayCarry(flight, term, index)) ? 'open' : 'lost';
 }
 
-/** Who wrote it may have sent it before it stopped, and whoever gets it can be elected. */
-function mayBring({ kind, lostAt, index: last, count, term: sent }: Flight, term: number, index: number): boolean {
+/** Whether an append in flight may carry the entry. Its sender may have stopped, but its recipient could still be elected. */
+function mayCarry({ kind, lostAt, index: last, count, term: sent }: Flight, term: number, index: number): boolean {
   return kind === 'append' && lostAt === undefined && sent >= term && last - count < index && index <= last;
 }
 
 /**
- * What is known for ever of the entry of this term at `index`; undefined: still open. Once a newer term has committed anything, no older entry
- * can join what is committed: terms never fall along a log. Raft §5.4.3.
+ * The final fate of an entry; undefined while it is open. Once a newer term has committed an entry, no later entry of an older term
+ * can be committed, because terms never decrease along a log. Raft §5.4.3.
  */
 export function endOf(frame: Frame, term: number, index: number): 'committed' | 'lost' | undefined {
-  const truth = committedTerm(frame, index);
-  if (truth !== 0) return truth === term ? 'committed' : 'lost';
+  const committed = committedTerm(frame, index);
+  if (committed !== 0) return committed === term ? 'committed' : 'lost';
   const last = logEnd(frame.committed);
   return index > last && committedTerm(frame, last) > term ? 'lost' : undefined;
 }
 
-/** A call has become an entry that can commit no more. */
+/** Whether a call's entry can no longer be committed. */
 export function isDoomed(frame: Frame, { term, index }: Pick<CallFrame, 'term' | 'index'>): boolean {
   return index > 0 && ['replaced', 'lost'].includes(fateOf(frame, term, index));
 }
 
 /**
- * How far a write is that no leader has: its member has yet to pass it on, has done so, or it was lost on that way, and then nobody sends it
- * again. Told of the newest that a member was asked.
+ * The state of a write that no leader has received: not forwarded yet ('ahead'), in flight, or lost, after which it is never
+ * resent. Valid only for the latest request that the member received.
  */
 export function wayOf({ flights, time }: Frame, { passed }: MemberFrame, { arrivesAt }: CallFrame): 'ahead' | 'flies' | 'lost' {
   if (passed === undefined || passed.sentAt < arrivesAt) return 'ahead';
@@ -67,7 +70,7 @@ export function wayOf({ flights, time }: Frame, { passed }: MemberFrame, { arriv
   return isLost ? 'lost' : 'flies';
 }
 
-/** Whether enough voters would vote for it by their logs. What is not on a disk may be forgotten, and then stands in nobody's way. */
+/** Whether a quorum would vote for it, judging by the logs. Unsynced entries are ignored, because a crash can lose them. */
 function canStillWin(frame: Frame, member: MemberFrame): boolean {
   if (!member.isVoter) return false;
   const voters = votersOf(frame).filter((voter) => voter === member || !isAhead(voter, member, voter.durableIndex));
@@ -77,7 +80,7 @@ function canStillWin(frame: Frame, member: MemberFrame): boolean {
   );
 }
 
-/** Goes on with the terms of what is committed, as far as a member knows of it and holds it. */
+/** Extends the terms of the committed entries, as far as a member's commit index and log reach. */
 export function extendCommitted(committed: Chunks<number>, log: Chunks<number>, commitIndex: number): void {
   const last = Math.min(commitIndex, logEnd(log));
   while (committed.end <= last) chunkPush(committed, logTerm(log, committed.end));

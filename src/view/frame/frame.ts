@@ -1,25 +1,25 @@
 /**
- * What the screen asks, at one playhead: a readonly picture of the whole cluster, folded from the trace alone.
- * Members are named by ordinal (1, 2, …; 0 = nobody), times are virtual µs.
+ * Defines `Frame`, the readonly state of the whole cluster at one playhead, and `Timeline`. Both are derived from the trace, and
+ * are all that the UI renders from. Members are identified by ordinal (1, 2, …; 0 = none); times are virtual µs.
  */
 import type { Chunks } from '../../base/index.ts';
 import type { ChangeNote, FoundingStore, StoreNote } from '../../sim/index.ts';
 
 export type Role = 'follower' | 'preCandidate' | 'candidate' | 'leader';
 
-/** 'up' runs, 'stopped' was crashed by somebody, 'threw' stopped by itself on a bug. */
+/** 'stopped': crashed by the user, or not started; 'threw': ended by an exception, which is a bug. */
 export type Health = 'up' | 'stopped' | 'threw' | 'paused';
 
-/** What a candidate knows of one voter. */
+/** One voter's response, as the candidate knows it. */
 export type Vote = 'granted' | 'refused' | 'waiting';
 
-/** How a leader feeds one peer. etcd: StateProbe, StateReplicate, StateSnapshot. */
+/** How a leader replicates to one peer. etcd: StateProbe, StateReplicate, StateSnapshot. */
 export type FeedState = 'probe' | 'replicate' | 'snapshot';
 
-/** What this one member knows of an entry: in its memory, on its own disk, committed, applied. */
+/** An entry's state at one member: in memory, on its disk, known to be committed, or applied. */
 export type Fill = 'memory' | 'disk' | 'committed' | 'applied';
 
-/** Why a voter did not vote for a candidate. `isAnswered`: it said no; otherwise it ignored the request. `voter`: ordinal. */
+/** Why a voter (an ordinal) did not vote for a candidate. `isAnswered`: it rejected the request; otherwise it ignored it. */
 export type Refusal = { readonly voter: number; readonly at: number; readonly isAnswered: boolean } & (
   | {
       /** The voter's last entry, by term and index, is newer than the candidate's. Raft §5.4.1. */
@@ -29,11 +29,11 @@ export type Refusal = { readonly voter: number; readonly at: number; readonly is
       readonly candidateTerm: number;
       readonly candidateIndex: number;
     }
-  /** Its vote of that term is given. */
+  /** It has already voted in that term. */
   | { readonly type: 'voted'; readonly term: number; readonly vote: number }
-  /** It had heard a leader `ago` µs before; the leader may be itself. Thesis §4.2.3. */
+  /** It had heard from a leader `ago` µs earlier; the leader may be itself. Thesis §4.2.3. */
   | { readonly type: 'hearsLeader'; readonly leader: number; readonly ago: number }
-  /** It was in `term` when the candidate asked for an earlier one. */
+  /** It was in `term` when the candidate campaigned for an earlier one. */
   | { readonly type: 'laterTerm'; readonly term: number; readonly asked: number }
 );
 
@@ -58,32 +58,31 @@ export interface MemberFrame {
   readonly appliedIndex: number;
   /** Highest index on its own disk. */
   readonly durableIndex: number;
-  /** The first index that it still holds; what comes before is in its snapshot. 1 = all of them. */
+  /** The first index still in its log; earlier entries are in its snapshot. 1 = nothing is compacted. */
   readonly firstIndex: number;
-  /** Belongs to the cluster as one of those who decide. */
   readonly isVoter: boolean;
-  /** Belongs to the cluster and gets its log, but does not count. */
+  /** Receives the log, but does not vote. */
   readonly isLearner: boolean;
-  /** A process has run in this place: false = the cluster was told of it, and waits. */
+  /** A process has run in this slot; false for a member that has been added but not started. */
   readonly hasStarted: boolean;
-  /** Term of each entry, by index; position 0 is unused. Read with `termAt`. */
+  /** Term of each entry, by index; position 0 is unused. Read with `logTerm`. */
   readonly log: Chunks<number>;
   /** Election timer: runs from `timerFrom` to `timerAt`; both 0 for a leader and for a stopped member. */
   readonly timerFrom: number;
   readonly timerAt: number;
   /** Candidates and pre-candidates: one per voter, by ordinal - 1. Empty otherwise. */
   readonly votes: readonly Vote[];
-  /** Who did not vote for it when it asked last, and why; kept until it asks again or has a leader. */
+  /** The refusals of its last campaign; kept until it campaigns again or has a leader. */
   readonly refusals: readonly Refusal[];
-  /** Leaders: what it knows of each peer, by ordinal - 1 (undefined for itself). Empty otherwise. */
+  /** Leaders: the replication progress of each peer, by ordinal - 1 (undefined for itself). Empty otherwise. */
   readonly progress: readonly (PeerProgress | undefined)[];
   /** Leaders: when it last heard each peer, by ordinal - 1; 0 = not in this term. */
   readonly heardAt: readonly number[];
-  /** The newest message by which it passed on what a client had asked it; undefined: none yet. */
+  /** The latest message in which it forwarded a client request to the leader; undefined = none yet. */
   readonly passed: Pick<Flight, 'id' | 'sentAt' | 'arrivesAt'> | undefined;
   /** Last instant at which its role, term or leader changed. */
   readonly changedAt: number;
-  /** When it became what it is in life: booted or stopped. */
+  /** When it last booted or stopped. */
   readonly since: number;
 }
 
@@ -92,7 +91,7 @@ export type FlightKind =
   | 'append' // with entries
   | 'commit' // append without entries
   | 'ack' // append accepted
-  | 'reject' // append refused
+  | 'reject' // append rejected
   | 'heartbeat'
   | 'heartbeatAck'
   | 'preVote'
@@ -103,12 +102,12 @@ export type FlightKind =
   | 'voteRefused'
   | 'snapshot'
   | 'timeoutNow'
-  | 'forward' // a proposal on its way to the leader
+  | 'forward' // a proposal forwarded to the leader
   | 'readIndex'
   | 'readIndexAnswer'
   | 'other';
 
-/** One message between members that flies at the playhead, or died a moment ago. */
+/** A message between members that is in flight at the playhead, or was just lost. */
 export interface Flight {
   /** Unique in a run. */
   readonly id: number;
@@ -125,7 +124,7 @@ export interface Flight {
   readonly arrivesAt: number;
   /** When it was, or will be, lost (link cut, receiver stopped); undefined = it arrives. */
   readonly lostAt: number | undefined;
-  /** Heartbeats that carry a read request and their answers. */
+  /** True for ReadIndex heartbeats and their responses. */
   readonly carriesRead: boolean;
 }
 
@@ -135,32 +134,32 @@ export interface CallFrame {
   readonly id: number;
   /** Client ordinal, 1-based. */
   readonly client: number;
-  /** Member that was asked. */
+  /** Ordinal of the member that it was sent to. */
   readonly member: number;
   readonly kind: 'put' | 'get' | 'delete' | 'watch' | 'memberList' | 'other';
-  /** Of another command: its words. */
+  /** For kind 'other': the command's text. */
   readonly key: string;
   readonly value: string;
-  /** When its client began: it may have been sent again since. */
+  /** When the client started the call; `sentAt` is that of the latest attempt. */
   readonly begunAt: number;
   readonly sentAt: number;
-  /** Request on its way until then. */
+  /** When the request reaches the member. */
   readonly arrivesAt: number;
-  /** The answer on its way back, when there is one. For a watch: the newest event. */
+  /** The response, once it has been sent. For a watch, the latest event. */
   readonly answer: { readonly sentAt: number; readonly arrivesAt: number; readonly ok: boolean } | undefined;
-  /** Index and term of the entry that it became; 0 when it became none (yet). */
+  /** Index and term of its log entry; 0 if it has none (yet). */
   readonly index: number;
   readonly term: number;
-  /** Open calls wait; the others ended at `endedAt` and stay for a moment. */
+  /** An ended call stays in the frame for a moment after `endedAt`. */
   readonly state: 'open' | 'ok' | 'error' | 'timeout' | 'canceled';
   readonly endedAt: number;
-  /** When its client gives up; 0 = never. */
+  /** When the client times out; 0 = never. */
   readonly deadline: number;
 }
 
 export type EntryKind = 'noop' | 'put' | 'delete' | 'txn' | 'lease' | 'conf' | 'compact' | 'other';
 
-/** What an entry says; the same wherever (term, index) is the same. Texts are decoded for reading. */
+/** An entry's content, decoded for display. It is determined by (term, index). */
 export interface EntryText {
   readonly term: number;
   readonly index: number;
@@ -171,17 +170,17 @@ export interface EntryText {
   readonly call: number;
 }
 
-/** Who decides, as the newest configuration says that anybody has applied. Ordinals, ascending. Raft §6. */
+/** The latest configuration that any member has applied. Lists hold ordinals, ascending. Raft §6. */
 export interface ConfigFrame {
-  /** Index of the entry that made it; 0 = it was there from the beginning. */
+  /** Index of the entry that created it; 0 = the initial configuration. */
   readonly index: number;
   readonly voters: readonly number[];
-  /** The voters before, while a joint configuration stands: both halves have to agree. Empty otherwise. */
+  /** The old voters during joint consensus, when both halves must agree. Empty otherwise. */
   readonly votersOutgoing: readonly number[];
   readonly learners: readonly number[];
   /** Outgoing voters that will be learners. */
   readonly learnersNext: readonly number[];
-  /** Voters that have no place here (a peer URL of nobody); they count all the same. */
+  /** Number of voters whose peer URL matches no slot. They still count towards the quorum. */
   readonly unplacedVoters: number;
   readonly unplacedOutgoing: number;
 }
@@ -192,17 +191,17 @@ export interface Island {
   readonly label: string;
   /** Ordinals, ascending; running ones only. */
   readonly members: readonly number[];
-  /** Needed by every quorum. */
+  /** The quorum size. */
   readonly needed: number;
-  /** The most voters that one of its members reaches, itself included: learners and links through others do not count. */
+  /** The most voters that one of its members reaches directly, itself included. Learners do not count. */
   readonly reached: number;
-  /** One of its members reaches a quorum by links of its own. */
+  /** One of its members reaches a quorum directly. */
   readonly hasQuorum: boolean;
   /** Ordinal of its leader with the highest term; 0 = none. */
   readonly leader: number;
 }
 
-/** A wall that stands: the links it cuts, and where it was drawn (fractions of the stage). */
+/** The line that draws an active partition (in fractions of the stage), and the links that it cuts. */
 export interface WallFrame {
   readonly id: number;
   readonly line: { readonly x1: number; readonly y1: number; readonly x2: number; readonly y2: number };
@@ -215,23 +214,23 @@ export interface Frame {
   readonly time: number;
   /** By ordinal - 1. */
   readonly members: readonly MemberFrame[];
-  /** A table over links, true where messages are lost; ask `links.ts`. */
+  /** A link table, true where messages are lost. Query it with `links.ts`. */
   readonly cut: readonly boolean[];
-  /** Tables over pairs: when their link, whole before, was cut last, and when it was whole again after their connection was gone; 0 = never. */
+  /** By pair of members: when their link was last cut, and when it was last restored after their connection was lost; 0 = never. */
   readonly partedAt: readonly number[];
   readonly rejoinedAt: readonly number[];
   readonly walls: readonly WallFrame[];
   /** Oldest first. */
   readonly flights: readonly Flight[];
-  /** Open calls and those that ended a moment ago, oldest first. */
+  /** Open and just ended calls, oldest first. */
   readonly calls: readonly CallFrame[];
   /** The highest commit index that any member ever knew, up to the playhead. */
   readonly flag: number;
   /** Term of each committed entry, by index. Read with `committedTerm`. */
   readonly committed: Chunks<number>;
-  /** Who leads the newest term that had a leader, or led it until its process ended; 0 = it gave up, or nobody has led. */
+  /** The leader of `lastLedTerm`, even if its process has ended since; 0 = it stepped down, or there has been no leader. */
   readonly lastLeader: number;
-  /** The newest term that had a leader; 0 = none had. */
+  /** The latest term that had a leader; 0 = none. */
   readonly lastLedTerm: number;
   readonly islands: readonly Island[];
   /** Voters needed by every quorum: ⌊voters/2⌋ + 1, the higher of the two in a joint configuration. */
@@ -239,21 +238,21 @@ export interface Frame {
   readonly config: ConfigFrame;
   /** Entries by `${term}/${index}`: read with `entryText`. Grows; shared by all frames. */
   readonly texts: ReadonlyMap<string, EntryText>;
-  /** Index of the entry that made each revision of the store. Grows; shared by all frames. */
+  /** Index of the entry that created each revision of the store. Grows; shared by all frames. */
   readonly revisions: ReadonlyMap<number, number>;
-  /** The way back: the revision that the entry at an index made. Grows; shared by all frames. */
+  /** The inverse of `revisions`: the revision that the entry at an index created. Grows; shared by all frames. */
   readonly revisionAt: ReadonlyMap<number, number>;
-  /** What applied entries did to each key, by ascending index, as far as anybody has applied them. Grows; shared by all frames. */
+  /** The changes of each key that any member has applied, by ascending index. Grows; shared by all frames. */
   readonly changes: ReadonlyMap<string, readonly ChangeNote[]>;
-  /** What members said of their stores while an alarm stood. Read with `alarmAt`. Grows; shared by all frames. */
+  /** The members' store notes during alarms. Read with `alarmAt`. Grows; shared by all frames. */
   readonly stores: readonly StoreNote[];
-  /** The newest entry that each call became. Grows; shared by all frames. */
+  /** The latest log entry of each call. Grows; shared by all frames. */
   readonly entryOfCall: ReadonlyMap<number, EntryText>;
-  /** The store that the members began with: empty, unless they were restored from a snapshot. */
+  /** The members' initial store: empty, unless they were restored from a snapshot. */
   readonly begun: FoundingStore;
 }
 
-/** One thing that happened, as the timeline names it. */
+/** An event marker on the timeline. */
 export interface TimelineEvent {
   readonly time: number;
   readonly kind:
@@ -270,30 +269,30 @@ export interface TimelineEvent {
     | 'call'
     | 'threw'
     | 'reset';
-  /** A fault somebody made: drawn red. */
+  /** Whether it is a fault, which is drawn in red. */
   readonly fault: boolean;
   /** Members concerned, by ordinal. */
   readonly members: readonly number[];
-  /** For a call: its words, e.g. `put color green`. */
+  /** For a call: its command, such as `put color green`. */
   readonly text: string;
 }
 
-/** A stretch of one member's life with one role in one term. */
+/** An interval in which a member had one role in one term. */
 export interface LaneSegment {
   readonly member: number;
   readonly from: number;
-  /** Up to the playhead's live end for the current one. */
+  /** The timeline's `live` for the current segment. */
   readonly to: number;
   readonly term: number;
   readonly role: Role | 'stopped';
 }
 
-/** A stretch of time that one term ruled: from the first member that entered it to the first that entered a higher one. */
+/** The interval of one term: from when the first member entered it until the first member entered a higher one. */
 export interface TermBand {
   readonly from: number;
   readonly to: number;
   readonly term: number;
-  /** Ordinal of the leader it got; 0 = none. */
+  /** Ordinal of the term's leader; 0 = none. */
   readonly leader: number;
 }
 

@@ -1,10 +1,14 @@
-/** Parts of the cluster that can still work together, and whether they are enough of it. */
+/** Computes islands, the connected components of the running members, and whether each has a quorum. */
 import { connectedParts } from '../../sim/index.ts';
 import type { ConfigFrame, Frame, Island, MemberFrame } from './frame.ts';
 import { quorumOf } from './quorum.ts';
 import { canLead, decidingLeader, type Net, votersReached } from './reach.ts';
 
-/** The connected parts of the running members, in order of their lowest ordinal. @param cut as in {@link Frame} */
+/**
+ * The islands in order of their lowest ordinal.
+ *
+ * @param cut as in {@link Frame}
+ */
 export function islandsOf(members: readonly MemberFrame[], cut: readonly boolean[], config: ConfigFrame): Island[] {
   const running = members.filter((member) => member.health === 'up').map((member) => member.ordinal);
   return connectedParts(cut, running).map((part, i) => ({
@@ -14,18 +18,18 @@ export function islandsOf(members: readonly MemberFrame[], cut: readonly boolean
     reached: Math.max(
       ...members.map((member) => (part.includes(member.ordinal) ? votersReached({ members, cut, config }, member) : 0)),
     ),
-    // A chain of links connects, but somebody must reach a quorum by links of its own.
+    // A chain of links connects an island, but a leader must reach a quorum directly.
     hasQuorum: members.some((member) => part.includes(member.ordinal) && canLead({ members, cut, config }, member)),
     leader: leaderAmong(members, part),
   }));
 }
 
-/** The island that a member stands on; undefined where it does not run. */
+/** The island that contains a member; undefined if the member is not running. */
 export function islandOf({ islands }: Pick<Frame, 'islands'>, member: number): Island | undefined {
   return islands.find((island) => island.members.includes(member));
 }
 
-/** What an island can do: commit under its leader, elect one first, or neither. */
+/** Whether an island can commit under its leader, can elect a leader first, or can do neither. */
 export type IslandPower = 'commit' | 'elect' | 'none';
 
 export function islandPower(net: Net, island: Island): IslandPower {

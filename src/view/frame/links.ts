@@ -1,11 +1,14 @@
-/** Links as the screen asks about them; how their table is laid out is known to the simulation alone. */
-import { isLinked as isLinkedIn, isCut as isLost } from '../../sim/index.ts';
+/**
+ * Selectors for a frame's links: which are cut, in which direction, and whether by a partition. Only `sim` knows the table's
+ * layout.
+ */
+import { isCut as isCutIn, isLinked as isLinkedIn } from '../../sim/index.ts';
 import type { Frame } from './frame.ts';
 import { presentOrdinals } from './membership.ts';
 
 /** Whether messages from one member to another are lost. */
 export function isCut(frame: Pick<Frame, 'cut'>, from: number, to: number): boolean {
-  return isLost(frame.cut, from, to);
+  return isCutIn(frame.cut, from, to);
 }
 
 /** Messages between the two get through in both directions. */
@@ -23,13 +26,13 @@ export function cutState(frame: Frame, a: number, b: number): CutState {
   return backward ? 'backward' : 'none';
 }
 
-/** How many links have at least one direction cut, of those between members that have a place in the picture. */
+/** Number of links between displayed members that are cut in at least one direction. */
 export function cutPairs(frame: Frame): number {
   const present = presentOrdinals(frame);
   return present.reduce((sum, a) => sum + present.filter((b) => b > a && !isLinked(frame, a, b)).length, 0);
 }
 
-/** How a link is cut: by hand (bars in its middle), by a wall that is drawn anyway, or not. */
+/** Whether a partition cuts the link. Its wall is drawn anyway, so the link needs no cut marker of its own. */
 export function isWalled(frame: Frame, a: number, b: number): boolean {
   return frame.walls.some((wall) => wall.links.some(([from, to]) => (from === a && to === b) || (from === b && to === a)));
 }

@@ -1,6 +1,6 @@
 /**
- * The replicated log as a grid of members and indexes: who holds which entry, and what that member itself knows of it.
- * Pure and small: it looks only at the columns that are shown and never walks a whole log.
+ * Lays out the replicated log as a grid of members and indexes: which entry each member holds, and in which state. It reads only
+ * the visible columns and never scans a whole log.
  */
 import type { Chunks } from '../../base/index.ts';
 import { committedTerm } from './fate.ts';
@@ -11,17 +11,17 @@ import { logEnd, logTerm, topLeader } from './lookup.ts';
 import { catchUp, isPresent, type Standing, standingOf } from './membership.ts';
 import { entryText } from './texts.ts';
 
-/** A leader wears a crown; one whose term is over, and who has not heard of it, a hollow one. */
+/** The leader icon: solid for the current leader, hollow for a deposed leader that does not know it yet. */
 export type Crown = 'none' | 'solid' | 'hollow';
 
-/** One place of one member. */
+/** One index of one member's log. */
 export interface LogCell {
   readonly index: number;
   /** 0 = this member has no entry there. */
   readonly term: number;
-  /** What the member knows of the entry; undefined where it has none. */
+  /** The entry's state at this member; undefined if it has no entry there. */
   readonly fill: Fill | undefined;
-  /** Of the store, made by it where the member has applied it; 0 = it changed no key. */
+  /** The store revision that the entry created, once this member has applied it; 0 = it changed no key. */
   readonly revision: number;
   readonly kind: EntryKind;
   /** '' for entries without a key, and where the text is not known (yet). */
@@ -29,11 +29,11 @@ export interface LogCell {
   readonly value: string;
   /** Call that caused it; 0 = none. */
   readonly call: number;
-  /** Term of the committed entry that will take this place; 0 = it stays. Raft §5.3. */
+  /** Term of the committed entry that will overwrite this one; 0 = none. Raft §5.3. */
   readonly replacedBy: number;
-  /** Dropped from this log: a snapshot stands in for it. 'last': the newest such entry, where the snapshot stands. Raft §7. */
+  /** Whether a snapshot has replaced the entry; 'last' marks the snapshot's own index. Raft §7. */
   readonly compacted: 'no' | 'yes' | 'last';
-  /** Index at which this member's snapshot stands; 0 = it holds its log from the beginning. */
+  /** Index of this member's snapshot; 0 = nothing is compacted. */
   readonly snapshot: number;
 }
 
@@ -61,15 +61,15 @@ export interface LogRow {
   readonly older: readonly StripCell[];
 }
 
-/** Rows that can reach each other. */
+/** The rows of one island. */
 export interface LogGroup {
-  /** Label of the island, '' while the cluster is whole. */
+  /** Label of the island; '' while the cluster is not partitioned. */
   readonly label: string;
   readonly hasQuorum: boolean;
   readonly rows: readonly LogRow[];
 }
 
-/** A stretch of the log that one term wrote, for the overview. */
+/** A range of entries with the same term, for the overview. */
 export interface TermRun {
   readonly term: number;
   readonly from: number;
@@ -78,16 +78,16 @@ export interface TermRun {
 }
 
 export interface LogGrid {
-  /** Index of the first and of the last column; the columns between them are all there. */
+  /** Indexes of the first and last of the consecutive columns. */
   readonly first: number;
   readonly last: number;
   /** Highest index of any member. */
   readonly newest: number;
-  /** The highest commit that anybody ever knew. */
+  /** The highest commit index that any member has known. */
   readonly flag: number;
-  /** Entries right of the last column. */
+  /** Number of entries after the last column. */
   readonly beyond: number;
-  /** Groups with a wall between them; one group while the cluster is whole. */
+  /** One group per island; a single group while the cluster is not partitioned. */
   readonly groups: readonly LogGroup[];
 }
 
@@ -96,13 +96,13 @@ export interface LogWindow {
   readonly columns: number;
   /** Cells in the strip of older entries. */
   readonly older: number;
-  /** Last column when somebody scrolled back; undefined = stay at the commit line. */
+  /** The last column if the user has scrolled; undefined = follow the commit index. */
   readonly last: number | undefined;
 }
 
 /**
- * What a member knows of its entry at `index`; undefined where it has none. Of a stopped member only its disk is left:
- * what was committed it learns anew after its restart.
+ * The state of a member's entry at `index`; undefined if it has none. A stopped member has only its disk, and learns again what is
+ * committed after a restart.
  */
 export function fillAt(member: MemberFrame, index: number): Fill | undefined {
   if (index < member.firstIndex) return undefined; // compacted
@@ -113,7 +113,7 @@ export function fillAt(member: MemberFrame, index: number): Fill | undefined {
   return index <= member.durableIndex ? 'disk' : 'memory';
 }
 
-/** Solid for the leader of the highest term that anybody knows of, hollow for a leader that does not know its time is over. */
+/** Solid for the leader with the highest term, hollow for any other member that considers itself leader. */
 export function crownOf(frame: Frame, member: MemberFrame): Crown {
   if (member.health !== 'up' || member.role !== 'leader') return 'none';
   return topLeader(frame)?.term === member.term ? 'solid' : 'hollow';
@@ -127,14 +127,14 @@ export function newestIndex(frame: Frame): number {
 }
 
 /**
- * First and last column: the newest entry or the place after the commit line comes last, yet the line itself never leaves the
- * grid while nobody scrolls.
+ * The first and last column. Unless the user has scrolled, the last one is the latest entry or the index after the commit line, but
+ * the line always stays visible.
  */
 export function logWindow(frame: Frame, window: LogWindow): { readonly first: number; readonly last: number } {
   const columns = Math.max(1, window.columns);
   const end = Math.max(newestIndex(frame), frame.flag + 1, columns);
-  const home = Math.min(end, Math.max(columns, frame.flag + Math.max(1, columns - 2)));
-  const last = window.last === undefined ? home : Math.min(end, Math.max(columns, window.last));
+  const defaultLast = Math.min(end, Math.max(columns, frame.flag + Math.max(1, columns - 2)));
+  const last = window.last === undefined ? defaultLast : Math.min(end, Math.max(columns, window.last));
   return { first: last - columns + 1, last };
 }
 
@@ -154,7 +154,7 @@ export function logGrid(frame: Frame, window: LogWindow): LogGrid {
     crown: crownOf(frame, member),
     standing: standingOf(member),
     catchingUp: catchUp(frame, member),
-    cells: committed.map((truth, at) => cellAt(frame, member, first + at, truth)),
+    cells: committed.map((termIfCommitted, at) => cellAt(frame, member, first + at, termIfCommitted)),
     older: olderCells(member, first, window.older),
   });
 
@@ -168,8 +168,8 @@ export function logGrid(frame: Frame, window: LogWindow): LogGrid {
   };
 }
 
-/** The longest log, term by term; walks it backwards in runs and stops at `most` of them (the oldest are joined). */
-export function termRuns(frame: Frame, most = 200): readonly TermRun[] {
+/** Splits the longest log into runs of equal terms, from its end. Beyond `maxRuns`, the oldest runs are merged. */
+export function termRuns(frame: Frame, maxRuns = 200): readonly TermRun[] {
   let log: Chunks<number> | undefined;
   for (const member of frame.members) if (log === undefined || member.log.end > log.end) log = member.log;
   if (log === undefined) return [];
@@ -178,9 +178,9 @@ export function termRuns(frame: Frame, most = 200): readonly TermRun[] {
   while (to >= 1) {
     const term = logTerm(log, to);
     let from = to;
-    if (runs.length === most - 1) from = 1;
+    if (runs.length === maxRuns - 1) from = 1;
     else {
-      // Terms never fall along a log, so the beginning of a run can be found by halving.
+      // Terms never decrease along a log, so binary search finds the start of a run.
       let low = 1;
       while (low < from) {
         const middle = (low + from) >> 1;
@@ -194,7 +194,7 @@ export function termRuns(frame: Frame, most = 200): readonly TermRun[] {
   return runs.reverse();
 }
 
-function cellAt(frame: Frame, member: MemberFrame, index: number, truth: number): LogCell {
+function cellAt(frame: Frame, member: MemberFrame, index: number, termIfCommitted: number): LogCell {
   const fill = fillAt(member, index);
   const term = fill === undefined ? 0 : logTerm(member.log, index);
   const text = term === 0 ? undefined : entryText(frame.texts, term, index);
@@ -207,13 +207,13 @@ function cellAt(frame: Frame, member: MemberFrame, index: number, truth: number)
     key: text?.key ?? '',
     value: text?.value ?? '',
     call: text?.call ?? 0,
-    replacedBy: term !== 0 && truth !== 0 && truth !== term ? truth : 0,
+    replacedBy: term !== 0 && termIfCommitted !== 0 && termIfCommitted !== term ? termIfCommitted : 0,
     compacted: !isCompacted(member, index) ? 'no' : index === member.firstIndex - 1 ? 'last' : 'yes',
     snapshot: member.firstIndex - 1,
   };
 }
 
-/** Dropped from this member's log; its snapshot holds what it did. */
+/** Whether a snapshot has replaced this entry in the member's log. */
 export function isCompacted(member: MemberFrame, index: number): boolean {
   return index >= 1 && index < member.firstIndex;
 }
@@ -238,11 +238,11 @@ interface MemberGroup {
   readonly members: readonly MemberFrame[];
 }
 
-/** Members by island; a stopped one stands with the first island that its links still reach. */
+/** Groups members by island. A stopped member goes with the first island to which it has an intact link. */
 function groupMembers(frame: Frame): readonly MemberGroup[] {
   const members = frame.members.filter(isPresent);
   if (frame.islands.length < 2) return [{ label: '', hasQuorum: frame.islands[0]?.hasQuorum ?? false, members }];
-  const homeOf = (member: MemberFrame): string => {
+  const islandLabelOf = (member: MemberFrame): string => {
     const own = islandOf(frame, member.ordinal);
     const near = own ?? frame.islands.find((island) => island.members.some((other) => isLinked(frame, member.ordinal, other)));
     return near?.label ?? '';
@@ -250,8 +250,8 @@ function groupMembers(frame: Frame): readonly MemberGroup[] {
   const groups: MemberGroup[] = frame.islands.map(({ label, hasQuorum }) => ({
     label,
     hasQuorum,
-    members: members.filter((member) => homeOf(member) === label),
+    members: members.filter((member) => islandLabelOf(member) === label),
   }));
-  const alone = members.filter((member) => homeOf(member) === '');
+  const alone = members.filter((member) => islandLabelOf(member) === '');
   return alone.length === 0 ? groups : [...groups, { label: '', hasQuorum: false, members: alone }];
 }

@@ -1,4 +1,4 @@
-/** What is looked up in a frame everywhere: entries of a log, the leader that counts. */
+/** Basic lookups in a frame: a log's terms and last index, the common prefix of two logs, and the current leader. */
 import { type Chunks, chunkAt } from '../../base/index.ts';
 import type { Frame, MemberFrame } from './frame.ts';
 
@@ -12,15 +12,15 @@ export function logEnd(log: Chunks<number>): number {
   return Math.max(0, log.end - 1);
 }
 
-/** Up to which index one log is the other, as whoever sees both knows; what was compacted is alike. Raft §5.3. */
+/** The last index up to which two logs agree. Compacted entries count as equal. Raft §5.3. */
 export function alikeUpTo(one: Chunks<number>, other: Chunks<number>): number {
   let index = Math.min(logEnd(one), logEnd(other));
-  const isOther = (term: number, otherTerm: number) => term !== 0 && otherTerm !== 0 && term !== otherTerm;
-  while (isOther(logTerm(one, index), logTerm(other, index))) index--;
+  const differs = (term: number, otherTerm: number) => term !== 0 && otherTerm !== 0 && term !== otherTerm;
+  while (differs(logTerm(one, index), logTerm(other, index))) index--;
   return index;
 }
 
-/** The leader that counts: running, of the highest term. Undefined when nobody leads. */
+/** The running leader with the highest term; undefined if there is none. */
 export function topLeader(frame: Pick<Frame, 'members'>): MemberFrame | undefined {
   let top: MemberFrame | undefined;
   for (const member of frame.members) {

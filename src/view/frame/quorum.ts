@@ -1,20 +1,19 @@
-/** How many of a configuration's voters decide, and whether some members are enough. Raft §6. */
+/** Quorum arithmetic for a configuration, including joint consensus. Raft §6. */
 import type { ConfigFrame } from './frame.ts';
 
-/** The first configuration of a cluster. */
 export function foundersConfig(members: number): ConfigFrame {
   const voters = Array.from({ length: members }, (_, i) => i + 1);
   const none: readonly number[] = [];
   return { index: 0, voters, votersOutgoing: none, learners: none, learnersNext: none, unplacedVoters: 0, unplacedOutgoing: 0 };
 }
 
-/** How many voters it takes, at least. */
+/** The quorum size; during joint consensus, the larger of the two. */
 export function quorumOf({ voters, votersOutgoing, unplacedVoters, unplacedOutgoing }: ConfigFrame): number {
   const incoming = majority(voters.length + unplacedVoters);
   return votersOutgoing.length === 0 ? incoming : Math.max(incoming, majority(votersOutgoing.length + unplacedOutgoing));
 }
 
-/** Are there enough voters among these members, of both halves if there are two? */
+/** Whether these members include a majority of the voters, in both halves during joint consensus. */
 export function hasQuorum(config: ConfigFrame, members: readonly number[]): boolean {
   const { voters, votersOutgoing, unplacedVoters, unplacedOutgoing } = config;
   const holds = (half: readonly number[], unplaced: number) =>

@@ -1,86 +1,86 @@
 /**
- * Who hears whom, and what follows from it: who can decide, and how many more may fail. Every sentence, label and hint about reach
- * asks here. Only a member's own links count: nobody in Raft passes on what is meant for another.
+ * Reachability between members, and what follows from it: which members can lead, and how many more may fail. All text about
+ * reachability is based on this file. Only direct links count, because Raft does not relay messages.
  */
 import { isCut, isLinked } from '../../sim/index.ts';
 import type { Frame, MemberFrame } from './frame.ts';
 import { logEnd, logTerm, topLeader } from './lookup.ts';
 import { hasQuorum } from './quorum.ts';
 
-/** The part of a picture that says who reaches whom. */
+/** The part of a frame that determines reachability. */
 export type Net = Pick<Frame, 'members' | 'cut' | 'config'>;
 
-/** Both run, and what the one sends arrives at the other. */
-export function hears(net: Net, member: MemberFrame, from: MemberFrame): boolean {
-  return member.health === 'up' && from.health === 'up' && !isCut(net.cut, from.ordinal, member.ordinal);
+/** Both are running, and messages from `from` arrive at `member`. */
+export function hears(topology: Net, member: MemberFrame, from: MemberFrame): boolean {
+  return member.health === 'up' && from.health === 'up' && !isCut(topology.cut, from.ordinal, member.ordinal);
 }
 
-/** Both run and hear each other; a member that runs reaches itself. */
-export function reaches(net: Net, one: MemberFrame, other: MemberFrame): boolean {
-  return one.health === 'up' && other.health === 'up' && (one === other || isLinked(net.cut, one.ordinal, other.ordinal));
+/** Both are running and hear each other. A running member reaches itself. */
+export function reaches(topology: Net, one: MemberFrame, other: MemberFrame): boolean {
+  return one.health === 'up' && other.health === 'up' && (one === other || isLinked(topology.cut, one.ordinal, other.ordinal));
 }
 
-/** Ordinals of those whom a member reaches, itself included; learners as well. */
-export function reachOf(net: Net, member: MemberFrame): readonly number[] {
-  return net.members.filter((other) => reaches(net, member, other)).map((other) => other.ordinal);
+/** Ordinals of the members that this one reaches, including itself and learners. */
+export function reachOf(topology: Net, member: MemberFrame): readonly number[] {
+  return topology.members.filter((other) => reaches(topology, member, other)).map((other) => other.ordinal);
 }
 
-/** How many voters a member reaches, itself included where it votes. */
-export function votersReached(net: Net, member: MemberFrame): number {
-  return net.members.filter((other) => other.isVoter && reaches(net, member, other)).length;
+/** Number of voters that a member reaches, including itself if it is a voter. */
+export function votersReached(topology: Net, member: MemberFrame): number {
+  return topology.members.filter((other) => other.isVoter && reaches(topology, member, other)).length;
 }
 
 /** Whether a member reaches enough voters to commit anything. */
-export function reachesQuorum(net: Net, member: MemberFrame): boolean {
-  return hasQuorum(net.config, reachOf(net, member));
+export function reachesQuorum(topology: Net, member: MemberFrame): boolean {
+  return hasQuorum(topology.config, reachOf(topology, member));
 }
 
-/** What a member sends arrives at enough voters, though their answers may not. */
-export function isHeardByQuorum(net: Net, member: MemberFrame): boolean {
-  const hearing = net.members.filter((other) => other === member || hears(net, other, member));
+/** Whether a member's messages arrive at a quorum, even if the responses do not. */
+export function isHeardByQuorum(topology: Net, member: MemberFrame): boolean {
+  const hearing = topology.members.filter((other) => other === member || hears(topology, other, member));
   return hasQuorum(
-    net.config,
+    topology.config,
     hearing.map(({ ordinal }) => ordinal),
   );
 }
 
-/** Whether it leads or could be elected, as far as links go. A leader that was removed leads on until that is committed. */
-export function canLead(net: Net, member: MemberFrame): boolean {
-  return (member.isVoter || member.role === 'leader') && reachesQuorum(net, member);
+/** Whether its links allow it to lead or be elected. A removed leader continues until the removal is committed. */
+export function canLead(topology: Net, member: MemberFrame): boolean {
+  return (member.isVoter || member.role === 'leader') && reachesQuorum(topology, member);
 }
 
-/** The leader that can commit: it reaches a quorum; of the highest term, should there be two. */
-export function decidingLeader(net: Net): MemberFrame | undefined {
-  const leader = topLeader(net);
-  return leader !== undefined && reachesQuorum(net, leader) ? leader : undefined;
+/** The leader with the highest term, if it reaches a quorum and so can commit. */
+export function decidingLeader(topology: Net): MemberFrame | undefined {
+  const leader = topLeader(topology);
+  return leader !== undefined && reachesQuorum(topology, leader) ? leader : undefined;
 }
 
-/** What a cluster can still lose. */
+/** A cluster's remaining fault tolerance. */
 export interface Tolerance {
-  /** Voters that run. */
+  /** Number of running voters. */
   readonly running: number;
-  /** So many of them may fail, whichever they are, and one of the others can lead; -1: nobody can even now. */
+  /** Any this many of them may fail and one of the rest can still lead; -1 = none can lead even now. */
   readonly spare: number;
-  /** While `spare` is 0, by name: without any one of them nobody can lead. */
+  /** If `spare` is 0, the names of the members whose loss would prevent any leader. */
   readonly vital: readonly string[];
 }
 
-export function toleranceOf(net: Net): Tolerance {
-  const voters = net.members.filter((member) => member.isVoter && member.health === 'up');
-  const leader = topLeader(net);
-  // Whom each of them could have behind it: a leader all that it reaches, others those whose log is not ahead of theirs. Raft §5.4.1.
-  const followings = voters.map((member) =>
+export function toleranceOf(topology: Net): Tolerance {
+  const voters = topology.members.filter((member) => member.isVoter && member.health === 'up');
+  const leader = topLeader(topology);
+  // Each voter's possible supporters: all that it reaches if it is the leader, otherwise those without a newer log. Raft §5.4.1.
+  const supporterSets = voters.map((member) =>
     voters
-      .filter((other) => reaches(net, member, other) && (member === leader || !isAhead(other, member)))
+      .filter((other) => reaches(topology, member, other) && (member === leader || !isAhead(other, member)))
       .map((other) => other.ordinal),
   );
   const survives = (lost: readonly number[]) =>
-    followings.some(
-      (following, i) =>
+    supporterSets.some(
+      (supporters, i) =>
         !lost.includes(voters[i]?.ordinal ?? 0) &&
         hasQuorum(
-          net.config,
-          following.filter((ordinal) => !lost.includes(ordinal)),
+          topology.config,
+          supporters.filter((ordinal) => !lost.includes(ordinal)),
         ),
     );
   const ordinals = voters.map((member) => member.ordinal);
@@ -90,7 +90,11 @@ export function toleranceOf(net: Net): Tolerance {
   return { running: voters.length, spare, vital };
 }
 
-/** Whether one would refuse the other its vote: its last entry is the newer one. Raft §5.4.1. @param end of the one's log */
+/**
+ * Whether `one` would refuse `other` its vote because its last entry is newer. Raft §5.4.1.
+ *
+ * @param end last index of `one`'s log
+ */
 export function isAhead(one: MemberFrame, other: MemberFrame, end = logEnd(one.log)): boolean {
   const otherEnd = logEnd(other.log);
   const term = logTerm(one.log, end);
@@ -98,7 +102,7 @@ export function isAhead(one: MemberFrame, other: MemberFrame, end = logEnd(one.l
   return term > otherTerm || (term === otherTerm && end > otherEnd);
 }
 
-/** All choices of `size` of them; nine members have 126 at most. */
+/** All subsets of the given size; at most 126 for nine members. */
 function subsets(of: readonly number[], size: number): readonly (readonly number[])[] {
   if (size === 0) return [[]];
   return of.flatMap((first, i) => subsets(of.slice(i + 1), size - 1).map((rest) => [first, ...rest]));

@@ -1,27 +1,27 @@
-/** Votes that were not given, for as long as that is worth telling. */
+/** Selects the vote refusals that are recent enough to be shown. */
 import type { Frame, MemberFrame, Refusal } from './frame.ts';
 import { logEnd, logTerm } from './lookup.ts';
 
-/** So long people read why, µs: three seconds at the pace of decisions. */
-const READING = 60_000;
+/** How long a refusal stays visible, virtual µs: three real seconds at the slowest automatic speed. */
+const DISPLAY_TIME = 60_000;
 
-/** Why a member that asked for votes did not get them: while it knows no leader, and else until people have read it. */
+/** A candidate's refusals: all of them while it knows no leader, and afterwards the recent ones that still apply. */
 export function refusalsOf(frame: Pick<Frame, 'time'>, candidate: MemberFrame): readonly Refusal[] {
   if (candidate.leader === 0) return candidate.refusals;
-  return candidate.refusals.filter((refusal) => isFresh(frame, refusal) && isStillSo(candidate, refusal));
+  return candidate.refusals.filter((refusal) => isRecent(frame, refusal) && stillApplies(candidate, refusal));
 }
 
-/** Its leader may have brought its log further since. */
-function isStillSo({ log }: MemberFrame, refusal: Refusal): boolean {
+/** A `newerLog` refusal no longer applies once a leader has extended the candidate's log. */
+function stillApplies({ log }: MemberFrame, refusal: Refusal): boolean {
   const end = logEnd(log);
   return refusal.type !== 'newerLog' || (refusal.candidateIndex === end && refusal.candidateTerm === logTerm(log, end));
 }
 
-/** Whether somebody was refused or ignored a moment ago. */
+/** Whether any running member's vote request was recently rejected or ignored. */
 export function isAnybodyRefused(frame: Pick<Frame, 'time' | 'members'>): boolean {
-  return frame.members.some(({ health, refusals }) => health === 'up' && refusals.some((refusal) => isFresh(frame, refusal)));
+  return frame.members.some(({ health, refusals }) => health === 'up' && refusals.some((refusal) => isRecent(frame, refusal)));
 }
 
-function isFresh({ time }: Pick<Frame, 'time'>, { at }: Refusal): boolean {
-  return time - at < READING;
+function isRecent({ time }: Pick<Frame, 'time'>, { at }: Refusal): boolean {
+  return time - at < DISPLAY_TIME;
 }

@@ -1,18 +1,17 @@
-/** What entries say, by term and index. */
+/** Stores and looks up the display text of log entries by term and index. */
 import type { EntryRecord } from '../../sim/index.ts';
 import type { EntryText } from './frame.ts';
 
-/** Names an entry: no two entries of a correct cluster share term and index. Raft §5.3. */
+/** Identifies an entry: in a correct cluster no two entries share term and index. Raft §5.3. */
 export function entryKey(term: number, index: number): string {
   return `${term}/${index}`;
 }
 
-/** What an entry says, for reading. */
 export function entryText(texts: ReadonlyMap<string, EntryText>, term: number, index: number): EntryText | undefined {
   return texts.get(entryKey(term, index));
 }
 
-/** Keeps what entries say; the same entry says the same wherever it stands. */
+/** Adds entries' texts. An entry has the same text on every member. */
 export function keepTexts(texts: Map<string, EntryText>, records: readonly EntryRecord[]): void {
   for (const record of records) texts.set(entryKey(record.term, record.index), record);
 }

@@ -1,4 +1,7 @@
-/** Why a member does not answer, by the links and members at fault. Members are named; `ask` is one that would answer and was not asked. */
+/**
+ * Diagnoses why a member does not respond, naming the links and members at fault. `ask` suggests an untried member that would
+ * respond.
+ */
 import type { Frame, MemberFrame } from './frame.ts';
 import { isCut, isWalled } from './links.ts';
 import { standingOf } from './membership.ts';
@@ -6,55 +9,58 @@ import { quorumOf } from './quorum.ts';
 import { canLead, decidingLeader, isHeardByQuorum, reaches, reachesQuorum, votersReached } from './reach.ts';
 
 export type Trouble =
-  /** It belongs to the cluster no more. */
+  /** It has been removed from the cluster. */
   | { readonly is: 'removed'; readonly name: string; readonly ask: string | undefined }
-  /** No process of it runs. */
+  /** Its process is not running. */
   | { readonly is: 'stopped'; readonly name: string; readonly ask: string | undefined }
-  /** The leader can decide, but messages to it are lost (`to`), or only those from it (`from`). */
+  /** The leader has a quorum, but messages to it are lost (`to`), or only those from it (`from`). */
   | {
       readonly is: 'link';
       readonly name: string;
       readonly leader: string;
       readonly lost: 'to' | 'from';
-      /** A wall cuts it: what helps is to take that away. */
+      /** A partition cuts the link, so healing the partition helps. */
       readonly isSplit: boolean;
       readonly ask: string | undefined;
     }
-  /** Too few voters are reached, itself included where it votes. Of the others `stopped` do not run, and links to `cut` are cut. */
+  /** It reaches too few voters, counting itself. Of the others, `stopped` are not running and `cut` are behind cut links. */
   | {
       readonly is: 'quorum';
       readonly name: string;
       readonly reached: number;
-      /** What it sends arrives at a quorum: answers are what is missing. */
+      /** Its messages arrive at a quorum; only the responses are lost. */
       readonly isHeard: boolean;
       readonly voters: number;
       readonly needed: number;
       readonly stopped: readonly string[];
       readonly cut: readonly string[];
-      /** A wall cuts some of those links, and without cuts there would be enough. */
+      /** A partition cuts some of those links, and without cuts there would be a quorum. */
       readonly isSplit: boolean;
       readonly ask: string | undefined;
     }
-  /** There are enough, and nobody leads yet. */
+  /** It reaches a quorum, but there is no leader yet. */
   | { readonly is: 'election'; readonly name: string }
-  /** Nothing, by now. */
+  /** Nothing is wrong any more. */
   | { readonly is: 'over'; readonly name: string };
 
-/** @param member ordinal of the one that was asked @param asked ordinals of all that were */
-export function troubleOf(frame: Frame, member: number, asked: readonly number[] = [member]): Trouble | undefined {
-  const me = frame.members[member - 1];
-  if (me === undefined) return undefined;
-  const { name } = me;
+/**
+ * @param member ordinal of the member to diagnose
+ * @param tried ordinals of all members that the client has tried
+ */
+export function troubleOf(frame: Frame, member: number, tried: readonly number[] = [member]): Trouble | undefined {
+  const target = frame.members[member - 1];
+  if (target === undefined) return undefined;
+  const { name } = target;
   const leader = decidingLeader(frame);
   const answering = frame.members.filter(
     (one) => one.isVoter && one.health === 'up' && (leader === undefined ? canLead(frame, one) : reaches(frame, one, leader)),
   );
-  const others = answering.filter((one) => !asked.includes(one.ordinal));
+  const others = answering.filter((one) => !tried.includes(one.ordinal));
   const ask = (others.find((one) => one !== leader) ?? others[0])?.name;
-  if (standingOf(me) === 'removed') return { is: 'removed', name, ask };
-  if (me.health !== 'up') return { is: 'stopped', name, ask };
-  if (leader !== undefined && reaches(frame, me, leader)) return { is: 'over', name };
-  if (leader !== undefined && (me.role !== 'leader' || reachesQuorum(frame, me)))
+  if (standingOf(target) === 'removed') return { is: 'removed', name, ask };
+  if (target.health !== 'up') return { is: 'stopped', name, ask };
+  if (leader !== undefined && reaches(frame, target, leader)) return { is: 'over', name };
+  if (leader !== undefined && (target.role !== 'leader' || reachesQuorum(frame, target)))
     return {
       is: 'link',
       name,
@@ -63,32 +69,32 @@ export function troubleOf(frame: Frame, member: number, asked: readonly number[]
       isSplit: isWalled(frame, member, leader.ordinal),
       ask,
     };
-  if (reachesQuorum(frame, me)) return { is: 'election', name };
+  if (reachesQuorum(frame, target)) return { is: 'election', name };
   const voters = frame.members.filter((one) => one.isVoter);
   const { config } = frame;
-  const [reached, needed] = [votersReached(frame, me), quorumOf(config)];
-  const apart = apartFrom(frame, member);
-  const isParted = voters.some((one) => apart.cut.includes(one.name) && isWalled(frame, member, one.ordinal));
+  const [reached, needed] = [votersReached(frame, target), quorumOf(config)];
+  const unreachable = apartFrom(frame, member);
+  const isPartitioned = voters.some((one) => unreachable.cut.includes(one.name) && isWalled(frame, member, one.ordinal));
   return {
     is: 'quorum',
     name,
     reached,
-    isHeard: isHeardByQuorum(frame, me),
+    isHeard: isHeardByQuorum(frame, target),
     voters: voters.length + config.unplacedVoters,
     needed,
-    ...apart,
-    isSplit: isParted && reached + apart.cut.length >= needed,
+    ...unreachable,
+    isSplit: isPartitioned && reached + unreachable.cut.length >= needed,
     ask,
   };
 }
 
-/** The other voters that a member does not reach: they do not run, or a link is cut in at least one direction. */
+/** The other voters that a member does not reach: they are not running, or a link is cut in at least one direction. */
 export function apartFrom(frame: Frame, member: number): { readonly stopped: readonly string[]; readonly cut: readonly string[] } {
-  const me = frame.members[member - 1];
-  const others = frame.members.filter((one) => one.isVoter && one !== me);
+  const target = frame.members[member - 1];
+  const others = frame.members.filter((one) => one.isVoter && one !== target);
   const named = (some: readonly MemberFrame[]) => some.map(({ name }) => name);
   return {
     stopped: named(others.filter((one) => one.health !== 'up')),
-    cut: named(others.filter((one) => one.health === 'up' && me !== undefined && !reaches(frame, me, one))),
+    cut: named(others.filter((one) => one.health === 'up' && target !== undefined && !reaches(frame, target, one))),
   };
 }

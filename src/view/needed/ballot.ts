@@ -1,4 +1,4 @@
-/** An election: whose votes it waits for. */
+/** Quorum status during an election: which votes a candidate is waiting for, or a split vote. */
 import { refusedBy } from '../explain/refusals.ts';
 import { type BallotState, ballotState, canSucceed, frontRunner, isStanding, splitVote } from '../frame/election.ts';
 import type { Frame } from '../frame/frame.ts';
@@ -25,13 +25,13 @@ const BALLOT_ORDER: readonly BallotState[] = [
 ];
 
 export function votes(frame: Frame): Needed | undefined {
-  const running = frame.members.filter(isStanding);
-  // Who campaigns without a quorum in reach, or against a leader that can commit, decides nothing, and does so for ever.
+  const campaigning = frame.members.filter(isStanding);
+  // Skip candidates that cannot reach a quorum or oppose a leader that can commit: they campaign forever without effect.
   const leader = decidingLeader(frame);
-  const serious = running.filter((member) => canLead(frame, member) && (leader === undefined || leader.term < member.term));
-  const candidate = frontRunner(frame, serious);
+  const viable = campaigning.filter((member) => canLead(frame, member) && (leader === undefined || leader.term < member.term));
+  const candidate = frontRunner(frame, viable);
   if (candidate === undefined) return undefined;
-  const rehearsal = candidate.role === 'preCandidate';
+  const isPreVote = candidate.role === 'preCandidate';
   const halves = halvesOf(
     frame,
     (member) => ballotState(frame, candidate, member),
@@ -43,21 +43,21 @@ export function votes(frame: Frame): Needed | undefined {
   return {
     type: 'votes',
     candidate: candidate.name,
-    term: rehearsal ? candidate.term + 1 : candidate.term,
-    rehearsal,
+    term: isPreVote ? candidate.term + 1 : candidate.term,
+    rehearsal: isPreVote,
     needed,
     have,
     voters,
     joint: halves.length > 1 ? halves : [],
     possible,
     refused: possible ? undefined : refusedBy(frame, candidate),
-    rivals: running
+    rivals: campaigning
       .filter((member) => member !== candidate && member.role === candidate.role && member.term === candidate.term)
       .map((member) => member.name),
   };
 }
 
-/** Several want one term and none is ahead, or none has won. */
+/** Several candidates share a term, and none is ahead or none can win. */
 export function tie(frame: Frame): Needed | undefined {
   const split = splitVote(frame);
   if (split === undefined) return undefined;

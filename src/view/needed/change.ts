@@ -1,4 +1,4 @@
-/** Members that come, catch up, take over or go. */
+/** Quorum status during catch-up, leadership transfer and joint consensus. */
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { alikeUpTo } from '../frame/lookup.ts';
 import { idleState, snapshotIndex, transferOf } from '../frame/membership.ts';
@@ -6,35 +6,35 @@ import { reaches } from '../frame/reach.ts';
 import type { Needed, ReachState } from './fact.ts';
 import { halvesOf } from './shared.ts';
 
-/** Running members that the leader feeds and that lack something committed; the one that lacks most is told of. */
+/** Of the reachable members that lack committed entries, describes the one that is furthest behind. */
 export function catching(frame: Frame, leader: MemberFrame): Needed | undefined {
   const has = (member: MemberFrame) => alikeUpTo(member.log, leader.log);
-  const late = frame.members
+  const lagging = frame.members
     .filter((member) => member !== leader && (member.isVoter || member.isLearner) && reaches(frame, leader, member))
     .filter((member) => has(member) < leader.commitIndex)
     .sort((a, b) => has(a) - has(b));
-  const slow = late[0];
-  const progress = slow === undefined ? undefined : leader.progress[slow.ordinal - 1];
-  if (slow === undefined || progress === undefined) return undefined;
+  const slowest = lagging[0];
+  const progress = slowest === undefined ? undefined : leader.progress[slowest.ordinal - 1];
+  if (slowest === undefined || progress === undefined) return undefined;
   return {
     type: 'catching',
     leader: leader.name,
-    member: slow.name,
-    has: has(slow),
+    member: slowest.name,
+    has: has(slowest),
     target: leader.commitIndex,
     state: progress.state,
-    others: late.length - 1,
-    isLearner: slow.isLearner,
-    snapshot: snapshotIndex(leader, slow),
+    others: lagging.length - 1,
+    isLearner: slowest.isLearner,
+    snapshot: snapshotIndex(leader, slowest),
     begins: leader.firstIndex,
   };
 }
 
-/** The order to take over flies. */
+/** A leadership transfer, while its MsgTimeoutNow is in flight. */
 export function transfer(frame: Frame): Needed | undefined {
-  const order = transferOf(frame);
-  const leader = order === undefined ? undefined : frame.members[order.from - 1];
-  const to = order === undefined ? undefined : frame.members[order.to - 1];
+  const pending = transferOf(frame);
+  const leader = pending === undefined ? undefined : frame.members[pending.from - 1];
+  const to = pending === undefined ? undefined : frame.members[pending.to - 1];
   return leader === undefined || to === undefined
     ? undefined
     : { type: 'transfer', leader: leader.name, to: to.name, term: leader.term };

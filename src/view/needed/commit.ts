@@ -1,4 +1,4 @@
-/** The next commit: whose disks it waits for. */
+/** Quorum status of the next commit: which voters have persisted and acknowledged the entry. */
 import type { Flight, Frame, MemberFrame } from '../frame/frame.ts';
 import { logEnd, logTerm } from '../frame/lookup.ts';
 import { canDecide, idleState, votersOf } from '../frame/membership.ts';
@@ -21,17 +21,17 @@ const DISK_ORDER: readonly DiskState[] = [
   'joining',
 ];
 
-/** No acknowledgement comes from there. */
+/** States from which no acknowledgement can come. */
 const OUT_OF_REACH: readonly DiskState[] = ['unreachable', 'stopped', 'joining'];
 
 export function nextCommit(frame: Frame, leader: MemberFrame): Needed | undefined {
   const end = logEnd(leader.log);
   if (end <= leader.commitIndex) return undefined;
-  // Only an entry of the leader's own term commits by counting; older ones go with it. Raft §5.4.2.
+  // Only an entry of the leader's own term commits by counting replicas; older ones commit with it. Raft §5.4.2.
   let index = leader.commitIndex + 1;
   while (index < end && logTerm(leader.log, index) < leader.term) index++;
   const states = frame.members.map((member) => diskState(frame, leader, member, index));
-  const landing = firstAck(
+  const nextAck = firstAck(
     frame,
     leader,
     index,
@@ -39,7 +39,7 @@ export function nextCommit(frame: Frame, leader: MemberFrame): Needed | undefine
       .map((state, at) => (state === 'ackSent' && frame.members[at]?.isVoter === true ? at + 1 : 0))
       .filter((member) => member > 0),
   );
-  if (landing !== 0) states[landing - 1] = 'landsNext';
+  if (nextAck !== 0) states[nextAck - 1] = 'landsNext';
   const stateOf = (member: MemberFrame) => states[member.ordinal - 1] as DiskState; // one state per member
   const halves = halvesOf(frame, stateOf, counts, DISK_ORDER);
   const { needed, have, voters } = shortest(halves);
@@ -58,7 +58,7 @@ export function nextCommit(frame: Frame, leader: MemberFrame): Needed | undefine
     joint: halves.length > 1 ? halves : [],
     behind: end - index,
     carries: index - leader.commitIndex - 1,
-    asked: askedFor(frame, logTerm(leader.log, index), index),
+    asked: respondingMember(frame, logTerm(leader.log, index), index),
     possible: canDecide(
       frame,
       reachable.map((member) => member.ordinal),
@@ -66,13 +66,13 @@ export function nextCommit(frame: Frame, leader: MemberFrame): Needed | undefine
   };
 }
 
-function askedFor({ calls, members }: Frame, term: number, index: number): string {
+function respondingMember({ calls, members }: Frame, term: number, index: number): string {
   const call = calls.find((each) => each.index === index && each.term === term && each.state === 'open');
   const asked = call === undefined ? undefined : members[call.member - 1];
   return asked?.health === 'up' ? asked.name : '';
 }
 
-/** The half that lacks more: it decides. */
+/** The half of the configuration that is further from its majority. */
 export function shortest<State>(halves: readonly Half<State>[]): Half<State> {
   const [first, second] = halves;
   if (first === undefined) return { side: 'new', needed: 1, have: 0, voters: [] };
@@ -94,7 +94,7 @@ function diskState(frame: Frame, leader: MemberFrame, member: MemberFrame, index
       flight.term === leader.term &&
       flight.index >= index,
   );
-  if (acks.some((flight) => flight.lostAt === undefined)) return 'ackSent'; // also of one that has stopped since
+  if (acks.some((flight) => flight.lostAt === undefined)) return 'ackSent'; // even if the member has stopped since
   if (member.health !== 'up') return idleState(member);
   const linked = reaches(frame, leader, member);
   if (logTerm(member.log, index) === logTerm(leader.log, index)) {
@@ -117,7 +117,7 @@ export function carries(flight: Flight, leader: MemberFrame, member: MemberFrame
   );
 }
 
-/** Of those members the one whose acknowledgement arrives first; 0 = none of several matters, there is only one decision. */
+/** Of these members, the one whose acknowledgement arrives first; 0 = none is in flight. */
 function firstAck(frame: Frame, leader: MemberFrame, index: number, members: readonly number[]): number {
   let first: Flight | undefined;
   for (const flight of frame.flights) {
@@ -129,8 +129,8 @@ function firstAck(frame: Frame, leader: MemberFrame, index: number, members: rea
 }
 
 /**
- * Disks that an entry has on its way to a commit: those that a leader counts (its own, and whose acknowledgement has landed);
- * while nobody who leads holds it, the disks of running members that have it.
+ * Number of durable replicas of an entry: those that its leader counts (its own, and those acknowledged), or if no leader holds the
+ * entry, the running voters that have it on disk.
  */
 export function countedDisks(frame: Frame, term: number, index: number): number {
   const holders = frame.members.filter((member) => member.health === 'up' && logTerm(member.log, index) === term);

@@ -1,4 +1,4 @@
-/** What is needed now: one fact of a frame. */
+/** The data types of the quorum status: the one thing that the cluster is waiting for in a frame. */
 import type { Refused } from '../explain/explanation.ts';
 import type { BallotState } from '../frame/election.ts';
 import type { Fate } from '../frame/fate.ts';
@@ -6,20 +6,20 @@ import type { CallFrame, EntryKind, Fill } from '../frame/frame.ts';
 import type { QuorumHalf } from '../frame/membership.ts';
 import type { Trouble } from '../frame/trouble.ts';
 
-/** What is known of one voter on the way to the next commit, in the order in which it counts. */
+/** A voter's progress towards the next commit, from most to least advanced. */
 export type DiskState =
-  /** The leader's own disk has it: counts. */
+  /** On the leader's own disk; counts towards the quorum. */
   | 'ownDisk'
-  /** Its acknowledgement has landed at the leader: counts. */
+  /** Its acknowledgement has reached the leader; counts towards the quorum. */
   | 'counted'
-  /** The acknowledgement that lands before all others. */
+  /** Its acknowledgement is the next to arrive. */
   | 'landsNext'
   | 'ackSent'
-  /** On its disk, and no acknowledgement is on its way. */
+  /** On its disk, with no acknowledgement in flight. */
   | 'onDisk'
   /** The acknowledgement was lost. */
   | 'ackLost'
-  /** In its memory only: its disk still writes. */
+  /** In its memory only; the disk write is in progress. */
   | 'inMemory'
   | 'appendSent'
   | 'waiting'
@@ -28,7 +28,7 @@ export type DiskState =
   /** It has never run. */
   | 'joining';
 
-/** What one member knows of a commit. */
+/** How far a commit has propagated to one member. */
 export type SpreadState = 'applied' | 'committed' | 'behind' | 'unreachable' | 'stopped' | 'joining';
 
 /** Whether a leader reaches a voter. */
@@ -40,41 +40,44 @@ export interface Voter<State> {
   readonly state: State;
 }
 
-/** One of the two majorities of a joint configuration, on the way to a decision. Raft §6. */
+/** The progress of one majority; a joint configuration has two. Raft §6. */
 export interface Half<State> {
   readonly side: QuorumHalf['side'];
   readonly needed: number;
   readonly have: number;
-  /** Those who have it first. */
+  /** Most advanced first. */
   readonly voters: readonly Voter<State>[];
 }
 
-/** An entry as it is named in a sentence. */
+/** The fields with which text refers to an entry. */
 export interface EntryName {
   readonly index: number;
   readonly term: number;
   readonly kind: EntryKind;
   readonly key: string;
   readonly value: string;
-  /** Call that waits for it; 0 = nobody asked for it, or it is not known (yet). */
+  /** The call that proposed it; 0 = none, or not known (yet). */
   readonly call: number;
 }
 
-/** One of the entries that stand at the same index. */
+/** One of several conflicting entries at the same index. */
 export interface Claim {
   readonly entry: EntryName;
   readonly fill: Fill;
   readonly holders: readonly string[];
-  /** Voters among them whose disk has it. */
+  /** Number of voters that have it on disk. */
   readonly onDisk: number;
   readonly fate: Fate;
-  /** On the disks of a majority, in the term of the leader that wrote it: no other can win, though nobody knows yet. Raft §5.4.2. */
+  /**
+   * A majority has it on disk, in the term of the leader that appended it, so it will commit even if no member knows yet. Raft
+   * §5.4.2.
+   */
   readonly isSafe: boolean;
   /** All of its holders are stopped. */
   readonly asleep: boolean;
   /** The leader that can commit reaches none of them. */
   readonly apart: boolean;
-  /** The island that all of them stand on, where it cannot commit; '' otherwise. */
+  /** The island that contains all of its running holders, if that island has no quorum; '' otherwise. */
   readonly island: string;
 }
 
@@ -86,17 +89,17 @@ export type Needed =
       readonly entry: EntryName;
       readonly needed: number;
       readonly have: number;
-      /** Those who have it first; in a joint configuration those of the half that lacks more. */
+      /** Most advanced first. In a joint configuration, the voters of the half that is further from its majority. */
       readonly voters: readonly Voter<DiskState>[];
-      /** They get it too, and do not count. */
+      /** They receive the entry too, but do not count. */
       readonly learners: readonly Voter<DiskState>[];
       /** Both halves of a joint configuration; empty otherwise. */
       readonly joint: readonly Half<DiskState>[];
-      /** Entries that go with it: everything up to the leader's last one. */
+      /** Number of entries after it in the leader's log. */
       readonly behind: number;
-      /** The leader holds older entries that only this one may commit. Raft §5.4.2. */
+      /** Number of older-term entries that can only commit together with this one. Raft §5.4.2. */
       readonly carries: number;
-      /** Who was asked for it and answers once it has applied it; '' = nobody waits for an answer, or the member has stopped. */
+      /** The member that will respond to the client after applying it; '' = no client is waiting, or the member has stopped. */
       readonly asked: string;
       /** A quorum can still be reached by this leader. */
       readonly possible: boolean;
@@ -105,7 +108,7 @@ export type Needed =
       readonly type: 'votes';
       readonly candidate: string;
       readonly term: number;
-      /** PreVote: nobody's term changes yet. Thesis §9.6. */
+      /** PreVote: no term changes yet. Thesis §9.6. */
       readonly rehearsal: boolean;
       readonly needed: number;
       readonly have: number;
@@ -113,39 +116,39 @@ export type Needed =
       /** Both halves of a joint configuration; empty otherwise. */
       readonly joint: readonly Half<BallotState>[];
       readonly possible: boolean;
-      /** Why somebody did not vote for it. */
+      /** The main reason for refusals, if the candidate cannot win. */
       readonly refused: Refused | undefined;
-      /** Other candidates of now, by name. */
+      /** Names of the other current candidates. */
       readonly rivals: readonly string[];
     }
-  /** Several have voted for themselves: nobody is ahead, or (`isOver`) nobody has won. `next`: whose timer runs out first; '' = unknown. */
+  /** A split vote: no candidate is ahead, or (`isOver`) none can win. `next`: whose timer expires first; '' = unknown. */
   | {
       readonly type: 'tie';
       readonly term: number;
       readonly isOver: boolean;
       readonly needed: number;
-      /** The most votes that anybody has. */
+      /** The highest vote count of any candidate. */
       readonly best: number;
-      /** `vote`: whom each has voted for; '' = nobody. */
+      /** `vote`: the candidate that each voted for; '' = none. */
       readonly voters: readonly (Voter<'itself' | 'other' | 'none' | 'stopped' | 'joining'> & { readonly vote: string })[];
       readonly next: string;
     }
-  /** Nobody leads and nobody campaigns yet: the first timer to run out decides. `stale`: who still leads without a quorum; '' = nobody. */
+  /** No leader and no candidate yet; `first` will time out first. `stale`: a leader without a quorum; '' = none. */
   | { readonly type: 'silence'; readonly first: string; readonly needed: number; readonly stale: string }
-  /** The others hear this leader, so nobody's timer runs out, but it does not hear a quorum. Thesis §6.2. */
+  /** The followers hear this leader, so their timers do not expire, but it does not hear a quorum. Thesis §6.2. */
   | { readonly type: 'deaf'; readonly leader: string }
   /** No set of members can commit anything. */
   | {
       readonly type: 'noQuorum';
       readonly needed: number;
-      /** Voters that run; where links are what is missing, the most that one of them reaches. */
+      /** Number of running voters; if cut links are the cause, the most voters that any one of them reaches. */
       readonly have: number;
       readonly stopped: readonly string[];
-      /** True where links are what is missing. */
+      /** True if cut links are the cause. */
       readonly split: boolean;
-      /** The oldest call that waits for it. */
+      /** The oldest call that is blocked. */
       readonly call: StuckCall | undefined;
-      /** Whom that call was sent to: it waits for this member, whoever else comes back. '' = there is no call. */
+      /** The member that the call was sent to, which it waits for even if others recover. '' = no call. */
       readonly asked: string;
     }
   | {
@@ -159,16 +162,16 @@ export type Needed =
   | {
       readonly type: 'stuck';
       readonly call: StuckCall;
-      /** Of the member that was asked. */
+      /** The diagnosis of the member that the call was sent to. */
       readonly trouble: Extract<Trouble, { readonly is: 'quorum' | 'link' | 'stopped' }>;
-      /** It became an entry that can commit no more. */
+      /** Its entry can no longer be committed. */
       readonly isDoomed: boolean;
-      /** Index of its entry where that is committed already, and the member does not know; 0 otherwise. */
+      /** Index of its entry if that is already committed without the member knowing; 0 otherwise. */
       readonly committed: number;
     }
   /**
-   * A linearizable read: its member asks the leader for a commit index, the leader has itself confirmed by a quorum, and the
-   * index comes back. Thesis §6.4.
+   * A linearizable read (ReadIndex): the member asks the leader for its commit index, the leader confirms its leadership with a
+   * quorum, and the index is returned. Thesis §6.4.
    */
   | {
       readonly type: 'read';
@@ -179,13 +182,13 @@ export type Needed =
       /** Members that must confirm the leader, itself not counted. */
       readonly others: number;
     }
-  /** A call still waits for an entry that another one has replaced for ever: nobody will answer it. Raft §5.3. */
+  /** An open call's entry has been overwritten by a committed one, so the call will get no response. Raft §5.3. */
   | { readonly type: 'overwritten'; readonly call: StuckCall; readonly index: number; readonly term: number; readonly by: number }
   | {
       readonly type: 'catching';
       readonly leader: string;
       readonly member: string;
-      /** Up to there its log is the leader's, though the leader may not have heard so yet. */
+      /** Its log matches the leader's up to this index, though the leader may not know yet. */
       readonly has: number;
       readonly target: number;
       readonly state: 'probe' | 'replicate' | 'snapshot';
@@ -196,9 +199,9 @@ export type Needed =
       /** First index that the leader still holds. */
       readonly begins: number;
     }
-  /** A leadership that changes hands: the order to take over is on its way. Thesis §3.10. */
+  /** A leadership transfer whose MsgTimeoutNow is in flight. Thesis §3.10. */
   | { readonly type: 'transfer'; readonly leader: string; readonly to: string; readonly term: number }
-  /** Two configurations stand: both majorities have to agree. Raft §6. */
+  /** Joint consensus: both majorities must agree. Raft §6. */
   | { readonly type: 'joint'; readonly term: number; readonly joint: readonly Half<ReachState>[] }
   | {
       readonly type: 'spread';
@@ -213,13 +216,13 @@ export type Needed =
       readonly leader: string;
       readonly term: number;
       readonly index: number;
-      /** Voters that have applied everything up to there. */
+      /** Number of voters that have applied everything up to `index`. */
       readonly agree: number;
       readonly members: number;
       readonly learners: number;
-      /** How many more voters may fail, whichever they are, while somebody can lead. */
+      /** Any this many voters may fail and another can still lead. */
       readonly spare: number;
-      /** While `spare` is 0: those without whom nobody can. */
+      /** If `spare` is 0, the members whose loss would prevent any leader. */
       readonly vital: readonly string[];
     }
   | { readonly type: 'starting' };
@@ -229,6 +232,6 @@ export interface StuckCall {
   readonly kind: CallFrame['kind'];
   readonly key: string;
   readonly value: string;
-  /** Virtual µs; 0 = it waits for ever. */
+  /** Virtual µs; 0 = no deadline. */
   readonly deadline: number;
 }

@@ -1,3 +1,4 @@
+/** Public API of the quorum status. */
 export type { BallotState } from '../frame/election.ts';
 export { countedDisks } from './commit.ts';
 export type {

@@ -1,6 +1,6 @@
 /**
- * What the cluster needs now, as facts without words: the next commit, votes, one place with two entries, a call that
- * cannot be answered, somebody who catches up, or nothing at all.
+ * Selects the quorum status of a frame by priority: an election, a log conflict, the next commit, a blocked call, a member catching
+ * up, or a healthy cluster.
  */
 import type { Frame } from '../frame/frame.ts';
 import { decidingLeader } from '../frame/reach.ts';
@@ -13,7 +13,7 @@ import { calm, spread } from './spread.ts';
 import { deaf, noQuorum, overwritten, silence, stuck } from './stuck.ts';
 import { twice } from './twice.ts';
 
-/** The one thing that matters most. Decisive things first; a standing fault shows again when they are over. */
+/** The most important status. Decisions in progress come first; a lasting fault is shown again once they are over. */
 export function neededNow(frame: Frame): Needed {
   const leader = decidingLeader(frame);
   return (

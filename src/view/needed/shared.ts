@@ -1,4 +1,4 @@
-/** What several facts ask of a frame. */
+/** Helpers for building a quorum status: voter lists per majority, and entry descriptions. */
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { quorumHalves } from '../frame/membership.ts';
 import { entryText } from '../frame/texts.ts';
@@ -9,7 +9,7 @@ export function nameEntry(frame: Frame, term: number, index: number): EntryName 
   return { index, term, kind: text?.kind ?? 'other', key: text?.key ?? '', value: text?.value ?? '', call: text?.call ?? 0 };
 }
 
-/** The majorities that a decision needs, with what is known of each voter. */
+/** The majorities that a decision needs, with each voter's state. */
 export function halvesOf<State>(
   frame: Frame,
   stateOf: (member: MemberFrame) => State,
@@ -24,7 +24,7 @@ export function halvesOf<State>(
   });
 }
 
-/** By state, then by name; the order of members is already theirs. */
+/** Sorts by state, then by ordinal. */
 export function sortVoters<State>(voters: readonly Voter<State>[], order: readonly State[]): readonly Voter<State>[] {
   return [...voters].sort((a, b) => order.indexOf(a.state) - order.indexOf(b.state) || a.member - b.member);
 }

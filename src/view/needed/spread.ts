@@ -1,4 +1,4 @@
-/** What is committed on its way to those who do not know, and nothing at all. */
+/** Quorum status after a commit: the commit index propagating to the followers, and finally a healthy idle cluster. */
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { logTerm } from '../frame/lookup.ts';
 import { idleState, isPresent, votersOf } from '../frame/membership.ts';

@@ -1,4 +1,4 @@
-/** What cannot go on, and why. */
+/** Quorum status when progress is blocked: no quorum, no leader, a leader that cannot hear, or a call that cannot complete. */
 import { committedTerm, fateOf, isDoomed } from '../frame/fate.ts';
 import type { CallFrame, Frame } from '../frame/frame.ts';
 import { logTerm, topLeader } from '../frame/lookup.ts';
@@ -26,14 +26,14 @@ export function noQuorum(frame: Frame): Needed | undefined {
   };
 }
 
-/** A call at a member that does not reach the leader, or no quorum. */
+/** A call at a member that is stopped, or that cannot reach the leader or a quorum. */
 export function stuck(frame: Frame): Needed | undefined {
   for (const call of frame.calls) {
     if (call.state !== 'open' || call.answer !== undefined || call.kind === 'watch' || frame.time < call.arrivesAt) continue;
     const trouble = troubleOf(frame, call.member);
     if (trouble?.is !== 'quorum' && trouble?.is !== 'link' && trouble?.is !== 'stopped') continue;
     const isCommitted = call.index > 0 && fateOf(frame, call.term, call.index) === 'committed';
-    // It answers as soon as it has applied the entry, whomever it reaches.
+    // A member that knows of the commit responds after applying it, regardless of its links.
     if (isCommitted && (frame.members[call.member - 1]?.commitIndex ?? 0) >= call.index) continue;
     const committed = isCommitted ? call.index : 0;
     return { type: 'stuck', call: stuckCall(call), trouble, isDoomed: isDoomed(frame, call), committed };
@@ -50,8 +50,8 @@ export function overwritten(frame: Frame): Needed | undefined {
 }
 
 /**
- * Term of the committed entry that has taken the place of a call's entry; 0 while a running member still holds the call's own,
- * and while nothing else is committed there.
+ * Term of the committed entry that has overwritten a call's entry; 0 if there is none, or while a running member still holds the
+ * call's entry.
  */
 export function replacedBy(frame: Frame, call: Pick<CallFrame, 'index' | 'term'>): number {
   if (call.index === 0 || fateOf(frame, call.term, call.index) !== 'replaced') return 0;
@@ -69,7 +69,7 @@ export function silence(frame: Frame): Needed | undefined {
   return { type: 'silence', first: first.name, needed: frame.quorum, stale: topLeader(frame)?.name ?? '' };
 }
 
-/** The others hear the leader and wait, but it does not hear enough of them. */
+/** The followers hear the leader and wait, but it does not hear a quorum of them. */
 export function deaf(frame: Frame): Needed | undefined {
   const leader = topLeader(frame);
   return leader === undefined || decidingLeader(frame) !== undefined ? undefined : { type: 'deaf', leader: leader.name };

@@ -1,4 +1,4 @@
-/** One index, claimed by two leaders. */
+/** Quorum status of a log conflict: members hold entries of different terms at the same index. */
 import { fateOf } from '../frame/fate.ts';
 import type { Fill, Frame, MemberFrame } from '../frame/frame.ts';
 import { islandOf } from '../frame/islands.ts';
@@ -9,7 +9,7 @@ import { decidingLeader, reaches } from '../frame/reach.ts';
 import type { Claim, Needed } from './fact.ts';
 import { nameEntry } from './shared.ts';
 
-/** @param running look at running members only: a stale entry on the disk of a stopped one can wait */
+/** @param running consider only running members, because a stale entry on a stopped member's disk is less urgent */
 export function twice(frame: Frame, running: boolean): Needed | undefined {
   const index = contestedIndex(frame, running);
   if (index === 0) return undefined;
@@ -38,14 +38,14 @@ export function twice(frame: Frame, running: boolean): Needed | undefined {
         ),
       asleep: holders.every((member) => member.health !== 'up'),
       apart: leader === undefined || !holders.some((member) => reaches(frame, leader, member)),
-      island: weakIsland(frame, holders),
+      island: minorityIsland(frame, holders),
     });
   }
   return { type: 'twice', index, needed: frame.quorum, claims, leader: leader?.name ?? '' };
 }
 
-/** The island on which all that run of them stand, if it cannot commit. */
-function weakIsland(frame: Frame, holders: readonly MemberFrame[]): string {
+/** The label of the island that contains all running holders, if that island has no quorum. */
+function minorityIsland(frame: Frame, holders: readonly MemberFrame[]): string {
   const islands = new Set(holders.flatMap((member) => islandOf(frame, member.ordinal) ?? []));
   const [island] = islands;
   return islands.size === 1 && island !== undefined && !island.hasQuorum ? island.label : '';
@@ -74,7 +74,7 @@ function contestedIndex(frame: Frame, running: boolean): number {
 
 function firstDifference(a: MemberFrame, b: MemberFrame): number {
   const end = Math.min(logEnd(a.log), logEnd(b.log));
-  // What either has compacted was committed, so it is the same at both. Raft §7.
+  // Entries that either has compacted were committed, so they are equal. Raft §7.
   const first = Math.max(a.firstIndex, b.firstIndex);
   if (end < first || logTerm(a.log, end) === logTerm(b.log, end)) return 0;
   // By the log matching property the logs agree up to some index and differ from there on.
