@@ -1,5 +1,5 @@
-// Somebody may act while the run's own journal still plans for later, as in the page's opening: what is planned happens all the
-// same unless it is withdrawn, and the journal that came of it repeats the run.
+// The user can act while the journal still has scheduled actions, as in the page's opening sequence. These are executed anyway
+// unless they are withdrawn, and the resulting journal reproduces the run.
 import { describe, expect, it } from 'vitest';
 import { utf8Encode, ZERO_ID } from '../../src/base/index.ts';
 import {
@@ -38,8 +38,8 @@ const put = (at: number, order: number, value: string): JournalEntry => ({
   },
 });
 
-describe('acting while something is planned', () => {
-  it('comes before what is planned for later, and after what is planned for now', () => {
+describe('an action while others are scheduled', () => {
+  it('comes before those scheduled for later, and after those scheduled for now', () => {
     const scenario = freshScenario(3, 5);
     const run = createInlineRun(scenario, { journal: [put(3_000 * MILLISECOND, 0, 'a'), put(4_000 * MILLISECOND, 1, 'b')] });
     advanceInline(run, 3_000 * MILLISECOND);
@@ -59,7 +59,7 @@ describe('acting while something is planned', () => {
     expect(digestsInline(again)).toEqual(digestsInline(run));
   });
 
-  it('takes back the calls that have not begun, and no others', () => {
+  it('withdraws the calls that have not started, and no others', () => {
     const scenario = freshScenario(3, 5);
     const planned = ['a', 'b', 'c'].map((value, order) => put((3_000 + order * 500) * MILLISECOND, order, value));
     const run = createInlineRun(scenario, { journal: planned });

@@ -1,4 +1,4 @@
-/** Clients of a run as consoles have them: what they ask becomes actions, what is learned reaches whoever asked, at its own instant. */
+/** The consoles' callback API: requests become actions, and each notification reaches its caller at its own virtual time. */
 import { describe, expect, it } from 'vitest';
 import type { ConsoleTarget } from '../../src/console/index.ts';
 import { type Action, type ClientNews, createCallers } from '../../src/sim/index.ts';
@@ -7,7 +7,7 @@ const HEADER = { clusterId: '0', memberId: '0', revision: 1, raftTerm: 1 } as ne
 const PUT = { type: 'put', key: 'color', value: 'red', lease: '0', prevKv: false, ignoreValue: false, ignoreLease: false } as never;
 const ASKED = { endpoints: ['n2:2379', 'n1:2379'], token: undefined } as const;
 
-/** A run at `live` that takes note of what is done in it. */
+/** A fake run at `live` that records its actions. */
 function openRun(live: number, accepts = true) {
   const acts: Action[] = [];
   const added: string[] = [];
@@ -31,7 +31,7 @@ const end = (time: number, call: number, outcome: Extract<ClientNews, { type: 'e
 });
 
 describe('a caller', () => {
-  it('asks by an action that has its number, its members and its words, and is answered at the instant of the answer', () => {
+  it('sends a call action with its number, endpoints and text, and gets the response at the time of the response', () => {
     const { callers, target, acts } = openRun(100);
     const heard: unknown[] = [];
     const handle = target.request({ ...ASKED, request: PUT, timeout: 5 }, (outcome) => heard.push([target.now(), outcome.ok]));
@@ -43,7 +43,7 @@ describe('a caller', () => {
     expect([target.now(), callers.isWaiting()]).toEqual([100, false]);
   });
 
-  it('hears of attempts by the address that was asked, and of a deadline and a cancelled call by their codes', () => {
+  it('reports failed attempts by address, and a deadline or cancellation by error code', () => {
     const { callers, target } = openRun(0);
     const heard: unknown[] = [];
     for (const _ of [7, 8]) {
@@ -60,7 +60,7 @@ describe('a caller', () => {
     expect(heard).toEqual(['n1:2379', undefined, late, canceled]);
   });
 
-  it('hears nothing of what it has cancelled, which is cancelled once', () => {
+  it('gets no callback after cancelling, and cancels only once', () => {
     const { callers, target, acts } = openRun(0);
     const handle = target.request({ ...ASKED, request: PUT, timeout: undefined }, () => expect.unreachable());
     handle.cancel();
@@ -69,7 +69,7 @@ describe('a caller', () => {
     expect(acts.slice(1)).toEqual([{ type: 'cancel', call: 7 }]);
   });
 
-  it('is answered at once where nothing can be done', () => {
+  it('fails immediately if the run accepts no actions', () => {
     const { callers, target } = openRun(0, false);
     const heard: unknown[] = [];
     const handle = target.request({ ...ASKED, request: PUT, timeout: undefined }, (outcome) => heard.push(outcome));
@@ -82,7 +82,7 @@ describe('a caller', () => {
     expect([handle.id, callers.isWaiting()]).toEqual([undefined, false]);
   });
 
-  it('tells of a new member before it answers', () => {
+  it('reports a new member before the response', () => {
     const { callers, target, added } = openRun(0);
     target.request({ ...ASKED, request: { type: 'memberAdd' } as never, timeout: undefined }, () => added.push('answered'));
     const member = { id: '1', name: 'n4', peerUrls: [], clientUrls: [], isLearner: false } as never;
@@ -91,7 +91,7 @@ describe('a caller', () => {
   });
 });
 
-it('sleepers wake in the order of their instants, after the news, and each at its own', () => {
+it('sleeps end in time order, after the notifications, each at its own time', () => {
   const { callers, target } = openRun(100);
   const heard: string[] = [];
   const sleep = (duration: number, name: string) => target.sleep(duration, () => heard.push(`${name} ${target.now()}`));
@@ -105,8 +105,8 @@ it('sleepers wake in the order of their instants, after the news, and each at it
   expect(heard).toEqual(['answer 125', 'first 120', 'second 130']);
 });
 
-describe('a program that is begun again', () => {
-  /** Two calls were made before the run was kept; the second waits for ever. */
+describe('a resumed command', () => {
+  /** Two calls were made before the run was saved; the second never ends. */
   function keep() {
     const acts: Action[] = [];
     const callers = createCallers({
@@ -121,7 +121,7 @@ describe('a program that is begun again', () => {
   }
   const ask = (target: ConsoleTarget, onReply: () => void) => target.request({ ...ASKED, request: PUT, timeout: 5 }, onReply);
 
-  it('gets the calls that it had made, and each answer at its own instant', () => {
+  it('reuses its earlier calls, and gets each response at its original time', () => {
     const { callers, target, acts } = keep();
     const heard: string[] = [];
     const say = (what: string) => heard.push(`${what} ${target.now()}`);
@@ -141,7 +141,7 @@ describe('a program that is begun again', () => {
     expect(ask(target, () => {}).id).toBe(7);
   });
 
-  it('leaves nothing behind that it does not ask for again', () => {
+  it('cancels the calls that it does not repeat', () => {
     const { callers, target, acts } = keep();
     const isWhole = callers.resume(3, [4, 5], 30, () => void ask(target, () => {}));
     expect([isWhole, acts]).toEqual([false, [{ type: 'cancel', call: 5 }]]);

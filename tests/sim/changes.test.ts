@@ -1,6 +1,6 @@
 /**
- * What a run tells of keys, entry by entry, is what every member's store holds at what it has applied: after puts, transactions, deletions
- * of ranges, ends of leases, refused writes, compactions, crashes, and in a member that got a snapshot.
+ * A run's change notes match every member's store at its applied index: after puts, transactions, range deletes, lease expiry,
+ * rejected writes, compactions, crashes and snapshots.
  *
  * @module-tag long
  */
@@ -31,7 +31,7 @@ test.each(Array.from({ length: 12 }, (_, seed) => [seed + 1]))('seed %i', (seed)
   expect(told).toEqual(told.toSorted((a, b) => a - b));
 });
 
-/** Compares every running member with what was told. @returns how many values */
+/** Compares every running member with the change notes. Returns the number of values compared. */
 function compare(cluster: Cluster): number {
   let count = 0;
   for (const { member } of cluster.run.hosts.values()) {
@@ -45,7 +45,7 @@ function compare(cluster: Cluster): number {
 }
 
 function requestOf(draw: (below: number) => number, step: number): UnaryRequest {
-  const key = KEYS[draw(4)] as string; // below their number
+  const key = KEYS[draw(4)] as string; // the index is in range
   const value = `v${step}`;
   switch (draw(7)) {
     case 0:
@@ -53,7 +53,7 @@ function requestOf(draw: (below: number) => number, step: number): UnaryRequest 
     case 1:
       return { type: 'leaseGrant', id: LEASE, ttl: 3 };
     case 2:
-      return { ...putOf(key, value), lease: LEASE }; // refused where there is none
+      return { ...putOf(key, value), lease: LEASE }; // rejected if the lease does not exist
     case 3: {
       const condition = { key, rangeEnd: '', target: 'version', result: 'greater', version: 1 } as const;
       const del = { type: 'deleteRange', key: 'b', rangeEnd: '', prevKv: false } as const;

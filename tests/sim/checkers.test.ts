@@ -1,4 +1,4 @@
-/** The checkers themselves, on histories and rows made up for them: right ones pass, each kind of wrong one is named. */
+/** Tests the checkers themselves on hand-made histories and rows: valid ones pass, and each kind of violation is named. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
@@ -56,7 +56,7 @@ describe('linearizability of one key', () => {
     expect(isLinearizable(operations)).toBe(expected);
   });
 
-  test('what came of one register at one instant each is linearizable, and a wrong answer in it is not', () => {
+  test('a history of atomic register operations is linearizable, and stops being so with one wrong response', () => {
     const operation = fc.record({
       kind: fc.constantFrom('put', 'get', 'delete'),
       at: fc.integer({ min: 0, max: 1_000 }),
@@ -65,7 +65,7 @@ describe('linearizability of one key', () => {
     });
     fc.assert(
       fc.property(fc.array(operation, { minLength: 1, maxLength: 40 }), fc.nat(), (drawn, which) => {
-        // Instants of their own: doubled, and told apart by position.
+        // Makes the times unique by doubling them and adding the position.
         const points = drawn.map((item, i) => ({ ...item, at: item.at * 100 + i })).sort((a, b) => a.at - b.at);
         let value: string | undefined;
         const history = points.map(({ kind, at, before, after }, i): RegisterOperation => {
@@ -92,7 +92,7 @@ describe('linearizability of one key', () => {
   });
 });
 
-/** Rules broken by rows, of three members. */
+/** The invariants that these rows violate in a three-member cluster. */
 function brokenBy(rows: readonly Row[]): string[] {
   const checker = createSafetyChecker(3);
   checkRows(checker, rows);
@@ -112,7 +112,7 @@ const boots = [1, 2, 3].map((a) => row(0, 'boot', { a }));
 /** Member 1 leads term 1; its entry at 1 is on 1 and 2. */
 const beginning = [...boots, ...append(5, 1, 1, 1), lead(5, 1, 1), follow(7, 2, 1), follow(7, 3, 1), ...append(10, 2, 1, 1)];
 
-describe('Raft’s promises from rows', () => {
+describe('Raft safety, checked from rows', () => {
   test.each<[string, string[], Row[]]>([
     ['a commit by a majority', [], [...beginning, commit(20, 1, 1), commit(25, 2, 1), row(26, 'apply', { a: 2, index: 1 })]],
     ['two leaders of one term', ['electionSafety'], [...beginning, lead(30, 2, 1)]],
@@ -183,7 +183,7 @@ describe('Raft’s promises from rows', () => {
     expect(brokenBy(rows)).toEqual(expected);
   });
 
-  test('counts what happened', () => {
+  test('counts the events that it has seen', () => {
     const checker = createSafetyChecker(3);
     checkRows(checker, [
       ...beginning,
@@ -196,9 +196,9 @@ describe('Raft’s promises from rows', () => {
   });
 });
 
-describe('members side by side', () => {
+describe('replica consistency', () => {
   const membersOf = ({ run }: Cluster) => new Map([...run.hosts].map(([ordinal, { member }]) => [ordinal, member]));
-  /** The same cluster, of which one is told this value. */
+  /** The same cluster, with this value written to it. */
   const told = (value: string) => {
     const cluster = createLedCluster(3);
     ask(cluster, putRequest('k', value), [1]);
@@ -206,7 +206,7 @@ describe('members side by side', () => {
     return cluster;
   };
 
-  test('agree when they are at rest, and not while one is away', () => {
+  test('members agree when idle, and not while one is down', () => {
     const cluster = told('v');
     const check = () => checkAgreement(membersOf(cluster), 3, 0).map(({ rule }) => rule);
     expect(check()).toEqual([]);
@@ -215,7 +215,7 @@ describe('members side by side', () => {
     expect(check()).toEqual(['agreement']);
   });
 
-  test('of two histories are told apart, in the log and in the store', () => {
+  test('members of two different histories differ in log and store', () => {
     const [one, other] = [told('v'), told('w')];
     const mixed = membersOf(one);
     expect([checkLogs(mixed, 0), checkStores(mixed, 0)]).toEqual([[], []]);

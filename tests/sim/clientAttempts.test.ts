@@ -1,6 +1,6 @@
 /**
- * What a client tells of the attempts that fail on the way, as etcd's client library logs them. The sequences were seen at a
- * real etcdctl 3.6.14: members killed or stopped, with one endpoint and with two.
+ * Failed attempts are reported as etcd's client library logs them. The sequences were observed with a real etcdctl 3.6.14: members
+ * killed or stopped, with one endpoint and with two.
  */
 import { expect, test } from 'vitest';
 import { ZERO_ID } from '../../src/base/index.ts';
@@ -29,7 +29,7 @@ const attempts = (cluster: Cluster, call: number) =>
 const crash = (cluster: Cluster, member: number) => act(cluster, { type: 'crash', member });
 const grant: UnaryRequest = { type: 'leaseGrant', id: ZERO_ID, ttl: 60 };
 
-/** A follower whose leader and whose peers are gone, and the others. */
+/** A follower whose leader and peers are gone, and those other members. */
 function lonely(): { readonly cluster: Cluster; readonly member: number } {
   const cluster = createLedCluster(3);
   const [member = 0] = followersOf(cluster);
@@ -37,17 +37,17 @@ function lonely(): { readonly cluster: Cluster; readonly member: number } {
   return { cluster, member };
 }
 
-test('a read without quorum is tried again after each refusal, until its deadline', () => {
+test('a read without quorum is retried after each error, until its deadline', () => {
   const { cluster, member } = lonely();
   const call = ask(cluster, get('k'), [member], { timeout: 16 * SECOND });
   pass(cluster, 8 * SECOND);
-  expect(attempts(cluster, call)).toEqual([`0 n${member} timeout`]); // told as it happens
+  expect(attempts(cluster, call)).toEqual([`0 n${member} timeout`]); // reported as it happens
   pass(cluster, 9 * SECOND);
   expect(attempts(cluster, call)).toEqual([`0 n${member} timeout`, `1 n${member} timeout`, `2 n${member} deadlineExceeded`]);
   expect(endOf(cluster, call)?.outcome.type).toBe('timeout');
 });
 
-test('a write is not, but a grant of a lease is', () => {
+test('a put is not retried, but a lease grant is', () => {
   const { cluster, member } = lonely();
   const write = ask(cluster, put('k', 'v'), [member], { timeout: 16 * SECOND });
   const lease = ask(cluster, grant, [member], { timeout: undefined });
@@ -57,7 +57,7 @@ test('a write is not, but a grant of a lease is', () => {
   expect(attempts(cluster, lease)).toEqual([`0 n${member} timeout`, `1 n${member} deadlineExceeded`]);
 });
 
-test('a learner costs an attempt where there is another endpoint, of a write as well; alone it is the end', {
+test('a learner costs one attempt, even for a write, if there is another endpoint; otherwise the call fails', {
   tags: 'long',
 }, () => {
   const cluster = createLedCluster(3, { scenario: { boot: 'etcd' } });
@@ -76,14 +76,14 @@ test('a learner costs an attempt where there is another endpoint, of a write as 
   }
   const refused = { type: 'error', error: { code: 'learnerNotSupported' } };
   const alone = ask(cluster, put('k', 'w'), [4]);
-  const stream = ask(cluster, watch('k'), [4, leader]); // a stream is not opened again: the library takes it for an answer
+  const stream = ask(cluster, watch('k'), [4, leader]); // a stream is not reopened: the library treats the error as a response
   const patient = ask(cluster, put('k', 'w'), [4, 4]);
   pass(cluster, 5 * SECOND);
   for (const call of [alone, stream, patient]) expect(endOf(cluster, call)?.outcome).toEqual(refused);
   expect(attempts(cluster, patient)).toHaveLength(100);
 });
 
-test('an address where nobody listens costs no attempt, unless it is the only one', () => {
+test('an unreachable address costs no attempt, unless it is the only one', () => {
   const cluster = createLedCluster(3);
   const [member = 0, dead = 0] = followersOf(cluster);
   crash(cluster, dead);
@@ -96,7 +96,7 @@ test('an address where nobody listens costs no attempt, unless it is the only on
   expect(attempts(cluster, nowhere)).toEqual(['0 n0 connectionRefused']);
 });
 
-test('a process that is paused is waited for: the attempt fails at the deadline, without a connection', () => {
+test('a client waits for a paused process, and the attempt fails at the deadline without a connection', () => {
   const cluster = createLedCluster(3);
   const [paused = 0] = followersOf(cluster);
   const before = ask(cluster, get('k', { revision: 1 }), [paused], { timeout: 100 * MILLISECOND });
@@ -108,7 +108,7 @@ test('a process that is paused is waited for: the attempt fails at the deadline,
   expect(endOf(cluster, after)?.outcome.type).toBe('timeout');
 });
 
-test('where nobody listens a client knocks ever more rarely, as gRPC does', { tags: 'long' }, () => {
+test('a client backs off exponentially from an unreachable address, as gRPC does', { tags: 'long' }, () => {
   const cluster = createLedCluster(3);
   const [dead = 0] = followersOf(cluster);
   crash(cluster, dead);
@@ -126,7 +126,7 @@ test('where nobody listens a client knocks ever more rarely, as gRPC does', { ta
   expect(new Set(waits.slice(-4).map(Math.round)).size).toBeGreaterThan(1);
 });
 
-test('a member that goes away fails the attempt: a read goes on, a write ends', () => {
+test('a crash fails the attempt: a read is retried, a write fails', () => {
   const cluster = createLedCluster(3);
   const [member = 0] = followersOf(cluster);
   isolate(cluster, [member]);
@@ -141,7 +141,7 @@ test('a member that goes away fails the attempt: a read goes on, a write ends', 
   expect(endOf(cluster, write)?.outcome).toEqual({ type: 'error', error: { code: 'connectionLost' } });
 });
 
-test('the library gives a call up after a hundred attempts', { tags: 'long' }, () => {
+test('the library fails a call after a hundred attempts', { tags: 'long' }, () => {
   const { cluster, member } = lonely();
   const call = ask(cluster, { type: 'authUserList' }, [member], { timeout: undefined });
   pass(cluster, 710 * SECOND);
@@ -150,7 +150,7 @@ test('the library gives a call up after a hundred attempts', { tags: 'long' }, (
   expect(endOf(cluster, call)?.outcome).toEqual({ type: 'error', error: { code: 'deadlineExceeded' } });
 });
 
-test('nothing is told of streams, nor of who asks each endpoint only once', () => {
+test('no attempts are reported for streams, or for calls that try each endpoint once', () => {
   const cluster = createLedCluster(3);
   const leader = leaderOf(cluster);
   const stream = ask(cluster, watch('k'), [leader], { timeout: undefined });
@@ -175,7 +175,7 @@ test('nothing is told of streams, nor of who asks each endpoint only once', () =
   expect(attempts(cluster, library)).toEqual([`0 n${leader} futureRevision`]);
 });
 
-test('a refusal is heard before what the client does after it, also where no member runs', () => {
+test('a refused connection is ordered before the client’s reaction, even if no member is running', () => {
   const ends = (pacing: 'horizons' | 'oneByOne') => {
     const cluster = createLedCluster(1, { pacing });
     crash(cluster, 1);

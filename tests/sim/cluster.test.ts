@@ -1,4 +1,4 @@
-/** What a client of the cluster sees, in good times and bad. */
+/** The cluster's behaviour as a client sees it, with and without faults. */
 import { describe, expect, test } from 'vitest';
 import { MESSAGE_CODE, MILLISECOND, ROW_KIND, SECOND } from '../../src/sim/index.ts';
 import {
@@ -31,7 +31,7 @@ describe('a write', () => {
     const now = cluster.run.kernel.now;
     const call = ask(cluster, put('k', 'v'), [leaderOf(cluster)]);
     pass(cluster, 1 * SECOND);
-    // Wire, then at once to the followers, their sync, back, wire. The leader's own sync ends meanwhile.
+    // Client link, append to the followers, their sync, the acknowledgement, client link. The leader's own sync overlaps.
     expect((endOf(cluster, call)?.time ?? 0) - now).toBe(1_000 + 10_000 + 2_000 + 10_000 + 1_000);
   });
 
@@ -43,11 +43,11 @@ describe('a write', () => {
     expect(endOf(cluster, call)?.outcome).toMatchObject({ type: 'ok', response: { type: 'put', header: { revision: 2 } } });
     const forwarded = cluster.rows.filter((row) => row.kind === ROW_KIND.send && row.p === MESSAGE_CODE.forward);
     expect(forwarded.map((row) => [row.a, row.b])).toEqual([[follower, leaderOf(cluster)]]);
-    // Its entry is noted with the call that asked for it.
+    // Its entry is linked to the call that proposed it.
     expect(cluster.entries.at(-1)).toMatchObject({ kind: 'put', key: 'k', value: 'v', call });
   });
 
-  test('that is typed during an election is answered once somebody leads', () => {
+  test('sent during an election is answered once there is a leader', () => {
     const cluster = createCluster(3);
     const call = ask(cluster, put('k', 'v'), [2]);
     pass(cluster, 500 * MILLISECOND);
@@ -87,12 +87,12 @@ describe('a write', () => {
     expect(reads.map((read) => valuesOf(endOf(cluster, read)))).toEqual([1, 2, 3, 4, 5].map(() => ['won']));
   });
 
-  test('without a limit gets the server’s own words after seven seconds', () => {
+  test('without a deadline gets the server’s timeout error after seven seconds', () => {
     const cluster = createLedCluster(3);
     const leader = leaderOf(cluster);
     isolate(cluster, [leader]);
     const now = cluster.run.kernel.now;
-    // Taken by the leader, replicated to nobody.
+    // Accepted by the leader, but replicated to no follower.
     const call = ask(cluster, put('k', 'v'), [leader], { timeout: 60 * SECOND });
     pass(cluster, 8 * SECOND);
     const end = endOf(cluster, call);
@@ -101,7 +101,7 @@ describe('a write', () => {
     expect((end?.time ?? 0) - now).toBeLessThan(7 * SECOND + 200 * MILLISECOND);
   });
 
-  test('at a dead member goes to the next endpoint; one that was lost under way is not repeated', () => {
+  test('to a dead member goes to the next endpoint; one that was lost in flight is not retried', () => {
     const cluster = createLedCluster(3);
     const [dead = 0, alive = 0] = followersOf(cluster);
     act(cluster, { type: 'crash', member: dead });
@@ -118,7 +118,7 @@ describe('a write', () => {
     expect(endOf(cluster, lost)?.outcome).toMatchObject({ type: 'error', error: { code: 'connectionLost' } });
   });
 
-  test('can be given up', { tags: 'long' }, () => {
+  test('can be cancelled', { tags: 'long' }, () => {
     const cluster = createLedCluster(3);
     isolate(cluster, [leaderOf(cluster)]);
     const call = ask(cluster, put('k', 'v'), [leaderOf(cluster)]);
@@ -163,7 +163,7 @@ describe('a read', () => {
     const cluster = createLedCluster(3, { scenario: { uneven: {} } });
     const leader = leaderOf(cluster);
     const [near = 0, far = 0] = followersOf(cluster);
-    // Appends to `far` are lost; its questions and their answers are not the same link, so cut only leader → far for a while.
+    // Only appends to `far` must be lost, so cut just the link from the leader to `far` for a while.
     act(cluster, { type: 'cut', cause: 'hand', links: [[leader, far]] });
     const write = ask(cluster, put('k', 'v'), [near]);
     pass(cluster, 200 * MILLISECOND);
@@ -189,7 +189,7 @@ describe('a watch', () => {
       pass(cluster, 300 * MILLISECOND);
     }
     act(cluster, { type: 'crash', member: leader });
-    pass(cluster, 2_900 * MILLISECOND); // shorter than it takes to give up
+    pass(cluster, 2_900 * MILLISECOND); // shorter than the require-leader timeout
     ask(cluster, put('k', '3'), [two]);
     pass(cluster, 3 * SECOND);
     expect(endOf(cluster, stream)).toBeUndefined();
@@ -197,7 +197,7 @@ describe('a watch', () => {
     expect(events).toEqual(['1', '2', '3']);
   });
 
-  test('goes on at another endpoint when its member dies, behind its last event', () => {
+  test('resumes at another endpoint when its member dies, after its last event', () => {
     const cluster = createLedCluster(3);
     const [one = 0, two = 0] = followersOf(cluster);
     const stream = ask(cluster, watch('k', 1), [one, two], { timeout: undefined, requireLeader: true });
@@ -214,7 +214,7 @@ describe('a watch', () => {
     expect(messages.filter((message) => message.created)).toHaveLength(1);
   });
 
-  test('in a minority ends for want of a leader, three to four election timeouts after the last one', () => {
+  test('in a minority ends with "no leader", three to four election timeouts after losing it', () => {
     const cluster = createLedCluster(5);
     const leader = leaderOf(cluster);
     const [one = 0, two = 0] = followersOf(cluster);
@@ -231,7 +231,7 @@ describe('a watch', () => {
     expect(waited).toBeLessThan(4 * SECOND);
     expect(endOf(cluster, patient)).toBeUndefined();
     expect([leader]).not.toContain(one);
-    // A new one is refused at once there.
+    // A new watch there is rejected immediately.
     const late = ask(cluster, watch('k'), [one], { timeout: undefined, requireLeader: true });
     pass(cluster, 100 * MILLISECOND);
     expect(endOf(cluster, late)?.outcome).toMatchObject({ type: 'error', error: { code: 'noLeader' } });

@@ -1,6 +1,6 @@
 /**
- * One run, carried out in different ways: with horizons and one instant at a time, in steps of odd sizes, given by hand while
- * it goes on, and replayed from its journal. Rows, clients' news and members are the same to the bit, also when a member throws.
+ * One run, driven in different ways: with horizons, one instant at a time, in steps of odd sizes, with actions submitted live, and
+ * replayed from its journal. Rows, client notifications and members are bit-identical, even when a member throws.
  *
  * @module-tag long
  */
@@ -37,7 +37,7 @@ const plan = planRun({
   rate: 20,
 });
 
-/** Everything that a run shows, in two values. */
+/** Everything observable about a run, in two values. */
 function resultOf(run: InlineRun): { readonly trace: string; readonly rows: number; readonly members: readonly string[] } {
   return { trace: traceDigest(run.kernel.hash), rows: run.kernel.hash.rows, members: digestsInline(run) };
 }
@@ -48,10 +48,10 @@ function play(pacing: Pacing, journal: readonly JournalEntry[], until: SimTime, 
   return run;
 }
 
-describe('the same run to the bit', () => {
+describe('the run is bit-identical', () => {
   const reference = resultOf(play('horizons', plan.journal, END));
 
-  test('is one in which something happens', () => {
+  test('and is not trivial', () => {
     expect(reference.rows).toBeGreaterThan(20_000);
     const kinds = new Set(plan.journal.map(({ action }) => action.type));
     expect([...kinds].sort()).toEqual(['call', 'crash', 'cut', 'heal', 'pause', 'restart', 'resume']);
@@ -83,7 +83,7 @@ describe('the same run to the bit', () => {
     }
   });
 
-  test('given by hand at odd boundaries, and replayed from the journal that came of it', () => {
+  test('with actions submitted at odd boundaries, and replayed from the resulting journal', () => {
     const byHand = createInlineRun(plan.scenario);
     let next = 0;
     for (let step = 0; byHand.kernel.now < END; step++) {
@@ -106,7 +106,7 @@ describe('the same run to the bit', () => {
 });
 
 describe('a member that throws', () => {
-  /** The member that is the sixth to be asked whether an append fits throws: a follower, once. */
+  /** The sixth log match check throws, so one follower throws once. */
   const throwingOnce = (): KernelRules => {
     let appends = 0;
     return {
@@ -121,7 +121,7 @@ describe('a member that throws', () => {
     };
   };
 
-  test('stops alone, and the rest goes on', () => {
+  test('stops alone, and the others continue', () => {
     const run = createInlineRun({ ...plan.scenario, uneven: {} }, { rules: throwingOnce() });
     actKernel(run.kernel, callAt(1, 1));
     const released = advanceInline(run, 12 * SECOND);
@@ -161,13 +161,13 @@ describe('a member that throws', () => {
 });
 
 describe('a copy of a run', () => {
-  test('goes on exactly as the original, and neither disturbs the other', () => {
+  test('continues exactly like the original, and neither affects the other', () => {
     for (const at of [5 * SECOND + 12_345, 33 * SECOND + 1]) {
       const original = createInlineRun(plan.scenario, { journal: plan.journal });
       advanceInline(original, at);
       const before = resultOf(original);
       const copy = cloneInlineRun(original);
-      actInline(createInlineRun(plan.scenario), { type: 'crash', member: 1 }); // a run of its own is no part of these
+      actInline(createInlineRun(plan.scenario), { type: 'crash', member: 1 }); // an unrelated run must not affect these
       advanceInline(copy, END);
       expect(resultOf(original)).toEqual(before);
       const afterCopy = resultOf(copy);
@@ -177,7 +177,7 @@ describe('a copy of a run', () => {
     }
   });
 
-  test('can go another way', () => {
+  test('can diverge', () => {
     const original = createInlineRun({ ...plan.scenario, uneven: {} });
     advanceInline(original, 5 * SECOND);
     const [left, right] = [cloneInlineRun(original), cloneInlineRun(original)];

@@ -1,6 +1,6 @@
 /**
- * Election timers that somebody lets run out: what follows is what Raft makes of a timeout. One alone is not heard while a leader is; as many
- * as a quorum, in one moment and with nobody to lead, always split the vote, in whatever moment the leader stopped.
+ * The `electionTimeout` action has the effects of a real timeout. One alone is ignored while a leader is heard. A quorum of them at
+ * once, without a leader, always splits the vote, whenever the leader stopped.
  *
  * @module-tag long
  */
@@ -27,7 +27,7 @@ const roles = (rows: readonly Row[], role: number, term: number) =>
   rows.filter((row) => row.kind === ROW_KIND.role && row.p === role && row.term === term).map((row) => row.a);
 
 describe('one timer', () => {
-  test('with a leader that is heard, nobody answers: it asks, and follows again', () => {
+  test('is ignored while a leader is heard: the member campaigns and becomes a follower again', () => {
     const cluster = createLedCluster(5);
     const leader = leaderOf(cluster);
     const [impatient = 0] = followersOf(cluster);
@@ -51,7 +51,7 @@ describe('one timer', () => {
     expect(leaderOf(cluster)).toBe(impatient);
   });
 
-  test('who leads, has stopped or is a place where nobody runs has none', () => {
+  test('has no effect on a leader, a stopped member or an empty slot', () => {
     const cluster = createLedCluster(3);
     const [stopped = 0] = followersOf(cluster);
     act(cluster, { type: 'crash', member: stopped });
@@ -63,8 +63,8 @@ describe('one timer', () => {
   });
 });
 
-describe('several in one moment', () => {
-  /** Stops the leader while it may be writing, and lets the timers of `count` others run out at once. */
+describe('several timers at once', () => {
+  /** Stops the leader, possibly during a write, and expires the timers of `count` other members at once. */
   function splitVote(members: number, count: number, seed: number): { readonly cluster: Cluster; readonly term: number } {
     const cluster = createLedCluster(members, { seed });
     const leader = leaderOf(cluster);
@@ -83,7 +83,7 @@ describe('several in one moment', () => {
     [5, 3],
     [5, 4],
     [9, 8],
-  ])('of %i members %i stand: each votes for itself, and nobody wins', (members, count) => {
+  ])('of %i members %i campaign: each votes for itself, and none wins', (members, count) => {
     for (let seed = 1; seed <= 12; seed++) {
       const { cluster, term } = splitVote(members, count, seed);
       const said = `seed ${seed}`;
@@ -92,7 +92,7 @@ describe('several in one moment', () => {
     }
   });
 
-  test('while all five run and nobody has led yet, three of them may elect one, and four never do', () => {
+  test('with all five running and no leader yet, three timeouts may elect one, and four never do', () => {
     const wins = (count: number) =>
       Array.from({ length: 12 }, (_, i) => {
         const cluster = createCluster(5, { seed: i + 1 });
@@ -113,7 +113,7 @@ describe('several in one moment', () => {
     expect(termOf(cluster, leader)).toBeGreaterThan(term);
   });
 
-  test('the journal repeats it to the bit, with every way to carry it on', () => {
+  test('the journal reproduces it exactly, with every pacing', () => {
     const { cluster } = splitVote(5, 3, 4);
     pass(cluster, 3 * SECOND);
     const { kernel } = cluster.run;
@@ -126,8 +126,9 @@ describe('several in one moment', () => {
   });
 });
 
-test('it is what a timer does that runs out by itself', () => {
-  // Of two equal clusters one has waited for its first timeout, which comes with a tick of that member; the other is told an instant before.
+test('a triggered timeout has the same effect as a natural one', () => {
+  // Of two identical clusters, one waits for its first timeout, which comes with a tick; in the other it is triggered an instant
+  // earlier.
   const natural = createInlineRun(freshScenario(3, 5));
   const rows = [...advanceInline(natural, 3 * SECOND).rows];
   const first = rows.find((row) => row.kind === ROW_KIND.role && row.p === 1);

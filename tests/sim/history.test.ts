@@ -1,5 +1,5 @@
 /**
- * The past: the run repeated beside the live one, asked for what any member was at any time, dead ones included.
+ * The history replays a run next to the live one, and reports any member's state at any time, even if it is down.
  *
  * @module-tag long
  */
@@ -28,7 +28,7 @@ const plan = planRun({
 });
 const END = 42 * SECOND;
 
-test('is the live run, at every time', () => {
+test('matches the live run at every time', () => {
   const live = createInlineRun(plan.scenario, { journal: plan.journal });
   const history = createHistory(plan.scenario);
   const crash = plan.journal.find(({ action }) => action.type === 'crash');
@@ -45,12 +45,12 @@ test('is the live run, at every time', () => {
     expect(followRun(history, entries, moment)).toBe(traceDigest(live.kernel.hash));
   }
   for (const moment of [...moments].reverse()) expect(digestsAt(history, moment)).toEqual(seen.get(moment));
-  // Asking disturbs nothing.
+  // Queries have no side effects.
   expect(traceDigest(history.run.kernel.hash)).toBe(traceDigest(live.kernel.hash));
   expect(digestsInline(history.run)).toEqual(digestsInline(live));
 });
 
-test('knows what a member was before it was crashed', () => {
+test('reports a member’s state before its crash', () => {
   const history = createHistory(plan.scenario);
   followRun(history, plan.journal, END);
   const crash = plan.journal.find(({ action, at }) => action.type === 'crash' && at > 8 * SECOND);

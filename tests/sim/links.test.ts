@@ -1,4 +1,4 @@
-/** Who is connected with whom, against the closure of "hears each other" taken step by step. */
+/** Link tables and connected components, checked against a naive transitive closure. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { connectedParts, isCut, isLinked, linkIndex, linkTable, MAX_MEMBERS } from '../../src/sim/index.ts';
@@ -6,19 +6,19 @@ import { connectedParts, isCut, isLinked, linkIndex, linkTable, MAX_MEMBERS } fr
 const PLACES = Array.from({ length: MAX_MEMBERS }, (_, i) => i + 1);
 
 describe('links', () => {
-  it('have a place each in a table, which is read as it was written', () => {
+  it('each have their own position in a table', () => {
     const table = linkTable((from, to) => `${from}>${to}`);
     expect(new Set(table).size).toBe(MAX_MEMBERS * MAX_MEMBERS);
     for (const from of PLACES) for (const to of PLACES) expect(table[linkIndex(from, to)]).toBe(`${from}>${to}`);
   });
 
-  it('are cut in one direction, and then link nobody', () => {
+  it('that are cut in one direction do not connect', () => {
     const cut = linkTable((from, to) => from === 2 && to === 5);
     expect([isCut(cut, 2, 5), isCut(cut, 5, 2)]).toEqual([true, false]);
     expect([isLinked(cut, 2, 5), isLinked(cut, 5, 2), isLinked(cut, 2, 3)]).toEqual([false, false, true]);
   });
 
-  it('part members exactly where no way over whole links leads', { tags: 'long' }, () => {
+  it('separate members exactly where no path of two-way links exists', { tags: 'long' }, () => {
     const size = MAX_MEMBERS * MAX_MEMBERS;
     const cuts = fc.array(fc.integer({ min: 0, max: 3 }), { minLength: size, maxLength: size });
     fc.assert(

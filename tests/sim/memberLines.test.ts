@@ -1,7 +1,4 @@
-/**
- * A member's own log: the lines of a start, a restart, a new member, a removal and a snapshot come in
- * etcd's order and words.
- */
+/** A member's server log matches etcd's order and wording for a start, a restart, a new member, a removal and a snapshot. */
 import { describe, expect, it } from 'vitest';
 import type { Id64 } from '../../src/base/index.ts';
 import { formatLogLine } from '../../src/engine/raft/index.ts';
@@ -19,7 +16,7 @@ function linesOf(cluster: Cluster, ordinal: number, from = 0): string[] {
   return host === undefined ? [] : hostLines(host, from, cluster.run.kernel.now).map(textOf);
 }
 
-/** The wanted lines stand in the log in this order, with others between them. */
+/** The expected lines occur in the log in this order, possibly with others between them. */
 function expectInOrder(lines: readonly string[], wanted: readonly (string | RegExp)[]): void {
   let at = 0;
   for (const want of wanted) {
@@ -30,7 +27,7 @@ function expectInOrder(lines: readonly string[], wanted: readonly (string | RegE
 }
 
 describe("a member's log", () => {
-  it('tells of the start of a cluster of one, line for line', () => {
+  it('reports the start of a one-member cluster, line for line', () => {
     const id = '5440ff22fe632778';
     const lines = linesOf(createLedCluster(1, { scenario: ETCD }), 1);
     const opening = lines.filter((line) => !line.startsWith('Opening '));
@@ -76,7 +73,7 @@ describe("a member's log", () => {
     ]);
   });
 
-  it('tells of peers, of their loss, and of a restart that applies again what it knows', () => {
+  it('reports peers, their loss, and a restart that reapplies its log', () => {
     const cluster = createLedCluster(3, { scenario: ETCD });
     const [follower = 0, other = 0] = followersOf(cluster);
     expectInOrder(linesOf(cluster, other), [
@@ -111,7 +108,7 @@ describe("a member's log", () => {
     expect(again).not.toContain('updated storage version');
   });
 
-  it('tells of additions, refusals and removals', () => {
+  it('reports added, rejected and removed members', () => {
     const cluster = createLedCluster(3, { scenario: ETCD });
     pass(cluster, 3 * SECOND);
     const leader = leaderOf(cluster);
@@ -139,7 +136,7 @@ describe("a member's log", () => {
     expect(linesOf(cluster, other, at)).not.toContain('applied a configuration change through raft');
   });
 
-  it('tells of those whom a joining member asks first, and of them no more once its log names them', () => {
+  it('reports the remotes that a joining member first contacts, until its log contains them', () => {
     const cluster = createLedCluster(3, { scenario: ETCD });
     pass(cluster, 6 * SECOND);
     ask(cluster, { type: 'memberAdd', peerUrls: ['http://n4:2380'], isLearner: true }, [leaderOf(cluster)]);
@@ -172,7 +169,7 @@ describe("a member's log", () => {
     expect(linesOf(cluster, 4, again)).not.toContain('added new remote peer');
   });
 
-  it('tells of a snapshot at both of its ends', () => {
+  it('reports a snapshot at both sender and receiver', () => {
     const cluster = createLedCluster(3, {
       scenario: { ...ETCD, snapshotCount: 20, catchUpEntries: 5, options: { logLevel: 'debug' } },
     });

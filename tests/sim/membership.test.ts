@@ -1,7 +1,6 @@
 /**
- * The cluster changes while it runs: it boots as etcd does, takes snapshots,
- * takes members in, promotes, renames and removes them, and hands leadership over. Each test drives a small cluster through
- * its clients alone and looks at their answers and at the members.
+ * Cluster changes at run time: etcd's bootstrap, snapshots, adding, promoting, updating and removing members, and leadership
+ * transfer. Each test drives a small cluster through its clients alone, and checks the responses and the members.
  *
  * @module-tag long
  */
@@ -38,7 +37,7 @@ function memberIn(cluster: Cluster, ordinal: number) {
   return host.member;
 }
 
-/** Asks and waits. @returns the response, or the code of the refusal, or how else it ended */
+/** Sends a request and waits. Returns the response, the error code, or how else the call ended. */
 function call(cluster: Cluster, request: ApiRequest, endpoint: number, seconds = 6): UnaryResponse | string {
   const number = ask(cluster, request, [endpoint]);
   for (let waited = 0; waited < seconds * 20 && endOf(cluster, number) === undefined; waited++) pass(cluster, SECOND / 20);
@@ -118,7 +117,7 @@ describe('boot as etcd', () => {
     }
   });
 
-  it('goes on from its log after a restart, and publishes itself again', () => {
+  it('continues from its log after a restart, and publishes itself again', () => {
     const cluster = createLedCluster(3, { scenario: ETCD });
     const [follower = 0] = followersOf(cluster);
     act(cluster, { type: 'crash', member: follower });
@@ -129,7 +128,7 @@ describe('boot as etcd', () => {
     expect(membersOf(cluster, follower)).toHaveLength(3);
   });
 
-  it('lets clients of a member wait that cannot publish itself', () => {
+  it('blocks the clients of a member that cannot publish itself', () => {
     const cluster = createLedCluster(3, { scenario: ETCD });
     for (const member of [1, 2, 3]) act(cluster, { type: 'crash', member });
     act(cluster, { type: 'restart', member: 1 });
@@ -144,7 +143,7 @@ describe('boot as etcd', () => {
 });
 
 describe('snapshots', () => {
-  it('shorten the log and the disk, and a restart goes on from them', () => {
+  it('shorten the log and the disk, and a restart continues from them', () => {
     const cluster = createLedCluster(3, { scenario: SMALL });
     putMany(cluster, 100, leaderOf(cluster));
     const disk = cluster.run.kernel.members[0]?.disk;
@@ -204,7 +203,7 @@ describe('snapshots', () => {
     expect(cluster.thrown).toEqual([]);
   });
 
-  it('stop the compaction while they travel and for half a minute after', () => {
+  it('delay compaction while they are in flight and for half a minute after', () => {
     const cluster = createLedCluster(3, { scenario: SMALL });
     const leader = leaderOf(cluster);
     const [follower = 0] = followersOf(cluster);
@@ -223,7 +222,7 @@ describe('snapshots', () => {
 });
 
 describe('membership', () => {
-  it('takes a learner in: it boots when it is told to, catches up by snapshot, serves only local reads, and is promoted', () => {
+  it('adds a learner: it boots on request, catches up by snapshot, serves only local reads, and is promoted', () => {
     const cluster = settled(3, SMALL);
     const leader = leaderOf(cluster);
     putMany(cluster, 60, leader);
@@ -259,13 +258,13 @@ describe('membership', () => {
     expect(cluster.thrown).toEqual([]);
   });
 
-  it('takes a voter in by the log, in a lean cluster as well', () => {
+  it('adds a voter, which catches up from the log, in a lean cluster as well', () => {
     for (const boot of ['etcd', 'lean'] as const) {
       const cluster = settled(1, { boot });
       putMany(cluster, 5, 1);
       done(cluster, add(2), 1);
       pass(cluster, SECOND);
-      // One of two is no quorum: nothing goes on until the second has come.
+      // One of two is no quorum: there is no progress until the second has started.
       expect(call(cluster, put('a', 'b'), 1)).not.toMatchObject({ type: 'put' });
       act(cluster, { type: 'restart', member: 2 });
       pass(cluster, 5 * SECOND);
@@ -313,7 +312,7 @@ describe('membership', () => {
     expect(call(cluster, add(8), leader)).toBe('notEnoughStartedMembers');
   });
 
-  it('asks for a quorum of connected voters before it takes one away', () => {
+  it('requires a quorum of connected voters before it removes one', () => {
     const cluster = settled(3);
     const leader = leaderOf(cluster);
     const [one = 0, other = 0] = followersOf(cluster);
@@ -326,7 +325,7 @@ describe('membership', () => {
     expect(call(single, { type: 'memberRemove', id: idOf(single, 1) }, 1)).toBe('notEnoughStartedMembers');
   });
 
-  it('removes a member, which ends by itself a second later and cannot come back; its place can be taken anew', () => {
+  it('removes a member, which exits a second later and cannot return; its slot can be reused', () => {
     const cluster = settled(3);
     const leader = leaderOf(cluster);
     const [gone = 0] = followersOf(cluster);
@@ -352,7 +351,7 @@ describe('membership', () => {
     expect(cluster.thrown).toEqual([]);
   });
 
-  it('removes a member that is away: it hears of it when it asks for votes', () => {
+  it('removes a member that is away, which learns of it when it campaigns', () => {
     const cluster = settled(3);
     const leader = leaderOf(cluster);
     const [gone = 0] = followersOf(cluster);
@@ -369,7 +368,7 @@ describe('membership', () => {
     expect(cluster.run.hosts.has(gone)).toBe(false);
   });
 
-  it('removes its leader: it answers, ends, and the others elect', () => {
+  it('removes its leader, which responds and exits, and the others elect a new one', () => {
     const cluster = settled(3);
     const leader = leaderOf(cluster);
     expect(call(cluster, { type: 'memberRemove', id: idOf(cluster, leader) }, leader)).toMatchObject({ type: 'memberRemove' });
@@ -379,13 +378,13 @@ describe('membership', () => {
     expect(leaderOf(cluster)).not.toBe(leader);
   });
 
-  it('knows nobody in a place of which it was not told', () => {
+  it('starts no member in a slot that has not been added', () => {
     const cluster = settled(3);
     act(cluster, { type: 'restart', member: 5 });
     pass(cluster, SECOND);
     expect(cluster.run.hosts.has(5)).toBe(false);
     expect(call(cluster, get('a'), 5)).toBe('timeout');
-    // A member whose address is no place of ours counts, though nobody is there.
+    // A member whose address matches no slot still counts, although it never runs.
     done(cluster, { type: 'memberAdd', peerUrls: ['http://elsewhere:2380'], isLearner: false }, leaderOf(cluster));
     pass(cluster, 2 * SECOND);
     const config = cluster.rows.findLast((row) => row.kind === ROW_KIND.config);
@@ -409,7 +408,7 @@ describe('move-leader', () => {
     expect(call(cluster, { type: 'moveLeader', targetId: idOf(cluster, target) }, target, 1)).toMatchObject({ type: 'moveLeader' });
   });
 
-  it('to a member that is gone ends with the patience of the client', () => {
+  it('to a member that is gone ends at the client’s deadline', () => {
     const cluster = settled(3);
     const leader = leaderOf(cluster);
     const [target = 0] = followersOf(cluster);
@@ -420,14 +419,14 @@ describe('move-leader', () => {
   });
 });
 
-describe('a voter for a voter', () => {
+describe('replacing a voter', () => {
   const replace = (cluster: Cluster, leaving: number, coming: number): ApiRequest => ({
     type: 'memberReplace',
     id: idOf(cluster, leaving),
     peerUrls: [`http://n${coming}:2380`],
   });
 
-  it('comes by one entry, through a configuration of two majorities that ends by itself', () => {
+  it('takes one entry, and a joint configuration that ends automatically', () => {
     const cluster = settled(3);
     const leader = leaderOf(cluster);
     const [leaving = 0, staying = 0] = followersOf(cluster);
@@ -458,11 +457,11 @@ describe('a voter for a voter', () => {
     expect(cluster.thrown).toEqual([]);
   });
 
-  it('is not over while one of the two majorities is missing, and goes on when it is there', () => {
+  it('stalls while one of the two majorities is missing, and completes when it returns', () => {
     const cluster = settled(5);
     const leader = leaderOf(cluster);
     const [leaving = 0, first = 0, second = 0, third = 0] = followersOf(cluster);
-    const request = replace(cluster, leaving, 6); // while all are there
+    const request = replace(cluster, leaving, 6); // while all are running
     // Of the five, three are left: enough of the old. Of the new, one of three is the leaving one: two are no majority of five.
     isolate(cluster, [second, third]);
     const asked = ask(cluster, request, [leader], { timeout: 20 * SECOND });

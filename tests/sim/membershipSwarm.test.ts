@@ -1,7 +1,7 @@
 /**
- * Random lives of clusters that change their members (`npm run sim -- --lives`; `docs/simulation.md` has the record of 2,000). No
- * member throws, Raft's promises hold at every row, what was answered is there in the end, and the journal gives the same run one
- * by one and in the historian.
+ * Randomized runs with membership changes (`npm run sim -- --lives`; `docs/simulation.md` has the result of 2,000). No member
+ * throws, Raft's invariants hold at every row, acknowledged writes survive, and the journal gives the same run with `oneByOne`
+ * pacing and in the historian.
  *
  * @module-tag long
  */
@@ -29,7 +29,7 @@ function lifeOf(seed: number) {
 }
 
 describe('clusters that change their members', () => {
-  it(`live ${SEEDS} random lives without breaking a promise`, () => {
+  it(`complete ${SEEDS} random runs without violating an invariant`, () => {
     const total: Record<string, number> = {};
     const complaints: string[] = [];
     for (let seed = 1; seed <= SEEDS; seed++) {
@@ -60,9 +60,9 @@ describe('clusters that change their members', () => {
   it.each([
     ["etcd's rule lets it", ETCD_RULES, 'old'],
     ['the mended rule does not let it', MENDED_RULES, undefined],
-  ])('found a flaw: a removed leader that left one voter behind answers reads from an old store; %s', (_, rules, wanted) => {
+  ])('regression: a removed leader that leaves one voter behind answers reads from an old store; %s', (_, rules, wanted) => {
     const cluster = createLedCluster(2, { rules });
-    pass(cluster, 5 * SECOND); // for so long members have to know each other
+    pass(cluster, 5 * SECOND); // members must have been connected for this long
     const leader = leaderOf(cluster);
     const [other = 0] = followersOf(cluster);
     const valueIn = (call: number) => {

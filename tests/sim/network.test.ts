@@ -1,4 +1,4 @@
-/** Links, wires, disks and processes: what arrives, when, and what is lost. */
+/** Links, client connections, disks and processes: what arrives, when, and what is lost. */
 import { describe, expect, test } from 'vitest';
 import { MESSAGE_CODE, MILLISECOND, ROW_KIND, type Row, SECOND } from '../../src/sim/index.ts';
 import { linkOf } from '../../src/sim/world/network.ts';
@@ -56,7 +56,7 @@ describe('a link', () => {
     const [peer = 0] = followersOf(cluster);
     const before = cluster.rows.length;
     ask(cluster, put('k', 'v'), [leader]);
-    pass(cluster, 4 * MILLISECOND); // the append is under way
+    pass(cluster, 4 * MILLISECOND); // the append is in flight
     const flying = sends(cluster.rows.slice(before)).filter(
       (row) => row.a === leader && row.b === peer && row.p === MESSAGE_CODE.append,
     );
@@ -89,11 +89,11 @@ describe('a link', () => {
     act(cluster, { type: 'heal', cause: 'wall:1', links });
     pass(cluster, 1);
     expect(isCut()).toBe(false);
-    // One row when it stopped carrying, one when it carries again.
+    // One row when it is cut, one when it is restored.
     expect(cluster.rows.filter((row) => row.kind === ROW_KIND.link).map((row) => row.p)).toEqual([1, 0]);
   });
 
-  test('has random numbers of its own: a busy one leaves the others as they were', () => {
+  test('has its own random stream: traffic on one does not affect the others', () => {
     const quiet = createLedCluster(3);
     const busy = createLedCluster(3);
     const leader = leaderOf(quiet);
@@ -110,15 +110,15 @@ describe('a link', () => {
   });
 });
 
-describe('a process that is gone', () => {
-  test('refuses what reaches it, and the sender hears of it a round trip after its send', () => {
+describe('a crashed process', () => {
+  test('refuses incoming messages, and the sender learns of it a round trip after sending', () => {
     const cluster = createLedCluster(3, { scenario: { jitter: 0 } });
     const leader = leaderOf(cluster);
     const [peer = 0] = followersOf(cluster);
     act(cluster, { type: 'crash', member: peer });
     pass(cluster, 1);
     const feed = () => cluster.rows.filter((row) => row.kind === ROW_KIND.progress && row.a === leader && row.b === peer).at(-1);
-    expect(feed()?.q).toBe(1); // still replicating: nobody knows yet
+    expect(feed()?.q).toBe(1); // still replicating: the leader does not know yet
     const since = cluster.rows.length;
     pass(cluster, 200 * MILLISECOND);
     const rows = cluster.rows.slice(since);
@@ -156,7 +156,7 @@ describe('a process that is gone', () => {
     ).toEqual([['1'], []]);
   });
 
-  test('is another one after a restart: what was sent to the first does not reach the second', () => {
+  test('is a new process after a restart: messages for the old one do not reach it', () => {
     const cluster = createLedCluster(3, { scenario: { latency: 100 * MILLISECOND } });
     const leader = leaderOf(cluster);
     const [peer = 0] = followersOf(cluster);
@@ -210,7 +210,7 @@ describe('a disk', () => {
 });
 
 describe('a paused process', () => {
-  test('does and hears nothing until it goes on, and then takes what has reached it', () => {
+  test('does nothing until it resumes, and then handles its queued input', () => {
     const cluster = createLedCluster(3);
     const [peer = 0, other = 0] = followersOf(cluster);
     act(cluster, { type: 'pause', member: peer });
@@ -231,11 +231,11 @@ describe('a paused process', () => {
     expect(end?.outcome.type).toBe('ok');
     expect(end?.time).toBe(now + 1 * MILLISECOND);
     expect(cluster.run.hosts.get(peer)?.member.appliedIndex).toBe(cluster.run.hosts.get(other)?.member.appliedIndex);
-    // The ticks that it missed are gone: it did not stand for election.
+    // Its missed ticks are skipped, so it did not campaign.
     expect(cluster.rows.slice(since).filter((row) => row.kind === ROW_KIND.role && row.a === peer && row.p > 0)).toEqual([]);
   });
 
-  test('can be killed: what waited for it is refused', () => {
+  test('can be killed, and its queued input is refused', () => {
     const cluster = createLedCluster(3);
     const [peer = 0] = followersOf(cluster);
     act(cluster, { type: 'pause', member: peer });
@@ -252,7 +252,7 @@ describe('a paused process', () => {
     expect(lost.every((row) => row.time >= now)).toBe(true);
   });
 
-  test('is passed over by clients that have other endpoints', () => {
+  test('is skipped by clients that have other endpoints', () => {
     const cluster = createLedCluster(3);
     const [peer = 0, other = 0] = followersOf(cluster);
     act(cluster, { type: 'pause', member: peer });
@@ -261,7 +261,7 @@ describe('a paused process', () => {
     expect(endOf(cluster, call)?.outcome.type).toBe('ok');
   });
 
-  test('never hears what clients gave up before it went on, as no connection came to be', () => {
+  test('never sees requests that were cancelled before it resumed, as they never connected', () => {
     const cluster = createLedCluster(3);
     const leader = leaderOf(cluster);
     act(cluster, { type: 'pause', member: leader });
@@ -276,7 +276,7 @@ describe('a paused process', () => {
     expect(outcome?.type === 'ok' && outcome.response.type === 'put' && outcome.response.header.revision).toBe(2);
   });
 
-  test('is given up by who was connected to it after sixteen seconds of silence', () => {
+  test('is dropped by connected clients after sixteen seconds of silence', () => {
     const cluster = createLedCluster(3);
     const [peer = 0, other = 0] = followersOf(cluster);
     const choosy = ask(cluster, watch('k'), [peer, other], { timeout: undefined });

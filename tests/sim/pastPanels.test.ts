@@ -1,5 +1,6 @@
 /**
- * What panels ask of the past: stores with their history, watches with their position and their end, and the entry of each revision.
+ * The history queries behind the panels: stores with their versions, watches with their position and end, and each revision's
+ * entry.
  *
  * @module-tag long
  */
@@ -21,9 +22,9 @@ import {
 import { createRecording, record } from '../../src/view/index.ts';
 import { act, ask, createLedCluster, followersOf, leaderOf, pass, put, watch } from './support.ts';
 
-const limits = { prefix: '', mostKeys: 100, mostVersions: 100 };
+const limits = { prefix: '', maxKeys: 100, maxVersions: 100 };
 
-test('every revision goes back to the entry that made it, after restarts and with entries that made none', () => {
+test('every revision maps to the entry that created it, after restarts and with entries that created none', () => {
   const cluster = createLedCluster(3);
   const [follower = 0] = followersOf(cluster);
   const leader = leaderOf(cluster);
@@ -44,7 +45,7 @@ test('every revision goes back to the entry that made it, after restarts and wit
   // The first write makes revision 2; a deletion that finds nothing makes none.
   expect([2, 3, 4, 5, 6].map((revision) => value(recording.revisions.get(revision)))).toEqual(['0', '1', '3', '4', '5']);
   expect(recording.revisions.size).toBe(5);
-  // And back; and from each call to what it became.
+  // The inverse mapping, and from each call to its entry.
   for (const [revision, index] of recording.revisions) expect(recording.revisionAt.get(index)).toBe(revision);
   expect([1, 2, 3, 4, 5, 6].map((call) => recording.entryOfCall.get(call)?.kind)).toEqual([
     'put',
@@ -56,7 +57,7 @@ test('every revision goes back to the entry that made it, after restarts and wit
   ]);
 });
 
-test('stores and watches are told as they were, and watches as they ended', () => {
+test('reports stores and watches at a past time, and how watches ended', () => {
   const cluster = createLedCluster(3);
   const leader = leaderOf(cluster);
   ask(cluster, put('color', 'red'), [leader]);
@@ -91,7 +92,7 @@ test('stores and watches are told as they were, and watches as they ended', () =
   expect(after.ended).toMatchObject([{ call, reason: '', compactRevision: 0 }]);
 });
 
-test('a watch whose member is gone is still told, by its client, with the revision at which it goes on', () => {
+test('a watch whose member is gone is reported from its client, with the revision from which it resumes', () => {
   const cluster = createLedCluster(3);
   const leader = leaderOf(cluster);
   const [follower = 0] = followersOf(cluster);
@@ -118,7 +119,7 @@ test('a watch whose member is gone is still told, by its client, with the revisi
   expect(watchesAt(history, now)).toMatchObject({ open: [], away: [], ended: [{ call }] });
 });
 
-test('a new leader gives leases their whole time again, until they are renewed', () => {
+test('a new leader extends leases to their full TTL, until they are renewed', () => {
   const cluster = createLedCluster(3);
   const before = leaderOf(cluster);
   ask(cluster, { type: 'leaseGrant', id: toId64(7), ttl: 10 }, [before]);
@@ -143,7 +144,7 @@ test('a new leader gives leases their whole time again, until they are renewed',
   expect(leaseAt(now)).toMatchObject({ isExtended: false });
 });
 
-test('leases are told by the leader’s clock, and lines of the process that ran then', () => {
+test('leases follow the leader’s clock, and log lines come from the process that was running then', () => {
   const cluster = createLedCluster(3);
   const leader = leaderOf(cluster);
   ask(cluster, { type: 'leaseGrant', id: toId64(7), ttl: 60 }, [leader]);
@@ -166,8 +167,8 @@ test('leases are told by the leader’s clock, and lines of the process that ran
   const before = leasesAt(history, led);
   expect(before).toMatchObject({ clock: leader, leases: [{ id: toId64(7), ttl: 60, keys: ['lock'] }] });
   expect(before.leases[0]?.endsAt).toBeGreaterThan(led + 57 * SECOND);
-  expect(leasesAt(history, led + SECOND)).toEqual({ clock: 0, leases: [] }); // nobody runs
-  // Alone it leads nobody: it reads its log back, but nothing tells it what of it was committed.
+  expect(leasesAt(history, led + SECOND)).toEqual({ clock: 0, leases: [] }); // no member is running
+  // Alone it cannot lead: it reads its log back, but does not learn what was committed.
   expect(leasesAt(history, now).clock).toBe(0);
 
   const lines = linesAt(history, leader, led).map((line) => line.message);

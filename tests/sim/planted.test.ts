@@ -1,5 +1,5 @@
 /**
- * Bent rules, one at a time, through the engine's own door for them: the checkers have to notice, each in its own way.
+ * Injects broken Raft rules, one at a time, through the engine's rules parameter. The checkers must detect each.
  *
  * @module-tag long
  */
@@ -14,7 +14,7 @@ function bent(raft: Partial<RaftRules>, server: Partial<ServerRules> = {}): Kern
   return { raft: { ...etcdRules, ...raft }, server: { ...etcdServerRules, ...server } };
 }
 
-/** Promises that were broken in the first seeds of a bent cluster; it stops at the first seed that breaks `wanted`. */
+/** The invariants violated in the first seeds of a broken cluster. Stops at the first seed that violates `wanted`. */
 function brokenBy(
   rules: KernelRules,
   wanted: CheckedRule,
@@ -44,22 +44,22 @@ describe('an engine that breaks a rule is caught', () => {
     expect(brokenBy(rules, wanted)).toContain(wanted);
   });
 
-  // So many lead that a longer life is nothing but the same again.
-  test('lets anybody lead', () => {
+  // Leaders are so frequent that a longer run adds nothing.
+  test('lets any member lead', () => {
     expect(brokenBy(bent({ quorumSize: () => 1 }), 'leaderCompleteness', { seconds: 5 })).toContain('leaderCompleteness');
   });
 
-  // A client seldom stays with who leads no more: many calls find one that did.
+  // A client seldom stays with a deposed leader, so it takes many calls to hit one.
   test('reads without asking a quorum', () => {
     expect(brokenBy(bent({ mustConfirmRead: () => false }), 'linearizability', { rate: 30 })).toContain('linearizability');
   });
 });
 
 // With synchronous storage a follower's answers wait for its server as well.
-test('with asynchronous storage, who acknowledges before its disk is safe is caught', () => {
+test('with asynchronous storage, acknowledging before the sync is caught', () => {
   expect(brokenBy(bent({ waitsForDisk: () => false }), 'quorumCommit', { storage: 'async' })).toContain('quorumCommit');
 });
 
-test.each(['sync', 'async'] as const)('with %s storage the same seeds keep every promise with the rules as they are', (storage) => {
+test.each(['sync', 'async'] as const)('with %s storage the same seeds violate no invariant with the correct rules', (storage) => {
   expect(brokenBy(bent({}), 'linearizability', { storage })).toEqual([]);
 });

@@ -1,6 +1,6 @@
 /**
- * Clusters that begin in the middle of a story, with the logs of Figures 7 and 8 of the Raft paper on the members' disks. The engine has to put
- * them right, and the checkers have to know them: silent about what was there before, awake to what is done to it.
+ * Clusters that start with the logs of Figures 7 and 8 of the Raft paper on disk. The engine must repair them. The checkers must
+ * accept the preset state and still detect violations against it.
  */
 import { describe, expect, it } from 'vitest';
 import { conclude, letPass, observe } from '../../src/cli/sim/observed.ts';
@@ -82,14 +82,14 @@ describe('Figure 8', () => {
     return { onMajority, broken: observed.safety.violations.map(({ rule }) => rule), after: termsOf(run) };
   };
 
-  it('an entry on a majority is replaced, and no promise is broken', { tags: 'long' }, () => {
+  it('an entry on a majority is replaced, and no invariant is violated', { tags: 'long' }, () => {
     const { onMajority, broken, after } = tell();
     expect(onMajority).toEqual(['124', '124', '12']);
     expect(after).toEqual(Array(5).fill('135'));
     expect(broken).toEqual([]);
   });
 
-  it('whoever had counted it for committed is caught', { tags: 'long' }, () => {
+  it('treating it as committed is caught', { tags: 'long' }, () => {
     const { broken } = tell((quorumIndex, committed) => quorumIndex > committed);
     expect(broken).toContain('leaderCompleteness');
   });
@@ -103,7 +103,7 @@ it.each<[string, Partial<Scenario>]>([
   ['more committed than there is', { logs: { 1: logOf('1', { commit: 2 }) } }],
   ['a member too many', { logs: { 4: logOf('1') } }],
   ['a log that begins with members', { logs: { 1: logOf('1') }, boot: 'etcd' }],
-])('is no start: %s', (_, differences) => {
+])('rejects impossible logs: %s', (_, differences) => {
   expect(areLogsPossible({ ...freshScenario(3, 1), logs: { 1: logOf('12') } })).toBe(true);
   expect(areLogsPossible({ ...freshScenario(3, 1), ...differences })).toBe(false);
 });

@@ -1,6 +1,6 @@
 /**
- * A vote that is not given says why, by name and with the numbers that decided: from the voter's own rule, over the trace, to the sentence over
- * the stage. The trace's digest does not hear of it.
+ * A refused vote is explained with the names and numbers that decided it, from the voter's rule through the trace to the headline.
+ * The trace digest is unaffected.
  */
 import { expect, test } from 'vitest';
 import { ENGLISH } from '../../src/i18n/index.ts';
@@ -8,7 +8,7 @@ import { MESSAGE_CODE, MILLISECOND, packRows, REFUSAL_CODE, ROW_KIND, SECOND } f
 import { createProjector, createRecording, explain, type Frame, gearOf, project, record, roleWord } from '../../src/view/index.ts';
 import { act, ask, type Cluster, createLedCluster, followersOf, healAll, isolate, leaderOf, pass, put } from './support.ts';
 
-/** The picture of now. */
+/** The current frame. */
 function frameOf({ run, rows, entries }: Cluster): Frame {
   const count = run.kernel.members.length;
   const recording = createRecording(count);
@@ -17,12 +17,12 @@ function frameOf({ run, rows, entries }: Cluster): Frame {
   return project(createProjector(recording, names), run.kernel.now - 1);
 }
 
-/** The line under the statement. */
+/** The line below the headline. */
 function why(cluster: Cluster): string {
   return ENGLISH.explain.why(explain(frameOf(cluster)).why);
 }
 
-test('whoever no longer hears its leader asks for ever, and those who do ignore it', () => {
+test('a member that cannot hear its leader campaigns forever, and those that can hear it ignore the requests', () => {
   const cluster = createLedCluster(3);
   const leader = leaderOf(cluster);
   const [deaf = 0, other = 0] = followersOf(cluster);
@@ -46,7 +46,7 @@ test('a log that is behind is refused by its last entry', () => {
   healAll(cluster);
   pass(cluster, 50 * MILLISECOND);
   act(cluster, { type: 'electionTimeout', members: [behind] });
-  // Until the other gives up on its leader too, and is free to answer.
+  // Until the other member also times out on its leader, and is free to respond.
   for (let step = 0; step < 400 && !/refused/.test(why(cluster)); step++) {
     pass(cluster, 10 * MILLISECOND);
     if (step % 20 === 19) act(cluster, { type: 'electionTimeout', members: [behind] });
@@ -54,7 +54,7 @@ test('a log that is behind is refused by its last entry', () => {
   expect(why(cluster)).toBe(`n${other} refused n${behind}: its log goes to ${last}, n${behind}’s only to ${last - 1}.`);
 });
 
-test('one vote a term: who stands as well has given it to itself', () => {
+test('one vote per term: a rival candidate has voted for itself', () => {
   const cluster = createLedCluster(3);
   const rivals = followersOf(cluster);
   act(cluster, { type: 'crash', member: leaderOf(cluster) });
@@ -68,7 +68,7 @@ test('one vote a term: who stands as well has given it to itself', () => {
   );
 });
 
-test('a vote asked for in vain can be read about, also when its leader is heard again at once', () => {
+test('a failed vote request stays visible, even if the leader is heard again immediately', () => {
   const cluster = createLedCluster(3);
   const [eager = 0, other = 0] = followersOf(cluster);
   // Shortly before the next heartbeat.

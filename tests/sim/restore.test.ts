@@ -1,8 +1,8 @@
 /**
- * A new cluster from a saved store, as `etcdutl snapshot restore` makes one: what etcd 3.6.14 showed of clusters of three that were
- * restored (the log begins behind an entry for each member, in term 1; keys, revisions, hashes and leases as they were; new ids), and
- * that such a run is as repeatable as any other. With a raised revision: what etcd 3.6.14 answered after etcdutl 3.6.14 had restored the
- * same history, hashes included.
+ * Restoring a cluster from a snapshot, as `etcdutl snapshot restore` does. The expectations were observed on restored three-member
+ * clusters of etcd 3.6.14: the log starts after one entry per member in term 1; keys, revisions, hashes and leases are unchanged;
+ * ids are new. With a bumped revision they are the responses, hashes included, after etcdutl 3.6.14 restored the same history. A
+ * restored run is as reproducible as any other.
  */
 import { describe, expect, test } from 'vitest';
 import { toId64 } from '../../src/base/index.ts';
@@ -38,7 +38,7 @@ import {
   watch,
 } from './support.ts';
 
-/** What `snapshot save` gives. */
+/** The output of `snapshot save`. */
 function save(cluster: Cluster, member: number): string {
   const call = ask(cluster, { type: 'snapshot' }, [member], { timeout: undefined, client: 9 });
   pass(cluster, SECOND);
@@ -104,7 +104,7 @@ test.each(['etcd', 'lean'] as const)(
     const told = answer(saved, { type: 'status' }, leaderOf(saved));
     expect(status.header.clusterId).not.toBe(told.header.clusterId);
     expect(status.header.memberId).not.toBe(told.header.memberId);
-    // The leader's own entry, and with etcd's boot one in which each member says where it listens; nobody has to decide the version.
+    // The leader's no-op, and with etcd's boot one publish entry per member; no version entry is needed.
     expect(status).toMatchObject({ raftAppliedIndex: boot === 'etcd' ? 11 : 6, raftTerm: 2 });
     const list = answer(cluster, { type: 'memberList', linearizable: true }, leader);
     expect(list.type === 'memberList' && list.members.map(({ clientUrls }) => clientUrls.length)).toEqual([1, 1, 1, 1, 1]);
@@ -120,7 +120,7 @@ test.each(['etcd', 'lean'] as const)(
   },
 );
 
-test('it outlives crashes: the disk begins with what was saved', () => {
+test('it survives crashes: the disk starts with the snapshot', () => {
   const cluster = createCluster(3, { scenario: { boot: 'etcd', snapshot } });
   // Nothing has been synced in this run yet.
   pass(cluster, 1);
@@ -169,13 +169,13 @@ test('a restored run is the same run with every driver, and in the past', { tags
   const history = createHistory(scenario);
   expect(followRun(history, journal, now)).toBe(traceDigest(hash));
   expect(digestsAt(history, now)).toEqual(digestsInline(live.run));
-  // Also the store that nobody of this run has written.
-  const { histories, revision } = storeAt(history, 1, 1, { prefix: '', mostKeys: 9, mostVersions: 9 });
+  // Including the store, which this run has not written.
+  const { histories, revision } = storeAt(history, 1, 1, { prefix: '', maxKeys: 9, maxVersions: 9 });
   expect(revision).toBe(6);
   expect(histories.map(({ key }) => key)).toEqual(['color', 'lock']);
 });
 
-test('a scenario with a snapshot that cannot be read founds no cluster', () => {
+test('a scenario with an unreadable snapshot starts no cluster', () => {
   const damaged = `${snapshot.slice(0, -1)}${snapshot.endsWith('x') ? 'y' : 'x'}`;
   expect(() => createInlineRun({ ...freshScenario(3, 1), snapshot: damaged })).toThrow('a snapshot that can be read');
 });
@@ -196,7 +196,7 @@ describe('TestRestoreCompactionRevBump', () => {
     answer(small, request as Parameters<typeof ask>[1], 1);
   const file = save(small, 1);
 
-  /** A cluster with a leader, restored so. */
+  /** A cluster restored with these options, with a leader. */
   function restore(members: number, from: string, restoreOptions: Scenario['restoreOptions']): Cluster {
     const scenario = { boot: 'etcd' as const, snapshot: from, ...(restoreOptions === undefined ? {} : { restoreOptions }) };
     const cluster = createCluster(members, { seed: 3, scenario });
@@ -211,7 +211,7 @@ describe('TestRestoreCompactionRevBump', () => {
     return end?.outcome.type === 'error' ? end.outcome.error.code : undefined;
   }
 
-  /** All that a watch is told in two seconds. */
+  /** Everything that a watch receives in two seconds. */
   function watched(cluster: Cluster, startRevision: number) {
     const call = ask(cluster, watch('foo', startRevision), [1], { timeout: undefined, client: 8 });
     pass(cluster, 2 * SECOND);
@@ -224,7 +224,7 @@ describe('TestRestoreCompactionRevBump', () => {
     const leader = leaderOf(cluster);
     for (const member of [1, 2, 3])
       expect(hashOf(cluster, member)).toEqual({ hash: 480_958_240, compactRevision: 1006, hashRevision: 1006 });
-    // What was there is there, under its own revisions.
+    // The old keys keep their revisions.
     const all = { ...get('\0'), rangeEnd: '\0' };
     const kvs = [
       { key: 'a', value: 'b', createRevision: 6, modRevision: 6, version: 1 },
@@ -235,7 +235,7 @@ describe('TestRestoreCompactionRevBump', () => {
     for (const revision of [3, 6, 1005]) expect(refusal(cluster, get('foo', { revision }), 1), `${revision}`).toBe('compacted');
     expect(refusal(cluster, get('foo', { revision: 1007 }), 1)).toBe('futureRevision');
 
-    // Who has seen revisions up to the saved one, and later ones that were lost, is told; who starts at the new one watches on.
+    // A watch from the saved revision or a later, lost one is told of the compaction; one from the new revision continues.
     for (const revision of [3, 6, 900])
       expect(watched(cluster, revision)).toMatchObject([{ created: true }, { canceled: true, compactRevision: 1006 }]);
     const call = ask(cluster, watch('foo', 1006), [1], { timeout: undefined, client: 7 });
@@ -254,7 +254,7 @@ describe('TestRestoreCompactionRevBump', () => {
     expect(cluster.thrown).toEqual([]);
   });
 
-  test('it outlives crashes, and can be saved and raised again', () => {
+  test('it survives crashes, and can be saved and bumped again', () => {
     const cluster = restore(3, file, bump);
     for (const member of [1, 2, 3]) act(cluster, { type: 'crash', member });
     pass(cluster, SECOND);
@@ -267,7 +267,7 @@ describe('TestRestoreCompactionRevBump', () => {
     expect(answer(again, get('foo'), 1)).toMatchObject({ header: { revision: 1017 }, kvs: [{ value: 'new', modRevision: 1007 }] });
   });
 
-  test('a member tells of the compaction that it was marked with', () => {
+  test('a member logs the compaction that it was marked with', () => {
     const cluster = restore(1, file, bump);
     const host = cluster.run.hosts.get(1);
     const lines = host === undefined ? [] : hostLines(host, 0, cluster.run.kernel.now);
@@ -280,14 +280,14 @@ describe('TestRestoreCompactionRevBump', () => {
     ]);
   });
 
-  test('a store that nobody has written to is raised from 0', () => {
+  test('an empty store is bumped from 0', () => {
     const cluster = restore(1, empty, { bumpRevision: 7, markCompacted: true });
     expect(hashOf(cluster, 1)).toEqual({ hash: 2_885_483_692, compactRevision: 7, hashRevision: 7 });
     expect(answer(cluster, put('a', 'b'), 1)).toMatchObject({ header: { revision: 8 } });
     expect(refusal(cluster, get('a', { revision: 3 }), 1)).toBe('compacted');
   });
 
-  test('etcdutl’s refusals, to the letter', () => {
+  test('etcdutl’s error messages, verbatim', () => {
     const said = (bump: string, markCompacted: boolean) => readRestoreOptions(bump, markCompacted, 6);
     const refused = (error: string) => ({ ok: false, error });
     expect(said('', false)).toEqual({ ok: true, value: { bumpRevision: 0, markCompacted: false } });
@@ -318,7 +318,7 @@ describe('TestRestoreCompactionRevBump', () => {
     const history = createHistory(scenario);
     expect(followRun(history, journal, now)).toBe(traceDigest(hash));
     expect(digestsAt(history, now)).toEqual(digestsInline(live.run));
-    const { histories, revision } = storeAt(history, 1, 1, { prefix: '', mostKeys: 9, mostVersions: 9 });
+    const { histories, revision } = storeAt(history, 1, 1, { prefix: '', maxKeys: 9, maxVersions: 9 });
     expect(revision).toBe(1006);
     expect(histories.map(({ key }) => key)).toEqual(['a', 'foo']);
   });

@@ -1,6 +1,6 @@
 /**
- * Tokens that are signed (`--auth-token jwt,…`): any member takes one that another made, after a restart as before, until it ends by its
- * clock or until users and roles have changed; and a run with them is as repeatable as any other.
+ * Signed tokens (`--auth-token jwt,…`): any member accepts another's, even after a restart, until it expires or users and roles
+ * change. A run with them is as reproducible as any other.
  *
  * @module-tag long
  */
@@ -37,7 +37,7 @@ type Request = Parameters<typeof ask>[1];
 const OLD = 'authRevisionOld';
 const INVALID = 'invalidAuthToken';
 
-/** Asks as the simulation's clients do, with a token. @returns the response, or the error's code */
+/** Sends a request with a token. Returns the response, or the error code. */
 function asked(cluster: Cluster, request: Request, member: number, token?: Bytes) {
   const call = ask(cluster, request, [member], { token });
   pass(cluster, SECOND / 2);
@@ -72,7 +72,7 @@ const lines = (cluster: Cluster, member: number) => {
     : hostLines(host, 0, cluster.run.kernel.now).flatMap(({ line }) => ('fields' in line ? [line] : []));
 };
 
-test('any member takes a token that another made, also after all of them were restarted, until it ends', () => {
+test('any member accepts another’s token, even after all have restarted, until it expires', () => {
   const cluster = guarded(3, '20s');
   const token = login(cluster, 1);
   const madeAt = cluster.run.kernel.now;
@@ -92,7 +92,7 @@ test('any member takes a token that another made, also after all of them were re
   expect(cluster.thrown).toEqual([]);
 });
 
-test('a change of users makes it old for keys, and not for what only root may do', () => {
+test('a change of users invalidates it for keys, but not for root-only operations', () => {
   const cluster = guarded(3, '5m');
   const token = login(cluster, 2);
   expect(asked(cluster, { type: 'authRoleAdd', name: 'r' }, 1, token)).toBeTypeOf('object');
@@ -104,7 +104,7 @@ test('a change of users makes it old for keys, and not for what only root may do
   }
 });
 
-test('a member that has yet to hear of a change does not read for who comes from after it', () => {
+test('a member that has not applied a change rejects reads with a token issued after it', () => {
   const cluster = guarded(3, '5m');
   const leader = leaderOf(cluster);
   const [late = 0] = followersOf(cluster);
@@ -120,7 +120,7 @@ test('a member that has yet to hear of a change does not read for who comes from
   expect(asked(cluster, { ...txn, success: [read] }, late, after)).toBe(OLD);
 });
 
-test('a member tells of tokens that it makes and refuses, and of options that mean nothing', () => {
+test('a member logs the tokens that it issues and rejects, and unknown options', () => {
   const cluster = guarded(1, '5m', 'debug');
   const token = login(cluster, 1);
   expect(asked(cluster, get('color'), 1, `${token}x`)).toBe(INVALID);
@@ -135,7 +135,7 @@ test('a member tells of tokens that it makes and refuses, and of options that me
   const [, made] = about;
   const authenticated = said.find(({ message }) => message === 'authenticated a user');
   expect(authenticated?.fields[1]).toEqual(made?.fields[2]);
-  // A lease that ends is revoked in root's name, with a token that nobody sees.
+  // An expired lease is revoked as root, with an internal token.
   const { length } = about;
   asked(cluster, { type: 'leaseGrant', id: '0000000000000007' as never, ttl: 2 }, 1, token); // an id
   pass(cluster, 8 * SECOND);
@@ -150,7 +150,7 @@ test('such a run is the same run one delivery after the other, and in the past',
   const token = login(cluster, 2);
   asked(cluster, put('color', 'blue'), 3, token);
   pass(cluster, 3 * SECOND);
-  // The library logs in again: with this token nobody would be served any more.
+  // The library logs in again, because this token is no longer accepted.
   const call = ask(cluster, put('color', 'green'), [1, 2, 3], { token, login: { name: 'root', password: 'pw' } });
   pass(cluster, 2 * SECOND);
   expect(endOf(cluster, call)?.outcome).toMatchObject({ type: 'ok', response: { type: 'put' } });
@@ -167,7 +167,7 @@ test('such a run is the same run one delivery after the other, and in the past',
   expect(digestsAt(history, now)).toEqual(digestsInline(cluster.run));
 });
 
-test('a watch that outlives logins turned off and on again, over and over, goes on', () => {
+test('a watch survives authentication being turned off and on repeatedly', () => {
   const cluster = createLedCluster(1, { scenario: { boot: 'etcd' } });
   const setup: Request[] = [
     { type: 'authUserAdd', name: 'root', password: 'pw', noPassword: false },

@@ -1,6 +1,5 @@
 /**
- * Links whose latency somebody changes: messages take as long from then on, and how far members may run ahead follows. A run with such acts
- * is the same one instant at a time.
+ * Changing a link's latency affects later messages, and the horizons follow. Such a run is the same with `oneByOne` pacing.
  *
  * @module-tag long
  */
@@ -40,7 +39,7 @@ const put = (call: number): Action => ({
   text: '',
 });
 
-test('messages take as long as was said, and then as long as before', () => {
+test('messages take the latency that was set, and the old one after a reset', () => {
   const run = createInlineRun(freshScenario(3, 1));
   const times = (until: SimTime) =>
     advanceInline(run, until)

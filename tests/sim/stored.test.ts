@@ -1,7 +1,6 @@
 /**
- * A run that is written down in the middle of its life goes on, elsewhere, as the one that never stopped: lives with changes of members, snapshots,
- * faults and work are stopped at drawn moments, sent as a worker or a browser's store would take them, and end with the same trace and the same
- * members.
+ * A run serialized in mid-execution continues exactly like one that never stopped. Runs with membership changes, snapshots, faults
+ * and requests are stopped at random times and cloned as a worker or IndexedDB would; they end with the same trace and members.
  *
  * @module-tag long
  */
@@ -22,14 +21,18 @@ import {
   traceDigest,
 } from '../../src/sim/index.ts';
 
-/** As it would be elsewhere. @param isWhole it gets the whole journal, and not only the rest */
+/**
+ * A deserialized copy.
+ *
+ * @param isWhole it gets the whole journal, not only the remaining entries
+ */
 function sent(run: InlineRun, isWhole: boolean): InlineRun {
   const { scenario, journal, done } = run.kernel;
   const read = unpack(structuredClone(pack([storedRun(run)])));
   return runOf(read(0) as StoredRun, scenario, isWhole ? journal : journal.slice(done));
 }
 
-test('goes on as if it had never stopped', () => {
+test('continues as if it had never stopped', () => {
   fc.assert(
     fc.property(
       fc.nat(10_000),

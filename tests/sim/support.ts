@@ -1,4 +1,4 @@
-/** What the simulation's tests share: a small cluster to talk to. */
+/** Shared helpers for the simulation's tests: a small cluster and requests to it. */
 import { ZERO_ID } from '../../src/base/index.ts';
 import type { UnaryRequest, WatchResponse } from '../../src/engine/server/index.ts';
 import {
@@ -21,7 +21,7 @@ import {
   type SimTime,
 } from '../../src/sim/index.ts';
 
-/** A run with everything that has become known of it. */
+/** A run with all of its released output. */
 export interface Cluster {
   readonly run: InlineRun;
   readonly rows: Row[];
@@ -69,7 +69,7 @@ export function act(cluster: Cluster, action: Action): void {
   actInline(cluster.run, action);
 }
 
-/** The member that leads in the highest term; 0 = nobody. */
+/** The leader with the highest term; 0 = none. */
 export function leaderOf({ run }: Cluster): number {
   return leaderInline(run);
 }
@@ -80,7 +80,7 @@ export function followersOf(cluster: Cluster): number[] {
   return cluster.run.kernel.members.map(({ ordinal }) => ordinal).filter((ordinal) => ordinal !== leader);
 }
 
-/** Asks, and does not wait. @returns the call's number */
+/** Sends a request without waiting. Returns the call's number. */
 export function ask(
   cluster: Cluster,
   request: Extract<Action, { type: 'call' }>['request'],

@@ -1,7 +1,7 @@
 /**
  * 70 seeds of 20 virtual seconds with cuts, partitions and crashes, under all checkers. Then everything is healed, every
- * write that was answered is read back, linearizably, on every member, and all members are the same. A run in which nothing
- * happens proves nothing, so what happened is counted, printed and asked for. A failing seed is printed as a command to rerun.
+ * acknowledged write is read back linearizably on every member, and all members must agree. Events are counted, printed and
+ * asserted, so that the runs cannot be trivial. A failing seed is printed as a command to rerun.
  *
  * @module-tag long
  */
@@ -21,7 +21,7 @@ function optionsOf(seed: number): PlanOptions {
   return { seed, members: seed % 2 === 0 ? 5 : 3, duration: 20 * SECOND, faults, clients: 4, rate: 10, storage };
 }
 
-/** What went wrong, and how to see it again. */
+/** Describes a failure and how to reproduce it. */
 function complaint(report: Report, command: string): string[] {
   return report.violations.map((violation) => `${describeViolation(violation)}\n  again: ${command}`);
 }
@@ -62,7 +62,7 @@ test('every kind of fault at once, 1 to 7 members', () => {
   expect(complaints).toEqual([]);
 });
 
-// A line is the options of a run that once failed, and what it caught.
+// Each line holds the options of a run that once failed, and the bug that it found.
 const regressions = readFileSync(new URL('regressions.txt', import.meta.url), 'utf8')
   .split('\n')
   .filter((line) => line !== '' && !line.startsWith('#'));

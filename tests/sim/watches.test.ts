@@ -1,10 +1,10 @@
 /**
- * Watches of clients over members, against the list of all changes (`tests/engine/kv/model.ts`), while members crash, come
- * back, stand still, are cut off, get snapshots, change their leader and compact their history. No event is lost, none comes
- * twice, they come in order and whole revisions at a time; a watch resumes at another member where it was; a start that is
- * compacted is answered as etcd answers it; progress is promised only where nothing is missing.
+ * Checks clients' watches against the list of all changes (`tests/engine/kv/model.ts`) while members crash, restart, pause, are
+ * isolated, get snapshots, change leader and compact. Events arrive exactly once, in order, and in whole revisions. A watch resumes
+ * at another member where it left off, a compacted start is reported as etcd does, and progress is only notified when nothing is
+ * missing.
  *
- * What happened is counted and asked for. A failure tells its seed.
+ * Events are counted and asserted. A failure prints its seed.
  *
  * @module-tag long
  */
@@ -36,12 +36,12 @@ const KEYS = ['a', 'b', 'c', 'd'];
 
 const counts = { watches: 0, events: 0, resumed: 0, compacted: 0, leaderless: 0, progress: 0, victims: 0, snapshots: 0 };
 
-/** A run with what its members have ever stored. */
+/** A run with every change that its members have stored. */
 interface World {
   readonly cluster: Cluster;
   readonly prng: Prng;
   readonly stored: Map<string, StoredVersion>;
-  /** By member: the revision at which it was looked at. */
+  /** By member: the revision up to which it has been read. */
   readonly looked: Map<number, number>;
   revision: number;
   readonly watches: Map<number, WatchRequest>;
@@ -49,7 +49,7 @@ interface World {
   readonly cancelled: Set<number>;
 }
 
-/** Takes in what members have applied: changes are decided, so whoever knows one knows the same. */
+/** Collects the changes that members have applied. They are committed, so all members agree on them. */
 function look(world: World): void {
   for (const [ordinal, { member }] of world.cluster.run.hosts) {
     counts.victims += member.kv.watchers.victims.size;
@@ -66,7 +66,7 @@ function look(world: World): void {
   }
 }
 
-/** The list of all changes. A compaction never goes beyond what was looked at, so that none is missing. */
+/** The list of all changes. It is complete, because no compaction goes beyond what has been read. */
 function truthOf({ stored, revision }: World): Model {
   const model = createModel();
   const inOrder = [...stored.values()].sort((a, b) => a.kv.modRevision - b.kv.modRevision || a.sub - b.sub);
@@ -105,7 +105,7 @@ function disturb(world: World): void {
   }
 }
 
-/** One client asks for something; who it asks may be down, cut off or behind. */
+/** One client sends a request, to a member that may be down, isolated or lagging. */
 function request(world: World): void {
   const { cluster, prng, watches } = world;
   const members = cluster.run.kernel.members.map(({ ordinal }) => ordinal);
@@ -138,18 +138,18 @@ function request(world: World): void {
       world.cancelled.add(call);
     } else ask(cluster, { type: 'watchProgress', watches: [call] }, endpoints, { client: clientOf(world, call) });
   } else {
-    // A burst is applied at once by who was away meanwhile.
+    // A member that was away applies a burst all at once.
     for (let i = chance(prng, 1, 20) ? 150 : 1; i > 0; i--) ask(cluster, put(key, String(i)), endpoints, { client });
   }
 }
 
-/** A message on an open stream is its client's affair. */
+/** A message on an open stream must come from that stream's client. */
 function clientOf({ cluster }: World, call: number): number {
   for (const { action } of cluster.run.kernel.journal) if (action.type === 'call' && action.call === call) return action.client;
   return 1;
 }
 
-/** What a client was told on one watch. */
+/** Checks what a client received on one watch. */
 function check({ cluster, cancelled }: World, truth: Model, call: number, asked: WatchRequest): void {
   const messages = messagesOf(cluster, call);
   const attempts = cluster.rows.filter(({ kind, ref }) => kind === ROW_KIND.call && ref === call).length;
@@ -165,7 +165,7 @@ function check({ cluster, cancelled }: World, truth: Model, call: number, asked:
   if (created === undefined) return;
   expect(created).toMatchObject({ created: true, canceled: false, events: [] });
   const from = created.header.revision;
-  // Lost before it saw anything, it goes on from where it was created, not behind that; so does etcd's client.
+  // Disconnected before any event, it resumes from its creation revision, not after it, as etcd's client does.
   const mayRepeat =
     attempts > 1 && asked.startRevision === 0 && rest.find(({ events }) => events.length > 0)?.events[0]?.kv.modRevision === from;
   let next = asked.startRevision > 0 ? asked.startRevision : mayRepeat ? from : from + 1;
@@ -192,7 +192,7 @@ function check({ cluster, cancelled }: World, truth: Model, call: number, asked:
     }
   }
   if (end === undefined) expect(modelEvents(truth, asked, next, truth.revision)).toEqual([]);
-  // Nobody but its client ends a watch, unless it is told why.
+  // Only its client ends a watch, unless the server gives a reason.
   if (end?.type === 'canceled') expect(!isOpen || cancelled.has(call)).toBe(true);
   else expect(isOpen).toBe(true);
 }
@@ -254,7 +254,7 @@ test(`${SEEDS} seeds`, () => {
   expect(counts.snapshots).toBeGreaterThan(9);
 });
 
-test('a follower that catches up applies faster than a stream takes: a victim, which misses nothing', () => {
+test('a follower that catches up faster than a stream drains makes its watcher a victim, which misses nothing', () => {
   const cluster = createLedCluster(3, { seed: 2 });
   const leader = leaderOf(cluster);
   const [follower = 0] = followersOf(cluster);
@@ -271,7 +271,7 @@ test('a follower that catches up applies faster than a stream takes: a victim, w
     const state = getWatcher(hostOf(cluster, follower).kv, call)?.state ?? '';
     if (states.at(-1) !== state) states.push(state);
   }
-  // When the tick comes, it gets what it waited with, and with the same tick the rest of history.
+  // At the next tick it gets its pending events, and the rest of the history.
   expect(states).toEqual(['synced', 'victim', 'synced']);
   const messages = messagesOf(cluster, call).slice(1);
   expect(messages.slice(-2).map(({ header, events }) => [header.revision, events.length])).toEqual([
@@ -283,7 +283,7 @@ test('a follower that catches up applies faster than a stream takes: a victim, w
   expect(values).toEqual(Array.from({ length: 300 }, (_, i) => String(i + 1)));
 });
 
-test('a start that is compacted while its watch is on the way to another member is told so, with the oldest revision left', () => {
+test('a watch whose start is compacted while it moves to another member gets the compact revision', () => {
   const cluster = createLedCluster(3);
   const [first = 0, second = 0] = followersOf(cluster);
   const call = ask(cluster, watch('a'), [first, second], { timeout: undefined });
@@ -295,7 +295,7 @@ test('a start that is compacted while its watch is on the way to another member 
   pass(cluster, SECOND);
   ask(cluster, { type: 'compaction', revision: 6, physical: false }, [leaderOf(cluster)]);
   pass(cluster, SECOND);
-  // It has heard up to 4 and would go on at 5.
+  // It has received up to 4 and would resume at 5.
   act(cluster, { type: 'crash', member: first });
   pass(cluster, SECOND);
   const last = messagesOf(cluster, call).at(-1);

@@ -1,6 +1,6 @@
 /**
- * Whom the page's verbs ask: small frames for the choice, and real members for the moment at which they take a change of members. The
- * picture says when that is; each member is asked, in a copy of the run, and must agree.
+ * Endpoint selection for UI requests, on small frames. The predicted time at which a member accepts a membership change is checked
+ * against the real members, in a copy of the run.
  */
 import { expect, it } from 'vitest';
 import {
@@ -39,7 +39,7 @@ function ledByFive(change: Readonly<Record<number, Partial<MemberFrame>>> = {}, 
   return frameOf(members, { time: 60 * SECOND, ...more });
 }
 
-it('leaves a request with the member at hand while that one can answer', () => {
+it('keeps the current member while it can respond', () => {
   expect(otherToAsk(ledByFive(), 1)).toBeUndefined();
   expect(otherToAsk(ledByFive(), 5)).toBeUndefined();
 });
@@ -52,7 +52,7 @@ it('goes to the leader from a member that is stopped, removed, a learner, or cut
   expect(otherToAsk(ledByFive({}, { cut: cutBetween([1, 2], [3, 4, 5]) }), 1)?.name).toBe('n5');
 });
 
-it('goes to a voter that runs where nobody leads, and stays with one that runs', () => {
+it('goes to a running voter if there is no leader, and stays with one that is running', () => {
   const nobody = { role: 'follower', leader: 0 } as const;
   const frame = ledByFive({ 1: { health: 'stopped' }, 5: nobody });
   expect(otherToAsk(frame, 1)?.health).toBe('up');
@@ -63,7 +63,7 @@ it('goes to a voter that runs where nobody leads, and stays with one that runs',
   expect(otherToAsk(lost, 3)).toBeUndefined();
 });
 
-it('asks only the leader to hand over, and for a new member one that has been connected long enough', () => {
+it('sends a transfer to the leader only, and an addition to a member that has been connected long enough', () => {
   expect(otherToAsk(ledByFive(), 1, { type: 'lead' })?.name).toBe('n5');
   expect(otherToAsk(ledByFive(), 5, { type: 'lead' })).toBeUndefined();
   const back = ledByFive({ 1: { since: 58 * SECOND } });
@@ -71,7 +71,7 @@ it('asks only the leader to hand over, and for a new member one that has been co
   expect(otherToAsk(back, 1)).toBeUndefined();
 });
 
-it('knows when each member takes a change of members', { tags: 'long' }, () => {
+it('predicts when each member accepts a membership change', { tags: 'long' }, () => {
   const run = createInlineRun(freshScenario(5, 3));
   const recording = createRecording(5);
   const projector = createProjector(recording, NAMES);
@@ -83,7 +83,7 @@ it('knows when each member takes a change of members', { tags: 'long' }, () => {
   const acts: readonly (readonly [number, Action])[] = [
     [7, { type: 'crash', member: 1 }],
     [8, { type: 'restart', member: 1 }],
-    // Healed before anybody has noticed, and long after.
+    // Healed before any member has noticed, and long after.
     [15, { type: 'cut', cause: 'hand', links: both(2, [1, 3, 4, 5]) }],
     [17, { type: 'heal', cause: 'hand', links: both(2, [1, 3, 4, 5]) }],
     [24, { type: 'cut', cause: 'hand', links: both(3, [1, 2, 4, 5]) }],
@@ -101,7 +101,7 @@ it('knows when each member takes a change of members', { tags: 'long' }, () => {
       for (const wish of [{ type: 'add' }, { type: 'remove', member: 5 }] as const) {
         const opens = changeOpensAt(frame, asked, wish) ?? Number.POSITIVE_INFINITY;
         if (Math.abs(opens - frame.time) < 100 * MILLISECOND) continue;
-        // Whoever is cut off has not noticed yet: nobody asks there.
+        // An isolated member has not noticed yet; it is not asked.
         const isCutOff = (at > 15 && at < 17 && member === 2) || (at > 24 && at < 31);
         if (isCutOff) continue;
         const answer = isRefused(run, member, wish);
@@ -118,7 +118,7 @@ it('knows when each member takes a change of members', { tags: 'long' }, () => {
   expect(new Set(answers).size).toBe(2);
 });
 
-/** Whether etcd finds the cluster unhealthy; asked in a copy, so that the run goes on as if nobody had. */
+/** Whether etcd finds the cluster unhealthy. Asked in a copy, so that the run is unaffected. */
 function isRefused(run: InlineRun, member: number, wish: Wish): boolean {
   const copy = cloneInlineRun(run);
   const fifth = run.kernel.roster.members.find(({ name }) => name === 'n5' || name === 'm5');

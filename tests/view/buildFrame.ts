@@ -89,7 +89,7 @@ export function frameOf(members: readonly MemberFrame[], more: Partial<Frame> = 
   };
 }
 
-/** As somebody has it who knows the commit. */
+/** The committed terms, from a member that knows the commit. */
 export function committedOf(members: readonly MemberFrame[]): Chunks<number> {
   const committed = logOf('');
   const knowing = [...members].sort((a, b) => b.commitIndex - a.commitIndex)[0];
@@ -106,7 +106,7 @@ export function quietFrame(count: number, leader: number, more: Partial<Frame> =
   );
 }
 
-/** An append with one entry from n1 to n3, under way from 1 to 11 ms. */
+/** An append with one entry from n1 to n3, in flight from 1 to 11 ms. */
 export function flightOf(more: Partial<Flight> = {}): Flight {
   return {
     id: 1,

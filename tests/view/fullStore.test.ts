@@ -1,4 +1,4 @@
-/** A store that is full: the page says so for as long as writes are refused, and what is still to do. */
+/** A full store: the page reports it for as long as writes are rejected, and names the next recovery step. */
 import { expect, it } from 'vitest';
 import { ENGLISH, sayHint } from '../../src/i18n/index.ts';
 import { type Action, actInline, createInlineRun, freshScenario, MILLISECOND, SECOND } from '../../src/sim/index.ts';
@@ -11,12 +11,12 @@ import { pageSentences } from './pageSentences.tsx';
 const FULL = 'The store is full: every put is refused.';
 const BIG = 'x'.repeat(4_096);
 
-/** Three members with room for little. */
+/** Three members with a small quota. */
 function openRun() {
   const run = createInlineRun({ ...freshScenario(3, 5), quotaBytes: 40_960 });
   const advance = observe(run, 3);
   let calls = 0;
-  /** Goes on, and holds what is said at each moment against the members. */
+  /** Advances, checking the page's text against the members at each step. */
   const pass = (duration: number): Frame => {
     const until = run.kernel.now + duration;
     for (;;) {
@@ -39,10 +39,10 @@ function openRun() {
 }
 
 const statementOf = (frame: Frame) => ENGLISH.explain.statement(explain(frame));
-/** Beside a put that was refused for it. */
+/** The hint next to a put that was rejected for lack of space. */
 const hintIn = (frame: Frame) => sayHint(ENGLISH, informHint(frame, { code: 'refused', error: 'noSpace' }, undefined, 1));
 
-it('the headline says that puts are refused until the alarm is gone, and the hint what is left to do', () => {
+it('the headline reports rejected puts until the alarm clears, and the hint names the next step', () => {
   const { run, pass, ask, put } = openRun();
   let frame = pass(3 * SECOND);
   expect(statementOf(frame)).not.toContain('full');
@@ -71,7 +71,7 @@ it('the headline says that puts are refused until the alarm is gone, and the hin
   expect(pageSentences(frame, ['statement']).flat()).not.toContain(FULL);
 });
 
-it('who starts again says what its store is like now', () => {
+it('a restarted member reports its store’s current state', () => {
   const { run, pass, put } = openRun();
   pass(3 * SECOND);
   for (let i = 0; i < 8; i++) put();

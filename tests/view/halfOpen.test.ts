@@ -1,4 +1,4 @@
-/** A leader whose messages arrive while the answers are lost: it is not said that it does not reach the others. */
+/** A leader whose messages arrive while the responses are lost is not described as unable to reach the others. */
 import { expect, it } from 'vitest';
 import { ENGLISH, sayTroubleNow } from '../../src/i18n/index.ts';
 import { explain, type Frame, troubleOf } from '../../src/view/index.ts';
@@ -6,13 +6,13 @@ import { cutBetween, cutLinks, quietFrame } from './buildFrame.ts';
 
 const whyOf = (frame: Frame) => ENGLISH.explain.why(explain(frame).why);
 
-/** What is said of a call that waits there. */
+/** The hint for a call that waits at this member. */
 function troubleAt(frame: Frame, member: number): string {
   const trouble = troubleOf(frame, member);
   return trouble?.is === 'quorum' ? sayTroubleNow(ENGLISH, trouble) : '';
 }
 
-it('answers that are lost are told from messages that do not arrive', () => {
+it('distinguishes lost responses from messages that do not arrive', () => {
   const deaf = quietFrame(3, 3, { cut: cutLinks([1, 3], [2, 3]) });
   expect(whyOf(deaf)).toMatch(/^A majority hears n3, but answers are lost: it can count on one of the two it needs/);
   expect(troubleAt(deaf, 3)).toMatch(/^n3 is heard, but has answers from 1 of 3 voters/);

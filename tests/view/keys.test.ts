@@ -1,6 +1,6 @@
 /**
- * Keys and watches as the screen asks them: the store at any revision and its ribbons against a naive list of all writes; whose
- * store is shown; which entry made a revision; where a watch stands.
+ * Panel data for keys, watches, leases and log lines. The store at any revision and its ribbons are checked against a naive list of
+ * all writes.
  */
 import { describe, expect, it } from 'vitest';
 import {
@@ -116,7 +116,7 @@ describe('watches', () => {
     expect(watchPosition({ ...behind, state: 'victim' })).toEqual({ type: 'heldUp', at: 9, revision: 15, missed: 4 });
   });
 
-  it('concerns the keys of its range', () => {
+  it('covers the keys of its range', () => {
     const concerned = (change: Partial<OpenWatch>) => ['/', '/a', '/a/b', '/b'].filter((key) => watchConcerns(watch(change), key));
     expect(concerned({})).toEqual(['/a']);
     expect(concerned({ range: 'prefix' })).toEqual(['/a', '/a/b']);
@@ -129,7 +129,7 @@ describe('watches', () => {
 describe('leases and lines', () => {
   const lease = { id: '1', ttl: 60, endsAt: 100_000_000, isExtended: false, keys: [], keyCount: 0 };
 
-  it('runs by the leader’s clock, stands while nobody counts, and ends', () => {
+  it('runs by the leader’s clock, pauses without a leader, and expires', () => {
     expect(leaseClock(lease, 70_000_000)).toEqual({ type: 'running', seconds: 30, share: 0.5 });
     expect(leaseClock(lease, 99_999_999)).toMatchObject({ seconds: 1 });
     expect(leaseClock(lease, 10_000_000)).toMatchObject({ seconds: 90, share: 1 }); // a new leader gives more
@@ -159,7 +159,7 @@ describe('leases and lines', () => {
     expect(jsonLine({ ...line, logger: 'raft', fields: [] }, 'T')).toContain('"ts":"T","logger":"raft","msg"');
   });
 
-  it('names members in lines for people, and finds them by name and by id', () => {
+  it('replaces ids with member names in lines, and finds members by name and by id', () => {
     const names = new Map([['8211f1d0f64f3269', 'n1']]);
     const message = '8211f1d0f64f3269 received MsgVoteResp from 91bc3c398fb3c146 at term 2';
     const line: PastLine = { number: 1, time: 5, level: 'info', logger: 'raft', message, fields: [] };

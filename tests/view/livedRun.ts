@@ -1,6 +1,6 @@
 /**
- * A random life of a cluster, for whoever looks at it moment by moment: cuts in both and in one direction, stops, learners, changes of members,
- * transfers, timers that run out, and calls all the while. Seeded; the page's picture and the members themselves are of the same instant.
+ * A seeded random run for moment-by-moment inspection: one-way and two-way cuts, crashes, learners, membership changes, transfers,
+ * election timeouts and continuous calls. The frame and the real members are always of the same instant.
  */
 import { below, chance, createPrng, type Prng, pick, ZERO_ID } from '../../src/base/index.ts';
 import { drawLinks, drawPartition, healAll } from '../../src/cli/sim/plan.ts';
@@ -18,10 +18,10 @@ import {
 } from '../../src/sim/index.ts';
 import { type Moment, observe } from './observed.ts';
 
-/** Where somebody draws a wall. */
+/** The line that draws a partition. */
 const LINE = { x1: 0.5, y1: 0, x2: 0.5, y2: 1 };
 
-/** Lives for so many virtual seconds and shows every moment that it comes by, on average one in 30 ms. */
+/** Runs for this many virtual seconds and yields a moment every 30 ms on average. */
 export function liveAndLook(seed: number, seconds: number, look: (moment: Moment) => void): void {
   const members = 3 + 2 * (seed % 3);
   const run = createInlineRun({ ...freshScenario(members, seed), snapshotCount: 40, catchUpEntries: 5 });

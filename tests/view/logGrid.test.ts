@@ -1,11 +1,11 @@
-/** The log grid: what each member knows of its own entries, which columns are shown, what will be replaced, who stands with whom. */
+/** The log grid: entry states, visible columns, entries that will be overwritten, and grouping by island. */
 import { describe, expect, it } from 'vitest';
 import { fillAt, logGrid, logWindow, termRuns } from '../../src/view/index.ts';
 import { cutBetween, frameOf, islandOf, logOf, memberOf, textsOf } from './buildFrame.ts';
 
 const leader = { role: 'leader' } as const;
 
-/** Design's partition: n1 and n2 hold a put of term 3 at 8, n3 to n5 committed term 4's entry there. */
+/** A partition: n1 and n2 hold a put of term 3 at index 8, where n3 to n5 have committed an entry of term 4. */
 function partition() {
   return frameOf(
     [
@@ -39,7 +39,7 @@ describe('fill', () => {
 });
 
 describe('columns', () => {
-  it('end at the place after the commit line when all is committed', () => {
+  it('end at the index after the commit line when everything is committed', () => {
     const frame = frameOf([
       memberOf(1, '1 1 1 1 1 1 1', 7, leader),
       memberOf(2, '1 1 1 1 1 1 1', 7),
@@ -98,7 +98,7 @@ it('names an entry by its term and index, never by its index alone', () => {
   expect(at8.map((cell) => `${cell?.kind} ${cell?.value}`)).toEqual(['put red', 'put red', 'noop ', 'noop ', 'noop ']);
 });
 
-it('tells the terms of a long log without walking it', () => {
+it('finds the term runs of a long log without scanning it', () => {
   const frame = frameOf([
     memberOf(1, '1', 1),
     { ...memberOf(2, '', 0), log: logOf(`${'1 '.repeat(300)}${'2 '.repeat(5)}${'7 '.repeat(400)}`) },

@@ -1,4 +1,4 @@
-/** Who decides and who learns: quorums of voters alone, both halves of a joint configuration, what was compacted. Raft §6, §7. */
+/** Membership in the view: quorums of voters only, both halves of a joint configuration, and compacted entries. Raft §6, §7. */
 import { expect, it } from 'vitest';
 import { chunkPush, createChunks } from '../../src/base/index.ts';
 import { ENGLISH } from '../../src/i18n/index.ts';
@@ -29,7 +29,7 @@ const config = (voters: readonly number[], more: Partial<Frame['config']> = {}):
   ...more,
 });
 
-it('counts voters alone: a learner that has the entry fills no place', () => {
+it('counts only voters: a learner that has the entry does not count', () => {
   const ack = (match: number) => ({ match, next: match + 1, state: 'replicate' as const });
   const frame = frameOf(
     [
@@ -42,13 +42,13 @@ it('counts voters alone: a learner that has the entry fills no place', () => {
   );
   const fact = neededNow(frame);
   expect(fact).toMatchObject({ type: 'commit', needed: 2, have: 1, learners: [{ member: 4, state: 'counted' }], joint: [] });
-  // And it may fail as it likes: of three voters one may.
+  // The learner's failure is irrelevant; one of the three voters may fail.
   const calm = { ...frame, members: frame.members.map((member) => ({ ...member, log: memberOf(1, '1 1', 2).log })) };
   expect(neededNow(calm)).toMatchObject({ type: 'calm', members: 3, learners: 1, agree: 3, spare: 1 });
   expect(fact.type === 'commit' && fact.voters.map((voter) => voter.member)).toEqual([1, 2, 3]);
 });
 
-it('asks both halves of a joint configuration, and names the one that lacks more', () => {
+it('checks both halves of a joint configuration, and names the one that lacks more', () => {
   const ack = (match: number) => ({ match, next: match + 1, state: 'replicate' as const });
   const frame = frameOf(
     [
@@ -74,7 +74,7 @@ it('asks both halves of a joint configuration, and names the one that lacks more
   expect(explain(quiet)).toMatchObject({ note: { type: 'joint' }, why: { old: 2, new: 2 } });
 });
 
-it('shows what was compacted as that, with the snapshot at its end, and takes it for no contradiction', () => {
+it('marks compacted entries, with the snapshot at their end, and does not treat them as a conflict', () => {
   const log = createChunks<number>(4);
   for (const term of [1, 2, 2]) chunkPush(log, term); // the first stands for what the snapshot holds up to 4
   const leader = memberOf(1, '', 6, { log, firstIndex: 5, term: 2, role: 'leader', durableIndex: 6 });
@@ -88,7 +88,7 @@ it('shows what was compacted as that, with the snapshot at its end, and takes it
   expect(explain(frame)).toMatchObject({ note: { type: 'catchesUp', member: 'n2' }, why: { type: 'snapshot', index: 4 } });
 });
 
-it('gives the removed no place once it has ended, and the next one the lowest free place', () => {
+it('hides a removed member once it has exited, and gives the next one the lowest free slot', () => {
   const gone = memberOf(2, '1', 1, { isVoter: false, health: 'stopped' });
   const frame = frameOf([memberOf(1, '1', 1), gone, memberOf(3, '1', 1, { ...learning, hasStarted: false, health: 'stopped' })]);
   expect(frame.members.map(standingOf)).toEqual(['voter', 'removed', 'joining']);
@@ -98,7 +98,7 @@ it('gives the removed no place once it has ended, and the next one the lowest fr
   expect(freePlace(nine)).toBe(2);
 });
 
-it('says in menus what the stage says: who never ran was not stopped, and a learner is no follower', () => {
+it('labels members in menus as on the stage: one that never ran is not stopped, and a learner is not a follower', () => {
   const frame = frameOf([
     memberOf(1, '1', 1, { role: 'leader' }),
     memberOf(2, '1', 1),

@@ -1,4 +1,4 @@
-/** What is needed now: one fact at a time, from frames set up directly. */
+/** The quorum status, one case at a time, from hand-built frames. */
 import { describe, expect, it } from 'vitest';
 import { countedDisks, explain, type Flight, type MemberFrame, neededNow, replacedBy } from '../../src/view/index.ts';
 import { callOf as call, cutBetween, cutLinks, frameOf, islandOf, memberOf, quietFrame } from './buildFrame.ts';
@@ -66,7 +66,7 @@ describe('the next commit', () => {
     ]);
   });
 
-  it('knows appends on their way, lost acks, cut links and stopped members', () => {
+  it('recognizes appends in flight, lost acks, cut links and stopped members', () => {
     const frame = frameOf(
       [
         leaderOf(5, terms, 3, [3, 3, 3, 3], { durableIndex: 3 }),
@@ -105,7 +105,7 @@ describe('votes', () => {
     memberOf(5, '1 1', 2),
   ];
 
-  it('tell what each voter has said or is about to say', () => {
+  it('show each voter’s response, sent or about to be sent', () => {
     const frame = frameOf(split({}), { flights: [flight('voteGranted', 3, 2, 0, 800), flight('vote', 2, 5, 0, 900)] });
     const fact = neededNow(frame);
     if (fact.type !== 'votes') throw new Error(`votes are needed, not ${fact.type}`);
@@ -126,7 +126,7 @@ describe('votes', () => {
     ]);
   });
 
-  it('are written down before they are said, the own one too', () => {
+  it('are persisted before they are sent, including the candidate’s own', () => {
     const members = split({ votes: ['waiting', 'waiting', 'waiting', 'waiting', 'waiting'] }).map((member) =>
       member.ordinal === 3 ? { ...member, vote: 2 } : member,
     );
@@ -142,7 +142,7 @@ describe('votes', () => {
     ]);
   });
 
-  it('of a rehearsal speak of the term that would come', () => {
+  it('of a PreVote name the next term', () => {
     const frame = frameOf(split({ role: 'preCandidate', term: 1 }));
     expect(neededNow(frame)).toMatchObject({ type: 'votes', rehearsal: true, term: 2 });
   });
@@ -162,7 +162,7 @@ describe('votes', () => {
   });
 });
 
-describe('one place, two entries', () => {
+describe('conflicting entries at one index', () => {
   const frame = frameOf(
     [
       memberOf(1, '1 3', 1, { role: 'leader', term: 3 }),
@@ -178,7 +178,7 @@ describe('one place, two entries', () => {
     },
   );
 
-  it('are told apart by fate, and go before the call that waits', () => {
+  it('are distinguished by fate, and take precedence over a waiting call', () => {
     const fact = neededNow(frame);
     if (fact.type !== 'twice') throw new Error(`two entries stand at 2, not ${fact.type}`);
     expect(fact.index).toBe(2);
@@ -188,7 +188,7 @@ describe('one place, two entries', () => {
     ]);
   });
 
-  it('on the disk of a stopped member wait until nothing else matters', () => {
+  it('on the disk of a stopped member have the lowest priority', () => {
     const members = frame.members.map((member) => (member.ordinal < 3 ? { ...member, health: 'stopped' as const } : member));
     const later = { ...frame, members, islands: [islandOf('A', [3, 4, 5], 5, 4)], cut: [], calls: [] };
     expect(neededNow(later)).toMatchObject({ type: 'twice', index: 2 });
@@ -211,7 +211,7 @@ describe('otherwise', () => {
     });
   });
 
-  it('a call that is cut off is told of its commit, and waits no more once its member knows', () => {
+  it('a call that is cut off shows its commit, and is no longer stuck once its member knows of it', () => {
     const cutOff = (commit: number) =>
       frameOf([memberOf(1, '1 2', commit), leaderOf2(), memberOf(3, '1 2', 2)], {
         cut: cutBetween([1], [2, 3]),
@@ -223,7 +223,7 @@ describe('otherwise', () => {
     expect(explain(cutOff(2)).why).toMatchObject({ type: 'onMajority', asked: 'n1', isDeaf: false });
   });
 
-  it('a call whose entry was replaced everywhere waits in vain, but not while a running member still holds it', () => {
+  it('a call is overwritten once its entry is replaced everywhere, but not while a running member still holds it', () => {
     const doomed = call(1, { index: 2, term: 1 });
     const replaced = [memberOf(1, '1 2', 2), leaderOf2(), memberOf(3, '1 2', 2)];
     expect(neededNow(frameOf(replaced, { calls: [doomed] }))).toMatchObject({ type: 'overwritten', index: 2, term: 1, by: 2 });
@@ -244,7 +244,7 @@ describe('otherwise', () => {
     expect(needs([])).toMatchObject({ type: 'calm' });
   });
 
-  it('the first timer decides when nobody leads', () => {
+  it('the first timer decides when there is no leader', () => {
     const frame = frameOf([
       memberOf(1, '1', 1, { timerAt: 900 }),
       memberOf(2, '1', 1, { timerAt: 700 }),
@@ -253,15 +253,15 @@ describe('otherwise', () => {
     expect(neededNow(frame)).toMatchObject({ type: 'silence', first: 'n2' });
   });
 
-  it('a leader that all hear and that hears nobody: no timer runs out before it resigns', () => {
+  it('a leader that is heard but hears no one: no timer expires before it steps down', () => {
     const frame = quietFrame(3, 1, { cut: cutLinks([2, 1], [3, 1]) });
     expect(neededNow(frame)).toEqual({ type: 'deaf', leader: 'n1' });
   });
 
-  it('somebody who lacks entries catches up, then all learn of the commit, then it is calm', () => {
+  it('a lagging member catches up, then all learn of the commit, then the cluster is calm', () => {
     const members = [leaderOf(3, '1 1 1', 3, [1, 3]), memberOf(2, '1', 1), memberOf(3, '1 1 1', 3)];
     expect(neededNow(frameOf(members))).toMatchObject({ type: 'catching', member: 'n2', has: 1, target: 3 });
-    // What has arrived counts, though the leader has not heard so.
+    // Entries that have arrived count, even if the leader does not know yet.
     members[1] = memberOf(2, '1 1', 1);
     expect(neededNow(frameOf(members))).toMatchObject({ type: 'catching', member: 'n2', has: 2, target: 3 });
     members[0] = leaderOf(3, '1 1 1', 3, [3, 3]);

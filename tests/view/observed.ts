@@ -1,4 +1,4 @@
-/** A run and the page's picture of it, of the same instant: for whoever compares what is said with what is so. */
+/** A run together with the page's frame of the same instant, for comparing the page's text with the real state. */
 import {
   type Action,
   actInline,
@@ -17,13 +17,13 @@ import { openingOf } from '../../src/workers/opening.ts';
 import { newLife, remember, type Truth, truthOf } from './truth.ts';
 
 export interface Moment {
-  /** What the page knows. */
+  /** The page's view. */
   readonly frame: Frame;
-  /** What is so. */
+  /** The real state. */
   readonly truth: Truth;
 }
 
-/** @returns goes on to a virtual time, and tells of the moment just before it */
+/** Returns a function that advances to a virtual time and returns the moment just before it. */
 export function observe(run: InlineRun, members: number): (until: number) => Moment {
   const recording = createRecording(members);
   const projector = createProjector(
@@ -66,10 +66,10 @@ export function observe(run: InlineRun, members: number): (until: number) => Mom
   };
 }
 
-/** What somebody does on the page, and when. */
+/** A user action and its time. */
 export type Deed = readonly [at: number, ...actions: Action[]];
 
-/** The page's own five members with deeds of somebody's, looked at every so often. Times in virtual ms. */
+/** The page's default five-member run with user actions, sampled at intervals. Times are virtual ms. */
 export function actAndLook(
   {
     seed,
@@ -107,7 +107,7 @@ export function putAt(member: number, call: number, key: string, value: string):
   return askAt(member, call, request);
 }
 
-/** Anything else that a client asks of one member. */
+/** Any other request to one member. */
 export function askAt(member: number, call: number, request: Extract<Action, { type: 'call' }>['request']): Action {
   return {
     type: 'call',

@@ -1,4 +1,4 @@
-/** The oracle: for each sentence that the page can say, whether it is so. A sentence that it has never heard of is refused. */
+/** The oracle: decides for each sentence that the page can show whether it is true. An unknown sentence is rejected. */
 import { ABOUT_MEMBERS } from './oracleOfMembers.ts';
 import { ABOUT_WORK } from './oracleOfWork.ts';
 import {
@@ -36,7 +36,7 @@ const isHeard = (truth: Truth, name: string) => {
   );
 };
 
-/** Who leads, who can commit, who may fail. */
+/** Sentences about leaders, commits and fault tolerance. */
 const LEADING: readonly Rule[] = [
   rule(`${N} leads term ${I}\\.`, (truth, name, term) => {
     const one = member(truth, name);
@@ -135,13 +135,13 @@ const LEADING: readonly Rule[] = [
 ];
 
 const newestTerm = (truth: Truth) => Math.max(...ranked(truth).map((voter) => being(truth, voter).term));
-/** Who has voted for itself in that term. */
+/** The members that voted for themselves in that term. */
 const standsFor = (truth: Truth, term: number) =>
   allVoters(truth).filter((voter) => truth.life.votes.get(term)?.get(voter) === voter);
 const votesFor = (truth: Truth, candidate: number) =>
   allVoters(truth).filter((voter) => truth.life.votes.get(newestTerm(truth))?.get(voter) === candidate).length;
 
-/** Members that stand, ask, vote and refuse. */
+/** Sentences about campaigns, votes and refusals. */
 const ELECTIONS: readonly Rule[] = [
   rule(`${L} asks? who would vote in term ${I}\\.`, (truth, some, term) =>
     members(some).every((one) => being(truth, one).role === 'pre-candidate' && being(truth, one).term + 1 === Number(term)),
@@ -217,7 +217,7 @@ const ELECTIONS: readonly Rule[] = [
   ),
 ];
 
-/** Faults that are named. */
+/** Sentences that name faults. */
 const FAULTS: readonly Rule[] = [
   rule(`${L} (?:is|are) stopped\\.`, (truth, some) =>
     members(some).every((one) => !being(truth, one).isUp && truth.life.ran.has(one)),
@@ -252,7 +252,7 @@ const FAULTS: readonly Rule[] = [
   ),
 ];
 
-/** Links that lose something, between members that are in the picture. */
+/** The cut links between displayed members. */
 const cutLinks = (truth: Truth) => {
   const present = truth.beings
     .map(({ ordinal }) => ordinal)
@@ -319,7 +319,7 @@ const HINTS: readonly Rule[] = [
 const leads = (truth: Truth, name: string) =>
   member(truth, name).role === 'leader' && canCommit(truth, member(truth, name).ordinal);
 
-/** Who is recommended reaches the leader, or could lead. */
+/** A recommended member must reach the leader, or be able to lead. */
 function answers(truth: Truth, name: string | undefined): boolean {
   if (name === undefined) return true;
   const { ordinal } = member(truth, name);
@@ -331,14 +331,14 @@ function answers(truth: Truth, name: string | undefined): boolean {
 
 export const RULES: readonly Rule[] = [...LEADING, ...ELECTIONS, ...FAULTS, ...HINTS, ...ABOUT_WORK, ...ABOUT_MEMBERS];
 
-/** undefined: it knows no such sentence. */
+/** undefined for an unknown sentence. */
 export function isSo(truth: Truth, sentence: string): boolean | undefined {
   if (!FOUND.has(sentence)) FOUND.set(sentence, ruleFor(sentence));
   const found = FOUND.get(sentence);
   return found?.holds(truth, ...found.words);
 }
 
-/** The rule for a sentence, and what it captures: most are said again and again. */
+/** Caches each sentence's rule and captures, because most sentences recur. */
 const FOUND = new Map<string, { readonly holds: Rule[1]; readonly words: readonly string[] } | undefined>();
 
 function ruleFor(sentence: string) {

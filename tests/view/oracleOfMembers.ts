@@ -1,11 +1,11 @@
-/** The oracle's rules about one member: what stands beside it, in the tree for screen readers, in its menu and in its row of the log. */
+/** The oracle's rules for text about one member: its label, its accessibility tree entry, its menu and its log row. */
 import { canCommit, I, majority, member, members, N, type Rule, rule, top } from './oracleWords.ts';
 import { allVoters, type Being, being, company, isNewer, leaders, meet, type Truth } from './truth.ts';
 
 const standing = (truth: Truth, { ordinal }: Being) =>
   allVoters(truth).includes(ordinal) ? undefined : truth.learners.includes(ordinal) ? 'learner' : 'removed';
 
-/** The leader feeds it, and it lacks something that is committed. */
+/** The leader reaches it, and it lacks committed entries. */
 function catchesUp(truth: Truth, { ordinal, last }: Being): boolean {
   const leader = top(truth);
   if (leader === undefined || ordinal === leader.ordinal || !meet(truth, ordinal, leader.ordinal)) return false;
@@ -66,7 +66,7 @@ function hasValue(one: Being, said: string): boolean {
 
 const isStanding = ({ isUp, role }: Being) => isUp && (role === 'candidate' || role === 'pre-candidate');
 
-/** The word beside a member. */
+/** The label next to a member. */
 const WORDS: readonly Rule[] = [
   rule(
     `${N}: (leader|candidate|pre-candidate)`,
@@ -82,26 +82,26 @@ const WORDS: readonly Rule[] = [
   rule(`${N}: (?:refused|ignored) ${N}`, (truth, name, other) => {
     const { role, granted } = member(truth, other);
     const { leader, term } = member(truth, name);
-    // Whoever has found a leader that was elected since has nothing more to do with that vote.
+    // A member that follows a leader elected since then is done with that vote.
     if (leader !== 0 && (truth.life.led.get(term) ?? 0) > (truth.life.asked.get(member(truth, other).ordinal) ?? 0)) return false;
-    // Nor who has said yes to somebody else since, or hears of a newer term.
+    // So is one that has since voted for another candidate, or heard of a newer term.
     const isOver = truth.beings.some(
       (one) =>
         one.ordinal !== member(truth, other).ordinal &&
         isStanding(one) &&
         (one.granted.includes(member(truth, name).ordinal) ||
-          // Who has taken over a candidate's term has heard it.
+          // A member that has adopted a candidate's term has heard from it.
           (one.role === 'candidate' && one.term > member(truth, other).term && member(truth, name).term === one.term)),
     );
     if (isOver) return false;
-    return role === 'follower' || !granted.includes(member(truth, name).ordinal); // its answer may still be on its way
+    return role === 'follower' || !granted.includes(member(truth, name).ordinal); // its response may still be in flight
   }),
 ];
 
-/** A member takes a change of members: so many voters have been connected to it for five seconds, itself among them. */
+/** A member accepts a membership change once this many voters, including itself, have been connected to it for five seconds. */
 function takesChange(truth: Truth, { ordinal, connected }: Being, verb: string, changed: number, at: number): boolean {
   const { voters, now } = truth;
-  // A connection that is about to come takes a round trip. Where a process ended behind a cut, only its own end knows of the new one.
+  // A new connection takes a round trip. If a process ended behind a cut, only its own side knows of the new connection.
   const since = (voter: number) => {
     const [here, there] = [connected.get(voter), being(truth, voter).connected.get(ordinal)];
     if (!being(truth, voter).isUp) return at; // the others are about to hear of it
@@ -115,7 +115,7 @@ function takesChange(truth: Truth, { ordinal, connected }: Being, verb: string, 
   return 2 * (healthy - 1) > voters.length - 1;
 }
 
-/** What is said of its verbs. */
+/** Text about its menu actions. */
 const MENU: readonly Rule[] = [
   rule(
     `${N}, (Add|Remove|Replace).*: etcd takes it from (\\d+):([\\d.]+) on: 5 s after the members connected`,

@@ -1,17 +1,17 @@
-/** The oracle's rules about entries, votes on their way, and what clients asked. */
+/** The oracle's rules for text about entries, votes in flight and client requests. */
 import { C, canCommit, count, deny, I, L, majority, member, members, N, type Rule, ranked, rule, top } from './oracleWords.ts';
 import { allVoters, type Being, being, isMajority, leaders, meet, type Truth } from './truth.ts';
 
 const isCommitted = ({ life }: Truth, index: number, term: number) => life.decided.get(index) === term;
 
-/** Voters that the leader counts for an entry: those whose log it knows to be like its own, and its own disk. */
+/** Voters that the leader counts for an entry: those whose match index covers it, and itself once synced. */
 const counted = ({ matches }: Being, truth: Truth, index: number) =>
   allVoters(truth).filter((voter) => (matches.get(voter) ?? 0) >= index).length;
 
 /** Whether so many disks are missing for the next entry that its leader may commit by counting. Raft §5.4.2. */
 function lacks(truth: Truth, missing: number): boolean {
   const leader = top(truth);
-  if (leader === undefined || truth.outgoing.length > 0) return true; // of two majorities it is not said which lacks more
+  if (leader === undefined || truth.outgoing.length > 0) return true; // the text does not say which of two majorities lacks more
   return majority(truth) - counted(leader, truth, nextCommit(truth)) === missing;
 }
 
@@ -28,11 +28,11 @@ const holdersOf = (truth: Truth, index: number) =>
     (voter) => being(truth, voter).onDisk >= index && being(truth, voter).termAt(index) === top(truth)?.termAt(index),
   );
 
-/** A client asked this member for what became the entry. */
+/** A client sent this member the request that became the entry. */
 const wasAsked = (truth: Truth, name: string, index: number) =>
   member(truth, name).isUp && [...truth.life.calls.values()].some(({ at, entry }) => `n${at}` === name && entry?.index === index);
 
-/** It does not know that the entry is committed, and nothing that the leader sends can tell it. */
+/** It does not know that the entry is committed, and the leader's messages cannot reach it. */
 const isUnaware = (truth: Truth, name: string, index: string) => {
   const [one, leader] = [member(truth, name), top(truth)];
   return one.committed < Number(index) && leader !== undefined && truth.isCut(leader.ordinal, one.ordinal);
@@ -91,7 +91,7 @@ const ENTRIES: readonly Rule[] = [
   ),
   rule(`${C}(?: more)? acks? decides?\\.`, (truth, missing) => lacks(truth, count(missing))),
   rule(`${C}(?: more)? disks? must have it\\.`, (truth, missing) => {
-    if (truth.outgoing.length > 0) return true; // of two majorities it is not said which lacks more
+    if (truth.outgoing.length > 0) return true; // the text does not say which of two majorities lacks more
     return majority(truth) - holdersOf(truth, nextCommit(truth)).length === count(missing);
   }),
   rule('The next ack decides\\.', (truth) => lacks(truth, 1)),
@@ -188,7 +188,7 @@ const VOTES: readonly Rule[] = [
   ),
 ];
 
-/** Of an index with two entries. */
+/** Text about a log conflict. */
 const CLAIMS: readonly Rule[] = [
   rule(`At ${I}: .*, term ${I}: committed\\.(?: .*)?`, (truth, index, term) => isCommitted(truth, Number(index), Number(term))),
   rule(`At ${I}: .*, term ${I}: (in memory|on (\\w+) disks?)\\. (.*)`, (truth, at, of, _where, disks, fate) => {
@@ -248,7 +248,7 @@ const CALLS: readonly Rule[] = [
       return deny(truth, `${words} is lost`, ({ decided }) =>
         entries.some((entry) => entry !== undefined && decided.get(entry.index) === entry.term),
       );
-    // Open is only what nothing has decided yet.
+    // An entry is open only while nothing has decided it.
     return entries.every((entry) => entry === undefined || !truth.life.decided.has(entry.index));
   }),
   rule('The write may still be lost or survive\\.', (truth) =>
@@ -280,7 +280,7 @@ const CALLS: readonly Rule[] = [
   ),
 ];
 
-/** Messages and orders on their way: their two ends meet, or met when they left. */
+/** Text about messages in flight: both ends are connected, or were when it was sent. */
 const ERRANDS: readonly Rule[] = [
   rule(
     `${N} tells ${N} to campaign now\\.`,
@@ -326,7 +326,7 @@ const ERRANDS: readonly Rule[] = [
   rule(`${I} messages? in flight`, () => true),
 ];
 
-/** What Raft does always: not of this moment. */
+/** General statements about Raft, which hold at any moment. */
 const LESSONS: readonly Rule[] = [
   'They hear it and wait\\.',
   'When a quorum has been silent for an election timeout, it resigns, and they elect a leader\\.',

@@ -1,4 +1,4 @@
-/** What the oracle's rules share: numbers and names in words, and what they ask of the truth. */
+/** Helpers shared by the oracle's rules: parsing numbers and names from text, and queries of the ground truth. */
 import { allVoters, type Being, being, company, isMajority, leaders, mayFail, type Truth } from './truth.ts';
 
 export type Rule = readonly [sentence: RegExp, holds: (truth: Truth, ...words: string[]) => boolean];
@@ -9,7 +9,7 @@ export const members = (words: string) => (words.match(/n\d/g) ?? []).map((name)
 export const member = (truth: Truth, name: string): Being => being(truth, Number(name.slice(1)));
 
 export const ranked = (truth: Truth) => allVoters(truth).filter((voter) => being(truth, voter).isUp);
-/** The most votes that anybody reaches directly. */
+/** The most voters that any member reaches directly. */
 export const best = (truth: Truth) =>
   Math.max(0, ...ranked(truth).map((voter) => company(truth, voter).filter((other) => allVoters(truth).includes(other)).length));
 export const majority = ({ voters, outgoing }: Truth) => Math.floor(Math.max(voters.length, outgoing.length) / 2) + 1;
@@ -18,19 +18,19 @@ export const nobodyCan = (truth: Truth) =>
   !ranked(truth).some((voter) => canCommit(truth, voter)) && !leaders(truth).some(({ ordinal }) => canCommit(truth, ordinal));
 export const everybody = (truth: Truth) => [...allVoters(truth), ...truth.learners];
 export const top = (truth: Truth) => leaders(truth)[0];
-/** Of the number of voters, with learners told apart from them. */
+/** Checks a stated number of voters, which must exclude learners. */
 export const isAll = (truth: Truth, words: string) =>
   count(words.replace(/^the | voters$/g, '')) === allVoters(truth).length && words.startsWith('the ') === truth.learners.length > 0;
 export const tolerates = (truth: Truth, spare: string) => mayFail(truth) === count(spare);
 
-/** The writes and reads that wait at this member, and of which no leader has made an entry; in order. */
+/** The writes and reads that wait at this member without a log entry, in order. */
 export const pending = ({ life }: Truth, name: string) =>
   [...life.calls].flatMap(([call, { words, at, endedAt, entry }]) =>
     /^(?:put|get) /.test(words) && `n${at}` === name && endedAt === undefined && entry === undefined ? [call] : [],
   );
 export const isPending = (truth: Truth, name: string) => pending(truth, name).length > 0;
 
-/** It is said that this never happens: whoever looks on later will know. */
+/** Records a claim that something never happens, to be checked later. */
 export function deny({ life }: Truth, sentence: string, hasHappened: (life: Truth['life']) => boolean): boolean {
   if (!hasHappened(life)) life.denied.set(sentence, hasHappened);
   return !hasHappened(life);

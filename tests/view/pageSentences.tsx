@@ -1,6 +1,6 @@
 /**
- * Every sentence that the page would say of a picture, in English: the statement, needed now, the tree for screen readers with its
- * islands, what stands beside members and in their menus, why votes were refused, the log's cells, and the console's hints.
+ * Collects every English sentence that the page would show for a frame: the headline, the quorum status, the accessibility tree
+ * with its islands, member labels and menus, vote refusals, log cells and console hints.
  */
 import { renderToStaticMarkup } from 'react-dom/server';
 import { ENGLISH, sayHint } from '../../src/i18n/index.ts';
@@ -28,13 +28,13 @@ import {
   refusalsOf,
 } from '../../src/view/index.ts';
 
-/** All that these components ask of it. */
+/** The only members that these components read. */
 const house = { selection: createSelection(), settings: createSettings(undefined) } as unknown as House;
 
 /** No member is paused, and no link is slow. */
 const NOTHING = { paused: new Set<number>(), slow: new Map<string, number>() };
 
-/** Where sentences stand. */
+/** The regions that show sentences. */
 const PLACES = {
   statement(frame: Frame) {
     const explanation = explain(frame);
@@ -70,7 +70,7 @@ export function pageSentences(frame: Frame, places: readonly Place[] = ALL): rea
   return places.flatMap((place) => PLACES[place](frame).map((sentence) => [place, sentence] as const));
 }
 
-/** What was said of a fact: most stand for many moments, and to render one takes longer than all the rest. */
+/** Caches the sentences of each status, because most last for many moments and rendering dominates the test's time. */
 const NEEDED = new Map<string, readonly string[]>();
 
 function Needed({ fact }: { readonly fact: ReturnType<typeof neededNow> }) {
@@ -103,7 +103,7 @@ function StageInWords({ frame }: { readonly frame: Frame }) {
   );
 }
 
-/** What a member's menu says beside its verbs: what to expect of one, or what is against it. */
+/** The hints in a member's menu: what an action will do, or why it is unavailable. */
 function menuOf(frame: Frame, member: MemberFrame): readonly string[] {
   const run = { scenario: { checkQuorum: true } };
   const needs = { frame, words: ENGLISH.stage, hampered: NOTHING, run } as unknown as MemberVerbNeeds; // nothing is pressed
@@ -115,7 +115,7 @@ function menuOf(frame: Frame, member: MemberFrame): readonly string[] {
     });
 }
 
-/** What is said of a write whose client gives up now. */
+/** The hint for a write whose client times out now. */
 function outcomeOf(frame: Frame, call: CallFrame): readonly string[] {
   const refused = { code: 'refused', error: 'timeout' } as const;
   const said = sayHint(ENGLISH, informHint({ ...frame, calls: [call] }, refused, undefined, call.client));
@@ -124,7 +124,7 @@ function outcomeOf(frame: Frame, call: CallFrame): readonly string[] {
     .map((sentence) => `${callWords(call)}: ${sentence}`);
 }
 
-/** What is said now of a write that was open before. */
+/** The current hint for a write that was open earlier. */
 function sinceOf(frame: Frame, { call, index, term }: EntryText): readonly string[] {
   const hint: OpenHint = { code: 'refused', error: 'timeout', outcome: 'open', open: { call } };
   return sentencesOf(sayHint(ENGLISH, withBecame(hint, becameOf(frame, hint))))
@@ -132,14 +132,14 @@ function sinceOf(frame: Frame, { call, index, term }: EntryText): readonly strin
     .map((sentence) => `Entry ${index} of term ${term}: ${sentence}`);
 }
 
-/** Beside a put that nobody answered in five seconds, asked of this member. */
+/** The hint for a put to this member that got no response in five seconds. */
 function hintsAt(frame: Frame, name: string): readonly string[] {
   const endpoints = [`${name}:2379`];
   const late = informHint(frame, { code: 'deadline', request: 'put', endpoints, timeout: 5_000_000 }, undefined);
   return sentencesOf(sayHint(ENGLISH, late));
 }
 
-/** Of an index that is claimed twice each claim stays in one piece, with the index in front. */
+/** In a log conflict, each entry's text stays in one piece, prefixed with the index. */
 function neededIn(markup: string): readonly string[] {
   const texts = textsIn(markup, /<(?:p|h2)[ >].*?<\/(?:p|h2)>/g);
   const [, index] = /^Index (\d+), twice$/.exec(texts[0] ?? '') ?? [];

@@ -1,6 +1,6 @@
 /**
- * The picture at any playhead, of a run with crashes, cuts and puts: moving there from anywhere gives the very frame that a
- * fold from the start gives; what did not change is the same object; the timeline and the gears follow the rows.
+ * The frame at any playhead of a run with crashes, cuts and puts. Seeking from anywhere gives the same frame as folding from the
+ * start, unchanged parts keep their identity, and the timeline and the automatic speed follow the rows.
  */
 import fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
@@ -38,7 +38,7 @@ function put(call: number, member: number): Action {
   };
 }
 
-/** Two seconds to elect; then puts, a crash of the leader, a wall, its fall, a restart. */
+/** Two seconds to elect; then puts, a leader crash, a partition, its healing, and a restart. */
 function makeRecording(): { recording: Recording; leader: number } {
   const run = createInlineRun(freshScenario(MEMBERS, 7));
   const recording = createRecording(MEMBERS);
@@ -81,14 +81,14 @@ function fromScratch(recording: Recording, time: number): Frame {
   return project(createProjector(recording, NAMES), time);
 }
 
-describe('the picture at a playhead', () => {
+describe('the frame at a playhead', () => {
   let recording: Recording;
   let leader: number;
   beforeAll(() => {
     ({ recording, leader } = makeRecording());
   });
 
-  it('is the same, however one came there', { tags: 'long' }, () => {
+  it('is the same regardless of the seek path', { tags: 'long' }, () => {
     expect(recording.count).toBeGreaterThan(2_500); // more than one keyframe
     const projector = createProjector(recording, NAMES);
     fc.assert(
@@ -111,7 +111,7 @@ describe('the picture at a playhead', () => {
     expect(after.islands).toBe(after.members === before.members ? before.islands : after.islands);
   });
 
-  it('shows a dead leader as it was, and as a ghost with what its disk keeps', () => {
+  it('shows a crashed leader as it was, and afterwards with what its disk holds', () => {
     const alive = fromScratch(recording, 2.99 * SECOND).members[leader - 1];
     expect(alive).toMatchObject({ role: 'leader', health: 'up' });
     const dead = fromScratch(recording, 3 * SECOND).members[leader - 1];
@@ -119,7 +119,7 @@ describe('the picture at a playhead', () => {
     expect(dead?.log.end).toBe((dead?.durableIndex ?? 0) + 1);
   });
 
-  it('shows a wall from its fall to its healing, its islands, and who of them can commit', () => {
+  it('shows a partition until it is healed, its islands, and which of them can commit', () => {
     expect(fromScratch(recording, 6.99 * SECOND).walls).toEqual([]);
     const split = fromScratch(recording, 9 * SECOND);
     expect(split.walls).toMatchObject([{ id: 1, since: 7 * SECOND }]);
@@ -127,7 +127,7 @@ describe('the picture at a playhead', () => {
     expect(fromScratch(recording, 11.5 * SECOND).walls).toEqual([]);
   });
 
-  it('never lets the flag move back', () => {
+  it('never moves the commit flag backwards', () => {
     const projector = createProjector(recording, NAMES);
     let flag = 0;
     for (let time = 0; time <= END; time += SECOND / 10) {
@@ -171,16 +171,16 @@ describe('the picture at a playhead', () => {
     expect(linked.size).toBeGreaterThan(20);
   });
 
-  it('drives the gears: slow while something decides, as it is while one can only wait', () => {
-    expect(gearOf(fromScratch(recording, 2.5 * SECOND + 5_000))).toBe('decide'); // a put is on its way
-    const silent = fromScratch(recording, 3.24 * SECOND); // the leader is dead, nobody has lost patience yet
+  it('selects the gear: slow motion during a decision, real time while waiting', () => {
+    expect(gearOf(fromScratch(recording, 2.5 * SECOND + 5_000))).toBe('decide'); // a put is in flight
+    const silent = fromScratch(recording, 3.24 * SECOND); // the leader is dead, and no election timer has expired yet
     expect(gearOf(silent)).toBe('wait');
     expect(earliestDeadline(silent)).toBeGreaterThan(3.24 * SECOND);
   });
 });
 
 describe('the timeline', () => {
-  it('has a lane without gaps for each member, a band for each term, and what people did', { tags: 'long' }, () => {
+  it('has a lane without gaps for each member, a band for each term, and the user’s actions', { tags: 'long' }, () => {
     const { recording, leader } = makeRecording();
     const { segments, bands, events, live } = chronicle(createChronicle(MEMBERS), recording);
     expect(live).toBe(END);

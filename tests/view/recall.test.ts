@@ -1,6 +1,6 @@
 /**
- * A recording that begins in the middle of a run, with a picture of that moment, shows from there on what one shows that has it all: the same
- * frames, the same timeline, the same words for entries and keys. With the rows before, it shows the past as well.
+ * A recording restored from a view checkpoint shows the same frames, timeline, entry texts and keys as a complete one. After the
+ * backfill it shows the past as well.
  *
  * @module-tag long
  */
@@ -36,12 +36,12 @@ function begin() {
   return { recording, projector: createProjector(recording, NAMES), timeline: createChronicle(5) };
 }
 
-/** What a frame says, but for the counts of changes. */
+/** A frame's content without its change counters. */
 function said(frame: Frame): unknown {
   return { ...frame, committed: frame.committed.end, members: frame.members.map((member) => ({ ...member, log: member.log.end })) };
 }
 
-test('a picture of a moment stands for all rows before it', () => {
+test('a view checkpoint replaces all rows before it', () => {
   fc.assert(
     fc.property(fc.nat(1_000), fc.nat(40), (seed, stop) => {
       const options = { members: 5, duration: 8 * SECOND, clients: 3, rate: 10 };

@@ -1,6 +1,6 @@
 /**
- * Scenes as a teacher plays them on the page, by seed and deeds: what is said at each moment holds, nothing that was said before turns out
- * false, and the sentence that the scene is for is there.
+ * Scenes as a teacher plays them, given by seed and actions. Every sentence shown is true, no earlier sentence turns out false, and
+ * the sentence that the scene is meant to show appears.
  *
  * @module-tag long
  */
@@ -10,7 +10,7 @@ import { isSo } from './oracle.ts';
 import { pageSentences } from './pageSentences.tsx';
 import { broken } from './truth.ts';
 
-/** Parts n2 and n3 from the others. */
+/** Partitions n2 and n3 from the others. */
 const WALL = {
   type: 'cut',
   cause: 'wall:1',
@@ -18,12 +18,12 @@ const WALL = {
   wall: { x1: 0.5, y1: 0, x2: 0.5, y2: 1 },
 } as const;
 
-/** All that was said, in its order, each sentence once for as long as it stood. */
+/** All sentences shown, in order, without consecutive repeats. */
 function play(seed: number, until: number, ...deeds: readonly Deed[]): readonly string[] {
   return playSlowly(3, seed, until, ...deeds);
 }
 
-/** @param stride virtual ms between two looks */
+/** @param stride virtual ms between two samples */
 function playSlowly(stride: number, seed: number, until: number, ...deeds: readonly Deed[]): readonly string[] {
   const story: string[] = [];
   const complaints = new Set<string>();
@@ -42,7 +42,7 @@ function playSlowly(stride: number, seed: number, until: number, ...deeds: reado
   return story;
 }
 
-it('who loses the rehearsal may win the term, and the one that is ahead is spoken of', () => {
+it('the loser of a PreVote may win the term, and the text follows the front runner', () => {
   const story = play(
     11,
     5_400,
@@ -56,14 +56,14 @@ it('who loses the rehearsal may win the term, and the one that is ahead is spoke
   expect(story).not.toContain('needed: n2 cannot win term 3 any more.');
 });
 
-it('the loser of a rehearsal is not spoken of while another collects the votes that win', () => {
+it('the loser of a PreVote is not mentioned while another candidate collects the winning votes', () => {
   const story = play(7, 5_330, [4_300, { type: 'crash', member: 3 }]);
   const wins = story.indexOf('needed: n5 asks first');
   expect(story.slice(wins).filter((sentence) => /^(?:statement|needed): .*(?:ignored|refused|in vain)/.test(sentence))).toEqual([]);
   expect(story).toContain('statement: n5 leads term 3.');
 });
 
-it('a split vote: nobody won, why, and what comes next', () => {
+it('a split vote: no winner, the reason, and what comes next', () => {
   const story = play(11, 5_500, [4_300, { type: 'crash', member: 1 }, { type: 'electionTimeout', members: [2, 3, 4, 5] }]);
   expect(story).toContain('statement: Nobody won term 3.');
   expect(story).toContain('statement: n2, n3, n4 and n5 each voted for itself, but three votes elect.');
@@ -72,7 +72,7 @@ it('a split vote: nobody won, why, and what comes next', () => {
   expect(story).toContain('statement: n2 leads term 4.');
 });
 
-it('a write on the smaller side of a split: one fate, wherever it is told, also when its time is up', () => {
+it('a write in the minority has the same fate in every region, even after its deadline', () => {
   const story = play(7, 9_700, [4_450, WALL, putAt(3, 4, 'color', 'blue')]);
   const committed = story.findIndex((sentence) => /^needed: At 16: no-op, term 3: committed/.test(sentence));
   const after = story.slice(committed);
@@ -80,7 +80,7 @@ it('a write on the smaller side of a split: one fate, wherever it is told, also 
   expect(after.filter((sentence) => /knows no leader|may still be lost|still open/.test(sentence))).toEqual([]);
 });
 
-it('a write on the larger side, passed on to the leader that was: it is lost, and the new leader never has it', () => {
+it('a write in the majority that is forwarded to the old leader is lost, and the new leader never has it', () => {
   const story = play(7, 9_000, [4_450, WALL, putAt(1, 4, 'color', 'blue')]);
   const elected = story.findIndex((sentence) => /^statement: n\d leads term 3/.test(sentence));
   expect(elected).toBeGreaterThan(0);
@@ -88,21 +88,21 @@ it('a write on the larger side, passed on to the leader that was: it is lost, an
   expect(story.slice(elected).filter((sentence) => /passes the request on|request waits there/.test(sentence))).toEqual([]);
 });
 
-it('a write under a majority is told of while the others ask for votes in vain', () => {
+it('a write in the majority is described while the minority campaigns in vain', () => {
   const story = play(7, 10_000, [4_450, WALL], [9_300, putAt(1, 4, 'color', 'blue')]);
   const asks = story.findIndex((sentence) => /^statement: n[23] .*asks? who would vote/.test(sentence));
   expect(asks).toBeGreaterThan(0);
   expect(story.slice(asks)).toContain('statement: A put is committed.');
 });
 
-it('a put: disks that lack it and answers that are missing are counted apart', () => {
+it('a put: missing disk writes and missing acknowledgements are counted separately', () => {
   const story = playSlowly(1, 7, 4_200);
   const sent = story.indexOf('needed: n4 has it on disk and said so: the ack is on its way.');
   expect(story.slice(sent - 2, sent + 1)).toContain('needed: One more disk must have it.');
   expect(story).toContain('needed: Two more acks decide.');
 });
 
-it('a call that is sent again has waited since its client began', () => {
+it('a retried call has waited since its first attempt', () => {
   const sent = new Set<number>();
   const clocks = new Set<number>();
   actAndLook({ seed: 11, until: 8_000, deeds: [[4_300, { type: 'crash', member: 1 }, putAt(1, 4, 'k', 'v')]] }, ({ frame }) => {

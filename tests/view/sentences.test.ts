@@ -1,6 +1,6 @@
 /**
- * Every sentence that the page would say, at thousands of moments of random lives of a cluster, against an oracle that reads the members
- * themselves. Then the same with a picture in which something is wrong: each kind of mistake is caught, or the first test proves nothing.
+ * Checks every sentence that the page would show, at thousands of moments of random runs, against an oracle that reads the real
+ * members. Then repeats this with corrupted frames, to show that each kind of mistake is caught.
  *
  * @module-tag long
  */
@@ -11,7 +11,7 @@ import { isSo } from './oracle.ts';
 import { type Place, pageSentences } from './pageSentences.tsx';
 import { broken } from './truth.ts';
 
-it('the page says nothing that is not so', () => {
+it('every sentence on the page is true', () => {
   const complaints = new Set<string>();
   let moments = 0;
   // In the last one a write waits with a member that is elected.
@@ -36,7 +36,7 @@ const each = (change: (member: MemberFrame) => Partial<MemberFrame>) => (frame: 
   members: frame.members.map((member) => ({ ...member, ...change(member) })),
 });
 
-/** What is wrong with the picture, where that is said, and a sentence that has to be caught for it. */
+/** A corruption of the frame, the region that shows it, and a sentence that must be caught. */
 const MISTAKES: readonly (readonly [what: string, place: Place, plant: (frame: Frame) => Frame, caught: RegExp])[] = [
   [
     'a learner that counts',
@@ -80,7 +80,7 @@ const MISTAKES: readonly (readonly [what: string, place: Place, plant: (frame: F
   ],
 ];
 
-it('a picture with something wrong in it is caught, each kind', () => {
+it('each kind of corrupted frame is caught', () => {
   const uncaught = new Set(MISTAKES);
   for (let seed = 1; seed <= 30 && uncaught.size > 0; seed++) {
     liveAndLook(seed, 14, ({ frame, truth }) => {

@@ -1,4 +1,7 @@
-/** Each step shows something new: a put at a follower, and the quiet after it, are walked through, and no two pictures in a row are alike. */
+/**
+ * Every step shows something new: stepping through a put at a follower and the idle time after it, no two consecutive frames look
+ * alike.
+ */
 import { expect, it } from 'vitest';
 import { ZERO_ID } from '../../src/base/index.ts';
 import {
@@ -14,7 +17,7 @@ import {
 } from '../../src/sim/index.ts';
 import { createProjector, createRecording, type Frame, project, record, strideOf } from '../../src/view/index.ts';
 
-/** What a person can tell apart; of what flies, that something of its kind does. Acknowledgements repeat themselves. */
+/** The visible differences between frames. Messages count by kind only, because acknowledgements repeat. */
 function look(frame: Frame): string {
   const members = frame.members.map(({ role, term, vote, log, durableIndex, commitIndex }) =>
     [role, term, vote, log.end, durableIndex, commitIndex].join(' '),
@@ -35,7 +38,7 @@ const PUT: Request = {
   ignoreLease: false,
 };
 
-it('of a put at a follower: handed over, entered, written by the leader, then by the others, committed, answered', {
+it('of a put at a follower: forwarded, appended, persisted by the leader, then by the others, committed, answered', {
   tags: 'long',
 }, () => {
   for (const seed of [1, 7, 11]) {
@@ -70,7 +73,7 @@ it('of a put at a follower: handed over, entered, written by the leader, then by
       else if (frame.calls[0]?.state === 'ok') steps.push('answered');
     }
     expect([...new Set(steps)]).toEqual(['handed over', 'entered', 'written by the leader', 'answered']);
-    // Afterwards heartbeats come and are heard: nothing leaps ahead.
+    // Afterwards steps alternate between heartbeats being sent and arriving, without skipping ahead.
     expect(run.kernel.now).toBeLessThan(7 * SECOND);
   }
 });

@@ -1,4 +1,7 @@
-/** Who can split a vote, and whom nobody would hear: from small frames. What comes of it in a cluster is in tests/sim/electionTimeout.test.ts. */
+/**
+ * Which members can split a vote, and which candidate would be ignored, on small frames. tests/sim/electionTimeout.test.ts checks
+ * the outcome in a cluster.
+ */
 import { describe, expect, test } from 'vitest';
 import {
   explain,
@@ -12,7 +15,7 @@ import {
 } from '../../src/view/index.ts';
 import { frameOf, memberOf, quietFrame } from './buildFrame.ts';
 
-const member = (frame: Frame, ordinal: number) => frame.members[ordinal - 1] as MemberFrame; // of the frame
+const member = (frame: Frame, ordinal: number) => frame.members[ordinal - 1] as MemberFrame; // the frame has this member
 
 describe('a vote can be split', () => {
   const neededOf = (frame: Frame) => rivalsOf(frame, member(frame, 2))?.needed;
@@ -21,7 +24,7 @@ describe('a vote can be split', () => {
     expect([2, 3, 4, 5, 6, 7, 8, 9].map((count) => neededOf(quietFrame(count, 1)))).toEqual([undefined, 2, 3, 3, 4, 4, 5, 5]);
   });
 
-  test('by one more while all voters run and nobody leads: the two that are left out could make a third vote', () => {
+  test('by one more while all voters run without a leader: the two that are left out could supply a third vote', () => {
     expect([3, 5, 9].map((count) => neededOf(quietFrame(count, 0)))).toEqual([3, 4, 6]);
   });
 
@@ -32,7 +35,7 @@ describe('a vote can be split', () => {
     expect(newestOf([newer, newest, old])).toBe(newest);
   });
 
-  test('by voters alone, and not by who leads', () => {
+  test('by voters only, and not by the leader', () => {
     const members = [1, 2, 3, 4].map((ordinal) => memberOf(ordinal, '1', 1, ordinal === 1 ? { role: 'leader' } : {}));
     const frame = frameOf([...members, memberOf(5, '1', 1, { isVoter: false, isLearner: true })], { quorum: 3 });
     const rivals = rivalsOf(frame, member(frame, 3));
@@ -41,13 +44,13 @@ describe('a vote can be split', () => {
   });
 });
 
-describe('who stands alone is ignored', () => {
+describe('a lone candidate is ignored', () => {
   test('while all others hear the leader', () => {
     const frame = quietFrame(5, 1);
     expect(heardByOthers(frame, member(frame, 2))?.name).toBe('n1');
   });
 
-  test('not for certain when one of them does not, or nobody leads', () => {
+  test('not for certain if one of them does not, or there is no leader', () => {
     const members = quietFrame(5, 1).members.map((each) => (each.ordinal === 4 ? { ...each, leader: 0 } : each));
     const frame = frameOf(members);
     expect(heardByOthers(frame, member(frame, 2))).toBeUndefined();
@@ -55,7 +58,7 @@ describe('who stands alone is ignored', () => {
   });
 });
 
-test('a timer that is let run out on play is the next one', () => {
+test('a timer with a pending timeout action expires first', () => {
   const members = [1, 2, 3].map((ordinal) => memberOf(ordinal, '1', 1, { leader: 0, timerAt: 900_000 + ordinal }));
   const frame = frameOf(members, { time: 500_000 });
   const said = (shown: Frame) => [explain(shown).why, neededNow(shown)];

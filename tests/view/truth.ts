@@ -1,6 +1,6 @@
 /**
- * What is so, read from the members themselves: their logs, terms and votes, the disks of those that are stopped, and the links between
- * them. It counts everything by trying it out, and knows nothing of how the page finds its sentences.
+ * The ground truth, read from the real members: their logs, terms and votes, the disks of stopped ones, and the links. It computes
+ * everything by brute force, independently of the view's code.
  */
 import { PLAIN_RANGE, range } from '../../src/engine/kv/index.ts';
 import { raftLastIndex, raftTermAt } from '../../src/engine/raft/index.ts';
@@ -11,27 +11,27 @@ export interface Being {
   readonly isUp: boolean;
   readonly role: 'leader' | 'candidate' | 'pre-candidate' | 'follower';
   readonly term: number;
-  /** Ordinals; 0 = nobody. */
+  /** Ordinals; 0 = none. */
   readonly vote: number;
   readonly leader: number;
   readonly committed: number;
   readonly applied: number;
-  /** Of a key in its store; undefined = there is none. */
+  /** The value of a key in its store; undefined = no such key. */
   readonly valueOf: (key: string) => string | undefined;
   /** Its store refuses puts. */
   readonly isFull: boolean;
-  /** Of a stopped one: of its disk. */
+  /** For a stopped member, the log on its disk. */
   readonly last: number;
   readonly termAt: (index: number) => number;
   /** Highest index that a crash would leave. */
   readonly onDisk: number;
-  /** Up to where it knows others' logs to be like its own, by ordinal; itself too. */
+  /** Match index of each member, by ordinal, including itself. */
   readonly matches: ReadonlyMap<number, number>;
-  /** Who has voted for it, when it asked last. */
+  /** The votes that it received in its last campaign. */
   readonly granted: readonly number[];
-  /** When its patience ends, µs; 0 = it has no end. */
+  /** When its election timer expires, µs; 0 = never. */
   readonly patience: number;
-  /** To whom it is connected, by ordinal, and since when, µs. */
+  /** Its connections by ordinal, with their start time, µs. */
   readonly connected: ReadonlyMap<number, number>;
 }
 
@@ -44,34 +44,33 @@ export interface Truth {
   readonly learners: readonly number[];
   /** Whether what one sends to another is lost. */
   readonly isCut: (from: number, to: number) => boolean;
-  /** A wall is among what cuts the link, in one direction or both. */
+  /** A partition is among the causes that cut the link, in either direction. */
   readonly isWalled: (a: number, b: number) => boolean;
   readonly life: Life;
 }
 
-/** What has to be remembered. */
+/** State accumulated over the run. */
 export interface Life {
   /** Term of each entry that any member ever knew to be committed, by index. */
   readonly decided: Map<number, number>;
-  /** Who votes and who does not, while nobody runs who could tell. */
+  /** The last known configuration, for when no member is running. */
   config: Pick<Truth, 'voters' | 'outgoing' | 'learners'>;
-  /** What clients asked, by call. */
+  /** The clients' requests, by call. */
   readonly calls: Map<number, Asked>;
-  /** Whom each member has voted for, by term: a stopped one cannot be asked. */
+  /** Each member's vote by term, because a stopped member cannot be queried. */
   readonly votes: Map<number, Map<number, number>>;
-  /** Whose process has run, by ordinal. */
+  /** The members whose process has run, by ordinal. */
   readonly ran: Set<number>;
   /** When each member last asked for votes, by ordinal, µs. */
   readonly asked: Map<number, number>;
   /** When each term got its leader, µs. */
   readonly led: Map<number, number>;
-  /** Who leads or led each term, by ordinal. */
+  /** The leader of each term, as an ordinal. */
   readonly won: Map<number, number>;
-  /** What was said never to happen, by sentence: whether it has. */
+  /** For each sentence that said something would never happen: a check whether it has. */
   readonly denied: Map<string, (life: Life) => boolean>;
 }
 
-/** Nothing has happened yet. */
 export function newLife(): Life {
   return {
     decided: new Map(),
@@ -86,18 +85,18 @@ export function newLife(): Life {
   };
 }
 
-/** Sentences said before that have turned out false. */
+/** Earlier sentences that have turned out false. */
 export function broken({ life }: Truth): readonly string[] {
   return [...life.denied].filter(([, hasHappened]) => hasHappened(life)).map(([sentence]) => sentence);
 }
 
 export interface Asked {
   readonly words: string;
-  /** Ordinal of who was asked. */
+  /** Ordinal of the member that it was sent to. */
   readonly at: number;
   /** undefined = it is open. */
   readonly endedAt: number | undefined;
-  /** The newest that a leader made of it. */
+  /** Its latest log entry. */
   readonly entry: { readonly term: number; readonly index: number } | undefined;
 }
 
@@ -109,7 +108,7 @@ const ROLES = {
 } as const;
 
 export function truthOf({ kernel, hosts }: InlineRun, life: Life): Truth {
-  const placeOf = (id: string) => kernel.places.get(id as never) ?? 0; // a member's id, or the one that stands for nobody
+  const placeOf = (id: string) => kernel.places.get(id as never) ?? 0; // a member's id, or the zero id
   const beings = kernel.members.map(({ ordinal, disk }): Being => {
     const host = hosts.get(ordinal);
     const raft = host?.member.raft;
@@ -208,7 +207,7 @@ export function isMajority({ voters, outgoing }: Truth, of: readonly number[]): 
   );
 }
 
-/** All whom it meets, itself too. */
+/** All members that it reaches, including itself. */
 export function company(truth: Truth, member: number): readonly number[] {
   return truth.beings.map(({ ordinal }) => ordinal).filter((other) => meet(truth, member, other));
 }
@@ -221,7 +220,7 @@ export function leaders({ beings }: Truth): readonly Being[] {
   return beings.filter(({ isUp, role }) => isUp && role === 'leader').sort((a, b) => b.term - a.term);
 }
 
-/** Whether the cluster goes on when these fail: the newest leader is left with a majority, or somebody can be elected. */
+/** Whether the cluster survives these failures: the latest leader keeps a majority, or another member can be elected. */
 export function goesOnWithout(truth: Truth, lost: readonly number[]): boolean {
   const [leader] = leaders(truth);
   return truth.beings.some((candidate) => {
@@ -243,7 +242,7 @@ export function isNewer(one: Being, other: Being): boolean {
   return a > b || (a === b && one.last > other.last);
 }
 
-/** How many of the voters that run may fail, whichever they are; -1: it does not go on even now. */
+/** How many running voters may fail, whichever they are; -1 = the cluster is already unavailable. */
 export function mayFail(truth: Truth): number {
   const running = allVoters(truth).filter((voter) => being(truth, voter).isUp);
   const lastOf = ({ ordinal, last, termAt, role, term }: Being) =>
@@ -263,10 +262,10 @@ export function mayFail(truth: Truth): number {
   return fewest - 1;
 }
 
-/** By situation: thousands of moments are alike. */
+/** Cached by situation, because thousands of moments are alike. */
 const KNOWN = new Map<string, number>();
 
-/** Takes in what members know to be committed. */
+/** Records what the members know to be committed. */
 export function remember({ beings, life }: Truth): void {
   for (const { ordinal, isUp, term, vote, committed, termAt } of beings) {
     if (vote !== 0) life.votes.set(term, (life.votes.get(term) ?? new Map()).set(ordinal, vote));

@@ -1,4 +1,4 @@
-/** A bus that goes on from the end of the first run's opening is the one that has played it. */
+/** A bus that resumes from the prebuilt state behaves exactly like one that simulated the opening sequence. */
 import { wrap } from 'comlink';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { startBus } from '../../src/workers/bus.ts';
@@ -20,14 +20,14 @@ function noWorker(): never {
   throw new Error('an opening is played in the bus itself');
 }
 
-/** @returns what each advance tells, and in the end what the members are */
+/** Returns each advance's batch, and the members' final digests. */
 async function play(from: Beginning | undefined, goals: readonly number[]) {
   const [control, rows] = [new MessageChannel(), new MessageChannel()];
   ports.push(control.port1, rows.port1);
   startBus(noWorker)({ control: control.port2, rows: rows.port2 });
   const bus = wrap<BusControl>(control.port1);
   const { scenario, journal, pacing } = FIRST;
-  // Asked for before the bus has been started, as a page does.
+  // Requested before the bus has started, as the page does.
   const first = advance(goals[0] ?? 0);
   await bus.start(scenario, journal, pacing, from);
   const batches = [await first];
@@ -42,7 +42,7 @@ async function play(from: Beginning | undefined, goals: readonly number[]) {
   }
 }
 
-it('it tells what comes next, to the letter', async () => {
+it('it sends exactly the same batches', async () => {
   const later = [FIRST.openAt + 30_000, FIRST.openAt + 200_000, FIRST.openAt + 3_000_000];
   const played = await play(undefined, [FIRST.openAt, ...later]);
   const goneOn = await play(FIRST_TOLD, later);

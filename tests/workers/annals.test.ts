@@ -1,6 +1,6 @@
 /**
- * Annals that go on from a checkpoint tell what those tell that have repeated the whole run: of members, watches and leases, and in the next
- * checkpoint. Once the past is put before them they know it as well.
+ * A checkpoint writer that starts from a checkpoint reports the same members, watches, leases and later checkpoints as one that
+ * replayed the whole run. Once the earlier history is prepended, it covers that as well.
  *
  * @module-tag long
  */
@@ -13,7 +13,7 @@ import { type Checkpoint, readCheckpoint } from '../../src/workers/checkpoint.ts
 
 const END = 15 * SECOND;
 
-/** What a checkpoint says, however it is stored. */
+/** A checkpoint's content, independent of its packing. */
 function contentOf(checkpoint: Checkpoint): unknown {
   const { parts: _parts, ...rest } = checkpoint;
   const { picture, news, thrown } = readCheckpoint(checkpoint).told();
@@ -21,7 +21,7 @@ function contentOf(checkpoint: Checkpoint): unknown {
   return { ...rest, news, thrown, position: fold.position, calls: fold.calls, counts: [entries.end, changes.end, turns.end] };
 }
 
-test('annals from a checkpoint are those of the whole run', () => {
+test('a history from a checkpoint matches that of the whole run', () => {
   fc.assert(
     fc.property(fc.nat(1_000), fc.integer({ min: 1, max: END }), fc.integer({ min: 1, max: END }), (seed, a, b) => {
       const [at, later] = [Math.min(a, b), Math.max(a, b)];

@@ -1,4 +1,7 @@
-/** The page's clock: brakes at once, speeds up softly, jumps over no deadline, and counts a hidden tab as one short frame. */
+/**
+ * The playback clock brakes immediately, accelerates smoothly, skips no election deadline, and counts a hidden tab as one short
+ * frame.
+ */
 import { describe, expect, it } from 'vitest';
 import { createProjector, createRecording, type Frame } from '../../src/view/index.ts';
 import { brake, clampToDeadline, createClock, frameBudget, restClock, shownFactor } from '../../src/workers/clock.ts';
@@ -6,7 +9,7 @@ import { brake, clampToDeadline, createClock, frameBudget, restClock, shownFacto
 const base = createProjector(createRecording(3), ['n1', 'n2', 'n3']).frame;
 const member = { ...base.members[0], health: 'up', role: 'follower', leader: 1, timerAt: 5_000_000 } as Frame['members'][number];
 
-/** Everybody hears n1: calm. */
+/** All members hear n1: gear 'calm'. */
 const calm: Frame = {
   ...base,
   time: 4_000_000,
@@ -16,9 +19,9 @@ const calm: Frame = {
     { ...member, ordinal: 3 },
   ],
 };
-/** Nobody leads: one can only wait. */
+/** No leader: gear 'wait'. */
 const waiting: Frame = { ...calm, members: calm.members.map((other) => ({ ...other, role: 'follower', leader: 0 })) };
-/** A vote flies: something decides. */
+/** A vote request is in flight: gear 'decide'. */
 const flight = {
   id: 1,
   kind: 'vote',
@@ -35,7 +38,7 @@ const flight = {
 const deciding: Frame = { ...waiting, flights: [flight] };
 
 describe('the clock', () => {
-  it('brakes in the very frame, and speeds up over several', () => {
+  it('brakes within one frame, and accelerates over several', () => {
     const clock = createClock();
     frameBudget(clock, 0, waiting);
     for (let ms = 16; ms < 2_000; ms += 16) frameBudget(clock, ms, waiting);
@@ -47,7 +50,7 @@ describe('the clock', () => {
     expect(clock.factor).toBeLessThan(1 / 20);
   });
 
-  it('counts no time twice when a frame is older than what has passed since', () => {
+  it('counts no time twice when a frame’s timestamp is earlier than the last call', () => {
     const clock = createClock();
     clock.pace = 1;
     const worth = [100, 112, 108, 116].map((ms) => frameBudget(clock, ms, calm));
@@ -72,15 +75,15 @@ describe('the clock', () => {
     expect(frameBudget(clock, 120_000, calm)).toBe(0);
   });
 
-  it('stops at the first deadline, and goes on behind it', () => {
+  it('stops at the first election deadline, and then continues past it', () => {
     const clock = createClock();
     expect(clampToDeadline(clock, 4_990_000, 5_100_000, waiting)).toBe(5_000_001);
     expect(clampToDeadline(clock, 5_000_001, 5_100_000, waiting)).toBe(5_100_000);
     clock.pace = 2;
-    expect(clampToDeadline(clock, 4_990_000, 5_100_000, waiting)).toBe(5_100_000); // a hand on the dial fixes the speed
+    expect(clampToDeadline(clock, 4_990_000, 5_100_000, waiting)).toBe(5_100_000); // a manual speed is not clamped
   });
 
-  it('is slow as soon as somebody acts, unless a hand has fixed it', () => {
+  it('slows down as soon as the user acts, unless the speed is manual', () => {
     const clock = createClock();
     clock.factor = 1;
     brake(clock);

@@ -1,4 +1,7 @@
-/** A checkpoint is taken only by the engine that wrote it, and only for a run that has come by its moment; any other is played from its start. */
+/**
+ * A checkpoint is only used by the engine build that wrote it, and only for a run that passes through it; otherwise the run is
+ * replayed from the start.
+ */
 import { expect, test } from 'vitest';
 import type { JournalEntry } from '../../src/sim/index.ts';
 import type { Checkpoint } from '../../src/workers/checkpoint.ts';
@@ -6,11 +9,11 @@ import { fits } from '../../src/workers/earlier.ts';
 
 const entry = (at: number, order: number): JournalEntry => ({ at, order, action: { type: 'crash', member: 1 } });
 const journal = [entry(10, 0), entry(20, 1), entry(30, 2)];
-const from = { engine: 'a', at: 25, done: 2 } as Checkpoint; // as much as is looked at
+const from = { engine: 'a', at: 25, done: 2 } as Checkpoint; // only the fields that are read
 
-test('fits', () => {
+test('a matching checkpoint is accepted', () => {
   expect(fits(from, 'a', { journal, openAt: 25 })).toBe(true);
-  expect(fits({ ...from, at: 30 }, 'a', { journal, openAt: 40 })).toBe(true); // what is done at that moment comes after it
+  expect(fits({ ...from, at: 30 }, 'a', { journal, openAt: 40 })).toBe(true); // an action at the checkpoint's time comes after it
   expect(fits({ ...from, at: 5, done: 0 }, 'a', { journal, openAt: 40 })).toBe(true);
 });
 
@@ -21,6 +24,6 @@ test.each([
   ['more had been done', { ...from, done: 4 }, 'a', 40],
   ['something else had been done', { ...from, done: 1 }, 'a', 40],
   ['it is before what had been done', { ...from, at: 20 }, 'a', 40],
-])('does not fit: %s', (_why, checkpoint, engine, openAt) => {
+])('does not match: %s', (_why, checkpoint, engine, openAt) => {
   expect(fits(checkpoint, engine, { journal, openAt })).toBe(false);
 });

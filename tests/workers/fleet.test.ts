@@ -1,4 +1,4 @@
-/** Members that begin in their bus and go over to workers of their own, each at its time, are those of a run that has one thread. */
+/** Members that start inline in the bus and migrate to workers at different times behave exactly as in a single-threaded run. */
 import { expect, it } from 'vitest';
 import {
   act,
@@ -17,7 +17,7 @@ import { createFleet, type Fleet } from '../../src/workers/fleet.ts';
 import { startMember } from '../../src/workers/member.ts';
 import type { MemberOrder } from '../../src/workers/protocol.ts';
 
-/** Workers that read their code until the test says that they have it; what they are asked meanwhile waits. `failing` ones end as they take over. */
+/** Fake workers that queue requests until the test marks them as loaded. `failing` ones fail when they take over a member. */
 function slowWorkers(failing: readonly number[] = []) {
   const orders: string[] = [];
   const reading = new Map<number, () => void>();
@@ -42,7 +42,7 @@ function slowWorkers(failing: readonly number[] = []) {
       isReady = true;
       for (const order of early.splice(0)) tell(order);
     });
-    return worker as unknown as Worker; // a fleet uses nothing else of it
+    return worker as unknown as Worker; // the pool uses no other members
   };
   return { start, orders, read: (member: number) => reading.get(member)?.() };
 }
@@ -54,7 +54,7 @@ async function runTo(kernel: Kernel, fleet: Fleet, seconds: number): Promise<voi
   takeReleased(kernel);
 }
 
-it('carries a run on as one thread does, while its members go over one by one', async () => {
+it('matches the single-threaded run while its members migrate one by one', async () => {
   const scenario = freshScenario(5, 7);
   const inline = createInlineRun(scenario);
   const kernel = createKernel(scenario);
@@ -76,7 +76,7 @@ it('carries a run on as one thread does, while its members go over one by one', 
   workers.read(1);
   await goTo(4);
   expect(workers.orders.filter((order) => !order.startsWith('run'))).toEqual(['digest 1', 'digest 2', 'takeOver 1']);
-  // One that is stopped while its worker reads keeps nobody waiting; it boots in a worker of its own, and the others follow.
+  // A member stopped while its worker loads blocks no other; it reboots in its own worker, and the others follow.
   both({ type: 'crash', member: 2 });
   await goTo(5);
   both({ type: 'restart', member: 2 });
@@ -92,7 +92,7 @@ it('carries a run on as one thread does, while its members go over one by one', 
   expect(await Promise.all([1, 2, 3, 4, 5].map((member) => fleet.digest(member)))).toEqual(digestsInline(inline));
 });
 
-it('keeps a member whose worker fails as it takes over', async () => {
+it('keeps a member inline if its worker fails during the migration', async () => {
   const scenario = freshScenario(3, 7);
   const inline = createInlineRun(scenario);
   const kernel = createKernel(scenario);

@@ -1,11 +1,11 @@
-/** What a repeated run means at any moment is what it means when it is played up to there. */
+/** The state digest of a replayed run at any moment equals that of a run played up to that moment. */
 import { expect, it } from 'vitest';
 import { createHistory, followRun, SECOND } from '../../src/sim/index.ts';
 import { createMeaning } from '../../src/workers/meaning.ts';
 import { preparedState } from '../runs/lectures.ts';
 import { play } from '../runs/play.ts';
 
-it('is the same, in whatever order it is asked for', { tags: 'long' }, () => {
+it('is the same regardless of query order', { tags: 'long' }, () => {
   const run = preparedState(3);
   const meaning = createMeaning();
   const history = createHistory(run.scenario, { take: ({ news }) => meaning.take(news), mark: () => undefined });

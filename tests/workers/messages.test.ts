@@ -1,6 +1,6 @@
 /**
- * 2,000 messages that nobody of ours would send, to members, bus and historian: each is answered, or refused with a reason; nothing hangs,
- * nothing is lost, and a bus that has refused goes on. Workers are stood in for by ports of Node, with everything cloned on its way.
+ * Sends 2,000 malformed messages to members, the bus and the historian. Each is answered or rejected with a reason, nothing hangs
+ * or is lost, and a bus continues after a rejection. Node's message ports stand in for workers, so everything is cloned.
  */
 import { type Remote, wrap } from 'comlink';
 import fc from 'fast-check';
@@ -17,7 +17,7 @@ afterEach(() => {
   for (const close of closing.splice(0)) close();
 });
 
-/** Whatever survives a clone: what a port can carry. */
+/** Any value that survives structured cloning. */
 const anything = fc
   .anything({ withBigInt: true, withDate: true, withMap: true, withTypedArray: true, withNullPrototype: false })
   .filter((value) => {
@@ -34,7 +34,7 @@ const odd = fc.oneof(
 );
 
 describe('a member', () => {
-  it('answers every order once, under its number', { tags: 'long' }, () => {
+  it('answers every request once, with its number', { tags: 'long' }, () => {
     const boot = bootOrder();
     const order = fc.oneof(
       anything,
@@ -86,7 +86,7 @@ describe('a member', () => {
 });
 
 describe('a bus', () => {
-  it('answers every advance, and goes on after those that it refuses', { tags: 'long' }, async () => {
+  it('answers every advance, and continues after those that it rejects', { tags: 'long' }, async () => {
     const bus = await openBus();
     const advance = fc.oneof(
       anything,
@@ -110,7 +110,10 @@ describe('a bus', () => {
     expect('failure' in last ? last.failure : last.now).toBe(bus.now);
   });
 
-  it('does an action or says why not, and lets time pass after either', { tags: 'long', timeout: 60_000 }, async () => {
+  it('performs an action or rejects it with a reason, and can advance after either', {
+    tags: 'long',
+    timeout: 60_000,
+  }, async () => {
     const bus = await openBus();
     await bus.advance({ until: 3 * SECOND, stop: undefined });
     const put = callAction(1, {
@@ -146,13 +149,13 @@ describe('a bus', () => {
       const batch = await bus.advance({ until: bus.now + 5_000, stop: undefined });
       if ('failure' in batch) throw new Error(`after ${JSON.stringify(message)}: ${batch.failure}`);
       told.thrown += batch.thrown.length;
-      // A member that threw, or was crashed, is started again: the next message finds somebody.
+      // Restart a member that threw or was crashed, so that the next message has a recipient.
       for (const member of [1, 2, 3]) await bus.control.act({ type: 'restart', member });
     }
     expect(told.done + told.refused).toBe(400);
     expect(told.done).toBeGreaterThan(60);
     expect(told.refused).toBeGreaterThan(100);
-    // No call is lost: whoever still waits is answered, or ends with its time.
+    // No call is lost: each open one gets a response or times out.
     await bus.control.act({
       type: 'heal',
       cause: 'all',
@@ -171,7 +174,7 @@ describe('a bus', () => {
 });
 
 describe('a historian', () => {
-  it('answers every question, and follows on after those that it refuses', { tags: 'long' }, async () => {
+  it('answers every query, and continues after those that it rejects', { tags: 'long' }, async () => {
     const { port1, port2 } = channel();
     startHistorian({ control: port2 });
     const historian: Remote<HistorianControl> = wrap<HistorianControl>(port1);
@@ -204,7 +207,7 @@ describe('a historian', () => {
   });
 });
 
-/** The record with some of its fields odd or gone. */
+/** The record with some fields corrupted or removed. */
 function spoilt<T>(good: T): fc.Arbitrary<T> {
   const keys = Object.keys(good as object);
   return fc.tuple(fc.subarray(keys, { maxLength: 2 }), odd, fc.boolean()).map(([spoilt, value, gone]) => {
@@ -234,7 +237,7 @@ function delivery(): fc.Arbitrary<unknown> {
   });
 }
 
-/** Calls have numbers of their own, or the bus answers for another one. */
+/** Call numbers must be unique, or the bus answers for a different call. */
 function numbered(action: unknown, next: () => number): unknown {
   if (typeof action !== 'object' || action === null || !('type' in action) || action.type !== 'call' || !('call' in action))
     return action;
@@ -293,7 +296,7 @@ async function openBus(): Promise<OpenBus> {
   };
 }
 
-/** What a bus sees of a member's worker. */
+/** A fake member worker, as the bus sees it. */
 function startStandIn(): Worker {
   const { port1, port2 } = channel();
   const tell = startMember((answer) => port2.postMessage(answer));

@@ -1,4 +1,4 @@
-// A run that has no room for more requests stands, and programs outside wait; in the run that takes its place they are answered. Runs are made up.
+// A run whose request budget is used up pauses, and external clients wait; the run that replaces it answers them. Runs are faked.
 // @module-tag long
 import { expect, it, vi } from 'vitest';
 import { openTarget, TAB, VISITOR } from '../../src/channel/index.ts';
@@ -12,7 +12,7 @@ import { connectEnds } from '../channel/pair.ts';
 const GET = rangeRequest('a', '');
 const settled = () => new Promise((fulfil) => setImmediate(fulfil));
 
-/** @param requests that have been asked of it */
+/** @param requests the number of requests already in its journal */
 function runWith(requests: number) {
   const entry = { at: 0, order: 0, action: { type: 'call', request: GET } } as JournalEntry;
   const journal = Array.from({ length: requests }, () => entry);
@@ -34,11 +34,11 @@ function runWith(requests: number) {
     target: () => target as unknown as ConsoleTarget,
     pause: paused,
     setPace: () => undefined,
-  } as unknown as Run; // no more of a run is looked at
+  } as unknown as Run; // no other members are read
   return { run, asked, paused };
 }
 
-it('lets programs wait where there is no room for what they ask', async () => {
+it('makes clients wait when the request budget is used up', async () => {
   vi.stubGlobal(
     'Worker',
     class {

@@ -1,4 +1,4 @@
-// How fast a run goes while programs outside ask it: as the wall clock, unless somebody has chosen otherwise.
+// While external clients are connected a run plays in real time, unless the user has chosen another speed.
 import { expect, test } from 'vitest';
 import { openOutsidePace } from '../../src/workers/outsidePace.ts';
 import type { Pace } from '../../src/workers/run.ts';
@@ -13,7 +13,7 @@ function runAt(first: Pace) {
   };
 }
 
-test('time keeps up with a program, and has its own pace again when that is gone', () => {
+test('switches to real time while a client is connected, and back when it has gone', () => {
   const run = runAt('auto');
   const pace = openOutsidePace(run, undefined);
   pace.begin();
@@ -22,7 +22,7 @@ test('time keeps up with a program, and has its own pace again when that is gone
   expect([run.state().pace, pace.chosen()]).toEqual(['auto', undefined]);
 });
 
-test("that its program has gone is nobody's choice, for whoever hears of the new pace and looks", () => {
+test('a subscriber does not mistake the reset after a disconnect for the user’s choice', () => {
   const run = runAt('auto');
   const pace = openOutsidePace({ ...run, setPace: (next) => [run.setPace(next), pace.chosen()] }, undefined);
   pace.begin();
@@ -32,7 +32,7 @@ test("that its program has gone is nobody's choice, for whoever hears of the new
 });
 
 test.each(['button', 'menu'])(
-  'requests are watched by the %s also when the next program comes, until somebody has seen enough',
+  'automatic speed chosen with the %s persists for the next client, until the user turns it off',
   (by) => {
     const run = runAt('auto');
     const pace = openOutsidePace(run, undefined);

@@ -1,4 +1,4 @@
-// What programs outside may still ask of a run is told from its journal, however far that has grown between two looks.
+// The request budget is computed from the journal, however much that has grown between two checks.
 // @module-tag long
 import { expect, it } from 'vitest';
 import { rangeRequest } from '../../src/console/index.ts';
@@ -8,7 +8,7 @@ import { MOST_REQUESTS, openRoom } from '../../src/workers/outsideRoom.ts';
 const entryOf = (request: object): JournalEntry => ({ at: 1, order: 1, action: { type: 'call', request } as never });
 const put = (size: number) => ({ type: 'put', key: 'a', value: 'x'.repeat(size) });
 
-it('has an end after so many requests', () => {
+it('is used up after the maximum number of requests', () => {
   const journal: JournalEntry[] = [{ at: 0, order: 0, action: { type: 'crash', member: 1 } }];
   const room = openRoom(() => journal);
   expect(room()).toBe('ample');
@@ -19,7 +19,7 @@ it('has an end after so many requests', () => {
   expect(room()).toBe('none');
 });
 
-it('has one after so much that was put, also by transactions', () => {
+it('is used up after the maximum size of put values, including those in transactions', () => {
   const journal: JournalEntry[] = [];
   const room = openRoom(() => journal);
   for (let i = 0; i < 20; i++) journal.push(entryOf(put(1_000_000)));

@@ -1,10 +1,10 @@
-/** When the page hears of a run: in beats while time runs, at once while it stands. */
+/** Run state is published in throttled ticks during playback, and immediately while paused. */
 import { describe, expect, test } from 'vitest';
 import type { Frame } from '../../src/view/index.ts';
 import type { RunState } from '../../src/workers/index.ts';
 import { createTeller } from '../../src/workers/teller.ts';
 
-/** A run whose picture changes whenever a test says so, and whose page takes `busy` ms over each beat. */
+/** A fake run whose frame changes on demand, and whose page takes `busy` ms to render each tick. */
 function told(playing: boolean, busy = 17) {
   const picture = { frame: { time: 0 } as Frame, revision: 0 };
   const first = { phase: 'ready', playing, revision: 0 } as RunState;
@@ -18,7 +18,7 @@ function told(playing: boolean, busy = 17) {
     picture.frame = { time: picture.revision } as Frame;
     teller.tell();
   };
-  /** The browser's frames until then, with a change in each. */
+  /** Runs animation frames until then, with a change in each. */
   const run = (until: number) => {
     while (now < until) {
       change();
@@ -30,8 +30,8 @@ function told(playing: boolean, busy = 17) {
   return { teller, picture, heard, change, run };
 }
 
-describe('while time runs', () => {
-  test('changes of many frames are told together, ten times a second', () => {
+describe('during playback', () => {
+  test('changes of many frames are published together, ten times a second', () => {
     const { heard, run, teller, picture } = told(true);
     run(1_000);
     expect(heard.length).toBeGreaterThanOrEqual(8);
@@ -39,7 +39,7 @@ describe('while time runs', () => {
     expect(teller.told().time).toBeLessThanOrEqual(picture.revision);
   });
 
-  test('what came of a deed is told in the next frame', () => {
+  test('the result of an action is published in the next frame', () => {
     const { teller, change, heard, run } = told(true);
     run(200);
     teller.frame(210);
@@ -53,7 +53,7 @@ describe('while time runs', () => {
     expect(heard.length).toBe(before + 1);
   });
 
-  test('a page that takes long over it hears less often, and has most of its time for the rest', () => {
+  test('a page that renders slowly gets fewer ticks, and keeps most of its time for animation', () => {
     const { heard, run } = told(true, 100);
     run(4_000);
     expect(heard.length).toBeGreaterThanOrEqual(7);
@@ -61,7 +61,7 @@ describe('while time runs', () => {
   });
 });
 
-test('while time stands everything is told at once', () => {
+test('while paused everything is published immediately', () => {
   const { heard, change, teller, picture } = told(false);
   change();
   change();
@@ -69,7 +69,7 @@ test('while time stands everything is told at once', () => {
   expect(teller.told()).toBe(picture.frame);
 });
 
-test('a pause says how things are at that moment', () => {
+test('a pause publishes the current frame', () => {
   const { teller, change, picture, run } = told(true);
   run(40);
   change();

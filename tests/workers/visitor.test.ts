@@ -1,4 +1,4 @@
-// What somebody outside sees of a run whose time stands, or whose past is shown: questions that wait, and none of them is lost or asked twice.
+// An external client's requests are queued while the run is paused or shows the past; none is lost or sent twice.
 import { expect, it } from 'vitest';
 import type { ConsoleTarget, TargetCall } from '../../src/console/index.ts';
 import { freshScenario } from '../../src/sim/index.ts';
@@ -48,7 +48,7 @@ function setUp() {
   return { asked, answers, visitor, open };
 }
 
-it('asks what has waited, once, by the name that the member has in the run', () => {
+it('sends a queued request once, to the member’s simulated address', () => {
   const { asked, answers, visitor, open } = setUp();
   const heard: unknown[] = [];
   visitor.target.request(put('a'), (outcome) => heard.push(outcome));
@@ -61,7 +61,7 @@ it('asks what has waited, once, by the name that the member has in the run', () 
   expect([heard.length, visitor.asked()]).toEqual([1, 0]);
 });
 
-it('tells of members by the ports at which they are reached', () => {
+it('reports members with their local ports', () => {
   const { answers, visitor, open } = setUp();
   open();
   let heard: unknown;
