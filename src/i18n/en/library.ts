@@ -34,6 +34,7 @@ export const library = {
   dropped: (done: string, limit: number) => `${done === '' ? '' : `${done}. `}Oldest recent run deleted (limit: ${limit})`,
   unreadable: 'That run could not be read from this browser’s storage.',
   autosaveFailed: 'Autosave failed and is retrying. Closing or reloading now may lose changes.',
+  nothingStored: 'This browser keeps nothing for this page so far. Retrying; changes may be lost.',
   autosaveResumed: 'Autosave works again',
   gone: (name: string) => `${name} is no longer there: another tab may have deleted it.`,
 };

@@ -34,6 +34,7 @@ export const library: typeof english = {
   dropped: (done, limit) => `${done === '' ? '' : `${done}。`}最近的运行超过 ${limit} 个，已删除最早的`,
   unreadable: '无法从浏览器存储中读取这次运行。',
   autosaveFailed: '自动保存失败，正在重试。现在关闭或刷新可能丢失改动。',
+  nothingStored: '浏览器暂时无法保存本页，正在重试。改动可能丢失。',
   autosaveResumed: '自动保存已恢复',
   gone: (name) => `${name} 已经不在了：可能在另一个标签页里被删除了。`,
 };

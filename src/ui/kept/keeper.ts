@@ -18,8 +18,9 @@ const MOST_REPEATED = 20_000;
 /** A checkpoint that took long waits longer for the next: so many times what it took. */
 const REST = 10;
 
-/** Starts autosave. A failed write is retried with backoff. */
-export function autosave(house: House, shelf: Shelf): void {
+/** Starts autosave. A failed write is retried with backoff. @param isRestored the run was read from the database */
+export function autosave(house: House, shelf: Shelf, isRestored: boolean): void {
+  let isStored = isRestored;
   let before: readonly unknown[] = [];
   let time: readonly number[] = [];
   let writtenAt = Number.NEGATIVE_INFINITY;
@@ -73,7 +74,8 @@ export function autosave(house: House, shelf: Shelf): void {
         before = [];
         retryAt = performance.now() + retryDelayMs(failures);
       }
-      reportWrite(house, 'run', failures);
+      isStored ||= failures === 0;
+      reportWrite(house, 'run', failures, isStored);
     };
     work.then(
       () => settle(0),

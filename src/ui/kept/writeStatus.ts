@@ -6,15 +6,21 @@ type Source = 'run' | 'branches' | 'database';
 
 const failing = new Set<Source>();
 
-/** A single failure is retried without a message. @param failureCount consecutive failures; 0 after a success */
-export function reportWrite({ toasts }: Pick<House, 'toasts'>, source: Source, failureCount: number): void {
+/**
+ * A single failure is retried without a message.
+ *
+ * @param failureCount consecutive failures; 0 after a success
+ * @param isStored an earlier state of the tab's run is in the database
+ */
+export function reportWrite({ toasts }: Pick<House, 'toasts'>, source: Source, failureCount: number, isStored = true): void {
   const wasFailing = failing.size > 0;
   if (failureCount === 0) failing.delete(source);
   else if (failureCount > 1) failing.add(source);
   const isFailing = failing.size > 0;
   if (isFailing === wasFailing) return;
+  const failure = isStored ? 'autosaveFailed' : 'nothingStored';
   toasts.getState().show({
-    say: (words) => libraryWords(words)[isFailing ? 'autosaveFailed' : 'autosaveResumed'],
+    say: (words) => libraryWords(words)[isFailing ? failure : 'autosaveResumed'],
     undo: undefined,
     tone: isFailing ? 'refused' : 'done',
   });

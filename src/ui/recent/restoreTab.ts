@@ -45,7 +45,7 @@ export async function openKeeper(before: string | undefined): Promise<Keeper> {
           const { futures } = house.branches.getState();
           if (tree !== undefined) void futures().then((loaded) => loaded?.attach(arrived.run, tree));
         }
-        autosave(house, shelf);
+        autosave(house, shelf, arrived !== undefined);
         void loadRecent(house)
           .then(async (manager) => {
             if (manager === undefined) return;
