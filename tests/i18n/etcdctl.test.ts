@@ -1,10 +1,10 @@
-/** Help has words for every command and flag in every language, and none for what is not there. */
+/** Every language has help text for every etcdctl command and flag, and none for commands or flags that do not exist. */
 import { describe, expect, test } from 'vitest';
 import { type HelpKey, helpKeys } from '../../src/console/index.ts';
 import { etcdctl as english } from '../../src/i18n/en/etcdctl.ts';
 import { LANGUAGES, loadWords } from '../../src/i18n/index.ts';
 
-/** Keys of the areas that a description may stand under, the most special first. */
+/** The message keys under which a description may be found, most specific first. */
 function placesOf(
   key: HelpKey,
 ): readonly (readonly [area: 'commands' | 'descriptions' | 'examples' | 'flags' | 'remarks', name: string])[] {
@@ -26,14 +26,14 @@ function placesOf(
 }
 
 describe.each(LANGUAGES)('$name', ({ language }) => {
-  test('no gap', async () => {
+  test('describes every command and flag', async () => {
     const { etcdctl = english } = await loadWords(language);
     const needed = helpKeys().filter(({ kind }) => kind !== 'remark' || language !== 'en'); // in English they are etcdctl's own
     const gaps = needed.filter((key) => !placesOf(key).some(([area, name]) => (etcdctl[area][name] ?? '') !== ''));
     expect(gaps).toEqual([]);
   });
 
-  test('nothing left over', async () => {
+  test('has no unused descriptions', async () => {
     const { etcdctl = english } = await loadWords(language);
     const used = new Set(helpKeys().flatMap((key) => placesOf(key).map(([area, name]) => `${area} ${name}`)));
     const there = (['commands', 'descriptions', 'examples', 'flags', 'remarks'] as const).flatMap((area) =>

@@ -1,4 +1,4 @@
-/** Whatever is wrong with a file or a link is said in both languages, with its place. */
+/** Errors in a run file or link are reported in both languages, with their location. */
 import { expect, it } from 'vitest';
 import { utf8Encode } from '../../src/base/index.ts';
 import { ENGLISH, loadWords, sayRunRefusal } from '../../src/i18n/index.ts';
@@ -6,7 +6,7 @@ import { fromAddress, readRunFile } from '../../src/runs/index.ts';
 
 const file = (text: string) => readRunFile(utf8Encode(`{\n"format": "etcdscope run 1",\n${text}\n}`));
 
-it('says what is wrong, and where', async () => {
+it('reports the cause and location of an error', async () => {
   const chinese = await loadWords('zh');
   const cases = [
     [

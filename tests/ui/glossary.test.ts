@@ -1,4 +1,4 @@
-/** The page's glossary is GLOSSARY.md: every row of it in both languages, and its words where sentences of the page have them. */
+/** The page's glossary has the rows of GLOSSARY.md in both languages, and finds their terms in the page's sentences. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { bound, createFinder, sectionsIn } from '../../src/ui/words/glossary.ts';
@@ -6,7 +6,7 @@ import { bound, createFinder, sectionsIn } from '../../src/ui/words/glossary.ts'
 const found = (language: 'en' | 'zh', text: string) =>
   createFinder(language)(text).flatMap(({ text, term }) => (term === undefined ? [] : [[text, term.title]]));
 
-test('it has every row but those for readers of the code, with a name and a meaning', () => {
+test('has a name and a definition for every row except those for contributors', () => {
   const [met = ''] = readFileSync('GLOSSARY.md', 'utf8').split('## In the code');
   const rows = met.match(/^\| (?!English|---)/gm) ?? [];
   expect(rows.length).toBeGreaterThan(90);
@@ -19,7 +19,7 @@ test('it has every row but those for readers of the code, with a name and a mean
   }
 });
 
-describe('words in a sentence', () => {
+describe('terms in a sentence', () => {
   test.each([
     ['n4 leads term 2.', [['term', 'term']]],
     ['Terms end, and a term begins', [['Terms', 'term']]],
@@ -48,7 +48,7 @@ describe('words in a sentence', () => {
     ).toBe(text);
   });
 
-  test('中文: the names in brackets as well, the longest first', () => {
+  test('中文: matches aliases in brackets, longest first', () => {
     expect(found('zh', 'Leader 收到多数派的预投票')).toEqual([
       ['Leader', 'Leader（领导者）'],
       ['多数派', '多数派（法定人数）'],
@@ -57,7 +57,7 @@ describe('words in a sentence', () => {
   });
 });
 
-test('keeps the signs beside a word with it, each once', () => {
+test('attaches adjacent punctuation to a term exactly once', () => {
   const find = createFinder('en');
   for (const text of ['A quorum.', 'It resigns (CheckQuorum), then: leader/follower.', '(quorum)', 'No word at all (here).']) {
     const pieces = bound(find(text));

@@ -1,4 +1,4 @@
-/** Pictures as data and as files: what painters draw on a canvas comes out as shapes and words, and any text can stand in the file. */
+/** Image export: canvas calls are recorded as a display list, any text gives a well-formed SVG, and the timeline is cropped. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { arcPath, boxPath, colourOf, type Drawn, IDENTITY, type Picture } from '../../src/ui/pictures/drawn.ts';
@@ -25,14 +25,14 @@ const say = (text: string): Drawn => ({
 });
 const pictureOf = (parts: readonly Drawn[], title = ''): Picture => ({ width: 1280, height: 720, ground: INK, parts, title });
 
-describe('a canvas that writes down', () => {
+describe('the recording canvas', () => {
   const layout = layoutStage(5, { width: 832, height: 424 });
   const colours = {
     hues: Array.from({ length: 9 }, (_, hue) => `#00000${hue}`),
     ...{ ink: '#111111', ink2: '#222222', on: '#ffffff', paper: '#fafafa', stage: '#fbfbfb', sunk: '#eeeeee' },
     ...{ fault: '#ff0000', rule: '#333333', rule2: '#444444', ui: 'Inter', mono: 'JetBrains Mono' },
   };
-  /** What the stage's own painter draws at two device pixels a px. */
+  /** Records the stage painter's output at a device pixel ratio of 2. */
   const drawn = (kinds: readonly FlightKind[], lostAt?: number): readonly Drawn[] => {
     const recorder = createRecorder({ font: '', measureText: () => ({ width: 1 }) as TextMetrics });
     const painter = createPainter({ width: 0, height: 0, getContext: () => recorder.pen } satisfies Paintable);
@@ -44,7 +44,7 @@ describe('a canvas that writes down', () => {
     return recorder.parts();
   };
 
-  it('has each message where it flies, in the hue of its term, with its number as a word', () => {
+  it('records each message at its position, in the colour of its term, with its number as text', () => {
     const parts = drawn(['append']);
     const { from, to } = linkSegment(layout, 1, 3);
     const words = parts.filter((part) => part.type === 'words');
@@ -55,7 +55,7 @@ describe('a canvas that writes down', () => {
     expect(parts.some((part) => part.type === 'shape' && part.fill?.hex === '#000003')).toBe(true);
   });
 
-  it('knows the shapes of every kind', () => {
+  it('records a shape for every kind of message', () => {
     const kinds: readonly FlightKind[] = [
       ...(['append', 'commit', 'ack', 'reject', 'heartbeat', 'heartbeatAck', 'preVote', 'vote', 'preVoteGranted'] as const),
       ...(['preVoteRefused', 'voteGranted', 'voteRefused', 'snapshot', 'timeoutNow', 'forward', 'readIndex'] as const),
@@ -70,14 +70,14 @@ describe('a canvas that writes down', () => {
   });
 });
 
-describe('shapes', () => {
-  it('of whole turns end where they begin', () => {
+describe('paths and colours', () => {
+  it('a full circle ends where it starts', () => {
     expect(arcPath(0, 0, 5, 0, 2 * Math.PI)).toBe('A5 5 0 0 1 -5 0A5 5 0 0 1 5 0');
     expect(arcPath(0, 0, 5, 0, Math.PI, true)).toBe('A5 5 0 0 0 0 -5A5 5 0 0 0 -5 0');
     expect(boxPath(0, 0, 4, 2, [9, 9, 9, 9])).toBe('M1 0H3A1 1 0 0 1 4 1V1A1 1 0 0 1 3 2H1A1 1 0 0 1 0 1V1A1 1 0 0 1 1 0Z');
   });
 
-  it('have colours as every browser says them', () => {
+  it('parses the colour notations that browsers return', () => {
     const blue = { hex: '#3355c4', alpha: 1 };
     for (const said of ['#3355c4', 'rgb(51, 85, 196)', 'color(srgb 0.2 0.33333 0.76863)']) expect(colourOf(said)).toEqual(blue);
     expect(colourOf('rgba(51, 85, 196, 0.5)', 0.5)).toEqual({ ...blue, alpha: 0.25 });
@@ -86,8 +86,8 @@ describe('shapes', () => {
   });
 });
 
-describe('a file', () => {
-  it('holds any text, and is well-formed whatever it says', { tags: 'long' }, () => {
+describe('the SVG file', () => {
+  it('is well-formed for any text', { tags: 'long' }, () => {
     const anyText = fc.oneof(
       fc.string({ unit: 'binary', maxLength: 40 }),
       fc.constantFrom('</text><script>', '&amp;', '"\'<!--', ']]>'),
@@ -107,7 +107,7 @@ describe('a file', () => {
     );
   });
 
-  it('has the letters that it uses, by the names under which people have them', () => {
+  it('embeds the fonts that it uses, under their installed names', () => {
     const letters = [
       { family: 'Inter Variable', weight: '100 900', data: 'AAAA' },
       { family: 'JetBrains Mono Variable', weight: '100 800', data: 'BBBB' },
@@ -120,7 +120,7 @@ describe('a file', () => {
   });
 });
 
-describe('the timeline of a moment', () => {
+describe('the timeline excerpt', () => {
   const event = (seconds: number, kind: TimelineEvent['kind'], text = ''): TimelineEvent => ({
     time: seconds * 1_000_000,
     kind,
@@ -138,18 +138,18 @@ describe('the timeline of a moment', () => {
     events: [event(1, 'crash'), event(2, 'restart'), event(18, 'call', 'put a 1'), event(18.02, 'cut'), event(30, 'heal')],
   };
 
-  it('ends there, and begins before what was done and asked last', () => {
+  it('ends at the playhead and starts before the latest action and request', () => {
     const then = timelineUntil(run, 23_000_000);
     expect([then.live, then.segments[0]?.to, then.bands.map(({ to }) => to)]).toEqual([23_000_000, 23_000_000, [23_000_000]]);
     expect(then.events.map(({ kind }) => kind)).toEqual(['crash', 'restart', 'call', 'cut']);
     const { span, request } = leadUp(then);
     expect(request?.text).toBe('put a 1');
     expect(span.from).toBeLessThan(18_000_000);
-    // Hardly anything is kept for what came later.
+    // Only a small margin follows the playhead.
     expect((23_000_000 - span.from) / (span.to - span.from)).toBeCloseTo(0.92);
   });
 
-  it('goes back as far as it takes, and not to another story', () => {
+  it('includes recent events but not much older ones', () => {
     const from = (seconds: number) => leadUp(timelineUntil(run, seconds * 1_000_000)).span.from / 1_000_000;
     expect(from(95)).toBeLessThan(18);
     expect(from(19)).toBeGreaterThan(10);

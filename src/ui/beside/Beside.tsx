@@ -1,4 +1,4 @@
-/** Two runs side by side, on one clock and with one playhead; the first difference is marked. On a phone one stands above the other. */
+/** Dialog that compares two runs side by side (stacked on a phone), with a shared playhead and their first difference marked. */
 import { type KeyboardEvent, useEffect, useRef, useSyncExternalStore } from 'react';
 import { besideWords } from '../../i18n/index.ts';
 import { useHouse, useWords } from '../frame/context.tsx';
@@ -15,15 +15,15 @@ import { type Opened, useTogether } from './useTogether.ts';
 
 export function Beside() {
   const pair = useBranches((branches) => branches.compared);
-  return pair && <Pair pair={pair} />;
+  return pair && <ComparisonView pair={pair} />;
 }
 
-function Pair({ pair }: { readonly pair: readonly [Compared, Compared] }) {
-  const all = useWords();
-  const words = besideWords(all);
+function ComparisonView({ pair }: { readonly pair: readonly [Compared, Compared] }) {
+  const allMessages = useWords();
+  const messages = besideWords(allMessages);
   const { branches } = useHouse();
   const dialog = useRef<HTMLDialogElement>(null);
-  const opened = useTogether(pair, words.firstMark);
+  const opened = useTogether(pair, messages.firstMark);
   const close = () => branches.setState({ compared: undefined });
   useEffect(() => dialog.current?.showModal(), []);
   const isOpen = typeof opened === 'object';
@@ -31,20 +31,20 @@ function Pair({ pair }: { readonly pair: readonly [Compared, Compared] }) {
     <dialog
       ref={dialog}
       className={styles.beside}
-      aria-label={words.title}
+      aria-label={messages.title}
       data-region="beside"
       data-opening={!isOpen || undefined}
       onClose={close}
-      onKeyDown={(event) => isOpen && press(event, opened.together)}
+      onKeyDown={(event) => isOpen && handlePlaybackKey(event, opened.together)}
     >
       <header className={styles.bar}>
-        {isOpen ? <Clock opened={opened} /> : <Way share={opened} />}
+        {isOpen ? <PlaybackControls opened={opened} /> : <LoadingProgress progress={opened} />}
         <button
           type="button"
           className={controls.button}
           data-icon="only"
           data-kind="quiet"
-          aria-label={words.close}
+          aria-label={messages.close}
           onClick={close}
         >
           <Icon name="close" />
@@ -53,47 +53,47 @@ function Pair({ pair }: { readonly pair: readonly [Compared, Compared] }) {
       <div className={styles.halves}>
         {isOpen &&
           opened.together.runs.map((run, i) => (
-            <Half key={i === 0 ? 'left' : 'right'} name={pair[i]?.name(all) ?? ''} run={run} together={opened.together} />
+            <Half key={i === 0 ? 'left' : 'right'} name={pair[i]?.name(allMessages) ?? ''} run={run} together={opened.together} />
           ))}
       </div>
     </dialog>
   );
 }
 
-/** The page's own keys, as far as there is something to do here. */
-function press(event: KeyboardEvent, together: Together): void {
+/** Handles the page's playback shortcuts that apply in a comparison: Space and the arrow keys. */
+function handlePlaybackKey(event: KeyboardEvent, together: Together): void {
   const { target, key } = event;
   if (event.ctrlKey || event.metaKey || event.altKey || !(target instanceof Element)) return;
   if (key === ' ' && target.closest('button') !== null) return;
-  const act = {
+  const handler = {
     ' ': () => (together.isPlaying() ? together.pause() : together.play()),
     ArrowLeft: together.stepBack,
     ArrowRight: together.step,
   }[key];
-  if (act === undefined || target instanceof HTMLInputElement) return;
+  if (handler === undefined || target instanceof HTMLInputElement) return;
   event.preventDefault();
-  act();
+  handler();
 }
 
-function Way({ share }: { readonly share: number | undefined }) {
-  const words = besideWords(useWords());
-  if (share === undefined) return <p role="alert">{words.failed}</p>;
+function LoadingProgress({ progress }: { readonly progress: number | undefined }) {
+  const messages = besideWords(useWords());
+  if (progress === undefined) return <p role="alert">{messages.failed}</p>;
   return (
     <label className={styles.way}>
-      {words.opening}
-      <progress max={1} value={share} />
+      {messages.opening}
+      <progress max={1} value={progress} />
     </label>
   );
 }
 
-function sayDiffering(words: ReturnType<typeof besideWords>, { members, areLinks, areCalls }: Differing): string {
-  const parts = [...members, ...(areLinks ? [words.links] : []), ...(areCalls ? [words.calls] : [])];
-  return parts.length === 0 ? words.sameNow : words.differing(parts);
+function describeDifferences(messages: ReturnType<typeof besideWords>, { members, areLinks, areCalls }: Differing): string {
+  const parts = [...members, ...(areLinks ? [messages.links] : []), ...(areCalls ? [messages.calls] : [])];
+  return parts.length === 0 ? messages.sameNow : messages.differing(parts);
 }
 
-function Clock({ opened: { together, first } }: { readonly opened: Opened }) {
-  const all = useWords();
-  const words = besideWords(all);
+function PlaybackControls({ opened: { together, first } }: { readonly opened: Opened }) {
+  const allMessages = useWords();
+  const messages = besideWords(allMessages);
   const now = useSyncExternalStore(together.subscribe, together.now);
   const isPlaying = useSyncExternalStore(together.subscribe, together.isPlaying);
   const [left, right] = together.runs;
@@ -102,12 +102,12 @@ function Clock({ opened: { together, first } }: { readonly opened: Opened }) {
   const differing = differingNow(left, right);
   return (
     <>
-      <fieldset className={controls.group} aria-label={all.shell.transport}>
+      <fieldset className={controls.group} aria-label={allMessages.shell.transport}>
         <button
           type="button"
           className={controls.button}
           data-icon="only"
-          aria-label={all.shell.stepBack}
+          aria-label={allMessages.shell.stepBack}
           onClick={together.stepBack}
         >
           <Icon name="back" />
@@ -120,9 +120,15 @@ function Clock({ opened: { together, first } }: { readonly opened: Opened }) {
           onClick={() => (isPlaying ? together.pause() : together.play())}
         >
           <Icon name={isPlaying ? 'pause' : 'play'} />
-          {isPlaying ? all.shell.pause : all.shell.play}
+          {isPlaying ? allMessages.shell.pause : allMessages.shell.play}
         </button>
-        <button type="button" className={controls.button} data-icon="only" aria-label={all.shell.step} onClick={together.step}>
+        <button
+          type="button"
+          className={controls.button}
+          data-icon="only"
+          aria-label={allMessages.shell.step}
+          onClick={together.step}
+        >
           <Icon name="step" />
         </button>
       </fieldset>
@@ -133,14 +139,14 @@ function Clock({ opened: { together, first } }: { readonly opened: Opened }) {
         disabled={first === undefined}
         onClick={() => first !== undefined && together.seek(first)}
       >
-        {first === undefined ? words.same : words.first}
+        {first === undefined ? messages.same : messages.first}
         {first !== undefined && <time className={styles.first}>{formatClock(first)}</time>}
       </button>
-      <output className={styles.differing}>{sayDiffering(words, differing)}</output>
+      <output className={styles.differing}>{describeDifferences(messages, differing)}</output>
       <input
         className={styles.slider}
         type="range"
-        aria-label={all.shell.timeline}
+        aria-label={allMessages.shell.timeline}
         aria-valuetext={formatClock(now)}
         min={0}
         max={together.end}

@@ -1,4 +1,4 @@
-/** One of two runs that stand side by side: who leads, the cluster, and its time. To look at; nothing is done here. */
+/** One read-only pane of the run comparison: the run's headline, stage and timeline. */
 import { useEffect, useMemo } from 'react';
 import { explain } from '../../view/index.ts';
 import type { Run } from '../../workers/index.ts';
@@ -10,47 +10,47 @@ import { TimelineBar } from '../timeline/TimelineBar.tsx';
 import styles from './Beside.module.css';
 import type { Together } from './together.ts';
 
-interface HalfProps {
+interface ComparePaneProps {
   readonly name: string;
   readonly run: Run;
   readonly together: Together;
 }
 
-export function Half({ name, run, together }: HalfProps) {
+export function Half({ name, run, together }: ComparePaneProps) {
   const page = useHouse();
-  // Stores of its own, the page's look.
-  const house = useMemo(
+  // Each pane has its own stores but shares the page's settings and design tokens.
+  const services = useMemo(
     () => ({ ...createHouse(document.documentElement, page.settings, run, () => run), tokens: page.tokens }),
     [page, run],
   );
   useEffect(() => {
-    house.scheduler.attach(run);
-    const stop = together.subscribe(house.scheduler.wake);
+    services.scheduler.attach(run);
+    const unsubscribe = together.subscribe(services.scheduler.wake);
     return () => {
-      stop();
-      house.scheduler.attach(undefined);
+      unsubscribe();
+      services.scheduler.attach(undefined);
     };
-  }, [house, run, together]);
+  }, [services, run, together]);
   return (
-    <HouseProvider house={house}>
-      <Shown name={name} />
+    <HouseProvider house={services}>
+      <PaneContent name={name} />
     </HouseProvider>
   );
 }
 
-function Shown({ name }: { readonly name: string }) {
-  const words = useWords();
+function PaneContent({ name }: { readonly name: string }) {
+  const messages = useWords();
   const phone = useMedia(PHONE);
   const run = useRun();
-  const sentence = useFrame((frame) => words.explain.statement(explain(withPaused(frame, run))));
+  const sentence = useFrame((frame) => messages.explain.statement(explain(withPaused(frame, run))));
   const committed = useFrame((frame) => frame.flag);
   return (
     <section className={styles.half} aria-label={name} data-half>
       <header className={styles.head}>
         <h3>
           {name}
-          {/* Members that are small have no room for their logs. */}
-          {phone && <span>{words.log.committedTo(committed)}</span>}
+          {/* On a phone the members are too small to show their logs. */}
+          {phone && <span>{messages.log.committedTo(committed)}</span>}
         </h3>
         <p>{sentence}</p>
       </header>

@@ -1,56 +1,58 @@
-/** Where two runs differ, as far as it can be seen; pure. */
+/** Pure functions that find the visible differences between two runs: when they first diverge, and how they differ now. */
 import { type Frame, isCut, logEnd, memberState, type Timeline } from '../../view/index.ts';
 import type { Run } from '../../workers/index.ts';
 import { type Hampered, hamperedAt } from '../frame/hampered.ts';
 
-/** The first moment at which something was done, or somebody became something, in one of them alone, µs. Undefined: they look the same. */
+/** The first time, in µs, at which the runs differ in an action or in a member's role or term. Undefined if they never do. */
 export function firstDifference(a: Timeline, b: Timeline): number | undefined {
-  const acts = firstApart(a.events, b.events, ({ time }) => time);
+  const eventMismatch = firstMismatch(a.events, b.events, ({ time }) => time);
   const members = new Set([...a.segments, ...b.segments].map(({ member }) => member));
-  const lives = [...members].map((member) => firstApart(livesOf(a, member), livesOf(b, member), ({ from }) => from));
-  const first = Math.min(acts, ...lives);
+  const roleMismatches = [...members].map((member) =>
+    firstMismatch(roleChangesOf(a, member), roleChangesOf(b, member), ({ from }) => from),
+  );
+  const first = Math.min(eventMismatch, ...roleMismatches);
   return first === Number.POSITIVE_INFINITY ? undefined : first;
 }
 
-/** What a member was, from when on. How long it has been so differs with every moment. */
-function livesOf({ segments }: Timeline, member: number) {
+/** A member's roles and terms with their start times. End times are omitted because the last one grows as the run advances. */
+function roleChangesOf({ segments }: Timeline, member: number) {
   return segments.filter((segment) => segment.member === member).map(({ from, term, role }) => ({ from, term, role }));
 }
 
-/** When the first thing happens that is not in both lists; Infinity: they are the same. */
-function firstApart<T>(a: readonly T[], b: readonly T[], timeOf: (thing: T) => number): number {
+/** The time of the first item at which the lists differ, or Infinity if they are equal. */
+function firstMismatch<T>(a: readonly T[], b: readonly T[], timeOf: (item: T) => number): number {
   for (let i = 0; i < Math.max(a.length, b.length); i++) {
     if (JSON.stringify(a[i]) === JSON.stringify(b[i])) continue;
-    return Math.min(...[a[i], b[i]].map((thing) => (thing === undefined ? Number.POSITIVE_INFINITY : timeOf(thing))));
+    return Math.min(...[a[i], b[i]].map((item) => (item === undefined ? Number.POSITIVE_INFINITY : timeOf(item))));
   }
   return Number.POSITIVE_INFINITY;
 }
 
-type Shown = Pick<Run, 'frame' | 'journal'>;
-type Picture = Frame & Hampered;
+type ComparedRun = Pick<Run, 'frame' | 'journal'>;
+type FrameWithFaults = Frame & Hampered;
 
-/** What is not the same in two pictures. */
+/** The differences between two frames. */
 export interface Differing {
-  /** Names of those that differ in life, role, term, log, or what of it is committed. */
+  /** Names of the members that differ in health, role, term, log or commit index. */
   readonly members: readonly string[];
-  /** Messages get through in one picture that are lost in the other, or another wall stands there, or they take longer. */
+  /** The frames differ in cut links, walls or link latency. */
   readonly areLinks: boolean;
-  /** Somebody waits for something else. */
+  /** The frames differ in their pending client requests. */
   readonly areCalls: boolean;
 }
 
-/** Both at their playheads. */
-export function differingNow(left: Shown, right: Shown): Differing {
-  const [a, b] = [pictureOf(left), pictureOf(right)];
-  const look = ({ members, paused }: Picture, at: number) => {
+/** Compares the runs' frames at their playheads. */
+export function differingNow(left: ComparedRun, right: ComparedRun): Differing {
+  const [a, b] = [frameWithFaults(left), frameWithFaults(right)];
+  const fingerprint = ({ members, paused }: FrameWithFaults, at: number) => {
     const member = members[at];
     if (member === undefined) return undefined;
     const { health, ordinal, term, commitIndex, log } = member;
     return [memberState(member), health, paused.has(ordinal), term, commitIndex, logEnd(log)].join();
   };
   const longer = a.members.length >= b.members.length ? a : b;
-  const members = longer.members.filter((_, i) => look(a, i) !== look(b, i)).map(({ name }) => name);
-  const differ = (of: (picture: Picture) => unknown) => JSON.stringify(of(a)) !== JSON.stringify(of(b));
+  const members = longer.members.filter((_, i) => fingerprint(a, i) !== fingerprint(b, i)).map(({ name }) => name);
+  const differ = (of: (frame: FrameWithFaults) => unknown) => JSON.stringify(of(a)) !== JSON.stringify(of(b));
   const ordinals = longer.members.map(({ ordinal }) => ordinal);
   return {
     members,
@@ -65,7 +67,7 @@ export function differingNow(left: Shown, right: Shown): Differing {
   };
 }
 
-function pictureOf(run: Shown): Picture {
+function frameWithFaults(run: ComparedRun): FrameWithFaults {
   const frame = run.frame();
   return { ...frame, ...hamperedAt(run, frame.time) };
 }

@@ -1,9 +1,9 @@
-/** Two runs on one clock: whichever is moved, both stand at the same moment. What is shown has happened; nothing runs. */
+/** Plays two recorded runs on one clock, so that seeking either moves both. Only replays: no simulation runs. */
 import { GEAR_FACTOR, gearOf } from '../../view/index.ts';
 import type { Run } from '../../workers/index.ts';
 
 export interface Together {
-  /** The same runs, moved by their common clock. */
+  /** The two runs, with their playback methods redirected to the shared clock. */
   readonly runs: readonly [Run, Run];
   readonly end: number;
   now(): number;
@@ -11,19 +11,19 @@ export interface Together {
   seek(time: number): void;
   play(): void;
   pause(): void;
-  /** To the next decision in either. */
+  /** Steps to the next decision in either run. */
   step(): void;
   stepBack(): void;
-  /** Called whenever the clock has moved, started or stopped. */
+  /** The listener is called whenever the clock moves, starts or stops. */
   subscribe(listener: () => void): () => void;
 }
 
-/** A frame after a hidden tab counts as so much, ms. */
-const LONGEST_FRAME = 100;
-/** Speeding up is eased over this time, braking is immediate; ms. */
-const EASE = 350;
+/** Caps the elapsed time per animation frame, in ms, so that playback does not jump after the tab was hidden. */
+const MAX_FRAME_MS = 100;
+/** Speed increases are eased over this many ms. Decreases are immediate. */
+const EASE_MS = 350;
 
-/** @param end µs that both have come to @param at where they stand at first */
+/** @param end the time up to which both runs are recorded, in µs @param at the initial playhead */
 export function showTogether(runs: readonly [Run, Run], end: number, at: number): Together {
   const listeners = new Set<() => void>();
   let now = at;
@@ -31,74 +31,74 @@ export function showTogether(runs: readonly [Run, Run], end: number, at: number)
   let lastMs: number | undefined;
   let factor: number = GEAR_FACTOR.decide;
 
-  function show(time: number): void {
+  function setPlayhead(time: number): void {
     now = Math.max(0, Math.min(end, Math.round(time)));
     for (const run of runs) run.seek(now);
-    tell();
+    notify();
   }
 
-  function tell(): void {
+  function notify(): void {
     for (const listener of listeners) listener();
   }
 
-  /** Slow while one of them decides; else between what the two would like. */
-  function wish(): number {
+  /** The slowest speed while either run is at a decision, otherwise the geometric mean of their automatic speeds. */
+  function targetSpeed(): number {
     const [one = 1, other = 1] = runs.map((run) => GEAR_FACTOR[gearOf(run.frame())]);
     return Math.min(one, other) === GEAR_FACTOR.decide ? GEAR_FACTOR.decide : Math.sqrt(one * other);
   }
 
-  function pass(nowMs: number): void {
-    const elapsed = lastMs === undefined ? 0 : Math.min(LONGEST_FRAME, nowMs - lastMs);
+  function onAnimationFrame(nowMs: number): void {
+    const elapsed = lastMs === undefined ? 0 : Math.min(MAX_FRAME_MS, nowMs - lastMs);
     lastMs = nowMs;
-    const wanted = wish();
-    factor = wanted <= factor ? wanted : factor * (wanted / factor) ** Math.min(1, elapsed / EASE);
-    frame = now < end ? requestAnimationFrame(pass) : undefined;
-    show(now + elapsed * 1_000 * factor);
+    const target = targetSpeed();
+    factor = target <= factor ? target : factor * (target / factor) ** Math.min(1, elapsed / EASE_MS);
+    frame = now < end ? requestAnimationFrame(onAnimationFrame) : undefined;
+    setPlayhead(now + elapsed * 1_000 * factor);
   }
 
   function pause(): void {
     if (frame !== undefined) cancelAnimationFrame(frame);
     frame = undefined;
-    tell();
+    notify();
   }
 
   function seek(time: number): void {
     pause();
-    show(time);
+    setPlayhead(time);
   }
 
-  /** Both go by themselves first: the one that comes less far has the next place. */
-  function go(move: (run: Run) => void, nearest: (...places: number[]) => number): void {
+  /** Steps each run separately, then moves both to the nearer of the two results. */
+  function stepBoth(move: (run: Run) => void, nearest: (...times: number[]) => number): void {
     pause();
-    const places = runs.map((run) => {
+    const times = runs.map((run) => {
       move(run);
       return run.playhead();
     });
-    show(nearest(...places));
+    setPlayhead(nearest(...times));
   }
 
   function play(): void {
     if (frame !== undefined) return;
-    // From the end it is shown again.
-    if (now >= end) show(0);
+    // Playing from the end restarts at the beginning.
+    if (now >= end) setPlayhead(0);
     lastMs = undefined;
     factor = GEAR_FACTOR.decide;
-    frame = requestAnimationFrame(pass);
-    tell();
+    frame = requestAnimationFrame(onAnimationFrame);
+    notify();
   }
 
-  const moved = (run: Run): Run => ({ ...run, seek, play, pause, backToLive: () => seek(end) });
-  show(at);
+  const withSharedClock = (run: Run): Run => ({ ...run, seek, play, pause, backToLive: () => seek(end) });
+  setPlayhead(at);
   return {
-    runs: [moved(runs[0]), moved(runs[1])],
+    runs: [withSharedClock(runs[0]), withSharedClock(runs[1])],
     end,
     now: () => now,
     isPlaying: () => frame !== undefined,
     seek,
     play,
     pause,
-    step: () => now < end && go((run) => run.step('decision'), Math.min),
-    stepBack: () => go((run) => run.stepBack(), Math.max),
+    step: () => now < end && stepBoth((run) => run.step('decision'), Math.min),
+    stepBack: () => stepBoth((run) => run.stepBack(), Math.max),
     subscribe(listener) {
       listeners.add(listener);
       return () => void listeners.delete(listener);

@@ -1,4 +1,4 @@
-/** Plays two runs up to the end of the longer one, and stands where they part. */
+/** Hook that replays two runs to the end of the longer one and puts their shared playhead at the first difference. */
 import { useEffect, useRef, useState } from 'react';
 import { openKeptRun, type Run } from '../../workers/index.ts';
 import type { Compared } from '../stores/branches.ts';
@@ -8,33 +8,33 @@ import { showTogether, type Together } from './together.ts';
 
 export interface Opened {
   readonly together: Together;
-  /** µs; undefined: they look the same. */
+  /** Time of the first difference in µs, or undefined if there is none. */
   readonly first: number | undefined;
 }
 
-/** Share of the way that both have come, 0 … 1, until they are there; undefined: one cannot be played. */
+/** Returns the progress (0 to 1) while replaying, then the comparison, or undefined if a run cannot be replayed. */
 export function useTogether(
   pair: readonly [Compared, Compared],
-  said: { readonly en: string; readonly zh: string },
+  captionText: { readonly en: string; readonly zh: string },
 ): Opened | number | undefined {
   const [opened, setOpened] = useState<Opened | number | undefined>(0);
-  const caption = useRef(said);
+  const caption = useRef(captionText);
   useEffect(() => {
     const end = Math.max(...pair.map(({ run }) => run.end));
     const runs: Run[] = [];
-    let isOver = false;
+    let isCancelled = false;
     let running: Run | undefined;
     let stop = () => {};
     const timer = setInterval(() => setOpened(runs.reduce((sum, run) => sum + run.live() / end / 2, 0)), 100);
     void (async () => {
-      // One after the other: a phone has room for one cluster beside the page's.
+      // Replay one at a time: a phone has the resources for only one cluster besides the page's.
       for (const { run, examples } of pair) {
         const next = openKeptRun({ ...run, end, place: { at: end, isPlaying: false } }, examples);
         runs.push(next);
         running = next;
         await started(next);
-        if (isOver) return;
-        // What has happened is known: nobody has to live on.
+        if (isCancelled) return;
+        // The trace is recorded, so the workers are no longer needed.
         next.dispose();
         running = undefined;
       }
@@ -50,7 +50,7 @@ export function useTogether(
       setOpened({ together, first });
     })();
     return () => {
-      isOver = true;
+      isCancelled = true;
       clearInterval(timer);
       stop();
       running?.dispose();

@@ -1,4 +1,4 @@
-/** Parts of the page in another one: on a slide, in an article. No more around them than play, step, and the way to the whole page. */
+/** The embed page, for an iframe in a slide or article: the selected regions, playback controls and a link to the full app. */
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { loadRunFormat } from '../../workers/index.ts';
 import { Prompt } from '../console/Prompt.tsx';
@@ -32,10 +32,10 @@ export function Embedded({ embed }: { readonly embed: Embed }) {
   const run = useRun();
   const starting = useRunState(() => !hasPicture(run));
   const content = useRef<HTMLElement>(null);
-  const isHeld = useManners(content);
+  const isActive = useManners(content);
   return (
     <div className={styles.page} data-starting={starting}>
-      <main ref={content} className={styles.content} data-held={isHeld}>
+      <main ref={content} className={styles.content} data-held={isActive}>
         {embed.parts.map((part) => {
           const Part = PARTS[part];
           return (
@@ -48,35 +48,35 @@ export function Embedded({ embed }: { readonly embed: Embed }) {
       <footer className={styles.bar}>
         <Transport />
         <Clock />
-        <Whole />
+        <OpenInAppButton />
       </footer>
     </div>
   );
 }
 
-/** The same moment on the whole page, in a tab of its own. */
-function Whole() {
-  const words = useWords();
+/** Opens the current state in the full app, in a new tab. */
+function OpenInAppButton() {
+  const messages = useWords();
   const { acts, sessions } = useHouse();
   const run = useRun();
-  const [isMaking, setMaking] = useState(false);
+  const [isOpening, setOpening] = useState(false);
   const [format, setFormat] = useState<Awaited<ReturnType<typeof loadRunFormat>>>();
-  // It is there before somebody asks: a browser opens a window only at the click itself.
+  // Preloaded, because browsers allow `window.open` only during the click itself.
   useEffect(() => {
-    loadRunFormat().then(setFormat, () => setMaking(false));
+    loadRunFormat().then(setFormat, () => setOpening(false));
   }, []);
   const open = () => {
     if (format === undefined) return acts.missPart();
-    setMaking(true);
+    setOpening(true);
     const linkWith = (address: string) => linkTo(window.location, address, publishedAt(document));
-    const moment = momentOf(run, sessions(run), words);
+    const moment = momentOf(run, sessions(run), messages);
     window.open(shortLink(format, moment, linkWith) ?? window.location.pathname, '_blank', 'noopener');
-    setMaking(false);
+    setOpening(false);
   };
   return (
-    <button type="button" className={controls.button} data-kind="quiet" data-action="whole" disabled={isMaking} onClick={open}>
+    <button type="button" className={controls.button} data-kind="quiet" data-action="whole" disabled={isOpening} onClick={open}>
       <Icon name="send" />
-      {words.kept.whole}
+      {messages.kept.whole}
     </button>
   );
 }

@@ -1,25 +1,24 @@
-/** Which parts of the page stand in another one, by the address of their frame. */
+/** Parses the URL parameters of embed mode: `embed`, `theme` and `language`. */
 import type { Language } from '../../i18n/index.ts';
 import type { ThemeChoice } from '../stores/settings.ts';
 
-/** What can stand in another page, in the order in which it stands there. */
+/** The regions that can be embedded, in display order. */
 export const EMBEDDED = ['statement', 'stage', 'log', 'needed', 'timeline', 'console'] as const;
 export type EmbeddedPart = (typeof EMBEDDED)[number];
 
-/** Parts of the page on a slide, or in an article. */
 export interface Embed {
   readonly parts: readonly EmbeddedPart[];
-  /** `theme=` and `language=`; left out: as the visitor has chosen. */
+  /** From `theme=` and `language=`. If absent, the user's own settings apply. */
   readonly theme?: ThemeChoice;
   readonly language?: Language;
 }
 
-/** Names that mean nothing are left out; with none left it is the stage. */
-export function embedIn(given: URLSearchParams): Embed | undefined {
-  const named = given.get('embed');
+/** Returns undefined without an `embed` parameter. Ignores unknown region names and defaults to the stage if none is left. */
+export function embedIn(params: URLSearchParams): Embed | undefined {
+  const named = params.get('embed');
   if (named === null) return undefined;
   const parts = EMBEDDED.filter((part) => named.split(',').includes(part));
-  const theme = (['light', 'dark', 'black', 'system'] as const).find((each) => each === given.get('theme'));
-  const language = (['en', 'zh'] as const).find((each) => each === given.get('language'));
+  const theme = (['light', 'dark', 'black', 'system'] as const).find((each) => each === params.get('theme'));
+  const language = (['en', 'zh'] as const).find((each) => each === params.get('language'));
   return { parts: parts.length === 0 ? ['stage'] : parts, ...(theme && { theme }), ...(language && { language }) };
 }

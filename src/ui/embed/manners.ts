@@ -1,45 +1,45 @@
-/** How parts of the page behave as guests: they rest while nobody sees them, and leave keys and fingers to their host. */
+/** Embed mode: pauses playback off screen, and captures no keys or touches from the host page until activated. */
 import { type RefObject, useEffect, useState } from 'react';
 import { useHouse } from '../frame/context.tsx';
 
-/** @returns whether fingers mean what is in `content`: from a tap on it until they touch something else */
+/** @returns whether `content` receives touches: true from a tap on it until the frame loses focus */
 export function useManners(content: RefObject<HTMLElement | null>): boolean {
-  useRest();
-  const [isHeld, setHeld] = useState(false);
+  usePauseOffScreen();
+  const [isActive, setActive] = useState(false);
   useEffect(() => {
     const { current } = content;
-    const hold = () => setHeld(true);
-    const leave = () => setHeld(false);
-    current?.addEventListener('click', hold);
-    window.addEventListener('blur', leave);
-    window.addEventListener('mousedown', leaveKeys, true);
+    const activate = () => setActive(true);
+    const deactivate = () => setActive(false);
+    current?.addEventListener('click', activate);
+    window.addEventListener('blur', deactivate);
+    window.addEventListener('mousedown', preventFocus, true);
     return () => {
-      current?.removeEventListener('click', hold);
-      window.removeEventListener('blur', leave);
-      window.removeEventListener('mousedown', leaveKeys, true);
+      current?.removeEventListener('click', activate);
+      window.removeEventListener('blur', deactivate);
+      window.removeEventListener('mousedown', preventFocus, true);
     };
   }, [content]);
-  return isHeld;
+  return isActive;
 }
 
-/** A click takes no keys from the host: the next arrow key still turns the slide. Who types here, or comes by Tab, has them. */
-function leaveKeys(event: MouseEvent): void {
+/** Keeps a click from focusing the iframe, so that arrow keys still turn the host's slides. Form fields and Tab still focus it. */
+function preventFocus(event: MouseEvent): void {
   const isTyping = event.target instanceof Element && event.target.closest('input, textarea, select') !== null;
   if (!isTyping) event.preventDefault();
 }
 
-function useRest(): void {
+function usePauseOffScreen(): void {
   const { runs, scheduler } = useHouse();
   useEffect(() => {
-    let isResting = false;
+    let isAutoPaused = false;
     const observer = new IntersectionObserver(([entry]) => {
       const { run } = runs.getState();
-      const isSeen = entry?.isIntersecting === true;
-      if (!isSeen && run.state().playing) {
+      const isVisible = entry?.isIntersecting === true;
+      if (!isVisible && run.state().playing) {
         run.pause();
-        isResting = true;
-      } else if (isSeen && isResting) {
-        isResting = false;
+        isAutoPaused = true;
+      } else if (isVisible && isAutoPaused) {
+        isAutoPaused = false;
         run.play();
       }
       scheduler.wake();

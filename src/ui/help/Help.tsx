@@ -1,4 +1,4 @@
-/** What this is and how to begin, what you see, what you can do, which keys, what the words mean: one dialog. */
+/** The help dialog: introduction, first steps, a legend of the stage, available actions, keyboard shortcuts and the glossary. */
 import type { ReactNode } from 'react';
 import { topLeader } from '../../view/index.ts';
 import { useHouse, useWords } from '../frame/context.tsx';
@@ -35,42 +35,42 @@ export function Help() {
       </p>
       <ul className={`${styles.list} ${styles.begin}`}>
         <FirstStep />
-        <Tutorial />
-        <Item mark={<Slow />}>{help.slow}</Item>
-        <Item mark={<Verb name="put" tone="ink" />}>{help.example}</Item>
+        <TutorialItem />
+        <HelpItem mark={<ClockIcon />}>{help.slow}</HelpItem>
+        <HelpItem mark={<ActionIcon name="put" tone="ink" />}>{help.example}</HelpItem>
       </ul>
       <div className={styles.columns}>
         <section>
           <h3 className={styles.heading}>{help.see}</h3>
           <ul className={styles.list}>
-            <Item mark={<Hues />}>{help.colour}</Item>
-            <Item mark={<Shapes />}>{help.shape}</Item>
-            <Item mark={<Fills />}>{help.fill}</Item>
-            <Item mark={<Fault />}>{help.red}</Item>
-            <Item mark={<Timer />}>{help.timer}</Item>
+            <HelpItem mark={<TermColoursIcon />}>{help.colour}</HelpItem>
+            <HelpItem mark={<RoleShapesIcon />}>{help.shape}</HelpItem>
+            <HelpItem mark={<EntryFillsIcon />}>{help.fill}</HelpItem>
+            <HelpItem mark={<CutLinkIcon />}>{help.red}</HelpItem>
+            <HelpItem mark={<ElectionTimerIcon />}>{help.timer}</HelpItem>
           </ul>
         </section>
         <section>
           <h3 className={styles.heading}>{help.act}</h3>
           <ul className={styles.list}>
-            <Item mark={<Verb name="cut" />}>{help.link}</Item>
-            <Item mark={<Verb name="split" />}>{help.wall}</Item>
-            <Item mark={<Verb name="stop" />}>{help.member}</Item>
-            <Item mark={<Verb name="put" tone="ink" />}>{help.type}</Item>
-            <Item mark={<Playhead />}>{help.time}</Item>
+            <HelpItem mark={<ActionIcon name="cut" />}>{help.link}</HelpItem>
+            <HelpItem mark={<ActionIcon name="split" />}>{help.wall}</HelpItem>
+            <HelpItem mark={<ActionIcon name="stop" />}>{help.member}</HelpItem>
+            <HelpItem mark={<ActionIcon name="put" tone="ink" />}>{help.type}</HelpItem>
+            <HelpItem mark={<PlayheadIcon />}>{help.time}</HelpItem>
           </ul>
         </section>
       </div>
       <h3 className={styles.heading}>{help.keys}</h3>
       <dl className={styles.keys}>
-        {help.keyList.map(([keys, what]) => (
-          <div key={what} className={styles.key}>
+        {help.keyList.map(([keys, description]) => (
+          <div key={description} className={styles.key}>
             <dt>
               {keys.split(' ').map((key) => (
                 <kbd key={key}>{key}</kbd>
               ))}
             </dt>
-            <dd>{what}</dd>
+            <dd>{description}</dd>
           </div>
         ))}
       </dl>
@@ -82,33 +82,33 @@ export function Help() {
   );
 }
 
-/** Something to do at once, for who does not know where to begin. */
+/** Suggests a first action to new users, with a button that stops the leader. */
 function FirstStep() {
   const { help, shell } = useWords();
   const { acts, desk, scheduler } = useHouse();
   const run = useRun();
   const leader = useFrame((frame) => topLeader(frame)?.ordinal);
   const mayAct = useRunState((state) => state.phase === 'ready') && leader !== undefined;
-  const begin = () => {
+  const stopLeader = () => {
     desk.getState().setHelpOpen(false);
     if (run.state().atLive) run.play();
     if (leader !== undefined) acts.stop(leader);
     scheduler.wake();
   };
   return (
-    <Item mark={<Verb name="stop" />}>
+    <HelpItem mark={<ActionIcon name="stop" />}>
       <span className={styles.step}>{help.first}</span>
       {mayAct && (
-        <button type="button" className={controls.button} data-kind="primary" onClick={begin}>
+        <button type="button" className={controls.button} data-kind="primary" onClick={stopLeader}>
           {shell.stopLeader}
         </button>
       )}
-    </Item>
+    </HelpItem>
   );
 }
 
-/** For whoever has come with the tutorial in another tab. */
-function Tutorial() {
+/** Opens the tutorial checklist, for users who follow the tutorial in another tab. */
+function TutorialItem() {
   const { kept } = useWords();
   const { arrivals, desk } = useHouse();
   const open = () => {
@@ -116,15 +116,15 @@ function Tutorial() {
     arrivals.getState().open('tutorial');
   };
   return (
-    <Item mark={<Icon name="check" />}>
+    <HelpItem mark={<Icon name="check" />}>
       <button type="button" className={controls.button} onClick={open}>
         {kept.tutorial}
       </button>
-    </Item>
+    </HelpItem>
   );
 }
 
-function Item({ mark, children }: { readonly mark: ReactNode; readonly children: ReactNode }) {
+function HelpItem({ mark, children }: { readonly mark: ReactNode; readonly children: ReactNode }) {
   return (
     <li className={styles.item}>
       <span className={styles.mark} aria-hidden="true">
@@ -135,7 +135,7 @@ function Item({ mark, children }: { readonly mark: ReactNode; readonly children:
   );
 }
 
-function Verb({ name, tone = 'fault' }: { readonly name: VerbIconName; readonly tone?: 'fault' | 'ink' }) {
+function ActionIcon({ name, tone = 'fault' }: { readonly name: VerbIconName; readonly tone?: 'fault' | 'ink' }) {
   return (
     <span className={styles.verb} data-tone={tone}>
       <VerbIcon name={name} />
@@ -143,7 +143,7 @@ function Verb({ name, tone = 'fault' }: { readonly name: VerbIconName; readonly 
   );
 }
 
-function Hues() {
+function TermColoursIcon() {
   return (
     <svg aria-hidden="true" viewBox="0 0 36 24" width="36" height="24">
       {[1, 2, 3, 4].map((hue, i) => (
@@ -153,7 +153,7 @@ function Hues() {
   );
 }
 
-function Shapes() {
+function RoleShapesIcon() {
   return (
     <svg aria-hidden="true" viewBox="0 0 36 24" width="36" height="24" data-hue="1">
       <path d="M2.5 8L1.4 2.5L5.2 5L9 0.8L12.8 5L16.6 2.5L15.5 8Z" fill="var(--c)" />
@@ -163,7 +163,7 @@ function Shapes() {
   );
 }
 
-function Fills() {
+function EntryFillsIcon() {
   return (
     <svg aria-hidden="true" viewBox="0 0 36 24" width="36" height="24" data-hue="1">
       <rect x={1} y={2} width={15} height={9} rx={2} fill="none" stroke="var(--c)" strokeWidth={1.5} strokeDasharray="3 2" />
@@ -184,7 +184,7 @@ function Fills() {
   );
 }
 
-function Fault() {
+function CutLinkIcon() {
   return (
     <svg aria-hidden="true" viewBox="0 0 36 24" width="36" height="24">
       <path d="M0 12H13M23 12H36" stroke="var(--link)" strokeWidth={1.5} strokeDasharray="2 4" />
@@ -193,7 +193,7 @@ function Fault() {
   );
 }
 
-function Slow() {
+function ClockIcon() {
   return (
     <svg aria-hidden="true" viewBox="0 0 36 24" width="36" height="24">
       <circle cx={18} cy={12} r={9.5} fill="none" stroke="var(--ink)" strokeWidth={1.7} />
@@ -202,7 +202,7 @@ function Slow() {
   );
 }
 
-function Timer() {
+function ElectionTimerIcon() {
   return (
     <svg aria-hidden="true" viewBox="0 0 36 24" width="36" height="24" data-hue="1">
       <circle cx={18} cy={12} r={10} fill="none" stroke="var(--rule-2)" strokeWidth={1} />
@@ -212,7 +212,7 @@ function Timer() {
   );
 }
 
-function Playhead() {
+function PlayheadIcon() {
   return (
     <svg aria-hidden="true" viewBox="0 0 36 24" width="36" height="24" data-hue="1">
       <path d="M0 10H22M0 17H22" stroke="var(--c)" strokeWidth={2.5} />

@@ -1,4 +1,4 @@
-/** The page's prompt over a real cluster: one session, with all of etcdctl. */
+/** The live page's console: one etcdctl session against the real cluster. */
 import { type KeyboardEvent, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand/react';
 import { utf8Decode, utf8Encode } from '../../base/index.ts';
@@ -30,8 +30,8 @@ import styles from './Live.module.css';
 import { drawable } from './scrollback.ts';
 import { usePhone } from './usePhone.ts';
 
-/** Hints about words; the others explain the simulated cluster. */
-const HINTS: ReadonlySet<Hint['code']> = new Set<Hint['code']>([
+/** The hints about command syntax. All others explain the simulated cluster and are hidden here. */
+const SYNTAX_HINTS: ReadonlySet<Hint['code']> = new Set<Hint['code']>([
   'unset',
   'unknownCommand',
   'unknownFlag',
@@ -57,15 +57,15 @@ const HINTS: ReadonlySet<Hint['code']> = new Set<Hint['code']>([
   'placeholder',
   'noSuchKey',
 ]);
-/** Keys that Tab asks for. */
-const MOST_NAMES = 100;
-/** px from the end that still count as the end. */
-const AT_END = 24;
+/** Maximum number of keys fetched for Tab completion. */
+const MAX_COMPLETION_KEYS = 100;
+/** The scrollback follows new output while it is scrolled to within this many px of the bottom. */
+const FOLLOW_THRESHOLD_PX = 24;
 
 export function Console({ live }: PartProps) {
-  const all = useWords();
-  const words = liveWords(all).prompt;
-  const { shell, session, begun } = useShell(live, all);
+  const allMessages = useWords();
+  const messages = liveWords(allMessages).prompt;
+  const { shell, session, begun } = useShell(live, allMessages);
   const phone = usePhone();
   const input = useRef<HTMLInputElement>(null);
   const log = useRef<HTMLDivElement>(null);
@@ -74,7 +74,7 @@ export function Console({ live }: PartProps) {
   const endpoints = useStore(live.link, ({ about }) => about?.endpoints) ?? [];
   const offered = offer?.text === session.input ? offer : undefined;
 
-  // biome-ignore lint/correctness/useExhaustiveDependencies: follows what is shown
+  // biome-ignore lint/correctness/useExhaustiveDependencies: scrolls whenever the lines change
   useLayoutEffect(() => {
     if (log.current !== null && atEnd.current) log.current.scrollTop = log.current.scrollHeight;
   }, [session.lines]);
@@ -90,21 +90,21 @@ export function Console({ live }: PartProps) {
     shell.interrupt();
   };
   return (
-    <section className={styles.console} aria-label={liveWords(all).parts.console} onKeyDown={onKeyDown}>
+    <section className={styles.console} aria-label={liveWords(allMessages).parts.console} onKeyDown={onKeyDown}>
       <div
         ref={log}
         className={lines.lines}
         role="log"
-        aria-label={words.output}
+        aria-label={messages.output}
         // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reached by the keyboard
         tabIndex={0}
         onScroll={({ currentTarget: { scrollTop, scrollHeight, clientHeight } }) => {
-          atEnd.current = scrollHeight - clientHeight - scrollTop < AT_END;
+          atEnd.current = scrollHeight - clientHeight - scrollTop < FOLLOW_THRESHOLD_PX;
         }}
       >
-        {session.lines.length === 0 && <p className={lines.empty}>{words.empty}</p>}
+        {session.lines.length === 0 && <p className={lines.empty}>{messages.empty}</p>}
         {drawable(session.lines)
-          .filter((line) => line.kind !== 'hint' || HINTS.has(line.hint.code))
+          .filter((line) => line.kind !== 'hint' || SYNTAX_HINTS.has(line.hint.code))
           .filter((line) => line.kind !== 'exit' || line.exit.signal !== undefined)
           .map((line) => (
             <div
@@ -115,7 +115,7 @@ export function Console({ live }: PartProps) {
               data-aside={line.kind === 'stderr' && isAside(line.text) ? 'whole' : undefined}
               style={hangOf(line)}
             >
-              <LineText line={line} prompt="$ " words={all} />
+              <LineText line={line} prompt="$ " words={allMessages} />
             </div>
           ))}
       </div>
@@ -128,19 +128,24 @@ export function Console({ live }: PartProps) {
           inputRef={input}
           tab={{ client: 1, session, begun }}
           shell={shell}
-          label={words.label}
+          label={messages.label}
           above={undefined}
-          placeholder={placeholderOf(all, { session, begun }, 'live', 'name', phone ? 'sheet' : 'desk')}
+          placeholder={placeholderOf(allMessages, { session, begun }, 'live', 'name', phone ? 'sheet' : 'desk')}
           onOpen={() => {
             atEnd.current = true;
           }}
           onOffer={setOffer}
           known={{ ...NOTHING_KNOWN, endpoints }}
-          namesOf={(prefix) => namesIn(live, prefix)}
+          namesOf={(prefix) => fetchCompletions(live, prefix)}
         />
         {session.running !== undefined && (
-          <button type="button" className={styles.stop} aria-label={all.console.stopLabel} onClick={() => shell.interrupt()}>
-            {all.console.stop}
+          <button
+            type="button"
+            className={styles.stop}
+            aria-label={allMessages.console.stopLabel}
+            onClick={() => shell.interrupt()}
+          >
+            {allMessages.console.stop}
           </button>
         )}
       </div>
@@ -148,46 +153,46 @@ export function Console({ live }: PartProps) {
   );
 }
 
-function useShell(live: LiveCluster, words: Words): { shell: TypingShell; session: SessionState; begun: string } {
-  const said = useRef(words);
-  said.current = words;
-  const [made] = useState(() => {
-    let tell: () => void = () => undefined;
+function useShell(live: LiveCluster, messages: Words): { shell: TypingShell; session: SessionState; begun: string } {
+  const latestMessages = useRef(messages);
+  latestMessages.current = messages;
+  const [instance] = useState(() => {
+    let notify: () => void = () => undefined;
     let begun = '';
-    const alone = createShell(
+    const baseShell = createShell(
       live.promptTarget,
       live.link.getState().about?.endpoints ?? [],
       {
-        words: (key: HelpKey) => describeHelp(said.current, key),
+        words: (key: HelpKey) => describeHelp(latestMessages.current, key),
         save: download,
         scripts: createScripts(),
         timestampOf: (at) => new Date(at / 1_000).toISOString().replace('Z', `${String(at % 1_000).padStart(3, '0')}Z`),
         isReal: true,
       },
-      () => tell(),
+      () => notify(),
     );
-    const shell = typeInto(alone, {
+    const shell = typeInto(baseShell, {
       onBegun(text) {
         begun = text;
-        tell();
+        notify();
       },
     });
     const listen = (listener: () => void) => {
-      tell = listener;
+      notify = listener;
     };
     return { shell, begun: () => begun, listen };
   });
-  const [, setChange] = useState({});
+  const [, forceRender] = useState({});
   useEffect(() => {
-    made.listen(() => setChange({}));
-    return () => made.shell.end();
-  }, [made]);
-  return { shell: made.shell, session: made.shell.state(), begun: made.begun() };
+    instance.listen(() => forceRender({}));
+    return () => instance.shell.end();
+  }, [instance]);
+  return { shell: instance.shell, session: instance.shell.state(), begun: instance.begun() };
 }
 
-async function namesIn({ link, target }: LiveCluster, prefix: string): Promise<Omit<Known, 'endpoints' | 'peerUrls'>> {
+async function fetchCompletions({ link, target }: LiveCluster, prefix: string): Promise<Omit<Known, 'endpoints' | 'peerUrls'>> {
   const { key, rangeEnd } = keyRange(utf8Encode(prefix), true, false, '');
-  const request = { ...rangeRequest(key, rangeEnd), keysOnly: true, limit: MOST_NAMES };
+  const request = { ...rangeRequest(key, rangeEnd), keysOnly: true, limit: MAX_COMPLETION_KEYS };
   const outcome = await ask(target, link.getState().about?.endpoints ?? [], request);
   return { ...NOTHING_KNOWN, keys: outcome.ok ? outcome.response.kvs.map((kv) => utf8Decode(kv.key)) : [] };
 }

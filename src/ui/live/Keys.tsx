@@ -1,4 +1,4 @@
-/** What is in the store now, and what stood in a key before. */
+/** The live page's Keys tab: lists keys by prefix and shows the version history of a selected key. */
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand/react';
 import { type Bytes, utf8Encode } from '../../base/index.ts';
@@ -13,15 +13,15 @@ import { type KeyHistory, readHistory } from './history.ts';
 import styles from './Live.module.css';
 import { readValue } from './value.ts';
 
-/** Keys that are asked for, and earlier versions at a time. */
-const MOST = 100;
-const VERSIONS = 10;
+/** Page sizes: keys per range request, and older versions loaded per click. */
+const MAX_KEYS = 100;
+const VERSIONS_PER_PAGE = 10;
 
 interface KeysProps extends PartProps {
   readonly onWatch: (key: Bytes) => void;
 }
 
-interface Found {
+interface KeyListing {
   readonly prefix: string;
   readonly kvs: readonly KeyValue[];
   readonly count: number;
@@ -29,10 +29,10 @@ interface Found {
 }
 
 export function Keys({ live, onWatch }: KeysProps) {
-  const words = liveWords(useWords()).keys;
+  const messages = liveWords(useWords()).keys;
   const [prefix, setPrefix] = useState('');
   const [chosen, choose] = useState<Bytes | undefined>(undefined);
-  const found = useFound(live, prefix);
+  const found = useKeyListing(live, prefix);
   if (chosen !== undefined)
     return <History key={chosen} live={live} of={chosen} onWatch={onWatch} onClose={() => choose(undefined)} />;
   return (
@@ -41,8 +41,8 @@ export function Keys({ live, onWatch }: KeysProps) {
         className={styles.field}
         type="search"
         value={prefix}
-        placeholder={words.find}
-        aria-label={words.find}
+        placeholder={messages.find}
+        aria-label={messages.find}
         spellCheck={false}
         autoComplete="off"
         autoCapitalize="off"
@@ -50,16 +50,16 @@ export function Keys({ live, onWatch }: KeysProps) {
       />
       {found?.failed && <p className={styles.trouble}>{found.failed}</p>}
       {found?.failed === '' && found.count === 0 && (
-        <p className={styles.aside}>{found.prefix === '' ? words.empty : words.nothing(found.prefix)}</p>
+        <p className={styles.aside}>{found.prefix === '' ? messages.empty : messages.nothing(found.prefix)}</p>
       )}
       {found !== undefined && found.kvs.length > 0 && (
         <table className={styles.table}>
           <thead>
             <tr>
-              <th scope="col">{words.key}</th>
-              <th scope="col">{words.value}</th>
+              <th scope="col">{messages.key}</th>
+              <th scope="col">{messages.value}</th>
               <th scope="col" data-number>
-                {words.revision}
+                {messages.revision}
               </th>
             </tr>
           </thead>
@@ -69,7 +69,7 @@ export function Keys({ live, onWatch }: KeysProps) {
               return (
                 <tr key={kv.key}>
                   <th scope="row">
-                    <button type="button" title={words.history(key)} onClick={() => choose(kv.key)}>
+                    <button type="button" title={messages.history(key)} onClick={() => choose(kv.key)}>
                       {key}
                     </button>
                   </th>
@@ -82,30 +82,30 @@ export function Keys({ live, onWatch }: KeysProps) {
         </table>
       )}
       {found !== undefined && found.count > found.kvs.length && (
-        <p className={styles.aside}>{words.more(found.kvs.length, found.count)}</p>
+        <p className={styles.aside}>{messages.more(found.kvs.length, found.count)}</p>
       )}
     </>
   );
 }
 
-/** Asked again whenever the store has changed. */
-function useFound({ link, known, target }: PartProps['live'], prefix: string): Found | undefined {
+/** Lists the keys with the prefix, and refetches whenever the store's revision changes. */
+function useKeyListing({ link, known, target }: PartProps['live'], prefix: string): KeyListing | undefined {
   const revision = useStore(known, ({ cluster }) => cluster?.revision ?? 0);
-  const [found, setFound] = useState<Found | undefined>(undefined);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: another revision is another store
+  const [found, setFound] = useState<KeyListing | undefined>(undefined);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `revision` triggers the refetch
   useEffect(() => {
     let isCurrent = true;
     const { key, rangeEnd } = keyRange(utf8Encode(prefix), true, false, '');
-    const request = { ...rangeRequest(key, rangeEnd), limit: MOST };
+    const request = { ...rangeRequest(key, rangeEnd), limit: MAX_KEYS };
     const endpoints = link.getState().about?.endpoints ?? [];
-    const look = async () => {
-      const whole = await ask(target, endpoints, request);
-      // Where the values are more than one answer holds, there are the keys.
-      return !whole.ok && whole.error.grpc === 'ResourceExhausted'
+    const fetchKeys = async () => {
+      const withValues = await ask(target, endpoints, request);
+      // If the values exceed the maximum response size, fetch the keys only.
+      return !withValues.ok && withValues.error.grpc === 'ResourceExhausted'
         ? await ask(target, endpoints, { ...request, keysOnly: true })
-        : whole;
+        : withValues;
     };
-    void look().then((outcome) => {
+    void fetchKeys().then((outcome) => {
       if (!isCurrent) return;
       if (outcome.ok) setFound({ prefix, kvs: outcome.response.kvs, count: outcome.response.count, failed: '' });
       else setFound({ prefix, kvs: [], count: 0, failed: sayError(outcome.error) });
@@ -123,27 +123,27 @@ interface HistoryProps extends KeysProps {
 }
 
 function History({ live: { link, target }, of, onWatch, onClose }: HistoryProps) {
-  const words = liveWords(useWords()).keys;
+  const messages = liveWords(useWords()).keys;
   const [history, setHistory] = useState<KeyHistory | undefined>(undefined);
   const key = readValue(of);
   const read = (before: readonly KeyValue[]) =>
-    readHistory(target, link.getState().about?.endpoints ?? [], of, before, VERSIONS).then(setHistory);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: once, for the key
+    readHistory(target, link.getState().about?.endpoints ?? [], of, before, VERSIONS_PER_PAGE).then(setHistory);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: runs once, because each key mounts its own instance
   useEffect(() => void read([]), []);
   const last = history?.versions.at(-1);
   return (
-    <section aria-label={words.history(key)} className={styles.history}>
+    <section aria-label={messages.history(key)} className={styles.history}>
       <header>
         <h2>{key}</h2>
         <button type="button" className={controls.button} onClick={() => onWatch(of)}>
-          {words.watch}
+          {messages.watch}
         </button>
         <button
           type="button"
           className={controls.button}
           data-kind="quiet"
           data-icon="only"
-          aria-label={words.close}
+          aria-label={messages.close}
           // biome-ignore lint/a11y/noAutofocus: the button that opened it is gone
           autoFocus
           onClick={onClose}
@@ -154,18 +154,18 @@ function History({ live: { link, target }, of, onWatch, onClose }: HistoryProps)
       <ol>
         {history?.versions.map((kv) => (
           <li key={kv.modRevision}>
-            <span className={styles.at}>{words.at(kv.modRevision)}</span>
+            <span className={styles.at}>{messages.at(kv.modRevision)}</span>
             <span className={styles.value}>{readValue(kv.value)}</span>
           </li>
         ))}
       </ol>
       {history?.end === 'more' && (
         <button type="button" className={controls.button} onClick={() => void read(history.versions)}>
-          {words.older}
+          {messages.older}
         </button>
       )}
-      {history?.end === 'created' && <p className={styles.aside}>{words.created(last?.createRevision ?? 0)}</p>}
-      {history?.end === 'compacted' && <p className={styles.aside}>{words.compacted}</p>}
+      {history?.end === 'created' && <p className={styles.aside}>{messages.created(last?.createRevision ?? 0)}</p>}
+      {history?.end === 'compacted' && <p className={styles.aside}>{messages.compacted}</p>}
       {typeof history?.end === 'object' && <p className={styles.trouble}>{history.end.failed}</p>}
     </section>
   );

@@ -1,4 +1,4 @@
-/** Who stands where: members and console at the left, what is in the store at the right; on a phone one of them at a time. */
+/** Layout of the live page: members and console on the left; keys, watches and leases on the right. Phones show one at a time. */
 import { type KeyboardEvent, useEffect, useId, useState } from 'react';
 import { useStore } from 'zustand/react';
 import type { Bytes } from '../../base/index.ts';
@@ -23,46 +23,46 @@ interface LiveProps extends PartProps {
 
 export function Live({ live, language: chosen, first }: LiveProps) {
   const [language, setLanguage] = useState(chosen);
-  const [words, setWords] = useState(first);
+  const [messages, setMessages] = useState(first);
   useEffect(() => {
     wearLanguage(document.documentElement, language);
-    loadWords(language).then(setWords, () => undefined); // those at hand stay
+    loadWords(language).then(setMessages, () => undefined); // on failure, keep the current messages
   }, [language]);
   useEffect(() => {
-    live.speak(words);
-    document.title = liveWords(words).title;
-  }, [live, words]);
+    live.speak(messages);
+    document.title = liveWords(messages).title;
+  }, [live, messages]);
   const state = useStore(live.link, (link) => link.state);
   const hasCluster = useStore(live.link, (link) => link.about !== undefined);
   return (
-    <WordsProvider words={words}>
+    <WordsProvider words={messages}>
       <div className={styles.page} data-link={state}>
-        <Head live={live} language={language} onLanguage={setLanguage} />
-        {hasCluster ? <Parts live={live} /> : <Nobody isReaching={state === 'reaching'} />}
+        <Header live={live} language={language} onLanguage={setLanguage} />
+        {hasCluster ? <ClusterView live={live} /> : <NoCluster isConnecting={state === 'reaching'} />}
         <Sure live={live} />
       </div>
     </WordsProvider>
   );
 }
 
-interface HeadProps extends PartProps {
+interface HeaderProps extends PartProps {
   readonly language: Language;
   readonly onLanguage: (language: Language) => void;
 }
 
-function Head({ live, language, onLanguage }: HeadProps) {
-  const words = liveWords(useWords());
+function Header({ live, language, onLanguage }: HeaderProps) {
+  const messages = liveWords(useWords());
   const about = useStore(live.link, (link) => link.about);
   const mayWrite = useStore(live.known, (known) => known.mayWrite);
   const other = LANGUAGES.find((each) => each.language !== language);
   const [first = '', ...others] = about?.endpoints ?? [];
   return (
     <header className={styles.head}>
-      <h1>{words.name}</h1>
+      <h1>{messages.name}</h1>
       {about !== undefined && (
         <p className={styles.where} title={about.endpoints.join(', ')}>
-          <b>{first}</b> {others.length > 0 && words.others(others.length)}
-          {about.user !== undefined && ` · ${words.as(about.user)}`}
+          <b>{first}</b> {others.length > 0 && messages.others(others.length)}
+          {about.user !== undefined && ` · ${messages.as(about.user)}`}
         </p>
       )}
       <span className={styles.right}>
@@ -72,11 +72,11 @@ function Head({ live, language, onLanguage }: HeadProps) {
             role="switch"
             aria-checked={mayWrite}
             className={styles.writes}
-            title={words.writesTitle}
+            title={messages.writesTitle}
             onClick={() => live.known.setState({ mayWrite: !mayWrite })}
           >
             <i className={styles.track} aria-hidden="true" />
-            {words.writes}
+            {messages.writes}
           </button>
         )}
         {other !== undefined && (
@@ -95,30 +95,30 @@ function Head({ live, language, onLanguage }: HeadProps) {
   );
 }
 
-function Nobody({ isReaching }: { readonly isReaching: boolean }) {
-  const words = liveWords(useWords());
+function NoCluster({ isConnecting }: { readonly isConnecting: boolean }) {
+  const messages = liveWords(useWords());
   return (
     <main className={styles.nobody} role="status">
-      <p>{isReaching ? words.reaching : words.none}</p>
-      {!isReaching && <code>npx etcdscope live --endpoints HOST:PORT</code>}
+      <p>{isConnecting ? messages.reaching : messages.none}</p>
+      {!isConnecting && <code>npx etcdscope live --endpoints HOST:PORT</code>}
     </main>
   );
 }
 
-const STORE = ['keys', 'watches', 'leases'] as const;
-const ALL = ['members', 'console', ...STORE] as const;
-type Part = (typeof ALL)[number];
+const STORE_TABS = ['keys', 'watches', 'leases'] as const;
+const ALL_TABS = ['members', 'console', ...STORE_TABS] as const;
+type Tab = (typeof ALL_TABS)[number];
 
-function Parts({ live }: PartProps) {
-  const words = liveWords(useWords());
+function ClusterView({ live }: PartProps) {
+  const messages = liveWords(useWords());
   const phone = usePhone();
   const id = useId();
-  const [chosen, choose] = useState<Part>('members');
+  const [chosen, choose] = useState<Tab>('members');
   const watches = useWatches(live);
-  const isAway = useStore(live.link, (link) => link.state !== 'there');
-  const parts: readonly Part[] = phone ? ALL : STORE;
+  const isDisconnected = useStore(live.link, (link) => link.state !== 'there');
+  const parts: readonly Tab[] = phone ? ALL_TABS : STORE_TABS;
   const part = parts.includes(chosen) ? chosen : (parts[0] ?? 'keys');
-  const walk = (event: KeyboardEvent) => {
+  const moveTabFocus = (event: KeyboardEvent) => {
     const by = event.key === 'ArrowRight' ? 1 : event.key === 'ArrowLeft' ? -1 : 0;
     const next = parts[(parts.indexOf(part) + by + parts.length) % parts.length];
     if (by === 0 || next === undefined) return;
@@ -132,9 +132,9 @@ function Parts({ live }: PartProps) {
   };
   return (
     <main className={styles.parts} data-part={part}>
-      {isAway && (
+      {isDisconnected && (
         <p className={styles.away} role="alert">
-          {words.away}
+          {messages.away}
         </p>
       )}
       <div className={styles.left}>
@@ -142,7 +142,7 @@ function Parts({ live }: PartProps) {
         <Console live={live} />
       </div>
       <div className={styles.store}>
-        <div className={styles.tabs} role="tablist" aria-label={words.partsLabel} onKeyDown={walk}>
+        <div className={styles.tabs} role="tablist" aria-label={messages.partsLabel} onKeyDown={moveTabFocus}>
           {parts.map((each) => (
             <button
               key={each}
@@ -153,7 +153,7 @@ function Parts({ live }: PartProps) {
               tabIndex={each === part ? 0 : -1}
               onClick={() => choose(each)}
             >
-              {words.parts[each]}
+              {messages.parts[each]}
             </button>
           ))}
         </div>

@@ -1,4 +1,4 @@
-/** Each member as it tells of itself. What nobody can see from outside is called unknown. */
+/** The live page's member cards, built from each member's Status response. Values that the API does not give show as unknown. */
 import { useStore } from 'zustand/react';
 import { liveWords } from '../../i18n/index.ts';
 import { RoleGlyph } from '../console/RoleGlyph.tsx';
@@ -9,28 +9,28 @@ import styles from './Live.module.css';
 import type { SeenMember } from './members.ts';
 
 export function Members({ live }: PartProps) {
-  const words = liveWords(useWords());
+  const messages = liveWords(useWords());
   const members = useStore(live.known, ({ cluster }) => cluster?.members);
   return (
-    <section className={styles.members} aria-label={words.parts.members}>
-      {members === undefined ? <p className={styles.aside}>{words.reaching}</p> : null}
-      {members?.length === 0 && <p className={styles.aside}>{words.silent}</p>}
+    <section className={styles.members} aria-label={messages.parts.members}>
+      {members === undefined ? <p className={styles.aside}>{messages.reaching}</p> : null}
+      {members?.length === 0 && <p className={styles.aside}>{messages.silent}</p>}
       <ul>
         {members?.map((member) => (
-          <Member key={member.id} member={member} />
+          <MemberCard key={member.id} member={member} />
         ))}
       </ul>
-      <p className={styles.aside}>{words.unseen}</p>
+      <p className={styles.aside}>{messages.unseen}</p>
     </section>
   );
 }
 
-function Member({ member }: { readonly member: SeenMember }) {
-  const words = liveWords(useWords()).member;
+function MemberCard({ member }: { readonly member: SeenMember }) {
+  const messages = liveWords(useWords()).member;
   const { id, name, status, isLearner, lag, trouble } = member;
   const leads = status?.leader === id;
-  const isAlone = status !== undefined && /^0*$/.test(status.leader);
-  const role = status === undefined ? 'silent' : isAlone ? 'alone' : leads ? 'leads' : isLearner ? 'learner' : 'follows';
+  const hasNoLeader = status !== undefined && /^0*$/.test(status.leader);
+  const role = status === undefined ? 'silent' : hasNoLeader ? 'alone' : leads ? 'leads' : isLearner ? 'learner' : 'follows';
   const standing = {
     name,
     health: status === undefined ? 'stopped' : 'up',
@@ -40,25 +40,25 @@ function Member({ member }: { readonly member: SeenMember }) {
     state: leads ? 'leader' : 'follower',
   } as const;
   const facts = [
-    [words.health, status && (trouble === '' ? words.good : words.troubled)],
-    [words.version, status?.version],
-    [words.term, status?.raftTerm],
-    [words.index, status?.raftIndex],
-    [words.lag, status && words.behind(lag)],
-    [words.size, status && formatSize(status.dbSize)],
+    [messages.health, status && (trouble === '' ? messages.good : messages.troubled)],
+    [messages.version, status?.version],
+    [messages.term, status?.raftTerm],
+    [messages.index, status?.raftIndex],
+    [messages.lag, status && messages.behind(lag)],
+    [messages.size, status && formatSize(status.dbSize)],
   ] as const;
   return (
     <li className={styles.member} data-member={name} data-role={role}>
       <p className={styles.who}>
         <RoleGlyph standing={standing} />
         <b>{name}</b>
-        <span>{words[role]}</span>
+        <span>{messages[role]}</span>
       </p>
       <dl>
-        {facts.map(([what, value]) => (
-          <div key={what}>
-            <dt>{what}</dt>
-            <dd data-unknown={value === undefined || undefined}>{value ?? words.unknown}</dd>
+        {facts.map(([label, value]) => (
+          <div key={label}>
+            <dt>{label}</dt>
+            <dd data-unknown={value === undefined || undefined}>{value ?? messages.unknown}</dd>
           </div>
         ))}
       </dl>

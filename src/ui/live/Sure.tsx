@@ -1,4 +1,4 @@
-/** Asks before a range of keys is deleted, and says how many there are. */
+/** Confirmation dialog for a bulk delete on the real cluster, showing how many keys are affected. */
 import { useId } from 'react';
 import { useStore } from 'zustand/react';
 import { liveWords } from '../../i18n/index.ts';
@@ -9,7 +9,7 @@ import type { PartProps } from './cluster.ts';
 import styles from './Live.module.css';
 
 export function Sure({ live }: PartProps) {
-  const words = liveWords(useWords()).sure;
+  const messages = liveWords(useWords()).sure;
   const id = useId();
   const question = useStore(live.known, (known) => known.question);
   if (question === undefined) return undefined;
@@ -17,16 +17,16 @@ export function Sure({ live }: PartProps) {
   return (
     <Dialog labelledBy={id} size="text" onClose={() => answer(false)}>
       <h2 id={id} className={styles.sure}>
-        {words.title(count)}
+        {messages.title(count)}
       </h2>
-      <p>{words.what(range)}</p>
+      <p>{messages.what(range)}</p>
       <p className={styles.answers}>
-        {/* biome-ignore lint/a11y/noAutofocus: Enter keeps them */}
+        {/* biome-ignore lint/a11y/noAutofocus: makes Enter cancel, the safe default */}
         <button type="button" className={controls.button} autoFocus onClick={() => answer(false)}>
-          {words.no}
+          {messages.no}
         </button>
         <button type="button" className={controls.button} data-kind="primary" onClick={() => answer(true)}>
-          {words.yes(count)}
+          {messages.yes(count)}
         </button>
       </p>
     </Dialog>

@@ -1,4 +1,4 @@
-/** Watches of this page: each with what it saw, and with what it missed while there was no connection. */
+/** The live page's Watches tab: lists each open watch with its events and the periods in which it was disconnected. */
 import { type FormEvent, useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand/react';
 import { type Bytes, utf8Encode } from '../../base/index.ts';
@@ -12,22 +12,22 @@ import styles from './Live.module.css';
 import { readValue } from './value.ts';
 import { beginWatch, type Gap, type SeenChange, type Watching } from './watching.ts';
 
-interface OwnWatch {
+interface PanelWatch {
   readonly number: number;
-  /** As in `etcdctl watch`. */
+  /** The range, written as arguments of `etcdctl watch`. */
   readonly text: string;
   readonly watching: Watching;
 }
 
 export interface OwnWatches {
-  readonly all: readonly OwnWatch[];
+  readonly all: readonly PanelWatch[];
   add(key: Bytes, isPrefix: boolean): void;
   end(number: number): void;
 }
 
-/** They go on while another part of the page is shown. */
+/** Holds the watches outside the tab, so that they keep running while another tab is shown. */
 export function useWatches({ link, target }: LiveCluster): OwnWatches {
-  const [all, setAll] = useState<readonly OwnWatch[]>([]);
+  const [all, setAll] = useState<readonly PanelWatch[]>([]);
   const open = useRef(new Map<number, () => void>());
   const next = useRef(1);
   useEffect(() => {
@@ -62,7 +62,7 @@ interface WatchesProps extends PartProps {
 }
 
 export function Watches({ live, watches }: WatchesProps) {
-  const words = liveWords(useWords()).watches;
+  const messages = liveWords(useWords()).watches;
   const typed = useStore(live.typed);
   const [key, setKey] = useState('');
   const [isPrefix, setPrefix] = useState(false);
@@ -78,54 +78,54 @@ export function Watches({ live, watches }: WatchesProps) {
         <input
           className={styles.field}
           value={key}
-          placeholder={words.key}
-          aria-label={words.key}
+          placeholder={messages.key}
+          aria-label={messages.key}
           spellCheck={false}
           autoComplete="off"
           autoCapitalize="off"
           onChange={(event) => setKey(event.target.value)}
         />
         <button type="submit" className={controls.button}>
-          {words.begin}
+          {messages.begin}
         </button>
         <label>
           <input type="checkbox" checked={isPrefix} onChange={(event) => setPrefix(event.target.checked)} />
-          {words.prefix}
+          {messages.prefix}
         </label>
       </form>
-      {watches.all.length + typed.length === 0 && <p className={styles.aside}>{words.empty}</p>}
+      {watches.all.length + typed.length === 0 && <p className={styles.aside}>{messages.empty}</p>}
       {typed.map(({ number, text }) => (
         <section key={`typed ${number}`} className={styles.watch} aria-label={text}>
           <header>
             <h2>{text}</h2>
-            <span>{words.open}</span>
+            <span>{messages.open}</span>
           </header>
-          <p className={styles.aside}>{words.typed}</p>
+          <p className={styles.aside}>{messages.typed}</p>
         </section>
       ))}
       {watches.all.map(({ number, text, watching }) => (
         <section key={number} className={styles.watch} aria-label={text} data-state={watching.state}>
           <header>
             <h2>{text}</h2>
-            <span>{words[watching.state]}</span>
+            <span>{messages[watching.state]}</span>
             <button
               type="button"
               className={controls.button}
               data-kind="quiet"
               data-icon="only"
-              aria-label={words.end(text)}
+              aria-label={messages.end(text)}
               onClick={() => watches.end(number)}
             >
               <Icon name="close" />
             </button>
           </header>
           {watching.state === 'over' && <p className={styles.trouble}>{watching.why}</p>}
-          {watching.items.length === 0 && watching.state === 'open' && <p className={styles.aside}>{words.quiet}</p>}
+          {watching.items.length === 0 && watching.state === 'open' && <p className={styles.aside}>{messages.quiet}</p>}
           <div role="log" aria-label={text}>
             <ol>
               {watching.items.map((item, at) => (
                 // biome-ignore lint/suspicious/noArrayIndexKey: a transaction changes several keys at one revision
-                <Item key={at} item={item} />
+                <WatchItem key={at} item={item} />
               ))}
             </ol>
           </div>
@@ -135,15 +135,15 @@ export function Watches({ live, watches }: WatchesProps) {
   );
 }
 
-function Item({ item }: { readonly item: SeenChange | Gap }) {
+function WatchItem({ item }: { readonly item: SeenChange | Gap }) {
   const all = useWords();
-  const words = liveWords(all).watches;
+  const messages = liveWords(all).watches;
   if (item.is === 'gap') {
     const { from, to, missed, compacted } = item;
     return (
       <li className={styles.gap} data-missed={missed}>
-        {to === undefined ? words.lost(clock(from)) : words.missed(clock(from), clock(to), missed)}
-        {compacted > 0 && ` ${words.gone(compacted)}`}
+        {to === undefined ? messages.lost(formatTime(from)) : messages.missed(formatTime(from), formatTime(to), missed)}
+        {compacted > 0 && ` ${messages.gone(compacted)}`}
       </li>
     );
   }
@@ -151,12 +151,12 @@ function Item({ item }: { readonly item: SeenChange | Gap }) {
     <li>
       <span className={styles.at}>{item.revision}</span>
       <span className={styles.value}>
-        {item.key} {item.value === undefined ? <i>{words.deleted}</i> : `= ${item.value}`}
+        {item.key} {item.value === undefined ? <i>{messages.deleted}</i> : `= ${item.value}`}
       </span>
     </li>
   );
 }
 
-function clock(ms: number): string {
+function formatTime(ms: number): string {
   return new Date(ms).toTimeString().slice(0, 8);
 }

@@ -1,4 +1,4 @@
-/** What the page knows of the real cluster, and what it may do there. */
+/** State and services of the live page: polls the real cluster's status every 2 s and routes requests through the write guard. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { type ConsoleTarget, prefixEnd } from '../../console/index.ts';
 import { liveWords, type Words } from '../../i18n/index.ts';
@@ -8,17 +8,17 @@ import { lookAround, type SeenCluster } from './members.ts';
 import { noteWatches, type TypedWatch } from './typed.ts';
 import { readValue } from './value.ts';
 
-/** A deletion that waits for a word. */
+/** A bulk delete that awaits the user's confirmation. */
 export interface Question {
   readonly count: number;
-  /** In words. */
+  /** Translated description of the keys to delete. */
   readonly range: string;
-  answer(isMeant: boolean): void;
+  answer(isConfirmed: boolean): void;
 }
 
 export interface Known {
   readonly cluster: SeenCluster | undefined;
-  /** Grows with each look. */
+  /** Incremented after every poll. */
   readonly looks: number;
   readonly mayWrite: boolean;
   readonly question: Question | undefined;
@@ -27,58 +27,58 @@ export interface Known {
 export interface LiveCluster {
   readonly link: Link['state'];
   readonly known: StoreApi<Known>;
-  /** Reads, and writes once that is allowed. */
+  /** Allows reads, and writes once the user has enabled them. */
   readonly target: ConsoleTarget;
-  /** The same for the prompt, whose watches are noted. */
+  /** Like `target`, for the console: also tracks the watches that its commands open. */
   readonly promptTarget: ConsoleTarget;
-  /** What it watches now. */
+  /** The watches currently open in the console. */
   readonly typed: StoreApi<readonly TypedWatch[]>;
-  /** The words of what commands are told from now on. */
-  speak(words: Words): void;
+  /** Sets the language of the write guard's errors and confirmations. */
+  speak(messages: Words): void;
 }
 
-/** Of each part of the page. */
+/** Props shared by all components of the live page. */
 export interface PartProps {
   readonly live: LiveCluster;
 }
 
-/** ms between two looks. */
-const PAUSE = 2_000;
+/** Delay between the end of one poll and the start of the next. */
+const POLL_INTERVAL_MS = 2_000;
 
-export function openLive(first: Words): LiveCluster {
+export function openLive(initialMessages: Words): LiveCluster {
   const link = openLink();
-  let words = liveWords(first);
+  let messages = liveWords(initialMessages);
   const known = createStore<Known>()(() => ({ cluster: undefined, looks: 0, mayWrite: false, question: undefined }));
   const rules: Rules = {
     mayWrite: () => known.getState().mayWrite,
-    say: (what) => words[what],
+    say: (reason) => messages[reason],
     confirm: (count, removals, withdrawn) =>
-      new Promise((fulfil) => {
-        const range = removals.map((removal) => sayRemoval(words, removal)).join(', ');
-        const answer = (isMeant: boolean) => {
-          // Another one may stand there by now.
+      new Promise((resolve) => {
+        const range = removals.map((removal) => describeDeletion(messages, removal)).join(', ');
+        const answer = (isConfirmed: boolean) => {
+          // A newer confirmation may have replaced this one.
           if (known.getState().question?.answer === answer) known.setState({ question: undefined });
-          fulfil(isMeant);
+          resolve(isConfirmed);
         };
         withdrawn.addEventListener('abort', () => answer(false));
-        // There is room for one: who asks while another waits is not meant.
+        // Only one confirmation can be open, so a new one declines the previous one.
         known.getState().question?.answer(false);
         known.setState({ question: { count, range, answer } });
       }),
   };
 
-  async function look(): Promise<void> {
+  async function poll(): Promise<void> {
     const { state, about } = link.state.getState();
     if (state === 'there' && about !== undefined && !document.hidden) {
       const cluster = await lookAround(link.target, about.endpoints);
       known.setState(({ looks }) => ({ cluster, looks: looks + 1 }));
     }
-    setTimeout(() => void look(), PAUSE);
+    setTimeout(() => void poll(), POLL_INTERVAL_MS);
   }
 
   link.state.subscribe(({ state }, before) => {
-    if (state === 'there' && before.about === undefined) void look();
-    // What was seen may be so no more.
+    if (state === 'there' && before.about === undefined) void poll();
+    // The last status may be stale once the connection is lost.
     if (state === 'away') known.setState({ cluster: undefined });
   });
   const target = guard(link.target, rules);
@@ -90,12 +90,12 @@ export function openLive(first: Words): LiveCluster {
     promptTarget: noteWatches(target, typed),
     typed,
     speak(next) {
-      words = liveWords(next);
+      messages = liveWords(next);
     },
   };
 }
 
-function sayRemoval({ sure }: ReturnType<typeof liveWords>, removal: Removal): string {
+function describeDeletion({ sure }: ReturnType<typeof liveWords>, removal: Removal): string {
   if (removal.type === 'leaseRevoke') return sure.lease(removal.id.replace(/^0+/, ''));
   const { key, rangeEnd } = removal;
   const name = readValue(key);

@@ -1,27 +1,31 @@
 /**
- * What stands between this page and a real cluster: it reads until somebody allows it to write. Keys that nobody has named one by one go after a
- * word, whatever takes them: a range, a lease with what hangs on it, or a transaction that deletes several.
+ * Write guard between the live page and a real cluster. Rejects writes until the user enables them. Bulk deletes ask for
+ * confirmation: deleting a range, revoking a lease with attached keys, or a transaction with several deletes.
  */
 import { utf8Encode } from '../../base/index.ts';
 import { type ApiError, type ConsoleTarget, rangeRequest, type TargetCall, type UnaryRequest } from '../../console/index.ts';
 import { ask } from './ask.ts';
 
-/** A request by which keys go. */
+/** A request that deletes keys. */
 export type Removal = Extract<UnaryRequest, { readonly type: 'deleteRange' | 'leaseRevoke' }>;
-type Asked = UnaryRequest | { readonly type: 'empty' };
+type RequestOrOp = UnaryRequest | { readonly type: 'empty' };
 type Count = { readonly ok: true; readonly count: number } | { readonly ok: false; readonly error: ApiError };
 
 export interface Rules {
   mayWrite(): boolean;
-  /** @param count keys that are there now and may go @param withdrawn whoever asked has gone @returns whether they are to be deleted */
-  confirm(count: number, removals: readonly Removal[], withdrawn: AbortSignal): Promise<boolean>;
-  /** What a command prints that may not write, or whose keys are kept. */
-  say(what: 'refused' | 'kept'): string;
+  /**
+   * Resolves to true if the user confirms.
+   * @param count the number of existing keys that may be deleted
+   * @param withdrawn aborts if the request is cancelled
+   */
+  confirm(count: number, deletions: readonly Removal[], withdrawn: AbortSignal): Promise<boolean>;
+  /** The error text for a write that is not allowed (`refused`) or a delete that the user declined (`kept`). */
+  say(reason: 'refused' | 'kept'): string;
 }
 
 export function guard(target: ConsoleTarget, rules: Rules): ConsoleTarget {
-  const refuse = (what: 'refused' | 'kept') =>
-    ({ ok: false, error: { code: 'foreign', grpc: 'PermissionDenied', text: utf8Encode(rules.say(what)) } }) as const;
+  const refuse = (reason: 'refused' | 'kept') =>
+    ({ ok: false, error: { code: 'foreign', grpc: 'PermissionDenied', text: utf8Encode(rules.say(reason)) } }) as const;
   return {
     ...target,
     request(call, onReply, onFailed) {
@@ -31,52 +35,52 @@ export function guard(target: ConsoleTarget, rules: Rules): ConsoleTarget {
         onReply(refuse('refused'));
         return { id: undefined, cancel() {} };
       }
-      const removals = removalsIn(request);
-      if (removals.every(isNamed) && removals.length <= 1) return target.request(call, onReply, onFailed);
-      let under = { cancel() {} };
-      const withdrawal = new AbortController();
-      const { signal } = withdrawal;
+      const deletions = deletionsIn(request);
+      if (deletions.every(isSingleKey) && deletions.length <= 1) return target.request(call, onReply, onFailed);
+      let pending = { cancel() {} };
+      const cancellation = new AbortController();
+      const { signal } = cancellation;
       const decide = async () => {
-        const counted = await countGone(target, call, request);
+        const counted = await countDeletedKeys(target, call, request);
         if (signal.aborted) return;
         if (!counted.ok) return onReply(counted);
-        const isMeant = counted.count === 0 || (await rules.confirm(counted.count, removals, signal));
+        const isConfirmed = counted.count === 0 || (await rules.confirm(counted.count, deletions, signal));
         if (signal.aborted) return;
-        if (isMeant) under = target.request(call, onReply, onFailed);
+        if (isConfirmed) pending = target.request(call, onReply, onFailed);
         else onReply(refuse('kept'));
       };
       void decide();
       return {
         id: undefined,
         cancel() {
-          withdrawal.abort();
-          under.cancel();
+          cancellation.abort();
+          pending.cancel();
         },
       };
     },
   };
 }
 
-/** How many keys go with it, at most: of a transaction's two branches one is carried out. */
-async function countGone(target: ConsoleTarget, call: TargetCall, request: Asked): Promise<Count> {
+/** An upper bound on the keys that the request deletes. For a transaction it is the larger of the two branches. */
+async function countDeletedKeys(target: ConsoleTarget, call: TargetCall, request: RequestOrOp): Promise<Count> {
   const { endpoints, token, login } = call;
-  const asWho: ConsoleTarget = {
+  const authenticated: ConsoleTarget = {
     ...target,
-    request: (question, onReply) => target.request({ ...question, token, login }, onReply),
+    request: (countCall, onReply) => target.request({ ...countCall, token, login }, onReply),
   };
   switch (request.type) {
     case 'deleteRange': {
-      const found = await ask(asWho, endpoints, { ...rangeRequest(request.key, request.rangeEnd), countOnly: true });
+      const found = await ask(authenticated, endpoints, { ...rangeRequest(request.key, request.rangeEnd), countOnly: true });
       return found.ok ? { ok: true, count: found.response.count } : found;
     }
     case 'leaseRevoke': {
-      const found = await ask(asWho, endpoints, { type: 'leaseTimeToLive', id: request.id, keys: true });
+      const found = await ask(authenticated, endpoints, { type: 'leaseTimeToLive', id: request.id, keys: true });
       return found.ok ? { ok: true, count: found.response.keys.length } : found;
     }
     case 'txn': {
-      const countAll = async (branch: readonly Asked[]): Promise<Count> => {
+      const countAll = async (branch: readonly RequestOrOp[]): Promise<Count> => {
         let count = 0;
-        for (const counted of await Promise.all(branch.map((each) => countGone(target, call, each)))) {
+        for (const counted of await Promise.all(branch.map((each) => countDeletedKeys(target, call, each)))) {
           if (!counted.ok) return counted;
           count += counted.count;
         }
@@ -91,18 +95,18 @@ async function countGone(target: ConsoleTarget, call: TargetCall, request: Asked
   }
 }
 
-/** What takes keys away, wherever in the request. */
-function removalsIn(request: Asked): readonly Removal[] {
+/** All deleting operations in the request, including those in nested transactions. */
+function deletionsIn(request: RequestOrOp): readonly Removal[] {
   if (request.type === 'deleteRange' || request.type === 'leaseRevoke') return [request];
-  return request.type === 'txn' ? [...request.success, ...request.failure].flatMap(removalsIn) : [];
+  return request.type === 'txn' ? [...request.success, ...request.failure].flatMap(deletionsIn) : [];
 }
 
-/** Whoever asks for it has said which key goes. */
-function isNamed(removal: Removal): boolean {
-  return removal.type === 'deleteRange' && removal.rangeEnd === '';
+/** Whether the request deletes exactly one key, given by name. */
+function isSingleKey(deletion: Removal): boolean {
+  return deletion.type === 'deleteRange' && deletion.rangeEnd === '';
 }
 
-/** Whether nothing in the cluster is another after it. What is new is none, until it stands here. */
+/** Whether the request leaves the cluster unchanged. This is an allowlist: a new request type counts as a write. */
 export function isRead(request: UnaryRequest | { readonly type: 'empty' }): boolean {
   switch (request.type) {
     case 'range':

@@ -1,4 +1,4 @@
-/** Earlier versions of a key, one after the other: each is what stood there right before the next one was written. */
+/** Fetches the older versions of a key from a real cluster, by reading it at the revision before each version's mod revision. */
 import type { Bytes } from '../../base/index.ts';
 import { type ConsoleTarget, type KeyValue, rangeRequest } from '../../console/index.ts';
 import { ask, sayError } from './ask.ts';
@@ -6,11 +6,11 @@ import { ask, sayError } from './ask.ts';
 export interface KeyHistory {
   /** Newest first. */
   readonly versions: readonly KeyValue[];
-  /** `more`: there are older ones; `created`: before the last one it was not there; `compacted`: what was there is gone; else an error's text. */
+  /** Why the list ends: older versions remain, the key's creation was reached, older ones are compacted, or a request failed. */
   readonly end: 'more' | 'created' | 'compacted' | { readonly failed: string };
 }
 
-/** @param before what is known already @param count so many more at most */
+/** @param before the versions already fetched @param count the maximum number of versions to add */
 export async function readHistory(
   target: ConsoleTarget,
   endpoints: readonly string[],

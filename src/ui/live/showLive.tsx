@@ -1,4 +1,4 @@
-/** The page over a real cluster: a page of its own, without a simulated one. */
+/** Entry point of the live page (`etcdscope live`), which shows a real cluster and starts no simulation. */
 import type { Root } from 'react-dom/client';
 import { ENGLISH, loadWords } from '../../i18n/index.ts';
 import { loadFaces } from '../frame/faces.ts';
@@ -9,14 +9,14 @@ import { browserShelf, readKept } from '../stores/settings.ts';
 import { openLive } from './cluster.ts';
 import { Live } from './Live.tsx';
 
-/** @param root the page's own: React, and the styles that come with it, stay in one piece */
+/** @param root created by the caller, so that React and the styles loaded with it stay in one chunk */
 export function showLive(root: Root): void {
   const page = document.documentElement;
   const { theme = 'system', language = navigator.language.toLowerCase().startsWith('zh') ? 'zh' : 'en' } = readKept(browserShelf());
   wearTheme(page, { theme, hall: false }, createTokens(page));
-  void loadFaces(LETTERS).then((faces) => faces.forEach((face) => void document.fonts.add(face)));
+  void loadFaces(LETTERS).then((fonts) => fonts.forEach((font) => void document.fonts.add(font)));
   const live = openLive(ENGLISH);
-  const show = (words: typeof ENGLISH) => root.render(<Live live={live} language={language} first={words} />);
-  // What cannot be had is said in English.
+  const show = (messages: typeof ENGLISH) => root.render(<Live live={live} language={language} first={messages} />);
+  // Fall back to English if the language chunk fails to load.
   loadWords(language).then(show, () => show(ENGLISH));
 }

@@ -1,4 +1,4 @@
-/** Watches that commands at the prompt have open: they are the page's like those that its panel has begun. */
+/** Tracks the watches opened by console commands, so that the live page's Watches tab can list them beside its own. */
 import type { StoreApi } from 'zustand/vanilla';
 import type { Bytes } from '../../base/index.ts';
 import { type ConsoleTarget, prefixEnd } from '../../console/index.ts';
@@ -6,11 +6,11 @@ import { readValue } from './value.ts';
 
 export interface TypedWatch {
   readonly number: number;
-  /** As in `etcdctl watch`. */
+  /** The range, written as arguments of `etcdctl watch`. */
   readonly text: string;
 }
 
-/** @param open gets each for as long as it goes on @returns what the prompt asks */
+/** @param open holds each watch until it ends or is cancelled @returns the target for the console to use */
 export function noteWatches(target: ConsoleTarget, open: StoreApi<readonly TypedWatch[]>): ConsoleTarget {
   let next = 1;
   return {
@@ -20,7 +20,7 @@ export function noteWatches(target: ConsoleTarget, open: StoreApi<readonly Typed
       if (request.type !== 'watch') return target.openStream(stream, onEvent, onFailed);
       const number = next++;
       const end = () => open.setState((all) => all.filter((each) => each.number !== number), true);
-      open.setState((all) => [...all, { number, text: sayRange(request.key, request.rangeEnd) }], true);
+      open.setState((all) => [...all, { number, text: formatRange(request.key, request.rangeEnd) }], true);
       const handle = target.openStream(
         stream,
         (event) => {
@@ -40,10 +40,10 @@ export function noteWatches(target: ConsoleTarget, open: StoreApi<readonly Typed
   };
 }
 
-function sayRange(key: Bytes, rangeEnd: Bytes): string {
+function formatRange(key: Bytes, rangeEnd: Bytes): string {
   const name = key === '\0' ? '' : readValue(key);
   if (rangeEnd === '') return name;
-  // All keys are those from the first one on.
+  // etcd encodes "all keys" as the open-ended range that starts at "\0".
   if (rangeEnd === '\0') return key === '\0' ? '--prefix' : `${name} --from-key`;
   return rangeEnd === prefixEnd(key) ? `${name} --prefix` : `${name} ${readValue(rangeEnd)}`;
 }

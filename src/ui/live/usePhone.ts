@@ -1,12 +1,12 @@
-/** Whether the window has room for one part at a time. */
+/** Hook that reports whether the window matches the phone media query, where the live page shows one tab at a time. */
 import { useSyncExternalStore } from 'react';
 import { PHONE } from '../frame/media.ts';
 
 export function usePhone(): boolean {
-  return useSyncExternalStore(listen, () => matchMedia(PHONE).matches);
+  return useSyncExternalStore(subscribe, () => matchMedia(PHONE).matches);
 }
 
-function listen(listener: () => void): () => void {
+function subscribe(listener: () => void): () => void {
   const media = matchMedia(PHONE);
   media.addEventListener('change', listener);
   return () => media.removeEventListener('change', listener);

@@ -1,22 +1,22 @@
-/** Keys and values as a person may read them. */
+/** Formats a real cluster's keys and values for display: truncates long ones and quotes binary data. */
 import { type Bytes, quoteGo, utf8Decode } from '../../base/index.ts';
 import { formatSize } from '../units/size.ts';
 
-/** Characters; who wants all of a long one types `get`. */
-const MOST = 1_000;
+/** Longer values are truncated. `get` in the console prints the whole value. */
+const MAX_VALUE_BYTES = 1_000;
 
-/** What no letter stands for: of binary data a page would show empty boxes. */
+/** Control characters and invalid UTF-8, which a browser would draw as empty boxes. */
 const UNREADABLE = /[^\P{Cc}\t\n\r]|\ufffd/u;
 
-/** Text as it is, and anything else as Go quotes it, as `get --write-out=fields` does: `"\x00\xff"`. */
+/** Returns text unchanged and binary data Go-quoted, as `get --write-out=fields` does: `"\x00\xff"`. */
 export function readValue(value: Bytes): string {
-  if (value.length <= MOST) return readWhole(value);
-  // A letter that the end goes through would be none.
-  const begin = value.slice(0, MOST).replace(/[\xc0-\xff][\x80-\xbf]*$/, '');
-  return `${readWhole(begin)}… (${formatSize(value.length)})`;
+  if (value.length <= MAX_VALUE_BYTES) return decodeOrQuote(value);
+  // Drop a UTF-8 sequence that the cut may have split, or the text would be taken for binary data.
+  const head = value.slice(0, MAX_VALUE_BYTES).replace(/[\xc0-\xff][\x80-\xbf]*$/, '');
+  return `${decodeOrQuote(head)}… (${formatSize(value.length)})`;
 }
 
-function readWhole(bytes: Bytes): string {
+function decodeOrQuote(bytes: Bytes): string {
   const text = utf8Decode(bytes);
   return UNREADABLE.test(text) ? quoteGo(bytes) : text;
 }

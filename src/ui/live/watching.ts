@@ -1,4 +1,4 @@
-/** A watch of the page's own: it is opened again when its connection is lost, and says what it has missed. */
+/** A watch on a real cluster that resumes at its next revision after a lost connection, and records each gap. */
 import type { Bytes } from '../../base/index.ts';
 import { type ConsoleTarget, type StreamEvent, watchOf } from '../../console/index.ts';
 import { sayError } from './ask.ts';
@@ -12,32 +12,32 @@ export interface SeenChange {
   readonly value: string | undefined;
 }
 
-/** Time without a connection; ms since 1970. */
+/** A period without a connection. Times are in ms since 1970. */
 export interface Gap {
   readonly is: 'gap';
   readonly from: number;
-  /** undefined: it goes on. */
+  /** Undefined while still disconnected. */
   readonly to: number | undefined;
-  /** Changes that happened meanwhile and were told later: they stand behind it. */
+  /** The number of events that occurred during the gap and were delivered after it. They follow it in `items`. */
   readonly missed: number;
-  /** Those below this revision are lost for good; 0: none. */
+  /** Events below this revision were compacted and are lost. 0 if none were. */
   readonly compacted: number;
 }
 
 export interface Watching {
   readonly state: 'opening' | 'open' | 'away' | 'over';
-  /** Why it is over; ''. */
+  /** The reason for the cancellation or the last disconnect, or ''. */
   readonly why: string;
   /** Newest last. */
   readonly items: readonly (SeenChange | Gap)[];
 }
 
-/** The oldest are forgotten. */
-const MOST = 500;
-/** µs between two attempts. */
-const PAUSE = 1_000_000;
+/** Older items are dropped. */
+const MAX_ITEMS = 500;
+/** In µs. */
+const RECONNECT_DELAY = 1_000_000;
 
-/** @param clock ms since 1970 @returns ends it */
+/** @param clock returns ms since 1970 @returns a function that cancels the watch */
 export function beginWatch(
   target: ConsoleTarget,
   endpoints: readonly string[],
@@ -46,50 +46,50 @@ export function beginWatch(
   onChange: (watching: Watching) => void,
 ): () => void {
   let watching: Watching = { state: 'opening', why: '', items: [] };
-  /** The first revision that has not been heard of; 0: it begins with the next change. */
-  let next = 0;
-  /** Up to here changes were made while there was no connection. */
+  /** The first revision not yet received. 0 starts at the next change. */
+  let nextRevision = 0;
+  /** Events up to this revision occurred while disconnected. */
   let missedTo = 0;
-  let under = { cancel() {} };
+  let pending = { cancel() {} };
   let isEnded = false;
 
-  const change = (part: Partial<Watching>) => {
-    watching = { ...watching, ...part };
+  const update = (patch: Partial<Watching>) => {
+    watching = { ...watching, ...patch };
     onChange(watching);
   };
-  /** Of the newest time without a connection. */
-  const note = (part: (gap: Gap) => Partial<Gap>) => {
+  /** Updates the most recent gap. */
+  const updateGap = (patch: (gap: Gap) => Partial<Gap>) => {
     const at = watching.items.findLastIndex((item) => item.is === 'gap');
-    change({ items: watching.items.map((item, i) => (i === at && item.is === 'gap' ? { ...item, ...part(item) } : item)) });
+    update({ items: watching.items.map((item, i) => (i === at && item.is === 'gap' ? { ...item, ...patch(item) } : item)) });
   };
 
   const open = () => {
     if (isEnded) return;
-    const request = watchOf(range.key, range.rangeEnd, next);
-    under = target.openStream({ endpoints, request, requireLeader: true, token: undefined, once: true }, hear);
+    const request = watchOf(range.key, range.rangeEnd, nextRevision);
+    pending = target.openStream({ endpoints, request, requireLeader: true, token: undefined, once: true }, onStreamEvent);
   };
 
-  const hear = (event: StreamEvent) => {
-    if (event.type === 'end') return lose(event.error === undefined ? '' : sayError(event.error));
+  const onStreamEvent = (event: StreamEvent) => {
+    if (event.type === 'end') return onDisconnect(event.error === undefined ? '' : sayError(event.error));
     if (event.response.type !== 'watch') return;
     const { created, canceled, cancelReason, compactRevision, header, events } = event.response;
     if (compactRevision > 0) {
-      under.cancel();
-      next = compactRevision;
-      note(() => ({ compacted: compactRevision }));
+      pending.cancel();
+      nextRevision = compactRevision;
+      updateGap(() => ({ compacted: compactRevision }));
       return open();
     }
     if (canceled) {
-      under.cancel();
-      return change({ state: 'over', why: cancelReason });
+      pending.cancel();
+      return update({ state: 'over', why: cancelReason });
     }
     if (created) {
-      if (next === 0) next = header.revision + 1;
+      if (nextRevision === 0) nextRevision = header.revision + 1;
       else if (watching.state === 'away') {
         missedTo = header.revision;
-        note(() => ({ to: clock() }));
+        updateGap(() => ({ to: clock() }));
       }
-      change({ state: 'open' });
+      update({ state: 'open' });
     }
     const changes = events.map(
       ({ type, kv }): SeenChange => ({
@@ -100,24 +100,24 @@ export function beginWatch(
       }),
     );
     const missed = changes.filter(({ revision }) => revision <= missedTo).length;
-    if (missed > 0) note((gap) => ({ missed: gap.missed + missed }));
+    if (missed > 0) updateGap((gap) => ({ missed: gap.missed + missed }));
     const last = changes.at(-1);
     if (last === undefined) return;
-    next = last.revision + 1;
-    change({ items: [...watching.items, ...changes].slice(-MOST) });
+    nextRevision = last.revision + 1;
+    update({ items: [...watching.items, ...changes].slice(-MAX_ITEMS) });
   };
 
-  const lose = (why: string) => {
+  const onDisconnect = (why: string) => {
     if (watching.state === 'open') {
       const gap: Gap = { is: 'gap', from: clock(), to: undefined, missed: 0, compacted: 0 };
-      change({ state: 'away', why, items: [...watching.items, gap] });
+      update({ state: 'away', why, items: [...watching.items, gap] });
     }
-    under = target.sleep(PAUSE, open);
+    pending = target.sleep(RECONNECT_DELAY, open);
   };
 
   open();
   return () => {
     isEnded = true;
-    under.cancel();
+    pending.cancel();
   };
 }

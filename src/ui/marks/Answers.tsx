@@ -1,4 +1,4 @@
-/** The answers to a question: each says why it is right or wrong when it is chosen. Until one is right the page does not explain. */
+/** A question's answer buttons, with feedback on the chosen one. Hides the page's explanations until a correct one is chosen. */
 import { useRef } from 'react';
 import { marksWords } from '../../i18n/index.ts';
 import type { Mark } from '../../workers/index.ts';
@@ -14,18 +14,18 @@ type Question = Extract<Mark, { readonly type: 'question' }>;
 const NONE: readonly number[] = [];
 
 export function Answers({ question }: { readonly question: Question }) {
-  const words = marksWords(useWords());
+  const messages = marksWords(useWords());
   const language = useLanguage();
   const { desk } = useHouse();
   const chosen = useDesk((state) => state.answered.get(question) ?? NONE);
   const { answers } = question;
   const last = answers[chosen.at(-1) ?? -1];
-  const isOpen = !chosen.some((answer) => answers[answer]?.isRight);
-  const place = useRef<HTMLDivElement>(null);
-  useVeil(place, isOpen ? 'marks' : undefined);
+  const isUnsolved = !chosen.some((answer) => answers[answer]?.isRight);
+  const container = useRef<HTMLDivElement>(null);
+  useVeil(container, isUnsolved ? 'marks' : undefined);
   return (
-    <div ref={place} className={styles.question}>
-      <fieldset className={styles.answers} aria-label={words.answers}>
+    <div ref={container} className={styles.question}>
+      <fieldset className={styles.answers} aria-label={messages.answers}>
         {answers.map((answer, i) => {
           const letter = letterOf(i);
           const isChosen = chosen.includes(i);
@@ -47,10 +47,10 @@ export function Answers({ question }: { readonly question: Question }) {
       </fieldset>
       <p className={styles.why} aria-live="polite">
         {last === undefined ? (
-          words.choose
+          messages.choose
         ) : (
           <>
-            <b>{last.isRight ? words.right : words.wrong}</b> {sayIn(language, last.why)}
+            <b>{last.isRight ? messages.right : messages.wrong}</b> {sayIn(language, last.why)}
           </>
         )}
       </p>

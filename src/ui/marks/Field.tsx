@@ -1,27 +1,33 @@
-/** A text that somebody writes, in the language chosen or in both. */
+/** A text input of the annotation editor: one field in the current language, or one per language. */
 import type { Ref } from 'react';
 import { LANGUAGES } from '../../i18n/index.ts';
 import type { Both } from './draft.ts';
 import { useLanguage } from './language.ts';
 import styles from './Writer.module.css';
 
-interface FieldProps {
+interface BilingualFieldProps {
   readonly label: string;
   readonly value: Both;
   readonly inBoth: boolean;
   readonly onChange: (value: Both) => void;
-  /** Of the first field, which then has room for more than a line. */
+  /** If given, the fields are textareas and this ref points to the first. */
   readonly area?: Ref<HTMLTextAreaElement>;
 }
 
-export function Field({ label, value, inBoth, onChange, area }: FieldProps) {
+export function Field({ label, value, inBoth, onChange, area }: BilingualFieldProps) {
   const chosen = useLanguage();
   const shown = LANGUAGES.filter(({ language }) => inBoth || language === chosen);
   return (
     <span className={styles.field}>
       {shown.map(({ language, name }, i) => {
-        const said = inBoth ? `${label} (${name})` : label;
-        const shared = { 'aria-label': said, placeholder: said, lang: language, value: value[language], className: styles.input };
+        const fieldLabel = inBoth ? `${label} (${name})` : label;
+        const shared = {
+          'aria-label': fieldLabel,
+          placeholder: fieldLabel,
+          lang: language,
+          value: value[language],
+          className: styles.input,
+        };
         return area === undefined ? (
           <input
             key={language}

@@ -1,4 +1,4 @@
-/** What somebody says at the moment shown. It stands where the page says what happens, and the page goes on below it, more quietly. */
+/** Shows the annotations at the playhead, or their editor, in place of the headline, which continues below in smaller type. */
 import type { ReactNode } from 'react';
 import { marksWords } from '../../i18n/index.ts';
 import type { Mark } from '../../workers/index.ts';
@@ -12,21 +12,21 @@ import styles from './Said.module.css';
 import { sayIn } from './say.ts';
 import { Writer } from './Writer.tsx';
 
-/** Letters of a text: a file may have any, and nobody reads more. */
-const MOST_SHOWN = 4_000;
+/** Longer texts are truncated, because a run file may contain any length. */
+const MAX_TEXT_LENGTH = 4_000;
 
-interface SaidProps {
-  /** One at least, or somebody writes. */
+interface AnnotationsProps {
+  /** Not empty, unless the editor is open. */
   readonly marks: readonly Mark[];
-  /** The page's own words. */
+  /** The page's own headline. */
   readonly page: string;
-  /** What can be done. */
+  /** The action bar. */
   readonly verbs: ReactNode;
-  /** What stands there while nobody speaks. */
+  /** The regular headline, shown when there is no annotation. */
   readonly usual: ReactNode;
 }
 
-export function Said({ marks, page, verbs }: SaidProps) {
+export function Said({ marks, page, verbs }: AnnotationsProps) {
   const writing = useDesk((desk) => desk.writing);
   if (writing !== undefined) return <Writer mark={writing} />;
   const question = marks.find((mark) => mark.type === 'question');
@@ -37,24 +37,24 @@ export function Said({ marks, page, verbs }: SaidProps) {
         <div className={styles.texts} aria-live="polite">
           <div className={styles.said}>
             {captions.map((mark, i) => (
-              // biome-ignore lint/suspicious/noArrayIndexKey: two may say the same
-              <Text key={i} mark={mark} />
+              // biome-ignore lint/suspicious/noArrayIndexKey: two captions may have the same text
+              <AnnotationText key={i} mark={mark} />
             ))}
-            {question !== undefined && <Text mark={question} />}
+            {question !== undefined && <AnnotationText mark={question} />}
           </div>
           {question === undefined && <p className={styles.page}>{page}</p>}
         </div>
-        <Edit />
+        <EditButton />
       </div>
       {question === undefined ? verbs : <Answers question={question} />}
     </div>
   );
 }
 
-/** As large as two lines allow: it is read from the last row. */
-function Text({ mark }: { readonly mark: Mark }) {
-  const text = sayIn(useLanguage(), mark.text).slice(0, MOST_SHOWN);
-  const size = { '--letters': Math.max(1, letters(text)) } as React.CSSProperties; // a custom property
+/** Uses the largest font that fits two lines, so that it is legible on a projector. */
+function AnnotationText({ mark }: { readonly mark: Mark }) {
+  const text = sayIn(useLanguage(), mark.text).slice(0, MAX_TEXT_LENGTH);
+  const size = { '--letters': Math.max(1, letters(text)) } as React.CSSProperties; // the type lacks custom properties
   return (
     <h2 className={styles.text} style={size}>
       {text}
@@ -62,8 +62,8 @@ function Text({ mark }: { readonly mark: Mark }) {
   );
 }
 
-function Edit() {
-  const words = marksWords(useWords());
+function EditButton() {
+  const messages = marksWords(useWords());
   const { acts } = useHouse();
   return (
     <button
@@ -72,8 +72,8 @@ function Edit() {
       data-kind="quiet"
       data-icon="only"
       data-action="editMark"
-      aria-label={words.edit}
-      title={`${words.edit} (M)`}
+      aria-label={messages.edit}
+      title={`${messages.edit} (M)`}
       onClick={acts.writeMark}
     >
       <svg viewBox="0 0 16 16" width="16" height="16" aria-hidden="true" focusable="false">

@@ -1,4 +1,4 @@
-/** Writes what is said at a moment: in the place where it will stand, so that the cluster stays in sight. */
+/** Editor for a caption or question. It appears inline, where the annotation will be shown, so that the stage stays visible. */
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
 import { marksWords } from '../../i18n/index.ts';
 import { type Mark, MOST_ANSWERS } from '../../workers/index.ts';
@@ -14,43 +14,46 @@ import { letterOf, withMark } from './say.ts';
 import styles from './Writer.module.css';
 
 export function Writer({ mark }: { readonly mark: Mark | 'new' }) {
-  const words = marksWords(useWords());
+  const messages = marksWords(useWords());
   const language = useLanguage();
   const { acts, desk } = useHouse();
   const run = useRun();
   const marks = useRunState((state) => state.about.marks);
   const [draft, setDraft] = useState(() => draftOf(mark, language));
   const [inBoth, setInBoth] = useState(() => isInBoth(draft));
-  const [flaw, setFlaw] = useState<Flaw>();
+  const [error, setError] = useState<Flaw>();
   const playhead = useMoment(() => run.playhead());
   const [chosen, setChosen] = useState(mark === 'new' ? undefined : mark.at);
-  // What is new belongs to the moment that is shown.
+  // A new annotation follows the playhead.
   const at = chosen ?? playhead;
   const first = useRef<HTMLTextAreaElement>(null);
   useEffect(() => first.current?.focus(), []);
 
   const change = (next: Draft) => {
     setDraft(next);
-    setFlaw(undefined);
+    setError(undefined);
   };
   const close = () => desk.getState().write(undefined);
   const save = () => {
     const written = markOf(draft, at);
-    if (typeof written === 'string') return setFlaw(written);
+    if (typeof written === 'string') return setError(written);
     const [clock, before] = [formatClock(at), mark === 'new' ? undefined : mark];
-    acts.mark((said) => marksWords(said)[before === undefined ? 'saved' : 'changed'](clock), withMark(marks, written, before));
+    acts.mark(
+      (allMessages) => marksWords(allMessages)[before === undefined ? 'saved' : 'changed'](clock),
+      withMark(marks, written, before),
+    );
     close();
   };
   const remove = () => {
     acts.mark(
-      (said) => marksWords(said).removed(formatClock(at)),
+      (allMessages) => marksWords(allMessages).removed(formatClock(at)),
       marks.filter((other) => other !== mark),
     );
     close();
   };
-  const press = (event: KeyboardEvent) => {
-    // Whoever writes Chinese ends a word with Enter.
-    const saves = event.key === 'Enter' && !event.shiftKey && !event.nativeEvent.isComposing && isText(event.target);
+  const onKeyDown = (event: KeyboardEvent) => {
+    // In an IME, as used for Chinese, Enter confirms the composition and must not save.
+    const saves = event.key === 'Enter' && !event.shiftKey && !event.nativeEvent.isComposing && isTextField(event.target);
     if (!saves && event.key !== 'Escape') return;
     event.preventDefault();
     if (saves) save();
@@ -58,47 +61,47 @@ export function Writer({ mark }: { readonly mark: Mark | 'new' }) {
   };
   const isQuestion = draft.answers.length > 0;
   return (
-    <section className={styles.writer} data-region="writer" aria-label={words.write(formatClock(at))} onKeyDown={press}>
+    <section className={styles.writer} data-region="writer" aria-label={messages.write(formatClock(at))} onKeyDown={onKeyDown}>
       <Field
         area={first}
-        label={isQuestion ? words.ask : words.say}
+        label={isQuestion ? messages.ask : messages.say}
         value={draft.text}
         inBoth={inBoth}
         onChange={(text) => change({ ...draft, text })}
       />
       {isQuestion && <AnswerFields draft={draft} inBoth={inBoth} onChange={change} />}
       <p className={styles.choices}>
-        <Choice isOn={isQuestion} onChange={(on) => change(on ? withAnswer(withAnswer(draft)) : { ...draft, answers: [] })}>
-          {words.isQuestion}
-        </Choice>
-        <Choice isOn={inBoth} onChange={setInBoth}>
-          {words.both}
-        </Choice>
+        <Checkbox isOn={isQuestion} onChange={(on) => change(on ? withAnswer(withAnswer(draft)) : { ...draft, answers: [] })}>
+          {messages.isQuestion}
+        </Checkbox>
+        <Checkbox isOn={inBoth} onChange={setInBoth}>
+          {messages.both}
+        </Checkbox>
         {isQuestion && draft.answers.length < MOST_ANSWERS && (
           <button type="button" className={controls.button} onClick={() => change(withAnswer(draft))}>
-            {words.add}
+            {messages.add}
           </button>
         )}
       </p>
       <footer className={styles.foot}>
         <button type="button" className={controls.button} data-kind="primary" onClick={save}>
-          {words.save}
+          {messages.save}
         </button>
         <button type="button" className={controls.button} onClick={close}>
-          {words.cancel}
+          {messages.cancel}
         </button>
         {mark !== 'new' && (
           <button type="button" className={controls.button} onClick={remove}>
-            {words.remove}
+            {messages.remove}
           </button>
         )}
         {at !== playhead && (
           <button type="button" className={controls.button} onClick={() => setChosen(playhead)}>
-            {words.moveHere(formatClock(playhead))}
+            {messages.moveHere(formatClock(playhead))}
           </button>
         )}
         <span className={styles.note} role="status">
-          {flaw === undefined ? words.write(formatClock(at)) : flaw === 'text' ? words.needsText : words.needsAnswers}
+          {error === undefined ? messages.write(formatClock(at)) : error === 'text' ? messages.needsText : messages.needsAnswers}
         </span>
       </footer>
     </section>
@@ -112,7 +115,7 @@ interface AnswerFieldsProps {
 }
 
 function AnswerFields({ draft, inBoth, onChange }: AnswerFieldsProps) {
-  const words = marksWords(useWords());
+  const messages = marksWords(useWords());
   const { answers } = draft;
   const change = (id: number, changes: Partial<DraftAnswer>) =>
     onChange({ ...draft, answers: answers.map((answer) => (answer.id === id ? { ...answer, ...changes } : answer)) });
@@ -124,19 +127,19 @@ function AnswerFields({ draft, inBoth, onChange }: AnswerFieldsProps) {
           <li key={id} className={styles.answer}>
             <input
               type="checkbox"
-              aria-label={words.isRight(letter)}
-              title={words.isRight(letter)}
+              aria-label={messages.isRight(letter)}
+              title={messages.isRight(letter)}
               checked={isRight}
               onChange={(event) => change(id, { isRight: event.currentTarget.checked })}
             />
-            <Field label={words.answer(letter)} value={text} inBoth={inBoth} onChange={(value) => change(id, { text: value })} />
-            <Field label={words.why(letter)} value={why} inBoth={inBoth} onChange={(value) => change(id, { why: value })} />
+            <Field label={messages.answer(letter)} value={text} inBoth={inBoth} onChange={(value) => change(id, { text: value })} />
+            <Field label={messages.why(letter)} value={why} inBoth={inBoth} onChange={(value) => change(id, { why: value })} />
             <button
               type="button"
               className={controls.button}
               data-kind="quiet"
               data-icon="only"
-              aria-label={words.drop(letter)}
+              aria-label={messages.drop(letter)}
               onClick={() => onChange({ ...draft, answers: answers.filter((answer) => answer.id !== id) })}
             >
               <Icon name="close" />
@@ -148,13 +151,13 @@ function AnswerFields({ draft, inBoth, onChange }: AnswerFieldsProps) {
   );
 }
 
-interface ChoiceProps {
+interface CheckboxProps {
   readonly isOn: boolean;
   readonly onChange: (isOn: boolean) => void;
   readonly children: string;
 }
 
-function Choice({ isOn, onChange, children }: ChoiceProps) {
+function Checkbox({ isOn, onChange, children }: CheckboxProps) {
   return (
     <label className={styles.choice}>
       <input type="checkbox" checked={isOn} onChange={(event) => onChange(event.currentTarget.checked)} />
@@ -163,6 +166,6 @@ function Choice({ isOn, onChange, children }: ChoiceProps) {
   );
 }
 
-function isText(target: EventTarget): boolean {
+function isTextField(target: EventTarget): boolean {
   return target instanceof HTMLTextAreaElement || (target instanceof HTMLInputElement && target.type === 'text');
 }

@@ -1,4 +1,4 @@
-/** A mark as somebody writes it: every text in two fields, of which one may be out of sight. */
+/** Converts between an annotation and the editor's draft, which holds every text in both languages (one may be hidden). */
 import type { Language } from '../../i18n/index.ts';
 import type { Mark, Saying } from '../../workers/index.ts';
 
@@ -14,30 +14,30 @@ export interface DraftAnswer {
 
 export interface Draft {
   readonly text: Both;
-  /** None: it is a caption. */
+  /** Empty for a caption. */
   readonly answers: readonly DraftAnswer[];
 }
 
-/** What is missing in a draft. */
+/** The part of a draft that fails validation. */
 export type Flaw = 'text' | 'answers';
 
 const EMPTY: Both = { en: '', zh: '' };
 
-/** @param language in which what is there in one only is written on */
+/** @param language the field that receives a text that exists in one language only */
 export function draftOf(mark: Mark | 'new', language: Language): Draft {
   if (mark === 'new') return { text: EMPTY, answers: [] };
-  const both = (saying: Saying): Both => {
-    if (typeof saying !== 'string' && saying.en !== '' && saying.zh !== '') return saying;
-    return { ...EMPTY, [language]: typeof saying === 'string' ? saying : saying.en || saying.zh };
+  const toBilingual = (stored: Saying): Both => {
+    if (typeof stored !== 'string' && stored.en !== '' && stored.zh !== '') return stored;
+    return { ...EMPTY, [language]: typeof stored === 'string' ? stored : stored.en || stored.zh };
   };
   const answers = mark.type === 'question' ? mark.answers : [];
   return {
-    text: both(mark.text),
-    answers: answers.map(({ text, isRight, why }, id) => ({ id, text: both(text), isRight, why: both(why) })),
+    text: toBilingual(mark.text),
+    answers: answers.map(({ text, isRight, why }, id) => ({ id, text: toBilingual(text), isRight, why: toBilingual(why) })),
   };
 }
 
-/** Whether somebody writes in both languages. */
+/** Whether any text of the draft is filled in for both languages. */
 export function isInBoth({ text, answers }: Draft): boolean {
   return [text, ...answers.flatMap((answer) => [answer.text, answer.why])].some(
     ({ en, zh }) => en.trim() !== '' && zh.trim() !== '',
@@ -49,20 +49,20 @@ export function withAnswer({ text, answers }: Draft): Draft {
   return { text, answers: [...answers, { id, text: EMPTY, isRight: false, why: EMPTY }] };
 }
 
-/** Answers that nobody has written are left out. */
+/** Validates the draft and builds the annotation. Blank answers are dropped. */
 export function markOf(draft: Draft, at: number): Mark | Flaw {
-  const text = sayingOf(draft.text);
+  const text = toStoredText(draft.text);
   if (text === '') return 'text';
   if (draft.answers.length === 0) return { type: 'caption', at, text };
   const answers = draft.answers
-    .map((answer) => ({ text: sayingOf(answer.text), isRight: answer.isRight, why: sayingOf(answer.why) }))
+    .map((answer) => ({ text: toStoredText(answer.text), isRight: answer.isRight, why: toStoredText(answer.why) }))
     .filter((answer) => answer.text !== '');
-  const isWhole = answers.length >= 2 && answers.some(({ isRight }) => isRight);
-  return isWhole ? { type: 'question', at, text, answers } : 'answers';
+  const isValid = answers.length >= 2 && answers.some(({ isRight }) => isRight);
+  return isValid ? { type: 'question', at, text, answers } : 'answers';
 }
 
-/** What is there in one language is said in both. */
-function sayingOf({ en, zh }: Both): Saying {
+/** A text filled in for one language only becomes a plain string, which is shown in both. */
+function toStoredText({ en, zh }: Both): Saying {
   const [english, chinese] = [en.trim(), zh.trim()];
   if (english === '' || chinese === '' || english === chinese) return english || chinese;
   return { en: english, zh: chinese };

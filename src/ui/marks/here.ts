@@ -1,22 +1,22 @@
-/** What is said at the moment that is shown. */
+/** Hook that returns the annotations at the playhead. */
 import { useState } from 'react';
 import type { Mark, Run } from '../../workers/index.ts';
 import { shallow, usePainter, useRun, useRunState } from '../frame/hooks.ts';
 import { marksAt } from '../frame/spoken.ts';
 
-/** While time runs nobody speaks, nor on the way to where a run opens. */
+/** Empty during playback, and while a run is still replaying to the time at which it opens. */
 export function useHere(): readonly Mark[] {
   const run = useRun();
-  // Known with the moment itself: a frame later the page would have explained what is asked there.
-  const here = useRunState(() => look(run), shallow);
-  const [, lookAgain] = useState(0);
+  // Updated together with the run state: one frame later, the page would already have shown a question's answer.
+  const annotations = useRunState(() => annotationsAtPlayhead(run), shallow);
+  const [, forceRender] = useState(0);
   usePainter((shown) => {
-    if (!shallow(here, look(shown))) lookAgain((looks) => looks + 1);
+    if (!shallow(annotations, annotationsAtPlayhead(shown))) forceRender((count) => count + 1);
   });
-  return here;
+  return annotations;
 }
 
-function look(run: Run): readonly Mark[] {
+function annotationsAtPlayhead(run: Run): readonly Mark[] {
   const { about, playing, phase } = run.state();
   return playing || phase === 'starting' ? [] : marksAt(about.marks, run.playhead());
 }

@@ -1,4 +1,4 @@
-/** The language that was chosen: what people say may be there in both. */
+/** Hook that returns the selected language, used to pick the text of bilingual annotations. */
 import type { Language } from '../../i18n/index.ts';
 import { useSettings } from '../frame/hooks.ts';
 

@@ -1,17 +1,17 @@
-/** What is said, in the language chosen; and changes of it. */
+/** Helpers for annotations: localized text, answer letters, and ordered insertion. */
 import type { Language } from '../../i18n/index.ts';
 import type { Mark, Saying } from '../../workers/index.ts';
 
-export function sayIn(language: Language, saying: Saying): string {
-  return typeof saying === 'string' ? saying : saying[language];
+export function sayIn(language: Language, text: Saying): string {
+  return typeof text === 'string' ? text : text[language];
 }
 
-/** How people call an answer: A, B, … */
+/** The label of the answer at this index: A, B, … */
 export function letterOf(answer: number): string {
   return String.fromCharCode(65 + answer);
 }
 
-/** With `mark` in its place in time, behind what is said there already, instead of the one `before` where there was one. */
+/** Inserts `mark` in time order, after any others at the same time. Replaces `before`, if given. */
 export function withMark(marks: readonly Mark[], mark: Mark, before?: Mark): readonly Mark[] {
   if (before?.at === mark.at) return marks.map((other) => (other === before ? mark : other));
   const others = marks.filter((other) => other !== before);

@@ -1,15 +1,18 @@
-/** While a question stands, the page does not explain: that would be the answer. */
+/** Sets `data-asks` on the root to hide the explanations while a question is open, because they would give away the answer. */
 import { type RefObject, useLayoutEffect } from 'react';
 
-/** @param place anything in the page, for a picture is taken in a document of its own @param asks whose question stands; undefined: none does */
-export function useVeil(place: RefObject<HTMLElement | null>, asks: 'marks' | 'lesson' | undefined): void {
-  // Before the browser draws: in a single frame the answer could be read.
+/**
+ * @param element any element of the page, used to find its document (image export renders into an iframe)
+ * @param asks the source of the open question, or undefined if there is none
+ */
+export function useVeil(element: RefObject<HTMLElement | null>, asks: 'marks' | 'lesson' | undefined): void {
+  // A layout effect, so that the answer is not visible even for one frame.
   useLayoutEffect(() => {
-    const root = place.current?.ownerDocument.documentElement;
+    const root = element.current?.ownerDocument.documentElement;
     if (asks === undefined || root === undefined) return;
     root.dataset.asks = asks;
     return () => {
       delete root.dataset.asks;
     };
-  }, [place, asks]);
+  }, [element, asks]);
 }

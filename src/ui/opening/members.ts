@@ -1,12 +1,12 @@
-/** Members as the page's first picture has them. A build puts the outcome in the place of this file (`vite.config.ts`). */
+/** The member views for the first paint. The build evaluates this module and inlines the result (`vite.config.ts`). */
 import { createProjector, createRecording, type Frame, project, record } from '../../view/index.ts';
 import { FIRST_OPENING, FIRST_RUN } from '../../workers/index.ts';
 import { type MemberView, memberView } from '../stage/members/memberView.ts';
 
-/** The run of a first visit, as it opens. */
+/** The default run at the time at which it opens. */
 export const FIRST = { seed: FIRST_RUN.seed, members: viewsOf(FIRST_OPENING.now) };
 
-/** Any other run, before anything is known of it. */
+/** Any other run at time 0, before anything is known about it. */
 export const OTHER = { members: viewsOf(0) };
 
 function viewsOf(time: number): readonly MemberView[] {

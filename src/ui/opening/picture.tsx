@@ -1,6 +1,6 @@
 /**
- * The page's first picture: the cluster in its place, drawn while the page's code is still on its way. A small script of its own, without
- * React, but of the same parts. `src/ui/mount.tsx` puts the page in its place.
+ * First paint: draws a static cluster while the main bundle is still loading. It is a small separate script that uses the stage's
+ * components without React. `src/ui/mount.tsx` replaces it with the app.
  */
 
 import { startEarly } from '../../workers/index.ts';
@@ -22,78 +22,86 @@ import link from '../stage/members/Links.module.css';
 import member from '../stage/members/Member.module.css';
 import type { MemberView } from '../stage/members/memberView.ts';
 import stage from '../stage/Stage.module.css';
-import say from '../statement/Statement.module.css';
+import headline from '../statement/Statement.module.css';
 import { browserShelf, readKept } from '../stores/settings.ts';
 import timeline from '../timeline/TimelineBar.module.css';
 import topbar from '../topbar/TopBar.module.css';
 import { FIRST, OTHER } from './members.ts';
 
-/** As high as a line with words in it. */
-const LINE = '\u00a0';
+/** A non-breaking space, which gives an empty element the height of one line. */
+const BLANK_LINE = '\u00a0';
 
-/** What `public/begin.js` has said in the page's place is why there will be none; a class's notes and a real cluster have no such picture. */
+/** Skipped if `public/begin.js` has shown an error, and for the presenter notes and the live page. */
 const { notes, isLive } = readAddress(window.location.search);
 if (document.getElementById('root')?.firstChild === null && notes === undefined && !isLive) {
   try {
-    const shown = whatWillCome();
+    const shown = predictCluster();
     const { worker } = document.currentScript?.dataset ?? {};
     draw(document.documentElement, shown);
     if (worker !== undefined) startEarly(worker);
   } catch (error) {
-    // The page comes all the same.
+    // The app still loads without the first paint.
     console.warn('etcdscope: no first picture', error);
   }
 }
 
-interface Shown {
+interface InitialCluster {
   readonly members: readonly MemberView[];
-  /** The run of everybody who asks for no other. */
-  readonly isFirst: boolean;
+  /** Whether this is the default run, opened when the URL asks for no other. */
+  readonly isDefaultRun: boolean;
 }
 
-function whatWillCome(): Shown {
+function predictCluster(): InitialCluster {
   const { seed, quotaBytes = 0 } = readAddress(window.location.search);
-  // Of a run that was kept nobody knows yet how many members it has.
-  if (givenTo(window.location, seed === undefined) !== undefined) return { members: [], isFirst: false };
-  const isFirst = (seed ?? FIRST.seed) === FIRST.seed && quotaBytes === 0;
-  return { members: (isFirst ? FIRST : OTHER).members, isFirst };
+  // The number of members in a saved or shared run is not known yet.
+  if (givenTo(window.location, seed === undefined) !== undefined) return { members: [], isDefaultRun: false };
+  const isDefaultRun = (seed ?? FIRST.seed) === FIRST.seed && quotaBytes === 0;
+  return { members: (isDefaultRun ? FIRST : OTHER).members, isDefaultRun };
 }
 
-function draw(root: HTMLElement, { members, isFirst }: Shown): void {
+function draw(root: HTMLElement, { members, isDefaultRun }: InitialCluster): void {
   const { theme = 'system', hall = false, sizes = {} } = readKept(browserShelf());
   const tokens = createTokens(root);
   wearTheme(root, { theme, hall }, tokens);
   wearSizes(root, sizes);
 
-  const opening = document.createElement('div');
-  opening.id = 'opening';
-  opening.ariaHidden = 'true';
-  const place = element(<div className={app.cluster} />);
+  const placeholder = document.createElement('div');
+  placeholder.id = 'opening';
+  placeholder.ariaHidden = 'true';
+  const container = element(<div className={app.cluster} />);
   const area = (
     <section className={app.stage}>
-      <Words told={isFirst} />
-      {place}
+      <HeadlinePlaceholder hasText={isDefaultRun} />
+      {container}
       <div className={app.prompt} />
     </section>
   );
-  opening.append(element(matchMedia(PHONE).matches ? <Phone>{area}</Phone> : <Desk lanes={members.length}>{area}</Desk>));
-  document.body.append(opening);
-  const box = { width: Math.floor(place.clientWidth), height: Math.floor(place.clientHeight) };
-  const layout = layoutStage(members.length, box, tokens.px('--member') || 56); // places are the same for all letters
-  place.append(element(<Cluster members={members} layout={layout} />));
+  placeholder.append(
+    element(
+      matchMedia(PHONE).matches ? (
+        <PhoneSkeleton>{area}</PhoneSkeleton>
+      ) : (
+        <DesktopSkeleton lanes={members.length}>{area}</DesktopSkeleton>
+      ),
+    ),
+  );
+  document.body.append(placeholder);
+  const box = { width: Math.floor(container.clientWidth), height: Math.floor(container.clientHeight) };
+  const layout = layoutStage(members.length, box, tokens.px('--member') || 56); // positions do not depend on the font
+  container.append(element(<Cluster members={members} layout={layout} />));
 }
 
-/** Here JSX makes elements at once (still.ts), and they can be children again. */
+/** The casts hold because JSX here returns DOM elements (still.ts), which can be used as children again. */
 function element(jsx: React.ReactNode): HTMLElement & React.ReactElement {
   return jsx as unknown as HTMLElement & React.ReactElement;
 }
 
-interface AroundProps {
+interface SkeletonProps {
   readonly children: React.ReactNode;
 }
 
-/** The regions of `src/ui/App.tsx`, empty. */
-function Desk({ lanes, children }: AroundProps & { readonly lanes: number }) {
+/** The desktop regions of `src/ui/App.tsx`, empty. */
+function DesktopSkeleton({ lanes, children }: SkeletonProps & { readonly lanes: number }) {
   const slider = element(<div className={timeline.slider} />);
   slider.style.setProperty('--lanes', String(lanes));
   return (
@@ -109,7 +117,7 @@ function Desk({ lanes, children }: AroundProps & { readonly lanes: number }) {
   );
 }
 
-function Phone({ children }: AroundProps) {
+function PhoneSkeleton({ children }: SkeletonProps) {
   return (
     <div className={app.phone}>
       <div className={topbar.bar} />
@@ -122,17 +130,17 @@ function Phone({ children }: AroundProps) {
   );
 }
 
-/** The room of the statement: it is read when the page is there. */
-function Words({ told }: { readonly told: boolean }) {
-  const verb = element(<div className={say.verb} />);
+/** Reserves the headline's space. Its text appears when the app mounts. */
+function HeadlinePlaceholder({ hasText }: { readonly hasText: boolean }) {
+  const verb = element(<div className={headline.verb} />);
   verb.style.visibility = 'hidden';
   return (
-    <div className={say.say}>
-      <div className={told ? say.text : ''}>
-        <div className={say.statement}>{LINE}</div>
-        <div className={say.why}>{LINE}</div>
+    <div className={headline.say}>
+      <div className={hasText ? headline.text : ''}>
+        <div className={headline.statement}>{BLANK_LINE}</div>
+        <div className={headline.why}>{BLANK_LINE}</div>
       </div>
-      {told ? <div className={say.verbs}>{verb}</div> : <div className={say.verbsPlace} />}
+      {hasText ? <div className={headline.verbs}>{verb}</div> : <div className={headline.verbsPlace} />}
     </div>
   );
 }

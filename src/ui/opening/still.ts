@@ -1,15 +1,17 @@
 /**
- * JSX without React, for what is drawn once and never changes: components that need no hook give elements of the page at once. The build of
- * the first picture puts it in the place of `react/jsx-runtime` (`vite.config.ts`).
+ * A minimal JSX runtime that creates DOM elements directly, for static components without hooks. The first-paint build uses it in
+ * place of `react/jsx-runtime` (`vite.config.ts`).
  */
 type Child = Node | string | number | boolean | null | undefined | readonly Child[];
 type Props = Readonly<Record<string, unknown>> & { readonly children?: Child };
 
-const SVG = ['svg', 'g', 'circle', 'path', 'text'];
+const SVG_TAGS = ['svg', 'g', 'circle', 'path', 'text'];
 
 export function jsx(type: string | ((props: Props) => Child), props: Props): Child {
   if (typeof type !== 'string') return type(props);
-  const element = SVG.includes(type) ? document.createElementNS('http://www.w3.org/2000/svg', type) : document.createElement(type);
+  const element = SVG_TAGS.includes(type)
+    ? document.createElementNS('http://www.w3.org/2000/svg', type)
+    : document.createElement(type);
   const { children, ...attributes } = props;
   for (const [name, value] of Object.entries(attributes)) {
     if (value !== undefined) element.setAttribute(attributeOf(name), String(value));
@@ -30,7 +32,7 @@ function append(parent: Element, child: Child): void {
   else if (typeof child === 'number') parent.append(String(child));
 }
 
-/** React's names of attributes are those of SVG without hyphens. */
+/** Converts React's camelCase prop names to SVG's hyphenated attribute names. */
 function attributeOf(name: string): string {
   return name === 'className'
     ? 'class'

@@ -1,4 +1,4 @@
-/** Above the page while programs outside may ask its cluster: how they find it, who is there, and who waits. */
+/** Status bar shown while ports are open for external clients: their endpoints, the connection state and waiting requests. */
 import { useRef } from 'react';
 import { outsideBarWords } from '../../i18n/index.ts';
 import { CopyButton } from '../frame/CopyButton.tsx';
@@ -11,25 +11,27 @@ import { goOnAfresh } from './goOnAfresh.ts';
 import styles from './OutsideBar.module.css';
 
 export function OutsideBar() {
-  const words = outsideBarWords(useWords());
-  const door = useDesk((desk) => desk.outside);
-  if (door === undefined) return undefined;
+  const messages = outsideBarWords(useWords());
+  const bridge = useDesk((desk) => desk.outside);
+  if (bridge === undefined) return undefined;
   return (
-    <section className={styles.bar} aria-label={words.title} data-region="outside">
-      <b className={styles.title}>{words.title}</b>
-      {door.ports.length > 0 && !door.isLost && <Line ports={door.ports} />}
-      <p className={styles.state} role="status" data-waiting={door.waiting > 0 || door.room === 'none' || undefined}>
-        <State door={door} />
+    <section className={styles.bar} aria-label={messages.title} data-region="outside">
+      <b className={styles.title}>{messages.title}</b>
+      {bridge.ports.length > 0 && !bridge.isLost && <EndpointsCommand ports={bridge.ports} />}
+      <p className={styles.state} role="status" data-waiting={bridge.waiting > 0 || bridge.room === 'none' || undefined}>
+        <StatusText bridge={bridge} />
       </p>
-      {door.ports.length > 0 && !door.isLost && (door.room === 'none' ? <GoOn /> : <Watch door={door} />)}
+      {bridge.ports.length > 0 &&
+        !bridge.isLost &&
+        (bridge.room === 'none' ? <RestartButton /> : <SlowPlaybackToggle bridge={bridge} />)}
       <button
         type="button"
         className={controls.button}
         data-kind="quiet"
         data-icon="only"
-        aria-label={words.close}
-        title={words.close}
-        onClick={door.close}
+        aria-label={messages.close}
+        title={messages.close}
+        onClick={bridge.close}
       >
         <Icon name="close" />
       </button>
@@ -37,53 +39,53 @@ export function OutsideBar() {
   );
 }
 
-function State({ door: { ports, isVisited, pace, waiting, room, isLost } }: { readonly door: Door }) {
-  const words = outsideBarWords(useWords());
+function StatusText({ bridge: { ports, isVisited, pace, waiting, room, isLost } }: { readonly bridge: Door }) {
+  const messages = outsideBarWords(useWords());
   const atLive = useRunState((state) => state.atLive && !state.playing);
-  if (isLost) return words.lost(`etcdscope --port ${window.location.port}`);
-  if (ports.length === 0) return words.opening;
-  if (room === 'none') return words.full;
-  if (room === 'scarce') return words.nearlyFull;
-  if (waiting > 0) return atLive ? words.waits(waiting) : words.waitsForLive(waiting);
-  if (!isVisited) return words.nobody;
-  return pace === undefined ? words.connected : pace === 'auto' ? words.watched : words.fixed;
+  if (isLost) return messages.lost(`etcdscope --port ${window.location.port}`);
+  if (ports.length === 0) return messages.opening;
+  if (room === 'none') return messages.full;
+  if (room === 'scarce') return messages.nearlyFull;
+  if (waiting > 0) return atLive ? messages.waits(waiting) : messages.waitsForLive(waiting);
+  if (!isVisited) return messages.nobody;
+  return pace === undefined ? messages.connected : pace === 'auto' ? messages.watched : messages.fixed;
 }
 
-function GoOn() {
-  const words = outsideBarWords(useWords());
-  const house = useHouse();
+function RestartButton() {
+  const messages = outsideBarWords(useWords());
+  const services = useHouse();
   return (
     <button
       type="button"
       className={`${controls.button} ${styles.watch}`}
       data-kind="primary"
-      title={words.goOnNote}
-      onClick={() => void goOnAfresh(house)}
+      title={messages.goOnNote}
+      onClick={() => void goOnAfresh(services)}
     >
-      {words.goOn}
+      {messages.goOn}
     </button>
   );
 }
 
-/** As fast as a program wants it, nobody sees its requests. */
-function Watch({ door: { pace, watch } }: { readonly door: Door }) {
-  const words = outsideBarWords(useWords());
+/** Toggles slow playback, because requests are too fast to see at the speed that clients need. */
+function SlowPlaybackToggle({ bridge: { pace, watch } }: { readonly bridge: Door }) {
+  const messages = outsideBarWords(useWords());
   const isWatched = pace === 'auto';
   return (
     <button
       type="button"
       className={`${controls.button} ${styles.watch}`}
-      title={isWatched ? undefined : words.watchNote}
+      title={isWatched ? undefined : messages.watchNote}
       onClick={() => watch(!isWatched)}
     >
-      {isWatched ? words.keepUp : words.watch}
+      {isWatched ? messages.keepUp : messages.watch}
     </button>
   );
 }
 
-/** Whoever belongs to the cluster now. */
-function Line({ ports }: { readonly ports: readonly number[] }) {
-  const words = outsideBarWords(useWords());
+/** A copyable `export ETCDCTL_ENDPOINTS=…` command with the current voters and learners. */
+function EndpointsCommand({ ports }: { readonly ports: readonly number[] }) {
+  const messages = outsideBarWords(useWords());
   const field = useRef<HTMLInputElement>(null);
   const members = useFrame(
     (frame) => frame.members.filter(({ isVoter, isLearner }) => isVoter || isLearner).map(({ ordinal }) => ordinal),
@@ -95,13 +97,13 @@ function Line({ ports }: { readonly ports: readonly number[] }) {
       <input
         ref={field}
         className={styles.line}
-        aria-label={words.line}
-        title={words.line}
+        aria-label={messages.line}
+        title={messages.line}
         readOnly
         value={`export ETCDCTL_ENDPOINTS=${endpoints.join(',')}`}
         onFocus={(event) => event.currentTarget.select()}
       />
-      <CopyButton field={field} words={words} />
+      <CopyButton field={field} words={messages} />
     </span>
   );
 }

@@ -1,22 +1,22 @@
-/** Opens the members' ports for programs outside, and keeps them with whatever run is on the page. */
+/** Opens the members' ports for external clients through the local server, and connects them to whichever run is current. */
 import { outsideWords } from '../../i18n/index.ts';
 import { loadLocal, loadOutside } from '../../workers/index.ts';
 import type { House } from '../frame/context.tsx';
 import { heldPace, heldPorts, hold } from './tab.ts';
 
-/** Whether there is somebody who can open them: the local server that has served this page to this machine. */
+/** Whether the page was served by the local server on this machine, which is needed to open ports. */
 export async function hasDoor(): Promise<boolean> {
   const { hasLocal } = await loadLocal();
   return hasLocal();
 }
 
-/** Rejects where a part of the page cannot be had. */
+/** Rejects if a lazy-loaded chunk fails to load. */
 export async function openDoor({ runs, desk, scheduler, toasts }: House): Promise<void> {
   if (desk.getState().outside?.isLost === false) return;
   const [{ reachLocal }, { openOutside }] = await Promise.all([loadLocal(), loadOutside()]);
   const channel = await reachLocal();
   if (channel === undefined) {
-    toasts.getState().show({ say: (words) => outsideWords(words).noServer, undo: undefined, tone: 'refused' });
+    toasts.getState().show({ say: (messages) => outsideWords(messages).noServer, undo: undefined, tone: 'refused' });
     return;
   }
   const subscriptions: (() => void)[] = [];
@@ -29,7 +29,7 @@ export async function openDoor({ runs, desk, scheduler, toasts }: House): Promis
     isOpen: (run) => run.state().atLive && desk.getState().guide?.keeps(run) !== true,
     wake: scheduler.wake,
     tell(state) {
-      if (state.isLost) leave();
+      if (state.isLost) unsubscribeAll();
       if (state.ports.length > 0) hold(state.ports, state.pace);
       desk.setState({ outside: { ...state, watch, close } });
     },
@@ -43,12 +43,12 @@ export async function openDoor({ runs, desk, scheduler, toasts }: House): Promis
     }),
   );
 
-  function leave(): void {
+  function unsubscribeAll(): void {
     for (const unsubscribe of subscriptions.splice(0)) unsubscribe();
   }
 
   function close(): void {
-    leave();
+    unsubscribeAll();
     outside.close();
     hold(undefined, undefined);
     desk.setState({ outside: undefined });

@@ -1,27 +1,27 @@
-/** Another cluster in the place of one that has no room any more, with the same keys, leases and users. The one before can come back. */
+/** Replaces a run that has used up its request budget with one restored from its snapshot (keys, leases, users). Undoable. */
 
 import { outsideBarWords } from '../../i18n/index.ts';
 import type { Run } from '../../workers/index.ts';
 import type { House } from '../frame/context.tsx';
 
-/** Nobody else's in a run: consoles count from 1, programs outside from 100. */
-const CLIENT = 99;
+/** An unused client ID: consoles count from 1 and external clients from 100. */
+const SNAPSHOT_CLIENT_ID = 99;
 
 export async function goOnAfresh({ runs, acts, toasts }: House): Promise<void> {
   const { run } = runs.getState();
   run.backToLive();
   run.play();
   const snapshot = await takeSnapshot(run);
-  if (runs.getState().run !== run) return; // somebody has put another one there
+  if (runs.getState().run !== run) return; // the run was replaced in the meantime
   if (snapshot === undefined) {
-    toasts.getState().show({ say: (words) => outsideBarWords(words).noLeader, undo: undefined, tone: 'refused' });
+    toasts.getState().show({ say: (messages) => outsideBarWords(messages).noLeader, undo: undefined, tone: 'refused' });
     return;
   }
   runs.getState().restart(run.scenario.members, { snapshot, options: { bumpRevision: 0, markCompacted: false } });
-  acts.tellOfChange((words) => outsideBarWords(words).wentOn);
+  acts.tellOfChange((messages) => outsideBarWords(messages).wentOn);
 }
 
-/** Of the leader, who has everything that was answered. Undefined: there is none, or it has ended before. */
+/** Streams a snapshot from the leader, which has every acknowledged write. Undefined without a leader or if the stream fails. */
 function takeSnapshot(run: Run): Promise<string | undefined> {
   const leader = run.frame().members.find(({ health, role }) => health === 'up' && role === 'leader');
   if (leader === undefined) return Promise.resolve(undefined);
@@ -32,10 +32,10 @@ function takeSnapshot(run: Run): Promise<string | undefined> {
     token: undefined,
   } as const;
   const parts: string[] = [];
-  return new Promise((fulfil) => {
-    run.target(CLIENT).openStream(stream, (event) => {
+  return new Promise((resolve) => {
+    run.target(SNAPSHOT_CLIENT_ID).openStream(stream, (event) => {
       if (event.type === 'message') parts.push('blob' in event.response ? event.response.blob : '');
-      else fulfil(event.error === undefined ? parts.join('') : undefined);
+      else resolve(event.error === undefined ? parts.join('') : undefined);
     });
   });
 }

@@ -1,23 +1,23 @@
-/** What this tab remembers over a reload: the ports that it has opened, and the pace that somebody has chosen for those who ask there. */
+/** Persists the ports opened for external clients, and the speed chosen for them, in sessionStorage to survive a reload. */
 import type { OutsideState } from '../../workers/index.ts';
 
-const PORTS = 'etcdscope.ports';
-const PACE = 'etcdscope.ports.pace';
+const PORTS_KEY = 'etcdscope.ports';
+const PACE_KEY = 'etcdscope.ports.pace';
 
-/** By ordinal - 1; undefined: it has opened none, or the browser remembers nothing. */
-export const heldPorts = () => read<readonly number[]>(PORTS);
-export const heldPace = () => read<OutsideState['pace']>(PACE);
+/** Indexed by member ordinal - 1. Undefined if no ports are open or storage is unavailable. */
+export const heldPorts = () => read<readonly number[]>(PORTS_KEY);
+export const heldPace = () => read<OutsideState['pace']>(PACE_KEY);
 
-/** Nothing is held of what is undefined. */
+/** An undefined value removes its key. */
 export function hold(ports: readonly number[] | undefined, pace: OutsideState['pace']): void {
-  write(PORTS, ports);
-  write(PACE, pace);
+  write(PORTS_KEY, ports);
+  write(PACE_KEY, pace);
 }
 
 function read<T>(key: string): T | undefined {
   try {
-    const held = sessionStorage.getItem(key);
-    return held === null ? undefined : (JSON.parse(held) as T); // nobody else writes there
+    const stored = sessionStorage.getItem(key);
+    return stored === null ? undefined : (JSON.parse(stored) as T); // only this module writes these keys
   } catch {
     return undefined;
   }
@@ -28,6 +28,6 @@ function write(key: string, value: unknown): void {
     if (value === undefined) sessionStorage.removeItem(key);
     else sessionStorage.setItem(key, JSON.stringify(value));
   } catch {
-    // After a reload the ports are closed.
+    // Storage is unavailable, so the ports will stay closed after a reload.
   }
 }

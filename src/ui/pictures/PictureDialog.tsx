@@ -1,4 +1,4 @@
-/** The moment on the page as a picture for a slide: seen as it will be, then saved or copied. */
+/** The image export dialog: previews the current state as an image for a slide, then saves it as PNG or SVG, or copies it. */
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { pictureWords } from '../../i18n/index.ts';
 import { useHouse, useWords } from '../frame/context.tsx';
@@ -18,31 +18,31 @@ import { stillOf } from './still.ts';
 import { toSvg } from './svg.ts';
 
 const THEMES: readonly PictureTheme[] = ['light', 'dark', 'black'];
-/** px: slides of a beamer, of a good screen, and for print. */
+/** Image widths in px: for a projector, a high-resolution screen, and print. */
 const WIDTHS = [1920, 2560, 3840] as const;
 
 export function PictureDialog({ parts }: { readonly parts: PageParts }) {
-  const all = useWords();
-  const words = pictureWords(all);
-  const title = all.kept.picture;
+  const allMessages = useWords();
+  const messages = pictureWords(allMessages);
+  const title = allMessages.kept.picture;
   const { arrivals } = useHouse();
   const run = useRun();
-  // Time may go on behind it.
-  const [still] = useState(() => stillOf(run));
+  // Frozen, because playback may continue while the dialog is open.
+  const [frozenRun] = useState(() => stillOf(run));
   const language = useSettings((settings) => settings.language);
   const [part, setPart] = useState<PicturePart>('whole');
   const [theme, setTheme] = useState<PictureTheme>(() => themeOf(document.documentElement));
-  const [wide, setWide] = useState<number>(WIDTHS[0]);
+  const [outputWidth, setOutputWidth] = useState<number>(WIDTHS[0]);
   const [picture, setPicture] = useState<Picture>();
   const close = () => arrivals.getState().open(undefined);
   const heightAt = (width: number) => Math.round(picture === undefined ? 0 : (picture.height / picture.width) * width);
   return (
     <Dialog labelledBy="picture-title" size="page" onClose={close}>
-      <DialogHead id="picture-title" title={title} close={words.close} onClose={close} />
+      <DialogHead id="picture-title" title={title} close={messages.close} onClose={close} />
       <Preview picture={picture} />
       <Room
         key={`${part} ${theme} ${language}`}
-        run={still}
+        run={frozenRun}
         part={part}
         theme={theme}
         language={language}
@@ -50,17 +50,31 @@ export function PictureDialog({ parts }: { readonly parts: PageParts }) {
         onTaken={setPicture}
       />
       <div className={styles.choices}>
-        <Choice legend={words.part} options={PICTURE_PARTS} chosen={part} say={(each) => words.parts[each]} onChoose={setPart} />
-        <Choice legend={words.theme} options={THEMES} chosen={theme} say={(each) => all.shell.themes[each]} onChoose={setTheme} />
-        <Choice
-          legend={words.size}
+        <RadioGroup
+          legend={messages.part}
+          options={PICTURE_PARTS}
+          chosen={part}
+          labelOf={(each) => messages.parts[each]}
+          onChoose={setPart}
+        />
+        <RadioGroup
+          legend={messages.theme}
+          options={THEMES}
+          chosen={theme}
+          labelOf={(each) => allMessages.shell.themes[each]}
+          onChoose={setTheme}
+        />
+        <RadioGroup
+          legend={messages.size}
           options={WIDTHS}
-          chosen={wide}
-          say={(each) => (picture === undefined ? String(each) : words.pixels(each, heightAt(each)))}
-          onChoose={setWide}
+          chosen={outputWidth}
+          labelOf={(each) => (picture === undefined ? String(each) : messages.pixels(each, heightAt(each)))}
+          onChoose={setOutputWidth}
         />
       </div>
-      {picture !== undefined && <Ways picture={picture} wide={wide} name={`${part}-${secondsOf(still.playhead())}`} />}
+      {picture !== undefined && (
+        <ExportButtons picture={picture} outputWidth={outputWidth} name={`${part}-${timeForFileName(frozenRun.playhead())}`} />
+      )}
     </Dialog>
   );
 }
@@ -70,7 +84,7 @@ function themeOf({ dataset }: HTMLElement): PictureTheme {
   return dataset.theme === 'dark' ? 'dark' : 'light';
 }
 
-function secondsOf(time: number): string {
+function timeForFileName(time: number): string {
   return `${formatClock(time).replace(/\..*/, '').replace(':', 'm')}s`;
 }
 
@@ -93,68 +107,68 @@ function Preview({ picture }: { readonly picture: Picture | undefined }) {
   );
 }
 
-interface ChoiceProps<T> {
+interface RadioGroupProps<T> {
   readonly legend: string;
   readonly options: readonly T[];
   readonly chosen: T;
-  readonly say: (option: T) => ReactNode;
+  readonly labelOf: (option: T) => ReactNode;
   readonly onChoose: (option: T) => void;
 }
 
-function Choice<T extends string | number>({ legend, options, chosen, say, onChoose }: ChoiceProps<T>) {
+function RadioGroup<T extends string | number>({ legend, options, chosen, labelOf, onChoose }: RadioGroupProps<T>) {
   return (
     <fieldset className={styles.choice}>
       <legend>{legend}</legend>
       {options.map((option) => (
         <label key={option}>
           <input type="radio" name={legend} checked={option === chosen} onChange={() => onChoose(option)} />
-          {say(option)}
+          {labelOf(option)}
         </label>
       ))}
     </fieldset>
   );
 }
 
-interface WaysProps {
+interface ExportButtonsProps {
   readonly picture: Picture;
-  readonly wide: number;
-  /** Of the file, without its end. */
+  readonly outputWidth: number;
+  /** The file name without its extension. */
   readonly name: string;
 }
 
-function Ways({ picture, wide, name }: WaysProps) {
-  const words = pictureWords(useWords());
+function ExportButtons({ picture, outputWidth, name }: ExportButtonsProps) {
+  const messages = pictureWords(useWords());
   const [outcome, setOutcome] = useState<'copied' | 'failed'>();
   const png = () => {
     const canvas = document.createElement('canvas');
-    drawOn(canvas, picture, wide);
+    drawOn(canvas, picture, outputWidth);
     return toPng(canvas);
   };
   const attempt = (work: () => Promise<'copied' | undefined>) => () => void work().then(setOutcome, () => setOutcome('failed'));
   const copy = attempt(async () => {
-    // Safari asks for the promise itself.
+    // Safari requires the promise to be passed unawaited.
     await navigator.clipboard.write([new ClipboardItem({ 'image/png': png() })]);
     return 'copied';
   });
   const savePng = attempt(async () => save(`${name}.png`, await png()));
   const saveSvg = attempt(async () =>
-    save(`${name}.svg`, new Blob([toSvg(picture, await embedded(), wide)], { type: 'image/svg+xml' })),
+    save(`${name}.svg`, new Blob([toSvg(picture, await embedded(), outputWidth)], { type: 'image/svg+xml' })),
   );
   return (
     <footer className={styles.foot}>
       <p className={styles.note} role="status">
-        {outcome === 'failed' ? words.failed : words.svgNote}
+        {outcome === 'failed' ? messages.failed : messages.svgNote}
       </p>
       {'ClipboardItem' in window && (
         <button type="button" className={controls.button} onClick={copy}>
-          {outcome === 'copied' ? words.copied : words.copy}
+          {outcome === 'copied' ? messages.copied : messages.copy}
         </button>
       )}
       <button type="button" className={controls.button} onClick={saveSvg}>
-        {words.svg}
+        {messages.svg}
       </button>
       <button type="button" className={controls.button} data-kind="primary" onClick={savePng}>
-        {words.png}
+        {messages.png}
       </button>
     </footer>
   );

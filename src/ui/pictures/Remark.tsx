@@ -1,32 +1,32 @@
-/** What somebody says at the moment, as a flag over the timeline: it ends where the playhead stands. */
+/** Shows the annotations at the playhead in an exported image, as a label above the timeline that ends at the playhead. */
 import { useHere } from '../marks/here.ts';
 import { useLanguage } from '../marks/language.ts';
 import { sayIn } from '../marks/say.ts';
 import { AFTER } from './leadUp.ts';
 import styles from './Scene.module.css';
 
-/** Letters that are enough where the whole text stands above. */
-const BRIEF = 48;
+/** Maximum characters of the label when the image also shows the full text. */
+const MAX_BRIEF_LENGTH = 48;
 
 export function Remark({ brief }: { readonly brief: boolean }) {
   const language = useLanguage();
-  const said = useHere().map(({ text }) => sayIn(language, text));
-  if (said.length === 0) return undefined;
-  const text = said.join('\n');
+  const texts = useHere().map(({ text }) => sayIn(language, text));
+  if (texts.length === 0) return undefined;
+  const text = texts.join('\n');
   return (
-    // a custom property
+    // The cast is needed because the type lacks custom properties.
     <p className={styles.remark} style={{ '--after': AFTER } as React.CSSProperties}>
-      {brief ? begun(text) : text}
+      {brief ? abbreviate(text) : text}
     </p>
   );
 }
 
-/** The first sentence of a text, or its first words. */
-function begun(text: string): string {
+/** Shortens a text to its first sentence or its first words. */
+function abbreviate(text: string): string {
   const line = text.replace(/\s+/g, ' ');
-  if (line.length <= BRIEF) return line;
+  if (line.length <= MAX_BRIEF_LENGTH) return line;
   const sentence = /^.{8,}?([.!?](?= )|[。！？])/u.exec(line)?.[0] ?? line;
-  if (sentence.length <= BRIEF) return sentence;
-  const end = line.lastIndexOf(' ', BRIEF);
-  return `${line.slice(0, end > BRIEF / 2 ? end : BRIEF / 2).replace(/[\s.,;:–-]+$/, '')} …`;
+  if (sentence.length <= MAX_BRIEF_LENGTH) return sentence;
+  const end = line.lastIndexOf(' ', MAX_BRIEF_LENGTH);
+  return `${line.slice(0, end > MAX_BRIEF_LENGTH / 2 ? end : MAX_BRIEF_LENGTH / 2).replace(/[\s.,;:–-]+$/, '')} …`;
 }

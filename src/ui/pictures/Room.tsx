@@ -1,6 +1,6 @@
 /**
- * A room of its own for a picture: a frame that nobody sees, as large as the picture wants it, in any theme. The page's own parts are put into
- * it, around a run that stands still; canvases there write down what is drawn on them.
+ * Renders a frozen run with the page's own components in a hidden iframe, which has the image's size and theme, and captures the
+ * result as a display list. Canvases in the iframe record their drawing calls instead of painting.
  */
 import { useEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
@@ -18,8 +18,8 @@ import { type Sight, walk } from './walk.ts';
 
 export type PictureTheme = 'light' | 'dark' | 'black';
 
-interface RoomProps {
-  /** Stands still. */
+interface OffscreenFrameProps {
+  /** A frozen run (see `freezeRun`). */
   readonly run: Run;
   readonly part: PicturePart;
   readonly theme: PictureTheme;
@@ -28,43 +28,43 @@ interface RoomProps {
   readonly onTaken: (picture: Picture) => void;
 }
 
-interface Furnished extends Sight {
+interface PreparedFrame extends Sight {
   readonly house: House;
   readonly body: HTMLElement;
 }
 
-/** Frames of the browser in which what was laid out is measured, and drawn by that. */
-const SETTLES = 4;
+/** Animation frames to wait before capturing, so that components can measure their layout and redraw. */
+const SETTLE_FRAMES = 4;
 
-/** Takes one picture. For another one it needs another key. */
-export function Room({ run, part, theme, language, parts, onTaken }: RoomProps) {
+/** Captures one image per mount. Change its React `key` to capture another. */
+export function Room({ run, part, theme, language, parts, onTaken }: OffscreenFrameProps) {
   const frame = useRef<HTMLIFrameElement>(null);
-  const [furnished, setFurnished] = useState<Furnished>();
-  const taken = useRef(onTaken);
+  const [prepared, setPrepared] = useState<PreparedFrame>();
+  const onCapture = useRef(onTaken);
 
   useEffect(() => {
-    if (furnished === undefined) return;
-    let isWanted = true;
+    if (prepared === undefined) return;
+    let isCurrent = true;
     void settle().then(() => {
-      if (isWanted) taken.current(pictureOf(furnished));
+      if (isCurrent) onCapture.current(capture(prepared));
     });
     return () => {
-      isWanted = false;
-      furnished.house.scheduler.attach(undefined);
+      isCurrent = false;
+      prepared.house.scheduler.attach(undefined);
     };
-  }, [furnished]);
+  }, [prepared]);
 
-  const furnish = async () => {
-    const view = frame.current?.contentWindow as (Window & typeof globalThis) | null | undefined; // it has all that this window has
+  const prepare = async () => {
+    const view = frame.current?.contentWindow as (Window & typeof globalThis) | null | undefined; // same globals as this window
     if (view == null) return;
     const root = view.document.documentElement;
-    await bringStyles(view);
+    await copyStyles(view);
     const settings = createSettings(undefined, { theme, language, visits: 9, chipsDone: ['cut', 'split'] });
     const house = createHouse(root, settings, run, () => run);
     wearLanguage(root, language);
     wearTheme(root, settings.getState(), house.tokens);
     wearLetter(root, house.tokens);
-    setFurnished({ ...recordCanvases(view), house, body: view.document.body });
+    setPrepared({ ...recordCanvases(view), house, body: view.document.body });
   };
   return (
     <>
@@ -76,54 +76,55 @@ export function Room({ run, part, theme, language, parts, onTaken }: RoomProps) 
         title="picture"
         tabIndex={-1}
         aria-hidden="true"
-        onLoad={() => void furnish()}
+        onLoad={() => void prepare()}
       />
-      {furnished !== undefined &&
+      {prepared !== undefined &&
         createPortal(
-          <HouseProvider house={furnished.house}>
+          <HouseProvider house={prepared.house}>
             <Scene part={part} parts={parts} />
           </HouseProvider>,
-          furnished.body,
+          prepared.body,
         )}
     </>
   );
 }
 
 async function settle(): Promise<void> {
-  for (let i = 0; i < SETTLES; i++) await new Promise((resolve) => requestAnimationFrame(resolve));
+  for (let i = 0; i < SETTLE_FRAMES; i++) await new Promise((resolve) => requestAnimationFrame(resolve));
 }
 
-function pictureOf({ body, ...sight }: Furnished): Picture {
+function capture({ body, ...context }: PreparedFrame): Picture {
   const scene = body.firstElementChild;
   if (scene === null) throw new Error('nothing stands in the room');
   const { width, height } = scene.getBoundingClientRect();
   const ground = colourOf(getComputedStyle(scene).backgroundColor) ?? { hex: '#ffffff', alpha: 1 };
   const title = body.querySelector('h2')?.textContent ?? '';
-  return { width, height, ground, title, parts: walk(scene, sight) };
+  return { width, height, ground, title, parts: walk(scene, context) };
 }
 
-/** The page's styles and letters. Where letters cannot be had, the system's do. */
-async function bringStyles(view: Window & typeof globalThis): Promise<void> {
-  const room = view.document;
+/** Copies the page's style sheets and fonts into the iframe. System fonts are used if a font fails to load. */
+async function copyStyles(view: Window & typeof globalThis): Promise<void> {
+  const frameDocument = view.document;
   const sheets = [...document.querySelectorAll('link[rel="stylesheet"], style')].map((sheet) => {
-    const copy = room.importNode(sheet, true);
-    if (!(sheet instanceof HTMLLinkElement)) return room.head.append(copy);
-    // Addresses are read by the page's own.
+    const copy = frameDocument.importNode(sheet, true);
+    if (!(sheet instanceof HTMLLinkElement)) return frameDocument.head.append(copy);
+    // Use the URL as resolved against the page. The cast holds because `copy` is a clone of a link element.
     (copy as HTMLLinkElement).href = sheet.href;
-    const isThere = new Promise((resolve) => {
+    const loaded = new Promise((resolve) => {
       copy.addEventListener('load', resolve);
       copy.addEventListener('error', resolve);
     });
-    room.head.append(copy);
-    return isThere;
+    frameDocument.head.append(copy);
+    return loaded;
   });
-  const faces = LETTERS.map(async ({ family, address, weight }) => {
+  const fonts = LETTERS.map(async ({ family, address, weight }) => {
     const face = new view.FontFace(family, `url("${address}")`, { weight });
-    room.fonts.add(await face.load());
+    frameDocument.fonts.add(await face.load());
   });
-  await Promise.allSettled([...sheets, ...faces]);
-  // Nothing moves in a picture.
-  for (const name of ['ui', 'cut', 'panel', 'wall', 'chip']) room.documentElement.style.setProperty(`--dur-${name}`, '0ms');
+  await Promise.allSettled([...sheets, ...fonts]);
+  // Disable transitions, so that the image shows the final state.
+  for (const name of ['ui', 'cut', 'panel', 'wall', 'chip'])
+    frameDocument.documentElement.style.setProperty(`--dur-${name}`, '0ms');
 }
 
 function recordCanvases(view: Window & typeof globalThis): Sight {
@@ -131,12 +132,12 @@ function recordCanvases(view: Window & typeof globalThis): Sight {
   const { prototype } = view.HTMLCanvasElement;
   const measure = view.document.createElement('canvas').getContext('2d');
   if (measure === null) throw new Error('a canvas can measure letters');
-  // It cannot be given to a worker.
+  // Keeps the stage from handing its canvas to a worker, where it could not be recorded.
   Reflect.deleteProperty(prototype, 'transferControlToOffscreen');
   prototype.getContext = function getContext(this: HTMLCanvasElement) {
     const recorder = recorders.get(this) ?? createRecorder(measure);
     recorders.set(this, recorder);
     return recorder.pen;
-  } as unknown as typeof prototype.getContext; // nobody in the room asks for another kind
+  } as unknown as typeof prototype.getContext; // the rendered components only request the 2D context
   return { recorders, measure };
 }

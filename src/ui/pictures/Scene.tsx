@@ -1,4 +1,4 @@
-/** What stands in a picture: parts of the page, without what is there for a hand. */
+/** Lays out the page's regions for an exported image, without their interactive controls. */
 import { type ComponentType, useMemo } from 'react';
 import { useRun } from '../frame/hooks.ts';
 import { useHere } from '../marks/here.ts';
@@ -10,14 +10,14 @@ import styles from './Scene.module.css';
 export const PICTURE_PARTS = ['whole', 'stage', 'log', 'timeline'] as const;
 export type PicturePart = (typeof PICTURE_PARTS)[number];
 
-/** The page has them already: a chunk that named them would tear its own apart. */
+/** Passed in as props: importing these components from this lazy chunk would make the bundler split the main chunk. */
 export type PageParts = Readonly<Record<'Stage' | 'Statement' | 'ReplicatedLog' | 'NeededNow' | 'Legend', ComponentType>> & {
   readonly TimelineBar: ComponentType<{ readonly lead: LeadUp }>;
 };
 
 /**
- * Of the window in which it is laid out, px: a slide's, or as wide as what has no height of its own is read best. The smaller it is, the larger
- * are the words on the slide; below 720×560 the page would be a phone's. What somebody says at length makes a picture higher.
+ * The viewport for each layout, in px: a slide's size, or the most legible width for regions without a fixed height. A smaller
+ * viewport gives larger text on the slide, but below 720×560 the phone layout applies. A long annotation makes the image taller.
  */
 export const SIZES: Readonly<Record<PicturePart, { readonly width: number; readonly height: number }>> = {
   whole: { width: 1152, height: 648 },
@@ -26,16 +26,16 @@ export const SIZES: Readonly<Record<PicturePart, { readonly width: number; reado
   timeline: { width: 1024, height: 640 },
 };
 
-interface SceneProps {
+interface ExportLayoutProps {
   readonly part: PicturePart;
   readonly parts: PageParts;
 }
 
-export function Scene({ part, parts }: SceneProps) {
+export function Scene({ part, parts }: ExportLayoutProps) {
   const { Stage, Statement, ReplicatedLog, NeededNow, Legend, TimelineBar } = parts;
   const run = useRun();
   const lead = useMemo(() => leadUp(run.timeline()), [run]);
-  const isMarked = useHere().length > 0;
+  const hasAnnotation = useHere().length > 0;
   return (
     <div className={styles.scene} data-part={part}>
       {part === 'whole' && (
@@ -55,7 +55,7 @@ export function Scene({ part, parts }: SceneProps) {
       )}
       {part === 'stage' && (
         <div className={styles.left}>
-          {isMarked && <Statement />}
+          {hasAnnotation && <Statement />}
           <div className={styles.stage}>
             <Stage />
           </div>

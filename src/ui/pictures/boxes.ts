@@ -1,4 +1,4 @@
-/** Grounds and borders of boxes, those of `::before` and `::after` too. */
+/** Converts the CSS backgrounds and borders of an element, and of its `::before` and `::after`, to display list shapes. */
 import { boxPath, colourOf, type Drawn, IDENTITY, type Shape, short } from './drawn.ts';
 
 interface Rect {
@@ -8,33 +8,41 @@ interface Rect {
   readonly height: number;
 }
 
-export function boxesOf(element: Element, style: CSSStyleDeclaration, strength: number): readonly Drawn[] {
+export function boxesOf(element: Element, style: CSSStyleDeclaration, opacity: number): readonly Drawn[] {
   const box = element.getBoundingClientRect();
-  const drawn = [...groundOf(box, style, strength), ...borderOf(box, style, strength)];
+  const drawn = [...backgroundOf(box, style, opacity), ...borderOf(box, style, opacity)];
   for (const which of ['::before', '::after'] as const) {
-    const made = getComputedStyle(element, which);
-    if (made.content === 'none' || made.content === 'normal' || made.display === 'none') continue;
-    const place = placeOf(which, made, box, style, element);
-    drawn.push(...groundOf(place, made, strength), ...borderOf(place, made, strength));
+    const pseudoStyle = getComputedStyle(element, which);
+    if (pseudoStyle.content === 'none' || pseudoStyle.content === 'normal' || pseudoStyle.display === 'none') continue;
+    const rect = pseudoElementRect(which, pseudoStyle, box, style, element);
+    drawn.push(...backgroundOf(rect, pseudoStyle, opacity), ...borderOf(rect, pseudoStyle, opacity));
   }
   return drawn;
 }
 
-/** Browsers do not say where it is: from its own sizes, and how its parent lays things out. */
-function placeOf(which: string, made: CSSStyleDeclaration, box: Rect, around: CSSStyleDeclaration, parent: Element): Rect {
+/** Estimates a pseudo-element's position from its size and its parent's layout, because the DOM has no API for it. */
+function pseudoElementRect(
+  which: string,
+  pseudoStyle: CSSStyleDeclaration,
+  box: Rect,
+  parentStyle: CSSStyleDeclaration,
+  parent: Element,
+): Rect {
   const px = (value: string) => Number.parseFloat(value) || 0;
-  const [width, height] = [px(made.width), px(made.height)];
-  const inner = { x: box.x + px(around.borderLeftWidth), y: box.y + px(around.borderTopWidth) };
-  if (made.position === 'absolute') return { x: inner.x + px(made.left), y: inner.y + px(made.top), width, height };
+  const [width, height] = [px(pseudoStyle.width), px(pseudoStyle.height)];
+  const inner = { x: box.x + px(parentStyle.borderLeftWidth), y: box.y + px(parentStyle.borderTopWidth) };
+  if (pseudoStyle.position === 'absolute')
+    return { x: inner.x + px(pseudoStyle.left), y: inner.y + px(pseudoStyle.top), width, height };
   const middle = { x: box.x + (box.width - width) / 2, y: box.y + (box.height - height) / 2 };
-  if (around.display.includes('grid')) return { ...middle, width, height };
-  if (which === '::before') return { x: inner.x + px(made.marginLeft), y: inner.y + px(made.marginTop), width, height };
+  if (parentStyle.display.includes('grid')) return { ...middle, width, height };
+  if (which === '::before')
+    return { x: inner.x + px(pseudoStyle.marginLeft), y: inner.y + px(pseudoStyle.marginTop), width, height };
   const text = parent.ownerDocument.createRange();
   text.selectNodeContents(parent);
-  return { x: text.getBoundingClientRect().right + px(made.marginLeft), y: middle.y, width, height };
+  return { x: text.getBoundingClientRect().right + px(pseudoStyle.marginLeft), y: middle.y, width, height };
 }
 
-function groundOf(box: Rect, style: CSSStyleDeclaration, strength: number): readonly Drawn[] {
+function backgroundOf(box: Rect, style: CSSStyleDeclaration, opacity: number): readonly Drawn[] {
   const { x, y, width, height } = box;
   if (width <= 0 || height <= 0) return [];
   const corner = style.clipPath.startsWith('polygon') ? polygonOf(style.clipPath, box) : undefined;
@@ -47,9 +55,9 @@ function groundOf(box: Rect, style: CSSStyleDeclaration, strength: number): read
   });
   const stripes = stripesOf(style.backgroundImage, box);
   const drawn: Drawn[] = [];
-  const ground = colourOf(stripes?.ground ?? style.backgroundColor, strength);
-  if (ground !== undefined) drawn.push(shape(corner ?? boxPath(x, y, width, height, radiiOf(style, box)), ground));
-  const line = stripes && colourOf(stripes.line, strength);
+  const background = colourOf(stripes?.ground ?? style.backgroundColor, opacity);
+  if (background !== undefined) drawn.push(shape(corner ?? boxPath(x, y, width, height, radiiOf(style, box)), background));
+  const line = stripes && colourOf(stripes.line, opacity);
   if (line !== undefined && stripes !== undefined)
     drawn.push(shape(stripes.d, undefined, { colour: line, width: stripes.width, dash: [], cap: 'butt', join: 'miter' }));
   return drawn;
@@ -62,23 +70,23 @@ function radiiOf(style: CSSStyleDeclaration, { width }: Rect, inset = 0): readon
     style.borderBottomRightRadius,
     style.borderBottomLeftRadius,
   ];
-  return corners.map((said) => {
-    const radius = Number.parseFloat(said) || 0;
-    return (said.includes('%') ? (radius / 100) * width : radius) - inset;
+  return corners.map((cssValue) => {
+    const radius = Number.parseFloat(cssValue) || 0;
+    return (cssValue.includes('%') ? (radius / 100) * width : radius) - inset;
   });
 }
 
 const SIDES = ['Top', 'Right', 'Bottom', 'Left'] as const;
 
-function borderOf(box: Rect, style: CSSStyleDeclaration, strength: number): readonly Drawn[] {
+function borderOf(box: Rect, style: CSSStyleDeclaration, opacity: number): readonly Drawn[] {
   const sides = SIDES.map((side) => ({
     width: style[`border${side}Style`] === 'none' ? 0 : Number.parseFloat(style[`border${side}Width`]) || 0,
-    colour: colourOf(style[`border${side}Color`], strength),
+    colour: colourOf(style[`border${side}Color`], opacity),
     dashes: style[`border${side}Style`],
   }));
   const { x, y, width, height } = box;
   const [first] = sides;
-  const isWhole = sides.every((side) => side.width === first?.width && side.colour?.hex === first.colour?.hex);
+  const isUniform = sides.every((side) => side.width === first?.width && side.colour?.hex === first.colour?.hex);
   const line = (d: string, side: (typeof sides)[number]): readonly Drawn[] => {
     if (side.width === 0 || side.colour === undefined) return [];
     const dash =
@@ -87,26 +95,26 @@ function borderOf(box: Rect, style: CSSStyleDeclaration, strength: number): read
     const stroke = { colour: side.colour, width: side.width, dash, cap, join: 'miter' } as const;
     return [{ type: 'shape', d, matrix: IDENTITY, fill: undefined, stroke }];
   };
-  if (isWhole && first !== undefined) {
+  if (isUniform && first !== undefined) {
     const half = first.width / 2;
     return line(boxPath(x + half, y + half, width - first.width, height - first.width, radiiOf(style, box, half)), first);
   }
   return sides.flatMap((side, i) => {
     const half = side.width / 2;
     const [left, top, right, bottom] = [x + half, y + half, x + width - half, y + height - half].map(short);
-    const ways = [`M${short(x)} ${top}H${short(x + width)}`, `M${right} ${short(y)}V${short(y + height)}`];
-    ways.push(`M${short(x)} ${bottom}H${short(x + width)}`, `M${left} ${short(y)}V${short(y + height)}`);
-    return line(ways[i] ?? '', side);
+    const edges = [`M${short(x)} ${top}H${short(x + width)}`, `M${right} ${short(y)}V${short(y + height)}`];
+    edges.push(`M${short(x)} ${bottom}H${short(x + width)}`, `M${left} ${short(y)}V${short(y + height)}`);
+    return line(edges[i] ?? '', side);
   });
 }
 
-/** `polygon(0px 0px, 100% 0px, …)` */
-function polygonOf(said: string, { x, y, width, height }: Rect): string {
-  const spots = said.slice(said.indexOf('(') + 1, -1).split(',');
+/** Converts a `clip-path` such as `polygon(0px 0px, 100% 0px, …)` to SVG path data. */
+function polygonOf(cssValue: string, { x, y, width, height }: Rect): string {
+  const points = cssValue.slice(cssValue.indexOf('(') + 1, -1).split(',');
   const at = (value = '0', whole = 0) =>
     value.endsWith('%') ? (Number.parseFloat(value) / 100) * whole : Number.parseFloat(value);
-  const corners = spots.map((spot) => {
-    const [across, down] = spot.trim().split(' ');
+  const corners = points.map((point) => {
+    const [across, down] = point.trim().split(' ');
     return `${short(x + at(across, width))} ${short(y + at(down, height))}`;
   });
   return `M${corners.join('L')}Z`;
@@ -119,7 +127,7 @@ interface Stripes {
   readonly d: string;
 }
 
-/** Entries that were compacted are hatched; one line from corner to corner is a voter that refused. */
+/** Converts the page's two gradients to lines: the hatching of compacted entries, and the diagonal of a voter that rejected. */
 function stripesOf(image: string, { x, y, width, height }: Rect): Stripes | undefined {
   if (!image.includes('linear-gradient')) return undefined;
   const colours = image.match(/(?:rgba?|color)\([^)]*\)/g) ?? [];
@@ -128,7 +136,7 @@ function stripesOf(image: string, { x, y, width, height }: Rect): Stripes | unde
     const line = colours.find((colour) => colourOf(colour) !== undefined) ?? '';
     return { ground: 'none', line, width: 2, d: `M${short(x)} ${short(y + height)}L${short(x + width)} ${short(y)}` };
   }
-  // From the lower left to the upper right, as far as they lie in the box.
+  // Diagonals from lower left to upper right, clipped to the box.
   const pitch = 6 * Math.SQRT2;
   for (let at = pitch; at < width + height; at += pitch) {
     const from = [Math.max(0, at - height), Math.min(height, at)] as const;

@@ -1,6 +1,6 @@
-/** A picture as plain data: shapes and words, each with where it stands. It becomes a file of either kind (`svg.ts`, `png.ts`). */
+/** The display list of an exported image (positioned shapes and text) with colour and path helpers. See `svg.ts` and `png.ts`. */
 
-/** a, b, c, d, e, f as of SVG and canvases. */
+/** An affine transform [a, b, c, d, e, f], as in SVG and canvas. */
 export type Matrix = readonly [number, number, number, number, number, number];
 
 export interface Colour {
@@ -13,48 +13,48 @@ export interface Colour {
 export interface Stroke {
   readonly colour: Colour;
   readonly width: number;
-  /** Empty: a whole line. */
+  /** Empty for a solid line. */
   readonly dash: readonly number[];
   readonly cap: CanvasLineCap;
   readonly join: CanvasLineJoin;
 }
 
-/** As a style sheet has it. */
+/** CSS font properties. */
 export interface Font {
   readonly family: string;
   readonly size: number;
   readonly weight: string;
-  /** px between letters, over what the face has. */
+  /** `letter-spacing` in px. */
   readonly spacing: number;
 }
 
-interface Placed {
+interface Transformed {
   readonly matrix: Matrix;
 }
 
-interface Inked {
+interface Painted {
   readonly fill: Colour | undefined;
   readonly stroke: Stroke | undefined;
 }
 
-export interface Shape extends Placed, Inked {
+export interface Shape extends Transformed, Painted {
   readonly type: 'shape';
-  /** As of an SVG path. */
+  /** SVG path data. */
   readonly d: string;
 }
 
-export interface Words extends Placed, Inked {
+export interface Words extends Transformed, Painted {
   readonly type: 'words';
   readonly text: string;
-  /** Of the base line, at its start, middle or end. */
+  /** The point on the baseline that `anchor` refers to. */
   readonly x: number;
   readonly y: number;
   readonly anchor: 'start' | 'middle' | 'end';
   readonly font: Font;
 }
 
-/** What of `parts` lies in a shape. */
-export interface Clipped extends Placed {
+/** A group of items clipped to the path `d`. */
+export interface Clipped extends Transformed {
   readonly type: 'clipped';
   readonly d: string;
   readonly parts: readonly Drawn[];
@@ -63,19 +63,19 @@ export interface Clipped extends Placed {
 export type Drawn = Shape | Words | Clipped;
 
 export interface Picture {
-  /** px as it was laid out; a file may be larger. */
+  /** The layout size in px. The exported file may be scaled up. */
   readonly width: number;
   readonly height: number;
   readonly ground: Colour;
-  /** What lies below comes first. */
+  /** In paint order, back to front. */
   readonly parts: readonly Drawn[];
-  /** In one sentence, for who does not see it. */
+  /** One sentence of alternative text. */
   readonly title: string;
 }
 
 export const IDENTITY: Matrix = [1, 0, 0, 1, 0, 0];
 
-/** First `inner`, then `outer`. */
+/** The transform that applies `inner` first, then `outer`. */
 export function times(outer: Matrix, inner: Matrix): Matrix {
   const [a, b, c, d, e, f] = outer;
   const [g, h, i, j, k, l] = inner;
@@ -83,41 +83,41 @@ export function times(outer: Matrix, inner: Matrix): Matrix {
 }
 
 const HEX = /^#([0-9a-f]{6})([0-9a-f]{2})?$/i;
-const SHORT = /^#([0-9a-f])([0-9a-f])([0-9a-f])$/i;
-const FUNCTION = /^(rgba?|color)\((.*)\)$/;
+const SHORT_HEX = /^#([0-9a-f])([0-9a-f])([0-9a-f])$/i;
+const COLOUR_FUNCTION = /^(rgba?|color)\((.*)\)$/;
 
-/** A colour as browsers say it: `#rgb`, `rgb(…)`, `color(srgb …)`; undefined: nothing would be seen. @param share of its strength */
-export function colourOf(said: string, share = 1): Colour | undefined {
-  const long = said.replace(SHORT, '#$1$1$2$2$3$3');
+/** Parses `#rgb`, `rgb(…)` or `color(srgb …)`. Undefined if the colour is invisible. @param opacity multiplies its alpha */
+export function colourOf(css: string, opacity = 1): Colour | undefined {
+  const long = css.replace(SHORT_HEX, '#$1$1$2$2$3$3');
   const hex = HEX.exec(long);
   if (hex !== null)
-    return seen(`#${hex[1]?.toLowerCase()}`, (hex[2] === undefined ? 1 : Number.parseInt(hex[2], 16) / 255) * share);
-  const [, name, inside = ''] = FUNCTION.exec(said) ?? [];
+    return visibleColour(`#${hex[1]?.toLowerCase()}`, (hex[2] === undefined ? 1 : Number.parseInt(hex[2], 16) / 255) * opacity);
+  const [, name, inside = ''] = COLOUR_FUNCTION.exec(css) ?? [];
   if (name === undefined) return undefined;
-  const most = name === 'color' ? 1 : 255;
+  const max = name === 'color' ? 1 : 255;
   const [red = 0, green = 0, blue = 0, alpha = 1] = (inside.match(/-?[\d.]+(e-?\d+)?%?/g) ?? []).map((value) =>
     value.endsWith('%') ? Number.parseFloat(value) / 100 : Number(value),
   );
   const digits = [red, green, blue].map((value) => {
-    const byte = Math.round((Math.min(most, Math.max(0, value)) / most) * 255);
+    const byte = Math.round((Math.min(max, Math.max(0, value)) / max) * 255);
     return byte.toString(16).padStart(2, '0');
   });
-  return seen(`#${digits.join('')}`, alpha * share);
+  return visibleColour(`#${digits.join('')}`, alpha * opacity);
 }
 
-function seen(hex: string, alpha: number): Colour | undefined {
+function visibleColour(hex: string, alpha: number): Colour | undefined {
   return alpha > 0.004 ? { hex, alpha: Math.min(1, alpha) } : undefined;
 }
 
-/** Short, and exact to a hundredth of a px. */
+/** Rounds to a hundredth of a px, without trailing zeros. */
 export function short(value: number): string {
   return String(Math.round(value * 100) / 100 + 0);
 }
 
-/** @param radii of the corners, clockwise from the upper left */
+/** SVG path data of a rounded rectangle. @param radii the corner radii, clockwise from the top left */
 export function boxPath(x: number, y: number, width: number, height: number, radii: readonly number[] = []): string {
-  const most = Math.min(width, height) / 2;
-  const [a = 0, b = 0, c = 0, d = 0] = radii.map((radius) => Math.max(0, Math.min(most, radius)));
+  const max = Math.min(width, height) / 2;
+  const [a = 0, b = 0, c = 0, d = 0] = radii.map((radius) => Math.max(0, Math.min(max, radius)));
   const [left, top, right, bottom] = [x, y, x + width, y + height];
   const turn = (radius: number, toX: number, toY: number) =>
     radius < 0.01 ? '' : `A${short(radius)} ${short(radius)} 0 0 1 ${short(toX)} ${short(toY)}`;
@@ -134,10 +134,14 @@ export function boxPath(x: number, y: number, width: number, height: number, rad
   ].join('');
 }
 
-/** An arc as a canvas takes it, from where the path is; whole turns in two halves, for SVG draws none. */
-export function arcPath(x: number, y: number, radius: number, from: number, to: number, isLeft = false): string {
-  const whole = 2 * Math.PI;
-  const sweep = isLeft ? -(from - to >= whole ? whole : mod(from - to, whole)) : to - from >= whole ? whole : mod(to - from, whole);
+/** Converts a canvas arc to SVG path data from the current point. Uses two halves, because one SVG arc cannot be a full circle. */
+export function arcPath(x: number, y: number, radius: number, from: number, to: number, counterclockwise = false): string {
+  const fullTurn = 2 * Math.PI;
+  const sweep = counterclockwise
+    ? -(from - to >= fullTurn ? fullTurn : mod(from - to, fullTurn))
+    : to - from >= fullTurn
+      ? fullTurn
+      : mod(to - from, fullTurn);
   const at = (angle: number) => `${short(x + radius * Math.cos(angle))} ${short(y + radius * Math.sin(angle))}`;
   const flag = sweep > 0 ? 1 : 0;
   const [r, half] = [short(radius), from + sweep / 2];

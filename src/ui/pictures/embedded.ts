@@ -1,15 +1,15 @@
-/** The page's letters, to go into a file. */
+/** Fetches the page's fonts as base64, to embed them in an exported SVG. */
 import { LETTERS } from '../frame/letters.ts';
 import { bytesOfFile } from '../stores/restoring.ts';
 import type { Embedded } from './svg.ts';
 
-/** Those that can be had: a file without them is read in whatever face there is. */
+/** Skips fonts that fail to load. The SVG then falls back to an installed font. */
 export async function embedded(): Promise<readonly Embedded[]> {
-  const faces = LETTERS.map(async ({ family, address, weight }) => {
-    const answer = await fetch(address);
-    if (!answer.ok) throw new Error(`${address}: ${answer.status}`);
-    return { family, weight, data: btoa(await bytesOfFile(await answer.blob())) };
+  const fonts = LETTERS.map(async ({ family, address, weight }) => {
+    const response = await fetch(address);
+    if (!response.ok) throw new Error(`${address}: ${response.status}`);
+    return { family, weight, data: btoa(await bytesOfFile(await response.blob())) };
   });
-  const outcomes = await Promise.allSettled(faces);
+  const outcomes = await Promise.allSettled(fonts);
   return outcomes.flatMap((outcome) => (outcome.status === 'fulfilled' ? [outcome.value] : []));
 }

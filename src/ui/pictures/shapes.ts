@@ -1,4 +1,4 @@
-/** Shapes that the page draws as SVG already: their styles become their own. */
+/** Converts the page's SVG geometry elements to display list shapes, with their computed styles inlined. */
 import { boxPath, colourOf, type Drawn, type Matrix, type Shape, type Stroke, short } from './drawn.ts';
 
 export function matrixOf(element: SVGGraphicsElement): Matrix {
@@ -6,11 +6,11 @@ export function matrixOf(element: SVGGraphicsElement): Matrix {
   return [a, b, c, d, e, f];
 }
 
-/** Its line and its ground; what is drawn below the ground comes first. @param length of the outline, for who counts dashes in parts of it */
-export function shapeOf(element: SVGGeometryElement, style: CSSStyleDeclaration, strength: number): readonly Drawn[] {
+/** Returns one shape, or separate stroke and fill shapes if `paint-order` puts the stroke below the fill. */
+export function shapeOf(element: SVGGeometryElement, style: CSSStyleDeclaration, opacity: number): readonly Drawn[] {
   const d = pathOf(element, style);
-  const fill = colourOf(style.fill, strength * Number(style.fillOpacity));
-  const stroke = strokeOf(style, strength, dashScale(element));
+  const fill = colourOf(style.fill, opacity * Number(style.fillOpacity));
+  const stroke = strokeOf(style, opacity, dashScale(element));
   if (d === '' || (fill ?? stroke) === undefined) return [];
   const shape: Omit<Shape, 'fill' | 'stroke'> = { type: 'shape', d, matrix: matrixOf(element) };
   if (stroke === undefined || fill === undefined || !style.paintOrder.startsWith('stroke')) return [{ ...shape, fill, stroke }];
@@ -20,9 +20,9 @@ export function shapeOf(element: SVGGeometryElement, style: CSSStyleDeclaration,
   ];
 }
 
-/** @param scale of dashes */
-export function strokeOf(style: CSSStyleDeclaration, strength: number, scale = 1): Stroke | undefined {
-  const colour = colourOf(style.stroke, strength * Number(style.strokeOpacity));
+/** @param scale multiplies the dash lengths, for elements with a `pathLength` */
+export function strokeOf(style: CSSStyleDeclaration, opacity: number, scale = 1): Stroke | undefined {
+  const colour = colourOf(style.stroke, opacity * Number(style.strokeOpacity));
   const width = Number.parseFloat(style.strokeWidth);
   if (colour === undefined || !(width > 0)) return undefined;
   const dash = (style.strokeDasharray.match(/[\d.]+/g) ?? []).map((part) => Number(part) * scale);
@@ -30,20 +30,20 @@ export function strokeOf(style: CSSStyleDeclaration, strength: number, scale = 1
     colour,
     width,
     dash,
-    // These are the words of SVG as of canvases.
+    // The casts hold because SVG and canvas use the same keywords.
     cap: style.strokeLinecap as CanvasLineCap,
     join: style.strokeLinejoin as CanvasLineJoin,
   };
 }
 
 function dashScale(element: SVGGeometryElement): number {
-  const said = Number(element.getAttribute('pathLength') ?? 0);
-  return said > 0 ? element.getTotalLength() / said : 1;
+  const attribute = Number(element.getAttribute('pathLength') ?? 0);
+  return attribute > 0 ? element.getTotalLength() / attribute : 1;
 }
 
 function pathOf(element: SVGGeometryElement, style: CSSStyleDeclaration): string {
   const px = (name: string) => Number.parseFloat(style.getPropertyValue(name)) || 0;
-  const said = (name: string) => Number(element.getAttribute(name) ?? 0);
+  const attribute = (name: string) => Number(element.getAttribute(name) ?? 0);
   switch (element.localName) {
     case 'path':
       return element.getAttribute('d') ?? '';
@@ -58,7 +58,7 @@ function pathOf(element: SVGGeometryElement, style: CSSStyleDeclaration): string
       return boxPath(px('x'), px('y'), px('width'), px('height'), [radius, radius, radius, radius]);
     }
     case 'line':
-      return `M${said('x1')} ${said('y1')}L${said('x2')} ${said('y2')}`;
+      return `M${attribute('x1')} ${attribute('y1')}L${attribute('x2')} ${attribute('y2')}`;
     default:
       return '';
   }

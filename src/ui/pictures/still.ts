@@ -1,11 +1,11 @@
-/** A run as it stands now, for ever: a picture of it can be drawn again in another theme while the run goes on. */
+/** Freezes a run at its playhead, so that an image can be rendered again in another theme while the real run continues. */
 import type { Run } from '../../workers/index.ts';
 import { timelineUntil } from './leadUp.ts';
 
 export function stillOf(run: Run): Run {
   const [frame, playhead, live] = [run.frame(), run.playhead(), run.live()];
   const state = { ...run.state(), playing: false };
-  // It grows in place.
+  // Cloned because the run mutates its timeline in place.
   const timeline = structuredClone(timelineUntil(run.timeline(), playhead));
   return {
     ...run,

@@ -1,20 +1,19 @@
-/** A picture as an SVG file of shapes and words, with the letters in it: it names no other place, and opens wherever SVG does. */
+/** Serializes a display list as a self-contained SVG file, with embedded fonts and no external references. */
 import { type Colour, type Drawn, type Font, type Matrix, type Picture, type Stroke, short } from './drawn.ts';
 
-/** Letters as they go into a file. */
 export interface Embedded {
-  /** As `font-family` has it. */
+  /** The CSS `font-family` name. */
   readonly family: string;
   readonly weight: string;
   /** base64 of a woff2 file. */
   readonly data: string;
 }
 
-/** @param width of the file's picture, px: what is in it stays sharp */
-export function toSvg({ width, height, ground, parts, title }: Picture, letters: readonly Embedded[], wide: number): string {
+/** @param outputWidth the SVG's width in px. The content scales through its `viewBox`. */
+export function toSvg({ width, height, ground, parts, title }: Picture, fonts: readonly Embedded[], outputWidth: number): string {
   const used = JSON.stringify(parts);
-  const faces = letters.filter(({ family }) => used.includes(family));
-  const style = faces.map(
+  const usedFonts = fonts.filter(({ family }) => used.includes(family));
+  const style = usedFonts.map(
     ({ family, weight, data }) =>
       `@font-face{font-family:"${plainFamily(family)}";font-weight:${weight};src:url(data:font/woff2;base64,${data}) format("woff2")}`,
   );
@@ -24,11 +23,11 @@ export function toSvg({ width, height, ground, parts, title }: Picture, letters:
     const transform = attribute('transform', transformOf(part.matrix));
     switch (part.type) {
       case 'shape':
-        return `<path${transform} d="${part.d}"${inkOf(part)}/>`;
+        return `<path${transform} d="${part.d}"${paintAttributes(part)}/>`;
       case 'words': {
         const anchor = part.anchor === 'start' ? '' : ` text-anchor="${part.anchor}"`;
-        const place = ` x="${short(part.x)}" y="${short(part.y)}"`;
-        return `<text${transform}${place}${anchor}${fontOf(part.font)}${inkOf(part)}>${escapeText(part.text)}</text>`;
+        const position = ` x="${short(part.x)}" y="${short(part.y)}"`;
+        return `<text${transform}${position}${anchor}${fontAttributes(part.font)}${paintAttributes(part)}>${escapeText(part.text)}</text>`;
       }
       case 'clipped': {
         if (part.parts.length === 0) return '';
@@ -39,7 +38,7 @@ export function toSvg({ width, height, ground, parts, title }: Picture, letters:
   }
 
   return [
-    `<svg xmlns="http://www.w3.org/2000/svg" width="${wide}" height="${Math.round((height / width) * wide)}" viewBox="0 0 ${short(width)} ${short(height)}" role="img">`,
+    `<svg xmlns="http://www.w3.org/2000/svg" width="${outputWidth}" height="${Math.round((height / width) * outputWidth)}" viewBox="0 0 ${short(width)} ${short(height)}" role="img">`,
     `<title>${escapeText(title)}</title>`,
     ...(style.length === 0 ? [] : [`<style>${style.join('')}</style>`]),
     `<rect width="${short(width)}" height="${short(height)}"${paint('fill', ground)}/>`,
@@ -48,10 +47,10 @@ export function toSvg({ width, height, ground, parts, title }: Picture, letters:
   ].join('\n');
 }
 
-/** A letter that XML has no place for is left out. */
+/** Escapes text for XML and drops the characters that XML forbids. */
 export function escapeText(text: string): string {
-  const known = text.replace(/[^\t\n\r\x20-\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/gu, '');
-  return known.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;').replaceAll('"', '&quot;');
+  const valid = text.replace(/[^\t\n\r\x20-\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/gu, '');
+  return valid.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;').replaceAll('"', '&quot;');
 }
 
 function attribute(name: string, value: string): string {
@@ -67,15 +66,15 @@ function exact(value: number): string {
   return String(Number(value.toFixed(5)));
 }
 
-function inkOf({ fill, stroke }: { readonly fill: Colour | undefined; readonly stroke: Stroke | undefined }): string {
-  return `${fill === undefined ? ' fill="none"' : paint('fill', fill)}${stroke === undefined ? '' : lineOf(stroke)}`;
+function paintAttributes({ fill, stroke }: { readonly fill: Colour | undefined; readonly stroke: Stroke | undefined }): string {
+  return `${fill === undefined ? ' fill="none"' : paint('fill', fill)}${stroke === undefined ? '' : strokeAttributes(stroke)}`;
 }
 
 function paint(name: 'fill' | 'stroke', { hex, alpha }: Colour): string {
   return ` ${name}="${hex}"${alpha === 1 ? '' : ` ${name}-opacity="${short(alpha)}"`}`;
 }
 
-function lineOf({ colour, width, dash, cap, join }: Stroke): string {
+function strokeAttributes({ colour, width, dash, cap, join }: Stroke): string {
   return [
     paint('stroke', colour),
     ` stroke-width="${short(width)}"`,
@@ -85,14 +84,14 @@ function lineOf({ colour, width, dash, cap, join }: Stroke): string {
   ].join('');
 }
 
-function fontOf({ family, size, weight, spacing }: Font): string {
+function fontAttributes({ family, size, weight, spacing }: Font): string {
   const families = [...new Set(family.split(',').map((name) => plainFamily(name.trim().replaceAll('"', ''))))];
   const named = families.map((name) => (/^[\w-]+$/.test(name) ? name : `'${name}'`)).join(', ');
-  const letters = spacing === 0 ? '' : ` letter-spacing="${short(spacing)}"`;
-  return ` font-family="${named}" font-size="${short(size)}"${weight === '400' ? '' : ` font-weight="${weight}"`}${letters}`;
+  const fonts = spacing === 0 ? '' : ` letter-spacing="${short(spacing)}"`;
+  return ` font-family="${named}" font-size="${short(size)}"${weight === '400' ? '' : ` font-weight="${weight}"`}${fonts}`;
 }
 
-/** Programs that know no embedded letters look for an installed face, which has no such word in its name. */
+/** Drops the suffix "Variable": programs that ignore embedded fonts look for an installed font, whose name lacks it. */
 function plainFamily(family: string): string {
   return family.replace(/ Variable$/, '');
 }

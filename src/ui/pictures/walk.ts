@@ -1,48 +1,47 @@
-/** Reads what stands on a page, element by element, into shapes and words. It knows as much of CSS as the page uses. */
+/** Walks a rendered DOM tree and converts it to a display list. Supports only the CSS that the page uses. */
 import { boxesOf } from './boxes.ts';
 import { boxPath, type Drawn, IDENTITY, times } from './drawn.ts';
 import type { Recorder } from './recorder.ts';
 import { shapeOf } from './shapes.ts';
 import { wordsIn, wordsOfSvg } from './words.ts';
 
-/** What is known of the page that is read. */
 export interface Sight {
-  /** Canvases that wrote down what was drawn on them. */
+  /** The recorded drawing calls of each canvas element. */
   readonly recorders: WeakMap<Element, Recorder>;
-  /** Measures letters. */
+  /** A real canvas context, used to measure text. */
   readonly measure: Pick<CanvasRenderingContext2D, 'font' | 'measureText'>;
 }
 
-/** @returns in px of the page's window, what lies below first */
-export function walk(root: Element, sight: Sight): readonly Drawn[] {
-  const drawn: Drawn[] = [];
-  visit(root, 1, drawn, sight);
-  return drawn;
+/** @returns the items in viewport px, back to front */
+export function walk(root: Element, context: Sight): readonly Drawn[] {
+  const items: Drawn[] = [];
+  visit(root, 1, items, context);
+  return items;
 }
 
-/** @param share of everything around it */
-function visit(element: Element, share: number, into: Drawn[], sight: Sight): void {
+/** @param parentOpacity the combined opacity of all ancestors */
+function visit(element: Element, parentOpacity: number, into: Drawn[], context: Sight): void {
   const style = getComputedStyle(element);
-  const strength = share * Number(style.opacity);
-  // For screen readers alone.
-  if (style.display === 'none' || strength < 0.01 || style.clipPath.startsWith('inset(50%')) return;
-  const isSeen = style.visibility === 'visible';
+  const opacity = parentOpacity * Number(style.opacity);
+  // `inset(50%)` marks content that is for screen readers only.
+  if (style.display === 'none' || opacity < 0.01 || style.clipPath.startsWith('inset(50%')) return;
+  const isVisible = style.visibility === 'visible';
   if (element.namespaceURI === 'http://www.w3.org/2000/svg' && element.localName !== 'svg') {
-    if (element.localName === 'text') into.push(...(isSeen ? wordsOfSvg(element as SVGTextElement, strength) : []));
+    if (element.localName === 'text') into.push(...(isVisible ? wordsOfSvg(element as SVGTextElement, opacity) : []));
     else {
-      if (isSeen && isGeometry(element)) into.push(...shapeOf(element, style, strength));
-      for (const child of element.children) visit(child, strength, into, sight);
+      if (isVisible && isGeometry(element)) into.push(...shapeOf(element, style, opacity));
+      for (const child of element.children) visit(child, opacity, into, context);
     }
     return;
   }
-  if (isSeen) into.push(...boxesOf(element, style, strength));
-  const recorder = sight.recorders.get(element);
-  if (recorder !== undefined && isSeen) into.push(...canvasOf(element as HTMLCanvasElement, recorder, strength));
-  const inside = clips(element, style) ? clipTo(element, into) : into;
-  for (const child of inOrder(element)) {
+  if (isVisible) into.push(...boxesOf(element, style, opacity));
+  const recorder = context.recorders.get(element);
+  if (recorder !== undefined && isVisible) into.push(...canvasOf(element as HTMLCanvasElement, recorder, opacity));
+  const inside = needsClip(element, style) ? clipTo(element, into) : into;
+  for (const child of childrenInPaintOrder(element)) {
     if (child.nodeType === Node.TEXT_NODE) {
-      if (isSeen) inside.push(...wordsIn(child as Text, style, strength, sight.measure));
-    } else visit(child as Element, strength, inside, sight);
+      if (isVisible) inside.push(...wordsIn(child as Text, style, opacity, context.measure));
+    } else visit(child as Element, opacity, inside, context);
   }
 }
 
@@ -50,8 +49,8 @@ function isGeometry(element: Element): element is SVGGeometryElement {
   return 'getTotalLength' in element;
 }
 
-/** What is positioned lies over what is not. */
-function inOrder(element: Element): readonly (Element | ChildNode)[] {
+/** The children in paint order: positioned elements above static ones, then by z-index. */
+function childrenInPaintOrder(element: Element): readonly (Element | ChildNode)[] {
   const levelOf = (node: ChildNode) => {
     if (node.nodeType !== Node.ELEMENT_NODE) return 0;
     const { position, zIndex } = getComputedStyle(node as Element);
@@ -64,8 +63,8 @@ function inOrder(element: Element): readonly (Element | ChildNode)[] {
     .map(({ node }) => node);
 }
 
-/** Only where something is too large for it: most programs read a picture without clips best. */
-function clips(element: Element, { overflowX, overflowY }: CSSStyleDeclaration): boolean {
+/** Clips only if the content really overflows, because most programs handle images without clip paths better. */
+function needsClip(element: Element, { overflowX, overflowY }: CSSStyleDeclaration): boolean {
   if (overflowX === 'visible' && overflowY === 'visible') return false;
   return element.scrollWidth > element.clientWidth + 1 || element.scrollHeight > element.clientHeight + 1;
 }
@@ -77,16 +76,16 @@ function clipTo(element: Element, into: Drawn[]): Drawn[] {
   return parts;
 }
 
-/** What was drawn is in px of the canvas, which may be finer than the page's. */
-function canvasOf(canvas: HTMLCanvasElement, recorder: Recorder, strength: number): readonly Drawn[] {
+/** Maps a canvas's recorded items from canvas pixels, which may be denser, to viewport px. */
+function canvasOf(canvas: HTMLCanvasElement, recorder: Recorder, opacity: number): readonly Drawn[] {
   const { x, y, width, height } = canvas.getBoundingClientRect();
-  const placed = [width / canvas.width, 0, 0, height / canvas.height, x, y] as const;
-  const fade = <T extends { readonly alpha: number }>(colour: T): T => ({ ...colour, alpha: colour.alpha * strength });
-  const place = (drawn: Drawn): Drawn => {
-    const matrix = times(placed, drawn.matrix);
-    if (drawn.type === 'clipped') return { ...drawn, matrix, parts: drawn.parts.map(place) };
-    const { fill, stroke } = drawn;
-    return { ...drawn, matrix, fill: fill && fade(fill), stroke: stroke && { ...stroke, colour: fade(stroke.colour) } };
+  const toViewport = [width / canvas.width, 0, 0, height / canvas.height, x, y] as const;
+  const fade = <T extends { readonly alpha: number }>(colour: T): T => ({ ...colour, alpha: colour.alpha * opacity });
+  const place = (item: Drawn): Drawn => {
+    const matrix = times(toViewport, item.matrix);
+    if (item.type === 'clipped') return { ...item, matrix, parts: item.parts.map(place) };
+    const { fill, stroke } = item;
+    return { ...item, matrix, fill: fill && fade(fill), stroke: stroke && { ...stroke, colour: fade(stroke.colour) } };
   };
   return recorder.parts().map(place);
 }

@@ -1,16 +1,16 @@
-/** Words where they stand, line by line. */
+/** Converts HTML and SVG text nodes to positioned display list items, one per rendered line. */
 import { type Colour, colourOf, type Drawn, type Font, IDENTITY, type Stroke, type Words } from './drawn.ts';
 import { matrixOf, strokeOf } from './shapes.ts';
 
-/** px, both sides together. */
-const HALO = 5;
+/** Stroke width of a text halo in px, half of it on each side. */
+const HALO_WIDTH = 5;
 
-/** A halo below its letters is a part of its own: not every program knows an order of painting. */
-function haloed(words: Words, isBelow: boolean): readonly Words[] {
-  if (words.stroke === undefined || words.fill === undefined || !isBelow) return [words];
+/** Emits a halo as a separate item below the text, because not every program supports `paint-order`. */
+function splitHalo(item: Words, isBelow: boolean): readonly Words[] {
+  if (item.stroke === undefined || item.fill === undefined || !isBelow) return [item];
   return [
-    { ...words, fill: undefined },
-    { ...words, stroke: undefined },
+    { ...item, fill: undefined },
+    { ...item, stroke: undefined },
   ];
 }
 
@@ -23,8 +23,8 @@ function fontOf(style: CSSStyleDeclaration): Font {
   };
 }
 
-/** @param element a `text`, perhaps with parts that look otherwise */
-export function wordsOfSvg(element: SVGTextElement, strength: number): readonly Drawn[] {
+/** @param element an SVG `text` element, which may contain differently styled `tspan`s */
+export function wordsOfSvg(element: SVGTextElement, opacity: number): readonly Drawn[] {
   const matrix = matrixOf(element);
   const texts = element.ownerDocument.createTreeWalker(element, NodeFilter.SHOW_TEXT);
   const drawn: Drawn[] = [];
@@ -38,7 +38,7 @@ export function wordsOfSvg(element: SVGTextElement, strength: number): readonly 
     at += text.length;
     const style = getComputedStyle(parent);
     const isMiddle = style.textAnchor === 'middle';
-    const words: Words = {
+    const item: Words = {
       type: 'words',
       text,
       x: isMiddle ? (from.x + to.x) / 2 : from.x,
@@ -46,11 +46,11 @@ export function wordsOfSvg(element: SVGTextElement, strength: number): readonly 
       anchor: isMiddle ? 'middle' : 'start',
       matrix,
       font: fontOf(style),
-      fill: colourOf(style.fill, strength * Number(style.fillOpacity)),
-      stroke: strokeOf(style, strength),
+      fill: colourOf(style.fill, opacity * Number(style.fillOpacity)),
+      stroke: strokeOf(style, opacity),
     };
-    drawn.push(...haloed(words, style.paintOrder.startsWith('stroke')));
-    if (style.textDecorationLine === 'underline') drawn.push(underline(words, from.x, to.x, style));
+    drawn.push(...splitHalo(item, style.paintOrder.startsWith('stroke')));
+    if (style.textDecorationLine === 'underline') drawn.push(underline(item, from.x, to.x, style));
   }
   return drawn;
 }
@@ -68,28 +68,28 @@ function underline({ matrix, y, fill }: Words, from: number, to: number, style: 
   };
 }
 
-/** Of a text in a box, each of its lines. */
+/** Converts an HTML text node to one item per line. */
 export function wordsIn(
   node: Text,
   style: CSSStyleDeclaration,
-  strength: number,
+  opacity: number,
   measure: Pick<CanvasRenderingContext2D, 'font' | 'measureText'>,
 ): readonly Drawn[] {
-  const fill = colourOf(style.color, strength);
+  const fill = colourOf(style.color, opacity);
   if (fill === undefined || node.data.trim() === '') return [];
   const font = fontOf(style);
   measure.font = `${font.weight} ${font.size}px ${font.family}`;
   const { fontBoundingBoxAscent: ascent, fontBoundingBoxDescent: descent } = measure.measureText('x');
-  const halo = haloOf(style, strength);
+  const halo = haloOf(style, opacity);
   return linesOf(node).flatMap(({ text, box }) =>
-    haloed({ ...lineOf(text, box, ascent, descent, font, fill), stroke: halo }, true),
+    splitHalo({ ...lineOf(text, box, ascent, descent, font, fill), stroke: halo }, true),
   );
 }
 
-/** Shadows round letters keep lines behind them off: a ring of the first one's colour does the same. */
-function haloOf({ textShadow }: CSSStyleDeclaration, strength: number): Stroke | undefined {
-  const colour = colourOf(/^\w+\([^)]*\)/.exec(textShadow)?.[0] ?? '', strength);
-  return colour && { colour, width: HALO, dash: [], cap: 'round', join: 'round' };
+/** Approximates a text shadow, which separates text from lines behind it, by a stroke in the first shadow's colour. */
+function haloOf({ textShadow }: CSSStyleDeclaration, opacity: number): Stroke | undefined {
+  const colour = colourOf(/^\w+\([^)]*\)/.exec(textShadow)?.[0] ?? '', opacity);
+  return colour && { colour, width: HALO_WIDTH, dash: [], cap: 'round', join: 'round' };
 }
 
 function lineOf(text: string, box: DOMRect, ascent: number, descent: number, font: Font, fill: Colour): Words {
@@ -97,11 +97,11 @@ function lineOf(text: string, box: DOMRect, ascent: number, descent: number, fon
   return { type: 'words', text, x: box.left, y, anchor: 'start', matrix: IDENTITY, font, fill, stroke: undefined };
 }
 
-/** Where a text goes to the next line only the browser knows: it is asked word by word, and letter by letter in a word that has two lines. */
+/** Finds the browser's line breaks by measuring a Range per word, and per character within a word that wraps. */
 function linesOf(node: Text): readonly { readonly text: string; readonly box: DOMRect }[] {
   const range = node.ownerDocument.createRange();
   const lines: { text: string; box: DOMRect }[] = [];
-  // Without the spaces round it: what stands before it may be another element.
+  // Exclude surrounding whitespace, which may border on another element.
   range.setStart(node, node.data.search(/\S/));
   range.setEnd(node, node.data.trimEnd().length);
   const whole = range.getClientRects();

@@ -1,8 +1,8 @@
-/** A text as a QR code, dark on light in every theme: so every phone reads it. */
+/** Renders text as an SVG QR code. It is black on white in every theme, so that any phone can scan it. */
 import { encode } from 'uqr';
 import styles from './SendDialog.module.css';
 
-/** @param text ASCII, at most `MOST_CODED` characters (`shortLink.ts`) */
+/** @param text ASCII, at most `MAX_QR_LENGTH` characters (`shortLink.ts`) */
 export function QrCode({ text, label }: { readonly text: string; readonly label: string }) {
   const { data, size } = encode(text, { ecc: 'L', border: 4 });
   const path = data.flatMap((row, y) => runsIn(row).map(([x, width]) => `M${x} ${y}h${width}v1h-${width}z`)).join('');
@@ -14,7 +14,7 @@ export function QrCode({ text, label }: { readonly text: string; readonly label:
   );
 }
 
-/** Where dark fields stand side by side: [first, how many]. */
+/** The runs of adjacent dark modules in a row, as [start, length]. */
 function runsIn(row: readonly boolean[]): (readonly [number, number])[] {
   const runs: (readonly [number, number])[] = [];
   for (let x = 0; x < row.length; x++) {

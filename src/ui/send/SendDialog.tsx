@@ -1,4 +1,4 @@
-/** The moment on the page as a link, as a code for everybody in the room, and as a file. */
+/** The share dialog: offers the current state of the run as a link, a QR code and a file. */
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { sayRunRefusal, sendingWords } from '../../i18n/index.ts';
 import { type KeptRun, loadRunFormat, type RunRefusal } from '../../workers/index.ts';
@@ -19,19 +19,19 @@ import { QrCode } from './QrCode.tsx';
 import styles from './SendDialog.module.css';
 import { MOST_CODED, MOST_FROM_AFAR, shortLink } from './shortLink.ts';
 
-/** So long the link, and the file, wait for what the run means, ms. */
-const PATIENCE = { link: 700, file: 5_000 };
+/** How long the link and the file wait for the run's state digests. */
+const DIGEST_TIMEOUT_MS = { link: 700, file: 5_000 };
 
 export function SendDialog() {
-  const all = useWords();
-  const words = useSending();
-  const title = all.kept.send;
+  const allMessages = useWords();
+  const messages = useShareMessages();
+  const title = allMessages.kept.send;
   const { acts, arrivals, sessions } = useHouse();
   const run = useRun();
-  // Time may go on behind it: what is sent is the moment at which somebody asked.
-  const [now] = useState(() => momentOf(run, sessions(run), all));
-  const [whole] = useState(() => wholeOf(run, sessions(run), all));
-  const hasFutures = useBranches((branches) => branches.tree !== undefined);
+  // Captured when the dialog opens, because playback may continue.
+  const [now] = useState(() => momentOf(run, sessions(run), allMessages));
+  const [whole] = useState(() => wholeOf(run, sessions(run), allMessages));
+  const hasBranches = useBranches((branches) => branches.tree !== undefined);
   const [isWhole, setWhole] = useState(false);
   const fromStart = useMemo(() => ({ ...whole, place: { at: 0, isPlaying: true } }), [whole]);
   const moment = isWhole ? fromStart : now;
@@ -43,10 +43,10 @@ export function SendDialog() {
   const close = () => arrivals.getState().open(undefined);
   useEffect(() => {
     if (networkUrls === undefined) return;
-    Promise.all([loadRunFormat(), withMeaning(run, moment, PATIENCE.link)]).then(
-      ([format, meant]) => {
+    Promise.all([loadRunFormat(), withMeaning(run, moment, DIGEST_TIMEOUT_MS.link)]).then(
+      ([format, withDigests]) => {
         const linkWith = (address: string) => linkTo(window.location, address, networkUrl ?? publishedAt(document));
-        setLink(shortLink(format, meant, linkWith) ?? 'tooLong');
+        setLink(shortLink(format, withDigests, linkWith) ?? 'tooLong');
       },
       () => {
         arrivals.getState().open(undefined);
@@ -56,25 +56,27 @@ export function SendDialog() {
   }, [run, moment, acts, arrivals, networkUrls, networkUrl]);
   return (
     <Dialog labelledBy="send-title" size="room" onClose={close}>
-      <DialogHead id="send-title" title={title} close={words.close} onClose={close} />
+      <DialogHead id="send-title" title={title} close={messages.close} onClose={close} />
       {link !== undefined && (
         <div className={styles.content}>
-          {link === 'tooLong' ? undefined : <Code link={link} />}
+          {link === 'tooLong' ? undefined : <LinkQrCode link={link} />}
           <div className={styles.ways}>
-            <p>{link === 'tooLong' ? words.tooLong : (isWhole ? words.sendWhole : words.sendLead)(formatClock(moment.end))}</p>
+            <p>
+              {link === 'tooLong' ? messages.tooLong : (isWhole ? messages.sendWhole : messages.sendLead)(formatClock(moment.end))}
+            </p>
             <label>
-              <input type="checkbox" checked={isWhole} onChange={(event) => setWhole(event.target.checked)} /> {words.whole}
+              <input type="checkbox" checked={isWhole} onChange={(event) => setWhole(event.target.checked)} /> {messages.whole}
             </label>
-            {hasFutures && <p>{words.oneFuture}</p>}
+            {hasBranches && <p>{messages.oneFuture}</p>}
             {networkUrl === undefined ? (
-              isLocal(window.location.hostname) && <Local />
+              isLocal(window.location.hostname) && <LocalhostNotice />
             ) : (
               <NetworkChoice urls={networkUrls ?? []} chosen={networkUrl} onChoose={chooseUrl} />
             )}
-            {link !== 'tooLong' && <Link link={link} />}
-            <Save moment={isWhole ? fromStart : whole} />
+            {link !== 'tooLong' && <LinkField link={link} />}
+            <SaveFileButton moment={isWhole ? fromStart : whole} />
             <button type="button" className={controls.button} onClick={() => arrivals.getState().open('picture')}>
-              {words.picture}
+              {messages.picture}
             </button>
           </div>
         </div>
@@ -83,44 +85,44 @@ export function SendDialog() {
   );
 }
 
-/** The file has all of it, also what came after the moment; where no page could open it, that is said now, while the run is still there. */
-function Save({ moment }: { readonly moment: KeptRun }) {
-  const all = useWords();
-  const words = useSending();
+/** Saves the whole run, also past the playhead. If the file could not be opened again, reports that while the run still exists. */
+function SaveFileButton({ moment }: { readonly moment: KeptRun }) {
+  const allMessages = useWords();
+  const messages = useShareMessages();
   const { acts } = useHouse();
   const run = useRun();
-  const [refusal, setRefusal] = useState<RunRefusal>();
+  const [error, setError] = useState<RunRefusal>();
   const save = async () => {
-    const file = await contentOf(await withMeaning(run, moment, PATIENCE.file));
+    const file = await contentOf(await withMeaning(run, moment, DIGEST_TIMEOUT_MS.file));
     if (file.ok) download(fileNameOf(moment), file.value);
-    setRefusal(file.ok ? undefined : file.error);
+    setError(file.ok ? undefined : file.error);
   };
-  const said = refusal && sayRunRefusal(all, refusal);
+  const errorText = error && sayRunRefusal(allMessages, error);
   return (
     <>
       <button type="button" className={controls.button} onClick={() => void save().catch(() => acts.missPart())}>
-        {words.save}
+        {messages.save}
       </button>
-      {said !== undefined && (
+      {errorText !== undefined && (
         <p role="alert">
-          {words.unsaved} {said.why} <code>{said.where}</code>
+          {messages.unsaved} {errorText.why} <code>{errorText.where}</code>
         </p>
       )}
     </>
   );
 }
 
-function useSending() {
+function useShareMessages() {
   return sendingWords(useWords());
 }
 
-/** Nobody else reaches this page. */
-function Local() {
-  const words = useSending();
+/** Notice for a page on a loopback address, which other machines cannot reach. */
+function LocalhostNotice() {
+  const messages = useShareMessages();
   const published = publishedAt(document);
   return (
     <p className={styles.local} data-published={published}>
-      {published === undefined ? words.local : words.published(new URL(published).host)}
+      {published === undefined ? messages.local : messages.published(new URL(published).host)}
     </p>
   );
 }
@@ -133,13 +135,13 @@ interface NetworkChoiceProps {
 
 /** Names the address in the link, and offers the others where the machine is on several networks. */
 function NetworkChoice({ urls, chosen, onChoose }: NetworkChoiceProps) {
-  const words = useSending();
+  const messages = useShareMessages();
   return (
     <div className={styles.local}>
-      <p>{words.network(new URL(chosen).host)}</p>
+      <p>{messages.network(new URL(chosen).host)}</p>
       {urls.length > 1 && (
         <label>
-          {words.networkAddress}{' '}
+          {messages.networkAddress}{' '}
           <select value={chosen} onChange={(event) => onChoose(event.target.value)}>
             {urls.map((url) => (
               <option key={url} value={url}>
@@ -153,34 +155,34 @@ function NetworkChoice({ urls, chosen, onChoose }: NetworkChoiceProps) {
   );
 }
 
-function Code({ link }: { readonly link: string }) {
-  const words = useSending();
-  if (link.length > MOST_CODED) return <p className={styles.note}>{words.uncoded}</p>;
+function LinkQrCode({ link }: { readonly link: string }) {
+  const messages = useShareMessages();
+  if (link.length > MOST_CODED) return <p className={styles.note}>{messages.uncoded}</p>;
   return (
     <figure className={styles.figure}>
-      <QrCode text={link} label={words.code} />
-      {link.length > MOST_FROM_AFAR && <figcaption className={styles.note}>{words.dense}</figcaption>}
+      <QrCode text={link} label={messages.code} />
+      {link.length > MOST_FROM_AFAR && <figcaption className={styles.note}>{messages.dense}</figcaption>}
     </figure>
   );
 }
 
-function Link({ link }: { readonly link: string }) {
-  const words = useSending();
+function LinkField({ link }: { readonly link: string }) {
+  const messages = useShareMessages();
   const field = useRef<HTMLInputElement>(null);
   const first = useRef<HTMLButtonElement>(null);
-  // What is most likely wanted; a modal dialog takes its first control.
+  // Focus the most likely action. A modal dialog would otherwise focus its first control.
   useEffect(() => first.current?.focus(), []);
   return (
     <>
       <input
         ref={field}
         className={styles.link}
-        aria-label={words.link}
+        aria-label={messages.link}
         readOnly
         value={link}
         onFocus={(event) => event.currentTarget.select()}
       />
-      <CopyButton ref={first} field={field} words={words} />
+      <CopyButton ref={first} field={field} words={messages} />
     </>
   );
 }

@@ -1,34 +1,34 @@
-/** The link to a moment, with what the run means where there is room for it: no code becomes finer by that, and none impossible. */
+/** Builds a compact share link. State digests are added only if they do not push its QR code past a size limit. */
 import type { KeptRun, loadRunFormat } from '../../workers/index.ts';
 import { shortened } from '../kept/moment.ts';
 
-/** Characters of a link whose code is read from the last row; a longer one has finer fields. */
+/** The longest link whose QR code can be scanned from the back of a classroom. Longer links need smaller modules. */
 export const MOST_FROM_AFAR = 600;
-/** Bytes that the largest code holds, at the least correction. */
+/** Capacity in bytes of the largest QR code, at the lowest error correction level. */
 export const MOST_CODED = 2953;
 
 type Format = Awaited<ReturnType<typeof loadRunFormat>>;
 
-/** @param linkTo makes a link of an address @returns undefined: so much has happened that no link holds it */
-export function shortLink({ toAddress }: Pick<Format, 'toAddress'>, moment: KeptRun, linkTo: (address: string) => string) {
+/** @param linkTo turns an encoded run into a URL @returns undefined if the run is too large for a link */
+export function shortLink({ toAddress }: Pick<Format, 'toAddress'>, shared: KeptRun, linkTo: (address: string) => string) {
   const linkOf = (run: KeptRun) => {
     const address = toAddress(run);
     return address.ok ? linkTo(address.value) : undefined;
   };
-  const short = { ...shortened(moment), digests: [] };
-  // What stands in the consoles is left out before there is no code, or no link.
-  const links = [short, withoutLines(short)].map((run) => ({ run, link: linkOf(run) }));
+  const short = { ...shortened(shared), digests: [] };
+  // Drop the console scrollback if the link would otherwise be too long for a QR code, or for a link at all.
+  const links = [short, withoutScrollback(short)].map((run) => ({ run, link: linkOf(run) }));
   const { run, link: plain } =
     links.find(({ link }) => link !== undefined && link.length <= MOST_CODED) ?? links.find(({ link }) => link !== undefined) ?? {};
   if (run === undefined || plain === undefined) return undefined;
-  const room = [MOST_FROM_AFAR, MOST_CODED].find((most) => plain.length <= most) ?? 0;
-  for (const digests of [moment.digests, moment.digests.slice(-1)]) {
+  const maxLength = [MOST_FROM_AFAR, MOST_CODED].find((limit) => plain.length <= limit) ?? 0;
+  for (const digests of [shared.digests, shared.digests.slice(-1)]) {
     const link = linkOf({ ...run, digests });
-    if (link !== undefined && link.length <= room) return link;
+    if (link !== undefined && link.length <= maxLength) return link;
   }
   return plain;
 }
 
-function withoutLines({ consoles, ...run }: KeptRun): KeptRun {
+function withoutScrollback({ consoles, ...run }: KeptRun): KeptRun {
   return { ...run, consoles: { ...consoles, tabs: consoles.tabs.map((tab) => ({ ...tab, lines: [] })) } };
 }

@@ -1,13 +1,13 @@
-/** Numbers of the top bar as text; pure. */
+/** Formats virtual time and playback speed. */
 
-/** mm:ss.mmm of a virtual time in µs; minutes go on past 59. */
+/** Formats a virtual time in µs as mm:ss.mmm. Minutes continue past 59. */
 export function formatClock(time: number): string {
   const ms = Math.floor(time / 1000);
   const minutes = Math.floor(ms / 60_000);
   return `${pad(minutes, 2)}:${pad(Math.floor(ms / 1000) % 60, 2)}.${pad(ms % 1000, 3)}`;
 }
 
-/** Virtual seconds per real second as people say it: 1/50, 1/2, 1, 10. While it eases, two digits are enough. */
+/** Formats virtual seconds per real second as 1/50, 1/2, 1 or 10. Large divisors, seen while easing, get two significant digits. */
 export function formatFactor(factor: number): string {
   if (!(factor > 0)) return '0';
   if (factor >= 1) return String(Math.round(factor));

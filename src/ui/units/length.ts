@@ -1,7 +1,7 @@
-/** How long texts are before anybody has laid them out. */
+/** Estimates the width of a text without laying it out. */
 
-/** How long a text is, in letters of Latin; others are wider. */
+/** The width in Latin characters. A CJK character counts as 1.8. */
 export function letters(text: string): number {
-  const wide = [...text].filter((letter) => letter > '\u2e80').length;
+  const wide = [...text].filter((char) => char > '\u2e80').length;
   return text.length + wide * 0.8;
 }

@@ -1,2 +1,2 @@
-/** How many members a cluster can be started with from the page. */
+/** The cluster sizes that the page offers for a new cluster. */
 export const SIZES: readonly number[] = [1, 3, 5, 7, 9];

@@ -1,6 +1,6 @@
-/** Wall times of what runs in virtual time. */
+/** Formats a virtual time as a wall-clock timestamp for log lines. */
 
-/** As zap writes it: RFC 3339 with six digits. @param epoch wall time at virtual 0, ms @param time virtual µs */
+/** RFC 3339 with microseconds, as zap writes it. @param epoch wall-clock ms at virtual time 0 @param time virtual time in µs */
 export function stamp(epoch: number, time: number): string {
   const whole = new Date(epoch + Math.floor(time / 1000)).toISOString();
   return `${whole.slice(0, -1)}${String(Math.floor(time) % 1000).padStart(3, '0')}Z`;

@@ -1,4 +1,4 @@
-/** A text whose words can be pressed for their meaning. Until the glossary is there, and where it cannot be had, it is a plain text. */
+/** Turns the glossary terms in a text into buttons that show a definition. The text is plain until the glossary has lazy-loaded. */
 import { type ReactNode, useEffect, useId, useLayoutEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import type { Language } from '../../i18n/index.ts';
@@ -9,8 +9,8 @@ import type { Bound, Term } from './glossary.ts';
 
 type Find = (text: string) => readonly Bound[];
 
-/** Once the glossary is there, a new sentence has its words at once. */
-const known = new Map<Language, Find>();
+/** Cached per language, so that later texts get their terms on the first render. */
+const finders = new Map<Language, Find>();
 
 export function Glossed({ children: text }: { readonly children: string }): ReactNode {
   const find = useFinder();
@@ -21,7 +21,7 @@ export function Glossed({ children: text }: { readonly children: string }): Reac
     ) : (
       <span key={term.title} className={styles.piece}>
         {before}
-        <Word text={text} term={term} />
+        <TermButton text={text} term={term} />
         {after}
       </span>
     ),
@@ -31,39 +31,39 @@ export function Glossed({ children: text }: { readonly children: string }): Reac
 function useFinder(): Find | undefined {
   const language = useSettings((settings) => settings.language);
   const [, setLoaded] = useState<Language>();
-  const isKnown = known.has(language);
+  const isLoaded = finders.has(language);
   useEffect(() => {
-    if (isKnown) return;
-    let isWanted = true;
+    if (isLoaded) return;
+    let isCurrent = true;
     behindPicture()
       .then(() => import('./glossary.ts'))
       .then(
         ({ bound, createFinder }) => {
           const find = createFinder(language);
-          if (!known.has(language)) known.set(language, (text) => bound(find(text)));
-          if (isWanted) setLoaded(language);
+          if (!finders.has(language)) finders.set(language, (text) => bound(find(text)));
+          if (isCurrent) setLoaded(language);
         },
-        () => undefined, // the text says enough without it
+        () => undefined, // the text is still readable without the glossary
       );
     return () => {
-      isWanted = false;
+      isCurrent = false;
     };
-  }, [language, isKnown]);
-  return known.get(language);
+  }, [language, isLoaded]);
+  return finders.get(language);
 }
 
-function Word({ text, term }: { readonly text: string; readonly term: Term }) {
+function TermButton({ text, term }: { readonly text: string; readonly term: Term }) {
   const id = useId();
-  const word = useRef<HTMLButtonElement>(null);
+  const button = useRef<HTMLButtonElement>(null);
   const [isOpen, setOpen] = useState(false);
   useEffect(() => {
     if (!isOpen) return;
     const close = (event: Event) => {
-      if (event.target !== word.current) setOpen(false);
+      if (event.target !== button.current) setOpen(false);
     };
     const onKey = (event: KeyboardEvent) => {
       if (event.key !== 'Escape') return;
-      event.preventDefault(); // a dialog around it stays
+      event.preventDefault(); // keeps an enclosing dialog open
       event.stopPropagation();
       setOpen(false);
     };
@@ -79,7 +79,7 @@ function Word({ text, term }: { readonly text: string; readonly term: Term }) {
   return (
     <>
       <button
-        ref={word}
+        ref={button}
         type="button"
         className={styles.word}
         aria-expanded={isOpen}
@@ -90,28 +90,31 @@ function Word({ text, term }: { readonly text: string; readonly term: Term }) {
         {text}
       </button>
       {isOpen &&
-        word.current !== null &&
-        // A dialog lies above the rest of the page, and with it what belongs to it.
-        createPortal(<Meaning id={id} term={term} beside={word.current} />, word.current.closest('dialog') ?? document.body)}
+        button.current !== null &&
+        // A modal dialog is in the top layer, so the tooltip must be rendered inside it to be visible.
+        createPortal(
+          <DefinitionTooltip id={id} term={term} beside={button.current} />,
+          button.current.closest('dialog') ?? document.body,
+        )}
     </>
   );
 }
 
-const SPACE = 8;
+const VIEWPORT_MARGIN = 8;
 
-function Meaning({ id, term, beside }: { readonly id: string; readonly term: Term; readonly beside: HTMLElement }) {
-  const note = useRef<HTMLParagraphElement>(null);
+function DefinitionTooltip({ id, term, beside }: { readonly id: string; readonly term: Term; readonly beside: HTMLElement }) {
+  const tooltip = useRef<HTMLParagraphElement>(null);
   useLayoutEffect(() => {
-    const { current } = note;
+    const { current } = tooltip;
     if (current === null) return;
     const { left, top, bottom } = beside.getBoundingClientRect();
     const { width, height } = current.getBoundingClientRect();
-    const below = bottom + SPACE + height <= window.innerHeight;
-    current.style.left = `${Math.max(SPACE, Math.min(left, window.innerWidth - width - SPACE))}px`;
+    const below = bottom + VIEWPORT_MARGIN + height <= window.innerHeight;
+    current.style.left = `${Math.max(VIEWPORT_MARGIN, Math.min(left, window.innerWidth - width - VIEWPORT_MARGIN))}px`;
     current.style.top = `${below ? bottom + 4 : top - height - 4}px`;
   }, [beside]);
   return (
-    <p ref={note} id={id} role="tooltip" className={styles.meaning}>
+    <p ref={tooltip} id={id} role="tooltip" className={styles.meaning}>
       <b>{term.title}</b> {term.meaning}
     </p>
   );

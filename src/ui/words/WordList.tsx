@@ -1,4 +1,4 @@
-/** The whole glossary, in its sections. */
+/** Renders the whole glossary by section, for the help dialog. */
 import { useSettings } from '../frame/hooks.ts';
 import { sectionsIn } from './glossary.ts';
 import styles from './WordList.module.css';

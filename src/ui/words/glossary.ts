@@ -1,11 +1,11 @@
-/** What words mean, out of GLOSSARY.md: no other place says it. Loaded when the cluster is on the screen. */
+/** Parses GLOSSARY.md, the only source of definitions, and finds its terms in a text. Lazy-loaded after the first paint. */
 import source from '../../../GLOSSARY.md?raw';
 import type { Language } from '../../i18n/index.ts';
 
 export interface Term {
-  /** As the glossary has it, without its signs. */
+  /** The glossary's entry, without Markdown markup. */
   readonly title: string;
-  /** What a text may call it. */
+  /** The names by which the term is matched in a text. */
   readonly names: readonly string[];
   readonly meaning: string;
 }
@@ -15,10 +15,10 @@ export interface Section {
   readonly terms: readonly Term[];
 }
 
-/** A text in parts: some are words that have a meaning here. */
+/** A segment of a text: a glossary term, or plain text if `term` is undefined. */
 export type Piece = { readonly text: string; readonly term: Term | undefined };
 
-/** What a learner meets, by sections and in the glossary's order. The last section is for readers of the code. */
+/** The sections in file order, except the last, which is for contributors. */
 export function sectionsIn(language: Language): readonly Section[] {
   return source
     .split(/^## /m)
@@ -32,21 +32,21 @@ export function sectionsIn(language: Language): readonly Section[] {
     });
 }
 
-/** Parts a text at the words that have a meaning; each word once, where it comes first. */
+/** Returns a function that splits a text at glossary terms. Only the first occurrence of each term is matched. */
 export function createFinder(language: Language): (text: string) => readonly Piece[] {
   const terms = sectionsIn(language)
     .flatMap((section) => section.terms)
-    .sort((a, b) => a.names.length - b.names.length); // who shares a row with others is rather one of a kind
+    .sort((a, b) => a.names.length - b.names.length); // a name's own row wins over a row that lists it among others
   const byName = new Map<string, Term>();
   for (const term of terms) for (const name of term.names) if (!byName.has(name)) byName.set(name, term);
   const names = [...byName.keys()].sort((a, b) => b.length - a.length).map((name) => name.replace(/[.*+?^${}()|[\]\\]/g, '\\$&'));
   const pattern = language === 'zh' ? `(${names.join('|')})` : `(?<![\\w-])(${names.join('|')})(?:e?s)?(?![\\w-])`;
-  const words = new RegExp(pattern, 'giu');
+  const termPattern = new RegExp(pattern, 'giu');
   return (text) => {
     const pieces: Piece[] = [];
     const seen = new Set<Term>();
     let end = 0;
-    for (const match of text.matchAll(words)) {
+    for (const match of text.matchAll(termPattern)) {
       const term = byName.get((match[1] ?? '').toLowerCase());
       if (term === undefined || seen.has(term)) continue;
       seen.add(term);
@@ -57,43 +57,49 @@ export function createFinder(language: Language): (text: string) => readonly Pie
   };
 }
 
-/** A piece with the signs that open and close it: none of them stands at the end of a line, or begins one. */
+/** A segment with its adjacent punctuation, which must stay on the same line. */
 export type Bound = Piece & { readonly before: string; readonly after: string };
 
-const OPENS = /[^\s\p{L}\p{N}]+$/u;
-const CLOSES = /^[^\s\p{L}\p{N}]+/u;
+const OPENING_PUNCTUATION = /[^\s\p{L}\p{N}]+$/u;
+const CLOSING_PUNCTUATION = /^[^\s\p{L}\p{N}]+/u;
 
-/** A browser may break a line on both sides of a button: the signs beside a word go with it. */
+/** Moves adjacent punctuation into each term's segment, because browsers may break a line on either side of a button. */
 export function bound(pieces: readonly Piece[]): readonly Bound[] {
-  const sign = (signs: RegExp, text = '') => signs.exec(text)?.[0] ?? '';
-  // What stands between two words closes the first.
-  const rests = pieces.map(({ text, term }, i) => (term === undefined && i > 0 ? text.replace(CLOSES, '') : text));
+  const punctuation = (regex: RegExp, text = '') => regex.exec(text)?.[0] ?? '';
+  // Punctuation between two terms attaches to the first.
+  const rests = pieces.map(({ text, term }, i) => (term === undefined && i > 0 ? text.replace(CLOSING_PUNCTUATION, '') : text));
   return pieces.map(({ text, term }, i) => {
-    if (term !== undefined) return { text, term, before: sign(OPENS, rests[i - 1]), after: sign(CLOSES, pieces[i + 1]?.text) };
+    if (term !== undefined)
+      return {
+        text,
+        term,
+        before: punctuation(OPENING_PUNCTUATION, rests[i - 1]),
+        after: punctuation(CLOSING_PUNCTUATION, pieces[i + 1]?.text),
+      };
     const rest = rests[i] ?? '';
-    return { text: i === pieces.length - 1 ? rest : rest.replace(OPENS, ''), term, before: '', after: '' };
+    return { text: i === pieces.length - 1 ? rest : rest.replace(OPENING_PUNCTUATION, ''), term, before: '', after: '' };
   });
 }
 
-/** A row of a table; nothing for any other line. */
+/** Parses a table row. Returns an empty list for any other line. */
 function termOf(line: string, language: Language): readonly Term[] {
-  const [english = '', chinese = '', meaning = '', chineseMeaning = ''] = line.split('|').slice(1, -1).map(plain);
+  const [english = '', chinese = '', meaning = '', chineseMeaning = ''] = line.split('|').slice(1, -1).map(stripMarkup);
   if (meaning === '' || english === 'English' || english.startsWith('---')) return [];
-  const inEnglish = partsOf(english);
+  const inEnglish = parseNames(english);
   if (language === 'en') return [{ title: english, names: inEnglish.outside, meaning }];
-  // What stands in brackets is another name, as in Leader（领导者）, unless it tells two terms apart in English too.
-  const { outside, inside } = partsOf(chinese);
+  // Text in brackets is an alias, as in Leader（领导者）, unless the English entry has the same qualifier.
+  const { outside, inside } = parseNames(chinese);
   return [
     { title: chinese, names: [...outside, ...inside.filter((name) => !inEnglish.inside.includes(name))], meaning: chineseMeaning },
   ];
 }
 
-/** ◊ and the marks of Markdown are for readers of the file. */
-function plain(cell: string): string {
+/** Strips ◊ and Markdown markup. */
+function stripMarkup(cell: string): string {
   return cell.replace(/[◊`*]/g, '').replace(/ +/g, ' ').trim();
 }
 
-function partsOf(title: string): { readonly outside: readonly string[]; readonly inside: readonly string[] } {
+function parseNames(title: string): { readonly outside: readonly string[]; readonly inside: readonly string[] } {
   const names = (text: string) =>
     text
       .toLowerCase()

@@ -1,6 +1,6 @@
 /**
- * The first difference of two runs, against the obvious: both are looked at in every millisecond. Before it they look the same and the same was
- * done; at it they do not.
+ * Checks the first difference of two runs against a brute-force comparison at every millisecond: their states and actions are equal
+ * before it and differ at it.
  *
  * @module-tag long
  */
@@ -61,7 +61,7 @@ test.each([1, 2, 3, 4, 5, 6])('seed %i', (seed) => {
   expect(differingNow(one, other)).toEqual(SAME);
 });
 
-test('a run is the same as itself', () => {
+test('a run does not differ from itself', () => {
   const { scenario, journal } = planRun({
     members: 5,
     duration: LENGTH,
@@ -73,7 +73,7 @@ test('a run is the same as itself', () => {
   expect(firstDifference(play(scenario, journal).timeline, play(scenario, journal).timeline)).toBeUndefined();
 });
 
-test('two pictures differ by what was done a moment ago, before any member knows', () => {
+test('two frames differ right after an action, before any member has noticed it', () => {
   const at = 2 * SECOND;
   const scenario: Scenario = { ...openingOf(5, 1).scenario };
   const after = (...actions: readonly Action[]) => {

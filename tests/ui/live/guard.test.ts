@@ -1,5 +1,5 @@
-// What a page over a real cluster may do there: nothing but read, until that is allowed; and no range goes without a word. The cluster is our own,
-// without a wire.
+// The live page's write guard: read-only until writes are enabled, and bulk deletes need confirmation. Runs against an in-process
+// simulated cluster.
 // @module-tag long
 
 import fc from 'fast-check';
@@ -31,7 +31,7 @@ beforeEach(() => {
   });
 });
 
-/** What a line prints. Whoever confirms does so between two steps of the cluster. */
+/** Returns a command's output. Confirmations are answered between two steps of the cluster. */
 async function run(line: string, stdin = ''): Promise<string> {
   const collected = collectRun(etcdctl(line.split(' '), { env: {}, endpoints: ['n1:2379'], isPiped: true }), target, stdin, false);
   for (let i = 0; i < 20 && collected.exit === undefined; i++) {
@@ -41,7 +41,7 @@ async function run(line: string, stdin = ''): Promise<string> {
   return collected.stdout + collected.stderr;
 }
 
-test('it reads until somebody allows it to write', async () => {
+test('rejects writes until the user enables them', async () => {
   await run('put a x');
   mayWrite = false;
   for (const line of ['put a y', 'del a', 'lease grant 60', 'compaction 1', 'member remove 1', 'user add root:pw', 'defrag'])
@@ -51,7 +51,7 @@ test('it reads until somebody allows it to write', async () => {
   expect(await run('txn', '\nget a\n\n\n')).toContain('a\nx\n');
 });
 
-test('a range is deleted after a word, and its keys are counted', async () => {
+test('a range delete asks for confirmation with the number of keys', async () => {
   for (const key of ['a1', 'a2', 'b']) await run(`put ${key} x`);
   isMeant = false;
   expect(await run('del a --prefix')).toContain('kept');
@@ -59,12 +59,12 @@ test('a range is deleted after a word, and its keys are counted', async () => {
   isMeant = true;
   expect(await run('del a --prefix')).toBe('2\n');
   expect(counts).toEqual([2, 2, 2]);
-  // One key, or none, needs no word.
+  // A single named key or an empty range needs no confirmation.
   expect([await run('del b'), await run('del a --prefix')]).toEqual(['1\n', '0\n']);
   expect(counts).toHaveLength(3);
 });
 
-test('a question is withdrawn with the command that has led to it', async () => {
+test('cancelling a command withdraws its confirmation', async () => {
   await run('put a1 x');
   let withdrawn: AbortSignal | undefined;
   const waiting = guard(stage.createTarget(), {
@@ -85,7 +85,7 @@ test('a question is withdrawn with the command that has led to it', async () => 
   expect(withdrawn?.aborted).toBe(true);
 });
 
-test('keys that go with a lease, or one by one in a transaction, go after the same word', async () => {
+test('a lease revoke and a transaction with several deletes also ask for confirmation', async () => {
   const leaseWith = async (...keys: string[]) => {
     const id = (await run('lease grant 600')).split(' ')[1] ?? '';
     for (const key of keys) await run(`put ${key} x --lease=${id}`);
@@ -100,14 +100,14 @@ test('keys that go with a lease, or one by one in a transaction, go after the sa
   expect(await run(`lease revoke ${lease}`)).toContain('revoked');
   expect(await run('get a --prefix')).toBe('');
   expect(counts).toEqual([2, 2, 2]);
-  // With nothing on it a lease goes as it is, and so does one key that was named.
+  // A lease without keys and a single named key need no confirmation.
   expect(await run(`lease revoke ${await leaseWith()}`)).toContain('revoked');
   await run('put b x');
   expect(await run('txn', '\ndel b\n\n\n')).toContain('SUCCESS');
   expect(counts).toHaveLength(3);
 });
 
-test('what is a read leaves the cluster as it was', () => {
+test('requests classified as reads leave the cluster unchanged', () => {
   const types = new Set(
     fc.sample(anyRequest, { numRuns: 3_000, seed: 1 }).flatMap((request) => {
       if (request.type === 'watch' || request.type === 'snapshot') return [];

@@ -1,4 +1,4 @@
-// What can be seen of a cluster from outside: members by what they say of themselves, and those that do not answer as unknown.
+// The live page derives member state from Status responses, and shows members that do not respond as unknown.
 import { expect, test } from 'vitest';
 import type { MemberInfo, StatusResponse } from '../../../src/console/index.ts';
 import { seeCluster } from '../../../src/ui/live/members.ts';
@@ -17,7 +17,7 @@ const status = (memberId: string, raftIndex: number, raftAppliedIndex: number) =
   } as unknown as StatusResponse, // as far as it is looked at
 });
 
-test('lag is counted from the newest index that anybody tells', () => {
+test('lag is measured from the highest index that any member reports', () => {
   const listed = [member('1', 1), member('2', 2), member('3', 3)];
   const refused = { ok: false, error: { code: 'connectionRefused' } } as const;
   const { members, revision } = seeCluster(listed, [
@@ -34,7 +34,7 @@ test('lag is counted from the newest index that anybody tells', () => {
   expect(members[2]).toMatchObject({ status: undefined, trouble: expect.stringContaining('connection refused') });
 });
 
-test('where nobody says who belongs to it, those do who answer', () => {
+test('without a member list, the responding endpoints are the members', () => {
   const { members } = seeCluster([], [['m1:2379', status('1', 5, 5)]]);
   expect(members).toMatchObject([{ name: 'm1:2379', status: { raftIndex: 5 } }]);
 });

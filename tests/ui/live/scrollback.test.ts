@@ -1,4 +1,4 @@
-// A page draws the newest of what was printed, as far as it has room, and says of a line that it has cut how long it is.
+// The live console renders the newest output up to a size limit, and shows the size of a truncated line.
 import { expect, it } from 'vitest';
 import type { SessionLine } from '../../../src/console/index.ts';
 import { drawable } from '../../../src/ui/live/scrollback.ts';
@@ -10,7 +10,7 @@ const lineOf = (text: string, number: number): SessionLine => ({
 const textsOf = (texts: readonly string[], most: number) =>
   drawable(texts.map(lineOf), most).map((line) => ('text' in line ? line.text : ''));
 
-it('draws the newest lines, and the beginning of one that is too long', () => {
+it('keeps the newest lines and truncates one that is too long', () => {
   expect(textsOf(['one', 'two', 'three'], 100)).toEqual(['one', 'two', 'three']);
   expect(textsOf(['one', 'two', 'three'], 8)).toEqual(['two', 'three']);
   expect(textsOf(['one', 'two', 'three'], 7)).toEqual(['three']);

@@ -1,10 +1,10 @@
-// A watch at the prompt is one of the page's: it is listed from its beginning to its end, whoever ends it.
+// A watch opened in the live console is listed until it ends, whether the client or the server ends it.
 import { expect, test } from 'vitest';
 import { createStore } from 'zustand/vanilla';
 import { type ConsoleTarget, type StreamEvent, watchOf } from '../../../src/console/index.ts';
 import { noteWatches, type TypedWatch } from '../../../src/ui/live/typed.ts';
 
-test('what the prompt watches is listed while it goes on', () => {
+test('a console watch is listed while it is open', () => {
   const tellers: ((event: StreamEvent) => void)[] = [];
   const target = {
     openStream(_: unknown, tell: (event: StreamEvent) => void) {

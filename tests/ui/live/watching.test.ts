@@ -1,11 +1,11 @@
-// A watch of the page over a real cluster, on a scripted one: it is opened again where it was, and says what it missed, or what is gone for good.
+// The live page's watch, against a scripted cluster: it resumes at its next revision and reports missed and compacted events.
 import { expect, test } from 'vitest';
 import type { ConsoleTarget, StreamEvent, TargetStream } from '../../../src/console/index.ts';
 import { beginWatch, type Watching } from '../../../src/ui/live/watching.ts';
 
 const HEADER = { clusterId: '1', memberId: '1', raftTerm: 2 } as const;
 
-/** A cluster that says what it is told to. */
+/** A fake cluster whose responses the test scripts. */
 function scripted() {
   const streams: { stream: TargetStream; tell: (event: StreamEvent) => void }[] = [];
   const sleepers: (() => void)[] = [];
@@ -36,7 +36,7 @@ function message(revision: number, part: object, ...changed: readonly number[]):
   return { type: 'message', response: { ...said, header: { ...HEADER, revision }, events, ...part } } as unknown as StreamEvent; // as etcd has them
 }
 
-test('a watch goes on where it was, and what happened meanwhile stands behind the gap', () => {
+test('a watch resumes at its next revision and lists the missed events after the gap', () => {
   const { target, streams, sleepers } = scripted();
   let now = 1_000;
   let seen: Watching | undefined;
@@ -57,7 +57,7 @@ test('a watch goes on where it was, and what happened meanwhile stands behind th
   now = 5_000;
   sleepers.shift()?.();
   expect(streams.at(-1)?.stream.request).toMatchObject({ startRevision: 9 });
-  // It is refused once more before it is let in.
+  // One more attempt fails before the watch reconnects.
   tell({ type: 'end', error: { code: 'connectionRefused' } });
   sleepers.shift()?.();
   tell(message(12, { created: true }));
@@ -77,7 +77,7 @@ test('a watch goes on where it was, and what happened meanwhile stands behind th
   expect([streams.length, sleepers.length]).toEqual([asked, 0]);
 });
 
-test('what was compacted meanwhile is said to be lost', () => {
+test('events compacted during a gap are reported as lost', () => {
   const { target, streams, sleepers } = scripted();
   let seen: Watching | undefined;
   beginWatch(

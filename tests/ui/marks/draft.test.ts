@@ -1,4 +1,4 @@
-/** What somebody writes at a moment becomes a mark that the format takes, and can be written on. */
+/** An editor draft converts to an annotation that the run file format accepts, and back to a draft. */
 import { expect, it } from 'vitest';
 import { readRunFile, writeRunFile } from '../../../src/runs/index.ts';
 import { freshScenario } from '../../../src/sim/index.ts';
@@ -9,25 +9,25 @@ import type { Mark } from '../../../src/workers/index.ts';
 const caption = (at: number, text: string): Mark => ({ type: 'caption', at, text });
 const only = (en: string) => ({ en, zh: '' });
 
-/** With these answers, the first of them right. */
+/** A draft with these answers, of which the first is correct. */
 function asking(text: string, ...answers: readonly string[]): Draft {
   const empty = answers.reduce(withAnswer, { text: only(text), answers: [] });
   return { ...empty, answers: empty.answers.map((answer, i) => ({ ...answer, text: only(answers[i] ?? ''), isRight: i === 0 })) };
 }
 
-it('says what is missing', () => {
+it('reports which part of a draft is missing', () => {
   expect(markOf({ text: only('  '), answers: [] }, 1)).toBe('text');
   expect(markOf(asking('Who?', 'n1'), 1)).toBe('answers');
   expect(markOf(asking('Who?', 'n1', ' '), 1)).toBe('answers');
   expect(markOf(asking('Who?', '', 'n2', 'n3'), 1)).toBe('answers');
 });
 
-it('takes what is said in one language for both', () => {
+it('uses a text in one language for both', () => {
   expect(markOf({ text: { en: ' one ', zh: '' }, answers: [] }, 7)).toEqual(caption(7, 'one'));
   expect(markOf({ text: { en: 'one', zh: '一' }, answers: [] }, 7)).toMatchObject({ text: { en: 'one', zh: '一' } });
 });
 
-it('comes back as it was written, through a file', () => {
+it('round-trips through a run file', () => {
   const mark = markOf(asking('Who?', 'n1', 'n2', ''), 4_000_000);
   if (typeof mark === 'string') throw new Error(mark);
   const scenario = { ...freshScenario(3, 1), boot: 'etcd' as const };
@@ -50,7 +50,7 @@ it('comes back as it was written, through a file', () => {
   expect(isInBoth(draft)).toBe(false);
 });
 
-it('stands behind what is said at its moment already, and keeps its place when it is changed', () => {
+it('inserts an annotation after others at the same time, and keeps its position when edited', () => {
   const [a, b, c] = [caption(1, 'a'), caption(2, 'b'), caption(3, 'c')];
   expect(withMark([a, b, c], caption(2, 'new')).map(({ text }) => text)).toEqual(['a', 'b', 'new', 'c']);
   expect(withMark([a, b, c], caption(2, 'new'), b).map(({ text }) => text)).toEqual(['a', 'new', 'c']);

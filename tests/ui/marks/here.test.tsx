@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-/** Where a run opens: nothing is said on the way, and what is asked there stands before the page could explain it. */
+/** While a run opens, no annotation shows during the replay, and a question appears before the page could reveal its answer. */
 import { act } from 'react';
 import { createRoot } from 'react-dom/client';
 import { expect, it } from 'vitest';
@@ -13,7 +13,7 @@ function Spoken() {
   return useHere().map(({ text }) => String(text));
 }
 
-it('is silent until the run stands at its moment, and speaks in the same instant', () => {
+it('shows no annotation until the run reaches its opening time, then shows it synchronously', () => {
   Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
   const fake = createFakeRun('partition', 1);
   const listeners = new Set<() => void>();
@@ -40,7 +40,7 @@ it('is silent until the run stands at its moment, and speaks in the same instant
   );
   expect(page.textContent).toBe('');
 
-  // No frame of the browser's passes in between.
+  // No animation frame passes in between.
   act(() => {
     state = { ...state, phase: 'ready' };
     for (const listener of listeners) listener();

@@ -1,4 +1,4 @@
-/** What is said where the playhead stands. */
+/** `marksAt` selects the annotations at the playhead. */
 import { expect, it } from 'vitest';
 import { marksAt } from '../../../src/ui/frame/spoken.ts';
 import type { Mark } from '../../../src/workers/index.ts';
@@ -6,10 +6,10 @@ import type { Mark } from '../../../src/workers/index.ts';
 const marks = [5, 5, 6, 9].map((at, i): Mark => ({ type: 'caption', at, text: `${i}` }));
 const said = (playhead: number) => marksAt(marks, playhead).map(({ text }) => text);
 
-it('is all that has this moment, and nothing before or long after', () => {
+it('returns all annotations at the time, and none earlier or much later', () => {
   expect([4, 5, 6, 8, 9].map(said)).toEqual([[], ['0', '1'], ['2'], [], ['3']]);
 });
 
-it('is there still a microsecond later: so a run opens that was sent from its past', () => {
+it('still matches one microsecond later, where a run shared from its past opens', () => {
   expect([7, 10, 11].map(said)).toEqual([['2'], ['3'], []]);
 });
