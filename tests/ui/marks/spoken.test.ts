@@ -1,4 +1,4 @@
-/** `marksAt` selects the annotations at the playhead. */
+/** Selection of the annotations at the playhead. */
 import { expect, it } from 'vitest';
 import { marksAt } from '../../../src/ui/frame/spoken.ts';
 import type { Mark } from '../../../src/workers/index.ts';
