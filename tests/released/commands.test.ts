@@ -42,6 +42,7 @@ const optionsIn = (help: string) => help.match(/--[a-z]+/g) ?? [];
 function withoutOwn(value: object): object {
   return JSON.parse(JSON.stringify(value), (name, item) => {
     if (name === 'elapsedMs') return expect.any(Number);
-    return name === 'digests' ? item.map(() => expect.any(String)) : item;
+    // The digests in a run file are records, and must stay the same.
+    return name === 'digests' && typeof item[0] === 'string' ? item.map(() => expect.any(String)) : item;
   }) as object;
 }
