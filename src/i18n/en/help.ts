@@ -17,7 +17,7 @@ const keyList: readonly (readonly [string, string])[] = [
 ];
 
 export const help = {
-  title: 'A real etcd cluster, in this tab',
+  title: 'etcd and Raft, reimplemented in this tab',
   etcd: 'etcd is a small store of keys and values that other programs rely on: Kubernetes keeps its whole state in one. Several members hold the same data, so the store goes on when a few of them fail. One of them, the leader, puts all changes in order, and a change is committed once a quorum has it on disk.',
   first: 'Begin here: stop the leader, and watch the others elect a new one.',
   slow: 'The clock is slow on purpose. A message takes a hundredth of a second, too short to see, so time runs at 1/50 while something decides, and faster while nothing does.',

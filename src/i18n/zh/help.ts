@@ -2,7 +2,7 @@
 import type { help as english } from '../en/help.ts';
 
 export const help: typeof english = {
-  title: '标签页里的真实 etcd 集群',
+  title: '在浏览器里重新实现的 etcd 与 Raft',
   etcd: 'etcd 是一个小型键值存储，其他程序依靠它工作：Kubernetes 就把全部状态保存在 etcd 里。多个成员保存同样的数据，少数成员故障时集群仍可用。其中的 Leader 决定所有修改的顺序；一次修改写入多数派的磁盘后，就算提交。',
   first: '从这里开始：停止 Leader，看其他成员选出新的 Leader。',
   slow: '时钟是有意放慢的。一条消息只需百分之一秒就能送达，肉眼看不清，所以关键时刻以 1/50 的速度运行，平静时加快。',
