@@ -1,3 +1,4 @@
+/** Public API of the console: the etcdctl and curl interpreters, console sessions, and the HTTP and gRPC front ends. */
 export { type ApiError, describeApiError } from '../engine/server/api/errors.ts';
 export type { CallOutcome, KeyValue, MemberInfo, StatusResponse, UnaryRequest } from '../engine/server/api/index.ts';
 export {

@@ -1,9 +1,9 @@
-/** Any message of etcd's, by its description in `src/engine/server/codec/messages.ts`. */
+/** Generates arbitrary etcd messages from their descriptors in `src/engine/server/codec/messages.ts`. */
 import fc from 'fast-check';
 import { toId64, utf8Encode } from '../../src/base/index.ts';
 import { type Message, messageOf, type PlacedField } from '../../src/engine/server/codec/message.ts';
 
-/** @param depth messages inside messages */
+/** @param depth the nesting depth of messages */
 export function anyMessage<T>(type: Message<T>, depth: number): fc.Arbitrary<T> {
   const fields = type.fields.filter(({ kind }) => depth > 0 || kind !== 'message');
   const drawn = fc.record(Object.fromEntries(fields.map((field) => [field.property, fc.option(anyField(field, depth))])));

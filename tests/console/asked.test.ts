@@ -1,5 +1,5 @@
-// Both directions of the table of messages: a request that our client asks is the one that our member hears, and an answer that a real etcd
-// gave is understood to the last byte.
+// Tests the gRPC client codec: the server decodes every request that the client encodes, and responses recorded from a real etcd
+// decode completely.
 // @module-tag long
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
@@ -16,7 +16,7 @@ import { REQUESTS, WatchRequest } from '../../src/engine/server/codec/messages.t
 import type { ApiRequest } from '../../src/engine/server/index.ts';
 import { anyRequest } from '../runs/anyRequest.ts';
 
-/** Streams of their own, and what is none of etcd's. */
+/** Request types that are streams or are not part of etcd's API. */
 const OTHERS = ['snapshot', 'leaseKeepAlive', 'watchProgress', 'memberReplace', 'inspect', 'health'];
 
 function heard(request: ApiRequest): unknown {
@@ -30,7 +30,7 @@ function heard(request: ApiRequest): unknown {
   return read?.ok && askedOf(read.value);
 }
 
-test('any request is heard as it was asked', () => {
+test('every encoded request decodes to the same request', () => {
   const asked = anyRequest.filter(({ type }) => !OTHERS.includes(type));
   fc.assert(
     fc.property(asked, (request) => {
@@ -42,7 +42,7 @@ test('any request is heard as it was asked', () => {
   );
 });
 
-test('what a real etcd answered is understood to the last byte', () => {
+test('responses from a real etcd decode completely', () => {
   const path = new URL('../recorded/etcdctl/golden/protobuf.json', import.meta.url);
   const golden = JSON.parse(readFileSync(path, 'utf8')) as readonly { readonly args?: readonly string[]; readonly hex?: string }[];
   const types = { put: 'put', get: 'range', del: 'deleteRange', txn: 'txn' } as const;
@@ -57,7 +57,7 @@ test('what a real etcd answered is understood to the last byte', () => {
   expect(count).toBeGreaterThan(8);
 });
 
-test('errors keep their meaning on the wire, and those that nobody knows their words', () => {
+test('known errors round-trip through gRPC statuses, and unknown ones keep their text', () => {
   for (const code of ['compacted', 'invalidAuthToken', 'unknownMethod', 'noLeader'] as const)
     expect(errorOfStatus(grpcStatusOf({ code }))).toEqual({ code });
   const strange = errorOfStatus({ code: 12, message: 'unknown method Downgrade' });

@@ -1,7 +1,4 @@
-/**
- * Commands that want more around them than one answer: a mirror, the checks, TLS and names. What they print was seen at a real
- * etcdctl 3.6.14.
- */
+/** Tests make-mirror, check, and the TLS and DNS flags. The expected output was observed from a real etcdctl 3.6.14. */
 import { describe, expect, test } from 'vitest';
 import { utf8Decode } from '../../src/base/index.ts';
 import { actInline, SECOND } from '../../src/sim/index.ts';
@@ -12,7 +9,7 @@ const pass = ({ stage }: Terminal, seconds: number) => stage.pass(stage.run.kern
 const codes = (hints: readonly { readonly code: string }[]) => hints.map(({ code }) => code);
 
 describe('make-mirror', () => {
-  test('TestCtlV3MakeMirror, TestCtlV3MakeMirrorModifyDestPrefix: copies what is there, then every change, and counts them every 30 s', {
+  test('TestCtlV3MakeMirror, TestCtlV3MakeMirrorModifyDestPrefix: copies existing keys and later changes, and prints a count every 30 s', {
     tags: 'long',
   }, () => {
     const terminal = openTerminal(3);
@@ -31,7 +28,7 @@ describe('make-mirror', () => {
     expect(mirror.exit).toEqual({ code: undefined, signal: 'SIGINT' });
   });
 
-  test('keeps each transaction together, in as many as fit', () => {
+  test('copies each revision in one transaction, split at the operation limit', () => {
     const terminal = openTerminal(1);
     terminal.start('make-mirror --prefix a --dest-prefix b --max-txn-ops 2 n1:2379');
     pass(terminal, 1);
@@ -42,7 +39,7 @@ describe('make-mirror', () => {
     expect(revisions).toEqual(['3', '3', '4']);
   });
 
-  test('TestCtlV3MakeMirrorWithWatchRev, TestCtlV3MakeMirrorNoDestPrefix: with a revision begins there, and then drops the prefix where none is given', () => {
+  test('TestCtlV3MakeMirrorWithWatchRev, TestCtlV3MakeMirrorNoDestPrefix: --rev starts at that revision and drops the prefix by default', () => {
     const terminal = openTerminal(1);
     terminal.type('put src/a 1');
     terminal.type('put src/b 2');
@@ -68,7 +65,7 @@ describe('make-mirror', () => {
     expect(terminal.type('get --prefix l/ --count-only -w fields').out).toContain('"Count" : 1050');
   });
 
-  test('a copy into what is copied says where that leads', { tags: 'long' }, () => {
+  test('hints when the destination is inside the source prefix', { tags: 'long' }, () => {
     const terminal = openTerminal(1);
     terminal.type('put a 1');
     const ran = terminal.type('make-mirror n1:2379', 1);
@@ -76,7 +73,7 @@ describe('make-mirror', () => {
     expect(Number(/"version":(\d+)/.exec(terminal.type('get a -w json').out)?.[1])).toBeGreaterThan(10);
   });
 
-  test('refuses as etcdctl does, in its order', () => {
+  test('reports errors in the same order as etcdctl', () => {
     const terminal = openTerminal(1);
     const mirror = (args: string) => terminal.type(`make-mirror ${args}`, 6);
     expect(mirror('')).toMatchObject({ err: 'Error: make-mirror takes one destination argument\n', exit: 128 });
@@ -101,7 +98,7 @@ describe('make-mirror', () => {
 });
 
 describe('check', () => {
-  test('perf writes for a minute, shows how far it is, cleans up and judges', { tags: 'long' }, () => {
+  test('perf writes for a minute, shows progress, cleans up and prints a verdict', { tags: 'long' }, () => {
     const terminal = openTerminal(3);
     const ran = terminal.type('check perf --auto-compact --auto-defrag', 70);
     expect(ran.out).toMatch(
@@ -116,7 +113,7 @@ describe('check', () => {
     expect(everything(terminal)).toBe('');
   });
 
-  test('perf ends early by an interrupt, and by a second one at once', { tags: 'long' }, () => {
+  test('perf stops writing on the first interrupt and exits on the second', { tags: 'long' }, () => {
     const terminal = openTerminal(1);
     const early = terminal.start('check perf');
     pass(terminal, 10);
@@ -133,7 +130,7 @@ describe('check', () => {
     expect(twice.exit).toEqual({ code: undefined, signal: 'SIGINT' });
   });
 
-  test('perf fails where the cluster does not keep up, and where keys are left', { tags: 'long' }, () => {
+  test('perf fails if the cluster is too slow or the prefix has keys', { tags: 'long' }, () => {
     const terminal = openTerminal(1);
     const ran = terminal.start('check perf');
     pass(terminal, 1);
@@ -153,7 +150,7 @@ describe('check', () => {
     expect(terminal.type('check perf --load=huge')).toMatchObject({ err: 'Error: unknown load option huge\n', exit: 4 });
   });
 
-  test('datascale tells how much the asked member grew', { tags: 'long' }, () => {
+  test('datascale reports the growth of the store', { tags: 'long' }, () => {
     const terminal = openTerminal(1);
     const ran = terminal.type('check datascale --prefix /scale/ --auto-compact', 60);
     const [start, compacting, compacted, end] = ran.out.split('\n');
@@ -174,11 +171,11 @@ describe('check', () => {
   });
 });
 
-describe('what is not here', () => {
+describe('unsupported features', () => {
   const terminal = openTerminal(1);
 
   test.each(['--insecure-transport=false', '--insecure-skip-tls-verify', '--endpoints=https://n1:2379'])(
-    '%s: nobody answers',
+    '%s: no member responds',
     (flag) => {
       const ran = terminal.type(`${flag} get a`);
       expect(ran.err).toMatch(
@@ -189,7 +186,7 @@ describe('what is not here', () => {
     },
   );
 
-  test('files of TLS', () => {
+  test('TLS files', () => {
     expect(terminal.type('--cert=/nosuch --key=k.pem get a')).toMatchObject({
       err: 'Error: open /nosuch: no such file or directory\n',
       exit: 128,
@@ -198,7 +195,7 @@ describe('what is not here', () => {
     expect(terminal.type('--cert=c.pem get a').err).toBe('Error: KeyFile and CertFile must both be present[key: , cert: c.pem]\n');
   });
 
-  test('a line for a cluster with TLS is answered as there, and says that nothing was checked', () => {
+  test('a command for a TLS cluster is served, with a hint that certificates were not checked', () => {
     terminal.type('put a 1');
     const pki = '/etc/kubernetes/pki/etcd';
     const files = `--cacert=${pki}/ca.crt --cert=${pki}/server.crt --key=${pki}/server.key`;
@@ -227,7 +224,7 @@ describe('what is not here', () => {
     expect(terminal.type('curl https://n1:2379/health').hints).toEqual([{ code: 'plainHttp', address: 'https://n1:2379/health' }]);
   });
 
-  test('names of the DNS', () => {
+  test('DNS discovery', () => {
     expect(terminal.type('-d example.com get a')).toMatchObject({
       err: 'Error: dns lookup errors: lookup _etcd-client-ssl._tcp.example.com: no such host and lookup _etcd-client._tcp.example.com: no such host\n',
       exit: 1,
@@ -235,7 +232,7 @@ describe('what is not here', () => {
     });
   });
 
-  test('a shell', () => {
+  test('completion scripts', () => {
     expect(terminal.type('completion fish')).toMatchObject({
       out: '',
       err: 'Error: there is no fish here that could run a completion script\n',
@@ -245,7 +242,7 @@ describe('what is not here', () => {
   });
 });
 
-test('--debug prints the flags as variables, and of a group its own', () => {
+test('--debug prints global and group flags as variables', () => {
   const terminal = openTerminal(1);
   const lines = (line: string) => terminal.type(line, 1).err.trimEnd().split('\n');
   const plain = lines('--debug get a --command-timeout=1500ms --user=a:b');

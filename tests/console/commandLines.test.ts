@@ -1,7 +1,6 @@
 /**
- * Command lines drawn at random and what a real etcdctl 3.6.14 made of them, with nobody listening and `--command-timeout=1ms`:
- * which command it found, how it read the flags, what it complained about. Of help only its topic was kept: the layout is
- * compared with the recorded sessions.
+ * Compares command lookup, flag parsing and errors with those of a real etcdctl 3.6.14 on random command lines, recorded with no
+ * server and `--command-timeout=1ms`. For help only the topic was recorded; the recorded sessions test its layout.
  */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
@@ -60,7 +59,7 @@ test(`${more.length} command lines of everything else, with nobody there`, () =>
 interface TxnLine {
   readonly kind: 'compare' | 'operation';
   readonly line: string;
-  /** null: it was understood, and etcdctl waited for a member. */
+  /** null: the line was valid, and etcdctl waited for a member. */
   readonly exit: number | null;
   readonly stderr: string;
 }

@@ -1,4 +1,4 @@
-/** Single commands: what they ask for, and what they print of answers that no recorded session of the model shows. */
+/** Tests single commands: the requests they send, and their output for responses that the recorded sessions do not cover. */
 import { describe, expect, test } from 'vitest';
 import { toId64, utf8Decode, utf8Encode, ZERO_ID } from '../../src/base/index.ts';
 import { type ConsoleTarget, collectRun, etcdctl, type StreamEvent } from '../../src/console/index.ts';
@@ -62,7 +62,7 @@ describe('requests', () => {
     expect(ask(args)).toMatchObject(expected);
   });
 
-  test('endpoints: the flag, else the variable, else what the console stands at', () => {
+  test('endpoints come from the flag, then the variable, then the console default', () => {
     const seen: (readonly string[])[] = [];
     const base = answering(() => empty);
     const target: ConsoleTarget = {
@@ -145,7 +145,7 @@ describe('printing', () => {
     expect(list('-wjson', '--hex')).toContain(
       '{"ID":"1f","name":"","peerURLs":["http://a?x=1\\u0026y=\\u003c2\\u003e"],"clientURLs":null}',
     );
-    // As etcdctl 3.6.14 prints it, to the blank.
+    // Exactly as etcdctl 3.6.14 prints it, including spaces.
     const [first] = members;
     if (first === undefined) throw new Error('there are two members');
     const one = {
@@ -183,7 +183,7 @@ describe('errors of a call', () => {
     expect(ran.hints.map((one) => one.code)).toEqual([hint]);
   });
 
-  test('a key that is not there prints nothing; the hint says so', () => {
+  test('a missing key prints nothing and emits a hint', () => {
     const ran = run(
       ['get', 'nosuchkey'],
       answering(() => empty),
@@ -191,7 +191,7 @@ describe('errors of a call', () => {
     expect(ran).toMatchObject({ stdout: '', stderr: '', exit: 0, hints: [{ code: 'noSuchKey', key: 'nosuchkey' }] });
   });
 
-  test('files of TLS are looked for before the endpoints, and after the writer', () => {
+  test('TLS files are checked after the writer and before the endpoints', () => {
     const get = (...flags: string[]) =>
       run(
         ['get', 'a', ...flags],
@@ -207,7 +207,7 @@ describe('errors of a call', () => {
   });
 });
 
-/** A watch whose stream says just this. */
+/** A watch whose stream delivers exactly these events. */
 function watching(args: readonly string[], ...events: readonly StreamEvent[]) {
   const base = answering(() => empty);
   const target: ConsoleTarget = {

@@ -1,7 +1,7 @@
 /**
- * What etcd's own tests of a cluster and its client check (etcd-io/etcd:tests/common), typed at a prompt in front of
- * ours. A title begins with the names of those it stands for; tests/tooling/checklists.test.ts sees that none is missing. Those of auth
- * are in commonAuth.test.ts, those with tokens that are signed in commonJwt.test.ts.
+ * Ports of etcd's cluster tests (etcd-io/etcd:tests/common), run at the console. Each title begins with the names of the upstream
+ * tests it covers, and tests/tooling/checklists.test.ts checks that none is missing. Auth tests are in commonAuth.test.ts and
+ * commonJwt.test.ts.
  */
 import { describe, expect, test } from 'vitest';
 import { actInline } from '../../src/sim/index.ts';
@@ -19,7 +19,7 @@ function leaderOf(terminal: Terminal, members: readonly number[]): number | unde
 }
 
 describe('keys', () => {
-  test('TestKVPut: what was put is there, once', () => {
+  test('TestKVPut: a put key is read back once', () => {
     const terminal = openTerminal(3);
     expect(ask(terminal, 'put foo bar')).toBe('OK\n');
     expect(JSON.parse(ask(terminal, 'get foo -w json'))).toMatchObject({ count: 1, kvs: [{ key: 'Zm9v', value: 'YmFy' }] });
@@ -51,7 +51,7 @@ describe('keys', () => {
       expect(keysOf(terminal, line), line).toBe(keys);
   });
 
-  test('TestKVDelete: one, a range, a prefix, from a key on, and what is not there', () => {
+  test('TestKVDelete: a key, a range, a prefix, --from-key, and a missing key', () => {
     const terminal = openTerminal(1);
     const deletion = (line: string) => {
       for (const key of ['a', 'b', 'c', 'c/abc', 'd']) ask(terminal, `put ${key} bar`);
@@ -123,7 +123,7 @@ describe('leases', () => {
   const grant = (terminal: Terminal, ttl: number) =>
     /^lease (\w+) granted with TTL\((\d+)s\)/.exec(ask(terminal, `lease grant ${ttl}`))?.[1] ?? '';
 
-  test('TestLeaseGrantTimeToLive: the time that was granted, and the keys', () => {
+  test('TestLeaseGrantTimeToLive: reports the granted TTL and the keys', () => {
     const terminal = openTerminal(1);
     const id = grant(terminal, 10);
     ask(terminal, `put foo bar --lease=${id}`);
@@ -138,7 +138,7 @@ describe('leases', () => {
     expect(ask(terminal, 'lease list')).toBe([`found ${count} leases`, ...ids, ''].join('\n'));
   });
 
-  test('TestLeaseGrantTimeToLiveExpired: it ends, and its key with it', () => {
+  test('TestLeaseGrantTimeToLiveExpired: an expired lease deletes its key', () => {
     const terminal = openTerminal(1);
     const id = grant(terminal, 2);
     ask(terminal, `put foo bar --lease=${id}`);
@@ -146,7 +146,7 @@ describe('leases', () => {
     expect([ask(terminal, `lease timetolive ${id}`), ask(terminal, 'get foo')]).toEqual([`lease ${id} already expired\n`, '']);
   });
 
-  test('TestLeaseGrantKeepAliveOnce: renewed once it lives for another time', () => {
+  test('TestLeaseGrantKeepAliveOnce: one keep-alive renews the TTL', () => {
     const terminal = openTerminal(1);
     const id = grant(terminal, 4);
     ask(terminal, `put foo bar --lease=${id}`);
@@ -158,7 +158,7 @@ describe('leases', () => {
     expect(ask(terminal, 'get foo')).toBe('');
   });
 
-  test('TestLeaseGrantRevoke: revoked it takes its keys with it', () => {
+  test('TestLeaseGrantRevoke: a revoked lease deletes its keys', () => {
     const terminal = openTerminal(1);
     const id = grant(terminal, 100);
     ask(terminal, `put foo bar --lease=${id}`);
@@ -168,7 +168,7 @@ describe('leases', () => {
 });
 
 describe('the store', () => {
-  test.each(['', ' --physical'])('TestCompact: below it nothing can be read, and it is not done twice;%s', (flag) => {
+  test.each(['', ' --physical'])('TestCompact: older revisions cannot be read, and repeating it fails;%s', (flag) => {
     const terminal = openTerminal(1);
     for (const value of [1, 2, 3]) ask(terminal, `put key val${value}`);
     expect(ask(terminal, 'get key --rev=3')).toBe('key\nval2\n');
@@ -187,7 +187,7 @@ describe('the store', () => {
     expect(keysOf(terminal, 'get key --prefix --limit=1')).toBe('key0');
   });
 
-  test('TestAlarm, TestAlarmlistOnMemberRestart: full, alarmed, also after a restart, until there is room and it is disarmed', {
+  test('TestAlarm, TestAlarmlistOnMemberRestart: the NOSPACE alarm survives a restart and lasts until it is disarmed', {
     tags: 'long',
   }, () => {
     const terminal = openTerminal(1, { quotaBytes: 100 * 1024 });
@@ -245,7 +245,7 @@ describe('the store', () => {
     }
   });
 
-  test('TestVerifyHashKVAfterTwoCompactsOnTombstone: also where both stop at deletions', () => {
+  test('TestVerifyHashKVAfterTwoCompactsOnTombstone: hashes agree after two compactions at tombstones', () => {
     const terminal = openTerminal(3);
     for (const line of ['put foo 1', 'del foo', 'put foo 2', 'del foo', 'put foo 3']) ask(terminal, line);
     for (const revision of [3, 5]) {
@@ -255,7 +255,7 @@ describe('the store', () => {
     }
   });
 
-  test('TestVerifyHashKVAfterCompactOnLastTombstone: also where nothing comes after it, and after a restart of one', () => {
+  test('TestVerifyHashKVAfterCompactOnLastTombstone: hashes agree after compacting at the last tombstone, and after a restart', () => {
     const terminal = openTerminal(3);
     for (const line of ['put foo 1', 'put foo 2', 'del foo']) ask(terminal, line);
     ask(terminal, 'compact 4 --physical');
@@ -281,7 +281,7 @@ describe('the store', () => {
 });
 
 describe('members', () => {
-  test('TestEndpointStatus, TestStatus: one line for each, one of them leads', () => {
+  test('TestEndpointStatus, TestStatus: one line per member, with one leader', () => {
     const terminal = openTerminal(3);
     const all = JSON.parse(
       ask(terminal, 'endpoint status --endpoints=n1:2379,n2:2379,n3:2379 -w json').replace(/:(\d{15,})/g, ':"$1"'),
@@ -305,7 +305,7 @@ describe('members', () => {
     });
   });
 
-  test('TestEndpointHealth: each of them', () => {
+  test('TestEndpointHealth: every member is healthy', () => {
     const terminal = openTerminal(3);
     const lines = ask(terminal, 'endpoint health --endpoints=n1:2379,n2:2379,n3:2379').trimEnd().split('\n').sort();
     for (const [i, line] of lines.entries())
@@ -324,7 +324,7 @@ describe('members', () => {
   });
 
   test.each(['', ' --consistency=s', ' --consistency=l'])(
-    'TestMemberList, TestMemberListSerializable: all that there are;%s',
+    'TestMemberList, TestMemberListSerializable: lists all members;%s',
     (flag) => {
       const terminal = openTerminal(3);
       const { members } = JSON.parse(ask(terminal, `member list -w json${flag}`));
@@ -338,7 +338,7 @@ describe('members', () => {
     },
   );
 
-  test('TestMemberListSerializable: without a quorum only one that may be old', () => {
+  test('TestMemberListSerializable: only a serializable list works without a quorum', () => {
     const terminal = openTerminal(3);
     for (const member of [2, 3]) actInline(terminal.stage.run, { type: 'crash', member });
     pass(terminal, 3);
@@ -358,7 +358,7 @@ describe('members', () => {
     expect(ask(terminal, `member add n5 ${ADDRESS}${flag}`)).toContain(answer);
   });
 
-  test('TestMemberRemove: one that is not there, one before they have known each other, one after, and the one that is asked', () => {
+  test('TestMemberRemove: an unknown member, before and after members are connected long enough, and the serving member', () => {
     const terminal = openTerminal(3);
     const idOf = (n: number) => new RegExp(`(\\w+), started, n${n},`).exec(ask(terminal, 'member list'))?.[1] ?? '';
     const leader = leaderOf(terminal, [1, 2, 3]) ?? 0;

@@ -1,6 +1,6 @@
 /**
- * What etcd's own tests of users, roles and rights check (etcd-io/etcd:tests/common, role_test.go to
- * maintenance_auth_test.go), typed at a prompt in front of ours. See common.test.ts.
+ * Ports of etcd's tests of users, roles and permissions (etcd-io/etcd:tests/common, role_test.go to maintenance_auth_test.go), run
+ * at the console. See common.test.ts.
  *
  * @module-tag long
  */
@@ -13,10 +13,10 @@ const NOT_HIM = 'Error: etcdserver: authentication failed, invalid user ID or pa
 const ROOT = '--user root:rootPass';
 const USER = '--user user0:user0Pass';
 
-/** What log-ins are remembered by: nothing of what follows depends on it. */
+/** The token providers. The tests below must pass with each. */
 const PROVIDERS = ['simple', 'jwt,priv-key=hush-hush,sign-method=HS256'];
 
-/** Auth is on: root, and user0 who may do everything with `foo`. */
+/** Enables auth with root, and user0 with read and write access to `foo`. */
 function guarded(authToken: string, members = 1): Terminal {
   const terminal = openTerminal(members, { options: { authToken } });
   const lines = [
@@ -35,21 +35,21 @@ function guarded(authToken: string, members = 1): Terminal {
 }
 
 describe('roles', () => {
-  test('TestRoleAdd_Simple, TestRoleAdd_Error: once, and with a name', () => {
+  test('TestRoleAdd_Simple, TestRoleAdd_Error: rejects duplicate and empty names', () => {
     const terminal = openTerminal(1);
     expect(ask(terminal, 'role add test-role')).toBe('Role test-role created\n');
     expect(ask(terminal, 'role add test-role')).toBe('Error: etcdserver: role name already exists');
     expect(ask(terminal, "role add ''")).toBe('Error: etcdserver: role name is empty');
   });
 
-  test('TestRootRole: it may be asked about and given, also before auth is on', () => {
+  test('TestRootRole: can be read and granted before auth is enabled', () => {
     const terminal = openTerminal(1);
     for (const line of ['role add root', 'user add root:123', 'user grant-role root root']) ask(terminal, line);
     expect(ask(terminal, 'role get root')).toBe('Role root\nKV Read:\n\t[, <open ended>\nKV Write:\n\t[, <open ended>\n');
     expect(ask(terminal, 'role grant-permission root readwrite foo')).toBe('Role root updated\n');
   });
 
-  test('TestRoleGrantRevokePermission: rights on a key and a range, taken away as they were given', () => {
+  test('TestRoleGrantRevokePermission: grants and revokes permissions on a key and a range', () => {
     const terminal = openTerminal(1);
     ask(terminal, 'role add role1');
     expect(ask(terminal, 'role grant-permission role1 readwrite bar foo')).toBe('Role role1 updated\n');
@@ -61,7 +61,7 @@ describe('roles', () => {
     expect(ask(terminal, 'role get role1')).toBe('Role role1\nKV Read:\nKV Write:\n');
   });
 
-  test('TestRoleDelete: it is gone', () => {
+  test('TestRoleDelete: deletes the role', () => {
     const terminal = openTerminal(1);
     ask(terminal, 'role add role1');
     expect(ask(terminal, 'role delete role1')).toBe('Role role1 deleted\n');
@@ -70,7 +70,7 @@ describe('roles', () => {
 });
 
 describe('users', () => {
-  test('TestUserAdd_Simple, TestUserAdd_DuplicateUserNotAllowed: with a name and a password, or none at all, once', () => {
+  test('TestUserAdd_Simple, TestUserAdd_DuplicateUserNotAllowed: adds a user with or without a password, but not twice', () => {
     const terminal = openTerminal(1);
     expect(ask(terminal, 'user add user1:123')).toBe('User user1 created\n');
     expect(ask(terminal, 'user add user1:456')).toBe('Error: etcdserver: user name already exists');
@@ -79,7 +79,7 @@ describe('users', () => {
     expect(ask(terminal, 'user add user3 --interactive=false', 'pw\n')).toBe('User user3 created\n');
   });
 
-  test('TestUserList, TestUserDelete: all, and all but one', () => {
+  test('TestUserList, TestUserDelete: lists users before and after a deletion', () => {
     const terminal = openTerminal(1);
     expect(ask(terminal, 'user list')).toBe('');
     for (const name of ['b', 'a']) ask(terminal, `user add ${name}:123`);
@@ -88,7 +88,7 @@ describe('users', () => {
     expect(ask(terminal, 'user delete b')).toBe('Error: etcdserver: user name not found');
   });
 
-  test('TestUserChangePassword: of one that is there; the new one is asked for from then on', () => {
+  test('TestUserChangePassword: needs an existing user, and the new password applies afterwards', () => {
     const terminal = guarded('simple');
     expect(ask(terminal, `user passwd nobody ${ROOT} --interactive=false`, 'new\n')).toBe('Error: etcdserver: user name not found');
     expect(ask(terminal, `user passwd user0 ${ROOT} --interactive=false`, 'new\n')).toBe('Password updated\n');
@@ -97,7 +97,7 @@ describe('users', () => {
 });
 
 describe.each(PROVIDERS)('with auth on (%s)', (authToken) => {
-  test('TestAuthEnable, TestAuthStatus: it needs root with its role, and is seen', () => {
+  test('TestAuthEnable, TestAuthStatus: needs the root user and role, and shows in the status', () => {
     const terminal = openTerminal(1, { options: { authToken } });
     expect(ask(terminal, 'auth status')).toBe('Authentication Status: false\nAuthRevision: 1\n');
     expect(ask(terminal, 'auth enable')).toBe('Error: etcdserver: root user does not exist');
@@ -106,7 +106,7 @@ describe.each(PROVIDERS)('with auth on (%s)', (authToken) => {
     expect(ask(terminal, `auth status ${ROOT}`)).toMatch(/^Authentication Status: true\nAuthRevision: \d+\n$/);
   });
 
-  test('TestAuthDisable: everybody may do everything again', () => {
+  test('TestAuthDisable: all requests are allowed again', () => {
     const terminal = guarded(authToken);
     ask(terminal, `put hoo a ${ROOT}`);
     expect(ask(terminal, `put hoo bar ${USER}`)).toBe(DENIED);
@@ -132,7 +132,7 @@ describe.each(PROVIDERS)('with auth on (%s)', (authToken) => {
     expect(watch.stdout).toBe('PUT\nkey\nvalue\n');
   });
 
-  test('TestAuthRoleUpdate: rights that a role gets and loses are its users’ at once', () => {
+  test('TestAuthRoleUpdate: changes to a role apply to its users at once', () => {
     const terminal = guarded(authToken);
     expect(ask(terminal, `put hoo bar ${USER}`)).toBe(DENIED);
     ask(terminal, `role grant-permission role0 readwrite hoo ${ROOT}`);
@@ -141,7 +141,7 @@ describe.each(PROVIDERS)('with auth on (%s)', (authToken) => {
     expect([ask(terminal, `put hoo bar ${USER}`), ask(terminal, `get foo ${USER}`)]).toEqual([DENIED, 'foo\na\n']);
   });
 
-  test('TestAuthUserDeleteDuringOps, TestAuthWriteKey: who is not there, or has another password, is nobody', () => {
+  test('TestAuthUserDeleteDuringOps, TestAuthWriteKey: a deleted user or a wrong password fails to authenticate', () => {
     const terminal = guarded(authToken);
     expect(ask(terminal, `put foo bar ${ROOT}`)).toBe('OK\n');
     expect(ask(terminal, `put foo bar2 ${USER}`)).toBe('OK\n');
@@ -153,7 +153,7 @@ describe.each(PROVIDERS)('with auth on (%s)', (authToken) => {
     expect(ask(terminal, 'put foo x')).toBe('Error: etcdserver: user name is empty');
   });
 
-  test('TestAuthRoleRevokeDuringOps: a role that is taken away takes its rights along, and no others', () => {
+  test('TestAuthRoleRevokeDuringOps: revoking a role removes only its permissions', () => {
     const terminal = guarded(authToken);
     for (const line of ['role add role2', 'role grant-permission role2 readwrite hoo', 'user grant-role user0 role2'])
       ask(terminal, `${line} ${ROOT}`);
@@ -170,7 +170,7 @@ describe.each(PROVIDERS)('with auth on (%s)', (authToken) => {
     expect(ask(terminal, `user get user0 ${ROOT}`)).toBe('User: user0\nRoles: role0\n');
   });
 
-  test('TestAuthTxn: each key of a transaction has to be his, also one of the branch that is not taken', () => {
+  test('TestAuthTxn: every key needs permission, including those in the branch not taken', () => {
     const terminal = guarded(authToken);
     for (const key of ['c1', 's1', 'f1', 'c2', 's2', 'f2']) ask(terminal, `put ${key} v ${ROOT}`);
     for (const key of ['c2', 's2', 'f2']) ask(terminal, `role grant-permission role0 readwrite ${key} ${ROOT}`);
@@ -180,7 +180,7 @@ describe.each(PROVIDERS)('with auth on (%s)', (authToken) => {
     expect([txn('c1', 's2', 'f2'), txn('c2', 's1', 'f2'), txn('c2', 's2', 'f1')]).toEqual([DENIED, DENIED, DENIED]);
   });
 
-  test('TestAuthPrefixPerm: a prefix ends before its end', () => {
+  test('TestAuthPrefixPerm: a prefix permission excludes its range end', () => {
     const terminal = guarded(authToken);
     ask(terminal, `role grant-permission role0 readwrite /prefix/ --prefix ${ROOT}`);
     expect(ask(terminal, `put /prefix/1 v ${USER}`)).toBe('OK\n');
@@ -205,7 +205,7 @@ describe.each(PROVIDERS)('with auth on (%s)', (authToken) => {
     ]);
   });
 
-  test('TestAuthLeaseTimeToLive: whose keys they are, sees them', () => {
+  test('TestAuthLeaseTimeToLive: listing attached keys needs permission on them', () => {
     const terminal = guarded(authToken);
     const id = /lease (\w+)/.exec(ask(terminal, `lease grant 100 ${ROOT}`))?.[1];
     ask(terminal, `put foo value --lease=${id} ${ROOT}`);
@@ -214,7 +214,7 @@ describe.each(PROVIDERS)('with auth on (%s)', (authToken) => {
     expect(ask(terminal, `lease timetolive ${id} --keys ${USER}`)).toBe(DENIED);
   });
 
-  test('TestAuthMemberAdd, TestAuthMemberRemove: for root alone', () => {
+  test('TestAuthMemberAdd, TestAuthMemberRemove: require root', () => {
     const terminal = guarded(authToken, 3);
     pass(terminal, 5);
     expect(ask(terminal, `member add n5 --peer-urls=http://n5:2380 ${USER}`)).toBe(DENIED);
@@ -236,7 +236,7 @@ describe.each(PROVIDERS)('with auth on (%s)', (authToken) => {
     expect(ask(terminal, `role delete root ${ROOT}`)).toBe(refused);
   });
 
-  test('TestAuthRoleGet, TestAuthUserGet, TestAuthRoleList: a user sees himself and his roles', () => {
+  test('TestAuthRoleGet, TestAuthUserGet, TestAuthRoleList: users can read their own record and roles', () => {
     const terminal = guarded(authToken);
     expect(ask(terminal, `role get role0 ${USER}`)).toBe('Role role0\nKV Read:\n\tfoo\nKV Write:\n\tfoo\n');
     expect(ask(terminal, `role get root ${USER}`)).toBe(DENIED);
@@ -245,7 +245,7 @@ describe.each(PROVIDERS)('with auth on (%s)', (authToken) => {
     expect([ask(terminal, `role list ${USER}`), ask(terminal, `role list ${ROOT}`)]).toEqual([DENIED, 'role0\nroot\n']);
   });
 
-  test('TestAuthTestCacheReload: rights are what they were in a new process', () => {
+  test('TestAuthTestCacheReload: permissions survive a restart', () => {
     const terminal = guarded(authToken);
     actInline(terminal.stage.run, { type: 'crash', member: 1 });
     pass(terminal, 1);
@@ -259,8 +259,8 @@ describe.each(PROVIDERS)('with auth on (%s)', (authToken) => {
   });
 });
 
-/** What of a cluster's upkeep may be done by nobody in particular, by somebody with a wrong password, by root and by a user. */
-describe.each(PROVIDERS)('upkeep (%s)', (authToken) => {
+/** Maintenance requests without credentials, with a wrong password, as root and as an ordinary user. */
+describe.each(PROVIDERS)('maintenance (%s)', (authToken) => {
   const CALLS = {
     Defragment: { line: 'defrag', refusal: /^Failed to defragment etcd member\[.*\]\. took .*\. \((.*)\)$/, done: /^Finished / },
     Downgrade: {
@@ -320,7 +320,7 @@ describe.each(PROVIDERS)('upkeep (%s)', (authToken) => {
   });
 });
 
-test('a watch whose log-in is answered with another leader ends, as it did four times at a real etcdctl 3.6.14; one that watches elsewhere goes on', () => {
+test('a watch ends if the leader changes during its authentication, as in etcdctl 3.6.14; a watch elsewhere continues', () => {
   const terminal = guarded('simple', 3);
   const { run } = terminal.stage;
   const leader = [1, 2, 3].find((n) => / true, false, /.test(ask(terminal, `endpoint status --endpoints=n${n}:2379 ${ROOT}`))) ?? 0;

@@ -1,7 +1,6 @@
 /**
- * What etcd's own tests check with tokens that are signed (etcd-io/etcd:tests/common/auth_test.go,
- * tests/e2e/ctl_v3_auth_test.go), typed at a prompt in front of ours; and that one client outlives its tokens, of either kind. What a real
- * etcd answered to sessions with such tokens is in tests/recorded/etcdctl/sessions/jwt*.json.
+ * Ports of etcd's JWT tests (etcd-io/etcd:tests/common/auth_test.go, tests/e2e/ctl_v3_auth_test.go), run at the console, and tests
+ * that a client renews tokens of either kind. Recordings from a real etcd are in tests/recorded/etcdctl/sessions/jwt*.json.
  */
 import { describe, expect, test } from 'vitest';
 import { utf8Decode } from '../../src/base/index.ts';
@@ -13,7 +12,7 @@ const USER = '--user test-user:pass';
 const DENIED = 'Error: etcdserver: permission denied';
 const JWT = 'jwt,priv-key=hush-hush,sign-method=HS512,ttl=1s';
 
-/** Auth is on: root, and test-user who may do everything with `foo` and from `key` on to `key4`. */
+/** Enables auth with root, and test-user with read and write access to `foo` and the range from `key` to `key4`. */
 function guarded(authToken: string, members = 1): Terminal {
   const terminal = openTerminal(members, { boot: 'etcd', options: { authToken } });
   const lines = [
@@ -31,7 +30,7 @@ function guarded(authToken: string, members = 1): Terminal {
   return terminal;
 }
 
-test('TestAuthJWTExpire: who comes back after the token has ended logs in anew', () => {
+test('TestAuthJWTExpire: a client authenticates again after its token expires', () => {
   const terminal = guarded(JWT);
   expect(ask(terminal, `put foo bar ${USER}`)).toBe('OK\n');
   pass(terminal, 3);
@@ -39,7 +38,7 @@ test('TestAuthJWTExpire: who comes back after the token has ended logs in anew',
   expect(ask(terminal, `put other bar ${USER}`)).toBe(DENIED);
 });
 
-test('TestCtlV3AuthAndWatchJWT: keys that he may read, and no others', () => {
+test('TestCtlV3AuthAndWatchJWT: only readable keys can be watched', () => {
   const terminal = guarded(JWT);
   const watch = terminal.start(`watch key key3 --rev 1 ${USER}`);
   for (const key of ['key1', 'key3', 'key2']) expect(ask(terminal, `put ${key} val ${USER}`)).toBe('OK\n');
@@ -53,14 +52,14 @@ test('TestCtlV3AuthAndWatchJWT: keys that he may read, and no others', () => {
     });
 });
 
-test('TestCtlV3AuthSnapshotJWT: for root alone', () => {
+test('TestCtlV3AuthSnapshotJWT: requires root', () => {
   const terminal = guarded(JWT);
   expect(terminal.type(`snapshot save db ${USER}`).err).toContain('code = PermissionDenied');
   expect(ask(terminal, `snapshot save db ${ROOT}`)).toBe('Snapshot saved at db\nServer version 3.6.0\n');
 });
 
-describe('one client outlives its tokens', () => {
-  test('when they have ended: a mirror goes on, a lock is given back', { tags: 'long' }, () => {
+describe('a client renews its token', () => {
+  test('after expiry: a mirror continues, and a lock is released', { tags: 'long' }, () => {
     const terminal = guarded(JWT);
     const mirror = terminal.start(`make-mirror n1:2379 --prefix key --dest-prefix copy ${ROOT} --dest-user root:rootPass`);
     const lock = terminal.start(`lock mine ${ROOT}`);
@@ -78,7 +77,7 @@ describe('one client outlives its tokens', () => {
     expect(ask(terminal, `get mine --prefix --keys-only ${ROOT}`)).toBe('');
   });
 
-  test.each([JWT, 'simple'])('when the member that knew them was restarted, or rights have changed (%s)', (authToken) => {
+  test.each([JWT, 'simple'])('after a member restart or a permission change (%s)', (authToken) => {
     const terminal = guarded(authToken);
     const mirror = terminal.start(`make-mirror n1:2379 --prefix key --dest-prefix copy ${ROOT} --dest-user root:rootPass`);
     const watch = terminal.start(`watch foo ${USER}`);
@@ -99,7 +98,7 @@ describe('one client outlives its tokens', () => {
     expect([mirror.exit, watch.exit]).toEqual([undefined, undefined]);
   });
 
-  test('but not his password: the next call ends with what the log-in was answered', () => {
+  test('unless its password has changed: the next call fails with the authentication error', () => {
     const terminal = guarded(JWT);
     const mirror = terminal.start(`make-mirror n1:2379 --prefix foo --dest-prefix key ${ROOT} --dest-user test-user:pass`);
     ask(terminal, `put foo early ${ROOT}`);

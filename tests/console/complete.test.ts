@@ -1,4 +1,4 @@
-/** What Tab offers, by examples: the cursor stands at the bar. */
+/** Tests Tab completion by example. A bar marks the cursor. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { commonPrefix, complete, type Known, NOTHING_KNOWN, tokenize } from '../../src/console/index.ts';
@@ -32,20 +32,20 @@ describe('commands', () => {
     expect(offer('ETCDCTL_HEX=true me|')).toEqual(['member']);
     expect(offer('|').length).toBeGreaterThan(20);
   });
-  test('of a group, also behind a shortened name and behind global flags', () => {
+  test('of a group, also after an abbreviated name or global flags', () => {
     expect(offer('member a|')).toEqual(['add']);
     expect(offer('mem |')).toEqual(['add', 'list', 'promote', 'remove', 'update']);
     expect(offer('-w json endpoint h|')).toEqual(['hashkv', 'health']);
     expect(offer('help lease g|')).toEqual(['grant']);
   });
-  test('nothing behind a word that is no command', () => {
+  test('none after an unknown command', () => {
     expect(offer('frob |')).toEqual([]);
     expect(offer('version |')).toEqual([]);
   });
 });
 
 describe('flags', () => {
-  test('of the command and of all, those with a value up to their sign', () => {
+  test('command and global flags, with = if they take a value', () => {
     expect(offer('get a --pr|')).toEqual(['--prefix', '--print-value-only']);
     expect(offer('get --li|')).toEqual(['--limit=']);
     expect(offer('get --write|')).toEqual(['--write-out=']);
@@ -54,15 +54,15 @@ describe('flags', () => {
     expect(offer('lock --|').slice(0, 2)).toEqual(['--ttl=', '--endpoints=']);
     expect(offer('lock --|').at(-1)).toBe('--help');
   });
-  test('one that is there already is not offered again', () => {
+  test('a flag that is already present is not offered again', () => {
     expect(offer('get --prefix --pr|')).toEqual(['--print-value-only']);
   });
-  test('values of those that take one of a few', () => {
+  test('enumerated values', () => {
     expect(offer('get a --order=|')).toEqual(['--order=ASCEND', '--order=DESCEND']);
     expect(offer('get a -w j|')).toEqual(['json']);
     expect(offer('get a --rev |')).toEqual([]);
   });
-  test('none behind --', () => {
+  test('none after --', () => {
     expect(offer('put -- --p|')).toEqual([]);
   });
 });
@@ -75,7 +75,7 @@ describe('keys', () => {
     expect(offer('role grant-permission r read app/|')).toEqual(['app/a', 'app/b']);
     expect(offer('role grant-permission r re|')).toEqual(['read', 'readwrite']);
   });
-  test('in quotes where they need them, whatever was typed of them', () => {
+  test('quoted if necessary, however the prefix was typed', () => {
     expect(offer('get it|')).toEqual(["'it is'"]);
     expect(offer("get 'it i|")).toEqual(["'it is'"]);
     expect(offer('get "it|')).toEqual(["'it is'"]);
@@ -83,7 +83,7 @@ describe('keys', () => {
   });
 });
 
-describe('what else has a name', () => {
+describe('other names', () => {
   test('leases, members, users and roles where a command takes one', () => {
     expect(offer('lease revoke |')).toEqual(KNOWN.leases);
     expect(offer('put k v --lease=694d77aa9e38261|')).toEqual(['--lease=694d77aa9e382611']);
@@ -104,13 +104,13 @@ describe('what else has a name', () => {
     expect(offer('make-mirror n2|')).toEqual(['n2:2379']);
     expect(offer('member add n3 --peer-urls=|')).toEqual(['--peer-urls=http://n3:2380']);
   });
-  test('what a few commands take', () => {
+  test('fixed arguments of some commands', () => {
     expect(offer('completion z|')).toEqual(['zsh']);
     expect(offer('downgrade enable |')).toEqual(['3.5']);
     expect(offer('check perf --load=|')).toEqual(['--load=large', '--load=medium', '--load=small', '--load=xLarge']);
     expect(offer('get a --prefix=|')).toEqual(['--prefix=false', '--prefix=true']);
   });
-  test('variables, programs, and what there is at an address', () => {
+  test('variables, programs and URL paths', () => {
     expect(offer('ETCDCTL_W|')).toEqual(['ETCDCTL_WRITE_OUT=']);
     expect(offer('cu|')).toEqual(['curl']);
     expect(offer('etcdctl cu|')).toEqual([]);
@@ -122,7 +122,7 @@ describe('what else has a name', () => {
     for (const line of ['--password=|', '--password |', 'user add a --new-user-password=|', '--user=alice:|'])
       expect(offer(line), line).toEqual([]);
   });
-  test('says what to ask for where nothing is known', () => {
+  test('reports which cluster data it needs', () => {
     expect(complete('put k v --lease=69', 18, NOTHING_KNOWN)).toMatchObject({
       candidates: [],
       wanted: { kind: 'leases', prefix: '69' },
@@ -132,7 +132,7 @@ describe('what else has a name', () => {
   });
 });
 
-test('the word in which the cursor stands is what is replaced', () => {
+test('replaces the word at the cursor', () => {
   expect(complete('get na --rev=3', 6, KNOWN)).toEqual({
     from: 4,
     to: 6,

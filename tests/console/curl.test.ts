@@ -1,4 +1,4 @@
-/** curl at the console's prompt: a real cluster of ours behind it, curl's own words where something is wrong. */
+/** Tests the console's curl against a simulated cluster, including curl's error messages. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { utf8Decode } from '../../src/base/index.ts';
@@ -14,7 +14,7 @@ const put = `curl -X POST -d '{"key":"Zm9v","value":"YmFy"}' http://n1:2379/v3/k
 describe('with a cluster', () => {
   const terminal = openTerminal(3);
 
-  test('requests of every kind, and the member that stands in for localhost', () => {
+  test('requests of every kind, and localhost resolving to a member', () => {
     expect(terminal.type(put).out).toMatch(
       /^\{"header":\{"cluster_id":"\d+","member_id":"\d+","revision":"2","raft_term":"\d"\}\}$/,
     );
@@ -35,7 +35,7 @@ describe('with a cluster', () => {
     );
   });
 
-  test('heads, as sent', () => {
+  test('response headers', () => {
     const { out } = terminal.type('curl -i n1:2379/nosuch');
     expect(out.replace(/Date: \w{3}, \d\d \w{3} \d{4} \d\d:\d\d:\d\d GMT/, 'DATE')).toBe(
       [
@@ -78,7 +78,7 @@ describe('with a cluster', () => {
     expect(exit).toBe(28);
   });
 
-  test('who waits for a lock and goes away leaves nothing behind', () => {
+  test('a client that disconnects while waiting for a lock leaves no key', () => {
     terminal.type(`curl -d '{"TTL":"600","ID":"9"}' n1:2379/v3/lease/grant`);
     const lock = `curl -d '{"name":"bA==","lease":"9"}' n1:2379/v3/lock/lock`;
     expect(terminal.type(lock).out).toContain('"key":"bC85"');
@@ -94,7 +94,7 @@ describe('with a cluster', () => {
     expect(count()).toContain('"count":"1"');
   });
 
-  test('metrics tell how the member is', () => {
+  test('metrics reflect the state of the member', () => {
     const { out } = terminal.type('curl n1:2379/metrics');
     expect(out).toMatch(/^# TYPE etcd_server_has_leader gauge\netcd_server_has_leader 1$/m);
     expect(out).toMatch(/^etcd_debugging_mvcc_current_revision [1-9]\d*$/m);
@@ -115,8 +115,8 @@ describe('with a cluster', () => {
   });
 });
 
-describe('without', () => {
-  test('members that are not there, or go away', () => {
+describe('failures', () => {
+  test('members that are unknown or go down', () => {
     const { stage, type, start } = openTerminal(3);
     const waiting = start(`curl -d '{"create_request":{"key":"Zm9v"}}' http://n2:2379/v3/watch`);
     const silent = start(`curl -d '{}' http://n2:2379/v3/watch`);
@@ -134,7 +134,7 @@ describe('without', () => {
     expect(type('curl -s n2:2379/version')).toMatchObject({ out: '', err: '', exit: 7 });
     expect(type('curl -sS n2:2379/version').err).toContain('curl: (7)');
     expect(type('curl n1:80/version').err).toContain('curl: (7) Failed to connect to n1 port 80');
-    // Without a quorum nobody can answer for the cluster, and nothing is asked twice.
+    // Without a quorum the request fails, and it is not retried.
     actInline(stage.run, { type: 'crash', member: 3 });
     stage.pass(stage.run.kernel.now + 5 * SECOND);
     expect(type('curl n1:2379/health').out).toBe('{"health":"false","reason":"RAFT NO LEADER"}\n');
@@ -146,7 +146,7 @@ describe('without', () => {
     );
   });
 
-  test('words', () => {
+  test('invalid arguments', () => {
     const { type } = openTerminal(1);
     const tryHelp = "curl: try 'curl --help' or 'curl --manual' for more information\n";
     const cases: readonly (readonly [line: string, exit: number, err: string])[] = [
@@ -169,7 +169,7 @@ describe('without', () => {
   });
 });
 
-test('whatever is asked of whichever method, there is an answer', { tags: 'long' }, () => {
+test('every method responds to any body', { tags: 'long' }, () => {
   const { type } = openTerminal(1);
   const paths = [...UNARY_METHODS.keys(), '/watch', '/lease/keepalive', '/lock/lock', '/lock/unlock', '/election/proclaim'];
   const fieldsOf = (type: Message, depth: number): string[] =>
@@ -186,12 +186,12 @@ test('whatever is asked of whichever method, there is an answer', { tags: 'long'
   const statuses = new Set<string>();
   fc.assert(
     fc.property(fc.constantFrom(...paths), body, (path, asked) => {
-      // Auth would keep everybody out who comes later.
+      // Enabling auth would lock out the later requests.
       if (path === '/auth/enable') return;
       const { out, exit } = type(`curl -s -m 8 -w ' %{http_code}' -d '${JSON.stringify(asked)}' n1:2379/v3${path}`);
       const [, text = '', status = ''] = /^([\s\S]*) (\d{3})$/.exec(out) ?? [];
       statuses.add(status);
-      // Only what waits for something to happen has said nothing after eight seconds.
+      // Only requests that wait for an event have no output after eight seconds.
       if (status === '000') expect([path, exit]).toEqual([expect.stringMatching(/^\/(?:watch|lock\/lock)$/), 28]);
       else for (const line of text.trimEnd().split('\n')) if (line !== '') expect(JSON.parse(line)).toBeTypeOf('object');
     }),

@@ -1,6 +1,6 @@
 /**
- * What etcd's tests of etcdctl as a program check (etcd-io/etcd:tests/e2e/ctl_v3_*), typed at a prompt in front of
- * ours. A title begins with the names of those it stands for; tests/tooling/checklists.test.ts sees that none is missing.
+ * Ports of etcd's etcdctl end-to-end tests (etcd-io/etcd:tests/e2e/ctl_v3_*), run at the console. Each title begins with the names
+ * of the upstream tests it covers, and tests/tooling/checklists.test.ts checks that none is missing.
  */
 import { describe, expect, test } from 'vitest';
 import { actInline } from '../../src/sim/index.ts';
@@ -18,16 +18,16 @@ function idOf(terminal: Terminal, name: string, where = ''): string {
 }
 
 describe('keys', () => {
-  test('TestCtlV3PutTimeout, TestCtlV3GetTimeout, TestCtlV3DelTimeout, TestCtlV3RoleAddTimeout: no time at all is over at once', () => {
+  test('TestCtlV3PutTimeout, TestCtlV3GetTimeout, TestCtlV3DelTimeout, TestCtlV3RoleAddTimeout: a zero timeout fails at once', () => {
     const terminal = openTerminal(1);
     for (const line of ['put foo bar', 'get foo', 'del foo'])
       expect(ask(terminal, `${line} --command-timeout=0s`), line).toBe(LATE);
     expect(ask(terminal, 'get foo')).toBe('');
-    // Roles are no concern of that flag.
+    // Role commands ignore that flag.
     expect(ask(terminal, 'role add root --command-timeout=0s')).toBe('Role root created\n');
   });
 
-  test('TestCtlV3WatchTimeout: a watch has all the time that there is', () => {
+  test('TestCtlV3WatchTimeout: a watch has no deadline', () => {
     const terminal = openTerminal(1);
     const watch = terminal.start('watch foo --command-timeout=0s');
     pass(terminal, 1);
@@ -35,7 +35,7 @@ describe('keys', () => {
     expect([watch.exit, watch.stdout]).toEqual([undefined, 'PUT\nfoo\nbar\n']);
   });
 
-  test('TestCtlV3PutIgnoreValue, TestCtlV3PutIgnoreLease: what is left out is kept, where there is something', () => {
+  test('TestCtlV3PutIgnoreValue, TestCtlV3PutIgnoreLease: keeps the value or lease of an existing key', () => {
     const terminal = openTerminal(1);
     const id = /lease (\w+)/.exec(ask(terminal, 'lease grant 100'))?.[1];
     expect(ask(terminal, 'put foo --ignore-value')).toBe('Error: etcdserver: key not found');
@@ -52,7 +52,7 @@ describe('keys', () => {
     expect(ask(terminal, 'put foo x --ignore-value')).toMatch(/^Error: put command needs only 1 argument/);
   });
 
-  test('TestCtlV3GetFormat, TestCtlV3GetRev: lines, fields, JSON; as it was', () => {
+  test('TestCtlV3GetFormat, TestCtlV3GetRev: output formats and past revisions', () => {
     const terminal = openTerminal(1);
     ask(terminal, 'put abc 123');
     ask(terminal, 'put abc 456');
@@ -67,7 +67,7 @@ describe('keys', () => {
     expect(ask(terminal, 'get abc -w protobuf')).toContain('abc');
   });
 
-  test('TestCtlV3GetMinMaxCreateModRev, TestCtlV3GetKeysOnly, TestCtlV3GetCountOnly: what is left of a range, and of a pair', () => {
+  test('TestCtlV3GetMinMaxCreateModRev, TestCtlV3GetKeysOnly, TestCtlV3GetCountOnly: revision filters, keys only and count only', () => {
     const terminal = openTerminal(1);
     for (const line of ['put key1 val1', 'put key2 val2', 'put key1 val3', 'put key4 val4']) ask(terminal, line);
     for (const [flag, keys] of [
@@ -82,7 +82,7 @@ describe('keys', () => {
     expect(ask(terminal, 'get key --prefix --count-only -w fields')).toMatch(/"Count" : 3\n$/);
   });
 
-  test('TestCtlV3LeaseKeepAlive: it says so again and again', () => {
+  test('TestCtlV3LeaseKeepAlive: prints each renewal', () => {
     const terminal = openTerminal(1);
     const id = /lease (\w+)/.exec(ask(terminal, 'lease grant 10'))?.[1];
     const keeping = terminal.start(`lease keep-alive ${id}`);
@@ -144,7 +144,7 @@ describe('watch', () => {
 });
 
 describe('locks, elections and leaders', () => {
-  test('TestCtlV3Lock: who waits has it when it is free', () => {
+  test('TestCtlV3Lock: a waiter acquires the lock when it is released', () => {
     const terminal = openTerminal(1);
     const first = terminal.start('lock a');
     pass(terminal, 1);
@@ -156,7 +156,7 @@ describe('locks, elections and leaders', () => {
     expect(second.stdout).toMatch(/^a\/[0-9a-f]+\n\n$/);
   });
 
-  test('TestCtlV3LockWithCmd: the command knows its key, its exit is the lock’s, and then it is free', () => {
+  test('TestCtlV3LockWithCmd: passes the key to the command, returns its exit code and releases the lock', () => {
     const terminal = openTerminal(1);
     expect(ask(terminal, `lock a -- sh -c 'echo $ETCD_LOCK_KEY'`)).toMatch(/^a\/[0-9a-f]+\n$/);
     expect(terminal.type(`lock a -- sh -c 'exit 7'`).exit).toBe(7);
@@ -177,7 +177,7 @@ describe('locks, elections and leaders', () => {
     expect(listening.stdout.replace(/[0-9a-f]{16}/g, 'ID')).toBe('a/ID\np1\na/ID\np2\n');
   });
 
-  test('TestCtlV3MoveLeaderScenarios: to a member, to nobody, asked of followers only', () => {
+  test('TestCtlV3MoveLeaderScenarios: to a member, to an unknown ID, and with only follower endpoints', () => {
     const terminal = openTerminal(3);
     const leader = leaderOf(terminal);
     const [to = 0, third = 0] = [1, 2, 3].filter((n) => n !== leader);
@@ -192,7 +192,7 @@ describe('locks, elections and leaders', () => {
 });
 
 describe('members', () => {
-  test('TestCtlV3MemberList, TestCtlV3MemberListWithHex, TestCtlV3ConsistentMemberList: as lines, as JSON with hex, alike at each', () => {
+  test('TestCtlV3MemberList, TestCtlV3MemberListWithHex, TestCtlV3ConsistentMemberList: simple and hex JSON output, equal on all members', () => {
     const terminal = openTerminal(3);
     const list = ask(terminal, 'member list');
     expect(
@@ -216,7 +216,7 @@ describe('members', () => {
     );
   });
 
-  test('TestCtlV3MemberAdd, TestCtlV3MemberAddAsLearner, TestCtlV3MemberUpdate: one more, and where it is then', () => {
+  test('TestCtlV3MemberAdd, TestCtlV3MemberAddAsLearner, TestCtlV3MemberUpdate: adds a member and updates its peer URLs', () => {
     const terminal = openTerminal(1);
     expect(ask(terminal, 'member add n4 --learner --peer-urls=http://n4:2380')).toMatch(
       /^Member [ \w]{16} added as learner to cluster [ \w]{16}\n\nETCD_NAME="n4"\nETCD_INITIAL_CLUSTER=".*n4=http:\/\/n4:2380.*"\nETCD_INITIAL_ADVERTISE_PEER_URLS="http:\/\/n4:2380"\nETCD_INITIAL_CLUSTER_STATE="existing"\n$/,
@@ -231,7 +231,7 @@ describe('members', () => {
     expect(ask(terminal, 'member add n5 --peer-urls=http://n5:2380')).toMatch(/^Member [ \w]{16} added to cluster/);
   });
 
-  test('TestCtlV3MemberAddAsLearnerWithOneMemberDown, TestRemoveNonExistingMember: the others are enough; nobody cannot be removed', () => {
+  test('TestCtlV3MemberAddAsLearnerWithOneMemberDown, TestRemoveNonExistingMember: adds with one member down; rejects an unknown ID', () => {
     const terminal = openTerminal(3);
     pass(terminal, 6);
     const down = [1, 2, 3].find((n) => n !== leaderOf(terminal)) ?? 0;
@@ -250,7 +250,7 @@ describe('members', () => {
   test.each([
     ['TestMemberReplace', ''],
     ['TestMemberReplaceWithLearner', ' --learner'],
-  ])('%s: one leaves, another comes in its place', (_, flag) => {
+  ])('%s: replaces a member', (_, flag) => {
     const terminal = openTerminal(3);
     pass(terminal, 6);
     const leader = leaderOf(terminal);
@@ -263,7 +263,7 @@ describe('members', () => {
     expect(ask(terminal, `member list ${rest}`)).toContain(`unstarted, , http://n${gone}:2380, , ${flag !== ''}`);
   });
 
-  test('TestCtlV3MemberPromoteWithAuth: for root alone', () => {
+  test('TestCtlV3MemberPromoteWithAuth: requires root', () => {
     const terminal = openTerminal(1);
     for (const line of ['user add root:r', 'role add root', 'user grant-role root root', 'user add u:p', 'auth enable'])
       ask(terminal, line);

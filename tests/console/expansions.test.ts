@@ -1,4 +1,4 @@
-/** Which simple lines wait for a shell: it is 364 kB, so none that could do without. */
+/** Tests which simple lines load the shell. It is 364 kB, so lines that do not need it must not load it. */
 import { expect, it } from 'vitest';
 import { needsShell } from '../../src/console/words/expansions.ts';
 

@@ -1,7 +1,7 @@
 /**
- * The JSON gateway and a member's own pages. First sessions of HTTP requests recorded from a real etcd 3.6.14, word for word
- * (testdata/gateway, of the form of tests/recorded/etcdctl): everything that JSON and protobuf can disagree about, streams,
- * pages, auth, locks and elections. Then properties of the codec against slow and obvious ones.
+ * Tests the JSON gateway and status endpoints. Replays HTTP sessions recorded from a real etcd 3.6.14 (testdata/gateway, in the
+ * format of tests/recorded/etcdctl) that cover JSON edge cases, streams, status endpoints, auth, locks and elections. Then checks
+ * properties of the codec against simple reference implementations.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import fc from 'fast-check';
@@ -27,7 +27,7 @@ interface Normalizer {
   diff(a: Played, b: Played): readonly { readonly key: string }[];
 }
 
-/** Differences that are right: file and step, and why. */
+/** Expected differences by file and step, with their reasons. */
 const ALLOWED: ReadonlyMap<string, string> = new Map([
   ['services.json 5', 'members come in the order of their ids, and a new one has an id by its clock'],
 ]);
@@ -69,7 +69,7 @@ const MESSAGES: [string, Message][] = Object.entries({
 });
 
 describe('protojson', () => {
-  test.each(MESSAGES)('%s: what is written is read again', { tags: 'long' }, (_, type) => {
+  test.each(MESSAGES)('%s: round-trips', { tags: 'long' }, (_, type) => {
     fc.assert(
       fc.property(anyMessage(type, 3), (value) => {
         const text = encodeProtoJson(type, value);
@@ -80,7 +80,7 @@ describe('protojson', () => {
     );
   });
 
-  test('names in camelCase, numbers as numbers, blanks, unknown fields: all the same', () => {
+  test('camelCase names, unquoted numbers, whitespace and unknown fields give the same message', () => {
     const type = REQUESTS.range;
     fc.assert(
       fc.property(anyMessage(type, 1), fc.constantFrom('', ' ', '\n', '\t \r\n'), (range, blank) => {
@@ -97,7 +97,7 @@ describe('protojson', () => {
     );
   });
 
-  test('nested too deep is refused, not fatal', () => {
+  test('excessive nesting is rejected without a crash', () => {
     const depth = 50_000;
     const deep = `${'{"success":[{"request_txn":'.repeat(depth)}{}${'}]}'.repeat(depth)}`;
     expect(decodeProtoJson(REQUESTS.txn, deep)).toEqual({ ok: false, error: 'proto: exceeded max recursion depth' });
@@ -106,7 +106,7 @@ describe('protojson', () => {
 });
 
 describe('JSON values', () => {
-  test('what is one is what JSON.parse takes', { tags: 'long' }, () => {
+  test('the scanner accepts the same values as JSON.parse', { tags: 'long' }, () => {
     const ugly = fc.string({ unit: fc.constantFrom(...'{}[]",:\\ \n0123456789.eE+-truefalsn/u'), maxLength: 12 });
     fc.assert(
       fc.property(
@@ -128,7 +128,7 @@ describe('JSON values', () => {
     );
   });
 
-  test('whatever is asked, protojson answers in its words', () => {
+  test('any input decodes or fails with a protojson error', () => {
     fc.assert(
       fc.property(fc.json().map(utf8Encode), (text) => {
         const read = decodeProtoJson(REQUESTS.txn, text);

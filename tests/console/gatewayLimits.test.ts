@@ -1,6 +1,6 @@
 /**
- * What the gateway takes and what it opens: messages of 2 MiB at most, whose size in the refusal is the size on gRPC's wire, and
- * WebSockets. Each answer was given by a real etcd 3.6.14 (curl 7.88) to the same line.
+ * Tests the gateway's 2 MiB message limit, whose error reports the protobuf size, and its WebSocket handshake. Each expected
+ * response came from a real etcd 3.6.14 with curl 7.88.
  *
  * @module-tag long
  */
@@ -48,7 +48,7 @@ describe('messages', () => {
     expect(post(path, JSON.stringify(body))).toBe(answer);
   });
 
-  test('lists of numbers, zeros that were chosen, negative numbers', () => {
+  test('lists of numbers, explicit zeros and negative numbers', () => {
     const watch = { filters: ['NOPUT', 'NODELETE'], start_revision: '-1', key: bytes(MORE) };
     expect(post('watch', JSON.stringify({ create_request: watch }))).toBe(`{"error":${refusal(MORE + 10 + 4 + 11)}}\n 429`);
     const compare = [{ target: 'VERSION', version: '0', key: bytes(MORE) }];
@@ -56,7 +56,7 @@ describe('messages', () => {
   });
 });
 
-test('a watch has the number that it was given, to the last digit', () => {
+test('a watch ID keeps all its digits', () => {
   const said = (id: string) => `{"watch_id":"${id}","key":"YQ=="}`;
   const ids = ['9007199254740993', '9007199254740995', '-5', '9007199254740993'];
   const body = [...ids.map((id) => `{"create_request":${said(id)}}`), `{"cancel_request":${said('9007199254740995')}}`].join('');
@@ -92,7 +92,7 @@ describe('WebSockets', () => {
     expect(out).toBe([...HEAD, 'Sec-WebSocket-Protocol: Bearer', '', ''].join('\r\n'));
   });
 
-  test('what is none is told in a frame, and closed', () => {
+  test('an unknown method gets an error frame, and the socket closes', () => {
     const frame = '\x81 {"code":5,"message":"Not Found"}';
     expect(open('--output nosuch n1:2379/v3/nosuch').exit).toBe(0);
     const ran = terminal.start(`curl -si ${UPGRADE} ${VERSION} ${KEY} n1:2379/v3/nosuch`);
@@ -100,7 +100,7 @@ describe('WebSockets', () => {
     expect([ran.exit?.code, ran.stdout]).toEqual([0, [...HEAD, '', frame].join('\r\n')]);
   });
 
-  test('whoever speaks before it is open is hung up on', () => {
+  test('a client that sends data before the handshake is disconnected', () => {
     expect(open("-X GET -d '{}' n1:2379/v3/watch")).toMatchObject({ out: '', exit: 52 });
   });
 
@@ -123,7 +123,7 @@ describe('WebSockets', () => {
     expect(out.endsWith(`\r\n\r\n${status.slice(4)}\n`), out).toBe(true);
   });
 
-  test('asked in half, it is a request as every other', () => {
+  test('an incomplete upgrade is treated as an ordinary request', () => {
     expect(terminal.type("curl -s -H 'Upgrade: websocket' n1:2379/v3/watch").out).toBe(
       '{"code":12,"message":"Method Not Allowed"}',
     );

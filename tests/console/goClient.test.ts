@@ -1,6 +1,6 @@
 /**
- * What is typed at the prompt as a program for etcd's Go library: each command is run up to its request, and the lines that ask the same are
- * compared. Whether they compile is for a Go compiler, which was asked when they were written.
+ * Tests the Go export: runs each command up to its request and compares the generated client call. The tests do not compile the
+ * programs; the expected ones were checked with a Go compiler.
  */
 import { describe, expect, test } from 'vitest';
 import { toId64, utf8Encode, ZERO_ID } from '../../src/base/index.ts';
@@ -8,7 +8,7 @@ import { goProgram } from '../../src/console/index.ts';
 import type { ApiRequest, PutRequest, TxnRequest } from '../../src/engine/server/api/index.ts';
 import { answering, run } from './support.ts';
 
-/** The request that a command asks for first. */
+/** Returns the first request that a command sends. */
 function requestOf(args: readonly string[], stdin = ''): ApiRequest {
   const target = answering(() => ({ ok: false, error: { code: 'stopped' } }));
   const streams: ApiRequest[] = [];
@@ -100,14 +100,14 @@ describe('the call that a command becomes', () => {
     expect(callIn(requestOf(args))).toBe(call);
   });
 
-  test('with letters that Go has to read again', () => {
+  test('with characters that need escaping', () => {
     const text = 'a "quoted"\n键\xff';
     expect(callIn(requestOf(['put', 'k', text]))).toContain('"a \\"quoted\\"\\n键ÿ"');
     const request = requestOf(['put', 'k', 'v']) as PutRequest; // as it was asked for
     expect(callIn({ ...request, value: '\xff\0' })).toContain('"\\xff\\x00"');
   });
 
-  test('a lease with the first bit, which the library counts below zero', () => {
+  test('a lease ID with the top bit set, which is negative in the library', () => {
     const request = requestOf(['put', 'k', 'v']) as PutRequest; // as it was asked for
     expect(callIn({ ...request, lease: toId64(0xffffffffffffffffn) })).toContain('WithLease(-1)');
   });
@@ -132,7 +132,7 @@ test('a transaction with its three parts', () => {
 `);
 });
 
-test('one inside another, and with ranges, as only the gateway asks', () => {
+test('a nested transaction with ranges, as only the gateway sends', () => {
   const put: PutRequest = { ...(requestOf(['put', 'k', 'v']) as PutRequest), key: utf8Encode('in') };
   const inner: TxnRequest = { type: 'txn', compare: [], success: [put], failure: [] };
   const compare = { key: 'a', rangeEnd: 'b', result: 'notEqual', target: 'lease', lease: ZERO_ID } as const;
@@ -142,6 +142,6 @@ test('one inside another, and with ranges, as only the gateway asks', () => {
   expect(goProgram({ ...inner, failure: [{ ...inner, success: [{ type: 'empty' }] }] })).toBeUndefined();
 });
 
-test('what the library has no short way for has no program', () => {
+test('a request without a simple library call has no program', () => {
   expect(goProgram({ type: 'defragment' } as ApiRequest)).toBeUndefined(); // all that matters of it
 });

@@ -1,4 +1,4 @@
-/** Texts as Go's libraries write and read them: examples that Go itself gave, or that etcdctl 3.6.14 printed. */
+/** Tests Go-compatible formatting and parsing with examples from Go itself and from etcdctl 3.6.14. */
 import { describe, expect, test } from 'vitest';
 import { goSize, utf8Decode, utf8Encode } from '../../src/base/index.ts';
 import { splitWords, trimBlanks } from '../../src/console/commands/txnText.ts';

@@ -1,6 +1,6 @@
 /**
- * Lines as people type them, and as nobody would: every command and flag of the table with values that fit and values that do
- * not, in every quoting; what txn and watch read; curl; the little that there is of a shell. For fast-check.
+ * fast-check generators for valid and malformed console input: every command and flag in every quoting style, input for txn and
+ * watch, curl, and simple shell syntax.
  */
 import fc from 'fast-check';
 import { quoteWord } from '../../src/console/index.ts';
@@ -42,7 +42,7 @@ const ENDPOINTS = mostly(
 const BOOL = mostly(one('true', 'false', '1', 'T'), one('maybe', ''));
 const VERSION = one('3.5', '3.5.0', '3.6', '4', '3.4', 'x', '');
 
-/** Values of flags that are no plain text. */
+/** Values for flags that are not free text. */
 const FLAG_VALUES: Readonly<Record<string, fc.Arbitrary<string>>> = {
   'write-out': mostly(one('json', 'fields', 'simple', 'table', 'protobuf'), one('xml', '', 'JSON')),
   endpoints: ENDPOINTS,
@@ -58,7 +58,7 @@ const FLAG_VALUES: Readonly<Record<string, fc.Arbitrary<string>>> = {
   'discovery-srv': one('', 'example.com'),
 };
 
-/** Arguments by command; what is not named takes none. */
+/** Arguments by command. Commands that are not listed take none. */
 const ARGUMENTS: Readonly<Record<string, readonly fc.Arbitrary<string>[]>> = {
   get: [KEY, KEY],
   put: [KEY, VALUE],
@@ -103,7 +103,7 @@ const PROGRAM: Words = fc.oneof(
   fc.constant(['etcdctl', 'put', 'k', 'v']),
 );
 
-/** A check that runs makes ten thousand calls: it has a test of its own (cluster.test.ts). */
+/** A real check makes ten thousand calls, so it has its own test (cluster.test.ts). */
 const LEAVES: readonly (readonly CommandSpec[])[] = leavesBelow([ROOT]).filter((path) => path[1]?.name !== 'check');
 
 /** Words of a command of the table, its flags anywhere among its arguments. */
@@ -208,7 +208,7 @@ const CURL: Words = fc
   )
   .map(([host, path, options]) => ['curl', ...options.flat(), host + path]);
 
-/** A word in one of the ways in which a shell takes it. */
+/** A word in one of the shell's quoting styles. */
 const quoting = (word: string): fc.Arbitrary<string> =>
   fc
     .constantFrom(
@@ -257,7 +257,7 @@ const SHELL = fc.oneof(
   ),
 );
 
-/** A line with a character gone, doubled, swapped or foreign. */
+/** A line with one character deleted, doubled, swapped or replaced. */
 const spoiled = (line: fc.Arbitrary<string>): fc.Arbitrary<string> =>
   fc
     .tuple(line, fc.nat(200), one('', '', '"', "'", '\\', '=', '-', ' ', '\u0000', '\u{1f511}', '\ud800', '\r', '--'))
@@ -293,7 +293,7 @@ const COMPARE = fc
   )
   .map(([target, key, operator, value]) => `${target}(${JSON.stringify(key)}) ${operator} ${JSON.stringify(value)}`);
 
-/** What is typed into a command that reads: parts of transactions, watches, values, passwords. */
+/** Standard input for commands: parts of transactions, watches, values and passwords. */
 export const TYPED: fc.Arbitrary<string> = fc.oneof(
   { weight: 3, arbitrary: COMPARE },
   { weight: 4, arbitrary: quoted(fc.oneof(fc.tuple(fc.constant('put'), KEY, VALUE), fc.tuple(one('get', 'del'), KEY), COMMAND)) },

@@ -1,4 +1,4 @@
-/** When etcd's client library asks for a lease, and whom: its steps are driven by hand through a time of our own. */
+/** Tests the timing and endpoint choice of lease keep-alives, by stepping the keeper manually with a fake clock. */
 import { expect, test } from 'vitest';
 import { toId64 } from '../../src/base/index.ts';
 import { createKeeper, type News, nextNews } from '../../src/console/program/keeper.ts';
@@ -8,16 +8,16 @@ import type { ApiError } from '../../src/engine/server/api/errors.ts';
 const SECOND = 1_000_000;
 const LEASE = toId64(7n);
 
-/** An answer or an error for the keep-alive that was asked as the `asked`th, 1 …, at a time. */
+/** A response or error for the `asked`th keep-alive (from 1), delivered at a given time. */
 interface Answer {
   readonly at: number;
   readonly asked: number;
   readonly error?: ApiError['code'];
-  /** Seconds that the lease has; 0 = it is gone. Left out: 30. */
+  /** The lease's TTL in seconds; 0 = it is gone. Defaults to 30. */
   readonly ttl?: number;
 }
 
-/** What is asked until a time, as `tenths of a second, endpoint`, and what was heard. */
+/** Returns the keep-alives sent up to a time, as `tenths of a second, endpoint`, and the events reported. */
 function drive(endpoints: readonly string[], answers: readonly Answer[], until: number) {
   const keeper = createKeeper({ endpoints, token: undefined }, LEASE, 9 * SECOND, 0);
   const asked: string[] = [];
@@ -60,12 +60,12 @@ function drive(endpoints: readonly string[], answers: readonly Answer[], until: 
   return { asked, heard };
 }
 
-test('a keep-alive that is not answered is followed by others, twice a second; each answer is told', () => {
+test('an unanswered keep-alive is repeated twice a second, and each response is reported', () => {
   const answers = [1, 2, 3].map((asked) => ({ at: 1.2 * SECOND + asked, asked }));
   expect(drive(['a'], answers, 9 * SECOND)).toEqual({ asked: ['0 a', '5 a', '10 a'], heard: ['kept', 'kept', 'kept'] });
 });
 
-test('after an error the next endpoint is asked, half a second later; what was asked before it is forgotten', () => {
+test('after an error, the next endpoint is tried half a second later and earlier responses are ignored', () => {
   const answers = [
     { at: 0.7 * SECOND, asked: 1, error: 'learnerNotSupported' },
     { at: 0.8 * SECOND, asked: 2 },
@@ -74,12 +74,12 @@ test('after an error the next endpoint is asked, half a second later; what was a
   expect(drive(['a', 'b'], answers, 9 * SECOND)).toEqual({ asked: ['0 a', '5 a', '12 b'], heard: ['kept'] });
 });
 
-test('a lease that is gone is told once, whoever else was asked', () => {
+test('an expired lease is reported once, even with several requests in flight', () => {
   const answers = [1, 2, 3].map((asked) => ({ at: 1.2 * SECOND + asked, asked, ttl: 0 }));
   expect(drive(['a'], answers, 9 * SECOND).heard).toEqual(['expired']);
 });
 
-test('who is never answered gives the lease up', () => {
+test('the lease is abandoned if no response ever arrives', () => {
   const { asked, heard } = drive(['a'], [], 20 * SECOND);
   expect(heard).toEqual(['expired']);
   expect(asked).toHaveLength(20);

@@ -1,4 +1,7 @@
-/** `/metrics` and `/debug/vars` of our members beside those of etcd 3.6.14, whose names, kinds, texts, labels and buckets are in testdata/metrics.json. */
+/**
+ * Compares `/metrics` and `/debug/vars` with etcd 3.6.14, whose metric names, types, help texts, labels and buckets are in
+ * testdata/metrics.json.
+ */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { actInline, SECOND } from '../../src/sim/index.ts';
@@ -71,7 +74,7 @@ function leaderOf(terminal: Terminal): number {
   return [1, 2, 3].find((n) => pageOf(terminal, n).values.get('etcd_server_is_leader') === '1') ?? 0;
 }
 
-/** What was done to etcd when its pages were recorded. */
+/** The workload that ran on etcd before its metrics were recorded. */
 function doAsRecorded(terminal: Terminal, leader: number): void {
   const { stage, type, start } = terminal;
   const etcdctl = (line: string) => type(`etcdctl --endpoints n${leader}:2379 ${line}`);
@@ -99,17 +102,17 @@ function doAsRecorded(terminal: Terminal, leader: number): void {
   stage.pass(stage.run.kernel.now + 6 * SECOND);
 }
 
-describe('after what was done to etcd', () => {
+describe('after the recorded workload', () => {
   const terminal = openTerminal(3, { boot: 'etcd' });
   const leader = leaderOf(terminal);
   doAsRecorded(terminal, leader);
   const { families, values } = pageOf(terminal, leader);
 
-  test('every metric has its kind, its text, its labels and its buckets', () => {
+  test('every metric has the same type, help text, labels and buckets', () => {
     for (const [name, family] of families) expect({ name, ...family }).toEqual({ name, ...RECORDED[name] });
   });
 
-  test('none is missing but those that are left out', () => {
+  test('only the documented metrics are missing', () => {
     const missing = Object.keys(RECORDED).filter((name) => !families.has(name));
     const later = [
       'etcd_network_disconnected_peers_total',
@@ -121,7 +124,7 @@ describe('after what was done to etcd', () => {
     expect(LEFT_OUT.filter((pattern) => !missing.some((name) => pattern.test(name)))).toEqual([]);
   });
 
-  test('it counts what etcd has counted', () => {
+  test('counters match those of etcd', () => {
     const counted = {
       etcd_debugging_auth_revision: '1',
       etcd_debugging_lease_granted_total: '1',
@@ -173,7 +176,7 @@ describe('after what was done to etcd', () => {
     expect(Object.fromEntries(Object.keys(counted).map((name) => [name, values.get(name)]))).toEqual(counted);
   });
 
-  test('what was measured adds up', () => {
+  test('measurements are consistent', () => {
     for (const [name, { bounds }] of families) {
       if (bounds === undefined) continue;
       const samples = [...values].filter(([sample]) => sample.startsWith(`${name}_`));
@@ -206,7 +209,7 @@ describe('after what was done to etcd', () => {
     expect(terminal.type(`curl -s -o /dev/null -w '%{http_code}' n${leader}:2379/debug/pprof/`).out).toBe('404');
   });
 
-  test('a peer that goes away is counted, and a promotion that comes too early', () => {
+  test('counts a disconnected peer and a premature promotion', () => {
     const gone = (leader % 3) + 1;
     actInline(terminal.stage.run, { type: 'crash', member: gone });
     terminal.stage.pass(terminal.stage.run.kernel.now + 2 * SECOND);
@@ -227,7 +230,7 @@ describe('after what was done to etcd', () => {
     expect(lost.values.get('etcd_server_learner_promote_failures{Reason="membership: ID not found"}')).toBe('1');
   });
 
-  test('a restarted process counts anew, and not what it reads back', { tags: 'long' }, () => {
+  test('a restart resets counters, and replayed entries are not counted', { tags: 'long' }, () => {
     const { stage, type } = terminal;
     for (const n of [1, 2, 3]) actInline(stage.run, { type: 'crash', member: n });
     stage.pass(stage.run.kernel.now + SECOND);
@@ -254,7 +257,7 @@ describe('after what was done to etcd', () => {
   });
 });
 
-/** What etcd had counted after each line, one after the other: ranges, puts, deletions, transactions. */
+/** etcd's counters after each line: ranges, puts, deletes and transactions. */
 const COUNTED: readonly (readonly [
   line: string,
   stdin: string | undefined,

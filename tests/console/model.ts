@@ -1,6 +1,6 @@
 /**
- * A slow and obvious etcd of one member for replaying sessions: every version of every key in one list, no Raft, a clock
- * that somebody turns. It shares no code with the engine.
+ * A simple reference model of a one-member etcd for replaying sessions: all key versions in one list, no Raft, and a manually
+ * advanced clock. It shares no code with the engine.
  */
 import { type Bytes, type Id64, toId64, ZERO_ID } from '../../src/base/index.ts';
 import type { ConsoleTarget, StreamEvent } from '../../src/console/index.ts';
@@ -25,7 +25,7 @@ import type {
   WatchRequest,
 } from '../../src/engine/server/api/index.ts';
 
-/** Thrown inside the model, answered by it. */
+/** Thrown inside the model and returned as an error response. */
 class Refusal extends Error {
   readonly code: ApiErrorCode;
   constructor(code: ApiErrorCode) {
@@ -218,7 +218,7 @@ export function createModelEtcd(memberHex: string, clientUrl: string, clusterId 
     const batch = new Map<number, WatchEvent[]>();
     for (const version of versions) {
       if (version.revision < watcher.next || version.revision > revision || !inRange(version.event.kv.key, request)) continue;
-      // What stood there before is read at the revision before, which may be compacted.
+      // The previous value is read at the previous revision, which may be compacted.
       const hasBefore = request.prevKv && version.revision > compacted;
       const event = hasBefore ? version.event : { ...version.event, prevKv: undefined };
       const group = isCatchingUp ? revision : version.revision;
@@ -242,7 +242,7 @@ export function createModelEtcd(memberHex: string, clientUrl: string, clusterId 
     return lease;
   };
 
-  /** Who asks, undefined while users are not asked for. */
+  /** The requesting user; undefined while auth is disabled. */
   const userOf = (token: Bytes | undefined): Bytes | undefined => {
     if (!authEnabled) return undefined;
     const user = token === undefined ? undefined : tokens.get(token);

@@ -1,11 +1,11 @@
-/** Lines of guides that fail here as they do in front of a real etcd: the hint names the cause, and what to type. */
+/** Tests lines from tutorials that also fail on a real etcd: the hint must name the cause and what to type instead. */
 import { expect, test } from 'vitest';
 import { utf8Decode } from '../../src/base/index.ts';
 import { Terminal } from '../../src/cli/shell/terminal.ts';
 import { ENGLISH, sayHint } from '../../src/i18n/index.ts';
 import { SECOND } from '../../src/sim/index.ts';
 
-/** What is printed and said of the last paste, in front of one member. */
+/** Returns the output and hints of the last paste, run against one member. */
 async function enter(
   ...texts: readonly string[]
 ): Promise<{ readonly out: string; readonly err: string; readonly hints: string[] }> {
@@ -36,7 +36,7 @@ test.each([
   ],
   ['etcdctl snapshot status a.db --write-out=table', undefined, 'status a.db --write-out=table'],
   ['etcdctl -w table snapshot status a.db', undefined, 'status -w table a.db'],
-])('what etcdctl has lost to etcdutl: %s', async (line, flag, today) => {
+])('a command that moved to etcdutl: %s', async (line, flag, today) => {
   const { out, err, hints } = await enter(line);
   expect(err.trimEnd()).toBe(flag === undefined ? '' : `Error: unknown flag: ${flag}`);
   expect(out).toMatch(/^NAME:\n\s+snapshot - /);
@@ -44,7 +44,7 @@ test.each([
   expect(hints[0]).toMatch(new RegExp(` ${today}$`));
 });
 
-test('the line that is named instead of snapshot restore runs', async () => {
+test('the suggested replacement for snapshot restore runs', async () => {
   const { hints } = await enter('etcdctl --cert=/c snapshot restore a.db --data-dir "my dir"');
   const { err } = await enter('snapshot save a.db', hints[0]?.replace(/^.*Today: /, '') ?? '');
   expect(err).toMatch(/restored snapshot.*"data-dir": "my dir"/);
@@ -64,7 +64,7 @@ test.each([
   expect((await enter(text)).hints).toContain(hint);
 });
 
-test('a member’s start options are named for its own missing files, and for no others', async () => {
+test('the startup options hint appears only for missing etcd configuration files', async () => {
   const options = [expect.stringContaining('A member’s start options are in')];
   for (const line of ['cat /etc/etcd/etcd.conf', 'cat etcd.conf.yml', 'stat /etc/kubernetes/manifests/etcd.yaml'])
     expect((await enter(line)).hints, line).toEqual(options);
@@ -72,7 +72,7 @@ test('a member’s start options are named for its own missing files, and for no
     expect((await enter('echo a > a; echo b > etcd.yaml', line)).hints, line).toEqual([]);
 });
 
-test('functions are taken away, and variables that are exported are shown', async () => {
+test('functions can be unset, and exported variables are listed', async () => {
   const define = 'f() { echo called; }\ng() { echo g; }';
   expect(await enter(define, 'unset -f f')).toEqual({ out: '', err: '', hints: [] });
   expect(await enter(define, 'unset -f f', 'f')).toMatchObject({ out: '', err: expect.stringContaining('unknown command "f"') });
@@ -93,11 +93,11 @@ test.each([
   ['etcdctl $FLAGS gett a', 'Did you mean get?'],
   ['etcdctl --endpoints= get a', '--endpoints names no member. Leave it out, or write --endpoints=n1:2379'],
   ["ENDPOINTS=''; etcdctl --endpoints=$ENDPOINTS get a", '--endpoints names no member. Leave it out, or write --endpoints=n1:2379'],
-])('a variable that nobody has set: %s', async (line, hint) => {
+])('an unset variable: %s', async (line, hint) => {
   expect((await enter(line)).hints).toEqual([hint]);
 });
 
-test('the line that sets it helps, and what is set is not named', async () => {
+test('the suggested assignment fixes the line, and variables that are set are not reported', async () => {
   const line = 'etcdctl --endpoints=$ENDPOINTS put web1 value1';
   const [hint = ''] = (await enter(line)).hints;
   expect(await enter(hint.replace(/^.*first: /, ''), line)).toEqual({ out: 'OK\n', err: '', hints: [] });

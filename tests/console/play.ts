@@ -1,4 +1,4 @@
-/** Plays a recorded session's steps over a model, as tests/recorded/etcdctl/README.md describes them. */
+/** Replays a recorded session against a model, as tests/recorded/etcdctl/README.md describes. */
 import { utf8Decode, utf8Encode } from '../../src/base/index.ts';
 import { type CollectedRun, collectRun, etcdctl } from '../../src/console/index.ts';
 import type { ModelEtcd } from './model.ts';

@@ -1,13 +1,12 @@
 /**
- * Whatever is typed: lines as people type them and as nobody would. Every command and flag with values that fit and that do not, in every
- * quoting, what `txn` and `watch` read, curl, a shell's words, and any of it spoiled (grammar.ts). Sessions of 25 random lines run through the
- * shell, over a model of etcd that refuses calls in half of them, with standard input, time, Ctrl-D and Ctrl-C. No line throws, waits for a
- * time that has passed, or goes round in circles; one that fails says so in the words of etcdctl, its library, curl or a shell, with an exit
- * code of 0 to 255; what is asked for as JSON is JSON.
+ * Fuzzes the console with valid and malformed lines from grammar.ts. Sessions of 25 random lines run against a model of etcd that
+ * rejects calls in half of them, with standard input, time, Ctrl-D and Ctrl-C. No line may throw, wait for a time in the past, or
+ * loop forever. A failing line must print an error of etcdctl, its library, curl or a shell and exit with 0 to 255, and JSON output
+ * must parse.
  *
- *     CONSOLE_LINES=500000 CONSOLE_SEED=21 npm run test:unit -- tests/console/random.test.ts
+ * To run more lines or another seed:
  *
- * types other lines than a pass of all tests does, or more.
+ * CONSOLE_LINES=500000 CONSOLE_SEED=21 npm run test:unit -- tests/console/random.test.ts
  *
  * @module-tag long
  */
@@ -30,7 +29,7 @@ const LINES = Number(process.env.CONSOLE_LINES ?? 10_000);
 const SEED = Number(process.env.CONSOLE_SEED ?? 20);
 const LINES_OF_A_SESSION = 25;
 const SECOND = 1_000_000;
-/** A line that makes more of them than this goes round in circles. */
+/** A line that exceeds this count is considered to loop forever. */
 const MOST_EFFECTS = 200_000;
 
 const REFUSALS: readonly ApiErrorCode[] = [
@@ -54,7 +53,7 @@ const REFUSALS: readonly ApiErrorCode[] = [
 
 interface Session {
   readonly lines: readonly { readonly line: string; readonly typed: readonly string[] }[];
-  /** Which calls are refused, and how: one in so many, from the list above; none at 0. */
+  /** Which calls are rejected: one in every n, with an error from the list above; none if n is 0. */
   readonly refuseOneIn: number;
   readonly refusal: number;
 }
@@ -68,7 +67,7 @@ const SESSION: fc.Arbitrary<Session> = fc.record({
   refusal: fc.nat(REFUSALS.length - 1),
 });
 
-/** What etcdctl, its library, curl and a shell begin a line on standard error with. */
+/** The prefixes of error lines from etcdctl, its library, curl and a shell. */
 const FORMS = [
   /^bash: \S+: command not found$/, // a blank in etcdctl leaves the name of a program that runs elsewhere
   /^bash: (?:line 1: )?syntax error(?:: unexpected end of file$| near unexpected token `)/, // PowerShell's backquotes and `$A=`
@@ -87,14 +86,14 @@ const FORMS = [
   /^Usage:$/,
 ];
 
-/** A target that may refuse, and counts. */
+/** A target that counts calls and may reject them. */
 function doubting(
   model: ModelEtcd,
   { refuseOneIn, refusal }: Session,
 ): { readonly target: ConsoleTarget; newLine(line: string): void } {
   let calls = 0;
   let effects = 0;
-  /** A mirror of itself has no end: where answers take no time, it would not even let time pass. */
+  /** A mirror into its own prefix never ends, and with instant responses it would not even let time advance. */
   let latency = 0;
   const count = () => {
     if (++effects > MOST_EFFECTS) throw new Error('it goes round in circles');
@@ -129,7 +128,7 @@ function doubting(
   };
 }
 
-/** Types a line and sees it to its end. */
+/** Submits a line and runs it to completion. */
 function runLine(shell: Shell, model: ModelEtcd, { line, typed }: Session['lines'][number]): void {
   const rest = [...typed];
   shell.submit(line);
@@ -150,12 +149,12 @@ function runLine(shell: Shell, model: ModelEtcd, { line, typed }: Session['lines
   }
 }
 
-/** Something outside of it can still bring it on: no time that it waits for has passed. */
+/** Whether an external event can still resume the command: it does not wait for a time in the past. */
 function canEnd(waiting: Waiting | undefined, now: number): boolean {
   return waiting !== undefined && !('until' in waiting && waiting.until !== undefined && waiting.until <= now);
 }
 
-/** What is wrong with what a line printed; undefined: nothing. */
+/** Describes a problem with a line's output; undefined if there is none. */
 function faultOf(
   lines: readonly SessionLine[],
   exit: { readonly code: number | undefined } | undefined,
@@ -174,7 +173,7 @@ function faultOf(
   const said = texts.filter((one) => one.kind === 'stderr' && one.text !== '' && !isAside(one.text));
   const [first] = said;
   if (first !== undefined && !FORMS.some((form) => form.test(first.text))) return `it says ${JSON.stringify(first.text)}`;
-  // Programs that are not etcdctl fail in silence.
+  // Programs other than etcdctl may fail silently.
   if (exit.code !== 0 && texts.length === 0 && !/false|exit|curl|sh/.test(line))
     return `it fails with ${exit.code} and says nothing`;
   return undefined;
@@ -217,7 +216,7 @@ test(`${LINES} lines at the prompt, seed ${SEED}`, { timeout: 60 * LINES }, () =
   );
   if (process.env.CONSOLE_LINES !== undefined)
     console.log(`${succeeded} lines succeeded, ${failed} failed, ${interrupted} were interrupted`);
-  // The generator is worth its time only while much of it works, and much does not.
+  // The generator is useful only if many lines succeed and many fail.
   expect(succeeded / LINES).toBeGreaterThan(0.1);
   expect(failed / LINES).toBeGreaterThan(0.2);
   expect(interrupted).toBeGreaterThan(0);

@@ -1,6 +1,6 @@
 /**
- * etcdctl's recorded answers, word for word. First every command of every session that etcdctl answers without a server
- * (help, usage errors); then whole sessions against a model of a one-member etcd, as far as they keep to what it knows.
+ * Compares output with recordings of etcdctl: first every command that needs no server (help, usage errors), then whole sessions
+ * against a one-member model, up to the first step that the model does not support.
  */
 import { describe, expect, test } from 'vitest';
 import { ZERO_ID } from '../../src/base/index.ts';
@@ -12,7 +12,7 @@ import { answering, loadNormalize, loadSession, type RecordedCommand, type Recor
 const normalize = await loadNormalize();
 const header = { clusterId: ZERO_ID, memberId: ZERO_ID, revision: 1, raftTerm: 1 };
 
-/** Success with nothing in it. */
+/** An empty successful result. */
 function emptyAnswer(request: UnaryRequest): CallOutcome {
   switch (request.type) {
     case 'range':
@@ -64,7 +64,7 @@ describe('without a server', () => {
       }
     });
   }
-  test('compared what there is to compare', () => {
+  test('compares enough commands', () => {
     expect(compared.length).toBeGreaterThan(100);
   });
 });
@@ -74,7 +74,7 @@ function isBeyond(step: RecordedStep): boolean {
   return step.http !== undefined || step.member !== undefined;
 }
 
-/** Sessions that the model does not stand for, and why. */
+/** Sessions that the model cannot replay, with the reasons. */
 const LEFT_OUT: Readonly<Record<string, string>> = {
   'nospace.json': 'the model has no quota',
   'space.json': 'the model has no quota',
@@ -112,7 +112,7 @@ describe('against a model of etcd', () => {
       total += actual.length;
     });
   }
-  test('played what there is to play', () => {
+  test('replays enough steps', () => {
     expect(total).toBeGreaterThan(900);
   });
 });

@@ -1,4 +1,7 @@
-/** The interpreter (interrupts, waiting, standard input) and the session: scrollback, history, queue, over a target by hand. */
+/**
+ * Tests the interpreter (interrupts, wait states, standard input) and the session (scrollback, history, queue) with a manual
+ * target.
+ */
 import { describe, expect, test } from 'vitest';
 import { toId64, ZERO_ID } from '../../src/base/index.ts';
 import {
@@ -20,7 +23,7 @@ interface Open {
   cancelled: boolean;
 }
 
-/** A target that answers when it is told to. */
+/** A target whose responses are triggered by the test. */
 function byHand() {
   let time = 1_000_000;
   const calls: Open[] = [];
@@ -47,7 +50,7 @@ const putOk: CallOutcome = { ok: true, response: { type: 'put', header, prevKv: 
 const options = { env: {}, endpoints: ['n1:2379'] };
 
 describe('the interpreter', () => {
-  test('tells what a program waits for, and until when', () => {
+  test('reports the wait state and deadline of a program', () => {
     const { target, calls } = byHand();
     const run = collectRun(etcdctl(['put', 'k', 'v'], options), target, '', false);
     expect(run.running.waiting()).toEqual({
@@ -62,7 +65,7 @@ describe('the interpreter', () => {
     expect([run.stdout, run.exit]).toEqual(['OK\n', { code: 0, signal: undefined }]);
   });
 
-  test('an interrupt ends a program and takes its call and streams back', () => {
+  test('an interrupt ends a program and cancels its call and streams', () => {
     const { target, calls, streams } = byHand();
     const put = collectRun(etcdctl(['put', 'k', 'v'], options), target, '', false);
     put.running.interrupt();
@@ -124,7 +127,7 @@ describe('a session', () => {
     expect(texts(shell).slice(-2)).toEqual(['stdout: etcdctl version: 3.6.14', 'stdout: API version: 3.6']);
   });
 
-  test('Ctrl-C ends the command and forgets the queue; at the prompt it drops what was typed', () => {
+  test('Ctrl-C ends the command and clears the queue; at the prompt it clears the input', () => {
     const { target } = byHand();
     const shell = createShell(target, ['n1:2379'], {}, () => {});
     shell.submit('watch a\nversion');
@@ -136,7 +139,7 @@ describe('a session', () => {
     expect(shell.state().input).toBe('');
   });
 
-  test('one that was kept goes on with what was under way, and its lines come again under their numbers', () => {
+  test('a restored session reruns its running command and reuses the line numbers', () => {
     const { target, streams } = byHand();
     const shell = createShell(target, ['n1:2379'], {}, () => {});
     shell.submit('version\nwatch a\nput b 2');
@@ -162,7 +165,7 @@ describe('a session', () => {
     expect(shell.state().history).toEqual(['put k']);
   });
 
-  test('a password is nowhere but in the call', () => {
+  test('a password appears only in the request', () => {
     const { target, calls } = byHand();
     const shell = createShell(target, ['n1:2379'], {}, () => {});
     shell.submit('user add bob');
@@ -195,7 +198,7 @@ describe('a session', () => {
     expect(JSON.stringify(shell.state())).not.toMatch(/s3cret|t0ken/);
   });
 
-  test('what was pasted behind a command that reads is what it reads, up to its end; the rest are commands again', () => {
+  test('a command reads the pasted lines it needs, and the remaining lines run as commands', () => {
     const { target, calls } = byHand();
     const shell = createShell(target, ['n1:2379'], {}, () => {});
     shell.submit('txn\nvalue("a") = "1"\n\nput a 2\n\n\nversion\n');
@@ -218,7 +221,7 @@ describe('a session', () => {
     expect(shell.state()).toMatchObject({ queue: [], history: ['txn', 'version', 'put a'] });
   });
 
-  test('a carriage return begins the line anew, as a progress bar does', () => {
+  test('a carriage return restarts the line, as in a progress bar', () => {
     const { target, streams } = byHand();
     const shell = createShell(target, ['n1:2379'], {}, () => {});
     shell.submit('watch a');
@@ -269,7 +272,7 @@ describe('a session', () => {
     expect(shell.state().lines).toEqual([]);
   });
 
-  test('a hint is told with what is known of the cluster then, and of the member that localhost is', () => {
+  test('a hint is enriched with the current cluster state and the localhost member', () => {
     const { target, calls } = byHand();
     const trouble = { is: 'stopped', name: 'n1', ask: 'n2' } as const;
     const owns: (string | undefined)[] = [];
@@ -302,7 +305,7 @@ describe('a session', () => {
     expect(shell.state().running?.waiting).toMatchObject({ endpoints: ['n3:2379'] });
   });
 
-  test('$? is how the line before ended', () => {
+  test('$? is the exit code of the previous line', () => {
     const { target } = byHand();
     const shell = createShell(target, ['n1:2379'], {}, () => {});
     for (const line of ['echo $?', 'exit 7', 'echo $?', "echo '$?' \\$?", 'watch a']) shell.submit(line);
@@ -316,7 +319,7 @@ describe('a session', () => {
     ]);
   });
 
-  test('a cut forgets what came later and interrupts what runs', () => {
+  test('a cut drops later lines and interrupts the running command', () => {
     const { target, streams, pass } = byHand();
     const shell = createShell(target, ['n1:2379'], {}, () => {});
     shell.submit('version');
@@ -329,7 +332,7 @@ describe('a session', () => {
     expect(shell.state().finished.map((done) => done.line)).toEqual(['version']);
   });
 
-  test('ten thousand lines of output and a thousand pasted lines are no trouble', { tags: 'long' }, () => {
+  test('handles ten thousand output lines and a thousand pasted lines', { tags: 'long' }, () => {
     const { target, streams } = byHand();
     const shell = createShell(target, ['n1:2379'], {}, () => {});
     shell.submit('version\n'.repeat(1000));
@@ -342,7 +345,7 @@ describe('a session', () => {
     expect(shell.state().lines.at(-1)).toMatchObject({ kind: 'stdout', text: '', open: false });
   });
 
-  test('what a command that was cut away says later belongs to no other', () => {
+  test('late output of a cut command is not attributed to another', () => {
     const { target, calls } = byHand();
     const shell = createShell(target, ['n1:2379'], {}, () => {});
     const kv = { key: 'x/1', value: '', createRevision: 3, modRevision: 3, version: 1, lease: ZERO_ID };

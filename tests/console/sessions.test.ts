@@ -1,6 +1,6 @@
 /**
- * What the recordings do not show: interrupts, locks and elections between clients, several endpoints at once, files, programs
- * that run programs. Every answer was asked of a real etcdctl 3.6.14.
+ * Tests behaviour that the recordings do not cover: interrupts, locks and elections between clients, several endpoints, files and
+ * child programs. The expected output came from a real etcdctl 3.6.14.
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
@@ -38,7 +38,7 @@ function ask(model: ModelEtcd, line: string, stdin = ''): string {
 const wait = (model: ModelEtcd, seconds: number) => model.pass(model.now() + seconds * SECOND);
 
 describe('locks', () => {
-  test('Ctrl-C releases what is held, and the next one has it', () => {
+  test('Ctrl-C releases the lock, and the next waiter acquires it', () => {
     const model = newModel();
     const first = start(model, 'lock L');
     wait(model, 1);
@@ -51,7 +51,7 @@ describe('locks', () => {
     expect(ask(model, 'get L/ --prefix --keys-only').trim()).toBe(utf8Decode(second.stdout).trim());
   });
 
-  test('Ctrl-C while waiting takes its key back', () => {
+  test('Ctrl-C while waiting deletes the key', () => {
     const model = newModel();
     start(model, 'lock L');
     const waiting = start(model, 'lock L');
@@ -61,7 +61,7 @@ describe('locks', () => {
     expect(ask(model, 'get L/ --prefix --count-only -w fields')).toContain('"Count" : 1\n');
   });
 
-  test('a revoked lease ends what hangs on it, at the next keep-alive', () => {
+  test('a revoked lease ends the commands that use it at the next keep-alive', () => {
     const model = newModel();
     const lock = start(model, 'lock M');
     wait(model, 1);
@@ -97,7 +97,7 @@ describe('locks', () => {
     expect(ask(model, 'get L/ --prefix')).toBe('');
   });
 
-  test('programs that are not there', () => {
+  test('unknown programs', () => {
     const model = newModel();
     expect(ask(model, 'lock L ls')).toBe('Error: exec: "ls": executable file not found in $PATH\n');
     expect(ask(model, 'lock L ./run')).toBe('Error: fork/exec ./run: no such file or directory\n');
@@ -105,7 +105,7 @@ describe('locks', () => {
 });
 
 describe('elections', () => {
-  test('candidates follow one another, and who listens sees each', () => {
+  test('candidates are elected in turn, and a listener sees each', () => {
     const model = newModel();
     const first = start(model, 'elect E v1');
     wait(model, 1);
@@ -151,7 +151,7 @@ test('a second Ctrl-C ends what cannot be released', () => {
 describe('several endpoints', () => {
   const both = `--endpoints=n9:2379,${ENDPOINT}`;
 
-  test('health is asked of all at once: the whole takes as long as the slowest', () => {
+  test('health checks all endpoints concurrently, so it takes as long as the slowest', () => {
     const model = newModel();
     const run = start(model, `endpoint health ${both},n8:2379 -w json`);
     model.pass(model.now() + 60 * SECOND, () => run.exit !== undefined);
@@ -166,7 +166,7 @@ describe('several endpoints', () => {
     expect((run.until ?? 0) - run.since).toBeLessThan(5.1 * SECOND);
   });
 
-  test('status, hash and defrag go on behind one that does not answer', () => {
+  test('status, hash and defrag continue after an endpoint that does not respond', () => {
     const model = newModel();
     expect(ask(model, `endpoint hashkv ${both}`)).toBe(
       `${ENDPOINT}, 3836316991, 1\nFailed to get the hash of endpoint n9:2379 (context deadline exceeded)\nError: context deadline exceeded\n`,
@@ -187,14 +187,14 @@ test('variables are set and unset as a shell does it', () => {
   expect(shell.state().lines.every(({ kind }) => kind === 'echo')).toBe(true);
 });
 
-test('snapshot save hands out a file', () => {
+test('snapshot save delivers a file', () => {
   const model = newModel();
   const files: [string, string][] = [];
   const shell = createShell(model, [ENDPOINT], { save: (name, data) => files.push([name, data]) }, () => {});
   shell.submit('snapshot save /tmp/s.db');
   expect(files).toEqual([['s.db', 'SNAP']]);
   const lines = shell.state().lines.map((line) => ('text' in line ? line.text : line.kind));
-  // What can be done with it is said beside it, and where somebody looks for what etcdctl had.
+  // The restore hint appears after saving, and for the commands that moved to etcdutl.
   expect(lines.slice(-3)).toEqual(['Snapshot saved at /tmp/s.db', 'Server version 3.6.0', 'hint']);
   const hinted = () => shell.state().lines.flatMap((line) => (line.kind === 'hint' ? [line.hint.code] : []));
   shell.submit('snapshot restore s.db');
@@ -206,7 +206,7 @@ test('snapshot save hands out a file', () => {
   );
 });
 
-test('lines of a watch are known by the revision of their event', () => {
+test('watch output lines carry the revision of their event', () => {
   const model = newModel();
   const shell = createShell(model, [ENDPOINT], {}, () => {});
   shell.submit('watch a --prefix');
@@ -256,7 +256,7 @@ describe('interactive watch', () => {
     });
   });
 
-  test('a cancelled watch is told of, and the others go on', () => {
+  test('a cancelled watch is reported, and the others continue', () => {
     const model = newModel();
     for (const value of ['1', '2', '3']) ask(model, `put a ${value}`);
     ask(model, 'compaction 4');
@@ -269,7 +269,7 @@ describe('interactive watch', () => {
   });
 });
 
-test('a shell of a few words', () => {
+test('simple sh -c scripts', () => {
   const model = newModel();
   expect(ask(model, 'echo a  "b  c"')).toBe('a b  c\n');
   expect(outcome(start(model, 'exit 7')).exit).toBe(7);

@@ -1,6 +1,6 @@
 /**
- * Which key a line is about, with every flag of put, get and del in each way to write it: a flag's value is never taken for the key. Where the
- * command comes to ask the cluster, what it asks for has the last word.
+ * Tests keyOfLine with every flag of put, get and del in every notation: a flag's value is never taken for the key, and the result
+ * matches the request that the command sends.
  */
 import { describe, expect, it } from 'vitest';
 import { compileLine, keyOfLine, type Reply } from '../../src/console/index.ts';
@@ -14,7 +14,7 @@ const COMMANDS = [
   { name: 'del', words: 'color', flags: Object.values(DEL) },
 ] as const;
 const MANY: readonly FlagSpec[] = [GET.prefix, GET.fromKey, DEL.prefix, DEL.fromKey];
-/** Values that the commands take, where not any will do. */
+/** Valid values for flags that do not accept arbitrary text. */
 const VALUES = new Map<FlagSpec, string>([
   [GLOBAL.writeOut, 'json'],
   [GLOBAL.user, 'root:secret'],
@@ -33,7 +33,7 @@ function spellings(flag: FlagSpec): readonly string[] {
   return [kind === 'bool' ? `--${name}` : `--${name} ${value}`, `--${name}=${value}`, ...short];
 }
 
-/** What a line asks the cluster for, after any log-in; undefined where it ends before. */
+/** Returns the request that a line sends after any authentication; undefined if it exits first. */
 function requestOf(line: string): UnaryRequest | undefined {
   const { program } = compileLine(line, { env: {}, endpoints: ['n1:2379'] });
   let reply: Reply = { type: 'done' };
@@ -54,7 +54,7 @@ describe.each(COMMANDS)('$name', ({ name, words, flags }) => {
   const lines = all.flatMap((flag) =>
     spellings(flag).flatMap((written) => {
       const around = [`${name} ${written} ${words}`, `${name} ${words} ${written}`, `etcdctl ${name} ${written} -- ${words}`];
-      // etcdctl knows a command's own flags only behind its name.
+      // etcdctl recognizes a command's own flags only after its name.
       return (GLOBAL_FLAGS.includes(flag) ? [...around, `${written} ${name} ${words}`] : around).map((line) => ({ line, flag }));
     }),
   );
@@ -63,7 +63,7 @@ describe.each(COMMANDS)('$name', ({ name, words, flags }) => {
     for (const { line, flag } of lines) expect([line, keyOfLine(line)]).toEqual([line, MANY.includes(flag) ? undefined : 'color']);
   });
 
-  it('asks for what it is about', () => {
+  it('matches the key in the request', () => {
     let asked = 0;
     for (const { line } of lines) {
       const request = requestOf(line);

@@ -1,4 +1,4 @@
-/** What the console's tests share: the recordings, a scripted target, and one run from words to output. */
+/** Helpers for the console's tests: loading recordings, a scripted target, and running one command. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { utf8Decode, utf8Encode } from '../../src/base/index.ts';
 import { type CommandOptions, type ConsoleTarget, collectRun, etcdctl, type Hint } from '../../src/console/index.ts';
@@ -72,7 +72,7 @@ export function loadSession(file: string): RecordedSession {
   return JSON.parse(readFileSync(new URL(`sessions/${file}`, RECORDED), 'utf8')) as RecordedSession; // our own recordings
 }
 
-/** What a command came to, as a record has it. */
+/** A command's result in the format of the recordings. */
 export interface Ran {
   readonly stdout: string;
   readonly stderr: string;
@@ -85,7 +85,7 @@ export interface Ran {
 
 const noHandle = { id: undefined, cancel: () => {} };
 
-/** Virtual µs after which the time of {@link answering} stands still: whoever still waits then waits for ever. */
+/** Virtual µs after which the clock of {@link answering} stops, so anything still waiting waits forever. */
 const END_OF_TIME = 3600_000_000;
 
 /** A target that answers every call at once, opens streams that stay silent, and lets time pass only in sleeps, for an hour. */

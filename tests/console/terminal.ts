@@ -1,4 +1,4 @@
-/** Lines at a prompt in front of a real cluster of ours, in virtual time. */
+/** Runs console lines against a simulated cluster in virtual time. */
 import { utf8Decode, utf8Encode } from '../../src/base/index.ts';
 import { createStage, type Stage } from '../../src/cli/transcript/stage.ts';
 import { atHome, type CollectedRun, collectRun, compileLine, type Hint, memberAt } from '../../src/console/index.ts';
@@ -52,7 +52,7 @@ export function pass({ stage }: Terminal, seconds: number): void {
   stage.pass(stage.run.kernel.now + seconds * SECOND);
 }
 
-/** Printed words, or how a line failed. */
+/** Returns a line's output, or a description of its failure. */
 export function ask({ type }: Terminal, line: string, stdin = ''): string {
   const { out, err, exit } = type(line, 30, stdin);
   return exit === 0 ? out : (err.split('\n').find((text) => text.startsWith('Error: ')) ?? `exit ${exit}`);

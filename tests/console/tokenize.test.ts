@@ -1,4 +1,4 @@
-/** Words of a line by the shell's rules: examples of each rule, and quoting that always reads back. */
+/** Tests the tokenizer with examples of each quoting rule, and checks that quoted words round-trip. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { quoteWord, tokenize } from '../../src/console/index.ts';
@@ -58,7 +58,7 @@ describe('words', () => {
   });
 });
 
-describe('what is no command', () => {
+describe('syntax errors', () => {
   test.each<[string, unknown]>([
     ["put a 'b", { code: 'unclosedQuote', quote: "'", at: 6 }],
     ['put a "b\\"', { code: 'unclosedQuote', quote: '"', at: 6 }],

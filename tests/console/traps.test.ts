@@ -1,12 +1,12 @@
 /**
- * Traps: what etcd does and hardly anybody expects who builds it again. Here are those that can be walked into from a console, each by its
- * name; those behind it are in tests/engine/server. tests/tooling/checklists.test.ts sees that none is missing.
+ * Tests surprising etcd behaviours that reimplementations tend to miss and that are visible from a console. The others are in
+ * tests/engine/server. tests/tooling/checklists.test.ts checks by name that none is missing.
  */
 import { expect, test } from 'vitest';
 import { actInline, SECOND } from '../../src/sim/index.ts';
 import { openTerminal, type Terminal } from './terminal.ts';
 
-/** What lines come to, one after the other; the first word of a refusal is its exit code. */
+/** Runs lines in order and returns their output. The first word of an error is its exit code. */
 function say({ type }: Terminal, ...lines: readonly (string | readonly [line: string, stdin: string])[]): string[] {
   return lines.map((entry) => {
     const [line, stdin] = typeof entry === 'string' ? [entry, ''] : entry;
@@ -51,7 +51,7 @@ test('trap, one revision a transaction: and none for one that changes nothing', 
   expect(moves('put a --ignore-value')).toBe(0);
 });
 
-test('trap, what is counted: all that there is, whatever the limit; a header tells the current revision', () => {
+test('trap, what is counted: the count ignores the limit, and the header has the current revision', () => {
   const terminal = openTerminal(1);
   say(terminal, 'put a1 1', 'put a2 2', 'put a3 3');
   const read = (line: string) => {
@@ -75,7 +75,7 @@ test('trap, the compact revision: it can be read, and not be compacted to again'
   ]);
 });
 
-test('trap, comparing what is absent: nothing holds of its value; all else of it is 0', () => {
+test('trap, comparing what is absent: every value comparison fails, and the other fields are 0', () => {
   const terminal = openTerminal(1);
   say(terminal, 'put yes 1', 'put no 1');
   const holds = (compare: string) => say(terminal, txn('get yes', 'get no', compare))[0]?.startsWith('SUCCESS');
@@ -100,7 +100,7 @@ test('trap, one put a key: in a branch, and no deletion there, in whichever orde
   ).toEqual([DUPLICATE, DUPLICATE, DUPLICATE, DUPLICATE, DUPLICATE, 'SUCCESS\n\n0\n\n0\n', 'SUCCESS\n\nOK\n']);
 });
 
-test('trap, the branch not taken: what is wrong there does not matter; in the other it undoes all', () => {
+test('trap, the branch not taken: its errors are ignored; an error in the taken branch undoes everything', () => {
   const terminal = openTerminal(1);
   say(terminal, 'put a 1');
   const wrong = ['get a --rev=100', 'put b 1 --lease=1234', 'put nothing --ignore-value'];
@@ -146,7 +146,7 @@ test('trap, one response a revision: a watch may begin at the compact revision, 
   expect(fields).toEqual([['created'], ['canceled', 'compact_revision']]);
 });
 
-test('trap, progress of a watch: who asks for progress is told once for all watches of the stream, by the number -1', () => {
+test('trap, progress of a watch: one response covers all watches of the stream, with watch ID -1', () => {
   const terminal = openTerminal(1);
   say(terminal, 'put a 1');
   const create = (more: string) => `{"create_request":{"key":"YQ=="${more}}}`;
@@ -158,7 +158,7 @@ test('trap, progress of a watch: who asks for progress is told once for all watc
       .map((line) => JSON.parse(line).result)
       .filter((result) => result.created !== true);
   expect(ask(create('') + create(''))).toMatchObject([{ watch_id: '-1', header: { revision: '2' } }]);
-  // Whatever else is asked on the stream: a real 3.6.14 has one answer for each question.
+  // A real etcd 3.6.14 sends one response per progress request, regardless of other requests on the stream.
   const idsOf = (body: string) => ask(body).map(({ watch_id, canceled }) => [watch_id ?? '0', canceled ?? false]);
   const progress = '{"progress_request":{}}';
   expect(idsOf(create('') + progress)).toEqual([
@@ -173,7 +173,7 @@ test('trap, progress of a watch: who asks for progress is told once for all watc
     ['-1', false],
     ['0', true],
   ]);
-  // One that waits for a revision to come is behind.
+  // A watch on a future revision counts as unsynced.
   expect(ask(create('') + create(',"start_revision":"1"')).filter(({ events }) => events === undefined)).toEqual([]);
 });
 
@@ -192,7 +192,7 @@ test('trap, headers: the member that answered; no revision with members, and not
   expect(JSON.parse(out).responses).toEqual([{ Response: { response_put: { header: { revision: 2 } } } }]);
 });
 
-test('trap, nothing printed: where nothing is found; and how commands exit', () => {
+test('trap, nothing printed: empty results, and exit codes', () => {
   const terminal = openTerminal(1);
   say(terminal, 'put a 1');
   expect(say(terminal, 'get nothing', 'get a --keys-only', txn('get a\nget nothing\nput b 1'))).toEqual([
@@ -207,7 +207,7 @@ test('trap, nothing printed: where nothing is found; and how commands exit', () 
   ).toEqual(['128', '128', '3', '4', '1']);
 });
 
-test('trap, ids: hex as they are, of leases 16 digits, of new members padded with blanks; in JSON decimal', () => {
+test('trap, ids: plain hex, 16 digits for leases, space-padded for new members, decimal in JSON', () => {
   const terminal = openTerminal(1);
   const small = 'n6=http://n6:2380';
   const [granted = '', added = ''] = say(terminal, 'lease grant 100', `member add n6 --learner --peer-urls=${small.slice(3)}`);
@@ -308,7 +308,7 @@ test('trap, attempts that are logged: one that failed, before the error, and als
   expect(failed.map((line) => line.slice(0, 8))).toEqual(['{"level"', 'Error: c']);
   const lease = terminal.type('--endpoints=n2:2379 put a 1 --lease=1234').err.trimEnd().split('\n');
   expect(lease.map((line) => line.slice(0, 8))).toEqual(['{"level"', 'Error: e']);
-  // The process dies with the question: it is asked again elsewhere, and answered.
+  // The member crashes during the request, so the client retries on another one.
   terminal.type('--endpoints=n2:2379 put a 1');
   const read = terminal.start('--endpoints=n3:2379,n2:2379 get a');
   actInline(terminal.stage.run, { type: 'crash', member: 3 });

@@ -1,6 +1,6 @@
 /**
- * Help where `txn` reads an operation: etcdctl shows it in its library's own layout and then waits for an operation that never comes.
- * Asked of a real etcdctl 3.6.14; what commands do is said in our words, so that it is not among the recordings.
+ * Tests help requested in place of a `txn` operation: etcdctl prints cobra's layout and then blocks forever. The behaviour was
+ * observed from a real etcdctl 3.6.14. It is not in the recordings because the command descriptions differ.
  */
 import { expect, test } from 'vitest';
 import { openTerminal } from './terminal.ts';
@@ -14,7 +14,7 @@ const DEL = 'Usage:\n   del [options] <key> [range_end] [flags]\n\nFlags:\n';
 const ALL = 'Usage:\n   [command]\n\nAvailable Commands:\n  del ';
 
 test.each(['del --help', 'del -h', 'del a -h', 'del --help=true a', 'help del', 'help del put'])(
-  '%s is shown, and no more',
+  '%s prints help and nothing else',
   (line) => {
     const { out, err, exit } = typed(line);
     expect({ err, exit }).toEqual({ err: '', exit: undefined });
@@ -32,13 +32,13 @@ test.each(['-h x', '--help get', '-- get a'])('%s asks for help on all of them',
   );
 });
 
-test('a topic that is none is told apart, and waited for as well', () => {
+test('an unknown topic is reported, and also blocks', () => {
   const { out, err, exit } = typed('help nothing');
   expect({ out, exit }).toEqual({ out: '', exit: undefined });
   expect(err.startsWith(`Unknown help topic [\`nothing\`]\n${ALL}`)).toBe(true);
 });
 
-test('a flag that is none is an error, even beside one that asks for help', () => {
+test('an unknown flag is an error, even next to a help flag', () => {
   for (const [line, usage] of [
     ['del --bogus', DEL],
     ['del -h --bogus', DEL],

@@ -1,4 +1,4 @@
-/** What is pasted from the shells of Windows, and from the source of a web page: it means what it meant there, or nothing of it runs. */
+/** Tests text pasted from Windows shells and from HTML source: it either keeps its original meaning or none of it runs. */
 import { expect, test } from 'vitest';
 import { Terminal } from '../../src/cli/shell/terminal.ts';
 import { ENGLISH, sayHint } from '../../src/i18n/index.ts';
@@ -52,7 +52,7 @@ test.each<[string, Record<string, string>]>([
   expect(await prompt.store()).toEqual(store);
 });
 
-test('variables of Windows last from one line to the next', async () => {
+test('Windows variables persist between lines', async () => {
   const prompt = openPrompt();
   for (const line of ['set KEY=a', '$env:VALUE = "1 2"', 'etcdctl put %KEY% $env:VALUE', 'date +%Y-%m-%dT%H:%M:%SZ'])
     await prompt.paste(line);
@@ -60,7 +60,7 @@ test('variables of Windows last from one line to the next', async () => {
 });
 
 test.each(['set V=a b', 'set J={"a":1}', 'set /a N=1+2', 'set /p V=Which?'])(
-  'a value that would be other words in cmd is refused: %s',
+  'a cmd value that cannot be translated is rejected: %s',
   async (line) => {
     const prompt = openPrompt();
     const name = /(\w)=/.exec(line)?.[1];
@@ -71,7 +71,7 @@ test.each(['set V=a b', 'set J={"a":1}', 'set /a N=1+2', 'set /p V=Which?'])(
   },
 );
 
-/** What is said of a paste with a write in front of it. */
+/** Returns the messages for a paste that is preceded by a write. */
 async function refused(text: string): Promise<string> {
   const said: string[] = [];
   const terminal = new Terminal({
@@ -101,11 +101,11 @@ test.each([
   ['Get-Content a.txt | etcdctl put a', 'Get-Content'],
   ['.\\etcdctl get a | Select-String b', 'Select-String'],
   ['etcdctl put a (Get-Date)', 'Get-Date'],
-])('the rest of PowerShell is named: %s', async (text, found) => {
+])('other PowerShell syntax is reported: %s', async (text, found) => {
   expect(await refused(text)).toMatch(`${found} is for PowerShell`);
 });
 
-test('what a bash has as well is left to it', async () => {
+test('syntax that bash also has is left to the shell', async () => {
   const prompt = openPrompt();
   const entered = await prompt.paste(
     [
@@ -141,11 +141,11 @@ test.each([
   ['etcdctl put a `\n  1', 'A ` at the end of a line is how PowerShell goes on in the next one. Type \\'],
   ['etcdctl put a `\n  1 `\n  --prev-kv', 'A ` at the end of a line is how PowerShell goes on in the next one. Type \\'],
   ['etcdctl put a ^\n  1', 'A ^ at the end of a line is how cmd goes on in the next one. Type \\'],
-])('a sign that was written in another way is named: %s', async (text, hint) => {
+])('an escaped or foreign character is reported: %s', async (text, hint) => {
   expect(await refused(text)).toContain(hint);
 });
 
-test('a quote that is doubled inside another is one', async () => {
+test('a doubled quote inside quotes is one quote', async () => {
   const prompt = openPrompt();
   await prompt.paste(
     "PS C:\\> etcdctl put a 'it''s'\nPS C:\\> etcdctl put b \"say \"\"hi\"\" now\"\nPS C:\\> $c = 'c''d'; etcdctl put c $c",

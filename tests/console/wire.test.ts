@@ -1,5 +1,4 @@
-// Protocol buffers by the table of messages: bytes that a real etcdctl printed come back as they were, and whatever a stranger sends is read or
-// refused.
+// Tests the protobuf codec: bytes from a real etcdctl round-trip, and arbitrary input is decoded or rejected without throwing.
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -18,7 +17,7 @@ const TYPES: Readonly<Record<string, Message<Answer>>> = {
   txn: RESPONSES.txn,
 };
 
-test('what etcdctl printed, read and written, is the same', () => {
+test('bytes printed by etcdctl round-trip', () => {
   const path = new URL('../recorded/etcdctl/golden/protobuf.json', import.meta.url);
   const golden = JSON.parse(readFileSync(path, 'utf8')) as readonly { readonly args?: readonly string[]; readonly hex?: string }[];
   const known = golden.flatMap(({ args, hex }) => {
@@ -32,7 +31,7 @@ test('what etcdctl printed, read and written, is the same', () => {
   }
 });
 
-test('any message comes back as it was, in as many bytes as are said', { tags: 'long' }, () => {
+test('every message round-trips and has the computed size', { tags: 'long' }, () => {
   const types: Message[] = [WatchRequest, ...Object.values(REQUESTS), ...Object.values(RESPONSES)];
   fc.assert(
     fc.property(
@@ -47,7 +46,7 @@ test('any message comes back as it was, in as many bytes as are said', { tags: '
   );
 });
 
-test('numbers with a sign, also of an enum, take ten bytes', () => {
+test('negative numbers, including enums, take ten bytes', () => {
   const header = { clusterId: ZERO_ID, memberId: ZERO_ID, revision: 0, raftTerm: 0 };
   const alarm = { type: 'alarm', header, alarms: [{ memberId: toId64(7), alarm: -1 }] } as const;
   const bytes = encode(RESPONSES.alarm, alarm);
@@ -57,14 +56,14 @@ test('numbers with a sign, also of an enum, take ten bytes', () => {
   expect(decode(REQUESTS.leaseGrant, encode(REQUESTS.leaseGrant, lease))).toEqual({ ok: true, value: lease });
 });
 
-test('a number that is too large for us is as large as we can hold', () => {
+test('an oversized number is clamped', () => {
   const most = { ok: true, value: { type: 'hashKv', revision: Number.MAX_SAFE_INTEGER } };
   expect(decode(REQUESTS.hashKv, `\x08${'\xff'.repeat(8)}\x7f`)).toEqual(most);
   const least = { ok: true, value: { type: 'hashKv', revision: Number.MIN_SAFE_INTEGER } };
   expect(decode(REQUESTS.hashKv, `\x08${'\x80'.repeat(9)}\x01`)).toEqual(least);
 });
 
-test('lists of numbers are read packed and one by one, and unknown fields passed over', () => {
+test('reads packed and unpacked lists, and skips unknown fields', () => {
   const create = (filters: string) => `\x0a${String.fromCharCode(filters.length)}${filters}`;
   const wanted = { ok: true, value: { create: { noPut: true, noDelete: true, key: '' } } };
   expect(decode(WatchRequest, create('\x2a\x02\x00\x01'))).toMatchObject(wanted);
@@ -72,7 +71,7 @@ test('lists of numbers are read packed and one by one, and unknown fields passed
   expect(decode(WatchRequest, create('\xf8\x01\x05\x2a\x02\x00\x01\xfd\x01abcd'))).toMatchObject(wanted);
 });
 
-test('what is cut short or no message is refused, and nothing throws', () => {
+test('truncated or invalid input is rejected without throwing', () => {
   expect(decode(REQUESTS.leaseGrant, '\x08')).toEqual({ ok: false, error: 'unexpected EOF' });
   expect(decode(REQUESTS.txn, '\x0a\x05ab')).toEqual({ ok: false, error: 'unexpected EOF' });
   expect(decode(REQUESTS.leaseGrant, '\x0a\x00')).toEqual({ ok: false, error: 'proto: wrong wireType = 2 for field TTL' });

@@ -1,3 +1,4 @@
+/** The `auth`, `user` and `role` commands. */
 import { type Bytes, fail, ok, type Result } from '../../base/index.ts';
 import type { AuthRequest, AuthResponse, Permission } from '../../engine/server/api/index.ts';
 import { describeRole } from '../print/print.ts';
@@ -17,7 +18,7 @@ import {
   openClient,
 } from './context.ts';
 
-/** `auth enable`: makes the root role where it is what is missing. */
+/** `auth enable`: creates and grants the root role if it is missing. */
 export function* authEnable(context: CommandContext): Steps<ExitCode> {
   if (context.args.length > 0) return yield* exitWithUsage(context, 'auth enable command does not accept any arguments');
   const timeout = commandTimeout(context);
@@ -60,7 +61,7 @@ export function* authStatus(context: CommandContext): Steps<ExitCode> {
   return yield* display(response.value, client.value);
 }
 
-/** `user add NAME[:PASSWORD]`: the password from a flag, the argument, or asked for. */
+/** `user add NAME[:PASSWORD]`: takes the password from a flag, the argument, or a prompt. */
 export function* userAdd(context: CommandContext): Steps<ExitCode> {
   const { flags } = context;
   const typed = yield* oneArgument(context, 'user add command requires user name as its argument');
@@ -80,17 +81,17 @@ export function* userAdd(context: CommandContext): Steps<ExitCode> {
       password = read.value;
     }
   }
-  return yield* ask(context, { type: 'authUserAdd', name, password, noPassword }, () => `User ${name} created\n`);
+  return yield* callAndPrint(context, { type: 'authUserAdd', name, password, noPassword }, () => `User ${name} created\n`);
 }
 
 /** `user delete NAME`. */
 export function* userDelete(context: CommandContext): Steps<ExitCode> {
   const name = yield* oneArgument(context, 'user delete command requires user name as its argument');
   if (!name.ok) return name.error;
-  return yield* ask(context, { type: 'authUserDelete', name: name.value }, () => `User ${name.value} deleted\n`);
+  return yield* callAndPrint(context, { type: 'authUserDelete', name: name.value }, () => `User ${name.value} deleted\n`);
 }
 
-/** `user get NAME [--detail]`: with `--detail` each of its roles. */
+/** `user get NAME [--detail]`: with `--detail`, also prints each role's permissions. */
 export function* userGet(context: CommandContext): Steps<ExitCode> {
   const name = yield* oneArgument(context, 'user get command requires user name as its argument');
   if (!name.ok) return name.error;
@@ -117,7 +118,7 @@ export function* userGet(context: CommandContext): Steps<ExitCode> {
 /** `user list`. */
 export function* userList(context: CommandContext): Steps<ExitCode> {
   if (context.args.length > 0) return yield* exitWithUsage(context, 'user list command requires no arguments');
-  return yield* ask(context, { type: 'authUserList' });
+  return yield* callAndPrint(context, { type: 'authUserList' });
 }
 
 /** `user passwd NAME`. */
@@ -127,7 +128,7 @@ export function* userPasswd(context: CommandContext): Steps<ExitCode> {
   const password = yield* readPassword(context, name.value, boolFlag(context.flags, USER_PASSWD.interactive));
   if (!password.ok) return password.error;
   const request = { type: 'authUserChangePassword', name: name.value, password: password.value } as const;
-  return yield* ask(context, request, () => 'Password updated\n');
+  return yield* callAndPrint(context, request, () => 'Password updated\n');
 }
 
 /** `user grant-role NAME ROLE`. */
@@ -135,7 +136,7 @@ export function* userGrantRole(context: CommandContext): Steps<ExitCode> {
   const names = yield* twoArguments(context, 'user grant command requires user name and role name as its argument');
   if (!names.ok) return names.error;
   const [user, role] = names.value;
-  return yield* ask(context, { type: 'authUserGrantRole', user, role }, () => `Role ${role} is granted to user ${user}\n`);
+  return yield* callAndPrint(context, { type: 'authUserGrantRole', user, role }, () => `Role ${role} is granted to user ${user}\n`);
 }
 
 /** `user revoke-role NAME ROLE`. */
@@ -143,28 +144,32 @@ export function* userRevokeRole(context: CommandContext): Steps<ExitCode> {
   const names = yield* twoArguments(context, 'user revoke-role requires user name and role name as its argument');
   if (!names.ok) return names.error;
   const [user, role] = names.value;
-  return yield* ask(context, { type: 'authUserRevokeRole', user, role }, () => `Role ${role} is revoked from user ${user}\n`);
+  return yield* callAndPrint(
+    context,
+    { type: 'authUserRevokeRole', user, role },
+    () => `Role ${role} is revoked from user ${user}\n`,
+  );
 }
 
 /** `role add NAME`. */
 export function* roleAdd(context: CommandContext): Steps<ExitCode> {
   const name = yield* oneArgument(context, 'role add command requires role name as its argument');
   if (!name.ok) return name.error;
-  return yield* ask(context, { type: 'authRoleAdd', name: name.value }, () => `Role ${name.value} created\n`);
+  return yield* callAndPrint(context, { type: 'authRoleAdd', name: name.value }, () => `Role ${name.value} created\n`);
 }
 
 /** `role delete NAME`. */
 export function* roleDelete(context: CommandContext): Steps<ExitCode> {
   const role = yield* oneArgument(context, 'role delete command requires role name as its argument');
   if (!role.ok) return role.error;
-  return yield* ask(context, { type: 'authRoleDelete', role: role.value }, () => `Role ${role.value} deleted\n`);
+  return yield* callAndPrint(context, { type: 'authRoleDelete', role: role.value }, () => `Role ${role.value} deleted\n`);
 }
 
 /** `role get NAME`. */
 export function* roleGet(context: CommandContext): Steps<ExitCode> {
   const role = yield* oneArgument(context, 'role get command requires role name as its argument');
   if (!role.ok) return role.error;
-  return yield* ask(context, { type: 'authRoleGet', role: role.value }, (response) =>
+  return yield* callAndPrint(context, { type: 'authRoleGet', role: role.value }, (response) =>
     describeRole(role.value, response.permissions),
   );
 }
@@ -172,7 +177,7 @@ export function* roleGet(context: CommandContext): Steps<ExitCode> {
 /** `role list`. */
 export function* roleList(context: CommandContext): Steps<ExitCode> {
   if (context.args.length > 0) return yield* exitWithUsage(context, 'role list command requires no arguments');
-  return yield* ask(context, { type: 'authRoleList' });
+  return yield* callAndPrint(context, { type: 'authRoleList' });
 }
 
 const ACCESS: readonly Permission['access'][] = ['read', 'write', 'readwrite'];
@@ -190,7 +195,7 @@ export function* roleGrantPermission(context: CommandContext): Steps<ExitCode> {
   const range = yield* permissionRange(context, key, ends);
   if (!range.ok) return range.error;
   const request = { type: 'authRoleGrantPermission', name, permission: { access, ...range.value } } as const;
-  return yield* ask(context, request, () => `Role ${name} updated\n`);
+  return yield* callAndPrint(context, request, () => `Role ${name} updated\n`);
 }
 
 /** `role revoke-permission NAME KEY [END]`. */
@@ -203,11 +208,11 @@ export function* roleRevokePermission(context: CommandContext): Steps<ExitCode> 
   const { rangeEnd } = range.value;
   const what = rangeEnd === '' ? `key ${key}` : `range [${key}, ${rangeEnd === '\0' ? '<open ended>' : `${rangeEnd})`}`;
   const simple = () => `Permission of ${what} is revoked from role ${role}\n`;
-  return yield* ask(context, { type: 'authRoleRevokePermission', role, ...range.value }, simple);
+  return yield* callAndPrint(context, { type: 'authRoleRevokePermission', role, ...range.value }, simple);
 }
 
-/** One call without a deadline, as all of these are made, and its answer. */
-function* ask<R extends AuthRequest>(
+/** Sends a request and prints its response. The user and role commands have no deadline. */
+function* callAndPrint<R extends AuthRequest>(
   context: CommandContext,
   request: R,
   simple?: (response: ResponseTo<R>) => Bytes,
@@ -233,7 +238,7 @@ function* twoArguments(context: CommandContext, missing: Bytes): Steps<Result<re
   return ok([first, second]);
 }
 
-/** Asked for twice; or, without a terminal's manners, the first word of a line. */
+/** Prompts for the password twice, or in non-interactive mode reads the first word of a line. */
 function* readPassword(context: CommandContext, name: Bytes, isInteractive: boolean): Steps<Result<Bytes, ExitCode>> {
   if (!isInteractive) return ok(/^[ \t]*([^ \t\r]*)/.exec((yield* readLine()) ?? '')?.[1] ?? '');
   const password = yield* askPassword(context, `Password of ${name}: `);
@@ -243,7 +248,7 @@ function* readPassword(context: CommandContext, name: Bytes, isInteractive: bool
   return ok(password);
 }
 
-/** An empty key stands for a zero byte, and its end is passed over. */
+/** Returns the key range of a permission. An empty key means a zero byte, and its range end is ignored. */
 function* permissionRange(
   context: CommandContext,
   key: Bytes,

@@ -1,3 +1,4 @@
+/** The `check perf` and `check datascale` load tests. */
 import { type Bytes, utf8Encode, ZERO_ID } from '../../base/index.ts';
 import { type ApiError, describeApiError } from '../../engine/server/api/errors.ts';
 import type { PutRequest, UnaryRequest } from '../../engine/server/api/index.ts';
@@ -43,7 +44,7 @@ const LOAD_NAMES: Readonly<Record<string, 's' | 'm' | 'l' | 'xl'>> = {
   xLarge: 'xl',
 };
 
-/** Writes a second and clients, for a minute. */
+/** Writes per second and number of clients for each `check perf` load. */
 const RATES = {
   s: { limit: 150, clients: 50 },
   m: { limit: 1000, clients: 200 },
@@ -52,7 +53,7 @@ const RATES = {
 };
 const RATE_SECONDS = 60;
 
-/** Writes and clients. */
+/** Total writes and number of clients for each `check datascale` load. */
 const SCALES = {
   s: { limit: 10_000, clients: 50 },
   m: { limit: 100_000, clients: 200 },
@@ -61,49 +62,49 @@ const SCALES = {
 };
 const PAIR_SIZE = 1024;
 
-/** What the puts of a check look like. */
+/** The shape of the key-value pairs that a check writes. */
 interface Pairs {
   readonly prefix: Bytes;
   readonly keySize: number;
   readonly valueSize: number;
 }
 
-/** A load: what is put, when, and how far it is. */
+/** A workload: the data to write, its schedule, and its progress bar. */
 interface Load {
   readonly pairs: Pairs;
-  /** At most so many puts wait for their answer. */
+  /** The maximum number of puts in flight. */
   readonly clients: number;
-  /** When the next put may be sent after `sent` others, the last of them at `last`, in µs since the beginning; undefined: that was the last. */
+  /** The time of the next put, given `sent` puts with the latest at `last` (µs since the start); undefined when done. */
   dueAt(sent: number, last: number): number | undefined;
-  /** What the bar is to show. @param elapsed µs */
+  /** The value for the progress bar. @param elapsed µs */
   progress(done: number, elapsed: number): number;
   readonly total: number;
-  /** µs between two looks at the bar. */
+  /** µs between progress bar updates. */
   readonly barEvery: number;
 }
 
-/** Seconds each write took, how many failed of what, and over how many seconds. */
+/** The latency of each write in seconds, error counts by message, and the total duration. */
 interface Report {
   readonly took: readonly number[];
   readonly errors: ReadonlyMap<Bytes, number>;
   readonly seconds: number;
 }
 
-/** `check perf`: writes at a steady rate for a minute, then says whether the cluster kept up. An interrupt ends the writing. */
+/** `check perf`: writes at a steady rate for a minute, then reports whether the cluster kept up. An interrupt stops the writes. */
 export function* checkPerf(context: CommandContext): Steps<ExitCode> {
   const { flags } = context;
   const size = sizeOf(context);
-  if (size === undefined) return yield* refuseLoad(context);
+  if (size === undefined) return yield* rejectUnknownLoad(context);
   const { limit, clients } = RATES[size];
   const prefix = textFlag(flags, CHECK_PERF.prefix);
   const opened = yield* openEmpty(context, prefix, (text) => `'${text}'`);
   if ('exit' in opened) return opened.exit;
   const { client } = opened;
-  const report = yield* put(client, {
+  const report = yield* runLoad(client, {
     pairs: { prefix, keySize: 256, valueSize: 1024 },
     clients,
     dueAt(sent, last) {
-      // What could not be sent in its time is not made good.
+      // Puts that missed their slot are not made up later.
       const due = sent === 0 ? 0 : Math.ceil(last + SECOND / limit);
       return due < RATE_SECONDS * SECOND ? due : undefined;
     },
@@ -111,17 +112,21 @@ export function* checkPerf(context: CommandContext): Steps<ExitCode> {
     total: RATE_SECONDS,
     barEvery: SECOND,
   });
-  const removed = yield* ask(client, { type: 'deleteRange', ...keyRange(prefix, true, false, ''), prevKv: false }, 30 * SECOND);
+  const removed = yield* callThroughInterrupt(
+    client,
+    { type: 'deleteRange', ...keyRange(prefix, true, false, ''), prevKv: false },
+    30 * SECOND,
+  );
   if (!removed.ok) yield* print(`FAIL: Cleanup failed during key deletion: ERROR(${describeApiError(removed.error).text})\n`);
-  const exit = yield* tidyUp(context, client, removed.ok ? removed.response.header.revision : undefined);
+  const exit = yield* compactAndDefrag(context, client, removed.ok ? removed.response.header.revision : undefined);
   if (exit !== undefined) return exit;
-  return yield* judge(report, limit);
+  return yield* printVerdict(report, limit);
 }
 
-/** `check datascale`: writes as fast as it goes, then says how much more the member that is asked holds. */
+/** `check datascale`: writes as fast as possible, then reports how much the first endpoint's store grew. */
 export function* checkDatascale(context: CommandContext): Steps<ExitCode> {
   const size = sizeOf(context);
-  if (size === undefined) return yield* refuseLoad(context);
+  if (size === undefined) return yield* rejectUnknownLoad(context);
   const { limit, clients } = SCALES[size];
   const prefix = textFlag(context.flags, CHECK_DATASCALE.prefix);
   const opened = yield* openEmpty(context, prefix, (text) => text);
@@ -131,7 +136,7 @@ export function* checkDatascale(context: CommandContext): Steps<ExitCode> {
   if (before === undefined) return EXIT.error;
   const what = `${limit} key-value pairs, ${PAIR_SIZE} bytes per key-value, ${clients} concurrent clients`;
   yield* print(`Start data scale check for work load [${what}].\n`);
-  const report = yield* put(client, {
+  const report = yield* runLoad(client, {
     pairs: { prefix, keySize: PAIR_SIZE / 2, valueSize: PAIR_SIZE / 2 },
     clients,
     dueAt: (sent) => (sent < limit ? 0 : undefined),
@@ -141,9 +146,13 @@ export function* checkDatascale(context: CommandContext): Steps<ExitCode> {
   });
   const after = yield* storeSize(client, 'after');
   if (after === undefined) return EXIT.error;
-  const removed = yield* ask(client, { type: 'deleteRange', ...keyRange(prefix, true, false, ''), prevKv: false }, undefined);
+  const removed = yield* callThroughInterrupt(
+    client,
+    { type: 'deleteRange', ...keyRange(prefix, true, false, ''), prevKv: false },
+    undefined,
+  );
   if (!removed.ok) return yield* exitForError(client, 'deleteRange', removed.error, undefined);
-  const exit = yield* tidyUp(context, client, removed.response.header.revision);
+  const exit = yield* compactAndDefrag(context, client, removed.response.header.revision);
   if (exit !== undefined) return exit;
   if (report.errors.size > 0) {
     yield* printErrors(report);
@@ -154,7 +163,7 @@ export function* checkDatascale(context: CommandContext): Steps<ExitCode> {
   return EXIT.success;
 }
 
-/** A client, where nothing lies under the prefix yet. @param quote as the text to delete it stands in its message */
+/** Opens a client and checks that no keys exist under the prefix. @param quote quotes the delete command in the error message */
 function* openEmpty(
   context: CommandContext,
   prefix: Bytes,
@@ -172,11 +181,15 @@ function* openEmpty(
   };
 }
 
-/** Compacts and defragments where that was asked for. Comes to an exit code only where it fails. @param revision of the deletion; undefined: it failed */
-function* tidyUp({ flags }: CommandContext, client: Client, revision: number | undefined): Steps<ExitCode | undefined> {
+/**
+ * Compacts and defragments if the flags request it. Returns an exit code only on failure.
+ *
+ * @param revision the revision of the cleanup delete; undefined if that failed
+ */
+function* compactAndDefrag({ flags }: CommandContext, client: Client, revision: number | undefined): Steps<ExitCode | undefined> {
   if (boolFlag(flags, CHECK.autoCompact) && revision !== undefined) {
     yield* print(`Compacting with revision ${revision}\n`);
-    const compacted = yield* ask(client, { type: 'compaction', revision, physical: true }, undefined);
+    const compacted = yield* callThroughInterrupt(client, { type: 'compaction', revision, physical: true }, undefined);
     if (!compacted.ok) return yield* exitForError(client, 'compaction', compacted.error, undefined);
     yield* print(`Compacted with revision ${revision}\n`);
   }
@@ -184,7 +197,7 @@ function* tidyUp({ flags }: CommandContext, client: Client, revision: number | u
     for (const endpoint of client.endpoints) {
       yield* print(`Defragmenting ${goQuote(utf8Encode(endpoint))}\n`);
       const one = { ...client, endpoints: [endpoint] };
-      const done = yield* ask(one, { type: 'defragment' }, undefined);
+      const done = yield* callThroughInterrupt(one, { type: 'defragment' }, undefined);
       if (!done.ok) return yield* exitForError(one, 'defragment', done.error, undefined);
       yield* print(`Defragmented ${goQuote(utf8Encode(endpoint))}\n`);
     }
@@ -192,22 +205,32 @@ function* tidyUp({ flags }: CommandContext, client: Client, revision: number | u
   return undefined;
 }
 
-/** Bytes that the store of the first endpoint takes. Where it does not say so, etcdctl's words for that are printed. */
+/** Returns the bytes in use in the first endpoint's store. On failure, prints etcdctl's message and returns undefined. */
 function* storeSize(client: Client, when: 'before' | 'after'): Steps<number | undefined> {
-  const status = yield* ask({ ...client, endpoints: client.endpoints.slice(0, 1) }, { type: 'status' }, 10 * SECOND);
+  const status = yield* callThroughInterrupt(
+    { ...client, endpoints: client.endpoints.slice(0, 1) },
+    { type: 'status' },
+    10 * SECOND,
+  );
   if (status.ok) return status.response.dbSizeInUse;
   yield* print(`FAIL: Could not read process_resident_memory_bytes ${when} the put operations.\n`);
   return undefined;
 }
 
-/** One call. An interrupt that comes meanwhile had its time before: it is asked again, and the next one ends everything. */
-function* ask<R extends UnaryRequest>(connection: Connection, request: R, timeout: number | undefined): Steps<OutcomeOf<R>> {
+/**
+ * Makes a call, retrying it after the first interrupt, which is meant for the write phase. A second interrupt kills the program.
+ */
+function* callThroughInterrupt<R extends UnaryRequest>(
+  connection: Connection,
+  request: R,
+  timeout: number | undefined,
+): Steps<OutcomeOf<R>> {
   const outcome = yield* callOrInterrupt(connection, request, timeout);
   return outcome === INTERRUPTED ? yield* call(connection, request, timeout) : outcome;
 }
 
-/** Puts a load, no more at a time than there are clients, and shows how far it is. The first interrupt ends it. */
-function* put(client: Client, load: Load): Steps<Report> {
+/** Runs a workload with at most `clients` puts in flight, and shows its progress. The first interrupt stops it. */
+function* runLoad(client: Client, load: Load): Steps<Report> {
   yield { type: 'catchInterrupt' };
   const began = yield* now();
   const started = new Map<number, number>();
@@ -218,15 +241,15 @@ function* put(client: Client, load: Load): Steps<Report> {
   let isOver = false;
   let shown = '';
   let at = began;
-  let nextLook = began;
+  let nextUpdate = began;
   const show = function* (): Steps<void> {
     const bar = renderBar(load.progress(took.length, at - began), load.total, at - began);
     if (bar !== shown) yield* printError(`\r${bar}`);
     shown = bar;
-    while (nextLook <= at) nextLook += load.barEvery;
+    while (nextUpdate <= at) nextUpdate += load.barEvery;
   };
   for (;;) {
-    if (at >= nextLook) yield* show();
+    if (at >= nextUpdate) yield* show();
     const due = isOver ? undefined : load.dueAt(sent, last);
     if (due === undefined && started.size === 0) break;
     const isFree = due !== undefined && started.size < load.clients;
@@ -236,7 +259,7 @@ function* put(client: Client, load: Load): Steps<Report> {
       yield { type: 'begin', call: sent, connection: client, request: pairOf(load.pairs, sent), timeout: undefined };
       continue;
     }
-    const until = Math.min(nextLook, isFree ? began + due : Number.POSITIVE_INFINITY);
+    const until = Math.min(nextUpdate, isFree ? began + due : Number.POSITIVE_INFINITY);
     const reply = yield { type: 'receive', input: false, until };
     at = yield* now();
     if (reply.type === 'interrupted') isOver = true;
@@ -250,7 +273,7 @@ function* put(client: Client, load: Load): Steps<Report> {
   return { took, errors, seconds: (at - began) / SECOND };
 }
 
-function* judge(report: Report, limit: number): Steps<ExitCode> {
+function* printVerdict(report: Report, limit: number): Steps<ExitCode> {
   const { took, errors, seconds } = report;
   const rate = took.length / Math.max(seconds, 1e-6);
   const slowest = took.reduce((most, one) => Math.max(most, one), 0);
@@ -281,7 +304,7 @@ function sizeOf(context: CommandContext): 's' | 'm' | 'l' | 'xl' | undefined {
   return Object.hasOwn(LOAD_NAMES, name) ? LOAD_NAMES[name] : undefined;
 }
 
-function refuseLoad(context: CommandContext): Steps<ExitCode> {
+function rejectUnknownLoad(context: CommandContext): Steps<ExitCode> {
   return exitWithUsage(context, `unknown load option ${textFlag(context.flags, CHECK.load)}`, EXIT.badFeature);
 }
 
@@ -290,7 +313,7 @@ function count(errors: Map<Bytes, number>, error: ApiError): void {
   errors.set(text, (errors.get(text) ?? 0) + 1);
 }
 
-/** Keys in the order in which they are put; etcdctl draws them at random. */
+/** Builds the nth put. Keys are sequential here; etcdctl generates random ones. */
 function pairOf({ prefix, keySize, valueSize }: Pairs, number: number): PutRequest {
   const key = prefix + String(number).padStart(keySize, '0');
   return putOf(key, '\0'.repeat(valueSize), ZERO_ID);

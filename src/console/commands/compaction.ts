@@ -1,10 +1,11 @@
+/** The `compaction` command. */
 import { type ExitCode, print, type Steps } from '../program/program.ts';
 import { boolFlag } from '../words/flags.ts';
 import { goQuote, parseGoInt } from '../words/goText.ts';
 import { COMPACTION } from '../words/table.ts';
 import { type CommandContext, callOrExit, commandTimeout, EXIT, exitWithUsage, openClient } from './context.ts';
 
-/** `compaction [--physical] REVISION`; every writer says the same. */
+/** `compaction [--physical] REVISION`. The output is the same for every writer. */
 export function* compaction(context: CommandContext): Steps<ExitCode> {
   const { args, flags } = context;
   const [typed] = args;
@@ -23,7 +24,7 @@ export function* compaction(context: CommandContext): Steps<ExitCode> {
   return EXIT.success;
 }
 
-/** No revision of ours is beyond the safe integers: with the nearest one it comes to the same. */
+/** Clamps to the safe integer range. No revision exceeds it, so the result of the request is the same. */
 function toRevision(value: bigint): number {
   const limit = BigInt(Number.MAX_SAFE_INTEGER);
   return Number(value > limit ? limit : value < -limit ? -limit : value);

@@ -1,4 +1,4 @@
-/** What every command starts from: its words, its flags, and the client that it opens. */
+/** Helpers shared by all commands: client setup from flags and environment variables, authentication, errors and output. */
 import { type Bytes, byText, fail, ok, type Result, utf8Decode, utf8Encode } from '../../base/index.ts';
 import { type ApiError, describeApiError } from '../../engine/server/api/errors.ts';
 import type { UnaryRequest } from '../../engine/server/api/index.ts';
@@ -48,18 +48,18 @@ export const EXIT = {
   badArgs: 128,
 } as const;
 
-/** The world around a command line. */
+/** The environment in which a command line runs. */
 export interface CommandOptions {
-  /** Environment variables: etcdctl looks at ETCDCTL_…, programs that it runs at all of them. */
+  /** Environment variables. etcdctl reads ETCDCTL_*; its child programs see all of them. */
   readonly env: Readonly<Record<string, string>>;
-  /** Where requests go when neither flag nor variable says so; stands in for 127.0.0.1:2379. */
+  /** The default endpoints, in place of 127.0.0.1:2379. A flag or variable overrides them. */
   readonly endpoints: readonly string[];
   readonly words?: HelpWords | undefined;
-  /** A virtual time (µs) as an RFC 3339 text with microseconds, for etcdctl's own log lines. */
+  /** Formats a virtual time (µs) as RFC 3339 with microseconds, for etcdctl's own log lines. */
   readonly timestampOf?: ((at: number) => string) | undefined;
-  /** What is typed comes from a file or a pipe: a password cannot be hidden there, and an interrupt is for etcdctl alone. */
+  /** Standard input is a file or pipe: passwords cannot be hidden, and an interrupt reaches only etcdctl, not its child. */
   readonly isPiped?: boolean | undefined;
-  /** The bytes of a word; left out: those of its text. */
+  /** Converts an argument to bytes; defaults to UTF-8. */
   readonly encode?: ((text: string) => Bytes) | undefined;
 }
 
@@ -69,9 +69,9 @@ export interface CommandContext {
   readonly name: string;
   readonly flags: ParsedFlags;
   readonly args: readonly Bytes[];
-  /** All words behind `etcdctl`, as typed. */
+  /** All arguments after `etcdctl`, as typed. */
   readonly words: readonly Bytes[];
-  /** Flags of groups above, which variables may set: the global ones and a group's own. */
+  /** Flags inherited from parent groups. Like the global flags, environment variables can set them. */
   readonly inherited: readonly FlagSpec[];
   readonly options: CommandOptions;
   /** For commands that run commands. */
@@ -82,39 +82,39 @@ export interface CommandContext {
 export interface Client extends Connection {
   readonly writer: Writer;
   readonly isHex: boolean;
-  /** The line's, with what variables have set. */
+  /** The command line's flags, merged with those set by environment variables. */
   readonly flags: ParsedFlags;
 }
 
-/** Prints `Error: TEXT` and comes to the exit code. */
+/** Prints `Error: TEXT` and returns the exit code. */
 export function* exitWithError(code: ExitCode, text: Bytes): Steps<ExitCode> {
   yield* printError(`Error: ${text}\n`);
   return code;
 }
 
-/** Exit code 128 with a hint on the command's usage. */
+/** Prints an error with a usage hint. The exit code defaults to 128. */
 export function* exitWithUsage(context: Pick<CommandContext, 'name'>, text: Bytes, code: ExitCode = EXIT.badArgs): Steps<ExitCode> {
   const exit = yield* exitWithError(code, text);
   yield* giveHint({ code: 'usage', command: context.name });
   return exit;
 }
 
-/** A member was named where etcdctl takes its id. */
+/** Prints the error for an argument that is not a member ID, with a hint. */
 export function* exitWithoutId(typed: Bytes, text: Bytes): Steps<ExitCode> {
   const exit = yield* exitWithError(EXIT.badArgs, text);
   yield* giveHint({ code: 'memberId', typed: utf8Decode(typed) });
   return exit;
 }
 
-/** µs; taken before variables are looked at, so that ETCDCTL_COMMAND_TIMEOUT changes nothing, as in etcdctl. */
+/** The command timeout in µs. As in etcdctl, it is read before the environment, so ETCDCTL_COMMAND_TIMEOUT has no effect. */
 export function commandTimeout(context: Pick<CommandContext, 'flags'>): number {
   return durationFlag(context.flags, GLOBAL.commandTimeout);
 }
 
 /**
- * Reads variables and global flags, and logs in where a user is given. Comes to an exit code where etcdctl stops at this
- * point: a variable against a flag (1), no name server (1), an unknown writer (4), files of TLS (128), no endpoint or a wrong
- * password (2).
+ * Reads environment variables and global flags, and authenticates if a user is given. Fails with etcdctl's exit code for a variable
+ * that conflicts with a flag (1), DNS discovery (1), an unknown writer (4), TLS files (128), and no endpoint or a wrong password
+ * (2).
  */
 export function* openClient(context: CommandContext): Steps<Result<Client, ExitCode>> {
   const configured = yield* configureClient(context);
@@ -123,7 +123,7 @@ export function* openClient(context: CommandContext): Steps<Result<Client, ExitC
   return yield* logInOrExit(client, login, dialTimeout);
 }
 
-/** The same client with its token, where there is a login. @param timeout µs, undefined for none */
+/** Authenticates if there are credentials, and returns the client with its token. @param timeout µs, undefined for none */
 export function* logInOrExit<C extends Connection>(
   client: C,
   login: Login | undefined,
@@ -136,7 +136,7 @@ export function* logInOrExit<C extends Connection>(
   return fail(yield* exitForError(client, 'authenticate', token.error, timeout, { code }));
 }
 
-/** What a name and a password are worth; nothing where users are not asked for. @param timeout µs */
+/** Exchanges credentials for a token; the token is undefined if authentication is disabled. @param timeout µs */
 export function* logIn(
   connection: Connection,
   login: Login,
@@ -147,7 +147,7 @@ export function* logIn(
   return outcome.error.code === 'authNotEnabled' ? ok(undefined) : fail(outcome.error);
 }
 
-/** As {@link openClient}, without logging in yet. */
+/** Like {@link openClient}, but does not authenticate yet. */
 export function* configureClient(
   context: CommandContext,
 ): Steps<
@@ -159,7 +159,7 @@ export function* configureClient(
   const endpoints = (flags.lists.get(GLOBAL.endpoints.name) ?? context.options.endpoints).map((one) => one.trim());
   if (boolFlag(flags, GLOBAL.debug)) yield* printError(describeEnvironment(context, flags, endpoints));
   const domain = textFlag(flags, GLOBAL.discoverySrv);
-  if (domain !== '') return fail(yield* refuseDiscovery(domain, textFlag(flags, GLOBAL.discoverySrvName)));
+  if (domain !== '') return fail(yield* failDiscovery(domain, textFlag(flags, GLOBAL.discoverySrvName)));
   for (const spec of [GLOBAL.cert, GLOBAL.key, GLOBAL.cacert]) {
     if (context.flags.values.get(spec.name) === '')
       return fail(yield* exitWithError(EXIT.badArgs, `empty string is passed to --${spec.name} option`));
@@ -194,22 +194,22 @@ export function* configureClient(
   return ok({ client, login, dialTimeout: dialTimeoutOf(flags) });
 }
 
-/** µs that a log-in may take; undefined = without end. */
+/** The timeout for authentication in µs; undefined = none. */
 export function dialTimeoutOf(flags: ParsedFlags): number | undefined {
   return positive(durationFlag(flags, GLOBAL.dialTimeout));
 }
 
-/** A limit; what is none is no limit. */
+/** Zero or less means no limit. */
 function positive(limit: number): number | undefined {
   return limit > 0 ? limit : undefined;
 }
 
-/** Files that a machine in front of a cluster with TLS has. */
+/** File extensions of TLS certificates and keys. */
 const CERTIFICATE = /\.(?:crt|pem|key|cert?)$/i;
 
 /**
- * Whether a client is to speak TLS. No member does, and there are no files: other names than those of certificates end it here, as in etcdctl.
- * A line that has all that such a cluster asks for is answered as there.
+ * Decides the connection's TLS mode. Members do not support TLS and no files are read: a command with plausible certificate options
+ * is served unchecked, and any other file name fails as a missing file does in etcdctl.
  */
 export function* secure(
   flags: ParsedFlags,
@@ -237,8 +237,8 @@ export function* secure(
   return exit === undefined ? ok(true) : fail(exit);
 }
 
-/** What Go's resolver says where no name is known. @see etcd-io/etcd:client/pkg/srv/srv.go */
-function* refuseDiscovery(domain: Bytes, name: Bytes): Steps<ExitCode> {
+/** Fails DNS discovery with the error of Go's resolver. @see etcd-io/etcd:client/pkg/srv/srv.go */
+function* failDiscovery(domain: Bytes, name: Bytes): Steps<ExitCode> {
   const suffix = name === '' ? '' : `-${name}`;
   const lookup = (service: string) => `lookup _${service}${suffix}._tcp.${domain}: no such host`;
   const text = `dns lookup errors: ${lookup('etcd-client-ssl')} and ${lookup('etcd-client')}`;
@@ -247,7 +247,7 @@ function* refuseDiscovery(domain: Bytes, name: Bytes): Steps<ExitCode> {
   return exit;
 }
 
-/** Flags as variables, which `--debug` begins with. */
+/** Formats the flags as environment variables, which `--debug` prints first. */
 function describeEnvironment(context: CommandContext, flags: ParsedFlags, endpoints: readonly string[]): Bytes {
   const own = [...GLOBAL_FLAGS, ...context.inherited].map((spec) => [
     spec.name,
@@ -260,7 +260,7 @@ function describeEnvironment(context: CommandContext, flags: ParsedFlags, endpoi
     .join('');
 }
 
-/** `name[:password]` and a password; asks where there is none. Without a name or a password nobody logs in. */
+/** Builds credentials from `name[:password]` and `--password`, prompting if needed. Undefined if the name or password is empty. */
 export function* readLogin(context: CommandContext, user: Bytes, given: Bytes, prompt: Bytes): Steps<Login | undefined> {
   const colon = user.indexOf(':');
   const hasBoth = user !== '' && given === '' && colon >= 0;
@@ -269,22 +269,22 @@ export function* readLogin(context: CommandContext, user: Bytes, given: Bytes, p
   return name === '' || password === '' ? undefined : { name, password };
 }
 
-/** Asks for a line, as a terminal does that does not show it; where there is none, those who hide and show complain. */
+/** Prompts for a password without echo. If input is piped, prints stty's errors for turning echo off and on, as etcdctl does. */
 export function* askPassword({ options }: CommandContext, prompt: Bytes): Steps<Bytes> {
-  const complaint = options.isPiped ? "stty: 'standard input': Inappropriate ioctl for device\n" : '';
+  const sttyError = options.isPiped ? "stty: 'standard input': Inappropriate ioctl for device\n" : '';
   yield* print(prompt);
-  yield* printError(complaint);
-  const password = yield* readLine({ lastWord: complaint });
-  yield* printError(complaint);
+  yield* printError(sttyError);
+  const password = yield* readLine({ lastWord: sttyError });
+  yield* printError(sttyError);
   yield* print('\n');
   return (password ?? '').trim();
 }
 
 /**
- * One call and its error, if any, as etcdctl prints it.
+ * Makes a call, and on failure prints the error as etcdctl does.
  *
  * @param timeout µs
- * @param revision what was asked for, for the hint
+ * @param revision the requested revision, for the hint
  */
 export function* callOrExit<R extends UnaryRequest>(
   client: Client,
@@ -294,14 +294,14 @@ export function* callOrExit<R extends UnaryRequest>(
 ): Steps<Result<ResponseTo<R>, ExitCode>> {
   const outcome = yield* callWithin(client, request, timeout);
   if (outcome.ok) return ok(outcome.response);
-  const asked = request.type === 'range' ? { revision: request.revision, isOwnStore: request.serializable } : { revision };
-  return fail(yield* exitForError(client, request.type, outcome.error, timeout, asked));
+  const details = request.type === 'range' ? { revision: request.revision, isOwnStore: request.serializable } : { revision };
+  return fail(yield* exitForError(client, request.type, outcome.error, timeout, details));
 }
 
-/** What a hint may tell of the request. */
-type Asked = Pick<HintContext, 'revision' | 'isOwnStore'>;
+/** Details of the request for its hint. */
+type RequestDetails = Pick<HintContext, 'revision' | 'isOwnStore'>;
 
-/** The end of a command whose call was refused. @param wrap puts etcdctl's words around the error's text */
+/** Prints a call's error and its hint, and returns the exit code. `wrap` adds etcdctl's context to the error text. */
 export function* exitForError(
   client: Connection,
   request: UnaryRequest['type'],
@@ -310,29 +310,29 @@ export function* exitForError(
   {
     wrap = (text) => text,
     code = EXIT.error,
-    ...asked
-  }: Asked & {
+    ...details
+  }: RequestDetails & {
     readonly wrap?: (text: Bytes) => Bytes;
     readonly code?: ExitCode;
   } = {},
 ): Steps<ExitCode> {
   const exit = yield* exitWithError(code, wrap(describeApiError(error).text));
-  yield* hintAt(client, request, error, timeout, asked);
+  yield* hintAt(client, request, error, timeout, details);
   return exit;
 }
 
-/** The hint that goes with a refusal. Where nobody could be reached that was said before. */
+/** Emits the hint for an error, except on a TLS connection, which has already produced its own hint. */
 export function* hintAt(
   { endpoints, tls }: Connection,
   request: string,
   error: ApiError,
   timeout: number | undefined,
-  asked: Asked = {},
+  details: RequestDetails = {},
 ): Steps<void> {
-  if (tls !== true) yield* giveHint(hintFor(error, { request, endpoints: dialed({ endpoints, tls }), timeout, ...asked }));
+  if (tls !== true) yield* giveHint(hintFor(error, { request, endpoints: dialed({ endpoints, tls }), timeout, ...details }));
 }
 
-/** Prints a response, or that the writer cannot. @param simple what the `simple` writer says, where it is not told by the response */
+/** Prints a response, or an error if the writer does not support it. @param simple overrides the `simple` writer's output */
 export function* display(
   response: PrintedResponse,
   options: Omit<PrintOptions, 'valueOnly'> & Partial<PrintOptions>,
@@ -343,22 +343,22 @@ export function* display(
   return yield* displayText(printResponse(response, { writer, isHex, valueOnly }, simple), writer, revision);
 }
 
-/** Prints what a writer made of something, or that it cannot. */
+/** Prints a writer's output, or the unsupported-format error if it is undefined. */
 export function* displayText(text: Bytes | undefined, writer: Writer, revision?: number): Steps<ExitCode> {
   if (text === undefined) return yield* exitWithError(EXIT.badFeature, `${writer} not supported as output format`);
   yield* print(text, revision);
   return EXIT.success;
 }
 
-/** What a flag is after a text that says nothing of its kind. */
-const UNREADABLE: Readonly<Partial<Record<FlagSpec['kind'], Bytes>>> = { bool: 'false', int: '0', uint: '0', duration: '0s' };
+/** The value a flag gets when its environment variable cannot be parsed. */
+const ZERO_VALUES: Readonly<Partial<Record<FlagSpec['kind'], Bytes>>> = { bool: 'false', int: '0', uint: '0', duration: '0s' };
 
-/** Variables set flags that the line did not set. @see etcd-io/etcd:pkg/flags/flag.go */
+/** Sets flags that the command line omits from ETCDCTL_* variables. @see etcd-io/etcd:pkg/flags/flag.go */
 function* applyEnvironment(context: CommandContext): Steps<Result<ParsedFlags, ExitCode>> {
   const { env } = context.options;
   const values = new Map(context.flags.values);
   const lists = new Map(context.flags.lists);
-  const unread = new Set<string>();
+  const unparsable = new Set<string>();
   const used = new Set<string>();
   if (context.name === 'watch') for (const name of ['ETCDCTL_WATCH_KEY', 'ETCDCTL_WATCH_RANGE_END']) if (env[name]) used.add(name);
   const inherited = [...GLOBAL_FLAGS, ...context.inherited];
@@ -368,9 +368,9 @@ function* applyEnvironment(context: CommandContext): Steps<Result<ParsedFlags, E
     const value = utf8Encode(env[name] ?? '');
     if (value === '' || shadowed.has(name)) continue;
     used.add(name);
-    // Nobody is told of a value that cannot be read, and the flag is left with what Go makes of it.
-    if (valueFault(spec.kind, value) !== undefined) unread.add(spec.name);
-    values.set(spec.name, unread.has(spec.name) ? (UNREADABLE[spec.kind] ?? value) : value);
+    // An unparsable value is not reported, and the flag keeps the zero value that Go's parser returns.
+    if (valueFault(spec.kind, value) !== undefined) unparsable.add(spec.name);
+    values.set(spec.name, unparsable.has(spec.name) ? (ZERO_VALUES[spec.kind] ?? value) : value);
     const elements = spec.kind === 'list' ? splitList(value) : undefined;
     if (elements?.ok) lists.set(spec.name, elements.value);
   }
@@ -387,10 +387,10 @@ function* applyEnvironment(context: CommandContext): Steps<Result<ParsedFlags, E
     const fields = `"msg":"unrecognized environment variable","environment-variable":${variable}`;
     yield* printError(`{"level":"warn","ts":"${yield* timestamp(context)}","caller":"flags/flag.go:94",${fields}}\n`);
   }
-  return ok({ ...context.flags, values, lists, unread });
+  return ok({ ...context.flags, values, lists, unread: unparsable });
 }
 
-/** The time, as a log line writes it. */
+/** Returns the current time formatted for a log line. */
 export function* timestamp({ options }: Pick<CommandContext, 'options'>): Steps<string> {
   return options.timestampOf?.(yield* now()) ?? NO_TIME;
 }

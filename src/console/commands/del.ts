@@ -1,3 +1,4 @@
+/** The `del` command. */
 import { fail, ok, type Result } from '../../base/index.ts';
 import type { DeleteRangeRequest } from '../../engine/server/api/index.ts';
 import { keyRange } from '../program/keyRange.ts';
@@ -7,7 +8,7 @@ import { goQuote } from '../words/goText.ts';
 import { DEL } from '../words/table.ts';
 import { type CommandContext, callOrExit, commandTimeout, display, exitWithUsage, openClient } from './context.ts';
 
-/** µs for which a range can still be saved. */
+/** The delay (µs) during which the user can cancel a range deletion. */
 const RANGE_PAUSE = 2_000_000;
 
 /** `del [options] <key> [range_end]`. */
@@ -22,7 +23,7 @@ export function* del(context: CommandContext): Steps<ExitCode> {
   return yield* display(response.value, client.value);
 }
 
-/** What the words ask for; with a range that may be a mistake, after a pause. */
+/** Builds the request from the arguments. A range without `--range` first prints a warning and pauses. */
 export function* delRequest(context: Pick<CommandContext, 'name' | 'flags' | 'args'>): Steps<Result<DeleteRangeRequest, ExitCode>> {
   const { flags, args } = context;
   const prefix = boolFlag(flags, DEL.prefix);

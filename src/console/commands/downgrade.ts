@@ -1,3 +1,4 @@
+/** The `downgrade` commands. */
 import { utf8Decode, utf8Encode } from '../../base/index.ts';
 import type { DowngradeRequest } from '../../engine/server/api/index.ts';
 import type { ExitCode, Steps } from '../program/program.ts';
@@ -13,9 +14,9 @@ export function downgradeEnable(context: CommandContext): Steps<ExitCode> {
   return downgradeTo(context, 'enable');
 }
 
-/** `downgrade cancel`; arguments are passed over. */
+/** `downgrade cancel`; arguments are ignored. */
 export function downgradeCancel(context: CommandContext): Steps<ExitCode> {
-  return ask(context, { type: 'downgrade', action: 'cancel', version: '' });
+  return callAndPrint(context, { type: 'downgrade', action: 'cancel', version: '' });
 }
 
 function* downgradeTo(context: CommandContext, action: 'validate' | 'enable'): Steps<ExitCode> {
@@ -23,10 +24,10 @@ function* downgradeTo(context: CommandContext, action: 'validate' | 'enable'): S
   if (version === undefined) return yield* exitWithUsage(context, 'TARGET_VERSION not provided');
   if (more.length > 0) return yield* exitWithUsage(context, 'too many arguments');
   if (version === '') return yield* exitWithUsage(context, 'target version not provided');
-  return yield* ask(context, { type: 'downgrade', action, version: utf8Decode(version) });
+  return yield* callAndPrint(context, { type: 'downgrade', action, version: utf8Decode(version) });
 }
 
-function* ask(context: CommandContext, request: DowngradeRequest): Steps<ExitCode> {
+function* callAndPrint(context: CommandContext, request: DowngradeRequest): Steps<ExitCode> {
   const timeout = commandTimeout(context);
   const client = yield* openClient(context);
   if (!client.ok) return client.error;

@@ -1,10 +1,10 @@
-/** Words that etcdctl takes and forgets without a word. */
+/** Builds the hint for extra arguments that etcdctl silently ignores. */
 import { type Bytes, utf8Decode } from '../../base/index.ts';
 import type { Hint } from '../program/hint.ts';
 import { quoteWord } from '../words/tokenize.ts';
 
-/** How many words each of these looks at; the others complain. */
-const LOOKS_AT: Readonly<Record<string, number>> = {
+/** The number of arguments that each of these commands uses. Other commands reject extra arguments. */
+const USED_ARGUMENTS: Readonly<Record<string, number>> = {
   put: 2,
   get: 2,
   defrag: 0,
@@ -18,14 +18,14 @@ const LOOKS_AT: Readonly<Record<string, number>> = {
 
 /** @param command e.g. `member list` */
 export function hintForDropped(command: string, args: readonly Bytes[]): Hint | undefined {
-  const most = Object.hasOwn(LOOKS_AT, command) ? LOOKS_AT[command] : undefined;
-  if (most === undefined || args.length <= most) return undefined;
+  const used = Object.hasOwn(USED_ARGUMENTS, command) ? USED_ARGUMENTS[command] : undefined;
+  if (used === undefined || args.length <= used) return undefined;
   const typed = args.map(utf8Decode);
-  const words = typed.slice(most);
-  return { code: 'dropped', words, instead: insteadOf(command, typed) };
+  const words = typed.slice(used);
+  return { code: 'dropped', words, instead: suggestLine(command, typed) };
 }
 
-function insteadOf(command: string, typed: readonly string[]): string | undefined {
+function suggestLine(command: string, typed: readonly string[]): string | undefined {
   const [key = '', ...rest] = typed;
   if (command === 'put') {
     const value = rest.join(' ');

@@ -1,12 +1,12 @@
-/** Why `get` printed nothing: an answer to the question that was asked. */
+/** Builds the hint that explains why `get` printed nothing. */
 import { type Bytes, utf8Decode } from '../../base/index.ts';
 import type { RangeRequest, RangeResponse } from '../../engine/server/api/index.ts';
 import type { AskedRange, Hint } from '../program/hint.ts';
 
-/** Where a store stands that was never written to. */
+/** The revision of a store that has never been written to. */
 const FIRST_REVISION = 1;
 
-/** @param args the words behind the flags */
+/** @param args the positional arguments of `get` */
 export function hintForNothing(
   request: RangeRequest,
   { count, header }: RangeResponse,
@@ -15,7 +15,7 @@ export function hintForNothing(
   isFromKey: boolean,
 ): Hint {
   const { revision, serializable } = request;
-  const range = askedRange(args.map(utf8Decode), isPrefix, isFromKey);
+  const range = requestedRange(args.map(utf8Decode), isPrefix, isFromKey);
   const isNew = revision === 0 && header.revision <= FIRST_REVISION;
   if (range.is === 'key' && revision === 0 && !serializable && !isNew && count === 0) return { code: 'noSuchKey', key: range.key };
   return {
@@ -27,7 +27,7 @@ export function hintForNothing(
   };
 }
 
-function askedRange([key = '', end]: readonly string[], isPrefix: boolean, isFromKey: boolean): AskedRange {
+function requestedRange([key = '', end]: readonly string[], isPrefix: boolean, isFromKey: boolean): AskedRange {
   if (key === '' && (isPrefix || isFromKey)) return { is: 'all' };
   if (isPrefix) return { is: 'prefix', prefix: key };
   if (isFromKey || end === '\0') return { is: 'from', key };

@@ -1,3 +1,4 @@
+/** The `endpoint health`, `endpoint status` and `endpoint hashkv` commands. */
 import { type Bytes, fail, ok, type Result, utf8Encode, ZERO_ID } from '../../base/index.ts';
 import { type ApiError, describeApiError } from '../../engine/server/api/errors.ts';
 import type { HashKvRequest, HashKvResponse, StatusRequest, StatusResponse } from '../../engine/server/api/index.ts';
@@ -20,7 +21,7 @@ import {
   openClient,
 } from './context.ts';
 
-/** `endpoint health`: a linearizable read and the alarms of each endpoint, all at the same time. */
+/** `endpoint health`: checks all endpoints concurrently, each with a linearizable read and an alarm query. */
 export function* endpointHealth(context: CommandContext): Steps<ExitCode> {
   const timeout = commandTimeout(context);
   const configured = yield* configureClient(context);
@@ -47,32 +48,32 @@ export function* endpointHealth(context: CommandContext): Steps<ExitCode> {
   return yield* exitWithError(EXIT.error, 'unhealthy cluster');
 }
 
-/** `endpoint status`: one after the other; one that fails does not stop the others. */
+/** `endpoint status`: queries the endpoints in turn, continuing after failures. */
 export function* endpointStatus(context: CommandContext): Steps<ExitCode> {
-  const asked = yield* askEach(context, { type: 'status' }, 'status');
-  if (!asked.ok) return asked.error;
-  const { client, answers, error } = asked.value;
+  const result = yield* callEachEndpoint(context, { type: 'status' }, 'status');
+  if (!result.ok) return result.error;
+  const { client, answers, error } = result.value;
   const exit = yield* displayText(printEndpoints('status', answers, client), client.writer);
   return exit === EXIT.success && error !== undefined ? EXIT.error : exit;
 }
 
-/** `endpoint hashkv [--rev N]`: as `endpoint status`, and the last error is said again. */
+/** `endpoint hashkv [--rev N]`: like `endpoint status`, but repeats the last error at the end. */
 export function* endpointHashKv(context: CommandContext): Steps<ExitCode> {
   const request = { type: 'hashKv', revision: intFlag(context.flags, HASHKV.rev) } as const;
-  const asked = yield* askEach(context, request, 'hash');
-  if (!asked.ok) return asked.error;
-  const { client, answers, error } = asked.value;
+  const result = yield* callEachEndpoint(context, request, 'hash');
+  if (!result.ok) return result.error;
+  const { client, answers, error } = result.value;
   const exit = yield* displayText(printEndpoints('hashKv', answers, client), client.writer);
   return exit === EXIT.success && error !== undefined ? yield* exitWithError(EXIT.error, describeApiError(error).text) : exit;
 }
 
-/** The endpoints of the command line, or with `--cluster` all that the members have. */
+/** Returns the endpoints from the command line, or with `--cluster` the client URLs of all members. */
 export function* endpointsOf(
   context: CommandContext,
   cluster: FlagSpec,
   client: Client,
 ): Steps<Result<readonly string[], ExitCode>> {
-  // As they were given: with blanks around them, which are taken away elsewhere, nobody is found.
+  // Unlike elsewhere, the endpoints are not trimmed, so one with surrounding spaces is unreachable.
   if (!boolFlag(client.flags, cluster)) return ok(client.flags.lists.get(GLOBAL.endpoints.name) ?? client.endpoints);
   const opened = yield* openClient(context);
   if (!opened.ok) return opened;
@@ -89,7 +90,7 @@ function* checkHealth(client: Client, endpoint: Bytes, timeout: number): Steps<E
   const began = yield* now();
   const read = yield* callWithin(client, rangeRequest('health', ''), timeout);
   const took = (yield* now()) - began;
-  // Somebody who may not read the key has been answered by a quorum all the same.
+  // "Permission denied" still proves that a quorum responded.
   if (!read.ok && read.error.code !== 'permissionDenied') return { endpoint, took, error: describeApiError(read.error).text };
   const alarms = yield* callWithin(client, { type: 'alarm', action: 'get', memberId: ZERO_ID, alarm: 'none' }, timeout - took);
   if (!alarms.ok) return { endpoint, took, error: 'Unable to fetch the alarm list' };
@@ -99,7 +100,7 @@ function* checkHealth(client: Client, endpoint: Bytes, timeout: number): Steps<E
   return { endpoint, took, error: active === '' ? undefined : `Active Alarm(s): ${active}` };
 }
 
-function* askEach<R extends StatusRequest | HashKvRequest>(
+function* callEachEndpoint<R extends StatusRequest | HashKvRequest>(
   context: CommandContext,
   request: R,
   what: string,
@@ -108,7 +109,7 @@ function* askEach<R extends StatusRequest | HashKvRequest>(
     {
       readonly client: Client;
       readonly answers: readonly EndpointAnswer<R extends StatusRequest ? StatusResponse : HashKvResponse>[];
-      /** The last one. */
+      /** The last error, if any. */
       readonly error: ApiError | undefined;
     },
     ExitCode

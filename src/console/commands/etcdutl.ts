@@ -1,4 +1,4 @@
-/** `etcdutl snapshot status|restore` on what `snapshot save` wrote, in the words of etcdutl 3.6.14 (etcd-io/etcd:etcdutl/etcdutl). */
+/** Emulates `etcdutl snapshot status|restore` 3.6.14 on files from `snapshot save` (etcd-io/etcd:etcdutl/etcdutl). */
 import { type Bytes, goSize, utf8Decode, utf8Encode } from '../../base/index.ts';
 import { renderTable } from '../print/printTable.ts';
 import { type ExitCode, giveHint, type OpenedSnapshot, type Program, print, printError, type Steps } from '../program/program.ts';
@@ -22,11 +22,11 @@ const FLAGS = {
   markCompacted: bool('mark-compacted'),
 } as const;
 
-/** The first files of a member: terms and indexes are in their names. */
+/** Names of a member's first WAL and snapshot files, which encode terms and indexes. */
 const WAL = '0000000000000000-0000000000000000.wal';
 const SNAP = (members: number) => `0000000000000001-${members.toString(16).padStart(16, '0')}.snap`;
 
-/** What etcdctl has for those that work on a stopped member's disk. */
+/** The etcdctl equivalents of the commands that work on a stopped member's data directory. */
 const ONLINE = { defrag: 'etcdctl defrag', hashkv: 'etcdctl endpoint hashkv' } as const;
 
 const USAGE = `Usage:
@@ -45,11 +45,11 @@ Global Flags:
 Use "etcdutl snapshot [command] --help" for more information about a command.
 `;
 
-/** @param args the words behind `etcdutl` */
+/** @param args the arguments after `etcdutl` */
 export function* etcdutl(args: readonly Bytes[], options: CommandOptions): Program {
   const flags = parseFlags([WRITE_OUT, ...Object.values(FLAGS), HELP_FLAG], args);
   if (!flags.ok) {
-    // It says so before the usage and behind it.
+    // etcdutl prints the error both before and after the usage.
     yield* printError(`Error: ${flags.error.text}\n${USAGE}\n`);
     return yield* exitWithError(EXIT.error, flags.error.text);
   }
@@ -59,7 +59,7 @@ export function* etcdutl(args: readonly Bytes[], options: CommandOptions): Progr
     return EXIT.success;
   }
   if (group === 'defrag' || group === 'hashkv' || group === 'migrate') {
-    // They work on a data directory, of which there is none: a member is asked for the same.
+    // These need a data directory, which does not exist here. The hint suggests the online equivalent.
     const exit = yield* exitWithError(
       EXIT.error,
       `stat ${textFlag(flags.value, FLAGS.dataDir)}/member/snap/db: no such file or directory`,
@@ -72,9 +72,9 @@ export function* etcdutl(args: readonly Bytes[], options: CommandOptions): Progr
     yield* printError(`Error: ${text}\nRun 'etcdutl --help' for usage.\n`);
     return yield* exitWithError(EXIT.error, text);
   }
-  const isAsked = !boolFlag(flags.value, HELP_FLAG);
-  if (isAsked && command === 'status') return yield* status(files, flags.value);
-  if (isAsked && command === 'restore') return yield* restore(files, flags.value, options);
+  const shouldRun = !boolFlag(flags.value, HELP_FLAG);
+  if (shouldRun && command === 'status') return yield* status(files, flags.value);
+  if (shouldRun && command === 'restore') return yield* restore(files, flags.value, options);
   yield* print(USAGE);
   return EXIT.success;
 }
@@ -107,12 +107,12 @@ function* status(files: readonly Bytes[], flags: ParsedFlags): Steps<ExitCode> {
   }
 }
 
-/** Makes the folder that a member would start from; the page offers to start the new cluster. */
+/** Creates the member's data directory. The page then offers to start the restored cluster. */
 function* restore(files: readonly Bytes[], flags: ParsedFlags, options: CommandOptions): Steps<ExitCode> {
   const [file] = files;
   if (file === undefined || files.length !== 1)
     return yield* exitWithError(EXIT.badArgs, 'snapshot restore requires exactly one argument');
-  // It calls its own flag by another name.
+  // etcdutl's message misnames its own `--bump-revision` flag.
   if (/^0*$/.test(textFlag(flags, FLAGS.bump)) === boolFlag(flags, FLAGS.markCompacted))
     return yield* exitWithError(EXIT.badArgs, '--mark-compacted required if --revision-bump > 0');
   const name = textFlag(flags, FLAGS.name);
@@ -125,31 +125,31 @@ function* restore(files: readonly Bytes[], flags: ParsedFlags, options: CommandO
   if (before.type === 'folder' && before.isThere === true)
     return yield* exitWithError(EXIT.error, `data-dir ${goQuote(dataDir)} not empty or could not be read`);
   const fields = { path: file, 'wal-dir': walDir, 'data-dir': dataDir, 'snap-dir': `${dataDir}/member/snap` };
-  const told = `{${Object.entries(fields)
+  const logFields = `{${Object.entries(fields)
     .map(([key, value]) => `"${key}": ${JSON.stringify(utf8Decode(value))}`)
     .join(', ')}, "initial-memory-map-size": ${textFlag(flags, FLAGS.mapSize)}}`;
   const log = function* (caller: string, message: string, more = ''): Steps<void> {
     const time = (yield* timestamp({ options })).replace(/\.\d+/, '');
     yield* printError(utf8Encode(`${time}\tinfo\t${caller}\t${message}${more === '' ? '' : `\t${more}`}\n`));
   };
-  yield* log('snapshot/v3_snapshot.go:305', 'restoring snapshot', told);
+  yield* log('snapshot/v3_snapshot.go:305', 'restoring snapshot', logFields);
   const saved = yield* openSnapshot(file, (path) => `open ${path}: no such file or directory`);
   if (typeof saved === 'number') return saved;
   yield* log('schema/membership.go:138', 'Trimming membership information from the backend...');
-  // What a member of its own writes there is in the snapshot already: of the rest there is no more than the names.
-  const made = {
+  // Only `db` has contents, taken from the snapshot. The WAL and snap files are empty placeholders.
+  const outputFiles = {
     [`${walDir}/${WAL}`]: '',
     [`${dataDir}/member/snap/${SNAP(cluster.split(',').length)}`]: '',
     [`${dataDir}/member/snap/db`]: saved.data,
   };
-  for (const [path, data] of Object.entries(made)) yield { type: 'keep', path: utf8Decode(path), data };
-  yield* log('snapshot/v3_snapshot.go:333', 'restored snapshot', told);
+  for (const [path, data] of Object.entries(outputFiles)) yield { type: 'keep', path: utf8Decode(path), data };
+  yield* log('snapshot/v3_snapshot.go:333', 'restored snapshot', logFields);
   yield { type: 'offerRestore', path: utf8Decode(file) };
   yield* giveHint({ code: 'restoreHere' });
   return EXIT.success;
 }
 
-/** What is in a file, or how the command ends where that cannot be had. */
+/** Opens a snapshot file, or prints the error and returns the exit code. */
 function* openSnapshot(file: Bytes, missing: (path: Bytes) => Bytes): Steps<OpenedSnapshot | ExitCode> {
   const reply = yield { type: 'openSnapshot', path: utf8Decode(file) };
   const found = reply.type === 'snapshot' ? reply.found : undefined;

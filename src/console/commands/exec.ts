@@ -1,6 +1,6 @@
 /**
- * The few programs that a console without an operating system has for `lock … CMD` and `watch … -- CMD`, and at its prompt:
- * echo, true, false, sleep, cat, curl, etcdctl itself, and `sh -c` with commands one after the other and their variables.
+ * Built-in programs for `lock … CMD`, `watch … -- CMD` and the prompt: echo, true, false, sleep, cat, curl, etcdctl, and `sh -c`
+ * with sequential commands and variables.
  */
 
 import { type Bytes, utf8Decode, utf8Encode } from '../../base/index.ts';
@@ -13,40 +13,40 @@ import { curl } from './curl.ts';
 /** Environment variables by name. */
 export type Environment = Readonly<Record<string, string>>;
 
-/** Runs etcdctl with these words. */
+/** Runs etcdctl with these arguments. */
 export type RunEtcdctl = (args: readonly string[], env: Environment) => Program;
 
 /** How a program ended. */
 export interface ExecResult {
-  /** As a shell has it; -1: it was not run, or died of a signal. */
+  /** The exit code; -1 if the program did not start or was killed by a signal. */
   readonly code: ExitCode;
-  /** As Go's os/exec says it; undefined: success. */
+  /** The error text of Go's os/exec; undefined on success. */
   readonly error: Bytes | undefined;
 }
 
-/** Runs a program to its end. A name that is none of ours is not found, with a hint on what there is. */
+/** Runs a built-in program to completion. Any other name fails as not found, with a hint. */
 export function* execute(words: readonly Bytes[], env: Environment, etcdctl: RunEtcdctl): Steps<ExecResult> {
   const [name = '', ...args] = words;
   switch (name.replace(/^(?:\/usr)?\/bin\//, '')) {
     case 'echo':
       yield* print(echo(args));
-      return ended(0);
+      return toExecResult(0);
     case 'true':
-      return ended(0);
+      return toExecResult(0);
     case 'false':
-      return ended(1);
+      return toExecResult(1);
     case 'cat':
       // Its input is empty, and there are no files.
-      return ended(yield* complainOfFiles(args));
+      return toExecResult(yield* reportMissingFiles(args));
     case 'sleep':
-      return ended(yield* sleep(args));
+      return toExecResult(yield* sleep(args));
     case 'curl':
-      return ended(yield* curl(args));
+      return toExecResult(yield* curl(args));
     case 'etcdctl':
-      return ended(yield* etcdctl(args.map(utf8Decode), env));
+      return toExecResult(yield* etcdctl(args.map(utf8Decode), env));
     case 'sh':
     case 'bash':
-      return ended(yield* shell(args, env, etcdctl));
+      return toExecResult(yield* shell(args, env, etcdctl));
     case '':
       return { code: -1, error: 'exec: no command' };
     default: {
@@ -57,17 +57,17 @@ export function* execute(words: readonly Bytes[], env: Environment, etcdctl: Run
   }
 }
 
-/** True for a word at the prompt that {@link execute} knows; `exit` only a shell has. */
+/** Whether a first word at the prompt names a built-in program, or the shell's `exit`. */
 export function isProgram(name: string): boolean {
   return ['curl', 'echo', 'true', 'false', 'sleep', 'sh', 'exit'].includes(name);
 }
 
-/** What a shell's `$NAME` stands for, and its `$?`: how the command before ended. */
+/** Resolves `$NAME` from the environment, and `$?` to the previous command's exit code. */
 export function variablesOf(env: Environment, status: ExitCode): Variables {
   return (name) => (name === '?' ? String(status) : Object.hasOwn(env, name) ? env[name] : undefined);
 }
 
-/** A command in a shell: as {@link execute}, with `exit N`, and with a shell's own words where there is no such program. */
+/** Like {@link execute}, as a shell would run it: adds `exit N`, and uses sh's message for an unknown program. */
 export function* runInShell(words: readonly Bytes[], env: Environment, etcdctl: RunEtcdctl): Steps<ExitCode> {
   const [name = '', argument = '0'] = words;
   if (name === 'exit') {
@@ -76,7 +76,7 @@ export function* runInShell(words: readonly Bytes[], env: Environment, etcdctl: 
     yield* printError(`sh: 1: exit: Illegal number: ${argument}\n`);
     return 2;
   }
-  // The shell's own echo knows escapes, the program of that name does not.
+  // The shell's builtin echo interprets escapes; /bin/echo does not.
   if (name === 'echo') {
     const unescaped = unescapeEcho(echo(words.slice(1)));
     yield* print(unescaped);
@@ -88,7 +88,7 @@ export function* runInShell(words: readonly Bytes[], env: Environment, etcdctl: 
   return 127;
 }
 
-/** What shells say for a line that is no command, or uses what this one has not; 2 is their exit status for it. @param line left out: there is only one */
+/** Prints a syntax error and returns 2, as shells do. @param line the line number; omitted for single-line input */
 export function* refuseLine(error: TokenizeError, who = 'Error', line?: number): Steps<ExitCode> {
   const where = `at ${line === undefined ? '' : `line ${line}, `}column ${error.at + 1}`;
   const text =
@@ -125,14 +125,14 @@ function* shell(args: readonly Bytes[], env: Environment, etcdctl: RunEtcdctl): 
       code = 0;
       continue;
     }
-    code = yield* writeTo(command, runInShell(words.map(utf8Encode), own, etcdctl));
+    code = yield* withRedirections(command, runInShell(words.map(utf8Encode), own, etcdctl));
     if (words[0] === 'exit') return code;
   }
   return code;
 }
 
-/** A command's steps with what it writes going where its redirections say. */
-function* writeTo({ stdout, stderr }: ScriptCommand, steps: Steps<ExitCode>): Steps<ExitCode> {
+/** Runs a command's steps with its redirections applied to the output. */
+function* withRedirections({ stdout, stderr }: ScriptCommand, steps: Steps<ExitCode>): Steps<ExitCode> {
   let step = steps.next({ type: 'done' });
   while (step.done !== true) {
     const effect = step.value;
@@ -144,12 +144,12 @@ function* writeTo({ stdout, stderr }: ScriptCommand, steps: Steps<ExitCode>): St
   return step.value;
 }
 
-function* complainOfFiles(names: readonly Bytes[]): Steps<ExitCode> {
+function* reportMissingFiles(names: readonly Bytes[]): Steps<ExitCode> {
   for (const name of names) yield* printError(`cat: ${name}: No such file or directory\n`);
   return names.length === 0 ? 0 : 1;
 }
 
-/** `sleep SECONDS …`: waits as long as they are together. */
+/** `sleep SECONDS …`: waits for the sum of the intervals. */
 function* sleep(intervals: readonly Bytes[]): Steps<ExitCode> {
   const seconds = intervals.map((interval) => /^(\d+(?:\.\d*)?|\.\d+)s?$/.exec(interval)?.[1]);
   const wrong = intervals[seconds.indexOf(undefined)];
@@ -159,13 +159,13 @@ function* sleep(intervals: readonly Bytes[]): Steps<ExitCode> {
     return 1;
   }
   const length = seconds.reduce((sum, one) => sum + Math.round(Number(one) * 1_000_000), 0);
-  // Not the effect of that name: whoever holds a lock goes on keeping its lease alive.
+  // Uses `receive` rather than the `sleep` effect, so a lock holder keeps renewing its lease.
   const until = (yield* now()) + length;
   yield { type: 'receive', input: false, until };
   return 0;
 }
 
-function ended(code: ExitCode): ExecResult {
+function toExecResult(code: ExitCode): ExecResult {
   return { code, error: code === 0 ? undefined : `exit status ${code}` };
 }
 
@@ -184,7 +184,7 @@ const ECHO_ESCAPES: Readonly<Record<string, string>> = {
   '\\': '\\',
 };
 
-/** POSIX echo with its XSI escapes, as sh has it where sh is dash: `\c` ends everything. */
+/** POSIX echo with XSI escapes, as in dash. `\c` ends the output. */
 function unescapeEcho(text: Bytes): Bytes {
   const stop = /^(?:[^\\]|\\[^c])*?\\c/.exec(text)?.[0];
   const shown = stop === undefined ? text : stop.slice(0, -2);

@@ -1,3 +1,4 @@
+/** The `get` command. */
 import { fail, ok, type Result } from '../../base/index.ts';
 import type { RangeRequest, SortOrder, SortTarget } from '../../engine/server/api/index.ts';
 import { keyRange } from '../program/keyRange.ts';
@@ -56,7 +57,7 @@ export function* get(context: CommandContext): Steps<ExitCode> {
   return exit;
 }
 
-/** What the words ask for. */
+/** Validates the flags and arguments, and builds the range request. */
 export function* getRequest(context: Pick<CommandContext, 'name' | 'flags' | 'args'>): Steps<Result<RangeRequest, ExitCode>> {
   const { flags, args } = context;
   const prefix = boolFlag(flags, GET.prefix);
@@ -83,11 +84,11 @@ export function* getRequest(context: Pick<CommandContext, 'name' | 'flags' | 'ar
   const target = textFlag(flags, GET.sortBy);
   const sortTarget = lookUp(TARGETS, target);
   if (sortTarget === undefined) return fail(yield* exitWithUsage(context, `bad sort target ${target}`, EXIT.badFeature));
-  for (const [what, least, most] of [
+  for (const [what, minFlag, maxFlag] of [
     ['CreateRev', GET.minCreateRev, GET.maxCreateRev],
     ['ModRev', GET.minModRev, GET.maxModRev],
   ] as const) {
-    const [min, max] = [bigFlag(flags, least), bigFlag(flags, most)];
+    const [min, max] = [bigFlag(flags, minFlag), bigFlag(flags, maxFlag)];
     if (max > 0n && min > max)
       return fail(yield* exitWithUsage(context, `getMin${what}(=${min}) > getMax${what}(=${max})`, EXIT.badFeature));
   }
@@ -97,7 +98,7 @@ export function* getRequest(context: Pick<CommandContext, 'name' | 'flags' | 'ar
     ...keyRange(first, prefix, fromKey, end ?? ''),
     limit: intFlag(flags, GET.limit),
     revision: Math.max(0, intFlag(flags, GET.rev)),
-    // By key is how a range comes anyway.
+    // Ascending by key is already the default order.
     sortOrder: sortTarget === 'key' && sortOrder === 'ascend' ? 'none' : sortOrder,
     sortTarget,
     serializable: consistency === 's',

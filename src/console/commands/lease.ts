@@ -1,3 +1,4 @@
+/** The `lease` commands. */
 import { type Bytes, fail, formatDecimal, type Id64, ok, type Result, toId64, ZERO_ID } from '../../base/index.ts';
 import type { ApiError } from '../../engine/server/api/errors.ts';
 import type { LeaseTimeToLiveResponse, ResponseHeader, UnaryRequest } from '../../engine/server/api/index.ts';
@@ -28,7 +29,7 @@ export function* leaseGrant(context: CommandContext): Steps<ExitCode> {
   const timeout = commandTimeout(context);
   const client = yield* openClient(context);
   if (!client.ok) return client.error;
-  // Beyond the safe integers it is too large in any case.
+  // Clamp to the safe integer range; a larger TTL is rejected anyway.
   const seconds = Number(BigInt.asIntN(54, ttl.value) === ttl.value ? ttl.value : ttl.value > 0n ? 2n ** 53n - 1n : 0n);
   const outcome = yield* callWithin(client.value, { type: 'leaseGrant', id: ZERO_ID, ttl: seconds }, timeout);
   if (!outcome.ok)
@@ -66,20 +67,20 @@ export function* leaseTimeToLive(context: CommandContext): Steps<ExitCode> {
   const keys = boolFlag(context.flags, LEASE_TIMETOLIVE.keys);
   const request = { type: 'leaseTimeToLive', id: lease.value, keys } as const;
   const outcome = yield* callWithin(client.value, request, undefined);
-  if (!outcome.ok) return yield* refuse(client.value, request.type, outcome.error);
+  if (!outcome.ok) return yield* exitForLeaseError(client.value, request.type, outcome.error);
   return yield* display(outcome.response, client.value, describeTimeToLive(outcome.response, keys));
 }
 
-/** `lease list`; without a deadline, arguments are passed over. */
+/** `lease list`: has no deadline, and ignores arguments. */
 export function* leaseList(context: CommandContext): Steps<ExitCode> {
   const client = yield* openClient(context);
   if (!client.ok) return client.error;
   const outcome = yield* callWithin(client.value, { type: 'leaseLeases' }, undefined);
-  if (!outcome.ok) return yield* refuse(client.value, 'leaseLeases', outcome.error);
+  if (!outcome.ok) return yield* exitForLeaseError(client.value, 'leaseLeases', outcome.error);
   return yield* display(outcome.response, client.value);
 }
 
-/** `lease keep-alive [--once] ID`: without `--once` until the lease is gone, or an interrupt. */
+/** `lease keep-alive [--once] ID`: without `--once`, runs until the lease is gone or the command is interrupted. */
 export function* leaseKeepAlive(context: CommandContext): Steps<ExitCode> {
   const lease = yield* leaseArgument(context, 'lease keep-alive command needs lease ID as argument');
   if (!lease.ok) return lease.error;
@@ -88,25 +89,25 @@ export function* leaseKeepAlive(context: CommandContext): Steps<ExitCode> {
   const client = opened.value;
   if (boolFlag(context.flags, LEASE_KEEP_ALIVE.once)) {
     const outcome = yield* callWithin(client, { type: 'leaseKeepAlive', id: lease.value }, undefined);
-    if (!outcome.ok) return yield* refuse(client, 'leaseKeepAlive', outcome.error);
+    if (!outcome.ok) return yield* exitForLeaseError(client, 'leaseKeepAlive', outcome.error);
     if (outcome.response.ttl > 0) return yield* display(outcome.response, client);
-    return yield* refuse(client, 'leaseKeepAlive', { code: 'leaseNotFound' });
+    return yield* exitForLeaseError(client, 'leaseKeepAlive', { code: 'leaseNotFound' });
   }
   const keeper = createKeeper(client, lease.value, durationFlag(client.flags, GLOBAL.dialTimeout), yield* now());
   for (;;) {
-    const news = yield* nextNews(keeper);
-    if (news.type === 'kept') {
-      const exit = yield* display(news.response, client);
+    const event = yield* nextNews(keeper);
+    if (event.type === 'kept') {
+      const exit = yield* display(event.response, client);
       if (exit !== EXIT.success) return exit;
     }
-    if (news.type !== 'expired') continue;
+    if (event.type !== 'expired') continue;
     if (client.writer === 'simple') yield* print(`lease ${signedHex(lease.value)} expired or revoked.\n`);
     return EXIT.success;
   }
 }
 
-/** Refusals of a lease's questions have an exit code of their own. */
-function refuse(client: Client, request: UnaryRequest['type'], error: ApiError): Steps<ExitCode> {
+/** Errors of `timetolive`, `list` and `keep-alive` exit with 2 instead of 1. */
+function exitForLeaseError(client: Client, request: UnaryRequest['type'], error: ApiError): Steps<ExitCode> {
   return exitForError(client, request, error, undefined, { code: EXIT.badConnection });
 }
 
@@ -125,7 +126,7 @@ function describeTimeToLive({ id, ttl, grantedTtl, keys }: LeaseTimeToLiveRespon
   return `lease ${signedHex(id)} granted with TTL(${grantedTtl}s), remaining(${ttl}s)${attached}\n`;
 }
 
-/** As protobuf's text form writes it. */
+/** Formats a header in protobuf text format. */
 function describeHeader({ clusterId, memberId, revision, raftTerm }: ResponseHeader): Bytes {
   return [
     clusterId === ZERO_ID ? '' : `cluster_id:${formatDecimal(clusterId)} `,

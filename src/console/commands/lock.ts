@@ -1,6 +1,6 @@
 /**
- * `lock` and `elect`, as etcd's client library builds them from leases, transactions and watches: each candidate puts a key
- * of its own under the name, bound to its lease; the lowest create revision has it, the others wait for the one before them.
+ * The `lock` and `elect` commands, built from leases, transactions and watches as in etcd's client library. Each candidate puts a
+ * key under the name, attached to its lease. The lowest create revision wins, and every other candidate watches its predecessor.
  *
  * @see etcd-io/etcd:client/v3/concurrency/mutex.go, election.go
  */
@@ -35,20 +35,20 @@ import {
 } from './context.ts';
 import { execute } from './exec.ts';
 
-/** Seconds that an election's lease lives without being kept alive. */
+/** The TTL of an election's lease, in seconds. */
 const ELECT_TTL = 60;
-/** What a ttl of 0 or less comes to. */
+/** The TTL used when `--ttl` is 0 or less. */
 const DEFAULT_TTL = 60;
 
-/** Why a candidate did not get there. */
-type Ended = ApiError | Interrupted | 'sessionExpired';
+/** The reason a candidate failed to acquire the lock or win the election. */
+type AcquireFailure = ApiError | Interrupted | 'sessionExpired';
 
 /** A candidate's own key. */
 interface Candidate {
   readonly key: Bytes;
   /** Its create revision. */
   readonly revision: number;
-  /** Of the answer that said that it is in. */
+  /** The header of the response that confirmed the key. */
   readonly header: ResponseHeader;
 }
 
@@ -62,7 +62,7 @@ export function* lock(context: CommandContext): Steps<ExitCode> {
   const { client, keeper } = session.value;
   const prefix = `${name}/`;
   const held = yield* acquire(keeper, prefix);
-  if (!held.ok) return yield* refuse(client, held.error);
+  if (!held.ok) return yield* exitForFailure(client, held.error);
   if (command.length > 0) return yield* runHolding(context, keeper, held.value, command);
   const exit = yield* showKey(client, keeper, held.value.key, 'lock lost on init');
   if (exit !== undefined) return exit;
@@ -84,28 +84,28 @@ export function* elect(context: CommandContext): Steps<ExitCode> {
   const prefix = `${name}/`;
   if (proposal === undefined) return yield* observe(client, keeper, prefix);
   const elected = yield* campaign(keeper, prefix, proposal);
-  if (!elected.ok) return yield* refuse(client, elected.error);
+  if (!elected.ok) return yield* exitForFailure(client, elected.error);
   const exit = yield* showKey(client, keeper, elected.value.key, undefined);
   if (exit !== undefined) return exit;
   if (!(yield* hold(keeper))) return yield* exitWithError(EXIT.error, 'elect: session expired');
   return yield* release(client, keeper, elected.value.key, elected.value.revision);
 }
 
-/** etcd's client library does not take a time that is none. */
-function* logKeptTtl(context: CommandContext): Steps<void> {
+/** Logs the client library's warning about a TTL that is not positive. */
+function* logInvalidTtl(context: CommandContext): Steps<void> {
   const head = `{"level":"warn","ts":"${yield* timestamp(context)}","logger":"etcd-client","caller":"concurrency/session.go:133"`;
-  const said = `"msg":"WithTTL(): TTL should be > 0, preserving current TTL","current-session-ttl":${DEFAULT_TTL}`;
-  yield* printError(`${head},${said}}\n`);
+  const fields = `"msg":"WithTTL(): TTL should be > 0, preserving current TTL","current-session-ttl":${DEFAULT_TTL}`;
+  yield* printError(`${head},${fields}}\n`);
 }
 
-/** A client with a lease of its own, from now on kept alive. It is not revoked in the end: it runs out. */
+/** Opens a client, grants a lease and starts keeping it alive. The lease is never revoked; it expires after the command exits. */
 function* openSession(
   context: CommandContext,
   ttl: number,
 ): Steps<Result<{ readonly client: Client; readonly keeper: Keeper }, ExitCode>> {
   const client = yield* openClient(context);
   if (!client.ok) return client;
-  if (ttl <= 0) yield* logKeptTtl(context);
+  if (ttl <= 0) yield* logInvalidTtl(context);
   const request = { type: 'leaseGrant', id: ZERO_ID, ttl: ttl > 0 ? ttl : DEFAULT_TTL } as const;
   const granted = yield* call(client.value, request, undefined);
   if (!granted.ok) return fail(yield* exitForError(client.value, 'leaseGrant', granted.error, undefined));
@@ -115,10 +115,10 @@ function* openSession(
 }
 
 /** Puts the candidate's key and waits until it is the oldest. */
-function* acquire(keeper: Keeper, prefix: Bytes): Steps<Result<Candidate, Ended>> {
+function* acquire(keeper: Keeper, prefix: Bytes): Steps<Result<Candidate, AcquireFailure>> {
   const key = prefix + formatHex(keeper.lease);
   const owner = rangeOf(prefix, { sortTarget: 'create', sortOrder: 'ascend', limit: 1 });
-  const entered = yield* enter(keeper, key, '', [owner]);
+  const entered = yield* putCandidateKey(keeper, key, '', [owner]);
   if (!entered.ok) return entered;
   const { candidate, response } = entered.value;
   const first = response.responses[1];
@@ -127,17 +127,17 @@ function* acquire(keeper: Keeper, prefix: Bytes): Steps<Result<Candidate, Ended>
   if (isOwner) return ok(candidate);
   const waited = yield* waitForOthers(keeper, prefix, candidate.revision - 1);
   if (!waited.ok) return yield* withdraw(keeper, key, waited.error);
-  const still = yield* callKeeping(keeper, exactly(key));
+  const still = yield* callKeeping(keeper, readKey(key));
   if (still === INTERRUPTED) return yield* withdraw(keeper, key, INTERRUPTED);
   if (!still.ok) return yield* withdraw(keeper, key, still.error);
-  // The lease ran out while it waited, and took the key along.
+  // The lease expired during the wait, which deleted the key.
   if (still.response.kvs.length === 0) return fail('sessionExpired');
   return ok({ ...candidate, header: still.response.header });
 }
 
-function* campaign(keeper: Keeper, prefix: Bytes, proposal: Bytes): Steps<Result<Candidate, Ended>> {
+function* campaign(keeper: Keeper, prefix: Bytes, proposal: Bytes): Steps<Result<Candidate, AcquireFailure>> {
   const key = prefix + formatHex(keeper.lease);
-  const entered = yield* enter(keeper, key, proposal, []);
+  const entered = yield* putCandidateKey(keeper, key, proposal, []);
   if (!entered.ok) return entered;
   const { candidate } = entered.value;
   const waited = yield* waitForOthers(keeper, prefix, candidate.revision - 1);
@@ -145,17 +145,17 @@ function* campaign(keeper: Keeper, prefix: Bytes, proposal: Bytes): Steps<Result
   return waited.error === INTERRUPTED ? yield* withdraw(keeper, key, waited.error) : fail(waited.error);
 }
 
-/** Puts a key under the session's lease, or finds it there from before. */
-function* enter(keeper: Keeper, key: Bytes, value: Bytes, more: readonly RangeRequest[]) {
+/** Creates the candidate's key with the session's lease, or reads it if it already exists. */
+function* putCandidateKey(keeper: Keeper, key: Bytes, value: Bytes, more: readonly RangeRequest[]) {
   const request: TxnRequest = {
     type: 'txn',
     compare: [{ key, rangeEnd: '', result: 'equal', target: 'create', createRevision: 0 }],
     success: [putOf(key, value, keeper.lease), ...more],
-    failure: [exactly(key), ...more],
+    failure: [readKey(key), ...more],
   };
   const outcome = yield* callKeeping(keeper, request);
-  if (outcome === INTERRUPTED) return fail<Ended>(INTERRUPTED);
-  if (!outcome.ok) return fail<Ended>(outcome.error);
+  if (outcome === INTERRUPTED) return fail<AcquireFailure>(INTERRUPTED);
+  if (!outcome.ok) return fail<AcquireFailure>(outcome.error);
   const { response } = outcome;
   const [mine] = response.responses;
   const found = mine?.type === 'range' ? mine.kvs[0] : undefined;
@@ -163,8 +163,8 @@ function* enter(keeper: Keeper, key: Bytes, value: Bytes, more: readonly RangeRe
   return ok({ candidate: { key, revision, header: response.header }, response });
 }
 
-/** Waits until no key under the prefix is older, one after the other from the newest of those. */
-function* waitForOthers(keeper: Keeper, prefix: Bytes, maxCreateRevision: number): Steps<Result<undefined, Ended>> {
+/** Waits until all older keys under the prefix are deleted, watching the newest of them each time. */
+function* waitForOthers(keeper: Keeper, prefix: Bytes, maxCreateRevision: number): Steps<Result<undefined, AcquireFailure>> {
   for (;;) {
     const newest = rangeOf(prefix, { sortTarget: 'create', sortOrder: 'descend', limit: 1, maxCreateRevision });
     const found = yield* callKeeping(keeper, newest);
@@ -177,7 +177,7 @@ function* waitForOthers(keeper: Keeper, prefix: Bytes, maxCreateRevision: number
   }
 }
 
-function* waitForDelete(keeper: Keeper, key: Bytes, startRevision: number): Steps<Ended | undefined> {
+function* waitForDelete(keeper: Keeper, key: Bytes, startRevision: number): Steps<AcquireFailure | undefined> {
   const stream = yield* openKeeping(keeper, watchOf(key, '', startRevision));
   for (;;) {
     const event = yield* eventKeeping(keeper, stream);
@@ -193,24 +193,24 @@ function* waitForDelete(keeper: Keeper, key: Bytes, startRevision: number): Step
   }
 }
 
-/** Takes the key back of a candidate that gives up. */
-function* withdraw(keeper: Keeper, key: Bytes, why: Ended): Steps<Result<never, Ended>> {
+/** Deletes the key of a candidate that gives up. */
+function* withdraw(keeper: Keeper, key: Bytes, reason: AcquireFailure): Steps<Result<never, AcquireFailure>> {
   yield* callKeeping(keeper, deletionOf(key));
-  return fail(why);
+  return fail(reason);
 }
 
 /** Runs a command while the lock is held. */
 function* runHolding(context: CommandContext, keeper: Keeper, held: Candidate, command: readonly Bytes[]): Steps<ExitCode> {
   const own = { ETCD_LOCK_KEY: utf8Decode(held.key), ETCD_LOCK_REV: String(held.header.revision) };
   const result: { error: Bytes | undefined; code: ExitCode } = { error: 'signal: interrupt', code: -1 };
-  function* guest(): Program {
+  function* child(): Program {
     const ran = yield* execute(command, { ...context.options.env, ...own }, context.etcdctl);
     result.error = ran.error;
     result.code = ran.code;
     return ran.code;
   }
-  // At a terminal an interrupt is for both; elsewhere it is for etcdctl, which waits for the command.
-  yield* guestKeeping(keeper, guest(), context.options.isPiped);
+  // On a terminal an interrupt reaches both processes. Otherwise only etcdctl gets it, and waits for the command.
+  yield* guestKeeping(keeper, child(), context.options.isPiped);
   const unlocked = yield* callKeeping(keeper, deletionOf(held.key));
   if (result.error !== undefined) {
     // A program that was never started has no exit code of its own; one that died of a signal has -1.
@@ -222,11 +222,11 @@ function* runHolding(context: CommandContext, keeper: Keeper, held: Candidate, c
   return EXIT.success;
 }
 
-/** Prints the candidate's own key. Comes to an exit code only where that fails. */
+/** Prints the candidate's key. Returns an exit code only on failure. */
 function* showKey(client: Client, keeper: Keeper, key: Bytes, lost: string | undefined): Steps<ExitCode | undefined> {
-  const shown = yield* callKeeping(keeper, exactly(key));
-  if (shown === INTERRUPTED) return yield* refuse(client, INTERRUPTED);
-  if (!shown.ok) return yield* refuse(client, shown.error);
+  const shown = yield* callKeeping(keeper, readKey(key));
+  if (shown === INTERRUPTED) return yield* exitForFailure(client, INTERRUPTED);
+  if (!shown.ok) return yield* exitForFailure(client, shown.error);
   if (shown.response.kvs.length === 0 && lost !== undefined) return yield* exitWithError(EXIT.error, lost);
   const exit = yield* display(shown.response, client);
   return exit === EXIT.success ? undefined : exit;
@@ -236,13 +236,13 @@ function* showKey(client: Client, keeper: Keeper, key: Bytes, lost: string | und
 function* hold(keeper: Keeper): Steps<boolean> {
   if (keeper.tick === undefined) return false;
   for (;;) {
-    const news = yield* nextNews(keeper);
-    if (news.type === 'interrupted') return true;
-    if (news.type === 'expired') return false;
+    const event = yield* nextNews(keeper);
+    if (event.type === 'interrupted') return true;
+    if (event.type === 'expired') return false;
   }
 }
 
-/** @param revision resigns only from what was created there */
+/** Deletes the candidate's key. @param revision if given, deletes the key only if this is its create revision */
 function* release(client: Client, keeper: Keeper, key: Bytes, revision?: number): Steps<ExitCode> {
   const gone = deletionOf(key);
   const outcome =
@@ -254,11 +254,11 @@ function* release(client: Client, keeper: Keeper, key: Bytes, revision?: number)
           success: [gone],
           failure: [],
         });
-  if (outcome !== INTERRUPTED && !outcome.ok) return yield* refuse(client, outcome.error);
+  if (outcome !== INTERRUPTED && !outcome.ok) return yield* exitForFailure(client, outcome.error);
   return EXIT.success;
 }
 
-/** Shows each leader, and each of its proclamations, until an interrupt. */
+/** Prints each leader and each of its proclamations until interrupted. */
 function* observe(client: Client, keeper: Keeper, prefix: Bytes): Steps<ExitCode> {
   const lost = () => exitWithError(EXIT.error, 'elect: observer lost');
   for (;;) {
@@ -312,30 +312,30 @@ function* firstPut(
   }
 }
 
-/** Why a watch is over, if it is. */
+/** Returns the reason a watch ended, or undefined if it is still open. */
 function endOf(
   event: Interrupted | { readonly type: string; readonly response?: unknown; readonly error?: ApiError | undefined },
-): Ended | undefined {
+): AcquireFailure | undefined {
   if (event === INTERRUPTED) return INTERRUPTED;
   return event.type === 'end' ? (event.error ?? { code: 'watchCanceled' }) : undefined;
 }
 
-function* refuse(client: Client, why: Ended): Steps<ExitCode> {
-  if (why === INTERRUPTED) return yield* exitWithError(EXIT.error, 'context canceled');
-  if (why === 'sessionExpired') return yield* exitWithError(EXIT.error, 'mutex: session is expired');
-  if (why.code === 'watchCanceled') return yield* exitWithError(EXIT.error, describeApiError(why).text);
-  return yield* exitForError(client, 'txn', why, undefined);
+function* exitForFailure(client: Client, reason: AcquireFailure): Steps<ExitCode> {
+  if (reason === INTERRUPTED) return yield* exitWithError(EXIT.error, 'context canceled');
+  if (reason === 'sessionExpired') return yield* exitWithError(EXIT.error, 'mutex: session is expired');
+  if (reason.code === 'watchCanceled') return yield* exitWithError(EXIT.error, describeApiError(reason).text);
+  return yield* exitForError(client, 'txn', reason, undefined);
 }
 
-function exactly(key: Bytes): RangeRequest {
+function readKey(key: Bytes): RangeRequest {
   return rangeRequest(key, '');
 }
 
 function rangeOf(prefix: Bytes, options: Partial<RangeRequest>): RangeRequest {
-  return { ...exactly(prefix), ...keyRange(prefix, true, false, ''), ...options };
+  return { ...readKey(prefix), ...keyRange(prefix, true, false, ''), ...options };
 }
 
-/** What an observer is told, as a range's answer without a count. */
+/** Wraps an observed leader key as a range response without a count. */
 function observed(header: ResponseHeader, kv: KeyValue): RangeResponse {
   return { type: 'range', header, kvs: [kv], more: false, count: 0 };
 }

@@ -1,3 +1,4 @@
+/** The `alarm`, `defrag`, `move-leader` and `snapshot save` commands. */
 import { type Bytes, formatHex, goJsonString, goSize, toId64, utf8Decode, utf8Encode, ZERO_ID } from '../../base/index.ts';
 import { describeApiError } from '../../engine/server/api/errors.ts';
 import type { AlarmMember } from '../../engine/server/api/index.ts';
@@ -37,7 +38,7 @@ export function* alarmList(context: CommandContext): Steps<ExitCode> {
   return yield* display(response.value, client.value);
 }
 
-/** `alarm disarm`: each alarm that there is, one by one. What is printed is put together by the client and has no header. */
+/** `alarm disarm`: deactivates the alarms one by one. The client assembles the printed response, so it has no header. */
 export function* alarmDisarm(context: CommandContext): Steps<ExitCode> {
   if (context.args.length > 0) return yield* exitWithUsage(context, 'alarm disarm command accepts no arguments');
   const timeout = commandTimeout(context);
@@ -60,7 +61,7 @@ export function* alarmDisarm(context: CommandContext): Steps<ExitCode> {
 
 const NO_HEADER = { clusterId: ZERO_ID, memberId: ZERO_ID, revision: 0, raftTerm: 0 };
 
-/** `defrag [--cluster]`: each endpoint; one that fails does not stop the others. Every writer says the same. */
+/** `defrag [--cluster]`: defragments each endpoint, continuing after failures. The output is the same for every writer. */
 export function* defrag(context: CommandContext): Steps<ExitCode> {
   const timeout = commandTimeout(context);
   const client = yield* openClient(context);
@@ -83,7 +84,7 @@ export function* defrag(context: CommandContext): Steps<ExitCode> {
   return exit;
 }
 
-/** `move-leader ID`: looks among the endpoints for the leader, which is asked. */
+/** `move-leader ID`: finds the leader among the endpoints and asks it to transfer leadership. */
 export function* moveLeader(context: CommandContext): Steps<ExitCode> {
   const [typed] = context.args;
   if (typed === undefined || context.args.length !== 1)
@@ -110,27 +111,28 @@ export function* moveLeader(context: CommandContext): Steps<ExitCode> {
   return yield* exitWithUsage(context, `no leader endpoint given at [${names}]`);
 }
 
-/** Where etcd's client library logs of a snapshot. */
+/** The source file in the client library's snapshot log lines. */
 const MAINTENANCE = 'v3@v3.6.14/maintenance.go';
 
-/** `snapshot save FILE`: the file is handed to whoever typed. Every writer says the same. */
+/** `snapshot save FILE`: delivers the file to the user. The output is the same for every writer. */
 export function* snapshotSave(context: CommandContext): Steps<ExitCode> {
   const [path] = context.args;
   if (path === undefined || context.args.length !== 1)
     return yield* exitWithUsage(context, 'snapshot save expects one argument <filename>');
   const configured = yield* configureClient(context);
   if (!configured.ok) return configured.error;
-  const { client: asked, login, dialTimeout } = configured.value;
-  // A snapshot may take long: without the flag there is no deadline. A variable counts as the flag where it can be read.
-  const isTimed = asked.flags.values.has(GLOBAL.commandTimeout.name) && !asked.flags.unread.has(GLOBAL.commandTimeout.name);
-  const timeout = isTimed ? durationFlag(asked.flags, GLOBAL.commandTimeout) : undefined;
-  const [endpoint, ...others] = asked.endpoints;
+  const { client: unauthenticated, login, dialTimeout } = configured.value;
+  // A snapshot can be slow, so there is no deadline unless the flag or a valid environment variable sets one.
+  const isTimed =
+    unauthenticated.flags.values.has(GLOBAL.commandTimeout.name) && !unauthenticated.flags.unread.has(GLOBAL.commandTimeout.name);
+  const timeout = isTimed ? durationFlag(unauthenticated.flags, GLOBAL.commandTimeout) : undefined;
+  const [endpoint, ...others] = unauthenticated.endpoints;
   if (endpoint === undefined || others.length > 0) {
-    const names = asked.endpoints.map(utf8Encode).join(' ');
+    const names = unauthenticated.endpoints.map(utf8Encode).join(' ');
     return yield* exitWithError(EXIT.interrupted, `snapshot must be requested to one selected node, not multiple [${names}]`);
   }
-  // Only now is there a client, and somebody who logs in.
-  const opened = yield* logInOrExit({ ...asked, logger: 'client' as const }, login, dialTimeout, EXIT.interrupted);
+  // etcdctl creates the client and authenticates only at this point.
+  const opened = yield* logInOrExit({ ...unauthenticated, logger: 'client' as const }, login, dialTimeout, EXIT.interrupted);
   if (!opened.ok) return opened.error;
   const client = opened.value;
   const part = `${path}.part`;
@@ -171,13 +173,13 @@ export function* snapshotSave(context: CommandContext): Steps<ExitCode> {
           ? reply.event.error
           : undefined;
     if (error !== undefined) {
-      // Where the stream came about, nobody makes etcd's own error of what it says.
-      const said = wireError(error, endpoint);
-      const wrap = (text: Bytes) => (reply.type === 'late' ? text : utf8Encode(said));
+      // Errors on an open stream are printed in gRPC's form, not converted to etcd errors.
+      const grpcText = wireError(error, endpoint);
+      const wrap = (text: Bytes) => (reply.type === 'late' ? text : utf8Encode(grpcText));
       if (reply.type !== 'late') {
         if (parts.length === 0) yield* log(`${MAINTENANCE}:236`, 'opened snapshot stream; downloading', '', library);
-        const why = `,"error":${goJsonString(utf8Encode(said))}`;
-        yield* log(`${MAINTENANCE}:304`, 'failed to receive from snapshot stream; closing', why, library, 'warn');
+        const errorField = `,"error":${goJsonString(utf8Encode(grpcText))}`;
+        yield* log(`${MAINTENANCE}:304`, 'failed to receive from snapshot stream; closing', errorField, library, 'warn');
       }
       return yield* exitForError(client, 'status', error, timeout, { wrap, code: EXIT.interrupted });
     }
@@ -206,7 +208,7 @@ export function* snapshotSave(context: CommandContext): Steps<ExitCode> {
   return EXIT.success;
 }
 
-/** Without a file system a file may lie here, at the top or in /tmp: there are no other folders. */
+/** Without a file system, only the working directory, the root and /tmp are writable. */
 function isWritable(path: string): boolean {
   return /^(?:\.\/|\/tmp\/|\/)?[^/]*$/.test(path) || path.startsWith('/tmp/');
 }

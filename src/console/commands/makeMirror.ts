@@ -1,6 +1,6 @@
 /**
- * `make-mirror DEST`: copies what there is, then every change, one transaction for each revision, to the cluster behind another
- * endpoint. Here that is always the same cluster: what is to be a copy needs another prefix.
+ * `make-mirror DEST`: copies the existing keys, then every change, with one transaction per revision. The destination here is
+ * always the same cluster, so the copy needs a different prefix.
  *
  * @see etcd-io/etcd:etcdctl/ctlv3/command/make_mirror_command.go, client/v3/mirror/syncer.go
  */
@@ -35,17 +35,17 @@ import {
   secure,
 } from './context.ts';
 
-/** Keys of one answer. */
+/** Keys per page of the initial copy. */
 const BATCH = 1000;
 /** How often the number of copied changes is printed, µs. */
 const REPORT_EVERY = 30_000_000;
 
-/** A mirror under way; the fields below the line change in place. */
+/** The configuration and mutable progress of a running mirror. */
 interface Mirror {
   readonly source: Client;
   readonly destination: Connection;
   readonly prefix: Bytes;
-  /** Stands in for the prefix in a copy's key. */
+  /** Replaces the prefix in copied keys. */
   readonly destPrefix: Bytes;
   readonly maxTxnOps: number;
 
@@ -53,7 +53,7 @@ interface Mirror {
   total: number;
   nextReport: number;
   calls: number;
-  /** What came of the watch while something else was waited for, in order. */
+  /** Watch events that arrived while waiting for a call, in order. */
   readonly events: Extract<Reply, { type: 'event' }>[];
 }
 
@@ -71,9 +71,9 @@ export function* makeMirror(context: CommandContext): Steps<ExitCode> {
   const hasNone = boolFlag(flags, MAKE_MIRROR.noDestPrefix);
   if (hasNone && wanted !== '')
     return yield* exitWithUsage(context, '`--dest-prefix` and `--no-dest-prefix` cannot be set at the same time, choose one');
-  // A revision that is given is where the watch begins, and nothing is copied before that.
+  // With `--rev`, the watch starts at that revision and the initial copy is skipped.
   const from = Math.max(0, intFlag(flags, MAKE_MIRROR.rev) - 1);
-  // As in etcdctl: only where everything is copied first does a copy keep its prefix without being told to.
+  // As in etcdctl, the destination prefix defaults to the source prefix only when there is an initial copy.
   const destPrefix = from === 0 && !hasNone && wanted === '' ? prefix : wanted;
   if (destPrefix.startsWith(prefix)) yield* giveHint({ code: 'mirrorsItself' });
   const mirror: Mirror = {
@@ -92,7 +92,7 @@ export function* makeMirror(context: CommandContext): Steps<ExitCode> {
   return yield* copyChanges(mirror, base.value);
 }
 
-/** The other end: its own user, and its own files. */
+/** Connects to the destination, which has its own credentials and TLS flags. */
 function* openDestination(context: CommandContext, endpoint: string): Steps<Result<Connection, ExitCode>> {
   const { flags } = context;
   const user = textFlag(flags, MAKE_MIRROR.destUser);
@@ -104,19 +104,19 @@ function* openDestination(context: CommandContext, endpoint: string): Steps<Resu
   return yield* logInOrExit(connection, login, dialTimeoutOf(flags));
 }
 
-/** Copies everything as it stands now. @returns the revision that it stood at */
+/** Copies all existing keys. @returns the revision at which they were read */
 function* copyBase(mirror: Mirror): Steps<Result<number, ApiError>> {
   const { source, prefix } = mirror;
-  const first = yield* ask(mirror, source, rangeRequest(prefix === '' ? 'foo' : prefix, ''));
+  const first = yield* callWithReports(mirror, source, rangeRequest(prefix === '' ? 'foo' : prefix, ''));
   if (!first.ok) return fail(first.error);
   const { revision } = first.response.header;
   const { key, rangeEnd } = keyRange(prefix, true, false, '');
   for (let from = key; ; ) {
-    const page = yield* ask(mirror, source, { ...rangeRequest(from, rangeEnd), limit: BATCH, revision });
+    const page = yield* callWithReports(mirror, source, { ...rangeRequest(from, rangeEnd), limit: BATCH, revision });
     if (!page.ok) return fail(page.error);
     const { kvs, more } = page.response;
     for (const kv of kvs) {
-      const copied = yield* ask(mirror, mirror.destination, putOf(copyOf(mirror, kv.key), kv.value, ZERO_ID));
+      const copied = yield* callWithReports(mirror, mirror.destination, putOf(copyOf(mirror, kv.key), kv.value, ZERO_ID));
       if (!copied.ok) return fail(copied.error);
       mirror.total++;
     }
@@ -126,7 +126,7 @@ function* copyBase(mirror: Mirror): Steps<Result<number, ApiError>> {
   }
 }
 
-/** Copies every change after a revision, for ever. Comes to an exit code where that ends. */
+/** Copies every change after a revision. Returns an exit code only on failure. */
 function* copyChanges(mirror: Mirror, after: number): Steps<ExitCode> {
   const { source, destination } = mirror;
   const { key, rangeEnd } = keyRange(mirror.prefix, true, false, '');
@@ -140,13 +140,13 @@ function* copyChanges(mirror: Mirror, after: number): Steps<ExitCode> {
     assert(response.type === 'watch', 'a watch is answered by its messages', { response: response.type });
     if (response.compactRevision !== 0) return yield* exitForError(source, 'range', { code: 'compacted' }, undefined);
     for (const success of transactionsOf(mirror, response)) {
-      const copied = yield* ask(mirror, destination, { type: 'txn', compare: [], success, failure: [] });
+      const copied = yield* callWithReports(mirror, destination, { type: 'txn', compare: [], success, failure: [] });
       if (!copied.ok) return yield* exitForError(destination, 'txn', copied.error, undefined);
     }
   }
 }
 
-/** One transaction for each revision, more where it has too many changes. */
+/** Groups events into one transaction per revision, splitting those that exceed `maxTxnOps`. */
 function transactionsOf(mirror: Mirror, { events }: WatchResponse): TxnOperation[][] {
   const transactions: TxnOperation[][] = [];
   let operations: TxnOperation[] = [];
@@ -169,8 +169,8 @@ function copyOf({ prefix, destPrefix }: Mirror, key: Bytes): Bytes {
   return at < 0 ? key : key.slice(0, at) + destPrefix + key.slice(at + prefix.length);
 }
 
-/** One call, with the total printed whenever it is time for that. */
-function* ask<R extends UnaryRequest>(mirror: Mirror, connection: Connection, request: R): Steps<OutcomeOf<R>> {
+/** Makes a call, printing the running total whenever a report is due. */
+function* callWithReports<R extends UnaryRequest>(mirror: Mirror, connection: Connection, request: R): Steps<OutcomeOf<R>> {
   const call = ++mirror.calls;
   yield { type: 'begin', call, connection, request, timeout: undefined };
   for (;;) {

@@ -1,3 +1,4 @@
+/** The `member` commands. */
 import { type Bytes, fail, formatHex, type Id64, ok, type Result, toId64, utf8Decode, utf8Encode } from '../../base/index.ts';
 import type { MemberInfo, UnaryRequest } from '../../engine/server/api/index.ts';
 import { type ExitCode, print, type ResponseTo, type Steps } from '../program/program.ts';
@@ -16,17 +17,17 @@ import {
   openClient,
 } from './context.ts';
 
-/** `member list`; arguments are passed over. */
+/** `member list`; arguments are ignored. */
 export function* memberList(context: CommandContext): Steps<ExitCode> {
   const consistency = textFlag(context.flags, MEMBER_LIST.consistency);
   if (consistency !== 's' && consistency !== 'l') {
-    // etcdctl names the flag of `get` here, which stands at its default (recorded: random_0201).
+    // etcdctl prints the default of the `get` command's flag here instead of this one's value (recorded: random_0201).
     return yield* exitWithUsage(context, `unknown consistency flag ${goQuote(GET.consistency.initial)}`, EXIT.badFeature);
   }
-  return yield* ask(context, { type: 'memberList', linearizable: consistency === 'l' });
+  return yield* callAndPrint(context, { type: 'memberList', linearizable: consistency === 'l' });
 }
 
-/** `member add NAME --peer-urls=U[,U] [--learner]`: with what the new member's etcd is to be started with. */
+/** `member add NAME --peer-urls=U[,U] [--learner]`: also prints the environment variables for starting the new member. */
 export function* memberAdd(context: CommandContext): Steps<ExitCode> {
   const { args, flags } = context;
   const [name] = args;
@@ -53,10 +54,10 @@ export function* memberAdd(context: CommandContext): Steps<ExitCode> {
     `Member ${padId(member.id)} ${as} cluster ${padId(header.clusterId)}\n`,
   );
   if (client.value.writer !== 'simple') return exit;
-  const cluster = members.flatMap(({ id, name: known, peerUrls: kept }) =>
-    kept.map((url) => `${id === member.id ? name : utf8Encode(known)}=${utf8Encode(url)}`),
+  const cluster = members.flatMap(({ id, name: known, peerUrls: memberUrls }) =>
+    memberUrls.map((url) => `${id === member.id ? name : utf8Encode(known)}=${utf8Encode(url)}`),
   );
-  // The member keeps them in order; what is said here is what was typed.
+  // The member stores its URLs sorted, but they are advertised here as typed.
   yield* print(
     `\nETCD_NAME=${goQuote(name)}\n` +
       `ETCD_INITIAL_CLUSTER=${goQuote(cluster.join(','))}\n` +
@@ -70,7 +71,7 @@ export function* memberAdd(context: CommandContext): Steps<ExitCode> {
 export function* memberRemove(context: CommandContext): Steps<ExitCode> {
   const id = yield* memberArgument(context);
   if (!id.ok) return id.error;
-  return yield* ask(context, { type: 'memberRemove', id: id.value }, ({ header }) =>
+  return yield* callAndPrint(context, { type: 'memberRemove', id: id.value }, ({ header }) =>
     describeChange(id.value, 'removed from', header.clusterId),
   );
 }
@@ -83,7 +84,7 @@ export function* memberUpdate(context: CommandContext): Steps<ExitCode> {
   if (urls === '') return yield* exitWithUsage(context, 'member peer urls not provided');
   const peerUrls = yield* readUrls(urls);
   if (!peerUrls.ok) return peerUrls.error;
-  return yield* ask(context, { type: 'memberUpdate', id: id.value, peerUrls: peerUrls.value }, ({ header }) =>
+  return yield* callAndPrint(context, { type: 'memberUpdate', id: id.value, peerUrls: peerUrls.value }, ({ header }) =>
     describeChange(id.value, 'updated in', header.clusterId),
   );
 }
@@ -92,12 +93,12 @@ export function* memberUpdate(context: CommandContext): Steps<ExitCode> {
 export function* memberPromote(context: CommandContext): Steps<ExitCode> {
   const id = yield* memberArgument(context);
   if (!id.ok) return id.error;
-  return yield* ask(context, { type: 'memberPromote', id: id.value }, ({ header }) =>
+  return yield* callAndPrint(context, { type: 'memberPromote', id: id.value }, ({ header }) =>
     describeChange(id.value, 'promoted in', header.clusterId),
   );
 }
 
-function* ask<R extends Extract<UnaryRequest, { type: 'memberList' | 'memberRemove' | 'memberUpdate' | 'memberPromote' }>>(
+function* callAndPrint<R extends Extract<UnaryRequest, { type: 'memberList' | 'memberRemove' | 'memberUpdate' | 'memberPromote' }>>(
   context: CommandContext,
   request: R,
   simple?: (response: ResponseTo<R>) => Bytes,
@@ -123,25 +124,25 @@ function describeChange(id: Id64, what: string, clusterId: Id64): Bytes {
   return `Member ${padId(id)} ${what} cluster ${padId(clusterId)}\n`;
 }
 
-/** Ids stand in 16 columns. */
+/** Right-aligns an ID in 16 columns. */
 function padId(id: Id64): string {
   return formatHex(id).padStart(16);
 }
 
-/** Peer addresses, as etcd's client library checks them before it asks. @see etcd-io/etcd:client/pkg/types/urls.go */
+/** Validates peer URLs as etcd's client library does before it sends a request. @see etcd-io/etcd:client/pkg/types/urls.go */
 function* readUrls(typed: Bytes): Steps<Result<MemberInfo['peerUrls'], ExitCode>> {
   const urls = typed.split(',');
   for (const url of urls) {
-    const fault = urlFault(url.trim());
+    const fault = validateUrl(url.trim());
     if (fault !== undefined) return fail(yield* exitWithError(EXIT.error, fault));
   }
   return ok(urls.map(utf8Decode));
 }
 
-/** What Go's net/url and etcd say against an address. */
-function urlFault(url: Bytes): Bytes | undefined {
+/** Returns the error of Go's net/url or etcd for an invalid URL. */
+function validateUrl(url: Bytes): Bytes | undefined {
   const parse = (why: Bytes) => `parse ${goQuote(url)}: ${why}`;
-  // biome-ignore lint/suspicious/noControlCharactersInRegex: these are what is looked for
+  // biome-ignore lint/suspicious/noControlCharactersInRegex: the check is for control characters
   if (/[\x00-\x1f\x7f]/.test(url)) return parse('net/url: invalid control character in URL');
   const scheme = /^([A-Za-z][A-Za-z0-9+.-]*):/.exec(url)?.[1]?.toLowerCase();
   if (scheme === undefined) {

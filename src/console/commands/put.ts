@@ -1,3 +1,4 @@
+/** The `put` command. */
 import { type Bytes, fail, ok, type Result, toId64 } from '../../base/index.ts';
 import type { PutRequest } from '../../engine/server/api/index.ts';
 import { type ExitCode, readInput, type Steps } from '../program/program.ts';
@@ -20,7 +21,7 @@ export function* put(context: CommandContext): Steps<ExitCode> {
   return yield* display(response.value, client.value);
 }
 
-/** What the words ask for. @param readValue where a value comes from that is not among them; '' = nowhere */
+/** Builds the request from the arguments. @param readValue supplies a value that is not among the arguments; '' = none */
 export function* putRequest(
   context: Pick<CommandContext, 'name' | 'flags' | 'args'>,
   readValue: () => Steps<Bytes>,

@@ -1,3 +1,4 @@
+/** The `txn` command: reads comparisons and operations from standard input and sends them as one transaction. */
 import { type Bytes, fail, ok, type Result, utf8Decode, utf8Encode } from '../../base/index.ts';
 import type { Compare, TxnOperation } from '../../engine/server/api/index.ts';
 import type { Hint } from '../program/hint.ts';
@@ -16,7 +17,7 @@ import { putRequest } from './put.ts';
 import { hintForCompare, hintForOperation, lookalikeHint, meantCompare } from './txnHints.ts';
 import { parseCompare, splitWords, trimBlanks } from './txnText.ts';
 
-/** The commands that an operation may be, and their help: words find them as on a command line of their own. */
+/** The commands allowed in a transaction block. Each line is resolved like a separate command line. */
 const OPERATIONS: CommandSpec = {
   ...ROOT,
   persistent: [],
@@ -40,13 +41,13 @@ export function* txn(context: CommandContext): Steps<ExitCode> {
   const failure = yield* block('failure requests (get, put, del):', (line) => readOperation(context, line, true));
   if (!failure.ok) return failure.error;
   const request = { type: 'txn', compare: compare.value, success: success.value, failure: failure.value } as const;
-  // etcdctl gives a transaction no deadline of its own: the server's counts.
+  // etcdctl sets no deadline for a transaction, so the server's timeout applies.
   const response = yield* callOrExit(client.value, request, undefined);
   if (!response.ok) return response.error;
   return yield* display(response.value, client.value);
 }
 
-/** Lines up to an empty one. The end of input inside a block is an error. */
+/** Reads lines up to an empty one. The end of input inside a block is an error. */
 function* readBlock<T>(read: (line: Bytes) => Steps<Result<T, ExitCode>>): Steps<Result<T[], ExitCode>> {
   const items: T[] = [];
   for (;;) {
@@ -78,24 +79,24 @@ function* readCompare(line: Bytes): Steps<Result<Compare, ExitCode>> {
   return fail(exit);
 }
 
-/** Where etcdctl itself breaks down: the first line of what Go says, and its exit code. */
+/** Emulates a panic in etcdctl: prints the start of Go's trace and returns its exit code. */
 export function* panic(text: Bytes, hint: Hint = { code: 'etcdctlPanics' }): Steps<ExitCode> {
   yield* printError(`panic: ${text}\n\ngoroutine 1 [running]:\n`);
   yield* giveHint(hint);
   return EXIT.badConnection;
 }
 
-/** @param isLast of the three blocks */
+/** @param isLast the line is in the last of the three blocks */
 function* readOperation(context: CommandContext, line: Bytes, isLast: boolean): Steps<Result<TxnOperation, ExitCode>> {
   const words = splitWords(line);
-  const refuse = function* (text: Bytes): Steps<Result<TxnOperation, ExitCode>> {
+  const rejectOperation = function* (text: Bytes): Steps<Result<TxnOperation, ExitCode>> {
     const exit = yield* exitWithError(EXIT.invalidInput, text);
     yield* giveHint(hintForOperation(utf8Decode(line), isLast));
     return fail(exit);
   };
-  if (words === undefined) return yield* refuse('invalid syntax');
-  const invalid = () => refuse(`invalid txn request: ${line}`);
-  if (words.length < 2) return yield* refuse(`invalid txn compare request: ${line}`);
+  if (words === undefined) return yield* rejectOperation('invalid syntax');
+  const invalid = () => rejectOperation(`invalid txn request: ${line}`);
+  if (words.length < 2) return yield* rejectOperation(`invalid txn compare request: ${line}`);
   const found = findCommandBelow(OPERATIONS, words);
   if (!found.ok) return yield* invalid();
   const { path, words: rest } = found.value;
@@ -105,33 +106,33 @@ function* readOperation(context: CommandContext, line: Bytes, isLast: boolean): 
     yield* printError(utf8Encode(`${renderUsage(path, help)}\n`));
     return yield* invalid();
   }
-  // Without an operation to run, help is all that can be given.
+  // A line that names no operation prints help.
   if (path.length < 2 || boolFlag(flags.value, HELP_FLAG)) return yield* hang(print(utf8Encode(renderUsageHelp(path, help))));
-  if (commandName(path) === 'help') return yield* hang(explain(flags.value.args, help));
+  if (commandName(path) === 'help') return yield* hang(printHelpTopic(flags.value.args, help));
   const name = commandName(path);
   const operation = { name, flags: flags.value, args: flags.value.args };
-  const odd = lookalikeIn(utf8Decode(line));
-  yield* giveHint(odd === undefined ? hintForDropped(name, operation.args) : lookalikeHint(odd));
+  const lookalike = lookalikeIn(utf8Decode(line));
+  yield* giveHint(lookalike === undefined ? hintForDropped(name, operation.args) : lookalikeHint(lookalike));
   if (name === 'get') return yield* getRequest(operation);
   if (name === 'del') return yield* delRequest(operation);
   return yield* putRequest(operation, noValue);
 }
 
-/** `help NAME`, where another command was to be. */
-function* explain(topic: readonly Bytes[], help: HelpWords): Steps<void> {
+/** Handles `help NAME` in place of an operation. */
+function* printHelpTopic(topic: readonly Bytes[], help: HelpWords): Steps<void> {
   const found = findCommandBelow(OPERATIONS, topic);
   if (found.ok) return yield* print(utf8Encode(renderUsageHelp(found.value.path, help)));
   const unknown = `Unknown help topic [${topic.map(goBackquote).join(' ')}]\n`;
   yield* printError(unknown + utf8Encode(renderUsage([OPERATIONS], help)));
 }
 
-/** Help is no operation: whoever asked for it has its text, and etcdctl waits for an operation that will never come. */
+/** Prints help and then blocks forever: etcdctl waits for an operation that the help command never produces. */
 function* hang(help: Steps<void>): Steps<never> {
   yield* help;
   for (;;) yield { type: 'receive', input: false };
 }
 
-/** etcdctl would take the value from what is left of standard input, all of which it has read ahead. */
+/** etcdctl would read the value from the rest of standard input, but it has already buffered all of it. */
 // biome-ignore lint/correctness/useYield: there is nothing to read
 function* noValue(): Steps<Bytes> {
   return '';

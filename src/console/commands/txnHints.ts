@@ -1,11 +1,11 @@
-/** What was probably meant by a line of `txn` that etcdctl does not take. */
+/** Suggests corrections for lines that `txn` rejects. */
 import { utf8Encode } from '../../base/index.ts';
 import type { Hint } from '../program/hint.ts';
 import { type Lookalike, lookalikeIn } from '../words/lookalikes.ts';
 import { callsEtcdctl, isCommandLine } from '../words/typed.ts';
 import { parseCompare } from './txnText.ts';
 
-/** What people call what is compared, in lower case. */
+/** Comparison targets by their common spellings, in lower case. */
 const TARGETS: Readonly<Record<string, string>> = {
   ver: 'version',
   version: 'version',
@@ -34,7 +34,7 @@ const OPERATORS: Readonly<Record<string, string>> = {
   '>': '>',
   '<': '<',
 };
-/** What people call the three operations. */
+/** The three operations by their common synonyms. */
 const OPERATIONS: Readonly<Record<string, string>> = {
   put: 'put',
   set: 'put',
@@ -46,53 +46,53 @@ const OPERATIONS: Readonly<Record<string, string>> = {
   rm: 'del',
   remove: 'del',
 };
-/** Quoted, or as it stands. */
+/** A quoted or bare word. */
 const WORD = `("(?:[^"\\\\]|\\\\.)*"|'[^']*'|[^\\s"'()]+)`;
 const COMPARE = new RegExp(`^(\\w+)\\s*\\(\\s*${WORD}\\s*\\)\\s*([=!<>]+)\\s*${WORD}$`);
 const EXAMPLE = 'mod("key") > "0"';
 
-/** @param line that is no condition */
+/** @param line a line that is not a valid comparison */
 export function hintForCompare(line: string): Hint {
   if (operationOf(line) !== undefined || callsEtcdctl(line)) return { code: 'txnEmptyLine', before: line };
   return { code: 'txnCompare', instead: meantCompare(line) ?? EXAMPLE };
 }
 
-/** The condition that was probably meant by a line; undefined: nobody can tell. */
+/** Returns the comparison that the line probably intends, or undefined if there is no good guess. */
 export function meantCompare(line: string): string | undefined {
-  const [, target = '', key = '', operator = '', value = ''] = COMPARE.exec(inAscii(line)) ?? [];
+  const [, target = '', key = '', operator = '', value = ''] = COMPARE.exec(toAscii(line)) ?? [];
   const [known, sign] = [lookUp(TARGETS, target.toLowerCase()), lookUp(OPERATORS, operator)];
   if (known === undefined || sign === undefined) return undefined;
   const meant = `${target in TARGETS ? target : known}(${inQuotes(key)}) ${sign} ${inQuotes(value)}`;
   return parseCompare(utf8Encode(meant)).ok ? meant : undefined;
 }
 
-/** @param line that is no operation @param isLast it stands in the last block */
+/** @param line a line that is not a valid operation @param isLast the line is in the last block */
 export function hintForOperation(line: string, isLast: boolean): Hint {
   if (isNextCommand(line, isLast)) return { code: 'txnEmptyLine', before: line };
-  const odd = lookalikeIn(line);
-  if (odd !== undefined) return lookalikeHint(odd);
+  const lookalike = lookalikeIn(line);
+  if (lookalike !== undefined) return lookalikeHint(lookalike);
   const meant = operationOf(line);
   return { code: 'txnOperation', instead: meant === undefined || meant === line || !/\s/.test(meant) ? undefined : meant };
 }
 
-/** What was to run behind the transaction. Inside it some write `etcdctl` in front of an operation. */
+/** Whether a line was meant to run after the transaction. Some users also prefix operations inside it with `etcdctl`. */
 function isNextCommand(line: string, isLast: boolean): boolean {
   if (operationOf(line) !== undefined) return isLast && callsEtcdctl(line);
   return isCommandLine(line) && meantCompare(line) === undefined;
 }
 
-export function lookalikeHint(odd: Lookalike): Hint {
-  return { code: 'lookalike', ...odd };
+export function lookalikeHint(lookalike: Lookalike): Hint {
+  return { code: 'lookalike', ...lookalike };
 }
 
-/** The line with the name that etcdctl has for it; undefined: it begins with no operation. */
+/** Rewrites a line with etcdctl's name for its operation; undefined if it does not start with an operation. */
 function operationOf(line: string): string | undefined {
   const [, name = '', rest = ''] = /^(?:etcdctl\s+)?([A-Za-z]+)(?=\s|$)([\s\S]*)$/.exec(line) ?? [];
   const known = lookUp(OPERATIONS, name.toLowerCase());
   return known === undefined ? undefined : known + rest;
 }
 
-function inAscii(line: string): string {
+function toAscii(line: string): string {
   return line
     .replace(/[“”„‟〝〞]/g, '"')
     .replace(/[‘’‚‛]/g, "'")

@@ -1,38 +1,38 @@
-/** The lines of `txn`: conditions, and operations in words. etcd-io/etcd:etcdctl/ctlv3/command/txn_command.go */
+/** Parses the comparisons and operation lines of `txn`. etcd-io/etcd:etcdctl/ctlv3/command/txn_command.go */
 import { type Bytes, fail, ok, type Result } from '../../base/index.ts';
 import type { Compare, CompareResult } from '../../engine/server/api/index.ts';
 import { goQuote, parseGoInt, readGoQuoted } from '../words/goText.ts';
 
-/** Why a condition was not understood: etcdctl says `text`, or breaks down with a trace that begins with it. */
+/** An invalid comparison. etcdctl prints `text` as an error, or as a panic message if `isPanic` is set. */
 export interface CompareFault {
   readonly text: Bytes;
   readonly isPanic: boolean;
 }
 
-/** One blank, those of Unicode included, as Go has them. */
+/** One Unicode whitespace character in UTF-8, as Go defines them. */
 const BLANK =
   '(?:[\\t\\n\\v\\f\\r ]|\\xc2[\\x85\\xa0]|\\xe1\\x9a\\x80|\\xe2\\x80[\\x80-\\x8a\\xa8\\xa9\\xaf]|\\xe2\\x81\\x9f|\\xe3\\x80\\x80)';
 const BLANKS_AROUND = new RegExp(`^${BLANK}+|${BLANK}+$`, 'g');
-const BLANKS_AHEAD = new RegExp(`^${BLANK}+`);
+const LEADING_BLANKS = new RegExp(`^${BLANK}+`);
 const OPERATOR = new RegExp(`^\\)${BLANK}+((?:(?!${BLANK})[^])+)`);
 
 const RESULTS: Readonly<Record<string, CompareResult>> = { '=': 'equal', '!=': 'notEqual', '>': 'greater', '<': 'less' };
 
-/** One condition, e.g. `mod("name") > "0"`. @param line without blanks around it */
+/** Parses a comparison such as `mod("name") > "0"`. @param line a trimmed line */
 export function parseCompare(line: Bytes): Result<Compare, CompareFault> {
-  const wrong = (text: Bytes): Result<Compare, CompareFault> => fail({ text, isPanic: false });
+  const invalid = (text: Bytes): Result<Compare, CompareFault> => fail({ text, isPanic: false });
   const panic = (text: Bytes): Result<Compare, CompareFault> => fail({ text, isPanic: true });
   const open = line.indexOf('(');
-  if (open < 0) return wrong(`malformed comparison: ${line}`);
+  if (open < 0) return invalid(`malformed comparison: ${line}`);
   const target = line.slice(0, open);
   const { key, operator, value } = scanCompare(line.slice(open + 1));
   if (value === undefined) {
     const got = `${target}(${goQuote(key)}) ${operator} ${goQuote('')}`;
-    return wrong(`malformed comparison: ${line}; got ${got}`);
+    return invalid(`malformed comparison: ${line}; got ${got}`);
   }
   const number = parseGoInt(value, 10);
   const result = Object.hasOwn(RESULTS, operator) ? RESULTS[operator] : undefined;
-  const both = { key, rangeEnd: '', result: result ?? 'equal' };
+  const common = { key, rangeEnd: '', result: result ?? 'equal' };
   switch (target) {
     case 'ver':
     case 'version':
@@ -40,47 +40,46 @@ export function parseCompare(line: Bytes): Result<Compare, CompareFault> {
     case 'create':
     case 'm':
     case 'mod': {
-      if (!number.ok) return wrong(`invalid txn compare request: ${line}`);
+      if (!number.ok) return invalid(`invalid txn compare request: ${line}`);
       if (result === undefined) return panic('Unknown result op');
       const wanted = toSafe(number.value);
-      if (target.startsWith('v')) return ok({ ...both, target: 'version', version: wanted });
-      if (target.startsWith('c')) return ok({ ...both, target: 'create', createRevision: wanted });
-      return ok({ ...both, target: 'mod', modRevision: wanted });
+      if (target.startsWith('v')) return ok({ ...common, target: 'version', version: wanted });
+      if (target.startsWith('c')) return ok({ ...common, target: 'create', createRevision: wanted });
+      return ok({ ...common, target: 'mod', modRevision: wanted });
     }
     case 'val':
     case 'value':
-      return result === undefined ? panic('Unknown result op') : ok({ ...both, target: 'value', value });
+      return result === undefined ? panic('Unknown result op') : ok({ ...common, target: 'value', value });
     case 'lease':
       return panic(result === undefined ? 'Unknown result op' : 'bad value');
     default:
-      return wrong(`malformed comparison: ${line} (unknown target ${target})`);
+      return invalid(`malformed comparison: ${line} (unknown target ${target})`);
   }
 }
 
-/** Reads `"key") OPERATOR "value"` as fmt.Sscanf does, as far as it goes: what was not reached is '' or, the value, undefined. */
+/** Scans `"key") OPERATOR "value"` as fmt.Sscanf does. Fields after a mismatch are '', or undefined for the value. */
 function scanCompare(text: Bytes): { readonly key: Bytes; readonly operator: Bytes; readonly value: Bytes | undefined } {
-  const first = readGoQuoted(text.replace(BLANKS_AHEAD, ''));
+  const first = readGoQuoted(text.replace(LEADING_BLANKS, ''));
   if (first === undefined) return { key: '', operator: '', value: undefined };
   const key = first.value;
   const middle = OPERATOR.exec(first.rest);
   if (middle === null) return { key, operator: '', value: undefined };
   const operator = middle[1] ?? '';
   const rest = first.rest.slice(middle[0].length);
-  const second = BLANKS_AHEAD.test(rest) ? readGoQuoted(rest.replace(BLANKS_AHEAD, '')) : undefined;
+  const second = LEADING_BLANKS.test(rest) ? readGoQuoted(rest.replace(LEADING_BLANKS, '')) : undefined;
   return { key, operator, value: second?.value };
 }
 
-/** No revision or version of ours is beyond the safe integers, so that comparing with the nearest one comes to the same. */
+/** Clamps to the safe integer range. No revision or version exceeds it, so comparisons give the same result. */
 function toSafe(value: bigint): number {
   const limit = BigInt(Number.MAX_SAFE_INTEGER);
   return Number(value > limit ? limit : value < -limit ? -limit : value);
 }
 
 /**
- * The words of an operation or of a line of an interactive watch: bare, in single quotes, or in double quotes with Go's
- * escapes.
+ * Splits an operation or a line of `watch -i` into words: bare, single-quoted, or double-quoted with Go's escapes.
  *
- * @returns undefined where an escape is none of Go's
+ * @returns undefined on an invalid escape
  */
 export function splitWords(line: Bytes): Bytes[] | undefined {
   const words: Bytes[] = [];
@@ -95,7 +94,7 @@ export function splitWords(line: Bytes): Bytes[] | undefined {
   return words;
 }
 
-/** Without the blanks around it, those of Unicode included. Go strings.TrimSpace. */
+/** Trims Unicode whitespace, like Go's strings.TrimSpace. */
 export function trimBlanks(line: Bytes): Bytes {
   return line.replace(BLANKS_AROUND, '');
 }

@@ -1,3 +1,4 @@
+/** The `watch` command, including its interactive mode and running a program for each event. */
 import { assert, type Bytes, fail, ok, type Result, utf8Decode, utf8Encode, ZERO_ID } from '../../base/index.ts';
 import { type ApiError, describeApiError } from '../../engine/server/api/errors.ts';
 import type { WatchRequest, WatchResponse } from '../../engine/server/api/index.ts';
@@ -20,15 +21,15 @@ import { type Client, type CommandContext, display, EXIT, exitWithError, exitWit
 import { execute } from './exec.ts';
 import { splitWords } from './txnText.ts';
 
-/** What is to be watched, and what is to be run for each event. */
-interface WatchWords {
+/** The parsed arguments of a watch. */
+interface WatchArgs {
   readonly args: readonly Bytes[];
   readonly flags: ParsedFlags;
-  /** Empty: nothing. */
+  /** The program to run for each event; empty if there is none. */
   readonly exec: readonly Bytes[];
 }
 
-/** The key and the end of its range that variables give; '' where they give none. */
+/** The values of ETCDCTL_WATCH_KEY and ETCDCTL_WATCH_RANGE_END; '' if unset. */
 interface KeyVariables {
   readonly key: Bytes;
   readonly end: Bytes;
@@ -54,7 +55,7 @@ export function* watch(context: CommandContext): Steps<ExitCode> {
   if (variables.key === '' && variables.end !== '')
     return yield* exitWithUsage(context, `ETCDCTL_WATCH_KEY is empty but got ETCDCTL_WATCH_RANGE_END=${goQuote(variables.end)}`);
   if (boolFlag(flags, WATCH.interactive)) return yield* watchInteractively(context, variables);
-  const read = readWords(context, variables);
+  const read = parseWatchArgs(context, variables);
   if (!read.ok) return yield* exitWithUsage(context, read.error);
   const client = yield* openClient(context);
   if (!client.ok) return client.error;
@@ -66,7 +67,7 @@ export function* watch(context: CommandContext): Steps<ExitCode> {
   for (;;) {
     const reply = yield* nextNews(keeper);
     assert(reply.type === 'event', 'a watch receives from its stream', { reply: reply.type });
-    const shown = yield* show(context, client.value, keeper, open, reply.event);
+    const shown = yield* handleEvent(context, client.value, keeper, open, reply.event);
     if (shown === 'goesOn') continue;
     if (shown !== 'canceled') return shown;
     const ended = yield* exitWithError(EXIT.interrupted, 'watch is canceled by the server');
@@ -75,7 +76,7 @@ export function* watch(context: CommandContext): Steps<ExitCode> {
   }
 }
 
-/** `watch -i`: a command a line, `watch …` or `progress`, until standard input ends. */
+/** `watch -i`: reads one command per line, `watch …` or `progress`, until standard input ends. */
 function* watchInteractively(context: CommandContext, variables: KeyVariables): Steps<ExitCode> {
   const opened = yield* openClient(context);
   if (!opened.ok) return opened.error;
@@ -87,10 +88,10 @@ function* watchInteractively(context: CommandContext, variables: KeyVariables): 
     if (reply.type === 'event') {
       const open = watches.get(reply.stream);
       assert(open !== undefined, 'a stream is a watch', { stream: reply.stream });
-      const shown = yield* show(context, client, keeper, open, reply.event);
+      const shown = yield* handleEvent(context, client, keeper, open, reply.event);
       if (shown === 'goesOn') continue;
       if (shown !== 'canceled') return shown;
-      // The session goes on without it.
+      // The session continues without this watch.
       watches.delete(reply.stream);
       yield { type: 'close', stream: reply.stream };
       yield* hintAtEnd(client, open.request, reply.event);
@@ -103,15 +104,15 @@ function* watchInteractively(context: CommandContext, variables: KeyVariables): 
     const [command] = words;
     if (command === undefined) yield* printError(`Invalid command: ${line} (watch and progress supported)\n`);
     else if (command === 'progress') {
-      // Without a watch there is no stream to ask on: etcd's client opens one that nobody hears of.
+      // Without a watch, etcd's client sends the request on a new stream whose responses are never read.
       if (watches.size === 0) continue;
-      // Whether it arrives is nobody's concern: a stream that is lost meanwhile is opened again.
+      // The outcome is ignored: a stream that is lost meanwhile is reopened.
       yield { type: 'askProgress', streams: [...watches.keys()] };
     } else if (command !== 'watch') yield* printError(`Invalid command ${line} (only support watch)\n`);
     else if (words.length < 2 && variables.key === '')
       yield* printError(`Invalid command ${line} (command type or key is not provided)\n`);
     else {
-      const read = readTypedWords(words.slice(1), variables);
+      const read = parseInteractiveArgs(words.slice(1), variables);
       if (!read.ok) return yield* exitWithUsage(context, read.error);
       const request = watchRequest(read.value);
       if (!request.ok) {
@@ -129,8 +130,8 @@ function* openWatch(client: Client, stream: StreamNumber, request: WatchRequest)
   yield { type: 'open', stream, connection: client, requireLeader: true, request };
 }
 
-/** Prints what came, and runs what is to be run. Comes to an exit code where that ends everything. */
-function* show(
+/** Prints a watch response and runs the program for each event. Returns an exit code if the command must exit. */
+function* handleEvent(
   context: CommandContext,
   client: Client,
   keeper: Keeper,
@@ -138,7 +139,7 @@ function* show(
   event: StreamEvent,
 ): Steps<ExitCode | 'goesOn' | 'canceled'> {
   const response = toResponse(event);
-  // The answer to the watch's creation prints nothing, unless it is a refusal.
+  // The creation response prints nothing unless the watch was rejected.
   if (response.created && !response.canceled) return 'goesOn';
   if (response.canceled) yield* printError(`watch was canceled (${describeEnd(response)})\n`);
   else if (response.events.length === 0) yield* print(`progress notify: ${response.header.revision}\n`);
@@ -153,14 +154,14 @@ function* show(
         ETCD_WATCH_KEY: utf8Decode(goQuote(kv.key)),
         ETCD_WATCH_VALUE: utf8Decode(goQuote(kv.value)),
       };
-      const failed = yield* runFor(context, keeper, open.exec, env);
+      const failed = yield* runForEvent(context, keeper, open.exec, env);
       if (failed !== undefined) return failed;
     }
   }
   return response.canceled ? 'canceled' : 'goesOn';
 }
 
-/** Events one by one where each has lines of its own, so that these are known by its revision; otherwise by that of the last. */
+/** Prints events separately with the `simple` writer, so each is tagged with its revision. Other writers use the last revision. */
 function* showEvents(response: WatchResponse, client: Client): Steps<ExitCode> {
   const parts = client.writer === 'simple' ? response.events.map((event) => ({ ...response, events: [event] })) : [response];
   for (const part of parts) {
@@ -170,28 +171,28 @@ function* showEvents(response: WatchResponse, client: Client): Steps<ExitCode> {
   return EXIT.success;
 }
 
-/** Runs a program for an event, to its end. Comes to an exit code only where it fails. */
-function* runFor(
+/** Runs the program for one event to completion. Returns an exit code only on failure. */
+function* runForEvent(
   context: CommandContext,
   keeper: Keeper,
   exec: readonly Bytes[],
   env: Readonly<Record<string, string>>,
 ): Steps<ExitCode | undefined> {
   let error: Bytes | undefined;
-  function* guest(): Program {
+  function* child(): Program {
     const result = yield* execute(exec, env, context.etcdctl);
     error = result.error;
     return result.code;
   }
-  yield* guestKeeping(keeper, guest());
+  yield* guestKeeping(keeper, child());
   if (error === undefined) return undefined;
   yield* printError(`command [${exec.map(goQuote).join(' ')}] error (${error})\n`);
   return EXIT.error;
 }
 
-/** What is wrong with the words, before any connection is made, or what they say. They are looked at as typed: flags count. */
-function readWords(context: CommandContext, variables: KeyVariables): Result<WatchWords, Bytes> {
-  const words = behindName(context.words);
+/** Parses and validates the arguments before connecting. Like etcdctl, it inspects the raw words, including flags. */
+function parseWatchArgs(context: CommandContext, variables: KeyVariables): Result<WatchArgs, Bytes> {
+  const words = wordsAfterCommand(context.words);
   const dash = words.indexOf('--');
   const { args, flags } = context;
   if (dash >= 0 && dash === words.length - 1) return fail(NO_COMMANDS);
@@ -200,12 +201,12 @@ function readWords(context: CommandContext, variables: KeyVariables): Result<Wat
   const named = [...keysOf(variables), ...args];
   if (dash < 0) return ok({ args: named, flags, exec: [] });
   const exec = words.slice(dash + 1);
-  // The key ends before the last word that is the program's name: one that is among its arguments as well is taken for it.
+  // The key arguments end at the last occurrence of the program's name, even if that is one of the program's arguments.
   const end = named.lastIndexOf(exec[0] ?? '');
   return ok({ args: named.slice(0, Math.max(0, end)), flags, exec });
 }
 
-/** True if more stands before `--` than flags: seen from the end, the arguments are longer than the program's words. */
+/** Whether a positional argument precedes `--`, found by matching the arguments against the raw words from the end. */
 function hasOwnKey(args: readonly Bytes[], words: readonly Bytes[], dash: number): boolean {
   let raw = words.length - 1;
   for (let i = args.length - 1; i >= 0; i--) {
@@ -215,8 +216,8 @@ function hasOwnKey(args: readonly Bytes[], words: readonly Bytes[], dash: number
   return false;
 }
 
-/** As {@link readWords}, of a line in an interactive session, behind its `watch`. */
-function readTypedWords(words: readonly Bytes[], variables: KeyVariables): Result<WatchWords, Bytes> {
+/** Like {@link parseWatchArgs}, for the words after `watch` in an interactive session. */
+function parseInteractiveArgs(words: readonly Bytes[], variables: KeyVariables): Result<WatchArgs, Bytes> {
   const dash = words.indexOf('--');
   if (dash >= 0 && dash === words.length - 1) return fail(NO_COMMANDS);
   const flags = parseFlags(Object.values(WATCH), words);
@@ -234,14 +235,14 @@ function keysOf({ key, end }: KeyVariables): Bytes[] {
   return key === '' ? [] : end === '' ? [key] : [key, end];
 }
 
-function watchRequest({ args, flags }: WatchWords): Result<WatchRequest, Bytes> {
+function watchRequest({ args, flags }: WatchArgs): Result<WatchRequest, Bytes> {
   const [first, second] = args;
   if (first === undefined) return fail(NO_KEY);
   const prefix = boolFlag(flags, WATCH.prefix);
   if (prefix && args.length === 2) return fail('`range_end` and `--prefix` are mutually exclusive');
   return ok({
     type: 'watch',
-    // With three arguments and more even the second is passed over.
+    // With three or more arguments, the second is ignored too.
     ...keyRange(first, prefix, false, args.length === 2 ? (second ?? '') : ''),
     startRevision: intFlag(flags, WATCH.rev),
     prevKv: boolFlag(flags, WATCH.prevKv),
@@ -258,13 +259,13 @@ function* hintAtEnd(client: Client, { startRevision }: WatchRequest, event: Stre
     yield* giveHint({ code: 'compacted', revision: startRevision });
 }
 
-/** Why a watch is over, in the client library's words: a reason is only sent where these two do not say it. */
+/** Returns the client library's message for a cancelled watch. Without a reason, it reports a compacted or future revision. */
 function describeEnd({ compactRevision, cancelReason }: WatchResponse): Bytes {
   if (compactRevision > 0) return describeApiError({ code: 'compacted' }).text;
   return cancelReason === '' ? describeApiError({ code: 'futureRevision' }).text : utf8Encode(cancelReason);
 }
 
-/** What the client library hands on: a stream that ended, or a creation refused, is a cancelled response without a header. */
+/** Converts a stream event as the client library does: an ended stream or rejected watch is a cancelled response with no header. */
 function toResponse(event: StreamEvent): WatchResponse {
   let reason = '';
   if (event.type === 'message') {
@@ -276,8 +277,8 @@ function toResponse(event: StreamEvent): WatchResponse {
   return { type: 'watch', header, created: true, canceled: true, cancelReason: reason, compactRevision: 0, events: [] };
 }
 
-/** The words behind `watch`; all of them (and etcdctl's own name) where it was typed shorter. */
-function behindName(words: readonly Bytes[]): readonly Bytes[] {
+/** Returns the words after `watch`. If the command was abbreviated, returns all words, including `etcdctl`. */
+function wordsAfterCommand(words: readonly Bytes[]): readonly Bytes[] {
   const at = words.indexOf('watch');
   return at < 0 ? ['etcdctl', ...words] : words.slice(at + 1);
 }

@@ -1,8 +1,8 @@
-/** Where JSON values begin and end, and what Go's encoding/json says where one is none (its scanner.go, its Decoder). */
+/** Finds the boundaries of JSON values, and reports syntax errors as Go's encoding/json does (scanner.go, Decoder). */
 import { type Bytes, fail, ok, type Result, utf8Encode } from '../../base/index.ts';
 import { goQuote } from '../words/goText.ts';
 
-/** One value of a body; `start` and `end` are positions in it, without the blanks around. */
+/** The position of one value in a body, excluding surrounding whitespace. */
 export interface JsonSpan {
   readonly start: number;
   readonly end: number;
@@ -11,26 +11,26 @@ export interface JsonSpan {
 /** The error for a text that ends inside a value. */
 export const UNEXPECTED_EOF: Bytes = 'unexpected EOF';
 
-/** Nested deeper, a value is refused. */
+/** Values nested deeper than this are rejected. */
 const MAX_DEPTH = 10_000;
 
 /**
- * Finds the value that begins at `at` or behind blanks there. Only its form is looked at.
+ * Finds the value that starts at `at`, after optional whitespace. Checks only its syntax.
  *
- * @returns undefined where nothing but blanks follows; fails with Go's words
+ * @returns undefined if only whitespace remains; fails with Go's error message
  */
 export function scanJson(text: Bytes, at: number): Result<JsonSpan | undefined, Bytes> {
-  const scan = new Scan(text, at);
+  const scan = new Scanner(text, at);
   const start = scan.skipBlanks();
   if (start >= text.length) return ok(undefined);
-  const fault = scan.value();
-  return fault === undefined ? ok({ start, end: scan.at }) : fail(fault);
+  const error = scan.value();
+  return error === undefined ? ok({ start, end: scan.at }) : fail(error);
 }
 
-/** `undefined`: all is well so far. */
-type Fault = Bytes | undefined;
+/** An error message, or undefined on success. */
+type ScanError = Bytes | undefined;
 
-class Scan {
+class Scanner {
   at: number;
   readonly #text: Bytes;
 
@@ -44,8 +44,8 @@ class Scan {
     return this.at;
   }
 
-  /** Without recursion: how deep a value is must not matter to our stack. */
-  value(): Fault {
+  /** Scans a value iteratively, so that deep nesting cannot overflow the stack. */
+  value(): ScanError {
     const open: ('{' | '[')[] = [];
     for (;;) {
       this.skipBlanks();
@@ -57,13 +57,13 @@ class Scan {
         this.skipBlanks();
         const next = this.#text.charAt(this.at);
         if (char === '[' ? next !== ']' : next !== '}') {
-          const fault = char === '{' ? this.#name() : undefined;
-          if (fault !== undefined) return fault;
+          const error = char === '{' ? this.#name() : undefined;
+          if (error !== undefined) return error;
           continue;
         }
       } else {
-        const fault = this.#scalar(char);
-        if (fault !== undefined) return fault;
+        const error = this.#scalar(char);
+        if (error !== undefined) return error;
         if (open.length === 0) return undefined;
         this.skipBlanks();
         if (this.#text.charAt(this.at) === ',') {
@@ -72,7 +72,7 @@ class Scan {
           continue;
         }
       }
-      // The ends of as many containers as end here, up to a comma.
+      // Consume closing brackets up to the next comma.
       for (;;) {
         const container = open.at(-1);
         if (container === undefined) return undefined;
@@ -91,24 +91,24 @@ class Scan {
     }
   }
 
-  /** Over a comma, and in an object over the name behind it. */
-  #next(open: readonly ('{' | '[')[]): Fault {
+  /** Skips a comma and, in an object, the key after it. */
+  #next(open: readonly ('{' | '[')[]): ScanError {
     this.at++;
     return open.at(-1) === '{' ? this.#name() : undefined;
   }
 
-  #name(): Fault {
+  #name(): ScanError {
     this.skipBlanks();
     if (this.#text.charAt(this.at) !== '"') return this.#fault('looking for beginning of object key string');
-    const fault = this.#string();
-    if (fault !== undefined) return fault;
+    const error = this.#string();
+    if (error !== undefined) return error;
     this.skipBlanks();
     if (this.#text.charAt(this.at) !== ':') return this.#fault('after object key');
     this.at++;
     return undefined;
   }
 
-  #scalar(char: string): Fault {
+  #scalar(char: string): ScanError {
     if (char === '"') return this.#string();
     if (/^[-0-9]$/.test(char)) return this.#number();
     const word = { t: 'true', f: 'false', n: 'null' }[char];
@@ -120,7 +120,7 @@ class Scan {
     return undefined;
   }
 
-  #string(): Fault {
+  #string(): ScanError {
     this.at++;
     for (;;) {
       const char = this.#text.charAt(this.at);
@@ -138,7 +138,7 @@ class Scan {
     }
   }
 
-  #number(): Fault {
+  #number(): ScanError {
     if (this.#text.charAt(this.at) === '-') this.at++;
     if (this.#text.charAt(this.at) === '0') this.at++;
     else if (this.#digits() === 0) return this.#fault('in numeric literal');
@@ -166,7 +166,7 @@ class Scan {
   }
 }
 
-/** One byte as encoding/json shows it: taken for a character, in single quotes. */
+/** Quotes one byte as encoding/json does: as a character in single quotes. */
 function quoteCharacter(byte: Bytes): Bytes {
   if (byte === "'") return "'\\''";
   if (byte === '"') return "'\"'";

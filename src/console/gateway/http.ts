@@ -1,4 +1,4 @@
-/** HTTP as a member's client port speaks it: what comes in, and what goes out piece by piece. */
+/** HTTP types and helpers for a member's client port: requests, streamed responses and standard headers. */
 import type { Bytes } from '../../base/index.ts';
 import type { ApiErrorCode } from '../../engine/server/api/errors.ts';
 import type { InspectResponse } from '../../engine/server/api/index.ts';
@@ -17,7 +17,7 @@ export interface HttpRequest {
   readonly isBodyOpen?: boolean;
 }
 
-/** What only the process behind a real port knows. */
+/** Settings and data of the process that serves a real port. */
 export interface HttpHost {
   /** Largest gRPC message in bytes, from `--max-request-bytes`. Left out: etcd's default. */
   readonly maxMessage?: number | undefined;
@@ -32,29 +32,29 @@ export function maxBodySize(maxMessage = MAX_MESSAGE_SIZE): number {
 
 export type HttpHeader = readonly [name: string, value: Bytes];
 
-/** What comes before the body. */
+/** The status and headers of a response. */
 export interface HttpHead {
   readonly status: number;
   /** In the order in which they are sent, without Date. */
   readonly headers: readonly HttpHeader[];
 }
 
-/** Where an answer goes. `head` is called once, before any part of the body. */
+/** Receives a response. `head` is called once, before any part of the body. */
 export interface HttpSink {
   head(head: HttpHead): Steps<void>;
   body(part: Bytes): Steps<void>;
 }
 
-/** How an exchange ended: with the whole answer, with the connection, or with whoever had asked. */
+/** How an exchange ended: completed, connection refused or lost, timed out, or abandoned by the client. */
 export type HttpEnd = 'done' | 'refused' | 'lost' | 'late' | 'interrupted';
 
-/** Why there is no more to the answer, if the connection is the reason. */
+/** Maps a connection error to the end of the exchange; undefined for other errors. */
 export function connectionEnd(code: ApiErrorCode): HttpEnd | undefined {
   if (code === 'connectionRefused') return 'refused';
   return code === 'connectionLost' ? 'lost' : undefined;
 }
 
-/** On every answer (etcd-io/etcd:server/embed/serve.go, addCORSHeader). */
+/** Sent with every response (etcd-io/etcd:server/embed/serve.go, addCORSHeader). */
 export const CORS: readonly HttpHeader[] = [
   ['Access-Control-Allow-Headers', 'accept, content-type, authorization'],
   ['Access-Control-Allow-Methods', 'POST, GET, OPTIONS, PUT, DELETE'],
@@ -75,7 +75,7 @@ const REASONS: Readonly<Record<number, string>> = {
   405: 'Method Not Allowed',
   409: 'Conflict',
   429: 'Too Many Requests',
-  // What Go has no words for, it writes like this.
+  // Go's text for a status without a reason phrase.
   499: 'status code 499',
   500: 'Internal Server Error',
   501: 'Not Implemented',
@@ -83,7 +83,7 @@ const REASONS: Readonly<Record<number, string>> = {
   504: 'Gateway Timeout',
 };
 
-/** The words behind a status. */
+/** Returns the reason phrase of a status code. */
 export function reasonOf(status: number): string {
   return REASONS[status] ?? '';
 }
@@ -93,10 +93,10 @@ export function headerOf(headers: readonly HttpHeader[], name: string): Bytes | 
   return headers.find(([other]) => other.toLowerCase() === name.toLowerCase())?.[1];
 }
 
-/** A whole answer. */
+/** A complete, non-streamed response. */
 export interface Page {
   readonly status: number;
-  /** Beside those on every answer. */
+  /** Headers in addition to the CORS headers. */
   readonly headers: readonly HttpHeader[];
   readonly body: Bytes;
 }
@@ -109,9 +109,9 @@ export function plainError(status: number, text: Bytes, more: readonly HttpHeade
 export const NOT_FOUND = plainError(404, '404 page not found');
 export const NOT_ALLOWED = plainError(405, 'Method Not Allowed', [['Allow', 'GET']]);
 
-/** Sends a whole answer. What answers HEAD has no body. */
-export function* sendPage(sink: HttpSink, method: string, page: Page): Steps<HttpEnd> {
-  const { status, headers, body } = page;
+/** Sends a complete response, without the body for HEAD. */
+export function* sendPage(sink: HttpSink, method: string, response: Page): Steps<HttpEnd> {
+  const { status, headers, body } = response;
   yield* sink.head({ status, headers: [...CORS, ...headers, ['Content-Length', String(body.length)]] });
   if (method !== 'HEAD' && body !== '') yield* sink.body(body);
   return 'done';

@@ -1,20 +1,20 @@
-/** What the services for locks and elections are asked, and what they answer (etcd-io/etcd:api/v3lockpb/v3lock.proto, v3election.proto). */
+/** Protobuf messages of the lock and election services (etcd-io/etcd:api/v3lockpb/v3lock.proto, v3election.proto). */
 import type { Bytes, Id64 } from '../../base/index.ts';
 import type { KeyValue, ResponseHeader } from '../../engine/server/api/index.ts';
 import { bytes, int64, lease, maybe, message, one } from '../../engine/server/codec/message.ts';
 import { header, KeyValue as KeyValueMessage } from '../../engine/server/codec/messages.ts';
 
-/** Who asks for a lock or for an office; without a lease he gets one. */
+/** A request for a lock or for leadership. If it has no lease, the server grants one. */
 export interface Claim {
   readonly name: Bytes;
   readonly lease: Id64;
 }
-/** Proves that somebody leads. */
+/** Proves leadership of an election. */
 export interface LeaderKey extends Claim {
   readonly key: Bytes;
   readonly rev: number;
 }
-type Headed<T> = T & { readonly header: ResponseHeader };
+type WithHeader<T> = T & { readonly header: ResponseHeader };
 
 const name = bytes('name');
 const LeaderKey = message<LeaderKey>({ name, key: bytes('key'), rev: int64('rev'), lease: lease('lease') });
@@ -30,7 +30,7 @@ export const ProclaimRequest = message<{ readonly leader: LeaderKey | undefined;
   value: bytes('value'),
 });
 
-export const HeaderResponse = message<Headed<object>>({ header });
-export const LockResponse = message<Headed<{ readonly key: Bytes }>>({ header, key: bytes('key') });
-export const CampaignResponse = message<Headed<{ readonly leader: LeaderKey }>>({ header, leader: one('leader', LeaderKey) });
-export const LeaderResponse = message<Headed<{ readonly kv: KeyValue }>>({ header, kv: one('kv', KeyValueMessage) });
+export const HeaderResponse = message<WithHeader<object>>({ header });
+export const LockResponse = message<WithHeader<{ readonly key: Bytes }>>({ header, key: bytes('key') });
+export const CampaignResponse = message<WithHeader<{ readonly leader: LeaderKey }>>({ header, leader: one('leader', LeaderKey) });
+export const LeaderResponse = message<WithHeader<{ readonly kv: KeyValue }>>({ header, kv: one('kv', KeyValueMessage) });

@@ -1,6 +1,6 @@
 /**
- * Locks and elections that a member offers to clients without a library: the same transactions and watches as `lock` and
- * `elect`, on leases that the client holds.
+ * The server-side lock and election services. They use the same transactions and watches as `lock` and `elect`, on leases that the
+ * client holds.
  *
  * @see etcd-io/etcd:server/etcdserver/api/v3lock, v3election; client/v3/concurrency
  */
@@ -37,23 +37,23 @@ import {
 import { type GrpcStatus, grpcStatusOf, UNKNOWN } from './responses.ts';
 import { STREAM_DONE, type StreamEnd } from './streams.ts';
 
-/** What came of a call. Every error of these services is of unknown kind to gRPC: they are told in a client's words. */
+/** The result of a call. These services return client library errors, which gRPC reports with the code Unknown. */
 export type ConcurrencyAnswer =
   | { readonly type: 'ok'; readonly message: Message; readonly value: unknown }
   | { readonly type: 'error'; readonly status: GrpcStatus }
   | { readonly type: 'end'; readonly end: HttpEnd };
-type Trouble = Exclude<ConcurrencyAnswer, { readonly type: 'ok' }>;
+type Failure = Exclude<ConcurrencyAnswer, { readonly type: 'ok' }>;
 
 export interface ConcurrencyMethod {
   readonly message: Message;
-  readonly answer: (connection: Connection, asked: unknown) => Steps<ConcurrencyAnswer>;
+  readonly answer: (connection: Connection, args: unknown) => Steps<ConcurrencyAnswer>;
 }
 
-function method<T>(message: Message<T>, answer: (connection: Connection, asked: T) => Steps<ConcurrencyAnswer>): ConcurrencyMethod {
-  return { message, answer: (connection, asked) => answer(connection, asked as T) }; // read by its own message
+function method<T>(message: Message<T>, answer: (connection: Connection, args: T) => Steps<ConcurrencyAnswer>): ConcurrencyMethod {
+  return { message, answer: (connection, args) => answer(connection, args as T) }; // decoded with this message type
 }
 
-/** By path behind `/v3`. */
+/** Keyed by the path after `/v3`. */
 export const CONCURRENCY_METHODS: ReadonlyMap<string, ConcurrencyMethod> = new Map([
   ['/lock/lock', method(LockRequest, lock)],
   ['/lock/unlock', method(UnlockRequest, unlock)],
@@ -63,100 +63,103 @@ export const CONCURRENCY_METHODS: ReadonlyMap<string, ConcurrencyMethod> = new M
   ['/election/resign', method(ResignRequest, resign)],
 ]);
 
-/** Seconds that a lease lives which a client did not bring. */
+/** The TTL in seconds of the lease granted to a client that supplies none. */
 const SESSION_TTL = 60;
 
-function* lock(connection: Connection, claim: Claim): Steps<ConcurrencyAnswer> {
-  const lease = yield* session(connection, claim.lease);
+function* lock(connection: Connection, request: Claim): Steps<ConcurrencyAnswer> {
+  const lease = yield* session(connection, request.lease);
   if (!lease.ok) return lease.error;
-  const prefix = `${claim.name}/`;
+  const prefix = `${request.name}/`;
   const key = prefix + signedHex(lease.value);
   const owner = rangeUnder(prefix, { sortTarget: 'create', sortOrder: 'ascend', limit: 1 });
-  const entered = yield* ask(connection, enter(key, '', lease.value, [owner]));
+  const entered = yield* callMember(connection, putCandidateKey(key, '', lease.value, [owner]));
   if (!entered.ok) return entered.error;
   const [mine, oldest] = entered.value.responses;
   const revision = mine?.type === 'range' ? (mine.kvs[0]?.createRevision ?? 0) : entered.value.header.revision;
   const isFree = oldest?.type === 'range' && (oldest.kvs.length === 0 || oldest.kvs[0]?.createRevision === revision);
-  if (isFree) return shown(LockResponse, { header: entered.value.header, key });
+  if (isFree) return okResult(LockResponse, { header: entered.value.header, key });
   const waited = yield* waitForOthers(connection, prefix, revision - 1);
   if (!waited.ok) {
-    yield* ask(connection, deletionOf(key));
+    yield* callMember(connection, deletionOf(key));
     return waited.error;
   }
-  const still = yield* ask(connection, rangeRequest(key, ''));
+  const still = yield* callMember(connection, rangeRequest(key, ''));
   if (!still.ok) return still.error;
-  if (still.value.kvs.length === 0) return refused('mutex: session is expired');
-  return shown(LockResponse, { header: still.value.header, key });
+  if (still.value.kvs.length === 0) return unknownError('mutex: session is expired');
+  return okResult(LockResponse, { header: still.value.header, key });
 }
 
 function* unlock(connection: Connection, { key }: { readonly key: Bytes }): Steps<ConcurrencyAnswer> {
-  const gone = yield* ask(connection, deletionOf(key));
-  return gone.ok ? shown(HeaderResponse, { header: gone.value.header }) : gone.error;
+  const gone = yield* callMember(connection, deletionOf(key));
+  return gone.ok ? okResult(HeaderResponse, { header: gone.value.header }) : gone.error;
 }
 
-function* campaign(connection: Connection, claim: Claim & { readonly value: Bytes }): Steps<ConcurrencyAnswer> {
-  const { name, value } = claim;
-  const lease = yield* session(connection, claim.lease);
+function* campaign(connection: Connection, request: Claim & { readonly value: Bytes }): Steps<ConcurrencyAnswer> {
+  const { name, value } = request;
+  const lease = yield* session(connection, request.lease);
   if (!lease.ok) return lease.error;
   const key = `${name}/${signedHex(lease.value)}`;
-  const entered = yield* ask(connection, enter(key, value, lease.value, []));
+  const entered = yield* callMember(connection, putCandidateKey(key, value, lease.value, []));
   if (!entered.ok) return entered.error;
   const { header, responses } = entered.value;
   const [mine] = responses;
   const before = mine?.type === 'range' ? mine.kvs[0] : undefined;
   const revision = before?.createRevision ?? header.revision;
   if (before !== undefined && before.value !== value) {
-    const said = yield* sayAgain(connection, key, revision, value, lease.value);
-    if (!said.ok) return said.error;
+    const updated = yield* updateLeaderValue(connection, key, revision, value, lease.value);
+    if (!updated.ok) return updated.error;
   }
   const waited = yield* waitForOthers(connection, `${name}/`, revision - 1);
   if (!waited.ok) {
     if (waited.error.type === 'end' && waited.error.end === 'interrupted')
-      yield* ask(connection, ifCreated(key, revision, [deletionOf(key)], []));
+      yield* callMember(connection, ifCreated(key, revision, [deletionOf(key)], []));
     return waited.error;
   }
-  return shown(CampaignResponse, { header, leader: { name, key, rev: revision, lease: lease.value } });
+  return okResult(CampaignResponse, { header, leader: { name, key, rev: revision, lease: lease.value } });
 }
 
-interface Office {
+interface LeaderArgument {
   readonly leader: LeaderKey | undefined;
 }
 
-function* proclaim(connection: Connection, { leader: own, value }: Office & { readonly value: Bytes }): Steps<ConcurrencyAnswer> {
-  if (own === undefined) return refused('"leader" field must be provided');
+function* proclaim(
+  connection: Connection,
+  { leader: own, value }: LeaderArgument & { readonly value: Bytes },
+): Steps<ConcurrencyAnswer> {
+  if (own === undefined) return unknownError('"leader" field must be provided');
   const lease = yield* session(connection, own.lease);
   if (!lease.ok) return lease.error;
-  const said = yield* sayAgain(connection, own.key, own.rev, value, lease.value);
-  return said.ok ? shown(HeaderResponse, { header: said.value }) : said.error;
+  const updated = yield* updateLeaderValue(connection, own.key, own.rev, value, lease.value);
+  return updated.ok ? okResult(HeaderResponse, { header: updated.value }) : updated.error;
 }
 
 function* leader(connection: Connection, { name }: { readonly name: Bytes }): Steps<ConcurrencyAnswer> {
-  const found = yield* ask(connection, leaderOf(`${name}/`));
+  const found = yield* callMember(connection, leaderOf(`${name}/`));
   if (!found.ok) return found.error;
   const { header, kvs } = found.value;
-  return kvs[0] === undefined ? refused('election: no leader') : shown(LeaderResponse, { header, kv: kvs[0] });
+  return kvs[0] === undefined ? unknownError('election: no leader') : okResult(LeaderResponse, { header, kv: kvs[0] });
 }
 
-function* resign(connection: Connection, { leader: own }: Office): Steps<ConcurrencyAnswer> {
-  if (own === undefined) return refused('"leader" field must be provided');
+function* resign(connection: Connection, { leader: own }: LeaderArgument): Steps<ConcurrencyAnswer> {
+  if (own === undefined) return unknownError('"leader" field must be provided');
   const lease = yield* session(connection, own.lease);
   if (!lease.ok) return lease.error;
-  const done = yield* ask(connection, ifCreated(own.key, own.rev, [deletionOf(own.key)], []));
-  return done.ok ? shown(HeaderResponse, { header: done.value.header }) : done.error;
+  const done = yield* callMember(connection, ifCreated(own.key, own.rev, [deletionOf(own.key)], []));
+  return done.ok ? okResult(HeaderResponse, { header: done.value.header }) : done.error;
 }
 
-/** Takes the messages of a stream, whatever they are written in. */
+/** Receives the messages of a stream, independent of their encoding. */
 export interface MessageSink {
   show<T>(message: Message<T>, value: NoInfer<T>): Steps<void>;
 }
 
-/** Each leader, and each of its proclamations. */
+/** Streams each leader and each of its proclamations. */
 export function observeElection(connection: Connection, name: Bytes): (sink: MessageSink) => Steps<StreamEnd> {
   const prefix = `${name}/`;
   return function* (sink) {
     const show = (header: ResponseHeader, kv: KeyValue) => sink.show(LeaderResponse, { header, kv });
     for (let stream = 1; ; ) {
-      const found = yield* ask(connection, leaderOf(prefix));
+      const found = yield* callMember(connection, leaderOf(prefix));
       if (!found.ok) return found.error;
       let { header } = found.value;
       let [kv] = found.value.kvs;
@@ -186,54 +189,54 @@ export function observeElection(connection: Connection, name: Bytes): (sink: Mes
   };
 }
 
-/** The lease that was brought, or a new one: it runs out, for nobody keeps it alive. */
-function* session(connection: Connection, brought: Id64): Steps<Result<Id64, Trouble>> {
-  if (brought !== ZERO_ID) return ok(brought);
-  const granted = yield* ask(connection, { type: 'leaseGrant', id: ZERO_ID, ttl: SESSION_TTL });
+/** Returns the client's lease, or grants a new one, which expires because nothing keeps it alive. */
+function* session(connection: Connection, supplied: Id64): Steps<Result<Id64, Failure>> {
+  if (supplied !== ZERO_ID) return ok(supplied);
+  const granted = yield* callMember(connection, { type: 'leaseGrant', id: ZERO_ID, ttl: SESSION_TTL });
   return granted.ok ? ok(granted.value.id) : granted;
 }
 
-function* sayAgain(
+function* updateLeaderValue(
   connection: Connection,
   key: Bytes,
   revision: number,
   value: Bytes,
   lease: Id64,
-): Steps<Result<ResponseHeader, Trouble>> {
-  const said = yield* ask(connection, ifCreated(key, revision, [putOf(key, value, lease)], []));
-  if (!said.ok) return said;
-  return said.value.succeeded ? ok(said.value.header) : { ok: false, error: refused('election: not leader') };
+): Steps<Result<ResponseHeader, Failure>> {
+  const updated = yield* callMember(connection, ifCreated(key, revision, [putOf(key, value, lease)], []));
+  if (!updated.ok) return updated;
+  return updated.value.succeeded ? ok(updated.value.header) : { ok: false, error: unknownError('election: not leader') };
 }
 
-/** Waits until no key under the prefix is older. A member notices that a client is gone, and has to clean up after it. */
-function* waitForOthers(connection: Connection, prefix: Bytes, maxCreateRevision: number): Steps<Result<undefined, Trouble>> {
+/** Waits until all older keys under the prefix are deleted. Catches interrupts, so the caller can clean up after a disconnect. */
+function* waitForOthers(connection: Connection, prefix: Bytes, maxCreateRevision: number): Steps<Result<undefined, Failure>> {
   yield { type: 'catchInterrupt' };
   for (let stream = 1; ; stream++) {
     const newest = rangeUnder(prefix, { sortTarget: 'create', sortOrder: 'descend', limit: 1, maxCreateRevision });
-    const found = yield* ask(connection, newest);
+    const found = yield* callMember(connection, newest);
     if (!found.ok) return found;
     const [before] = found.value.kvs;
     if (before === undefined) return ok(undefined);
-    const place = { key: before.key, rangeEnd: '', startRevision: found.value.header.revision };
-    const gone = yield* firstOf(connection, stream, place, 'delete');
+    const range = { key: before.key, rangeEnd: '', startRevision: found.value.header.revision };
+    const gone = yield* firstOf(connection, stream, range, 'delete');
     if (!gone.ok) return gone;
   }
 }
 
-interface Place {
+interface WatchRange {
   readonly key: Bytes;
   readonly rangeEnd: Bytes;
   readonly startRevision: number;
 }
 
-/** The first event of a kind. */
+/** Watches for the first event of a type. */
 function* firstOf(
   connection: Connection,
   stream: number,
-  place: Place,
+  range: WatchRange,
   type: 'put' | 'delete',
-): Steps<Result<{ readonly kv: KeyValue; readonly header: ResponseHeader }, Trouble>> {
-  yield* openWatch(connection, stream, place);
+): Steps<Result<{ readonly kv: KeyValue; readonly header: ResponseHeader }, Failure>> {
+  yield* openWatch(connection, stream, range);
   for (;;) {
     const message = yield* nextMessage(stream);
     if (!message.ok) return message;
@@ -244,47 +247,47 @@ function* firstOf(
   }
 }
 
-function* openWatch(connection: Connection, stream: number, { key, rangeEnd, startRevision }: Place): Steps<void> {
+function* openWatch(connection: Connection, stream: number, { key, rangeEnd, startRevision }: WatchRange): Steps<void> {
   yield { type: 'open', stream, connection, request: watchOf(key, rangeEnd, startRevision), requireLeader: false };
 }
 
-function* nextMessage(stream: number): Steps<Result<WatchResponse, Trouble>> {
+function* nextMessage(stream: number): Steps<Result<WatchResponse, Failure>> {
   for (;;) {
     const reply = yield { type: 'receive', input: false };
-    if (reply.type === 'interrupted') return { ok: false, error: GONE };
+    if (reply.type === 'interrupted') return { ok: false, error: CLIENT_GONE };
     if (reply.type !== 'event' || reply.stream !== stream) continue;
     const { event } = reply;
-    if (event.type === 'end') return { ok: false, error: troubleOf(event.error ?? { code: 'watchCanceled' }) };
+    if (event.type === 'end') return { ok: false, error: toFailure(event.error ?? { code: 'watchCanceled' }) };
     if (event.response.type !== 'watch') continue;
-    if (event.response.compactRevision > 0) return { ok: false, error: troubleOf({ code: 'compacted' }) };
-    if (event.response.canceled) return { ok: false, error: refused(event.response.cancelReason) };
+    if (event.response.compactRevision > 0) return { ok: false, error: toFailure({ code: 'compacted' }) };
+    if (event.response.canceled) return { ok: false, error: unknownError(event.response.cancelReason) };
     return ok(event.response);
   }
 }
 
-function* ask<R extends UnaryRequest>(connection: Connection, request: R): Steps<Result<ResponseTo<R>, Trouble>> {
+function* callMember<R extends UnaryRequest>(connection: Connection, request: R): Steps<Result<ResponseTo<R>, Failure>> {
   const outcome = yield* callOrInterrupt(connection, request, undefined);
-  if (outcome === INTERRUPTED) return { ok: false, error: GONE };
-  return outcome.ok ? ok(outcome.response) : { ok: false, error: troubleOf(outcome.error) };
+  if (outcome === INTERRUPTED) return { ok: false, error: CLIENT_GONE };
+  return outcome.ok ? ok(outcome.response) : { ok: false, error: toFailure(outcome.error) };
 }
 
-/** Nobody waits for the answer any more. */
-const GONE: Trouble = { type: 'end', end: 'interrupted' };
+/** The client has disconnected. */
+const CLIENT_GONE: Failure = { type: 'end', end: 'interrupted' };
 
-function troubleOf(error: ApiError): Trouble {
+function toFailure(error: ApiError): Failure {
   const end = connectionEnd(error.code);
   if (end !== undefined) return { type: 'end', end };
-  // The member asks itself, over no wire: what would be too large for one is too large for the log as well.
+  // The member calls itself in-process, so there is no gRPC size limit; such a request exceeds the Raft request limit instead.
   const status = grpcStatusOf(error.code === 'receivedTooLarge' ? { code: 'requestTooLarge' } : error);
-  // What is none of etcd's own errors keeps its code.
-  return error.code === 'deadlineExceeded' ? { type: 'error', status } : refused(status.message);
+  // A deadline is not an etcd error, so it keeps its gRPC code.
+  return error.code === 'deadlineExceeded' ? { type: 'error', status } : unknownError(status.message);
 }
 
-function refused(message: Bytes): Trouble & { readonly type: 'error' } {
+function unknownError(message: Bytes): Failure & { readonly type: 'error' } {
   return { type: 'error', status: { code: UNKNOWN, message } };
 }
 
-function shown<T>(message: Message<T>, value: NoInfer<T>): ConcurrencyAnswer {
+function okResult<T>(message: Message<T>, value: NoInfer<T>): ConcurrencyAnswer {
   return { type: 'ok', message, value };
 }
 
@@ -296,8 +299,8 @@ function rangeUnder(prefix: Bytes, options: Partial<RangeRequest>): RangeRequest
   return { ...rangeRequest('', ''), ...keyRange(prefix, true, false, ''), ...options };
 }
 
-/** Puts a candidate's key, or finds it there from before. */
-function enter(key: Bytes, value: Bytes, lease: Id64, more: readonly TxnOperation[]): TxnRequest {
+/** Creates a candidate's key, or reads it if it already exists. */
+function putCandidateKey(key: Bytes, value: Bytes, lease: Id64, more: readonly TxnOperation[]): TxnRequest {
   return ifCreated(key, 0, [putOf(key, value, lease), ...more], [rangeRequest(key, ''), ...more]);
 }
 
@@ -310,7 +313,7 @@ function ifCreated(
   return { type: 'txn', compare: [{ key, rangeEnd: '', result: 'equal', target: 'create', createRevision }], success, failure };
 }
 
-/** A lease's number as Go's %x writes it. */
+/** Formats a lease ID with Go's `%x`. */
 function signedHex(lease: Id64): string {
   return BigInt(formatSigned(lease)).toString(16);
 }

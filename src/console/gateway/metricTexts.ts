@@ -1,9 +1,9 @@
-/** What etcd 3.6.14 writes in front of each metric, to the letter. */
+/** The HELP text and TYPE of each metric, exactly as etcd 3.6.14 prints them. */
 import { assert } from '../../base/index.ts';
 
 type MetricType = 'counter' | 'gauge' | 'histogram';
 
-/** @param name of a metric that our members have */
+/** @param name a metric that the simulated members export */
 export function describeMetric(name: string): { readonly type: MetricType; readonly help: string } {
   const found = (METRICS as Readonly<Record<string, readonly [MetricType, string] | undefined>>)[name];
   assert(found !== undefined, 'every metric has its text', { name });

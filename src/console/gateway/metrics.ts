@@ -8,7 +8,7 @@ export const METRICS_TYPE: HttpHeader = ['Content-Type', 'text/plain; version=0.
 
 type Labels = HistogramSample['labels'];
 
-/** All samples by name, each name with what it is in front, and those of one name by their labels. */
+/** Renders samples sorted by name and labels, with HELP and TYPE lines before each metric. */
 export function renderMetrics({ metrics, histograms }: Pick<InspectResponse, 'metrics' | 'histograms'>): string {
   const samples = [
     ...metrics.map(({ name, labels, value }) => ({ name, labels, text: line(name, labels, value) })),
@@ -47,7 +47,7 @@ function escapeLabel(text: string): string {
   return text.replace(/[\\"\n]/g, (char) => (char === '\n' ? '\\n' : `\\${char}`));
 }
 
-/** As Go's shortest form: 2.147483648e+09, from a million on and below a ten thousandth. */
+/** Go's shortest float format, with an exponent (2.147483648e+09) from 1e6 up and below 1e-4. */
 function formatFloat(value: number): string {
   const size = Math.abs(value);
   if (value === 0 || (size >= 1e-4 && size < 1e6)) return String(value);

@@ -1,4 +1,4 @@
-/** A member's own pages: its version, its health, its metrics. etcd-io/etcd:server/etcdserver/api/etcdhttp */
+/** Serves /version, /health, /livez, /readyz, /metrics and /debug/vars. etcd-io/etcd:server/etcdserver/api/etcdhttp */
 import { type Bytes, utf8Decode, utf8Encode } from '../../base/index.ts';
 import { type ApiError, describeApiError, onWire } from '../../engine/server/api/errors.ts';
 import { HEALTH_CHECKS, type HealthRequest, type HealthResponse, type InspectResponse } from '../../engine/server/api/index.ts';
@@ -18,7 +18,7 @@ import {
 } from './http.ts';
 import { METRICS_TYPE, renderMetrics } from './metrics.ts';
 
-/** One request for a page. */
+/** A request to one of these endpoints. */
 export interface PageRequest {
   readonly connection: Connection;
   readonly sink: HttpSink;
@@ -27,67 +27,67 @@ export interface PageRequest {
   readonly processMetrics: HttpHost['processMetrics'];
 }
 
-type PageServer = (request: PageRequest) => Steps<HttpEnd>;
+type Handler = (request: PageRequest) => Steps<HttpEnd>;
 
-/** Whoever stands between here and a real member has a reason to give. */
-function* endWithout({ sink, method }: PageRequest, error: ApiError): Steps<HttpEnd> {
+/** Ends a failed request. An error from the proxy to a real member is sent as a 501 response. */
+function* endWithError({ sink, method }: PageRequest, error: ApiError): Steps<HttpEnd> {
   const end = connectionEnd(error.code);
   if (end !== undefined || error.code !== 'foreign') return end ?? 'lost';
   return yield* sendPage(sink, method, plainError(501, onWire(describeApiError(error).text)));
 }
 
-/** A look at the member, and what becomes of it. */
-function page(show: (request: PageRequest, member: InspectResponse) => Steps<Page | HttpEnd>, anyMethod = false): PageServer {
+/** Creates a handler that inspects the member and renders the result. */
+function page(show: (request: PageRequest, member: InspectResponse) => Steps<Page | HttpEnd>, anyMethod = false): Handler {
   return function* (request) {
-    // Whoever asks for these needs no token.
+    // These endpoints need no authentication.
     const connection = { ...request.connection, token: undefined };
     const outcome = yield* call(connection, { type: 'inspect' }, undefined);
-    if (!outcome.ok) return yield* endWithout(request, outcome.error);
+    if (!outcome.ok) return yield* endWithError(request, outcome.error);
     if (!anyMethod && request.method !== 'GET') return yield* sendPage(request.sink, request.method, NOT_ALLOWED);
-    const shown = yield* show({ ...request, connection }, outcome.response);
-    return typeof shown === 'string' ? shown : yield* sendPage(request.sink, request.method, shown);
+    const response = yield* show({ ...request, connection }, outcome.response);
+    return typeof response === 'string' ? response : yield* sendPage(request.sink, request.method, response);
   };
 }
 
-// biome-ignore lint/correctness/useYield: it has all it needs
+// biome-ignore lint/correctness/useYield: this handler has no effects
 function* version(_: PageRequest, member: InspectResponse): Steps<Page> {
   const cluster = member.clusterVersion === '' ? 'not_decided' : member.clusterVersion;
   const body = `{"etcdserver":"${member.version}","etcdcluster":"${cluster}","storage":"${member.storageVersion}"}`;
   return { status: 200, headers: [JSON_TYPE], body };
 }
 
-// biome-ignore lint/correctness/useYield: it has all it needs
+// biome-ignore lint/correctness/useYield: this handler has no effects
 function* metrics({ processMetrics }: PageRequest, member: InspectResponse): Steps<Page> {
   const all = { ...member, metrics: [...member.metrics, ...(processMetrics?.() ?? [])] };
   return { status: 200, headers: [METRICS_TYPE], body: utf8Encode(renderMetrics(all)) };
 }
 
-/** expvar's page: what a process of etcd publishes there, but for what its system knows of it. */
-// biome-ignore lint/correctness/useYield: it has all it needs
+/** The expvar endpoint: the variables that etcd publishes, without the Go runtime's. */
+// biome-ignore lint/correctness/useYield: this handler has no effects
 function* variables(_: PageRequest, member: InspectResponse): Steps<Page> {
   const headers: readonly HttpHeader[] = [['Content-Type', 'application/json; charset=utf-8']];
   const commandLine = utf8Encode(JSON.stringify(member.commandLine));
   return { status: 200, headers, body: `{\n"cmdline": ${commandLine},\n"raft.status": ${member.raftStatus}\n}\n` };
 }
 
-/** What a member says of its health, however it comes to it. */
-function judged(
+/** Creates a handler that runs a health check on the member and renders the result. */
+function healthHandler(
   page: HealthRequest['page'],
   part: string | undefined,
   show: (request: PageRequest, health: HealthResponse) => Page,
-): PageServer {
+): Handler {
   return function* (request) {
     if (request.method !== 'GET') return yield* sendPage(request.sink, request.method, NOT_ALLOWED);
     const excluded = valuesOf(request, 'exclude').map(utf8Decode);
     const serializable = request.query.find(([name]) => name === 'serializable')?.[1] === 'true';
-    const asked = { type: 'health' as const, page, part, excluded, serializable };
-    const outcome = yield* call({ ...request.connection, token: undefined }, asked, undefined);
-    if (!outcome.ok) return yield* endWithout(request, outcome.error);
+    const healthRequest = { type: 'health' as const, page, part, excluded, serializable };
+    const outcome = yield* call({ ...request.connection, token: undefined }, healthRequest, undefined);
+    if (!outcome.ok) return yield* endWithError(request, outcome.error);
     return yield* sendPage(request.sink, request.method, show(request, outcome.response));
   };
 }
 
-const health = judged('health', undefined, (_, { isHealthy, reason }) =>
+const health = healthHandler('health', undefined, (_, { isHealthy, reason }) =>
   isHealthy
     ? { status: 200, headers: [TEXT_TYPE], body: '{"health":"true","reason":""}' }
     : plainError(503, `{"health":"false","reason":"${reason}"}`),
@@ -95,9 +95,9 @@ const health = judged('health', undefined, (_, { isHealthy, reason }) =>
 
 const SNIFF: HttpHeader = ['X-Content-Type-Options', 'nosniff'];
 
-/** Some checks, one line each: shown if asked for, and always when one fails. */
-function checks(page: HealthRequest['page'], part: string | undefined): PageServer {
-  return judged(page, part, (request, { isHealthy, reason }) => {
+/** Serves /livez or /readyz. The line for each check is shown with `?verbose`, and always on failure. */
+function checks(page: HealthRequest['page'], part: string | undefined): Handler {
+  return healthHandler(page, part, (request, { isHealthy, reason }) => {
     if (!isHealthy) return plainError(503, reason);
     const isVerbose = request.query.some(([name]) => name === 'verbose');
     return { status: 200, headers: [TEXT_TYPE, SNIFF], body: `${isVerbose ? reason : ''}ok\n` };
@@ -108,14 +108,14 @@ function valuesOf(request: PageRequest, name: string): readonly Bytes[] {
   return request.query.filter(([other, value]) => other === name && value !== '').map(([, value]) => value);
 }
 
-/** By path. */
-export const PAGES: ReadonlyMap<string, PageServer> = new Map([
+/** Handlers by path. */
+export const PAGES: ReadonlyMap<string, Handler> = new Map([
   ['/version', page(version)],
   ['/health', health],
   ['/metrics', page(metrics, true)],
   ['/debug/vars', page(variables, true)],
-  ...(['livez', 'readyz'] as const).flatMap((kind): [string, PageServer][] => [
+  ...(['livez', 'readyz'] as const).flatMap((kind): [string, Handler][] => [
     [`/${kind}`, checks(kind, undefined)],
-    ...HEALTH_CHECKS[kind].map((name): [string, PageServer] => [`/${kind}/${name}`, checks(kind, name)]),
+    ...HEALTH_CHECKS[kind].map((name): [string, Handler] => [`/${kind}/${name}`, checks(kind, name)]),
   ]),
 ]);

@@ -1,6 +1,6 @@
 /**
- * Protocol buffers in JSON as etcd's gateway has them: protobuf-go's protojson with proto names in answers and unknown fields
- * passed over in requests. https://protobuf.dev/programming-guides/json
+ * Encodes and decodes protobuf JSON as etcd's gateway does: protobuf-go's protojson, with proto field names in responses and
+ * unknown fields ignored in requests. https://protobuf.dev/programming-guides/json
  */
 import {
   type Bytes,
@@ -27,7 +27,7 @@ import {
 import { messageJson } from '../print/messageJson.ts';
 import { goQuote } from '../words/goText.ts';
 
-/** Messages inside messages. protojson allows 10,000, which nobody needs, and which would be hard on our stack. */
+/** The maximum message nesting. protojson allows 10,000, which could overflow the JavaScript stack. */
 const MAX_DEPTH = 1_000;
 
 export function encodeProtoJson<T>(message: Message<T>, value: NoInfer<T>): Bytes {
@@ -39,7 +39,7 @@ function encodeValue({ kind, message }: PlacedField, value: unknown): Bytes {
     case 'message':
       return encodeProtoJson(message(), value);
     case 'bytes':
-      return `"${base64Encode(value as Bytes)}"`; // as its kind says, here and below
+      return `"${base64Encode(value as Bytes)}"`; // `kind` determines the type, here and below
     case 'string':
       return protoJsonString(value as Bytes);
     case 'text':
@@ -56,7 +56,7 @@ function encodeValue({ kind, message }: PlacedField, value: unknown): Bytes {
 
 const ESCAPES: Readonly<Record<string, string>> = { '\b': '\\b', '\f': '\\f', '\n': '\\n', '\r': '\\r', '\t': '\\t' };
 
-/** A string as protojson writes it: only what JSON asks for is escaped. */
+/** Quotes a string as protojson does, escaping only what JSON requires. */
 function protoJsonString(text: Bytes): Bytes {
   let out = '"';
   for (const char of text) {
@@ -68,22 +68,21 @@ function protoJsonString(text: Bytes): Bytes {
 }
 
 /**
- * Reads a message.
+ * Decodes a message, failing with protojson's error message.
  *
- * @param text one JSON value whose form `scanJson` has seen to be right
- * @returns fails with protojson's words
+ * @param text one JSON value that `scanJson` has validated
  */
 export function decodeProtoJson<T>(type: Message<T>, text: Bytes): Result<T, Bytes> {
   try {
-    return ok(new Reader(text).message(type, 0) as T); // what is read is what is described
+    return ok(new Reader(text).message(type, 0) as T); // the reader follows the descriptor of T
   } catch (error) {
-    if (error instanceof Refusal) return fail(`proto: ${error.text}`);
+    if (error instanceof DecodeError) return fail(`proto: ${error.text}`);
     throw error;
   }
 }
 
-/** Ends the reading from however deep it is. */
-class Refusal {
+/** Thrown to abort decoding from any depth. */
+class DecodeError {
   readonly text: Bytes;
   constructor(text: Bytes) {
     this.text = text;
@@ -94,11 +93,11 @@ interface Token {
   readonly kind: '{' | '}' | '[' | ']' | 'string' | 'number' | 'bool' | 'null' | 'end';
   readonly at: number;
   readonly raw: Bytes;
-  /** Of a string. */
+  /** The decoded contents of a string token. */
   readonly text: Bytes;
 }
 
-/** Tokens of a well-formed value; commas and colons say nothing that their neighbours do not. */
+/** Decodes a well-formed JSON value. Commas and colons are skipped, because the syntax has been validated. */
 class Reader {
   readonly #text: Bytes;
   #at = 0;
@@ -108,7 +107,7 @@ class Reader {
   }
 
   message(type: Message, depth: number): unknown {
-    if (depth >= MAX_DEPTH) throw new Refusal('exceeded max recursion depth');
+    if (depth >= MAX_DEPTH) throw new DecodeError('exceeded max recursion depth');
     const open = this.#read();
     if (open.kind !== '{') throw this.#unexpected(open);
     const held: Record<string, unknown> = { ...type.blank };
@@ -116,7 +115,7 @@ class Reader {
     for (;;) {
       const name = this.#read();
       if (name.kind === '}') return messageOf(type, held);
-      // A field goes by its JSON name or by its own.
+      // A field may be given by its JSON name or its proto name.
       const field =
         type.fields.find((one) => jsonName(one.name) === name.text) ?? type.fields.find((one) => one.name === name.text);
       if (field === undefined) {
@@ -145,7 +144,7 @@ class Reader {
     this.#read();
   }
 
-  /** undefined: an enum's name that nobody knows. */
+  /** Returns undefined for an unknown enum name. */
   #value(field: PlacedField, depth: number): unknown {
     const { kind, name, words } = field;
     if (kind === 'message') return this.message(field.message(), depth + 1);
@@ -191,7 +190,7 @@ class Reader {
     return { kind, at, raw, text: '' };
   }
 
-  /** Over a string at `at`, which protojson reads more strictly than encoding/json. */
+  /** Reads the string at `at`. protojson is stricter than encoding/json about UTF-8 and surrogates. */
   #string(at: number): Bytes {
     let out = '';
     this.#at = at + 1;
@@ -222,7 +221,7 @@ class Reader {
     this.#at += 6;
     if (unit < 0xd800 || unit > 0xdfff) return utf8Encode(String.fromCharCode(unit));
     const rest = this.#text.slice(this.#at, this.#at + 6);
-    if (rest.length < 6) throw new Refusal('unexpected EOF');
+    if (rest.length < 6) throw new DecodeError('unexpected EOF');
     const low = /^\\u([0-9a-fA-F]{4})$/.exec(rest)?.[1];
     const second = low === undefined ? 0 : Number.parseInt(low, 16);
     if (unit > 0xdbff || second < 0xdc00 || second > 0xdfff)
@@ -231,16 +230,16 @@ class Reader {
     return utf8Encode(String.fromCharCode(unit, second));
   }
 
-  #unexpected(token: Token): Refusal {
+  #unexpected(token: Token): DecodeError {
     return this.#syntax(token.at, `unexpected token ${token.raw}`);
   }
 
-  #syntax(at: number, text: Bytes): Refusal {
-    return new Refusal(`syntax error ${this.#place(at)}: ${text}`);
+  #syntax(at: number, text: Bytes): DecodeError {
+    return new DecodeError(`syntax error ${this.#place(at)}: ${text}`);
   }
 
-  #fault(at: number, text: Bytes): Refusal {
-    return new Refusal(`${this.#place(at)}: ${text}`);
+  #fault(at: number, text: Bytes): DecodeError {
+    return new DecodeError(`${this.#place(at)}: ${text}`);
   }
 
   /** Line and column, in characters, from 1. */
@@ -259,7 +258,7 @@ function jsonName(field: string): string {
   return field.replace(/_([a-zA-Z0-9])/g, (_, letter: string) => letter.toUpperCase());
 }
 
-/** What etcd calls a kind that we hold in another form. */
+/** The proto type names of kinds that have a different representation here. */
 const PROTO_TYPES: { readonly [K in Kind]?: string } = { text: 'string', lease: 'int64', id: 'uint64' };
 
 function scalar({ kind, words }: PlacedField, token: Token): unknown {
@@ -285,7 +284,7 @@ function scalar({ kind, words }: PlacedField, token: Token): unknown {
   }
 }
 
-/** An integer as we hold it. */
+/** Converts an integer to its internal representation. */
 function held(kind: Kind, value: bigint | undefined): unknown {
   if (value === undefined) return undefined;
   return kind === 'lease' || kind === 'id' ? toId64(BigInt.asUintN(64, value)) : toSafe(Number(value));
@@ -296,10 +295,10 @@ function digitsOf(token: Token): Bytes {
   return token.kind === 'string' ? token.text : '';
 }
 
-/** The longest integer that fits into 64 bits. */
+/** The maximum number of digits in a 64-bit integer. */
 const MAX_DIGITS = 20;
 
-/** A JSON number that is whole (1.50e2 is), from `min` on and below `max`. */
+/** Parses a JSON number with an integer value, such as 1.50e2, in the range [min, max). */
 function integer(text: Bytes, min: bigint, max: bigint): bigint | undefined {
   const found = /^(-?)(0|[1-9][0-9]*)(?:\.([0-9]+))?(?:[eE]([+-]?[0-9]+))?$/.exec(text);
   if (found === null) return undefined;
@@ -318,15 +317,15 @@ function integer(text: Bytes, min: bigint, max: bigint): bigint | undefined {
     if (fraction !== '' || end < 0 || !/^0*$/.test(digits.slice(end))) return undefined;
     all = digits.slice(0, end);
   }
-  // Nothing is left of a 10 whose exponent says that it is none.
+  // The negative exponent removed every digit.
   if (all === '') return undefined;
-  // A sign alone keeps an unsigned number from being read.
+  // An unsigned field rejects a minus sign.
   if (sign === '-' && min === 0n) return undefined;
   const value = sign === '-' ? -BigInt(all) : BigInt(all);
   return value >= min && value < max ? value : undefined;
 }
 
-/** Base64 as protojson reads it: standard or URL-safe, padded or not, line ends inside passed over. undefined: it is none. */
+/** Decodes base64 as protojson does: standard or URL-safe, padded or not, ignoring line breaks. Undefined if it is invalid. */
 export function readBase64(text: Bytes): Bytes | undefined {
   const isUrl = /[-_]/.test(text);
   const isPadded = text.length % 4 === 0;

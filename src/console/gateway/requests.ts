@@ -1,14 +1,14 @@
-/** What clients ask a member: each method's request, and what is wrong with one that the API cannot even carry. */
+/** Maps gateway paths to request types, and validates decoded requests that the API types cannot represent. */
 import type { ApiError, ApiErrorCode } from '../../engine/server/api/errors.ts';
 import type { RangeRequest, TxnRequest, UnaryRequest } from '../../engine/server/api/index.ts';
 import { sizeOf } from '../../engine/server/codec/encode.ts';
 import type { Message } from '../../engine/server/codec/message.ts';
 import type { Asked } from '../../engine/server/codec/messages.ts';
 
-/** What is answered once. */
+/** A decoded request of a unary method. */
 export type AskedOnce = Exclude<Asked, { readonly type: 'snapshot' | 'leaseKeepAlive' }>;
 
-/** By path behind `/v3` (etcd-io/etcd:api/etcdserverpb/rpc.proto). */
+/** Keyed by the path after `/v3` (etcd-io/etcd:api/etcdserverpb/rpc.proto). */
 export const UNARY_METHODS: ReadonlyMap<string, AskedOnce['type']> = new Map([
   ['/kv/range', 'range'],
   ['/kv/put', 'put'],
@@ -53,13 +53,13 @@ export const UNARY_METHODS: ReadonlyMap<string, AskedOnce['type']> = new Map([
   ['/auth/role/revoke', 'authRoleRevokePermission'],
 ]);
 
-/** What was read, as it is asked; or a code: it is refused here, as the member would. */
+/** Returns the API request for a decoded message, or the error code with which the member would reject it. */
 export function askedOf(request: AskedOnce): UnaryRequest | ApiErrorCode {
   switch (request.type) {
     case 'range':
-      return request.key === '' ? 'emptyKey' : (rangeFault(request) ?? request);
+      return request.key === '' ? 'emptyKey' : (validateRange(request) ?? request);
     case 'txn':
-      return txnFault(request) ?? request;
+      return validateTxn(request) ?? request;
     case 'alarm':
       return isKnown(request.action) ? request : { ...request, action: 'get' };
     case 'downgrade':
@@ -69,27 +69,28 @@ export function askedOf(request: AskedOnce): UnaryRequest | ApiErrorCode {
   }
 }
 
-/** Of an enum a number is read as a word, unless nobody knows it. */
+/** Known enum values are decoded to strings; unknown ones stay numbers. */
 function isKnown(word: string | number): boolean {
   return typeof word === 'string';
 }
 
-/** An order that nobody knows; the key is looked at first. */
-function rangeFault({ key, sortOrder, sortTarget }: RangeRequest): ApiErrorCode | undefined {
+/** Rejects an unknown sort option. An empty key takes precedence. */
+function validateRange({ key, sortOrder, sortTarget }: RangeRequest): ApiErrorCode | undefined {
   if (isKnown(sortOrder) && isKnown(sortTarget)) return undefined;
   return key === '' ? 'emptyKey' : 'invalidSortOption';
 }
 
-/** The same, wherever in the transaction. */
-function txnFault({ success, failure }: TxnRequest): ApiErrorCode | undefined {
+/** Applies {@link validateRange} to every range in a transaction, including nested ones. */
+function validateTxn({ success, failure }: TxnRequest): ApiErrorCode | undefined {
   for (const operation of [...success, ...failure]) {
-    const fault = operation.type === 'range' ? rangeFault(operation) : operation.type === 'txn' ? txnFault(operation) : undefined;
-    if (fault !== undefined) return fault;
+    const error =
+      operation.type === 'range' ? validateRange(operation) : operation.type === 'txn' ? validateTxn(operation) : undefined;
+    if (error !== undefined) return error;
   }
   return undefined;
 }
 
-/** What is wrong with a message that is too large, in whatever it came: a member takes no more than a certain size of gRPC's. */
+/** Returns an error if a message's protobuf size exceeds the member's gRPC limit, whatever encoding it arrived in. */
 export function sizeRefusal<T>(message: Message<T>, value: NoInfer<T>, limit: number): ApiError | undefined {
   const size = sizeOf(message, value);
   return size > limit ? { code: 'receivedTooLarge', size, limit } : undefined;

@@ -1,11 +1,11 @@
-/** Responses and errors of the API as the gateway writes them. */
+/** Encodes API responses and errors as the gateway's JSON, and maps errors to gRPC and HTTP status codes. */
 import type { Bytes } from '../../base/index.ts';
 import { type ApiError, describeApiError, type GrpcCode, onWire, readApiError } from '../../engine/server/api/errors.ts';
 import { message, string, uint32 } from '../../engine/server/codec/message.ts';
 import { type Answer, RESPONSES } from '../../engine/server/codec/messages.ts';
 import { encodeProtoJson } from './protoJson.ts';
 
-/** The body of an answer. */
+/** Encodes the body of a unary response. */
 export function encodeResponse(response: Answer): Bytes {
   return encodeProtoJson<Answer>(RESPONSES[response.type], response);
 }
@@ -21,7 +21,7 @@ export interface GrpcStatus {
   readonly message: Bytes;
 }
 
-/** gRPC's numbers (google/rpc/code.proto). */
+/** gRPC status codes (google/rpc/code.proto). */
 const CODES: Readonly<Record<GrpcCode, number>> = {
   Canceled: 1,
   Unknown: 2,
@@ -59,7 +59,7 @@ const HTTP_STATUSES: Readonly<Record<number, number>> = {
   16: 401,
 };
 
-/** The status of an answer with this error. */
+/** Maps a gRPC status to its HTTP status code. */
 export function httpStatusOf({ code }: GrpcStatus): number {
   return HTTP_STATUSES[code] ?? 500;
 }
@@ -69,7 +69,7 @@ export function grpcStatusOf(error: ApiError): GrpcStatus {
   return { code: CODES[grpc], message: onWire(text) };
 }
 
-/** The error that a member means. */
+/** Converts a member's gRPC status back to an API error. */
 export function errorOfStatus({ code, message }: GrpcStatus): ApiError {
   const found = Object.entries(CODES).find(([, number]) => number === code);
   return readApiError((found?.[0] ?? 'Unknown') as GrpcCode, message); // a key of the table
@@ -82,7 +82,7 @@ export function encodeStatus(status: GrpcStatus): Bytes {
   return encodeProtoJson(Status, status);
 }
 
-/** How a stream says that it ends in an error. */
+/** Encodes the error message that ends a stream. */
 export function encodeStreamError(status: GrpcStatus): Bytes {
   return `{"error":${encodeStatus(status)}}\n`;
 }

@@ -1,6 +1,6 @@
 /**
- * A member's client port over HTTP: the JSON gateway under /v3/ and the pages beside it, over whatever the console's programs
- * run over. etcd-io/etcd:server/embed/serve.go
+ * Routes HTTP requests on a member's client port to the JSON gateway under /v3/ and to the status endpoints. Handlers are programs,
+ * so they run against any console target. etcd-io/etcd:server/embed/serve.go
  */
 import { type Bytes, ok, type Result } from '../../base/index.ts';
 import type { Message } from '../../engine/server/codec/message.ts';
@@ -34,10 +34,10 @@ import { serveWatch } from './watch.ts';
 import { isUpgrade, serveWebSocket, textFrame, upgradeRefusal } from './webSocket.ts';
 
 /**
- * Answers one request at one member. Reading goes on as long as the answer does: a stream ends only with whoever reads it.
+ * Serves one request. It runs until the response is complete, or for a stream, until the client disconnects.
  *
- * @param endpoint of the member
- * @returns how it ended
+ * @param endpoint the member's address
+ * @returns how the exchange ended
  */
 export function* serveHttp(request: HttpRequest, endpoint: string, sink: HttpSink, host: HttpHost = {}): Steps<HttpEnd> {
   const { maxMessage = MAX_MESSAGE_SIZE, processMetrics } = host;
@@ -62,19 +62,22 @@ export function* serveHttp(request: HttpRequest, endpoint: string, sink: HttpSin
   if (!inner.startsWith('/v3/')) return yield* sendStatic(exchange, NOT_FOUND);
   const method = inner.slice('/v3'.length);
   if (!isUpgrade(request)) return yield* serveGateway(exchange, method, headerOf(request.headers, 'Grpc-Timeout') ?? '');
-  const refusal = upgradeRefusal(request);
-  if (refusal !== undefined) return yield* sendStatic(exchange, refusal);
+  const rejection = upgradeRefusal(request);
+  if (rejection !== undefined) return yield* sendStatic(exchange, rejection);
   return yield* serveWebSocket(exchange, request, isMethod(method) ? undefined : textFrame(encodeStatus(UNKNOWN_METHOD)));
 }
 
 type StreamMethod = (exchange: Exchange) => Steps<HttpEnd>;
 
-/** Methods that answer with a stream, by path behind `/v3`. */
+/** Streaming methods, keyed by the path after `/v3`. */
 const STREAM_METHODS: ReadonlyMap<string, StreamMethod> = new Map<string, StreamMethod>([
   ['/watch', serveWatch],
   ['/lease/keepalive', keepAlive],
   ['/maintenance/snapshot', (exchange) => withBody(exchange, REQUESTS.snapshot, () => takeSnapshot(exchange))],
-  ['/election/observe', (exchange) => withBody(exchange, LeaderRequest, (asked) => serveObserve(exchange, asked))],
+  [
+    '/election/observe',
+    (exchange) => withBody(exchange, LeaderRequest, (decodedRequest) => serveObserve(exchange, decodedRequest)),
+  ],
 ]);
 
 const UNKNOWN_METHOD: GrpcStatus = { code: 5, message: 'Not Found' };
@@ -86,74 +89,80 @@ function isMethod(path: string): boolean {
 /** Units of the header `Grpc-Timeout`, in µs. */
 const TIMEOUT_UNITS: Readonly<Record<string, number>> = { H: 3_600_000_000, M: 60_000_000, S: 1_000_000, m: 1_000, u: 1, n: 0.001 };
 
-/** @param patience what the header `Grpc-Timeout` says */
-function* serveGateway(exchange: Exchange, path: string, patience: Bytes): Steps<HttpEnd> {
+/** @param timeoutHeader the value of the `Grpc-Timeout` header */
+function* serveGateway(exchange: Exchange, path: string, timeoutHeader: Bytes): Steps<HttpEnd> {
   const unary = UNARY_METHODS.get(path);
   const stream = STREAM_METHODS.get(path);
   const concurrency = CONCURRENCY_METHODS.get(path);
-  if (!isMethod(path)) return yield* sendStatic(exchange, errorPage(UNKNOWN_METHOD));
-  if (exchange.method !== 'POST') return yield* sendStatic(exchange, errorPage({ code: 12, message: 'Method Not Allowed' }));
-  const [, amount = '', unit = ''] = /^([+-]?\d+)([HMSmun])$/.exec(patience.trim()) ?? [];
-  // As without the header: 0.
+  if (!isMethod(path)) return yield* sendStatic(exchange, errorResponse(UNKNOWN_METHOD));
+  if (exchange.method !== 'POST') return yield* sendStatic(exchange, errorResponse({ code: 12, message: 'Method Not Allowed' }));
+  const [, amount = '', unit = ''] = /^([+-]?\d+)([HMSmun])$/.exec(timeoutHeader.trim()) ?? [];
+  // A timeout of 0 is the same as no header.
   const timeout = Number(amount) === 0 ? undefined : Math.round(Number(amount) * (TIMEOUT_UNITS[unit] ?? 0));
-  if (patience !== '' && amount === '')
-    return yield* sendStatic(exchange, errorPage({ code: 3, message: `invalid grpc-timeout: ${patience}` }));
+  if (timeoutHeader !== '' && amount === '')
+    return yield* sendStatic(exchange, errorResponse({ code: 3, message: `invalid grpc-timeout: ${timeoutHeader}` }));
   const timed: Exchange = { ...exchange, timeout };
   if (stream !== undefined && timeout !== undefined && timeout <= 0)
-    return yield* sendStatic(exchange, errorPage(grpcStatusOf({ code: 'deadlineExceeded' })));
+    return yield* sendStatic(exchange, errorResponse(grpcStatusOf({ code: 'deadlineExceeded' })));
   if (stream !== undefined) return yield* stream(timed);
-  if (unary !== undefined) return yield* withMessage<AskedOnce>(timed, REQUESTS[unary], (asked) => serveUnary(timed, asked));
+  if (unary !== undefined)
+    return yield* withMessage<AskedOnce>(timed, REQUESTS[unary], (decodedRequest) => serveUnary(timed, decodedRequest));
   if (concurrency === undefined) return 'done';
-  return yield* withMessage(timed, concurrency.message, (asked) => serveConcurrency(timed, concurrency, asked));
+  return yield* withMessage(timed, concurrency.message, (decodedRequest) => serveConcurrency(timed, concurrency, decodedRequest));
 }
 
-function* serveUnary(exchange: Exchange, asked: AskedOnce): Steps<HttpEnd> {
-  const request = askedOf(asked);
-  if (typeof request === 'string') return yield* sendStatic(exchange, errorPage(grpcStatusOf({ code: request })));
+function* serveUnary(exchange: Exchange, decodedRequest: AskedOnce): Steps<HttpEnd> {
+  const request = askedOf(decodedRequest);
+  if (typeof request === 'string') return yield* sendStatic(exchange, errorResponse(grpcStatusOf({ code: request })));
   const outcome = yield* callWithin(exchange.connection, request, exchange.timeout);
-  if (outcome.ok) return yield* sendPage(exchange.sink, exchange.method, answerPage(encodeResponse(outcome.response as Answer))); // no method inspects
+  if (outcome.ok) return yield* sendPage(exchange.sink, exchange.method, okResponse(encodeResponse(outcome.response as Answer))); // never `inspect`
   const end = connectionEnd(outcome.error.code);
   if (end !== undefined) return end;
-  return yield* sendPage(exchange.sink, exchange.method, errorPage(grpcStatusOf(outcome.error)));
+  return yield* sendPage(exchange.sink, exchange.method, errorResponse(grpcStatusOf(outcome.error)));
 }
 
-function* serveConcurrency(exchange: Exchange, method: ConcurrencyMethod, asked: unknown): Steps<HttpEnd> {
+function* serveConcurrency(exchange: Exchange, method: ConcurrencyMethod, decodedRequest: unknown): Steps<HttpEnd> {
   const late: ConcurrencyAnswer = { type: 'error', status: grpcStatusOf({ code: 'deadlineExceeded' }) };
-  const answer = yield* within(exchange.timeout, method.answer(exchange.connection, asked), late);
-  if (answer.type === 'end') return answer.end;
-  const page = answer.type === 'ok' ? answerPage(encodeProtoJson(answer.message, answer.value)) : errorPage(answer.status);
+  const result = yield* within(exchange.timeout, method.answer(exchange.connection, decodedRequest), late);
+  if (result.type === 'end') return result.end;
+  const page = result.type === 'ok' ? okResponse(encodeProtoJson(result.message, result.value)) : errorResponse(result.status);
   return yield* sendPage(exchange.sink, exchange.method, page);
 }
 
-function* serveObserve(exchange: Exchange, asked: { readonly name: Bytes }): Steps<HttpEnd> {
-  const refusal = sizeRefusal(LeaderRequest, asked, exchange.maxMessage);
+function* serveObserve(exchange: Exchange, decodedRequest: { readonly name: Bytes }): Steps<HttpEnd> {
+  const rejection = sizeRefusal(LeaderRequest, decodedRequest, exchange.maxMessage);
   return yield* beginStream(exchange, function* (sink) {
-    return refusal === undefined ? yield* observeElection(exchange.connection, asked.name)(sink) : endOfStream(refusal);
+    return rejection === undefined
+      ? yield* observeElection(exchange.connection, decodedRequest.name)(sink)
+      : endOfStream(rejection);
   });
 }
 
-/** With a body that is not too large for a member. */
-function* withMessage<T>(exchange: Exchange, type: Message<T>, go: (asked: T) => Steps<HttpEnd>): Steps<HttpEnd> {
-  return yield* withBody(exchange, type, function* (asked) {
-    const refusal = sizeRefusal(type, asked, exchange.maxMessage);
-    return refusal === undefined ? yield* go(asked) : yield* sendStatic(exchange, errorPage(grpcStatusOf(refusal)));
+/** Like {@link withBody}, but rejects a message that exceeds the member's size limit. */
+function* withMessage<T>(exchange: Exchange, type: Message<T>, handle: (decodedRequest: T) => Steps<HttpEnd>): Steps<HttpEnd> {
+  return yield* withBody(exchange, type, function* (decodedRequest) {
+    const rejection = sizeRefusal(type, decodedRequest, exchange.maxMessage);
+    return rejection === undefined
+      ? yield* handle(decodedRequest)
+      : yield* sendStatic(exchange, errorResponse(grpcStatusOf(rejection)));
   });
 }
 
-function* withBody<T>(exchange: Exchange, type: Message<T>, go: (asked: T) => Steps<HttpEnd>): Steps<HttpEnd> {
-  const asked = yield* readFirst(type, exchange.body);
-  if (!asked.ok) return yield* sendStatic(exchange, errorPage({ code: INVALID_ARGUMENT, message: asked.error }));
-  return yield* go(asked.value);
+function* withBody<T>(exchange: Exchange, type: Message<T>, handle: (decodedRequest: T) => Steps<HttpEnd>): Steps<HttpEnd> {
+  const decodedRequest = yield* readFirst(type, exchange.body);
+  if (!decodedRequest.ok)
+    return yield* sendStatic(exchange, errorResponse({ code: INVALID_ARGUMENT, message: decodedRequest.error }));
+  return yield* handle(decodedRequest.value);
 }
 
-/** The first value of a body; an empty one stands for an empty message. What follows is not looked at. */
+/** Decodes the first value of a body and ignores the rest. An empty body is an empty message. */
 function* readFirst<T>(type: Message<T>, body: JsonBody): Steps<Result<T, Bytes>> {
   const first = yield* body.read(type);
   if (!first.ok) return first;
   return first.value === undefined ? decodeProtoJson(type, '{}') : ok(first.value);
 }
 
-/** An answer that needs nothing of the member but that it is there. */
+/** Sends a fixed response after checking that the member is reachable. */
 function* sendStatic(exchange: Exchange, page: Page): Steps<HttpEnd> {
   const outcome = yield* call({ ...exchange.connection, token: undefined }, { type: 'inspect' }, undefined);
   const end = outcome.ok ? undefined : connectionEnd(outcome.error.code);
@@ -162,17 +171,17 @@ function* sendStatic(exchange: Exchange, page: Page): Steps<HttpEnd> {
 
 const GRPC: HttpHeader = ['Grpc-Metadata-Content-Type', 'application/grpc'];
 
-function answerPage(body: Bytes): Page {
+function okResponse(body: Bytes): Page {
   return { status: 200, headers: [JSON_TYPE, GRPC], body };
 }
 
-function errorPage(status: GrpcStatus): Page {
+function errorResponse(status: GrpcStatus): Page {
   const http = httpStatusOf(status);
   const headers: readonly HttpHeader[] = http === 401 ? [JSON_TYPE, ['Www-Authenticate', status.message]] : [JSON_TYPE];
   return { status: http, headers, body: encodeStatus(status) };
 }
 
-/** As Go's ServeMux sends a client to the clean form of its path. */
+/** Redirects to the canonical path, as Go's ServeMux does. */
 function redirect(method: string, path: Bytes, query: Bytes): Page {
   const location = encodePath(path) + (query === '' ? '' : `?${query}`);
   const headers: HttpHeader[] = [['Location', location]];
@@ -181,7 +190,7 @@ function redirect(method: string, path: Bytes, query: Bytes): Page {
   return { status: 307, headers, body: `<a href="${location.replace(/&/g, '&amp;')}">Temporary Redirect</a>.\n\n` };
 }
 
-/** Without `.`, `..` and doubled slashes; `/v3` alone is the root of the gateway. */
+/** Removes `.`, `..` and repeated slashes. `/v3` becomes the gateway's root, `/v3/`. */
 function cleanPath(path: Bytes): Bytes {
   if (path === '') return '/';
   const parts: Bytes[] = [];
@@ -194,7 +203,7 @@ function cleanPath(path: Bytes): Bytes {
   return path.endsWith('/') && clean !== '/' ? `${clean}/` : clean;
 }
 
-/** undefined: a `%` without two hex digits. */
+/** Returns undefined if a `%` is not followed by two hex digits. */
 function decodePath(path: Bytes): Bytes | undefined {
   if (/%(?![0-9a-fA-F]{2})/.test(path)) return undefined;
   return path.replace(/%([0-9a-fA-F]{2})/g, (_, hex: string) => String.fromCharCode(Number.parseInt(hex, 16)));
@@ -207,7 +216,7 @@ function encodePath(path: Bytes): Bytes {
   );
 }
 
-/** Pairs in their order; what cannot be read is passed over. */
+/** Parses query parameters in order. A malformed name or value becomes ''. */
 function parseQuery(query: Bytes): readonly (readonly [name: Bytes, value: Bytes])[] {
   return query
     .split('&')

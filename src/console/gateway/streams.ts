@@ -1,4 +1,4 @@
-/** Answers in parts: one JSON object and a newline each. */
+/** Streaming gateway responses, as newline-delimited JSON: lease keep-alives, snapshots, and the shared sink and timeout. */
 import { type Bytes, ZERO_ID } from '../../base/index.ts';
 import type { ApiError } from '../../engine/server/api/errors.ts';
 import type { Message } from '../../engine/server/codec/message.ts';
@@ -9,7 +9,7 @@ import { CORS, connectionEnd, type HttpEnd, type HttpHeader, type HttpSink, JSON
 import { encodeProtoJson } from './protoJson.ts';
 import { encodeStreamError, encodeStreamed, type GrpcStatus, grpcStatusOf, httpStatusOf } from './responses.ts';
 
-/** One request at one member, under way. */
+/** The state of one HTTP request to a member. */
 export interface Exchange {
   readonly connection: Connection;
   readonly sink: HttpSink;
@@ -17,16 +17,16 @@ export interface Exchange {
   readonly body: JsonBody;
   /** Largest gRPC message that the member accepts, in bytes. */
   readonly maxMessage: number;
-  /** µs that the whole of it may take, as the header `Grpc-Timeout` says; undefined = no end. */
+  /** The timeout of the whole request in µs, from the `Grpc-Timeout` header; undefined = none. */
   readonly timeout: number | undefined;
 }
 
-/** How a stream ended for its member. */
+/** How a stream ended on the member's side. */
 export type StreamEnd = { readonly type: 'end'; readonly end: HttpEnd } | { readonly type: 'error'; readonly status: GrpcStatus };
 
 const CHUNKED: HttpHeader = ['Transfer-Encoding', 'chunked'];
 
-/** Sends parts; the head goes out with the first. */
+/** Writes a chunked response. The headers are sent with the first chunk. */
 export class StreamSink {
   readonly #sink: HttpSink;
   #isOpen = false;
@@ -48,7 +48,7 @@ export class StreamSink {
     yield* this.send(`{"result":${encodeProtoJson(message, value)}}\n`);
   }
 
-  /** Ends as the member ended. */
+  /** Finishes the response, with an error chunk if the stream failed. */
   *finish(end: StreamEnd): Steps<HttpEnd> {
     if (end.type === 'error') {
       if (!this.#isOpen) yield* this.#sink.head({ status: httpStatusOf(end.status), headers: [...CORS, JSON_TYPE, CHUNKED] });
@@ -60,7 +60,7 @@ export class StreamSink {
   }
 }
 
-/** What an error of the API means for a stream. */
+/** Converts an API error to the end of a stream. */
 export function endOfStream(error: ApiError): StreamEnd {
   const end = connectionEnd(error.code);
   return end === undefined ? { type: 'error', status: grpcStatusOf(error) } : { type: 'end', end };
@@ -68,17 +68,17 @@ export function endOfStream(error: ApiError): StreamEnd {
 
 export const STREAM_DONE: StreamEnd = { type: 'end', end: 'done' };
 
-/** Parts as they come, to the end. @param parts hands each on and comes to how it ended */
+/** Runs a streaming handler under the request's timeout. @param parts sends each chunk, and returns how the stream ended */
 export function* beginStream(exchange: Exchange, parts: (send: StreamSink) => Steps<StreamEnd>): Steps<HttpEnd> {
   const stream = new StreamSink(exchange.sink);
   return yield* stream.finish(yield* within(exchange.timeout, parts(stream), endOfStream({ code: 'deadlineExceeded' })));
 }
 
 /**
- * Steps that have to come to their end in time. Late, what has asked to hear of interrupts hears of one, and cleans up; what has not
- * is left where it is, with its streams closed.
+ * Runs steps with a timeout, returning `late` if it expires. Steps that catch interrupts get one so that they can clean up; others
+ * are abandoned and their streams closed.
  *
- * @param timeout µs; undefined = no end
+ * @param timeout µs; undefined = none
  */
 export function* within<T>(timeout: number | undefined, steps: Steps<T>, late: T): Steps<T> {
   if (timeout === undefined) return yield* steps;
@@ -109,20 +109,20 @@ export function* within<T>(timeout: number | undefined, steps: Steps<T>, late: T
   return isLate ? late : step.value;
 }
 
-/** One answer to each message. A lease that is not there has no time to live. */
+/** Serves lease keep-alives, one response per request. An unknown lease gets a TTL of 0. */
 export function* keepAlive(exchange: Exchange): Steps<HttpEnd> {
   return yield* beginStream(exchange, function* (stream) {
     for (let isFirst = true; ; isFirst = false) {
-      const question = yield* exchange.body.read(REQUESTS.leaseKeepAlive);
-      if (!question.ok || question.value === undefined) return isFirst ? yield* knock(exchange.connection) : STREAM_DONE;
-      const outcome = yield* call(exchange.connection, question.value, undefined);
+      const request = yield* exchange.body.read(REQUESTS.leaseKeepAlive);
+      if (!request.ok || request.value === undefined) return isFirst ? yield* knock(exchange.connection) : STREAM_DONE;
+      const outcome = yield* call(exchange.connection, request.value, undefined);
       if (!outcome.ok) return endOfStream(outcome.error);
       yield* stream.send(encodeStreamed(outcome.response));
     }
   });
 }
 
-/** Comes to `done` if the member is there. */
+/** Checks that the member is reachable, and returns `done` if so. */
 export function* knock(connection: Connection): Steps<StreamEnd> {
   const outcome = yield* call({ ...connection, token: undefined }, { type: 'inspect' }, undefined);
   return outcome.ok ? STREAM_DONE : endOfStream(outcome.error);

@@ -1,6 +1,7 @@
 /**
- * `/v3/watch`: several watches share one stream, told apart by their numbers, as gRPC's clients have it; each of ours is a
- * stream of its own. etcd-io/etcd:server/etcdserver/api/v3rpc/watch.go
+ * Serves `/v3/watch`. As in gRPC, one response stream multiplexes watches by ID; each is a separate stream in the cluster.
+ *
+ * @see etcd-io/etcd:server/etcdserver/api/v3rpc/watch.go
  */
 import { assert, type Id64, toId64, ZERO_ID } from '../../base/index.ts';
 import type { ResponseHeader, WatchResponse } from '../../engine/server/api/index.ts';
@@ -11,42 +12,42 @@ import { sizeRefusal } from './requests.ts';
 import { encodeStreamed } from './responses.ts';
 import { beginStream, type Exchange, endOfStream, knock, type StreamEnd, type StreamSink } from './streams.ts';
 
-/** -1: said of a watch that never came to be, and of what concerns all. */
+/** Watch ID -1, used for a rejected watch and for responses that apply to all watches. */
 export const NO_WATCH: Id64 = toId64(2n ** 64n - 1n);
 
 interface WatchStream {
   readonly exchange: Exchange;
   readonly sink: StreamSink;
-  /** Watch ids by our streams. */
+  /** Watch IDs by stream number. */
   readonly ids: Map<StreamNumber, Id64>;
   streams: number;
   nextId: number;
-  /** Of the newest message. */
+  /** The header of the latest response. */
   header: ResponseHeader | undefined;
 }
 
 /**
- * Carries out the body's messages in order, as they arrive, and sends the watches' responses until the client leaves.
+ * Handles the body's messages in order as they arrive, and sends watch responses until the client disconnects.
  *
- * A stream that nothing was asked of stays open without an answer, and so does one whose body cannot be read: the gateway
- * sends its head with the first message of the member.
+ * If the body is empty or malformed, the stream stays open without a response, because the gateway sends its headers only with the
+ * member's first message.
  */
 export function* serveWatch(exchange: Exchange): Steps<HttpEnd> {
   return yield* beginStream(exchange, function* (sink) {
-    const there = yield* knock(exchange.connection);
-    if (there.type === 'error' || there.end !== 'done') return there;
+    const probe = yield* knock(exchange.connection);
+    if (probe.type === 'error' || probe.end !== 'done') return probe;
     const watch: WatchStream = { exchange, sink, ids: new Map(), streams: 0, nextId: 0, header: undefined };
     for (;;) {
       const message = exchange.body.take(WatchRequest);
-      const end = yield* message.ok && message.value !== undefined ? carryOut(watch, message.value) : takeNext(watch);
+      const end = yield* message.ok && message.value !== undefined ? handleRequest(watch, message.value) : takeNext(watch);
       if (end !== undefined) return end;
     }
   });
 }
 
-function* carryOut(watch: WatchStream, message: WatchWords): Steps<StreamEnd | undefined> {
-  const refusal = sizeRefusal(WatchRequest, message, watch.exchange.maxMessage);
-  if (refusal !== undefined) return endOfStream(refusal);
+function* handleRequest(watch: WatchStream, message: WatchWords): Steps<StreamEnd | undefined> {
+  const sizeError = sizeRefusal(WatchRequest, message, watch.exchange.maxMessage);
+  if (sizeError !== undefined) return endOfStream(sizeError);
   const { create, cancel, progress } = message;
   if (create !== undefined) return yield* open(watch, create);
   if (cancel !== undefined) return yield* close(watch, cancel.watchId);
@@ -54,18 +55,18 @@ function* carryOut(watch: WatchStream, message: WatchWords): Steps<StreamEnd | u
   return undefined;
 }
 
-/** All watches answer, or none: that is one answer. It is there when the question has been taken in. */
+/** Requests progress. All watches respond or none does, before the request completes, and one response is forwarded. */
 function* askProgress(watch: WatchStream): Steps<StreamEnd | undefined> {
   yield { type: 'askProgress', streams: [...watch.ids.keys()] };
   const until = yield* now();
-  for (let isSaid = false; ; ) {
+  for (let isSent = false; ; ) {
     const reply = yield { type: 'receive', input: false, until };
     if (reply.type === 'late') return undefined;
     assert(reply.type === 'event', 'only messages are waited for', { reply: reply.type });
     const { stream, event } = reply;
     if (event.type === 'message' && event.response.type === 'watch' && isProgress(event.response)) {
-      if (!isSaid) yield* send(watch, event.response, NO_WATCH);
-      isSaid = true;
+      if (!isSent) yield* send(watch, event.response, NO_WATCH);
+      isSent = true;
       continue;
     }
     const end = yield* take(watch, stream, event);
@@ -77,21 +78,21 @@ function isProgress({ created, canceled, events }: WatchResponse): boolean {
   return !created && !canceled && events.length === 0;
 }
 
-function* open(watch: WatchStream, { watchId: wanted = ZERO_ID, ...request }: WatchCreation): Steps<StreamEnd | undefined> {
+function* open(watch: WatchStream, { watchId: requestedId = ZERO_ID, ...request }: WatchCreation): Steps<StreamEnd | undefined> {
   const inUse = new Set(watch.ids.values());
   const stream = ++watch.streams;
   while (inUse.has(toId64(watch.nextId))) watch.nextId++;
-  const isDuplicate = wanted !== ZERO_ID && inUse.has(wanted);
-  // What is refused for its number is refused for nothing else; a range without a key in it is refused like it.
+  const isDuplicate = requestedId !== ZERO_ID && inUse.has(requestedId);
+  // Open even a duplicate ID, so that the member's own errors, such as an empty range, take precedence.
   const { connection } = watch.exchange;
   yield { type: 'open', stream, connection, request, requireLeader: false };
-  watch.ids.set(stream, wanted === ZERO_ID ? toId64(watch.nextId) : wanted);
-  for (let isThere = false; !isThere; ) {
+  watch.ids.set(stream, requestedId === ZERO_ID ? toId64(watch.nextId) : requestedId);
+  for (let hasResponded = false; !hasResponded; ) {
     const reply = yield { type: 'receive', input: false };
     assert(reply.type === 'event', 'only messages are waited for', { reply: reply.type });
     const { event } = reply;
-    isThere = reply.stream === stream && event.type === 'message';
-    if (isThere && event.type === 'message' && event.response.type === 'watch' && isDuplicate && !event.response.canceled) {
+    hasResponded = reply.stream === stream && event.type === 'message';
+    if (hasResponded && event.type === 'message' && event.response.type === 'watch' && isDuplicate && !event.response.canceled) {
       yield { type: 'close', stream };
       watch.ids.delete(stream);
       const cancelReason = 'mvcc: duplicate watch ID provided on the WatchStream';
@@ -101,7 +102,7 @@ function* open(watch: WatchStream, { watchId: wanted = ZERO_ID, ...request }: Wa
     const end = yield* take(watch, reply.stream, event);
     if (end !== undefined) return end;
   }
-  if (wanted === ZERO_ID && watch.ids.has(stream)) watch.nextId++;
+  if (requestedId === ZERO_ID && watch.ids.has(stream)) watch.nextId++;
   return undefined;
 }
 
@@ -144,7 +145,7 @@ function* take(watch: WatchStream, stream: StreamNumber, event: WatchEventReply)
   const id = watch.ids.get(stream);
   if (event.type === 'end') {
     watch.ids.delete(stream);
-    // A watch that was cancelled has said so; the stream itself goes on.
+    // A cancelled watch has already sent its response; the HTTP stream stays open.
     return event.error === undefined || event.error.code === 'canceled' ? undefined : endOfStream(event.error);
   }
   const { response } = event;

@@ -1,7 +1,9 @@
 /**
- * What asks the gateway for a WebSocket. Each of its paths speaks it, a message of the client's a JSON value of the body
- * (etcd-io/etcd:server/embed/serve.go; tmc/grpc-websocket-proxy; gorilla/websocket 1.4.2). The prompt's curl can open one and read it, but
- * cannot send a frame: {@link serveWebSocket} serves it. A real port does the framing itself and serves {@link proxiedRequest}.
+ * Handles WebSocket upgrades on the gateway. Every gateway path accepts one, and each client message is one JSON value of the body
+ * (etcd-io/etcd:server/embed/serve.go; tmc/grpc-websocket-proxy; gorilla/websocket 1.4.2).
+ *
+ * The console's curl can open and read a WebSocket but cannot send frames; {@link serveWebSocket} serves it. A real port does its
+ * own framing and serves {@link proxiedRequest}.
  */
 import { base64Encode, sha1 } from '../../base/index.ts';
 import type { Steps } from '../program/program.ts';
@@ -16,8 +18,8 @@ export function isUpgrade({ headers }: HttpRequest): boolean {
 }
 
 /**
- * The request that etcd's WebSocket proxy makes of the gateway: a POST whose body is the client's messages. The token comes from the cookie `token` or
- * from the subprotocols `Bearer, TOKEN`; the `Authorization` header is not passed on.
+ * Builds the request that etcd's WebSocket proxy sends to the gateway: a POST whose body is the client's messages. The token comes
+ * from the `token` cookie or the subprotocols `Bearer, TOKEN`; the `Authorization` header is not passed on.
  *
  * @returns undefined unless the request is a valid WebSocket handshake for the gateway
  */
@@ -30,29 +32,34 @@ export function proxiedRequest(request: HttpRequest): HttpRequest | undefined {
   return { method: 'POST', target, headers: passed, body: '', isBodyOpen: true };
 }
 
-/** What is wrong with one who asks. */
+/** Returns the error response for an invalid handshake, or undefined if it is valid. */
 export function upgradeRefusal({ method, headers }: HttpRequest): Page | undefined {
-  if (method !== 'GET') return refused(405);
-  if (!hasToken(headers, 'Sec-WebSocket-Version', '13')) return refused(400);
-  return (headerOf(headers, 'Sec-WebSocket-Key') ?? '') === '' ? refused(400) : undefined;
+  if (method !== 'GET') return handshakeError(405);
+  if (!hasToken(headers, 'Sec-WebSocket-Version', '13')) return handshakeError(400);
+  return (headerOf(headers, 'Sec-WebSocket-Key') ?? '') === '' ? handshakeError(400) : undefined;
 }
 
 /**
- * Opens a WebSocket, as the member does it before it looks at what is wanted of it.
+ * Completes the handshake. Like etcd, it does so before looking at the requested method.
  *
- * @param frame what the member has to say without being asked; undefined: it waits for the client
+ * @param frame a frame to send at once; if undefined, waits for the client
  */
 export function* serveWebSocket(exchange: Exchange, { headers, body }: HttpRequest, frame: string | undefined): Steps<HttpEnd> {
-  const there = yield* knock(exchange.connection);
-  if (there.type === 'end' && there.end !== 'done') return there.end;
-  // Whoever speaks before the answer is hung up on.
+  const probe = yield* knock(exchange.connection);
+  if (probe.type === 'end' && probe.end !== 'done') return probe.end;
+  // A client that sends data before the handshake completes is disconnected.
   if (body !== '') return 'lost';
   const accept = base64Encode(sha1(`${headerOf(headers, 'Sec-WebSocket-Key') ?? ''}${KEY_SUFFIX}`));
   const bearer: HttpHeader[] = headerOf(headers, 'Sec-WebSocket-Protocol')?.startsWith('Bearer')
     ? [['Sec-WebSocket-Protocol', 'Bearer']]
     : [];
-  const answer: HttpHeader[] = [['Upgrade', 'websocket'], ['Connection', 'Upgrade'], ['Sec-WebSocket-Accept', accept], ...bearer];
-  yield* exchange.sink.head({ status: 101, headers: answer });
+  const responseHeaders: HttpHeader[] = [
+    ['Upgrade', 'websocket'],
+    ['Connection', 'Upgrade'],
+    ['Sec-WebSocket-Accept', accept],
+    ...bearer,
+  ];
+  yield* exchange.sink.head({ status: 101, headers: responseHeaders });
   if (frame !== undefined) {
     yield* exchange.sink.body(frame);
     return 'done';
@@ -65,12 +72,12 @@ export function textFrame(text: string): string {
   return `\x81${String.fromCharCode(text.length)}${text}`;
 }
 
-function refused(status: number): Page {
+function handshakeError(status: number): Page {
   const headers: HttpHeader[] = [TEXT_TYPE, ['Sec-Websocket-Version', '13'], ['X-Content-Type-Options', 'nosniff']];
   return { status, headers, body: `${reasonOf(status)}\n` };
 }
 
-/** Is a word in a header's list, in any case? */
+/** Whether a comma-separated header contains a token, ignoring case. */
 function hasToken(headers: readonly HttpHeader[], name: string, token: string): boolean {
   const isIn = (list: string) => list.split(',').some((part) => part.trim().toLowerCase() === token);
   return headers.some(([other, value]) => other.toLowerCase() === name.toLowerCase() && isIn(value));

@@ -1,21 +1,21 @@
-/** A member that is not ours is asked over gRPC, and understood. etcd-io/etcd:api/etcdserverpb/rpc.proto */
+/** Encodes gRPC requests to a real etcd member and decodes its responses. etcd-io/etcd:api/etcdserverpb/rpc.proto */
 import type { Bytes, Result } from '../../base/index.ts';
 import { type ApiRequest, METHODS } from '../../engine/server/api/index.ts';
 import { decode } from '../../engine/server/codec/decode.ts';
 import { encode } from '../../engine/server/codec/encode.ts';
 import { type Answer, type Asked, REQUESTS, RESPONSES, WatchRequest } from '../../engine/server/codec/messages.ts';
 
-/** What begins a call. */
+/** The method and first message of a call. */
 export interface GrpcQuestion {
   /** `/etcdserverpb.KV/Put`. */
   readonly path: string;
   readonly message: Bytes;
 }
 
-/** On the stream of a watch: how far are you? */
+/** A progress request for an open watch stream. */
 export const PROGRESS_QUESTION: Bytes = encode(WatchRequest, { progress: {} });
 
-/** undefined: etcd has no such method, or it is a message on a stream that is open. */
+/** Returns undefined if etcd has no such method, or the request is a message on an open stream. */
 export function grpcQuestion(request: ApiRequest): GrpcQuestion | undefined {
   switch (request.type) {
     case 'watch':
@@ -32,7 +32,7 @@ export function grpcQuestion(request: ApiRequest): GrpcQuestion | undefined {
   }
 }
 
-/** Reads a message that answers a request of this type. Fails with the words of protobuf-go. */
+/** Decodes the response to a request of this type. Fails with protobuf-go's error message. */
 export function readAnswer(type: Answer['type'], bytes: Bytes): Result<Answer, string> {
   return decode<Answer>(RESPONSES[type], bytes);
 }

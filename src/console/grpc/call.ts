@@ -1,6 +1,6 @@
 /**
- * One gRPC call at one member, over whatever the console's programs run over. It knows no transport: who has one hands in messages
- * as bytes, and sends what comes.
+ * The transport-independent interface of one gRPC call to a member. The transport passes in encoded messages and sends the encoded
+ * responses.
  */
 import type { Bytes } from '../../base/index.ts';
 import type { ApiError } from '../../engine/server/api/errors.ts';
@@ -12,48 +12,48 @@ import { connectionEnd } from '../gateway/http.ts';
 import { type GrpcStatus, grpcStatusOf } from '../gateway/responses.ts';
 import type { ConsoleTarget } from '../program/target.ts';
 
-/** gRPC's number for what is broken. */
+/** The gRPC status code INTERNAL. */
 const INTERNAL = 13;
 
-/** What a transport gives. */
+/** A call, as provided by the transport. */
 export interface GrpcCall {
   /** `/etcdserverpb.KV/Put`. */
   readonly path: string;
-  /** Of the member that is asked. */
+  /** The address of the member that serves the call. */
   readonly endpoint: string;
   readonly target: ConsoleTarget;
-  /** Which user asks; undefined: nobody has logged in. */
+  /** The auth token; undefined if the client has not authenticated. */
   readonly token: Bytes | undefined;
-  /** A member without a leader refuses. */
+  /** If true, a member without a leader rejects the call. */
   readonly requireLeader: boolean;
-  /** Hears that the member has no leader, until the call is over. Left out: nobody knows. */
+  /** Registers a callback for when the member has no leader, until the call ends. Omitted if the transport cannot tell. */
   whenLeaderless?(hear: () => void): void;
-  /** @returns false: whoever reads it is behind, and {@link GrpcHandler.drained} tells when no more */
+  /** @returns false on backpressure; {@link GrpcHandler.drained} is called when the client has caught up */
   send(message: Bytes): boolean;
-  /** The last word. @param status left out: OK */
+  /** Ends the call. @param status defaults to OK */
   end(status?: GrpcStatus): void;
-  /** The member is gone, and the connection with it. */
+  /** Drops the connection because the member is down. */
   drop(): void;
 }
 
-/** What a transport tells. After `cancel` nothing is sent any more. */
+/** Receives the transport's events. Nothing is sent after `cancel`. */
 export interface GrpcHandler {
   message(bytes: Bytes): void;
-  /** The client has nothing more to say. */
+  /** The client has finished sending. */
   halfClose(): void;
-  /** The client is gone, or waits no longer. */
+  /** The client disconnected, cancelled, or reached its deadline. */
   cancel(): void;
-  /** Whoever reads has caught up. */
+  /** The client has caught up after backpressure. */
   drained(): void;
 }
 
-/** Ends a call as its member ended it: with words, or with the connection. */
+/** Ends a call with the error's status, or drops the connection for a connection error. */
 export function refuse(call: GrpcCall, error: ApiError): undefined {
   if (connectionEnd(error.code) === undefined) call.end(grpcStatusOf(error));
   else call.drop();
 }
 
-/** The message in bytes, or the end of the call: they are none. */
+/** Decodes a message. If it is malformed, ends the call and returns undefined. */
 export function readMessage<T>(call: GrpcCall, type: Message<T>, bytes: Bytes, isUnary = false): T | undefined {
   const read = decode(type, bytes);
   if (read.ok) return read.value;

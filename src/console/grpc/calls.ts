@@ -1,4 +1,4 @@
-/** What becomes of a gRPC call, by its path. etcd-io/etcd:server/etcdserver/api/v3rpc */
+/** Dispatches gRPC calls to their handlers by method path. etcd-io/etcd:server/etcdserver/api/v3rpc */
 import { type Bytes, messageField } from '../../base/index.ts';
 import type { UnaryRequest } from '../../engine/server/api/index.ts';
 import { encode } from '../../engine/server/codec/encode.ts';
@@ -30,10 +30,10 @@ export function beginGrpc(call: GrpcCall): GrpcHandler {
   const { path } = call;
   const unary = GRPC_UNARY.get(path);
   if (unary !== undefined) {
-    return one<AskedOnce>(call, REQUESTS[unary], (asked) => {
-      const request = askedOf(asked);
+    return singleRequest<AskedOnce>(call, REQUESTS[unary], (args) => {
+      const request = askedOf(args);
       if (typeof request === 'string') return refuse(call, { code: request });
-      return ask(call, request, (response) => {
+      return sendRequest(call, request, (response) => {
         call.send(encodeAnswer(response));
         call.end();
       });
@@ -41,7 +41,7 @@ export function beginGrpc(call: GrpcCall): GrpcHandler {
   }
   const concurrency = GRPC_CONCURRENCY.get(path);
   if (concurrency !== undefined) {
-    return one(call, concurrency.message, (asked) => run(call, concurrency.answer(connectionOf(call), asked), tellAnswer));
+    return singleRequest(call, concurrency.message, (args) => run(call, concurrency.answer(connectionOf(call), args), sendResult));
   }
   switch (path) {
     case '/etcdserverpb.Watch/Watch':
@@ -49,9 +49,11 @@ export function beginGrpc(call: GrpcCall): GrpcHandler {
     case '/etcdserverpb.Lease/LeaseKeepAlive':
       return withLeader(call, keepAlive(call));
     case '/etcdserverpb.Maintenance/Snapshot':
-      return one(call, REQUESTS.status, () => takeSnapshot(call));
+      return singleRequest(call, REQUESTS.status, () => takeSnapshot(call));
     case '/v3electionpb.Election/Observe':
-      return one(call, LeaderRequest, ({ name }) => run(call, observeElection(connectionOf(call), name)(sinkOf(call)), tellEnd));
+      return singleRequest(call, LeaderRequest, ({ name }) =>
+        run(call, observeElection(connectionOf(call), name)(sinkOf(call)), endStream),
+      );
     case '/grpc.health.v1.Health/Check':
       return health(call, (service) => {
         if (service !== '') return call.end({ code: NOT_FOUND, message: 'unknown service' });
@@ -73,24 +75,28 @@ export function beginGrpc(call: GrpcCall): GrpcHandler {
 
 /** etcd registers one service for health checks, the whole server, whose name is empty. */
 function health(call: GrpcCall, answer: (service: Bytes) => void): GrpcHandler {
-  return one(call, HealthCheckRequest, ({ service }) => ask(call, { type: 'inspect' }, () => answer(service)));
+  return singleRequest(call, HealthCheckRequest, ({ service }) => sendRequest(call, { type: 'inspect' }, () => answer(service)));
 }
 
-/** A call that begins with its one message. @param go returns what to cancel, if anything is under way */
-function one<T>(call: GrpcCall, type: Message<T>, go: (asked: T) => Pick<TargetHandle, 'cancel'> | undefined): GrpcHandler {
-  let under: Pick<TargetHandle, 'cancel'> | undefined;
+/** Handles a call with a single request message. @param start returns a handle to cancel, if it started anything */
+function singleRequest<T>(
+  call: GrpcCall,
+  type: Message<T>,
+  start: (args: T) => Pick<TargetHandle, 'cancel'> | undefined,
+): GrpcHandler {
+  let active: Pick<TargetHandle, 'cancel'> | undefined;
   let hasBegun = false;
   return {
     message(bytes) {
       if (hasBegun) return;
       hasBegun = true;
-      const asked = readMessage(call, type, bytes, true);
-      if (asked !== undefined) under = go(asked);
+      const args = readMessage(call, type, bytes, true);
+      if (args !== undefined) active = start(args);
     },
     halfClose() {
       if (!hasBegun) call.end({ code: UNKNOWN, message: 'EOF' });
     },
-    cancel: () => under?.cancel(),
+    cancel: () => active?.cancel(),
     drained() {},
   };
 }
@@ -99,34 +105,38 @@ function connectionOf({ endpoint, token }: GrpcCall): Connection {
   return { endpoints: [endpoint], token, once: true, maxSent: Number.POSITIVE_INFINITY };
 }
 
-/** The transport enforces `grpc-timeout` by cancelling the call. @param onResponse none of those that only our own pages ask for */
-function ask(call: GrpcCall, request: UnaryRequest, onResponse: (response: Answer) => void): TargetHandle {
+/**
+ * Sends a request to the member. The transport enforces `grpc-timeout` by cancelling the call.
+ *
+ * @param onResponse gets a wire response, unless the request is an internal one such as `inspect`
+ */
+function sendRequest(call: GrpcCall, request: UnaryRequest, onResponse: (response: Answer) => void): TargetHandle {
   const { endpoint, token, requireLeader, target } = call;
-  const asked = { endpoints: [endpoint], token, once: true, requireLeader, request, timeout: undefined };
-  return target.request(asked, (outcome) => {
+  const args = { endpoints: [endpoint], token, once: true, requireLeader, request, timeout: undefined };
+  return target.request(args, (outcome) => {
     if (outcome.ok) onResponse(outcome.response as Answer);
     else refuse(call, outcome.error);
   });
 }
 
-/** Locks and elections are programs: they run as the gateway runs them. */
-function run<T>(call: GrpcCall, steps: Steps<T>, tell: (call: GrpcCall, result: T) => void): Pick<TargetHandle, 'cancel'> {
+/** Runs a lock or election handler, which is a program shared with the gateway. */
+function run<T>(call: GrpcCall, steps: Steps<T>, respond: (call: GrpcCall, result: T) => void): Pick<TargetHandle, 'cancel'> {
   const program = (function* () {
-    tell(call, yield* steps);
+    respond(call, yield* steps);
     return 0;
   })();
   const running = runProgram(program, call.target, { stdout() {}, stderr() {}, hint() {}, exited() {} });
   return { cancel: () => running.interrupt() };
 }
 
-function tellAnswer(call: GrpcCall, answer: ConcurrencyAnswer): void {
+function sendResult(call: GrpcCall, answer: ConcurrencyAnswer): void {
   if (answer.type === 'ok') {
     call.send(encode(answer.message, answer.value));
     call.end();
-  } else tellEnd(call, answer);
+  } else endStream(call, answer);
 }
 
-function tellEnd(call: GrpcCall, end: StreamEnd): void {
+function endStream(call: GrpcCall, end: StreamEnd): void {
   if (end.type === 'error') call.end(end.status);
   else if (end.end === 'done') call.end();
   else if (end.end !== 'interrupted') call.drop();
@@ -134,7 +144,7 @@ function tellEnd(call: GrpcCall, end: StreamEnd): void {
 
 function sinkOf(call: GrpcCall): MessageSink {
   return {
-    // biome-ignore lint/correctness/useYield: a transport takes it at once
+    // biome-ignore lint/correctness/useYield: the transport accepts the message synchronously
     *show(type, value) {
       call.send(encode(type, value));
     },
@@ -143,21 +153,21 @@ function sinkOf(call: GrpcCall): MessageSink {
 
 function takeSnapshot(call: GrpcCall): TargetHandle {
   const { endpoint, token, target } = call;
-  const asked = {
+  const args = {
     endpoints: [endpoint],
     token,
     once: true,
     request: { type: 'snapshot', isWhole: true },
     requireLeader: false,
   } as const;
-  return target.openStream(asked, (event) => {
+  return target.openStream(args, (event) => {
     if (event.type === 'message') call.send(encodeAnswer({ ...event.response, header: NO_HEADER }));
     else if (event.error === undefined) call.end();
     else refuse(call, event.error);
   });
 }
 
-/** A stream that wants a leader ends without one, also where nothing is under way on it. */
+/** Ends a stream that requires a leader when the member has none, even if the stream is idle. */
 function withLeader(call: GrpcCall, handler: GrpcHandler): GrpcHandler {
   if (call.requireLeader) {
     call.whenLeaderless?.(() => {
@@ -168,13 +178,13 @@ function withLeader(call: GrpcCall, handler: GrpcHandler): GrpcHandler {
   return handler;
 }
 
-/** One answer to each question, in their order. */
+/** Serves LeaseKeepAlive: one response per request, in request order. */
 function keepAlive(call: GrpcCall): GrpcHandler {
-  const answers: { bytes: Bytes | undefined }[] = [];
+  const responses: { bytes: Bytes | undefined }[] = [];
   const open = new Set<TargetHandle>();
   let isHalfClosed = false;
   const endIfDone = () => {
-    if (isHalfClosed && answers.length === 0) call.end();
+    if (isHalfClosed && responses.length === 0) call.end();
   };
   const cancel = () => {
     for (const handle of open) handle.cancel();
@@ -184,25 +194,25 @@ function keepAlive(call: GrpcCall): GrpcHandler {
     message(bytes) {
       const request = readMessage(call, REQUESTS.leaseKeepAlive, bytes);
       if (request === undefined) return cancel();
-      const place: (typeof answers)[number] = { bytes: undefined };
-      answers.push(place);
+      const slot: (typeof responses)[number] = { bytes: undefined };
+      responses.push(slot);
       const { endpoint, token, requireLeader, target } = call;
-      const asked = { endpoints: [endpoint], token, once: true, requireLeader, request, timeout: undefined };
+      const args = { endpoints: [endpoint], token, once: true, requireLeader, request, timeout: undefined };
       let handle: TargetHandle | undefined;
-      handle = target.request(asked, (outcome) => {
+      handle = target.request(args, (outcome) => {
         if (handle !== undefined) open.delete(handle);
         if (!outcome.ok) {
           cancel();
           return refuse(call, outcome.error);
         }
-        place.bytes = encodeAnswer(outcome.response as Answer); // it answers a keep-alive
-        for (let first = answers[0]; first?.bytes !== undefined; first = answers[0]) {
+        slot.bytes = encodeAnswer(outcome.response as Answer); // a keep-alive has a wire response
+        for (let first = responses[0]; first?.bytes !== undefined; first = responses[0]) {
           call.send(first.bytes);
-          answers.shift();
+          responses.shift();
         }
         return endIfDone();
       });
-      if (place.bytes === undefined) open.add(handle);
+      if (slot.bytes === undefined) open.add(handle);
     },
     halfClose() {
       isHalfClosed = true;

@@ -1,4 +1,4 @@
-/** gRPC's names for what the gateway knows by its paths (etcd-io/etcd:api/etcdserverpb/rpc.proto, v3lock.proto, v3election.proto). */
+/** Maps gRPC method paths to the gateway's handlers (etcd-io/etcd:api/etcdserverpb/rpc.proto, v3lock.proto, v3election.proto). */
 import { METHODS } from '../../engine/server/api/index.ts';
 import { CONCURRENCY_METHODS, type ConcurrencyMethod } from '../gateway/locks.ts';
 import { type AskedOnce, UNARY_METHODS } from '../gateway/requests.ts';
@@ -7,26 +7,26 @@ import { type AskedOnce, UNARY_METHODS } from '../gateway/requests.ts';
 export const GRPC_UNARY: ReadonlyMap<string, AskedOnce['type']> = new Map(
   [...UNARY_METHODS.values()].map((type) => [`/etcdserverpb.${METHODS[type]}`, type]),
 );
-/** Their paths differ by a capital, and the service's name. */
+/** Derived from the gateway's paths: `/lock/unlock` becomes `/v3lockpb.Lock/Unlock`. */
 export const GRPC_CONCURRENCY: ReadonlyMap<string, ConcurrencyMethod> = new Map(
   [...CONCURRENCY_METHODS].map(([path, method]) => {
     const [, service = '', name = ''] = path.split('/');
-    return [`/v3${service}pb.${capital(service)}/${capital(name)}`, method];
+    return [`/v3${service}pb.${capitalize(service)}/${capitalize(name)}`, method];
   }),
 );
 
-/** Those whose methods are all streams, or are answered by the process itself, and those of the methods above. */
+/** All services: those of the methods above, plus the streaming-only Watch and the health service. */
 const SERVICES: ReadonlySet<string | undefined> = new Set([
   'etcdserverpb.Watch',
   'grpc.health.v1.Health',
   ...[...GRPC_UNARY.keys(), ...GRPC_CONCURRENCY.keys()].map((path) => path.split('/')[1]),
 ]);
 
-function capital(word: string): string {
+function capitalize(word: string): string {
   return word.charAt(0).toUpperCase() + word.slice(1);
 }
 
-/** What gRPC for Go says of a path that nobody serves. */
+/** Returns grpc-go's error message for an unknown method path. */
 export function sayUnknown(path: string): string {
   const [, service = '', method = ''] = /^\/(.*)\/([^/]*)$/.exec(path) ?? [];
   if (service === '') return `malformed method name: "${path}"`;

@@ -1,7 +1,8 @@
 /**
- * A stream of watches: several share it, told apart by their numbers; each is a stream of its own in the cluster. To a client that is
- * behind nothing is sent: its watches are closed, and opened again where they stood once it has caught up, as etcd's go back to the
- * store. etcd-io/etcd:server/etcdserver/api/v3rpc/watch.go
+ * Serves a gRPC Watch stream, which multiplexes watches by ID; each is a separate stream in the cluster. On backpressure the
+ * watches are closed, and reopened at their next revision once the client catches up, as etcd resyncs slow watchers from the store.
+ *
+ * @see etcd-io/etcd:server/etcdserver/api/v3rpc/watch.go
  */
 import { type Bytes, type Id64, toId64, ZERO_ID } from '../../base/index.ts';
 import type { ResponseHeader, WatchRequest, WatchResponse } from '../../engine/server/api/index.ts';
@@ -16,21 +17,21 @@ const DUPLICATE = 'mvcc: duplicate watch ID provided on the WatchStream';
 interface Watch {
   readonly id: Id64;
   readonly request: WatchRequest;
-  /** It has a number that another one has. */
+  /** Its ID is already in use. */
   readonly isDuplicate: boolean;
-  /** undefined: it waits for its client. */
+  /** Undefined while it is paused for backpressure. */
   handle: TargetHandle | undefined;
-  /** The client has heard that it is there. */
+  /** The creation response has been sent. */
   isCreated: boolean;
-  /** The client has given it up, before it heard that. */
+  /** The client cancelled it before the creation response was sent. */
   isUnwanted: boolean;
-  /** Where it goes on. */
+  /** The revision at which it resumes. */
   nextRevision: number;
-  /** Questions for progress that are under way: each watch answers, or none does, and one of them is heard. */
-  readonly asked: Set<Question>;
+  /** Pending progress requests. Either all watches respond or none does, and only one response is forwarded. */
+  readonly asked: Set<ProgressRequest>;
 }
 
-interface Question {
+interface ProgressRequest {
   isAnswered: boolean;
 }
 
@@ -42,7 +43,7 @@ class WatchStream implements GrpcHandler {
   readonly #call: GrpcCall;
   readonly #watches = new Set<Watch>();
   #nextId = 0;
-  /** Of the newest message. */
+  /** The header of the latest response. */
   #header: ResponseHeader | undefined;
   #isBehind = false;
   #isOver = false;
@@ -52,14 +53,14 @@ class WatchStream implements GrpcHandler {
   }
 
   message(bytes: Bytes): void {
-    const said = readMessage(this.#call, WatchMessage, bytes);
-    if (said === undefined) {
+    const message = readMessage(this.#call, WatchMessage, bytes);
+    if (message === undefined) {
       this.cancel();
       return;
     }
-    if (said.create !== undefined) this.#create(said.create);
-    else if (said.cancel !== undefined) this.#giveUp(said.cancel.watchId);
-    else if (said.progress !== undefined) this.#askProgress();
+    if (message.create !== undefined) this.#create(message.create);
+    else if (message.cancel !== undefined) this.#giveUp(message.cancel.watchId);
+    else if (message.progress !== undefined) this.#askProgress();
   }
 
   /** The watches stay open: the client has only stopped sending requests. */
@@ -77,13 +78,13 @@ class WatchStream implements GrpcHandler {
     for (const watch of this.#watches) if (watch.handle === undefined) this.#open(watch);
   }
 
-  #create({ watchId: wanted = ZERO_ID, ...request }: WatchCreation): void {
+  #create({ watchId: requestedId = ZERO_ID, ...request }: WatchCreation): void {
     const isTaken = (id: Id64) => [...this.#watches].some((other) => other.id === id);
-    while (wanted === ZERO_ID && isTaken(toId64(this.#nextId))) this.#nextId++;
+    while (requestedId === ZERO_ID && isTaken(toId64(this.#nextId))) this.#nextId++;
     const watch: Watch = {
-      id: wanted === ZERO_ID ? toId64(this.#nextId++) : wanted,
+      id: requestedId === ZERO_ID ? toId64(this.#nextId++) : requestedId,
       request,
-      isDuplicate: wanted !== ZERO_ID && isTaken(wanted),
+      isDuplicate: requestedId !== ZERO_ID && isTaken(requestedId),
       handle: undefined,
       isCreated: false,
       isUnwanted: false,
@@ -104,7 +105,7 @@ class WatchStream implements GrpcHandler {
 
   #take(watch: Watch, event: StreamEvent): void {
     if (event.type === 'end') {
-      // A watch that was cancelled has said so; the stream itself goes on.
+      // A cancelled watch has already sent its response; the gRPC stream stays open.
       this.#watches.delete(watch);
       if (event.error === undefined || event.error.code === 'canceled' || this.#isOver) return;
       this.cancel();
@@ -113,7 +114,7 @@ class WatchStream implements GrpcHandler {
     }
     if (event.response.type !== 'watch') return;
     const { response } = event;
-    if (response.created && watch.isCreated && !response.canceled) return; // it was opened again
+    if (response.created && watch.isCreated && !response.canceled) return; // it was reopened after backpressure
     if (watch.isDuplicate && !response.canceled) {
       this.#close(watch);
       this.#send({ ...response, canceled: true, cancelReason: DUPLICATE }, NO_WATCH);
@@ -129,7 +130,7 @@ class WatchStream implements GrpcHandler {
     if (watch.isUnwanted && this.#watches.has(watch)) this.#giveUp(watch.id);
   }
 
-  /** Where it goes on if its client falls behind: as etcd's client library has it. */
+  /** Records the revision to resume from after backpressure, as etcd's client library does. */
   #note(watch: Watch, { created, events, header }: WatchResponse): void {
     watch.isCreated = true;
     const last = events.at(-1);
@@ -137,15 +138,15 @@ class WatchStream implements GrpcHandler {
     else if (created) watch.nextRevision = watch.request.startRevision > 0 ? watch.request.startRevision : header.revision + 1;
   }
 
-  /** What answers a question for progress is said once for all. */
+  /** Sends a progress notification. A requested one is sent once for all watches. */
   #sendProgress(watch: Watch, response: WatchResponse): void {
-    const [question] = watch.asked;
-    if (question !== undefined) {
-      watch.asked.delete(question);
-      if (question.isAnswered) return;
-      question.isAnswered = true;
+    const [progress] = watch.asked;
+    if (progress !== undefined) {
+      watch.asked.delete(progress);
+      if (progress.isAnswered) return;
+      progress.isAnswered = true;
     }
-    this.#send(response, question === undefined ? watch.id : NO_WATCH);
+    this.#send(response, progress === undefined ? watch.id : NO_WATCH);
   }
 
   #giveUp(id: Id64): void {
@@ -157,7 +158,7 @@ class WatchStream implements GrpcHandler {
     }
     this.#close(watch);
     const header = this.#header;
-    const said = {
+    const message = {
       type: 'watch',
       header,
       created: false,
@@ -166,7 +167,7 @@ class WatchStream implements GrpcHandler {
       compactRevision: 0,
       events: [],
     } as const;
-    this.#send(said, id);
+    this.#send(message, id);
   }
 
   #close(watch: Watch): void {
@@ -178,13 +179,14 @@ class WatchStream implements GrpcHandler {
     const open = [...this.#watches].filter(({ handle }) => handle?.id !== undefined);
     const watches = open.flatMap(({ handle }) => handle?.id ?? []);
     if (watches.length === 0) return;
-    const question: Question = { isAnswered: false };
-    for (const watch of open) watch.asked.add(question);
+    const progress: ProgressRequest = { isAnswered: false };
+    for (const watch of open) watch.asked.add(progress);
     const { endpoint, token, target } = this.#call;
     const request = { type: 'watchProgress', watches } as const;
     target.request({ endpoints: [endpoint], token, once: true, request, timeout: undefined }, () => {
-      // It comes behind what the watches say. A member passes over a question while one of them is behind: nobody answers it later.
-      for (const watch of open) watch.asked.delete(question);
+      // This reply follows the watches' notifications. A member ignores the request while a watch is unsynced, so none will come
+      // later.
+      for (const watch of open) watch.asked.delete(progress);
     });
   }
 

@@ -1,7 +1,4 @@
-/**
- * A request as a Go program that asks the same by etcd's own client library: what one types is what one would write
- * (etcd-io/etcd:client/v3/op.go, compare.go, lease.go).
- */
+/** Generates a Go program that sends a request with etcd's client library (etcd-io/etcd:client/v3/op.go, compare.go, lease.go). */
 import { formatHex, type Id64, quoteGo, ZERO_ID } from '../../base/index.ts';
 import type {
   ApiRequest,
@@ -16,7 +13,7 @@ import type {
 } from '../../engine/server/api/index.ts';
 import { prefixEnd } from '../program/keyRange.ts';
 
-/** @returns undefined: the library has no short way to ask this */
+/** @returns undefined if the request has no simple equivalent in the library */
 export function goProgram(request: ApiRequest): string | undefined {
   const lines = bodyOf(request);
   if (lines === undefined) return undefined;
@@ -54,20 +51,20 @@ const CONNECT = [
 const PRINT_KEYS = ['for _, kv := range resp.Kvs {', '\tfmt.Printf("%s\\n%s\\n", kv.Key, kv.Value)', '}'];
 
 function bodyOf(request: ApiRequest): readonly string[] | undefined {
-  const asked = (call: string, ...then: readonly string[]) => [`resp, err := cli.${call}`, ...FAIL, ...then];
+  const callLines = (call: string, ...then: readonly string[]) => [`resp, err := cli.${call}`, ...FAIL, ...then];
   switch (request.type) {
     case 'range':
-      return asked(`Get(ctx, ${rangeArguments(request)})`, ...(request.countOnly ? ['fmt.Println(resp.Count)'] : PRINT_KEYS));
+      return callLines(`Get(ctx, ${rangeArguments(request)})`, ...(request.countOnly ? ['fmt.Println(resp.Count)'] : PRINT_KEYS));
     case 'put':
       return [`_, err = cli.Put(ctx, ${putArguments(request)})`, ...FAIL, 'fmt.Println("OK")'];
     case 'deleteRange':
-      return asked(`Delete(ctx, ${deleteArguments(request)})`, 'fmt.Println(resp.Deleted)');
+      return callLines(`Delete(ctx, ${deleteArguments(request)})`, 'fmt.Println(resp.Deleted)');
     case 'txn':
       return transaction(request);
     case 'watch':
       return watch(request);
     case 'leaseGrant':
-      return asked(`Grant(ctx, ${request.ttl})`, 'fmt.Printf("lease %016x granted with TTL(%ds)\\n", resp.ID, resp.TTL)');
+      return callLines(`Grant(ctx, ${request.ttl})`, 'fmt.Printf("lease %016x granted with TTL(%ds)\\n", resp.ID, resp.TTL)');
     case 'leaseKeepAlive':
       return [
         `answers, err := cli.KeepAlive(context.Background(), ${leaseOf(request.id)})`,
@@ -79,18 +76,18 @@ function bodyOf(request: ApiRequest): readonly string[] | undefined {
     case 'leaseRevoke':
       return [`_, err = cli.Revoke(ctx, ${leaseOf(request.id)})`, ...FAIL, 'fmt.Println("revoked")'];
     case 'leaseTimeToLive':
-      return asked(
-        `TimeToLive(ctx, ${given(leaseOf(request.id), request.keys && 'WithAttachedKeys()')})`,
+      return callLines(
+        `TimeToLive(ctx, ${formatArguments(leaseOf(request.id), request.keys && 'WithAttachedKeys()')})`,
         'fmt.Printf("%ds of %ds left, keys %q\\n", resp.TTL, resp.GrantedTTL, resp.Keys)',
       );
     case 'leaseLeases':
-      return asked('Leases(ctx)', 'for _, lease := range resp.Leases {', '\tfmt.Printf("%016x\\n", lease.ID)', '}');
+      return callLines('Leases(ctx)', 'for _, lease := range resp.Leases {', '\tfmt.Printf("%016x\\n", lease.ID)', '}');
     case 'compaction': {
-      const options = given(`${request.revision}`, request.physical && 'WithCompactPhysical()');
+      const options = formatArguments(`${request.revision}`, request.physical && 'WithCompactPhysical()');
       return [`_, err = cli.Compact(ctx, ${options})`, ...FAIL, 'fmt.Println("compacted")'];
     }
     case 'memberList':
-      return asked(
+      return callLines(
         'MemberList(ctx)',
         'for _, member := range resp.Members {',
         '\tfmt.Printf("%x %s %v\\n", member.ID, member.Name, member.ClientURLs)',
@@ -116,7 +113,7 @@ function transaction(request: TxnRequest): readonly string[] | undefined {
   ];
 }
 
-/** Only the gateway can ask for an operation that is none. */
+/** Whether a transaction contains an empty operation, which only the gateway can send. */
 function hasEmpty(operation: TxnOperation): boolean {
   if (operation.type === 'txn') return [...operation.success, ...operation.failure].some(hasEmpty);
   return operation.type === 'empty';
@@ -140,13 +137,13 @@ function operation(one: TxnOperation): string {
   }
 }
 
-const SIGNS = { equal: '=', notEqual: '!=', greater: '>', less: '<' } as const;
+const OPERATORS = { equal: '=', notEqual: '!=', greater: '>', less: '<' } as const;
 
 function comparison(compare: Compare): string {
   const { key, rangeEnd, result } = compare;
   const [target, value] = comparedTo(compare);
   const range = rangeEnd === '' ? '' : rangeEnd === prefixEnd(key) ? '.WithPrefix()' : `.WithRange(${quoteGo(rangeEnd)})`;
-  return `clientv3.Compare(clientv3.${target}(${quoteGo(key)})${range}, "${SIGNS[result]}", ${value})`;
+  return `clientv3.Compare(clientv3.${target}(${quoteGo(key)})${range}, "${OPERATORS[result]}", ${value})`;
 }
 
 function comparedTo(compare: Compare): readonly [string, string] {
@@ -166,7 +163,7 @@ function comparedTo(compare: Compare): readonly [string, string] {
 
 function watch(request: WatchRequest): readonly string[] {
   const { key, rangeEnd, startRevision, prevKv, progressNotify, noPut, noDelete } = request;
-  const options = given(
+  const options = formatArguments(
     ...keysOf(key, rangeEnd),
     startRevision > 0 && `WithRev(${startRevision})`,
     prevKv && 'WithPrevKV()',
@@ -201,7 +198,7 @@ const ORDERS = { none: 'SortNone', ascend: 'SortAscend', descend: 'SortDescend' 
 function rangeArguments(request: RangeRequest): string {
   const { sortOrder, sortTarget } = request;
   const number = (name: string, value: number) => value > 0 && `${name}(${value})`;
-  return given(
+  return formatArguments(
     ...keysOf(request.key, request.rangeEnd),
     number('WithRev', request.revision),
     number('WithLimit', request.limit),
@@ -217,7 +214,7 @@ function rangeArguments(request: RangeRequest): string {
 }
 
 function putArguments({ key, value, lease, prevKv, ignoreValue, ignoreLease }: PutRequest): string {
-  return given(
+  return formatArguments(
     `${quoteGo(key)}, ${quoteGo(value)}`,
     lease !== ZERO_ID && `WithLease(${leaseOf(lease)})`,
     prevKv && 'WithPrevKV()',
@@ -227,10 +224,10 @@ function putArguments({ key, value, lease, prevKv, ignoreValue, ignoreLease }: P
 }
 
 function deleteArguments({ key, rangeEnd, prevKv }: DeleteRangeRequest): string {
-  return given(...keysOf(key, rangeEnd), prevKv && 'WithPrevKV()');
+  return formatArguments(...keysOf(key, rangeEnd), prevKv && 'WithPrevKV()');
 }
 
-/** A key, and what makes a range of it: of two ways that ask for the same keys the one with a name. */
+/** Returns the key argument and its range option, preferring WithPrefix and WithFromKey over an equivalent WithRange. */
 function keysOf(key: string, rangeEnd: string): readonly [string, string | false] {
   if (rangeEnd === '') return [quoteGo(key), false];
   if (key === '\0' && rangeEnd === '\0') return ['""', 'WithPrefix()'];
@@ -238,12 +235,12 @@ function keysOf(key: string, rangeEnd: string): readonly [string, string | false
   return [quoteGo(key), rangeEnd === '\0' ? 'WithFromKey()' : `WithRange(${quoteGo(rangeEnd)})`];
 }
 
-/** The library counts leases with a sign. */
+/** Lease IDs are signed in the library. */
 function leaseOf(id: Id64): string {
   return id < '8' ? `0x${formatHex(id)}` : `${BigInt.asIntN(64, BigInt(`0x${id}`))}`;
 }
 
-/** Arguments of a call: the first as it is, then the library's options. */
-function given(first: string, ...options: readonly (string | false)[]): string {
+/** Formats call arguments: the first as given, then the options with their package name. */
+function formatArguments(first: string, ...options: readonly (string | false)[]): string {
   return [first, ...options.filter((option) => option !== false).map((option) => `clientv3.${option}`)].join(', ');
 }

@@ -1,4 +1,4 @@
-/** Responses as etcdctl's writers print them. etcd-io/etcd:etcdctl/ctlv3/command/printer*.go */
+/** Formats responses with etcdctl's output writers (`--write-out`). etcd-io/etcd:etcdctl/ctlv3/command/printer*.go */
 import { type Bytes, formatDecimal, formatHex, goSize, unreachable, utf8Encode, ZERO_ID } from '../../base/index.ts';
 import type {
   AlarmResponse,
@@ -28,9 +28,9 @@ export interface PrintOptions {
 }
 
 /**
- * What a response looks like, or undefined where the writer does not know such responses.
+ * Formats a response; undefined if the writer does not support its type.
  *
- * @param simple what the `simple` writer says, where the response alone does not tell
+ * @param simple the output of the `simple` writer, if it cannot be derived from the response alone
  */
 export function printResponse(response: PrintedResponse, options: PrintOptions, simple?: Bytes): Bytes | undefined {
   switch (options.writer) {
@@ -57,12 +57,12 @@ export function printHealth(
   switch (writer) {
     case 'simple': {
       const healthy = healths.filter(({ error }) => error === undefined);
-      const ill = healths.filter(({ error }) => error !== undefined);
+      const unhealthy = healths.filter(({ error }) => error !== undefined);
       return {
         stdout: healthy
           .map((one) => `${one.endpoint} is healthy: successfully committed proposal: took = ${tookText(one)}\n`)
           .join(''),
-        stderr: ill.map((one) => `${one.endpoint} is unhealthy: failed to commit proposal: ${one.error}\n`).join(''),
+        stderr: unhealthy.map((one) => `${one.endpoint} is unhealthy: failed to commit proposal: ${one.error}\n`).join(''),
       };
     }
     case 'json':
@@ -88,19 +88,19 @@ export function printHealth(
 /** `endpoint status` and `endpoint hashkv`, one row for each endpoint that answered. */
 export function printEndpoints<R extends StatusResponse | HashKvResponse>(
   type: R['type'],
-  answers: readonly EndpointAnswer<R>[],
+  responses: readonly EndpointAnswer<R>[],
   { writer, isHex }: Pick<PrintOptions, 'writer' | 'isHex'>,
 ): Bytes | undefined {
-  const rows = answers.map(({ endpoint, response }) =>
+  const rows = responses.map(({ endpoint, response }) =>
     response.type === 'status' ? statusCells(endpoint, response) : [endpoint, String(response.hash), String(response.hashRevision)],
   );
   switch (writer) {
     case 'simple':
       return rows.map((cells) => `${cells.join(', ')}\n`).join('');
     case 'json':
-      return `${jsonEndpoints(answers)}\n`;
+      return `${jsonEndpoints(responses)}\n`;
     case 'fields':
-      return fieldsEndpoints(answers, isHex);
+      return fieldsEndpoints(responses, isHex);
     case 'table':
       return renderTable(type === 'status' ? STATUS_HEADINGS : HASH_HEADINGS, rows);
     case 'protobuf':
@@ -132,7 +132,7 @@ const STATUS_HEADINGS = [
   'DOWNGRADE ENABLED',
 ];
 
-/** What needs no more than the response itself; other commands hand in their words. */
+/** Formats the responses that need no other data. The other commands pass their own `simple` text. */
 function printSimple(response: PrintedResponse, options: PrintOptions): Bytes {
   switch (response.type) {
     case 'range':
@@ -168,7 +168,7 @@ function printSimple(response: PrintedResponse, options: PrintOptions): Bytes {
   }
 }
 
-/** As protobuf's text form writes it, with its blank at the end. */
+/** Formats an alarm in protobuf text format, including the trailing space. */
 export function describeAlarm({ memberId, alarm }: AlarmResponse['alarms'][number]): Bytes {
   const who = memberId === ZERO_ID ? '' : `memberID:${formatDecimal(memberId)} `;
   return who + (alarm === 'none' ? '' : `alarm:${String(alarm).toUpperCase()} `);
@@ -176,7 +176,7 @@ export function describeAlarm({ memberId, alarm }: AlarmResponse['alarms'][numbe
 
 /** `role get` and each role of `user get --detail`. */
 export function describeRole(role: Bytes, permissions: readonly Permission[]): Bytes {
-  // etcdctl shows the root role, which may do everything without a permission, as if it had one on everything.
+  // The root role needs no permissions, but etcdctl shows it with read and write access to all keys.
   const shown: readonly Permission[] =
     role === 'root' && permissions.length === 0 ? [{ access: 'readwrite', key: '', rangeEnd: '\0' }] : permissions;
   const lines = (access: 'read' | 'write'): Bytes =>

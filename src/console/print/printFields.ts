@@ -11,7 +11,7 @@ import type {
 import { goQuote } from '../words/goText.ts';
 import { type EndpointAnswer, type EndpointHealth, type PrintedResponse, tookText } from './printed.ts';
 
-/** undefined where etcdctl has no such form. */
+/** Returns undefined if etcdctl has no `fields` output for this response. */
 export function printFields(response: PrintedResponse, isHex: boolean): Bytes | undefined {
   const header = fieldsHeader(response.header, isHex);
   const lease = (id: Id64): Bytes => `"ID" : ${isHex ? id : formatSigned(id)}\n`;
@@ -84,8 +84,8 @@ export function fieldsHealth(healths: readonly EndpointHealth[]): Bytes {
 }
 
 /** `endpoint status` and `endpoint hashkv`. */
-export function fieldsEndpoints(answers: readonly EndpointAnswer<StatusResponse | HashKvResponse>[], isHex: boolean): Bytes {
-  return answers
+export function fieldsEndpoints(responses: readonly EndpointAnswer<StatusResponse | HashKvResponse>[], isHex: boolean): Bytes {
+  return responses
     .map(({ endpoint, response }) => {
       const header = fieldsHeader(response.header, isHex);
       const name = `"Endpoint" : ${goQuote(endpoint)}\n`;

@@ -53,21 +53,21 @@ export function jsonHealth(healths: readonly EndpointHealth[]): Bytes {
 }
 
 /** `endpoint status` and `endpoint hashkv`. */
-export function jsonEndpoints(answers: readonly EndpointAnswer<StatusResponse | HashKvResponse>[]): Bytes {
+export function jsonEndpoints(responses: readonly EndpointAnswer<StatusResponse | HashKvResponse>[]): Bytes {
   return jsonRows(
-    answers.map(({ endpoint, response }) => {
+    responses.map(({ endpoint, response }) => {
       const name = response.type === 'status' ? 'Status' : 'HashKV';
       return `{"Endpoint":${goJsonString(endpoint)},"${name}":${goJson<Answer>(RESPONSES[response.type], response)}}`;
     }),
   );
 }
 
-/** A list that nothing was ever put on is `null` in Go. */
+/** Go encodes a nil slice as `null`. */
 function jsonRows(rows: readonly Bytes[]): Bytes {
   return rows.length === 0 ? 'null' : `[${rows.join(',')}]`;
 }
 
-/** A message: the struct that protoc makes of it. */
+/** Encodes a message as encoding/json encodes its protoc-generated struct. */
 function goJson<T>(message: Message<T>, value: NoInfer<T>): Bytes {
   return messageJson(message, value, jsonValue);
 }
@@ -76,11 +76,11 @@ function jsonValue({ kind, words, message }: PlacedField, value: unknown): Bytes
   switch (kind) {
     case 'message': {
       const inner = goJson(message(), value);
-      // One of several has a field of its own in Go, and what a transaction answers is all that is printed of that kind.
+      // Go wraps a oneof in a field of its own. The only oneof printed is a transaction's `Response`.
       return message().fields.some(({ oneof }) => oneof !== '') ? `{"Response":${inner}}` : inner;
     }
     case 'bytes':
-      return `"${base64Encode(value as Bytes)}"`; // as its kind says, here and below
+      return `"${base64Encode(value as Bytes)}"`; // `kind` determines the type, here and below
     case 'string':
       return goJsonString(value as Bytes);
     case 'text':
@@ -106,14 +106,14 @@ function jsonMembersInHex(response: MemberListResponse): Bytes {
 }
 
 function jsonWatch({ header, events, compactRevision, canceled, created }: WatchResponse): Bytes {
-  // A watch that was refused never had a header or events: the client library makes this response up.
+  // A rejected watch has no header or events; the client library synthesizes this response.
   const refused = created && canceled;
   const list = refused ? 'null' : `[${events.map((event) => goJson(Event, event)).join(',')}]`;
   const state = `"CompactRevision":${compactRevision},"Canceled":${canceled},"Created":${created && !refused}`;
   return `{"Header":${goJson(Header, header)},"Events":${list},${state}}`;
 }
 
-/** A struct of the client library: the header's fields among its own, which are never left out. */
+/** Encodes a client library struct that embeds the header's fields. Its own fields are never omitted. */
 function flattened(header: ResponseHeader, fields: readonly Bytes[]): Bytes {
   const head = goJson(Header, header).slice(1, -1);
   return `{${[...(head === '' ? [] : [head]), ...fields].join(',')}}`;

@@ -4,16 +4,15 @@ import { encode } from '../../engine/server/codec/encode.ts';
 import { type Answer, RESPONSES, ResponseHeader } from '../../engine/server/codec/messages.ts';
 import type { PrintedResponse } from './printed.ts';
 
-/** The message's bytes. */
 export function printProtobuf(response: PrintedResponse): Bytes {
   switch (response.type) {
-    // What the client library makes of a lease's response has no encoding of its own: etcdctl writes its header's.
+    // The client library's lease responses have no encoding of their own, so etcdctl writes the embedded header.
     case 'leaseGrant':
     case 'leaseKeepAlive':
     case 'leaseTimeToLive':
     case 'leaseLeases':
       return encode(ResponseHeader, response.header);
-    // And that of a watch has no place for these.
+    // The library's watch response lacks these two fields.
     case 'watch':
       return encode(RESPONSES.watch, { ...response, cancelReason: '', fragment: false });
     default:

@@ -1,10 +1,10 @@
-/** The `table` writer's look: headings centred, cells to the right. github.com/olekukonko/tablewriter 0.0.5 */
+/** The `table` writer's layout: centred headings and right-aligned cells, as in github.com/olekukonko/tablewriter 0.0.5. */
 import { type Bytes, utf8Decode } from '../../base/index.ts';
 
-/** A cell of several words breaks into lines of at most that many columns. */
+/** Cells wrap at word boundaries to at most this many columns. */
 const CELL_WIDTH = 30;
 
-/** Without rows the headings stand between one border above and two below. */
+/** A table without rows has one border above the headings and two below. */
 export function renderTable(headings: readonly string[], rows: readonly (readonly Bytes[])[]): Bytes {
   const wrapped = rows.map((row) => row.map(wrapCell));
   const widths = headings.map((heading, column) => Math.max(heading.length, ...wrapped.map((row) => row[column]?.width ?? 0)));
@@ -32,7 +32,7 @@ function columnsOf(text: Bytes): number {
   return [...utf8Decode(text)].length;
 }
 
-/** A cell's lines; one that had to be broken is as wide as the limit, or as its longest word. */
+/** Wraps a cell. A wrapped cell is as wide as the limit or its longest word. */
 function wrapCell(text: Bytes): { readonly lines: readonly Bytes[]; readonly width: number } {
   const width = columnsOf(text);
   if (width <= CELL_WIDTH) return { lines: [text], width };
@@ -41,7 +41,7 @@ function wrapCell(text: Bytes): { readonly lines: readonly Bytes[]; readonly wid
   return { lines: breakLines(words, limit), width: limit };
 }
 
-/** Where lines break so that the squares of what they leave empty, but for the last one's, come to the least. */
+/** Minimum-raggedness line breaking: minimizes the sum of squared trailing space over all lines but the last. */
 function breakLines(words: readonly Bytes[], limit: number): Bytes[] {
   const cost: number[] = [];
   const next: number[] = [];

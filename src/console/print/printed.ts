@@ -1,9 +1,9 @@
-/** What is printed: the responses that writers know, and what endpoints say of themselves. */
+/** The types that the output writers format: API responses and per-endpoint results. */
 import type { Bytes } from '../../base/index.ts';
 import type { Answer } from '../../engine/server/codec/messages.ts';
 import { formatGoDuration } from '../words/goText.ts';
 
-/** The responses that writers are asked to print; of the others commands say something of their own. */
+/** The responses that go through a writer. Commands format the others themselves. */
 export type PrintedResponse = Exclude<
   Answer,
   {
@@ -21,12 +21,12 @@ export type PrintedResponse = Exclude<
   }
 >;
 
-/** How an endpoint is. */
+/** The result of a health check on one endpoint. */
 export interface EndpointHealth {
   readonly endpoint: Bytes;
-  /** µs; undefined: nobody could log in, and nothing was asked. */
+  /** µs; undefined if authentication failed, so no request was sent. */
   readonly took: number | undefined;
-  /** undefined: it is healthy. */
+  /** Undefined if the endpoint is healthy. */
   readonly error: Bytes | undefined;
 }
 
@@ -34,7 +34,7 @@ export function tookText({ took }: EndpointHealth): Bytes {
   return took === undefined ? '' : formatGoDuration(took);
 }
 
-/** What an endpoint answered. */
+/** The response from one endpoint. */
 export interface EndpointAnswer<R> {
   readonly endpoint: Bytes;
   readonly response: R;

@@ -1,6 +1,7 @@
+/** Renders the progress bar of `check perf` and `check datascale`. */
 import type { Bytes } from '../../base/index.ts';
 
-/** Columns that a bar takes with its numbers: what fits a phone as well, for nobody knows how wide the console is. */
+/** Total width in columns, including the numbers. The console's width is unknown, so it must fit a phone. */
 const WIDTH = 48;
 
 /**

@@ -1,57 +1,60 @@
-/** Whom an address reaches, as people write addresses: one answer for etcdctl, curl and whoever serves them. */
+/** Parses endpoint addresses and resolves them to members. Shared by etcdctl, curl and the targets that serve them. */
 import type { Connection } from './program.ts';
 import type { ConsoleTarget } from './target.ts';
 import type { Trouble } from './trouble.ts';
 
-/** Where each member listens for clients. */
+/** The client port of every member. */
 const PORT = 2379;
-/** This machine, as an address names it; nothing before the colon means the same. */
-const HERE = /^(?:|localhost|127(?:\.\d{1,3}){3}|0\.0\.0\.0|\[::1?\])$/;
+/** Host names for the local machine, including the empty host of `:2379`. */
+const LOOPBACK_HOST = /^(?:|localhost|127(?:\.\d{1,3}){3}|0\.0\.0\.0|\[::1?\])$/;
 
 /** `[127.0.0.1]:2379` as `127.0.0.1:2379`. Go accepts brackets around any host, except in a URL. IPv6 addresses keep them. */
 export function withoutBrackets(endpoint: string): string {
   return endpoint.replace(/^\[(?:::ffff:(?=\d+\.))?([^:[\]]+)\]/i, '$1');
 }
 
-/** `host:port` of `http://HOST:PORT/…` and of `HOST:PORT`; undefined: it is neither. Go's client takes a path only behind a scheme. */
+/**
+ * Extracts `host:port` from `http://HOST:PORT/…` or `HOST:PORT`; undefined for any other form. Go's client accepts a path only
+ * after a scheme.
+ */
 export function bareEndpoint(endpoint: string): string | undefined {
-  const [, behindScheme] = /^http:\/\/(?:[^/?#@]*@)?([^/?#]*)/i.exec(endpoint) ?? [];
-  const bare = (behindScheme ?? withoutBrackets(endpoint.trim())).trim().toLowerCase();
+  const [, afterScheme] = /^http:\/\/(?:[^/?#@]*@)?([^/?#]*)/i.exec(endpoint) ?? [];
+  const bare = (afterScheme ?? withoutBrackets(endpoint.trim())).trim().toLowerCase();
   return /^(?:\[[\da-f:]*\]|[^:/\s]*):\d+$/.test(bare) ? bare : undefined;
 }
 
 /**
- * The place of the member that listens at an address, from 1; 0: nobody does.
+ * Returns the 1-based position of the member that listens at an address, or 0 if none does.
  *
- * @param names of the members, by place
- * @param own the address that localhost stands for; left out: none
+ * @param names the member names, in order
+ * @param own the address that localhost resolves to, if any
  */
 export function memberAt(endpoint: string, names: readonly string[], own?: string): number {
-  const bare = bareEndpoint(own === undefined ? endpoint : fromHere(endpoint, own));
+  const bare = bareEndpoint(own === undefined ? endpoint : resolveLoopback(endpoint, own));
   return 1 + names.findIndex((name) => bare === `${name}:${PORT}`);
 }
 
-/** What is at fault where none of these addresses is a member's. @param names, own as of {@link memberAt} */
+/** Returns a diagnosis if none of the endpoints belongs to a member. See {@link memberAt} for `names` and `own`. */
 export function nowhere(endpoints: readonly string[], names: readonly string[], own?: string): Trouble | undefined {
   if (endpoints.some((endpoint) => memberAt(endpoint, names, own) > 0)) return undefined;
   return { is: 'nowhere', address: endpoints.join(','), members: names.map((name) => `${name}:${PORT}`) };
 }
 
-/** The address of a member for one that means this machine, where that member stands for it; any other as it is. */
-function fromHere(endpoint: string, own: string): string {
+/** Maps a loopback address on the client port to `own`; other addresses are unchanged. */
+function resolveLoopback(endpoint: string, own: string): string {
   const bare = bareEndpoint(endpoint);
-  return bare?.endsWith(`:${PORT}`) && HERE.test(bare.slice(0, -`:${PORT}`.length)) ? own : endpoint;
+  return bare?.endsWith(`:${PORT}`) && LOOPBACK_HOST.test(bare.slice(0, -`:${PORT}`.length)) ? own : endpoint;
 }
 
-/** The same world, seen from the machine of the member at `own`: localhost is that one. What is told of endpoints names them as they were typed. */
+/** Wraps a target so that localhost resolves to the member at `own`. Failed attempts report the endpoint as it was typed. */
 export function atHome(target: ConsoleTarget, own: string | undefined): ConsoleTarget {
   if (own === undefined) return target;
-  const resolve = <T extends { readonly endpoints: readonly string[] }>(asked: T): T => ({
-    ...asked,
-    endpoints: asked.endpoints.map((endpoint) => fromHere(endpoint, own)),
+  const resolve = <T extends { readonly endpoints: readonly string[] }>(request: T): T => ({
+    ...request,
+    endpoints: request.endpoints.map((endpoint) => resolveLoopback(endpoint, own)),
   });
   const typed = (endpoints: readonly string[], peer: string | undefined): string | undefined =>
-    endpoints.find((endpoint) => endpoint === peer || fromHere(endpoint, own) === peer);
+    endpoints.find((endpoint) => endpoint === peer || resolveLoopback(endpoint, own) === peer);
   return {
     now: () => target.now(),
     sleep: (duration, onDone) => target.sleep(duration, onDone),
@@ -64,7 +67,7 @@ export function atHome(target: ConsoleTarget, own: string | undefined): ConsoleT
   };
 }
 
-/** Addresses as the target takes them: behind `https://` nobody listens. */
+/** Returns the endpoints to pass to the target. No member listens on `https://`, so those endpoints are unreachable. */
 export function dialed({ endpoints, tls }: Pick<Connection, 'endpoints' | 'tls'>): readonly string[] {
   if (tls === 'unchecked') return endpoints.map((endpoint) => endpoint.replace(/^https:/i, 'http:'));
   return tls === true ? endpoints.map((endpoint) => `https://${endpoint.replace(/^https?:\/\//, '')}`) : endpoints;

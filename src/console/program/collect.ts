@@ -1,4 +1,4 @@
-/** One command from its start to its end, with what it printed: what a transcript keeps. */
+/** Runs one program and collects its output, hints and exit status, for transcripts and tests. */
 import type { Bytes } from '../../base/index.ts';
 import type { Hint } from './hint.ts';
 import type { ProgramExit, RunningProgram } from './io.ts';
@@ -6,7 +6,7 @@ import type { Program } from './program.ts';
 import { runProgram } from './run.ts';
 import type { ConsoleTarget } from './target.ts';
 
-/** A command under way or ended; the fields grow as it runs. Bytes: decode them as UTF-8 once it has ended. */
+/** A running or finished command, updated in place. The output is bytes: decode it as UTF-8 after the command has exited. */
 export interface CollectedRun {
   stdout: Bytes;
   stderr: Bytes;
@@ -21,17 +21,17 @@ export interface CollectedRun {
 }
 
 export interface CollectOptions {
-  /** A virtual time (µs) as an RFC 3339 text with microseconds, for log lines. */
+  /** Formats a virtual time (µs) as RFC 3339 with microseconds, for log lines. */
   readonly timestampOf?: (at: number) => string;
-  /** Called once, when it has ended; may be called before {@link collectRun} returns. */
+  /** Called once when the program exits, possibly before {@link collectRun} returns. */
   readonly onExit?: (exit: ProgramExit) => void;
 }
 
 /**
- * Starts a program and collects what it writes.
+ * Starts a program and collects its output.
  *
- * @param stdin what is on standard input from the start
- * @param stdinOpen more may be written to `running`; otherwise standard input ends after `stdin`
+ * @param stdin the initial contents of standard input
+ * @param stdinOpen whether more input may be written to `running`; otherwise standard input ends after `stdin`
  */
 export function collectRun(
   program: Program,

@@ -1,36 +1,36 @@
-/** What a learner may want to know beside an error, as data: the words are found elsewhere, in every language. */
+/** Hints that explain a command's error or empty result to a student. They are plain data; src/i18n has their texts. */
 import type { ApiError, ApiErrorCode } from '../../engine/server/api/errors.ts';
 import type { Apart, OpenWrite, Outcome, Trouble } from './trouble.ts';
 
-/** A closed union: one code, its own fields. */
+/** Discriminated by `code`. Hints are stored in run files, so codes and field names must not change. */
 export type Hint =
-  /** A flag asks for TLS, or for its files: no member speaks it, and there are no files. */
+  /** A flag requests TLS or names a TLS file, but members do not support TLS and the file does not exist. */
   | { readonly code: 'noTls' }
-  /** A line for a cluster with TLS was answered: nothing of its certificates was looked at. */
+  /** A command written for a TLS cluster was served without checking its certificates. */
   | { readonly code: 'uncheckedTls' }
-  /** An address was to be spoken to in TLS, and nothing says that its certificate is to be trusted. */
+  /** An `https://` address was used without an option that trusts its certificate. */
   | { readonly code: 'plainHttp'; readonly address: string }
-  /** `--endpoints` was given and names nobody; `endpoints`: whom the console asks by itself. */
+  /** `--endpoints` is empty. `endpoints` lists the console's defaults. */
   | { readonly code: 'noEndpoints'; readonly endpoints: readonly string[] }
-  /** Variables of the line that are not set, where a word was meant; `line` sets them. */
+  /** The line uses unset variables where an argument is required. `line` is a command that sets them. */
   | { readonly code: 'unset'; readonly names: readonly string[]; readonly line: string }
-  /** A flag asks the domain name system, of which there is none. */
+  /** A flag needs DNS, which is not simulated. */
   | { readonly code: 'noDns' }
-  /** A script for a shell was asked for: there is none, and Tab completes. */
+  /** A shell completion script was requested, but the console has its own Tab completion. */
   | { readonly code: 'noShell' }
-  /** Memory is told by the growth of the member's store: there is no process that could be asked. */
+  /** Memory use is reported as the growth of the member's store, because there is no process to measure. */
   | { readonly code: 'storeAsMemory' }
-  /** What is mirrored lies in what is mirrored: each copy is a change again. */
+  /** The mirror's destination prefix is inside its source prefix, so every copy is mirrored again. */
   | { readonly code: 'mirrorsItself' }
   /** An unknown command; `suggestions` as in "Did you mean". */
   | { readonly code: 'unknownCommand'; readonly typed: string; readonly suggestions: readonly string[] }
-  /** An unknown flag; `suggestion` is the nearest known one. `dash` is true where a value that begins with a dash was meant. */
+  /** An unknown flag; `suggestion` is the closest known one. */
   | { readonly code: 'unknownFlag'; readonly command: string; readonly typed: string; readonly suggestion: string | undefined }
-  /** A value that begins with a dash was read as flags: `--` ends them. */
+  /** A value that begins with a dash was parsed as flags; it needs `--` before it. */
   | { readonly code: 'dashValue'; readonly command: string; readonly typed: string }
-  /** Too few or too many arguments, or an option's value is not one of those it takes. */
+  /** The number of arguments or the value of a flag is invalid. */
   | { readonly code: 'usage'; readonly command: string }
-  /** A member was named where its id belongs. */
+  /** A member name was given where a member ID is required. */
   | { readonly code: 'memberId'; readonly typed: string }
   /** The line ended inside a quote that began at column `at` (0-based). */
   | { readonly code: 'unclosedQuote'; readonly quote: "'" | '"'; readonly at: number }
@@ -38,120 +38,120 @@ export type Hint =
   | { readonly code: 'trailingBackslash'; readonly at: number }
   /** A shell construct (pipe, redirection, substitution …) at column `at`. */
   | { readonly code: 'unsupportedShell'; readonly construct: string; readonly at: number }
-  /** The command never ends by itself, and a pipe or a substitution waits for its end. */
+  /** The command never exits by itself, but a pipe or a substitution waits for it to exit. */
   | { readonly code: 'endless'; readonly command: string }
-  /** Something is wrong with a part of what was pasted, so nothing of it ran. */
+  /** Part of a paste is invalid, so none of it ran. */
   | { readonly code: 'nothingRan' }
-  /** A word is longer than a system hands to a program; standard input has no such limit. */
+  /** An argument exceeds the operating system's length limit; standard input has no such limit. */
   | { readonly code: 'longArgument' }
-  /** The shell ended in the middle of a paste, as by `exit`; `count`: commands that stood behind it. */
+  /** The shell exited in the middle of a paste, e.g. by `exit`. `count` is the number of commands skipped. */
   | { readonly code: 'leftOut'; readonly count: number }
-  /** A command went on for so long that nobody waited any more; `count`: those that stood behind it and did not run. */
+  /** A command ran too long and was interrupted. `count` is the number of later commands skipped. */
   | { readonly code: 'interrupted'; readonly seconds: number; readonly count: number }
-  /** Pasted for a command that ended before it had read the line. */
+  /** The line was pasted as input for a command that exited before reading it. */
   | { readonly code: 'unread' }
-  /** A program of other machines; `shownBy` says what is here for what it would show or do. */
+  /** A program that exists only on a real host. `shownBy` names the equivalent feature of the page. */
   | { readonly code: 'notHere'; readonly name: string; readonly shownBy: ShownBy | undefined }
-  /** Such a program in front of a command that needs none here. */
+  /** A host program such as ssh wraps a command that can be run directly here. */
   | { readonly code: 'without'; readonly name: string; readonly command: string }
-  /** A file of other machines: it is not there. */
+  /** A file that exists only on a real host. */
   | { readonly code: 'noFile'; readonly shownBy: ShownBy }
-  /** A name that only the domain name system knows. */
+  /** A host name that would need DNS to resolve. */
   | { readonly code: 'noInternet'; readonly host: string }
-  /** A command or a flag of etcd's old API, version 2; `today`: the same in words of today, where there is any. */
+  /** A command or flag that etcdctl no longer has. `today` is its current equivalent, if any. */
   | { readonly code: 'oldApi'; readonly typed: string; readonly today: string | undefined }
-  /** A program for files found none; `today`: the same for keys. */
+  /** A file command such as `ls` found nothing. `today` is the equivalent command for keys. */
   | { readonly code: 'keysInstead'; readonly today: string }
-  /** A character that looks like one that means something, and is another. */
+  /** A character resembles a shell metacharacter but is a different one, e.g. a curly quote. */
   | { readonly code: 'lookalike'; readonly found: string; readonly meant: string }
-  /** Words of PowerShell, of which this shell knows nothing; `meant`: its own sign for the same. */
+  /** Unsupported PowerShell or cmd syntax. `meant` is the bash equivalent. */
   | { readonly code: 'powerShell'; readonly found: string; readonly meant?: string }
-  /** Words that etcdctl takes and forgets. `instead`: the line that was probably meant. */
+  /** Arguments that etcdctl silently ignores. `instead` is the line that was probably intended. */
   | { readonly code: 'dropped'; readonly words: readonly string[]; readonly instead: string | undefined }
-  /** A condition of a transaction as it was probably meant. */
+  /** A malformed `txn` comparison. `instead` is the suggested correction. */
   | { readonly code: 'txnCompare'; readonly instead: string }
-  /** An operation among the conditions, or a command of its own among operations: the empty line above it is missing. */
+  /** An empty line is missing in `txn`: an operation appears among the comparisons, or a new command among the operations. */
   | { readonly code: 'txnEmptyLine'; readonly before: string }
-  /** Something else among the operations; `instead`: the one that was probably meant. */
+  /** A malformed `txn` operation. `instead` is the suggested correction. */
   | { readonly code: 'txnOperation'; readonly instead: string | undefined }
   /** Standard input ended before the third empty line. */
   | { readonly code: 'txnEnd' }
-  /** The shell, which is loaded when a line needs it, did not come. */
+  /** The lazy-loaded shell failed to load. */
   | { readonly code: 'notLoaded' }
-  /** A program that this console has not; exec.ts has those that it has. */
+  /** A program that the console does not have; exec.ts lists the available ones. */
   | { readonly code: 'noProgram'; readonly name: string }
-  /** etcdctl itself breaks down here, with a Go trace. */
+  /** The real etcdctl panics on this input. */
   | { readonly code: 'etcdctlPanics' }
-  /** A snapshot was saved, or somebody looks for the way to restore one: the page has it, not etcdctl. */
+  /** A snapshot was saved or a restore was attempted: a cluster is restored from the page, not by etcdctl. */
   | { readonly code: 'restoreHere' }
-  /** Words that stand for others, `<file>`, were copied with the line. */
+  /** Placeholders such as `<file>` were copied with the line. */
   | { readonly code: 'placeholder'; readonly names: readonly string[] }
-  /** A file was to be saved in a folder that nobody has made. */
+  /** A file was to be saved in a folder that does not exist. */
   | { readonly code: 'noFolder'; readonly folder: string }
-  /** A member's disk was to be worked on; `command` asks the running member for the same. */
+  /** An offline etcdutl command was used. `command` does the same on a running member. */
   | { readonly code: 'online'; readonly command: string }
-  /** A snapshot's file was named that nobody has saved. */
+  /** The named snapshot file does not exist or is not a snapshot. */
   | { readonly code: 'noSnapshot' }
   /** Nothing is printed for a key that does not exist. */
   | { readonly code: 'noSuchKey'; readonly key: string }
-  /** Nothing is printed where nothing was found. */
+  /** `get` printed nothing because no key matched. */
   | {
       readonly code: 'nothingFound';
       readonly range: AskedRange;
-      /** That was asked for; 0 = the newest. */
+      /** The requested revision; 0 = latest. */
       readonly revision: number;
-      /** There are keys, but bounds of revisions leave none of them. */
+      /** Keys exist in the range, but the revision filters exclude all of them. */
       readonly isFiltered: boolean;
-      /** The asked member answered from its own store, which may lag. */
+      /** The read was serializable, so the member's store may be stale. */
       readonly isOwnStore: boolean;
-      /** Whether the one key is there now; undefined: nobody can tell. */
+      /** Whether the key exists now; undefined if unknown. */
       readonly isThereNow?: boolean | undefined;
     }
-  /** The call ran into its deadline: no quorum, or nobody there. `timeout` in µs. */
+  /** The call exceeded its deadline, e.g. without a quorum or with the member down. `timeout` is in µs. */
   | {
       readonly code: 'deadline';
       readonly request: string;
       readonly endpoints: readonly string[];
       readonly timeout: number | undefined;
-      /** A read of the member's own store, which waits for nobody. */
+      /** The request was a serializable read, which needs no quorum. */
       readonly isOwnStore?: boolean | undefined;
-      /** When the deadline came; undefined: nobody can tell. */
+      /** The diagnosis at the time of the deadline; undefined if unknown. */
       readonly trouble?: Trouble | undefined;
       readonly outcome?: Outcome | undefined;
       readonly open?: OpenWrite | undefined;
     }
-  /** etcd changes its members only while enough of them have been connected for five seconds. */
+  /** etcd changes membership only if enough members have been connected for five seconds. */
   | {
       readonly code: 'unhealthy';
       readonly request: 'memberAdd' | 'memberRemove';
       readonly endpoints: readonly string[];
-      /** Of the first endpoint; undefined: nobody can tell. */
+      /** As seen from the first endpoint; undefined if unknown. */
       readonly apart?: Apart | undefined;
     }
-  /** The revision asked for is gone. */
+  /** The requested revision has been compacted. */
   | { readonly code: 'compacted'; readonly revision: number | undefined }
-  /** The revision asked for has not happened yet. */
+  /** The requested revision does not exist yet. */
   | { readonly code: 'futureRevision'; readonly revision: number | undefined }
   /** The watch ended because its member has had no leader for too long. */
   | { readonly code: 'watchWithoutLeader'; readonly endpoints: readonly string[]; readonly trouble?: Trouble | undefined }
-  /** Any other refusal of the server. */
+  /** Any other error from the server. */
   | {
       readonly code: 'refused';
       readonly error: ApiErrorCode;
-      /** Of those that were lost without a leader or a quorum. */
+      /** Set for errors caused by a missing leader or quorum. */
       readonly endpoints?: readonly string[] | undefined;
       readonly trouble?: Trouble | undefined;
-      /** As of `deadline`. */
+      /** As in `deadline`. */
       readonly outcome?: Outcome | undefined;
       readonly open?: OpenWrite | undefined;
-      /** Of a full store: what is left to do, each with what follows it; undefined: nobody can tell. */
+      /** For a full store: the next recovery step (compact, then defragment, then disarm); undefined if unknown. */
       readonly room?: 'compaction' | 'defrag' | 'disarm' | undefined;
     };
 
-/** What is here for what a program or a file of another machine would show or do. */
+/** The feature of the page that replaces a program or file of a real host. */
 export type ShownBy = 'start' | 'install' | 'log' | 'options' | 'stop' | 'network' | 'processes' | 'size' | 'load';
 
-/** Which keys were asked for, in words of the command line. */
+/** The requested keys, in terms of the command line. */
 export type AskedRange =
   | { readonly is: 'all' }
   | { readonly is: 'key'; readonly key: string }
@@ -161,8 +161,8 @@ export type AskedRange =
   /** A range that ends before it begins. */
   | { readonly is: 'backwards'; readonly key: string; readonly end: string };
 
-/** Refusals that come of links and members: the page can tell of which. */
-const OF_LINKS: ReadonlySet<ApiErrorCode> = new Set<ApiErrorCode>([
+/** Errors that the page can diagnose from the state of links and members. */
+const DIAGNOSABLE_ERRORS: ReadonlySet<ApiErrorCode> = new Set<ApiErrorCode>([
   'timeout',
   'noLeader',
   'timeoutDueToLeaderFail',
@@ -170,19 +170,19 @@ const OF_LINKS: ReadonlySet<ApiErrorCode> = new Set<ApiErrorCode>([
   'learnerNotSupported',
 ]);
 
-/** What was asked when an error came. */
+/** The request that failed. */
 export interface HintContext {
   readonly request: string;
   readonly endpoints: readonly string[];
   /** µs; undefined = none. */
   readonly timeout: number | undefined;
-  /** The revision asked for, if one was. */
+  /** The requested revision, if any. */
   readonly revision?: number | undefined;
-  /** As of `deadline`. */
+  /** Whether the request was a serializable read. */
   readonly isOwnStore?: boolean | undefined;
 }
 
-/** The hint that goes with an error of a call or stream. */
+/** Returns the hint for the error of a call or stream. */
 export function hintFor(error: ApiError, context: HintContext): Hint {
   const { request, endpoints, timeout, revision, isOwnStore } = context;
   switch (error.code) {
@@ -199,6 +199,6 @@ export function hintFor(error: ApiError, context: HintContext): Hint {
     case 'noLeader':
       return request === 'watch' ? { code: 'watchWithoutLeader', endpoints } : { code: 'refused', error: error.code, endpoints };
     default:
-      return { code: 'refused', error: error.code, ...(OF_LINKS.has(error.code) ? { endpoints } : {}) };
+      return { code: 'refused', error: error.code, ...(DIAGNOSABLE_ERRORS.has(error.code) ? { endpoints } : {}) };
   }
 }

@@ -1,4 +1,4 @@
-/** A program under way, as whoever started it sees it: what it writes, what it waits for, how it ends. */
+/** The interface between a running program and its caller: output callbacks, wait states, standard input and exit status. */
 import type { Bytes } from '../../base/index.ts';
 import type { UnaryRequest } from '../../engine/server/api/index.ts';
 import type { Hint } from './hint.ts';
@@ -9,9 +9,9 @@ export type ProgramExit =
   | { readonly code: ExitCode; readonly signal: undefined }
   | { readonly code: undefined; readonly signal: 'SIGINT' | 'SIGKILL' };
 
-/** What a program that has not ended is waiting for; times in virtual µs. */
+/** The event that a running program is blocked on. Times are virtual µs. */
 export type Waiting =
-  /** `until` undefined: it waits for ever. */
+  /** `until` is undefined if the call has no deadline. */
   | {
       readonly for: 'call';
       readonly request: UnaryRequest['type'];
@@ -21,53 +21,53 @@ export type Waiting =
     }
   | { readonly for: 'stream'; readonly since: number; readonly input: boolean }
   | { readonly for: 'sleep'; readonly since: number; readonly until: number }
-  /** `secret`: a password, which nobody is to see. */
+  /** `secret`: the input is a password and must not be echoed. */
   | { readonly for: 'input'; readonly since: number; readonly secret: boolean };
 
-/** Where files are kept; paths as they were typed. */
+/** The session's file system. Paths are as the user typed them. */
 export interface Disk {
   hasFolder(path: string): boolean;
-  /** Makes a file, and the folders that it lies in. */
+  /** Creates a file and its parent folders. */
   save(path: string, data: Bytes): void;
 }
 
 /** Where a program's output goes. Callbacks may come while `runProgram` has not returned yet. */
 export interface ProgramIo {
-  /** @param revision of the store: the data tell of the change that made it; undefined = of none */
+  /** @param revision the store revision of the change that this output describes, if any */
   stdout(data: Bytes, revision: number | undefined): void;
   stderr(data: Bytes): void;
   hint(hint: Hint): void;
-  /** A virtual time (µs) as an RFC 3339 text with microseconds, for log lines. */
+  /** Formats a virtual time (µs) as RFC 3339 with microseconds, for log lines. */
   timestampOf?(at: number): string;
-  /** A file for whoever typed. Without it files are dropped. @param path as it was typed; `name` is its last part */
+  /** Delivers a file to the user; if omitted, files are discarded. `path` is as typed, and `name` is its last segment. */
   save?(name: string, data: Bytes, path: string): void;
-  /** Folders of the machine at which somebody types. Without it nobody knows of any. */
+  /** If omitted, the existence of folders is unknown. */
   readonly disk?: Disk;
-  /** The bytes of a file that a command or the shell made; undefined: there is none. Without it there are no files. */
+  /** Reads a file that a command or the shell created; undefined if it does not exist. If omitted, there are no files. */
   load?(path: string): Promise<Bytes | undefined>;
-  /** What is in a snapshot's file; undefined: it is none. */
+  /** Parses a snapshot file; undefined if the file is not a snapshot. */
   readSnapshot?(file: Bytes): Promise<SavedSnapshot | undefined>;
-  /** Offers whoever typed a new cluster from such a file. @param name the last part of its path */
+  /** Offers the user a new cluster restored from a snapshot file. @param name the last segment of its path */
   offerRestore?(name: string, file: Bytes): void;
-  /** The client numbers of calls and streams, as they are made. */
+  /** Reports the client ID of each call and stream when it starts. */
   started?(id: number): void;
-  /** Each time the program begins to wait, or goes on (undefined); again when it has read, and waits for more of the same. */
+  /** Called when the program blocks or resumes (undefined), and again when it has consumed input and waits for more. */
   waiting?(waiting: Waiting | undefined): void;
-  /** Exactly once, last. */
+  /** Called exactly once, after all other callbacks. */
   exited(exit: ProgramExit): void;
 }
 
-/** A program under way. */
+/** A handle to a running program. */
 export interface RunningProgram {
-  /** What it waits for; undefined once it has ended. */
+  /** The current wait state; undefined after the program has exited. */
   waiting(): Waiting | undefined;
-  /** Standard input: bytes as they are typed. */
+  /** Writes bytes to standard input. */
   write(data: Bytes): void;
   /** Ends standard input (Ctrl-D). */
   closeInput(): void;
   /**
-   * Ctrl-C: the program dies of SIGINT, and its calls and streams are cancelled; one that catches interrupts hears of the
-   * first instead, and one that hides what is typed ends by itself. Nothing happens when it has ended.
+   * Ctrl-C: kills the program with SIGINT and cancels its calls and streams. A program that catches interrupts is notified of the
+   * first one instead, and one that is reading a password exits by itself. Has no effect after the program has exited.
    */
   interrupt(): void;
   /** Ends it at once (SIGKILL). */

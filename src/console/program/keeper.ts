@@ -1,6 +1,7 @@
 /**
- * What a client does beside its business: it keeps a lease alive as etcd's client library does, and goes on waiting for
- * whatever else it waits for. etcd-io/etcd:client/v3/lease.go
+ * Keeps a lease alive in the background, as etcd's client library does, while a program waits for other calls and streams.
+ *
+ * @see etcd-io/etcd:client/v3/lease.go
  */
 import { assert, type Id64, ZERO_ID } from '../../base/index.ts';
 import type { LeaseKeepAliveResponse, StreamRequest, UnaryRequest } from '../../engine/server/api/index.ts';
@@ -18,49 +19,51 @@ import {
   type StreamNumber,
 } from './program.ts';
 
-/** The library looks twice a second for what is due, give or take what its timers are late: a third of 3 s is over at the second look. */
+/**
+ * The library polls for due keep-alives every 500 ms, plus timer latency, so a third of a 3 s TTL has passed at the second poll.
+ */
 const TICK = 501_500;
-/** Before a stream that has failed is opened again. etcd: retryConnWait. */
+/** Delay before a failed stream is reopened, µs. etcd: retryConnWait. */
 const STREAM_WAIT = 500_000;
-/** A lease of which nothing was ever heard is given up that much after a connection would be, or after this if it never would. */
-const FIRST_PATIENCE = 1_000_000;
+/** The first keep-alive response must arrive within the dial timeout plus this margin, or within DEFAULT_TTL if there is none. */
+const FIRST_RESPONSE_MARGIN = 1_000_000;
 const DEFAULT_TTL = 5_000_000;
 
-/** A guest's calls and streams are counted from here on: its host makes fewer meanwhile. */
-const GUEST_NUMBERS = 1_000_000;
+/** Offset of a child program's call and stream numbers. The parent uses fewer than this while the child runs. */
+const CHILD_NUMBER_OFFSET = 1_000_000;
 
-/** One lease that is kept alive, and the numbers of the program's calls and streams. Changed in place by the steps below. */
+/** Keep-alive state of one lease, and the program's call and stream counters. Mutated by the functions below. */
 export interface Keeper {
   readonly connection: Connection;
   readonly lease: Id64;
-  /** When the next tick is; undefined once the lease is given up. */
+  /** Time of the next poll; undefined once the lease is abandoned. */
   tick: number | undefined;
-  /** From when on the lease is asked for again. */
+  /** Earliest time for the next keep-alive. */
   due: number;
-  /** When the lease is given up if nothing is heard. */
+  /** Time at which the lease is abandoned unless a response arrives. */
   deadline: number;
-  /** Keep-alives under way: while none is answered there is another at each tick. */
+  /** Keep-alives in flight. Another is sent at each tick until one is answered. */
   readonly pending: Set<CallNumber>;
-  /** The first whose answer counts: what was asked on a stream before this one, or of a lease that is given up, is of no interest. */
+  /** Responses to earlier calls are ignored: they belong to a previous stream or an abandoned lease. */
   firstThatCounts: CallNumber;
-  /** Whose turn it is to hold the stream: a position in the list of endpoints. */
+  /** Index of the endpoint that currently holds the stream. */
   turn: number;
   calls: number;
   streams: number;
-  /** What came for the host while a guest was running, in order. */
+  /** Events that arrived for the parent while a child program was running, in order. */
   readonly stash: News[];
 }
 
-/** What nextNews comes back with. */
+/** The result of {@link nextKeeperEvent}. */
 export type News =
   | Exclude<Reply, { type: 'done' | 'time' | 'outcome' | 'input' }>
   | { readonly type: 'kept'; readonly response: LeaseKeepAliveResponse }
-  /** Said once: the lease is gone, or nothing was heard of it for its time to live. */
+  /** Reported once: the lease is gone, or no response arrived within its TTL. */
   | { readonly type: 'expired' };
 
 /** @param dialTimeout µs; 0 = none. @param at virtual µs: the first keep-alive is sent at once */
 export function createKeeper(connection: Connection, lease: Id64, dialTimeout: number, at: number): Keeper {
-  const deadline = at + (dialTimeout === 0 ? DEFAULT_TTL : dialTimeout + FIRST_PATIENCE);
+  const deadline = at + (dialTimeout === 0 ? DEFAULT_TTL : dialTimeout + FIRST_RESPONSE_MARGIN);
   return {
     connection,
     lease,
@@ -76,12 +79,12 @@ export function createKeeper(connection: Connection, lease: Id64, dialTimeout: n
   };
 }
 
-/** For a program without a lease that runs others. */
+/** Creates a keeper without a lease, for programs that only need to run child programs. */
 export function createIdleKeeper(connection: Connection): Keeper {
   return { ...createKeeper(connection, ZERO_ID, 0, 0), tick: undefined };
 }
 
-/** Waits for the next thing to happen, and keeps the lease alive meanwhile. @param until virtual µs at which it is late */
+/** Waits for the next event while keeping the lease alive. @param until the virtual time (µs) at which it returns `late` */
 export function* nextNews(keeper: Keeper, input = false, until = Number.POSITIVE_INFINITY): Steps<News> {
   const stashed = keeper.stash.shift();
   if (stashed !== undefined) return stashed;
@@ -97,7 +100,7 @@ export function* nextNews(keeper: Keeper, input = false, until = Number.POSITIVE
     if (reply.type === 'answer' && keeper.pending.delete(reply.call)) {
       if (reply.call < keeper.firstThatCounts) continue;
       if (!reply.outcome.ok) {
-        yield* openAgain(keeper);
+        yield* reopenStream(keeper);
         continue;
       }
       const { response } = reply.outcome;
@@ -121,15 +124,15 @@ export function* nextNews(keeper: Keeper, input = false, until = Number.POSITIVE
   }
 }
 
-/** One unary call, with the lease kept alive meanwhile. After `catchInterrupt`. */
+/** Makes a unary call while keeping the lease alive. Requires `catchInterrupt`. */
 export function* callKeeping<R extends UnaryRequest>(keeper: Keeper, request: R): Steps<OutcomeOf<R> | Interrupted> {
   const call = ++keeper.calls;
   yield { type: 'begin', call, connection: keeper.connection, request, timeout: undefined };
   for (;;) {
-    const news = yield* nextNews(keeper);
-    if (news.type === 'interrupted') return INTERRUPTED;
-    if (news.type !== 'answer' || news.call !== call) continue;
-    const { outcome } = news;
+    const event = yield* nextNews(keeper);
+    if (event.type === 'interrupted') return INTERRUPTED;
+    if (event.type !== 'answer' || event.call !== call) continue;
+    const { outcome } = event;
     if (outcome.ok) assert(outcome.response.type === request.type, 'a response answers its request', { request: request.type });
     return outcome as OutcomeOf<R>; // the assertion above ties the response's type to the request's
   }
@@ -142,34 +145,34 @@ export function* openKeeping(keeper: Keeper, request: StreamRequest): Steps<Stre
   return stream;
 }
 
-/** The next event of a stream, with the lease kept alive meanwhile. */
+/** Waits for the next event of a stream while keeping the lease alive. */
 export function* eventKeeping(keeper: Keeper, stream: StreamNumber): Steps<StreamEvent | Interrupted> {
   for (;;) {
-    const news = yield* nextNews(keeper);
-    if (news.type === 'interrupted') return INTERRUPTED;
-    if (news.type === 'event' && news.stream === stream) return news.event;
+    const event = yield* nextNews(keeper);
+    if (event.type === 'interrupted') return INTERRUPTED;
+    if (event.type === 'event' && event.stream === stream) return event.event;
   }
 }
 
 /**
- * Runs another program in front of this one, with the lease kept alive whenever it receives. Its numbers begin where the
- * keeper's end.
+ * Runs a child program, keeping the lease alive whenever the child waits in `receive`. The child's call and stream numbers are
+ * offset so that they do not collide with the parent's.
  *
- * @param isDeaf an interrupt does not reach it while it waits
- * @returns undefined when an interrupt ended it
+ * @param ignoresInterrupts interrupts are not delivered to the child while it waits in `receive`
+ * @returns the child's exit code, or undefined if an interrupt ended it
  */
-export function* guestKeeping(keeper: Keeper, guest: Program, isDeaf = false): Steps<number | undefined> {
-  const [calls, streams] = [keeper.calls + GUEST_NUMBERS, keeper.streams + GUEST_NUMBERS];
+export function* guestKeeping(keeper: Keeper, child: Program, ignoresInterrupts = false): Steps<number | undefined> {
+  const [calls, streams] = [keeper.calls + CHILD_NUMBER_OFFSET, keeper.streams + CHILD_NUMBER_OFFSET];
   const open = new Set<StreamNumber>();
   let catches = false;
-  let step = guest.next({ type: 'done' });
+  let step = child.next({ type: 'done' });
   while (step.done !== true) {
     const effect = step.value;
     let reply: Reply;
     switch (effect.type) {
       case 'receive':
-        do reply = yield* nextForGuest(keeper, effect.input, effect.until, calls, streams);
-        while (isDeaf && reply.type === 'interrupted');
+        do reply = yield* nextForChild(keeper, effect.input, effect.until, calls, streams);
+        while (ignoresInterrupts && reply.type === 'interrupted');
         break;
       case 'begin':
         reply = yield { ...effect, call: effect.call + calls };
@@ -196,33 +199,33 @@ export function* guestKeeping(keeper: Keeper, guest: Program, isDeaf = false): S
       for (const stream of open) yield { type: 'close', stream };
       return undefined;
     }
-    step = guest.next(reply);
+    step = child.next(reply);
   }
   return step.value;
 }
 
-/** What a guest receives, under its own numbers; what is its host's is laid by. */
-function* nextForGuest(keeper: Keeper, input: boolean, until: number | undefined, calls: number, streams: number): Steps<Reply> {
+/** Waits for the child's next event and maps it back to the child's numbering. Events for the parent are stashed. */
+function* nextForChild(keeper: Keeper, input: boolean, until: number | undefined, calls: number, streams: number): Steps<Reply> {
   const before = keeper.stash.splice(0);
   for (;;) {
-    const news = yield* nextNews(keeper, input, until);
-    const isHosts =
-      news.type === 'kept' ||
-      news.type === 'expired' ||
-      (news.type === 'answer' && news.call <= calls) ||
-      (news.type === 'event' && news.stream <= streams);
-    if (isHosts) {
-      before.push(news);
+    const event = yield* nextNews(keeper, input, until);
+    const isForParent =
+      event.type === 'kept' ||
+      event.type === 'expired' ||
+      (event.type === 'answer' && event.call <= calls) ||
+      (event.type === 'event' && event.stream <= streams);
+    if (isForParent) {
+      before.push(event);
       continue;
     }
     keeper.stash.push(...before);
-    if (news.type === 'answer') return { ...news, call: news.call - calls };
-    return news.type === 'event' ? { ...news, stream: news.stream - streams } : news;
+    if (event.type === 'answer') return { ...event, call: event.call - calls };
+    return event.type === 'event' ? { ...event, stream: event.stream - streams } : event;
   }
 }
 
-/** Whatever the error is, the next endpoint gets a stream after a while, and everything that was not answered is asked anew. */
-function* openAgain(keeper: Keeper): Steps<void> {
+/** After any error, switches to the next endpoint and resends the unanswered keep-alive after a delay. */
+function* reopenStream(keeper: Keeper): Steps<void> {
   const at = yield* now();
   keeper.firstThatCounts = keeper.calls + 1;
   keeper.turn = (keeper.turn + 1) % keeper.connection.endpoints.length;
@@ -237,11 +240,11 @@ function* tick(keeper: Keeper): Steps<News | undefined> {
   const call = ++keeper.calls;
   keeper.pending.add(call);
   const { endpoints } = keeper.connection;
-  const inTurn = [...endpoints.slice(keeper.turn), ...endpoints.slice(0, keeper.turn)];
+  const rotated = [...endpoints.slice(keeper.turn), ...endpoints.slice(0, keeper.turn)];
   yield {
     type: 'begin',
     call,
-    connection: { ...keeper.connection, endpoints: inTurn },
+    connection: { ...keeper.connection, endpoints: rotated },
     request: { type: 'leaseKeepAlive', id: keeper.lease },
     timeout: undefined,
   };

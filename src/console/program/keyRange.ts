@@ -1,7 +1,7 @@
-/** Ranges of keys as etcdctl's flags give them (etcd-io/etcd:client/v3/op.go, getPrefix). */
+/** Converts etcdctl's `--prefix` and `--from-key` flags to key ranges (etcd-io/etcd:client/v3/op.go, getPrefix). */
 import type { Bytes } from '../../base/index.ts';
 
-/** First key behind all that begin with `prefix`; one zero byte where there is none. */
+/** Returns the first key after all keys that begin with `prefix`, or a zero byte if there is none. */
 export function prefixEnd(prefix: Bytes): Bytes {
   for (let i = prefix.length - 1; i >= 0; i--) {
     const byte = prefix.charCodeAt(i);
@@ -10,7 +10,7 @@ export function prefixEnd(prefix: Bytes): Bytes {
   return '\0';
 }
 
-/** The range of `--prefix`, `--from-key` or neither; an empty key stands for all keys in the first two. */
+/** Returns the range for `--prefix`, `--from-key` or neither. With either flag, an empty key means all keys. */
 export function keyRange(
   key: Bytes,
   prefix: boolean,

@@ -1,8 +1,8 @@
-/** Requests with nothing special about them: what a command wants otherwise it says itself. */
+/** Builds API requests with default options. Callers override the fields they need. */
 import type { Bytes, Id64 } from '../../base/index.ts';
 import type { DeleteRangeRequest, PutRequest, RangeRequest, WatchRequest } from '../../engine/server/api/index.ts';
 
-/** Linearizable, at the newest revision, whole. */
+/** A linearizable read at the latest revision, without a limit. */
 export function rangeRequest(key: Bytes, rangeEnd: Bytes): RangeRequest {
   return {
     type: 'range',
@@ -26,12 +26,12 @@ export function putOf(key: Bytes, value: Bytes, lease: Id64): PutRequest {
   return { type: 'put', key, value, lease, prevKv: false, ignoreValue: false, ignoreLease: false };
 }
 
-/** Of one key. */
+/** Deletes a single key. */
 export function deletionOf(key: Bytes): DeleteRangeRequest {
   return { type: 'deleteRange', key, rangeEnd: '', prevKv: false };
 }
 
-/** Of all that happens to one key, or to a range, from a revision on. */
+/** Watches all events on a key or range, starting at a revision. */
 export function watchOf(key: Bytes, rangeEnd: Bytes, startRevision: number): WatchRequest {
   return { type: 'watch', key, rangeEnd, startRevision, prevKv: false, progressNotify: false, noPut: false, noDelete: false };
 }

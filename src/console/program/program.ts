@@ -1,6 +1,6 @@
 /**
- * A command is a generator that yields what it wants from the world as plain data and is handed the answers: it can be
- * driven inside virtual time, over a worker or by a test, and knows no promise and no clock.
+ * The effect system of commands. A command is a generator that yields effects as plain data and receives their replies. It uses no
+ * promises and no clock, so it can be driven in virtual time, through a worker, or by a test.
  */
 import { assert, type Bytes } from '../../base/index.ts';
 import type { ApiError } from '../../engine/server/api/errors.ts';
@@ -19,54 +19,54 @@ import type { Hint } from './hint.ts';
 /** Exit status of a command, as a shell sees it; `EXIT` in `commands/context.ts` names them. */
 export type ExitCode = number;
 
-/** Names an open stream inside one program; counts from 1. */
+/** Identifies an open stream within one program; counts from 1. */
 export type StreamNumber = number;
 
-/** Names a call that was begun, inside one program; counts from 1. */
+/** Identifies a call started with `begin` within one program; counts from 1. */
 export type CallNumber = number;
 
-/** Who asks, where they ask with a password. */
+/** Credentials for password authentication. */
 export interface Login {
   readonly name: Bytes;
   readonly password: Bytes;
 }
 
-/** Who a call or a stream goes to, and how. */
+/** The endpoints and client options of a call or stream. */
 export interface Connection {
   readonly endpoints: readonly string[];
-  /** Says which user asks; undefined = nobody has logged in. */
+  /** The auth token; undefined if the client has not authenticated. */
   readonly token: Bytes | undefined;
-  /** Who that is: where the token is no longer taken, etcd's client library logs in again; left out: it does not. */
+  /** If set, the client re-authenticates when its token is rejected, as etcd's client library does. */
   readonly login?: Login | undefined;
-  /** Asked of each endpoint at most once; left out: as etcd's client library asks. */
+  /** Try each endpoint at most once. By default the client retries as etcd's client library does. */
   readonly once?: boolean | undefined;
-  /** Who logs that an attempt failed; left out: `etcd-client`. */
+  /** The logger name for failed attempts; defaults to `etcd-client`. */
   readonly logger?: Logger | undefined;
   /**
-   * It begins with a handshake of TLS, which no member answers: nobody is reached. `unchecked`: whoever typed has all that a cluster with
-   * TLS asks for, and the members answer as they would there.
+   * `true`: the connection starts with a TLS handshake, which no member answers. `unchecked`: the user gave the options that a TLS
+   * cluster requires, and the members respond as such a cluster would.
    */
   readonly tls?: boolean | 'unchecked' | undefined;
-  /** Bytes that one message may have; left out: 2 MiB to send, and no end to receive. */
+  /** Maximum message sizes in bytes. The defaults are 2 MiB for sending and no limit for receiving. */
   readonly maxSent?: number | undefined;
   readonly maxReceived?: number | undefined;
 }
 
-/** Something that is not shown as it is typed. Who hides it hears of an interrupt, says a last word and ends by itself. */
+/** Input that is not echoed. On an interrupt, the program prints `interruptMessage` and exits by itself. */
 export interface Secret {
   readonly lastWord: Bytes;
 }
 
-/** What a program asks of its driver. Times are virtual microseconds. */
+/** A request from a program to its runner. Times are virtual microseconds. */
 export type Effect =
   | {
       readonly type: 'write';
       readonly to: 'stdout' | 'stderr';
       readonly data: Bytes;
-      /** Of the store: it tells of the change that made it; left out: of none. */
+      /** The store revision of the change that this output describes, if any. */
       readonly revision?: number | undefined;
     }
-  /** Something a learner may want to know, beside what etcdctl prints; no words. */
+  /** Shows a hint next to etcdctl's output. */
   | { readonly type: 'hint'; readonly hint: Hint }
   | {
       readonly type: 'call';
@@ -84,84 +84,85 @@ export type Effect =
       readonly requireLeader: boolean;
     }
   | { readonly type: 'close'; readonly stream: StreamNumber }
-  /** Starts a call and goes on: its outcome is one of the things that `receive` waits for. */
+  /** Starts a call without blocking. Its outcome is delivered by `receive`. */
   | {
       readonly type: 'begin';
       readonly call: CallNumber;
       readonly connection: Connection;
       readonly request: UnaryRequest;
-      /** As of `call`. */
+      /** As in `call`. */
       readonly timeout: number | undefined;
     }
-  /** A call that failed at the client, over nothing that a member did: its library logs it as any other attempt. */
+  /** Logs a call that failed in the client before or after reaching a member, like any other failed attempt. */
   | {
       readonly type: 'failedHere';
       readonly connection: Connection;
       readonly request: UnaryRequest['type'];
       readonly error: ApiError;
     }
-  /** A call that asks the members of these streams how far they are; answered as a call is. */
+  /** Requests a progress notification on these watch streams. The reply is that of a call. */
   | { readonly type: 'askProgress'; readonly streams: readonly StreamNumber[] }
   /**
-   * Waits for the next message of any open stream or the outcome of any call that was begun, or (with `input`) for a line of
-   * standard input, or until virtual time `until`, whichever is first. What is `secret` is not shown as it is typed.
+   * Waits for the first of: an event on an open stream, the outcome of a call started with `begin`, a line of standard input (with
+   * `input`), or the virtual time `until`. With `secret`, the input is not echoed.
    */
   | { readonly type: 'receive'; readonly input: boolean; readonly until?: number; readonly secret?: Secret | undefined }
   | { readonly type: 'sleep'; readonly duration: number }
-  /** Waits for the end of standard input and takes all of it. */
+  /** Reads standard input to its end. */
   | { readonly type: 'readInput' }
-  /** Asks for the virtual time, µs. */
+  /** Reads the virtual time, µs. */
   | { readonly type: 'now' }
   /**
-   * From now on the first interrupt is an answer (`interrupted`) to whatever the program waits for, whose call is cancelled;
-   * without it, and at the second one, the program dies of it.
+   * Delivers the next interrupt as an `interrupted` reply to the pending effect, and cancels that effect's call. Without this
+   * effect, and on a second interrupt, the program is killed.
    */
   | { readonly type: 'catchInterrupt' }
-  /** A file for the person who typed: a browser downloads it. */
+  /** Delivers a file to the user; in a browser it is downloaded. */
   | { readonly type: 'save'; readonly path: string; readonly data: Bytes }
-  /** A file for the machine at which somebody types, with the folders that it lies in. */
+  /** Writes a file to the session's file system, creating its parent folders. */
   | { readonly type: 'keep'; readonly path: string; readonly data: Bytes }
-  /** Asks whether there is a folder of that path. */
+  /** Checks whether a folder exists. */
   | { readonly type: 'findFolder'; readonly path: string }
-  /** Asks for what is in a file. */
   | { readonly type: 'readFile'; readonly path: string }
-  /** Asks for what is in a file that `snapshot save` wrote. */
+  /** Reads and parses a file written by `snapshot save`. */
   | { readonly type: 'openSnapshot'; readonly path: string }
-  /** Offers the person who typed to start a new cluster from such a file. */
+  /** Offers the user a new cluster restored from a snapshot file. */
   | { readonly type: 'offerRestore'; readonly path: string };
 
-/** What is in a file that `snapshot save` wrote. */
+/** Metadata of a file written by `snapshot save`. */
 export interface SavedSnapshot {
-  /** Tells it from others. */
   readonly hash: number;
   readonly revision: number;
-  /** Keys that are there at that revision. */
+  /** Number of keys at that revision. */
   readonly keyCount: number;
   /** Bytes. */
   readonly size: number;
-  /** Of the store's format. */
+  /** The storage format version. */
   readonly version: string;
 }
 
-/** The same, with the file itself. */
+/** Snapshot metadata together with the file's contents. */
 export interface OpenedSnapshot extends SavedSnapshot {
   readonly data: Bytes;
 }
 
-/** What happened on a stream: a message, or its end. */
+/** A message on a stream, or the end of the stream. */
 export type StreamEvent =
   | { readonly type: 'message'; readonly response: StreamResponse }
   | { readonly type: 'end'; readonly error: ApiError | undefined };
 
-/** The answer to an effect; each effect has exactly one kind of answer, but for `receive`. */
+/** The reply to an effect. Every effect except `receive` has exactly one kind of reply. */
 export type Reply =
-  /** To `write`, `hint`, `open`, `close`, `begin`, `failedHere`, `sleep`, `catchInterrupt`, `save`, `keep` and `offerRestore`; the value that starts a program is ignored. */
+  /**
+   * To `write`, `hint`, `open`, `close`, `begin`, `failedHere`, `sleep`, `catchInterrupt`, `save`, `keep` and `offerRestore`. Also
+   * passed to start a program, which ignores it.
+   */
   | { readonly type: 'done' }
   /** To an effect that waits, after `catchInterrupt`. */
   | { readonly type: 'interrupted' }
   /** To `now`. */
   | { readonly type: 'time'; readonly at: number }
-  /** To `receive`: a call that was begun has come to its end. */
+  /** To `receive`: a call started with `begin` has completed. */
   | { readonly type: 'answer'; readonly call: CallNumber; readonly outcome: CallOutcome }
   /** To `receive` with `until`. */
   | { readonly type: 'late' }
@@ -171,23 +172,23 @@ export type Reply =
   | { readonly type: 'event'; readonly stream: StreamNumber; readonly event: StreamEvent }
   /** To `receive` with input; the line without its newline. */
   | { readonly type: 'line'; readonly line: Bytes }
-  /** `rest`: what followed the last newline; '' ever after. */
+  /** `rest` is the text after the last newline, and '' on later reads. */
   | { readonly type: 'endOfInput'; readonly rest: Bytes }
   /** To `readInput`: everything, newlines kept. */
   | { readonly type: 'input'; readonly data: Bytes }
-  /** To `findFolder`; undefined: nobody knows of folders. */
+  /** To `findFolder`; undefined if there is no file system. */
   | { readonly type: 'folder'; readonly isThere: boolean | undefined }
-  /** To `readFile`; undefined: there is none. */
+  /** To `readFile`; undefined if the file does not exist. */
   | { readonly type: 'file'; readonly data: Bytes | undefined }
-  /** To `openSnapshot`: undefined where there is no such file, `strange` where it is something else. */
+  /** To `openSnapshot`: undefined if the file does not exist, `strange` if it is not a snapshot. */
   | { readonly type: 'snapshot'; readonly found: OpenedSnapshot | 'strange' | undefined };
 
 /** One run of a command. */
 export type Program = Generator<Effect, ExitCode, Reply>;
-/** A part of a program that comes to a value. */
+/** A subroutine of a program that returns a value. */
 export type Steps<T> = Generator<Effect, T, Reply>;
 
-/** The response that belongs to a request. */
+/** The response type of a request type. */
 export type ResponseTo<R extends ApiRequest> = ResponseOfType<UnaryResponse | StreamResponse, R['type']>;
 type ResponseOfType<R, T> = R extends { readonly type: infer U } ? (T extends U ? R & { readonly type: T } : never) : never;
 
@@ -196,7 +197,7 @@ export type OutcomeOf<R extends UnaryRequest> =
   | { readonly ok: true; readonly response: ResponseTo<R> }
   | { readonly ok: false; readonly error: ApiError };
 
-/** Writes bytes to standard output. @param revision that made the change of which they tell */
+/** Writes bytes to standard output. @param revision the store revision of the change that they describe */
 export function* print(data: Bytes, revision?: number): Steps<void> {
   if (data !== '') yield { type: 'write', to: 'stdout', data, revision };
 }
@@ -206,12 +207,11 @@ export function* printError(data: Bytes): Steps<void> {
   if (data !== '') yield { type: 'write', to: 'stderr', data };
 }
 
-/** Hands out a hint. */
 export function* giveHint(hint: Hint | undefined): Steps<void> {
   if (hint !== undefined) yield { type: 'hint', hint };
 }
 
-/** Said instead of a value by steps that an interrupt cut short. */
+/** Returned instead of a result by steps that were interrupted. */
 export const INTERRUPTED = 'interrupted';
 export type Interrupted = typeof INTERRUPTED;
 
@@ -226,17 +226,17 @@ export function* call<R extends UnaryRequest>(
   return outcome;
 }
 
-/** One call, unless its deadline has passed already. @param timeout µs; undefined = none */
+/** Makes a call, or fails in the client if the deadline has already passed. @param timeout µs; undefined = none */
 export function* callWithin<R extends UnaryRequest>(
   connection: Connection,
   request: R,
   timeout: number | undefined,
 ): Steps<OutcomeOf<R>> {
-  if (timeout !== undefined && timeout <= 0) return yield* failHere(connection, request, { code: 'deadlineExceeded' });
+  if (timeout !== undefined && timeout <= 0) return yield* failInClient(connection, request, { code: 'deadlineExceeded' });
   return yield* call(connection, request, timeout);
 }
 
-/** As {@link call}, after `catchInterrupt`. */
+/** Like {@link call}, for programs that have yielded `catchInterrupt`. */
 export function* callOrInterrupt<R extends UnaryRequest>(
   connection: Connection,
   request: R,
@@ -244,7 +244,7 @@ export function* callOrInterrupt<R extends UnaryRequest>(
 ): Steps<OutcomeOf<R> | Interrupted> {
   const { maxSent = MAX_MESSAGE_SIZE, maxReceived = Number.POSITIVE_INFINITY } = connection;
   const sent = requestSize(request);
-  if (sent > maxSent) return yield* failHere(connection, request, { code: 'sentTooLarge', size: sent, limit: maxSent });
+  if (sent > maxSent) return yield* failInClient(connection, request, { code: 'sentTooLarge', size: sent, limit: maxSent });
   const reply = yield { type: 'call', connection, request, timeout };
   if (reply.type === 'interrupted') return INTERRUPTED;
   assert(reply.type === 'outcome', 'a call is answered by an outcome', { reply: reply.type });
@@ -252,11 +252,11 @@ export function* callOrInterrupt<R extends UnaryRequest>(
   if (outcome.ok) assert(outcome.response.type === request.type, 'a response answers its request', { request: request.type });
   const received = outcome.ok ? responseSize(outcome.response) : 0;
   if (received > maxReceived)
-    return yield* failHere(connection, request, { code: 'receivedTooLarge', size: received, limit: maxReceived });
+    return yield* failInClient(connection, request, { code: 'receivedTooLarge', size: received, limit: maxReceived });
   return outcome as OutcomeOf<R>; // the assertion above ties the response's type to the request's
 }
 
-function* failHere(
+function* failInClient(
   connection: Connection,
   request: UnaryRequest,
   error: ApiError,
@@ -272,14 +272,19 @@ export function* now(): Steps<number> {
   return reply.at;
 }
 
-/** The whole of standard input. */
+/** Reads standard input to its end. */
 export function* readInput(): Steps<Bytes> {
   const reply = yield { type: 'readInput' };
   assert(reply.type === 'input', 'reading everything is answered by everything', { reply: reply.type });
   return reply.data;
 }
 
-/** A line of standard input without its newline; undefined at the end. A rest without a newline is a line too. @param secret left out: all may see it */
+/**
+ * Reads a line of standard input without its newline; undefined at the end of input. Trailing text without a newline counts as a
+ * line.
+ *
+ * @param secret if set, the input is not echoed
+ */
 export function* readLine(secret?: Secret): Steps<Bytes | undefined> {
   const reply = yield { type: 'receive', input: true, secret };
   if (reply.type === 'endOfInput') return reply.rest === '' ? undefined : reply.rest;
@@ -288,10 +293,10 @@ export function* readLine(secret?: Secret): Steps<Bytes | undefined> {
 }
 
 /**
- * Runs parts side by side: whatever one of them waits for, the others go on.
+ * Runs subroutines concurrently: while one waits for a call, the others continue.
  *
- * @param parts may write, hint, call and ask for the time; nothing else
- * @returns what they came to, in the order in which they came to it
+ * @param parts may only write, emit hints, make calls and read the time
+ * @returns their results in order of completion
  */
 export function* together<T>(parts: readonly Steps<T>[]): Steps<T[]> {
   const results: T[] = [];

@@ -1,4 +1,4 @@
-/** Drives programs over a target. */
+/** Interprets a program's effects against a target: calls, streams, timers, standard input, files and interrupts. */
 import { assert, type Bytes, unreachable } from '../../base/index.ts';
 import type { ApiRequest, CallOutcome } from '../../engine/server/api/index.ts';
 import { dialed } from './address.ts';
@@ -8,45 +8,44 @@ import type { CallNumber, Connection, Effect, ExitCode, Program, Reply, StreamNu
 import type { ConsoleTarget, TargetHandle } from './target.ts';
 
 /**
- * Drives a program over a target until it ends or waits, and goes on by the target's callbacks; it has no timer of its
- * own. A program may end before this returns. An exception of a program is a bug and passes through to whoever called.
+ * Runs a program until it exits or blocks, and resumes it from the target's callbacks; the runner has no timer of its own. The
+ * program may exit before this returns. An exception in a program is a bug and propagates to the caller.
  */
 export function runProgram(program: Program, target: ConsoleTarget, io: ProgramIo): RunningProgram {
   return startRunner(new Runner(program, target, io));
 }
 
-/** Of a path: the file's own name. */
-function lastPart(path: string): string {
+function baseName(path: string): string {
   return path.slice(path.lastIndexOf('/') + 1);
 }
 
-/** Whoever was hiding what is typed ends with -1. Go bgentry/speakeasy. */
-const HIDDEN_EXIT: ExitCode = 255;
+/** etcdctl exits with -1 when a password prompt is interrupted (github.com/bgentry/speakeasy). */
+const PASSWORD_INTERRUPT_EXIT: ExitCode = 255;
 
-/** The interpreter's own state: it lives at the edge, outside anything that is checkpointed. */
+/** Mutable interpreter state. It is outside the simulation and is never checkpointed. */
 class Runner implements RunningProgram {
   readonly #program: Program;
   readonly #target: ConsoleTarget;
   readonly #io: ProgramIo;
-  /** Its beginning tells it from other processes in log lines. */
+  /** The start time, which distinguishes this process from others in log lines. */
   readonly #process: number;
   readonly #streams = new Map<StreamNumber, TargetHandle>();
-  /** Where the last stream was opened. */
+  /** Endpoints of the most recently opened stream. */
   #endpoints: readonly string[] = [];
   readonly #calls = new Map<CallNumber, { readonly handle: TargetHandle; readonly waiting: Waiting }>();
-  /** Messages and answers that came while the program was not receiving, in order. */
+  /** Stream events and call outcomes that arrived while the program was not in `receive`, in order. */
   readonly #events: Extract<Reply, { type: 'event' | 'answer' }>[] = [];
   #input: Bytes = '';
   #inputClosed = false;
-  /** The call or sleep under way; while a program receives, what wakes it when it is late. */
+  /** The pending call or sleep, or the timeout of a pending `receive`. */
   #pending: TargetHandle | undefined;
-  /** `caught`: the first interrupt is an answer; `given`: it has come, and waits for the program to wait. */
+  /** `caught`: the next interrupt becomes a reply. `given`: it has arrived and is delivered when the program next blocks. */
   #interrupts: 'deadly' | 'caught' | 'given' = 'deadly';
   /** An effect that waits for stream events or standard input. */
   #parked: Extract<Effect, { type: 'receive' | 'readInput' }> | undefined;
   #waiting: Waiting | undefined;
   #ended = false;
-  /** True inside {@link #advance}: an answer that comes meanwhile is left in {@link #answer} for its loop. */
+  /** True inside {@link advance}. A reply that arrives synchronously is left in `#answer` for its loop. */
   #advancing = false;
   #answer: Reply | undefined;
 
@@ -66,7 +65,7 @@ class Runner implements RunningProgram {
     const waiting = this.#waiting;
     this.#input += data;
     this.#wake();
-    // It goes on reading: whoever has more may give it.
+    // The program is still reading, so notify the caller that it may write more.
     if (waiting !== undefined && this.#waiting === waiting) this.#io.waiting?.(waiting);
   }
 
@@ -84,7 +83,7 @@ class Runner implements RunningProgram {
     } else if (this.#parked?.type === 'receive' && this.#parked.secret !== undefined) {
       const { lastWord } = this.#parked.secret;
       if (lastWord !== '') this.#io.stderr(lastWord);
-      this.#end({ code: HIDDEN_EXIT, signal: undefined });
+      this.#end({ code: PASSWORD_INTERRUPT_EXIT, signal: undefined });
     } else this.kill('SIGINT');
   }
 
@@ -92,7 +91,7 @@ class Runner implements RunningProgram {
     this.#end({ code: undefined, signal });
   }
 
-  /** Hands the program an answer and performs what it asks for, until it waits or ends. A loop, so that a target that answers at once does not deepen the stack. */
+  /** Resumes the program until it blocks or exits. A loop, so that synchronous replies do not grow the stack. */
   advance(first: Reply): void {
     if (this.#ended) return;
     if (this.#advancing) {
@@ -115,7 +114,7 @@ class Runner implements RunningProgram {
     this.#advancing = false;
   }
 
-  /** A file that cannot be read is as none. */
+  /** An unreadable file is treated as missing. */
   async #readFile(path: string): Promise<Bytes | undefined> {
     try {
       return await this.#io.load?.(path);
@@ -148,7 +147,7 @@ class Runner implements RunningProgram {
         this.advance({ type: 'done' });
         return;
       case 'save':
-        this.#io.save?.(lastPart(effect.path), effect.data, effect.path);
+        this.#io.save?.(baseName(effect.path), effect.data, effect.path);
         this.advance({ type: 'done' });
         return;
       case 'keep':
@@ -166,7 +165,7 @@ class Runner implements RunningProgram {
         return;
       case 'offerRestore':
         void this.#io.load?.(effect.path).then((file) => {
-          if (file !== undefined) this.#io.offerRestore?.(lastPart(effect.path), file);
+          if (file !== undefined) this.#io.offerRestore?.(baseName(effect.path), file);
         });
         this.advance({ type: 'done' });
         return;
@@ -219,7 +218,7 @@ class Runner implements RunningProgram {
       }
       case 'failedHere': {
         const { connection, request, error } = effect;
-        // It is connected by then, unless there is no time even for that.
+        // The client has connected by now, unless the deadline had already passed.
         const peer = error.code === 'deadlineExceeded' ? undefined : connection.endpoints[0];
         if (connection.once !== true) this.#log(connection, request, { attempt: 0, peer, error });
         this.advance({ type: 'done' });
@@ -270,7 +269,7 @@ class Runner implements RunningProgram {
     }
   }
 
-  /** Asks, and logs each attempt that fails on the way. */
+  /** Sends a request and logs each failed attempt. */
   #request(effect: Extract<Effect, { type: 'call' | 'begin' }>, onReply: (outcome: CallOutcome) => void): TargetHandle {
     const { connection, request, timeout } = effect;
     const { token, login, once } = connection;
@@ -287,7 +286,7 @@ class Runner implements RunningProgram {
     if (line !== '') this.#io.stderr(line);
   }
 
-  /** What a program that receives is really waiting for, where that is only one thing. */
+  /** Reports the most specific wait state for a `receive`. */
   #whatFor({ input, until, secret }: Extract<Effect, { type: 'receive' }>, now: number): Waiting {
     const [first] = this.#calls.values();
     if (this.#streams.size === 0 && until === undefined) {
@@ -299,7 +298,7 @@ class Runner implements RunningProgram {
     return { for: 'stream', since: now, input };
   }
 
-  /** Starts a call or a sleep, whose answer may come before it returns. */
+  /** Starts a call or a sleep, whose reply may arrive synchronously. */
   #begin(start: (answer: (reply: Reply) => void) => TargetHandle): void {
     let answered = false;
     const handle = start((reply) => {
@@ -325,7 +324,7 @@ class Runner implements RunningProgram {
     if (!isLate) this.#pending = handle;
   }
 
-  /** Tells a program that waits of an interrupt that it has asked to hear of. */
+  /** Delivers a caught interrupt if the program is blocked. */
   #deliverInterrupt(): void {
     if (this.#interrupts !== 'given' || (this.#parked === undefined && this.#pending === undefined)) return;
     this.#interrupts = 'deadly';
@@ -333,7 +332,7 @@ class Runner implements RunningProgram {
     this.advance({ type: 'interrupted' });
   }
 
-  /** Answers a parked effect if what it waits for is there. */
+  /** Replies to the parked effect if its event or input is available. */
   #wake(): void {
     this.#deliverInterrupt();
     const parked = this.#parked;
@@ -348,7 +347,7 @@ class Runner implements RunningProgram {
   #takeEvent(): Reply | undefined {
     for (;;) {
       const next = this.#events.shift();
-      // What a stream said before it was closed is not heard any more.
+      // Discard queued events of streams that have been closed.
       if (next?.type !== 'event' || this.#streams.has(next.stream)) return next;
     }
   }

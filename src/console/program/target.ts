@@ -1,6 +1,6 @@
 /**
- * Where requests run, as the console sees it: a client of the simulation, in the page or inline, is a {@link ConsoleTarget}.
- * Everything is a callback, which may also come before the call returns; nothing here needs a promise or a timer.
+ * The interface through which programs reach a cluster. Simulation clients, in a worker or inline, implement {@link ConsoleTarget}.
+ * Results are delivered by callbacks, possibly synchronously, so no promises or timers are needed.
  */
 import type { Bytes } from '../../base/index.ts';
 import type { CallOutcome, StreamRequest, UnaryRequest } from '../../engine/server/api/index.ts';
@@ -9,18 +9,18 @@ import type { Login, StreamEvent } from './program.ts';
 
 /** A unary call. The target's client owns deadline, retries and the order in which endpoints are tried. */
 export interface TargetCall {
-  /** `host:port`, with `http://` in front or not; behind `https://` nobody is reached. */
+  /** `host:port`, with or without `http://`. An `https://` endpoint is unreachable. */
   readonly endpoints: readonly string[];
   readonly request: UnaryRequest;
   /** µs until it ends with `deadlineExceeded`; undefined = none. */
   readonly timeout: number | undefined;
-  /** Refused with `noLeader` by a member that has none; left out: it is not. */
+  /** If true, a member without a leader rejects the call with `noLeader`. */
   readonly requireLeader?: boolean | undefined;
-  /** Which user asks: what an `authenticate` was answered with. */
+  /** The auth token returned by `authenticate`. */
   readonly token: Bytes | undefined;
-  /** Who that is, where the client logs in again once the token is no longer taken. */
+  /** If set, the client re-authenticates when its token is rejected. */
   readonly login?: Login | undefined;
-  /** Asked of each endpoint at most once: a refusal is not asked again, and `connectionRefused` says that nobody listens. */
+  /** Try each endpoint at most once: errors are not retried, and a member that is down yields `connectionRefused`. */
   readonly once?: boolean | undefined;
 }
 
@@ -31,28 +31,28 @@ export interface TargetStream {
   /** Ended with `noLeader` by a member that has had no leader for three election timeouts. */
   readonly requireLeader: boolean;
   readonly token: Bytes | undefined;
-  /** As of {@link TargetCall}; a stream that is resumed has logged in anew. */
+  /** As in {@link TargetCall}. The client re-authenticates before it resumes a stream. */
   readonly login?: Login | undefined;
-  /** As of {@link TargetCall}: the stream is not resumed either, but ends with `connectionLost`. */
+  /** As in {@link TargetCall}. The stream is not resumed either; it ends with `connectionLost`. */
   readonly once?: boolean | undefined;
 }
 
-/** Something under way. After `cancel` no callback comes any more. */
+/** A handle to a pending call, stream or timer. No callback fires after `cancel`. */
 export interface TargetHandle {
-  /** The client's number for it, under which the trace shows it; undefined where there is none. */
+  /** The client's ID for the operation, as it appears in the trace; undefined if it has none. */
   readonly id: number | undefined;
   cancel(): void;
-  /** What has yet to come waits where it comes from, or no longer. Left out: it cannot wait. */
+  /** Pauses or resumes delivery at the source, for backpressure. Omitted if the operation cannot be paused. */
   hold?(isHeld: boolean): void;
 }
 
-/** The world of a program. */
+/** A program's access to the cluster and to virtual time. */
 export interface ConsoleTarget {
   /** Virtual time, µs. */
   now(): number;
-  /** Answers exactly once, unless cancelled. @param onFailed hears before that of each attempt that failed, as it fails */
+  /** Calls `onReply` exactly once, unless cancelled. Before that, `onFailed` reports each failed attempt as it fails. */
   request(call: TargetCall, onReply: (outcome: CallOutcome) => void, onFailed?: (failed: FailedAttempt) => void): TargetHandle;
-  /** Messages in order, then at most one `end`, after which nothing comes. @param onFailed hears of each log-in that failed */
+  /** Delivers messages in order, then at most one final `end`. `onFailed` reports each failed authentication. */
   openStream(stream: TargetStream, onEvent: (event: StreamEvent) => void, onFailed?: (failed: FailedAttempt) => void): TargetHandle;
   /** Calls back once after `duration` µs of virtual time, unless cancelled. */
   sleep(duration: number, onDone: () => void): TargetHandle;

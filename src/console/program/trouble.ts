@@ -1,55 +1,60 @@
-/** Why a call was not answered, by the links and members at fault: as the page finds it in its picture, for hints that tell of it. */
+/**
+ * Diagnoses of why a call got no response, in terms of links and members. The page derives them from the current frame for hints.
+ */
 
-/** Members are named; `ask` is one that would answer and was not asked. */
+/** Members are identified by name. `ask` suggests another member that would respond. */
 export type Trouble =
-  /** Nobody listens at an address; `members` are those that there are. */
+  /** No member listens at the address. `members` lists the valid addresses. */
   | { readonly is: 'nowhere'; readonly address: string; readonly members: readonly string[] }
-  /** It belongs to the cluster no more. */
+  /** The member has been removed from the cluster. */
   | { readonly is: 'removed'; readonly name: string; readonly ask: string | undefined }
-  /** No process of it runs. */
+  /** The member's process is not running. */
   | { readonly is: 'stopped'; readonly name: string; readonly ask: string | undefined }
-  /** The leader can decide, but messages to it are lost (`to`), or only those from it (`from`). */
+  /** The leader has a quorum, but messages to it (`to`) or only those from it (`from`) are lost. */
   | {
       readonly is: 'link';
       readonly name: string;
       readonly leader: string;
       readonly lost: 'to' | 'from';
-      /** A wall cuts it: what helps is to take that away. */
+      /** The link is cut by a partition, so healing the partition fixes it. */
       readonly isSplit: boolean;
       readonly ask: string | undefined;
     }
-  /** Too few voters are reached, itself included where it votes. Of the others `stopped` do not run, and links to `cut` are cut. */
+  /**
+   * The member reaches too few voters, counting itself if it votes. Of the others, `stopped` are down and `cut` are behind cut
+   * links.
+   */
   | {
       readonly is: 'quorum';
       readonly name: string;
       readonly reached: number;
-      /** What it sends arrives at a quorum: answers are what is missing. */
+      /** Its messages reach a quorum; only the responses are lost. */
       readonly isHeard: boolean;
       readonly voters: number;
       readonly needed: number;
       readonly stopped: readonly string[];
       readonly cut: readonly string[];
-      /** A wall cuts some of those links, and without cuts there would be enough. */
+      /** A partition cuts some of those links, and there would be a quorum without the cuts. */
       readonly isSplit: boolean;
       readonly ask: string | undefined;
     }
-  /** There are enough, and nobody leads yet. */
+  /** A quorum is reachable, but no leader has been elected yet. */
   | { readonly is: 'election'; readonly name: string }
-  /** Nothing, by now. */
+  /** The problem has since been resolved. */
   | { readonly is: 'over'; readonly name: string };
 
-/** What had become of a write when its client stopped waiting; 'none': it was no write. */
+/** The state of a write when its client stopped waiting; `none` if the request was not a write. */
 export type Outcome = 'committed' | 'lost' | 'open' | 'none';
 
-/** A write whose outcome was open, and what has become of it since, if that is known. */
+/** A write whose outcome was unknown when its client gave up, and its eventual outcome if that is known by now. */
 export interface OpenWrite {
-  /** As the run numbers it. */
+  /** The call's ID in the run. */
   readonly call: number;
-  /** Index of the entry as which it was committed; 0 = it was lost for good. */
+  /** The log index at which it was committed; 0 = permanently lost. */
   readonly became?: number | undefined;
 }
 
-/** The voters that a member does not reach: they do not run, or a link is cut. */
+/** The voters that a member cannot reach, because they are down or a link is cut. */
 export interface Apart {
   readonly stopped: readonly string[];
   readonly cut: readonly string[];

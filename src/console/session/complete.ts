@@ -1,4 +1,4 @@
-/** What Tab offers at a place in a line: commands, flags, their values, and what exists in the cluster. From the same table as help. */
+/** Tab completion of commands, flags, flag values and names in the cluster, driven by the same command table as help. */
 import { byText, utf8Encode } from '../../base/index.ts';
 import { PAGES } from '../gateway/pages.ts';
 import { UNARY_METHODS } from '../gateway/requests.ts';
@@ -7,52 +7,50 @@ import { commandName, findCommand, visibleFlags } from '../words/resolve.ts';
 import { type CommandSpec, GLOBAL_FLAGS, HELP_FLAG, ROOT } from '../words/table.ts';
 import { quoteWord, tokenize } from '../words/tokenize.ts';
 
-/** The word from `from` to `to` may become any of the candidates. */
+/** Candidates to replace the word between `from` and `to`. */
 export interface Completion {
   readonly from: number;
   readonly to: number;
-  /** Quoted where they have to be, flags in the table’s order, all else in the alphabet’s, at most {@link MOST}. */
+  /** Quoted if necessary, at most {@link MAX_CANDIDATES}. Flags are in table order, everything else is sorted. */
   readonly candidates: readonly string[];
-  /** What of the cluster is asked for here; undefined: nothing that has to be looked up. */
+  /** The cluster data that this position needs, if any. */
   readonly wanted: Wanted | undefined;
-  /** What people call a candidate that is an id. */
+  /** Display names for candidates that are IDs. */
   readonly called?: ReadonlyMap<string, string> | undefined;
 }
 
-/** Things that exist and have names. */
+/** A lookup of names in the cluster. */
 export interface Wanted {
   readonly kind: Kind;
-  /** What is typed of the name. */
+  /** The part of the name typed so far. */
   readonly prefix: string;
 }
 
-/** What exists in the cluster, as text: ids in hex. */
+/** Names that exist in the cluster. IDs are in hex. */
 export interface Known {
   readonly keys: readonly string[];
   readonly leases: readonly string[];
   readonly members: readonly string[];
-  /** `n2`, by id: who types a member's name is offered its id. */
+  /** Member names by ID, so that typing `n2` completes to its ID. */
   readonly memberNames?: ReadonlyMap<string, string>;
   readonly users: readonly string[];
   readonly roles: readonly string[];
   /** Where members listen for clients, `n1:2379`. */
   readonly endpoints: readonly string[];
-  /** Of members that could be added, `http://n6:2380`. */
+  /** Peer URLs of members that could be added, `http://n6:2380`. */
   readonly peerUrls: readonly string[];
 }
 
 type Kind = Exclude<keyof Known, 'memberNames'>;
-/** A place in a line: things that exist, or one of a few words. */
-type Place = Kind | readonly string[];
+/** The source of candidates for a position: a kind of cluster data, or a fixed list. */
+type CandidateSource = Kind | readonly string[];
 
-/** Nobody was asked. */
 export const NOTHING_KNOWN: Known = { keys: [], leases: [], members: [], users: [], roles: [], endpoints: [], peerUrls: [] };
 
-/** More than that nobody reads. */
-const MOST = 100;
+const MAX_CANDIDATES = 100;
 
-/** Values of flags, by name. */
-const VALUES: Readonly<Record<string, Place>> = {
+/** Candidates for flag values, by flag name. */
+const VALUES: Readonly<Record<string, CandidateSource>> = {
   'write-out': ['fields', 'json', 'protobuf', 'simple', 'table'],
   order: ['ASCEND', 'DESCEND'],
   'sort-by': ['CREATE', 'KEY', 'MODIFY', 'VALUE', 'VERSION'],
@@ -67,8 +65,8 @@ const VALUES: Readonly<Record<string, Place>> = {
   'dest-prefix': 'keys',
 };
 
-/** Arguments of commands, counted from 0. */
-const ARGUMENTS: Readonly<Record<string, readonly Place[]>> = {
+/** Candidates for each positional argument, by command. */
+const ARGUMENTS: Readonly<Record<string, readonly CandidateSource[]>> = {
   get: ['keys', 'keys'],
   put: ['keys'],
   del: ['keys', 'keys'],
@@ -95,12 +93,14 @@ const ARGUMENTS: Readonly<Record<string, readonly Place[]>> = {
   'downgrade validate': [['3.5']],
 };
 
-/** What the prompt knows beside etcdctl's commands. */
+/** Programs offered at the prompt in addition to etcdctl's commands. */
 const PROGRAMS = ['clear', 'curl', 'etcdctl'];
 
 /**
- * @param cursor a position in the line; what follows it is not looked at
- * @param known what exists, as far as somebody knows: asked again with what is `wanted`, it completes that too
+ * Completes the word at the cursor.
+ *
+ * @param cursor a position in the line; the text after it is ignored
+ * @param known the cluster data fetched so far; the caller fetches the result's `wanted` and calls again
  */
 export function complete(line: string, cursor: number, known: Known): Completion {
   const from = wordStart(line, cursor);
@@ -110,31 +110,31 @@ export function complete(line: string, cursor: number, known: Known): Completion
   const { words } = before.value;
   const offer = words[0] === 'curl' ? offerUrls(typed, known) : offerFor(words, typed);
   const { place, head = '' } = offer;
-  const things = place === undefined ? [] : typeof place === 'string' ? known[place] : place;
+  const available = place === undefined ? [] : typeof place === 'string' ? known[place] : place;
   const rest = typed.slice(head.length);
   const called = place === 'members' ? known.memberNames : undefined;
-  const fits = (thing: string) => thing.startsWith(rest) || called?.get(thing)?.startsWith(rest) === true;
-  const fitting = [...new Set(things.filter((thing) => fits(thing) && head + thing !== ''))];
+  const fits = (candidate: string) => candidate.startsWith(rest) || called?.get(candidate)?.startsWith(rest) === true;
+  const fitting = [...new Set(available.filter((candidate) => fits(candidate) && head + candidate !== ''))];
   const candidates = (offer.isOrdered === true ? fitting : fitting.sort(byText))
-    .slice(0, MOST)
-    .map((thing) => quoteAfter(head, thing));
+    .slice(0, MAX_CANDIDATES)
+    .map((candidate) => quoteAfter(head, candidate));
   return { from, to: cursor, candidates, wanted: typeof place === 'string' ? { kind: place, prefix: rest } : undefined, called };
 }
 
-/** What all candidates begin with; '' where there is none. */
+/** Returns the longest common prefix of the candidates. */
 export function commonPrefix(candidates: readonly string[]): string {
   const [first = '', ...others] = candidates;
   let length = first.length;
   for (const other of others) while (length > 0 && !other.startsWith(first.slice(0, length))) length--;
-  // Half of a character beyond the basic plane is nobody's prefix.
+  // Do not split a surrogate pair.
   return /[\ud800-\udbff]$/.test(first.slice(0, length)) ? first.slice(0, length - 1) : first.slice(0, length);
 }
 
-/** What may stand at a place, and what is typed of it already that is no part of that: a flag's name, elements of a list. */
+/** The candidates for a position. `head` is the typed part that precedes them: a flag's name, or earlier list elements. */
 interface Offer {
-  readonly place: Place | undefined;
+  readonly place: CandidateSource | undefined;
   readonly head?: string;
-  /** They stand in an order that is of use; left out: it is the alphabet's. */
+  /** Keep the candidates' order instead of sorting them. */
   readonly isOrdered?: boolean;
 }
 
@@ -163,7 +163,7 @@ function offerFor(line: readonly string[], typed: string): Offer {
   return { place: ARGUMENTS[name]?.[flags.value.args.length] };
 }
 
-/** A member's addresses; behind one of them, what there is at it. */
+/** Completes member addresses for curl, and after an address, its HTTP paths. */
 function offerUrls(typed: string, known: Known): Offer {
   const host = /^(?:http:\/\/)?[^/]+(?=\/)/.exec(typed)?.[0];
   if (host === undefined || typed.startsWith('-')) return typed.startsWith('-') ? { place: undefined } : { place: urlsOf(known) };
@@ -174,13 +174,13 @@ function urlsOf({ endpoints }: Known): string[] {
   return endpoints.flatMap((endpoint) => [`${endpoint}/`, `http://${endpoint}/`]);
 }
 
-/** `help lease ` goes on as `lease ` does. */
+/** Completes `help lease ` with the subcommands of `lease`. */
 function childrenNamed(topic: readonly string[]): readonly string[] {
   const found = findCommand(topic);
   return found.ok ? (found.value.path.at(-1) ?? ROOT).children.map((child: CommandSpec) => child.name) : [];
 }
 
-/** The flag that takes the word behind `word`. */
+/** Returns the flag that `word` names if that flag takes the next word as its value. */
 function flagAwaitingValue(word: string | undefined, specs: readonly FlagSpec[]): FlagSpec | undefined {
   if (word === undefined || word.includes('=')) return undefined;
   const spec = word.startsWith('--')
@@ -191,7 +191,7 @@ function flagAwaitingValue(word: string | undefined, specs: readonly FlagSpec[])
   return spec?.kind === 'bool' ? undefined : spec;
 }
 
-/** Flags that are not there yet, those with a value up to its `=`; behind it, what it may be. */
+/** Completes unused flags, with `=` if they take a value. After the `=`, completes the value. */
 function offerFlags(specs: readonly FlagSpec[], rest: readonly string[], typed: string): Offer {
   const equals = typed.indexOf('=');
   if (equals > 0) {
@@ -200,7 +200,7 @@ function offerFlags(specs: readonly FlagSpec[], rest: readonly string[], typed: 
   }
   const used = (spec: FlagSpec) => rest.some((word) => word === `--${spec.name}` || word.startsWith(`--${spec.name}=`));
   const isOpen = (spec: FlagSpec) => !used(spec) || spec.kind === 'list';
-  // A command's own before those that every command has.
+  // The command's own flags come before the global ones.
   return { place: specs.filter(isOpen).map((spec) => `--${spec.name}${spec.kind === 'bool' ? '' : '='}`), isOrdered: true };
 }
 
@@ -211,7 +211,7 @@ function offerValue(spec: FlagSpec, head: string, typed: string): Offer {
   return { place: VALUES[spec.name], head: typed.slice(0, Math.max(head.length, comma)) };
 }
 
-/** Where the word begins that the cursor is in or behind; blanks inside quotes do not end one. */
+/** Returns the start of the word at or just before the cursor. Quoted spaces do not end a word. */
 function wordStart(line: string, cursor: number): number {
   let start: number | undefined;
   let quote: string | undefined;
@@ -229,7 +229,7 @@ function wordStart(line: string, cursor: number): number {
   return start ?? cursor;
 }
 
-/** What is typed of a word, whose quote may still be open; undefined where it is no plain word. */
+/** Unquotes a partly typed word whose quote may still be open; undefined if it is not a single plain word. */
 function readWord(raw: string): string | undefined {
   for (const end of ['', "'", '"']) {
     const tokens = tokenize(raw + end);
@@ -240,9 +240,9 @@ function readWord(raw: string): string | undefined {
   return undefined;
 }
 
-/** A word of two parts. A flag's name and its `=` stay bare, as an assignment's do: a value follows them. */
-function quoteAfter(head: string, thing: string): string {
-  if (/^(?:--[a-z-]+=?|ETCDCTL_[A-Z_]+=)$/.test(head + thing)) return head + thing;
+/** Joins and quotes a completed word. A leading `--flag=` or `NAME=` stays unquoted. */
+function quoteAfter(head: string, candidate: string): string {
+  if (/^(?:--[a-z-]+=?|ETCDCTL_[A-Z_]+=)$/.test(head + candidate)) return head + candidate;
   const name = /^--[a-z-]+=/.exec(head)?.[0] ?? '';
-  return name + quoteWord(head.slice(name.length) + thing);
+  return name + quoteWord(head.slice(name.length) + candidate);
 }

@@ -1,4 +1,4 @@
-/** What is entered at a prompt, taken apart: commands, however many lines each has, and what some of them read. */
+/** Splits typed or pasted text into entries: commands, which may span several lines, and the input lines that they read. */
 import type { Hint } from '../program/hint.ts';
 import { answerLength } from '../words/answers.ts';
 import { calledPlainly, isEtcdctl } from '../words/called.ts';
@@ -19,31 +19,31 @@ import {
   withCmdVariables,
 } from '../words/windows.ts';
 
-/** One thing that was entered, waiting for its turn. */
+/** One item in the session's queue. */
 export type Entry =
-  /** `isUnread`: it was not typed for the command before it, which may still be reading. */
+  /** `isUnread`: the previous command must not consume this entry as input, even if it is still reading. */
   | { readonly is: 'command'; readonly text: string; readonly isUnread: boolean }
-  /** Pasted below a command that reads it. It is no command of etcdctl's where that one has left it unread. */
+  /** A line pasted as input for the command above it. If left unread, it runs only if it calls etcdctl. */
   | { readonly is: 'input'; readonly text: string; readonly isSecret: boolean }
-  /** All of a paste that only a shell can take apart. */
+  /** A whole paste that needs the shell's parser. */
   | { readonly is: 'script'; readonly text: string }
-  /** All of a paste of which nothing is to run. */
+  /** A whole paste that is rejected, so none of it runs. */
   | { readonly is: 'refused'; readonly text: string; readonly refusal: Refusal };
 
-/** Why nothing runs. */
+/** The reason a paste is rejected. */
 export interface Refusal {
   readonly fault: Fault;
-  /** Of the paste, from 1. */
+  /** The 1-based line number in the paste. */
   readonly line: number;
-  /** More lines could make it right. */
+  /** The text is incomplete, and more lines could make it valid. */
   readonly isOpen: boolean;
-  /** The paste has more than what is wrong with it. */
+  /** The paste contains more than the invalid command. */
   readonly isPart: boolean;
 }
 
 export type Fault = TokenizeError | ShellFault;
 
-/** What a shell finds before it runs anything; `text` is in its words. */
+/** An error that a shell reports before it runs anything. `text` is the shell's message. */
 export interface ShellFault {
   readonly code: 'shell';
   readonly text: string;
@@ -52,19 +52,21 @@ export interface ShellFault {
   readonly line: number;
 }
 
-/** Whether a text is a command. */
+/** The result of checking whether a text is a complete command. */
 export type Verdict =
   | { readonly is: 'whole' }
-  /** It goes on in the next line. `until`: not before a line that has this in it. */
+  /** The command continues on the next line, at least up to a line that contains `until`. */
   | { readonly is: 'open'; readonly until?: string | undefined; readonly fault: Fault }
-  /** Only a shell can tell. */
+  /** The shell's parser is needed to decide. */
   | { readonly is: 'shell' }
   | { readonly is: 'wrong'; readonly fault: Fault };
 
 export type Judge = (text: string) => Verdict;
 
-/** Takes a text apart. Where the judge cannot tell, all of it is a script; where something is wrong, nothing of it is to run. */
-export function readEntries(text: string, judge: Judge): readonly Entry[] {
+/**
+ * Splits a text into entries. If any part needs the shell, the whole text is one script; if any part is invalid, all is rejected.
+ */
+export function readEntries(text: string, check: Judge): readonly Entry[] {
   const lines = withoutFences(splitLines(text));
   const screen = readScreen(lines);
   const entries: Entry[] = [];
@@ -73,8 +75,8 @@ export function readEntries(text: string, judge: Judge): readonly Entry[] {
     let isWindows = false;
     for (let at = 0; at < lines.length; ) {
       isWindows ||= isOfWindows(lines[at] ?? '');
-      const taken = takeCommand(lines, at, judge, { isCopied: false, isWindows });
-      if ('verdict' in taken) return [refuse(text, taken, at + 1, entries.length > 0 || taken.next < lines.length)];
+      const taken = takeCommand(lines, at, check, { isCopied: false, isWindows });
+      if ('verdict' in taken) return [rejectPaste(text, taken, at + 1, entries.length > 0 || taken.next < lines.length)];
       const [command, ...read] = taken.entries;
       if (command !== undefined) entries.push(isUnread && command.is === 'command' ? { ...command, isUnread } : command, ...read);
       isUnread = taken.isShort;
@@ -83,43 +85,48 @@ export function readEntries(text: string, judge: Judge): readonly Entry[] {
     return entries;
   }
   for (const { text: typed, below, line, isOfWindows: isWindows } of screen) {
-    const taken = takeCommand([typed, ...below], 0, judge, { isCopied: true, isWindows: isWindows || isOfWindows(typed) });
-    if ('verdict' in taken) return [refuse(text, taken, line, screen.length > 1)];
+    const taken = takeCommand([typed, ...below], 0, check, { isCopied: true, isWindows: isWindows || isOfWindows(typed) });
+    if ('verdict' in taken) return [rejectPaste(text, taken, line, screen.length > 1)];
     entries.push(...taken.entries);
   }
   return entries;
 }
 
-interface Taken {
+interface ParsedCommand {
   readonly entries: readonly Entry[];
-  /** Position behind its last line, and behind the last that it reads. */
+  /** Index of the first line after the command and its input. */
   readonly next: number;
-  /** It wants more than it was given: the next line is a command. */
+  /** The command expects more input than was pasted, but the next line is a command. */
   readonly isShort: boolean;
 }
 
-interface Untaken {
+interface ParseFailure {
   readonly verdict: Exclude<Verdict, { is: 'whole' }>;
   readonly next: number;
 }
 
-/** One that ends a quote: no backslash takes its meaning. */
+/** A double quote that is not escaped. */
 const QUOTE = /(?<!\\)(?:\\\\)*"/;
 
-/** Where a command comes from: a screen with prompts, a shell of Windows. */
+/** Whether the command was copied from a session with prompts, and whether it was written for a Windows shell. */
 interface Origin {
   readonly isCopied: boolean;
   readonly isWindows: boolean;
 }
 
-/** The command that begins at a line, and what it reads of those below. */
-function takeCommand(lines: readonly string[], at: number, judge: Judge, { isCopied, isWindows }: Origin): Taken | Untaken {
+/** Takes the command that starts at line `at`, with the following lines that it reads as input. */
+function takeCommand(
+  lines: readonly string[],
+  at: number,
+  check: Judge,
+  { isCopied, isWindows }: Origin,
+): ParsedCommand | ParseFailure {
   const first = lines[at] ?? '';
   let text = isWindows ? fromWindows(first) : withCmdVariables(first);
   let next = at + 1;
-  const foreign = foreignIn(first, isWindows, next < lines.length);
+  const foreign = windowsSyntaxError(first, isWindows, next < lines.length);
   if (foreign !== undefined) return { verdict: { is: 'wrong', fault: foreign }, next };
-  let verdict = judge(text);
+  let verdict = check(text);
   while (verdict.is === 'open' && next < lines.length) {
     const { until = '' } = verdict;
     for (let found = false; !found && next < lines.length; next++) {
@@ -127,7 +134,7 @@ function takeCommand(lines: readonly string[], at: number, judge: Judge, { isCop
       text += `\n${isCopied ? withoutSign(line) : line}`;
       found = until === '"' ? QUOTE.test(line) : line.includes(until);
     }
-    verdict = judge(text);
+    verdict = check(text);
   }
   if (verdict.is !== 'whole') return { verdict, next };
   const { lines: read, count, isSecret, isTold, isShort = false } = readingOf(text, () => lines.slice(next));
@@ -141,9 +148,9 @@ function takeCommand(lines: readonly string[], at: number, judge: Judge, { isCop
   };
 }
 
-/** What only the shells of Windows know in the first line of a command. */
-function foreignIn(line: string, isWindows: boolean, hasMore: boolean): ShellFault | undefined {
-  const fault = (said: string, hint?: Hint): ShellFault => ({ code: 'shell', text: said, hint, line: 1 });
+/** Detects unsupported PowerShell or cmd syntax in the first line of a command. */
+function windowsSyntaxError(line: string, isWindows: boolean, hasMore: boolean): ShellFault | undefined {
+  const fault = (message: string, hint?: Hint): ShellFault => ({ code: 'shell', text: message, hint, line: 1 });
   if (goesOnInPowerShell(line))
     return fault('syntax error: unexpected end of file', { code: 'powerShell', found: '`', meant: '\\' });
   if (hasMore && goesOnInCmd(line))
@@ -152,19 +159,19 @@ function foreignIn(line: string, isWindows: boolean, hasMore: boolean): ShellFau
   if (unclear !== undefined) return fault(`set: ${unclear}: only a value without blanks, or one in quotes, is known here`);
   const found = powerShellIn(line, isWindows);
   if (found === undefined) return undefined;
-  const said = /^[\w.-]+$/.test(found) ? `${found}: command not found` : `syntax error near unexpected token \`${found}'`;
-  return fault(said, { code: 'powerShell', found });
+  const message = /^[\w.-]+$/.test(found) ? `${found}: command not found` : `syntax error near unexpected token \`${found}'`;
+  return fault(message, { code: 'powerShell', found });
 }
 
-function refuse(text: string, { verdict }: Untaken, line: number, isPart: boolean): Entry {
+function rejectPaste(text: string, { verdict }: ParseFailure, line: number, isPart: boolean): Entry {
   if (verdict.is === 'shell') return { is: 'script', text };
   const { fault } = verdict;
   const isOpen = verdict.is === 'open';
   return { is: 'refused', text, refusal: { fault, isOpen, line: fault.code === 'shell' ? line + fault.line - 1 : line, isPart } };
 }
 
-/** Judges what needs no shell. @param isShells whether a first word is the shell's own */
-export function judgeWords(isShells: (name: string) => boolean): Judge {
+/** Creates a syntax checker for lines that need no shell. @param isShellCommand whether a first word belongs to the shell */
+export function judgeWords(isShellCommand: (name: string) => boolean): Judge {
   return (text) => {
     const variables: string[] = [];
     const tokens = tokenize(text, (name) => {
@@ -174,51 +181,51 @@ export function judgeWords(isShells: (name: string) => boolean): Judge {
     if (tokens.ok) {
       const { words } = calledPlainly(tokens.value);
       const [name = ''] = words;
-      // Jobs have numbers, and only the shell knows them; and functions, which `unset -f` takes away.
+      // `kill` needs the shell's job table, and `unset -f` its functions.
       const isOfShell = name === 'kill' || (/^(?:export|unset)$/.test(name) && changeVariables(words, {}) === undefined);
-      const isScript = isOfShell || (isShells(name) && !isNoShells(words));
+      const isScript = isOfShell || (isShellCommand(name) && !isNoShells(words));
       return { is: isScript || isShellsEcho(words) || needsShell(text, variables) ? 'shell' : 'whole' };
     }
     const entity = entityIn(text);
-    if (entity !== undefined) return { is: 'wrong', fault: fromPage(entity) };
+    if (entity !== undefined) return { is: 'wrong', fault: entityError(entity) };
     const left = placeholdersIn(text);
-    if (left !== undefined) return { is: 'wrong', fault: leftOpen(text, left) };
+    if (left !== undefined) return { is: 'wrong', fault: placeholderError(text, left) };
     const { error } = tokens;
     if (error.code === 'unsupportedShell') return { is: 'shell' };
     return { is: 'open', fault: error, until: error.code === 'unclosedQuote' ? error.quote : undefined };
   };
 }
 
-/** A sign that bash would take for a job and what follows it. */
-function fromPage({ found, meant, line }: NonNullable<ReturnType<typeof entityIn>>): ShellFault {
+/** Reports an HTML entity such as `&amp;`, which bash would parse as a background job followed by another command. */
+function entityError({ found, meant, line }: NonNullable<ReturnType<typeof entityIn>>): ShellFault {
   const text = `syntax error near unexpected token \`${found}'`;
   return { code: 'shell', text, hint: { code: 'lookalike', found, meant }, line };
 }
 
-/** What bash says of `<file>`, which it takes for a file to read from and one to write to. */
-function leftOpen(text: string, { names, at }: NonNullable<ReturnType<typeof placeholdersIn>>): ShellFault {
+/** Reports a placeholder such as `<file>` with bash's error: bash parses it as an input and an output redirection. */
+function placeholderError(text: string, { names, at }: NonNullable<ReturnType<typeof placeholdersIn>>): ShellFault {
   const [first = ''] = names;
   const next = /^[ \t]*(\|\||&&|[|;&\n]|$)/.exec(text.slice(at + first.length))?.[1];
-  const said =
+  const message =
     next === undefined
       ? `${first.slice(1, -1)}: No such file or directory`
       : `syntax error near unexpected token \`${next.trim() || 'newline'}'`;
-  return { code: 'shell', text: said, hint: { code: 'placeholder', names }, line: text.slice(0, at).split('\n').length };
+  return { code: 'shell', text: message, hint: { code: 'placeholder', names }, line: text.slice(0, at).split('\n').length };
 }
 
-/** The first word of a line that its reader left, where a shell would look for a program of that name; undefined: it may run. */
+/** Returns the first word of an unread input line, to be reported as not found; undefined if the line is empty or calls etcdctl. */
 export function strangerIn(line: string): string | undefined {
   const tokens = tokenize(line, () => 'x');
   const name = tokens.ok ? calledPlainly(tokens.value).words[0] : /^\s*([^\s()<>|&;]+)/.exec(line)?.[1];
   return name === undefined || isEtcdctl(name) ? undefined : name;
 }
 
-/** How many commands wait, without comments and what others read. */
+/** Counts the queued commands, excluding comments and input lines. */
 export function countCommands(entries: readonly Entry[]): number {
   return entries.filter(({ is, text }) => is !== 'input' && /^\s*[^\s#]/.test(text)).length;
 }
 
-/** @returns without an empty one at the end, where the text ends in a newline */
+/** Splits at any line ending. A trailing newline does not produce an empty last line. */
 export function splitLines(text: string): string[] {
   const lines = text.split(/\r\n|\n|\r/);
   if (lines.length > 1 && lines.at(-1) === '') lines.pop();

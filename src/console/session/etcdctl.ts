@@ -1,4 +1,4 @@
-/** From words to a running command: finding it, its flags, help and errors as etcdctl 3.6.14 has them. */
+/** Compiles a command line to a program: dispatches the command, parses its flags, and prints etcdctl 3.6.14's help and errors. */
 import { assert, type Bytes, utf8Decode, utf8Encode } from '../../base/index.ts';
 import {
   authDisable,
@@ -114,27 +114,27 @@ const COMMANDS: ReadonlyMap<string, (context: CommandContext) => Steps<ExitCode>
 ]);
 
 /**
- * A typed line: words by the shell's rules, `etcdctl` in front or not, NAME=value in front for one command, or alone or behind
- * `export` for all that follow. A line that is no command becomes a program that says so.
+ * Compiles a line using shell quoting rules; the leading `etcdctl` is optional. NAME=value before a command applies to that
+ * command, and alone or after `export` to all later ones. An invalid line compiles to a program that prints the error.
  *
- * @param status how the line before ended
+ * @param status the exit code of the previous line, for `$?`
  */
 export function compileLine(line: string, options: CommandOptions, status: ExitCode = 0): CompiledLine {
   const tokens = tokenize(line, variablesOf(options.env, status));
   if (!tokens.ok) return { program: refuseLine(tokens.error), env: options.env };
   const { assignments, words } = calledPlainly(tokens.value);
   const env = assignments.length === 0 ? options.env : { ...options.env, ...Object.fromEntries(assignments) };
-  if (words.length === 0) return { program: nothing(), env };
+  if (words.length === 0) return { program: emptyProgram(), env };
   const changed = changeVariables(words, env);
-  if (changed !== undefined) return { program: nothing(), env: changed };
+  if (changed !== undefined) return { program: emptyProgram(), env: changed };
   return { program: programOf(words, { ...options, env }), env: options.env };
 }
 
-/** Runs words: those of etcdctl with its name in front or not. */
+/** Returns the program for a list of words. The leading `etcdctl` is optional. */
 export function programOf(words: readonly string[], options: CommandOptions): Program {
   const [name = ''] = words;
   const { encode = utf8Encode } = options;
-  if (isElsewhere(name)) return missing(words);
+  if (isElsewhere(name)) return reportMissingProgram(words);
   if (name === 'etcdutl') return etcdutl(words.slice(1).map(encode), options);
   if (name === 'curl') return curl(words.slice(1).map(encode));
   if (isProgram(name))
@@ -143,9 +143,9 @@ export function programOf(words: readonly string[], options: CommandOptions): Pr
 }
 
 /**
- * One run of etcdctl.
+ * Runs etcdctl once.
  *
- * @param args the words behind `etcdctl`, as text
+ * @param args the arguments after `etcdctl`, as text
  */
 export function* etcdctl(args: readonly string[], options: CommandOptions): Program {
   const words = args.map(options.encode ?? utf8Encode);
@@ -163,9 +163,9 @@ export function* etcdctl(args: readonly string[], options: CommandOptions): Prog
   const spec = path.at(-1) ?? ROOT; // a path is never empty
   const help = options.words ?? plainWords;
   const flags = parseFlags([...visibleFlags(path), HELP_FLAG], found.value.words);
-  const elsewhere = name === 'snapshot' ? forEtcdutl(args) : undefined;
-  const moved = elsewhere === undefined ? undefined : oldApi(`snapshot ${elsewhere.command}`, elsewhere.today);
-  if (!flags.ok) return yield* refuseFlag(path, flags.error, help, moved);
+  const etcdutlCommand = name === 'snapshot' ? forEtcdutl(args) : undefined;
+  const moved = etcdutlCommand === undefined ? undefined : oldApi(`snapshot ${etcdutlCommand.command}`, etcdutlCommand.today);
+  if (!flags.ok) return yield* reportFlagError(path, flags.error, help, moved);
   if (boolFlag(flags.value, HELP_FLAG) || spec.children.length > 0) {
     yield* print(utf8Encode(renderHelp(path, help)));
     yield* giveHint(moved);
@@ -189,8 +189,8 @@ export function* etcdctl(args: readonly string[], options: CommandOptions): Prog
   return exit;
 }
 
-/** A program that no shell here has. */
-function* missing(words: readonly string[]): Program {
+/** Reports a program that exists only on a real host. */
+function* reportMissingProgram(words: readonly string[]): Program {
   yield* printError(utf8Encode(sayMissing(words)));
   yield* giveHint(hintForProgram(words));
   return 127;
@@ -200,7 +200,7 @@ function oldApi(typed: string, today: string): Hint {
   return { code: 'oldApi', typed, today: today === '' ? undefined : today };
 }
 
-/** `completion SHELL`: this console completes by itself. */
+/** `completion SHELL`: prints no script, because the console has its own completion. */
 function* completion(context: CommandContext): Steps<ExitCode> {
   const [shell, ...more] = context.args;
   const known = shell !== undefined && more.length === 0 && /^(?:bash|zsh|fish|powershell)$/.test(shell);
@@ -237,8 +237,12 @@ function* helpCommand(topic: readonly Bytes[], words: NonNullable<CommandOptions
   return EXIT.success;
 }
 
-/** A flag error: the text on standard error, the command's help on standard output. @param moved where the command is now, if it has moved */
-function* refuseFlag(
+/**
+ * Prints a flag error to standard error and the command's help to standard output.
+ *
+ * @param moved the hint for a command that has moved to etcdutl
+ */
+function* reportFlagError(
   path: readonly CommandSpec[],
   error: FlagError,
   words: NonNullable<CommandOptions['words']>,
@@ -264,7 +268,7 @@ function* refuseFlag(
   return EXIT.error;
 }
 
-// biome-ignore lint/correctness/useYield: a program that asks for nothing
-function* nothing(): Program {
+// biome-ignore lint/correctness/useYield: this program has no effects
+function* emptyProgram(): Program {
   return EXIT.success;
 }

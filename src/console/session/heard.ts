@@ -1,27 +1,27 @@
-/** What a typed line tells of the hints that its command gives: a variable in it that nobody has set leaves nothing where a word was meant. */
+/** Replaces a command's hint with an `unset` hint when an unset variable in the line probably caused the missing argument. */
 import type { Hint } from '../program/hint.ts';
 import type { ProgramIo } from '../program/io.ts';
 import { isOfShell } from '../words/expansions.ts';
 import { hearLookalikes } from './lookalike.ts';
 import type { SessionState } from './session.ts';
 
-/** What a line finds when it begins. */
-type Around = Pick<SessionState, 'env' | 'endpoints'>;
+/** The session state when the line starts. */
+type LineContext = Pick<SessionState, 'env' | 'endpoints'>;
 
-/** @param line as it was typed */
-export function hearLine(line: string, around: Around, io: ProgramIo): ProgramIo {
-  const { env, endpoints } = around;
-  const hear = (hint: Hint): void => {
-    const names = isOfMissing(hint) ? unsetIn(line, env) : [];
+/** Wraps `io` to add the hints for unset variables and lookalike characters. @param line the line as typed */
+export function hearLine(line: string, context: LineContext, io: ProgramIo): ProgramIo {
+  const { env, endpoints } = context;
+  const onHint = (hint: Hint): void => {
+    const names = suggestsMissingArgument(hint) ? unsetVariablesIn(line, env) : [];
     const isAddress = (name: string) => new RegExp(`--endpoints[= ]\\S*\\$\\{?${name}\\b`).test(line);
     const set = names.map((name) => `${name}=${isAddress(name) ? endpoints.join(',') : 'VALUE'}`);
     io.hint(names.length === 0 ? hint : { code: 'unset', names, line: set.join(' ') });
   };
-  return hearLookalikes(line, { ...io, hint: hear });
+  return hearLookalikes(line, { ...io, hint: onHint });
 }
 
-/** Whether it may come of a word that is not there. */
-function isOfMissing(hint: Hint): boolean {
+/** Whether a missing argument could have caused this hint. */
+function suggestsMissingArgument(hint: Hint): boolean {
   switch (hint.code) {
     case 'noEndpoints':
     case 'usage':
@@ -33,8 +33,8 @@ function isOfMissing(hint: Hint): boolean {
   }
 }
 
-/** Variables that a line uses and nobody has set, itself included. */
-function unsetIn(line: string, env: Around['env']): readonly string[] {
+/** Returns the variables that a line uses but that neither the environment nor the line itself sets. */
+function unsetVariablesIn(line: string, env: LineContext['env']): readonly string[] {
   const used = line.replace(/'[^']*'|\\[\s\S]/g, '_').matchAll(/\$(?:([A-Za-z_]\w*)|\{([A-Za-z_]\w*)\})/g);
   const names = new Set([...used].map(([, plain, braced]) => plain ?? braced ?? ''));
   return [...names].filter((name) => {

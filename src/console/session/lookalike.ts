@@ -1,10 +1,10 @@
-/** One word on a line whose characters look like others: before it waits for news, or at its end. */
+/** Emits one hint for a line with lookalike characters, when its command starts waiting on a stream or input, or exits. */
 import type { Hint } from '../program/hint.ts';
 import type { ProgramIo } from '../program/io.ts';
 import { lookalikeIn } from '../words/lookalikes.ts';
 
-/** What these say comes of the characters. */
-const LESSER: ReadonlySet<Hint['code']> = new Set<Hint['code']>([
+/** Hints that are suppressed because the lookalike character is their real cause. */
+const SUPERSEDED_HINTS: ReadonlySet<Hint['code']> = new Set<Hint['code']>([
   'unknownCommand',
   'unknownFlag',
   'dashValue',
@@ -17,26 +17,26 @@ const LESSER: ReadonlySet<Hint['code']> = new Set<Hint['code']>([
   'nothingFound',
 ]);
 
-/** @param line as it was typed */
+/** Wraps `io` if the line contains a lookalike character. @param line the line as typed */
 export function hearLookalikes(line: string, io: ProgramIo): ProgramIo {
-  const odd = lookalikeIn(line);
-  if (odd === undefined) return io;
-  let isSaid = false;
-  const say = (): void => {
-    if (!isSaid) io.hint({ code: 'lookalike', ...odd });
-    isSaid = true;
+  const lookalike = lookalikeIn(line);
+  if (lookalike === undefined) return io;
+  let isEmitted = false;
+  const emitOnce = (): void => {
+    if (!isEmitted) io.hint({ code: 'lookalike', ...lookalike });
+    isEmitted = true;
   };
   return {
     ...io,
     hint: (hint) => {
-      if (!LESSER.has(hint.code)) io.hint(hint);
+      if (!SUPERSEDED_HINTS.has(hint.code)) io.hint(hint);
     },
     waiting: (waiting) => {
-      if (waiting?.for === 'stream' || waiting?.for === 'input') say();
+      if (waiting?.for === 'stream' || waiting?.for === 'input') emitOnce();
       io.waiting?.(waiting);
     },
     exited: (exit) => {
-      say();
+      emitOnce();
       io.exited(exit);
     },
   };

@@ -1,6 +1,6 @@
 /**
- * Pipes, loops, substitutions and files: what takes a shell. It is handed in, for it is large, and comes when a line needs it. One
- * belongs to one session: its files, functions and folder live on between lines.
+ * The interface to the shell that runs pipes, loops, substitutions and redirections. It is injected and lazy-loaded because it is
+ * large. Each session has one, so files, functions and the working directory persist between lines.
  */
 import type { Bytes } from '../../base/index.ts';
 import type { CommandOptions } from '../commands/context.ts';
@@ -10,45 +10,49 @@ import type { ConsoleTarget } from '../program/target.ts';
 import type { Verdict } from './entries.ts';
 
 export interface Scripts extends Disk {
-  /** @param now µs since 1970 that belong to the virtual time */
+  /** @param now returns the wall-clock time (µs since 1970) that corresponds to the virtual time */
   startClock(now: () => number): void;
-  /** Whether a first word is the shell's own: a keyword, a program, a function that a line has defined. */
+  /** Whether a first word belongs to the shell: a keyword, a program, or a function defined earlier. */
   owns(name: string): boolean;
-  /** Whether a line of words alone is the shell's all the same: `lock NAME ./job.sh`, or a variable that no program here could fill. */
+  /**
+   * Whether a line of plain words still needs the shell, e.g. `lock NAME ./job.sh`, or for a variable only the shell can expand.
+   */
   takes(line: string, env: CommandOptions['env']): boolean;
-  /** The shell, if it has come. */
+  /** The shell, if it has been loaded. */
   loaded(): ScriptShell | undefined;
-  /** Rejects where it does not come; then it may be asked again. */
+  /** Rejects if loading fails, and may then be called again. */
   load(): Promise<ScriptShell>;
-  /** The bytes of a file; undefined: there is none. */
+  /** Reads a file; undefined if it does not exist. */
   read(path: string): Promise<Bytes | undefined>;
 }
 
-/** Judges the commands of one paste in their order: each knows what those before it have defined. @param isPlain it needs no shell by itself */
+/**
+ * Checks the commands of one paste in order, so each sees the definitions before it. @param isPlain the text alone needs no shell
+ */
 export type PasteJudge = (text: string, isPlain: boolean) => Verdict;
 
 export interface ScriptShell {
   judgePaste(env: CommandOptions['env']): PasteJudge;
-  /** An option of `set` or a trap holds. It concerns every line, so all of them are the shell's. */
+  /** Whether a `set` option or a trap is active. These affect every line, so all lines must run in the shell. */
   hasRules(): boolean;
   /** Whether something runs in the background. */
   hasJobs(): boolean;
-  /** Something there computes, and has no need of virtual time. */
+  /** Whether the shell is computing, which needs no virtual time. */
   isBusy(): boolean;
   endJobs(): void;
-  /** Runs a whole command. While it waits for nothing it computes, and has no need of virtual time. */
+  /** Runs a complete command. While it has no wait state it is computing and needs no virtual time. */
   run(script: Script, target: ConsoleTarget, io: ProgramIo): RunningProgram;
 }
 
 export interface Script {
   readonly text: string;
   readonly options: CommandOptions;
-  /** How the command before ended. */
+  /** The exit code of the previous command. */
   readonly status: ExitCode;
-  /** Hears, before the end, of the variables for the lines that follow. */
+  /** Called before exit with the variables for later lines. */
   setEnv(env: CommandOptions['env']): void;
-  /** What jobs print that the command leaves running. */
+  /** Receives the output of background jobs that outlive the command. */
   readonly beside: Pick<ProgramIo, 'stdout' | 'stderr' | 'hint' | 'started' | 'waiting'>;
-  /** Hears, before the end, that the shell itself has ended: by `exit`, by `set -e`, for want of a variable. */
+  /** Called before exit if the shell itself terminated: by `exit`, by `set -e`, or on an unset variable. */
   leave(): void;
 }

@@ -1,6 +1,6 @@
 /**
- * What a console shows and remembers: a pure reducer over plain data. It runs nothing itself; it says what is to be run.
- * Lines carry the virtual time at which they appeared, so that a page can hide what is later than its playhead.
+ * The state of a console session (scrollback, history, queue) as a pure reducer that returns commands for its driver to perform.
+ * Lines carry the virtual time at which they appeared, so the page can hide those after the playhead.
  */
 import { type Bytes, unreachable, utf8Decode, utf8Encode } from '../../base/index.ts';
 import type { Hint } from '../program/hint.ts';
@@ -8,12 +8,12 @@ import type { ProgramExit, Waiting } from '../program/io.ts';
 import { isCommandLine } from '../words/typed.ts';
 import { type Entry, splitLines } from './entries.ts';
 
-/** Scrollback beyond this many lines is forgotten, oldest first. */
-const LINES_KEPT = 5000;
-const HISTORY_KEPT = 1000;
+/** The oldest scrollback lines beyond this limit are dropped. */
+const MAX_LINES = 5000;
+const MAX_HISTORY = 1000;
 
 interface LineBase {
-  /** Grows by one with each line ever shown: a key for whoever draws them. */
+  /** Increases with every line ever shown, so it can serve as a React key. */
   readonly number: number;
   /** Number of the command that it belongs to, counting from 1. */
   readonly command: number;
@@ -23,34 +23,33 @@ interface LineBase {
 
 /** One line of the scrollback. */
 export type SessionLine =
-  /** What was typed, behind its prompt. */
+  /** The echo of a typed line. */
   | (LineBase & { readonly kind: 'echo'; readonly text: string })
   | (LineBase & {
       readonly kind: 'stdout' | 'stderr';
       readonly text: string;
       readonly data: Bytes;
-      /** Its newline has not come yet. */
+      /** The line has no newline yet. */
       readonly open: boolean;
-      /** Of the store: the line tells of the change that made it, as those of a watch do. Left out: of none. */
+      /** The store revision of the change that this line describes, e.g. for a watch event. */
       readonly revision?: number;
     })
   | (LineBase & { readonly kind: 'hint'; readonly hint: Hint })
-  /** A hint of a session that was kept, as it was read then. */
+  /** A hint restored from a saved session, as the text it had when saved. */
   | (LineBase & { readonly kind: 'said'; readonly text: string })
-  /** How a command ended; only where it is not a plain success. */
+  /** A command's exit status; shown only if it is not a success. */
   | (LineBase & { readonly kind: 'exit'; readonly exit: ProgramExit });
 
-/** A command under way. */
 export interface RunningCommand {
   readonly command: number;
   readonly line: string;
   readonly since: number;
   readonly waiting: Waiting | undefined;
-  /** The client's numbers of its calls and streams so far. */
+  /** The client IDs of its calls and streams so far. */
   readonly calls: readonly number[];
 }
 
-/** A command that has ended, or was replaced by a cut. */
+/** A command that has exited, or was ended by a `cut`. */
 export interface FinishedCommand {
   readonly command: number;
   readonly line: string;
@@ -64,67 +63,67 @@ export interface SessionState {
   readonly lines: readonly SessionLine[];
   readonly nextLine: number;
   readonly nextCommand: number;
-  /** What stands behind the prompt. */
+  /** The text in the prompt's input field. */
   readonly input: string;
-  /** Lines entered so far, oldest first, without immediate repetitions. */
+  /** Lines entered so far, oldest first, without consecutive duplicates. */
   readonly history: readonly string[];
-  /** Position in `history` while going through it; undefined at the prompt's own text. */
+  /** The position in `history` while browsing it; undefined otherwise. */
   readonly historyAt: number | undefined;
-  /** The prompt's own text while going through the history. */
+  /** The unsent input, saved while browsing the history. */
   readonly draft: string;
   readonly running: RunningCommand | undefined;
   /** Newest last, bounded like the scrollback. */
   readonly finished: readonly FinishedCommand[];
-  /** What waits for the command under way. */
+  /** Entries that wait for the running command. */
   readonly queue: readonly Entry[];
   /** Variables that lines have set. */
   readonly env: Readonly<Record<string, string>>;
-  /** Where requests go when neither flag nor variable says so. */
+  /** The default endpoints, used unless a flag or variable overrides them. */
   readonly endpoints: readonly string[];
 }
 
 export type SessionAction =
   /** The prompt's text changed. */
   | { readonly type: 'edit'; readonly input: string }
-  /** Enter, or a paste. A command that reads has the lines of `text`; otherwise its entries run one after the other. */
+  /** Enter, or a paste. If the running command is reading, it receives `text`; otherwise the entries run in order. */
   | { readonly type: 'submit'; readonly text: string; readonly entries: readonly Entry[]; readonly at: number }
-  /** From the driver: the script under way is these, and runs as if each had been entered. */
+  /** From the driver: replaces the running script with these entries, as if each had been entered separately. */
   | { readonly type: 'unfold'; readonly entries: readonly Entry[]; readonly at: number }
   | { readonly type: 'historyUp' }
   | { readonly type: 'historyDown' }
   /** Ctrl-L. */
   | { readonly type: 'clear' }
-  /** Ctrl-C: interrupts the command under way and forgets what is queued, or drops the prompt's text. */
+  /** Ctrl-C: interrupts the running command and clears the queue, or clears the input if nothing is running. */
   | { readonly type: 'interrupt'; readonly at: number }
-  /** Ctrl-D: ends the standard input of the command under way. */
+  /** Ctrl-D: closes the running command's standard input. */
   | { readonly type: 'endOfInput' }
   | { readonly type: 'setEndpoints'; readonly endpoints: readonly string[] }
   | { readonly type: 'setEnv'; readonly env: Readonly<Record<string, string>> }
-  /** A session that was kept goes on: what waits there runs. */
+  /** Runs the queue of a restored session. */
   | { readonly type: 'resume'; readonly at: number }
-  /** The past was entered and a branch begun at `at`: later lines never happened. The command under way is interrupted. */
+  /** A new branch starts at `at`: drops later lines and interrupts the running command. */
   | { readonly type: 'cut'; readonly at: number }
-  /** From the driver: what the command under way did. */
+  /** From the driver: output and events of the running command. */
   | {
       readonly type: 'output';
       readonly to: 'stdout' | 'stderr';
       readonly data: Bytes;
       readonly revision?: number | undefined;
-      /** From the background: it may come while no command is under way. */
+      /** The output is from a background job, so it may arrive while no command is running. */
       readonly isBeside?: boolean;
       readonly at: number;
     }
   | { readonly type: 'hint'; readonly hint: Hint; readonly isBeside?: boolean; readonly at: number }
   | { readonly type: 'started'; readonly id: number }
   | { readonly type: 'waiting'; readonly waiting: Waiting | undefined; readonly at: number }
-  /** `isLeft`: the shell itself has ended with it, so what is queued does not run. */
+  /** `isLeft`: the shell itself has exited, so the queue is dropped. */
   | { readonly type: 'exited'; readonly exit: ProgramExit; readonly isLeft?: boolean; readonly at: number };
 
-/** What the driver has to do after an action, in order. */
+/** A side effect for the driver to perform after an action, in order. */
 export type SessionCommand =
   | { readonly type: 'run'; readonly command: number; readonly entry: Entry }
   | { readonly type: 'interrupt' }
-  /** Text for the standard input of the command under way. */
+  /** Text for the running command's standard input. */
   | { readonly type: 'input'; readonly data: Bytes }
   | { readonly type: 'closeInput' };
 
@@ -151,41 +150,42 @@ export function createSession(endpoints: readonly string[], env: Readonly<Record
   };
 }
 
-/** The next state, and what is to be done. Never throws; actions that make no sense now change nothing. */
+/** Returns the next state and the commands to perform. Never throws; an action that does not apply changes nothing. */
 export function stepSession(state: SessionState, action: SessionAction): SessionStep {
   switch (action.type) {
     case 'edit':
-      return only({ ...state, input: action.input, historyAt: undefined });
+      return withoutCommands({ ...state, input: action.input, historyAt: undefined });
     case 'submit':
       return submit(state, action);
     case 'resume':
-      return state.running === undefined ? runNext(state, action.at) : only(state);
+      return state.running === undefined ? runNext(state, action.at) : withoutCommands(state);
     case 'unfold':
       return unfold(state, action.entries, action.at);
     case 'historyUp':
-      return only(walkHistory(state, -1));
+      return withoutCommands(walkHistory(state, -1));
     case 'historyDown':
-      return only(walkHistory(state, 1));
+      return withoutCommands(walkHistory(state, 1));
     case 'clear':
-      return only({ ...state, lines: [] });
+      return withoutCommands({ ...state, lines: [] });
     case 'interrupt':
-      if (state.running === undefined) return only({ ...state, input: '', historyAt: undefined, queue: [] });
+      if (state.running === undefined) return withoutCommands({ ...state, input: '', historyAt: undefined, queue: [] });
       return { state: { ...state, queue: [] }, commands: [{ type: 'interrupt' }] };
     case 'endOfInput':
       return { state, commands: state.running === undefined ? [] : [{ type: 'closeInput' }] };
     case 'setEndpoints':
-      return only({ ...state, endpoints: action.endpoints });
+      return withoutCommands({ ...state, endpoints: action.endpoints });
     case 'setEnv':
-      return only({ ...state, env: action.env });
+      return withoutCommands({ ...state, env: action.env });
     case 'cut':
       return cut(state, action.at);
     case 'output':
-      // A command that a cut took away may still say something: it never ran.
-      if (state.running === undefined && action.isBeside !== true) return only(state);
-      return only(addOutput(state, action));
+      // Ignore late output from a command that a `cut` removed.
+      if (state.running === undefined && action.isBeside !== true) return withoutCommands(state);
+      return withoutCommands(addOutput(state, action));
     case 'hint':
-      if ((state.running === undefined && action.isBeside !== true) || isKnownHint(state, action.hint)) return only(state);
-      return only(
+      if ((state.running === undefined && action.isBeside !== true) || isKnownHint(state, action.hint))
+        return withoutCommands(state);
+      return withoutCommands(
         addLine(
           state,
           (base) => ({ ...base, command: state.running?.command ?? state.nextCommand - 1, kind: 'hint', hint: action.hint }),
@@ -193,11 +193,11 @@ export function stepSession(state: SessionState, action: SessionAction): Session
         ),
       );
     case 'started':
-      if (state.running === undefined) return only(state);
-      return only({ ...state, running: { ...state.running, calls: [...state.running.calls, action.id] } });
+      if (state.running === undefined) return withoutCommands(state);
+      return withoutCommands({ ...state, running: { ...state.running, calls: [...state.running.calls, action.id] } });
     case 'waiting':
-      if (state.running === undefined) return only(state);
-      return readAhead({ ...state, running: { ...state.running, waiting: action.waiting } }, action.at);
+      if (state.running === undefined) return withoutCommands(state);
+      return feedQueuedInput({ ...state, running: { ...state.running, waiting: action.waiting } }, action.at);
     case 'exited':
       return exited(action.isLeft === true ? { ...state, queue: [] } : state, action.exit, action.at);
     default:
@@ -205,65 +205,65 @@ export function stepSession(state: SessionState, action: SessionAction): Session
   }
 }
 
-/** As it was before the command under way began, which waits as the next one: for a shell that will carry it out again. */
+/** Returns the state before the running command started, with that command first in the queue, so another shell can rerun it. */
 export function beforeRunning(state: SessionState): SessionState {
   const { running } = state;
   if (running === undefined) return state;
   const lines = state.lines.filter((line) => line.command !== running.command);
-  // Its lines will come again, with their numbers.
+  // The rerun produces the same lines, so reuse their numbers.
   const nextLine = state.lines.find((line) => line.command === running.command)?.number ?? state.nextLine;
   const queue: readonly Entry[] = [{ is: 'command', text: running.line, isUnread: true }, ...state.queue];
   return { ...state, running: undefined, nextCommand: running.command, lines, nextLine, queue };
 }
 
-/** The command that was under way at `end`, µs. */
+/** Returns the command that was running at `end` (µs). */
 export function commandAt({ running, finished }: SessionState, end: number): RunningCommand | FinishedCommand | undefined {
   if (running !== undefined && running.since <= end) return running;
   return finished.find(({ since, until }) => since < end && until >= end);
 }
 
-/** True while the command under way reads what is typed. */
+/** Whether the running command is reading standard input. */
 export function wantsInput(state: SessionState): boolean {
   const waiting = state.running?.waiting;
   return waiting !== undefined && (waiting.for === 'input' || (waiting.for === 'stream' && waiting.input));
 }
 
-/** True while what is typed is a password: nobody is to see it. */
+/** Whether the running command is reading a password, which must not be echoed. */
 export function wantsSecret(state: SessionState): boolean {
   const waiting = state.running?.waiting;
   return waiting?.for === 'input' && waiting.secret;
 }
 
-/** True for a hint that tells of this place, not of a line: once is enough. */
+/** Whether this hint is shown only once per session and is already in the scrollback. */
 export function isKnownHint({ lines }: SessionState, { code }: Hint): boolean {
   return code === 'uncheckedTls' && lines.some((line) => line.kind === 'hint' && line.hint.code === code);
 }
 
-function only(state: SessionState): SessionStep {
+function withoutCommands(state: SessionState): SessionStep {
   return { state, commands: [] };
 }
 
 function submit(state: SessionState, { text, entries, at }: Extract<SessionAction, { type: 'submit' }>): SessionStep {
-  if (wantsInput(state)) return read({ ...state, input: '' }, splitLines(text), at);
-  const history = remember(state.history, entries);
+  if (wantsInput(state)) return sendInput({ ...state, input: '' }, splitLines(text), at);
+  const history = addToHistory(state.history, entries);
   const next = { ...state, input: '', history, historyAt: undefined, draft: '', queue: [...state.queue, ...entries] };
-  return next.running === undefined ? runNext(next, at) : only(next);
+  return next.running === undefined ? runNext(next, at) : withoutCommands(next);
 }
 
-/** What a command reads was not entered at the prompt. A script that has several commands is remembered as those. */
-function remember(history: readonly string[], entries: readonly Entry[]): readonly string[] {
-  const kept = [...history];
+/** Adds entries to the history, except input lines. A script with several commands is stored as those commands. */
+function addToHistory(history: readonly string[], entries: readonly Entry[]): readonly string[] {
+  const updated = [...history];
   for (const entry of entries)
-    if (entry.is !== 'input' && entry.text.trim() !== '' && kept.at(-1) !== entry.text) kept.push(entry.text);
-  return kept.slice(-HISTORY_KEPT);
+    if (entry.is !== 'input' && entry.text.trim() !== '' && updated.at(-1) !== entry.text) updated.push(entry.text);
+  return updated.slice(-MAX_HISTORY);
 }
 
 function unfold(state: SessionState, entries: readonly Entry[], at: number): SessionStep {
   const { running } = state;
-  if (running === undefined) return only(state);
+  if (running === undefined) return withoutCommands(state);
   const lines = state.lines.filter((line) => line.command !== running.command);
   const place = state.history.lastIndexOf(running.line);
-  const history = remember(
+  const history = addToHistory(
     state.history.filter((_, index) => index !== place),
     entries,
   );
@@ -271,25 +271,26 @@ function unfold(state: SessionState, entries: readonly Entry[], at: number): Ses
   return runNext({ ...state, running: undefined, nextCommand: running.command, lines, history, queue }, at);
 }
 
-/** Lines for the standard input of the command under way. */
-function read(state: SessionState, lines: readonly string[], at: number): SessionStep {
+/** Sends lines to the running command's standard input. */
+function sendInput(state: SessionState, lines: readonly string[], at: number): SessionStep {
   let next = state;
-  // As a terminal that does not show what is typed: not the line either, nor where it ended.
+  // Like a terminal with echo off, show neither the password nor its newline.
   if (!wantsSecret(state)) for (const line of lines) next = addLine(next, (base) => ({ ...base, kind: 'echo', text: line }), at);
   return { state: next, commands: [{ type: 'input', data: utf8Encode(lines.map((line) => `${line}\n`).join('')) }] };
 }
 
-/** A line that was typed ahead, or pasted behind its command, is what a command reads that asks for one: no command then, nor remembered as one. */
-function readAhead(state: SessionState, at: number): SessionStep {
+/** Feeds the next queued line to a command that is reading, and removes that line from the history. */
+function feedQueuedInput(state: SessionState, at: number): SessionStep {
   const [entry, ...queue] = state.queue;
-  if (entry === undefined || !wantsInput(state)) return only(state);
-  // A command is no password: whoever typed is asked for one.
-  if (entry.is === 'command' && (entry.isUnread || (wantsSecret(state) && isCommandLine(entry.text)))) return only(state);
+  if (entry === undefined || !wantsInput(state)) return withoutCommands(state);
+  // Never consume a command as a password; prompt the user instead.
+  if (entry.is === 'command' && (entry.isUnread || (wantsSecret(state) && isCommandLine(entry.text))))
+    return withoutCommands(state);
   const place = entry.is === 'input' ? -1 : state.history.lastIndexOf(entry.text);
-  return read({ ...state, queue, history: state.history.filter((_, index) => index !== place) }, splitLines(entry.text), at);
+  return sendInput({ ...state, queue, history: state.history.filter((_, index) => index !== place) }, splitLines(entry.text), at);
 }
 
-/** Takes entries from the queue until one of them runs; blank ones only leave their prompt, unread passwords nothing. */
+/** Takes entries from the queue until one starts running. Blank lines only echo a prompt; unread passwords are dropped. */
 function runNext(state: SessionState, at: number): SessionStep {
   let next = state;
   for (let [entry, ...queue] = next.queue; entry !== undefined; [entry, ...queue] = next.queue) {
@@ -308,16 +309,16 @@ function runNext(state: SessionState, at: number): SessionStep {
     const running: RunningCommand = { command, line, since: at, waiting: undefined, calls: [] };
     return { state: { ...next, nextCommand: command + 1, running }, commands: [{ type: 'run', command, entry }] };
   }
-  return only(next);
+  return withoutCommands(next);
 }
 
 function exited(state: SessionState, exit: ProgramExit, at: number): SessionStep {
   const { running } = state;
-  if (running === undefined) return only(state);
+  if (running === undefined) return withoutCommands(state);
   let next = closeOpenLine(state);
   if (exit.code !== 0) next = addLine(next, (base) => ({ ...base, kind: 'exit', exit }), at);
   const { command, line, since, calls } = running;
-  const finished = [...next.finished, { command, line, since, until: at, exit, calls }].slice(-HISTORY_KEPT);
+  const finished = [...next.finished, { command, line, since, until: at, exit, calls }].slice(-MAX_HISTORY);
   return runNext({ ...next, running: undefined, finished }, at);
 }
 
@@ -329,7 +330,7 @@ function cut(state: SessionState, at: number): SessionStep {
 }
 
 function walkHistory(state: SessionState, by: 1 | -1): SessionState {
-  // What is there of a password would be kept as the prompt's draft.
+  // A partly typed password would be saved as the draft.
   if (wantsSecret(state)) return state;
   const at = state.historyAt ?? state.history.length;
   const to = at + by;
@@ -343,10 +344,10 @@ function walkHistory(state: SessionState, by: 1 | -1): SessionState {
 function addLine(state: SessionState, make: (base: LineBase) => SessionLine, at: number): SessionState {
   const closed = closeOpenLine(state);
   const line = make({ number: state.nextLine, command: state.running?.command ?? state.nextCommand, at });
-  return { ...closed, nextLine: state.nextLine + 1, lines: [...closed.lines, line].slice(-LINES_KEPT) };
+  return { ...closed, nextLine: state.nextLine + 1, lines: [...closed.lines, line].slice(-MAX_LINES) };
 }
 
-/** Splits output into lines; a last one without newline stays open for what follows on the same channel. */
+/** Splits output into lines. A last line without a newline stays open for more output on the same channel. */
 function addOutput(state: SessionState, { to, data, revision, at }: Extract<SessionAction, { type: 'output' }>): SessionState {
   if (data === '') return state;
   const parts = data.split('\n');
@@ -368,10 +369,10 @@ function addOutput(state: SessionState, { to, data, revision, at }: Extract<Sess
   };
   for (const part of parts) add(part, false);
   if (open !== '') add(open, true);
-  return { ...state, nextLine, lines: [...before, ...fresh].slice(-LINES_KEPT) };
+  return { ...state, nextLine, lines: [...before, ...fresh].slice(-MAX_LINES) };
 }
 
-/** What a terminal shows of a line: behind a carriage return it begins anew. */
+/** Returns the visible text of a line: as in a terminal, a carriage return restarts it. */
 function textOf(data: Bytes): string {
   const shown = data.replace(/\r+$/, '');
   return utf8Decode(shown.slice(shown.lastIndexOf('\r') + 1));

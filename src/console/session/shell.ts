@@ -1,4 +1,4 @@
-/** Runs a session's commands over a target: the one place where the reducer, the language and the interpreter meet. */
+/** Drives a console session: dispatches actions to the reducer, compiles each entry, and runs it against a target. */
 import { type Bytes, unreachable, utf8Encode } from '../../base/index.ts';
 import { refuseLine } from '../commands/exec.ts';
 import { atHome } from '../program/address.ts';
@@ -16,13 +16,13 @@ import { createSession, type SessionAction, type SessionCommand, type SessionSta
 /** A console with its session. */
 export interface Shell {
   state(): SessionState;
-  /** A command is under way that waits for nothing: it computes, or is being loaded, and needs no virtual time for that. */
+  /** Whether a command is computing or loading, which needs no virtual time. */
   isBusy(): boolean;
-  /** Something runs in the background: it may say more. */
+  /** Whether background jobs are running and may produce more output. */
   hasJobs(): boolean;
-  /** Whether a text needs another line to be commands: whoever types line by line is asked for it. */
+  /** Whether a text is incomplete, so the prompt should ask for another line. */
   goesOn(text: string): Promise<boolean>;
-  /** Everything a person does; `at` is filled in with the target's time. */
+  /** User actions, from here on. Each is stamped with the target's current time. */
   edit(input: string): void;
   submit(text: string): void;
   historyUp(): void;
@@ -31,29 +31,29 @@ export interface Shell {
   interrupt(): void;
   endOfInput(): void;
   setEndpoints(endpoints: readonly string[]): void;
-  /** Runs what waits in a session that was kept. */
+  /** Runs the queue of a restored session. */
   resume(): void;
-  /** A branch was begun at `at` (virtual µs): later lines are dropped. */
+  /** Drops the lines after `at` (virtual µs), where a new branch starts. */
   cut(at: number): void;
-  /** Nobody types here any more: what runs is interrupted, and a script gets to do nothing more. */
+  /** Closes the console: interrupts the running command, and kills scripts and jobs. */
   end(): void;
 }
 
 export interface ShellOptions extends Pick<CommandOptions, 'words' | 'timestampOf'> {
-  /** Adds to a hint what is known of the cluster at this moment. @param own the address that localhost stands for */
+  /** Adds the current state of the cluster to a hint. @param own the address that localhost resolves to */
   readonly informed?: (hint: Hint, own: string | undefined) => Hint;
-  /** The cluster is none of machines that this page has made: localhost is whoever listens there. */
+  /** The cluster is real rather than simulated, so localhost is not mapped to a member. */
   readonly isReal?: boolean;
-  /** Takes a file that a command made for whoever typed. Without it files are dropped. */
+  /** Delivers a file that a command created to the user. If omitted, files are discarded. */
   readonly save?: (name: string, data: Bytes) => void;
-  /** What is in a snapshot's file, and who offers a new cluster from it: as of {@link ProgramIo}. */
+  /** This and `offerRestore` are as in {@link ProgramIo}. */
   readonly readSnapshot?: ProgramIo['readSnapshot'];
   readonly offerRestore?: ProgramIo['offerRestore'];
-  /** Runs what takes a shell. Without it such lines are refused. */
+  /** Runs lines that need a shell. If omitted, such lines are rejected. */
   readonly scripts?: Scripts;
-  /** What was there before. Left out: nothing. */
+  /** A saved session to restore. */
   readonly kept?: SessionState | undefined;
-  /** Hears what commands say as they say it, the bytes as they are. */
+  /** Observes the output and events of commands as they occur, with raw bytes. */
   readonly listen?: (action: SessionAction) => void;
 }
 
@@ -77,10 +77,10 @@ export function createShell(
 ): Shell {
   let state = kept ?? createSession(endpoints);
   let program: RunningProgram | undefined;
-  /** The same, where it would go on behind a command that catches an interrupt. */
+  /** The running program if it is a script. It must be killed, or it would continue after a command that catches the interrupt. */
   let script: RunningProgram | undefined;
-  /** The line before was left by its reader: whoever typed has heard of it. */
-  let hasLeft = false;
+  /** The previous entry was unread input, so the `unread` hint has already been shown. */
+  let hasUnreadInput = false;
 
   scripts?.startClock(() => {
     const now = target.now();
@@ -88,7 +88,7 @@ export function createShell(
     return Number.isNaN(wall) ? now : wall * 1000 + (now % 1000);
   });
 
-  /** Commands whose turn has not come: performed in a loop, so that a long paste does not deepen the stack. */
+  /** Commands to perform. They are drained in a loop, so a long paste does not grow the stack. */
   const pending: SessionCommand[] = [];
   let performing = false;
 
@@ -105,53 +105,53 @@ export function createShell(
     performing = false;
   };
 
-  const judgePlain = judgeWords((name) => scripts?.owns(name) === true);
-  const judge: Judge = (text) => {
-    const verdict = judgePlain(text);
+  const checkPlain = judgeWords((name) => scripts?.owns(name) === true);
+  const check: Judge = (text) => {
+    const verdict = checkPlain(text);
     return verdict.is === 'whole' && scripts?.takes(text, state.env) === true ? { is: 'shell' } : verdict;
   };
-  /** Without a shell every line is whole, and says itself what it cannot. */
-  const judgeAlone: Judge = (text) => {
-    const verdict = judge(text);
+  /** Without a shell, a line that needs one counts as complete and reports its own error when it runs. */
+  const checkWithFallback: Judge = (text) => {
+    const verdict = check(text);
     return verdict.is === 'shell' && scripts === undefined ? { is: 'whole' } : verdict;
   };
 
   const submit = (text: string): void => {
-    dispatch({ type: 'submit', text, entries: readEntries(text, judgeAlone), at: target.now() });
+    dispatch({ type: 'submit', text, entries: readEntries(text, checkWithFallback), at: target.now() });
   };
 
-  /** What jobs in the background say, whatever runs meanwhile. */
-  const tellBeside = (action: Extract<SessionAction, { type: 'output' | 'hint' }>): void => {
+  /** Dispatches the output of background jobs, regardless of the running command. */
+  const dispatchBackground = (action: Extract<SessionAction, { type: 'output' | 'hint' }>): void => {
     listen(action);
     dispatch({ ...action, isBeside: true });
   };
   const beside: Script['beside'] = {
-    stdout: (data, revision) => tellBeside({ type: 'output', to: 'stdout', data, revision, at: target.now() }),
-    stderr: (data) => tellBeside({ type: 'output', to: 'stderr', data, at: target.now() }),
-    hint: (hint) => tellBeside({ type: 'hint', hint: informed(hint, state.endpoints[0]), at: target.now() }),
+    stdout: (data, revision) => dispatchBackground({ type: 'output', to: 'stdout', data, revision, at: target.now() }),
+    stderr: (data) => dispatchBackground({ type: 'output', to: 'stderr', data, at: target.now() }),
+    hint: (hint) => dispatchBackground({ type: 'hint', hint: informed(hint, state.endpoints[0]), at: target.now() }),
     started: () => {},
     waiting: () => {},
   };
 
   const start = (command: number, entry: Entry): void => {
-    // A command that a cut took away may still say something: it never ran, and whatever runs now is another one.
-    const isMine = () => state.running?.command === command;
-    const tell = (action: SessionAction): void => {
-      if (!isMine()) return;
+    // Ignore late output from a command that a `cut` removed; another command may be running by now.
+    const isCurrent = () => state.running?.command === command;
+    const report = (action: SessionAction): void => {
+      if (!isCurrent()) return;
       listen(action);
       dispatch(action);
     };
     const [own] = state.endpoints;
-    const home = atHome(target, isReal ? undefined : own);
+    const localTarget = atHome(target, isReal ? undefined : own);
     let isLeft = false;
     const leaveShell = (): void => {
       isLeft = true;
       const count = countCommands(state.queue);
-      if (count > 0) tell({ type: 'hint', hint: { code: 'leftOut', count }, at: target.now() });
+      if (count > 0) report({ type: 'hint', hint: { code: 'leftOut', count }, at: target.now() });
     };
     const io = hearLine(entry.text, state, {
-      stdout: (data, revision) => tell({ type: 'output', to: 'stdout', data, revision, at: target.now() }),
-      stderr: (data) => tell({ type: 'output', to: 'stderr', data, at: target.now() }),
+      stdout: (data, revision) => report({ type: 'output', to: 'stdout', data, revision, at: target.now() }),
+      stderr: (data) => report({ type: 'output', to: 'stderr', data, at: target.now() }),
       save: (name, data, path) => {
         scripts?.save(path, data);
         save(name, data);
@@ -160,28 +160,28 @@ export function createShell(
       ...(scripts === undefined ? {} : { load: (path) => scripts.read(path), disk: scripts }),
       ...(readSnapshot === undefined ? {} : { readSnapshot }),
       ...(offerRestore === undefined ? {} : { offerRestore }),
-      hint: (hint) => tell({ type: 'hint', hint: informed(hint, own), at: target.now() }),
-      started: (id) => tell({ type: 'started', id }),
-      waiting: (waiting) => tell({ type: 'waiting', waiting, at: target.now() }),
-      exited: (exit) => tell({ type: 'exited', exit, isLeft, at: target.now() }),
+      hint: (hint) => report({ type: 'hint', hint: informed(hint, own), at: target.now() }),
+      started: (id) => report({ type: 'started', id }),
+      waiting: (waiting) => report({ type: 'waiting', waiting, at: target.now() }),
+      exited: (exit) => report({ type: 'exited', exit, isLeft, at: target.now() }),
     });
-    const run = (what: Program) => runProgram(what, home, io);
+    const run = (what: Program) => runProgram(what, localTarget, io);
     const options = { env: state.env, endpoints: state.endpoints, words, timestampOf };
     const setEnv = (env: SessionState['env']): void => {
-      if (env !== state.env && isMine()) dispatch({ type: 'setEnv', env });
+      if (env !== state.env && isCurrent()) dispatch({ type: 'setEnv', env });
     };
-    const stranger = entry.is === 'input' ? strangerIn(entry.text) : undefined;
-    if (stranger !== undefined) {
-      program = run(leave(stranger, hasLeft));
-      hasLeft = true;
+    const unknownName = entry.is === 'input' ? strangerIn(entry.text) : undefined;
+    if (unknownName !== undefined) {
+      program = run(reportUnreadInput(unknownName, hasUnreadInput));
+      hasUnreadInput = true;
       return;
     }
-    hasLeft = false;
+    hasUnreadInput = false;
     if (entry.is === 'refused') {
-      program = run(refuse(entry.refusal));
+      program = run(reportRejected(entry.refusal));
       return;
     }
-    const isPlain = entry.is !== 'script' && judge(entry.text).is !== 'shell' && scripts?.loaded()?.hasRules() !== true;
+    const isPlain = entry.is !== 'script' && check(entry.text).is !== 'shell' && scripts?.loaded()?.hasRules() !== true;
     if (scripts === undefined || isPlain) {
       const compiled = compileLine(entry.text, options, statusOf(state));
       setEnv(compiled.env);
@@ -189,13 +189,14 @@ export function createShell(
       return;
     }
     const withShell = (shell: ScriptShell): void => {
-      const entries = entry.is === 'script' ? readEntries(entry.text, judgeWith(judge, shell.judgePaste(state.env))) : [entry];
+      const entries =
+        entry.is === 'script' ? readEntries(entry.text, combineCheckers(check, shell.judgePaste(state.env))) : [entry];
       const [first] = entries;
-      if (entries.length === 1 && first?.is === 'refused') program = run(refuse(first.refusal));
+      if (entries.length === 1 && first?.is === 'refused') program = run(reportRejected(first.refusal));
       else if (entries.length === 1 && first?.text === entry.text)
         program = script = shell.run(
           { text: entry.text, options, status: statusOf(state), setEnv, beside, leave: leaveShell },
-          home,
+          localTarget,
           io,
         );
       else dispatch({ type: 'unfold', entries, at: target.now() });
@@ -205,10 +206,10 @@ export function createShell(
       withShell(shell);
       return;
     }
-    program = awaited(scripts.load(), io, (came) => {
-      if (!isMine()) return;
-      if (came !== undefined) withShell(came);
-      else program = run(missShell());
+    program = loadingPlaceholder(scripts.load(), io, (loadedShell) => {
+      if (!isCurrent()) return;
+      if (loadedShell !== undefined) withShell(loadedShell);
+      else program = run(reportShellNotLoaded());
     });
   };
 
@@ -236,10 +237,10 @@ export function createShell(
     isBusy: () => (state.running !== undefined && program?.waiting() === undefined) || scripts?.loaded()?.isBusy() === true,
     hasJobs: () => scripts?.loaded()?.hasJobs() === true,
     goesOn: async (text) => {
-      let entries = readEntries(text, judgeAlone);
+      let entries = readEntries(text, checkWithFallback);
       if (entries[0]?.is === 'script' && scripts !== undefined) {
         const shell = await scripts.load();
-        entries = readEntries(text, judgeWith(judge, shell.judgePaste(state.env)));
+        entries = readEntries(text, combineCheckers(check, shell.judgePaste(state.env)));
       }
       const [first] = entries;
       return first?.is === 'refused' && first.refusal.isOpen;
@@ -266,16 +267,22 @@ export function createShell(
   };
 }
 
-/** Words are judged without the shell wherever that is enough; what they use may come from a line that is not. */
-function judgeWith(judge: Judge, judgeScript: PasteJudge): Judge {
+/**
+ * Combines the plain checker with the shell's. Plain lines also go to the shell's, as they may use definitions from earlier lines.
+ */
+function combineCheckers(check: Judge, checkScript: PasteJudge): Judge {
   return (text) => {
-    const verdict = judge(text);
-    return verdict.is === 'shell' || verdict.is === 'whole' ? judgeScript(text, verdict.is === 'whole') : verdict;
+    const verdict = check(text);
+    return verdict.is === 'shell' || verdict.is === 'whole' ? checkScript(text, verdict.is === 'whole') : verdict;
   };
 }
 
-/** What stands for a program until the shell has come. */
-function awaited(loading: Promise<ScriptShell>, io: ProgramIo, then: (shell: ScriptShell | undefined) => void): RunningProgram {
+/** A placeholder program that stands in while the shell is loading. */
+function loadingPlaceholder(
+  loading: Promise<ScriptShell>,
+  io: ProgramIo,
+  then: (shell: ScriptShell | undefined) => void,
+): RunningProgram {
   let isOver = false;
   const end = (signal: 'SIGINT' | 'SIGKILL'): void => {
     if (isOver) return;
@@ -297,7 +304,7 @@ function awaited(loading: Promise<ScriptShell>, io: ProgramIo, then: (shell: Scr
   };
 }
 
-function* refuse({ fault, line, isPart }: Refusal): Program {
+function* reportRejected({ fault, line, isPart }: Refusal): Program {
   let exit: ExitCode = 2;
   if (fault.code === 'shell') {
     yield* printError(utf8Encode(`bash: ${isPart ? `line ${line}: ` : ''}${fault.text}\n`));
@@ -307,20 +314,20 @@ function* refuse({ fault, line, isPart }: Refusal): Program {
   return exit;
 }
 
-/** A line that its reader has left: what a shell says of it. */
-function* leave(name: string, isKnown: boolean): Program {
+/** Reports an unread input line as bash would: command not found. */
+function* reportUnreadInput(name: string, isKnown: boolean): Program {
   yield* printError(utf8Encode(`bash: ${name}: command not found\n`));
   if (!isKnown) yield* giveHint({ code: 'unread' });
   return 127;
 }
 
-function* missShell(): Program {
+function* reportShellNotLoaded(): Program {
   yield* printError('bash: not loaded\n');
   yield* giveHint({ code: 'notLoaded' });
   return 126;
 }
 
-/** How the last command ended, as a shell tells it: of a signal, 128 and its number. */
+/** Returns `$?`: the last command's exit code, or 128 plus the number of the signal that killed it. */
 function statusOf({ finished }: SessionState): ExitCode {
   const exit = finished.at(-1)?.exit;
   if (exit === undefined) return 0;

@@ -1,64 +1,64 @@
-/** A prompt at which somebody types line by line: a command that goes on is kept until it is whole, and then entered as one. */
+/** Line-by-line input: buffers an incomplete command until it is complete, then submits it as a whole. */
 import { mayGoOn } from '../words/open.ts';
 import { wantsInput } from './session.ts';
 import type { Shell } from './shell.ts';
 
 export interface TypingShell extends Shell {
-  /** What was entered so far of a command that goes on, each line with its end; '': nothing. */
+  /** The buffered lines of an incomplete command, each with its newline; '' if there are none. */
   begun(): string;
-  /** Enter, or a paste. The promise comes when it is known whether the text goes on. */
+  /** Enter, or a paste. Resolves once it is known whether the command is complete. */
   enter(text: string): Promise<void>;
 }
 
 export interface TypingOptions {
-  /** Takes what is whole; left out: the shell itself. */
+  /** Receives each complete command; defaults to the shell's `submit`. */
   readonly submit?: (text: string) => void;
-  readonly onBegun?: (begun: string) => void;
+  readonly onBegun?: (pending: string) => void;
 }
 
-/** The same shell. Ctrl-C drops what was begun, Ctrl-D takes it as it is. */
+/** Wraps a shell. Ctrl-C discards the buffered lines, and Ctrl-D submits them as they are. */
 export function typeInto(shell: Shell, { submit = shell.submit, onBegun = () => {} }: TypingOptions = {}): TypingShell {
-  let begun = '';
-  const keep = (text: string): void => {
-    if (text === begun) return;
-    begun = text;
+  let pending = '';
+  const setPending = (text: string): void => {
+    if (text === pending) return;
+    pending = text;
     onBegun(text);
   };
-  const hand = (text: string): void => {
-    keep('');
+  const flush = (text: string): void => {
+    setPending('');
     submit(text);
   };
   return {
     ...shell,
-    begun: () => begun,
+    begun: () => pending,
     enter: async (text) => {
-      const whole = begun + text.replace(/\n$/, '');
-      // What a command reads is its own, and what is plainly whole runs at once.
-      if ((begun === '' && wantsInput(shell.state())) || !mayGoOn(whole)) {
-        hand(whole);
+      const whole = pending + text.replace(/\n$/, '');
+      // Input for a running command, and text that is clearly complete, is submitted at once.
+      if ((pending === '' && wantsInput(shell.state())) || !mayGoOn(whole)) {
+        flush(whole);
         return;
       }
-      const asked = `${whole}\n`;
-      keep(asked);
+      const checked = `${whole}\n`;
+      setPending(checked);
       shell.edit('');
-      // Without a shell nobody can tell: it says so itself.
-      const goesOn = await shell.goesOn(whole).catch(() => false);
-      // Another line may have come meanwhile, and is asked about itself.
-      if (!goesOn && begun === asked) hand(whole);
+      // If the shell fails to load, submit the text so that the error is shown.
+      const isIncomplete = await shell.goesOn(whole).catch(() => false);
+      // If another line arrived meanwhile, its own check decides.
+      if (!isIncomplete && pending === checked) flush(whole);
     },
     interrupt: () => {
-      if (begun === '') shell.interrupt();
+      if (pending === '') shell.interrupt();
       else {
-        keep('');
+        setPending('');
         shell.edit('');
       }
     },
     endOfInput: () => {
-      if (begun === '') shell.endOfInput();
-      else hand(begun);
+      if (pending === '') shell.endOfInput();
+      else flush(pending);
     },
     end: () => {
-      keep('');
+      setPending('');
       shell.end();
     },
   };

@@ -1,11 +1,11 @@
-/** What etcdctl, etcdutl and members have printed, where it was copied together with the command above it and no prompt tells the two apart. */
+/** Recognizes the output of etcdctl, etcdutl and members when it is pasted below a command without prompts to separate the two. */
 import { utf8Decode } from '../../base/index.ts';
 import { boolFlag, type ParsedFlags } from './flags.ts';
 import { GET } from './table.ts';
 import { isCommandLine, readEtcdctl } from './typed.ts';
 
-/** Lines that nobody types: none of them would be a command of etcdctl or of a shell. */
-const PRINTED = [
+/** Patterns of output lines. None of them is a valid etcdctl or shell command. */
+const OUTPUT_PATTERNS = [
   /^(?:OK|SUCCESS|FAILURE|\d+)$/,
   /^(?:\+-[-+]*\+|\|.*\|)$/,
   /^\{"(?:header|level|hash|cluster_id|watch_id|health|etcdserver|result|error)":/,
@@ -26,27 +26,27 @@ const PRINTED = [
   /^Error: /,
 ];
 
-/** How many lines below a command are what it has printed. @param below those that were pasted behind it */
+/** Counts the lines below a command that are its pasted output. @param below the lines pasted after the command */
 export function answerLength(command: string, below: readonly string[]): number {
-  const called = readEtcdctl(command, () => 'x');
-  const isPrinted = (line: string) => PRINTED.some((form) => form.test(line));
+  const parsed = readEtcdctl(command, () => 'x');
+  const isOutput = (line: string) => OUTPUT_PATTERNS.some((pattern) => pattern.test(line));
   let length = 0;
   for (let at = 0; at < below.length; ) {
     const line = below[at] ?? '';
-    const pair = called?.name === 'get' ? pairLength(called.flags, below.slice(at)) : 0;
-    if (pair === 0 && !isPrinted(line) && line.trim() !== '') break;
+    const pair = parsed?.name === 'get' ? pairLength(parsed.flags, below.slice(at)) : 0;
+    if (pair === 0 && !isOutput(line) && line.trim() !== '') break;
     at += Math.max(1, pair);
-    // Empty lines belong to it where more of it follows.
+    // Empty lines count only if more output follows.
     if (line.trim() !== '') length = at;
   }
   return length;
 }
 
-/** A key that was asked for, and its value. */
+/** Counts the lines (0 to 2) that are a requested key and its value. */
 function pairLength(flags: ParsedFlags, [line = '', value]: readonly string[]): number {
   const key = utf8Decode(flags.args[0] ?? '');
-  const isAsked = boolFlag(flags, GET.prefix) ? key !== '' && line.startsWith(key) : line === key;
-  if (!isAsked || /\s/.test(line) || isCommandLine(line)) return 0;
+  const isRequested = boolFlag(flags, GET.prefix) ? key !== '' && line.startsWith(key) : line === key;
+  if (!isRequested || /\s/.test(line) || isCommandLine(line)) return 0;
   const hasValue = !boolFlag(flags, GET.keysOnly) && value !== undefined && value !== '' && !isCommandLine(value);
   return hasValue ? 2 : 1;
 }

@@ -1,15 +1,15 @@
-/** How people call etcdctl and etcdutl: by their path, as root, with variables in front, inside a container. */
+/** Normalizes invocations of etcdctl and etcdutl: by path, through sudo, with variable assignments, or inside a container. */
 import type { TokenizedLine } from './tokenize.ts';
 
-/** Options of sudo that take the next word with them. */
+/** Options of sudo that take a value. */
 const SUDO_VALUES = /^-[ugpCrtTh]$/;
-const SETS = /^[A-Za-z_]\w*=/;
-/** Programs that run others in a container, and the words by which they do. */
-const CONTAINERS = /^(?:(?:docker|podman)(?:-compose)?|nerdctl|kubectl|crictl|ctr|oc|k3s|microk8s(?:\.kubectl)?|minikube)$/;
-const RUNS = /^(?:exec|run|rsh)$/;
+const ASSIGNMENT = /^[A-Za-z_]\w*=/;
+/** Container tools, and their subcommands that run a program. */
+const CONTAINER_TOOLS = /^(?:(?:docker|podman)(?:-compose)?|nerdctl|kubectl|crictl|ctr|oc|k3s|microk8s(?:\.kubectl)?|minikube)$/;
+const RUN_SUBCOMMANDS = /^(?:exec|run|rsh)$/;
 const SHELL = /^(?:[^=\s]*\/)?(?:ba|da|a|k|z)?sh$/;
 
-/** The same command without what starts it somewhere else, and without the folder in front of `etcdctl`. */
+/** Removes sudo and container wrappers from a command, and the directory from `etcdctl`. */
 export function calledPlainly({ assignments, words }: TokenizedLine): TokenizedLine {
   const { first, set } = commandIn(words);
   const [name = '', ...args] = words.slice(first);
@@ -19,39 +19,41 @@ export function calledPlainly({ assignments, words }: TokenizedLine): TokenizedL
   };
 }
 
-/** `etcdctl` or `etcdutl` for one of them, in whatever folder it lies; any other name as it is, a shell's in a container as `sh`. */
+/** Maps any path of etcdctl or etcdutl to its bare name, and ash or ksh to `sh`. Other names are unchanged. */
 export function plainName(name: string): string {
   const tool = /^(?:[^=]*\/)?(etcdctl|etcdutl)(?:\.exe)?$/.exec(name)?.[1];
   return tool ?? (/^(?:\/(?:usr\/)?bin\/)?[ak]sh$/.test(name) ? 'sh' : name);
 }
 
-/** True for `etcdctl`, in whatever folder it lies. */
+/** Whether a name is `etcdctl`, with or without a path. */
 export function isEtcdctl(name: string): boolean {
   return plainName(name) === 'etcdctl';
 }
 
 /**
- * Where the command stands behind `sudo -E`, and etcdctl, or a shell with a script, behind `docker exec NAME` and the like: here is one
- * machine, and everybody may do everything. `set` words in front of it set variables.
+ * Finds the real command after `sudo -E`, or etcdctl or `sh -c` after `docker exec NAME` and the like. The console has one machine
+ * and no permissions, so wrappers are skipped.
+ *
+ * @returns the index of the command, and the number of variable assignments directly before it
  */
 export function commandIn(words: readonly string[]): { readonly first: number; readonly set: number } {
   let first = 0;
   if (words[0] === 'sudo') {
     first = 1;
     while (words[first]?.startsWith('-')) first += SUDO_VALUES.test(words[first] ?? '') ? 2 : 1;
-    while (SETS.test(words[first] ?? '')) first++;
+    while (ASSIGNMENT.test(words[first] ?? '')) first++;
   }
-  if (CONTAINERS.test(words[first] ?? '')) {
-    const runs = words.findIndex((word, at) => at > first && RUNS.test(word));
-    const inside = words.findIndex((word, at) => at > runs && isCalled(word, words[at + 1]));
+  if (CONTAINER_TOOLS.test(words[first] ?? '')) {
+    const runs = words.findIndex((word, at) => at > first && RUN_SUBCOMMANDS.test(word));
+    const inside = words.findIndex((word, at) => at > runs && isWrappedCommand(word, words[at + 1]));
     if (runs > 0 && inside > 0) first = inside;
   }
   let set = 0;
-  while (set < first && SETS.test(words[first - set - 1] ?? '')) set++;
+  while (set < first && ASSIGNMENT.test(words[first - set - 1] ?? '')) set++;
   return { first, set };
 }
 
-function isCalled(word: string, next = ''): boolean {
+function isWrappedCommand(word: string, next = ''): boolean {
   return /^etcd[cu]tl$/.test(plainName(word)) || (SHELL.test(word) && /^-\w*c$/.test(next));
 }
 

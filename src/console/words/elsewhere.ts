@@ -1,10 +1,10 @@
-/** What people type that belongs to a real machine or to another etcdctl, and what is here for it. */
+/** Recognizes programs and files that exist only on a real host, and builds hints that point to the page's equivalent. */
 import type { Hint, ShownBy } from '../program/hint.ts';
 import { isEtcdctl } from './called.ts';
 import { todaysCommand } from './oldApi.ts';
 import { quoteWord } from './tokenize.ts';
 
-const NAMES: Readonly<Record<ShownBy, string>> = {
+const PROGRAMS_BY_FEATURE: Readonly<Record<ShownBy, string>> = {
   start:
     'etcd goreman docker docker-compose podman nerdctl kubectl helm systemctl service nohup supervisorctl minikube kind kubeadm',
   install: 'wget tar unzip apt apt-get yum dnf brew apk pacman dpkg rpm pip git go npm useradd groupadd chown install',
@@ -19,15 +19,17 @@ const NAMES: Readonly<Record<ShownBy, string>> = {
 };
 
 const PROGRAMS: ReadonlyMap<string, ShownBy> = new Map(
-  Object.entries(NAMES).flatMap(([shownBy, names]) => names.split(' ').map((name) => [name, shownBy as ShownBy] as const)), // its keys are those
+  Object.entries(PROGRAMS_BY_FEATURE).flatMap(([shownBy, names]) =>
+    names.split(' ').map((name) => [name, shownBy as ShownBy] as const),
+  ), // Object.entries widens the keys
 );
 
-/** Those whose next words say what they are to do with a process. */
+/** Process and container managers, whose subcommand decides the hint. */
 const MANAGERS = /^(?:systemctl|service|supervisorctl|docker|docker-compose|podman|nerdctl|kubectl)$/;
-const STOPS = /^(?:stop|kill|rm|restart|pause|down|delete|scale)$/;
-const TELLS = /^(?:status|logs?|describe)$/;
+const STOP_SUBCOMMANDS = /^(?:stop|kill|rm|restart|pause|down|delete|scale)$/;
+const STATUS_SUBCOMMANDS = /^(?:status|logs?|describe)$/;
 
-/** A file that a real machine has. */
+/** Paths of typical files on an etcd host. */
 const FILES: readonly (readonly [RegExp, ShownBy])[] = [
   [/(?:^|\/)nohup\.out$|\.log(?:\.\d+)?$|^\/var\/log\b/, 'log'],
   [
@@ -37,41 +39,41 @@ const FILES: readonly (readonly [RegExp, ShownBy])[] = [
   [/\.etcd(?:\/|$)|^\/var\/lib\b|^\/var\/etcd\b/, 'size'],
 ];
 
-/** Whether the first word of a line is a program of other machines, by its path or not: no shell here has it. */
+/** Whether a name or path is a program that exists only on a real host. */
 export function isElsewhere(name: string): boolean {
-  return PROGRAMS.has(baseOf(name));
+  return PROGRAMS.has(baseName(name));
 }
 
-/** A line for no shell: `./etcd`, and `set KEY VALUE` as etcdctl had it. */
+/** Whether a line must not go to the shell: a host program such as `./etcd`, or the v2 command `set KEY VALUE`. */
 export function isNoShells([name = '', ...args]: readonly string[]): boolean {
   return isElsewhere(name) || (name === 'set' && args.length > 1 && !/^[-+]/.test(args[0] ?? ''));
 }
 
-/** What a shell says of such a program. @param words of the whole command */
+/** Returns bash's error message for a host program, given all words of the command. */
 export function sayMissing([name = '', ...args]: readonly string[]): string {
-  // The shell has it itself, and no process of that number.
+  // `kill` is a builtin, so the error is that the process does not exist.
   if (name === 'kill') return `bash: kill: (${args.at(-1) ?? ''}) - No such process\n`;
   return `bash: ${name}: ${name.includes('/') ? 'No such file or directory' : 'command not found'}\n`;
 }
 
-/** @param words of the whole command */
+/** Returns the hint for a host program, given all words of the command. */
 export function hintForProgram([name = '', ...args]: readonly string[]): Hint {
-  const base = baseOf(name);
-  // `ssh HOST etcdctl …`: it is all here without the first part.
+  const base = baseName(name);
+  // `ssh HOST etcdctl …` works here without the wrapper.
   const at = args.findIndex(isEtcdctl);
   if (at >= 0) return { code: 'without', name: base, command: ['etcdctl', ...args.slice(at + 1).map(quoteWord)].join(' ') };
-  // `kubectl exec -it etcd-0 -- sh`: whoever is in there calls etcdctl next.
+  // `kubectl exec -it etcd-0 -- sh`: the user's next step would be to run etcdctl.
   if (MANAGERS.test(base) && args.includes('exec')) return { code: 'without', name: base, command: 'etcdctl' };
   if (MANAGERS.test(base)) {
-    if (args.some((arg) => TELLS.test(arg))) return { code: 'notHere', name, shownBy: 'log' };
-    if (args.some((arg) => STOPS.test(arg))) return { code: 'notHere', name, shownBy: 'stop' };
+    if (args.some((arg) => STATUS_SUBCOMMANDS.test(arg))) return { code: 'notHere', name, shownBy: 'log' };
+    if (args.some((arg) => STOP_SUBCOMMANDS.test(arg))) return { code: 'notHere', name, shownBy: 'stop' };
   }
   return { code: 'notHere', name, shownBy: PROGRAMS.get(base) };
 }
 
 /**
- * A program of the shell's that found nothing: a file that a real machine has, or a key, where the program was a command of old. At
- * its own name the old etcdctl had `ls`, `rm` and `mkdir` as well.
+ * Returns the hint for a shell program that found nothing. The user may have meant a file of a real host, or a key: the v2 etcdctl
+ * also had commands named `ls`, `rm` and `rmdir`.
  */
 export function hintForFailed(
   name: string,
@@ -81,14 +83,14 @@ export function hintForFailed(
   const isEmptyList = name === 'ls' && exitCode === 0 && stdout === '';
   if (exitCode === 0 && !isEmptyList) return undefined;
   for (const arg of args) {
-    const [, shownBy] = FILES.find(([form]) => form.test(arg)) ?? [];
-    // Two files that differ, or a word that is not in one, are no missing file.
+    const [, shownBy] = FILES.find(([pattern]) => pattern.test(arg)) ?? [];
+    // diff and grep also fail when the file exists, so check the message.
     if (shownBy !== undefined && (isEmptyList || /No such file/.test(stderr))) return { code: 'noFile', shownBy };
   }
   const today = /^(?:ls|rm|rmdir)$/.test(name) ? todaysCommand([name, ...args]) : undefined;
   return today === undefined ? undefined : { code: 'keysInstead', today };
 }
 
-function baseOf(name: string): string {
+function baseName(name: string): string {
   return name.slice(name.lastIndexOf('/') + 1);
 }

@@ -1,10 +1,10 @@
-/** Commands that go on until somebody interrupts them. */
+/** Detects etcdctl commands that run until they are interrupted. */
 import { utf8Encode } from '../../base/index.ts';
 import { boolFlag, parseFlags } from './flags.ts';
 import { commandName, findCommand, visibleFlags } from './resolve.ts';
 import { HELP_FLAG, LEASE_KEEP_ALIVE } from './table.ts';
 
-/** The name of such a command, or undefined for one that ends by itself. @param words behind `etcdctl` */
+/** Returns the command's name, or undefined if it exits by itself. @param words the arguments after `etcdctl` */
 export function endlessCommand(words: readonly string[]): string | undefined {
   const found = findCommand(words.map(utf8Encode));
   if (!found.ok) return undefined;

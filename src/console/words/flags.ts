@@ -1,10 +1,10 @@
-/** Flags as etcdctl's libraries read them (github.com/spf13/pflag): names, values, errors to the letter. */
+/** Parses flags as github.com/spf13/pflag does, with identical error messages. */
 import { type Bytes, fail, ok, parseGoDuration, type Result, unreachable } from '../../base/index.ts';
 import { formatGoDuration, goQuote, goQuoteByte, parseGoBool, parseGoInt, parseGoUint } from './goText.ts';
 
 export type FlagKind = 'bool' | 'string' | 'int' | 'uint' | 'duration' | 'list';
 
-/** One flag; `initial` as help shows it (without quotes or brackets). */
+/** A flag definition. `initial` is the default as help shows it, without quotes or brackets. */
 export interface FlagSpec {
   readonly name: string;
   readonly shorthand: string | undefined;
@@ -14,16 +14,16 @@ export interface FlagSpec {
 
 /** Values by flag name, for those that were set. */
 export interface ParsedFlags {
-  /** Raw texts, checked; a list flag's elements are in `lists`. */
+  /** Validated raw values. The elements of list flags are in `lists`. */
   readonly values: ReadonlyMap<string, Bytes>;
   readonly lists: ReadonlyMap<string, readonly Bytes[]>;
-  /** Flags that a variable gave a text which says nothing of their kind: they have a value, but count as not set. */
+  /** Flags whose environment variable could not be parsed. They have a value but count as not set. */
   readonly unread: ReadonlySet<string>;
-  /** What is left: the arguments. */
+  /** The positional arguments. */
   readonly args: readonly Bytes[];
 }
 
-/** Why flags could not be read, in the words of pflag; `unknown` where it is the flag itself. */
+/** A pflag error message. `unknown` is set if the flag itself is unknown. */
 export interface FlagError {
   readonly text: Bytes;
   readonly unknown: Bytes | undefined;
@@ -36,15 +36,15 @@ export const uint = (name: string, initial = '0'): FlagSpec => ({ name, shorthan
 export const duration = (name: string, initial: string): FlagSpec => ({ name, shorthand: undefined, kind: 'duration', initial });
 export const list = (name: string, initial: string): FlagSpec => ({ name, shorthand: undefined, kind: 'list', initial });
 
-/** What pflag says where help is asked for and no flag has that name. */
+/** pflag's error when help is requested but no flag has that name. */
 const HELP = 'pflag: help requested';
 
-/** Reads flags wherever they stand; `--` ends them. The first error ends everything. */
+/** Parses flags in any position up to `--`, stopping at the first error. */
 export function parseFlags(specs: readonly FlagSpec[], words: readonly Bytes[]): Result<ParsedFlags, FlagError> {
   const values = new Map<string, Bytes>();
   const lists = new Map<string, readonly Bytes[]>();
   const args: Bytes[] = [];
-  const wrong = (message: Bytes, unknown?: Bytes) => fail({ text: message, unknown });
+  const failWith = (message: Bytes, unknown?: Bytes) => fail({ text: message, unknown });
 
   for (let i = 0; i < words.length; i++) {
     const word = words[i] ?? '';
@@ -58,26 +58,26 @@ export function parseFlags(specs: readonly FlagSpec[], words: readonly Bytes[]):
     }
     if (word.startsWith('--')) {
       const body = word.slice(2);
-      if (body.startsWith('-') || body.startsWith('=')) return wrong(`bad flag syntax: ${word}`);
+      if (body.startsWith('-') || body.startsWith('=')) return failWith(`bad flag syntax: ${word}`);
       const equals = body.indexOf('=');
       const name = equals < 0 ? body : body.slice(0, equals);
       const spec = specs.find((one) => one.name === name);
-      if (spec === undefined) return name === 'help' ? wrong(HELP) : wrong(`unknown flag: --${name}`, `--${name}`);
+      if (spec === undefined) return name === 'help' ? failWith(HELP) : failWith(`unknown flag: --${name}`, `--${name}`);
       let value = equals < 0 ? undefined : body.slice(equals + 1);
       if (value === undefined && spec.kind === 'bool') value = 'true';
       if (value === undefined) {
         value = words[++i];
-        if (value === undefined) return wrong(`flag needs an argument: ${word}`);
+        if (value === undefined) return failWith(`flag needs an argument: ${word}`);
       }
-      const fault = setFlag(spec, value, values, lists);
-      if (fault !== undefined) return wrong(fault);
+      const error = setFlag(spec, value, values, lists);
+      if (error !== undefined) return failWith(error);
       continue;
     }
     for (let letters = word.slice(1); letters !== ''; ) {
       const spec = specs.find((one) => one.shorthand === letters.charAt(0));
       if (spec === undefined) {
-        if (letters.startsWith('h')) return wrong(HELP);
-        return wrong(`unknown shorthand flag: ${goQuoteByte(letters)} in -${letters}`, `-${letters}`);
+        if (letters.startsWith('h')) return failWith(HELP);
+        return failWith(`unknown shorthand flag: ${goQuoteByte(letters)} in -${letters}`, `-${letters}`);
       }
       let value: Bytes | undefined;
       let rest = letters.slice(1);
@@ -90,10 +90,10 @@ export function parseFlags(specs: readonly FlagSpec[], words: readonly Bytes[]):
         rest = '';
       } else {
         value = words[++i];
-        if (value === undefined) return wrong(`flag needs an argument: ${goQuoteByte(letters)} in -${letters}`);
+        if (value === undefined) return failWith(`flag needs an argument: ${goQuoteByte(letters)} in -${letters}`);
       }
-      const fault = setFlag(spec, value, values, lists);
-      if (fault !== undefined) return wrong(fault);
+      const error = setFlag(spec, value, values, lists);
+      if (error !== undefined) return failWith(error);
       letters = rest;
     }
   }
@@ -117,7 +117,7 @@ export function bigFlag(flags: ParsedFlags, spec: FlagSpec): bigint {
   return value.ok ? value.value : 0n; // values are checked when they are set
 }
 
-/** An integer flag's value, cut to the safe integers: no revision or count of ours is beyond them. */
+/** An integer flag's value, clamped to the safe integer range, which no revision or count exceeds. */
 export function intFlag(flags: ParsedFlags, spec: FlagSpec): number {
   const value = bigFlag(flags, spec);
   const limit = BigInt(Number.MAX_SAFE_INTEGER);
@@ -130,7 +130,7 @@ export function durationFlag(flags: ParsedFlags, spec: FlagSpec): number {
   return value.ok ? value.value : 0; // values are checked when they are set
 }
 
-/** A flag's value as pflag shows it: numbers, durations and bools in Go's own form. A list shows itself. */
+/** Formats a flag's value as pflag does: numbers, durations and booleans in Go's notation, strings and lists as given. */
 export function showFlag(flags: ParsedFlags, spec: FlagSpec): Bytes {
   switch (spec.kind) {
     case 'bool':
@@ -148,7 +148,7 @@ export function showFlag(flags: ParsedFlags, spec: FlagSpec): Bytes {
   }
 }
 
-/** The text that a value fails with, in the words of strconv, time or encoding/csv; undefined when it is fine. */
+/** Returns the error of strconv, time or encoding/csv for an invalid value; undefined if the value is valid. */
 export function valueFault(kind: FlagKind, value: Bytes): Bytes | undefined {
   switch (kind) {
     case 'string':
@@ -176,7 +176,7 @@ export function valueFault(kind: FlagKind, value: Bytes): Bytes | undefined {
   }
 }
 
-/** Elements of a list flag's value: one line of comma-separated values. */
+/** Splits a list flag's value, which is one line of CSV. */
 export function splitList(value: Bytes): Result<Bytes[], Bytes> {
   if (value === '') return ok([]);
   const line = value.split('\n')[0] ?? '';
@@ -211,10 +211,10 @@ function setFlag(
   values: Map<string, Bytes>,
   lists: Map<string, readonly Bytes[]>,
 ): Bytes | undefined {
-  const fault = valueFault(spec.kind, value);
-  if (fault !== undefined) {
+  const error = valueFault(spec.kind, value);
+  if (error !== undefined) {
     const name = spec.shorthand === undefined ? `--${spec.name}` : `-${spec.shorthand}, --${spec.name}`;
-    return `invalid argument ${goQuote(value)} for ${goQuote(name)} flag: ${fault}`;
+    return `invalid argument ${goQuote(value)} for ${goQuote(name)} flag: ${error}`;
   }
   values.set(spec.name, value);
   if (spec.kind === 'list') {
@@ -224,7 +224,7 @@ function setFlag(
   return undefined;
 }
 
-/** The variable that sets a flag where the line does not. */
+/** Returns the environment variable that sets a flag which the command line omits. */
 export function variableOf(flag: string): string {
   return `ETCDCTL_${flag.toUpperCase().replaceAll('-', '_')}`;
 }

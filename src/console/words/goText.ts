@@ -1,4 +1,4 @@
-/** Texts as Go's standard library writes and reads them: what etcdctl prints around our data. All over {@link Bytes}. */
+/** Formats and parses strings, numbers and durations as Go's standard library does, on {@link Bytes}. */
 import {
   type Bytes,
   decodeRune,
@@ -11,7 +11,7 @@ import {
   utf8Encode,
 } from '../../base/index.ts';
 
-/** `%q` of a string: in double quotes, printable Unicode literal, control characters and invalid bytes escaped. Go strconv.Quote. */
+/** `%q` of a string (strconv.Quote): printable Unicode is kept, control characters and invalid bytes are escaped. */
 export function goQuote(text: Bytes): Bytes {
   return quoteGoBytes(text);
 }
@@ -31,7 +31,7 @@ export function goBackquote(text: Bytes): Bytes {
   return `\`${text}\``;
 }
 
-/** Why a number was not read, in strconv's words. */
+/** The error messages of strconv. */
 export type NumberFault = 'invalid syntax' | 'value out of range';
 
 /**
@@ -46,7 +46,7 @@ export function parseGoInt(text: Bytes, base: 0 | 10 | 16): Result<bigint, Numbe
   return value >= -(1n << 63n) && value < 1n << 63n ? ok(value) : fail('value out of range');
 }
 
-/** An unsigned 64-bit integer as strconv.ParseUint reads it: no sign. @param base as of {@link parseGoInt} */
+/** An unsigned 64-bit integer as strconv.ParseUint reads it: no sign. @param base as in {@link parseGoInt} */
 export function parseGoUint(text: Bytes, base: 0 | 10 | 16): Result<bigint, NumberFault> {
   const digits = readDigits(text, base);
   if (digits === undefined) return fail('invalid syntax');
@@ -67,9 +67,9 @@ export function formatGoDuration(micros: number): Bytes {
 }
 
 /**
- * A quoted string at the start of a text, as fmt.Sscanf reads `%q`: in double quotes with Go's escapes, or in backquotes.
+ * Reads a quoted string at the start of a text, like `%q` in fmt.Sscanf: in double quotes with Go's escapes, or in backquotes.
  *
- * @returns the string and what follows it; undefined where there is none
+ * @returns the string and the remaining text; undefined if the text does not start with a quoted string
  */
 export function readGoQuoted(text: Bytes): { readonly value: Bytes; readonly rest: Bytes } | undefined {
   const raw = /^`([^`]*)`/.exec(text);
@@ -87,7 +87,7 @@ export function hexBytes(bytes: Bytes): string {
   return out;
 }
 
-/** Digits as BigInt reads them; undefined where they are none. */
+/** Normalizes digits to a form that BigInt accepts; undefined if they are invalid. */
 function readDigits(text: Bytes, base: 0 | 10 | 16): string | undefined {
   if (base === 16) return /^[0-9a-fA-F]+$/.test(text) ? `0x${text}` : undefined;
   if (base === 10) return /^[0-9]+$/.test(text) ? text : undefined;
@@ -114,7 +114,7 @@ const UNESCAPES: Readonly<Record<string, string>> = {
   '"': '"',
 };
 
-/** What stands between double quotes in Go; undefined where an escape is none of Go's. */
+/** Unescapes the contents of a double-quoted Go string; undefined on an invalid escape. */
 function unescapeGo(text: Bytes): Bytes | undefined {
   let out = '';
   for (let i = 0; i < text.length; ) {
@@ -148,12 +148,11 @@ function unescapeGo(text: Bytes): Bytes | undefined {
   return out;
 }
 
-/** Go's `%.0f`: 20.5 is 20, where toFixed says 21. */
 function hex(value: number, digits: number): string {
   return value.toString(16).padStart(digits, '0');
 }
 
-/** A lease's id as %016x: it is a signed number to Go. */
+/** Formats a lease ID with `%016x`. Go treats it as a signed integer. */
 export function signedHex(id: Id64): Bytes {
   const value = BigInt.asIntN(64, BigInt(`0x${id}`));
   return value < 0n ? `-${(-value).toString(16).padStart(15, '0')}` : id;

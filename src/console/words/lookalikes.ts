@@ -1,29 +1,29 @@
-/** Characters that look like those of a command line and are others: editors, web pages and input methods put them there. */
+/** Detects characters that resemble shell syntax, such as curly quotes and dashes from editors, web pages and input methods. */
 import { withoutQuotes } from './expansions.ts';
 
 export interface Lookalike {
-  /** As it stands in the line; what cannot be seen by its number, as `U+00A0`. */
+  /** The character as typed, or its code point (`U+00A0`) if it is invisible. */
   readonly found: string;
-  /** What a shell would take; a blank is a blank. */
+  /** The ASCII equivalent. */
   readonly meant: string;
 }
 
 const DOUBLE = '“”„‟〝〞＂';
 const SINGLE = '‘’‚‛＇';
 const DASHES = '‐‑‒–—―−－';
-/** At the beginning of a word, or at the end of one; an apostrophe inside is one. */
+/** A typographic quote at the start or end of a word. One inside a word is an apostrophe. */
 const QUOTE = new RegExp(`(?:^|[\\s=(,])([${DOUBLE}${SINGLE}])|([${DOUBLE}])(?=$|[\\s),])`);
-/** What stands before the name of a flag. */
+/** A typographic dash before a flag name. */
 const FLAG = new RegExp(`(?:^|\\s)(-?[${DASHES}][${DASHES}-]*)([A-Za-z][\\w-]*)`);
-/** Blanks to the eye. Those of no width that join signs into one are left alone. */
+/** Unicode spaces, except the zero-width joiners. */
 const SPACE = /[\u00a0\u1680\u2000-\u200b\u202f\u205f\u2060\u3000\ufeff]/;
-/** ASCII of an input method that is set to full width. */
-const FULL = /[\uff01-\uff5e]/;
-const FULL_FROM_ASCII = 0xfee0;
-/** Whoever writes Chinese, Japanese or Korean means these characters. */
+/** Full-width forms of ASCII characters. */
+const FULL_WIDTH = /[\uff01-\uff5e]/;
+const FULL_WIDTH_OFFSET = 0xfee0;
+/** In Chinese, Japanese or Korean words, full-width characters are intentional. */
 const CJK = /[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Hangul}]/u;
 
-/** The first character in a line that was probably meant to be another; what stands in quotes means itself. */
+/** Returns the first character outside quotes that was probably meant to be its ASCII lookalike. */
 export function lookalikeIn(line: string): Lookalike | undefined {
   const plain = withoutQuotes(line);
   const quote = QUOTE.exec(plain);
@@ -35,13 +35,13 @@ export function lookalikeIn(line: string): Lookalike | undefined {
     if (CJK.test(word)) continue;
     const [space] = SPACE.exec(word) ?? [];
     if (space !== undefined) return { found: `U+${space.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')}`, meant: ' ' };
-    const [full] = FULL.exec(word) ?? [];
-    if (full !== undefined) return { found: full, meant: String.fromCharCode(full.charCodeAt(0) - FULL_FROM_ASCII) };
+    const [full] = FULL_WIDTH.exec(word) ?? [];
+    if (full !== undefined) return { found: full, meant: String.fromCharCode(full.charCodeAt(0) - FULL_WIDTH_OFFSET) };
   }
   return undefined;
 }
 
-/** Signs as the source of a web page has them. */
+/** HTML entities, as copied from the source of a web page. */
 const ENTITIES: Readonly<Record<string, string>> = {
   '&amp;': '&',
   '&lt;': '<',
@@ -51,7 +51,7 @@ const ENTITIES: Readonly<Record<string, string>> = {
   '&#39;': "'",
 };
 
-/** The first of these, outside quotes and above what is written behind `<<`, with its line from 1. */
+/** Returns the first HTML entity outside quotes and before any here-document, with its 1-based line number. */
 export function entityIn(text: string): (Lookalike & { readonly line: number }) | undefined {
   const plain = withoutQuotes(text).replace(/(<<.*\n)[\s\S]*/, '$1');
   const found = /&(?:amp|lt|gt|quot|apos|#39);/.exec(plain);

@@ -1,8 +1,8 @@
-/** Commands and flags of etcdctl for the API of version 2, and those that version 3 has lost since: the same in words of today. */
+/** Maps etcdctl's v2 commands and flags, and those since removed from v3, to their current equivalents. */
 import { GLOBAL } from './table.ts';
 import { quoteWord } from './tokenize.ts';
 
-/** Today's words for an old command. @returns undefined: it is none; '': nothing does that any more */
+/** Returns the current equivalent of a legacy command: '' if there is none, undefined if the command is not a legacy one. */
 export function todaysCommand(words: readonly string[]): string | undefined {
   const [name = '', ...rest] = words;
   const args = rest.filter((arg) => !/^-./.test(arg)).map(quoteWord);
@@ -40,7 +40,7 @@ export function todaysCommand(words: readonly string[]): string | undefined {
   }
 }
 
-/** Flags by their names of old. */
+/** Current equivalents by legacy flag name; '' if there is none. */
 const FLAGS: Readonly<Record<string, string>> = {
   '--recursive': '--prefix',
   '-r': '--prefix',
@@ -69,16 +69,16 @@ const FLAGS: Readonly<Record<string, string>> = {
   '--forever': '',
 };
 
-/** Today's name of an old flag. @returns as {@link todaysCommand} */
+/** Returns the current equivalent of a legacy flag, with the conventions of {@link replacementCommand}. */
 export function todaysFlag(typed: string): string | undefined {
   const name = typed.replace(/=[\s\S]*$/, '');
   return Object.hasOwn(FLAGS, name) ? FLAGS[name] : undefined;
 }
 
 /**
- * `snapshot restore` and `snapshot status`, which etcdctl had until 3.5, for etcdutl: the same words without what is said of members.
+ * Rewrites `snapshot restore` and `snapshot status`, which etcdctl had until 3.5, for etcdutl, dropping the connection flags.
  *
- * @param words behind `etcdctl`, `snapshot` among them
+ * @param words the arguments after `etcdctl`, including `snapshot`
  */
 export function forEtcdutl(words: readonly string[]): { readonly command: string; readonly today: string } | undefined {
   const kept: string[] = [];

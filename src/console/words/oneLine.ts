@@ -1,13 +1,13 @@
-/** A command of several lines where there is room for one: a field and a terminal's line would drop a newline, or break at it. */
+/** Shows a multi-line command in a single-line field or terminal row, which would drop newlines or break at them. */
 
-/** Stands for a newline. */
+/** The symbol that replaces a newline. */
 const NEWLINE = '⏎';
 
 export function inOneLine(text: string): string {
   return text.replaceAll('\n', NEWLINE);
 }
 
-/** What {@link inOneLine} was made of. */
+/** The inverse of {@link encodeNewlines}. */
 export function inLines(text: string): string {
   return text.replaceAll(NEWLINE, '\n');
 }

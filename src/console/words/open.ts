@@ -1,5 +1,5 @@
-/** Whether a text may go on in the next line, as far as that can be told without a shell. */
-/** Words that begin something, each with the one that ends it. */
+/** A quick check, without loading the shell, for whether a command may continue on the next line. */
+/** Opening keywords, each with its closing keyword. */
 const PAIRS = [
   [/^(?:for|while|until|select)$/, /^done$/],
   [/^if$/, /^fi$/],
@@ -7,25 +7,25 @@ const PAIRS = [
   [/^\{$/, /^\}$/],
 ] as const;
 
-/** What belongs together, in the order in which it begins: nothing in it begins anything else. */
+/** Escapes, closed quotes and comments, matched left to right. Their contents cannot open anything. */
 const CLOSED = /\\[\s\S]|'[^']*'|"(?:[^"\\]|\\[\s\S])*"|`(?:[^`\\]|\\[\s\S])*`|(?<=^|\s)#.*/gm;
 
-/** Never false for one that does: only a shell can tell the rest. */
+/** Returns true for every incomplete text, and for some complete ones that only the shell can decide. */
 export function mayGoOn(text: string): boolean {
   const plain = text.replace(CLOSED, (found) => (found === '\\\n' || found.startsWith('#') ? ' ' : '_'));
-  return /["'`\\]|<<|(?:\||&&|\(\))\s*$/.test(plain) || count(plain, /\(/g) > count(plain, /\)/g) || beginsMore(plain);
+  return /["'`\\]|<<|(?:\||&&|\(\))\s*$/.test(plain) || count(plain, /\(/g) > count(plain, /\)/g) || hasUnclosedBlock(plain);
 }
 
-/** The quote that a text ends in: whoever wrote `it's` may not have meant one. */
+/** Returns the quote that is still open at the end of a text, e.g. after an apostrophe in `it's`. */
 export function openQuoteIn(text: string): string | undefined {
   return /["'`]/.exec(text.replace(CLOSED, '_'))?.[0];
 }
 
-/** Something begins more often than it ends. */
-function beginsMore(text: string): boolean {
+/** Whether an opening keyword occurs more often than its closing keyword. */
+function hasUnclosedBlock(text: string): boolean {
   const words = text.split(/[\s;&|()]+/);
-  const often = (form: RegExp) => words.filter((word) => form.test(word)).length;
-  return PAIRS.some(([begin, end]) => often(begin) > often(end));
+  const occurrences = (pattern: RegExp) => words.filter((word) => pattern.test(word)).length;
+  return PAIRS.some(([begin, end]) => occurrences(begin) > occurrences(end));
 }
 
 function count(text: string, sign: RegExp): number {

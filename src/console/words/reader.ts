@@ -1,19 +1,21 @@
-/** Commands that read what is typed, and which of the lines below them in a paste are theirs. */
+/**
+ * Decides which pasted lines below a command are its standard input: `txn` blocks, `put` values, `watch -i` lines and passwords.
+ */
 import { boolFlag, textFlag } from './flags.ts';
 import { GLOBAL, HELP_FLAG, PUT, USER_ADD, USER_PASSWD, WATCH } from './table.ts';
 import { callsEtcdctl, isCommandLine, readEtcdctl } from './typed.ts';
 
-/** What a command reads of the lines below it. */
+/** The pasted lines that a command reads. */
 export interface Reading {
-  /** So many lines are no commands. */
+  /** The number of lines consumed, which are not commands. */
   readonly count: number;
-  /** What it is given: the same lines, without what was printed between them. */
+  /** The input for the command: the consumed lines without copied prompts. */
   readonly lines: readonly string[];
-  /** Passwords: nobody is to see them. */
+  /** The lines are passwords and must not be echoed. */
   readonly isSecret: boolean;
-  /** On a screen they can be told from what was printed. */
+  /** In a copied session, these lines can be distinguished from output. */
   readonly isTold: boolean;
-  /** What follows is a command and not read, though more was wanted. */
+  /** The command expects more input, but the next line is a command and must not be consumed. */
   readonly isShort?: boolean;
 }
 
@@ -22,11 +24,11 @@ const NOTHING: Reading = { count: 0, lines: [], isSecret: false, isTold: false }
 /** What `txn -i` prints in front of each block. */
 const HEADING = /^(?:compares|(?:success|failure) requests \([^)]*\)):\s*$/;
 
-/** @param line a whole command @param linesBelow those that were pasted behind it */
+/** @param line a complete command @param linesBelow returns the lines pasted after it */
 export function readingOf(line: string, linesBelow: () => readonly string[]): Reading {
-  const called = readEtcdctl(line, () => 'x');
-  if (called === undefined || boolFlag(called.flags, HELP_FLAG)) return NOTHING;
-  const { name, path, flags } = called;
+  const command = readEtcdctl(line, () => 'x');
+  if (command === undefined || boolFlag(command.flags, HELP_FLAG)) return NOTHING;
+  const { name, path, flags } = command;
   const { args } = flags;
   const user = textFlag(flags, GLOBAL.user);
   const login = user !== '' && !user.includes(':') && textFlag(flags, GLOBAL.password) === '' ? 1 : 0;
@@ -34,24 +36,24 @@ export function readingOf(line: string, linesBelow: () => readonly string[]): Re
     case 'txn':
       return args.length === 0 ? readBlocks(linesBelow()) : NOTHING;
     case 'put':
-      return args.length === 1 && !boolFlag(flags, PUT.ignoreValue) ? upToCommand(linesBelow()) : secret(linesBelow, login);
+      return args.length === 1 && !boolFlag(flags, PUT.ignoreValue) ? upToCommand(linesBelow()) : readPasswords(linesBelow, login);
     case 'watch':
-      return boolFlag(flags, WATCH.interactive) ? all(linesBelow()) : secret(linesBelow, login);
+      return boolFlag(flags, WATCH.interactive) ? readAll(linesBelow()) : readPasswords(linesBelow, login);
     case 'user add': {
-      const isAsked =
+      const promptsForPassword =
         !boolFlag(flags, USER_ADD.noPassword) &&
         textFlag(flags, USER_ADD.newUserPassword) === '' &&
         args[0]?.includes(':') === false;
-      return secret(linesBelow, login + (isAsked ? (boolFlag(flags, USER_ADD.interactive) ? 2 : 1) : 0));
+      return readPasswords(linesBelow, login + (promptsForPassword ? (boolFlag(flags, USER_ADD.interactive) ? 2 : 1) : 0));
     }
     case 'user passwd':
-      return secret(linesBelow, login + (boolFlag(flags, USER_PASSWD.interactive) ? 2 : 1));
+      return readPasswords(linesBelow, login + (boolFlag(flags, USER_PASSWD.interactive) ? 2 : 1));
     default:
-      return path.length > 1 && path.at(-1)?.children.length === 0 ? secret(linesBelow, login) : NOTHING;
+      return path.length > 1 && path.at(-1)?.children.length === 0 ? readPasswords(linesBelow, login) : NOTHING;
   }
 }
 
-/** Up to the third empty line. Headings show that it was copied from a screen, where an empty line may stand above them. */
+/** Reads up to the third empty line. Headings mean that the text was copied from a terminal; empty lines may precede the first. */
 function readBlocks(below: readonly string[]): Reading {
   const heading = below.findIndex((line) => HEADING.test(line));
   const isCopied = heading >= 0 && below.slice(0, heading).every((line) => line.trim() === '');
@@ -66,17 +68,17 @@ function readBlocks(below: readonly string[]): Reading {
   return { count, lines, isSecret: false, isTold: true };
 }
 
-function all(lines: readonly string[]): Reading {
+function readAll(lines: readonly string[]): Reading {
   return { count: lines.length, lines, isSecret: false, isTold: false };
 }
 
-/** A script's next command is no value, and no password: it would be gone, and nobody would have noticed. */
+/** Reads up to the next etcdctl command, which would otherwise be silently consumed as a value. */
 function upToCommand(lines: readonly string[]): Reading {
   const end = lines.findIndex(callsEtcdctl);
-  return end < 0 ? all(lines) : { ...all(lines.slice(0, end)), isShort: true };
+  return end < 0 ? readAll(lines) : { ...readAll(lines.slice(0, end)), isShort: true };
 }
 
-function secret(linesBelow: () => readonly string[], count: number): Reading {
+function readPasswords(linesBelow: () => readonly string[], count: number): Reading {
   if (count === 0) return NOTHING;
   const below = linesBelow();
   const end = below.findIndex((line) => line.trim() === '' || isCommandLine(line));

@@ -1,4 +1,4 @@
-/** From words to a command, as etcdctl's command library does it (github.com/spf13/cobra, with prefix matching on). */
+/** Resolves arguments to a command in the table, as github.com/spf13/cobra does with prefix matching enabled. */
 import { type Bytes, editDistance, fail, ok, type Result } from '../../base/index.ts';
 import type { FlagSpec } from './flags.ts';
 import { type CommandSpec, ROOT } from './table.ts';
@@ -17,14 +17,14 @@ export interface UnknownCommand {
 }
 
 /**
- * Finds the deepest command that the words name. Flags may stand anywhere; one that is not known yet and has no `=` takes
- * the next word with it, so that `--prefix get foo` asks for a command `foo`.
+ * Finds the deepest command that the words name. Flags may appear anywhere. A flag without `=` that is not known yet consumes the
+ * next word, so `--prefix get foo` looks for a command `foo`.
  */
 export function findCommand(words: readonly Bytes[]): Result<FoundCommand, UnknownCommand> {
   return findCommandBelow(ROOT, words);
 }
 
-/** As {@link findCommand}, in another tree. */
+/** Like {@link findCommand}, with a different root. */
 export function findCommandBelow(root: CommandSpec, words: readonly Bytes[]): Result<FoundCommand, UnknownCommand> {
   const path: CommandSpec[] = [root];
   let rest = words;
@@ -57,7 +57,7 @@ export function commandName(path: readonly CommandSpec[]): string {
     .join(' ');
 }
 
-/** The nearest of some names, at most two edits away. */
+/** Returns the closest name within an edit distance of two. */
 export function nearest(typed: string, names: readonly string[]): string | undefined {
   let best: string | undefined;
   let least = 3;
@@ -85,7 +85,7 @@ function suggestionsFor(typed: Bytes): string[] {
     .filter((name) => name !== 'help' && (editDistance(lower, name) <= 2 || name.startsWith(lower)));
 }
 
-/** Words that are neither flags nor taken along by one. */
+/** Returns the words that are neither flags nor flag values. */
 function withoutFlags(words: readonly Bytes[], specs: readonly FlagSpec[]): Bytes[] {
   const names: Bytes[] = [];
   for (let i = 0; i < words.length; i++) {

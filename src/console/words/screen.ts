@@ -1,23 +1,23 @@
 /**
- * A session as it stands on a screen, in a tutorial or in an issue: prompts in front of what was typed, what was printed between. Which
- * lines were typed is all that counts of it.
+ * Parses a terminal session copied from a screen, tutorial or issue: finds the prompts, and separates the typed commands from the
+ * output between them.
  */
 import { callsEtcdctl } from './typed.ts';
 
-/** What was typed behind one prompt. */
+/** The text typed at one prompt. */
 export interface ScreenLine {
   readonly text: string;
-  /** Its number on the screen, from 1. */
+  /** The 1-based line number in the paste. */
   readonly line: number;
-  /** The prompt is one of Windows. */
+  /** The prompt is that of cmd or PowerShell. */
   readonly isOfWindows: boolean;
-  /** Lines up to the next prompt: what was printed, unless `text` goes on in them. */
+  /** The lines up to the next prompt: output, or continuation lines of `text`. */
   readonly below: readonly string[];
 }
 
 /**
- * Prompts that nobody takes for anything else: `root@ubuntu:/opt/etcd# `, `[me@host ~]$ `, `me@mac ~ % `, `/ # `, `bash-5.1$ `, and this
- * console's own `n1 $ `. Brackets, and the folder of another system (`C:\etcd>`), need no blank behind them.
+ * Unambiguous prompts: `root@ubuntu:/opt/etcd# `, `[me@host ~]$ `, `me@mac ~ % `, `/ # `, `bash-5.1$ `, and this console's `n1 $ `.
+ * Bracketed prompts and Windows prompts (`C:\etcd>`) need no trailing space.
  */
 const PROMPTS = [
   /^(?:\([\w.-]+\) ?)?(?:[\w.-]+@[\w.-]+(?:[: ][^#$%>]*)?|(?:[\w.-]+:)?[~/][^\s#$%>]*|(?:ba|z|da|k)?sh-[\d.]+|n\d+) ?[#$%>](?: +|$)/,
@@ -26,16 +26,16 @@ const PROMPTS = [
   /^PS [~/][^>"'|&]*> */,
 ];
 const WINDOWS = /^(?:PS |[A-Za-z]:\\)/;
-/** `$ `, and what themes print: `~/etcd main ❯ `, `➜  etcd git:(main) ✗ `. */
-const BARE = [/^[$%λ»](?: +|$)/, /^[^❯"'|&;=]*❯+(?: +|$)/, /^➜ +[^\s]+(?: git:\([^)]*\))?(?: ✗)?(?: +|$)/];
-/** Signs that mean something to a shell as well: a comment, and a file to write. */
-const DOUBTFUL = [/^#(?: +|$)/, /^>(?: +|$)/];
-/** What shells print in front of a line that goes on. */
-const GOES_ON = /^(?:(?:[db]?quote|heredoc|pipe|for|while|until|if|then|else|case|function|cmdand|cmdor|subsh) ?)*> ?/;
+/** `$ `, and the prompts of shell themes: `~/etcd main ❯ `, `➜  etcd git:(main) ✗ `. */
+const BARE_PROMPTS = [/^[$%λ»](?: +|$)/, /^[^❯"'|&;=]*❯+(?: +|$)/, /^➜ +[^\s]+(?: git:\([^)]*\))?(?: ✗)?(?: +|$)/];
+/** Prompts that are also shell syntax: `#` starts a comment and `>` a redirection. */
+const AMBIGUOUS_PROMPTS = [/^#(?: +|$)/, /^>(?: +|$)/];
+/** Continuation prompts of bash and zsh. */
+const CONTINUATION_PROMPT = /^(?:(?:[db]?quote|heredoc|pipe|for|while|until|if|then|else|case|function|cmdand|cmdor|subsh) ?)*> ?/;
 
-/** The lines that were typed, or undefined where no prompt says so. */
+/** Returns the typed lines, or undefined if the text has no prompts. */
 export function readScreen(lines: readonly string[]): ScreenLine[] | undefined {
-  // A page may have it further in.
+  // Text copied from a web page may be indented.
   const margin = /^[ \t]*/.exec(lines.find((line) => line.trim() !== '') ?? '')?.[0] ?? '';
   const screen = lines.map((line) => (line.startsWith(margin) ? line.slice(margin.length) : line));
   const prompt = promptOf(screen);
@@ -50,27 +50,27 @@ export function readScreen(lines: readonly string[]): ScreenLine[] | undefined {
   return typed;
 }
 
-/** A line that another one goes on in, without what the shell printed in front of it. */
+/** Removes the continuation prompt from a line. */
 export function withoutSign(line: string): string {
-  return line.replace(GOES_ON, '');
+  return line.replace(CONTINUATION_PROMPT, '');
 }
 
-/** A page's source has its lines between ``` and ```: those are empty then, so that every other keeps its number. */
+/** Blanks out Markdown code fences, so that the other lines keep their numbers. */
 export function withoutFences(lines: readonly string[]): readonly string[] {
   const isFenced = /^\s*```/.test(lines.find((line) => line.trim() !== '') ?? '');
   return isFenced ? lines.map((line) => (/^\s*```\w*\s*$/.test(line) ? '' : line)) : lines;
 }
 
-/** Tells the length of the prompt that a line begins with; undefined: it begins with none. */
+/** Detects the paste's prompt style. The returned function gives the length of a line's prompt, or undefined if it has none. */
 function promptOf(lines: readonly string[]): ((line: string) => number | undefined) | undefined {
-  const lengthOf = (line: string, signs: readonly RegExp[]) =>
-    signs.map((sign) => sign.exec(line)?.[0].length).find((length) => length);
-  // A tutorial may say in a comment what comes next.
+  const lengthOf = (line: string, patterns: readonly RegExp[]) =>
+    patterns.map((sign) => sign.exec(line)?.[0].length).find((length) => length);
+  // Skip leading comments, which tutorials use to introduce a command.
   const first = lines.find((line) => line.trim() !== '' && !/^#(?: |$)/.test(line));
-  const signs = [...PROMPTS, ...BARE];
-  if (first !== undefined && lengthOf(first, signs) !== undefined) return (line) => lengthOf(line, signs);
-  // Such a sign is a prompt where etcdctl is called behind it and nowhere else.
+  const patterns = [...PROMPTS, ...BARE_PROMPTS];
+  if (first !== undefined && lengthOf(first, patterns) !== undefined) return (line) => lengthOf(line, patterns);
+  // `#` or `>` is a prompt only if etcdctl is called after it and never without it.
   if (lines.some(callsEtcdctl)) return undefined;
-  const sign = DOUBTFUL.find((one) => lines.some((line) => one.test(line) && callsEtcdctl(line.replace(one, ''))));
+  const sign = AMBIGUOUS_PROMPTS.find((one) => lines.some((line) => one.test(line) && callsEtcdctl(line.replace(one, ''))));
   return sign === undefined ? undefined : (line) => lengthOf(line, [...PROMPTS, sign]);
 }

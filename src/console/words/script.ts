@@ -1,13 +1,13 @@
-/** What stands between the commands of a shell's script: their order, and where they write. No loops, pipes or files. */
+/** Splits a simple `sh -c` script into commands with their conditions and redirections. Loops, pipes and files are unsupported. */
 
 /** One command of a script, still as text. */
 export interface ScriptCommand {
   readonly text: string;
-  /** Its place in the script. */
+  /** Its offset in the script. */
   readonly at: number;
   /** Runs after a success, after a failure, or in any case. */
   readonly after: 'success' | 'failure' | 'all';
-  /** Where what it writes goes; undefined: to its own place. */
+  /** The redirection target; undefined if the stream is not redirected. */
   readonly stdout: Sink | undefined;
   readonly stderr: Sink | undefined;
 }
@@ -16,7 +16,7 @@ export type Sink = 'stdout' | 'stderr' | 'nowhere';
 
 const SINKS: Readonly<Record<string, Sink>> = { '&1': 'stdout', '&2': 'stderr', '/dev/null': 'nowhere' };
 
-/** Splits a script at `;`, `&&`, `||` and newlines outside quotes, and takes redirections out; what it does not know stays in the text. */
+/** Splits at `;`, `&&`, `||` and newlines outside quotes, and extracts redirections. Other syntax stays in the text. */
 export function splitScript(script: string): ScriptCommand[] {
   const commands: ScriptCommand[] = [];
   let after: ScriptCommand['after'] = 'all';
@@ -39,7 +39,7 @@ export function splitScript(script: string): ScriptCommand[] {
       end(between === '&&' ? 'success' : between === '||' ? 'failure' : 'all', i);
     } else if (redirection !== null && (redirection[1] === '' || isWordStart)) {
       const sink = SINKS[redirection[2] ?? ''];
-      // In the order in which they stand: `>/dev/null 2>&1` is not `2>&1 >/dev/null`.
+      // Order matters: `>/dev/null 2>&1` differs from `2>&1 >/dev/null`.
       if (redirection[1] === '2') stderr = sink === 'stdout' ? (stdout ?? sink) : sink;
       else stdout = sink === 'stderr' ? (stderr ?? sink) : sink;
       text += ' '.repeat(redirection[0].length);

@@ -1,14 +1,14 @@
-/** What a typed line is about, before anybody runs it. */
+/** Extracts the key from a command line without running it. */
 import { utf8Decode } from '../../base/index.ts';
 import { boolFlag } from './flags.ts';
 import { GET, HELP_FLAG } from './table.ts';
 import { readEtcdctl } from './typed.ts';
 
-/** The one key that a `put`, `get` or `del` is about; undefined where it is none or many, and for a line that etcdctl would refuse to read. */
+/** Returns the single key of a `put`, `get` or `del`; undefined for ranges, other commands, and lines that etcdctl cannot parse. */
 export function keyOfLine(line: string): string | undefined {
-  const called = readEtcdctl(line);
-  if (called === undefined || boolFlag(called.flags, HELP_FLAG)) return undefined;
-  const { name, flags } = called;
+  const command = readEtcdctl(line);
+  if (command === undefined || boolFlag(command.flags, HELP_FLAG)) return undefined;
+  const { name, flags } = command;
   const [key = '', end] = flags.args;
   if (key === '') return undefined;
   switch (name) {
@@ -16,9 +16,9 @@ export function keyOfLine(line: string): string | undefined {
       return utf8Decode(key);
     case 'get':
     case 'del': {
-      // The two commands call these flags alike.
-      const isMany = end !== undefined || boolFlag(flags, GET.prefix) || boolFlag(flags, GET.fromKey);
-      return isMany ? undefined : utf8Decode(key);
+      // `get` and `del` use the same names for these flags.
+      const isRange = end !== undefined || boolFlag(flags, GET.prefix) || boolFlag(flags, GET.fromKey);
+      return isRange ? undefined : utf8Decode(key);
     }
     default:
       return undefined;

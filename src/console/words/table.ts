@@ -9,12 +9,12 @@ import { bool, duration, type FlagSpec, int, list, text, uint } from './flags.ts
 /** A command or a group of commands. */
 export interface CommandSpec {
   readonly name: string;
-  /** Its usage line begins with its name. */
+  /** The usage line, which begins with the command's name. */
   readonly use: string;
-  /** What stands behind that in words, as etcdctl has it. */
+  /** The note after the usage line, in etcdctl's wording. */
   readonly remark: string;
   readonly flags: readonly FlagSpec[];
-  /** Flags of its own that its children have too. */
+  /** Flags that its subcommands inherit. */
   readonly persistent: readonly FlagSpec[];
   readonly children: readonly CommandSpec[];
   /** Help has a longer description. */
@@ -91,7 +91,7 @@ export const MEMBER_LIST = { consistency: text('consistency', 'l') } as const;
 export const TXN = { interactive: bool('interactive', 'i') } as const;
 export const COMPACTION = { physical: bool('physical') } as const;
 export const DEFRAG = { cluster: bool('cluster') } as const;
-/** Of the group; its children have it too. */
+/** Defined on the group and inherited by its subcommands. */
 export const ENDPOINT = { cluster: bool('cluster') } as const;
 export const HASHKV = { rev: int('rev') } as const;
 export const LEASE_TIMETOLIVE = { keys: bool('keys') } as const;
@@ -120,7 +120,7 @@ export const USER_ADD = {
 } as const;
 export const USER_GET = { detail: bool('detail') } as const;
 export const USER_PASSWD = { interactive: bool('interactive', undefined, 'true') } as const;
-/** Of `role grant-permission` and `role revoke-permission`. */
+/** Shared by `role grant-permission` and `role revoke-permission`. */
 export const ROLE_PERMISSION = { prefix: bool('prefix'), fromKey: bool('from-key') } as const;
 export const CHECK = { load: text('load', 's'), autoCompact: bool('auto-compact'), autoDefrag: bool('auto-defrag') } as const;
 export const CHECK_PERF = { ...CHECK, prefix: text('prefix', '/etcdctl-check-perf/') } as const;
@@ -197,7 +197,7 @@ export const ROOT: CommandSpec = group(
   { persistent: GLOBAL_FLAGS },
 );
 
-/** What a line may begin with; `help` is a shell's as well. */
+/** The top-level commands, except `help`, which is also a shell builtin. */
 export const COMMAND_NAMES: readonly string[] = ROOT.children.map(({ name }) => name).filter((name) => name !== 'help');
 
 type Extras = Partial<Pick<CommandSpec, 'remark' | 'persistent' | 'hasDescription' | 'hasExamples' | 'bareUsage'>>;

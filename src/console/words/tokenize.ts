@@ -1,14 +1,13 @@
-/** Words of a command line by the rules of the POSIX shell (Shell Command Language 2.2), without its programming parts. */
+/** Splits a command line into words by POSIX quoting rules (Shell Command Language 2.2). Control flow and pipes are unsupported. */
 import { fail, ok, type Result } from '../../base/index.ts';
 
-/** Why a line is no command; `at` is a 0-based position in the line. */
+/** A syntax error. `at` is a 0-based position in the line. */
 export type TokenizeError =
   | { readonly code: 'unclosedQuote'; readonly quote: "'" | '"'; readonly at: number }
   | { readonly code: 'trailingBackslash'; readonly at: number }
-  /** A pipe, redirection, substitution, …: shells have it, this console has not. */
+  /** Shell syntax that the tokenizer does not support, such as a pipe, redirection or substitution. */
   | { readonly code: 'unsupportedShell'; readonly construct: string; readonly at: number };
 
-/** A line in words. */
 export interface TokenizedLine {
   /** NAME=value in front of the first word, in order. */
   readonly assignments: readonly (readonly [name: string, value: string])[];
@@ -19,17 +18,16 @@ export interface TokenizedLine {
 export type Variables = (name: string) => string | undefined;
 
 /**
- * Splits at blanks and takes quotes away: '…' is literal, in "…" a backslash escapes `"`, `\`, `$` and a backquote, outside
- * quotes it escapes anything. A word that begins with # ends the line. Patterns stay as they are, as in a shell where no
- * file matches.
+ * Splits at whitespace and removes quotes. '…' is literal; in "…" a backslash escapes `"`, `\`, `$` and a backquote; outside quotes
+ * it escapes any character. A word that begins with # starts a comment. Globs are left unexpanded, as when no file matches.
  *
- * @param variables what `$NAME` and `${NAME}` stand for, outside quotes split at blanks; without it they are refused
+ * @param variables expands `$NAME` and `${NAME}`, with field splitting outside quotes; if omitted, variables are an error
  */
 export function tokenize(line: string, variables?: Variables): Result<TokenizedLine, TokenizeError> {
   const assignments: [string, string][] = [];
   const words: string[] = [];
   let word: string | undefined;
-  /** Length of the word's part before the first quote or backslash: only there is NAME= an assignment's. */
+  /** Length of the word before its first quote or backslash. NAME= is an assignment only within this part. */
   let plain = 0;
   let quoted = false;
 
@@ -93,7 +91,7 @@ export function tokenize(line: string, variables?: Variables): Result<TokenizedL
   return ok({ assignments, words });
 }
 
-/** A word that {@link tokenize} reads back as `text`: itself if nothing in it is special, else in single quotes. */
+/** Quotes a text so that {@link tokenize} reads it back as one word. Text without special characters is unchanged. */
 export function quoteWord(text: string): string {
   if (/^[A-Za-z0-9_@%+:,./-]+$/.test(text)) return text;
   return `'${text.replaceAll("'", "'\\''")}'`;
@@ -126,7 +124,7 @@ function readDoubleQuoted(
   return fail({ code: 'unclosedQuote', quote: '"', at: start });
 }
 
-/** The `$NAME`, `${NAME}` or `$?` that begins at `at`, with the position behind it. */
+/** Returns the `$NAME`, `${NAME}` or `$?` that begins at `at`, and the position after it. */
 function variableAt(line: string, at: number): { readonly name: string; readonly end: number } | undefined {
   if (line.charAt(at) !== '$') return undefined;
   const found = /^\$(?:([A-Za-z_][A-Za-z0-9_]*|\?)|\{([A-Za-z_][A-Za-z0-9_]*)\})/.exec(line.slice(at));

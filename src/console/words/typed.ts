@@ -1,4 +1,4 @@
-/** What a line of a paste is, before anybody runs it. */
+/** Classifies a pasted line without running it: an etcdctl call, another command, or input for a program. */
 import { utf8Encode } from '../../base/index.ts';
 import { calledPlainly, isEtcdctl, plainName } from './called.ts';
 import { isElsewhere } from './elsewhere.ts';
@@ -7,7 +7,7 @@ import { commandName, findCommand, visibleFlags } from './resolve.ts';
 import { COMMAND_NAMES, type CommandSpec, HELP_FLAG } from './table.ts';
 import { tokenize, type Variables } from './tokenize.ts';
 
-/** A line that calls etcdctl, as far as it can be told. */
+/** A parsed etcdctl command line. */
 export interface EtcdctlLine {
   /** `member list` */
   readonly name: string;
@@ -15,7 +15,7 @@ export interface EtcdctlLine {
   readonly flags: ParsedFlags;
 }
 
-/** Undefined where a line calls something else, and where etcdctl would refuse to read it. @param variables as of {@link tokenize} */
+/** Returns undefined if the line calls another program or etcdctl could not parse it. @param variables as in {@link tokenize} */
 export function readEtcdctl(line: string, variables?: Variables): EtcdctlLine | undefined {
   const tokens = tokenize(line, variables);
   if (!tokens.ok) return undefined;
@@ -27,7 +27,7 @@ export function readEtcdctl(line: string, variables?: Variables): EtcdctlLine | 
   return flags.ok ? { name: commandName(path), path, flags: flags.value } : undefined;
 }
 
-/** `etcdctl put …`, also as root, by its path and behind variables; not `etcdctl version: 3.6.14`, which it prints. */
+/** Matches `etcdctl put …`, also with sudo, a path or variables, but not the output line `etcdctl version: 3.6.14`. */
 export function callsEtcdctl(line: string): boolean {
   const [name = '', next = ''] = line
     .trim()
@@ -36,21 +36,21 @@ export function callsEtcdctl(line: string): boolean {
   return isEtcdctl(name) && /^(?:-|[a-z][a-z-]*$)/.test(next);
 }
 
-/** What lines of scripts begin with, beside etcdctl's own commands. */
-const BEGINNINGS: ReadonlySet<string> = new Set(
+/** Common first words of script lines, other than etcdctl's commands. */
+const SCRIPT_WORDS: ReadonlySet<string> = new Set(
   'for while until if case function export unset alias source set echo printf cat cd ls mkdir rm cp mv sleep date time timeout sudo curl jq grep sh bash'.split(
     ' ',
   ),
 );
-/** Those that stand alone as well. */
-const ALONE = /^(?:etcdctl|etcdutl|do|done|then|else|fi|esac|exit|clear)$/;
+/** Words that are commands even without arguments. */
+const STANDALONE_WORDS = /^(?:etcdctl|etcdutl|do|done|then|else|fi|esac|exit|clear)$/;
 
-/** True for a line that is a command, and nothing that a program was to be told: a password is one word, mostly. */
+/** Whether a line looks like a command rather than input for a program. A password is usually a single word. */
 export function isCommandLine(line: string): boolean {
   const text = line.trim();
   if (/^(?:#|[A-Za-z_]\w*=)/.test(text)) return true;
   const [first = '', ...others] = text.split(/\s+/);
   const name = plainName(first);
-  if (ALONE.test(name)) return true;
-  return others.length > 0 && (BEGINNINGS.has(name) || COMMAND_NAMES.includes(name) || isElsewhere(name));
+  if (STANDALONE_WORDS.test(name)) return true;
+  return others.length > 0 && (SCRIPT_WORDS.has(name) || COMMAND_NAMES.includes(name) || isElsewhere(name));
 }

@@ -1,6 +1,6 @@
-/** Variables that last, as a line without a shell sets them. */
+/** Implements `export` and `unset` for lines that run without the shell. */
 
-/** `export NAME=value …` and `unset NAME …`; every variable is exported here. Undefined: the words do something else. */
+/** Applies `export NAME=value …` or `unset NAME …`; all variables are exported. Returns undefined for any other command. */
 export function changeVariables(
   [name, ...args]: readonly string[],
   env: Readonly<Record<string, string>>,

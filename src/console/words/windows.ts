@@ -1,4 +1,4 @@
-/** Lines for the shells of Windows: cmd and PowerShell write paths alike, and PowerShell is a language of its own. */
+/** Translates simple cmd and PowerShell lines (paths, variables, quotes) to bash, and detects PowerShell syntax that it cannot. */
 import { withoutQuotes } from './expansions.ts';
 
 /** A path to etcdctl or etcdutl with backslashes: `.\etcdctl.exe`, `& C:\etcd\etcdctl`. */
@@ -6,14 +6,14 @@ const CALL = /^\s*(?:& )?(?:[A-Za-z]:|\.{1,2})?(?:\\[^\\\s"']+)*\\etcd[cu]tl(?:\
 /** `$name = "Alice Smith"`, `$env:ETCDCTL_API=3`, up to the next command. */
 const ASSIGNMENT =
   /^\s*\$(?:(env|global|script):)?(\w+)\s*=\s*("(?:[^"`$]|""|\$(?!\())*"|'(?:[^']|'')*'|[^\s"'`;|&(){},@]+)\s*(?:;\s*|(?=#)|$)/i;
-/** `set NAME=value` of cmd, up to the next command; quotes stand around all of it or around the value. */
+/** cmd's `set NAME=value`, up to the next command. Quotes may enclose the whole assignment or only the value. */
 const CMD_ASSIGNMENT = /^\s*set\s+(?:"([A-Za-z_]\w*)=([^"]*)"|([A-Za-z_]\w*)=(?:"([^"]*)"|([^&|]*?)))\s*(?:&&?\s*|$)/i;
-/** `%NAME%`, where no format of `date` or `printf` looks alike. */
+/** `%NAME%`, restricted so that `date` and `printf` formats do not match. */
 const CMD_VARIABLE = /(?<![\w%+])%([A-Z][A-Z\d_]{2,})%/g;
-/** What belongs together, and what is written in another way: a quote ends behind a backslash where nothing else would end it. */
+/** The parts to translate: quotes, backslashes and variables. `\"` closes a quote if nothing else would close it. */
 const PARTS = /'(?:[^']|'')*'|"(?:\\"|""|[^"])*"(?=[\s;|&)]|$)|"[^"]*"|\\"?|\$(?:env:)?[A-Za-z_]\w*|%[A-Za-z_]\w*%/gi;
 
-/** What no other shell has, each with what is named of it. */
+/** Syntax specific to PowerShell. The capture group is the text that the hint quotes. */
 const POWER_SHELL = [
   /(?:^|[|;]|\{\s)\s*([A-Z][A-Za-z]+-[A-Z]\w+)(?=[\s;|}]|$)/,
   /(?<![=\w])\(\s*([A-Z][A-Za-z]+-[A-Z]\w+)/,
@@ -25,30 +25,30 @@ const POWER_SHELL = [
   /(?:^|[\s(=])(\[[A-Z][\w.]*\]::[A-Z]\w+)/,
 ];
 
-/** True where a line was written for such a shell, so that those below it were as well. */
+/** Whether a line was written for a Windows shell. The lines after it are then assumed to be as well. */
 export function isOfWindows(line: string): boolean {
   const isSet = assignmentIn(line) !== undefined || CMD_ASSIGNMENT.test(line);
   return CALL.test(line) || isSet || /\$env:[A-Za-z_]/i.test(line.replace(/'[^']*'/g, ''));
 }
 
-/** A line of which nothing says where it comes from, with the variables of cmd that are set. */
+/** Translates `%NAME%` in a line of unknown origin. */
 export function withCmdVariables(line: string): string {
-  return line.replace(/'[^']*'|[^']+/g, (part) => (part.startsWith("'") ? part : part.replace(CMD_VARIABLE, orAsItStands)));
+  return line.replace(/'[^']*'|[^']+/g, (part) => (part.startsWith("'") ? part : part.replace(CMD_VARIABLE, expandOrKeep)));
 }
 
-/** One that nobody has set stays as it was typed. */
-function orAsItStands(_: string, name: string): string {
+/** Expands to the variable's value, or to the literal `%NAME%` if it is unset, as cmd does. */
+function expandOrKeep(_: string, name: string): string {
   return `\${${name}-%${name}%}`;
 }
 
-/** A variable of cmd whose value would be several words, or have quotes in it, wherever it is used; undefined: there is none. */
+/** Returns the name of a cmd variable that cannot be translated: its value has spaces or quotes, or comes from `set /a` or `/p`. */
 export function unclearIn(line: string): string | undefined {
   const [all, , , name, , value = ''] = CMD_ASSIGNMENT.exec(line) ?? [];
   if (all === undefined) return /^\s*set\s+\/[ap]\s+"?([A-Za-z_]\w*)=/i.exec(line)?.[1];
   return /[\s"]/.test(value) ? name : undefined;
 }
 
-/** The same for a shell: no backslash takes a meaning away, and a variable is one word, whatever it has. */
+/** Translates a Windows line to bash: backslashes are literal, and a variable always expands to one word. */
 export function fromWindows(line: string): string {
   const assignment = assignmentIn(line);
   if (assignment !== undefined) {
@@ -65,28 +65,28 @@ export function fromWindows(line: string): string {
   return call.replace('& ', '').replaceAll('\\', '/') + translate(line.slice(call.length));
 }
 
-/** What in a line only PowerShell could run; undefined: nothing. @param isWindows the line is known for one of Windows */
+/** Returns the part of a line that only PowerShell can run, if any. @param isWindows the line is known to be for Windows */
 export function powerShellIn(line: string, isWindows: boolean): string | undefined {
   const assignment = assignmentIn(line);
   if (assignment !== undefined) return powerShellIn(assignment.rest, true);
-  // There a text prints itself, and so does a variable, which may be a program's name for others.
+  // PowerShell pipes a bare string or variable as text. In bash a variable there may be a program name.
   const [, text] = /^\s*("[^"]*"|'[^']*'|\$[\w:]+)\s*\|(?!\|)/.exec(line) ?? [];
   const plain = withoutQuotes(line).replace(/(?<!\S)#.*/g, '');
   if (text !== undefined && (isWindows || !text.startsWith('$'))) return text;
-  return POWER_SHELL.map((form) => form.exec(plain)?.[1]).find((found) => found !== undefined);
+  return POWER_SHELL.map((pattern) => pattern.exec(plain)?.[1]).find((found) => found !== undefined);
 }
 
-/** True for a line that goes on in the next one by PowerShell's sign for that, a backquote. */
+/** Whether a line ends in PowerShell's continuation character, a backquote. */
 export function goesOnInPowerShell(line: string): boolean {
   return /\s`\s*$/.test(line) && !/["'`]/.test(withoutQuotes(line).replace(/`\s*$/, ''));
 }
 
-/** The same for cmd. */
+/** Whether a line ends in cmd's continuation character, a caret. */
 export function goesOnInCmd(line: string): boolean {
   return /\s\^\s*$/.test(line);
 }
 
-/** One value that is the same in both languages; a bare word would be a program, but for the environment everybody writes one. */
+/** Parses a PowerShell assignment of a simple value. A bare word would be a program, so it is accepted only for `$env:`. */
 function assignmentIn(line: string): { readonly name: string; readonly value: string; readonly rest: string } | undefined {
   const [all = '', scope = '', name = '', value = ''] = ASSIGNMENT.exec(line) ?? [];
   const isValue = scope.toLowerCase() === 'env' ? value !== '' : /^(?:["'$]|-?\d+$)/.test(value);
@@ -103,6 +103,6 @@ function translate(text: string): string {
       .replaceAll('""', '\\"')
       .replace(/\\(?!")|\\$/g, '\\\\')
       .replace(/\$env:(?=\w)/gi, '$')
-      .replace(/%([A-Za-z_]\w*)%/g, orAsItStands)}"`;
+      .replace(/%([A-Za-z_]\w*)%/g, expandOrKeep)}"`;
   });
 }

@@ -1,4 +1,4 @@
-/** One HTTP exchange of curl with a member: connecting, asking, and what is wrong when it ends otherwise than it should. */
+/** Performs one HTTP exchange between curl and a member, and maps connection failures and timeouts to curl's errors. */
 import { type Bytes, utf8Decode } from '../../../base/index.ts';
 import type { HttpEnd, HttpHead, HttpRequest } from '../../gateway/http.ts';
 import { serveHttp } from '../../gateway/serve.ts';
@@ -7,16 +7,21 @@ import { printHead } from './said.ts';
 import type { Fault, Url } from './url.ts';
 import type { Wish } from './wish.ts';
 
-/** One transfer under way; the fields grow with it. */
+/** The progress of a transfer, updated in place. */
 export interface Transfer {
   head: HttpHead | undefined;
   received: number;
   readonly kept: Bytes[];
 }
 
-/** Asks, prints what is to be seen and fills `transfer`. @param since virtual µs at which curl began @returns undefined: all went well */
+/**
+ * Sends the request, prints the response and fills `transfer`.
+ *
+ * @param since the virtual time (µs) at which curl started
+ * @returns undefined on success
+ */
 export function* exchange(
-  wish: Wish,
+  options: Wish,
   url: Url,
   body: Bytes | undefined,
   since: number,
@@ -30,16 +35,16 @@ export function* exchange(
     code: 7,
     text: `Failed to connect to ${host} port ${port} after ${Math.round((at - since) / 1000)} ms: Couldn't connect to server`,
   });
-  const showsHead = wish.showsHead || wish.isHead;
-  // Only a member knows what time it is where it stands, and only one that is there can be spoken to in TLS.
-  let wall: number | undefined;
-  const isPlain = url.scheme !== 'https' || wish.trusts;
+  const showsHead = options.showsHead || options.isHead;
+  // Probe the member first: the Date header needs its clock, and a TLS handshake can fail only if it is reachable.
+  let wallTime: number | undefined;
+  const isPlain = url.scheme !== 'https' || options.trusts;
   if (showsHead || !isPlain) {
     const reply = yield {
       type: 'call',
       connection: { endpoints: [endpoint], token: undefined, once: true },
       request: { type: 'inspect' },
-      timeout: wish.maxTime,
+      timeout: options.maxTime,
     };
     const outcome = reply.type === 'outcome' ? reply.outcome : undefined;
     if (outcome?.ok === false && outcome.error.code === 'connectionRefused') return refused(yield* now());
@@ -51,25 +56,25 @@ export function* exchange(
         hint: { code: 'plainHttp', address: `https://${utf8Decode(host)}:${port}${utf8Decode(url.target)}` },
       };
     }
-    if (outcome?.ok === true && outcome.response.type === 'inspect') wall = outcome.response.wallTime;
+    if (outcome?.ok === true && outcome.response.type === 'inspect') wallTime = outcome.response.wallTime;
   }
   if (url.scheme === 'https') yield* giveHint({ code: 'uncheckedTls' });
-  const request = requestOf(wish, url, body);
-  const hidesBody = (head: HttpHead | undefined): boolean => wish.fails && head !== undefined && head.status >= 400;
-  const isRedirected = (head: HttpHead): boolean => wish.follows && head.status === 307;
+  const request = requestOf(options, url, body);
+  const hidesBody = (head: HttpHead | undefined): boolean => options.fails && head !== undefined && head.status >= 400;
+  const isRedirected = (head: HttpHead): boolean => options.follows && head.status === 307;
   const steps = serveHttp(request, endpoint, {
     *head(head) {
       transfer.head = head;
-      if (showsHead) yield* print(printHead(head, wall));
+      if (showsHead) yield* print(printHead(head, wallTime));
     },
     *body(part) {
       transfer.received += part.length;
       if (hidesBody(transfer.head) || (transfer.head !== undefined && isRedirected(transfer.head))) return;
-      if (wish.output === undefined) yield* print(part);
+      if (options.output === undefined) yield* print(part);
       else transfer.kept.push(part);
     },
   });
-  const end = yield* wish.maxTime === undefined ? steps : withDeadline(steps, since + wish.maxTime);
+  const end = yield* options.maxTime === undefined ? steps : withDeadline(steps, since + options.maxTime);
   const at = yield* now();
   switch (end) {
     case 'done':
@@ -89,41 +94,41 @@ export function* exchange(
   }
 }
 
-/** Members, addresses and this machine have addresses; nothing else has. */
+/** Only member names, IP addresses and localhost resolve. */
 function isKnownHost(host: Bytes): boolean {
   return /^(?:[nm][0-9]+|localhost|[0-9]{1,3}(?:\.[0-9]{1,3}){3})$/.test(host);
 }
 
-function requestOf(wish: Wish, url: Url, body: Bytes | undefined): HttpRequest {
-  const isQuery = wish.isGet && body !== undefined;
+function requestOf(options: Wish, url: Url, body: Bytes | undefined): HttpRequest {
+  const isQuery = options.isGet && body !== undefined;
   const target = isQuery ? `${url.target}${url.target.includes('?') ? '&' : '?'}${body}` : url.target;
   const sent = isQuery ? undefined : body;
-  const method = wish.method ?? (wish.isHead ? 'HEAD' : sent === undefined ? 'GET' : 'POST');
-  return { method, target, headers: wish.headers, body: sent ?? '' };
+  const method = options.method ?? (options.isHead ? 'HEAD' : sent === undefined ? 'GET' : 'POST');
+  return { method, target, headers: options.headers, body: sent ?? '' };
 }
 
-/** Lets steps run no longer than until `until`, virtual µs. */
+/** Runs steps with a deadline of `until` (virtual µs). */
 function* withDeadline(steps: Steps<HttpEnd>, until: number): Steps<HttpEnd> {
   let step = steps.next({ type: 'done' });
   let catches = false;
   while (step.done !== true) {
     const left = until - (yield* now());
     if (step.value.type === 'catchInterrupt') catches = true;
-    const reply: Reply = left > 0 ? yield hasten(step.value, left, until) : { type: 'late' };
+    const reply: Reply = left > 0 ? yield capTimeout(step.value, left, until) : { type: 'late' };
     const isTimeout = reply.type === 'outcome' && !reply.outcome.ok && reply.outcome.error.code === 'deadlineExceeded';
-    const isLate = (reply.type === 'late' || isTimeout) && (yield* now()) >= until; // or they had less patience themselves
+    const isLate = (reply.type === 'late' || isTimeout) && (yield* now()) >= until; // not a shorter timeout of their own
     if (!isLate) {
       step = steps.next(reply);
       continue;
     }
-    // Those who clean up after a client that went away do so.
+    // Let handlers that catch interrupts clean up after the disconnected client.
     if (catches) for (step = steps.next({ type: 'interrupted' }); step.done !== true; ) step = steps.next(yield step.value);
     return 'late';
   }
   return step.value;
 }
 
-function hasten(effect: Effect, left: number, until: number): Effect {
+function capTimeout(effect: Effect, left: number, until: number): Effect {
   if (effect.type === 'call') return { ...effect, timeout: Math.min(effect.timeout ?? left, left) };
   return effect.type === 'receive' ? { ...effect, until: Math.min(effect.until ?? until, until) } : effect;
 }

@@ -1,8 +1,8 @@
-/** What curl prints beside the body: heads, and what `-w` asks for. */
+/** Formats curl's output other than the body: response headers and `--write-out`. */
 import { type Bytes, civilDate } from '../../../base/index.ts';
 import { type HttpHead, reasonOf } from '../../gateway/http.ts';
 
-/** `%{http_code}` and its like, and backslash escapes. */
+/** Expands variables such as `%{http_code}`, and backslash escapes. */
 export function writeOut(format: Bytes, status: number, received: number): Bytes {
   const code = String(status).padStart(3, '0');
   const values: Readonly<Record<string, string>> = { http_code: code, response_code: code, size_download: String(received) };
@@ -12,11 +12,12 @@ export function writeOut(format: Bytes, status: number, received: number): Bytes
     .replace(/%%/g, '%');
 }
 
-/** As sent, with Date where Go puts it: before the length. @param wall ms since 1970 */
-export function printHead(head: HttpHead, wall: number | undefined): Bytes {
+/** Formats the status line and headers, with Date before the length as Go sends it. @param wallTime ms since 1970 */
+export function printHead(head: HttpHead, wallTime: number | undefined): Bytes {
   const lines = [`HTTP/1.1 ${head.status} ${reasonOf(head.status)}`];
   for (const [name, value] of head.headers) {
-    if (wall !== undefined && (name === 'Content-Length' || name === 'Transfer-Encoding')) lines.push(`Date: ${httpDate(wall)}`);
+    if (wallTime !== undefined && (name === 'Content-Length' || name === 'Transfer-Encoding'))
+      lines.push(`Date: ${httpDate(wallTime)}`);
     lines.push(`${name}: ${value}`);
   }
   return `${lines.join('\r\n')}\r\n\r\n`;
@@ -25,9 +26,9 @@ export function printHead(head: HttpHead, wall: number | undefined): Bytes {
 const DAYS = ['Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat'];
 const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
 
-/** RFC 9110 5.6.7. @param wall ms since 1970 */
-function httpDate(wall: number): string {
-  const seconds = Math.floor(wall / 1000);
+/** Formats an HTTP date (RFC 9110 5.6.7). @param wallTime ms since 1970 */
+function httpDate(wallTime: number): string {
+  const seconds = Math.floor(wallTime / 1000);
   const days = Math.floor(seconds / 86_400);
   const two = (value: number): string => String(value).padStart(2, '0');
   const clock = [Math.floor(seconds / 3600) % 24, Math.floor(seconds / 60) % 60, seconds % 60].map(two).join(':');

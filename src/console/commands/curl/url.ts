@@ -1,4 +1,4 @@
-/** URLs as curl takes them apart. */
+/** Parses URLs as curl does. */
 import { type Bytes, fail, ok, type Result } from '../../../base/index.ts';
 import type { Hint } from '../../program/hint.ts';
 import type { ExitCode } from '../../program/program.ts';
@@ -17,7 +17,7 @@ export function readUrl(text: Bytes, keepsPath: boolean): Result<Url, Fault> {
     /^(?:([A-Za-z][A-Za-z0-9+.-]*):\/\/)?(?:[^/?#@]*@)?(\[[\da-fA-F:]+\]|[^/?#:@\s[\]]+)(?::([0-9]*))?([/?][^#\s]*)?(?:#.*)?$/.exec(
       text,
     );
-  // A scheme with no host behind it is no host either.
+  // Reject a scheme without a host, which would otherwise parse as a host name.
   if (found === null || (found[1] === undefined && /^[^/?#]*:\/\//.test(text))) return fail(bad);
   const [, typedScheme = 'http', host = '', typedPort = '', typedTarget = '/'] = found;
   const scheme = typedScheme.toLowerCase();
@@ -31,7 +31,7 @@ export function readUrl(text: Bytes, keepsPath: boolean): Result<Url, Fault> {
   return ok({ scheme, host, port, target: (keepsPath ? path : withoutDots(path)) + (at < 0 ? '' : whole.slice(at)) });
 }
 
-/** RFC 3986 5.2.4. */
+/** Removes dot segments (RFC 3986 5.2.4). */
 function withoutDots(path: Bytes): Bytes {
   const parts: Bytes[] = [];
   const all = path.split('/').slice(1);
@@ -43,7 +43,7 @@ function withoutDots(path: Bytes): Bytes {
   return `/${parts.join('/')}`;
 }
 
-/** What curl says and exits with. */
+/** A curl error message and its exit code. */
 export interface Fault {
   readonly code: ExitCode;
   readonly text: Bytes;

@@ -1,8 +1,8 @@
-/** Words behind `curl`: the options that it knows, and what they ask for. */
+/** Defines and parses the supported curl options. */
 import { type Bytes, fail, ok, type Result } from '../../../base/index.ts';
 import type { HttpHeader } from '../../gateway/http.ts';
 
-/** What a line asks for. */
+/** The options of one curl invocation. */
 export interface Wish {
   urls: Bytes[];
   method: Bytes | undefined;
@@ -19,15 +19,15 @@ export interface Wish {
   keepsPath: boolean;
   /** µs; undefined: none. */
   maxTime: number | undefined;
-  /** Of TLS: it needs no other reason to trust whoever answers. */
+  /** A TLS option was given, so the server's certificate counts as trusted. */
   trusts: boolean;
   output: Bytes | undefined;
   writeOut: Bytes;
 }
 
-/** Reads the words behind `curl`; fails with what curl says. */
+/** Parses curl's arguments, failing with curl's error message. */
 export function readWords(args: readonly Bytes[]): Result<Wish, Bytes> {
-  const wish: Wish = {
+  const options: Wish = {
     urls: [],
     method: undefined,
     data: undefined,
@@ -48,11 +48,11 @@ export function readWords(args: readonly Bytes[]): Result<Wish, Bytes> {
   for (let i = 0; i < args.length; i++) {
     const word = args[i] ?? '';
     if (word === '-' || !word.startsWith('-')) {
-      wish.urls.push(word);
+      options.urls.push(word);
       continue;
     }
     if (word === '--') {
-      wish.urls.push(...args.slice(i + 1));
+      options.urls.push(...args.slice(i + 1));
       break;
     }
     const isLong = word.startsWith('--');
@@ -61,18 +61,18 @@ export function readWords(args: readonly Bytes[]): Result<Wish, Bytes> {
       const option = OPTIONS.find(({ short, long }) => (isLong ? long : short) === name);
       if (option === undefined) return fail(`curl: option ${word}: is unknown\n`);
       if (option.flag !== undefined) {
-        option.flag(wish);
+        option.flag(options);
         continue;
       }
       const rest = isLong ? '' : word.slice(at + 2);
       const value = rest === '' ? args[++i] : rest;
       if (value === undefined) return fail(`curl: option ${word}: requires parameter\n`);
-      const fault = option.value?.(wish, value);
-      if (fault !== undefined) return fail(`curl: option ${word}: ${fault}\n`);
+      const error = option.value?.(options, value);
+      if (error !== undefined) return fail(`curl: option ${word}: ${error}\n`);
       break;
     }
   }
-  return ok(wish);
+  return ok(options);
 }
 
 /** What `curl --help` prints. */
@@ -84,9 +84,9 @@ export function help(): Bytes {
   return `Usage: curl [options...] <url>\n${rows.join('')}`;
 }
 
-type FlagAction = (wish: Wish) => void;
-/** Comes to what is wrong with the value. */
-type ValueAction = (wish: Wish, value: Bytes) => Bytes | undefined;
+type FlagAction = (options: Wish) => void;
+/** Applies an option's value. Returns an error message if the value is invalid. */
+type ValueAction = (options: Wish, value: Bytes) => Bytes | undefined;
 
 interface Option {
   readonly short?: string;
@@ -96,19 +96,19 @@ interface Option {
 }
 
 const addData = (kind: 'data' | 'raw' | 'binary'): ValueAction => {
-  return (wish, text) => {
-    wish.data = [...(wish.data ?? []), { text, kind }];
+  return (options, text) => {
+    options.data = [...(options.data ?? []), { text, kind }];
     return undefined;
   };
 };
 
-const nothing: FlagAction = () => {};
+const ignore: FlagAction = () => {};
 
-const trust = (wish: Wish): undefined => {
-  wish.trusts = true;
+const trust = (options: Wish): undefined => {
+  options.trusts = true;
 };
 
-/** What this curl knows. */
+/** The supported options. */
 const OPTIONS: readonly Option[] = [
   { long: 'cacert', value: trust },
   { long: 'capath', value: trust },
@@ -121,115 +121,115 @@ const OPTIONS: readonly Option[] = [
   {
     short: 'f',
     long: 'fail',
-    flag: (wish) => {
-      wish.fails = true;
+    flag: (options) => {
+      options.fails = true;
     },
   },
   {
     short: 'G',
     long: 'get',
-    flag: (wish) => {
-      wish.isGet = true;
+    flag: (options) => {
+      options.isGet = true;
     },
   },
-  { short: 'g', long: 'globoff', flag: nothing },
+  { short: 'g', long: 'globoff', flag: ignore },
   {
     short: 'I',
     long: 'head',
-    flag: (wish) => {
-      wish.isHead = true;
+    flag: (options) => {
+      options.isHead = true;
     },
   },
   { short: 'H', long: 'header', value: addHeader },
   {
     short: 'i',
     long: 'include',
-    flag: (wish) => {
-      wish.showsHead = true;
+    flag: (options) => {
+      options.showsHead = true;
     },
   },
   { short: 'k', long: 'insecure', flag: trust },
   {
     long: 'json',
-    value: (wish, text) => {
-      wish.headers.push(['Content-Type', 'application/json'], ['Accept', 'application/json']);
-      return addData('binary')(wish, text);
+    value: (options, text) => {
+      options.headers.push(['Content-Type', 'application/json'], ['Accept', 'application/json']);
+      return addData('binary')(options, text);
     },
   },
   {
     short: 'L',
     long: 'location',
-    flag: (wish) => {
-      wish.follows = true;
+    flag: (options) => {
+      options.follows = true;
     },
   },
   {
     short: 'm',
     long: 'max-time',
-    value: (wish, text) => {
+    value: (options, text) => {
       if (!/^[0-9]+(?:\.[0-9]*)?$/.test(text)) return 'expected a proper numerical parameter';
-      wish.maxTime = Number(text) === 0 ? undefined : Math.round(Number(text) * 1e6);
+      options.maxTime = Number(text) === 0 ? undefined : Math.round(Number(text) * 1e6);
       return undefined;
     },
   },
-  { short: 'N', long: 'no-buffer', flag: nothing },
+  { short: 'N', long: 'no-buffer', flag: ignore },
   {
     short: 'o',
     long: 'output',
-    value: (wish, name) => {
-      wish.output = name;
+    value: (options, name) => {
+      options.output = name;
       return undefined;
     },
   },
   {
     long: 'path-as-is',
-    flag: (wish) => {
-      wish.keepsPath = true;
+    flag: (options) => {
+      options.keepsPath = true;
     },
   },
   {
     short: 'X',
     long: 'request',
-    value: (wish, method) => {
-      wish.method = method;
+    value: (options, method) => {
+      options.method = method;
       return undefined;
     },
   },
   {
     short: 'S',
     long: 'show-error',
-    flag: (wish) => {
-      wish.showsErrors = true;
+    flag: (options) => {
+      options.showsErrors = true;
     },
   },
   {
     short: 's',
     long: 'silent',
-    flag: (wish) => {
-      wish.isSilent = true;
+    flag: (options) => {
+      options.isSilent = true;
     },
   },
   {
     long: 'url',
-    value: (wish, url) => {
-      wish.urls.push(url);
+    value: (options, url) => {
+      options.urls.push(url);
       return undefined;
     },
   },
   {
     short: 'w',
     long: 'write-out',
-    value: (wish, format) => {
-      wish.writeOut = format;
+    value: (options, format) => {
+      options.writeOut = format;
       return undefined;
     },
   },
 ];
 
-/** `Name: value`; one without a value takes the header away, `Name;` sends it empty. */
-function addHeader(wish: Wish, text: Bytes): Bytes | undefined {
+/** Adds `Name: value`. `Name:` sends no header, and `Name;` sends an empty one. */
+function addHeader(options: Wish, text: Bytes): Bytes | undefined {
   const found = /^([^:;]+)(?::\s*(.*)|;)$/s.exec(text);
   const [, name = '', value] = found ?? [];
-  if (name !== '' && (value === undefined ? text.endsWith(';') : value !== '')) wish.headers.push([name, value ?? '']);
+  if (name !== '' && (value === undefined ? text.endsWith(';') : value !== '')) options.headers.push([name, value ?? '']);
   return undefined;
 }
