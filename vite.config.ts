@@ -41,13 +41,13 @@ function contentSecurityPolicy(): Plugin {
 }
 
 /**
- * Where the page will be published, `ETCDSCOPE_PUBLISHED`: a link that somebody makes on their own machine leads there. It stands in the
- * document as such addresses do, so that whoever puts the page on a site can still change it.
+ * Where the page will be published, `ETCDSCOPE_PUBLISHED`: share links made on localhost point there. It is written as
+ * `<link rel="canonical">`, so that it can still be edited at deployment.
  */
 function publishedAddress(): Plugin {
   const address = process.env.ETCDSCOPE_PUBLISHED ?? '';
   if (address !== '' && !/^https?:\/\/[^\s?#]+$/.test(address))
-    throw new Error(`ETCDSCOPE_PUBLISHED is the address of a page, as https://example.org/etcdscope/, and not "${address}"`);
+    throw new Error(`ETCDSCOPE_PUBLISHED must be a URL such as https://example.org/etcdscope/, not "${address}"`);
   return {
     name: 'published-address',
     transformIndexHtml: () =>
@@ -63,16 +63,16 @@ function engineId(): Plugin {
   };
 }
 
-/** What the page shows before there is a worker: modules whose exports are worked out by the build. */
-const WORKED_OUT = ['src/workers/firstOpening.ts', 'src/workers/firstBegun.ts', 'src/ui/opening/members.ts'].map(pathOf);
+/** Modules that are evaluated at build time. They hold the data that the page shows before any worker has started. */
+const PRECOMPUTED = ['src/workers/firstOpening.ts', 'src/workers/firstBegun.ts', 'src/ui/opening/members.ts'].map(pathOf);
 
-/** Puts what such a module exports in its place: the engine that it comes from stays out of the page. */
-function workedOut(): Plugin {
+/** Replaces each of these modules by its exported values, which keeps the engine out of the page's bundle. */
+function precompute(): Plugin {
   return {
-    name: 'worked-out',
+    name: 'precompute',
     apply: 'build',
     load: {
-      filter: { id: WORKED_OUT },
+      filter: { id: PRECOMPUTED },
       async handler(id) {
         const { module } = await runnerImport<Record<string, unknown>>(id);
         const values = Object.entries(module).map(([name, value]) => `export const ${name} = ${sourceOf(value)};`);
@@ -82,7 +82,7 @@ function workedOut(): Plugin {
   };
 }
 
-/** Plain data and typed arrays, as they are written in JavaScript. */
+/** Serializes plain data and typed arrays as JavaScript source. */
 function sourceOf(value: unknown): string {
   if (ArrayBuffer.isView(value)) return `new ${value.constructor.name}([${value}])`;
   if (Array.isArray(value)) return `[${value.map(sourceOf)}]`;
@@ -91,13 +91,13 @@ function sourceOf(value: unknown): string {
 }
 
 /**
- * The first picture is a script of its own, so small that it is there with the styles: built apart, for chunks that it shared with the page
- * would come later.
+ * Builds the first-paint script, which is small enough to arrive together with the styles. It is a separate build, because chunks
+ * shared with the page would arrive later.
  */
-function firstPicture(): Plugin {
+function firstPaintScript(): Plugin {
   let fileName = '';
   return {
-    name: 'first-picture',
+    name: 'first-paint',
     apply: 'build',
     async buildStart() {
       const built = await build({
@@ -105,24 +105,24 @@ function firstPicture(): Plugin {
         logLevel: 'error',
         publicDir: false,
         resolve: { alias: { 'react/jsx-runtime': pathOf('src/ui/opening/still.ts') } },
-        plugins: [react(), workedOut()],
+        plugins: [react(), precompute()],
         build: {
           write: false,
-          cssCodeSplit: false, // the page has the styles
+          cssCodeSplit: false, // the page's stylesheet covers it
           target: TARGET,
           rolldownOptions: { input: pathOf('src/ui/opening/picture.tsx'), output: { format: 'iife' } },
         },
       });
       const [output] = [built].flat();
       const script = output && 'output' in output ? output.output.find((file) => file.type === 'chunk') : undefined;
-      if (script === undefined) throw new Error('the first picture is one script');
+      if (script === undefined) throw new Error('the first-paint build produced no script');
       fileName = `assets/${script.name}-${createHash('sha256').update(script.code).digest('base64url').slice(0, 8)}.js`;
-      // It waits for the styles: meanwhile a browser may read all of it, and not each function when it is called.
+      // A V8 hint: compile all functions eagerly while the script waits for the styles.
       this.emitFile({ type: 'asset', fileName, source: `//# allFunctionsCalledOnLoad\n${script.code}` });
     },
     transformIndexHtml: {
       order: 'post',
-      // Behind the styles and `begin.js`, ahead of all other scripts: those wait until the document is read.
+      // Runs after the styles and `begin.js`, and before the module scripts, which are deferred until the document is parsed.
       handler: (_html, { bundle = {} }) => [
         {
           tag: 'link',
@@ -135,7 +135,7 @@ function firstPicture(): Plugin {
   };
 }
 
-/** The entry of the cluster's workers: the first picture starts one. */
+/** Finds the workers' entry chunk; the first-paint script starts a worker with it. */
 function workerOf(files: readonly string[]): string {
   const entry = files.find((file) => /\/entry-[\w-]+\.js$/.test(file));
   if (entry === undefined) throw new Error(`no worker entry among ${files.length} files`);
@@ -146,35 +146,35 @@ function pathOf(file: string): string {
   return fileURLToPath(new URL(file, import.meta.url));
 }
 
-/** "safari >= 16.4" is safari16.4 here, and an iPhone's is ios. */
+/** Converts browserslist entries to build targets: "safari >= 16.4" to safari16.4, ios_saf to ios. */
 const TARGET = project.browserslist.map((browser) => browser.replace('ios_saf', 'ios').replace(' >= ', ''));
 
-/** What makes modules of the page's sources. */
-const page = (): InlineConfig => ({
-  // The shell's gzip would use it: a page has none.
+/** Configuration shared by the main build and the throwaway build of `firstViewChunk`. */
+const sharedConfig = (): InlineConfig => ({
+  // The shell's gzip imports it, and browsers do not have it.
   resolve: { alias: { 'node:zlib': pathOf('src/shell/noZlib.ts') } },
-  plugins: [react(), engineId(), workedOut()],
+  plugins: [react(), engineId(), precompute()],
   build: { target: TARGET },
 });
 
 const notices = thirdPartyNotices();
 
 export default defineConfig({
-  ...page(),
+  ...sharedConfig(),
   // Relative addresses: the build is static files that work under any sub-path.
   base: './',
   plugins: [
-    page().plugins,
-    oneScript(page),
+    sharedConfig().plugins,
+    oneScript(sharedConfig),
     contentSecurityPolicy(),
     publishedAddress(),
     notices.collect(),
     notices.emit,
-    firstPicture(),
+    firstPaintScript(),
     offline(pathOf('src/ui/offline/serviceWorker.ts'), TARGET),
   ],
   // With the default format a worker's dynamic imports are silently inlined.
-  worker: { format: 'es', plugins: () => [workedOut(), notices.collect()] },
+  worker: { format: 'es', plugins: () => [precompute(), notices.collect()] },
   build: {
     target: TARGET,
     // A file inlined as a data: address would be refused by the policy.

@@ -3,7 +3,7 @@ import { defineConfig } from 'vitest/config';
 export default defineConfig({
   test: {
     maxWorkers: '100%', // by default one core stays idle
-    tags: [{ name: 'long', description: 'more than a twentieth of a second on a quiet machine: not in `npm run test:quick`' }],
+    tags: [{ name: 'long', description: 'takes over 50 ms on an idle machine; excluded from `npm run test:quick`' }],
     projects: [
       {
         test: {
@@ -21,7 +21,7 @@ export default defineConfig({
           include: ['tests/sim/**/*.test.{ts,tsx}'],
           environment: 'node',
           setupFiles: ['tests/setup.ts'],
-          // Swarms of seeds: long on two shared cores, never endless.
+          // Tests that run many seeds are slow on two shared cores.
           testTimeout: 300_000,
         },
       },

@@ -1,75 +1,73 @@
 /**
- * How soon the page answers a hand on a slow machine: from a key or a press to the next picture, as the browser itself tells it (Event Timing).
- * Meanwhile the cluster has work, and the main thread is a quarter as fast.
+ * Measures input latency, from a key press or click to the next paint, with the Event Timing API. The cluster is under load
+ * meanwhile, and the main thread is throttled to a quarter of its speed.
  */
 import type { Browser, Page } from 'playwright';
 import { median } from './median.ts';
 import { putSteadily } from './putSteadily.ts';
 
-const SLOWER = 4;
-const PER_SECOND = 10;
+const CPU_SLOWDOWN = 4;
+const PUTS_PER_SECOND = 10;
 const PACE = 1 / 100;
 const ROUNDS = 5;
-/** Until what was done has settled, ms. */
-const SETTLED = 700;
-/** A finger stays on a button or a key for so long, ms. */
-const PRESSED = 80;
+/** Wait before and after each interaction, ms. */
+const SETTLE_MS = 700;
+/** How long a button or key is held down, ms. */
+const PRESS_MS = 80;
 
-/** By what is done: the median of its rounds, ms from the hand to the picture. */
+/** Returns the median latency of each interaction, in ms. */
 export async function measureAnswers(browser: Browser, url: string): Promise<ReadonlyMap<string, number>> {
   const context = await browser.newContext({ viewport: { width: 1280, height: 800 }, locale: 'en-GB', bypassCSP: true });
   const page = await context.newPage();
-  await page.addInitScript(NOTE_ANSWERS);
+  await page.addInitScript(OBSERVE_LATENCY);
   await page.goto(url);
   await page.waitForFunction("window.etcdscope?.run().state().phase === 'ready'");
-  await page.waitForSelector(LINE);
+  await page.waitForSelector(CONSOLE_INPUT);
   await page.evaluate(`window.etcdscope.run().setPace(${PACE})`);
-  await putSteadily(page, PER_SECOND);
+  await putSteadily(page, PUTS_PER_SECOND);
   const session = await context.newCDPSession(page);
-  await session.send('Emulation.setCPUThrottlingRate', { rate: SLOWER });
-  const seen = new Map<string, number[]>();
-  // In the first round the code of what opens is still on its way.
+  await session.send('Emulation.setCPUThrottlingRate', { rate: CPU_SLOWDOWN });
+  const samples = new Map<string, number[]>();
+  // Round 0 is a warm-up that loads the lazy chunks.
   for (let round = 0; round <= ROUNDS; round++)
-    for (const [name, act, back] of DEEDS) {
-      await page.waitForTimeout(SETTLED);
+    for (const [name, act, undo] of INTERACTIONS) {
+      await page.waitForTimeout(SETTLE_MS);
       await page.evaluate('answers.length = 0');
       await act(page);
-      await page.waitForTimeout(SETTLED);
+      await page.waitForTimeout(SETTLE_MS);
       const longest = await page.evaluate<number>('Math.max(0, ...answers)');
-      if (round > 0) seen.set(name, [...(seen.get(name) ?? []), longest]);
-      await back?.(page);
+      if (round > 0) samples.set(name, [...(samples.get(name) ?? []), longest]);
+      await undo?.(page);
     }
   await context.close();
-  return new Map([...seen].map(([name, answers]) => [name, median(answers)]));
+  return new Map([...samples].map(([name, answers]) => [name, median(answers)]));
 }
 
-/** To type in. */
-const LINE = '[data-region="prompt"] input';
+const CONSOLE_INPUT = '[data-region="prompt"] input';
 
-type Deed = (page: Page) => Promise<void>;
+type Interaction = (page: Page) => Promise<void>;
 
-const press = (selector: string): Deed => {
+const press = (selector: string): Interaction => {
   return async (page) => {
     const box = await page.locator(selector).first().boundingBox();
-    if (box === null) throw new Error(`nobody can press ${selector}`);
+    if (box === null) throw new Error(`${selector} is not visible`);
     await page.mouse.move(box.x + box.width / 2, box.y + box.height / 2);
-    await page.waitForTimeout(PRESSED);
+    await page.waitForTimeout(PRESS_MS);
     await page.mouse.down();
-    await page.waitForTimeout(PRESSED);
+    await page.waitForTimeout(PRESS_MS);
     await page.mouse.up();
   };
 };
-const key = (name: string): Deed => {
-  return (page) => page.keyboard.press(name, { delay: PRESSED });
+const key = (name: string): Interaction => {
+  return (page) => page.keyboard.press(name, { delay: PRESS_MS });
 };
 
-/** What is done, and how it is undone. */
-const DEEDS: readonly (readonly [name: string, act: Deed, back?: Deed])[] = [
-  ['letter', (page) => page.locator(LINE).press('k', { delay: PRESSED })],
+const INTERACTIONS: readonly (readonly [name: string, act: Interaction, undo?: Interaction])[] = [
+  ['letter', (page) => page.locator(CONSOLE_INPUT).press('k', { delay: PRESS_MS })],
   [
     'command',
     async (page) => {
-      await page.locator(LINE).fill('get k1');
+      await page.locator(CONSOLE_INPUT).fill('get k1');
       await key('Enter')(page);
     },
     key('Escape'),
@@ -82,8 +80,8 @@ const DEEDS: readonly (readonly [name: string, act: Deed, back?: Deed])[] = [
   ['language', press('[data-action="language"]'), press('[data-action="language"]')],
 ];
 
-/** Runs in the page: `answers` has how long each took, ms; a browser tells of none that was quicker than a frame. */
-const NOTE_ANSWERS = `
+/** Runs in the page and collects each interaction's duration (ms) in `answers`. Browsers report none below 16 ms. */
+const OBSERVE_LATENCY = `
   localStorage.setItem('etcdscope.settings', JSON.stringify({ theme: 'light', language: 'en', visits: 9, chipsDone: [] }));
   globalThis.answers = [];
   new PerformanceObserver((list) => {

@@ -1,7 +1,7 @@
 /**
- * The page beside RaftScope: both in one browser, in turns, under the same work, at the same pace. Prints `{"figures": […]}`; driven by
- * `npm run bench -- ui --raftscope FOLDER`, where FOLDER is a checkout of ongardie/raftscope with its two submodules. docs/performance.md has
- * what came of it.
+ * Compares the page with RaftScope: alternately in one browser, with the same load and playback speed. Prints `{"figures": […]}`.
+ * Run by `npm run bench -- ui --raftscope FOLDER`, where FOLDER is a checkout of ongardie/raftscope with its two submodules.
+ * Results are in docs/performance.md.
  *
  *     tsx scripts/benchBeside.ts FOLDER
  */
@@ -21,18 +21,18 @@ const SECONDS = 8;
 const ROUNDS = 3;
 const PACE = 1 / 100;
 
-/** RaftScope lives from its load on. */
+/** RaftScope's simulation runs from the load event on. */
 const LOADED = "performance.getEntriesByType('navigation')[0].loadEventEnd";
 
-/** What is asked of both pages. */
+/** A load case that both pages are measured under. */
 interface Case {
   readonly name: string;
   readonly requestsPerSecond: number;
-  /** The main thread is so many times slower. */
+  /** CPU throttling factor of the main thread. */
   readonly slower: number;
-  /** The whole browser has one core. */
+  /** Pins the browser to one core. */
   readonly oneCore?: true;
-  /** RaftScope has five and no way to have more. */
+  /** RaftScope is fixed at five members and skips such a case. */
   readonly members?: 9;
 }
 
@@ -47,14 +47,14 @@ const CASES: readonly Case[] = [
 interface Peer {
   readonly name: string;
   readonly url: string;
-  /** Resolves when there is a leader, at the pace of the measurement. */
+  /** Resolves once there is a leader and the playback speed is set. */
   begin(page: Page, members: number): Promise<void>;
   load(page: Page, perSecond: number): Promise<void>;
-  /** Begins to note when the stage is drawn anew, on whichever thread, as `globalThis.drawn`; returns who has the list. */
+  /** Starts recording draw times in `globalThis.drawn`. Returns the page or worker that holds the list. */
   watch(page: Page): Promise<Pick<Page, 'evaluate'>>;
 }
 
-const say = (line: string) => process.stderr.write(`${line}\n`);
+const log = (line: string) => process.stderr.write(`${line}\n`);
 
 async function main(folder: string): Promise<void> {
   if (process.env.ETCDSCOPE_BUILT !== '1') await build({ logLevel: 'error' });
@@ -63,24 +63,24 @@ async function main(folder: string): Promise<void> {
   const figures: { readonly id: string; readonly value: number; readonly unit: string }[] = [];
   try {
     for (const each of CASES) {
-      const found = new Map<string, Seen[]>(peers.map(({ name }) => [name, []]));
+      const found = new Map<string, FrameStats[]>(peers.map(({ name }) => [name, []]));
       for (let round = 0; round < ROUNDS; round++) {
         await inBrowser(each.oneCore === true, async (browser) => {
           for (const peer of peers) {
             if (each.members !== undefined && peer.name === 'raftscope') continue;
-            const seen = await measure(browser, peer, each);
-            found.get(peer.name)?.push(seen);
-            say(`${each.name}, ${peer.name}: ${JSON.stringify(seen)}, load ${loadavg()[0]?.toFixed(1)}`);
+            const stats = await measure(browser, peer, each);
+            found.get(peer.name)?.push(stats);
+            log(`${each.name}, ${peer.name}: ${JSON.stringify(stats)}, load ${loadavg()[0]?.toFixed(1)}`);
           }
         });
       }
-      for (const [name, seen] of found) {
-        if (seen.length === 0) continue;
+      for (const [name, stats] of found) {
+        if (stats.length === 0) continue;
         const id = `ui/beside/${each.name}/${name}`;
         figures.push(
-          { id: `${id}/frames`, value: median(seen.map((one) => one.frames)), unit: '/s' },
-          { id: `${id}/interval-p99`, value: median(seen.map((one) => one.p99)), unit: 'ms' },
-          { id: `${id}/work`, value: median(seen.map((one) => one.work)), unit: 'ms' },
+          { id: `${id}/frames`, value: median(stats.map((one) => one.frames)), unit: '/s' },
+          { id: `${id}/interval-p99`, value: median(stats.map((one) => one.p99)), unit: 'ms' },
+          { id: `${id}/work`, value: median(stats.map((one) => one.work)), unit: 'ms' },
         );
       }
     }
@@ -95,16 +95,16 @@ async function main(folder: string): Promise<void> {
   }
 }
 
-interface Seen {
-  /** A second, in which the stage was drawn anew. */
+interface FrameStats {
+  /** Stage redraws per second. */
   readonly frames: number;
-  /** Between two of them, ms. */
+  /** 99th percentile of the interval between redraws, ms. */
   readonly p99: number;
-  /** Of the main thread from one of them to the next, ms of processor time. */
+  /** Main-thread CPU time per redraw, ms. */
   readonly work: number;
 }
 
-async function measure(browser: Browser, peer: Peer, { requestsPerSecond, slower, members }: Case): Promise<Seen> {
+async function measure(browser: Browser, peer: Peer, { requestsPerSecond, slower, members }: Case): Promise<FrameStats> {
   const page = await openPage(browser);
   const session = await page.context().newCDPSession(page);
   await session.send('Performance.enable', { timeDomain: 'threadTicks' });
@@ -112,7 +112,7 @@ async function measure(browser: Browser, peer: Peer, { requestsPerSecond, slower
   await peer.begin(page, members ?? 5);
   if (slower > 1) await session.send('Emulation.setCPUThrottlingRate', { rate: slower });
   if (requestsPerSecond > 0) await peer.load(page, requestsPerSecond);
-  // Until as many requests are under way as will be.
+  // Lets the number of requests in flight reach its steady state.
   await page.waitForTimeout(requestsPerSecond > 0 ? 10_000 : 1_500);
   const scope = await peer.watch(page);
   await scope.evaluate(() => {
@@ -132,7 +132,7 @@ async function measure(browser: Browser, peer: Peer, { requestsPerSecond, slower
   };
 }
 
-/** Seconds that the main thread has worked. */
+/** Total task time of the main thread, in seconds. */
 async function taskTime(session: CDPSession): Promise<number> {
   const { metrics } = await session.send('Performance.getMetrics');
   return metrics.find(({ name }) => name === 'TaskDuration')?.value ?? Number.NaN;
@@ -141,7 +141,7 @@ async function taskTime(session: CDPSession): Promise<number> {
 async function openPage(browser: Browser): Promise<Page> {
   const context = await browser.newContext({ viewport: { width: 1280, height: 800 }, locale: 'en-GB', bypassCSP: true });
   const page = await context.newPage();
-  // tsx marks functions with their names by this helper, which does not travel into a page with them.
+  // tsx wraps functions in a `__name` helper, which is missing when they are serialized into a page.
   await page.addInitScript({ content: 'globalThis.__name = (value) => value;' });
   await page.addInitScript(() => {
     localStorage.setItem('etcdscope.settings', JSON.stringify({ theme: 'light', language: 'en', visits: 9, chipsDone: [] }));
@@ -149,7 +149,7 @@ async function openPage(browser: Browser): Promise<Page> {
   return page;
 }
 
-/** A script has the browser on one core from its first instruction on: threads that run already would stay where they are. */
+/** Launches through a wrapper script, so that the CPU affinity is set before the browser starts any thread. */
 async function inBrowser<T>(oneCore: boolean, work: (browser: Browser) => Promise<T>): Promise<T> {
   const folder = mkdtempSync(join(tmpdir(), 'etcdscope-bench-'));
   const { path } = obtainChromium();
@@ -164,7 +164,7 @@ async function inBrowser<T>(oneCore: boolean, work: (browser: Browser) => Promis
   }
 }
 
-/** It draws the whole picture in each of its frames. */
+/** RaftScope redraws everything in every animation frame. */
 function raftscope(url: string): Peer {
   return {
     name: 'raftscope',

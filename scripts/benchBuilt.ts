@@ -1,6 +1,5 @@
 /**
- * Builds one module with Vite, as the page is built, and runs it in Node with a heap of 8 GB and its garbage collector at hand. Driven
- * by `npm run bench`.
+ * Bundles one module with Vite, like the page, and runs it in Node with an 8 GB heap and `gc()` exposed. Run by `npm run bench`.
  *
  *     tsx scripts/benchBuilt.ts MODULE [NODE OPTION...]
  */
@@ -18,7 +17,7 @@ const folder = mkdtempSync(join(tmpdir(), 'etcdscope-bench-'));
 try {
   await build({ configFile: false, publicDir: false, logLevel: 'error', build: { ssr: module, outDir: folder, target: 'es2022' } });
   const [file] = readdirSync(folder).filter((name) => name.endsWith('.js') || name.endsWith('.mjs'));
-  if (file === undefined) throw new Error(`${module} was built to nothing`);
+  if (file === undefined) throw new Error(`building ${module} produced no script`);
   const node = [...ROOMY, ...options, join(folder, file)];
   process.exitCode = spawnSync(process.execPath, node, { stdio: 'inherit' }).status ?? 1;
 } finally {

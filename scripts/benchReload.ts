@@ -1,6 +1,6 @@
 /**
- * How long a kept run takes to come back, after so many virtual minutes at 20 puts a second: prints the milliseconds from the reload to the run's
- * moment, for each of five reloads. The run is made inline and put into the browser's store as the page would have left it.
+ * Measures how long an autosaved run of MINUTES virtual minutes at 20 puts a second takes to restore. Prints the milliseconds from
+ * navigation to ready for five reloads. The run is simulated inline and written to IndexedDB in the autosave's format.
  *
  *     npm run build && tsx scripts/benchReload.ts [MINUTES]
  */
@@ -26,19 +26,19 @@ const server = await serve({ root: 'dist' });
 const browser = await chromium.launch({ executablePath: obtainChromium().path, args: [...CHROMIUM_ARGS] });
 try {
   const page = await browser.newPage();
-  await page.addInitScript({ content: 'globalThis.__name = (named) => named' }); // tsx gives names to functions
+  await page.addInitScript({ content: 'globalThis.__name = (named) => named' }); // tsx wraps functions in this helper
   await page.goto(server.url);
   await untilReady(page);
-  await page.waitForTimeout(2_000); // the shelf has its own run
-  await page.goto(`${server.url}run-1.schema.json`); // the same store, and no page that writes
-  await shelve(page, checkpoint);
+  await page.waitForTimeout(2_000); // until the page has autosaved its own run
+  await page.goto(`${server.url}run-1.schema.json`); // same origin, but no app that writes to the database
+  await writeAutosave(page, checkpoint);
   for (let i = 0; i < 5; i++) {
-    const begun = performance.now();
+    const startedAt = performance.now();
     await page.goto(server.url, { waitUntil: 'commit' });
     await untilReady(page);
     const [live, hash] = await page.evaluate(() => [window.etcdscope?.run().live(), window.etcdscope?.run().traceHash()]);
-    if (live !== end || hash !== checkpoint.hash) throw new Error(`another run came back: ${live} ${hash}`);
-    console.log(Math.round(performance.now() - begun));
+    if (live !== end || hash !== checkpoint.hash) throw new Error(`a different run was restored: ${live} ${hash}`);
+    console.log(Math.round(performance.now() - startedAt));
   }
 } finally {
   await browser.close();
@@ -74,19 +74,19 @@ async function untilReady(page: Page): Promise<void> {
   await page.waitForFunction(isReady, undefined, { polling: 20, timeout: 120_000 });
 }
 
-/** In the place of the run that the tab has. */
-async function shelve(page: Page, { parts, ...rest }: Checkpoint): Promise<void> {
+/** Overwrites the tab's autosaved run in IndexedDB. */
+async function writeAutosave(page: Page, { parts, ...rest }: Checkpoint): Promise<void> {
   const base64 = ({ buffer, byteOffset, byteLength }: Uint8Array | Uint32Array) =>
     Buffer.from(buffer as ArrayBuffer, byteOffset, byteLength).toString('base64'); // never shared memory
   const sent = { ...parts, bytes: base64(parts.bytes), ends: base64(parts.ends) };
   await page.evaluate(
     async ({ scenario, journal, rest, sent, live, part }) => {
-      const bytesOf = (text: string) => Uint8Array.from(atob(text), (letter) => letter.charCodeAt(0));
+      const bytesOf = (text: string) => Uint8Array.from(atob(text), (char) => char.charCodeAt(0));
       const done = <T>(request: IDBRequest<T>) =>
         new Promise<T>((resolve) => request.addEventListener('success', () => resolve(request.result)));
       const db = await done(indexedDB.open('etcdscope'));
-      const change = db.transaction([...db.objectStoreNames], 'readwrite');
-      const store = (name: string) => change.objectStore(name);
+      const transaction = db.transaction([...db.objectStoreNames], 'readwrite');
+      const store = (name: string) => transaction.objectStore(name);
       const [place] = await done(store('places').getAll());
       const { tab } = place;
       const examples = { exampleCalls: 0, planned: [] };
@@ -97,7 +97,7 @@ async function shelve(page: Page, { parts, ...rest }: Checkpoint): Promise<void>
       for (let i = 0; i < journal.length; i += part) store('journals').put(journal.slice(i, i + part), [tab, i]);
       const whole = { ...sent, bytes: bytesOf(sent.bytes), ends: new Uint32Array(bytesOf(sent.ends).buffer) };
       store('checkpoints').put({ ...rest, parts: whole }, tab);
-      await new Promise((resolve) => change.addEventListener('complete', resolve));
+      await new Promise((resolve) => transaction.addEventListener('complete', resolve));
       db.close();
     },
     { scenario, journal, rest, sent, live: end, part: PART },

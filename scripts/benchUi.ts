@@ -1,6 +1,6 @@
 /**
- * Measures the built page in a headless Chromium without a graphics card, and prints `{"figures": […]}`; how, is told at each part, what
- * came of it in docs/performance.md. Driven by `npm run bench -- ui`, which names every figure's goal.
+ * Benchmarks the built page in headless Chromium without a GPU, and prints `{"figures": […]}`. Run by `npm run bench -- ui`;
+ * results are in docs/performance.md. Each function describes its method.
  *
  *     tsx scripts/benchUi.ts
  */
@@ -20,8 +20,8 @@ interface Figure {
   readonly unit: string;
 }
 
-/** The part of the page's scripting handle (src/ui/scripting.ts) that is driven here. */
-interface Handle {
+/** The part of the scripting API (src/ui/scripting.ts) that this benchmark uses. */
+interface ScriptingApi {
   run(): Run;
   open(plan: object): Run;
   paints(): number;
@@ -39,24 +39,24 @@ interface Run {
   advanceTo(time: number): Promise<void>;
   prove(): Promise<void>;
 }
-interface Seen {
-  /** Frames the page has asked for. */
+interface PageCounters {
+  /** Number of `requestAnimationFrame` calls. */
   asked: number;
   /** Milliseconds from navigation to the first frame with a leader in it. */
   alive: number;
 }
 declare global {
   interface Window {
-    bench: Seen;
+    bench: PageCounters;
   }
 }
 
 const SECOND = 1_000_000;
 const RUNS = 3;
-/** Of one run, ms. */
-const LASTS = 10_500;
+/** Duration of one run, ms. */
+const RUN_MS = 10_500;
 const SEEKS = 300;
-const say = (line: string) => process.stderr.write(`${line}\n`);
+const log = (line: string) => process.stderr.write(`${line}\n`);
 const load = () =>
   loadavg()
     .map((value) => value.toFixed(1))
@@ -66,7 +66,7 @@ async function main(): Promise<void> {
   if (process.env.ETCDSCOPE_BUILT !== '1') await build({ logLevel: 'error' });
   const server = await serve({ root: 'dist' });
   const browser = await chromium.launch({ executablePath: obtainChromium().path, args: [...CHROMIUM_ARGS] });
-  say(`${browser.version()}, load ${load()}`);
+  log(`${browser.version()}, load ${load()}`);
   try {
     const figures = [
       ...firstView(),
@@ -75,7 +75,7 @@ async function main(): Promise<void> {
       ...(await frames(browser, server.url)),
       ...(await tenMinutes(browser, server.url)),
     ];
-    say(`load ${load()}`);
+    log(`load ${load()}`);
     process.stdout.write(`${JSON.stringify({ figures })}\n`);
   } finally {
     await browser.close();
@@ -83,14 +83,14 @@ async function main(): Promise<void> {
   }
 }
 
-/** What has to be loaded before anything is seen, gzip -9. */
+/** Size of the files needed for the first view, gzip -9. */
 function firstView(): Figure[] {
   const { firstView: files } = weigh('dist');
   const bytes = [...files.values()].reduce((sum, size) => sum + size, 0);
   return [{ id: 'ui/first-view', value: bytes / 1_000, unit: 'kB' }];
 }
 
-/** As a visitor has it, without a cache. */
+/** Startup times with a cold cache. */
 async function alive(): Promise<Figure[]> {
   const starts = await measureStarts([ETCDSCOPE]);
   return [...starts.values()].flatMap(({ content, alive }) => [
@@ -100,10 +100,10 @@ async function alive(): Promise<Figure[]> {
 }
 
 /**
- * Five members, links of 200 ms, 100 puts a second by four clients. The interval is that between two drawings of the stage, on whichever
- * thread; the work is the processor time of all that the page's main thread does from one of its own frames to the next (tasks of the trace:
- * answers of the bus, React, painters, style, layout, paint), the tracing's own cost included. It is not the time that passes
- * meanwhile, for that also counts waiting for a core: of two cores one draws the picture and one runs six workers.
+ * Frame timing with five members, 200 ms links, and 100 puts a second from four clients. `interval` is the time between two redraws
+ * of the stage, on whichever thread. `work` is the main thread's CPU time per frame, summed over the tasks of a Chromium trace (bus
+ * messages, React, painters, style, layout, paint, and the tracing itself). Wall time would also count waiting for a core: of two
+ * cores, one draws and one runs six workers.
  */
 async function frames(browser: Browser, url: string): Promise<Figure[]> {
   const figures: Figure[] = [];
@@ -125,12 +125,12 @@ async function frames(browser: Browser, url: string): Promise<Figure[]> {
       const page = await open(browser, url);
       const from = 6 * SECOND;
       const lasts = (pace === 1 ? 30 : 2) * SECOND;
-      await plan(page, { latency: 200_000 }, workload(from, from + 3 * SECOND + lasts, 100), from + 3 * SECOND);
+      await openPlannedRun(page, { latency: 200_000 }, workload(from, from + 3 * SECOND + lasts, 100), from + 3 * SECOND);
       await browser.startTracing(page, { categories: ['toplevel', 'devtools.timeline', '__metadata'] });
       const painter = await watchDrawings(page);
       const inFlight = await page.evaluate(
         async ({ pace, lasts }) => {
-          const run = (window as unknown as { etcdscope: Handle }).etcdscope.run();
+          const run = (window as unknown as { etcdscope: ScriptingApi }).etcdscope.run();
           run.setPace(pace);
           run.play();
           const flights: number[] = [];
@@ -143,9 +143,9 @@ async function frames(browser: Browser, url: string): Promise<Figure[]> {
           if (run.state().phase === 'failed') throw new Error(run.state().failure);
           return flights;
         },
-        { pace, lasts: LASTS },
+        { pace, lasts: RUN_MS },
       );
-      // The first half second is the start of the clock, not the flow; and the last drawings are of the pause.
+      // Drops the first half second, while playback starts, and the last redraws, which belong to the pause.
       const works = workPerFrame((await browser.stopTracing()).toString()).slice(15);
       const stamps = (await painter.evaluate(() => (globalThis as unknown as Scope).drawn)).slice(30, -3);
       const intervals = stamps.slice(1).map((stamp, i) => stamp - (stamps[i] ?? stamp));
@@ -154,13 +154,13 @@ async function frames(browser: Browser, url: string): Promise<Figure[]> {
       of.work50.push(quantile(works, 0.5));
       of.work99.push(quantile(works, 0.99));
       of.inflight.push(median(inFlight));
-      const still = await whilePaused(page);
-      pausedPaints.push(still.paints);
-      pausedFrames.push(still.asked);
-      say(
+      const paused = await whilePaused(page);
+      pausedPaints.push(paused.paints);
+      pausedFrames.push(paused.asked);
+      log(
         `speed ${name}, run ${run + 1}: ${intervals.length} frames, ${median(inFlight)} in flight, interval ${quantile(intervals, 0.5).toFixed(1)} / ` +
           `${quantile(intervals, 0.99).toFixed(1)} ms, work ${quantile(works, 0.5).toFixed(2)} / ${quantile(works, 0.99).toFixed(2)} ms, ` +
-          `paused ${still.paints} paints, ${still.asked} frames, load ${load()}`,
+          `paused ${paused.paints} paints, ${paused.asked} frames, load ${load()}`,
       );
       await page.context().close();
     }
@@ -184,12 +184,12 @@ async function frames(browser: Browser, url: string): Promise<Figure[]> {
   ];
 }
 
-/** Two seconds in which nothing can change: painters that were called, and frames that the page asked the browser for. */
+/** Counts painter calls and requested animation frames during two paused seconds. */
 async function whilePaused(page: Page): Promise<{ readonly paints: number; readonly asked: number }> {
   return page.evaluate(async () => {
-    const { etcdscope } = window as unknown as { etcdscope: Handle };
+    const { etcdscope } = window as unknown as { etcdscope: ScriptingApi };
     const wait = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
-    await wait(1_500); // the loop looks on for a moment
+    await wait(1_500); // the frame loop idles on briefly after a pause
     const before = { paints: etcdscope.paints(), asked: window.bench.asked };
     await wait(2_000);
     return { paints: etcdscope.paints() - before.paints, asked: window.bench.asked - before.asked };
@@ -197,32 +197,32 @@ async function whilePaused(page: Page): Promise<{ readonly paints: number; reado
 }
 
 /**
- * Ten virtual minutes at 20 puts a second. A seek is measured from the call to the end of the frame that shows it, at places drawn over
- * the whole run; heaps after a collection of garbage, with what is kept outside the heap in array buffers.
+ * Seek time and memory after ten virtual minutes at 20 puts a second. Seeks go to random times and are measured from the call to
+ * the end of the frame that shows the result. Heaps are measured after garbage collection, and include array buffers.
  */
 async function tenMinutes(browser: Browser, url: string): Promise<Figure[]> {
   const page = await open(browser, url);
   const end = 600 * SECOND;
-  await plan(page, {}, workload(2 * SECOND, end, 20), 2 * SECOND);
+  await openPlannedRun(page, {}, workload(2 * SECOND, end, 20), 2 * SECOND);
   const started = Date.now();
   for (let minute = 1; minute <= 10; minute++) {
     await page.evaluate(
       async (to) => {
-        const run = (window as unknown as { etcdscope: Handle }).etcdscope.run();
+        const run = (window as unknown as { etcdscope: ScriptingApi }).etcdscope.run();
         await run.advanceTo(to);
         await run.prove();
       },
       minute * 60 * SECOND,
     );
-    say(`${minute} of 10 virtual minutes after ${((Date.now() - started) / 1_000).toFixed(0)} s`);
+    log(`${minute} of 10 virtual minutes after ${((Date.now() - started) / 1_000).toFixed(0)} s`);
   }
-  const proof = await page.evaluate(() => (window as unknown as { etcdscope: Handle }).etcdscope.run().state().proof);
-  if (proof !== 'same') throw new Error(`the historian's run is not the page's: ${proof}`);
+  const proof = await page.evaluate(() => (window as unknown as { etcdscope: ScriptingApi }).etcdscope.run().state().proof);
+  if (proof !== 'same') throw new Error(`the historian's run differs from the page's: ${proof}`);
   const heaps = await heapsOf(page);
-  say(`heaps: ${[...heaps].map(([name, bytes]) => `${name} ${(bytes / 1e6).toFixed(0)} MB`).join(', ')}`);
+  log(`heaps: ${[...heaps].map(([name, bytes]) => `${name} ${(bytes / 1e6).toFixed(0)} MB`).join(', ')}`);
   const seeks = await page.evaluate(
     async ({ count, end }) => {
-      const run = (window as unknown as { etcdscope: Handle }).etcdscope.run();
+      const run = (window as unknown as { etcdscope: ScriptingApi }).etcdscope.run();
       const times: number[] = [];
       let random = 12_345;
       for (let seek = 0; seek < count; seek++) {
@@ -230,7 +230,7 @@ async function tenMinutes(browser: Browser, url: string): Promise<Figure[]> {
         const to = Math.floor((random / 2 ** 31) * end);
         const before = performance.now();
         run.seek(to);
-        // The page's own loop asked first, so it has painted when this comes; the message comes when the frame is done.
+        // The page's frame callback was registered first and runs before this one. The message arrives after the frame has ended.
         await new Promise((resolve) => requestAnimationFrame(resolve));
         await new Promise((resolve) => {
           const { port1, port2 } = new MessageChannel();
@@ -244,7 +244,7 @@ async function tenMinutes(browser: Browser, url: string): Promise<Figure[]> {
     },
     { count: SEEKS, end },
   );
-  say(`seeks: ${quantile(seeks, 0.5).toFixed(1)} ms p50, ${quantile(seeks, 0.99).toFixed(1)} p99, load ${load()}`);
+  log(`seeks: ${quantile(seeks, 0.5).toFixed(1)} ms p50, ${quantile(seeks, 0.99).toFixed(1)} p99, load ${load()}`);
   await page.context().close();
   return [
     { id: 'ui/members=5/minutes=10/seek-p50', value: quantile(seeks, 0.5), unit: 'ms' },
@@ -255,46 +255,47 @@ async function tenMinutes(browser: Browser, url: string): Promise<Figure[]> {
   ];
 }
 
-/** A fresh page that counts its frames, as soon as its cluster lives. */
+/** Opens a fresh page that counts its animation frames, and waits for a leader. */
 async function open(browser: Browser, url: string): Promise<Page> {
   const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, locale: 'en-GB' });
   const page = await context.newPage();
-  page.on('pageerror', (error) => say(`page: ${error.stack ?? error.message}`));
-  // tsx marks functions with their names by this helper, which does not travel into a page with them.
+  page.on('pageerror', (error) => log(`page: ${error.stack ?? error.message}`));
+  // tsx wraps functions in a `__name` helper, which is missing when they are serialized into a page.
   await page.addInitScript({ content: 'globalThis.__name = (value) => value;' });
   await page.addInitScript(() => {
-    // Chips teach by waiting for calm; they are not part of what is measured.
+    // Poses as a returning user, so that first-visit hints are not measured.
     localStorage.setItem('etcdscope.settings', JSON.stringify({ theme: 'light', language: 'en', visits: 9, chipsDone: [] }));
-    const seen: Seen = { asked: 0, alive: 0 };
-    window.bench = seen;
+    const counters: PageCounters = { asked: 0, alive: 0 };
+    window.bench = counters;
     const request = window.requestAnimationFrame.bind(window);
     window.requestAnimationFrame = (callback) => {
-      seen.asked++;
+      counters.asked++;
       return request(callback);
     };
-    const look = () => {
-      const { etcdscope } = window as unknown as { etcdscope?: Handle };
+    const poll = () => {
+      const { etcdscope } = window as unknown as { etcdscope?: ScriptingApi };
       const run = etcdscope?.run();
       if (run?.state().phase === 'ready' && run.frame().members.some((member) => member.role === 'leader'))
-        seen.alive = performance.now();
-      else request(look);
+        counters.alive = performance.now();
+      else request(poll);
     };
-    request(look);
+    request(poll);
   });
   await page.goto(url);
   await page.waitForFunction(() => window.bench.alive > 0, undefined, { polling: 50 });
   return page;
 }
 
-/** Puts a planned run on the page and lets it stand at `openAt`, before anything is measured. */
-async function plan(page: Page, scenario: object, journal: readonly object[], openAt: number): Promise<void> {
+/** Opens a run with the given journal, paused at `openAt`. */
+async function openPlannedRun(page: Page, scenario: object, journal: readonly object[], openAt: number): Promise<void> {
   const failure = await page.evaluate(
     async (plan) => {
-      const { etcdscope } = window as unknown as { etcdscope: Handle };
+      const { etcdscope } = window as unknown as { etcdscope: ScriptingApi };
       const run = etcdscope.open(plan);
       run.pause();
       while (run.state().phase === 'starting') await new Promise((resolve) => setTimeout(resolve, 50));
-      if (run.state().phase === 'ready' && !run.frame().members.some((member) => member.role === 'leader')) return 'nobody leads';
+      if (run.state().phase === 'ready' && !run.frame().members.some((member) => member.role === 'leader'))
+        return 'there is no leader';
       return run.state().failure;
     },
     { scenario, journal, openAt },
@@ -302,7 +303,7 @@ async function plan(page: Page, scenario: object, journal: readonly object[], op
   if (failure !== '') throw new Error(failure);
 }
 
-/** So many puts a second, evenly, by four clients through the members in turn. */
+/** Evenly spaced puts from four clients, round-robin over the members. */
 function workload(from: number, to: number, perSecond: number): object[] {
   const journal: object[] = [];
   for (let at = from; at < to; at += SECOND / perSecond) {
@@ -339,12 +340,12 @@ interface TraceEvent {
   readonly tid: number;
   readonly ts: number;
   readonly dur?: number;
-  /** Of it, on a processor. */
+  /** CPU time within `dur`. */
   readonly tdur?: number;
   readonly args?: { readonly name?: string };
 }
 
-/** Milliseconds of processor time of a page's main thread, from the end of one frame's task to the end of the next one's. */
+/** Main-thread CPU time per frame in ms, from the end of one frame's task to the end of the next. */
 function workPerFrame(trace: string): number[] {
   const { traceEvents } = JSON.parse(trace) as { readonly traceEvents: readonly TraceEvent[] }; // Chromium's own format
   const mains = new Set(
@@ -380,7 +381,7 @@ function workPerFrame(trace: string): number[] {
   return works;
 }
 
-/** Bytes in use of the page and of each of its workers, by role, after a collection of garbage. */
+/** Heap usage in bytes of the page and of each worker, by role, after garbage collection. */
 async function heapsOf(page: Page): Promise<ReadonlyMap<string, number>> {
   const session = await page.context().newCDPSession(page);
   const heaps = new Map<string, number>();
@@ -391,8 +392,8 @@ async function heapsOf(page: Page): Promise<ReadonlyMap<string, number>> {
   session.on('Target.attachedToTarget', ({ sessionId, targetInfo }) => workers.push({ role: targetInfo.title, sessionId }));
   await session.send('Target.setAutoAttach', { autoAttach: true, waitForDebuggerOnStart: false, flatten: false });
   for (const { role, sessionId } of workers) {
-    await ask(session, sessionId, 'HeapProfiler.collectGarbage');
-    heaps.set(role, used((await ask(session, sessionId, 'Runtime.getHeapUsage')) as Parameters<typeof used>[0])); // its documented form
+    await sendToWorker(session, sessionId, 'HeapProfiler.collectGarbage');
+    heaps.set(role, used((await sendToWorker(session, sessionId, 'Runtime.getHeapUsage')) as Parameters<typeof used>[0])); // the documented CDP result
   }
   await session.detach();
   return heaps;
@@ -400,8 +401,8 @@ async function heapsOf(page: Page): Promise<ReadonlyMap<string, number>> {
 
 let asked = 0;
 
-/** Asks a worker through its page. */
-function ask(session: CDPSession, sessionId: string, method: string): Promise<unknown> {
+/** Sends a CDP command to a worker through its page's session. */
+function sendToWorker(session: CDPSession, sessionId: string, method: string): Promise<unknown> {
   const id = ++asked;
   return new Promise((fulfil) => {
     const listen = (event: { readonly message: string }) => {
@@ -419,7 +420,7 @@ function median(values: readonly number[]): number {
   return quantile(values, 0.5);
 }
 
-/** The smallest value that at least this share of them does not exceed. */
+/** The smallest value that at least `share` of the values do not exceed. */
 function quantile(values: readonly number[], share: number): number {
   const sorted = [...values].sort((a, b) => a - b);
   return sorted[Math.max(0, Math.ceil(sorted.length * share) - 1)] ?? Number.NaN;

@@ -1,5 +1,5 @@
 /**
- * Builds `bin/`: the program as it is installed, with all that it needs from npm in it.
+ * Bundles the CLI and its npm dependencies into `bin/`.
  *
  *     tsx scripts/buildProgram.ts
  */

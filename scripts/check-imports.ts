@@ -1,7 +1,7 @@
 /**
- * Holds the house together (scripts/layers.ts, ARCHITECTURE.md): imports point down and come in by the door, neither files nor folders form
- * a circle, what must be deterministic stays so, exports have names, a long file says why it is long, and the paths that comments and
- * docs name are there. Prints each offence as `file:line why`, and a count last.
+ * Enforces the architecture (scripts/layers.ts, ARCHITECTURE.md): imports point down and go through a layer's index, files and
+ * folders form no cycles, deterministic layers use nothing nondeterministic, exports are named, long files give a reason, and cited
+ * paths exist. Prints each violation as `file:line reason`, then a count.
  *
  *     npm run tidy
  */
@@ -20,17 +20,17 @@ export interface Offence {
   readonly why: string;
 }
 
-/** Checks `<root>/src` and returns its offences, ordered by file and line, with the number of files looked at. */
-export function checkTree(root: string): { readonly files: number; readonly offences: readonly Offence[] } {
+/** Checks `<root>/src`. Returns the number of files and their violations, sorted by file and line. */
+export function checkTree(root: string): { readonly files: number; readonly violations: readonly Offence[] } {
   const sources = listSources(join(root, 'src')).map((path) => readSource(root, path));
-  const offences = [
+  const violations = [
     ...missingReadmes(root),
     ...sources.flatMap((source) => checkSource(root, source)),
     ...findCircles(sources),
     ...checkCitations(root),
   ];
-  offences.sort((a, b) => (a.file === b.file ? a.line - b.line : a.file < b.file ? -1 : 1));
-  return { files: sources.length, offences };
+  violations.sort((a, b) => (a.file === b.file ? a.line - b.line : a.file < b.file ? -1 : 1));
+  return { files: sources.length, violations };
 }
 
 export interface Import {
@@ -47,10 +47,10 @@ export interface Source {
   readonly misuses: readonly Offence[];
 }
 
-/** A file of more lines says in its first comment why it is one: `400 lines` stands in that sentence. */
-const MOST_LINES = 400;
+/** A longer file must justify its length in its header comment, with the words `400 lines`. */
+const MAX_LINES = 400;
 
-const REPEATABLE_MATH = new Set([
+const DETERMINISTIC_MATH = new Set([
   'abs',
   'ceil',
   'clz32',
@@ -65,7 +65,7 @@ const REPEATABLE_MATH = new Set([
   'trunc',
 ]);
 
-const UNREPEATABLE = new Map([
+const NONDETERMINISTIC_GLOBALS = new Map([
   ['Date', 'reads the clock'],
   ['performance', 'reads the clock'],
   ['setTimeout', 'is a timer'],
@@ -82,7 +82,7 @@ const UNREPEATABLE = new Map([
   ['globalThis', 'hides names from this check'],
 ]);
 
-const UNREPEATABLE_METHODS = new Map([
+const NONDETERMINISTIC_METHODS = new Map([
   ['localeCompare', 'depends on the locale'],
   ['toLocaleString', 'depends on the locale'],
   ['toLocaleLowerCase', 'depends on the locale'],
@@ -111,19 +111,19 @@ function readSource(root: string, path: string): Source {
     const reference = referenceOf(node);
     if (reference !== undefined) imports.push({ ...reference, line: lineAt(node.start) });
     const why = isDefaultExport(node)
-      ? 'exports a default: exports have names'
+      ? 'has a default export: use named exports'
       : deterministic
-        ? unrepeatable(node, parent, field)
+        ? nondeterminismOf(node, parent, field)
         : undefined;
     if (why !== undefined) misuses.push({ file, line: lineAt(node.start), why });
   });
-  if (isTooLong(text)) misuses.push({ file, line: MOST_LINES + 1, why: 'is over 400 lines long, and its head does not say why' });
+  if (isTooLong(text)) misuses.push({ file, line: MAX_LINES + 1, why: 'is over 400 lines long, and its header does not say why' });
   return { file, imports, misuses };
 }
 
 function isTooLong(text: string): boolean {
-  const head = /^(?:\/\*[\s\S]*?\*\/|(?:\/\/.*\n)+)/.exec(text)?.[0] ?? '';
-  return text.trimEnd().split('\n').length > MOST_LINES && !head.replace(/\s*\n\s*\*?\s*/g, ' ').includes('400 lines');
+  const header = /^(?:\/\*[\s\S]*?\*\/|(?:\/\/.*\n)+)/.exec(text)?.[0] ?? '';
+  return text.trimEnd().split('\n').length > MAX_LINES && !header.replace(/\s*\n\s*\*?\s*/g, ' ').includes('400 lines');
 }
 
 function isDefaultExport(node: Node): boolean {
@@ -131,26 +131,26 @@ function isDefaultExport(node: Node): boolean {
   return node.type === 'ExportSpecifier' && isNode(node.exported) && node.exported.name === 'default';
 }
 
-/** Why a node has no place where runs must repeat to the bit, or undefined if it may stay. */
-function unrepeatable(node: Node, parent: Node | undefined, field: string): string | undefined {
+/** Why a syntax node is forbidden in a deterministic layer; undefined if it is allowed. */
+function nondeterminismOf(node: Node, parent: Node | undefined, field: string): string | undefined {
   if (node.type === 'AwaitExpression' || (node.type === 'ForOfStatement' && node.await === true))
     return 'awaits: the event loop decides what comes next';
   if (node.async === true) return 'is async: the event loop decides what comes next';
   if (node.type === 'MemberExpression' && isNode(node.object) && isNode(node.property)) {
     const property = node.computed === true ? textOf(node.property) : String(node.property.name);
     if (node.object.type === 'Identifier' && node.object.name === 'Math') {
-      if (property === undefined || !(REPEATABLE_MATH.has(property) || /^[A-Z]/.test(property))) {
+      if (property === undefined || !(DETERMINISTIC_MATH.has(property) || /^[A-Z]/.test(property))) {
         return `Math.${property ?? '[…]'}: ${property === 'random' ? 'is random' : 'may differ between machines'}`;
       }
     }
-    const reason = property === undefined ? undefined : UNREPEATABLE_METHODS.get(property);
+    const reason = property === undefined ? undefined : NONDETERMINISTIC_METHODS.get(property);
     return reason && `${property} ${reason}`;
   }
   if (node.type === 'BinaryExpression' && node.operator === '**' && !(isInteger(node.left) && isInteger(node.right))) {
     return '** may differ between machines, as Math.pow does';
   }
-  if (node.type !== 'Identifier' || isMereName(parent, field)) return undefined;
-  const reason = UNREPEATABLE.get(String(node.name));
+  if (node.type !== 'Identifier' || isPropertyName(parent, field)) return undefined;
+  const reason = NONDETERMINISTIC_GLOBALS.get(String(node.name));
   return reason && `${String(node.name)} ${reason}`;
 }
 
@@ -158,8 +158,8 @@ function isInteger(value: unknown): boolean {
   return isNode(value) && value.type === 'Literal' && (typeof value.value === 'bigint' || Number.isInteger(value.value));
 }
 
-/** Names of fields say nothing about what is behind them: `message.Date`, `{ performance: 1 }`. */
-function isMereName(parent: Node | undefined, field: string): boolean {
+/** Whether an identifier is only a property name, not a global: `message.Date`, `{ performance: 1 }`. */
+function isPropertyName(parent: Node | undefined, field: string): boolean {
   if (parent === undefined || parent.computed === true) return false;
   return (
     (parent.type === 'MemberExpression' && field === 'property') ||
@@ -178,56 +178,58 @@ function missingReadmes(root: string): Offence[] {
   ).map(({ folder }) => ({
     file: `src/${folder}`,
     line: 1,
-    why: 'has no README.md: what it is, what it must not know, where to start',
+    why: 'has no README.md with its purpose, its import limits and where to start',
   }));
 }
 
 function checkSource(root: string, source: Source): Offence[] {
   const layer = layerOf(source.file);
-  if (layer === undefined) return [{ file: source.file, line: 1, why: 'is in no folder that scripts/layers.ts knows' }];
-  const offences = [...source.misuses];
+  if (layer === undefined) return [{ file: source.file, line: 1, why: 'is in no layer of scripts/layers.ts' }];
+  const violations = [...source.misuses];
   for (const { specifier, line } of source.imports) {
-    const why = specifier.startsWith('.') ? whyNotFile(root, source.file, layer, specifier) : whyNotPackage(layer, specifier);
-    if (why !== undefined) offences.push({ file: source.file, line, why });
+    const why = specifier.startsWith('.')
+      ? fileImportError(root, source.file, layer, specifier)
+      : packageImportError(layer, specifier);
+    if (why !== undefined) violations.push({ file: source.file, line, why });
   }
-  return offences;
+  return violations;
 }
 
-function whyNotPackage(layer: Layer, specifier: string): string | undefined {
+function packageImportError(layer: Layer, specifier: string): string | undefined {
   const admitted = layer.packages.some((name) =>
     name.endsWith(':') ? specifier.startsWith(name) : specifier === name || specifier.startsWith(`${name}/`),
   );
-  return admitted ? undefined : `${layer.folder} does not use ${specifier}`;
+  return admitted ? undefined : `${layer.folder} must not import ${specifier}`;
 }
 
-function whyNotFile(root: string, from: string, layer: Layer, specifier: string): string | undefined {
+function fileImportError(root: string, from: string, layer: Layer, specifier: string): string | undefined {
   const path = specifier.replace(/\?.*$/, '');
   const target = posix.join(posix.dirname(from), path);
-  if (!existsSync(join(root, target))) return `imports ${specifier}, which is not there (paths carry their extension)`;
+  if (!existsSync(join(root, target))) return `imports ${specifier}, which does not exist (include the file extension)`;
   if (layer.packages.includes(target)) return undefined;
   const other = layerOf(target);
-  if (other === undefined) return `imports ${specifier}, which is outside the house`;
+  if (other === undefined) return `imports ${specifier}, which is outside all layers`;
   if (other === layer) return undefined;
   const module = target.slice(`src/${other.folder}/`.length).replace(/\.tsx?$/, '');
   const rule = layer.mayImport.find((entry) => entry.split(':')[0] === other.folder);
-  if (rule === undefined) return `${layer.folder} must not know ${other.folder}${whyStrangers(layer, other)}`;
+  if (rule === undefined) return `${layer.folder} must not import ${other.folder}${rankHint(layer, other)}`;
   const named = rule.split(':')[1]?.split(',') ?? [];
   if (module === 'index' || named.includes(module)) return undefined;
-  if (named.length > 0) return `of ${other.folder}, ${layer.folder} may know only ${named.join(', ')}`;
-  return `reaches past the door of ${other.folder}: import its index.ts`;
+  if (named.length > 0) return `from ${other.folder}, ${layer.folder} may import only ${named.join(', ')}`;
+  return `imports an internal module of ${other.folder}: import its index.ts`;
 }
 
-function whyStrangers(layer: Layer, other: Layer): string {
+function rankHint(layer: Layer, other: Layer): string {
   if (layer.rank === undefined || other.rank === undefined) return '';
-  if (layer.rank === other.rank) return ': the two do not meet';
+  if (layer.rank === other.rank) return ': layers of equal rank are independent';
   return layer.rank < other.rank ? ': imports point down' : '';
 }
 
 function main(): void {
-  const { files, offences } = checkTree(process.cwd());
-  for (const { file, line, why } of offences) console.log(`${file}:${line} ${why}`);
-  console.log(`${files} files, ${offences.length} offences`);
-  if (offences.length > 0 || files === 0) process.exitCode = 1;
+  const { files, violations } = checkTree(process.cwd());
+  for (const { file, line, why } of violations) console.log(`${file}:${line} ${why}`);
+  console.log(`${files} files, ${violations.length} violations`);
+  if (violations.length > 0 || files === 0) process.exitCode = 1;
 }
 
 if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) main();

@@ -1,6 +1,6 @@
 /**
- * Weighs what the built page loads before its first view: index.html with its scripts and styles, and the worker's entry; and the fonts,
- * which come beside it. Prints the parts and the sums in kB (1,000 bytes, gzip -9), and fails above a budget.
+ * Checks the size of the first view (index.html, its scripts and styles, and the worker entry) and of the fonts against their
+ * budgets. Prints each file and the totals in kB (1,000 bytes, gzip -9).
  *
  *     tsx scripts/check-size.ts
  */
@@ -13,24 +13,24 @@ import { parse, type Reference, referenceOf, walk } from './syntax.ts';
 /** Bytes, gzipped. */
 export const FIRST_VIEW_BUDGET = 250_000;
 
-/** Bytes as they are: fonts are compressed in themselves. */
+/** Bytes on disk: WOFF2 is already compressed. */
 export const FONT_BUDGET = 100_000;
 
 export interface Weight {
-  /** Files of the first view with their gzipped bytes, in the order in which they are met. */
+  /** Gzipped bytes of each file of the first view, in discovery order. */
   readonly firstView: ReadonlyMap<string, number>;
-  /** The same for what those files load later, on demand. */
+  /** The same for lazy-loaded files. */
   readonly later: ReadonlyMap<string, number>;
-  /** Fonts that the first view's scripts name, with their bytes. */
+  /** Bytes of each font that the scripts reference. */
   readonly fonts: ReadonlyMap<string, number>;
 }
 
-/** Weighs the build in `folder`. Throws where a file that the page names is missing. */
+/** Measures the build in `folder`. Throws if a referenced file is missing. */
 export function weigh(folder: string): Weight {
   const firstView = new Map<string, number>();
   const later = new Map<string, number>();
   const fonts = new Map<string, number>();
-  const demanded: string[] = [];
+  const lazyQueue: string[] = [];
   const add = (file: string, into: Map<string, number>): void => {
     if (firstView.has(file) || later.has(file)) return;
     const content = readFileSync(join(folder, file));
@@ -38,25 +38,25 @@ export function weigh(folder: string): Weight {
     for (const { kind, specifier } of referencesOf(file, content.toString())) {
       const target = posix.join(posix.dirname(file), specifier);
       if (target.endsWith('.woff2')) fonts.set(target, statSync(join(folder, target)).size);
-      else if (kind === 'dynamic') demanded.push(target);
+      else if (kind === 'dynamic') lazyQueue.push(target);
       else if (kind === 'static' || /\.m?js$/.test(target)) add(target, into);
     }
   };
   add('index.html', firstView);
-  for (let file = demanded.shift(); file !== undefined; file = demanded.shift()) add(file, later);
+  for (let file = lazyQueue.shift(); file !== undefined; file = lazyQueue.shift()) add(file, later);
   return { firstView, later, fonts };
 }
 
-/** Sum of the weights, in bytes. */
-export function sum(weights: ReadonlyMap<string, number>): number {
-  return [...weights.values()].reduce((total, bytes) => total + bytes, 0);
+/** Total size in bytes. */
+export function sum(sizes: ReadonlyMap<string, number>): number {
+  return [...sizes.values()].reduce((total, bytes) => total + bytes, 0);
 }
 
 function referencesOf(file: string, text: string): Reference[] {
   if (file.endsWith('.html')) {
-    // Whoever installs the page fetches its icon and its manifest.
+    // The touch icon and the manifest are fetched only when the page is installed.
     const tags = text.matchAll(/<(?:script|link)\b(?![^>]*rel="(?:apple-touch-icon|manifest)")[^>]*?\s(?:src|href)="([^"]+)"/g);
-    // An address elsewhere is only named.
+    // Absolute URLs, such as the canonical link, are not fetched.
     const files = [...tags].map((tag) => String(tag[1])).filter((file) => !/^\w+:/.test(file));
     return files.map((specifier) => ({ kind: 'static', specifier }));
   }

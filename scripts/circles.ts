@@ -1,54 +1,54 @@
-/** Circles of imports: among files, and among folders, where a folder is the files that lie directly in it. */
+/** Finds import cycles among files, and among folders (a folder counts only the files directly in it). */
 import { posix } from 'node:path';
 import type { Offence, Source } from './check-imports.ts';
 
-/** An import as an arrow between two places, and where it stands. */
-interface Arrow {
+/** An edge of the import graph, with the location of its import. */
+interface Edge {
   readonly to: string;
   readonly file: string;
   readonly line: number;
 }
 
-/** One offence for each import that closes a circle of files, and for each that closes a circle of folders. */
+/** Returns a violation for each import that closes a cycle of files or of folders. */
 export function findCircles(sources: readonly Source[]): readonly Offence[] {
-  const files = new Map<string, readonly Arrow[]>();
-  const folders = new Map<string, Arrow[]>();
+  const files = new Map<string, readonly Edge[]>();
+  const folders = new Map<string, Edge[]>();
   for (const { file, imports } of sources) {
     const folder = posix.dirname(file);
-    const arrows = imports
+    const edges = imports
       .filter(({ specifier }) => specifier.startsWith('.'))
       .map(({ specifier, line, kind }) => ({ to: posix.join(folder, specifier.replace(/\?.*$/, '')), file, line, kind }))
-      // A worker that starts its own entry again names itself by URL: nothing of it is imported.
+      // A worker that spawns its own entry references itself by URL, which is not an import.
       .filter(({ to, kind }) => !(to === file && kind === 'url'));
-    files.set(file, arrows);
-    const beyond = folders.get(folder) ?? [];
-    folders.set(folder, beyond);
-    for (const arrow of arrows) {
-      const to = posix.dirname(arrow.to);
-      if (to !== folder) beyond.push({ ...arrow, to });
+    files.set(file, edges);
+    const outgoing = folders.get(folder) ?? [];
+    folders.set(folder, outgoing);
+    for (const edge of edges) {
+      const to = posix.dirname(edge.to);
+      if (to !== folder) outgoing.push({ ...edge, to });
     }
   }
-  return [...closings(files, 'closes a circle'), ...closings(folders, 'closes a circle of folders')];
+  return [...backEdges(files, 'closes a cycle'), ...backEdges(folders, 'closes a cycle of folders')];
 }
 
-/** Walks along the arrows, from place to place in their order, and names each way that comes back to where it has been. */
-function closings(arrows: ReadonlyMap<string, readonly Arrow[]>, what: string): Offence[] {
-  const offences: Offence[] = [];
+/** Depth-first search that reports every back edge with its cycle. */
+function backEdges(edges: ReadonlyMap<string, readonly Edge[]>, label: string): Offence[] {
+  const violations: Offence[] = [];
   const done = new Set<string>();
   const path: string[] = [];
-  const visit = (place: string): void => {
-    path.push(place);
-    const gone = new Set<string>();
-    for (const { to, file, line } of arrows.get(place) ?? []) {
-      if (gone.has(to)) continue;
-      gone.add(to);
+  const visit = (node: string): void => {
+    path.push(node);
+    const followed = new Set<string>();
+    for (const { to, file, line } of edges.get(node) ?? []) {
+      if (followed.has(to)) continue;
+      followed.add(to);
       const start = path.indexOf(to);
-      if (start >= 0) offences.push({ file, line, why: `${what}: ${[...path.slice(start), to].join(' → ')}` });
+      if (start >= 0) violations.push({ file, line, why: `${label}: ${[...path.slice(start), to].join(' → ')}` });
       else if (!done.has(to)) visit(to);
     }
     path.pop();
-    done.add(place);
+    done.add(node);
   };
-  for (const place of arrows.keys()) if (!done.has(place)) visit(place);
-  return offences;
+  for (const node of edges.keys()) if (!done.has(node)) visit(node);
+  return violations;
 }

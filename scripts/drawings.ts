@@ -1,19 +1,19 @@
-/** When the stage is drawn anew: a worker does it, and wipes the canvas before each drawing. */
+/** Records when the stage is redrawn, by intercepting the `clearRect` with which the painter worker starts each drawing. */
 import type { Page, Worker } from 'playwright';
 
 export interface Scope {
-  /** ms */
+  /** Frame timestamps, ms. */
   drawn: number[];
 }
 
-/** Begins to note it as `globalThis.drawn`; returns who has the list. */
+/** Starts recording into the worker's `globalThis.drawn`, and returns the worker. */
 export async function watchDrawings(page: Page): Promise<Pick<Page, 'evaluate'>> {
   const isPainter = (worker: Worker) => worker.url().includes('painterWorker');
   const painter = page.workers().find(isPainter) ?? (await page.waitForEvent('worker', isPainter));
   await painter.evaluate(`(() => {
     globalThis.__name = (value) => value;
     globalThis.drawn = [];
-    // The frame's own time: when in it the worker begins says nothing of the picture.
+    // Uses the frame's timestamp: when the worker starts within a frame does not affect what is displayed.
     let frame = 0;
     const request = requestAnimationFrame.bind(globalThis);
     globalThis.requestAnimationFrame = (callback) => request((stamp) => {
@@ -23,9 +23,9 @@ export async function watchDrawings(page: Page): Promise<Pick<Page, 'evaluate'>>
     const { prototype } = OffscreenCanvasRenderingContext2D;
     const { clearRect } = prototype;
     prototype.clearRect = function (...box) {
-      if (frame > 0) drawn.push(frame); // one may have been asked for before
+      if (frame > 0) drawn.push(frame); // 0: the frame was requested before this hook
       clearRect.apply(this, box);
     };
   })()`);
-  return painter as unknown as Pick<Page, 'evaluate'>; // it evaluates as a page does
+  return painter as unknown as Pick<Page, 'evaluate'>; // a worker's `evaluate` works like a page's
 }

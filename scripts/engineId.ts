@@ -1,9 +1,9 @@
-/** Which engine a build has: a checkpoint of a run is read by the very sources that wrote it, and by no others. */
+/** Hashes the engine's sources into a build id. A checkpoint is only loaded by a build with the id that wrote it. */
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 
-/** Whatever a run's state and its picture may depend on. */
+/** The folders that a run's state and view can depend on. */
 const FOLDERS = ['base', 'engine', 'sim', 'view', 'workers'];
 
 export function engineIdOfSources(): string {

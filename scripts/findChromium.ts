@@ -1,30 +1,30 @@
-/** Finds a Chromium for the browser tests, or gets one. */
+/** Finds a Chromium for the browser tests, or installs one. */
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { chromium } from 'playwright';
 
-/** A browser that can be started, and where it came from, in words for a person. */
+/** A working browser executable; `source` says where it came from, for the log. */
 export interface Chromium {
   readonly path: string;
   readonly source: string;
 }
 
-/** What the search looks at and does: the machine, or in a test a made-up one. */
+/** The system interface of the search; tests pass a fake. */
 export interface Machine {
   readonly platform: NodeJS.Platform;
   readonly env: Readonly<Record<string, string | undefined>>;
-  /** Where Playwright puts its own download, whether or not it is there. */
+  /** The path of Playwright's own download, whether or not it exists. */
   readonly playwrightPath: string;
   readonly exists: (path: string) => boolean;
-  /** Whether a command may be run as root, and what to put before it: `[]` as root, `['sudo', '-n']` with a free sudo. */
+  /** The prefix that runs a command as root: `[]` for root, `['sudo', '-n']` with passwordless sudo, otherwise undefined. */
   readonly rootPrefix: () => readonly string[] | undefined;
-  /** Runs a command to its end; true if it ended well. `show` lets its output through. */
+  /** Runs a command and returns whether it succeeded. `show` passes its output through. */
   readonly run: (command: string, args: readonly string[], show: boolean) => boolean;
 }
 
-/** Quiet, no look-ups of outside hosts, no graphics card: the same on a laptop and on a bare server. */
+/** No background networking and no GPU, so that a laptop and a bare server behave the same. */
 export const CHROMIUM_ARGS: readonly string[] = [
   '--disable-gpu',
   '--disable-quic',
@@ -40,17 +40,17 @@ export const CHROMIUM_ARGS: readonly string[] = [
 const PLAYWRIGHT = join(dirname(createRequire(import.meta.url).resolve('playwright/package.json')), 'cli.js');
 
 /**
- * Finds a browser, without getting one: `$CHROME`, then Playwright's own download, then the names on PATH, then the usual places.
- * One that does not start (its libraries are missing, say) is passed over.
+ * Looks for an installed browser: `$CHROME`, Playwright's download, PATH, then the usual locations. Skips any that fails to start,
+ * for example for missing libraries.
  *
- * @returns undefined where there is none
- * @throws Error where `$CHROME` is set and does not start: who sets it means it
+ * @returns undefined if there is none
+ * @throws Error if `$CHROME` is set and does not start
  */
 export function findChromium(machine: Machine = thisMachine()): Chromium | undefined {
-  const wished = machine.env.CHROME;
-  if (wished !== undefined && wished !== '') {
-    if (!starts(machine, wished)) throw new Error(`CHROME is set to ${wished}, which does not start as a browser.`);
-    return { path: wished, source: '$CHROME' };
+  const requested = machine.env.CHROME;
+  if (requested !== undefined && requested !== '') {
+    if (!starts(machine, requested)) throw new Error(`CHROME is set to ${requested}, which does not start as a browser.`);
+    return { path: requested, source: '$CHROME' };
   }
   const own = machine.playwrightPath;
   if (starts(machine, own)) return { path: own, source: "Playwright's own download" };
@@ -59,14 +59,14 @@ export function findChromium(machine: Machine = thisMachine()): Chromium | undef
 }
 
 /**
- * Finds a browser or else gets one: Playwright's download, or on Debian with the rights the system's package.
+ * Finds a browser or installs one: Playwright's download, or, with root rights on Debian, the system package.
  *
- * @throws Error with the exact line to type, where none can be had
+ * @throws Error with the command to run, if both fail
  */
-export function obtainChromium(machine: Machine = thisMachine(), say: (line: string) => void = console.error): Chromium {
+export function obtainChromium(machine: Machine = thisMachine(), log: (line: string) => void = console.error): Chromium {
   const found = findChromium(machine);
   if (found !== undefined) return found;
-  say('No Chromium on this machine; getting one: npx playwright install chromium');
+  log('No Chromium found; installing one: npx playwright install chromium');
   machine.run(process.execPath, [PLAYWRIGHT, 'install', 'chromium'], true);
   const own = machine.playwrightPath;
   if (starts(machine, own)) return { path: own, source: 'downloaded by Playwright just now' };
@@ -77,10 +77,10 @@ export function obtainChromium(machine: Machine = thisMachine(), say: (line: str
       const [command = '', ...rest] = [...prefix, 'env', 'DEBIAN_FRONTEND=noninteractive', 'apt-get', ...args];
       return machine.run(command, rest, true);
     };
-    // The lists may be stale or absent, as in a fresh container; an old list is better than none.
+    // The package lists may be stale or missing, as in a fresh container. If the update fails, the old lists may still work.
     apt('update');
     for (const name of PACKAGES) {
-      say(`That did not do; taking the system's: apt-get install -y ${name}`);
+      log(`That failed; trying the system package: apt-get install -y ${name}`);
       apt('install', '-y', '--no-install-recommends', name);
       const installed = findChromium(machine);
       if (installed !== undefined) return { path: installed.path, source: 'installed from Debian just now' };
@@ -88,11 +88,10 @@ export function obtainChromium(machine: Machine = thisMachine(), say: (line: str
   }
   const line = isDebian ? 'sudo apt-get install -y chromium' : 'npx playwright install --with-deps chromium';
   throw new Error(
-    `The browser tests need a Chromium, and none could be found or had. Type\n\n    ${line}\n\nor set CHROME to the path of one.`,
+    `The browser tests need a Chromium, and none could be found or installed. Run\n\n    ${line}\n\nor set CHROME to the path of one.`,
   );
 }
 
-/** The machine that this runs on. */
 export function thisMachine(): Machine {
   return {
     platform: process.platform,
@@ -104,14 +103,14 @@ export function thisMachine(): Machine {
       return spawnSync('sudo', ['-n', 'true'], { stdio: 'ignore' }).status === 0 ? ['sudo', '-n'] : undefined;
     },
     run: (command, args, show) => {
-      // What a command prints is news, not a result: it goes to standard error.
+      // The command's output is progress information, so it goes to standard error.
       const stdio = show ? (['ignore', 2, 2] as const) : 'ignore';
       return spawnSync(command, args, { stdio: stdio as 'ignore', timeout: 600_000 }).status === 0;
     },
   };
 }
 
-/** In order. The first has no windows, and opens a page with half the work; not every Debian has it. */
+/** In order of preference. The headless shell opens a page with half the work, but not every Debian release has it. */
 const PACKAGES = ['chromium-headless-shell', 'chromium'];
 
 const NAMES = [
@@ -146,7 +145,7 @@ function candidates(machine: Machine): string[] {
   }
 }
 
-/** Whether a browser is there and its libraries too. On Windows `--version` would open a window, so there it is taken on trust. */
+/** Whether the executable exists and runs. On Windows `--version` would open a window, so only existence is checked. */
 function starts(machine: Machine, path: string): boolean {
   return machine.exists(path) && (machine.platform === 'win32' || machine.run(path, ['--version'], false));
 }

@@ -1,7 +1,7 @@
 /**
- * The fonts that a browser under test sees. Those of the machine are none of them: what a test measures must not depend on who installed
- * what. The page brings its own letters; for all that they lack, and for a page that cannot have them, there is one family of the system's,
- * DejaVu, which is wide. Only Linux looks here: elsewhere the system's fonts stay in sight.
+ * Writes a fontconfig file that hides the machine's fonts from the test browser, so that layout tests do not depend on what is
+ * installed. The only fallback for the page's bundled fonts is DejaVu, a wide family. Only Linux uses fontconfig; other systems
+ * keep their fonts.
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -9,11 +9,7 @@ import { dirname, join, resolve } from 'node:path';
 
 const DEJAVU = join(dirname(createRequire(import.meta.url).resolve('dejavu-fonts-ttf/package.json')), 'ttf');
 
-/**
- * Writes a configuration of fontconfig into `folder`.
- *
- * @returns environment in which a browser sees those fonts and no others
- */
+/** @returns the environment variable that makes a browser use the configuration written to `folder` */
 export function fontsOfTests(folder: string): { readonly FONTCONFIG_FILE: string } {
   mkdirSync(folder, { recursive: true });
   const file = resolve(folder, 'fonts.conf');
@@ -29,7 +25,7 @@ function configuration(folders: readonly string[], cache: string): string {
     '<!DOCTYPE fontconfig SYSTEM "urn:fontconfig:fonts.dtd">',
     '<fontconfig>',
     ...folders.map((folder) => `  <dir>${escapeXml(folder)}</dir>`),
-    // Its narrow cuts are of the same family and its serifs not far: either would be taken for some weights or names.
+    // The condensed, serif and math variants would otherwise match some weights or names.
     '  <selectfont><rejectfont><glob>*Condensed*</glob><glob>*Serif*</glob><glob>*Math*</glob></rejectfont></selectfont>',
     `  <cachedir>${escapeXml(cache)}</cachedir>`,
     ...['sans', 'sans-serif', 'serif', 'system-ui'].map((generic) => prefer(generic, 'DejaVu Sans')),

@@ -2,7 +2,9 @@ import { build } from 'vite';
 import { serve } from '../src/cli/page/serve.ts';
 import { buildProgram } from './buildProgram.ts';
 
-/** Builds page and program once (unless `npm test` just did), serves it at a port of the system's choice and tells the tests by environment. */
+/**
+ * Builds the page and the CLI (unless `npm test` just did), serves the page on a free port, and sets ETCDSCOPE_URL for the tests.
+ */
 // biome-ignore lint/style/noDefaultExport: Playwright takes the default export of this file and no other
 export default async function globalSetup(): Promise<() => Promise<void>> {
   if (process.env.ETCDSCOPE_BUILT !== '1') {

@@ -1,24 +1,24 @@
 /**
- * Who may know whom (ARCHITECTURE.md, "Folders and who may know whom"). Widening this table is an architectural decision: argue it in
- * the commit.
+ * The table of layers and their allowed imports (see ARCHITECTURE.md). Allowing a new import is an architectural decision: justify
+ * it in the commit.
  */
 export interface Layer {
   /** Folder below `src/`. */
   readonly folder: string;
-  /** Imports point from a higher rank to a lower one; undefined stands beside the house. */
+  /** Imports point from a higher rank to a lower one; undefined: outside the ranking. */
   readonly rank: number | undefined;
-  /** Folders that it may import, by their door; `folder:a,b` admits the modules a and b, by name or through the door. */
+  /** Folders that it may import through their index; `folder:a,b` also allows direct imports of the modules a and b. */
   readonly mayImport: readonly string[];
-  /** Packages from npm, and texts that stand beside `src/`; `node:` stands for Node's own modules. */
+  /** Allowed npm packages and files outside `src/`; `node:` allows Node's built-in modules. */
   readonly packages: readonly string[];
-  /** Whether every run must be the same to the bit, so that clocks, chance, promises and locales have no place. */
+  /** Forbids clocks, randomness, promises and locales, so that runs are bit-for-bit reproducible. */
   readonly deterministic: boolean;
 }
 
 const ENGINE = ['engine/server', 'engine/raft', 'engine/kv'];
 const WIRE = 'engine/server:api/index,api/errors,codec/message,codec/messages,codec/encode,codec/decode,codec/messageSize';
 
-/** From the screen down to what everything stands on. */
+/** From the top layer down. */
 export const LAYERS: readonly Layer[] = [
   layer(
     'ui',

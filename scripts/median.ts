@@ -1,4 +1,4 @@
-/** The middle one, or of two the upper; NaN where there is none. */
+/** The median; the upper middle value for an even count, NaN for none. */
 export function median(values: readonly number[]): number {
   return [...values].sort((a, b) => a - b)[Math.floor(values.length / 2)] ?? Number.NaN;
 }

@@ -1,10 +1,10 @@
 /**
- * Does a test notice when the consensus engine is wrong? Puts one mistake after the other into a copy of the tree and runs the engine's
- * tests there. The mistakes are those that somebody who writes Raft anew may well make, and some drawn at random; what came of it is in docs/mutation.md.
+ * Mutation testing of the Raft engine: applies one mutant at a time to a copy of the tree and runs the engine's tests there. The
+ * mutants are typical Raft implementation bugs, plus random ones. Results are in docs/mutation.md.
  *
- *     npm run mutate                      # all of them, about 20 minutes
- *     npm run mutate -- 9.1 drawn/17      # those whose id begins so
- *     npm run mutate -- --list            # which there are; fails if one no longer fits the source
+ *     npm run mutate                      # all mutants, about 20 minutes
+ *     npm run mutate -- 9.1 drawn/17      # those with these id prefixes
+ *     npm run mutate -- --list            # lists them; fails if one no longer matches the source
  */
 import { spawn } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
@@ -17,21 +17,24 @@ import { drawMutants } from './mutate/operators.ts';
 import { UNDETECTED } from './mutate/undetected.ts';
 
 const ENGINE = 'src/engine/raft';
-/** Without upstream's own files: what is caught is caught by what stands in this repository. */
-const NEEDED = [
+/** The files that are copied. Upstream's test data is not among them, so only this repository's tests can catch a mutant. */
+const COPIED_PATHS = [
   'src/base',
   ENGINE,
   'src/cli/conformance',
+  'src/cli/words/options.ts',
+  'src/cli/words/program.ts',
+  'tests/setup.ts',
   'tests/engine/raft',
   'tests/recorded/raft',
   'vitest.config.ts',
   'package.json',
 ];
-/** No test has a time limit of its own here: on a busy machine it would count as catching a mistake. */
-const ONE_BY_ONE = ['--bail', '1', '--no-isolate', '--pool', 'threads', '--testTimeout', '0'];
-const TESTS = ['run', '--project', 'unit', ...ONE_BY_ONE, 'tests/engine/raft'];
-/** A mutant that has not failed after so many times what the tests take without a mistake goes round in circles. */
-const PATIENCE = 4;
+/** No per-test timeout: on a busy machine it would count as catching the mutant. */
+const VITEST_FLAGS = ['--bail', '1', '--no-isolate', '--pool', 'threads', '--testTimeout', '0'];
+const TESTS = ['run', '--project', 'unit', ...VITEST_FLAGS, 'tests/engine/raft'];
+/** A mutant counts as an endless loop after this multiple of the unmutated test time. */
+const TIMEOUT_FACTOR = 4;
 
 type Verdict = 'caught' | 'caught: endless' | 'survived';
 
@@ -45,32 +48,32 @@ const { values: options, positionals: wanted } = parseArgs({
   },
 });
 
-/** Every file as it was when this started: the checkout may move on meanwhile. */
+/** The sources as of startup, in case the checkout changes during the run. */
 const originals = new Map<string, string>();
-const mistakes = collect();
-if (options.list) for (const { id, about } of mistakes) console.info(`${id.padEnd(10)} ${about}`);
+const mutants = collect();
+if (options.list) for (const { id, about } of mutants) console.info(`${id.padEnd(10)} ${about}`);
 else process.exitCode = await run();
 
 function collect(): readonly Mistake[] {
   const drawn = drawMutants(engineSources(), Number(options.drawn), generator(Number(options.seed)));
   const all = [...DETECTED, ...UNDETECTED, ...drawn];
-  // Every edit is tried on the source as it is, asked for or not: one that no longer fits checks nothing.
+  // Validates every mutant, selected or not: one that no longer matches the source tests nothing.
   for (const one of all) mutate(one);
   return wanted.length === 0 ? all : all.filter(({ id }) => wanted.some((prefix) => id.startsWith(prefix)));
 }
 
 async function run(): Promise<number> {
   const verdicts = new Map<string, Verdict>();
-  const queue = [...mistakes];
+  const queue = [...mutants];
   const work = async () => {
     const tree = copyTree();
     try {
       const startedAt = Date.now();
       const clean = await runTests(tree, Number.POSITIVE_INFINITY);
-      if (clean !== 'survived') throw new Error('the tests fail without a mistake as well');
-      const limitMs = PATIENCE * (Date.now() - startedAt);
+      if (clean !== 'survived') throw new Error('the tests fail even without a mutant');
+      const limitMs = TIMEOUT_FACTOR * (Date.now() - startedAt);
       for (let one = queue.shift(); one !== undefined; one = queue.shift()) {
-        const verdict = await tryMistake(tree, one, limitMs);
+        const verdict = await testMutant(tree, one, limitMs);
         verdicts.set(one.id, verdict);
         console.info(`${verdict.padEnd(16)} ${one.id.padEnd(10)} ${one.about}`);
       }
@@ -87,7 +90,7 @@ async function run(): Promise<number> {
   return count('9', 'survived') === 0 ? 0 : 1;
 }
 
-async function tryMistake(tree: string, one: Mistake, limitMs: number): Promise<Verdict> {
+async function testMutant(tree: string, one: Mistake, limitMs: number): Promise<Verdict> {
   const mutated = mutate(one);
   for (const [file, text] of mutated) writeFileSync(join(tree, file), text);
   try {
@@ -103,14 +106,14 @@ function original(file: string): string {
   return text;
 }
 
-/** @returns the files that change, as they are with the mistake */
+/** @returns the mutated text of each changed file */
 function mutate({ id, edits }: Mistake): ReadonlyMap<string, string> {
   const texts = new Map<string, string>();
   for (const one of edits) {
     try {
       texts.set(one.file, applyEdit(texts.get(one.file) ?? original(one.file), one));
     } catch (error) {
-      throw new Error(`${id} does not fit the source any more`, { cause: error });
+      throw new Error(`${id} no longer matches the source`, { cause: error });
     }
   }
   return texts;
@@ -133,10 +136,10 @@ function runTests(tree: string, limitMs: number): Promise<Verdict> {
   });
 }
 
-/** What the engine's tests need; packages are linked one by one, so that tools keep their caches to the copy. */
+/** Copies the files that the engine's tests need. Packages are symlinked individually, so that tool caches stay in the copy. */
 function copyTree(): string {
   const tree = mkdtempSync(join(tmpdir(), 'etcdscope-mutate-'));
-  for (const path of NEEDED) cpSync(path, join(tree, path), { recursive: true });
+  for (const path of COPIED_PATHS) cpSync(path, join(tree, path), { recursive: true });
   for (const [file, text] of originals) writeFileSync(join(tree, file), text);
   mkdirSync(join(tree, 'node_modules'));
   for (const name of readdirSync('node_modules')) {
@@ -150,7 +153,7 @@ function engineSources(): ReadonlyMap<string, string> {
   return new Map(files.sort().map((name) => [`${ENGINE}/${name}`, original(`${ENGINE}/${name}`)]));
 }
 
-/** Numerical Recipes' generator: small, and the same everywhere. */
+/** The linear congruential generator of Numerical Recipes. */
 function generator(seed: number): (below: number) => number {
   let state = seed >>> 0;
   return (below) => {

@@ -1,12 +1,12 @@
 /**
- * Npm runs this before it packs the house, also where somebody installs it by its git address: what is installed is built. Whoever has a
- * checkout builds when there is a need (`npm start`).
+ * npm's `prepare` hook: builds the package before it is packed, including installs from a git URL. A checkout builds on demand
+ * instead (`npm start`).
  */
 import { spawnSync } from 'node:child_process';
 
-const { npm_command: command, _PACOTE_NO_PREPARE_: isAskedAgain } = process.env;
-// A checkout's `npm ci`, and npm's first look at a git address: it comes back for the package.
-if (command !== 'ci' && isAskedAgain === undefined) {
+const { npm_command: command, _PACOTE_NO_PREPARE_: nestedInstall } = process.env;
+// Skips `npm ci` in a checkout, and the nested install of a git dependency, after which npm runs `prepare` again.
+if (command !== 'ci' && nestedInstall === undefined) {
   const { status } = spawnSync('npm', ['run', 'build:package'], { stdio: 'inherit', shell: process.platform === 'win32' });
   process.exitCode = status ?? 1;
 }

@@ -1,7 +1,7 @@
-/** Work for a cluster on a page, while somebody measures the page. */
+/** Generates load on the page's cluster during a benchmark. */
 import type { Page } from 'playwright';
 
-/** From now on puts come at an even pace, as from a program, to ten keys in turns. */
+/** Starts sending puts at a constant rate, round-robin over ten keys. */
 export async function putSteadily(page: Page, perSecond: number): Promise<void> {
   await page.evaluate(`(() => {
     let call = 900_000;

@@ -1,6 +1,6 @@
 /**
- * Takes the README's pictures from the built page: `npm run build && npm run screenshots`. Each scene is a seeded run whose virtual
- * time is driven to a moment, so the pictures show what the code does now.
+ * Takes the README's screenshots from the built page: `npm run build && npm run screenshots`. Each scene is a seeded run that is
+ * advanced to a fixed event.
  */
 import { mkdirSync } from 'node:fs';
 import { chromium, type Page } from 'playwright';
@@ -10,7 +10,7 @@ import { CHROMIUM_ARGS, obtainChromium } from './findChromium.ts';
 const FOLDER = 'docs/images';
 const SETTINGS = JSON.stringify({ theme: 'light', language: 'en', visits: 9, chipsDone: [] });
 
-/** What happens before the picture is taken; runs inside the page, with `run` in scope. */
+/** Each script runs in the page before its screenshot, with `run` in scope. */
 const SCENES: readonly { readonly file: string; readonly script: string }[] = [
   {
     file: 'election.png',
@@ -41,7 +41,7 @@ async function main(): Promise<void> {
       const page = await browser.newPage({ viewport: { width: 1280, height: 800 }, deviceScaleFactor: 1.5 });
       await page.addInitScript(`localStorage.setItem('etcdscope.settings', ${JSON.stringify(SETTINGS)})`);
       await page.goto(`${site.url}?seed=1`);
-      await take(page, script);
+      await playScene(page, script);
       await page.screenshot({ path: `${FOLDER}/${file}` });
       console.log(`${FOLDER}/${file}`);
       await page.close();
@@ -52,8 +52,8 @@ async function main(): Promise<void> {
   }
 }
 
-async function take(page: Page, script: string): Promise<void> {
-  // Sent as text, as a developer console would: the page forbids eval to itself.
+async function playScene(page: Page, script: string): Promise<void> {
+  // Sent as a string, as from the developer console, because the page's CSP forbids eval.
   await page.evaluate(`(async () => {
     const rest = (ms) => new Promise((done) => setTimeout(done, ms));
     while (window.etcdscope?.run().state().phase !== 'ready') await rest(20);
@@ -63,7 +63,7 @@ async function take(page: Page, script: string): Promise<void> {
     const until = async (holds, stride) => { while (!holds()) await run.advanceTo(run.live() + stride); };
     ${script}
     await run.whenIdle();
-    await rest(700); // panels and crowns come to rest
+    await rest(700); // until the animations have ended
   })()`);
 }
 

@@ -1,7 +1,7 @@
 /**
- * How long pages take from navigation to their first content, and until they live, as a visitor has it: nobody looks in from outside. With an
- * inspector at the page, as Playwright has one, a browser notes for every function where in its source it stands, which takes some 60 ms. The page
- * itself says what it saw. Each start has a browser of its own, and so no cache.
+ * Measures the time from navigation to first contentful paint and to a running cluster. Playwright is not used: with an inspector
+ * attached, the browser records source positions for every function, which costs about 60 ms. The page reports its own timings
+ * instead. Each start uses a new browser, and so a cold cache.
  */
 import { spawn } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -21,74 +21,76 @@ export interface Start {
 
 export interface Started {
   readonly name: string;
-  /** Folder of a page that is there. */
+  /** Folder of the built page. */
   readonly root: string;
-  /** An expression, asked for in each frame: since when the page lives, ms from navigation; anything else: not yet. */
+  /** An expression, evaluated every frame: the ms since navigation at which the page came alive, or a falsy value before that. */
   readonly since: string;
 }
 
-/** The page is there when time goes on in its cluster: it has a leader and workers. */
+/** etcdscope is alive once virtual time advances, which needs a leader and running workers. */
 export const ETCDSCOPE: Started = {
   name: 'etcdscope',
   root: 'dist',
   since: '((run) => run && run.live() > run.openAt && performance.now())(window.etcdscope?.run())',
 };
 
-const TIMES = 14;
-/** A browser that has just begun is busy with itself, ms. */
-const WARM = 1_500;
-const PATIENCE = 30_000;
+const ROUNDS = 14;
+/** Delay before navigating, so that the browser's own startup is over; ms. */
+const WARM_UP_MS = 1_500;
+const TIMEOUT_MS = 30_000;
 
-/** Starts them in turns. @returns the medians, by name */
+/** Starts the pages alternately. @returns the medians, by page name */
 export async function measureStarts(pages: readonly Started[]): Promise<ReadonlyMap<string, Start>> {
   const starts = new Map(pages.map(({ name }): [string, Start[]] => [name, []]));
-  for (let time = 0; time < TIMES; time++) {
-    // Whoever follows another finds the machine as that has left it.
-    const turns = time % 2 === 0 ? pages : [...pages].reverse();
+  for (let round = 0; round < ROUNDS; round++) {
+    // Alternates the order, because each start affects the next.
+    const turns = round % 2 === 0 ? pages : [...pages].reverse();
     for (const page of turns) starts.get(page.name)?.push(await start(page));
   }
-  const middle = (seen: readonly Start[], of: keyof Start) => median(seen.map((one) => one[of]));
-  return new Map([...starts].map(([name, seen]) => [name, { content: middle(seen, 'content'), alive: middle(seen, 'alive') }]));
+  const medianOf = (times: readonly Start[], of: keyof Start) => median(times.map((one) => one[of]));
+  return new Map(
+    [...starts].map(([name, times]) => [name, { content: medianOf(times, 'content'), alive: medianOf(times, 'alive') }]),
+  );
 }
 
 async function start({ root, since, name }: Started): Promise<Start> {
-  let tell: (seen: Start) => void = () => undefined;
-  const told = new Promise<Start>((resolve, reject) => {
-    tell = resolve;
-    setTimeout(() => reject(new Error(`${name} did not start`)), PATIENCE).unref();
+  let onTimes: (times: Start) => void = () => undefined;
+  const reported = new Promise<Start>((resolve, reject) => {
+    onTimes = resolve;
+    setTimeout(() => reject(new Error(`${name} did not start`)), TIMEOUT_MS).unref();
   });
-  const server = await serveWatched(root, since, (seen) => tell(seen));
+  const server = await serveInstrumented(root, since, (times) => onTimes(times));
   const folder = mkdtempSync(join(tmpdir(), 'etcdscope-start-'));
   const first = join(folder, 'first.html');
-  writeFileSync(first, `<script>setTimeout(() => location.replace('${server.resolvedUrls?.local[0]}'), ${WARM})</script>`);
+  writeFileSync(first, `<script>setTimeout(() => location.replace('${server.resolvedUrls?.local[0]}'), ${WARM_UP_MS})</script>`);
   const args = [...CHROMIUM_ARGS, '--headless', '--remote-debugging-port=0', '--window-size=1280,800', '--lang=en-GB'];
   const browser = spawn(obtainChromium().path, [...args, `--user-data-dir=${join(folder, 'profile')}`, `file://${first}`], {
     stdio: 'ignore',
-    detached: true, // what is found may be a script around it
+    detached: true, // the executable may be a wrapper script, so the whole process group is killed
   });
-  const gone = new Promise((resolve) => browser.once('exit', resolve));
+  const exited = new Promise((resolve) => browser.once('exit', resolve));
   try {
-    return await told;
+    return await reported;
   } finally {
     if (browser.pid !== undefined) process.kill(-browser.pid, 'SIGKILL');
-    await gone;
+    await exited;
     await server.close();
     rmSync(folder, { recursive: true, force: true, maxRetries: 5, retryDelay: 200 });
   }
 }
 
-/** The page with one script more, which says when it lives. */
-function serveWatched(root: string, since: string, tell: (seen: Start) => void): Promise<PreviewServer> {
-  // The page's own policy would refuse a script that is not a file of its own.
+/** Serves the page with an injected script that reports its timings. */
+function serveInstrumented(root: string, since: string, onTimes: (times: Start) => void): Promise<PreviewServer> {
+  // The page's CSP would block the inline script.
   const page = readFileSync(join(root, 'index.html'), 'utf8').replace(/<meta[^>]*Content-Security-Policy[^>]*>/, '');
-  const watched = page.replace('<head>', () => `<head><script>${watch(since)}</script>`);
+  const instrumented = page.replace('<head>', () => `<head><script>${timingScript(since)}</script>`);
   const configurePreviewServer = ({ middlewares }: PreviewServer) => {
     middlewares.use((request: IncomingMessage, response, next) => {
       if (request.method === 'POST')
-        void text(request).then((seen) => tell(JSON.parse(seen) as Start)); // by `watch`
+        void text(request).then((times) => onTimes(JSON.parse(times) as Start)); // sent by `timingScript`
       else if (request.url !== '/') return next();
       response.setHeader('Content-Type', 'text/html');
-      response.end(request.method === 'POST' ? '' : watched);
+      response.end(request.method === 'POST' ? '' : instrumented);
     });
   };
   return preview({
@@ -100,8 +102,8 @@ function serveWatched(root: string, since: string, tell: (seen: Start) => void):
   });
 }
 
-/** Runs in the page; a text, for tsx marks functions with a helper that does not travel with them. */
-const watch = (since: string) => `(() => {
+/** Runs in the page. A string, because tsx wraps functions in a helper that the page lacks. */
+const timingScript = (since: string) => `(() => {
   const look = () => {
     const alive = ${since};
     if (!(alive > 0)) return requestAnimationFrame(look);

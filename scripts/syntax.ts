@@ -1,26 +1,27 @@
+/** Parses source files and walks their syntax trees, for the import, path and size checks. */
 import { parseSync } from 'vite';
 
-/** A node of the syntax tree (ESTree with TypeScript's nodes): only what our checks look at. */
+/** A syntax tree node (ESTree with TypeScript extensions), reduced to the fields that the checks use. */
 export interface Node {
   readonly type: string;
   readonly start: number;
   readonly [field: string]: unknown;
 }
 
-/** Where a file is pointed at: `static` imports come with it, `dynamic` ones when asked for, a `url` names a worker or a file. */
+/** A reference to another file: a `static` import, a `dynamic` import, or the `url` of a worker or asset. */
 export interface Reference {
   readonly kind: 'static' | 'dynamic' | 'url';
   /** As written, e.g. `./layers.ts` or `react`. */
   readonly specifier: string;
 }
 
-/** A comment's text, and where it begins. */
+/** A comment's text and start offset. */
 export interface Comment {
   readonly start: number;
   readonly value: string;
 }
 
-/** The tree of a source file in JavaScript or TypeScript, by its extension, its comments, and what does not parse. */
+/** Parses JavaScript or TypeScript, by file extension, into a syntax tree, comments and syntax errors. */
 export function parse(
   file: string,
   text: string,
@@ -33,7 +34,7 @@ export function parse(
   };
 }
 
-/** Visits a node and everything below it, parents first; `field` is where in its parent a node stands. */
+/** Visits a node and its descendants in preorder; `field` is the parent's property that holds the node. */
 export function walk(
   node: Node,
   visit: (node: Node, parent: Node | undefined, field: string) => void,
@@ -50,7 +51,7 @@ export function isNode(value: unknown): value is Node {
   return typeof value === 'object' && value !== null && typeof (value as { type?: unknown }).type === 'string';
 }
 
-/** What an import, a re-export, an `import()`, an `import('…')` type or a `new URL('…', import.meta.url)` points at. */
+/** The target of an import, a re-export, an `import()`, an `import('…')` type or a `new URL('…', import.meta.url)`. */
 export function referenceOf(node: Node): Reference | undefined {
   switch (node.type) {
     case 'ImportDeclaration':
@@ -72,12 +73,12 @@ export function referenceOf(node: Node): Reference | undefined {
   }
 }
 
-/** The text of a string or of a template without holes; undefined for everything else. */
+/** The value of a string literal or of a template without substitutions; otherwise undefined. */
 export function textOf(node: unknown): string | undefined {
   if (!isNode(node)) return undefined;
   if (node.type === 'Literal' && typeof node.value === 'string') return node.value;
   if (node.type !== 'TemplateLiteral') return undefined;
-  const quasis = node.quasis as readonly { readonly value: { readonly cooked?: string } }[]; // ESTree: one more than the holes
+  const quasis = node.quasis as readonly { readonly value: { readonly cooked?: string } }[]; // ESTree: one more than the substitutions
   return quasis.length === 1 ? quasis[0]?.value.cooked : undefined;
 }
 

@@ -1,12 +1,12 @@
 /**
- * Everything that CI runs, one step after the other: types, lint, imports, unit tests, simulations, the build and its size, browser tests.
- * The last line is the sum of all suites, `N passed, N failed`; a skipped test counts as failed. Exits non-zero when anything failed.
+ * Runs all CI steps in order: types, lint, imports, unit tests, simulations, build and bundle size, browser tests. The last line is
+ * the total, `N passed, N failed`; a skipped test counts as failed. Exits non-zero on any failure.
  *
  *     npm test
  *     npm run test:quick
  *
- * The quick one is for while one works: types, lint, imports, and of the unit tests and simulations all that are not tagged `long`
- * (vitest.config.ts), side by side. It fails, prints and ends like the whole.
+ * The quick run does the three static checks and, in parallel, the unit tests and simulations that are not tagged `long`
+ * (vitest.config.ts). Its output and exit code have the same form.
  */
 import { spawn } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
@@ -14,7 +14,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { obtainChromium } from './findChromium.ts';
 
-/** What a suite came to. */
+/** The result of one step. */
 export interface Tally {
   readonly passed: number;
   readonly failed: number;
@@ -44,56 +44,56 @@ const STEPS: readonly Step[] = [
 ];
 
 /**
- * A module is loaded once for all tests, not once for each file, and what it was compiled to is kept until it changes. In processes: a thread
- * whose tests had sockets may never end (Node 20 waits for a handle that is closed already).
+ * Loads each module once for all test files, and caches its compiled form. Uses processes, because a thread whose tests opened
+ * sockets may never exit (Node 20 waits for a handle that is already closed).
  */
-const TOGETHER = ['--no-isolate', '--pool', 'forks', '--experimental.fsModuleCache'];
+const SHARED_MODULES = ['--no-isolate', '--pool', 'forks', '--experimental.fsModuleCache'];
 const CHECKS = STEPS.filter(({ name }) => name === 'types' || name === 'lint' || name === 'imports');
-/** Each list runs in order, beside the other. */
+/** The lists run in parallel; the steps of a list run in order. */
 const QUICK: readonly (readonly Step[])[] = [CHECKS, [{ name: 'unit', run: quickTests }]];
 
 /**
- * The tally of a Vitest JSON report. What did not run (skipped, to do) counts as failed, and so does a file that could not be loaded:
- * the exit code tells of it even where no test does.
+ * Tallies a Vitest JSON report. Skipped and todo tests count as failed, and so does a file that failed to load, which only the exit
+ * code reveals.
  */
 export function tallyVitest(report: string, exitCode: number): Tally {
   const { numPassedTests, numTotalTests } = JSON.parse(report) as { numPassedTests: number; numTotalTests: number }; // its documented form
   return settle({ passed: numPassedTests, failed: numTotalTests - numPassedTests }, exitCode);
 }
 
-/** The same of a run that leaves out tests by their tag: the report calls them pending. */
+/** Tallies a Vitest run that was filtered by tag, where the report lists the excluded tests as pending. */
 export function tallyTagged(report: string, exitCode: number): Tally {
   const { numPassedTests, numFailedTests } = JSON.parse(report) as { numPassedTests: number; numFailedTests: number }; // its documented form
   return settle({ passed: numPassedTests, failed: numFailedTests }, exitCode);
 }
 
-/** The tally of a Playwright JSON report, by the same rules; a test that passed only when tried again has failed. */
+/** Tallies a Playwright JSON report by the same rules. A flaky test counts as failed. */
 export function tallyPlaywright(report: string, exitCode: number): Tally {
   const { stats } = JSON.parse(report) as { stats: { expected: number; unexpected: number; flaky: number; skipped: number } }; // its documented form
   return settle({ passed: stats.expected, failed: stats.unexpected + stats.flaky + stats.skipped }, exitCode);
 }
 
-/** A suite that ended badly, or that tested nothing, has failed even if no test of it has. */
+/** A suite that exits non-zero or runs no tests counts as one failure, even if no test failed. */
 function settle(tally: Tally, exitCode: number): Tally {
   const isEmpty = tally.passed + tally.failed === 0;
   return tally.failed === 0 && (exitCode !== 0 || isEmpty) ? { ...tally, failed: 1 } : tally;
 }
 
-/** Runs commands up to the first that fails; together they count as one. */
+/** Runs commands until one fails; together they count as one test. */
 async function check(...commands: readonly (readonly string[])[]): Promise<Tally> {
   for (const command of commands) if ((await node(command)) !== 0) return { passed: 0, failed: 1 };
   return { passed: 1, failed: 0 };
 }
 
 function vitest(project: string): Promise<Tally> {
-  return report(project, ['--project', project, ...(project === 'unit' ? TOGETHER : []), '--reporter=default'], tallyVitest);
+  return report(project, ['--project', project, ...(project === 'unit' ? SHARED_MODULES : []), '--reporter=default'], tallyVitest);
 }
 
 function quickTests(): Promise<Tally> {
-  return report('quick', ['--tagsFilter', '!long', ...TOGETHER, '--reporter=minimal', ...quickFiles('tests')], tallyTagged);
+  return report('quick', ['--tagsFilter', '!long', ...SHARED_MODULES, '--reporter=minimal', ...quickFiles('tests')], tallyTagged);
 }
 
-/** The test files below a folder of which not all is tagged `long`: Vitest would load the others as well, only to run nothing of them. */
+/** The test files in a folder that are not tagged `long` as a whole. Vitest would load the others only to skip them. */
 export function quickFiles(folder: string): readonly string[] {
   return readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .map((path) => join(folder, path))
@@ -130,7 +130,7 @@ function read(report: string, code: number, tally: (report: string, exitCode: nu
   return existsSync(report) ? tally(readFileSync(report, 'utf8'), code) : { passed: 0, failed: 1 };
 }
 
-/** Runs a script of node_modules or ours, its output straight to ours, and returns its exit code; a signal counts as 1. */
+/** Runs a Node script with inherited output, and returns its exit code; 1 if it was killed by a signal. */
 function node(command: readonly string[], env: Readonly<Record<string, string>> = {}): Promise<number> {
   return new Promise((fulfil, reject) => {
     const child = spawn(process.execPath, command, { stdio: 'inherit', env: { ...process.env, ...env } });
@@ -148,9 +148,9 @@ async function main(lists: readonly (readonly Step[])[]): Promise<void> {
     for (const step of steps) await runOne(step);
   };
   const count = lists.flat().length;
-  let begun = 0;
+  let started = 0;
   const runOne = async ({ name, run }: Step) => {
-    console.log(`\n── ${++begun}/${count} ${name}`);
+    console.log(`\n── ${++started}/${count} ${name}`);
     const start = performance.now();
     const tally = await run(done);
     done.set(name, tally);

@@ -1,10 +1,11 @@
 /**
- * Real clients against `etcdscope serve`: etcdctl repeats recorded sessions, and programs in Go, Python and Java lose their leader in the middle;
- * the programs, and some of the sessions, also against a cluster in a tab. They need Go, and minutes, and are none of `npm test`.
+ * Tests `etcdscope serve` with real clients: etcdctl replays recorded sessions, and Go, Python and Java programs survive a leader
+ * failure. The programs and some sessions also run against a cluster in a tab. Needs Go and takes minutes, so it is not part of
+ * `npm test`.
  *
- *     npm run test:clients [-- NAME…]      sessions whose name begins so; `programs`, `tab`: these alone
- *     npm run test:clients -- suite [NAME…]       etcd's own tests of its clients and its API: packages, or tests whose name begins so
- *     ETCD=PATH npm run test:clients -- live      the console's own etcdctl repeats some against a real etcd, and somebody finds the way to one with TLS and users
+ *     npm run test:clients [-- NAME…]             sessions with these name prefixes, or only `programs` or `tab`
+ *     npm run test:clients -- suite [NAME…]       etcd's own client and API tests: packages, or test name prefixes
+ *     ETCD=PATH npm run test:clients -- live      the console's etcdctl against a real etcd, also with TLS and auth
  */
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -20,16 +21,16 @@ import { runSuite } from './clients/suite/suite.ts';
 import { startTab } from './clients/tab.ts';
 
 const SESSIONS = 'tests/recorded/etcdctl/sessions';
-/** None of them asks how fast a process starts, for Node takes longer than Go; and none names another address than its cluster's. */
+/** Sessions that use only their own cluster's addresses and do not depend on process startup time (Node is slower than Go). */
 const LIVE = ['txn.json', 'auth.json', 'revisions.json', 'watch_progress.json', 'put_options.json'];
 /** etcd 3.4 has no such method. */
 const SINCE_3_5 = 'auth status';
-/** Most of their time they wait. */
-const SIDE_BY_SIDE = 4;
-/** The sessions that are also played in a tab, one at a time: each has a browser of its own. */
+/** The sessions mostly wait. */
+const CONCURRENCY = 4;
+/** Sessions that also run in a tab, one at a time, as each needs a browser. */
 const IN_TAB = ['txn.json', 'auth.json', 'leader_lost.3.json', 'membership_cluster.3.json'];
-/** An address that is written out; the cluster's own are `{{ep0}}`, … */
-const ELSEWHERE = /(?:^|,|--endpoints=)\d+(?:\.\d+){3}:\d+/;
+/** A literal address; the session's own cluster is written `{{ep0}}`, … */
+const LITERAL_ADDRESS = /(?:^|,|--endpoints=)\d+(?:\.\d+){3}:\d+/;
 
 interface Step {
   readonly endpoints?: string | number;
@@ -42,7 +43,7 @@ const tally = { passed: 0, failed: 0 };
 
 process.on('exit', () => rmSync(folder, { recursive: true, force: true }));
 if (wanted.includes('live')) {
-  await repeatLive();
+  await testLive();
   finish();
 }
 if (wanted[0] === 'suite') {
@@ -64,9 +65,9 @@ if (isWanted('tab')) {
 }
 const names = readdirSync(SESSIONS)
   .filter((name) => wanted.length === 0 || wanted.some((each) => name.startsWith(each)))
-  .filter(asksItsOwnCluster);
+  .filter(usesOnlyOwnCluster);
 await Promise.all(
-  Array.from({ length: SIDE_BY_SIDE }, async () => {
+  Array.from({ length: CONCURRENCY }, async () => {
     for (let name = names.shift(); name !== undefined; name = names.shift()) await replay(name);
   }),
 );
@@ -88,48 +89,48 @@ async function runPrograms(clients: readonly Client[], server: Pick<Server, 'end
     console.log(`${language}:`);
     const [program, ...words] = command;
     const running = spawn(program, words, { env, stdio: ['ignore', 'pipe', 'ignore'] });
-    const [said] = await Promise.all([text(running.stdout), once(running, 'exit')]);
-    count(said, /^ok /gm, /^FAIL /gm);
+    const [output] = await Promise.all([text(running.stdout), once(running, 'exit')]);
+    count(output, /^ok /gm, /^FAIL /gm);
   }
   await server.close();
 }
 
-/** Some sessions also ask where nobody listened when they were recorded. Somebody may listen here: they are left out. */
-function asksItsOwnCluster(name: string): boolean {
+/** Some sessions dial a port that was closed when they were recorded. It may be open on this machine, so they are skipped. */
+function usesOnlyOwnCluster(name: string): boolean {
   const { steps } = JSON.parse(readFileSync(join(SESSIONS, name), 'utf8')) as { readonly steps: readonly Step[] };
-  const isOwn = steps.every(({ endpoints, args = [] }) => ![endpoints, ...args].some((word) => ELSEWHERE.test(String(word))));
-  if (!isOwn) console.log(`left out: ${name} also asks an address that is not its cluster's`);
+  const isOwn = steps.every(({ endpoints, args = [] }) => ![endpoints, ...args].some((word) => LITERAL_ADDRESS.test(String(word))));
+  if (!isOwn) console.log(`left out: ${name} connects to an address outside its cluster`);
   return isOwn;
 }
 
-async function repeatLive(): Promise<void> {
+async function testLive(): Promise<void> {
   if (process.env.ETCD === undefined) {
-    console.log('ETCD is the path of a real etcd');
+    console.log('set ETCD to the path of etcd');
     process.exit(1);
   }
   const input = { console: 'scripts/clients/console.ts' };
-  const output = { entryFileNames: '[name].mjs', banner: '#!/usr/bin/env node' };
+  const outputOptions = { entryFileNames: '[name].mjs', banner: '#!/usr/bin/env node' };
   await build({
     configFile: false,
     publicDir: false,
     logLevel: 'warn',
     ssr: { noExternal: true },
-    build: { ssr: true, outDir: folder, emptyOutDir: false, target: 'node20', rolldownOptions: { input, output } },
+    build: { ssr: true, outDir: folder, emptyOutDir: false, target: 'node20', rolldownOptions: { input, output: outputOptions } },
   });
   const program = join(folder, 'console.mjs');
   chmodSync(program, 0o755);
   const isOld = execFileSync(process.env.ETCD, ['--version'], { encoding: 'utf8' }).startsWith('etcd Version: 3.4.');
   for (const name of LIVE) await replay(name, 'real.ts', program, isOld ? withoutNewer(name) : undefined);
   console.log('with TLS and users:');
-  const guarded = spawn(process.execPath, ['--import', 'tsx', 'scripts/clients/guarded.ts'], {
+  const tlsTest = spawn(process.execPath, ['--import', 'tsx', 'scripts/clients/guarded.ts'], {
     stdio: ['ignore', 'pipe', 'inherit'],
   });
-  const [said, [code]] = await Promise.all([text(guarded.stdout), once(guarded, 'exit')]);
-  count(said, /^ok /gm, /^FAIL /gm);
+  const [output, [code]] = await Promise.all([text(tlsTest.stdout), once(tlsTest, 'exit')]);
+  count(output, /^ok /gm, /^FAIL /gm);
   if (code !== 0) tally.failed++;
 }
 
-/** The session's file without what only later etcds can answer. */
+/** Writes a copy of a session without the steps that etcd 3.4 does not support, and returns its path. */
 function withoutNewer(name: string): string {
   const session = JSON.parse(readFileSync(join(SESSIONS, name), 'utf8')) as { steps: Step[]; records: (Step & { n: number })[] };
   const isOld = ({ args = [] }: Step) => !args.join(' ').endsWith(SINCE_3_5);
@@ -139,7 +140,7 @@ function withoutNewer(name: string): string {
   return path;
 }
 
-/** A process for each: the recorder is one, and counts steps. */
+/** Replays one session in its own process, and adds its step counts to the tally. */
 async function replay(
   name: string,
   player = 'session.ts',
@@ -150,15 +151,15 @@ async function replay(
   const words = ['tests/recorded/etcdctl/compare.mjs', '--run', run, '-v', session];
   const env = { ...process.env, ETCDCTL: etcdctl, LIMIT: '600' };
   const compare = spawn(process.execPath, words, { env, stdio: ['ignore', 'pipe', 'inherit'] });
-  const [said] = await Promise.all([text(compare.stdout), once(compare, 'exit')]);
-  const [, passed = 0, failed = 1] = /(\d+) passed, (\d+) failed\s*$/.exec(said) ?? [];
+  const [output] = await Promise.all([text(compare.stdout), once(compare, 'exit')]);
+  const [, passed = 0, failed = 1] = /(\d+) passed, (\d+) failed\s*$/.exec(output) ?? [];
   tally.passed += Number(passed);
   tally.failed += Number(failed);
-  process.stdout.write(said.replace(/\d+ passed, \d+ failed\s*$/, ''));
+  process.stdout.write(output.replace(/\d+ passed, \d+ failed\s*$/, ''));
 }
 
-function count(said: string, ok: RegExp, failed: RegExp): void {
-  process.stdout.write(said);
-  tally.passed += said.match(ok)?.length ?? 0;
-  tally.failed += said.match(failed)?.length ?? 0;
+function count(output: string, ok: RegExp, failed: RegExp): void {
+  process.stdout.write(output);
+  tally.passed += output.match(ok)?.length ?? 0;
+  tally.failed += output.match(failed)?.length ?? 0;
 }

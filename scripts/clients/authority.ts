@@ -1,35 +1,35 @@
-/** Certificates for trials on this machine: an authority of their own, and whom it vouches for. Needs `openssl`. */
+/** Creates a throwaway certificate authority and issues certificates for local TLS tests. Needs `openssl`. */
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 export interface Certificate {
-  /** Files with PEM. */
+  /** Paths of PEM files. */
   readonly cert: string;
   readonly key: string;
 }
 
 export interface Authority extends Certificate {
-  /** @param name its common name; the certificate is good for both ends of a connection on this machine */
+  /** Issues a certificate for 127.0.0.1, valid for both server and client. @param name its common name */
   vouchFor(name: string): Certificate;
 }
 
 const FRESH_KEY = ['-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:prime256v1', '-nodes'] as const;
 
 export function createAuthority(folder: string, name: string): Authority {
-  const filesOf = (whose: string): Certificate => ({ cert: join(folder, `${whose}.crt`), key: join(folder, `${whose}.key`) });
-  const ask = (words: readonly string[]) => execFileSync('openssl', words, { stdio: 'pipe' });
+  const filesOf = (subject: string): Certificate => ({ cert: join(folder, `${subject}.crt`), key: join(folder, `${subject}.key`) });
+  const openssl = (args: readonly string[]) => execFileSync('openssl', args, { stdio: 'pipe' });
   const own = filesOf(name);
-  ask(['req', '-x509', ...FRESH_KEY, '-days', '2', '-subj', `/CN=${name}`, '-keyout', own.key, '-out', own.cert]);
+  openssl(['req', '-x509', ...FRESH_KEY, '-days', '2', '-subj', `/CN=${name}`, '-keyout', own.key, '-out', own.cert]);
   return {
     ...own,
-    vouchFor(whose) {
-      const { cert, key } = filesOf(`${name}-${whose}`);
-      const [request, more] = [`${cert}.request`, `${cert}.more`];
-      writeFileSync(more, 'subjectAltName=IP:127.0.0.1\n');
-      ask(['req', ...FRESH_KEY, '-subj', `/CN=${whose}`, '-keyout', key, '-out', request]);
-      const by = ['-CA', own.cert, '-CAkey', own.key, '-CAcreateserial'];
-      ask(['x509', '-req', '-in', request, ...by, '-days', '2', '-extfile', more, '-out', cert]);
+    vouchFor(subject) {
+      const { cert, key } = filesOf(`${name}-${subject}`);
+      const [request, extensions] = [`${cert}.request`, `${cert}.more`];
+      writeFileSync(extensions, 'subjectAltName=IP:127.0.0.1\n');
+      openssl(['req', ...FRESH_KEY, '-subj', `/CN=${subject}`, '-keyout', key, '-out', request]);
+      const issuer = ['-CA', own.cert, '-CAkey', own.key, '-CAcreateserial'];
+      openssl(['x509', '-req', '-in', request, ...issuer, '-days', '2', '-extfile', extensions, '-out', cert]);
       return { cert, key };
     },
   };

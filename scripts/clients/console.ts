@@ -1,31 +1,31 @@
 /**
- * The console's etcdctl as a program of its own, over sockets: whoever records the real one can take this instead.
+ * Runs the console's etcdctl as a process over real sockets, so that the session recorder can use it in place of the real etcdctl.
  *
- *     REACH=HOST:PORT,… etcdctl …      it asks these addresses and no other, whatever its words or variables name
+ *     REACH=HOST:PORT,… etcdctl …      connects only to these addresses, whatever the arguments or environment say
  */
 
 import { createRealTarget } from '../../src/cli/live/target.ts';
 import { createWire, type Wire } from '../../src/cli/live/wire.ts';
 import { etcdctl, runProgram } from '../../src/console/index.ts';
 
-const reach = (process.env.REACH ?? '').split(',').filter((endpoint) => endpoint !== '');
-if (reach.length === 0) {
-  console.error('REACH names the endpoints that may be asked');
+const allowed = (process.env.REACH ?? '').split(',').filter((endpoint) => endpoint !== '');
+if (allowed.length === 0) {
+  console.error('set REACH to the allowed endpoints');
   process.exit(2);
 }
-const wires = new Map<string, Wire>();
+const connections = new Map<string, Wire>();
 const target = createRealTarget((endpoint) => {
   const bare = endpoint.replace(/^http:\/\//, '').replace('localhost', '127.0.0.1');
-  if (!reach.includes(bare)) return undefined;
-  const wire = wires.get(bare) ?? createWire(bare, undefined);
-  wires.set(bare, wire);
-  return wire;
+  if (!allowed.includes(bare)) return undefined;
+  const connection = connections.get(bare) ?? createWire(bare, undefined);
+  connections.set(bare, connection);
+  return connection;
 });
 const env = Object.fromEntries(
   Object.entries(process.env).flatMap(([name, value]) => (value === undefined ? [] : [[name, value]])),
 );
-const words = process.argv.slice(2).map((word) => Buffer.from(word).toString());
-const program = etcdctl(words, { env, endpoints: ['127.0.0.1:2379'], isPiped: true });
+const args = process.argv.slice(2).map((word) => Buffer.from(word).toString());
+const program = etcdctl(args, { env, endpoints: ['127.0.0.1:2379'], isPiped: true });
 const running = runProgram(program, target, {
   stdout: (data) => process.stdout.write(Buffer.from(data, 'latin1')),
   stderr: (data) => process.stderr.write(Buffer.from(data, 'latin1')),

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Server } from 'node:net';
 
-/** The first of so many ports in a row that are free on this machine. */
+/** Finds `count` consecutive free ports on the loopback interface, and returns the first. */
 export async function freePorts(count: number): Promise<number> {
   for (;;) {
     const held: Server[] = [];
@@ -16,7 +16,7 @@ export async function freePorts(count: number): Promise<number> {
       for (let next = first + 1; next < first + count; next++) await hold(next);
       return first;
     } catch {
-      // One of them is taken: somewhere else there is room.
+      // One of the ports is taken: try another range.
     } finally {
       for (const server of held) server.close();
     }

@@ -1,23 +1,23 @@
-/** Programs over clients of several languages, made ready to run: the same few things in each, with a lost leader in the middle. */
+/** Builds the Go, Python and Java test clients, and installs their libraries. */
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 
 export interface Client {
   readonly language: string;
-  /** A program and its words. */
+  /** The executable and its arguments. */
   readonly command: readonly [string, ...string[]];
 }
 
 const HERE = 'scripts/clients';
 const ETCD3GW = 'etcd3gw==2.7.0';
 
-/** Go's, with the real etcdctl beside them. @returns undefined: it could not be done, and that has been said */
+/** Builds the Go client and the real etcdctl. @returns undefined if the build failed; the reason has been printed */
 export function buildGo(folder: string): Client | undefined {
   const isBuilt = make('Go', [['go', 'build', '-o', `${folder}/`, './programs', './etcdctl']], `${HERE}/go`);
   return isBuilt ? { language: 'Go', command: [join(folder, 'programs')] } : undefined;
 }
 
-/** Those of other languages that this machine has. */
+/** Prepares the Python and Java clients, skipping a language that is not installed. */
 export function buildOthers(folder: string): readonly Client[] {
   const [python, jars] = [join(folder, 'python'), join(folder, 'jars')];
   const hasPython = make('Python', [
@@ -32,12 +32,10 @@ export function buildOthers(folder: string): readonly Client[] {
 }
 
 function make(language: string, steps: readonly (readonly [string, ...string[]])[], cwd = '.'): boolean {
-  for (const [program, ...words] of steps) {
-    const { status, error } = spawnSync(program, words, { cwd, stdio: ['ignore', 'ignore', 'inherit'] });
+  for (const [program, ...args] of steps) {
+    const { status, error } = spawnSync(program, args, { cwd, stdio: ['ignore', 'ignore', 'inherit'] });
     if (status === 0) continue;
-    console.log(
-      error === undefined ? `the clients in ${language} could not be made ready` : `no ${language} here: ${error.message}`,
-    );
+    console.log(error === undefined ? `could not build the ${language} client` : `${language} is not available: ${error.message}`);
     return false;
   }
   return true;

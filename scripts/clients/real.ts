@@ -1,5 +1,6 @@
 /**
- * Plays one recorded session with the console's own etcdctl (`console.ts`) against a real etcd, for `tests/recorded/etcdctl/compare.mjs`.
+ * Replays one recorded session with the console's etcdctl (`console.ts`) against a real etcd, for
+ * `tests/recorded/etcdctl/compare.mjs`.
  *
  *     ETCD=PATH ETCDCTL=PATH tsx scripts/clients/real.ts FILE
  */
@@ -10,7 +11,7 @@ import { join } from 'node:path';
 import { freePorts } from './freePorts.ts';
 
 const { ETCD: etcd, ETCDCTL: etcdctl } = process.env;
-if (etcd === undefined || etcdctl === undefined) throw new Error('ETCD and ETCDCTL are the programs');
+if (etcd === undefined || etcdctl === undefined) throw new Error('set ETCD and ETCDCTL to the paths of the executables');
 const { members, quota, authToken, steps } = JSON.parse(readFileSync(process.argv[2] ?? '', 'utf8')) as {
   readonly members: number;
   readonly quota?: number;

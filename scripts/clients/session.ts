@@ -1,5 +1,5 @@
 /**
- * Plays one recorded session with a real etcdctl against a served cluster, or one in a tab, for `tests/recorded/etcdctl/compare.mjs`.
+ * Replays one recorded session with a real etcdctl against a served cluster or a tab, for `tests/recorded/etcdctl/compare.mjs`.
  *
  *     ETCDCTL=PATH tsx scripts/clients/session.ts [tab] FILE
  */
@@ -13,7 +13,7 @@ import { addressesFrom } from './address.ts';
 import { startTab } from './tab.ts';
 
 const { ETCDCTL: etcdctl } = process.env;
-if (etcdctl === undefined) throw new Error('ETCDCTL is the path of an etcdctl');
+if (etcdctl === undefined) throw new Error('set ETCDCTL to the path of etcdctl');
 const { members, quota, authToken, steps } = JSON.parse(readFileSync(process.argv.at(-1) ?? '', 'utf8')) as {
   readonly members: number;
   readonly quota?: number;
@@ -26,7 +26,7 @@ const file = (name: string, content: object) => {
   return join(folder, name);
 };
 const server =
-  process.argv[2] === 'tab' ? await startTab(inTab()) : await startServer({ members, port: 0, seed: 1, run: inFile() });
+  process.argv[2] === 'tab' ? await startTab(tabPlan()) : await startServer({ members, port: 0, seed: 1, run: writeRunFile() });
 const out = join(folder, 'out.json');
 const recorder = spawn(
   process.execPath,
@@ -35,7 +35,7 @@ const recorder = spawn(
     ...['--etcdctl', etcdctl, '--endpoints', addressesFrom(server)],
     ...['--control', server.control, '--steps', file('steps.json', { groups: [{ name: 'session', steps }] }), '--out', out],
   ],
-  // `console.ts` asks these alone.
+  // `console.ts` connects only to the addresses in REACH.
   { stdio: ['ignore', 'inherit', 'inherit'], env: { ...process.env, REACH: server.endpoints.join(',') } },
 );
 const [code] = (await once(recorder, 'exit')) as [number | null];
@@ -44,14 +44,14 @@ await server.close();
 rmSync(folder, { recursive: true });
 process.exit(code ?? 1);
 
-/** As quick as a cluster on one machine, with names and addresses as they were recorded. Seconds. */
-function inFile(): string {
+/** Writes a run file with single-machine latencies (in seconds) and the names and addresses of the recording. */
+function writeRunFile(): string {
   const scenario = { ...cluster(), latency: 0.00005, jitter: 0.00001, diskSync: 0.00005 };
   return file('run.json', { format: 'etcdscope run 1', scenario, place: { at: 10 } });
 }
 
-/** The same in the page's microseconds. */
-function inTab(): object {
+/** The same scenario for the page, in microseconds. */
+function tabPlan(): object {
   return { scenario: { ...cluster(), boot: 'etcd', latency: 50, jitter: 10, diskSync: 50 }, openAt: 10_000_000 };
 }
 

@@ -1,4 +1,7 @@
-/** A cluster in a tab for real clients: a browser opens the page, and the members' ports as a visitor does. Takes faults as `etcdscope serve` does. */
+/**
+ * Opens the page in a browser and enables its member ports, as a user would, for real clients. Accepts the control lines of
+ * `serve`.
+ */
 import { chromium } from 'playwright';
 import { TAB } from '../../src/channel/index.ts';
 import { serve } from '../../src/cli/page/serve.ts';
@@ -10,15 +13,15 @@ import { readOrder } from '../../src/cli/serve/words.ts';
 import { MAX_MEMBERS } from '../../src/sim/index.ts';
 import { CHROMIUM_ARGS, obtainChromium } from '../findChromium.ts';
 
-/** The programs name members by their numbers, and the page knows which there are. */
-const ANYBODY: Scene = {
+/** Accepts every member number: only the page knows which members exist. */
+const PERMISSIVE_CONTEXT: Scene = {
   members: Array.from({ length: MAX_MEMBERS }, (_, i) => i + 1),
   leader: 0,
   isCut: () => true,
   isSlowed: () => true,
 };
 
-/** Of the page in `dist/`. @param plan of a run, as `etcdscope.open` takes it (src/ui/scripting.ts); left out: the page's own */
+/** Serves `dist/`. @param plan the argument of `etcdscope.open` (src/ui/scripting.ts); omitted: the default run */
 export async function startTab(plan?: object): Promise<Pick<Server, 'endpoints' | 'control' | 'close'>> {
   const site = await serve({ root: 'dist', onPage: (page) => page.offer(TAB, tabPorts(page, 0)) });
   const browser = await chromium.launch({ executablePath: obtainChromium().path, args: [...CHROMIUM_ARGS] });
@@ -29,17 +32,17 @@ export async function startTab(plan?: object): Promise<Pick<Server, 'endpoints' 
   await page.getByRole('menuitemcheckbox', { name: /Let programs in/ }).click();
   const line = await page.getByRole('region', { name: 'Programs outside' }).getByRole('textbox').inputValue();
 
-  async function obey(line: string): Promise<Answer> {
-    const order = readOrder(line, ANYBODY);
-    if (!order.ok) return { ok: false, error: order.error };
-    const { value } = order;
+  async function execute(line: string): Promise<Answer> {
+    const command = readOrder(line, PERMISSIVE_CONTEXT);
+    if (!command.ok) return { ok: false, error: command.error };
+    const { value } = command;
     if (value.type === 'act')
       for (const action of value.actions) await page.evaluate(`etcdscope.run().act(${JSON.stringify(action)})`);
-    else if (value.type !== 'status') return { ok: false, error: 'the page has hands for that' };
+    else if (value.type !== 'status') return { ok: false, error: 'not supported in a tab' };
     return { ok: true, leader: await page.evaluate<string>(LEADER) };
   }
 
-  const control = await openControl(obey, () => 'the page saves its runs');
+  const control = await openControl(execute, () => 'not supported in a tab');
   return {
     endpoints: line.replace('export ETCDCTL_ENDPOINTS=', '').split(','),
     control: control.url,
@@ -50,7 +53,7 @@ export async function startTab(plan?: object): Promise<Pick<Server, 'endpoints' 
   };
 }
 
-/** Resolves when it is there. The page forbids `eval` to itself: what is sent is a text. */
+/** A script that opens a run and resolves when it is ready. It is a string, because the page's CSP forbids `eval`. */
 function openRun(plan: object): string {
   return `new Promise((fulfil) => {
     const look = () => {
@@ -62,7 +65,7 @@ function openRun(plan: object): string {
   })`;
 }
 
-/** As soon as there is one. */
+/** A script that resolves to the leader's name as soon as there is one. */
 const LEADER = `new Promise((fulfil) => {
   const look = () => {
     const leads = etcdscope.run().frame().members.filter(({ health, role }) => health === 'up' && role === 'leader');

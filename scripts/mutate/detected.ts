@@ -1,6 +1,6 @@
 /**
- * Mistakes that etcd-io/raft's own data-driven files find; their ids begin with 9.1. What would be wrong only in the player of the
- * files, not in the engine, has no place here.
+ * Mutants that etcd-io/raft's data-driven test files detect; their ids start with 9.1. Only engine bugs, not bugs of the file
+ * runner.
  */
 import { edit, type Mistake, mistake } from './mistake.ts';
 

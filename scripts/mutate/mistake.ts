@@ -1,15 +1,16 @@
-/** A wrong version of one file: what is replaced, by what. */
+/** Types and constructors for the mutants of `npm run mutate`. */
+/** A text replacement in one source file. */
 export interface Edit {
-  /** From the root. */
+  /** Relative to the repository root. */
   readonly file: string;
   /** Occurs in the file exactly once. */
   readonly find: string;
   readonly replace: string;
 }
 
-/** One mutant: a mistake that could have been made. */
+/** A deliberate bug, made of one or more edits. */
 export interface Mistake {
-  /** Where it comes from, and a number. */
+  /** A group and a number, such as `9.1/3a` or `drawn/17`. */
   readonly id: string;
   readonly about: string;
   readonly edits: readonly Edit[];
@@ -17,7 +18,7 @@ export interface Mistake {
 
 const ENGINE = 'src/engine/raft';
 
-/** A mistake of one edit in a file of the engine; further ones are added with {@link edit}. */
+/** Defines a mutant with one edit in an engine file; create further edits with {@link edit}. */
 export function mistake(id: string, about: string, file: string, find: string, replace: string, ...more: readonly Edit[]): Mistake {
   return { id, about, edits: [edit(file, find, replace), ...more] };
 }
@@ -26,10 +27,10 @@ export function edit(file: string, find: string, replace: string): Edit {
   return { file: file.includes('/') ? file : `${ENGINE}/${file}`, find, replace };
 }
 
-/** The text with the edit made. @throws if the place is not there exactly once: the source has moved on, and the edit has to */
+/** Applies an edit. @throws unless `find` occurs exactly once; the edit must then be updated to match the source */
 export function applyEdit(text: string, { file, find, replace }: Edit): string {
   const at = text.indexOf(find);
-  if (at < 0) throw new Error(`${file} has no longer: ${find}`);
-  if (text.indexOf(find, at + 1) >= 0) throw new Error(`${file} has more than once: ${find}`);
+  if (at < 0) throw new Error(`${file} no longer contains: ${find}`);
+  if (text.indexOf(find, at + 1) >= 0) throw new Error(`${file} contains more than once: ${find}`);
   return text.slice(0, at) + replace + text.slice(at + find.length);
 }

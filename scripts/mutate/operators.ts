@@ -1,7 +1,7 @@
-/** Mutants drawn at random: one operator, constant or statement of the engine changed. No parser: the house's formatter makes it enough. */
+/** Generates random mutants that change one operator, constant or statement. Text matching suffices, as the source is formatted. */
 import type { Edit, Mistake } from './mistake.ts';
 
-/** A place at which a text can be changed. */
+/** A possible mutation: a range of a file and its replacement. */
 interface Site {
   readonly file: string;
   readonly start: number;
@@ -9,7 +9,7 @@ interface Site {
   readonly replacement: string;
 }
 
-/** Whatever is between spaces is an operator: in types, the formatter leaves no space around `<` and `>`. */
+/** The surrounding spaces identify operators: the formatter puts none around the `<` and `>` of generic types. */
 const SWAPS: readonly (readonly [from: string, to: readonly string[]])[] = [
   [' < ', [' <= ', ' >= ']],
   [' <= ', [' < ', ' > ']],
@@ -29,23 +29,23 @@ const SWAPS: readonly (readonly [from: string, to: readonly string[]])[] = [
   ['if (', ['if (!']],
 ];
 
-const WORDS: readonly (readonly [pattern: RegExp, replacements: (word: string) => readonly string[]])[] = [
+const LITERALS: readonly (readonly [pattern: RegExp, replacements: (word: string) => readonly string[]])[] = [
   [/\btrue\b/g, () => ['false']],
   [/\bfalse\b/g, () => ['true']],
   [/(?<![\w.])\d+(?![\w.])/g, (digits) => [String(Number(digits) + 1), String(Number(digits) - 1)]],
 ];
 
-/** A call or an assignment that stands alone on its line, indented: inside a function. */
+/** An indented call or assignment on a line of its own, that is, a statement in a function. */
 const STATEMENT = /^ {2,}(?:[\w.]+\(.*\)|[\w.]+(?:\[[\w.]+\])? [-+]?= .*|[\w.]+\+\+);$/gm;
 
-/** Lines of declarations: nothing on them runs. */
+/** Declarations, which contain no executable code. */
 const DECLARATION = /^\s*(?:import|export \*|export type|type|interface|\||readonly|\w+: \w+;$)/;
 
 /**
- * So many mutants, each of one change, drawn without repetition from all places of all files.
+ * Draws `count` single-change mutants, without replacement, from all sites in all files.
  *
  * @param sources text by file
- * @param draw a number below its argument
+ * @param draw returns a random integer below its argument
  */
 export function drawMutants(
   sources: ReadonlyMap<string, string>,
@@ -78,7 +78,7 @@ function sitesOf(file: string, text: string): Site[] {
       }
     }
   }
-  for (const [pattern, replacements] of WORDS) {
+  for (const [pattern, replacements] of LITERALS) {
     for (const match of masked.matchAll(pattern)) add(match.index, match[0].length, replacements(match[0]));
   }
   for (const match of masked.matchAll(STATEMENT)) {
@@ -88,7 +88,7 @@ function sitesOf(file: string, text: string): Site[] {
   return sites.filter(({ start }) => !DECLARATION.test(lineAt(masked, start)));
 }
 
-/** The same text with comments and literals blanked, so that nothing in them is found. */
+/** Blanks out comments and string literals, preserving offsets. */
 function mask(text: string): string {
   const literal = /\/\*[\s\S]*?\*\/|\/\/[^\n]*|'(?:\\.|[^'\\\n])*'|"(?:\\.|[^"\\\n])*"|`(?:\\[\s\S]|[^`\\])*`/g;
   return text.replace(literal, (part) => part.replace(/[^\n]/g, '_'));
@@ -117,7 +117,7 @@ function describe(text: string, { file, start, end, replacement }: Site): string
   return `${file.split('/').pop()}:${line} \`${before}\` → \`${after}\``;
 }
 
-/** The whole file, so that the place need not be unique. */
+/** Replaces the whole file, so that the site need not be unique. */
 function editOf(text: string, { file, start, end, replacement }: Site): Edit {
   return { file, find: text, replace: text.slice(0, start) + replacement + text.slice(end) };
 }

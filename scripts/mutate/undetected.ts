@@ -1,6 +1,6 @@
 /**
- * Mistakes that none of etcd-io/raft's own data-driven files finds; their ids begin with 9.2. There is no 26, the order in which
- * `advance` steps its messages: it changes how long that takes and nothing else.
+ * Mutants that none of etcd-io/raft's data-driven test files detects; their ids start with 9.2. Number 26 (the order in which
+ * `advance` steps its messages) is omitted, because it only affects speed.
  */
 import { edit, type Mistake, mistake } from './mistake.ts';
 
@@ -260,7 +260,7 @@ export const UNDETECTED: readonly Mistake[] = [
     "  if (wants(raft.lines, DEBUG)) writeLine(raft.lines, DEBUG, 'decreasedProgress', [raft.id, peer.id, describeProgress(peer)]);\n  if (peer.state === 'StateReplicate') becomeProbe(peer);\n",
     "  if (peer.state === 'StateReplicate') becomeProbe(peer);\n  if (wants(raft.lines, DEBUG)) writeLine(raft.lines, DEBUG, 'decreasedProgress', [raft.id, peer.id, describeProgress(peer)]);\n",
   ),
-  // Row 24: everything about reads, the quota, snapshot reports, founding, the forwarding switch.
+  // Group 24: reads, the quota, snapshot reports, bootstrap, and the proposal forwarding switch.
   mistake(
     '9.2/24a',
     'safe reads ask nobody',

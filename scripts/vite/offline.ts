@@ -1,10 +1,10 @@
-/** Puts the service worker beside the built page, with the names of all that belongs to it. */
+/** Vite plugin that builds the service worker after the page, with the list of files to precache and a hash of them. */
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join, resolve, sep } from 'node:path';
 import { build, type Plugin } from 'vite';
 
-/** @param source the worker's @param target browsers */
+/** @param source the service worker's entry file @param target the build's browser targets */
 export function offline(source: string, target: readonly string[]): Plugin {
   let folder = '';
   return {
@@ -31,7 +31,7 @@ export function offline(source: string, target: readonly string[]): Plugin {
       });
       const [output] = [built].flat();
       const script = output && 'output' in output ? output.output.find((file) => file.type === 'chunk') : undefined;
-      if (script === undefined) throw new Error('the service worker is one script');
+      if (script === undefined) throw new Error('the service worker build produced no script');
       writeFileSync(join(folder, 'sw.js'), script.code);
     },
   };

@@ -1,13 +1,13 @@
 /**
- * The page's first view as one script. A bundler gives each set of modules that some later part needs too a file of its own: fifty files, which
- * keep the first picture waiting, and a tenth more to load. What the first view has is found by a build that is thrown away.
+ * Vite plugin that puts all modules of the first view into one chunk. By default every set of modules shared with a lazy chunk gets
+ * its own file: fifty files, which delay the first paint and add 10% to the download. A throwaway build finds the modules.
  */
 import { build, type InlineConfig, type Plugin } from 'vite';
 
-/** @param shared what both builds have in common; called for each */
+/** @param shared creates the configuration that both builds have in common */
 export function oneScript(shared: () => InlineConfig): Plugin {
   return {
-    name: 'one-script',
+    name: 'first-view-chunk',
     apply: 'build',
     async config({ root = process.cwd() }) {
       const first = await modulesOfFirstView({ ...shared(), root });
@@ -31,17 +31,17 @@ async function modulesOfFirstView(shared: InlineConfig): Promise<ReadonlySet<str
     build: { ...shared.build, ...output },
   });
   const files = 'output' in built ? built.output.filter((file) => file.type === 'chunk') : [];
-  const met = new Set(files.filter((file) => file.isEntry).map((file) => file.fileName));
-  // A set grows while it is walked.
-  for (const name of met) {
+  const reached = new Set(files.filter((file) => file.isEntry).map((file) => file.fileName));
+  // Iterating a Set also visits the elements that are added meanwhile.
+  for (const name of reached) {
     const file = files.find(({ fileName }) => fileName === name);
     for (const id of file?.moduleIds ?? []) found.add(id);
-    for (const next of file?.imports ?? []) met.add(next);
+    for (const next of file?.imports ?? []) reached.add(next);
   }
   return found;
 }
 
-/** Workers are built apart, and are no part of the question. */
+/** Keeps the throwaway build from bundling the workers, which are not part of the first view's chunk. */
 function withoutWorkers(): Plugin {
   return {
     name: 'without-workers',

@@ -1,106 +1,105 @@
 /**
- * What the page and the local server behind it say to each other: any number of lines over one socket. A line leads to a service, which is
- * a name that one of the ends offers; both ends may offer some. Whoever opens a line greets the service, then both send messages until one of
- * them ends it. A new service therefore changes nothing here:
+ * Multiplexes subchannels over one socket between the page and its local server. Either end offers named services; the other opens
+ * a subchannel to one with an initial message, and both exchange messages until one ends it. A new service needs no change here:
  *
- *     // The server (`offer` in `src/cli/etcdscope.ts`) hears of each page that connects, and may load what it offers:
+ *     // On the server, for each page that connects (`offer` in `src/cli/etcdscope.ts`):
+ *     const echo: Service = (greeting, subchannel) => {
+ *       subchannel.send(greeting);
+ *       return { onMessage: (message) => subchannel.send(message), onEnd: () => undefined };
+ *     };
  *     page.offer('echo', echo);
  *
- *     const echo: Service = (greeting, line) => {
- *       line.send(greeting);
- *       return { take: (message) => line.send(message), ended: () => undefined };
- *     };
+ *     // On the page. The channel is undefined if no local server serves this page.
+ *     const { connectLocalServer } = await loadLocalServer(); // from src/workers
+ *     const channel = await connectLocalServer();
+ *     const subchannel = channel?.open('echo', 'hello', { onMessage: (message) => …, onEnd: (reason) => … });
  *
- *     // On the page, in a part that is loaded when somebody wants it. Undefined: no local server is behind this page.
- *     const { reachLocal } = await loadLocal(); // of src/workers
- *     const channel = await reachLocal();
- *     const line = channel?.open('echo', 'hello', { take: (message) => …, ended: (why) => … });
+ * Messages are JSON and arrive in order. Byte strings (`src/base/bytes.ts`) are ordinary strings; undefined fields are dropped, and
+ * become null in arrays. Flow control is per subchannel: when {@link Subchannel.send} returns false, a service waits for {@link
+ * SubchannelHandler.onDrain}. So a slow page buffers little, and does not affect other pages.
  *
- * Messages are JSON, and come in order. Byte strings (`src/base/bytes.ts`) are texts like any others; what is undefined is left out, and in a
- * list it becomes null. Each line has its own pace: {@link Line.send} says when the other end is behind, and a service with much to send then waits
- * until {@link Hearing.caughtUp}. So a page that reads slowly, or not at all, has little waiting for it, and no other page notices.
- *
- * Only a page that this server has served itself gets that far (`src/cli/page/guard.ts`): a service may take what it hears for its user's wish.
+ * Only a page that this server served can connect (`src/cli/page/guard.ts`), so a service may treat requests as the user's own.
  */
 export interface Channel {
-  /** From now on the other end may open lines to it. */
+  /** Registers a service, to which the other end may open subchannels. */
   offer(name: string, service: Service): void;
-  /** Opens a line. @param greeting the first thing that the service hears */
-  open(service: string, greeting: unknown, hears: Hearing): Line;
-  /** Ends everything. */
+  /** Opens a subchannel to a service of the other end. @param greeting the initial message */
+  open(service: string, greeting: unknown, handler: Hearing): Line;
+  /** Closes the socket and ends all subchannels. */
   close(): void;
 }
 
-/** Serves one line. What it hears was written by our own other end, in the same release: its types are what the two agree on. */
-export type Service = (greeting: unknown, line: Line) => Hearing;
+/** Handles one subchannel. The other end is the same release, so both agree on the message types. */
+export type Service = (greeting: unknown, id: Line) => Hearing;
 
 export interface Line {
-  /** Does nothing once the line has ended. @returns false: the other end is behind, and more had better wait */
+  /** Does nothing after the subchannel has ended. @returns false on backpressure: wait for `onDrain` before sending more */
   send(message: unknown): boolean;
-  /** @param why a word that the other end understands; left out: all is well */
-  end(why?: string): void;
+  /** @param reason a string that the other end understands; omitted: a normal end */
+  end(reason?: string): void;
 }
 
 export interface Hearing {
   take(message: unknown): void;
-  /** The other end was behind, and is so no more. */
+  /** The backpressure has ended. */
   caughtUp?(): void;
   /**
-   * The other end has ended it, or is gone; not called where this end did. Then nothing more comes.
+   * The other end has ended the subchannel or disconnected; not called if this end ended it. No message follows.
    *
-   * @param why {@link LOST}, {@link UNKNOWN}, or a word of the service's own; undefined: all is well
+   * @param reason {@link LOST}, {@link UNKNOWN}, or a service's own string; undefined: a normal end
    */
-  ended(why: string | undefined): void;
+  ended(reason: string | undefined): void;
 }
 
 /** The socket has closed: the page was left, or the server has stopped. */
 export const LOST = 'lost';
-/** Nobody offers such a service. */
+/** The other end offers no such service. */
 export const UNKNOWN = 'unknown';
 
 /**
- * The page asks for this path, below its own, to find its server. The number changes with what the two say to each other: a page that the browser
- * has kept from another release finds none.
+ * The channel's URL, relative to the page. The number is the protocol version: a cached page of another version finds no server.
  */
 export const CHANNEL_PATH = 'channel/2';
 
-/** A channel with the socket's side of it. */
+/** A channel, plus the methods that its socket calls. */
 export interface ChannelEnd extends Channel {
-  /** A text has come. Whoever sends another than ours is hung up on. */
+  /** Handles a received text message. A malformed one closes the channel. */
   receive(text: string): void;
   /** The socket has closed. */
   lose(): void;
 }
 
-/** What travels. `line` is its number, odd where the page has opened it. */
+/** The wire format. `line` is the subchannel's id, odd if the page opened it. */
 type Frame =
   | { readonly line: number; readonly open: string; readonly greeting: unknown }
   | { readonly line: number; readonly message: unknown }
-  /** So many characters of messages have been taken since the last time. */
+  /** Acknowledges this many characters of messages since the previous acknowledgement. */
   | { readonly line: number; readonly taken: number }
   | { readonly line: number; readonly end: string | null };
 
-/** Characters that may be on their way, or wait, on one line before its other end is behind; and after how many it says that it has taken them. */
-const MOST_AHEAD = 4_000_000;
-const TELL_AFTER = 500_000;
+/**
+ * Flow control, in characters: the unacknowledged amount above which `send` reports backpressure, and the acknowledgement interval.
+ */
+const MAX_UNACKED = 4_000_000;
+const ACK_AFTER = 500_000;
 
-interface OpenLine {
-  hears: Hearing;
-  /** Characters that were sent, and not taken as far as this end knows. */
+interface SubchannelState {
+  handler: Hearing;
+  /** Characters sent and not yet acknowledged. */
   ahead: number;
   isBehind: boolean;
-  /** Characters that were taken here, and of which the other end has not been told. */
+  /** Characters received and not yet acknowledged. */
   taken: number;
 }
 
-/** @param end the page counts its lines 1, 3, 5, …, the server 2, 4, 6, … */
+/** @param end the page numbers its subchannels 1, 3, 5, …, the server 2, 4, 6, … */
 export function createChannel(end: 'page' | 'server', socket: { send(text: string): void; close(): void }): ChannelEnd {
   const services = new Map<string, Service>();
-  const lines = new Map<number, OpenLine>();
+  const subchannels = new Map<number, SubchannelState>();
   let next = end === 'page' ? 1 : 2;
   let isLost = false;
 
-  /** @returns its length */
+  /** @returns the length of the sent text */
   const send = (frame: Frame): number => {
     if (isLost) return 0;
     const text = JSON.stringify(frame);
@@ -108,61 +107,61 @@ export function createChannel(end: 'page' | 'server', socket: { send(text: strin
     return text.length;
   };
 
-  const begin = (line: number, hears: Hearing): OpenLine => {
-    const open = { hears, ahead: 0, isBehind: false, taken: 0 };
-    lines.set(line, open);
+  const register = (id: number, handler: Hearing): SubchannelState => {
+    const open = { handler, ahead: 0, isBehind: false, taken: 0 };
+    subchannels.set(id, open);
     return open;
   };
 
-  const lineOf = (line: number): Line => ({
+  const subchannelOf = (id: number): Line => ({
     send(message) {
-      const open = lines.get(line);
+      const open = subchannels.get(id);
       if (open === undefined) return true;
-      open.ahead += send({ line, message });
-      open.isBehind ||= open.ahead > MOST_AHEAD;
+      open.ahead += send({ line: id, message });
+      open.isBehind ||= open.ahead > MAX_UNACKED;
       return !open.isBehind;
     },
-    end(why) {
-      if (lines.delete(line)) send({ line, end: why ?? null });
+    end(reason) {
+      if (subchannels.delete(id)) send({ line: id, end: reason ?? null });
     },
   });
 
-  function answer(line: number, name: string, greeting: unknown): void {
+  function accept(id: number, name: string, greeting: unknown): void {
     const service = services.get(name);
     if (service === undefined) {
-      send({ line, end: UNKNOWN });
+      send({ line: id, end: UNKNOWN });
       return;
     }
-    // It may speak, and end the line, before it says who hears.
-    const open = begin(line, { take() {}, ended() {} });
-    open.hears = service(greeting, lineOf(line));
+    // The service may send, or end the subchannel, before it returns its handler.
+    const open = register(id, { take() {}, ended() {} });
+    open.handler = service(greeting, subchannelOf(id));
   }
 
-  function take(line: number, message: unknown, length: number): void {
-    const open = lines.get(line);
-    if (open === undefined) return; // what was on its way when this end hung up is for nobody
-    open.hears.take(message);
+  function deliver(id: number, message: unknown, length: number): void {
+    const open = subchannels.get(id);
+    if (open === undefined) return; // it was in flight when this end closed the subchannel
+    open.handler.take(message);
     open.taken += length;
-    if (open.taken < TELL_AFTER || !lines.has(line)) return;
-    send({ line, taken: open.taken });
+    if (open.taken < ACK_AFTER || !subchannels.has(id)) return;
+    send({ line: id, taken: open.taken });
     open.taken = 0;
   }
 
-  function catchUp(line: number, taken: number): void {
-    const open = lines.get(line);
+  function acknowledge(id: number, taken: number): void {
+    const open = subchannels.get(id);
     if (open === undefined) return;
     open.ahead -= taken;
-    if (!open.isBehind || open.ahead > MOST_AHEAD / 2) return;
+    if (!open.isBehind || open.ahead > MAX_UNACKED / 2) return;
     open.isBehind = false;
-    open.hears.caughtUp?.();
+    open.handler.caughtUp?.();
   }
 
   function lose(): void {
     if (isLost) return;
     isLost = true;
-    const left = [...lines.values()];
-    lines.clear();
-    for (const { hears } of left) hears.ended(LOST);
+    const left = [...subchannels.values()];
+    subchannels.clear();
+    for (const { handler } of left) handler.ended(LOST);
   }
 
   function close(): void {
@@ -172,34 +171,34 @@ export function createChannel(end: 'page' | 'server', socket: { send(text: strin
 
   return {
     offer: (name, service) => void services.set(name, service),
-    open(service, greeting, hears) {
-      const line = next;
+    open(service, greeting, handler) {
+      const id = next;
       next += 2;
-      if (isLost) hears.ended(LOST);
-      else begin(line, hears);
-      send({ line, open: service, greeting });
-      return lineOf(line);
+      if (isLost) handler.ended(LOST);
+      else register(id, handler);
+      send({ line: id, open: service, greeting });
+      return subchannelOf(id);
     },
     close,
     receive(text) {
       if (isLost) return;
-      const frame = read(text);
-      if (frame === undefined || ('open' in frame && lines.has(frame.line))) return close();
-      const { line } = frame;
-      if ('open' in frame) answer(line, frame.open, frame.greeting);
+      const frame = parseFrame(text);
+      if (frame === undefined || ('open' in frame && subchannels.has(frame.line))) return close();
+      const { line: id } = frame;
+      if ('open' in frame) accept(id, frame.open, frame.greeting);
       else if ('end' in frame) {
-        const open = lines.get(line);
-        lines.delete(line);
-        open?.hears.ended(frame.end ?? undefined);
-      } else if ('taken' in frame) catchUp(line, frame.taken);
-      else take(line, frame.message, text.length);
+        const open = subchannels.get(id);
+        subchannels.delete(id);
+        open?.handler.ended(frame.end ?? undefined);
+      } else if ('taken' in frame) acknowledge(id, frame.taken);
+      else deliver(id, frame.message, text.length);
     },
     lose,
   };
 }
 
 /** undefined: the text is not a JSON object with a line number. */
-function read(text: string): Frame | undefined {
+function parseFrame(text: string): Frame | undefined {
   try {
     const frame: Frame | null = JSON.parse(text);
     return Number.isInteger(frame?.line) ? (frame ?? undefined) : undefined;

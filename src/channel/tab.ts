@@ -1,26 +1,27 @@
 /**
- * The cluster in the tab, for programs outside: the page opens a line to {@link TAB}, and the server opens the members' ports. For each connection
- * that somebody makes, the server opens a line to {@link VISITOR}, which the page serves with a client of its run (`target.ts`).
+ * Messages that connect real clients to the cluster in a tab. The page opens a subchannel to {@link TAB}, and the server opens the
+ * member ports. For each client connection, the server opens a subchannel to {@link EXTERNAL_CLIENT}, which the page serves with a
+ * client of its run (`target.ts`).
  */
 export const TAB = 'tab';
 export const VISITOR = 'visitor';
 
-/** `up`: it answers; `paused`: it takes connections and reads nothing; `down`: nobody listens. */
+/** `up`: serves requests; `paused`: accepts connections but reads nothing; `down`: the port is closed. */
 export type MemberState = 'up' | 'paused' | 'down';
 
-/** What the page greets {@link TAB} with. */
+/** The page's initial message to {@link TAB}. */
 export interface TabGreeting {
-  /** Those that it had before it was loaded anew, by ordinal - 1; none: any. */
+  /** The ports from before a reload, by ordinal - 1; empty: any. */
   readonly ports: readonly number[];
   readonly cluster: readonly MemberState[];
 }
 
-/** What the page says later. */
+/** Later messages from the page. */
 export type TabNews =
-  /** Another cluster is on the page, by ordinal - 1: whoever was connected is so no more. */
+  /** Either a new cluster (states by ordinal - 1), which drops all connections, or one member's new state. */
   { readonly cluster: readonly MemberState[] } | { readonly member: number; readonly state: MemberState };
 
-/** What the server answers, once: where the members are, by ordinal - 1, also those that have yet to join. */
+/** The server's only reply: the ports by ordinal - 1, including those reserved for future members. */
 export interface TabPorts {
   readonly ports: readonly number[];
 }

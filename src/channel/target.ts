@@ -1,35 +1,33 @@
 /**
- * A console's target over a line: programs run at one end, and what they ask is asked at the other. So clients of the local server's ports ask
- * the cluster in the tab.
+ * Proxies a `ConsoleTarget` over a subchannel: programs run at one end, and their calls execute at the other. Real clients reach
+ * the cluster in a tab this way, and the live page reaches a real etcd.
  */
 import type { ConsoleTarget, FailedAttempt, StreamEvent, TargetCall, TargetHandle, TargetStream } from '../console/index.ts';
 import type { Channel, Hearing, Line } from './channel.ts';
 
 type Outcome = Parameters<Parameters<ConsoleTarget['request']>[1]>[0];
 
-type Asked =
+type RequestBody =
   | { readonly ask: 'request'; readonly call: TargetCall }
   | { readonly ask: 'stream'; readonly stream: TargetStream }
   | { readonly ask: 'sleep'; readonly duration: number }
   | { readonly ask: 'cancel' };
-type Said =
+type ResponseBody =
   | { readonly is: 'reply'; readonly outcome: Outcome }
   | { readonly is: 'event'; readonly event: StreamEvent }
   | { readonly is: 'failed'; readonly failed: FailedAttempt }
   | { readonly is: 'woken' };
 
-/** Each question has a number of its own, and its answers have the same. */
-type Question = Asked & { readonly id: number };
-/** `now`: the target's time as it was said. */
-type Answer = Said & { readonly id: number; readonly now: number };
+/** Responses carry the id of their request. */
+type ProxyRequest = RequestBody & { readonly id: number };
+/** `now`: the target's time when the response was sent. */
+type ProxyResponse = ResponseBody & { readonly id: number; readonly now: number };
 
-const GONE = { code: 'connectionLost' } as const;
-const NOBODY = { code: 'connectionRefused' } as const;
+const CONNECTION_LOST = { code: 'connectionLost' } as const;
+const CONNECTION_REFUSED = { code: 'connectionRefused' } as const;
 
-/**
- * Serves a line with a target: what was asked and is under way waits while the other end is behind, and is cancelled when it is gone.
- */
-export function serveTarget(target: ConsoleTarget, line: Line): Hearing {
+/** Serves a subchannel with a target. Open calls are paused on backpressure, and cancelled when the subchannel ends. */
+export function serveTarget(target: ConsoleTarget, subchannel: Line): Hearing {
   const open = new Map<number, TargetHandle>();
   let isBehind = false;
 
@@ -38,13 +36,13 @@ export function serveTarget(target: ConsoleTarget, line: Line): Hearing {
     for (const handle of open.values()) handle.hold?.(isHeld);
   }
 
-  /** @param begin gets a way to say the last word, which may come before it returns */
-  function start(id: number, begin: (say: (answer: Said, isLast: boolean) => void) => TargetHandle): void {
+  /** @param begin starts the call; it may send the last response before it returns */
+  function start(id: number, begin: (respond: (response: ResponseBody, isLast: boolean) => void) => TargetHandle): void {
     let isOver = false;
-    const handle = begin((answer, isLast) => {
+    const handle = begin((response, isLast) => {
       isOver ||= isLast;
       if (isLast) open.delete(id);
-      if (!line.send({ ...answer, id, now: target.now() } satisfies Answer)) hold(true);
+      if (!subchannel.send({ ...response, id, now: target.now() } satisfies ProxyResponse)) hold(true);
     });
     if (isOver) return;
     open.set(id, handle);
@@ -53,27 +51,27 @@ export function serveTarget(target: ConsoleTarget, line: Line): Hearing {
 
   return {
     take(message) {
-      const question = message as Question; // openTarget asks nothing else
-      const { id } = question;
-      switch (question.ask) {
+      const request = message as ProxyRequest; // openRemoteTarget sends nothing else
+      const { id } = request;
+      switch (request.ask) {
         case 'request':
-          return start(id, (say) =>
+          return start(id, (respond) =>
             target.request(
-              withOwnNumbers(question.call, open),
-              (outcome) => say({ is: 'reply', outcome }, true),
-              (failed) => say({ is: 'failed', failed }, false),
+              withLocalWatchIds(request.call, open),
+              (outcome) => respond({ is: 'reply', outcome }, true),
+              (failed) => respond({ is: 'failed', failed }, false),
             ),
           );
         case 'stream':
-          return start(id, (say) =>
+          return start(id, (respond) =>
             target.openStream(
-              question.stream,
-              (event) => say({ is: 'event', event }, event.type === 'end'),
-              (failed) => say({ is: 'failed', failed }, false),
+              request.stream,
+              (event) => respond({ is: 'event', event }, event.type === 'end'),
+              (failed) => respond({ is: 'failed', failed }, false),
             ),
           );
         case 'sleep':
-          return start(id, (say) => target.sleep(question.duration, () => say({ is: 'woken' }, true)));
+          return start(id, (respond) => target.sleep(request.duration, () => respond({ is: 'woken' }, true)));
         case 'cancel':
           open.get(id)?.cancel();
           open.delete(id);
@@ -87,60 +85,60 @@ export function serveTarget(target: ConsoleTarget, line: Line): Hearing {
   };
 }
 
-/** A question for progress names watches: this end has numbers of its own for them. */
-function withOwnNumbers(call: TargetCall, open: ReadonlyMap<number, TargetHandle>): TargetCall {
+/** Translates the watch ids in a progress request to this end's ids. */
+function withLocalWatchIds(call: TargetCall, open: ReadonlyMap<number, TargetHandle>): TargetCall {
   const { request } = call;
   if (request.type !== 'watchProgress') return call;
   return { ...call, request: { ...request, watches: request.watches.flatMap((id) => open.get(id)?.id ?? []) } };
 }
 
-/** What waits for an answer. */
-interface Waiting {
-  take(answer: Answer): void;
-  /** None will come. */
+/** A call that awaits responses. */
+interface PendingCall {
+  take(response: ProxyResponse): void;
+  /** The subchannel has ended; no response will come. */
   lose(): void;
 }
 
 export interface OpenTarget {
   readonly target: ConsoleTarget;
-  /** Whoever asked has gone. */
+  /** Ends the subchannel, which cancels its open calls. */
   end(): void;
 }
 
 /**
- * Asks the target with which the other end serves a line. When that end is gone, what is under way ends with `connectionLost`, and whoever asks
- * from then on hears `connectionRefused`.
+ * Returns a proxy for the target that the other end serves. Once that end is gone, open calls fail with `connectionLost`, and new
+ * ones with `connectionRefused`.
  */
 export function openTarget(channel: Channel, service: string, greeting: unknown): OpenTarget {
-  const waiting = new Map<number, Waiting>();
+  const pending = new Map<number, PendingCall>();
   let ids = 0;
   let now = 0;
   let isGone = false;
-  const line = channel.open(service, greeting, {
+  const subchannel = channel.open(service, greeting, {
     take(message) {
-      const answer = message as Answer; // serveTarget says nothing else
-      now = answer.now;
-      const asked = waiting.get(answer.id);
-      const isLast = answer.is === 'event' ? answer.event.type === 'end' : answer.is !== 'failed';
-      if (isLast) waiting.delete(answer.id);
-      asked?.take(answer);
+      const response = message as ProxyResponse; // serveTarget sends nothing else
+      now = response.now;
+      const pendingCall = pending.get(response.id);
+      const isLast = response.is === 'event' ? response.event.type === 'end' : response.is !== 'failed';
+      if (isLast) pending.delete(response.id);
+      pendingCall?.take(response);
     },
     ended() {
       isGone = true;
-      const left = [...waiting.values()];
-      waiting.clear();
-      for (const asked of left) asked.lose();
+      const left = [...pending.values()];
+      pending.clear();
+      for (const pendingCall of left) pendingCall.lose();
     },
   });
 
-  function ask(question: Asked, asked: Waiting): TargetHandle {
+  function send(request: RequestBody, pendingCall: PendingCall): TargetHandle {
     const id = ++ids;
-    waiting.set(id, asked);
-    line.send({ ...question, id } satisfies Question);
+    pending.set(id, pendingCall);
+    subchannel.send({ ...request, id } satisfies ProxyRequest);
     return {
       id,
       cancel() {
-        if (waiting.delete(id)) line.send({ id, ask: 'cancel' } satisfies Question);
+        if (pending.delete(id)) subchannel.send({ id, ask: 'cancel' } satisfies ProxyRequest);
       },
     };
   }
@@ -149,42 +147,42 @@ export function openTarget(channel: Channel, service: string, greeting: unknown)
     target: {
       now: () => now,
       request(call, onReply, onFailed) {
-        if (isGone) return refused(() => onReply({ ok: false, error: NOBODY }));
-        return ask(
+        if (isGone) return settleNow(() => onReply({ ok: false, error: CONNECTION_REFUSED }));
+        return send(
           { ask: 'request', call },
           {
-            take(answer) {
-              if (answer.is === 'reply') onReply(answer.outcome);
-              else if (answer.is === 'failed') onFailed?.(answer.failed);
+            take(response) {
+              if (response.is === 'reply') onReply(response.outcome);
+              else if (response.is === 'failed') onFailed?.(response.failed);
             },
-            lose: () => onReply({ ok: false, error: GONE }),
+            lose: () => onReply({ ok: false, error: CONNECTION_LOST }),
           },
         );
       },
       openStream(stream, onEvent, onFailed) {
-        if (isGone) return refused(() => onEvent({ type: 'end', error: NOBODY }));
-        return ask(
+        if (isGone) return settleNow(() => onEvent({ type: 'end', error: CONNECTION_REFUSED }));
+        return send(
           { ask: 'stream', stream },
           {
-            take(answer) {
-              if (answer.is === 'event') onEvent(answer.event);
-              else if (answer.is === 'failed') onFailed?.(answer.failed);
+            take(response) {
+              if (response.is === 'event') onEvent(response.event);
+              else if (response.is === 'failed') onFailed?.(response.failed);
             },
-            lose: () => onEvent({ type: 'end', error: GONE }),
+            lose: () => onEvent({ type: 'end', error: CONNECTION_LOST }),
           },
         );
       },
       sleep(duration, onDone) {
-        // Whoever sleeps goes on, and sees by itself that nobody is there.
-        if (isGone) return refused(onDone);
-        return ask({ ask: 'sleep', duration }, { take: onDone, lose: onDone });
+        // Wakes at once; the program's next call reports the lost connection.
+        if (isGone) return settleNow(onDone);
+        return send({ ask: 'sleep', duration }, { take: onDone, lose: onDone });
       },
     },
-    end: () => line.end(),
+    end: () => subchannel.end(),
   };
 }
 
-function refused(tell: () => void): TargetHandle {
-  tell();
+function settleNow(callback: () => void): TargetHandle {
+  callback();
   return { id: undefined, cancel() {} };
 }

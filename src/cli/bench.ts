@@ -1,4 +1,4 @@
-/** Every figure that a performance goal is stated in: `npm run bench -- [NAME…]`. */
+/** `etcdscope bench`: runs the benchmark suites and prints their figures. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Figure } from './bench/figure.ts';
@@ -10,18 +10,18 @@ import { callOf } from './words/program.ts';
 
 const HELP = `usage: ${callOf('bench')} [--json] [--etcd PATH] [--raftscope FOLDER] [NAME...]
 
-Measures, and prints a line per figure. Without a name all suites run, one after the other.
+Runs the named benchmark suites, or all of them, and prints one line per figure.
 
 ${SUITES.map(({ name, about }) => `  ${name.padEnd(13)} ${about}`).join('\n')}
 
   --json                print one JSON object: {"figures": [{"id", "value", "unit"}]}
-  --etcd PATH           serve: the same beside this real etcd, with three members
-  --raftscope FOLDER    ui: frames and start beside RaftScope, in turns, and nothing else (8 min); FOLDER is a checkout of
+  --etcd PATH           serve: also measure a three-member cluster of this etcd binary
+  --raftscope FOLDER    ui: only compare frame rate and startup with RaftScope (8 min); FOLDER is a checkout of
                         ongardie/raftscope with its submodules
-  --help                print this
+  --help                print this help
 
-Progress goes to standard error. Measure on a machine that does nothing else: the load at start and end is among the progress.
-Exit code: 0 measured, 1 a suite failed, 2 the command line is not what it should be.
+Progress goes to standard error. Use an idle machine; the progress lines include the load average.
+Exit code: 0 success, 1 a suite failed, 2 invalid arguments.
 `;
 
 process.exitCode = await main(process.argv.slice(2));
@@ -34,14 +34,14 @@ async function main(argv: readonly string[]): Promise<number> {
   let suites: readonly Suite[];
   let isJson: boolean;
   try {
-    const words = parseWords(argv, { flags: ['json'], values: ['raftscope', 'etcd'] });
-    isJson = words.flags.has('json');
-    suites = words.operands.length === 0 ? SUITES : words.operands.map(suiteOf);
-    const etcd = words.values.get('etcd');
+    const args = parseWords(argv, { flags: ['json'], values: ['raftscope', 'etcd'] });
+    isJson = args.flags.has('json');
+    suites = args.operands.length === 0 ? SUITES : args.operands.map(suiteOf);
+    const etcd = args.values.get('etcd');
     if (etcd !== undefined)
       suites = suites.map((suite) => (suite.name === 'serve' ? { ...suite, run: measureServe(etcd) } : suite));
-    const peer = words.values.get('raftscope');
-    if (peer !== undefined) suites = [besideRaftscope(peer, words.operands)];
+    const peer = args.values.get('raftscope');
+    if (peer !== undefined) suites = [raftscopeSuite(peer, args.operands)];
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     process.stderr.write(`bench: ${error.message}\nTry: ${callOf('bench', true)} --help\n`);
@@ -53,7 +53,7 @@ async function main(argv: readonly string[]): Promise<number> {
     try {
       const measured = await suite.run((line) => process.stderr.write(`${suite.name}: ${line}\n`));
       figures.push(...measured);
-      if (!isJson) for (const figure of measured) process.stdout.write(`${lineOf(figure)}\n`);
+      if (!isJson) for (const figure of measured) process.stdout.write(`${formatFigure(figure)}\n`);
     } catch (error) {
       failed++;
       process.stderr.write(`${suite.name}: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}\n`);
@@ -63,13 +63,13 @@ async function main(argv: readonly string[]): Promise<number> {
   return failed > 0 ? 1 : 0;
 }
 
-function besideRaftscope(folder: string, names: readonly string[]): Suite {
-  if (names.length !== 1 || names[0] !== 'ui') throw new UsageError('--raftscope goes with ui alone');
+function raftscopeSuite(folder: string, names: readonly string[]): Suite {
+  if (names.length !== 1 || names[0] !== 'ui') throw new UsageError('--raftscope requires ui as the only suite');
   const missing = ['index.html', 'bootstrap-slider/js', 'bootstrap-contextmenu/bootstrap-contextmenu.js'].find(
     (path) => !existsSync(join(folder, path)),
   );
-  if (missing !== undefined) throw new UsageError(`--raftscope: ${join(folder, missing)} is not there`);
-  return { name: 'ui', about: 'beside RaftScope', run: (say) => runTool(['scripts/benchBeside.ts', folder], say) };
+  if (missing !== undefined) throw new UsageError(`--raftscope: ${join(folder, missing)} does not exist`);
+  return { name: 'ui', about: 'comparison with RaftScope', run: (log) => runTool(['scripts/benchBeside.ts', folder], log) };
 }
 
 function suiteOf(name: string): Suite {
@@ -78,6 +78,6 @@ function suiteOf(name: string): Suite {
   throw new UsageError(`unknown name ${name}: there is ${SUITES.map((candidate) => candidate.name).join(', ')}`);
 }
 
-function lineOf({ id, value, unit }: Figure): string {
+function formatFigure({ id, value, unit }: Figure): string {
   return `${id.padEnd(56)} ${value.toFixed(value < 10 ? 2 : value < 1_000 ? 1 : 0).padStart(10)} ${unit}`;
 }

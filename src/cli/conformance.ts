@@ -1,4 +1,4 @@
-/** Plays data-driven files of etcd-io/raft through our engine: `npm run conformance -- FILE|DIR…`. */
+/** `etcdscope conformance`: runs the data-driven test files of etcd-io/raft against our Raft engine. */
 import { existsSync, writeFileSync } from 'node:fs';
 import { FormatError } from './conformance/directives.ts';
 import { checkDataFile, type Difference, listDataFiles, MemberStopped, rewriteDataFile } from './conformance/files.ts';
@@ -7,14 +7,14 @@ import { callOf } from './words/program.ts';
 
 const HELP = `usage: ${callOf('conformance')} [--rewrite] [--help] FILE|DIR...
 
-Plays data-driven files (*.txt, folders recursively) of etcd-io/raft's test format and compares every answer.
+Runs data-driven test files in the format of etcd-io/raft (*.txt, folders recursively) and compares the output.
 A folder named quorum or confchange holds files of that kind; all others are interaction files.
 
-  --rewrite   write our answers into the files instead of comparing, in UTF-8 with line feeds
-  --help      print this
+  --rewrite   write the actual output into the files instead of comparing, in UTF-8 with line feeds
+  --help      print this help
 
-Prints a line per file, with the first difference of each one that fails, and last "N passed, N failed".
-Exit code: 0 all files pass, 1 some do not, 2 the command line or a file is not what it should be.
+Prints one line per file, the first difference of each failing file, and finally "N passed, N failed".
+Exit code: 0 all files pass, 1 some fail, 2 invalid arguments or a malformed file.
 `;
 
 process.exitCode = main(process.argv.slice(2));
@@ -27,33 +27,33 @@ function main(argv: readonly string[]): number {
   const options = argv.filter((arg) => arg.startsWith('-'));
   const paths = argv.filter((arg) => !arg.startsWith('-'));
   const unknown = options.find((option) => option !== '--rewrite');
-  if (unknown !== undefined) return refuse(`unknown option ${unknown}`);
-  if (paths.length === 0) return refuse('no file or folder given');
+  if (unknown !== undefined) return usageError(`unknown option ${unknown}`);
+  if (paths.length === 0) return usageError('no file or folder given');
   const missing = paths.find((path) => !existsSync(path));
-  if (missing !== undefined) return refuse(`${missing}: no such file or folder`);
+  if (missing !== undefined) return usageError(`${missing}: no such file or folder`);
   const files = paths.flatMap(listDataFiles);
-  if (files.length === 0) return refuse(`${paths.join(' ')}: no *.txt file in there`);
-  return play(files, options.includes('--rewrite'));
+  if (files.length === 0) return usageError(`${paths.join(' ')}: no *.txt file in there`);
+  return runFiles(files, options.includes('--rewrite'));
 }
 
-function play(files: readonly string[], rewrite: boolean): number {
+function runFiles(files: readonly string[], rewrite: boolean): number {
   let passed = 0;
   let failed = 0;
-  let broken = 0;
+  let malformed = 0;
   for (const file of files) {
     try {
-      const difference = rewrite ? writeAnswers(file) : checkDataFile(file);
+      const difference = rewrite ? rewriteFile(file) : checkDataFile(file);
       if (difference === undefined) passed++;
       else failed++;
       process.stdout.write(difference === undefined ? `ok   ${file}\n` : `FAIL ${file}${describe(difference)}`);
     } catch (error) {
       failed++;
       if (error instanceof FormatError) {
-        broken++;
+        malformed++;
         process.stdout.write(`FAIL ${file}\n`);
         process.stderr.write(`${file}:${error.line}: ${error.message}\n`);
       } else if (error instanceof UsageError) {
-        broken++;
+        malformed++;
         process.stdout.write(`FAIL ${file}\n`);
         process.stderr.write(`${error.message}\n`); // it names the file
       } else if (error instanceof MemberStopped) {
@@ -62,14 +62,14 @@ function play(files: readonly string[], rewrite: boolean): number {
     }
   }
   process.stdout.write(`${passed} passed, ${failed} failed\n`);
-  return broken > 0 ? 2 : failed > 0 ? 1 : 0;
+  return malformed > 0 ? 2 : failed > 0 ? 1 : 0;
 }
 
-function writeAnswers(file: string): undefined {
+function rewriteFile(file: string): undefined {
   writeFileSync(file, rewriteDataFile(file));
 }
 
-/** The command, and the first line in which its answer differs. */
+/** Formats the command and the first line of its output that differs. */
 function describe({ directive, actual }: Difference): string {
   const want = directive.expected.split('\n');
   const got = actual.split('\n');
@@ -82,7 +82,7 @@ function describe({ directive, actual }: Difference): string {
   );
 }
 
-function refuse(text: string): number {
+function usageError(text: string): number {
   process.stderr.write(`conformance: ${text}\n`);
   return 2;
 }

@@ -16,7 +16,7 @@ Checks and plays each lesson (docs/lessons.md), prints what happened at each ste
 file, one for each scene. The page opens these files.
 
   --ours    compile the built-in lessons in src/lessons/sources
-  --help    print this
+  --help    print this help
 
 Exit code: 1 if an expectation failed; 2 if a file is not a valid lesson or one of its commands cannot run.
 `;

@@ -1,4 +1,4 @@
-/** A cluster for real clients: `etcdscope serve`, `npm run serve --`. */
+/** `etcdscope serve`: runs an etcd-compatible cluster for real clients. */
 import { ETCD_OPTIONS, translateEtcdFlags } from './serve/etcdFlags.ts';
 import { checkWritable, FileError, isSameFile } from './serve/files.ts';
 import { clusterSettingsOf, FLAGS, memberOptionsOf } from './serve/flags.ts';
@@ -10,28 +10,29 @@ import { callOf } from './words/program.ts';
 
 const HELP = `usage: ${callOf('serve')} [OPTIONS]
 
-A local etcd for programs and tests: a cluster in this process, each member at a port of its own on 127.0.0.1, for gRPC, JSON and curl.
-Prints where it is, ready for a shell, and goes on until it is interrupted, or the pipe at its input ends. docs/clients.md has it in tests.
+Runs a cluster of this TypeScript reimplementation of etcd in one process, for programs and tests. Each member serves gRPC and
+JSON on its own port of 127.0.0.1. Prints the addresses as shell variables, and runs until it is interrupted or the pipe on
+its standard input closes. See docs/clients.md for use in tests.
 
-  --members N      1 to 9 (3)
-  --port N         of the first member; the others take those behind it, and any other where one is taken; 0: any (2379)
-  --seed N         feeds elections and everything else that is drawn (1)
-  --keep FILE      what was acknowledged survives the process, and is there when it starts again
-  --run FILE       begins with a run that was kept, at the moment at which it opens
-  --save FILE      at its end writes the run, which opens on the page
+  --members N      cluster size, 1 to 9 (default 3)
+  --port N         first of the members' consecutive ports; a free port replaces a taken one; 0: any (default 2379)
+  --seed N         seed for election timeouts and all other randomness (default 1)
+  --keep FILE      persist acknowledged writes to this file, and restore them at startup
+  --run FILE       start from a saved run, at the time at which it opens
+  --save FILE      on exit, write the run to a file that the page can open
   --auto-compaction-mode, --auto-compaction-retention
-                   as etcd has them: revision 1000 keeps so many revisions, periodic 10m the history of so long (all of it)
+                   as in etcd: revision 1000 keeps 1000 revisions, periodic 10m keeps 10 minutes (default: keep all)
   --heartbeat-interval, --election-timeout
-                   milliseconds: with 10 and 100 a lost leader is replaced in a fifth of a second (100, 1000)
+                   in milliseconds; with 10 and 100, failover takes about 0.2 s (default 100 and 1000)
   --max-learners, --max-request-bytes, --max-txn-ops, --strict-reconfig-check, --watch-progress-notify-interval,
   --pre-vote, --quota-backend-bytes, --snapshot-count, --snapshot-catchup-entries, --auth-token-ttl, --bcrypt-cost, --feature-gates
-                   as etcd has them
+                   as in etcd
   --data-dir DIR, --listen-client-urls http://127.0.0.1:N
-                   as --keep DIR/etcdscope.keep and --port N. etcd's other flags (--name, --log-level, …) are accepted with a
-                   warning that they have no effect, or refused with what to use instead
-  --help           print this
+                   same as --keep DIR/etcdscope.keep and --port N. etcd's other flags (--name, --log-level, …) are accepted with a
+                   warning that they have no effect, or rejected with an alternative
+  --help           print this help
 
-Takes lines on standard input, and by HTTP at ETCDSCOPE_CONTROL, and answers each in a line of JSON:
+Control commands are read from standard input and from HTTP POSTs to ETCDSCOPE_CONTROL. Each gets one line of JSON in reply:
 
 ${WORDS.replace(/^/gm, '  ').trimEnd()}
 `;
@@ -44,24 +45,24 @@ const known = {
 process.exitCode = runCommand({ name: 'serve', help: HELP, known }, process.argv.slice(2), main);
 
 function main(typed: ParsedWords): number {
-  const words = translateEtcdFlags(typed, report);
-  const [operand] = words.operands;
+  const args = translateEtcdFlags(typed, report);
+  const [operand] = args.operands;
   if (operand !== undefined) throw new UsageError(`unexpected ${operand}`);
-  if (words.values.has('run') && (words.values.has('members') || words.values.has('seed')))
+  if (args.values.has('run') && (args.values.has('members') || args.values.has('seed')))
     throw new UsageError('--run says how many members there are, and their seed');
-  const flag = FLAGS.find((name) => words.values.has(name));
-  if (words.values.has('run') && flag !== undefined) throw new UsageError(`--run has its own --${flag}`);
+  const flag = FLAGS.find((name) => args.values.has(name));
+  if (args.values.has('run') && flag !== undefined) throw new UsageError(`--run has its own --${flag}`);
   const options: ServerOptions = {
-    members: integerOption(words, 'members', 3, 1, 9),
-    port: integerOption(words, 'port', 2379, 0, 65_535),
-    seed: integerOption(words, 'seed', 1, 0, 2 ** 32 - 1),
-    options: memberOptionsOf(words),
-    settings: clusterSettingsOf(words),
-    isPortRequired: words.values.has('listen-client-urls'),
-    keep: words.values.get('keep'),
-    run: words.values.get('run'),
+    members: integerOption(args, 'members', 3, 1, 9),
+    port: integerOption(args, 'port', 2379, 0, 65_535),
+    seed: integerOption(args, 'seed', 1, 0, 2 ** 32 - 1),
+    options: memberOptionsOf(args),
+    settings: clusterSettingsOf(args),
+    isPortRequired: args.values.has('listen-client-urls'),
+    keep: args.values.get('keep'),
+    run: args.values.get('run'),
   };
-  const save = words.values.get('save');
+  const save = args.values.get('save');
   for (const path of [save, options.keep]) if (path !== undefined) checkWritable(path);
   if (save !== undefined && options.keep !== undefined && isSameFile(save, options.keep))
     throw new UsageError('--save and --keep are two files');

@@ -1,4 +1,4 @@
-/** Random work under random faults, watched by all checkers: `npm run sim -- --seed N`. */
+/** `etcdscope sim`: runs seeded random workloads under random faults, and checks all invariants. */
 import { SECOND, type SimTime } from '../sim/index.ts';
 import { runExperiment } from './sim/experiment.ts';
 import { foundersOf, runLife } from './sim/life.ts';
@@ -11,32 +11,32 @@ import { callOf } from './words/program.ts';
 
 const HELP = `usage: ${callOf('sim')} [OPTIONS]
 
-Runs a cluster in virtual time with random work under random faults, then heals it, lets it rest, and asks every member for
-everything that was answered. All of it is drawn from the seed: the same options give the same run, to the bit.
+Runs a cluster in virtual time with a random workload and random faults, then heals it and reads every acknowledged write
+back from every member. Runs are deterministic: the same options give exactly the same run.
 
-  --seed N           the run's seed (1)
+  --seed N           random seed (default 1)
   --seeds A..B       one run for each of these seeds
-  --members N        1 to 9 (5)
-  --duration T       of work and faults, virtual: 20s, 500ms, 2m (20s)
-  --faults LIST      of crash, cut, partition, pause, uneven; or none (crash,cut,partition)
-  --clients N        1 to 50 (4)
-  --rate N           calls a virtual second, all clients together, 0 to 1000 (10)
-  --storage HOW      how members' disks are written: sync, as etcd does, or async (sync)
-  --quota BYTES      of each member's store, as etcd's --quota-backend-bytes; -1 is none (2147483648)
-  --lives            members come and go as well: added, promoted, removed, leadership handed on, snapshots after a few entries;
-                     everything but seed, members (3, 5 or 7, by the seed) and duration (30s) is drawn
+  --members N        cluster size, 1 to 9 (default 5)
+  --duration T       virtual duration of the workload and faults, such as 500ms or 2m (default 20s)
+  --faults LIST      any of crash, cut, partition, pause, uneven; or none (default crash,cut,partition)
+  --clients N        number of clients, 1 to 50 (default 4)
+  --rate N           total calls per virtual second, 0 to 1000 (default 10)
+  --storage MODE     disk writes: sync, as in etcd, or async (default sync)
+  --quota BYTES      storage quota per member, like etcd's --quota-backend-bytes; -1: none (default 2147483648)
+  --lives            also add, promote and remove members, transfer leadership, and take frequent snapshots; the seed
+                     decides everything but --members (default 3, 5 or 7, by seed) and --duration (default 30s)
   --json             print one JSON object, with a traceHash and counts for each run
-  --help             print this
+  --help             print this help
 
-Exit code: 0 every promise was kept, 1 one was broken, 2 the command line is not what it should be.
+Exit code: 0 all invariants held, 1 one was violated, 2 invalid arguments.
 `;
 
-/** More runs than this are told of by the hundred. */
-const MOST_SINGLE = 50;
+/** More runs than this are summarized in batches. */
+const MAX_LISTED_RUNS = 50;
 const BATCH = 100;
 
-/** Of what happened, in the order in which it is told. */
-const COUNT_WORDS: Readonly<Record<string, string>> = {
+/** Labels of the counts, in print order. */
+const COUNT_LABELS: Readonly<Record<string, string>> = {
   rows: 'rows',
   writesAnswered: 'writes answered',
   readsAnswered: 'reads answered',
@@ -57,8 +57,8 @@ const COUNT_WORDS: Readonly<Record<string, string>> = {
   compactions: 'log compactions',
 };
 
-/** A run, and the line that repeats it. */
-interface Told {
+/** A run's result; `again` holds the arguments that reproduce it. */
+interface RunResult {
   readonly report: Report;
   readonly counts: Readonly<Record<string, number>>;
   readonly again: string;
@@ -66,75 +66,75 @@ interface Told {
 
 process.exitCode = runCommand({ name: 'sim', help: HELP, known: SIM_OPTIONS }, process.argv.slice(2), main);
 
-function main(words: ParsedWords): number {
-  const order = readOrder(words);
-  const { first, last } = order.seeds;
-  const isMany = last - first >= MOST_SINGLE;
-  const told: Told[] = [];
-  let batch: Told[] = [];
+function main(args: ParsedWords): number {
+  const config = readOrder(args);
+  const { first, last } = config.seeds;
+  const isMany = last - first >= MAX_LISTED_RUNS;
+  const results: RunResult[] = [];
+  let batch: RunResult[] = [];
   for (let seed = first; seed <= last; seed++) {
-    const one = runOne(order, seed, progressOf(seed, last));
+    const one = runOne(config, seed, progressOf(seed, last));
     clearProgress();
-    told.push(one);
+    results.push(one);
     batch.push(one);
-    if (order.isJson) continue;
+    if (config.isJson) continue;
     if (!isMany || one.report.violations.length > 0) print(one);
     if (isMany && (seed % BATCH === 0 || seed === last)) {
-      process.stdout.write(`seeds ${batch[0]?.report.seed}..${seed}: ${inWords(sumOf(batch))}\n`);
+      process.stdout.write(`seeds ${batch[0]?.report.seed}..${seed}: ${formatCounts(sumOf(batch))}\n`);
       batch = [];
     }
   }
-  const broken = told.filter(({ report }) => report.violations.length > 0).length;
-  if (order.isJson) process.stdout.write(`${JSON.stringify(toJson(told, order))}\n`);
-  else if (told.length > 1) {
-    if (isMany) process.stdout.write(`all: ${inWords(sumOf(told))}\n`);
-    process.stdout.write(`${told.length} runs, ${broken} broken\n`);
+  const broken = results.filter(({ report }) => report.violations.length > 0).length;
+  if (config.isJson) process.stdout.write(`${JSON.stringify(toJson(results, config))}\n`);
+  else if (results.length > 1) {
+    if (isMany) process.stdout.write(`all: ${formatCounts(sumOf(results))}\n`);
+    process.stdout.write(`${results.length} runs, ${broken} broken\n`);
   }
   return broken > 0 ? 1 : 0;
 }
 
-function runOne(order: Order, seed: number, onProgress: (now: SimTime) => void): Told {
-  if (order.type === 'plans') {
-    const options = { ...order.common, seed };
+function runOne(config: Order, seed: number, onProgress: (now: SimTime) => void): RunResult {
+  if (config.type === 'plans') {
+    const options = { ...config.common, seed };
     const report = runExperiment(planRun(options), { onProgress });
     const { members, duration, faults, clients, rate, storage, quotaBytes } = options;
     const kinds = faults.size === 0 ? 'none' : [...faults].join(',');
     const work = `--faults ${kinds} --clients ${clients} --rate ${rate} --storage ${storage}${quotaBytes === undefined ? '' : ` --quota ${quotaBytes}`}`;
-    return { report, counts: { ...report.counts }, again: `--seed ${seed} --members ${members} ${durationWord(duration)} ${work}` };
+    return { report, counts: { ...report.counts }, again: `--seed ${seed} --members ${members} ${durationFlag(duration)} ${work}` };
   }
-  const members = order.members ?? foundersOf(seed);
-  const { report, counts } = runLife({ seed, members, duration: order.duration, onProgress });
-  const again = `--lives --seed ${seed} --members ${members} ${durationWord(order.duration)}`;
+  const members = config.members ?? foundersOf(seed);
+  const { report, counts } = runLife({ seed, members, duration: config.duration, onProgress });
+  const again = `--lives --seed ${seed} --members ${members} ${durationFlag(config.duration)}`;
   return { report, counts: { ...report.counts, ...counts }, again };
 }
 
-function durationWord(duration: SimTime): string {
+function durationFlag(duration: SimTime): string {
   return `--duration ${duration / 1_000}ms`;
 }
 
-/** For one run its own fields stand at the top; several are a list, and `traceHash` is of the last one. */
-function toJson(told: readonly Told[], order: Order): Record<string, unknown> {
-  const runs = told.map(({ report: { ran, ...report }, counts }) => ({ ...report, counts, ranMicroseconds: ran }));
+/** A single run's fields are at the top level; several runs are listed in `runs`. */
+function toJson(results: readonly RunResult[], config: Order): Record<string, unknown> {
+  const runs = results.map(({ report: { ran, ...report }, counts }) => ({ ...report, counts, ranMicroseconds: ran }));
   const [only] = runs;
-  const asked =
-    order.type === 'lives'
-      ? { lives: true, duration: order.duration }
+  const settings =
+    config.type === 'lives'
+      ? { lives: true, duration: config.duration }
       : {
-          duration: order.common.duration,
-          faults: [...order.common.faults],
-          clients: order.common.clients,
-          rate: order.common.rate,
-          storage: order.common.storage,
-          quota: order.common.quotaBytes, // JSON leaves out what was not given
+          duration: config.common.duration,
+          faults: [...config.common.faults],
+          clients: config.common.clients,
+          rate: config.common.rate,
+          storage: config.common.storage,
+          quota: config.common.quotaBytes, // JSON omits it if undefined
         };
-  const options = { ...asked, ok: told.every(({ report }) => report.violations.length === 0) };
+  const options = { ...settings, ok: results.every(({ report }) => report.violations.length === 0) };
   return runs.length === 1 && only !== undefined ? { ...options, ...only } : { ...options, runs };
 }
 
-function print({ report, counts, again }: Told): void {
+function print({ report, counts, again }: RunResult): void {
   const { seed, members, ran, violations, thrown, traceHash } = report;
   const lines = [`seed ${seed}: ${members} members, ${(ran / SECOND).toFixed(1)} virtual seconds, trace ${traceHash}`];
-  lines.push(`  ${inWords(counts)}`);
+  lines.push(`  ${formatCounts(counts)}`);
   for (const violation of violations.slice(0, 20)) lines.push(`  BROKEN ${describeViolation(violation)}`);
   if (violations.length > 20) lines.push(`  and ${violations.length - 20} more`);
   for (const stack of thrown) lines.push(stack);
@@ -142,16 +142,16 @@ function print({ report, counts, again }: Told): void {
   process.stdout.write(`${lines.join('\n')}\n`);
 }
 
-function inWords(counts: Readonly<Record<string, number>>): string {
-  return Object.entries(COUNT_WORDS)
+function formatCounts(counts: Readonly<Record<string, number>>): string {
+  return Object.entries(COUNT_LABELS)
     .filter(([name]) => counts[name] !== undefined)
-    .map(([name, words]) => `${counts[name]} ${words}`)
+    .map(([name, args]) => `${counts[name]} ${args}`)
     .join(', ');
 }
 
-function sumOf(told: readonly Told[]): Record<string, number> {
+function sumOf(results: readonly RunResult[]): Record<string, number> {
   const sum: Record<string, number> = {};
-  for (const { counts } of told) for (const [name, count] of Object.entries(counts)) sum[name] = (sum[name] ?? 0) + count;
+  for (const { counts } of results) for (const [name, count] of Object.entries(counts)) sum[name] = (sum[name] ?? 0) + count;
   return sum;
 }
 

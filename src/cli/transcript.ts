@@ -7,12 +7,12 @@ import { callOf } from './words/program.ts';
 
 const HELP = `usage: ${callOf('transcript')} [--help] FILE
 
-Plays a session file (tests/recorded/etcdctl/README.md gives the form; members and steps are enough) on a fresh cluster
+Replays a session file (format: tests/recorded/etcdctl/README.md; only members and steps are required) on a fresh cluster
 in virtual time and prints {head: {endpoints, members}, records} as JSON.
 
-  --help   print this
+  --help   print this help
 
-Exit code: 0 the session was played, 2 the command line or the file is not what it should be.
+Exit code: 0 success, 2 invalid arguments or a malformed file.
 `;
 
 process.exitCode = runCommand(

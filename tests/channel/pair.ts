@@ -1,4 +1,4 @@
-/** Both ends of a channel without a socket. */
+/** Connects two channel ends in memory, without a socket. */
 import { type Channel, type ChannelEnd, createChannel } from '../../src/channel/index.ts';
 
 /** @returns the page's end and the server's */

@@ -1,4 +1,4 @@
-// A console's target over a line: what is asked at one end is asked at the other, under that end's own numbers, and ends with it.
+// The target proxy: calls execute at the other end, watch ids are translated, and open calls end with the subchannel.
 import { expect, it } from 'vitest';
 import { openTarget, serveTarget } from '../../src/channel/index.ts';
 import type { ConsoleTarget, TargetCall } from '../../src/console/index.ts';
@@ -7,7 +7,7 @@ import { connectEnds } from './pair.ts';
 const CALL = { endpoints: ['n1:2379'], timeout: undefined, token: undefined };
 const settled = () => new Promise((fulfil) => setImmediate(fulfil));
 
-/** A cluster that answers nothing by itself, and numbers what it is asked from 41. */
+/** A fake cluster that responds only when the test does, and numbers its calls from 41. */
 function createCluster() {
   const asked: TargetCall['request'][] = [];
   const cancelled: number[] = [];
@@ -33,37 +33,37 @@ function createCluster() {
 function setUp() {
   const cluster = createCluster();
   const [page, server] = connectEnds();
-  page.offer('cluster', (_greeting, line) => serveTarget(cluster.target, line));
+  page.offer('cluster', (_greeting, subchannel) => serveTarget(cluster.target, subchannel));
   return { ...cluster, page, ...openTarget(server, 'cluster', undefined) };
 }
 
-it('carries questions and answers, and names watches as the other end does', async () => {
+it('forwards requests and responses, and translates watch ids', async () => {
   const { target, asked, replies, cancelled } = setUp();
-  const heard: unknown[] = [];
+  const outcomes: unknown[] = [];
   const request = { type: 'watch', key: 'a', rangeEnd: '' } as never;
   const watch = target.openStream({ ...CALL, request, requireLeader: false }, () => undefined);
-  target.request({ ...CALL, request: { type: 'watchProgress', watches: [watch.id ?? 0] } }, (outcome) => heard.push(outcome));
+  target.request({ ...CALL, request: { type: 'watchProgress', watches: [watch.id ?? 0] } }, (outcome) => outcomes.push(outcome));
   await settled();
   expect(asked).toEqual([{ type: 'watchProgress', watches: [41] }]);
   replies[0]?.({ ok: false, error: { code: 'noLeader' } });
   await settled();
-  expect([heard, target.now()]).toEqual([[{ ok: false, error: { code: 'noLeader' } }], 7]);
+  expect([outcomes, target.now()]).toEqual([[{ ok: false, error: { code: 'noLeader' } }], 7]);
   watch.cancel();
   await settled();
   expect(cancelled).toEqual([41]);
 });
 
-it('ends what is under way when either end goes', async () => {
+it('ends open calls when the channel closes', async () => {
   const { target, cancelled, page } = setUp();
-  const heard: unknown[] = [];
-  const ask = () => target.request({ ...CALL, request: { type: 'health' } as never }, (outcome) => heard.push(outcome));
+  const outcomes: unknown[] = [];
+  const ask = () => target.request({ ...CALL, request: { type: 'health' } as never }, (outcome) => outcomes.push(outcome));
   ask();
   await settled();
   page.close();
   await settled();
   ask();
   expect(cancelled).toEqual([41]);
-  expect(heard).toEqual([
+  expect(outcomes).toEqual([
     { ok: false, error: { code: 'connectionLost' } },
     { ok: false, error: { code: 'connectionRefused' } },
   ]);

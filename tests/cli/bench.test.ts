@@ -1,5 +1,5 @@
 /**
- * The benchmark's command line: help, names, mistakes. What it measures is measured by it.
+ * The command line of `bench`: help, suite names and usage errors. No benchmark runs here.
  *
  * @module-tag long
  */
@@ -17,14 +17,14 @@ function bench(...args: readonly string[]): { readonly status: number | null; re
 }
 
 describe('bench', () => {
-  it('says what there is', () => {
+  it('lists the suites in its help', () => {
     const { status, out } = bench('--help');
     expect(status).toBe(0);
     expect(out).toMatch(/^usage: npm run -s bench/);
     expect(out).toMatch(/^ {2}ui {9}/m);
   });
 
-  it('refuses a name and an option that it does not know, and names them', () => {
+  it('rejects and names an unknown suite or option', () => {
     const name = bench('ui', 'nothing');
     expect([name.status, name.out]).toEqual([2, '']);
     expect(name.err).toMatch(/^bench: unknown name nothing: there is .*\bui\b/);
@@ -34,7 +34,7 @@ describe('bench', () => {
   });
 });
 
-it('a module is built and run by itself, without the files of the page', () => {
+it('bundles and runs a module without the files of the page', () => {
   const folder = mkdtempSync(join(tmpdir(), 'etcdscope-built-'));
   try {
     writeFileSync(join(folder, 'measured.ts'), 'const says: string = typeof gc;\nconsole.log(says);\n');

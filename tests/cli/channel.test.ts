@@ -1,5 +1,5 @@
-// A page's way to the server that has served it: who gets a key, who gets a socket, and what becomes of the lines over it. The page is played by
-// a request and a WebSocket that say what a browser would say.
+// The server's end of the channel: who gets the key and a socket, and how subchannels behave. An HTTP request and a WebSocket with
+// a browser's headers play the page.
 
 import { once } from 'node:events';
 import { type IncomingMessage, request } from 'node:http';
@@ -11,7 +11,7 @@ import { isOwnPage } from '../../src/cli/page/guard.ts';
 import { type Server, serve } from '../../src/cli/page/serve.ts';
 import { tabPorts } from '../../src/cli/serve/tab.ts';
 
-/** Says everything back, and ends when it is told to. */
+/** Echoes every message, and ends the subchannel on request. */
 const echo: Service = (greeting, line) => {
   line.send(greeting);
   return {
@@ -19,7 +19,7 @@ const echo: Service = (greeting, line) => {
     ended: (why) => heard.push(why),
   };
 };
-/** Why lines of the server ended. */
+/** The reasons with which the server's subchannels ended. */
 const heard: (string | undefined)[] = [];
 
 function onPage(page: Channel): void {
@@ -40,7 +40,7 @@ interface Asking {
 
 const own = () => new URL(server.url);
 
-/** What the server says to whoever wants the key. */
+/** The server's response to a key request. */
 function askKey({ host = own().host, origin = `http://${host}` }: Asking = {}): Promise<{ status: number; key?: string }> {
   const { port, pathname } = own();
   return new Promise((fulfil, reject) => {
@@ -56,7 +56,7 @@ function askKey({ host = own().host, origin = `http://${host}` }: Asking = {}): 
   });
 }
 
-/** The page's end; undefined: the server refuses. */
+/** The page's end of the channel; undefined if the server refuses. */
 function connect(key: string, { host = own().host, origin = `http://${host}` }: Asking = {}): Promise<Channel | undefined> {
   const address = `${server.url.replace('http', 'ws')}${CHANNEL_PATH}?key=${key}`;
   const socket = new WebSocket(address, { headers: { host }, origin });
@@ -78,7 +78,7 @@ async function ownPage(): Promise<Channel> {
   return channel;
 }
 
-/** What came on a line up to its end. */
+/** The messages of a subchannel until it ends. */
 function collect(channel: Channel, service: string, messages: readonly unknown[]): Promise<readonly unknown[]> {
   return new Promise((fulfil) => {
     const came: unknown[] = [];
@@ -90,7 +90,7 @@ function collect(channel: Channel, service: string, messages: readonly unknown[]
   });
 }
 
-describe('who is let in', () => {
+describe('access', () => {
   it.each([
     ['a page of this server', {}, 200],
     ['the same by its name', { host: 'localhost:1' }, 200],
@@ -105,17 +105,17 @@ describe('who is let in', () => {
     expect(answer.key !== undefined).toBe(status === 200);
   });
 
-  it('nobody from the network, whatever they say', () => {
+  it('is denied to other machines, whatever their headers', () => {
     const from = (remoteAddress: string) => ({
       headers: { host: 'localhost:80', origin: 'http://localhost:80' },
       socket: { remoteAddress },
     });
-    const isIn = (address: string) => isOwnPage(from(address) as IncomingMessage); // it looks at nothing else
+    const isIn = (address: string) => isOwnPage(from(address) as IncomingMessage); // it reads no other field
     expect(['127.0.0.1', '::1', '::ffff:127.0.0.1'].map(isIn)).toEqual([true, true, true]);
     expect(['192.0.2.7', '::ffff:192.0.2.7', '2001:db8::1'].map(isIn)).toEqual([false, false, false]);
   });
 
-  it('only with the key, and from the same page again', async () => {
+  it('needs the key, and the same origin again', async () => {
     const { key = '' } = await askKey();
     expect(await connect('')).toBeUndefined();
     expect(await connect(key.replace(/^./, (first) => (first === '0' ? '1' : '0')))).toBeUndefined();
@@ -127,8 +127,8 @@ describe('who is let in', () => {
   });
 });
 
-describe('lines', () => {
-  it('lead to services, several at once', async () => {
+describe('subchannels', () => {
+  it('connect to services, several at once', async () => {
     const page = await ownPage();
     const bytes = String.fromCharCode(...Array.from({ length: 256 }, (_, i) => i));
     const all = await Promise.all([
@@ -140,7 +140,7 @@ describe('lines', () => {
     page.close();
   });
 
-  it('end at both ends when the page goes', async () => {
+  it('end on both sides when the page disconnects', async () => {
     const page = await ownPage();
     heard.length = 0;
     let isThere: () => void = () => undefined;
@@ -152,7 +152,7 @@ describe('lines', () => {
     page.close();
     expect(await ended).toBe(LOST);
     await expect.poll(() => heard).toEqual([LOST]);
-    // Whoever asks later hears it at once.
+    // A subchannel that is opened later ends at once.
     expect(await collect(page, 'echo', ['late'])).toEqual([{ why: LOST }]);
   });
 });

@@ -1,4 +1,4 @@
-/** Words of a command line: what is understood, and that a mistake is named. */
+/** Argument parsing and usage errors, and the command line of `sim`. */
 import { describe, expect, test } from 'vitest';
 import { readOrder, SIM_OPTIONS } from '../../src/cli/sim/order.ts';
 import { integerOption, parseWords, UsageError } from '../../src/cli/words/options.ts';
@@ -6,7 +6,7 @@ import { runCli } from './support.ts';
 
 const KNOWN = { flags: ['json'], values: ['seed', 'faults'] };
 
-describe('words', () => {
+describe('arguments', () => {
   test('are flags, values and operands', () => {
     const words = parseWords(['--seed', '3', 'a', '--json', '--faults=x,y', '--seed=4', '-', '--', '--json', 'b'], KNOWN);
     expect([...words.flags]).toEqual(['json']);
@@ -40,7 +40,7 @@ describe('words', () => {
 });
 
 describe('sim', () => {
-  test('--help says what there is', { tags: 'long' }, () => {
+  test('--help lists the options', { tags: 'long' }, () => {
     const { code, stdout, stderr } = runCli('sim', ['--help']);
     expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
     for (const option of [
@@ -81,7 +81,7 @@ describe('sim', () => {
     expect(() => readOrder(parseWords(args, SIM_OPTIONS))).toThrow(new UsageError(text));
   });
 
-  test('a refusal is one line and where to look, with exit code 2', { tags: 'long' }, () => {
+  test('a usage error is one line and a pointer to --help, with exit code 2', { tags: 'long' }, () => {
     expect(runCli('sim', ['--members', '10'])).toEqual({
       code: 2,
       stdout: '',
@@ -107,7 +107,7 @@ describe('sim', () => {
     expect(runCli('sim', args).stdout).toBe(first.stdout);
   });
 
-  test('--quota is of each member: without room less is written', { tags: 'long' }, () => {
+  test('--quota applies per member, and limits the writes', { tags: 'long' }, () => {
     const args = ['--seed', '5', '--members', '1', '--duration', '2s', '--faults', 'none', '--json'];
     const writesOf = (...more: string[]) => {
       const { quota, counts } = JSON.parse(runCli('sim', [...args, ...more]).stdout) as {
@@ -119,10 +119,10 @@ describe('sim', () => {
     const plenty = writesOf();
     const none = writesOf('--quota', '1');
     expect([plenty.quota, none.quota]).toEqual([undefined, 1]);
-    expect(none.count).toBeLessThan(plenty.count); // deletions need none
+    expect(none.count).toBeLessThan(plenty.count); // deletions need no space
   });
 
-  test('several seeds are a list of runs; in words, a line counts them', { tags: 'long' }, () => {
+  test('several seeds give a list of runs in JSON, and a summary line in text', { tags: 'long' }, () => {
     const args = ['--seeds', '1..2', '--members', '1', '--duration', '500ms', '--faults', 'none', '--rate', '0'];
     const { runs } = JSON.parse(runCli('sim', [...args, '--json']).stdout) as { runs: { seed: number }[] };
     expect(runs.map(({ seed }) => seed)).toEqual([1, 2]);

@@ -1,5 +1,5 @@
-// Files as people save them: each text file that the command line reads gives the same in every encoding and with every line end that
-// editors write, and what is no text is refused with the place of the first byte that is none.
+// Each text file that the CLI reads gives the same result in every encoding and line ending that editors write. Invalid text is
+// refused with the position of the first bad byte.
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -16,7 +16,7 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 const utf16 = (text: string) => Buffer.from(text, 'utf16le');
 const crlf = (text: string) => text.replaceAll('\n', '\r\n');
 
-/** By who saves like this. */
+/** The encodings and line endings that editors write. */
 const WAYS: readonly (readonly [string, (text: string) => Buffer])[] = [
   ['as it is', (text) => Buffer.from(text)],
   ['with a byte-order mark', (text) => Buffer.from(`\ufeff${text}`)],
@@ -66,7 +66,7 @@ test.each<[string, Buffer, string]>([
   ['UTF-16 that was cut', utf16('\ufeff{\n}').subarray(0, 7), ':2: byte 7 is not UTF-16'],
   ['half a character', utf16('{\n"🙂"').subarray(0, 8), ':2: byte 7 is not UTF-16'],
   ['UTF-32', Buffer.from('\xff\xfe\0\0{\0\0\0}\0\0\0', 'latin1'), ':1: it is in UTF-32'],
-])('%s is refused with its place', (_, content, said) => {
+])('%s is refused with its position', (_, content, said) => {
   for (const name of ['session.json', 'quorum/joint.txt']) {
     const path = save(name, content);
     const read = () => (name === 'session.json' ? readSession(path) : checkDataFile(path));
@@ -74,7 +74,7 @@ test.each<[string, Buffer, string]>([
   }
 });
 
-test('beside line feeds a CR that ends no line stays', () => {
+test('a lone CR is preserved in a file with line feeds', () => {
   expect(readText('a\rb\r\nc\n')).toEqual({ ok: true, value: 'a\rb\nc\n' });
   expect(readText('')).toEqual({ ok: true, value: '' });
 });

@@ -1,6 +1,6 @@
 /**
- * The sessions recorded from a real etcd 3.6.14 (tests/recorded/etcdctl/README.md), played by the project's own cluster: what
- * each command and each HTTP request answers is compared word for word, with the lines that etcd's client library logs.
+ * Replays the sessions recorded from a real etcd 3.6.14 (tests/recorded/etcdctl/README.md) on the simulated cluster, and compares
+ * the output of every command and HTTP request, including the log lines of etcd's client library.
  *
  * @module-tag long
  */
@@ -25,7 +25,7 @@ interface Normalizer {
   diff(a: Played, b: Played): readonly Difference[];
 }
 
-/** Differences that are right, as `session: step field`, each with its reason. */
+/** Accepted differences, as `session: step field`, each with its reason. */
 const ALLOWED: ReadonlyMap<string, string> = new Map([
   [
     'http_rest.json: ["http_rest",59,""] response',
@@ -49,7 +49,7 @@ let logged = 0;
 
 test.each(names)('%s', (name) => {
   const file = new URL(`sessions/${name}`, recorded);
-  // Whether a call's end at its deadline comes from the client's clock or from the server's is chance.
+  // Whether the client or the server notices a deadline first is a race.
   const text = readFileSync(file, 'utf8').replaceAll(
     'stream terminated by RST_STREAM with error code: CANCEL',
     'context deadline exceeded',
@@ -65,7 +65,7 @@ test.each(names)('%s', (name) => {
   logged += text.split('retrying of unary invoker failed').length - 1;
 });
 
-/** Recorded for the page's console, which types some of them (tests/e2e/topics.spec.ts); what is logged beside the answers was left out. */
+/** Sessions recorded for the page's console (tests/e2e/topics.spec.ts types some of them), without the client's log lines. */
 const typed = new URL('../e2e/typed/', import.meta.url);
 
 test.each(readdirSync(typed).sort())('typed: %s', (name) => {
@@ -77,7 +77,7 @@ test.each(readdirSync(typed).sort())('typed: %s', (name) => {
   expect(records.length).toBe(session.records.length);
 });
 
-test('all of them were there', () => {
+test('all recorded sessions were found', () => {
   expect(names).toHaveLength(94);
   expect(compared).toBe(3_262);
   expect(logged).toBe(302);

@@ -1,17 +1,16 @@
 /**
- * `npm run shell` with a paste on its standard input: what goes where, as text and as JSON, and how it ends. What pastes come to is checked
- * in tests/shell.
+ * `npm run shell` with a paste on standard input: output streams, JSON output and exit codes. tests/shell covers the shell itself.
  *
  * @module-tag long
  */
 import { expect, test } from 'vitest';
 import { runCli } from './support.ts';
 
-test('output as a terminal shows it, errors and hints beside it, the exit code of the last command', () => {
+test('prints output, errors and hints to their streams, and exits with the last exit code', () => {
   expect(runCli('shell', [], '$ etcdctl put a 1\nOK\n$ etcdctl get b\n$ etcdctl get a | tr 1 2\n')).toEqual({
     code: 0,
     stdout: 'OK\na\n2\n',
-    // The hint on the key that there is not.
+    // The hint about the missing key.
     stderr: expect.stringMatching(/^.*\bb\b.*\n$/),
   });
   expect(runCli('shell', [], 'put a 1\nfor i in 1 2; do put b $i\n')).toMatchObject({
@@ -40,7 +39,7 @@ test('one object for each complete input; Ctrl-C after two virtual seconds', () 
   expect(code).toBe(130);
 });
 
-test('a mistake on the command line', () => {
+test('a usage error', () => {
   expect(runCli('shell', ['--members', '0'])).toMatchObject({ code: 2, stdout: '' });
   expect(runCli('shell', ['--help']).stdout).toContain('--json');
 });

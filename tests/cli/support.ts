@@ -1,4 +1,4 @@
-/** Runs a command of the command line as a person does. */
+/** Runs a CLI command as a child process. */
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 
@@ -10,7 +10,7 @@ export interface Ran {
   readonly stderr: string;
 }
 
-/** @param input what is on its standard input */
+/** @param input its standard input */
 export function runCli(command: 'serve' | 'shell' | 'sim' | 'transcript', args: readonly string[], input = ''): Ran {
   const ran = spawnSync(process.execPath, ['--import', 'tsx', `src/cli/${command}.ts`, ...args], {
     cwd: ROOT,

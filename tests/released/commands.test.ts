@@ -1,6 +1,6 @@
 /**
- * Command lines that people use: what is typed at a release (`RELEASE/commands.txt`) ends with the same exit code and prints the same. What
- * is printed may have more to it than it had, and a complaint may have better words.
+ * Each command line recorded for a release (`RELEASE/commands.txt`) still has the same exit code and output. Output may gain
+ * fields, and error messages may be reworded.
  *
  * @module-tag long
  */
@@ -19,27 +19,27 @@ describe.each(releases)('%s', (release) => {
   test.each(programs.map((program) => [program.line, program] as const))('%s', (_, before) => {
     const now = runLine(before.line, ROOT, files);
     expect(now.exit, now.stderr).toBe(before.exit);
-    expect(speaker(now.stderr)).toBe(speaker(before.stderr));
+    expect(errorPrefix(now.stderr)).toBe(errorPrefix(before.stderr));
     expectSame(now.stdout, before);
   });
 });
 
-/** Who complains: `sim: …`. '' = nobody does. */
-function speaker(stderr: string): string {
+/** The command name that prefixes an error, as in `sim: …`; '' if there is no error. */
+function errorPrefix(stderr: string): string {
   return stderr.split(':')[0] ?? '';
 }
 
 function expectSame(stdout: string, before: Program): void {
   const object = readObject(before.stdout);
-  if (object !== undefined) expect(readObject(stdout)).toMatchObject(withoutOwn(object));
+  if (object !== undefined) expect(readObject(stdout)).toMatchObject(withLooseFields(object));
   else if (before.line.endsWith(' --help')) expect(optionsIn(stdout)).toEqual(expect.arrayContaining(optionsIn(before.stdout)));
   else expect(stdout.split('\n')).toEqual(before.stdout.split('\n').map((line) => expect.stringContaining(line)));
 }
 
 const optionsIn = (help: string) => help.match(/--[a-z]+/g) ?? [];
 
-/** How long something took, and the digests of a build's own state, are of the same kind, whichever they are. */
-function withoutOwn(value: object): object {
+/** Timings and member digests differ between builds, so only their types are compared. */
+function withLooseFields(value: object): object {
   return JSON.parse(JSON.stringify(value), (name, item) => {
     if (name === 'elapsedMs') return expect.any(Number);
     // The digests in a run file are records, and must stay the same.

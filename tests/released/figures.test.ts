@@ -1,6 +1,6 @@
 /**
- * The figures of `npm run bench -- raft`, by which goals and other people's tables name them: the suite runs with its clock stopped, so that
- * it says what it measures and does not measure it.
+ * The figure ids of `npm run bench -- raft` stay stable. The timing helper is mocked, so that the suite lists them without
+ * measuring.
  *
  * @module-tag long
  */
@@ -13,7 +13,7 @@ vi.mock('../../src/cli/bench/measured/clock.ts', async (load) => ({
   say: () => undefined,
 }));
 
-test('are those of fed9a07', async () => {
+test('the figure ids of fed9a07 are still reported', async () => {
   const write = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
   await import('../../src/cli/bench/measured/raft.ts');
   const printed = write.mock.calls.map(([text]) => String(text)).join('');

@@ -1,4 +1,4 @@
-/** Lines of a shell with what they answered, as `commands.txt` has them: `$ ` is typed, `| ` printed, `! ` said on standard error. */
+/** Reads, writes and runs the shell lines of `commands.txt`: `$ ` marks the command, `| ` standard output, `! ` standard error. */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -14,10 +14,12 @@ export interface Program extends Answer {
   readonly line: string;
 }
 
-/** Stands for the folder of the release where a line names one of its files. */
+/** Placeholder for the release's folder in a command line. */
 const FILES = 'FILES/';
 
-/** Types a line into a shell. @param checkout where it is typed @param files the release's folder, absolute, with a slash at its end */
+/**
+ * Runs a line in a shell. @param checkout the working directory @param files the release's folder, absolute, with a trailing slash
+ */
 export function runLine(line: string, checkout: string, files: string): Answer {
   const scratch = mkdtempSync(join(tmpdir(), 'etcdscope-released-'));
   const { status, stdout, stderr } = spawnSync(line.replaceAll(FILES, files), {
@@ -35,8 +37,8 @@ export function readPrograms(text: string): readonly Program[] {
   const blocks = text.split(/^\$ /m).slice(1);
   return blocks.map((block) => {
     const [line = '', ...rest] = block.split('\n');
-    const said = (mark: string) => rest.filter((each) => each.startsWith(mark)).map((each) => `${each.slice(2)}\n`);
-    return { line, exit: Number(said('= ')[0] ?? 0), stdout: said('| ').join(''), stderr: said('! ').join('') };
+    const linesWith = (mark: string) => rest.filter((each) => each.startsWith(mark)).map((each) => `${each.slice(2)}\n`);
+    return { line, exit: Number(linesWith('= ')[0] ?? 0), stdout: linesWith('| ').join(''), stderr: linesWith('! ').join('') };
   });
 }
 
@@ -54,19 +56,19 @@ export function writePrograms(programs: readonly Program[]): string {
   return blocks.join('\n');
 }
 
-/** An object on one line is for programs; people read it field by field. */
+/** Formats one-line JSON with one field per line. */
 function readable(text: string): string {
   const value = readObject(text);
   if (value === undefined) return text;
   const fields = Object.entries(value).map(([name, field]) => {
     const isLong = Array.isArray(field) && field.some((item) => typeof item === 'object');
-    const told = isLong ? `[\n    ${field.map((item) => JSON.stringify(item)).join(',\n    ')}\n  ]` : JSON.stringify(field);
-    return `  ${JSON.stringify(name)}: ${told}`;
+    const json = isLong ? `[\n    ${field.map((item) => JSON.stringify(item)).join(',\n    ')}\n  ]` : JSON.stringify(field);
+    return `  ${JSON.stringify(name)}: ${json}`;
   });
   return `{\n${fields.join(',\n')}\n}`;
 }
 
-/** The object that was printed; undefined where it was something else. */
+/** Parses output as a JSON object; undefined if it is not one. */
 export function readObject(text: string): object | undefined {
   return text.startsWith('{') ? (JSON.parse(text) as object) : undefined;
 }

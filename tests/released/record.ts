@@ -1,6 +1,6 @@
 /**
- * Records what a release answers. In a built checkout of it, with its packages, the lines of `RELEASE/commands.txt` are typed and their
- * answers written below them, and `RELEASE/page.js` runs on its page: `page.json`.
+ * Records a release's results from a built checkout of it: runs the lines of `RELEASE/commands.txt` and writes their output below
+ * them, and runs `RELEASE/page.js` on its page to produce `page.json`.
  *
  *     npx tsx tests/released/record.ts CHECKOUT RELEASE
  */

@@ -1,4 +1,4 @@
-/** What a release has left on people's disks and in their browsers is taken over whole: a snapshot, remembered settings. */
+/** A snapshot file and browser settings written by an earlier release load completely. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { UnaryRequest } from '../../src/engine/server/index.ts';
@@ -9,7 +9,7 @@ import { ask, createLedCluster, endOf, pass } from '../sim/support.ts';
 
 const fileOf = (name: string) => readFileSync(new URL(`recorded/fed9a07/${name}`, import.meta.url), 'latin1');
 
-test('a snapshot of fed9a07 starts a cluster with all that it holds', () => {
+test('a snapshot of fed9a07 restores a cluster with all its data', () => {
   const snapshot = fileOf('store.snapshot');
   const read = readSnapshot(snapshot);
   expect(read).toMatchObject({ ok: true, value: { revision: 8, compactRevision: 3, keyCount: 4, leaseCount: 1, hasAuth: false } });
@@ -21,21 +21,21 @@ test('a snapshot of fed9a07 starts a cluster with all that it holds', () => {
     const end = endOf(cluster, call);
     return end?.outcome.type === 'ok' ? end.outcome.response : end;
   };
-  // What `endpoint hashkv` said before it was saved: of every version of every key.
+  // The result of `endpoint hashkv` before the snapshot was saved; it covers every version of every key.
   expect(answer({ type: 'hashKv', revision: 0 })).toMatchObject({ hash: 969_986_102, compactRevision: 3, hashRevision: 8 });
   expect(answer({ type: 'leaseLeases' })).toMatchObject({ leases: ['0000000000000007'] });
 });
 
-test('settings of fed9a07 are taken over', () => {
-  const asked: string[] = [];
-  const shelf = {
+test('settings of fed9a07 are loaded', () => {
+  const requestedKeys: string[] = [];
+  const storage = {
     getItem: (key: string) => {
-      asked.push(key);
+      requestedKeys.push(key);
       return fileOf('settings.json');
     },
     setItem: () => undefined,
   };
-  const { visits, ...kept } = JSON.parse(fileOf('settings.json')) as { visits: number };
-  expect(createSettings(shelf).getState()).toMatchObject({ ...kept, visits: visits + 1 });
-  expect(new Set(asked)).toEqual(new Set(['etcdscope.settings']));
+  const { visits, ...stored } = JSON.parse(fileOf('settings.json')) as { visits: number };
+  expect(createSettings(storage).getState()).toMatchObject({ ...stored, visits: visits + 1 });
+  expect(new Set(requestedKeys)).toEqual(new Set(['etcdscope.settings']));
 });

@@ -1,5 +1,5 @@
-// The browsers and the Node that the project says it works with: named once in package.json, and the same wherever a person reads them.
-// What tells them to the owner of an older browser has to run in it.
+// The supported browser and Node versions in package.json match the README and the unsupported-browser notice, whose script must
+// itself run in old browsers.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import project from '../../package.json' with { type: 'json' };
@@ -8,7 +8,7 @@ const { browserslist, engines } = project;
 const read = (file: string) => readFileSync(file, 'utf8');
 const NAMES = { chrome: 'Chrome', edge: 'Edge', firefox: 'Firefox', safari: 'Safari' } as const;
 
-test('README and the sentence for older browsers name the versions of package.json', () => {
+test('the README and the unsupported-browser notice name the versions in package.json', () => {
   for (const [name, shown] of Object.entries(NAMES)) {
     const version = browserslist.find((browser) => browser.startsWith(`${name} >= `))?.slice(name.length + 4);
     expect(version).toMatch(/^\d/);
@@ -20,12 +20,12 @@ test('README and the sentence for older browsers name the versions of package.js
   );
 });
 
-test('README names the Node of package.json', () => {
+test('the README names the Node versions in package.json', () => {
   const [older, newer] = [...engines.node.matchAll(/\d+\.\d+/g)].map(String);
   expect(read('README.md')).toContain(`Node ${older}, or ${newer} and newer`);
 });
 
-test('the sentence for older browsers is written for them', () => {
+test('the script of the unsupported-browser notice uses only ES5 syntax', () => {
   const code = read('public/begin.js')
     .replaceAll(/\/\*[\s\S]*?\*\/|\/\/.*/g, '')
     .replaceAll(/'[^']*'/g, "''");

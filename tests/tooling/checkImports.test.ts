@@ -12,7 +12,7 @@ beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), 'etcdscope-imports-'));
   for (const { folder } of LAYERS) {
     write(`src/${folder}/README.md`, 'a folder\n');
-    write(`src/${folder}/index.ts`, 'export const door = 1;\n');
+    write(`src/${folder}/index.ts`, 'export const entry = 1;\n');
     write(`src/${folder}/inner.ts`, 'export const inner = 1;\n');
   }
   for (const module of ['api/index', 'api/errors', 'member']) write(`src/engine/server/${module}.ts`, 'export const x = 1;\n');
@@ -26,14 +26,14 @@ function write(file: string, text: string): void {
   writeFileSync(join(root, file), text);
 }
 
-/** The offences as they are printed. */
-function offences(): string[] {
-  return checkTree(root).offences.map(({ file, line, why }) => `${file}:${line} ${why}`);
+/** The violations, formatted as the check prints them. */
+function violations(): string[] {
+  return checkTree(root).violations.map(({ file, line, why }) => `${file}:${line} ${why}`);
 }
 
 describe('layers', () => {
-  it('finds nothing in a clean tree, and has looked at every file', () => {
-    expect(checkTree(root)).toEqual({ files: LAYERS.length * 2 + 4, offences: [] });
+  it('finds nothing in a clean tree, and counts every file', () => {
+    expect(checkTree(root)).toEqual({ files: LAYERS.length * 2 + 4, violations: [] });
   });
 
   it.each([
@@ -49,135 +49,135 @@ describe('layers', () => {
     ['cli', '../sim/index.ts'],
   ])('lets %s import %s', (folder, specifier) => {
     write(`src/${folder}/planted.ts`, `import * as other from '${specifier}';\n`);
-    expect(offences()).toEqual([]);
+    expect(violations()).toEqual([]);
   });
 
   it.each([
-    ['engine/raft', '../kv/index.ts', 'engine/raft must not know engine/kv: the two do not meet'],
-    ['engine/kv', '../raft/index.ts', 'engine/kv must not know engine/raft: the two do not meet'],
-    ['engine/raft', '../server/index.ts', 'engine/raft must not know engine/server: imports point down'],
-    ['sim', '../view/index.ts', 'sim must not know view: imports point down'],
-    ['base', '../sim/index.ts', 'base must not know sim: imports point down'],
-    ['ui', '../sim/index.ts', 'ui must not know sim'],
-    ['ui', '../engine/raft/index.ts', 'ui must not know engine/raft'],
-    ['cli', '../ui/index.ts', 'cli must not know ui'],
-    ['sim', '../cli/index.ts', 'sim must not know cli'],
-    ['view', '../sim/inner.ts', 'reaches past the door of sim: import its index.ts'],
+    ['engine/raft', '../kv/index.ts', 'engine/raft must not import engine/kv: layers of equal rank are independent'],
+    ['engine/kv', '../raft/index.ts', 'engine/kv must not import engine/raft: layers of equal rank are independent'],
+    ['engine/raft', '../server/index.ts', 'engine/raft must not import engine/server: imports point down'],
+    ['sim', '../view/index.ts', 'sim must not import view: imports point down'],
+    ['base', '../sim/index.ts', 'base must not import sim: imports point down'],
+    ['ui', '../sim/index.ts', 'ui must not import sim'],
+    ['ui', '../engine/raft/index.ts', 'ui must not import engine/raft'],
+    ['cli', '../ui/index.ts', 'cli must not import ui'],
+    ['sim', '../cli/index.ts', 'sim must not import cli'],
+    ['view', '../sim/inner.ts', 'imports an internal module of sim: import its index.ts'],
     [
       'console',
       '../engine/server/member.ts',
-      'of engine/server, console may know only api/index, api/errors, codec/message, codec/messages, codec/encode, codec/decode, codec/messageSize',
+      'from engine/server, console may import only api/index, api/errors, codec/message, codec/messages, codec/encode, codec/decode, codec/messageSize',
     ],
-    ['i18n', '../engine/server/api/index.ts', 'of engine/server, i18n may know only api/errors'],
-    ['i18n', '../view/inner.ts', 'of view, i18n may know only explain'],
-    ['sim', './missing.ts', 'imports ./missing.ts, which is not there (paths carry their extension)'],
-    ['sim', './inner', 'imports ./inner, which is not there (paths carry their extension)'],
-    ['sim', 'react', 'sim does not use react'],
-    ['view', 'node:fs', 'view does not use node:fs'],
+    ['i18n', '../engine/server/api/index.ts', 'from engine/server, i18n may import only api/errors'],
+    ['i18n', '../view/inner.ts', 'from view, i18n may import only explain'],
+    ['sim', './missing.ts', 'imports ./missing.ts, which does not exist (include the file extension)'],
+    ['sim', './inner', 'imports ./inner, which does not exist (include the file extension)'],
+    ['sim', 'react', 'sim must not import react'],
+    ['view', 'node:fs', 'view must not import node:fs'],
   ])('does not let %s import %s', (folder, specifier, why) => {
     write(`src/${folder}/planted.ts`, `// one line\nimport * as other from '${specifier}';\n`);
-    expect(offences()).toEqual([`src/${folder}/planted.ts:2 ${why}`]);
+    expect(violations()).toEqual([`src/${folder}/planted.ts:2 ${why}`]);
   });
 
   it.each([
     "import type { x } from '../sim/index.ts';",
-    "export { door } from '../sim/index.ts';",
+    "export { entry } from '../sim/index.ts';",
     "export * from '../sim/index.ts';",
     "void import('../sim/index.ts');",
     "export type T = import('../sim/index.ts').T;",
     "export const worker = new Worker(new URL('../sim/index.ts', import.meta.url));",
-  ])('sees an import however it is written: %s', (statement) => {
+  ])('detects every form of import: %s', (statement) => {
     write('src/ui/planted.ts', `${statement}\n`);
-    expect(offences()).toEqual(['src/ui/planted.ts:1 ui must not know sim']);
+    expect(violations()).toEqual(['src/ui/planted.ts:1 ui must not import sim']);
   });
 
-  it('takes an import in a comment or a text for what it is', () => {
+  it('ignores imports in comments and strings', () => {
     write('src/ui/planted.ts', "// import '../sim/index.ts';\nexport const text = \"import '../sim/index.ts'\";\n");
-    expect(offences()).toEqual([]);
+    expect(violations()).toEqual([]);
   });
 
-  it('wants every folder in the table and described', () => {
+  it('requires every folder to be in the layer table and to have a README', () => {
     write('src/extra/index.ts', '');
     rmSync(join(root, 'src/sim/README.md'));
-    expect(offences()).toEqual([
-      'src/extra/index.ts:1 is in no folder that scripts/layers.ts knows',
-      'src/sim:1 has no README.md: what it is, what it must not know, where to start',
+    expect(violations()).toEqual([
+      'src/extra/index.ts:1 is in no layer of scripts/layers.ts',
+      'src/sim:1 has no README.md with its purpose, its import limits and where to start',
     ]);
   });
 });
 
-describe('circles', () => {
-  it('names the files on the way round, once', () => {
+describe('cycles', () => {
+  it('reports the files of a cycle once', () => {
     write('src/sim/a.ts', "import './b.ts';\n");
     write('src/sim/b.ts', "\nimport type { c } from './c.ts';\n");
     write('src/sim/c.ts', "\n\nexport * from './a.ts';\n");
-    expect(offences()).toEqual(['src/sim/c.ts:3 closes a circle: src/sim/a.ts → src/sim/b.ts → src/sim/c.ts → src/sim/a.ts']);
+    expect(violations()).toEqual(['src/sim/c.ts:3 closes a cycle: src/sim/a.ts → src/sim/b.ts → src/sim/c.ts → src/sim/a.ts']);
   });
 
   it('counts a file that imports itself', () => {
     write('src/sim/a.ts', "import './a.ts';\n");
-    expect(offences()).toEqual(['src/sim/a.ts:1 closes a circle: src/sim/a.ts → src/sim/a.ts']);
+    expect(violations()).toEqual(['src/sim/a.ts:1 closes a cycle: src/sim/a.ts → src/sim/a.ts']);
   });
 
-  it('lets a worker start its own entry again', () => {
+  it('allows a worker to spawn its own entry', () => {
     write('src/workers/a.ts', "export const again = () => new Worker(new URL('./a.ts', import.meta.url));\n");
-    expect(offences()).toEqual([]);
+    expect(violations()).toEqual([]);
   });
 
   it('lets two files share a third', () => {
     write('src/sim/a.ts', "import './b.ts';\nimport './inner.ts';\n");
     write('src/sim/b.ts', "import './inner.ts';\n");
-    expect(offences()).toEqual([]);
+    expect(violations()).toEqual([]);
   });
 });
 
-describe('circles of folders', () => {
-  it('names the folders on the way round, and the import that closes it', () => {
+describe('cycles of folders', () => {
+  it('reports the folders of a cycle and the import that closes it', () => {
     write('src/ui/stage/a.ts', "import '../walls/b.ts';\n");
     write('src/ui/walls/b.ts', "\nimport type { c } from '../log/c.ts';\n");
     write('src/ui/log/c.ts', "import '../stage/other.ts';\n");
     write('src/ui/stage/other.ts', '');
-    expect(offences()).toEqual([
-      'src/ui/walls/b.ts:2 closes a circle of folders: src/ui/log → src/ui/stage → src/ui/walls → src/ui/log',
+    expect(violations()).toEqual([
+      'src/ui/walls/b.ts:2 closes a cycle of folders: src/ui/log → src/ui/stage → src/ui/walls → src/ui/log',
     ]);
   });
 
-  it('counts what lies in a folder itself as above its rooms', () => {
-    write('src/sim/top.ts', "import './room/a.ts';\n");
-    write('src/sim/room/a.ts', "import '../low.ts';\n");
+  it('treats a folder and its subfolders as separate nodes', () => {
+    write('src/sim/top.ts', "import './sub/a.ts';\n");
+    write('src/sim/sub/a.ts', "import '../low.ts';\n");
     write('src/sim/low.ts', '');
-    expect(offences()).toEqual(['src/sim/room/a.ts:1 closes a circle of folders: src/sim → src/sim/room → src/sim']);
+    expect(violations()).toEqual(['src/sim/sub/a.ts:1 closes a cycle of folders: src/sim → src/sim/sub → src/sim']);
   });
 });
 
 describe('long files', () => {
   const lines = `export const x = 1;${'\n// more'.repeat(400)}`;
 
-  it('say at their head why they are long', () => {
+  it('must justify their length in their header', () => {
     write('src/sim/long.ts', lines);
     write('src/sim/reason.ts', `/**\n * One table; over 400\n * lines, for it is looked up by eye.\n */\n${lines}`);
     write('src/sim/buried.ts', `${lines}\n// over 400 lines`);
-    expect(offences()).toEqual([
-      'src/sim/buried.ts:401 is over 400 lines long, and its head does not say why',
-      'src/sim/long.ts:401 is over 400 lines long, and its head does not say why',
+    expect(violations()).toEqual([
+      'src/sim/buried.ts:401 is over 400 lines long, and its header does not say why',
+      'src/sim/long.ts:401 is over 400 lines long, and its header does not say why',
     ]);
   });
 
   it('are those of more than 400 lines', () => {
     write('src/sim/full.ts', `${'// line\n'.repeat(400)}`);
-    expect(offences()).toEqual([]);
+    expect(violations()).toEqual([]);
   });
 });
 
-describe('paths that are named', () => {
+describe('cited paths', () => {
   it.each(['src/sim/gone.ts', 'sim/gone.ts', 'gone.ts', 'docs/gone.md', 'src/sim/goneFolder'])(
-    '%s is missed in a comment, a page and a test',
+    'reports a missing %s in a comment, a document and a test',
     (path) => {
       write('src/sim/a.ts', `\n/** See \`${path}\`. */\nexport const text = 'src/never/looked/at.ts';\n`);
       write('GUIDE.md', `Read [this](${path}#there).\n`);
       write('tests/a.test.ts', `// ${path}, line 3\n`);
-      const why = `names ${path}, which is not there`;
-      expect(offences()).toEqual([`GUIDE.md:1 ${why}`, `src/sim/a.ts:2 ${why}`, `tests/a.test.ts:1 ${why}`]);
+      const why = `cites ${path}, which does not exist`;
+      expect(violations()).toEqual([`GUIDE.md:1 ${why}`, `src/sim/a.ts:2 ${why}`, `tests/a.test.ts:1 ${why}`]);
     },
   );
 
@@ -192,9 +192,9 @@ describe('paths that are named', () => {
     'https://example.com/src/gone.html',
     'server/etcdserver/server.go',
     'dist/index.html',
-  ])('%s is one that somebody can open', (path) => {
+  ])('accepts %s', (path) => {
     write('src/sim/a.ts', `// ${path}\n`);
-    expect(offences()).toEqual([]);
+    expect(violations()).toEqual([]);
   });
 });
 
@@ -217,7 +217,7 @@ describe('determinism', () => {
     write('src/engine/kv/planted.ts', `${statement}\n`);
     write('src/sim/planted.ts', `${statement}\n`);
     write('src/ui/planted.ts', `${statement}\n`);
-    const found = offences();
+    const found = violations();
     expect(new Set(found)).toEqual(new Set([`src/engine/kv/planted.ts:1 ${why}`, `src/sim/planted.ts:1 ${why}`]));
   });
 
@@ -227,23 +227,23 @@ describe('determinism', () => {
     'export const x = { performance: 1, setTimeout: 2 };',
     'export const x = 2n ** 64n;',
     '// Date.now() and Math.random() have no place here\nexport const x = "Date.now()";',
-  ])('lets %s be', (statement) => {
+  ])('allows %s', (statement) => {
     write('src/sim/planted.ts', `${statement}\n`);
-    expect(offences()).toEqual([]);
+    expect(violations()).toEqual([]);
   });
 });
 
 describe('exports', () => {
-  it.each(['export default 1;', 'const x = 1;\nexport { x as default };', "export { door as default } from './index.ts';"])(
-    'have names: %s',
+  it.each(['export default 1;', 'const x = 1;\nexport { x as default };', "export { entry as default } from './index.ts';"])(
+    'must be named: %s',
     (statement) => {
       write('src/ui/planted.ts', `${statement}\n`);
-      expect(offences()).toEqual([expect.stringMatching(/^src\/ui\/planted\.ts:\d exports a default: exports have names$/)]);
+      expect(violations()).toEqual([expect.stringMatching(/^src\/ui\/planted\.ts:\d has a default export: use named exports$/)]);
     },
   );
 
-  it('are not read out of a file that does not parse', () => {
+  it('are not checked in a file that does not parse', () => {
     write('src/ui/planted.ts', 'export const = 1;\n');
-    expect(offences()).toEqual([expect.stringMatching(/^src\/ui\/planted\.ts:1 does not parse: /)]);
+    expect(violations()).toEqual([expect.stringMatching(/^src\/ui\/planted\.ts:1 does not parse: /)]);
   });
 });

@@ -1,4 +1,4 @@
-// Weighs a small build whose files are written by hand: what belongs to the first view, what comes later, and what does not count.
+// Measures a small fake build: which files count as first view, as lazy-loaded, or not at all.
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -33,7 +33,7 @@ beforeAll(() => {
 
 afterAll(() => rmSync(dist, { recursive: true }));
 
-it('counts what the page loads at once, and the worker’s entry', () => {
+it('counts the eagerly loaded files and the worker entry', () => {
   expect([...weigh(dist).firstView.keys()]).toEqual([
     'index.html',
     'assets/main.js',
@@ -45,20 +45,20 @@ it('counts what the page loads at once, and the worker’s entry', () => {
   ]);
 });
 
-it('keeps apart what is loaded on demand', () => {
+it('counts lazy-loaded files separately', () => {
   expect([...weigh(dist).later.keys()]).toEqual(['assets/panel.js', 'assets/panelOnly.js', 'assets/role.js']);
 });
 
-it('has a sum of its own for fonts, in bytes as they are', () => {
+it('counts fonts separately, without gzip', () => {
   expect([...weigh(dist).fonts]).toEqual([['assets/letters.woff2', 50]]);
 });
 
-it('weighs in gzipped bytes', () => {
+it('measures gzipped bytes', () => {
   expect(weigh(dist).firstView.get('icon.svg')).toBe(gzipSync('<svg/>', { level: 9 }).length);
   expect(sum(new Map([['a', 1], ['b', 2]]))).toBe(3); // biome-ignore format: a table
 });
 
-it('fails where a named file is missing', () => {
+it('fails if a referenced file is missing', () => {
   writeFileSync(join(dist, 'assets/side.js'), 'import"./gone.js";');
   expect(() => weigh(dist)).toThrow('gone.js');
 });

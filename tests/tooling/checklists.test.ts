@@ -1,13 +1,13 @@
 /**
- * Which of etcd's own tests have one here that stands for them, and which traps have one (tests/console/traps.test.ts). A test says so
- * before the first colon of its title; a list fails with the names that nobody cites.
+ * Checks that every listed upstream test and every trap (tests/console/traps.test.ts) has a counterpart here. A test cites its
+ * counterparts before the first colon of its title.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { UPSTREAM_TESTS as STORE } from '../engine/kv/checklist.ts';
 import { UPSTREAM_TESTS as RAFT } from '../engine/raft/checklist.ts';
 
-/** Of etcd-io/etcd:tests/common, but for what came with 3.7 (TestKVGetStream); with those of signed tokens. */
+/** From etcd-io/etcd:tests/common, including the JWT tests; without those new in 3.7 (TestKVGetStream). */
 const COMMON = `
   TestKVPut TestKVGet TestKVDelete TestKVGetNoQuorum TestTxnSucc TestTxnFail TestWatch
   TestLeaseGrantTimeToLive TestLeaseGrantAndList TestLeaseGrantTimeToLiveExpired TestLeaseGrantKeepAliveOnce TestLeaseGrantRevoke
@@ -30,7 +30,7 @@ const COMMON = `
   TestStatusWithNoAuth TestStatusWithInvalidAuth TestStatusWithRootAuth TestStatusWithUserAuth
 `;
 
-/** Of tests/e2e, what goes through etcdctl. */
+/** The tests of etcd-io/etcd:tests/e2e that use etcdctl. */
 const E2E = `
   TestCtlV3PutTimeout TestCtlV3GetTimeout TestCtlV3DelTimeout TestCtlV3WatchTimeout TestCtlV3RoleAddTimeout
   TestCtlV3PutIgnoreValue TestCtlV3PutIgnoreLease TestCtlV3GetFormat
@@ -45,14 +45,14 @@ const E2E = `
   TestCtlV3AuthEndpointHealth TestCtlV3AuthAndWatch TestCtlV3AuthAndWatchJWT TestCtlV3AuthFromKeyPerm TestCtlV3AuthSnapshotJWT
 `;
 
-/** Of server/lease. */
+/** From etcd-io/etcd:server/lease. */
 const LEASE = `
   TestLessorGrant TestLessorRevoke TestLessorRenew TestLessorRenewWithCheckpointer TestLessorRenewExtendPileup TestLessorDetach
   TestLessorRecover TestLessorExpire TestLessorExpireAndDemote TestLessorMaxTTL TestLessorCheckpointScheduling
   TestLessorCheckpointsRestoredOnPromote TestLessorCheckpointPersistenceAfterRestart TestLeaseConcurrentKeys TestLeaseQueue
 `;
 
-/** Of server/etcdserver/api/v3compactor. */
+/** From etcd-io/etcd:server/etcdserver/api/v3compactor. */
 const COMPACTOR = 'TestPeriodicMinutes TestPeriodicHourly TestPeriodicPause TestRevision TestRevisionPause';
 
 const TRAPS = [
@@ -80,46 +80,46 @@ const TRAPS = [
 ];
 
 const NAME = String.raw`Test\w+`;
-/** A literal that begins with names: a title, or that part of a table of tests which goes into one. */
+/** A string literal that starts with upstream test names: a title, or a table cell that becomes part of one. */
 const CITATION = new RegExp(String.raw`['"\`](${NAME}(?:, ${NAME})*)(?:: |['"])`, 'g');
 const TRAP = /['"`]trap, ([^:]+): /g;
 
-/** Folders whose titles name tests of etcd's parts, not of etcd: the same name can be in both. */
+/** Folders that cite tests of etcd's components, whose names may collide with those of its end-to-end tests. */
 const PARTS = ['tests/engine/kv', 'tests/engine/raft'];
 const files = readdirSync('tests', { recursive: true, encoding: 'utf8' })
   .map((path) => `tests/${path.replaceAll('\\', '/')}`)
   .filter((path) => path.endsWith('.test.ts') && !path.startsWith('tests/tooling/'));
 const elsewhere = files.filter((path) => !PARTS.some((part) => path.startsWith(`${part}/`)));
 
-function titled(paths: readonly string[], form: RegExp): ReadonlySet<string> {
+function citedIn(paths: readonly string[], form: RegExp): ReadonlySet<string> {
   const found = paths.flatMap((path) => [...readFileSync(path, 'utf8').matchAll(form)]);
   return new Set(found.flatMap(([, names = '']) => names.split(', ')));
 }
 
-const wordsOf = (...lists: readonly string[]) => lists.flatMap((list) => list.trim().split(/\s+/));
+const namesIn = (...lists: readonly string[]) => lists.flatMap((list) => list.trim().split(/\s+/));
 
 test.each([
-  ['etcd-io/etcd:tests/common', wordsOf(COMMON), elsewhere],
-  ['etcd-io/etcd:tests/e2e', wordsOf(E2E), elsewhere],
-  ['etcd-io/etcd:server/lease', wordsOf(LEASE), elsewhere],
-  ['etcd-io/etcd:server/etcdserver/api/v3compactor', wordsOf(COMPACTOR), elsewhere],
+  ['etcd-io/etcd:tests/common', namesIn(COMMON), elsewhere],
+  ['etcd-io/etcd:tests/e2e', namesIn(E2E), elsewhere],
+  ['etcd-io/etcd:server/lease', namesIn(LEASE), elsewhere],
+  ['etcd-io/etcd:server/etcdserver/api/v3compactor', namesIn(COMPACTOR), elsewhere],
   [
     'etcd-io/etcd:server/storage/mvcc',
-    wordsOf(...Object.values(STORE)),
+    namesIn(...Object.values(STORE)),
     files.filter((path) => path.startsWith('tests/engine/kv/')),
   ],
-  ['etcd-io/raft', wordsOf(...Object.values(RAFT)), files.filter((path) => path.startsWith('tests/engine/raft/'))],
-])('of %s, each test has one here', (_, names, paths) => {
-  const cited = titled(paths, CITATION);
+  ['etcd-io/raft', namesIn(...Object.values(RAFT)), files.filter((path) => path.startsWith('tests/engine/raft/'))],
+])('every test of %s has a counterpart', (_, names, paths) => {
+  const cited = citedIn(paths, CITATION);
   expect(names.filter((name) => !cited.has(name))).toEqual([]);
 });
 
-test('no test cites one that no list has', () => {
+test('every cited upstream test is in a list', () => {
   const lists = [COMMON, E2E, LEASE, COMPACTOR, ...Object.values(STORE), ...Object.values(RAFT)];
-  const known = new Set(wordsOf(...lists));
-  expect([...titled(files, CITATION)].filter((name) => !known.has(name))).toEqual([]);
+  const known = new Set(namesIn(...lists));
+  expect([...citedIn(files, CITATION)].filter((name) => !known.has(name))).toEqual([]);
 });
 
-test('each trap has a test, and each that is named is in the list', () => {
-  expect([...titled(files, TRAP)].sort()).toEqual([...TRAPS].sort());
+test('the listed traps are exactly the tested ones', () => {
+  expect([...citedIn(files, TRAP)].sort()).toEqual([...TRAPS].sort());
 });

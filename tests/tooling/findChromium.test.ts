@@ -1,48 +1,48 @@
-// Looks for a browser on made-up machines: the order of places, what does not start, and what is said where nothing can be had.
+// Searches for a browser on fake machines: the search order, broken executables, installation, and the final error message.
 import { describe, expect, it } from 'vitest';
 import { findChromium, type Machine, obtainChromium } from '../../scripts/findChromium.ts';
 
 const DOWNLOAD = '/cache/ms-playwright/chrome';
 
-interface MadeUp {
+interface FakeOptions {
   platform?: NodeJS.Platform;
   env?: Record<string, string>;
-  /** Files that are there; a browser among them starts, unless it is in `broken`. */
+  /** Existing files; a browser among them starts unless it is in `broken`. */
   files?: string[];
   broken?: string[];
-  /** What the commands that get a browser bring, if anything. */
+  /** The executables that the install commands create, if any. */
   playwrightBrings?: string;
   aptBrings?: string[];
   rootPrefix?: string[] | undefined;
 }
 
-function machine(madeUp: MadeUp): Machine & { readonly commands: string[] } {
-  const { platform = 'linux', env = { PATH: '/usr/local/bin:/usr/bin' }, files = [], broken = [] } = madeUp;
-  const there = new Set(files);
+function machine(fake: FakeOptions): Machine & { readonly commands: string[] } {
+  const { platform = 'linux', env = { PATH: '/usr/local/bin:/usr/bin' }, files = [], broken = [] } = fake;
+  const existing = new Set(files);
   const commands: string[] = [];
   return {
     platform,
     env,
     playwrightPath: DOWNLOAD,
     commands,
-    exists: (path) => there.has(path),
-    rootPrefix: () => madeUp.rootPrefix,
+    exists: (path) => existing.has(path),
+    rootPrefix: () => fake.rootPrefix,
     run: (command, args, show) => {
-      if (!show) return there.has(command) && !broken.includes(command) && args[0] === '--version';
+      if (!show) return existing.has(command) && !broken.includes(command) && args[0] === '--version';
       const line = [command, ...args].join(' ').replace(/^.* (?=install chromium)/, 'playwright ');
       commands.push(line);
       const brings = line.startsWith('playwright')
-        ? madeUp.playwrightBrings
+        ? fake.playwrightBrings
         : line.includes('apt-get install')
-          ? madeUp.aptBrings?.find((path) => line.endsWith(` ${path.replace(/.*\//, '')}`))
+          ? fake.aptBrings?.find((path) => line.endsWith(` ${path.replace(/.*\//, '')}`))
           : '';
-      if (brings) there.add(brings);
+      if (brings) existing.add(brings);
       return brings !== undefined;
     },
   };
 }
 
-describe('a browser that is there', () => {
+describe('an installed browser', () => {
   const everywhere = ['/my/chrome', DOWNLOAD, '/usr/local/bin/chromium', '/usr/bin/google-chrome', '/opt/google/chrome/chrome'];
 
   it('is taken from $CHROME first', () => {
@@ -72,18 +72,18 @@ describe('a browser that is there', () => {
     );
   });
 
-  it('is passed over when it does not start', () => {
+  it('is skipped if it does not start', () => {
     const found = findChromium(machine({ files: [DOWNLOAD, '/usr/bin/chromium'], broken: [DOWNLOAD] }));
     expect(found).toEqual({ path: '/usr/bin/chromium', source: 'found on this machine' });
   });
 
-  it('is what $CHROME says or an error, never another one', () => {
+  it('is never a fallback for a broken $CHROME', () => {
     const wrong = machine({ env: { CHROME: '/nowhere', PATH: '/usr/bin' }, files: everywhere });
     expect(() => findChromium(wrong)).toThrow('CHROME is set to /nowhere, which does not start as a browser.');
   });
 });
 
-describe('a browser that is not there', () => {
+describe('a missing browser', () => {
   const silent = () => undefined;
 
   it('is downloaded by Playwright', () => {
@@ -93,7 +93,7 @@ describe('a browser that is not there', () => {
     expect(bare.commands).toEqual(['playwright install chromium']);
   });
 
-  it('is installed on Debian by root, or by a free sudo, where the download fails or does not start', () => {
+  it('is installed on Debian as root or with passwordless sudo, if the download fails or does not start', () => {
     const debian = { files: ['/etc/debian_version'], aptBrings: ['/usr/bin/chromium-headless-shell', '/usr/bin/chromium'] };
     const asRoot = machine({ ...debian, rootPrefix: [] });
     const shell = '/usr/bin/chromium-headless-shell';
@@ -110,10 +110,10 @@ describe('a browser that is not there', () => {
     expect(bySudo.commands[2]).toMatch(/^sudo -n env .* apt-get install -y/);
   });
 
-  it('is asked for with the exact line to type', () => {
-    const line = (madeUp: MadeUp) => {
+  it('is reported with the command that installs it', () => {
+    const line = (fake: FakeOptions) => {
       try {
-        return obtainChromium(machine(madeUp), silent).path;
+        return obtainChromium(machine(fake), silent).path;
       } catch (error) {
         return /\n\n {4}(.*)\n\n/.exec(String(error))?.[1];
       }
@@ -124,11 +124,11 @@ describe('a browser that is not there', () => {
     expect(line({ platform: 'darwin' })).toBe('npx playwright install --with-deps chromium');
   });
 
-  it('says what it does before it does it', () => {
-    const said: string[] = [];
+  it('is installed with each command logged', () => {
+    const logged: string[] = [];
     const debian = machine({ files: ['/etc/debian_version'], aptBrings: ['/usr/bin/chromium'], rootPrefix: [] });
-    obtainChromium(debian, (line) => said.push(line));
-    expect(said).toEqual([
+    obtainChromium(debian, (line) => logged.push(line));
+    expect(logged).toEqual([
       expect.stringContaining('npx playwright install chromium'),
       expect.stringContaining('apt-get install -y chromium-headless-shell'),
       expect.stringContaining('apt-get install -y chromium'),

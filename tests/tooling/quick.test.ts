@@ -1,7 +1,4 @@
-/**
- * `npm run test:quick` runs every test that is not tagged `long`. It has to know all of the house: of the tests of each folder of `src` it
- * runs some.
- */
+/** `npm run test:quick` skips the tests tagged `long`, and must still cover every layer of `src`. */
 import { expect, test } from 'vitest';
 import { LAYERS } from '../../scripts/layers.ts';
 import { quickFiles } from '../../scripts/test.ts';

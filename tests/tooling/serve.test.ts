@@ -1,4 +1,5 @@
-// Serves a small folder and asks for what is there, what is not, and what lies outside. Paths go over a raw request: `fetch` would tidy them.
+// The static file server: existing files, missing files, and paths outside its root. Uses raw requests, as `fetch` normalizes
+// paths.
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { type IncomingHttpHeaders, request } from 'node:http';
 import { tmpdir } from 'node:os';
@@ -33,13 +34,13 @@ afterAll(async () => {
   rmSync(folder, { recursive: true });
 });
 
-interface Answer {
+interface Reply {
   readonly status: number | undefined;
   readonly headers: IncomingHttpHeaders;
   readonly body: string;
 }
 
-function ask(to: Server, path: string, method = 'GET'): Promise<Answer> {
+function send(to: Server, path: string, method = 'GET'): Promise<Reply> {
   return new Promise((fulfil, reject) => {
     const sent = request({ host: '127.0.0.1', port: new URL(to.url).port, path, method }, (response) => {
       let body = '';
@@ -52,19 +53,19 @@ function ask(to: Server, path: string, method = 'GET'): Promise<Answer> {
   });
 }
 
-describe('what is there', () => {
-  it('has an address on the loopback interface, at a port of the system’s choice', () => {
+describe('existing files', () => {
+  it('are served on the loopback interface, at a port that the system picks', () => {
     expect(server.url).toMatch(/^http:\/\/127\.0\.0\.1:[1-9]\d+\/$/);
     expect(new URL(server.url).port).not.toBe(new URL(below.url).port);
   });
 
-  it('is at the same address after each start, and at another where that is taken', async () => {
+  it('are served at the requested port, or at another if it is taken', async () => {
     const root = join(folder, 'dist');
     const first = await serveNear(0, { root });
-    const beside = await serveNear(first.port, { root });
-    expect(beside.port).not.toBe(first.port);
-    expect((await ask(beside, '/')).status).toBe(200);
-    await Promise.all([first.close(), beside.close()]);
+    const second = await serveNear(first.port, { root });
+    expect(second.port).not.toBe(first.port);
+    expect((await send(second, '/')).status).toBe(200);
+    await Promise.all([first.close(), second.close()]);
     const again = await serveNear(first.port, { root });
     await again.close();
     expect(again.url).toBe(first.url);
@@ -77,7 +78,7 @@ describe('what is there', () => {
     ['/assets/a%20b-1.js', 'let x;', 'text/javascript; charset=utf-8'],
     ['/assets/style-1.css', 'p{}', 'text/css; charset=utf-8'],
   ])('%s is sent with its type', async (path, body, type) => {
-    const answer = await ask(server, path);
+    const answer = await send(server, path);
     expect(answer).toMatchObject({ status: 200, body });
     expect(answer.headers).toMatchObject({
       'content-type': type,
@@ -86,18 +87,18 @@ describe('what is there', () => {
     });
   });
 
-  it('is kept for good where its name carries a hash, and asked for again elsewhere', async () => {
-    expect((await ask(server, '/assets/style-1.css')).headers['cache-control']).toContain('immutable');
-    expect((await ask(server, '/')).headers['cache-control']).toBe('no-cache');
+  it('are cached forever if their name has a hash, and revalidated otherwise', async () => {
+    expect((await send(server, '/assets/style-1.css')).headers['cache-control']).toContain('immutable');
+    expect((await send(server, '/')).headers['cache-control']).toBe('no-cache');
   });
 
-  it('is told of by HEAD without being sent, and cannot be changed', async () => {
-    expect(await ask(server, '/icon.svg', 'HEAD')).toMatchObject({ status: 200, body: '', headers: { 'content-length': '6' } });
-    expect(await ask(server, '/icon.svg', 'POST')).toMatchObject({ status: 405, headers: { allow: 'GET, HEAD' } });
+  it('answer HEAD without a body, and refuse POST', async () => {
+    expect(await send(server, '/icon.svg', 'HEAD')).toMatchObject({ status: 200, body: '', headers: { 'content-length': '6' } });
+    expect(await send(server, '/icon.svg', 'POST')).toMatchObject({ status: 405, headers: { allow: 'GET, HEAD' } });
   });
 });
 
-describe('what is not there', () => {
+describe('missing files', () => {
   it.each([
     '/missing.js',
     '/assets',
@@ -120,7 +121,7 @@ describe('what is not there', () => {
     `/assets/${'%E4%B8%AD'.repeat(100)}.js`,
     '/ab'.repeat(3_000),
   ])('%s', async (path) => {
-    expect(await ask(server, path)).toMatchObject({ status: 404, body: 'Not found\n' });
+    expect(await send(server, path)).toMatchObject({ status: 404, body: 'Not found\n' });
   });
 
   it('answers random paths with 404 or a file of the page', { tags: 'long' }, async () => {
@@ -144,24 +145,24 @@ describe('what is not there', () => {
     ];
     const paths = fc.array(fc.constantFrom(...names, 'a'.repeat(260)), { maxLength: 8 }).map((parts) => `/${parts.join('')}`);
     const isAnswered = async (path: string) => {
-      expect(['Not found\n', '<title>page</title>']).toContain((await ask(server, path)).body);
+      expect(['Not found\n', '<title>page</title>']).toContain((await send(server, path)).body);
     };
     await fc.assert(fc.asyncProperty(paths, isAnswered), { seed: 1, numRuns: 200 });
   });
 });
 
 describe('below a sub-path', () => {
-  it('is the same page, and nothing beside it', async () => {
+  it('serves the page there and nowhere else', async () => {
     expect(below.url).toMatch(/^http:\/\/127\.0\.0\.1:\d+\/some\/where\/$/);
-    expect(await ask(below, '/some/where/')).toMatchObject({ status: 200, body: '<title>page</title>' });
-    expect(await ask(below, '/some/where/icon.svg')).toMatchObject({ status: 200, body: '<svg/>' });
-    expect(await ask(below, '/icon.svg')).toMatchObject({ status: 404 });
-    expect(await ask(below, '/some/whereicon.svg')).toMatchObject({ status: 404 });
-    expect(await ask(below, '/some/where/../../icon.svg')).toMatchObject({ status: 404 });
-    expect(await ask(below, '/some/where')).toMatchObject({ status: 308, headers: { location: '/some/where/' } });
+    expect(await send(below, '/some/where/')).toMatchObject({ status: 200, body: '<title>page</title>' });
+    expect(await send(below, '/some/where/icon.svg')).toMatchObject({ status: 200, body: '<svg/>' });
+    expect(await send(below, '/icon.svg')).toMatchObject({ status: 404 });
+    expect(await send(below, '/some/whereicon.svg')).toMatchObject({ status: 404 });
+    expect(await send(below, '/some/where/../../icon.svg')).toMatchObject({ status: 404 });
+    expect(await send(below, '/some/where')).toMatchObject({ status: 308, headers: { location: '/some/where/' } });
   });
 });
 
-it('says so when the port is taken', async () => {
+it('rejects if the port is taken', async () => {
   await expect(serve({ root: folder, port: Number(new URL(server.url).port) })).rejects.toThrow('EADDRINUSE');
 });

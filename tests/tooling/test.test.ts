@@ -1,4 +1,4 @@
-// The sum at the end of `npm test`: what the runners' reports come to, and that nothing that did not run counts as passed.
+// Tallying of the test runners' reports for `npm test`. A test that did not run never counts as passed.
 import { describe, expect, it } from 'vitest';
 import { tallyPlaywright, tallyTagged, tallyVitest } from '../../scripts/test.ts';
 
@@ -14,7 +14,7 @@ describe('a Vitest report', () => {
   ])('%s', (_what, text, code, tally) => expect(tallyVitest(text, code)).toEqual(tally));
 });
 
-it('of a run that leaves out tests by their tag, what did run counts', () => {
+it('a run filtered by tag counts only the tests that ran', () => {
   const report = (numPassedTests: number, numFailedTests: number) =>
     JSON.stringify({ numPassedTests, numFailedTests, numTotalTests: 9 });
   expect(tallyTagged(report(7, 0), 0)).toEqual({ passed: 7, failed: 0 });

@@ -1,5 +1,5 @@
 /**
- * Compiles small planted trees with our own projects: what a layer must not know must not compile there.
+ * Compiles small generated trees with the project's tsconfig files: APIs that a layer may not use must not compile there.
  *
  * @module-tag long
  */
@@ -19,7 +19,7 @@ beforeAll(() => {
 
 afterAll(() => rmSync(root, { recursive: true }));
 
-/** The codes of the errors that one planted file brings. */
+/** The error codes that one generated file produces. */
 function errors(project: string, file: string, text: string): string[] {
   mkdirSync(dirname(join(root, file)), { recursive: true });
   writeFileSync(join(root, file), text);
@@ -49,14 +49,14 @@ it('lets a pure layer use the language', () => {
   );
 });
 
-it.each(['ui', 'workers', 'live'])('lets %s know the browser, and not Node', (folder) => {
+it.each(['ui', 'workers', 'live'])('lets %s use browser APIs but not Node', (folder) => {
   expect(errors('tsconfig.dom.json', `src/${folder}/planted.ts`, 'window.setTimeout(() => undefined, 1);\n')).toEqual([]);
   expect(errors('tsconfig.dom.json', `src/${folder}/planted.ts`, 'process.exit();\n')).toEqual([
     expect.stringMatching(CANNOT_FIND_NAME),
   ]);
 });
 
-it('lets cli know Node, and not the browser', () => {
+it('lets cli use Node but not browser APIs', () => {
   expect(errors('tsconfig.cli.json', 'src/cli/planted.ts', 'process.stdout.write("");\n')).toEqual([]);
   expect(errors('tsconfig.cli.json', 'src/cli/planted.ts', 'document.title = "";\n')).toEqual([
     expect.stringMatching(CANNOT_FIND_NAME),

@@ -1,5 +1,5 @@
-// Programs over jetcd, each with a lost leader in its middle. Prints a line for each, and exits with 1 where one went wrong. Finds the cluster by
-// ETCDCTL_ENDPOINTS and ETCDSCOPE_CONTROL.
+// Tests a served cluster with jetcd; each test loses the leader halfway. Prints a line per test, and exits with 1 if any failed.
+// Reads ETCDCTL_ENDPOINTS and ETCDSCOPE_CONTROL.
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -24,85 +24,85 @@ public class Programs {
 
   static boolean hasFailed = false;
 
-  public static void main(String[] words) throws Exception {
+  public static void main(String[] args) throws Exception {
     checkAddresses();
-    play("put and get", Programs::keysAndValues);
-    play("watch", Programs::watch);
-    play("lease and lock", Programs::leaseAndLock);
+    runTest("put and get", Programs::keysAndValues);
+    runTest("watch", Programs::watch);
+    runTest("lease and lock", Programs::leaseAndLock);
     System.exit(hasFailed ? 1 : 0);
   }
 
   static void checkAddresses() {
     for (var name : new String[] {"ETCDCTL_ENDPOINTS", "ETCDSCOPE_CONTROL"}) {
       if (System.getenv(name) != null && !System.getenv(name).isEmpty()) continue;
-      System.err.println(name + " names no address");
+      System.err.println(name + " is not set");
       System.exit(2);
     }
   }
 
   static void keysAndValues(Client client, Runnable loseLeader) throws Exception {
     var kv = client.getKVClient();
-    answer(() -> kv.put(bytes("greeting"), bytes("hello, Zürich 你好")));
+    retry(() -> kv.put(bytes("greeting"), bytes("hello, Zürich 你好")));
     loseLeader.run();
-    answer(() -> kv.put(bytes("after"), bytes("x")));
-    check(answer(() -> kv.get(bytes("greeting"))).getKvs().get(0).getValue().toString(UTF_8).equals("hello, Zürich 你好"));
+    retry(() -> kv.put(bytes("after"), bytes("x")));
+    check(retry(() -> kv.get(bytes("greeting"))).getKvs().get(0).getValue().toString(UTF_8).equals("hello, Zürich 你好"));
   }
 
   static void watch(Client client, Runnable loseLeader) throws Exception {
     BlockingQueue<String> seen = new LinkedBlockingQueue<>();
-    var listener = Watch.listener(news -> news.getEvents().forEach(event -> seen.add(event.getKeyValue().getValue().toString(UTF_8))));
+    var listener = Watch.listener(response -> response.getEvents().forEach(event -> seen.add(event.getKeyValue().getValue().toString(UTF_8))));
     try (var watcher = client.getWatchClient().watch(bytes("watched"), listener)) {
-      answer(() -> client.getKVClient().put(bytes("watched"), bytes("1")));
+      retry(() -> client.getKVClient().put(bytes("watched"), bytes("1")));
       check("1".equals(seen.poll(30, TimeUnit.SECONDS)));
       loseLeader.run();
-      answer(() -> client.getKVClient().put(bytes("watched"), bytes("2")));
+      retry(() -> client.getKVClient().put(bytes("watched"), bytes("2")));
       check("2".equals(seen.poll(30, TimeUnit.SECONDS)));
     }
   }
 
   static void leaseAndLock(Client client, Runnable loseLeader) throws Exception {
-    long lease = answer(() -> client.getLeaseClient().grant(60)).getID();
-    var lock = answer(() -> client.getLockClient().lock(bytes("door"), lease)).getKey();
+    long lease = retry(() -> client.getLeaseClient().grant(60)).getID();
+    var lock = retry(() -> client.getLockClient().lock(bytes("door"), lease)).getKey();
     loseLeader.run();
-    check(answer(() -> client.getLeaseClient().keepAliveOnce(lease)).getTTL() == 60);
-    answer(() -> client.getLockClient().unlock(lock));
-    answer(() -> client.getLeaseClient().revoke(lease));
+    check(retry(() -> client.getLeaseClient().keepAliveOnce(lease)).getTTL() == 60);
+    retry(() -> client.getLockClient().unlock(lock));
+    retry(() -> client.getLeaseClient().revoke(lease));
   }
 
-  static void play(String name, Program program) throws Exception {
-    long began = System.nanoTime();
+  static void runTest(String name, Program program) throws Exception {
+    long startedAt = System.nanoTime();
     var leader = new String[1];
     try (var client = Client.builder().endpoints(endpoints()).build()) {
       program.run(client, () -> {
-        var found = Pattern.compile("\"leader\":\"n(\\d)\"").matcher(say("status"));
+        var found = Pattern.compile("\"leader\":\"n(\\d)\"").matcher(control("status"));
         check(found.find());
         leader[0] = found.group(1);
-        say("stop " + leader[0]);
+        control("stop " + leader[0]);
       });
-      System.out.printf("ok   %s, over a lost leader: %.1f s%n", name, (System.nanoTime() - began) / 1e9);
-    } catch (Exception | AssertionError wrong) {
+      System.out.printf("ok   %s, across a leader failure: %.1f s%n", name, (System.nanoTime() - startedAt) / 1e9);
+    } catch (Exception | AssertionError failure) {
       hasFailed = true;
-      System.out.printf("FAIL %s: %s%n", name, wrong);
+      System.out.printf("FAIL %s: %s%n", name, failure);
     }
-    if (leader[0] != null) say("start " + leader[0]);
+    if (leader[0] != null) control("start " + leader[0]);
   }
 
   static URI[] endpoints() {
     return Pattern.compile(",").splitAsStream(System.getenv("ETCDCTL_ENDPOINTS")).map(each -> URI.create("http://" + each)).toArray(URI[]::new);
   }
 
-  /** What was under way when a leader is lost may have an error: it is asked again, as a program would. */
-  static <T> T answer(Supplier<CompletableFuture<T>> ask) throws Exception {
+  /** Retries, as an application would: a request in flight may fail when the leader is lost. */
+  static <T> T retry(Supplier<CompletableFuture<T>> request) throws Exception {
     for (int tries = 20; ; tries--) {
       try {
-        return ask.get().get(10, TimeUnit.SECONDS);
+        return request.get().get(10, TimeUnit.SECONDS);
       } catch (Exception error) {
         if (tries == 0) throw error;
       }
     }
   }
 
-  static String say(String line) {
+  static String control(String line) {
     try {
       var request = HttpRequest.newBuilder(URI.create(System.getenv("ETCDSCOPE_CONTROL"))).POST(HttpRequest.BodyPublishers.ofString(line)).build();
       return HttpClient.newHttpClient().send(request, BodyHandlers.ofString()).body();
@@ -116,6 +116,6 @@ public class Programs {
   }
 
   static void check(boolean holds) {
-    if (!holds) throw new AssertionError("it does not hold");
+    if (!holds) throw new AssertionError("check failed");
   }
 }

@@ -1,6 +1,6 @@
-"""Programs over etcd3gw, a client of Python's, each with a lost leader in its middle. Prints a line for each, and exits with 1 where one went wrong.
+"""Tests a served cluster with etcd3gw; each test loses the leader at its `yield`.
 
-Finds the cluster by ETCDCTL_ENDPOINTS and ETCDSCOPE_CONTROL.
+Prints a line per test, and exits with 1 if any failed. Reads ETCDCTL_ENDPOINTS and ETCDSCOPE_CONTROL.
 """
 
 import json
@@ -14,19 +14,19 @@ from etcd3gw.client import Etcd3Client
 ENDPOINTS = os.environ.get("ETCDCTL_ENDPOINTS", "")
 CONTROL = os.environ.get("ETCDSCOPE_CONTROL", "")
 if not ENDPOINTS or not CONTROL:
-    sys.exit("ETCDCTL_ENDPOINTS or ETCDSCOPE_CONTROL names no address")
+    sys.exit("ETCDCTL_ENDPOINTS or ETCDSCOPE_CONTROL is not set")
 
 
-def say(line):
+def control(line):
     return json.load(urllib.request.urlopen(CONTROL, line.encode()))
 
 
-def until(ask):
-    """What is under way when a member stops, or before it listens again, may have an error: it is asked again, as a program would."""
+def retry(request):
+    """Retries, as an application would: a request may fail while a member stops or restarts."""
     end = time.monotonic() + 60
     while True:
         try:
-            return ask()
+            return request()
         except Exception:
             if time.monotonic() > end:
                 raise
@@ -34,48 +34,48 @@ def until(ask):
 
 
 def keys(client):
-    until(lambda: client.put("greeting", "hello, Zürich 你好".encode()))
+    retry(lambda: client.put("greeting", "hello, Zürich 你好".encode()))
     yield
-    until(lambda: client.put("after", "x"))
-    assert until(lambda: client.get("greeting"))[0].decode() == "hello, Zürich 你好"
+    retry(lambda: client.put("after", "x"))
+    assert retry(lambda: client.get("greeting"))[0].decode() == "hello, Zürich 你好"
 
 
 def watch(client):
-    until(client.status)
+    retry(client.status)
     events, cancel = client.watch_prefix("watched/")
-    until(lambda: client.put("watched/1", "x"))
+    retry(lambda: client.put("watched/1", "x"))
     assert next(events)["kv"]["key"] == b"watched/1"
     yield
-    until(lambda: client.put("watched/2", "x"))
+    retry(lambda: client.put("watched/2", "x"))
     assert next(events)["kv"]["key"] == b"watched/2"
     cancel()
 
 
 def lease(client):
-    lease = until(lambda: client.lease(ttl=60))
-    until(lambda: client.put("leased", "x", lease))
+    lease = retry(lambda: client.lease(ttl=60))
+    retry(lambda: client.put("leased", "x", lease))
     yield
-    assert until(lease.refresh) == 60
-    assert until(lease.keys) == [b"leased"]
-    until(lease.revoke)
-    assert until(lambda: client.get("leased")) == []
+    assert retry(lease.refresh) == 60
+    assert retry(lease.keys) == [b"leased"]
+    retry(lease.revoke)
+    assert retry(lambda: client.get("leased")) == []
 
 
 failed = False
 for program in (keys, watch, lease):
-    leader = say("status")["leader"][1:]
-    # It asks somebody who stays.
+    leader = control("status")["leader"][1:]
+    # Connects to a member that will not be stopped.
     address = ENDPOINTS.split(",")[int(leader) % len(ENDPOINTS.split(","))]
     host, port = address.split(":")
-    began = time.monotonic()
+    started_at = time.monotonic()
     try:
         steps = program(Etcd3Client(host=host, port=int(port), api_path="/v3/", timeout=10))
         next(steps)
-        say("stop " + leader)
+        control("stop " + leader)
         next(steps, None)
-        print(f"ok   {program.__name__}, over a lost leader: {time.monotonic() - began:.1f} s", flush=True)
-    except Exception as wrong:  # whatever it is, it is said, and the others have their turn
+        print(f"ok   {program.__name__}, across a leader failure: {time.monotonic() - started_at:.1f} s", flush=True)
+    except Exception as error:  # report any failure and run the remaining tests
         failed = True
-        print(f"FAIL {program.__name__}: {wrong!r}", flush=True)
-    say("start " + leader)
+        print(f"FAIL {program.__name__}: {error!r}", flush=True)
+    control("start " + leader)
 sys.exit(failed)

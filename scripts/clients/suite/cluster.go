@@ -1,5 +1,6 @@
-// Package integration is what etcd's own tests make their clusters of. This file stands in the place of etcd's `framework/integration/cluster.go`
-// and has the same names: a cluster is a process of `etcdscope serve`, and a member one of its ports. etcd's tests, clients and bridges stay theirs.
+// Package integration creates the clusters for etcd's own tests. This file replaces etcd's `framework/integration/cluster.go` and
+// exports the same names: a cluster is an `etcdscope serve` process, and a member is one of its ports. etcd's tests, clients and
+// bridges are unchanged.
 package integration
 
 import (
@@ -40,21 +41,21 @@ import (
 const (
 	RequestWaitTimeout = 5 * time.Second
 	RequestTimeout     = 20 * time.Second
-	// How long a cluster may take to come to what a test waits for.
+	// Time limit for the cluster to reach a state that a test waits for.
 	settleTimeout = 30 * time.Second
 	pollEvery     = 20 * time.Millisecond
 )
 
-// ElectionTicks is as many as in etcd's tests.
+// ElectionTicks has the value of etcd's tests.
 var ElectionTicks = 10
 
-// Handed to clusters that are left out.
+// Only used by tests that are skipped.
 var TestTLSInfo, TestTLSInfoWithSpecificUsage, TestTLSInfoIP, TestTLSInfoExpired, TestTLSInfoExpiredIP transport.TLSInfo
 
-// DefaultTokenJWT is signed, and lives for as long as etcd's own.
+// DefaultTokenJWT configures signed tokens with the same TTL as in etcd's tests.
 const DefaultTokenJWT = "jwt,priv-key=hush,sign-method=HS256,ttl=2s"
 
-// ClusterConfig has those of etcd's fields that tests of clients name.
+// ClusterConfig has the fields of etcd's type that the client tests use.
 type ClusterConfig struct {
 	Size                        int
 	PeerTLS                     *transport.TLSInfo
@@ -83,7 +84,7 @@ type ClusterConfig struct {
 	GRPCAdditionalServerOptions []grpc.ServerOption
 }
 
-// What serve has no word for. A test that needs it is left out, and says so.
+// Names a feature that serve lacks. A test that needs it is skipped with that reason.
 func (cfg *ClusterConfig) missing() string {
 	switch {
 	case cfg.ClientTLS != nil:
@@ -104,33 +105,33 @@ type Cluster struct {
 
 	serve *serve
 	mu    sync.Mutex
-	// Members that it has ever had.
+	// Counts all members ever added.
 	places int
 }
 
 type Member struct {
-	// Its names, addresses and times. DataDir is empty: the disk is inside the process.
+	// Names, addresses and timeouts. DataDir is empty, because the disk is simulated.
 	config.ServerConfig
-	// GRPCURL is where clients are sent: a bridge, or the member's own port.
+	// GRPCURL is the address for clients: a bridge, or the member's own port.
 	GRPCURL    string
 	GRPCBridge Bridge
 	Client     *clientv3.Client
-	// ServerClient is another, which a test may put here.
+	// ServerClient is a second client, which a test may set.
 	ServerClient  *clientv3.Client
 	ClientTLSInfo *transport.TLSInfo
 	DialOptions   []grpc.DialOption
 	Server        *Server
 	IsLearner     bool
-	// Its disk stays in any case.
+	// No effect: the simulated disk is always kept.
 	KeepDataDirTerminate bool
 
 	cluster *Cluster
 	ordinal int
-	// Its own port, as host:port.
+	// The member's own port, as host:port.
 	address string
 }
 
-// Server is what tests ask of a member's process, by its own port.
+// Server imitates the EtcdServer methods that tests call, through the member's own port.
 type Server struct {
 	id     types.ID
 	direct *clientv3.Client
@@ -139,7 +140,7 @@ type Server struct {
 
 func (s *Server) MemberID() types.ID { return s.id }
 
-// Lead is who leads, as this member knows; 0: nobody.
+// Lead returns the leader as this member knows it; 0 if there is none.
 func (s *Server) Lead() uint64 {
 	ctx, cancel := context.WithTimeout(context.Background(), time.Second)
 	defer cancel()
@@ -150,7 +151,7 @@ func (s *Server) Lead() uint64 {
 	return status.Leader
 }
 
-// AppliedIndex is 0 where the member does not answer.
+// AppliedIndex returns 0 if the member does not respond.
 func (s *Server) AppliedIndex() uint64 {
 	ctx, cancel := context.WithTimeout(context.Background(), time.Second)
 	defer cancel()
@@ -171,7 +172,7 @@ func (s *Server) StopNotify() <-chan struct{} {
 	return closedWhen(func() bool { return len(s.member.cluster.running([]*Member{s.member})) == 0 })
 }
 
-// Only the compiler asks for these: tests that call them are left out.
+// Needed only to compile: the tests that call these are skipped.
 func (*Server) TryTransferLeadershipOnShutdown() error   { panic("it stops at once") }
 func (*Server) FirstCommitInTermNotify() <-chan struct{} { panic("it does not tell") }
 
@@ -188,7 +189,7 @@ func closedWhen(holds func() bool) <-chan struct{} {
 
 func (s *Server) Leader() types.ID { return types.ID(s.Lead()) }
 
-// One process of `etcdscope serve`. It takes a line, and answers by a line.
+// An `etcdscope serve` process. It answers each control line with one line.
 type serve struct {
 	process *exec.Cmd
 	in      io.WriteCloser
@@ -207,7 +208,7 @@ var address = regexp.MustCompile(`^127\.0\.0\.1:[1-9]\d*$`)
 func startServe(cfg *ClusterConfig) (*serve, []string, error) {
 	words := strings.Fields(os.Getenv("ETCDSCOPE_SERVE"))
 	if len(words) == 0 {
-		return nil, nil, errors.New("ETCDSCOPE_SERVE is the program that serves a cluster")
+		return nil, nil, errors.New("set ETCDSCOPE_SERVE to the serve command")
 	}
 	run, err := os.CreateTemp("", "*.etcdscope.json")
 	if err != nil {
@@ -232,18 +233,18 @@ func startServe(cfg *ClusterConfig) (*serve, []string, error) {
 		return nil, nil, err
 	}
 	first, _ := s.out.ReadString('\n')
-	s.out.ReadString('\n') // the address for faults: they are told by its input
+	s.out.ReadString('\n') // skips the control URL: control lines go to standard input
 	endpoints := strings.Split(strings.TrimPrefix(strings.TrimSpace(first), "ETCDCTL_ENDPOINTS="), ",")
 	for _, each := range endpoints {
 		if !address.MatchString(each) {
 			s.end()
-			return nil, nil, fmt.Errorf("no client is started: the server said %q, which is no list of addresses", first)
+			return nil, nil, fmt.Errorf("not starting a client: the server printed %q, which is not a list of addresses", first)
 		}
 	}
 	return s, endpoints, nil
 }
 
-// A run as quick as a cluster on one machine, soon after its first election. Seconds.
+// A run with single-machine latencies, shortly after its first election. Times are in seconds.
 func (cfg *ClusterConfig) run() any {
 	const age = 3
 	options := map[string]any{
@@ -276,31 +277,31 @@ func (cfg *ClusterConfig) run() any {
 		options["maxRequestBytes"] = cfg.MaxRequestBytes
 	}
 	if cfg.AuthToken != "" {
-		// A key for both sides: the disk inside the process has no files with two.
+		// A symmetric key: the simulated members cannot read key files.
 		options["authToken"] = strings.ReplaceAll(cfg.AuthToken, "RS256", "HS256")
 	}
 	return map[string]any{"format": "etcdscope run 1", "scenario": scenario, "place": map[string]any{"at": age}}
 }
 
-func (s *serve) say(format string, values ...any) answer {
+func (s *serve) control(format string, values ...any) answer {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	var said answer
+	var reply answer
 	if _, err := fmt.Fprintf(s.in, format+"\n", values...); err != nil {
 		return answer{Error: err.Error()}
 	}
 	line, err := s.out.ReadBytes('\n')
 	if err == nil {
-		err = json.Unmarshal(line, &said)
+		err = json.Unmarshal(line, &reply)
 	}
 	if err != nil {
-		said.Error = err.Error()
+		reply.Error = err.Error()
 	}
-	return said
+	return reply
 }
 
 func (s *serve) end() {
-	s.in.Close() // it ends with its input
+	s.in.Close() // serve exits when its input ends
 	s.process.Wait()
 }
 
@@ -331,7 +332,7 @@ func (c *Cluster) newMember(ordinal int) *Member {
 	return &Member{ServerConfig: times, cluster: c, ordinal: ordinal}
 }
 
-// Opens what leads to a member that listens: a bridge where there is to be one, and clients.
+// Connects to a listening member: opens the bridge, if configured, and the clients.
 func (m *Member) open(endpoint string) error {
 	m.address = endpoint
 	direct, err := clientv3.New(clientv3.Config{Endpoints: []string{endpoint}, Logger: zap.NewNop()})
@@ -350,7 +351,7 @@ func (m *Member) open(endpoint string) error {
 		return err
 	}
 	m.Server = &Server{id: types.ID(status.Header.MemberId), direct: direct, member: m}
-	list, err := m.cluster.running(m.cluster.Members)[0].Server.direct.MemberList(ctx) // a learner, which is the last, says nothing of others
+	list, err := m.cluster.running(m.cluster.Members)[0].Server.direct.MemberList(ctx) // the last member may be a learner, which refuses MemberList
 	if err != nil {
 		return err
 	}
@@ -371,7 +372,7 @@ func (m *Member) open(endpoint string) error {
 	return err
 }
 
-// At the address that it had, if it had one.
+// Reuses the previous address, if there was one.
 func (m *Member) openBridge() error {
 	at := "127.0.0.1:0"
 	if m.GRPCURL != "http://"+m.address {
@@ -399,23 +400,23 @@ func (m *Member) ElectionTimeout() time.Duration {
 	return time.Duration(m.ElectionTicks) * framecfg.TickDuration
 }
 
-func (m *Member) say(t testutil.TB, format string, values ...any) {
-	if said := m.cluster.serve.say(format, values...); !said.Ok {
-		t.Fatalf("%s: %s", fmt.Sprintf(format, values...), said.Error)
+func (m *Member) control(t testutil.TB, format string, values ...any) {
+	if reply := m.cluster.serve.control(format, values...); !reply.Ok {
+		t.Fatalf("%s: %s", fmt.Sprintf(format, values...), reply.Error)
 	}
 }
 
 // Stop ends the member's process; its disk stays.
 func (m *Member) Stop(t testutil.TB) {
 	m.closeBridge()
-	m.say(t, "stop %d", m.ordinal)
+	m.control(t, "stop %d", m.ordinal)
 }
 
-// Terminate is the same here: nobody starts it again.
+// Terminate is the same as Stop here.
 func (m *Member) Terminate(t testutil.TB) { m.Stop(t) }
 
 func (m *Member) Restart(t testutil.TB) error {
-	m.say(t, "start %d", m.ordinal)
+	m.control(t, "start %d", m.ordinal)
 	if m.cluster.Cfg.UseBridge {
 		return m.openBridge()
 	}
@@ -448,23 +449,23 @@ func (m *Member) WaitStarted(testutil.TB) {
 	}
 }
 
-// Pause cuts it off from the others; its clients still reach it.
-func (m *Member) Pause()  { m.cluster.serve.say("cut %d", m.ordinal) }
-func (m *Member) Resume() { m.cluster.serve.say("heal %d", m.ordinal) }
+// Pause isolates the member from its peers; clients still reach it.
+func (m *Member) Pause()  { m.cluster.serve.control("cut %d", m.ordinal) }
+func (m *Member) Resume() { m.cluster.serve.control("heal %d", m.ordinal) }
 
 func (m *Member) InjectPartition(t testutil.TB, others ...*Member) {
 	for _, other := range others {
-		m.say(t, "cut %d-%d", m.ordinal, other.ordinal)
+		m.control(t, "cut %d-%d", m.ordinal, other.ordinal)
 	}
 }
 
 func (m *Member) RecoverPartition(t testutil.TB, others ...*Member) {
 	for _, other := range others {
-		m.say(t, "heal %d-%d", m.ordinal, other.ordinal)
+		m.control(t, "heal %d-%d", m.ordinal, other.ordinal)
 	}
 }
 
-// Metric is the value of the first line that begins so and has these labels; empty: there is none.
+// Metric returns the value of the first line with this prefix and these labels; empty if there is none.
 func (m *Member) Metric(name string, labels ...string) (string, error) {
 	client := http.Client{Transport: &http.Transport{DisableKeepAlives: true}, Timeout: 5 * time.Second}
 	response, err := client.Get("http://" + m.address + "/metrics")
@@ -498,7 +499,7 @@ func (c *Cluster) Terminate(testutil.TB) {
 	c.serve.end()
 }
 
-// Close closes its clients; the member runs on.
+// Close closes the member's clients; the member keeps running.
 func (m *Member) Close() {
 	if m.Client != nil {
 		m.Client.Close()
@@ -574,7 +575,7 @@ func NewClientV3(m *Member) (*clientv3.Client, error) {
 
 func (c *Cluster) NewClientV3(i int) (*clientv3.Client, error) { return NewClientV3(c.Members[i]) }
 
-// WaitLeader returns who leads, counted from 0, when all agree on it.
+// WaitLeader returns the leader's index once all members agree on it.
 func (c *Cluster) WaitLeader(t testing.TB) int { return c.WaitMembersForLeader(t, c.Members) }
 
 func (c *Cluster) WaitMembersForLeader(t testutil.TB, members []*Member) int {
@@ -586,13 +587,13 @@ func (c *Cluster) WaitMembersForLeader(t testutil.TB, members []*Member) int {
 			leads[m.Server.Lead()] = true
 		}
 		for i, m := range members {
-			// Who was stopped a moment ago still leads in the others' eyes.
+			// The others may still name a leader that was just stopped.
 			if len(leads) == 1 && leads[uint64(m.ID())] && slices.Contains(running, m) {
 				return i
 			}
 		}
 	}
-	t.Fatal("nobody leads")
+	t.Fatal("no leader was elected")
 	return -1
 }
 
@@ -608,7 +609,7 @@ func (c *Cluster) WaitNoLeader() { c.WaitMembersNoLeader(c.Members) }
 
 func (c *Cluster) running(members []*Member) (up []*Member) {
 	states := map[string]string{}
-	for _, each := range c.serve.say("status").Members {
+	for _, each := range c.serve.control("status").Members {
 		states[each.Endpoint] = each.State
 	}
 	for _, m := range members {
@@ -619,7 +620,7 @@ func (c *Cluster) running(members []*Member) (up []*Member) {
 	return up
 }
 
-// MustNewMember is one that has yet to be added: serve starts it as soon as it is, at the place that its address names.
+// MustNewMember returns a member that is not added yet. Once it is, serve starts it in the slot that its peer URL names.
 func (c *Cluster) MustNewMember(testutil.TB) *Member {
 	c.places++
 	m := c.newMember(c.places)
@@ -635,13 +636,13 @@ func (c *Cluster) InitializeMemberWithResponse(_ testutil.TB, m *Member, respons
 // Launch waits until the member listens.
 func (m *Member) Launch() error {
 	for end := time.Now().Add(settleTimeout); time.Now().Before(end); time.Sleep(pollEvery) {
-		for _, each := range m.cluster.serve.say("status").Members {
+		for _, each := range m.cluster.serve.control("status").Members {
 			if each.Name == fmt.Sprintf("n%d", m.ordinal) && each.State == "running" && address.MatchString(each.Endpoint) {
 				return m.open(each.Endpoint)
 			}
 		}
 	}
-	return fmt.Errorf("n%d does not run", m.ordinal)
+	return fmt.Errorf("n%d is not running", m.ordinal)
 }
 
 func (c *Cluster) AddMember(t testutil.TB) types.URLs { return c.add(t, clientv3.Cluster.MemberAdd) }
@@ -669,7 +670,7 @@ func (c *Cluster) add(t testutil.TB, how adding) types.URLs {
 	return m.PeerURLs
 }
 
-// AddMemberByURL adds one that nobody starts.
+// AddMemberByURL adds a member without starting it.
 func (c *Cluster) AddMemberByURL(_ testutil.TB, client *clientv3.Client, url string) error {
 	ctx, cancel := context.WithTimeout(context.Background(), RequestTimeout)
 	defer cancel()
@@ -692,7 +693,7 @@ func (c *Cluster) RemoveMember(t testutil.TB, client *clientv3.Client, id uint64
 		}
 		<-m.StopNotify()
 		if len(c.running([]*Member{m})) > 0 {
-			t.Fatalf("%s was removed, and runs", m.Name)
+			t.Fatalf("%s was removed but is still running", m.Name)
 		}
 		m.Close()
 	}
@@ -700,7 +701,7 @@ func (c *Cluster) RemoveMember(t testutil.TB, client *clientv3.Client, id uint64
 	return nil
 }
 
-// ProtoMembers are those that the cluster is to have.
+// ProtoMembers returns the expected member list.
 func (c *Cluster) ProtoMembers() (members []*pb.Member) {
 	for _, m := range c.Members {
 		members = append(members, &pb.Member{ID: uint64(m.ID())})
@@ -715,10 +716,10 @@ func (c *Cluster) WaitMembersMatch(t testutil.TB, members []*pb.Member) {
 			return
 		}
 	}
-	t.Fatal("the cluster has other members")
+	t.Fatal("the member list does not match")
 }
 
-// CheckLeaderTransition returns who leads after another.
+// CheckLeaderTransition waits for a different leader and returns it.
 func CheckLeaderTransition(m *Member, old uint64) uint64 {
 	for {
 		if lead := m.Server.Lead(); lead != 0 && lead != old {
@@ -787,7 +788,7 @@ func CloseClients(t testutil.TB, clients []*clientv3.Client) {
 	}
 }
 
-// GRPCAPI has etcd's services without its client library.
+// GRPCAPI exposes etcd's raw gRPC services.
 type GRPCAPI struct {
 	Cluster     pb.ClusterClient
 	KV          pb.KVClient

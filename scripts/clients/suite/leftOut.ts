@@ -1,14 +1,14 @@
 /**
- * Of etcd's tests, those that cannot be pointed at a served cluster, and why. What a test wants of its cluster and serve has no word for,
- * `cluster.go` leaves out by itself.
+ * etcd's tests that cannot run against a served cluster, with the reasons. `cluster.go` also skips every test whose cluster
+ * configuration `serve` does not support.
  */
 
-const NOT_READY = 'a member that starts without a quorum serves nobody, as an etcd that is installed; one in a test does';
-const FLAG = 'starts one member again with other flags';
+const NOT_READY = 'needs a member that serves before it has a quorum, which only the in-process test members of etcd do';
+const FLAG = 'restarts a member with different flags';
 const TLS = 'serve has no TLS';
-const SERVER = "calls a member's own functions";
+const SERVER = "calls a member's internal functions";
 const DATABASE = "writes into a member's database file";
-const ADDED = 'wants a member that is added and has yet to start; serve starts it at once';
+const ADDED = 'needs a member that is added but not started; serve starts it at once';
 
 export const LEFT_OUT: Readonly<Record<string, string>> = {
   TestBalancerUnderServerStopInflightSerializableGetOnRestart: NOT_READY,
@@ -26,11 +26,11 @@ export const LEFT_OUT: Readonly<Record<string, string>> = {
   TestTransferLeadershipWithLearner: SERVER,
   TestMaintenanceSnapshotErrorInflight: DATABASE,
   TestMaintenanceSnapshotWithVersionErrorInflight: DATABASE,
-  TestIssue2904: 'starts a member that was removed while it was down; serve has no place for it any more',
+  TestIssue2904: 'starts a member that was removed while it was down; serve has released its slot',
   TestMemberPromote: ADDED,
 };
 
-/** They reach into members: their servers, files, logs and certificates. */
+/** These files access members' internals: servers, files, logs and certificates. */
 export const FILES_LEFT_OUT: readonly string[] = [
   'corrupt_test.go',
   'grpc_test.go',

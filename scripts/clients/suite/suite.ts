@@ -1,4 +1,7 @@
-/** etcd's own tests of its client library and of its API, against served clusters: they come from Go's module cache, and `cluster.go` stands between. */
+/**
+ * Runs etcd's own client and API tests against served clusters. They are copied from Go's module cache; `cluster.go` is the
+ * adapter.
+ */
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { copyFileSync, cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -8,7 +11,7 @@ import { build } from 'vite';
 import { FILES_LEFT_OUT, LEFT_OUT } from './leftOut.ts';
 
 const MODULE = 'go.etcd.io/etcd/tests/v3';
-/** Of the module: all that these packages are made of. */
+/** The parts of the module that the packages below need. */
 const PARTS = ['go.mod', 'go.sum', 'common', 'framework', 'integration'];
 const PACKAGES = [
   'common',
@@ -21,76 +24,81 @@ const PACKAGES = [
   'integration/clientv3/lease',
   'integration/clientv3/naming',
 ];
-/** Makes Raft slow, so that a race is likely, in an etcd that was built for it; without it some tests would leave themselves out. */
+/**
+ * Failpoints that slow Raft down to provoke races. They need a special etcd build, and tests that use them would skip themselves.
+ */
 const FAILPOINT = /, integration2?\.WithFailpoint\("\w+", `.*?`\)/g;
-/** Of one test, seconds: the longest takes 80, most of them asleep. */
-const LIMIT = 120;
-/** Most of their time they wait. */
-const SIDE_BY_SIDE = 2;
-/** What a test that failed has said. */
+/** Time limit per test, in seconds. The longest takes 80, mostly sleeping. */
+const TIMEOUT_SECONDS = 120;
+/** The tests mostly wait. */
+const CONCURRENCY = 2;
+/** Output of failed tests. */
 const LOGS = resolve('test-results/suite');
 
-type End = 'passed' | 'failed' | 'leftOut';
-export type Tally = Record<End, number>;
+type Verdict = 'passed' | 'failed' | 'leftOut';
+export type Tally = Record<Verdict, number>;
 
-/** @param folder takes all that is built @param wanted packages, and the beginnings of tests' names; none: all */
+/** @param folder receives the build output @param wanted packages and test name prefixes; empty: all */
 export async function runSuite(folder: string, wanted: readonly string[]): Promise<Tally> {
   await buildServe(folder);
   const tests = copyTests(folder);
   const sum: Tally = { passed: 0, failed: 0, leftOut: 0 };
   const isNamed = (name: string) => wanted.length === 0 || wanted.includes(name);
-  // Where only packages are named, no other has to be compiled.
+  // If only packages are named, the others need not be compiled.
   const packages = wanted.every((word) => PACKAGES.includes(word)) ? PACKAGES.filter(isNamed) : PACKAGES;
   for (const name of packages) {
     const program = join(folder, `${name.replaceAll('/', '-')}.test`);
     const cwd = join(tests, name);
     run('go', ['test', '-c', '-trimpath', '-tags', 'integration', '-o', program, '.'], cwd);
-    const isWanted = (test: string) => isNamed(name) || wanted.some((begin) => test.startsWith(begin));
+    const isWanted = (test: string) => isNamed(name) || wanted.some((prefix) => test.startsWith(prefix));
     const listed = run(program, ['-test.list', '^(Test|Example)'], cwd).split('\n');
     const waiting = listed.filter((test) => /^(Test|Example)\w+$/.test(test) && isWanted(test));
     const tally: Tally = { passed: 0, failed: 0, leftOut: 0 };
-    const playAll = async () => {
+    const runQueue = async () => {
       for (let test = waiting.shift(); test !== undefined; test = waiting.shift()) {
         const reason = LEFT_OUT[test];
         const { end, why } =
-          reason === undefined ? await play(program, test, cwd, folder) : { end: 'leftOut' as const, why: reason };
+          reason === undefined ? await runTest(program, test, cwd, folder) : { end: 'leftOut' as const, why: reason };
         tally[end]++;
         if (end !== 'passed') console.log(`${end === 'failed' ? 'FAIL' : 'left out:'} ${test}: ${why}`);
       }
     };
-    await Promise.all(Array.from({ length: SIDE_BY_SIDE }, playAll));
+    await Promise.all(Array.from({ length: CONCURRENCY }, runQueue));
     for (const end of ['passed', 'failed', 'leftOut'] as const) sum[end] += tally[end];
-    if (tally.passed + tally.failed + tally.leftOut > 0) console.log(`${name}: ${sayTally(tally)}`);
+    if (tally.passed + tally.failed + tally.leftOut > 0) console.log(`${name}: ${formatTally(tally)}`);
   }
   return sum;
 }
 
-function sayTally({ passed, failed, leftOut }: Tally): string {
+function formatTally({ passed, failed, leftOut }: Tally): string {
   return `${passed} passed, ${failed} failed, ${leftOut} left out`;
 }
 
-/** A process for each: one that hangs or panics takes no other with it. */
-async function play(
+/** Runs a test in its own process, so that a hang or panic affects no other. */
+async function runTest(
   program: string,
   test: string,
   cwd: string,
   folder: string,
-): Promise<{ readonly end: End; readonly why: string }> {
+): Promise<{ readonly end: Verdict; readonly why: string }> {
   const env = { ...process.env, NO_PROXY: '127.0.0.1', ETCDSCOPE_SERVE: `${process.execPath} ${join(folder, 'serve.mjs')}` };
-  const words = ['-test.v', `-test.timeout=${LIMIT}s`, '-test.run', `^${test}$`];
-  const running = spawn(program, words, { cwd, env, stdio: ['ignore', 'pipe', 'pipe'] });
-  const said = (await Promise.all([text(running.stdout), text(running.stderr), once(running, 'exit')])).slice(0, 2).join('');
-  if (new RegExp(`^--- SKIP: ${test} `, 'm').test(said)) {
-    return { end: 'leftOut', why: /^ +\w+\.go:\d+: (.+)\n--- SKIP/m.exec(said)?.[1] ?? 'etcd leaves it out itself' };
+  const args = ['-test.v', `-test.timeout=${TIMEOUT_SECONDS}s`, '-test.run', `^${test}$`];
+  const running = spawn(program, args, { cwd, env, stdio: ['ignore', 'pipe', 'pipe'] });
+  const output = (await Promise.all([text(running.stdout), text(running.stderr), once(running, 'exit')])).slice(0, 2).join('');
+  if (new RegExp(`^--- SKIP: ${test} `, 'm').test(output)) {
+    return { end: 'leftOut', why: /^ +\w+\.go:\d+: (.+)\n--- SKIP/m.exec(output)?.[1] ?? 'skipped by the test itself' };
   }
   if (running.exitCode === 0) return { end: 'passed', why: '' };
   mkdirSync(LOGS, { recursive: true });
   const log = join(LOGS, `${test}.log`);
-  writeFileSync(log, said);
-  return { end: 'failed', why: said.includes('panic: test timed out') ? `not done after ${LIMIT} seconds: ${log}` : log };
+  writeFileSync(log, output);
+  return {
+    end: 'failed',
+    why: output.includes('panic: test timed out') ? `timed out after ${TIMEOUT_SECONDS} seconds: ${log}` : log,
+  };
 }
 
-/** The program without its page. */
+/** Bundles `etcdscope serve` without the page. */
 async function buildServe(folder: string): Promise<void> {
   const rolldownOptions = { input: { serve: 'src/cli/serve.ts' }, output: { entryFileNames: '[name].mjs' } };
   await build({
@@ -102,7 +110,7 @@ async function buildServe(folder: string): Promise<void> {
   });
 }
 
-/** etcd's tests, of the version of the client library that the others here have, with clusters that are ours. @returns their folder */
+/** Copies etcd's tests, at the version of the Go client in go.mod, and swaps in our `cluster.go`. @returns their folder */
 function copyTests(folder: string): string {
   const [, version = ''] = /go\.etcd\.io\/etcd\/client\/v3 (v\S+)/.exec(readFileSync('scripts/clients/go/go.mod', 'utf8')) ?? [];
   const { Dir } = JSON.parse(run('go', ['mod', 'download', '-json', `${MODULE}@${version}`], folder)) as { readonly Dir: string };
@@ -117,7 +125,7 @@ function copyTests(folder: string): string {
     const changed = code.replace(FAILPOINT, '');
     if (changed !== code) writeFileSync(join(tests, file), changed);
   }
-  // In etcd's repository the other modules lie beside this one; here they come from where all others do.
+  // In etcd's repository, `replace` directives point to sibling modules. Here those come from the module proxy.
   const { Replace } = JSON.parse(run('go', ['mod', 'edit', '-json'], tests)) as { readonly Replace: readonly Replacement[] };
   run('go', ['mod', 'edit', ...Replace.map(({ Old }) => `-dropreplace=${Old.Path}`)], tests);
   return tests;
@@ -127,10 +135,10 @@ interface Replacement {
   readonly Old: { readonly Path: string };
 }
 
-/** @returns what it has printed */
-function run(program: string, words: readonly string[], cwd: string): string {
+/** @returns the program's standard output */
+function run(program: string, args: readonly string[], cwd: string): string {
   const env = { ...process.env, GOFLAGS: '-mod=mod' };
-  const { status, stdout, stderr, error } = spawnSync(program, words, { cwd, env, encoding: 'utf8' });
-  if (status !== 0) throw new Error(`${program} ${words.join(' ')}: ${error?.message ?? stderr}`);
+  const { status, stdout, stderr, error } = spawnSync(program, args, { cwd, env, encoding: 'utf8' });
+  if (status !== 0) throw new Error(`${program} ${args.join(' ')}: ${error?.message ?? stderr}`);
   return stdout;
 }

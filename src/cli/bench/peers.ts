@@ -1,4 +1,4 @@
-/** Clusters in processes of their own, for clients that measure them: ours, and a real etcd. */
+/** Starts the clusters of the `serve` benchmarks as child processes: `etcdscope serve`, and a real etcd. */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -13,12 +13,12 @@ const MEMBERS = 3;
 export interface Peer {
   readonly name: string;
   readonly endpoints: readonly string[];
-  /** Process of its first member. */
+  /** Process id of the first member. */
   readonly pid: number;
   stop(): Promise<void>;
 }
 
-/** @param options more of them */
+/** @param options additional command-line arguments */
 export async function startServed(options: readonly string[] = []): Promise<Peer> {
   const own = process.argv[1] ?? '';
   const program = isInstalled ? [own, 'serve'] : [...process.execArgv, join(dirname(own), 'serve.ts')];
@@ -29,10 +29,10 @@ export async function startServed(options: readonly string[] = []): Promise<Peer
     const endpoints = /^ETCDCTL_ENDPOINTS=(.*)$/.exec(line)?.[1]?.split(',');
     if (endpoints !== undefined) return { name: 'serve', endpoints, pid: server.pid ?? 0, stop: () => stop([server]) };
   }
-  throw new Error('the server has ended');
+  throw new Error('the server exited before it printed its endpoints');
 }
 
-/** A real one, with its members on ports of its own. */
+/** Starts a real etcd cluster on free ports. */
 export async function startEtcd(program: string): Promise<Peer> {
   const folder = mkdtempSync(join(tmpdir(), 'etcdscope-bench-'));
   const ports = await freePorts(2 * MEMBERS);
@@ -40,12 +40,12 @@ export async function startEtcd(program: string): Promise<Peer> {
   const peers = Array.from({ length: MEMBERS }, (_, i) => `m${i}=${url(i + MEMBERS)}`).join(',');
   const members = Array.from({ length: MEMBERS }, (_, i) => {
     const [client, peer] = [url(i), url(i + MEMBERS)];
-    const words = [
+    const args = [
       ...['--name', `m${i}`, '--data-dir', join(folder, `m${i}`), '--log-level', 'error', '--initial-cluster', peers],
       ...['--listen-client-urls', client, '--advertise-client-urls', client],
       ...['--listen-peer-urls', peer, '--initial-advertise-peer-urls', peer],
     ];
-    return spawn(program, words, { stdio: 'ignore' });
+    return spawn(program, args, { stdio: 'ignore' });
   });
   const endpoints = ports.slice(0, MEMBERS).map((port) => `127.0.0.1:${port}`);
   for (const endpoint of endpoints) {

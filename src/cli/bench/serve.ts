@@ -1,4 +1,4 @@
-/** `etcdscope serve` as its clients see it: puts and gets a second, and how soon a watcher hears, beside a real etcd where there is one. */
+/** Benchmarks `etcdscope serve` over gRPC: puts and gets per second, and watch latency, optionally compared with a real etcd. */
 import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { type ClientHttp2Session, type ClientHttp2Stream, connect } from 'node:http2';
@@ -8,7 +8,7 @@ import { UsageError } from '../words/options.ts';
 import type { Figure } from './figure.ts';
 import { startEtcd, startServed } from './peers.ts';
 
-/** Callers at once, and how many requests they make together. */
+/** Concurrent callers, and their total number of requests. */
 const LOADS = [
   { callers: 1, requests: 2_000 },
   { callers: 64, requests: 20_000 },
@@ -16,13 +16,16 @@ const LOADS = [
 const KEYS = 1_000;
 const EVENTS = 500;
 const MEMORY_AFTER = [90_000, 900_000] as const;
-/** Without it a store grows with each write, as etcd's does. By revisions etcd compacts every five minutes, which is longer than this takes. */
+/**
+ * Without compaction the store grows with every write, as etcd's does. Revision mode runs only every five minutes, too rarely for
+ * this.
+ */
 const COMPACTION = ['--auto-compaction-mode', 'periodic', '--auto-compaction-retention', '10s'];
 
-/** @param etcd path of a real one; undefined: there is none */
-export function measureServe(etcd: string | undefined): (say: (line: string) => void) => Promise<readonly Figure[]> {
-  return async (say) => {
-    if (etcd !== undefined && !existsSync(etcd)) throw new UsageError(`--etcd: ${etcd} is not there`);
+/** @param etcd path of an etcd binary to compare with, if any */
+export function measureServe(etcd: string | undefined): (log: (line: string) => void) => Promise<readonly Figure[]> {
+  return async (log) => {
+    if (etcd !== undefined && !existsSync(etcd)) throw new UsageError(`--etcd: ${etcd} does not exist`);
     const peers = [await startServed(), ...(etcd === undefined ? [] : [await startEtcd(etcd)])];
     const figures: Figure[] = [];
     try {
@@ -30,19 +33,19 @@ export function measureServe(etcd: string | undefined): (say: (line: string) => 
         for (const method of ['puts', 'gets'] as const) {
           for (const { name, endpoints } of peers) {
             const sessions = endpoints.map((endpoint) => connect(`http://${endpoint}`));
-            await ask(sessions, method, callers, requests / 10); // both come warm
-            const seconds = await ask(sessions, method, callers, requests);
+            await runLoad(sessions, method, callers, requests / 10); // warm-up
+            const seconds = await runLoad(sessions, method, callers, requests);
             for (const session of sessions) session.close();
             const id = `${name}/${method}/callers=${callers}`;
             figures.push({ id, value: requests / seconds, unit: '/s' });
-            say(`${id} ${Math.round(requests / seconds)}/s`);
+            log(`${id} ${Math.round(requests / seconds)}/s`);
           }
         }
       }
       for (const { name, endpoints } of peers) {
         const ms = await watchDelay(endpoints);
         figures.push({ id: `${name}/put-to-event-p50`, value: ms, unit: 'ms' });
-        say(`${name}/put-to-event-p50 ${ms.toFixed(2)} ms`);
+        log(`${name}/put-to-event-p50 ${ms.toFixed(2)} ms`);
       }
     } finally {
       await Promise.all(peers.map((peer) => peer.stop()));
@@ -51,20 +54,20 @@ export function measureServe(etcd: string | undefined): (say: (line: string) => 
   };
 }
 
-/** How much a served cluster holds after so many requests: nine tenths of them come when it has long let go of the first. */
-export async function measureServeMemory(say: (line: string) => void): Promise<readonly Figure[]> {
+/** Resident memory of a served cluster after each of {@link MEMORY_AFTER} puts, to show whether it levels off. */
+export async function measureServeMemory(log: (line: string) => void): Promise<readonly Figure[]> {
   const peer = await startServed(COMPACTION);
   const sessions = peer.endpoints.map((endpoint) => connect(`http://${endpoint}`));
   const figures: Figure[] = [];
   try {
     let done = 0;
     for (const requests of MEMORY_AFTER) {
-      await ask(sessions, 'puts', 64, requests - done);
+      await runLoad(sessions, 'puts', 64, requests - done);
       done = requests;
       const id = `serve/memory/requests=${requests}`;
       const value = Number(execFileSync('ps', ['-o', 'rss=', '-p', `${peer.pid}`], { encoding: 'utf8' })) / 1_024;
       figures.push({ id, value, unit: 'MiB' });
-      say(`${id} ${Math.round(value)} MiB`);
+      log(`${id} ${Math.round(value)} MiB`);
     }
   } finally {
     for (const session of sessions) session.close();
@@ -73,16 +76,16 @@ export async function measureServeMemory(say: (line: string) => void): Promise<r
   return figures;
 }
 
-/** From a put at one member to its event at another; the median, ms. */
+/** Median latency in ms from a put at one member to its watch event at another. */
 async function watchDelay([first = '', second = '']: readonly string[]): Promise<number> {
   const [writer, watcher] = [connect(`http://${first}`), connect(`http://${second}`)];
   const stream = open(watcher, '/etcdserverpb.Watch/Watch');
   stream.write(frame(bytesField(1, bytesField(1, 'watched'))));
-  const heard = () => new Promise((fulfil) => stream.once('data', fulfil));
-  await heard(); // it is there
+  const nextMessage = () => new Promise((fulfil) => stream.once('data', fulfil));
+  await nextMessage(); // the watch is created
   const delays: number[] = [];
   for (let i = 0; i < EVENTS; i++) {
-    const event = heard();
+    const event = nextMessage();
     const start = performance.now();
     const put = call(writer, '/etcdserverpb.KV/Put', bytesField(1, 'watched') + bytesField(2, `${i}`));
     await event;
@@ -94,8 +97,8 @@ async function watchDelay([first = '', second = '']: readonly string[]): Promise
   return delays.sort((a, b) => a - b)[EVENTS / 2] ?? 0;
 }
 
-/** @returns the seconds that it took */
-async function ask(
+/** @returns the elapsed seconds */
+async function runLoad(
   sessions: readonly ClientHttp2Session[],
   method: 'puts' | 'gets',
   callers: number,
@@ -107,7 +110,7 @@ async function ask(
     Array.from({ length: callers }, async (_, i) => {
       while (next < requests) {
         const key = bytesField(1, `k${next++ % KEYS}`);
-        const session = sessions[i % sessions.length] as ClientHttp2Session; // there are some
+        const session = sessions[i % sessions.length] as ClientHttp2Session; // the list is not empty
         if (method === 'puts') await call(session, '/etcdserverpb.KV/Put', key + bytesField(2, '0123456789'));
         else await call(session, '/etcdserverpb.KV/Range', key);
       }

@@ -42,14 +42,14 @@ import {
 import { parseOperations } from './operations.ts';
 import { isSilent, setLevel, withIndent, write } from './output.ts';
 
-/** Plays an interaction file. @returns the function that answers each command in turn */
+/** Creates the state for one interaction file. @returns a function that runs each command and returns its output */
 export function createInteractionPlayer(): (directive: Directive) => string {
   const environment = createEnvironment();
-  return (directive) => answerInteractionCommand(environment, directive);
+  return (directive) => runInteractionCommand(environment, directive);
 }
 
-/** Runs one command. @returns what it and the members printed, an error last; `ok` for nothing */
-function answerInteractionCommand(environment: Environment, directive: Directive): string {
+/** Runs one command. @returns its output and the members' log lines, followed by any error; `ok` if there is none */
+function runInteractionCommand(environment: Environment, directive: Directive): string {
   const { output } = environment;
   output.text = '';
   const error = handle(environment, directive.command, new CommandArguments(directive));
@@ -111,7 +111,7 @@ function handleAddNodes(environment: Environment, args: CommandArguments): strin
     stepDownOnRemoval: args.boolean('step-down-on-removal'),
     readOnlyOption: readOnly === undefined ? undefined : readOnly === 'safe' ? 'safe' : 'leaseBased',
   };
-  // Only what the command names differs from the defaults.
+  // Options that the command does not set keep their defaults.
   const options: Partial<RaftConfig> = Object.fromEntries(Object.entries(given).filter(([, value]) => value !== undefined));
   const ids = (key: string) => (args.values(key) ?? []).map((value) => toId64(args.toNumber(value)));
   const index = args.number('index') ?? 0;
@@ -265,7 +265,7 @@ function onNode(environment: Environment, args: CommandArguments, call: (raft: R
   return error === undefined ? undefined : RAFT_ERROR_TEXT[error];
 }
 
-/** One node: at once; several: each under a heading. */
+/** Runs `call` on each named node; with several nodes, the output of each is indented under a heading. */
 function onEach(
   environment: Environment,
   args: CommandArguments,

@@ -1,3 +1,4 @@
+/** Runs data-driven files of configuration changes (etcd-io/raft:confchange/datadriven_test.go). */
 import type { Result } from '../../base/index.ts';
 import { formatDecimal } from '../../base/index.ts';
 import {
@@ -14,11 +15,7 @@ import {
 import { CommandArguments, type Directive } from './directives.ts';
 import { parseOperations } from './operations.ts';
 
-/**
- * Plays a file of changes to a configuration (etcd-io/raft:confchange/datadriven_test.go).
- *
- * @returns the function that answers each command in turn
- */
+/** Creates the state for one file. @returns a function that runs each command and returns its output */
 export function createConfChangePlayer(): (directive: Directive) => string {
   let membership: Membership = { config: EMPTY_CONFIG, progress: [] };
   let lastIndex = 0;

@@ -1,9 +1,9 @@
 /**
- * The grammar of data-driven files, as cockroachdb/datadriven v1.0.2 reads them: a command on a line of its own, its input on the next
- * ones, `----`, and the answer that is expected, up to an empty line.
+ * Parses and prints data-driven test files in the format of cockroachdb/datadriven v1.0.2: a command line, its input, `----`, and
+ * the expected output up to an empty line.
  */
 
-/** A file, or a command in it, is not what it should be; `line` counts from 1. */
+/** A malformed file or command; `line` counts from 1. */
 export class FormatError extends Error {
   readonly line: number;
 
@@ -21,22 +21,22 @@ export interface Argument {
   readonly values: readonly string[];
 }
 
-/** One command of a file with the answer that the file expects. */
+/** One command with its expected output. */
 export interface Directive {
-  /** Where the command stands in the file. */
+  /** The command's line number. */
   readonly line: number;
   readonly command: string;
   readonly args: readonly Argument[];
   readonly input: string;
   /** With a newline at the end of each line. */
   readonly expected: string;
-  /** What stands in the file before the answer: comments, the command, its input. A rewrite keeps it. */
+  /** The lines before the expected output: comments, the command and its input. A rewrite preserves them. */
   readonly preamble: readonly string[];
 }
 
 export interface DataFile {
   readonly directives: readonly Directive[];
-  /** What follows the last answer. */
+  /** The lines after the last expected output. */
   readonly trailer: readonly string[];
 }
 
@@ -56,10 +56,11 @@ export function parseDataFile(text: string): DataFile {
       continue;
     }
     const line = at + 1;
-    let words = trimmed;
+    let commandLine = trimmed;
     at++;
-    while (words.endsWith('\\') && at < lines.length) words = `${words.slice(0, -1)} ${lineAt(lines, at++).trim()}`;
-    const { command, args } = parseCommand(words, line);
+    while (commandLine.endsWith('\\') && at < lines.length)
+      commandLine = `${commandLine.slice(0, -1)} ${lineAt(lines, at++).trim()}`;
+    const { command, args } = parseCommand(commandLine, line);
 
     const inputStart = at;
     while (at < lines.length && lines[at] !== SEPARATOR) at++;
@@ -88,11 +89,11 @@ export function parseDataFile(text: string): DataFile {
   return { directives, trailer: lines.slice(preambleStart) };
 }
 
-/** The file with these answers, one for each directive. */
+/** Prints the file with new expected outputs, one for each directive. */
 export function printDataFile(file: DataFile, answers: readonly string[]): string {
   const parts = file.directives.map((directive, i) => {
     const answer = answers[i] ?? '';
-    // An answer with an empty line in it needs the double separator.
+    // Output that contains an empty line needs the double separator.
     const double = answer.startsWith('\n') || answer.includes('\n\n') ? `${SEPARATOR}\n` : '';
     const end = double === '' ? '' : double + double;
     return `${directive.preamble.join('\n')}\n${SEPARATOR}\n${double}${answer}${end}`;
@@ -101,7 +102,7 @@ export function printDataFile(file: DataFile, answers: readonly string[]): strin
   return parts.join('\n') + trailer;
 }
 
-/** What a command is given, with errors that name the line. */
+/** Typed access to a command's arguments; errors carry its line number. */
 export class CommandArguments {
   readonly directive: Directive;
 
@@ -157,50 +158,50 @@ function lineAt(lines: readonly string[], at: number): string {
   return lines[at] ?? '';
 }
 
-function parseCommand(words: string, line: number): { command: string; args: Argument[] } {
-  const end = words.indexOf(' ');
-  const command = end < 0 ? words : words.slice(0, end);
+function parseCommand(commandLine: string, line: number): { command: string; args: Argument[] } {
+  const end = commandLine.indexOf(' ');
+  const command = end < 0 ? commandLine : commandLine.slice(0, end);
   const args: Argument[] = [];
   let at = command.length;
   for (;;) {
-    while (words[at] === ' ') at++;
-    if (at >= words.length) return { command, args };
+    while (commandLine[at] === ' ') at++;
+    if (at >= commandLine.length) return { command, args };
     const start = at;
-    while (at < words.length && words[at] !== ' ' && words[at] !== '=') at++;
-    const key = words.slice(start, at);
-    if (key === '') throw new FormatError(line, `an argument without a key: ${words.slice(start)}`);
-    if (words[at] !== '=') {
+    while (at < commandLine.length && commandLine[at] !== ' ' && commandLine[at] !== '=') at++;
+    const key = commandLine.slice(start, at);
+    if (key === '') throw new FormatError(line, `an argument without a key: ${commandLine.slice(start)}`);
+    if (commandLine[at] !== '=') {
       args.push({ key, values: [] });
       continue;
     }
     at++;
-    if (words[at] === '(') {
-      const list = parseList(words, at + 1, line);
+    if (commandLine[at] === '(') {
+      const list = parseList(commandLine, at + 1, line);
       args.push({ key, values: list.values });
       at = list.end;
     } else {
       const valueStart = at;
-      while (at < words.length && words[at] !== ' ') at++;
-      args.push({ key, values: [words.slice(valueStart, at)] });
+      while (at < commandLine.length && commandLine[at] !== ' ') at++;
+      args.push({ key, values: [commandLine.slice(valueStart, at)] });
     }
   }
 }
 
-function parseList(words: string, start: number, line: number): { values: string[]; end: number } {
+function parseList(commandLine: string, start: number, line: number): { values: string[]; end: number } {
   const values: string[] = [];
   let value = '';
-  for (let at = start, depth = 0; at < words.length; at++) {
-    const char = words.charAt(at);
+  for (let at = start, depth = 0; at < commandLine.length; at++) {
+    const char = commandLine.charAt(at);
     if (char === ')' && depth === 0) return { values: [...values, value], end: at + 1 };
     if (char === ',' && depth === 0) {
       values.push(value);
       value = '';
-      while (words[at + 1] === ' ') at++;
+      while (commandLine[at + 1] === ' ') at++;
       continue;
     }
     if (char === '(') depth++;
     else if (char === ')') depth--;
     value += char;
   }
-  throw new FormatError(line, `a list is not closed: ${words.slice(start - 1)}`);
+  throw new FormatError(line, `a list is not closed: ${commandLine.slice(start - 1)}`);
 }

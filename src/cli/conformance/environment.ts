@@ -1,6 +1,6 @@
 /**
- * The world in which interaction files are played: members, one list of messages under way, no time of its own
- * (etcd-io/raft:rafttest). An error is a text; the caller prints it.
+ * The environment of interaction files (etcd-io/raft:rafttest): nodes and one queue of in-flight messages, without a clock. Errors
+ * are returned as strings, which the caller prints.
  */
 import { type Bytes, toId64 } from '../../base/index.ts';
 import {
@@ -38,7 +38,7 @@ import {
 import { createOutput, type Output, withIndent, write, writeLog } from './output.ts';
 
 export interface Node {
-  /** Position in creation order, from 1: what scripts call it. */
+  /** Position in creation order, from 1; commands refer to a node by it. */
   readonly number: number;
   readonly id: MemberId;
   readonly raft: Raft;
@@ -52,15 +52,15 @@ export interface Node {
 export interface Environment {
   readonly output: Output;
   readonly nodes: Node[];
-  /** For all members, in the order of sending. */
+  /** In-flight messages of all nodes, in send order. */
   messages: Message[];
-  /** Options of members to come that no command can set. */
+  /** Options for future nodes that no command can set. */
   options: Partial<RaftConfig>;
 }
 
 export interface Recipient {
   readonly id: MemberId;
-  /** undefined: what goes there is lost. */
+  /** undefined: messages to this id are dropped. */
   readonly node: Node | undefined;
 }
 
@@ -68,7 +68,7 @@ export function createEnvironment(): Environment {
   return { output: createOutput(), nodes: [], messages: [], options: {} };
 }
 
-/** @param options what differs from the environment's defaults */
+/** @param options overrides of the environment's defaults */
 export function addNodes(
   environment: Environment,
   count: number,
@@ -144,7 +144,7 @@ export function processApplyThread(environment: Environment, node: Node): string
 }
 
 /**
- * Delivers, or drops, everything that is under way to the recipients.
+ * Delivers, or drops, all in-flight messages to the recipients.
  *
  * @param type undefined: messages of every type
  * @returns how many messages were handled
@@ -155,10 +155,10 @@ export function deliver(environment: Environment, recipients: readonly Recipient
     const chosen: Message[] = [];
     const rest: Message[] = [];
     for (const message of environment.messages) {
-      const isMeant = message.to === id && (type === undefined || message.type === type);
-      // What a member tells itself, or its threads tell it, is not on any wire.
+      const isSelected = message.to === id && (type === undefined || message.type === type);
+      // Messages between a node and itself or its storage threads cannot be dropped.
       const isLocal = message.from === message.to || isLocalTarget(message.from) || isLocalTarget(message.to);
-      (isMeant && !(isLocal && node === undefined) ? chosen : rest).push(message);
+      (isSelected && !(isLocal && node === undefined) ? chosen : rest).push(message);
     }
     environment.messages = rest;
     count += chosen.length;
@@ -175,7 +175,7 @@ export function deliver(environment: Environment, recipients: readonly Recipient
 // Two followers that name each other leader forward a proposal to each other for ever.
 const MAX_ROUNDS = 10_000;
 
-/** Lets the nodes work and talk until nothing is left to do. Messages to others stay under way. */
+/** Processes Readys and delivers messages until the nodes are idle. Messages to other nodes stay in flight. */
 export function stabilize(environment: Environment, nodes: readonly Node[]): string | undefined {
   const { output } = environment;
   for (let round = 0; round < MAX_ROUNDS; round++) {

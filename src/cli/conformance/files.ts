@@ -1,3 +1,4 @@
+/** Lists, checks and rewrites data-driven test files, choosing the runner by folder name. */
 import { readdirSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { RaftPanic } from '../../engine/raft/index.ts';
@@ -7,13 +8,13 @@ import { createConfChangePlayer } from './confChangeFiles.ts';
 import { type DataFile, type Directive, parseDataFile, printDataFile } from './directives.ts';
 import { answerQuorumCommand } from './quorumFiles.ts';
 
-/** The first command whose answer is not what the file expects. */
+/** The first command whose output differs from the expected one. */
 export interface Difference {
   readonly directive: Directive;
   readonly actual: string;
 }
 
-/** A member panicked, as the real library would: no answer to this command or to any after it. */
+/** A member panicked, as the Go library would; the rest of the file cannot run. */
 export class MemberStopped extends Error {
   readonly directive: Directive;
 
@@ -35,7 +36,7 @@ export function listDataFiles(path: string): readonly string[] {
     });
 }
 
-/** Plays a file until the first difference; a member that stops is one. @throws FormatError, UsageError */
+/** Runs a file up to the first difference; a panic counts as one. @throws FormatError, UsageError */
 export function checkDataFile(path: string): Difference | undefined {
   const play = playerFor(path);
   for (const directive of readDataFile(path).directives) {
@@ -45,7 +46,7 @@ export function checkDataFile(path: string): Difference | undefined {
   return undefined;
 }
 
-/** The file's text with our answers. @throws FormatError, UsageError, MemberStopped */
+/** The file's text with the actual outputs. @throws FormatError, UsageError, MemberPanic */
 export function rewriteDataFile(path: string): string {
   const play = playerFor(path);
   const file = readDataFile(path);
@@ -59,7 +60,7 @@ function readDataFile(path: string): DataFile {
   return parseDataFile(readTextFile(path));
 }
 
-/** The name of the file's folder says of which kind it is; upstream's own folders are called `quorum/testdata` and so on. */
+/** The folder's name selects the kind of file; upstream's folders are `quorum/testdata` and so on. */
 function playerFor(path: string): (directive: Directive) => string {
   const folder = dirname(resolve(path));
   const kind = basename(basename(folder) === 'testdata' ? dirname(folder) : folder);

@@ -1,3 +1,4 @@
+/** Parses the configuration change syntax of data-driven files. */
 import { fail, ok, type Result, toId64 } from '../../base/index.ts';
 import type { ConfChangeOperation, ConfChangeType } from '../../engine/raft/index.ts';
 
@@ -8,7 +9,7 @@ const TYPES: ReadonlyMap<string, ConfChangeType> = new Map([
   ['u', 'ConfChangeUpdateNode'],
 ]);
 
-/** Reads `v1 l2 r3 u4`. Fails at the first bad token in upstream's words (etcd-io/raft:raftpb/confchange.go). */
+/** Parses `v1 l2 r3 u4`. Fails at the first bad token with upstream's message (etcd-io/raft:raftpb/confchange.go). */
 export function parseOperations(text: string): Result<ConfChangeOperation[], string> {
   if (text === '') return ok([]);
   const operations: ConfChangeOperation[] = [];

@@ -1,6 +1,7 @@
+/** The output buffer of interaction files, with log levels and indentation. */
 import { LOG_LEVELS, type LogLevel } from '../../engine/raft/index.ts';
 
-/** What commands and members print, filtered by a level that the script sets. At NONE even the commands' own output is silent. */
+/** Output of commands and members, filtered by the level that the file sets. NONE also suppresses the commands' own output. */
 export interface Output {
   text: string;
   /** Position in `LOG_LEVELS`. */

@@ -1,9 +1,9 @@
-/** Files about quorums (etcd-io/raft:quorum/datadriven_test.go): the engine's answer, and cross-checks that speak only when they disagree. */
+/** Runs quorum files (etcd-io/raft:quorum/datadriven_test.go): prints the engine's result, and any cross-check that disagrees. */
 import { byNumber, byText, formatDecimal, formatHex, type Id64, toId64 } from '../../base/index.ts';
 import { etcdRules, jointVoteResult, quorumIndex, type VoteResult, voteResult } from '../../engine/raft/index.ts';
 import { CommandArguments, type Directive } from './directives.ts';
 
-/** Answers one command; commands do not depend on each other. */
+/** Runs one command; commands are independent of each other. */
 export function answerQuorumCommand(directive: Directive): string {
   const args = new CommandArguments(directive);
   const voters = toIds(args, args.values('cfg') ?? []);
@@ -60,7 +60,7 @@ function committed(
     check(slowIndex(incoming, acks), 'via alternative computation');
     check(jointIndex(incoming, [], acks), 'via zero-joint quorum');
     check(jointIndex(incoming, incoming, acks), 'via self-joint quorum');
-    // What is above the result need only stay there, and what is below may be anything less.
+    // The result must not change if higher indexes drop to it, or lower ones to 0.
     for (const id of incoming) {
       const ack = acks.get(id) ?? 0;
       const overlay = ack > result ? result : ack < result ? 0 : ack;
@@ -87,7 +87,7 @@ function slowIndex(voters: readonly Id64[], acks: ReadonlyMap<Id64, number>): nu
   return Math.max(0, ...[...acks.values()].filter((index) => reached(index) * 2 > voters.length));
 }
 
-/** A bar for each voter: how many others are behind it. */
+/** Draws a bar for each voter, whose length is the number of voters with a lower index. */
 function describe(voters: readonly Id64[], acks: ReadonlyMap<Id64, number>): string {
   const count = voters.length;
   if (count === 0) return '<empty majority quorum>';

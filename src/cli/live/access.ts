@@ -1,4 +1,4 @@
-/** How a real cluster is reached: by flags that are etcdctl's, or by its variables. */
+/** Reads the endpoints, TLS settings and credentials of a real cluster from etcdctl's flags and environment variables. */
 import { createInterface } from 'node:readline/promises';
 import { Writable } from 'node:stream';
 import { type Bytes, utf8Encode } from '../../base/index.ts';
@@ -20,25 +20,25 @@ export const ACCESS_OPTIONS = {
   values: ['endpoints', 'user', 'password', 'cacert', 'cert', 'key'],
 } as const;
 
-/** Throws {@link UsageError}. A password is asked for where there is a user without one. */
-export async function readAccess(words: ParsedWords, env: NodeJS.ProcessEnv): Promise<Access> {
-  const given = (name: (typeof ACCESS_OPTIONS.values)[number]) => words.values.get(name) ?? env[`ETCDCTL_${name.toUpperCase()}`];
-  const typed = (given('endpoints') ?? '').split(',').map((endpoint) => endpoint.trim());
-  // etcdctl would go to its own port on this machine: whoever lets a page in says where.
+/** Prompts for the password if a user is given without one. Throws {@link UsageError}. */
+export async function readAccess(args: ParsedWords, env: NodeJS.ProcessEnv): Promise<Access> {
+  const option = (name: (typeof ACCESS_OPTIONS.values)[number]) => args.values.get(name) ?? env[`ETCDCTL_${name.toUpperCase()}`];
+  const typed = (option('endpoints') ?? '').split(',').map((endpoint) => endpoint.trim());
+  // Unlike etcdctl there is no default endpoint: exposing a cluster to a page must be explicit.
   if (typed.every((endpoint) => endpoint === '')) throw new UsageError('--endpoints HOST:PORT,… says which cluster');
   const endpoints = typed.filter((endpoint) => endpoint !== '').map(bareAddress);
-  const files = readCertificates(given);
-  const isUnchecked = (words.values.get('insecure-skip-tls-verify') ?? env.ETCDCTL_INSECURE_SKIP_TLS_VERIFY) === 'true';
+  const files = readCertificates(option);
+  const isUnchecked = (args.values.get('insecure-skip-tls-verify') ?? env.ETCDCTL_INSECURE_SKIP_TLS_VERIFY) === 'true';
   const hasTls =
     isUnchecked || files.ca !== undefined || files.cert !== undefined || typed.some((each) => each.startsWith('https://'));
   return {
     endpoints,
     security: hasTls ? { ...files, isUnchecked } : undefined,
-    login: await loginOf(given('user'), given('password')),
+    login: await loginOf(option('user'), option('password')),
   };
 }
 
-/** `host:port` of an address as people write it. Throws {@link UsageError}. */
+/** Normalizes an endpoint to `host:port`. Throws {@link UsageError}. */
 export function bareAddress(endpoint: string): string {
   const bare = endpoint.replace(/^https?:\/\//, '').replace(/\/$/, '');
   if (!/^(\[[\da-fA-F:]+\]|[^\s:/@?#]+):\d{1,5}$/.test(bare)) throw new UsageError(`an endpoint is HOST:PORT, not "${endpoint}"`);
@@ -49,18 +49,18 @@ export function bareAddress(endpoint: string): string {
 
 async function loginOf(user: string | undefined, password: string | undefined): Promise<Access['login']> {
   if (user === undefined || user === '') return undefined;
-  // etcdctl's: the name ends with the first colon, unless the password comes by itself.
+  // As in etcdctl, `user:password` is split at the first colon, unless the password is given separately.
   const colon = password === undefined ? user.indexOf(':') : -1;
   const name = colon < 0 ? user : user.slice(0, colon);
-  const known = colon < 0 ? password : user.slice(colon + 1);
-  return { name: utf8Encode(name), password: utf8Encode(known ?? (await askPassword(name))) };
+  const givenPassword = colon < 0 ? password : user.slice(colon + 1);
+  return { name: utf8Encode(name), password: utf8Encode(givenPassword ?? (await promptPassword(name))) };
 }
 
-/** Nothing of it is shown. */
-async function askPassword(name: string): Promise<string> {
+/** Prompts without echo. */
+async function promptPassword(name: string): Promise<string> {
   if (!process.stdin.isTTY) throw new UsageError(`the password of ${name} comes from ETCDCTL_PASSWORD, or from a terminal`);
-  const nowhere = new Writable({ write: (_part, _encoding, done) => done() });
-  const prompt = createInterface({ input: process.stdin, output: nowhere, terminal: true });
+  const discard = new Writable({ write: (_part, _encoding, done) => done() });
+  const prompt = createInterface({ input: process.stdin, output: discard, terminal: true });
   prompt.on('SIGINT', () => process.exit(130));
   process.stderr.write(`Password of ${name}: `);
   const password = await prompt.question('');

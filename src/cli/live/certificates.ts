@@ -1,4 +1,4 @@
-/** The files that TLS needs, looked at before anybody is asked: later OpenSSL alone could say what is wrong, in words of its own. */
+/** Reads and validates the TLS files before connecting, because OpenSSL's later errors would not name the file or the flag. */
 import { createPrivateKey, type KeyObject, X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { UsageError } from '../words/options.ts';
@@ -6,7 +6,7 @@ import type { Security } from './wire.ts';
 
 type Files = Pick<Security, 'ca' | 'cert' | 'key'>;
 
-/** @param pathOf what was given for an option; undefined or '': nothing. Throws {@link UsageError} */
+/** Throws {@link UsageError}. @param pathOf returns an option's value; undefined or '' if it was not given */
 export function readCertificates(pathOf: (option: 'cacert' | 'cert' | 'key') => string | undefined): Files {
   const [caPath = '', certPath = '', keyPath = ''] = (['cacert', 'cert', 'key'] as const).map(pathOf);
   if ((certPath === '') !== (keyPath === '')) throw new UsageError('--cert and --key belong together');

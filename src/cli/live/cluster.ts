@@ -1,4 +1,6 @@
-/** A real cluster behind this process: its connections, who asks, and whom a page may ask through it. */
+/**
+ * Proxies a page's calls to a real cluster: pools connections, adds and renews the auth token, and allows only member endpoints.
+ */
 import type { Bytes } from '../../base/index.ts';
 import type { ConsoleTarget, FailedAttempt, StreamEvent, TargetHandle } from '../../console/index.ts';
 import type { CallOutcome } from '../../engine/server/index.ts';
@@ -7,63 +9,65 @@ import type { Access } from './access.ts';
 import { createRealTarget } from './target.ts';
 import { createWire, type Wire } from './wire.ts';
 
-const PATIENCE = 5 * SECOND;
-/** Bytes: a tab holds all of it, a few times over, until it has become a file. */
-const MOST_SNAPSHOT = 256 * 1024 * 1024;
+const LOGIN_TIMEOUT = 5 * SECOND;
+/** In bytes. A tab holds several copies of a snapshot in memory until it is saved. */
+const MAX_SNAPSHOT_BYTES = 256 * 1024 * 1024;
 
 export interface RealCluster {
-  /** A client of its own, who asks as the user of this process unless they say who they are. */
+  /** Creates a client. Calls without their own credentials use those of `--user`. */
   connect(): ConsoleTarget;
-  /** From now on that user asks with this token; where it ends, the client logs in again. */
+  /** Sets the auth token of `--user`. It is renewed when it expires. */
   setToken(token: Bytes | undefined): void;
-  /** Why there is no connection to an endpoint; undefined: there is one, or none was wanted. */
+  /** The last connection error of an endpoint; undefined if it connected or was never dialed. */
   refusal(endpoint: string): NodeJS.ErrnoException | undefined;
   close(): void;
 }
 
 export function openCluster({ endpoints, security, login }: Access): RealCluster {
-  const wires = new Map<string, Wire>();
-  /** A page asks members, and nobody else that this machine can reach: those that were named, and those that they name. */
-  const known = new Set(endpoints);
+  const connections = new Map<string, Wire>();
+  /** The endpoints that a page may reach: those of `--endpoints`, and the client URLs in member lists. */
+  const allowed = new Set(endpoints);
   let token: Bytes | undefined;
 
-  function wireTo(endpoint: string): Wire | undefined {
+  function connectionTo(endpoint: string): Wire | undefined {
     const bare = bareUrl(endpoint);
-    if (!known.has(bare)) return undefined;
-    const wire = wires.get(bare) ?? createWire(bare, security);
-    wires.set(bare, wire);
-    return wire;
+    if (!allowed.has(bare)) return undefined;
+    const connection = connections.get(bare) ?? createWire(bare, security);
+    connections.set(bare, connection);
+    return connection;
   }
 
-  function isElsewhere(asked: readonly string[]): boolean {
-    return asked.every((endpoint) => wireTo(endpoint) === undefined);
+  function isForbidden(call: readonly string[]): boolean {
+    return call.every((endpoint) => connectionTo(endpoint) === undefined);
   }
 
-  function learn(outcome: CallOutcome): CallOutcome {
+  function allowListedMembers(outcome: CallOutcome): CallOutcome {
     if (outcome.ok && 'members' in outcome.response)
-      for (const url of outcome.response.members.flatMap(({ clientUrls }) => clientUrls)) known.add(bareUrl(url));
+      for (const url of outcome.response.members.flatMap(({ clientUrls }) => clientUrls)) allowed.add(bareUrl(url));
     return outcome;
   }
 
-  type Asked = Pick<Parameters<ConsoleTarget['request']>[0], 'token' | 'login'>;
+  type Credentials = Pick<Parameters<ConsoleTarget['request']>[0], 'token' | 'login'>;
 
-  /** Whoever has said who they are stays who they are. */
-  function isOurs(asked: Asked): boolean {
-    return login !== undefined && asked.token === undefined && asked.login === undefined;
+  /** Whether a call uses the credentials of `--user`, having none of its own. */
+  function usesDefaultUser(call: Credentials): boolean {
+    return login !== undefined && call.token === undefined && call.login === undefined;
   }
 
-  /** That this process logs in anew is nobody's trouble: an etcdctl of one's own would have begun with a new token. */
-  function quietly(hear: ((failed: FailedAttempt) => void) | undefined): ((failed: FailedAttempt) => void) | undefined {
+  /** Hides attempts that failed for a stale token: a separate etcdctl process would have started with a fresh one. */
+  function ignoreStaleToken(
+    listener: ((failed: FailedAttempt) => void) | undefined,
+  ): ((failed: FailedAttempt) => void) | undefined {
     return (failed) => {
-      if (failed.of === undefined && !STALE.includes(failed.error.code)) hear?.(failed);
+      if (failed.of === undefined && !STALE_TOKEN_CODES.includes(failed.error.code)) listener?.(failed);
     };
   }
 
-  /** Who asks each endpoint only once is not logged in again by the client: that is done here, and it is asked again. */
-  function renew(target: ConsoleTarget, done: () => void): void {
+  /** Gets a new token, for streams and for `once` calls, which the client does not retry. */
+  function renewToken(target: ConsoleTarget, done: () => void): void {
     if (login === undefined) return;
-    const asked = { endpoints, request: { type: 'authenticate', ...login }, timeout: PATIENCE, token: undefined } as const;
-    target.request(asked, (outcome) => {
+    const call = { endpoints, request: { type: 'authenticate', ...login }, timeout: LOGIN_TIMEOUT, token: undefined } as const;
+    target.request(call, (outcome) => {
       if (outcome.ok && outcome.response.type === 'authenticate') token = outcome.response.token;
       done();
     });
@@ -71,59 +75,61 @@ export function openCluster({ endpoints, security, login }: Access): RealCluster
 
   return {
     connect() {
-      const target = createRealTarget(wireTo);
+      const target = createRealTarget(connectionTo);
       return {
         ...target,
-        request(asked, onReply, onFailed) {
-          if (isElsewhere(asked.endpoints)) {
-            onReply({ ok: false, error: STRANGER });
+        request(call, onReply, onFailed) {
+          if (isForbidden(call.endpoints)) {
+            onReply({ ok: false, error: NOT_A_MEMBER });
             return { id: undefined, cancel() {} };
           }
-          if (!isOurs(asked) || asked.request.type === 'authenticate')
-            return target.request(asked, (outcome) => onReply(learn(outcome)), onFailed);
-          let under: TargetHandle | undefined;
+          if (!usesDefaultUser(call) || call.request.type === 'authenticate')
+            return target.request(call, (outcome) => onReply(allowListedMembers(outcome)), onFailed);
+          let current: TargetHandle | undefined;
           let isCancelled = false;
-          const ask = (hear: typeof onReply) => target.request({ ...asked, token, login }, hear, quietly(onFailed));
-          under = ask((outcome) => {
-            if (asked.once !== true || outcome.ok || !STALE.includes(outcome.error.code)) return onReply(learn(outcome));
-            renew(target, () => {
-              if (!isCancelled) under = ask(onReply);
+          const send = (listener: typeof onReply) =>
+            target.request({ ...call, token, login }, listener, ignoreStaleToken(onFailed));
+          current = send((outcome) => {
+            if (call.once !== true || outcome.ok || !STALE_TOKEN_CODES.includes(outcome.error.code))
+              return onReply(allowListedMembers(outcome));
+            renewToken(target, () => {
+              if (!isCancelled) current = send(onReply);
             });
           });
           return {
-            id: under.id,
+            id: current.id,
             cancel() {
               isCancelled = true;
-              under?.cancel();
+              current?.cancel();
             },
-            hold: (isHeld) => under?.hold?.(isHeld),
+            hold: (isHeld) => current?.hold?.(isHeld),
           };
         },
-        openStream(asked, onEvent, onFailed) {
-          if (isElsewhere(asked.endpoints)) {
-            onEvent({ type: 'end', error: STRANGER });
+        openStream(call, onEvent, onFailed) {
+          if (isForbidden(call.endpoints)) {
+            onEvent({ type: 'end', error: NOT_A_MEMBER });
             return { id: undefined, cancel() {} };
           }
-          const tell = asked.request.type === 'snapshot' ? wary(onEvent, () => handle?.cancel()) : onEvent;
+          const emit = call.request.type === 'snapshot' ? limitSnapshotSize(onEvent, () => handle?.cancel()) : onEvent;
           let handle: TargetHandle | undefined;
-          if (!isOurs(asked)) {
-            handle = target.openStream(asked, tell, onFailed);
+          if (!usesDefaultUser(call)) {
+            handle = target.openStream(call, emit, onFailed);
             return handle;
           }
           let isCancelled = false;
           const open = (isRenewed: boolean) => {
-            const hear: typeof onEvent = (event) => {
-              // Whoever opens it again does so with a new token.
-              if (event.type === 'end' && event.error !== undefined && STALE.includes(event.error.code))
-                renew(target, () => tell(event));
+            const listener: typeof onEvent = (event) => {
+              // Renews the token first, so that a reopened stream uses it.
+              if (event.type === 'end' && event.error !== undefined && STALE_TOKEN_CODES.includes(event.error.code))
+                renewToken(target, () => emit(event));
               else if (!isRenewed && isDenied(event)) {
                 handle?.cancel();
-                renew(target, () => {
+                renewToken(target, () => {
                   if (!isCancelled) open(true);
                 });
-              } else tell(event);
+              } else emit(event);
             };
-            handle = target.openStream({ ...asked, token, login }, hear, quietly(onFailed));
+            handle = target.openStream({ ...call, token, login }, listener, ignoreStaleToken(onFailed));
           };
           open(false);
           return {
@@ -142,48 +148,48 @@ export function openCluster({ endpoints, security, login }: Access): RealCluster
     setToken(next) {
       token = next;
     },
-    refusal: (endpoint) => wires.get(endpoint)?.refusal(),
+    refusal: (endpoint) => connections.get(endpoint)?.refusal(),
     close() {
-      for (const wire of wires.values()) wire.close();
+      for (const connection of connections.values()) connection.close();
     },
   };
 }
 
-type Tell = Parameters<ConsoleTarget['openStream']>[1];
+type StreamListener = Parameters<ConsoleTarget['openStream']>[1];
 
-/** Refuses a snapshot that is too large for a page, before it comes. */
-function wary(tell: Tell, stop: () => void): Tell {
+/** Cancels a snapshot that is too large for a tab, as soon as its size is known. */
+function limitSnapshotSize(emit: StreamListener, stop: () => void): StreamListener {
   let isOver = false;
   return (event) => {
     if (isOver) return;
     const part = event.type === 'message' && event.response.type === 'snapshot' ? event.response : undefined;
-    isOver = part !== undefined && part.remainingBytes > MOST_SNAPSHOT;
-    tell(isOver ? { type: 'end', error: LARGE } : event);
+    isOver = part !== undefined && part.remainingBytes > MAX_SNAPSHOT_BYTES;
+    emit(isOver ? { type: 'end', error: SNAPSHOT_TOO_LARGE } : event);
     if (isOver) stop();
   };
 }
 
-const LARGE = {
+const SNAPSHOT_TOO_LARGE = {
   code: 'foreign',
   grpc: 'ResourceExhausted',
-  text: `a tab takes a snapshot of ${MOST_SNAPSHOT / 2 ** 20} MiB, and this one has more: an etcdctl of your own writes it to a file`,
+  text: `a tab takes a snapshot of ${MAX_SNAPSHOT_BYTES / 2 ** 20} MiB, and this one has more: an etcdctl of your own writes it to a file`,
 } as const;
 
-const STRANGER = {
+const NOT_A_MEMBER = {
   code: 'foreign',
   grpc: 'PermissionDenied',
   text: 'from here only members of the cluster are asked: those of --endpoints when this page was opened, and those of `member list`',
 } as const;
 
-/** etcd 3.4 says so of a watch whose token has ended; of one that its user may not have, too. */
+/** etcd 3.4 reports "permission denied" for a watch with an expired token, as well as for a missing permission. */
 function isDenied(event: StreamEvent): boolean {
   if (event.type !== 'message' || event.response.type !== 'watch') return false;
   const { created, canceled, cancelReason } = event.response;
   return created && canceled && cancelReason.includes('permission denied');
 }
 
-/** A token that has ended, or is of users that have changed since. */
-const STALE: readonly string[] = ['invalidAuthToken', 'authRevisionOld', 'userEmpty'];
+/** Errors of a token that has expired, or that predates a change of users or roles. */
+const STALE_TOKEN_CODES: readonly string[] = ['invalidAuthToken', 'authRevisionOld', 'userEmpty'];
 
 function bareUrl(endpoint: string): string {
   return endpoint.replace(/^https?:\/\//i, '').replace(/\/$/, '');

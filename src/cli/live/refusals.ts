@@ -1,13 +1,13 @@
-/** Why no connection came to be, and the flag that mends it. */
+/** Turns a socket or TLS error into a message that names the cause and the flag that fixes it. */
 import type { Security } from './wire.ts';
 
-/** Node's and OpenSSL's names for a certificate that nobody vouches for. */
+/** Node's and OpenSSL's error codes for an untrusted certificate. */
 const UNTRUSTED = /SELF_SIGNED|UNABLE_TO_(GET_ISSUER|VERIFY)|CERT_UNTRUSTED|CERT_SIGNATURE/;
-/** A member that wants to see a certificate says so after the handshake, in many ways. */
+/** The TLS alerts with which a member demands a client certificate after the handshake. */
 const WANTS_CERTIFICATE = /CERTIFICATE_REQUIRED|BAD_CERTIFICATE|HANDSHAKE_FAILURE|ALERT_UNKNOWN_CA|ALERT_CERTIFICATE/;
 
-export function explainRefusal(endpoint: string, refusal: NodeJS.ErrnoException, security: Security | undefined): string {
-  const { code = '', message } = refusal;
+export function explainRefusal(endpoint: string, error: NodeJS.ErrnoException, security: Security | undefined): string {
+  const { code = '', message } = error;
   switch (code) {
     case 'ECONNREFUSED':
       return `nobody listens at ${endpoint}: --endpoints names the port that a member has for clients, most often 2379`;
@@ -21,7 +21,7 @@ export function explainRefusal(endpoint: string, refusal: NodeJS.ErrnoException,
     case 'CERT_HAS_EXPIRED':
       return `the certificate of ${endpoint} has expired: it needs a new one; --insecure-skip-tls-verify trusts it all the same`;
     case 'ERR_TLS_CERT_ALTNAME_INVALID':
-      return `the certificate of ${endpoint} is for ${namesIn(refusal)}: --endpoints with a name that it has`;
+      return `the certificate of ${endpoint} is for ${namesIn(error)}: --endpoints with a name that it has`;
   }
   if (security === undefined)
     return `${endpoint} does not speak etcd's protocol in the clear: with TLS it is https://${endpoint} in --endpoints, and --cacert FILE`;
@@ -33,7 +33,7 @@ export function explainRefusal(endpoint: string, refusal: NodeJS.ErrnoException,
   return `${endpoint}: ${message}`;
 }
 
-/** Whom a certificate is for. @param refusal Node's, of one that is for somebody else: it brings the certificate along */
-function namesIn(refusal: Error & { readonly cert?: { readonly subjectaltname?: string } }): string {
-  return refusal.cert?.subjectaltname?.replace(/(DNS|IP Address):/g, '') ?? 'no address at all';
+/** The subject alternative names of the certificate that Node attaches to a host name mismatch error. */
+function namesIn(error: Error & { readonly cert?: { readonly subjectaltname?: string } }): string {
+  return error.cert?.subjectaltname?.replace(/(DNS|IP Address):/g, '') ?? 'no address at all';
 }

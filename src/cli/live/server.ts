@@ -1,4 +1,4 @@
-/** The page over a real cluster, put together: connections, and a server for the page that offers them to it. */
+/** Assembles `etcdscope live`: connects to the cluster, and serves the page with a channel to it. */
 import { utf8Decode } from '../../base/index.ts';
 import { type Channel, serveTarget } from '../../channel/index.ts';
 import { type ServeOptions, serve } from '../page/serve.ts';
@@ -7,19 +7,19 @@ import { openCluster, type RealCluster } from './cluster.ts';
 import { greet } from './greet.ts';
 
 export interface LiveServer {
-  /** Of the page. */
+  /** The page's URL. */
   readonly address: string;
-  /** What is wrong with endpoints that do not answer, while others do. */
+  /** Warnings about endpoints that do not work, while others do. */
   readonly faults: readonly string[];
   close(): Promise<void>;
 }
 
-/** Throws `UsageError` where nobody answers, or lets the user in. */
-export async function startLive(access: Access, where: Pick<ServeOptions, 'root' | 'port'>): Promise<LiveServer> {
-  const cluster = openCluster(access);
+/** Throws `UsageError` if no endpoint works or authentication fails. */
+export async function startLive(config: Access, where: Pick<ServeOptions, 'root' | 'port'>): Promise<LiveServer> {
+  const cluster = openCluster(config);
   try {
-    const faults = await greet(cluster, access);
-    const server = await serve({ ...where, onPage: (page) => offerCluster(page, cluster, access) });
+    const faults = await greet(cluster, config);
+    const server = await serve({ ...where, onPage: (page) => offerCluster(page, cluster, config) });
     return {
       address: `${server.url}?live`,
       faults,
@@ -34,11 +34,11 @@ export async function startLive(access: Access, where: Pick<ServeOptions, 'root'
   }
 }
 
-/** A page has two lines to the cluster: one that says whom it asks, for as long as there is a way, and one that asks. */
+/** Offers two services: `cluster` sends the endpoints and user and stays open as a liveness signal; `live` carries the calls. */
 function offerCluster(page: Channel, cluster: RealCluster, { endpoints, login }: Access): void {
-  page.offer('cluster', (_, line) => {
-    line.send({ endpoints, user: login && utf8Decode(login.name) });
+  page.offer('cluster', (_, subchannel) => {
+    subchannel.send({ endpoints, user: login && utf8Decode(login.name) });
     return { take: () => undefined, ended: () => undefined };
   });
-  page.offer('live', (_, line) => serveTarget(cluster.connect(), line));
+  page.offer('live', (_, subchannel) => serveTarget(cluster.connect(), subchannel));
 }

@@ -1,56 +1,54 @@
-/** A connection to one endpoint of a real etcd: gRPC over node:http2, from the client's side. */
+/** A gRPC client connection to one endpoint of a real etcd, over node:http2, with lazy reconnects and keepalive pings. */
 import { type ClientHttp2Session, type ClientHttp2Stream, connect, constants, type IncomingHttpHeaders } from 'node:http2';
-import { connect as connectPlainly, isIP, type Socket } from 'node:net';
-import { connect as connectSafely } from 'node:tls';
+import { connect as connectTcp, isIP, type Socket } from 'node:net';
+import { connect as connectTls } from 'node:tls';
 import { type Bytes, utf8Encode } from '../../base/index.ts';
 import type { GrpcQuestion, GrpcStatus } from '../../console/index.ts';
 import { frame, readFrames } from '../serve/frames.ts';
 
-/** What a cluster with TLS is reached by. */
 export interface Security {
-  /** PEM; left out: whom this machine trusts. */
+  /** PEM; omitted: Node's default trusted CAs. */
   readonly ca?: Buffer | undefined;
   readonly cert?: Buffer | undefined;
   readonly key?: Buffer | undefined;
-  /** Whoever answers is taken for who they say they are. */
+  /** Skips verification of the server's certificate. */
   readonly isUnchecked: boolean;
 }
 
-/** What is heard of a call; `ended`, `refused` and `lost` are the last word. */
+/** The events of one call; `onEnd`, `onConnectError` and `onLost` are final. */
 export interface Hearing {
-  /** There is a connection, and the question is on its way. */
+  /** The connection is up and the request is being sent. */
   asked(): void;
   message(bytes: Bytes): void;
   ended(status: GrpcStatus): void;
-  /** No connection came to be. */
   refused(): void;
-  /** The connection is gone. @param isSilent nobody had answered on it for too long */
+  /** The connection was lost. @param isSilent because a keepalive ping timed out */
   lost(isSilent: boolean): void;
 }
 
 export interface WireCall {
   send(message: Bytes): void;
-  /** Nothing is read any more, or again: what the member has to say waits there. */
+  /** Pauses or resumes reading, which applies backpressure to the member. */
   hold(isHeld: boolean): void;
-  /** Nothing is heard any more. */
+  /** Cancels the call; no more events follow. */
   cancel(): void;
 }
 
 export interface Wire {
-  /** @param isOpen more will be sent */
-  open(question: GrpcQuestion, headers: Readonly<Record<string, string>>, isOpen: boolean, hearing: Hearing): WireCall;
-  /** Why there was no connection the last time; undefined: there was one. */
+  /** @param keepsSending leaves the request stream open for further messages */
+  open(question: GrpcQuestion, headers: Readonly<Record<string, string>>, keepsSending: boolean, listener: Hearing): WireCall;
+  /** The error of the last connection attempt; undefined if it succeeded. */
   refusal(): NodeJS.ErrnoException | undefined;
   close(): void;
 }
 
-/** One answer. etcd's client library takes 2 GiB, but a tab that gets it in one piece does not. */
+/** Limit for one response. etcd's client library accepts 2 GiB, but a tab cannot take that in one piece. */
 const MAX_MESSAGE = 64 * 1024 * 1024;
-/** Bytes that may be under way before they are read. */
+/** The HTTP/2 flow control window, in bytes. */
 const WINDOW = 2 ** 22;
-/** How often a connection on which somebody waits is asked whether it is there, and for how long it may be silent then. ms; gRPC's. */
-const PING_EVERY = 10_000;
-const PING_PATIENCE = 6_000;
+/** Keepalive ping interval and timeout while calls are open, in ms, as in gRPC. */
+const PING_INTERVAL_MS = 10_000;
+const PING_TIMEOUT_MS = 6_000;
 const UNKNOWN = 2;
 const RESOURCE_EXHAUSTED = 8;
 const TOO_LARGE: GrpcStatus = {
@@ -59,20 +57,20 @@ const TOO_LARGE: GrpcStatus = {
 };
 
 /** @param endpoint `host:port` @param security undefined: no TLS */
-export function createWire(endpoint: string, security: Security | undefined): Wire {
+export function createWire(endpoint: string, tlsConfig: Security | undefined): Wire {
   let opening: Promise<ClientHttp2Session> | undefined;
   let current: ClientHttp2Session | undefined;
   let refusal: NodeJS.ErrnoException | undefined;
   const silent = new WeakSet<ClientHttp2Session>();
-  const waiting = new Set<ClientHttp2Stream>();
+  const openStreams = new Set<ClientHttp2Stream>();
 
   function dial(): Promise<ClientHttp2Session> {
     if (opening !== undefined) return opening;
     const dialed = new Promise<ClientHttp2Session>((fulfil, reject) => {
-      const socket = reach(endpoint, security);
-      // While nobody waits there are no pings: a router on the way may forget the connection.
-      socket.setKeepAlive(true, PING_EVERY);
-      const session = connect(`${security === undefined ? 'http' : 'https'}://${endpoint}`, {
+      const socket = openSocket(endpoint, tlsConfig);
+      // An idle connection has no pings, so TCP keepalive stops routers from dropping it.
+      socket.setKeepAlive(true, PING_INTERVAL_MS);
+      const session = connect(`${tlsConfig === undefined ? 'http' : 'https'}://${endpoint}`, {
         settings: { initialWindowSize: WINDOW, enablePush: false },
         createConnection: () => socket,
       });
@@ -80,27 +78,27 @@ export function createWire(endpoint: string, security: Security | undefined): Wi
       const forget = () => {
         if (opening === dialed) opening = undefined;
       };
-      let late: NodeJS.Timeout | undefined;
+      let pingTimeout: NodeJS.Timeout | undefined;
       const pings = setInterval(() => {
-        if (waiting.size === 0 || session.destroyed) return;
-        late = setTimeout(() => {
+        if (openStreams.size === 0 || session.destroyed) return;
+        pingTimeout = setTimeout(() => {
           silent.add(session);
           session.destroy();
-        }, PING_PATIENCE);
-        session.ping(() => clearTimeout(late));
-      }, PING_EVERY);
-      // Whoever listens there may be something else: HTTP/2 begins with its settings.
+        }, PING_TIMEOUT_MS);
+        session.ping(() => clearTimeout(pingTimeout));
+      }, PING_INTERVAL_MS);
+      // Only a SETTINGS frame proves that the peer speaks HTTP/2.
       session.once('remoteSettings', () => {
         session.setLocalWindowSize(WINDOW);
         fulfil(session);
       });
       session.on('goaway', forget);
       session.on('error', reject);
-      // A member may refuse a certificate after the handshake: of that only the socket tells.
+      // A member may reject the client certificate after the handshake, which only the socket reports.
       socket.on('error', reject);
       socket.on('close', () => {
         clearInterval(pings);
-        clearTimeout(late);
+        clearTimeout(pingTimeout);
         forget();
         reject(Object.assign(new Error('the connection was closed'), { code: 'ECONNRESET' }));
       });
@@ -110,63 +108,63 @@ export function createWire(endpoint: string, security: Security | undefined): Wi
   }
 
   return {
-    open(question, headers, isOpen, hearing) {
+    open(question, headers, keepsSending, listener) {
       let stream: ClientHttp2Stream | undefined;
       let isOver = false;
       let isHeld = false;
-      const end = (tell: () => void) => {
+      const end = (notify: () => void) => {
         if (isOver) return;
         isOver = true;
-        tell();
+        notify();
       };
-      const ask = (session: ClientHttp2Session) => {
+      const startCall = (session: ClientHttp2Session) => {
         refusal = undefined;
         if (isOver) return;
-        if (session.destroyed || session.closed) return end(() => hearing.lost(false));
-        hearing.asked();
-        const asked = session.request({
+        if (session.destroyed || session.closed) return end(() => listener.lost(false));
+        listener.asked();
+        const request = session.request({
           ':method': 'POST',
           ':path': question.path,
           'content-type': 'application/grpc',
           te: 'trailers',
           ...headers,
         });
-        stream = asked;
-        waiting.add(asked);
-        let said: IncomingHttpHeaders = {};
-        const hear = (more: IncomingHttpHeaders) => {
-          said = { ...said, ...more };
+        stream = request;
+        openStreams.add(request);
+        let received: IncomingHttpHeaders = {};
+        const mergeHeaders = (more: IncomingHttpHeaders) => {
+          received = { ...received, ...more };
         };
-        asked.on('response', hear);
-        asked.on('trailers', hear);
-        asked.on('error', () => undefined); // `close` follows
-        asked.on('close', () => {
-          waiting.delete(asked);
-          const status = statusOf(said);
-          end(() => (status === undefined ? hearing.lost(silent.has(session)) : hearing.ended(status)));
+        request.on('response', mergeHeaders);
+        request.on('trailers', mergeHeaders);
+        request.on('error', () => undefined); // `close` follows
+        request.on('close', () => {
+          openStreams.delete(request);
+          const status = statusOf(received);
+          end(() => (status === undefined ? listener.lost(silent.has(session)) : listener.ended(status)));
         });
-        readFrames(asked, {
+        readFrames(request, {
           most: MAX_MESSAGE,
           isOver: () => isOver,
-          take: (message) => hearing.message(message),
+          take: (message) => listener.message(message),
           refuse: (status) => {
-            end(() => hearing.ended(status.code === RESOURCE_EXHAUSTED ? TOO_LARGE : status));
-            asked.close(constants.NGHTTP2_CANCEL);
+            end(() => listener.ended(status.code === RESOURCE_EXHAUSTED ? TOO_LARGE : status));
+            request.close(constants.NGHTTP2_CANCEL);
           },
         });
         // A server may end a watch or keep-alive without resetting the stream, which then stays open until this side ends too.
-        asked.on('end', () => asked.end());
-        if (isHeld) asked.pause();
-        asked.write(frame(question.message));
-        if (!isOpen) asked.end();
+        request.on('end', () => request.end());
+        if (isHeld) request.pause();
+        request.write(frame(question.message));
+        if (!keepsSending) request.end();
       };
       dial()
-        .then(ask, (why: NodeJS.ErrnoException) => {
-          refusal = why;
-          end(hearing.refused);
+        .then(startCall, (error: NodeJS.ErrnoException) => {
+          refusal = error;
+          end(listener.refused);
         })
         // Node throws on a header that it cannot send, such as a malformed token.
-        .catch((error: unknown) => end(() => hearing.ended({ code: UNKNOWN, message: utf8Encode(String(error)) })));
+        .catch((error: unknown) => end(() => listener.ended({ code: UNKNOWN, message: utf8Encode(String(error)) })));
       return {
         send: (message) => void stream?.write(frame(message)),
         hold(next) {
@@ -185,21 +183,21 @@ export function createWire(endpoint: string, security: Security | undefined): Wi
   };
 }
 
-function reach(endpoint: string, security: Security | undefined): Socket {
+function openSocket(endpoint: string, tlsConfig: Security | undefined): Socket {
   const { hostname, port } = new URL(`http://${endpoint}`);
   const host = hostname.replace(/^\[|\]$/g, '');
-  const place = { host, port: port === '' ? 80 : Number(port) };
-  if (security === undefined) return connectPlainly(place);
-  const { ca, cert, key, isUnchecked } = security;
-  const who = { ca, cert, key, rejectUnauthorized: !isUnchecked };
-  return connectSafely({ ...place, ...who, ALPNProtocols: ['h2'], servername: isIP(host) === 0 ? host : '' });
+  const address = { host, port: port === '' ? 80 : Number(port) };
+  if (tlsConfig === undefined) return connectTcp(address);
+  const { ca, cert, key, isUnchecked } = tlsConfig;
+  const tlsOptions = { ca, cert, key, rejectUnauthorized: !isUnchecked };
+  return connectTls({ ...address, ...tlsOptions, ALPNProtocols: ['h2'], servername: isIP(host) === 0 ? host : '' });
 }
 
-/** undefined: the call has no end, for the connection had one. */
-function statusOf(said: IncomingHttpHeaders): GrpcStatus | undefined {
-  const code = said['grpc-status'];
-  const http = said[':status'];
-  if (code !== undefined) return { code: Number(code), message: utf8Encode(percentDecode(String(said['grpc-message'] ?? ''))) };
+/** undefined: the call has no status, because the connection was lost. */
+function statusOf(received: IncomingHttpHeaders): GrpcStatus | undefined {
+  const code = received['grpc-status'];
+  const http = received[':status'];
+  if (code !== undefined) return { code: Number(code), message: utf8Encode(percentDecode(String(received['grpc-message'] ?? ''))) };
   if (http === undefined || Number(http) === 200) return undefined;
   return { code: UNKNOWN, message: `unexpected HTTP status code received from server: ${http}` };
 }
@@ -208,6 +206,6 @@ function percentDecode(text: string): string {
   try {
     return decodeURIComponent(text);
   } catch {
-    return text; // a stray % stands for itself
+    return text; // a stray % is literal
   }
 }

@@ -6,24 +6,24 @@ import { CHANNEL_PATH, type Channel, createChannel } from '../../channel/index.t
 import { isKey, isOwnPage, newKey } from './guard.ts';
 
 /**
- * A page is hung up on when so many bytes wait for it, which none does whose services keep to their lines' pace: one answer of the largest,
- * whose bytes JSON may write with six letters each, and what else was on its way.
+ * A page is disconnected when this many bytes are buffered for it. With flow control that never happens: the limit covers the
+ * largest response, at up to six JSON characters per byte, plus the data in flight.
  */
-const MOST_WAITING = 512 * 1024 * 1024;
+const MAX_BUFFERED_BYTES = 512 * 1024 * 1024;
 
 /** WebSocket close code (RFC 6455, 7.4.1). */
 const POLICY_VIOLATION = 1008;
 
 export interface Channels {
-  /** Gives the server's own page the key. @returns false: the request is about something else */
+  /** Responds with the channel key if the request comes from the server's own page. @returns false for any other URL or method */
   answer(request: IncomingMessage, response: ServerResponse): boolean;
   close(): void;
 }
 
-/** Hears of each page that connects; the page is heard when this is done. */
+/** Called for each page that connects. The page's messages are held until it resolves. */
 export type OnPage = (page: Channel) => void | Promise<void>;
 
-/** @param base path below which the page is */
+/** @param base the page's URL path */
 export function openChannels(server: Server, base: string, onPage: OnPage): Channels {
   const path = `${base}${CHANNEL_PATH}`;
   const key = newKey();
@@ -31,10 +31,10 @@ export function openChannels(server: Server, base: string, onPage: OnPage): Chan
   server.on('upgrade', (request: IncomingMessage, socket: Duplex, head: Buffer) => {
     // Node removes its own error listener from an upgraded socket; without one, a connection reset ends the process.
     socket.on('error', () => undefined);
-    const [asked, given = ''] = (request.url ?? '').split('?key=');
-    if (asked !== path || !isOwnPage(request) || !isKey(given, key))
+    const [requestedPath, given = ''] = (request.url ?? '').split('?key=');
+    if (requestedPath !== path || !isOwnPage(request) || !isKey(given, key))
       socket.end('HTTP/1.1 403 Forbidden\r\nConnection: close\r\nContent-Length: 0\r\n\r\n', () => socket.destroy());
-    else sockets.handleUpgrade(request, socket, head, (page) => void begin(page, onPage));
+    else sockets.handleUpgrade(request, socket, head, (page) => void acceptPage(page, onPage));
   });
   return {
     answer(request, response) {
@@ -50,8 +50,8 @@ export function openChannels(server: Server, base: string, onPage: OnPage): Chan
   };
 }
 
-/** What it offers may have to be loaded first. */
-async function begin(page: WebSocket, onPage: OnPage): Promise<void> {
+/** Pauses the socket while `onPage` lazy-loads its services. */
+async function acceptPage(page: WebSocket, onPage: OnPage): Promise<void> {
   const channel = channelOver(page);
   page.pause();
   try {
@@ -73,7 +73,7 @@ function channelOver(page: WebSocket): Channel {
   const channel = createChannel('server', {
     send(text) {
       page.send(text);
-      if (page.bufferedAmount > MOST_WAITING) page.terminate();
+      if (page.bufferedAmount > MAX_BUFFERED_BYTES) page.terminate();
     },
     close: () => page.close(),
   });
@@ -85,6 +85,6 @@ function channelOver(page: WebSocket): Channel {
     }
   });
   page.on('close', channel.lose);
-  page.on('error', () => undefined); // it closes
+  page.on('error', () => undefined); // `close` follows
   return channel;
 }

@@ -1,24 +1,24 @@
-/** Who may act for the page: a page that this server has served to this machine, and no other. */
+/** Access checks for the channel and the control port: same origin on the loopback interface, and secret keys. */
 import { randomBytes, timingSafeEqual } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
 
-/** This machine, as an address names it. A name that somebody else has made to lead here is none of these. */
-const HERE = /^(localhost|127(\.\d+){3}|\[::1\])(:\d+)?$/;
-const FROM_HERE = /^(::1|(::ffff:)?127(\.\d+){3})$/;
+/** Loopback host names. A DNS name that merely resolves to this machine does not match. */
+const LOOPBACK_HOST = /^(localhost|127(\.\d+){3}|\[::1\])(:\d+)?$/;
+const LOOPBACK_ADDRESS = /^(::1|(::ffff:)?127(\.\d+){3})$/;
 
 /**
- * Another site's page has another origin, also where its name leads here (DNS rebinding), and visitors from the network, who are let in with
- * `--host`, come from elsewhere. Browsers name the origin with every POST and every WebSocket.
+ * Rejects other sites by their origin, even with DNS rebinding, and other machines (allowed to load the page with `--host`) by
+ * their address. Browsers send `Origin` with every POST and WebSocket request.
  */
 export function isOwnPage({ headers: { host = '', origin }, socket }: IncomingMessage): boolean {
-  return FROM_HERE.test(socket.remoteAddress ?? '') && HERE.test(host) && origin === `http://${host}`;
+  return LOOPBACK_ADDRESS.test(socket.remoteAddress ?? '') && LOOPBACK_HOST.test(host) && origin === `http://${host}`;
 }
 
 export function newKey(): string {
   return randomBytes(16).toString('hex');
 }
 
-/** Takes the same time for every wrong key. */
+/** Compares in constant time. */
 export function isKey(given: string, key: string): boolean {
   const [one, other] = [Buffer.from(given), Buffer.from(key)];
   return one.length === other.length && timingSafeEqual(one, other);

@@ -1,4 +1,4 @@
-/** A server for the built page: its files, and a channel to each page that it has served to this machine. */
+/** The HTTP server for the built page: static files, and a channel to each page opened on this machine. */
 import { createReadStream, type Stats, statSync } from 'node:fs';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import { extname, join, resolve, sep } from 'node:path';
@@ -11,16 +11,16 @@ export interface ServeOptions {
   readonly root: string;
   /** 0 lets the system pick one. */
   readonly port?: number;
-  /** Address of this machine at which it listens; left out: only programs here can ask. */
+  /** The address to listen on; omitted: loopback only. */
   readonly host?: string;
   /** Path under which the files appear; starts and ends with a slash. */
   readonly base?: string;
-  /** Offers services to a page that has connected. Left out: none can. */
+  /** Offers services to a page that has connected. Omitted: there is no channel. */
   readonly onPage?: OnPage;
 }
 
 export interface Server {
-  /** Address of the page, with a slash at its end. */
+  /** The page's URL, with a trailing slash. */
   readonly url: string;
   readonly port: number;
   /** The page's URLs for other machines, as of now; empty unless it listens on all interfaces. */
@@ -45,7 +45,7 @@ const TYPES: Readonly<Record<string, string>> = {
   '.woff2': 'font/woff2',
 };
 
-/** Starts a server. Rejects where the port cannot be had. */
+/** Starts a server. Rejects if it cannot listen on the port. */
 export function serve({ root, port = 0, host = LOOPBACK, base = '/', onPage }: ServeOptions): Promise<Server> {
   const folder = resolve(root);
   let channels: Channels | undefined;
@@ -54,7 +54,7 @@ export function serve({ root, port = 0, host = LOOPBACK, base = '/', onPage }: S
   const server = createServer((request, response) => {
     // The share dialog in the teacher's own tab asks for this (`src/ui/send/networkUrls.ts`).
     if (request.url === `${base}network-addresses.txt`) sendText(response, 200, networkUrls().join('\n'));
-    else if (channels?.answer(request, response) !== true) answer(folder, base, request, response);
+    else if (channels?.answer(request, response) !== true) serveStatic(folder, base, request, response);
   });
   if (onPage !== undefined) channels = openChannels(server, base, onPage);
   return new Promise((fulfil, reject) => {
@@ -77,23 +77,23 @@ export function serve({ root, port = 0, host = LOOPBACK, base = '/', onPage }: S
   });
 }
 
-/** As {@link serve}, at this port where it is free, at any other where it is not. */
+/** Like {@link serve}, but falls back to a free port if this one is unavailable. */
 export async function serveNear(port: number, options: Omit<ServeOptions, 'port'>): Promise<Server> {
   try {
     return await serve({ ...options, port });
   } catch (error) {
-    // Windows sets whole ranges aside, and says that one may not.
+    // Windows reserves whole port ranges, and reports EACCES for them.
     const { code = '' } = error as NodeJS.ErrnoException;
     if (code !== 'EADDRINUSE' && code !== 'EACCES') throw error;
     return serve({ ...options, port: 0 });
   }
 }
 
-function answer(folder: string, base: string, request: IncomingMessage, response: ServerResponse): void {
+function serveStatic(folder: string, base: string, request: IncomingMessage, response: ServerResponse): void {
   const path = (request.url ?? '/').replace(/[?#].*$/, '');
   const file = path.startsWith(base) ? fileAt(folder, path.slice(base.length)) : undefined;
   if (request.method !== 'GET' && request.method !== 'HEAD') sendText(response, 405, 'Method not allowed', { Allow: 'GET, HEAD' });
-  // Without the slash the page's relative addresses would point beside it.
+  // Without the trailing slash, the page's relative URLs would resolve to the parent path.
   else if (`${path}/` === base) sendText(response, 308, 'Moved', { Location: base });
   else if (file === undefined) sendText(response, 404, 'Not found');
   else send(folder, file, request.method === 'HEAD', response);
@@ -103,12 +103,12 @@ function send(folder: string, { file, size }: Found, isHead: boolean, response: 
   response.writeHead(200, {
     'Content-Type': TYPES[extname(file)] ?? 'application/octet-stream',
     'Content-Length': size,
-    // Names under assets/ carry a hash of what is in them.
+    // File names under assets/ contain a content hash.
     'Cache-Control': file.startsWith(join(folder, 'assets') + sep) ? 'public, max-age=31536000, immutable' : 'no-cache',
     'X-Content-Type-Options': 'nosniff',
   });
   if (isHead) response.end();
-  else pipeline(createReadStream(file), response, () => undefined); // a visitor who leaves half-way is no error
+  else pipeline(createReadStream(file), response, () => undefined); // a client that disconnects is no error
 }
 
 interface Found {
@@ -116,7 +116,7 @@ interface Found {
   readonly size: number;
 }
 
-/** The file that a path below the base names, or undefined if there is none inside the folder. Hidden files are none. */
+/** Resolves a URL path to a file inside the folder; undefined if there is none, or it is hidden. */
 function fileAt(folder: string, encoded: string): Found | undefined {
   let path: string;
   try {

@@ -1,4 +1,4 @@
-/** `--auto-compaction-mode` and `--auto-compaction-retention`, as etcd reads them (etcd-io/etcd:server/embed/etcd.go, parseCompactionRetention). */
+/** Parses the auto-compaction flags as etcd does (etcd-io/etcd:server/embed/etcd.go, parseCompactionRetention). */
 import { parseGoDuration } from '../../base/index.ts';
 import type { AutoCompaction } from '../../engine/server/index.ts';
 import { SECOND } from '../../sim/index.ts';

@@ -3,14 +3,14 @@ import type { ConsoleTarget } from '../../console/index.ts';
 import { maxMessageBytes } from '../../engine/server/index.ts';
 import type { Visitor } from './source.ts';
 
-/** A visitor whose target calls back through {@link guard}. */
+/** A client session whose target calls back through {@link guard}. */
 export interface Connection extends Visitor {
   readonly maxMessage: number;
   /** Wraps a callback that handles this connection's input. */
   guard<A extends unknown[]>(callback: (...args: A) => void): (...args: A) => void;
 }
 
-export function guardConnection(visitor: Visitor, onError: (error: unknown) => void): Connection {
+export function guardConnection(session: Visitor, onError: (error: unknown) => void): Connection {
   const guard: Connection['guard'] =
     (callback) =>
     (...args) => {
@@ -20,7 +20,7 @@ export function guardConnection(visitor: Visitor, onError: (error: unknown) => v
         onError(error);
       }
     };
-  const inner = visitor.target;
+  const inner = session.target;
   // Responses are encoded inside these callbacks, on the cluster's stack.
   const target: ConsoleTarget = {
     now: () => inner.now(),
@@ -28,5 +28,5 @@ export function guardConnection(visitor: Visitor, onError: (error: unknown) => v
     openStream: (stream, onEvent, onFailed) => inner.openStream(stream, guard(onEvent), onFailed),
     sleep: (duration, onDone) => inner.sleep(duration, guard(onDone)),
   };
-  return { ...visitor, target, maxMessage: visitor.maxMessage ?? maxMessageBytes(undefined), guard };
+  return { ...session, target, maxMessage: session.maxMessage ?? maxMessageBytes(undefined), guard };
 }

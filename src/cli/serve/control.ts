@@ -1,34 +1,34 @@
-/** The same words over HTTP, on the loopback interface and behind a key: lines come in, an answer for each goes out. */
+/** The control port: an HTTP server on the loopback interface, protected by a secret key, that executes control lines. */
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { isKey, newKey } from '../page/guard.ts';
 
-/** What an order came to, as JSON. */
+/** The JSON response to one control line. */
 export type Answer = { readonly ok: true; readonly [field: string]: unknown } | { readonly ok: false; readonly error: string };
 
 export interface Control {
-  /** With its key. */
+  /** Includes the secret key. */
   readonly url: string;
   close(): Promise<void>;
 }
 
-const MOST_BODY = 100_000;
+const MAX_BODY_LENGTH = 100_000;
 
-/** @param obey carries one line out @param save the run so far, as a file; a text says why there is none */
-export function openControl(obey: (line: string) => Promise<Answer>, save: () => Buffer | string): Promise<Control> {
+/** @param execute runs one control line @param save returns the run so far as a file, or the reason why there is none */
+export function openControl(execute: (line: string) => Promise<Answer>, save: () => Buffer | string): Promise<Control> {
   const key = `/${newKey()}`;
   const server = createServer((request, response) => {
     route(request, response).catch((error: unknown) => {
       if (response.headersSent) response.destroy();
-      else refuse(response, 500, String(error));
+      else sendError(response, 500, String(error));
     });
   });
   async function route(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const [path = '', rest] = [request.url?.slice(0, key.length), request.url?.slice(key.length)];
-    if (!isKey(path, key)) refuse(response, 403, 'the address has no key, or another');
-    else if (request.method === 'POST' && rest === '') await carryOut(request, response, obey);
+    if (!isKey(path, key)) sendError(response, 403, 'the address has no key, or another');
+    else if (request.method === 'POST' && rest === '') await executeLines(request, response, execute);
     else if (request.method === 'GET' && rest === '/run') sendRun(response, save());
-    else refuse(response, 404, 'POST takes lines; GET /run has the run so far');
+    else sendError(response, 404, 'POST takes lines; GET /run has the run so far');
   }
   server.keepAliveTimeout = 0; // a test may keep its connection between faults
   return new Promise((fulfil, reject) => {
@@ -47,31 +47,31 @@ export function openControl(obey: (line: string) => Promise<Answer>, save: () =>
   });
 }
 
-async function carryOut(
+async function executeLines(
   request: IncomingMessage,
   response: ServerResponse,
-  obey: (line: string) => Promise<Answer>,
+  execute: (line: string) => Promise<Answer>,
 ): Promise<void> {
   let body = '';
   try {
     // An oversized body is read to its end: leaving the loop would close the connection before the response.
-    for await (const part of request.setEncoding('utf8')) if (body.length <= MOST_BODY) body += part;
+    for await (const part of request.setEncoding('utf8')) if (body.length <= MAX_BODY_LENGTH) body += part;
   } catch {
-    return; // whoever asked has gone
+    return; // the client has disconnected
   }
-  if (body.length > MOST_BODY) return refuse(response, 413, `at most ${MOST_BODY} characters`);
-  const answers: Answer[] = [];
-  for (const line of body.split('\n')) if (line.trim() !== '') answers.push(await obey(line));
-  response.writeHead(answers.every(({ ok }) => ok) ? 200 : 400, { 'Content-Type': 'application/json' });
-  response.end(answers.map((answer) => `${JSON.stringify(answer)}\n`).join(''));
+  if (body.length > MAX_BODY_LENGTH) return sendError(response, 413, `at most ${MAX_BODY_LENGTH} characters`);
+  const results: Answer[] = [];
+  for (const line of body.split('\n')) if (line.trim() !== '') results.push(await execute(line));
+  response.writeHead(results.every(({ ok }) => ok) ? 200 : 400, { 'Content-Type': 'application/json' });
+  response.end(results.map((result) => `${JSON.stringify(result)}\n`).join(''));
 }
 
 function sendRun(response: ServerResponse, run: Buffer | string): void {
-  if (typeof run === 'string') refuse(response, 409, run);
+  if (typeof run === 'string') sendError(response, 409, run);
   else response.writeHead(200, { 'Content-Type': 'application/json' }).end(run);
 }
 
-function refuse(response: ServerResponse, status: number, error: string): void {
+function sendError(response: ServerResponse, status: number, error: string): void {
   response.writeHead(status, { 'Content-Type': 'application/json' });
   response.end(`${JSON.stringify({ ok: false, error } satisfies Answer)}\n`);
 }

@@ -1,4 +1,4 @@
-/** gRPC's messages on a stream: each behind five bytes, which say whether it is compressed, and its size. */
+/** gRPC message framing: each message has a five-byte prefix with its compression flag and length. */
 import type { Readable } from 'node:stream';
 import { gunzipSync } from 'node:zlib';
 import type { Bytes } from '../../base/index.ts';
@@ -9,16 +9,16 @@ const INTERNAL = 13;
 const RESOURCE_EXHAUSTED = 8;
 
 export interface Reader {
-  /** Bytes that one message may have. */
+  /** The size limit of one message, in bytes. */
   readonly most: number;
-  /** The stream's `grpc-encoding` is gzip. Left out: it has none. */
+  /** Whether the stream's `grpc-encoding` is gzip. */
   readonly isGzip?: boolean;
-  /** Nothing is taken any more. */
+  /** Once this returns true, further data is discarded. */
   readonly isOver: () => boolean;
   readonly take: (message: Bytes) => void;
-  /** What came is no message, or too large a one. */
+  /** Called for a malformed or oversized message. */
   readonly refuse: (status: GrpcStatus) => void;
-  /** The stream has ended. @param isTruncated inside a message */
+  /** The stream has ended. @param isTruncated in the middle of a message */
   readonly end?: (isTruncated: boolean) => void;
 }
 

@@ -1,4 +1,4 @@
-/** The JSON gateway and a member's own pages over node:http. */
+/** Serves the JSON gateway and a member's HTTP endpoints (/health, /metrics, …) over node:http. */
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Bytes } from '../../base/index.ts';
 import {
@@ -28,14 +28,14 @@ export function serveJson(request: IncomingMessage, response: ServerResponse, en
     size += part.length;
     if (size <= maxSize) parts.push(part);
   });
-  const answer = () => {
+  const respond = () => {
     if (size > maxSize) {
       const status = grpcStatusOf({ code: 'receivedTooLarge', size, limit: maxMessage });
       response.writeHead(429, { 'Content-Type': 'application/json' }).end(encodeStatus(status));
       return;
     }
-    const asked = requestOf(request, Buffer.concat(parts.splice(0)).toString('latin1'));
-    const running = runGateway(asked, sinkOf(response), endpoint, connection, (end) => {
+    const parsed = requestOf(request, Buffer.concat(parts.splice(0)).toString('latin1'));
+    const running = runGateway(parsed, sinkOf(response), endpoint, connection, (end) => {
       if (end === 'done') response.end();
       else request.socket.destroy();
     });
@@ -44,7 +44,7 @@ export function serveJson(request: IncomingMessage, response: ServerResponse, en
       guard(() => running.interrupt()),
     );
   };
-  request.on('end', guard(answer));
+  request.on('end', guard(respond));
 }
 
 export function requestOf({ method = '', url = '', rawHeaders }: IncomingMessage, body: Bytes): HttpRequest {
@@ -54,7 +54,7 @@ export function requestOf({ method = '', url = '', rawHeaders }: IncomingMessage
   return { method, target: url.replace(/^https?:\/\/[^/?]*\/?/i, '/'), headers, body };
 }
 
-/** Answers a request into a sink. @param onEnd may be called before this returns */
+/** Runs a gateway request and writes its response to `sink`. @param onEnd may be called before this returns */
 export function runGateway(
   request: HttpRequest,
   sink: HttpSink,
@@ -80,12 +80,12 @@ const processMetrics: NonNullable<HttpHost['processMetrics']> = () => {
   ];
 };
 
-/** Node says by itself in how many pieces it sends. */
+/** Drops `Transfer-Encoding`, which Node sets itself. */
 function sinkOf(response: ServerResponse): HttpSink {
   return {
     *head({ status, headers }) {
-      const said = headers.filter(([name]) => name !== 'Transfer-Encoding');
-      response.writeHead(status, said.flat());
+      const kept = headers.filter(([name]) => name !== 'Transfer-Encoding');
+      response.writeHead(status, kept.flat());
       response.flushHeaders();
     },
     // biome-ignore lint/correctness/useYield: a socket takes it at once

@@ -5,8 +5,8 @@ import { beginGrpc, type GrpcStatus } from '../../console/index.ts';
 import type { Connection } from './connection.ts';
 import { frame, readFrames } from './frames.ts';
 
-/** What waits for a client that reads too slowly before nothing more is sent: a message and a half of the largest. */
-const MOST_WAITING = 3 * 1024 * 1024;
+/** Buffered bytes at which a slow client gets backpressure: one and a half times the largest message. */
+const MAX_BUFFERED_BYTES = 3 * 1024 * 1024;
 
 /** Units of `grpc-timeout`, in ms. */
 const TIMEOUT_UNITS: Readonly<Record<string, number>> = { H: 3_600_000, M: 60_000, S: 1_000, m: 1, u: 1e-3, n: 1e-6 };
@@ -35,12 +35,12 @@ export function serveGrpc(stream: ServerHttp2Stream, headers: IncomingHttpHeader
   }
   let isOver = false;
   let status = OK;
-  const end = (how: GrpcStatus) => {
+  const end = (finalStatus: GrpcStatus) => {
     if (isOver) return;
     isOver = true;
-    status = how;
+    status = finalStatus;
     if (isClosed(stream)) return;
-    // Whoever still sends is not told to stop: Node's RST_STREAM would overtake the trailers, and gRPC's clients stop by themselves.
+    // No RST_STREAM for a client that is still sending: it would overtake the trailers, and gRPC clients stop by themselves.
     if (stream.headersSent) stream.end();
     else stream.respond({ ...HEAD, ...trailersOf(status) }, { endStream: true });
   };
@@ -51,9 +51,9 @@ export function serveGrpc(stream: ServerHttp2Stream, headers: IncomingHttpHeader
     target,
     token: typeof token === 'string' ? token : undefined,
     requireLeader: headers.hasleader === 'true',
-    whenLeaderless(hear) {
-      const forget = connection.whenLeaderless?.(endpoint, hear);
-      if (forget !== undefined) stream.on('close', forget);
+    whenLeaderless(listener) {
+      const unsubscribe = connection.whenLeaderless?.(endpoint, listener);
+      if (unsubscribe !== undefined) stream.on('close', unsubscribe);
     },
     send(message) {
       if (isOver || isClosed(stream)) return true;
@@ -62,14 +62,14 @@ export function serveGrpc(stream: ServerHttp2Stream, headers: IncomingHttpHeader
         stream.on('wantTrailers', () => stream.sendTrailers(trailersOf(status)));
       }
       stream.write(frame(message));
-      return stream.writableLength < MOST_WAITING;
+      return stream.writableLength < MAX_BUFFERED_BYTES;
     },
-    end: (how = OK) => end(how),
+    end: (finalStatus = OK) => end(finalStatus),
     drop: () => stream.session?.destroy(),
   });
-  const refuse = (how: GrpcStatus) => {
+  const refuse = (finalStatus: GrpcStatus) => {
     handler.cancel();
-    end(how);
+    end(finalStatus);
   };
   stream.on(
     'drain',

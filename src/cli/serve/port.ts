@@ -1,4 +1,6 @@
-/** A member's client port, as etcd has it: gRPC over HTTP/2 and JSON over HTTP/1.1, told apart by the first bytes of a connection. */
+/**
+ * A member's client port. As in etcd, it serves gRPC over HTTP/2 and JSON over HTTP/1.1, detected from a connection's first bytes.
+ */
 import { createServer as createHttp1 } from 'node:http';
 import { createServer as createHttp2, type Http2Session } from 'node:http2';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
@@ -10,30 +12,30 @@ import { GatewayRequest, serveWebSocket } from './webSocket.ts';
 
 export interface MemberPort {
   readonly port: number;
-  /** The process is gone: nobody listens, and every connection is reset. */
+  /** Stops listening and resets every connection, like a crashed process. */
   close(): Promise<void>;
   /** Resets every connection, and goes on listening. */
   drop(): void;
-  /** The process stands still: the system takes connections, and nothing is read from them. */
+  /** Stops or resumes reading while still accepting connections, like a paused process. */
   hold(isHeld: boolean): void;
 }
 
 /** The start of the HTTP/2 connection preface; no HTTP/1.1 request begins with it. */
-const HTTP2_BEGINS = 'PRI * HTTP/2.0';
+const HTTP2_PREFACE = 'PRI * HTTP/2.0';
 /** Go's limit for the request line and headers, in bytes. */
 const MAX_HEADER_SIZE = 2 ** 20;
 /** etcd does not limit how fast a client cancels streams. Node 20 ignores these options and sends GOAWAY after a burst of 1,000. */
 const UNLIMITED_RESETS = { streamResetBurst: 2 ** 31 - 1, streamResetRate: 2 ** 31 - 1 };
-/** Mebibytes that Node keeps for one connection's streams. etcd's clients may have any number under way. */
+/** Node's memory limit per connection, in MiB. etcd's clients may have any number of open streams. */
 const SESSION_MEMORY = 256;
-/** Bytes that a connection's streams may send together before they are read. */
+/** The HTTP/2 flow control window of a connection, in bytes. */
 const CONNECTION_WINDOW = 2 ** 23;
 
 /**
- * Listens on the loopback interface. Rejects where the port cannot be had.
+ * Listens on the loopback interface. Rejects if the port is unavailable.
  *
  * @param port 0: the system picks one
- * @param endpointOf the address by which targets know the member, by its port
+ * @param endpointOf maps the bound port to the endpoint by which targets address the member
  * @param connect makes a client for each connection; undefined: there is no cluster yet, and the connection is closed
  */
 export function openPort(
@@ -43,8 +45,8 @@ export function openPort(
 ): Promise<MemberPort> {
   const sockets = new Map<Socket, Connection>();
   const sessions = new WeakMap<Http2Session, Connection>();
-  /** The connection that is being handed over. */
-  let coming: Connection | undefined;
+  /** The connection being passed to the HTTP/2 server, which emits `session` synchronously. */
+  let accepting: Connection | undefined;
   let isHeld = false;
   let endpoint = '';
   const grpc = createHttp2({
@@ -54,9 +56,9 @@ export function openPort(
   });
   grpc.on('session', (session) => {
     session.setLocalWindowSize(CONNECTION_WINDOW);
-    if (coming !== undefined) sessions.set(session, coming);
+    if (accepting !== undefined) sessions.set(session, accepting);
   });
-  grpc.on('sessionError', () => undefined); // whoever speaks something else is hung up on
+  grpc.on('sessionError', () => undefined); // Node closes a connection that breaks the protocol
   grpc.on('stream', (stream, headers) => {
     const connection = stream.session && sessions.get(stream.session);
     connection?.guard(serveGrpc)(stream, headers, endpoint, connection);
@@ -72,12 +74,12 @@ export function openPort(
   });
   const server = createServer({ noDelay: true }, (socket) => {
     if (isHeld) holdSocket(socket, true);
-    const visitor = connect();
-    if (visitor === undefined) {
+    const client = connect();
+    if (client === undefined) {
       socket.destroy();
       return;
     }
-    const connection = guardConnection(visitor, (error) => {
+    const connection = guardConnection(client, (error) => {
       process.stderr.write(`closed a connection to ${endpoint}: ${error instanceof Error ? error.stack : error}\n`);
       socket.destroy();
     });
@@ -85,18 +87,18 @@ export function openPort(
     socket.on('error', () => undefined); // a client that leaves is no error
     socket.on('close', () => {
       sockets.delete(socket);
-      visitor.leave();
+      client.leave();
     });
     let received = Buffer.alloc(0);
     socket.on('data', function detectProtocol(part: Buffer) {
       received = Buffer.concat([received, part]);
-      const start = received.toString('latin1', 0, HTTP2_BEGINS.length);
-      if (start !== HTTP2_BEGINS && HTTP2_BEGINS.startsWith(start)) return; // undecided until more bytes arrive
+      const start = received.toString('latin1', 0, HTTP2_PREFACE.length);
+      if (start !== HTTP2_PREFACE && HTTP2_PREFACE.startsWith(start)) return; // undecided until more bytes arrive
       socket.off('data', detectProtocol);
       socket.pause();
       socket.unshift(received);
-      coming = connection;
-      (start === HTTP2_BEGINS ? grpc : json).emit('connection', socket);
+      accepting = connection;
+      (start === HTTP2_PREFACE ? grpc : json).emit('connection', socket);
       process.nextTick(() => socket.resume());
     });
   });
@@ -125,7 +127,7 @@ export function openPort(
   });
 }
 
-/** What HTTP/2 has taken over stops reading by its handle alone: Node has no other word for it. */
+/** Once HTTP/2 owns a socket, only its private handle can pause reading; Node has no public API for that. */
 function holdSocket(socket: Socket, isHeld: boolean): void {
   const { _handle: handle } = socket as unknown as { _handle: { readStop(): void; readStart(): void } | null };
   if (isHeld) handle?.readStop();

@@ -1,15 +1,15 @@
-/** What a line of a script can speak of, as it is now. */
+/** The cluster state that control lines refer to: members, leader, and cut or slowed links. */
 import { type InlineRun, type Kernel, leaderInline } from '../../sim/index.ts';
 
 type Link = Kernel['network']['links'][number];
 
 export interface Scene {
-  /** Places of the cluster's members, whether they run or not. */
+  /** Ordinals of the cluster's members, running or not. */
   readonly members: readonly number[];
-  /** 0: nobody leads. */
+  /** 0: there is no leader. */
   readonly leader: number;
   isCut(from: number, to: number): boolean;
-  /** Does somebody have it that the link takes another time than the cluster began with? */
+  /** Whether the link's latency differs from the scenario's. */
   isSlowed(from: number, to: number): boolean;
 }
 

@@ -81,19 +81,19 @@ function lockKeepFile(path: string): () => void {
 async function openServer(options: ServerOptions): Promise<Server> {
   const { members: wanted, port, seed: firstSeed, options: memberOptions = {}, keep, run: path } = options;
   const print = (message: string) => void process.stderr.write(`${message}\n`);
-  const kept = keep === undefined ? undefined : readKept(keep, options.warn ?? print);
-  if (kept !== undefined && path !== undefined)
+  const restoredState = keep === undefined ? undefined : readKept(keep, options.warn ?? print);
+  if (restoredState !== undefined && path !== undefined)
     throw new UsageError(`${keep} already holds a store: --run needs a new --keep file`);
-  const repeated = path === undefined ? undefined : readRun(path);
-  const members = repeated?.scenario.members ?? wanted;
+  const savedRun = path === undefined ? undefined : readRun(path);
+  const members = savedRun?.scenario.members ?? wanted;
   const ports = await openPorts(portsFrom(port, members), members, MAX_MEMBERS, print);
   if (options.isPortRequired === true && port !== 0 && ports.numbers[0] !== port) {
     await ports.close();
     throw new UsageError(`cannot listen at port ${port}: it is taken or reserved; --port N falls back to a free one`);
   }
   const endpoints = ports.numbers.map(endpointAt);
-  let seed = repeated?.scenario.seed ?? firstSeed;
-  const found = (snapshot?: StateSnapshot) =>
+  let seed = savedRun?.scenario.seed ?? firstSeed;
+  const createRun = (snapshot?: StateSnapshot) =>
     foundRun({ members, seed, clientPorts: ports.numbers, options: memberOptions, settings: options.settings, snapshot });
   let fail: (error: unknown) => void;
   const failure = new Promise<unknown>((resolve) => {
@@ -101,7 +101,7 @@ async function openServer(options: ServerOptions): Promise<Server> {
   });
   let instance: Instance;
   try {
-    instance = begin(repeated === undefined ? found(kept) : repeatRun(repeated, ports.numbers), kept);
+    instance = begin(savedRun === undefined ? createRun(restoredState) : repeatRun(savedRun, ports.numbers), restoredState);
   } catch (error) {
     await ports.close();
     throw error;
@@ -142,9 +142,9 @@ async function openServer(options: ServerOptions): Promise<Server> {
   }
 
   async function obey(line: string): Promise<Answer> {
-    const order = readOrder(line, sceneOf(instance.cluster.run));
-    if (!order.ok) return { ok: false, error: order.error };
-    const { value } = order;
+    const command = readOrder(line, sceneOf(instance.cluster.run));
+    if (!command.ok) return { ok: false, error: command.error };
+    const { value } = command;
     switch (value.type) {
       case 'act':
         instance.cluster.act(value.actions);
@@ -157,7 +157,7 @@ async function openServer(options: ServerOptions): Promise<Server> {
         seed = value.seed ?? seed;
         try {
           end(instance);
-          instance = begin(found());
+          instance = begin(createRun());
         } catch (error) {
           fail(error);
           return { ok: false, error: messageOf(error) };

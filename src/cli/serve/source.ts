@@ -1,26 +1,26 @@
-/** What stands behind the ports: a cluster in this process, or one that runs elsewhere. */
+/** The interface between the member ports and a cluster, which runs in this process or in a tab. */
 import type { MemberState } from '../../channel/index.ts';
 import type { ConsoleTarget } from '../../console/index.ts';
 
-/** One connection from outside: a client of its own in the cluster. */
+/** The cluster's client for one external connection. */
 export interface Visitor {
   readonly target: ConsoleTarget;
-  /** Bytes that one message of gRPC may have; left out: as many as in etcd. */
+  /** The size limit of a gRPC message, in bytes; omitted: etcd's default. */
   readonly maxMessage?: number;
   /**
-   * Hears that the member at an address has no leader: at once, or as soon as it has had none for so long that etcd ends streams which want one.
-   * Left out: nobody knows.
+   * Calls back at once if the member at `endpoint` has no leader, or else when it has had none for long enough that etcd ends
+   * require-leader streams. Omitted: the source cannot tell.
    *
-   * @returns ends it
+   * @returns unsubscribes
    */
-  whenLeaderless?(endpoint: string, hear: () => void): () => unknown;
-  /** The connection is gone. */
+  whenLeaderless?(endpoint: string, listener: () => void): () => unknown;
+  /** Called when the connection has closed. */
   leave(): void;
 }
 
-/** A cluster that real clients can ask. Its targets find a member by the address that its port has. */
+/** A cluster for real clients. Its targets address a member by the endpoint of its port. */
 export interface MemberSource {
   connect(): Visitor;
-  /** Hears of each member whose process comes, goes, stands still or goes on; first of those that are there. */
-  onMember(hear: (ordinal: number, state: MemberState) => void): void;
+  /** Subscribes to member state changes; first reports the current states. */
+  onMember(listener: (ordinal: number, state: MemberState) => void): void;
 }

@@ -1,4 +1,4 @@
-/** A person at the prompt: virtual time goes by as theirs does. */
+/** The interactive mode of `etcdscope shell`: a readline loop in which virtual time follows real time. */
 import { createInterface, type Interface } from 'node:readline';
 import { setTimeout } from 'node:timers/promises';
 import { complete, inLines, inOneLine, type Shell, typeInto } from '../../console/index.ts';
@@ -7,19 +7,19 @@ import type { Terminal } from './terminal.ts';
 
 const FRAME_MS = 20;
 const PROMPT = 'n1 $ ';
-const GOES_ON = '> ';
+const CONTINUATION_PROMPT = '> ';
 
-/** As a shell is left. */
+/** `exit` or `logout`, with an optional exit code. */
 const EXIT = /^\s*(?:exit|logout)(?:\s+(\d{1,3}))?\s*$/;
 
-/** Until Ctrl-D at the prompt, or `exit`. */
+/** Runs until `exit`, or Ctrl-D at the prompt. */
 export async function converse(terminal: Terminal): Promise<void> {
   const shell = typeInto(terminal.shell);
   const isRunning = () => shell.state().running !== undefined;
-  /** Lines that came together are one paste; undefined: Ctrl-D. */
+  /** Lines that arrive within one frame are entered as one paste; undefined: Ctrl-D. */
   let entered: (string | undefined)[] = [];
-  let isAwaited = true;
-  /** Readline's own, newest first. */
+  let needsPrompt = true;
+  /** The array that readline uses, newest first. */
   const history: string[] = [];
 
   const listen = (): Interface => {
@@ -36,10 +36,10 @@ export async function converse(terminal: Terminal): Promise<void> {
       process.stdout.write('^C\n');
       entered = [];
       shell.interrupt();
-      // What was typed goes with it: Ctrl-E, Ctrl-U.
+      // Clears the typed line: Ctrl-E, Ctrl-U.
       lines.write(null, { ctrl: true, name: 'e' });
       lines.write(null, { ctrl: true, name: 'u' });
-      isAwaited = true;
+      needsPrompt = true;
     });
     return lines;
   };
@@ -55,37 +55,39 @@ export async function converse(terminal: Terminal): Promise<void> {
     }
     if (typed.length > 0) {
       await shell.enter(typed.join('\n'));
-      isAwaited = true;
+      needsPrompt = true;
     }
     await terminal.pass(FRAME_MS * MILLISECOND);
     if (end >= 0) {
       if (!isRunning() && shell.begun() === '') return;
-      // It was for the command, and has ended the listening as well.
+      // Ctrl-D was meant for the running command, but has also closed readline.
       entered.shift();
       shell.endOfInput();
       lines = listen();
     }
-    if (isAwaited && !isRunning()) {
-      isAwaited = false;
-      // What belongs together comes back together, and what a command has read does not.
+    if (needsPrompt && !isRunning()) {
+      needsPrompt = false;
+      // Uses the shell's history: a multi-line command is one entry, and input that a command read is none.
       if (shell.begun() === '') history.splice(0, history.length, ...historyOf(shell));
-      lines.setPrompt(shell.begun() === '' ? PROMPT : GOES_ON);
+      lines.setPrompt(shell.begun() === '' ? PROMPT : CONTINUATION_PROMPT);
       lines.prompt();
     }
   }
 }
 
-/** What the up-arrow brings back, newest first: each entry whole, in one line. */
+/** The history for readline, newest first, with each entry on one line. */
 export function historyOf(shell: Pick<Shell, 'state'>): string[] {
   return shell.state().history.map(inOneLine).reverse();
 }
 
-/** What Tab offers, as on the page: readline takes candidates for the end of the line. */
+/** Tab completion as on the page, in readline's format: the candidates, and the text that they replace. */
 export function completeLine(line: string, terminal: Terminal): [string[], string] {
-  const asked = complete(line, line.length, terminal.known(''));
+  const completion = complete(line, line.length, terminal.known(''));
   const { from, candidates } =
-    asked.wanted === undefined ? asked : complete(line, line.length, terminal.known(asked.wanted.prefix));
-  // Behind a flag's = and the host of an address something goes on.
-  const whole = candidates.map((candidate) => (candidates.length === 1 && !/[=/]$/.test(candidate) ? `${candidate} ` : candidate));
-  return [whole, line.slice(from)];
+    completion.wanted === undefined ? completion : complete(line, line.length, terminal.known(completion.wanted.prefix));
+  // Appends a space to a unique candidate, unless it ends in `=` or `/`.
+  const completed = candidates.map((candidate) =>
+    candidates.length === 1 && !/[=/]$/.test(candidate) ? `${candidate} ` : candidate,
+  );
+  return [completed, line.slice(from)];
 }

@@ -1,4 +1,4 @@
-/** The page's prompt in front of a cluster of its own, without the page. */
+/** Runs the page's console headlessly against its own inline cluster, in virtual time. */
 import { setImmediate } from 'node:timers/promises';
 import { type Bytes, formatHex, utf8Decode, utf8Encode } from '../../base/index.ts';
 import {
@@ -18,42 +18,42 @@ import { createScripts } from '../../shell/index.ts';
 import { advanceInline, createInlineRun, freshScenario, type InlineRun, MILLISECOND, namesOf, SECOND } from '../../sim/index.ts';
 import { createStage, type Stage } from '../transcript/stage.ts';
 
-/** What one complete input came to: a loop is one. */
+/** The result of one complete input; a whole loop is one input. */
 export interface Done {
   readonly line: string;
   readonly stdout: Bytes;
   readonly stderr: Bytes;
   readonly hints: readonly Hint[];
-  /** As a shell tells it: of a signal, 128 and its number. */
+  /** As in a shell: 128 plus the signal's number if it was killed. */
   readonly exit: number;
 }
 
 export interface TerminalOptions {
   readonly members: number;
-  /** Of each member's store; left out: etcd's default. */
+  /** Storage quota per member; omitted: etcd's default. */
   readonly quotaBytes?: number | undefined;
-  /** Hears what commands write, as they write it. */
+  /** Receives output as it is written. */
   readonly onOutput?: (to: 'stdout' | 'stderr', data: Bytes) => void;
   readonly onHint?: (hint: Hint) => void;
   readonly onDone?: (done: Done) => void;
 }
 
 const NAMES = Array.from({ length: 9 }, (_, i) => `n${i + 1}`);
-/** Whoever asks right after the start finds a leader. */
+/** Virtual time before the first command, so that a leader exists. */
 const SETTLE = 4 * SECOND;
-/** Shorter ones belong to a loop that computes. */
-const NAP = 50 * MILLISECOND;
-/** More than anybody reads. */
-const MOST_KEYS = 100;
-/** A script that only sleeps, without end. */
-const LONGEST = 3600 * SECOND;
+/** Shorter sleeps count as a busy loop. */
+const MIN_SLEEP = 50 * MILLISECOND;
+/** Limit on the keys offered for completion. */
+const MAX_KEYS = 100;
+/** Limit for a script that sleeps forever. */
+const MAX_SLEEP = 3600 * SECOND;
 
 export class Terminal {
   readonly shell: Shell;
   readonly #run: InlineRun;
   readonly #stage: Stage;
-  /** Tells what jobs in the background have said since the last command ended. */
-  readonly #tellRest: () => void;
+  /** Reports what background jobs have printed since the last command ended. */
+  readonly #flushJobOutput: () => void;
   readonly #giveHint: (hint: Hint) => void;
   readonly #names: readonly string[];
 
@@ -63,15 +63,15 @@ export class Terminal {
     advanceInline(this.#run, SETTLE);
     this.#stage = createStage(this.#run, (endpoint) => memberAt(endpoint, NAMES));
     const { epoch } = this.#run.kernel.scenario;
-    let said = { stdout: '', stderr: '', hints: [] as Hint[] };
-    let last = 0;
+    let output = { stdout: '', stderr: '', hints: [] as Hint[] };
+    let lastExit = 0;
     this.#giveHint = (hint) => {
-      said.hints.push(hint);
+      output.hints.push(hint);
       onHint(hint);
     };
-    this.#tellRest = () => {
-      if (said.stdout + said.stderr !== '' || said.hints.length > 0) onDone({ line: '', ...said, exit: last });
-      said = { stdout: '', stderr: '', hints: [] };
+    this.#flushJobOutput = () => {
+      if (output.stdout + output.stderr !== '' || output.hints.length > 0) onDone({ line: '', ...output, exit: lastExit });
+      output = { stdout: '', stderr: '', hints: [] };
     };
     this.shell = createShell(
       this.#stage.createTarget(),
@@ -86,14 +86,14 @@ export class Terminal {
           `${new Date(epoch + Math.floor(at / MILLISECOND)).toISOString().slice(0, -1)}${String(at % MILLISECOND).padStart(3, '0')}Z`,
         listen: (action) => {
           if (action.type === 'output') {
-            said[action.to] += action.data;
+            output[action.to] += action.data;
             onOutput(action.to, action.data);
           } else if (action.type === 'hint' && !isKnownHint(this.#state(), action.hint)) this.#giveHint(action.hint);
           else if (action.type === 'exited') {
             const { code, signal } = action.exit;
-            last = code ?? (signal === 'SIGINT' ? 130 : 137);
-            onDone({ line: this.#state().running?.line ?? '', ...said, exit: last });
-            said = { stdout: '', stderr: '', hints: [] };
+            lastExit = code ?? (signal === 'SIGINT' ? 130 : 137);
+            onDone({ line: this.#state().running?.line ?? '', ...output, exit: lastExit });
+            output = { stdout: '', stderr: '', hints: [] };
           }
         },
       },
@@ -101,7 +101,7 @@ export class Terminal {
     );
   }
 
-  /** Lets virtual time pass, µs, until `isOver` says so. What only computes has no need of it, and is waited for. */
+  /** Advances virtual time by `duration` µs, or until `isOver`. Time stands still while the shell computes. */
   async pass(duration: number, isOver: () => boolean = () => false): Promise<void> {
     const until = this.now() + duration;
     while (this.now() < until && !isOver()) {
@@ -111,63 +111,63 @@ export class Terminal {
   }
 
   /**
-   * Enters a text, as far as it is whole, and waits for the end of all of it. What still runs for `patience` (virtual µs) is interrupted;
-   * jobs in the background get as long to say more.
+   * Enters the complete commands of a text and waits for them. A command still running after `timeout` (virtual µs) is interrupted;
+   * background jobs get the same time to finish.
    */
-  async enter(text: string, patience: number): Promise<void> {
+  async enter(text: string, timeout: number): Promise<void> {
     this.shell.submit(text);
     for (let { running } = this.#state(); running !== undefined; { running } = this.#state()) {
-      const mine = running.command;
-      const isOver = () => this.#state().running?.command !== mine;
-      const began = this.now();
-      await this.#passAwake(patience, isOver);
-      // Nobody types any more.
+      const current = running.command;
+      const isOver = () => this.#state().running?.command !== current;
+      const startedAt = this.now();
+      await this.#passAwake(timeout, isOver);
+      // No more input will come.
       if (!isOver() && this.#wantsMore()) {
         this.shell.endOfInput();
-        await this.pass(patience, () => isOver() || this.#wantsMore());
+        await this.pass(timeout, () => isOver() || this.#wantsMore());
         if (!isOver() && this.#wantsMore()) continue;
       }
-      // A call has its own deadline, and an answer that says so.
+      // A call is allowed to reach its own deadline, so that its error is printed.
       const { waiting } = this.#state().running ?? {};
       if (!isOver() && waiting?.for === 'call' && waiting.until !== undefined)
         await this.pass(waiting.until - this.now(), () => this.#state().running?.waiting !== waiting);
-      // What was answered ends now, unless it is a script that has more to do.
+      // A command that has its response exits now; a script may continue.
       await this.pass(1, isOver);
       if (isOver()) continue;
       const count = countCommands(this.#state().queue);
-      if (count > 0) this.#giveHint({ code: 'interrupted', seconds: Math.round((this.now() - began) / SECOND), count });
+      if (count > 0) this.#giveHint({ code: 'interrupted', seconds: Math.round((this.now() - startedAt) / SECOND), count });
       this.shell.interrupt();
-      await this.pass(patience, isOver);
-      // What has caught the first does not catch the second.
+      await this.pass(timeout, isOver);
+      // A script may trap the first interrupt, but not the second.
       if (!isOver()) this.shell.interrupt();
-      await this.pass(patience, isOver);
+      await this.pass(timeout, isOver);
     }
-    await this.pass(patience, () => !this.shell.hasJobs());
-    this.#tellRest();
+    await this.pass(timeout, () => !this.shell.hasJobs());
+    this.#flushJobOutput();
   }
 
-  /** The last command has `patience`. With lines behind it one may sleep as long as it likes, within reason: only what it is awake counts. */
-  async #passAwake(patience: number, isOver: () => boolean): Promise<void> {
-    const end = this.now() + LONGEST;
-    for (let left = patience; left > 0 && this.now() < end && !isOver() && !this.#wantsMore(); ) {
+  /** Advances by up to `timeout`. If more commands are queued, long sleeps do not count toward it, up to {@link MAX_SLEEP}. */
+  async #passAwake(timeout: number, isOver: () => boolean): Promise<void> {
+    const end = this.now() + MAX_SLEEP;
+    for (let left = timeout; left > 0 && this.now() < end && !isOver() && !this.#wantsMore(); ) {
       const { running, queue } = this.#state();
       const waiting = running?.waiting;
-      const began = this.now();
-      const isAsleep = queue.length > 0 && waiting?.for === 'sleep' && waiting.until - waiting.since > NAP;
-      const duration = isAsleep ? waiting.until - began + 1 : left;
+      const startedAt = this.now();
+      const isAsleep = queue.length > 0 && waiting?.for === 'sleep' && waiting.until - waiting.since > MIN_SLEEP;
+      const duration = isAsleep ? waiting.until - startedAt + 1 : left;
       await this.pass(duration, () => isOver() || this.#state().running?.waiting !== waiting);
-      if (!isAsleep) left -= this.now() - began;
+      if (!isAsleep) left -= this.now() - startedAt;
     }
   }
 
-  /** A command waits for somebody to type. */
+  /** Whether the running command waits for input. */
   #wantsMore(): boolean {
     return this.#state().running?.waiting?.for === 'input';
   }
 
-  /** What exists at the member that is asked, for Tab. @param prefix of the keys */
+  /** The names at the first member, for tab completion. @param prefix filters the keys */
   known(prefix: string): Known {
-    const { keys, leases, members, users, roles } = namesOf(this.#run.hosts.get(1), utf8Encode(prefix), MOST_KEYS);
+    const { keys, leases, members, users, roles } = namesOf(this.#run.hosts.get(1), utf8Encode(prefix), MAX_KEYS);
     return {
       keys: keys.map(utf8Decode),
       leases: [...leases],

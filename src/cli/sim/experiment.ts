@@ -1,4 +1,4 @@
-/** Carries a planned run out, watched by all checkers, and asks in the end for everything that was answered. */
+/** Executes a planned run under all invariant checkers, then reads back every acknowledged write. */
 import { createInlineRun, type KernelRules, type Pacing, SECOND, type SimTime } from '../../sim/index.ts';
 import { conclude, letPass, observe, type Report } from './observed.ts';
 import { type Plan, placesOf } from './plan.ts';
@@ -6,11 +6,11 @@ import { type Plan, placesOf } from './plan.ts';
 export interface ExperimentOptions {
   readonly rules?: KernelRules;
   readonly pacing?: Pacing;
-  /** Called now and then. */
+  /** Called once per virtual second. */
   readonly onProgress?: (now: SimTime) => void;
 }
 
-/** Longer than an election, and than any call that is still open when all is healed. */
+/** Time after healing: longer than an election, and than any call that is still open. */
 const QUIET = 8 * SECOND;
 
 /** Runs a plan to its end. Deterministic: the same plan gives the same report. */

@@ -1,7 +1,7 @@
 /**
- * The random life of a cluster that changes its members: additions, promotions, removals, transfers, snapshots after a few
- * entries, crashes, pauses, cuts and partitions, and clients at work all the while. What is done next depends on who belongs to
- * the cluster by then, so it is drawn as the run goes; its journal repeats it.
+ * A random run with membership churn (`sim --lives`): additions, promotions, removals, leadership transfers, frequent snapshots,
+ * crashes, pauses and partitions, under a client workload. Each action depends on the current membership, so it is drawn during the
+ * run; the journal reproduces it.
  */
 import { below, chance, createPrng, type Prng, pick } from '../../base/index.ts';
 import type { MemberInfo, UnaryRequest } from '../../engine/server/index.ts';
@@ -27,33 +27,33 @@ import { drawLinks, drawPartition, drawRequest, healAll, restoreAll } from './pl
 
 export interface LifeOptions {
   readonly seed: number;
-  /** Who found the cluster. */
+  /** Initial cluster size. */
   readonly members: number;
-  /** Of changes, faults and work, µs; it begins once there could be a leader, and in the end everything is healed. */
+  /** Duration of changes, faults and workload, µs. It starts after the first election, and everything is healed afterwards. */
   readonly duration: SimTime;
-  /** Left out: etcd's, but for the flaw that such lives would stumble over. */
+  /** Omitted: {@link PATCHED_RULES}. */
   readonly rules?: KernelRules;
   readonly pacing?: Pacing;
-  /** Called now and then. */
+  /** Called at least once per virtual second. */
   readonly onProgress?: (now: SimTime) => void;
 }
 
-/** What happened beside the counts of a report. */
+/** Membership counts, in addition to those of the report. */
 export interface LifeCounts {
-  /** Configurations that followed another. */
+  /** Configuration changes. */
   readonly changes: number;
   readonly transfers: number;
-  /** Joint configurations, by whoever entered one. */
+  /** Joint configurations that any member entered. */
   readonly joints: number;
   /** Members that were started to join. */
   readonly joins: number;
   /** Members that stopped because they had been removed. */
   readonly exits: number;
-  /** Of the log, by whoever had applied enough. */
+  /** Log compactions, summed over the members. */
   readonly compactions: number;
 }
 
-/** How many found the cluster of a seed where nobody says otherwise. */
+/** The default initial cluster size for a seed: 3, 5 or 7. */
 export function foundersOf(seed: number): number {
   return 3 + 2 * (seed % 3);
 }
@@ -64,7 +64,7 @@ export interface Life {
   readonly run: InlineRun;
 }
 
-/** etcd's rules let a removed leader that left one voter behind answer reads from an old store. */
+/** etcd's rules with one fix: in etcd, a removed leader that leaves a single voter behind can serve stale reads. */
 export const MENDED_RULES: KernelRules = {
   ...ETCD_RULES,
   raft: {
@@ -75,25 +75,25 @@ export const MENDED_RULES: KernelRules = {
 const BEGIN = 8 * SECOND;
 const CALL_TIMEOUT = 5 * SECOND;
 
-/** Lives a life. Deterministic: the same options give the same report. */
+/** Deterministic: the same options give the same report. */
 export function runLife({ seed, members, duration, rules = MENDED_RULES, pacing, onProgress }: LifeOptions): Life {
   const run = createInlineRun(scenarioOf(seed, members), { rules, ...(pacing === undefined ? {} : { pacing }) });
   const rows: Row[] = [];
-  const observed = observe(run, onProgress, (some) => rows.push(...some));
+  const checked = observe(run, onProgress, (some) => rows.push(...some));
   const prng = createPrng(seed, 'life');
   const calls = { next: 1 };
-  letPass(observed, BEGIN);
+  letPass(checked, BEGIN);
   while (run.kernel.now < BEGIN + duration) {
-    doSomething(run, calls, prng);
-    letPass(observed, run.kernel.now + 1 + below(prng, SECOND));
+    takeRandomAction(run, calls, prng);
+    letPass(checked, run.kernel.now + 1 + below(prng, SECOND));
   }
-  // Whoever was added while others were away joins after these are back.
+  // Two rounds: a member that was added while others were down can join only after they are back.
   for (const rest of [3 * SECOND, 14 * SECOND]) {
     for (const { action } of restoreAll(MAX_MEMBERS, run.kernel.now)) actInline(run, action);
-    letPass(observed, run.kernel.now + rest);
+    letPass(checked, run.kernel.now + rest);
   }
-  const report = conclude(observed, calls.next, votersAt(run));
-  return { report, counts: countsOf(observed, rows), run };
+  const report = conclude(checked, calls.next, voterOrdinals(run));
+  return { report, counts: countsOf(checked, rows), run };
 }
 
 function scenarioOf(seed: number, members: number): Scenario {
@@ -109,26 +109,26 @@ function scenarioOf(seed: number, members: number): Scenario {
 }
 
 /**
- * Places of the voters, all of which answer linearizable reads; none where the cluster is beyond help: a voter was added that
- * nobody can start, for its place is another member's, and with it the quorum is gone.
+ * The ordinals of the voters, all of which must serve linearizable reads. Empty if the quorum is lost for good, because an added
+ * voter cannot start while another member occupies its slot.
  */
-function votersAt({ kernel, hosts }: InlineRun): number[] {
+function voterOrdinals({ kernel, hosts }: InlineRun): number[] {
   const voters = kernel.roster.members.filter(({ isLearner }) => !isLearner);
-  const places = [...hosts]
+  const ordinals = [...hosts]
     .filter(([, { member }]) => voters.some(({ id }) => id === member.config.id))
     .map(([ordinal]) => ordinal);
-  return 2 * places.length > voters.length ? places.sort((a, b) => a - b) : [];
+  return 2 * ordinals.length > voters.length ? ordinals.sort((a, b) => a - b) : [];
 }
 
-function doSomething(run: InlineRun, calls: { next: number }, prng: Prng): void {
+function takeRandomAction(run: InlineRun, calls: { next: number }, prng: Prng): void {
   const { kernel, hosts } = run;
-  const places = kernel.members.map(({ ordinal }) => ordinal);
+  const ordinals = kernel.members.map(({ ordinal }) => ordinal);
   const roster = kernel.roster.members;
-  const somebody = (): MemberInfo => pick(prng, roster);
+  const randomMember = (): MemberInfo => pick(prng, roster);
   const act = (action: Action) => actInline(run, action);
-  const ask = (request: UnaryRequest) => {
+  const sendRequest = (request: UnaryRequest) => {
     const leader = leaderInline(run);
-    const endpoint = chance(prng, 2, 3) && leader > 0 ? leader : pick(prng, places);
+    const endpoint = chance(prng, 2, 3) && leader > 0 ? leader : pick(prng, ordinals);
     const client = 1 + below(prng, 4);
     act({
       type: 'call',
@@ -145,42 +145,42 @@ function doSomething(run: InlineRun, calls: { next: number }, prng: Prng): void 
   switch (below(prng, 16)) {
     case 0:
     case 1:
-      ask({ type: 'memberAdd', peerUrls, isLearner: chance(prng, 1, 2) });
+      sendRequest({ type: 'memberAdd', peerUrls, isLearner: chance(prng, 1, 2) });
       return;
     case 2:
     case 3:
-      if (roster.length > 2) ask({ type: 'memberRemove', id: somebody().id });
+      if (roster.length > 2) sendRequest({ type: 'memberRemove', id: randomMember().id });
       return;
     case 4:
-      ask({ type: 'memberPromote', id: (roster.find(({ isLearner }) => isLearner) ?? somebody()).id });
+      sendRequest({ type: 'memberPromote', id: (roster.find(({ isLearner }) => isLearner) ?? randomMember()).id });
       return;
     case 5:
-      ask({ type: 'moveLeader', targetId: somebody().id });
+      sendRequest({ type: 'moveLeader', targetId: randomMember().id });
       return;
     case 6:
     case 7:
       for (let member = 1; member <= MAX_MEMBERS; member++) if (!hosts.has(member)) act({ type: 'restart', member });
       return;
     case 8:
-      act({ type: 'crash', member: pick(prng, places) });
+      act({ type: 'crash', member: pick(prng, ordinals) });
       return;
     case 9:
-      act({ type: 'cut', cause: 'hand', links: drawLinks(prng, places.length) });
+      act({ type: 'cut', cause: 'hand', links: drawLinks(prng, ordinals.length) });
       return;
     case 10:
-      act({ type: 'cut', cause: 'wall:1', links: drawPartition(prng, places.length) });
+      act({ type: 'cut', cause: 'wall:1', links: drawPartition(prng, ordinals.length) });
       return;
     case 11:
       act(healAll(MAX_MEMBERS));
       return;
     case 12:
-      ask({ type: 'memberReplace', id: somebody().id, peerUrls });
+      sendRequest({ type: 'memberReplace', id: randomMember().id, peerUrls });
       return;
     case 13:
-      act({ type: chance(prng, 1, 2) ? 'pause' : 'resume', member: pick(prng, places) });
+      act({ type: chance(prng, 1, 2) ? 'pause' : 'resume', member: pick(prng, ordinals) });
       return;
     default:
-      for (let i = 0; i < 12; i++) ask(drawRequest(prng, calls.next));
+      for (let i = 0; i < 12; i++) sendRequest(drawRequest(prng, calls.next));
   }
 }
 

@@ -1,4 +1,4 @@
-/** A run under the eyes of all checkers, and what it came to once it was left alone. */
+/** Advances a run while checking every trace row, and at its end runs the final checks and builds the report. */
 import type { Member } from '../../engine/server/index.ts';
 import {
   actInline,
@@ -27,7 +27,7 @@ import {
 } from '../../sim/index.ts';
 import { readOf } from './plan.ts';
 
-/** What happened: a run in which nothing happened proves nothing. */
+/** Activity counts, which show that the run exercised something. */
 export interface Counts {
   readonly rows: number;
   readonly calls: number;
@@ -42,14 +42,14 @@ export interface Counts {
   /** Snapshots that a follower took from a leader. */
   readonly snapshots: number;
   readonly lost: number;
-  /** Keys whose reads and writes were too many for the search of an order. */
+  /** Keys with too many operations for the linearizability search. */
   readonly undecidedKeys: number;
 }
 
 export interface Report {
   readonly seed: number;
   readonly members: number;
-  /** All of it, virtual µs. */
+  /** Total virtual duration, µs. */
   readonly ran: SimTime;
   readonly traceHash: string;
   readonly digests: readonly string[];
@@ -65,22 +65,22 @@ export interface Observed {
   readonly history: ClientHistory;
   readonly violations: Violation[];
   readonly thrown: string[];
-  /** Called now and then. */
+  /** Called at least once per virtual second. */
   readonly onProgress: ((now: SimTime) => void) | undefined;
-  /** Given each row. */
+  /** Receives all trace rows. */
   readonly onRows: ((rows: readonly Row[]) => void) | undefined;
 }
 
 const STRIDE = 1 * SECOND;
 
-/** Before the first instant of a run. */
+/** Attaches the checkers. Call it before the run advances. */
 export function observe(run: InlineRun, onProgress?: Observed['onProgress'], onRows?: Observed['onRows']): Observed {
   const { members, logs } = run.kernel.scenario;
   const safety = createSafetyChecker(members, logs);
   return { run, safety, history: createClientHistory(logs), violations: [], thrown: [], onProgress, onRows };
 }
 
-/** Lets everything before `until` happen, and checks each row of it. */
+/** Advances the run to `until`, checking each trace row. */
 export function letPass({ run, safety, history, violations, thrown, onProgress, onRows }: Observed, until: SimTime): void {
   while (run.kernel.now < until) {
     const released = advanceInline(run, Math.min(until, run.kernel.now + STRIDE));
@@ -96,21 +96,20 @@ export function letPass({ run, safety, history, violations, thrown, onProgress, 
 }
 
 /**
- * The end of a run that was healed and has come to rest: everything that was answered is read back, and whoever ought to be the
- * same is.
+ * The final checks of a healed, idle run: every acknowledged write is read back, and the members must agree.
  *
- * @param nextCall the first call number that is free
- * @param places of the members that are asked and that must agree; none where a cluster is beyond help
+ * @param nextCall the first unused call number
+ * @param ordinals the members that are read and must agree; empty if the quorum is lost for good
  */
-export function conclude(observed: Observed, nextCall: number, places: readonly number[]): Report {
-  const { run, safety, history, violations, thrown } = observed;
+export function conclude(checked: Observed, nextCall: number, ordinals: readonly number[]): Report {
+  const { run, safety, history, violations, thrown } = checked;
   const { kernel } = run;
   violations.push(...checkLogs(membersOf(run), kernel.now), ...checkStores(membersOf(run), kernel.now));
-  const expected = askForEverything(run, places, [...history.calls.values()], nextCall);
-  letPass(observed, kernel.now + 6 * SECOND);
-  if (places.length > 0) {
-    const ought = new Map([...membersOf(run)].filter(([ordinal]) => places.includes(ordinal)));
-    violations.push(...checkAgreement(ought, places.length, kernel.now));
+  const expected = sendReadBacks(run, ordinals, [...history.calls.values()], nextCall);
+  letPass(checked, kernel.now + 6 * SECOND);
+  if (ordinals.length > 0) {
+    const compared = new Map([...membersOf(run)].filter(([ordinal]) => ordinals.includes(ordinal)));
+    violations.push(...checkAgreement(compared, ordinals.length, kernel.now));
   }
   for (const [number, { write, member }] of expected) {
     const violation = compareReadBack(history.calls.get(number), write, member);
@@ -155,10 +154,12 @@ interface Expected {
   readonly member: number;
 }
 
-/** Asks each of these members, linearizably, for each write that was answered, at its revision. @returns what each call must answer */
-function askForEverything(
+/**
+ * Sends each member a linearizable read of each acknowledged write, at its revision. @returns the expected result by call number
+ */
+function sendReadBacks(
   run: InlineRun,
-  places: readonly number[],
+  ordinals: readonly number[],
   calls: readonly ClientCall[],
   firstCall: number,
 ): Map<number, Expected> {
@@ -168,7 +169,7 @@ function askForEverything(
     const { request, outcome } = write;
     if (outcome?.type !== 'ok' || (request.type !== 'put' && request.type !== 'deleteRange')) continue;
     const { revision } = outcome.response.header;
-    for (const ordinal of places) {
+    for (const ordinal of ordinals) {
       const call = number++;
       expected.set(call, { write, member: ordinal });
       actInline(run, {
@@ -198,8 +199,8 @@ function compareReadBack(read: ClientCall | undefined, write: ClientCall, member
   const found = read.outcome.response.kvs[0];
   if (request.type === 'deleteRange') return found === undefined ? undefined : makeViolation('readBack', time, fields);
   const revision = outcome?.type === 'ok' ? outcome.response.header.revision : 0;
-  const isThere = request.type === 'put' && found?.value === request.value && found.modRevision === revision;
-  return isThere ? undefined : makeViolation('readBack', time, fields);
+  const matches = request.type === 'put' && found?.value === request.value && found.modRevision === revision;
+  return matches ? undefined : makeViolation('readBack', time, fields);
 }
 
 function membersOf(run: InlineRun): Map<number, Member> {

@@ -1,4 +1,4 @@
-/** What somebody wants to have run, from words. */
+/** Parses and validates the arguments of `etcdscope sim`. */
 import { SECOND, type SimTime } from '../../sim/index.ts';
 import { integerOption, type KnownOptions, type ParsedWords, quotaOption, toInteger, UsageError } from '../words/options.ts';
 import { FAULT_KINDS, type FaultKind, type PlanOptions } from './plan.ts';
@@ -9,7 +9,7 @@ export type Order = {
   readonly isJson: boolean;
 } & (
   | { readonly type: 'plans'; readonly common: Omit<PlanOptions, 'seed'> }
-  /** `members` undefined: by the seed. */
+  /** `members` undefined: chosen by the seed. */
   | { readonly type: 'lives'; readonly members: number | undefined; readonly duration: SimTime }
 );
 
@@ -21,38 +21,38 @@ const MAX_SEED = 2 ** 32 - 1;
 const MAX_DURATION = 3_600 * SECOND;
 
 /** Throws {@link UsageError}. */
-export function readOrder(words: ParsedWords): Order {
-  const [extra] = words.operands;
+export function readOrder(args: ParsedWords): Order {
+  const [extra] = args.operands;
   if (extra !== undefined) throw new UsageError(`unexpected word ${extra}`);
-  const shared = { seeds: seedsOf(words), isJson: words.flags.has('json') };
-  if (words.flags.has('lives')) {
-    const drawn = ['faults', 'clients', 'rate', 'storage', 'quota'].find((option) => words.values.has(option));
+  const shared = { seeds: seedsOf(args), isJson: args.flags.has('json') };
+  if (args.flags.has('lives')) {
+    const drawn = ['faults', 'clients', 'rate', 'storage', 'quota'].find((option) => args.values.has(option));
     if (drawn !== undefined) throw new UsageError(`a life draws what --${drawn} would say`);
-    const members = words.values.has('members') ? integerOption(words, 'members', 5, 1, 9) : undefined;
-    return { ...shared, type: 'lives', members, duration: durationOf(words.values.get('duration') ?? '30s') };
+    const members = args.values.has('members') ? integerOption(args, 'members', 5, 1, 9) : undefined;
+    return { ...shared, type: 'lives', members, duration: durationOf(args.values.get('duration') ?? '30s') };
   }
   return {
     ...shared,
     type: 'plans',
     common: {
-      members: integerOption(words, 'members', 5, 1, 9),
-      duration: durationOf(words.values.get('duration') ?? '20s'),
-      storage: storageOf(words.values.get('storage') ?? 'sync'),
-      faults: faultsOf(words.values.get('faults') ?? 'crash,cut,partition'),
-      clients: integerOption(words, 'clients', 4, 1, 50),
-      rate: integerOption(words, 'rate', 10, 0, 1_000),
-      quotaBytes: quotaOption(words),
+      members: integerOption(args, 'members', 5, 1, 9),
+      duration: durationOf(args.values.get('duration') ?? '20s'),
+      storage: storageOf(args.values.get('storage') ?? 'sync'),
+      faults: faultsOf(args.values.get('faults') ?? 'crash,cut,partition'),
+      clients: integerOption(args, 'clients', 4, 1, 50),
+      rate: integerOption(args, 'rate', 10, 0, 1_000),
+      quotaBytes: quotaOption(args),
     },
   };
 }
 
-function seedsOf(words: ParsedWords): { readonly first: number; readonly last: number } {
-  const range = words.values.get('seeds');
+function seedsOf(args: ParsedWords): { readonly first: number; readonly last: number } {
+  const range = args.values.get('seeds');
   if (range === undefined) {
-    const seed = integerOption(words, 'seed', 1, 0, MAX_SEED);
+    const seed = integerOption(args, 'seed', 1, 0, MAX_SEED);
     return { first: seed, last: seed };
   }
-  if (words.values.has('seed')) throw new UsageError('either --seed or --seeds');
+  if (args.values.has('seed')) throw new UsageError('either --seed or --seeds');
   const match = /^(\d+)\.\.(\d+)$/.exec(range);
   if (match === null) throw new UsageError(`--seeds is like 1..200, not "${range}"`);
   const first = toInteger(match[1] ?? '', '--seeds', 0, MAX_SEED);

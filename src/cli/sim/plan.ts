@@ -1,4 +1,4 @@
-/** A random run, drawn from its seed before it begins: scenario and journal say everything that will be done in it. */
+/** Generates a random run in advance from its seed: a scenario, and a journal with all faults and calls. */
 import { below, between, chance, createPrng, type Prng, pick, ZERO_ID } from '../../base/index.ts';
 import { PLAIN_RANGE } from '../../engine/kv/index.ts';
 import type { UnaryRequest } from '../../engine/server/index.ts';
@@ -19,15 +19,15 @@ export type FaultKind = (typeof FAULT_KINDS)[number];
 export interface PlanOptions {
   readonly seed: number;
   readonly members: number;
-  /** Of work and faults, µs; the run then goes on until everybody has come to rest. */
+  /** Duration of the workload and faults, µs; the run then continues until the cluster is idle. */
   readonly duration: SimTime;
   readonly faults: ReadonlySet<FaultKind>;
   readonly clients: number;
-  /** Calls a second, all clients together. */
+  /** Total calls per second. */
   readonly rate: number;
-  /** How members' disks are written; left out: as etcd's. */
+  /** Disk write mode; omitted: sync, as in etcd. */
   readonly storage?: Scenario['storageWrites'];
-  /** Of each member's store; left out: etcd's default. */
+  /** Storage quota per member; omitted: etcd's default. */
   readonly quotaBytes?: number | undefined;
 }
 
@@ -36,18 +36,18 @@ export interface Plan {
   readonly journal: readonly JournalEntry[];
   /** When everything has been healed. */
   readonly healedAt: SimTime;
-  /** The first call number that is free. */
+  /** The first unused call number. */
   readonly nextCall: number;
 }
 
-/** Faults begin, and clients come, once there could be a leader. */
+/** Faults and calls start once a leader could have been elected. */
 const BEGIN = 2 * SECOND;
 const KEYS = 6;
 /** Mean time between two faults. */
 const FAULT_GAP = 1_000 * MILLISECOND;
 const CALL_TIMEOUT = 5 * SECOND;
 
-/** Draws a run. Every consumer has a stream of its own, so that one more client leaves the faults as they were. */
+/** Faults and each client have their own random stream, so that adding a client does not change the faults. */
 export function planRun(options: PlanOptions): Plan {
   const { seed, members, duration } = options;
   const end = BEGIN + duration;
@@ -57,19 +57,19 @@ export function planRun(options: PlanOptions): Plan {
     ...(options.quotaBytes === undefined ? {} : { quotaBytes: options.quotaBytes }),
     ...(options.faults.has('uneven') ? { uneven: drawUneven(seed, members) } : {}),
   };
-  const acts: { readonly at: SimTime; readonly action: Action }[] = [
+  const actions: { readonly at: SimTime; readonly action: Action }[] = [
     ...drawFaults(options, end),
     ...drawCalls(options, end),
     ...restoreAll(members, end),
   ];
-  // A stable sort: what is done at one instant stays in the order above.
-  acts.sort((a, b) => a.at - b.at);
-  const journal = acts.map(({ at, action }, order) => ({ at, order, action }));
+  // A stable sort: simultaneous actions keep the order above.
+  actions.sort((a, b) => a.at - b.at);
+  const journal = actions.map(({ at, action }, order) => ({ at, order, action }));
   const nextCall = 1 + journal.reduce((last, { action }) => (action.type === 'call' ? Math.max(last, action.call) : last), 0);
   return { scenario, journal, healedAt: end, nextCall };
 }
 
-/** Each link its own latency: from the next room to another continent. */
+/** A random latency for each link, from 3 to about 120 ms. */
 function drawUneven(seed: number, members: number): Record<string, SimTime> {
   const prng = createPrng(seed, 'uneven');
   const uneven: Record<string, SimTime> = {};
@@ -84,31 +84,31 @@ function drawUneven(seed: number, members: number): Record<string, SimTime> {
 function drawFaults({ seed, members, faults }: PlanOptions, end: SimTime): { at: SimTime; action: Action }[] {
   const prng = createPrng(seed, 'faults');
   const kinds = FAULT_KINDS.filter((kind) => kind !== 'uneven' && faults.has(kind));
-  const acts: { at: SimTime; action: Action }[] = [];
-  if (kinds.length === 0) return acts;
+  const actions: { at: SimTime; action: Action }[] = [];
+  if (kinds.length === 0) return actions;
   let walls = 0;
   for (let at = BEGIN + below(prng, FAULT_GAP); at < end; at += 1 + below(prng, 2 * FAULT_GAP)) {
     const until = Math.min(end, at + between(prng, 50 * MILLISECOND, 3_500 * MILLISECOND));
     const kind = pick(prng, kinds);
     if (kind === 'crash') {
-      for (const member of drawSome(prng, members)) {
-        acts.push({ at, action: { type: 'crash', member } }, { at: until, action: { type: 'restart', member } });
+      for (const member of drawMembers(prng, members)) {
+        actions.push({ at, action: { type: 'crash', member } }, { at: until, action: { type: 'restart', member } });
       }
     } else if (kind === 'pause') {
-      for (const member of drawSome(prng, members)) {
-        acts.push({ at, action: { type: 'pause', member } }, { at: until, action: { type: 'resume', member } });
+      for (const member of drawMembers(prng, members)) {
+        actions.push({ at, action: { type: 'pause', member } }, { at: until, action: { type: 'resume', member } });
       }
     } else {
       const links = kind === 'cut' ? drawLinks(prng, members) : drawPartition(prng, members);
       const cause: CutCause = `wall:${++walls}`;
-      acts.push({ at, action: { type: 'cut', cause, links } }, { at: until, action: { type: 'heal', cause, links } });
+      actions.push({ at, action: { type: 'cut', cause, links } }, { at: until, action: { type: 'heal', cause, links } });
     }
   }
-  return acts;
+  return actions;
 }
 
-/** Mostly one member, sometimes as many as it takes to lose the quorum, rarely all. */
-function drawSome(prng: Prng, members: number): number[] {
+/** Usually one member; otherwise any number up to all. */
+function drawMembers(prng: Prng, members: number): number[] {
   const count = chance(prng, 3, 4) ? 1 : 1 + below(prng, members);
   return shuffled(prng, placesOf(members)).slice(0, count);
 }
@@ -124,7 +124,7 @@ export function drawLinks(prng: Prng, members: number): (readonly [number, numbe
   return [...links.values()];
 }
 
-/** Two islands. */
+/** The links between two random groups. */
 export function drawPartition(prng: Prng, members: number): (readonly [number, number])[] {
   const order = shuffled(prng, placesOf(members));
   const size = members < 2 ? 0 : between(prng, 1, members - 1);
@@ -134,13 +134,13 @@ export function drawPartition(prng: Prng, members: number): (readonly [number, n
   );
 }
 
-/** Every link carries again. */
+/** The action that heals every link. */
 export function healAll(members: number): Action {
   const links = placesOf(members).flatMap((from) => placesOf(members).flatMap((to) => (from === to ? [] : [[from, to] as const])));
   return { type: 'heal', cause: 'all', links };
 }
 
-/** Everything heals: links, pauses, members that are down. */
+/** Actions that heal all links, and resume and restart all members. */
 export function restoreAll(members: number, at: SimTime): { at: SimTime; action: Action }[] {
   return [
     { at, action: healAll(members) },
@@ -152,15 +152,15 @@ export function restoreAll(members: number, at: SimTime): { at: SimTime; action:
 }
 
 function drawCalls({ seed, members, clients, rate }: PlanOptions, end: SimTime): { at: SimTime; action: Action }[] {
-  const acts: { at: SimTime; action: Action }[] = [];
-  if (rate === 0) return acts;
+  const actions: { at: SimTime; action: Action }[] = [];
+  if (rate === 0) return actions;
   const gap = Math.max(1, Math.round((SECOND * clients) / rate));
   let call = 0;
   for (let client = 1; client <= clients; client++) {
     const prng = createPrng(seed, `work ${client}`);
     for (let at = BEGIN + below(prng, 2 * gap); at < end; at += 1 + below(prng, 2 * gap)) {
       call++;
-      acts.push({
+      actions.push({
         at,
         action: {
           type: 'call',
@@ -175,10 +175,10 @@ function drawCalls({ seed, members, clients, rate }: PlanOptions, end: SimTime):
       });
     }
   }
-  return acts;
+  return actions;
 }
 
-/** Every value is written once, so that what a read returns tells whose write it saw. */
+/** Every value is unique, so that a read identifies the write it saw. */
 export function drawRequest(prng: Prng, call: number): UnaryRequest {
   const key = `k${below(prng, KEYS)}`;
   const dice = below(prng, 20);

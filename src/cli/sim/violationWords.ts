@@ -1,4 +1,4 @@
-/** A broken promise in words, for a terminal. */
+/** Formats an invariant violation as one line of `etcdscope sim` output. */
 import { type CheckedRule, SECOND, type Violation } from '../../sim/index.ts';
 
 export function describeViolation(violation: Violation): string {
@@ -10,10 +10,10 @@ export function describeViolation(violation: Violation): string {
     key === '' ? '' : `key ${key}`,
     call > 0 ? `call ${call}` : '',
   ].filter((part) => part !== '');
-  return `${RULE_WORDS[rule]} (${rule}) at ${(time / SECOND).toFixed(6)} s: ${parts.join(', ')}`;
+  return `${RULE_DESCRIPTIONS[rule]} (${rule}) at ${(time / SECOND).toFixed(6)} s: ${parts.join(', ')}`;
 }
 
-const RULE_WORDS: Readonly<Record<CheckedRule, string>> = {
+const RULE_DESCRIPTIONS: Readonly<Record<CheckedRule, string>> = {
   electionSafety: 'two leaders in one term',
   oneVote: 'two votes in one term',
   leaderAppendOnly: 'a leader cut its own log',

@@ -1,17 +1,17 @@
-/** What every command of the command line shares: words, help, and how a mistake is told (exit code 2). */
+/** Argument parsing, `--help`, input files and usage errors (exit code 2), shared by all commands. */
 import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { type Bytes, readText } from '../../base/index.ts';
 import { callOf } from './program.ts';
 
-/** A mistake of whoever typed: it is told in one line that names it, and is no failure of ours. */
+/** An error in the user's input, not a bug. It is reported in one line, without a stack trace. */
 export class UsageError extends Error {}
 
-/** Typed words, sorted out. */
+/** A parsed command line. */
 export interface ParsedWords {
   /** Flags that were given, without dashes. */
   readonly flags: ReadonlySet<string>;
-  /** Options with their values; of several the last counts. */
+  /** Options with their values; the last occurrence wins. */
   readonly values: ReadonlyMap<string, string>;
   readonly operands: readonly string[];
 }
@@ -30,11 +30,11 @@ export interface KnownOptions {
 const TRUE = /^(1|t|T|true|True|TRUE)$/;
 const FALSE = /^(0|f|F|false|False|FALSE)$/;
 
-/** Sorts words out: `--name value`, `--name=value`, `--flag`, operands; everything behind `--` is an operand. Throws {@link UsageError}. */
+/** Parses `--name value`, `--name=value`, `--flag` and operands; everything after `--` is an operand. Throws {@link UsageError}. */
 export function parseWords(argv: readonly string[], known: KnownOptions): ParsedWords {
   const { booleans = [], singleDash = [] } = known;
-  const typedName = (word: string) => word.replace(/=.*/s, '');
-  const args = argv.map((word) => (word.startsWith('-') && singleDash.includes(typedName(word).slice(1)) ? `-${word}` : word));
+  const typedName = (arg: string) => arg.replace(/=.*/s, '');
+  const args = argv.map((arg) => (arg.startsWith('-') && singleDash.includes(typedName(arg).slice(1)) ? `-${arg}` : arg));
   const options = Object.fromEntries(known.values.map((name) => [name, { type: 'string' } as const]));
   // Strict mode has messages of its own, and refuses values that begin with a dash (`--quota -1`).
   const { tokens } = parseArgs({ args, options, strict: false, tokens: true });
@@ -69,18 +69,18 @@ export function toBoolean(text: string, what: string): boolean {
 }
 
 /** An option that is an integer in [min, max]. Throws {@link UsageError}. */
-export function integerOption(words: ParsedWords, name: string, fallback: number, min: number, max: number): number {
-  const text = words.values.get(name);
+export function integerOption(args: ParsedWords, name: string, fallback: number, min: number, max: number): number {
+  const text = args.values.get(name);
   if (text === undefined) return fallback;
   return toInteger(text, `--${name}`, min, max);
 }
 
-/** `--quota BYTES`, as etcd's `--quota-backend-bytes`; undefined = it was not given. Throws {@link UsageError}. */
-export function quotaOption(words: ParsedWords): number | undefined {
-  return words.values.has('quota') ? integerOption(words, 'quota', 0, -1, Number.MAX_SAFE_INTEGER) : undefined;
+/** `--quota BYTES`, like etcd's `--quota-backend-bytes`; undefined if it was not given. Throws {@link UsageError}. */
+export function quotaOption(args: ParsedWords): number | undefined {
+  return args.values.has('quota') ? integerOption(args, 'quota', 0, -1, Number.MAX_SAFE_INTEGER) : undefined;
 }
 
-/** The integer that a text says. Throws {@link UsageError}, which names `what`. */
+/** Parses an integer in [min, max]. Throws {@link UsageError}, which names `what`. */
 export function toInteger(text: string, what: string, min: number, max: number): number {
   const value = Number(text);
   if (!/^-?\d+$/.test(text) || value < min || value > max) {
@@ -89,20 +89,20 @@ export function toInteger(text: string, what: string, min: number, max: number):
   return value;
 }
 
-/** A file's text, as whatever editor saved it. Throws {@link UsageError}, which names the file and what is wrong with it. */
+/** Reads a text file in UTF-8 or UTF-16, with any line ends. Throws {@link UsageError}, which names the file and the problem. */
 export function readTextFile(path: string): string {
   let file: Bytes;
   try {
     file = readFileSync(path, 'latin1');
   } catch (error) {
-    const { code } = error as NodeJS.ErrnoException; // readFileSync throws nothing else for a path that is a text
+    const { code } = error as NodeJS.ErrnoException; // readFileSync throws nothing else for a string path
     const why = code === 'ENOENT' ? 'no such file' : code === 'EISDIR' ? 'is a folder' : (error as Error).message;
     throw new UsageError(`${path}: ${why}`);
   }
   return textOf(file, path);
 }
 
-/** The text of bytes that came from outside. Throws {@link UsageError}, which calls them `name`. */
+/** Decodes user-supplied bytes as text. Throws {@link UsageError}, which calls the input `name`. */
 export function textOf(file: Bytes, name: string): string {
   const text = readText(file);
   if (text.ok) return text.value;
@@ -111,16 +111,16 @@ export function textOf(file: Bytes, name: string): string {
   throw new UsageError(`${name}:${line}: ${what}: save it as text in UTF-8`);
 }
 
-/** A file's JSON. Throws {@link UsageError}, which names the file, the line and the column. */
+/** Reads a JSON file. Throws {@link UsageError}, which names the file, the line and the column. */
 export function readJson(path: string): unknown {
   const text = readTextFile(path);
   const parsed = parseJson(text);
   if (parsed.ok) return parsed.value;
-  // Not every complaint of JSON.parse says where: it is behind the longest part that could still have become JSON.
+  // Not every JSON.parse error has a position, so bisect for the longest prefix that could still become valid JSON.
   let good = 0;
   for (let bad = text.length + 1; bad - good > 1; ) {
     const middle = Math.floor((good + bad) / 2);
-    if (couldGoOn(text.slice(0, middle))) good = middle;
+    if (isJsonPrefix(text.slice(0, middle))) good = middle;
     else bad = middle;
   }
   const lines = text.slice(0, good).split('\n');
@@ -138,8 +138,8 @@ function parseJson(
   }
 }
 
-/** Whether a text is JSON, or only ends too early. */
-function couldGoOn(text: string): boolean {
+/** Whether a text is valid JSON or a prefix of it. */
+function isJsonPrefix(text: string): boolean {
   const parsed = parseJson(text);
   if (parsed.ok || parsed.message === 'Unexpected end of JSON input') return true;
   const position = /at position (\d+)/.exec(parsed.message)?.[1];
@@ -147,15 +147,15 @@ function couldGoOn(text: string): boolean {
 }
 
 /**
- * Runs a command: `--help` prints its help, a {@link UsageError} is told in one line with exit code 2. Anything else that is
- * thrown is a bug and passes.
+ * Runs a command: `--help` prints its help, a {@link UsageError} is reported in one line with exit code 2. Any other
+ * exception is a bug and propagates.
  *
  * @returns the exit code
  */
 export function runCommand(
   command: { readonly name: string; readonly help: string; readonly known: KnownOptions },
   argv: readonly string[],
-  body: (words: ParsedWords) => number,
+  body: (args: ParsedWords) => number,
 ): number {
   if (argv.includes('--help') || argv.includes('-h')) {
     process.stdout.write(command.help);
@@ -168,7 +168,7 @@ export function runCommand(
   }
 }
 
-/** Tells a {@link UsageError} of a command; anything else is thrown on. @returns the exit code */
+/** Prints a {@link UsageError} and rethrows anything else. @returns the exit code */
 export function tellMistake(name: string, error: unknown): number {
   if (!(error instanceof UsageError)) throw error;
   process.stderr.write(`${name}: ${error.message}\nTry: ${callOf(name, true)} --help\n`);

@@ -1,20 +1,22 @@
-/** As what a command is called: whoever reads its help can type what stands there. */
+/** Detects whether the CLI runs from a checkout or an installed package, for the command names in help texts and for its files. */
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-/** The sources run in a checkout; what is installed was built. */
+/** A checkout runs the TypeScript sources; an installed package runs the bundle. */
 export const isInstalled = !import.meta.url.endsWith('.ts');
 
 export const PROGRAM = 'etcdscope';
 
-/** The words before a command's own: `npm run -s sim --`, or `etcdscope sim`. @param isForHelp npm may say its own word as well */
+/**
+ * How the user invokes a command: `npm run -s sim --` or `etcdscope sim`. @param isForHelp omits `-s`, as npm's banner does no harm
+ */
 export function callOf(command: string, isForHelp = false): string {
   if (command === PROGRAM) return isInstalled ? PROGRAM : 'npm start --';
   return isInstalled ? `${PROGRAM} ${command}` : `npm run ${isForHelp ? '' : '-s '}${command} --`;
 }
 
-/** Of the checkout, or of the installed package, with a slash at its end. */
+/** The root of the checkout or installed package, with a trailing slash. */
 export function homeFolder(): string {
   let folder = dirname(fileURLToPath(import.meta.url));
   while (!existsSync(join(folder, 'package.json')) && dirname(folder) !== folder) folder = dirname(folder);

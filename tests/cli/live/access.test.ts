@@ -1,4 +1,4 @@
-// How a real cluster is named: a mistake is told before anybody is asked.
+// Invalid endpoints and TLS files are reported before any connection is made.
 // @module-tag long
 import { generateKeyPairSync } from 'node:crypto';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -9,12 +9,12 @@ import { expect, test } from 'vitest';
 import { ACCESS_OPTIONS, bareAddress, readAccess } from '../../../src/cli/live/access.ts';
 import { parseWords } from '../../../src/cli/words/options.ts';
 
-test('an endpoint has a port that there is', () => {
+test('an endpoint needs a valid port', () => {
   expect(bareAddress('https://127.0.0.1:65535/')).toBe('127.0.0.1:65535');
   for (const port of ['99999', '65536', '0']) expect(() => bareAddress(`127.0.0.1:${port}`)).toThrow(`there is no port ${port}`);
 });
 
-test('files for TLS hold what they should, and a key belongs to its certificate', async () => {
+test('TLS files must have the right content, and the key must match the certificate', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'etcdscope-access-'));
   try {
     const file = (name: string, content: string) => {

@@ -1,6 +1,6 @@
-// A page that stops reading: what a member streams to it waits at the member, another page is answered meanwhile, and once it reads again
-// nothing is missing. What no tab could hold is refused as soon as its size is known. The member is a server of this test, which streams a
-// snapshot as etcd does: in parts, as fast as they are taken.
+// Backpressure: when a page stops reading, its stream waits at the member, other pages are still served, and no data is lost. A
+// response too large for a tab is refused as soon as its size is known. The member is a mock that streams snapshot chunks as etcd
+// does.
 // @module-tag long
 import { createServer, type ServerHttp2Stream } from 'node:http2';
 import type { AddressInfo } from 'node:net';
@@ -17,22 +17,22 @@ const MIB = 1024 * 1024;
 const PART = 'x'.repeat(MIB / 8);
 const PARTS = 8 * 64;
 
-/** Of the snapshots that it sends. */
+/** The size of the snapshots that it sends. */
 let size = PARTS * PART.length;
-/** Parts that were taken from it. */
+/** Chunks that have been read from it. */
 let sent = 0;
 
 const member = createServer();
 member.on('stream', (stream, headers) => {
   const path = String(headers[':path']);
   if (path.endsWith('/Snapshot')) answer(stream, snapshot());
-  // Of a long answer the size comes first.
+  // A long response starts with its size.
   else if (path.endsWith('/Range')) answer(stream, [Buffer.from([0, 8, 0, 0, 0])]);
   else answer(stream, [frame(message({ 1: '' }))]);
 });
 
 function answer(stream: ServerHttp2Stream, parts: Iterable<Buffer>): void {
-  stream.on('error', () => undefined); // whoever asked has gone
+  stream.on('error', () => undefined); // the client has disconnected
   stream.respond({ ':status': 200, 'content-type': 'application/grpc' }, { waitForTrailers: true });
   stream.on('wantTrailers', () => stream.sendTrailers({ 'grpc-status': '0' }));
   Readable.from(parts).pipe(stream);
@@ -65,7 +65,7 @@ afterAll(async () => {
   await server.close();
 });
 
-/** A page's way to the cluster, and its socket. */
+/** A page's channel to the cluster, and its socket. */
 async function openPage(): Promise<{ readonly socket: WebSocket; readonly target: ConsoleTarget }> {
   const { origin } = new URL(server.url);
   const asked = await fetch(`${server.url}${CHANNEL_PATH}`, { method: 'POST', headers: { origin } });
@@ -85,7 +85,7 @@ function ask(target: ConsoleTarget, request: UnaryRequest): Promise<string> {
   });
 }
 
-/** @param onBytes how many came */
+/** @param onBytes receives the number of bytes that arrived */
 function takeSnapshot(target: ConsoleTarget, onBytes: (count: number) => void): Promise<StreamEvent> {
   const stream = { endpoints: [endpoint], request: { type: 'snapshot' }, requireLeader: false, token: undefined } as const;
   return new Promise((fulfil) => {
@@ -96,7 +96,7 @@ function takeSnapshot(target: ConsoleTarget, onBytes: (count: number) => void): 
   });
 }
 
-it('lets a snapshot wait at its member for a page that reads nothing', async () => {
+it('pauses a snapshot at the member while the page does not read', async () => {
   const [slow, quick] = [await openPage(), await openPage()];
   let taken = 0;
   const end = takeSnapshot(slow.target, (count) => {
@@ -114,7 +114,7 @@ it('lets a snapshot wait at its member for a page that reads nothing', async () 
   expect(taken).toBe(size);
 });
 
-it('refuses what a tab cannot hold before it comes', async () => {
+it('refuses a response that is too large for a tab before it arrives', async () => {
   const { target } = await openPage();
   expect(await ask(target, rangeRequest('all', ''))).toContain('a tab takes 64 MiB in one answer');
   size = 257 * MIB;

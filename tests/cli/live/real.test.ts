@@ -1,5 +1,5 @@
-// The console over sockets: what etcdctl prints of a cluster that answers over HTTP/2 is what it prints of the same cluster without a wire in
-// between, to the byte. The served cluster is asked as a stranger's would be; TLS stands in front of it, with a certificate of these tests.
+// The console's etcdctl prints the same bytes over HTTP/2 as against the simulated cluster directly. A served cluster stands in for
+// a real etcd, behind a TLS proxy with a test certificate where needed.
 // @module-tag long
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
@@ -51,7 +51,7 @@ interface Ran {
   readonly code: number | undefined;
 }
 
-/** Runs a command to its end, or until it has printed as many lines. The client library's own lines have clocks in them, and are left out. */
+/** Runs a command until it exits or has printed enough lines. Drops the client library's log lines, which contain timestamps. */
 function run(target: ConsoleTarget, line: readonly string[], { stdin = '', lines = 0 } = {}): Promise<Ran> {
   return new Promise((fulfil) => {
     let enough: NodeJS.Timeout | undefined;
@@ -59,7 +59,7 @@ function run(target: ConsoleTarget, line: readonly string[], { stdin = '', lines
     const collected = collectRun(program, target, utf8Encode(stdin), false, {
       onExit: ({ code }) => {
         clearInterval(enough);
-        // It may end before it is handed back.
+        // It may exit before the call returns.
         setImmediate(() => fulfil({ stdout: collected.stdout, stderr: collected.stderr.replace(/^\{"level".*\n/gm, ''), code }));
       },
     });
@@ -73,7 +73,7 @@ function run(target: ConsoleTarget, line: readonly string[], { stdin = '', lines
 const TXN = 'value("name") = "etcd"\n\nput a b\nget name\n\ndel name\n\n';
 
 describe('etcdctl', () => {
-  it('prints of a cluster over HTTP/2 what it prints of the simulated one', async () => {
+  it('prints the same over HTTP/2 as against the simulated cluster', async () => {
     const [real, simulated] = [open(server.endpoints).connect(), twin.connect().target];
     const commands: readonly (readonly [line: string, how?: { stdin?: string; lines?: number }])[] = [
       ['put name etcd'],
@@ -119,7 +119,7 @@ describe('etcdctl', () => {
     expect(printed[2]).toEqual({ stdout: 'name\nZ\xc3\xbcrich\n', stderr: '', code: 0 });
   });
 
-  it('asks as the user of its process, whose token is renewed', async () => {
+  it('uses the credentials of --user, and renews their token', async () => {
     const plain = open(server.endpoints).connect();
     for (const line of [
       'user add admin:pw',
@@ -136,7 +136,7 @@ describe('etcdctl', () => {
     expect(await greet(cluster, access)).toEqual([]);
     const target = cluster.connect();
     expect(await run(target, ['put', 'mine', 'x'])).toEqual({ stdout: 'OK\n', stderr: '', code: 0 });
-    // Rights have changed: etcd takes no token of before.
+    // Permissions have changed, so etcd rejects older tokens.
     await run(target, ['role', 'add', 'other']);
     expect(await run(target, ['get', 'mine'])).toEqual({ stdout: 'mine\nx\n', stderr: '', code: 0 });
     await expect(greet(open(server.endpoints), { ...access, login: undefined })).rejects.toThrow('--user NAME');
@@ -146,7 +146,7 @@ describe('etcdctl', () => {
   });
 });
 
-it('watches again with a new token where etcd 3.4 calls an old one a lack of permission', async () => {
+it('reopens a watch with a new token when etcd 3.4 reports an expired one as permission denied', async () => {
   await run(twin.connect().target, ['put', 'seen', 'x']);
   let denials = 1;
   const denied: StreamResponse = {
@@ -176,20 +176,20 @@ it('watches again with a new token where etcd 3.4 calls an old one a lack of per
   expect((await watch()).stderr).toContain('permission denied');
 });
 
-it('asks members of its cluster, and nobody else', async () => {
+it('connects only to members of the cluster', async () => {
   const other = await startServer({ members: 1, port: 0, seed: 2 });
   const [stranger = ''] = other.endpoints;
   const target = open(server.endpoints.slice(0, 1)).connect();
   const ask = (endpoint = '') => run(target, ['get', 'nothing', `--endpoints=${endpoint}`]);
   expect((await ask(stranger)).stderr).toContain('only members of the cluster are asked');
-  // Those that `member list` names belong to it.
+  // The endpoints in `member list` are allowed too.
   expect((await ask(server.endpoints[1])).code).toBe(1);
   await run(target, ['member', 'list']);
   expect((await ask(server.endpoints[1])).code).toBe(0);
   await other.close();
 });
 
-it('has the JSON gateway at the prompt, and says that a member has pages of its own', async () => {
+it('supports the JSON gateway in the console, and explains that other HTTP endpoints are unavailable', async () => {
   const target = open(server.endpoints).connect();
   const curl = (words: string) =>
     new Promise<string>((fulfil) => {
@@ -201,7 +201,7 @@ it('has the JSON gateway at the prompt, and says that a member has pages of its 
   expect(await curl('/health')).toContain('its own pages');
 });
 
-/** The first member with TLS in front of it. */
+/** The first member behind a TLS proxy. */
 async function behindTls(options: TlsOptions = {}): Promise<string> {
   const [host = '', port] = (server.endpoints[0] ?? '').split(':');
   const front = createServer({ cert: PEM, key: PEM, ALPNProtocols: ['h2'], ...options }, (socket) => {
@@ -215,7 +215,7 @@ async function behindTls(options: TlsOptions = {}): Promise<string> {
   return `127.0.0.1:${(front.address() as AddressInfo).port}`; // it listens on a port
 }
 
-/** What is said before a page opens; '': nothing is wrong. */
+/** The preflight's complaint; '' if there is none. */
 async function said(endpoints: readonly string[], security?: Security): Promise<string> {
   const access = { endpoints, security, login: undefined };
   try {
@@ -225,7 +225,7 @@ async function said(endpoints: readonly string[], security?: Security): Promise<
   }
 }
 
-describe('what keeps somebody out is told with the flag that mends it', () => {
+describe('a connection problem is reported with the flag that fixes it', () => {
   it('certificates', async () => {
     const endpoint = await behindTls();
     expect(await said([endpoint], CHECKED)).toBe('');
@@ -239,7 +239,7 @@ describe('what keeps somebody out is told with the flag that mends it', () => {
     expect(await said([strict], { ...CHECKED, cert: PEM, key: PEM })).toBe('');
   });
 
-  it('another server, and an etcd that is too old', async () => {
+  it('a server that is not etcd, and an etcd that is too old', async () => {
     const web = createHttp((_, response) => response.end('hello')).listen(0, '127.0.0.1');
     closing.push(() => web.close());
     await once(web, 'listening');
@@ -258,7 +258,7 @@ describe('what keeps somebody out is told with the flag that mends it', () => {
     expect(await said([endpointAt(port.port)])).toMatch(/is etcd 3.3.27: 3.4 or later/);
   });
 
-  it('an address where nobody listens, where others do as well', async () => {
+  it('a closed port, alone or among working endpoints', async () => {
     const [gone = '', ...others] = server.endpoints;
     await server.obey('stop 1');
     expect(await said([gone])).toMatch(/nobody listens at .*--endpoints/);
@@ -285,7 +285,7 @@ describe('a learner first in --endpoints', () => {
   }, 120_000);
   afterAll(() => own.close());
 
-  it('is passed over by calls, watches and keep-alives', async () => {
+  it('is skipped by calls, watches and keep-alives', async () => {
     const target = open(endpoints).connect();
     const ask = (line: string, lines = 0) => run(target, [`--endpoints=${endpoints}`, ...line.split(' ')], { lines });
     expect(await ask('put a b')).toMatchObject({ stdout: 'OK\n', code: 0 });
@@ -294,7 +294,7 @@ describe('a learner first in --endpoints', () => {
     expect((await ask(`lease keep-alive --once ${lease}`)).stdout).toContain('keepalived with TTL(600)');
   });
 
-  it('is passed over by the log-in', async () => {
+  it('is skipped when authenticating', async () => {
     expect(await greet(open(endpoints, undefined, login), { endpoints, security: undefined, login })).toEqual([]);
   });
 });

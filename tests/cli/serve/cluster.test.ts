@@ -1,10 +1,10 @@
-// What ports hear of the members behind them.
+// The member states that a served cluster reports to its ports.
 // @module-tag long
 import { expect, it } from 'vitest';
 import { foundRun } from '../../../src/cli/serve/beginning.ts';
 import { startCluster } from '../../../src/cli/serve/cluster.ts';
 
-it('lets no client in before a quorum knows the member', async () => {
+it('serves no client until a quorum has published the member', async () => {
   const run = foundRun({ members: 2, seed: 1, clientPorts: [1, 2], snapshot: undefined });
   const cluster = startCluster(run, { ordinalOf: () => 0, placeOf: () => 0 });
   const heard: string[] = [];

@@ -1,4 +1,4 @@
-// How much history a served cluster keeps: etcd's flags as etcd reads them, and that a cluster is given what they say.
+// The auto-compaction flags are parsed as in etcd, and take effect in a served cluster.
 import { expect, test } from 'vitest';
 import { ZERO_ID } from '../../../src/base/index.ts';
 import { foundRun } from '../../../src/cli/serve/beginning.ts';
@@ -24,7 +24,7 @@ test.each([
   expect(() => autoCompactionOf(mode, retention)).toThrow(/^--auto-compaction-/);
 });
 
-test('the members of a cluster compact by themselves', () => {
+test('members compact automatically', () => {
   const run = foundRun({
     members: 1,
     seed: 1,

@@ -1,5 +1,4 @@
-// What a script does to a served cluster, and what is left of one that was killed: asked over sockets. No test waits for a time: it asks again
-// until the cluster answers.
+// Control lines and recovery after a kill, observed over sockets. The tests retry until the cluster responds, and never sleep.
 // @module-tag long
 import { once } from 'node:events';
 import { copyFileSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -51,7 +50,7 @@ async function keyAt(server: Server, member: number, key: string): Promise<{ val
   return { value: of(5)?.bytes, revision: of(3)?.value ?? 0 };
 }
 
-/** A member that still thinks the stopped one leads hands the write to it, where it is lost, as in etcd: the client asks again. */
+/** Retries: as in etcd, a member that has not noticed the leader's crash forwards the write to it, and the write is lost. */
 async function putAtLast(client: GrpcClient, key: string, value: string): Promise<void> {
   for (;;) {
     try {
@@ -68,8 +67,8 @@ async function leaderOf(server: Server): Promise<number> {
   return Number(said.leader.slice(1));
 }
 
-describe('a script', () => {
-  it('stops the leader: its port is closed, the others go on, and it comes back with what it missed', async () => {
+describe('a control script', () => {
+  it('stops the leader: its port closes, the others continue, and it catches up after a restart', async () => {
     const server = await start();
     const leader = await leaderOf(server);
     const other = (leader % 3) + 1;
@@ -82,7 +81,7 @@ describe('a script', () => {
     expect((await keyAt(server, leader, 'a')).value).toBe('x');
   });
 
-  it('splits the cluster over HTTP, and a client that goes away is forgotten', async () => {
+  it('partitions the cluster over HTTP, and a cancelled call is cleaned up', async () => {
     const server = await start();
     const say = async (body: string, url = server.control) => {
       const answer = await fetch(url, { method: 'POST', body });
@@ -101,7 +100,7 @@ describe('a script', () => {
     expect((await say('status', server.control.replace(/.$/, 'x')))[0]).toBe(403);
   });
 
-  it('cuts the leader off and heals: status tells of members only, and the run of nothing that was not done', async () => {
+  it('isolates the leader and heals: status lists only members, and the run records only effective actions', async () => {
     const server = await start();
     await server.obey('time x0');
     for (const line of ['cut leader', 'heal']) expect(await server.obey(line)).toMatchObject({ ok: true });
@@ -110,14 +109,14 @@ describe('a script', () => {
     expect(run.ok && run.value.run.journal.map(({ action }) => action.type)).toEqual(['cut', 'heal']);
   });
 
-  it('stops time: from the answer on nothing happens, and who asks waits', async () => {
+  it('freezes time: nothing happens after the response, and clients wait', async () => {
     const server = await start();
     const asker = client(server, 1);
-    // The cluster is behind the clock, as while others keep the machine busy.
+    // The cluster lags behind the clock, as on a busy machine.
     for (const late = performance.now() + 20; performance.now() < late; );
     const stood = (await server.obey('time x0')) as unknown as { at: number };
     const put = asker.ask(PUT, { 1: 'a', 2: 'x' });
-    // On the same connection, so that all before it has come.
+    // On the same connection, so that all earlier requests have arrived.
     const arrive = () => expect(asker.ask('/etcdserverpb.KV/Nothing', {})).rejects.toThrow('unknown method');
     const given = asker.open(PUT);
     given.send({ 1: 'given up', 2: 'x' });
@@ -130,7 +129,7 @@ describe('a script', () => {
     expect((await keyAt(server, 1, 'given up')).value).toBeUndefined();
   });
 
-  it('ends streams that want a leader where there is none, also if nobody has said a word on them', async () => {
+  it('ends require-leader streams without a leader, even if no request was sent on them', async () => {
     const server = await start({ options: { heartbeatInterval: 10_000, electionTimeout: 100_000 } });
     const open = (path: string) => client(server, 1).open(path, { hasleader: 'true' });
     const endOf = async (call: Call) => {
@@ -140,14 +139,14 @@ describe('a script', () => {
     };
     const before = [WATCH, KEEP_ALIVE].map(open);
     await Promise.all(before.map(({ stream }) => once(stream.session as ClientHttp2Session, 'remoteSettings')));
-    await client(server, 1).ask(RANGE, { 1: 'a' }); // by now the others are there, too
+    await client(server, 1).ask(RANGE, { 1: 'a' }); // by now the other streams have arrived too
     await server.obey('stop 2');
     await server.obey('stop 3');
     expect(await Promise.all(before.map(endOf))).toEqual([NO_LEADER, NO_LEADER]);
     expect(await Promise.all([WATCH, KEEP_ALIVE].map(open).map(endOf))).toEqual([NO_LEADER, NO_LEADER]);
   });
 
-  it('begins afresh, at the same addresses', async () => {
+  it('resets the cluster, keeping its addresses', async () => {
     const server = await start({ members: 1 });
     await client(server, 1).ask(PUT, { 1: 'a', 2: 'x' });
     await server.obey('time x5');
@@ -157,14 +156,14 @@ describe('a script', () => {
   });
 });
 
-describe('what is left', () => {
-  it('of a process that was killed is all that was acknowledged', async () => {
+describe('recovery', () => {
+  it('after a kill restores every acknowledged write', async () => {
     const keep = join(folder, 'kept');
     const server = await start({ keep });
     const { ask } = client(server, 1);
     await Promise.all(Array.from({ length: 50 }, (_, i) => ask(PUT, { 1: `k${i}`, 2: `\xff${i}` })));
     const last = fieldsOf(fieldsOf(await ask(PUT, { 1: 'last', 2: 'x' }), 1)[0]?.bytes ?? '', 3)[0]?.value;
-    // As a kill would leave it, in the middle of its next line.
+    // As a kill in the middle of an append would leave it.
     const killed = join(folder, 'killed');
     copyFileSync(keep, killed);
     writeFileSync(killed, '{"type":"entr', { flag: 'a' });
@@ -173,15 +172,15 @@ describe('what is left', () => {
     const all = await client(again, 3).ask(RANGE, { 1: 'k', 2: 'l' });
     expect(fieldsOf(all, 4)[0]?.value).toBe(50);
     expect(all).toContain(message({ 5: '\xff49' }));
-    // And a second time, without anything done in between.
+    // A second restart, without any write in between.
     const twice = join(folder, 'twice');
     copyFileSync(killed, twice);
     expect(await keyAt(await start({ keep: twice }), 1, 'last')).toEqual({ value: 'x', revision: last });
-    // Two that write one file would lose what the other has acknowledged.
+    // Two servers on one file would lose each other's acknowledged writes.
     await expect(start({ keep })).rejects.toThrow(`${keep} is kept by process ${process.pid}`);
   });
 
-  it('of a run is a file, with which another cluster begins', async () => {
+  it('from a saved run starts another cluster', async () => {
     const server = await start();
     const { ask } = client(server, 1);
     for (const value of ['x', 'y']) await ask(PUT, { 1: 'a', 2: value });

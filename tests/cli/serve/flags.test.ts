@@ -1,4 +1,4 @@
-// etcd's own flags: as etcd reads them, and that members do what they say.
+// etcd's flags are parsed as in etcd, and take effect in the members.
 // @module-tag long
 import { expect, test } from 'vitest';
 import { ZERO_ID } from '../../../src/base/index.ts';
@@ -11,7 +11,7 @@ import { actInline, advanceInline, type InlineRun, leaderInline, SECOND } from '
 
 const optionsOf = (...words: string[]) => memberOptionsOf(parseWords(words, ETCD_OPTIONS));
 
-test('flags become options, and none is given by itself', () => {
+test('flags become options, and absent flags set none', () => {
   expect(optionsOf()).toEqual({});
   expect(optionsOf('--max-txn-ops', '9', '--strict-reconfig-check=false')).toEqual({ maxTxnOps: 9, strictReconfigCheck: false });
   expect(optionsOf('--max-request-bytes=10485760', '--watch-progress-notify-interval=200ms')).toEqual({
@@ -20,7 +20,7 @@ test('flags become options, and none is given by itself', () => {
   });
 });
 
-test('another leader is there as soon as the flags say', () => {
+test('failover is as fast as the timeout flags allow', () => {
   const options = optionsOf('--heartbeat-interval=10', '--election-timeout=100');
   const run = foundRun({ members: 3, seed: 1, clientPorts: [1, 2, 3], options, snapshot: undefined });
   const leader = leaderInline(run);
@@ -49,12 +49,12 @@ test.each<[string, UnaryRequest, ServerOptions]>([
   ['tooManyOperations', txn, { maxTxnOps: 1 }],
   ['requestTooLarge', put('x'.repeat(300)), { maxRequestBytes: 256 }],
   ['unhealthyCluster', add, {}],
-])('%s is what a member says, and not where its flags are others', (code, request, options) => {
+])('a member returns %s under the flags that call for it, and not otherwise', (code, request, options) => {
   expect(answerTo(request, options)).toBe(code);
   expect(answerTo(request, { strictReconfigCheck: false })).toBe('ok');
 });
 
-test('there are as many learners as --max-learners allows', () => {
+test('--max-learners limits the number of learners', () => {
   const run = foundRun({
     members: 3,
     seed: 1,
@@ -66,7 +66,7 @@ test('there are as many learners as --max-learners allows', () => {
   expect(answers).toEqual(['ok', 'ok', 'tooManyLearners']);
 });
 
-/** Of the leader, to whom the others have just come back. */
+/** Sends the request to the leader, just after the others have reconnected to it. */
 function answerTo(request: UnaryRequest, options: ServerOptions): string | undefined {
   const run = foundRun({ members: 3, seed: 1, clientPorts: [1, 2, 3], options, snapshot: undefined });
   const leader = leaderInline(run);

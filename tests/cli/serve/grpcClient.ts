@@ -1,4 +1,4 @@
-// A gRPC client for tests, written by hand over node:http2: what it knows of etcd's messages are the numbers of their fields.
+// A minimal gRPC client for tests, over node:http2. It knows only the field numbers of etcd's messages.
 import { type ClientHttp2Session, type ClientHttp2Stream, connect, type IncomingHttpHeaders } from 'node:http2';
 import { bytesField, type ProtobufField, readFields, varintField } from '../../../src/base/index.ts';
 
@@ -6,7 +6,7 @@ import { bytesField, type ProtobufField, readFields, varintField } from '../../.
 export type Fields = Readonly<Record<number, string | number>>;
 
 export interface GrpcEnd {
-  /** gRPC's number; -1: there was none, for the connection is gone. */
+  /** The gRPC status code; -1 if the connection was lost without one. */
   readonly code: number;
   readonly message: string;
 }
@@ -28,7 +28,7 @@ export function frame(bytes: string): Buffer {
   return Buffer.concat([size, Buffer.from(bytes, 'latin1')]);
 }
 
-/** A call under way: its messages one after the other. */
+/** An open call, whose messages are read one at a time. */
 export class Call {
   readonly stream: ClientHttp2Stream;
   readonly ended: Promise<GrpcEnd>;
@@ -61,7 +61,7 @@ export class Call {
     this.stream.write(frame(message(fields)));
   }
 
-  /** The next message; undefined: there is none any more. */
+  /** The next message; undefined after the last. */
   async next(): Promise<string | undefined> {
     while (this.#messages.length === 0 && !this.#isOver) {
       await new Promise<void>((fulfil) => {
@@ -86,7 +86,7 @@ export class Call {
 export interface GrpcClient {
   readonly session: ClientHttp2Session;
   open(path: string, headers?: Readonly<Record<string, string>>): Call;
-  /** One question, one answer; throws `code: message`. */
+  /** A unary call; throws `code: message`. */
   ask(path: string, fields: Fields, headers?: Readonly<Record<string, string>>): Promise<string>;
   close(): void;
 }

@@ -1,5 +1,5 @@
-// A served cluster, asked over its sockets by a client of the tests' own: what etcd's numbers of fields, gRPC's statuses and HTTP say. Time
-// there follows the wall clock, and nothing here asks how long something took.
+// A served cluster over real sockets, with an independent client: etcd's field numbers, gRPC statuses and HTTP. Its time follows
+// the wall clock, so no test asserts a duration.
 // @module-tag long
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { varintField, ZERO_ID } from '../../../src/base/index.ts';
@@ -25,14 +25,14 @@ afterAll(async () => {
 
 const client = (member: number) => clients[member - 1] as GrpcClient; // there are three
 
-/** The value of a key, asked of a member; undefined: there is none. */
+/** Reads a key from a member; undefined if it does not exist. */
 async function valueAt(member: number, key: string): Promise<string | undefined> {
   const [kv] = fieldsOf(await client(member).ask(RANGE, { 1: key }), 2);
   return kv && fieldsOf(kv.bytes, 5)[0]?.bytes;
 }
 
 describe('gRPC', () => {
-  it('answers at one member what was put at another', async () => {
+  it('reads at one member what was put at another', async () => {
     const put = await client(1).ask(PUT, { 1: 'name', 2: 'etcd' });
     const revision = fieldsOf(fieldsOf(put, 1)[0]?.bytes ?? '', 3)[0]?.value;
     expect(revision).toBeGreaterThan(1);
@@ -49,7 +49,7 @@ describe('gRPC', () => {
     expect(await valueAt(1, 'decided')).toBe('yes');
   });
 
-  it('tells errors as etcd does', async () => {
+  it('reports errors as etcd does', async () => {
     await expect(client(1).ask(PUT, { 2: 'x' })).rejects.toThrow('3: etcdserver: key is not provided');
     await expect(client(1).ask(RANGE, { 1: 'a', 4: 1_000_000 })).rejects.toThrow(
       '11: etcdserver: mvcc: required revision is a future revision',
@@ -71,7 +71,7 @@ describe('gRPC', () => {
     expect((await valueAt(1, 'large'))?.length).toBe(1_500_000);
   });
 
-  it('carries several watches over one stream, and ends one without the other', async () => {
+  it('multiplexes watches on one stream, and cancels them independently', async () => {
     const watch = client(2).open(WATCH);
     watch.send({ 1: message({ 1: 'seen/', 2: 'seen0' }) });
     watch.send({ 1: message({ 1: 'seen/b', 7: 9 }) });
@@ -89,11 +89,11 @@ describe('gRPC', () => {
     watch.stream.close();
   });
 
-  it('answers a question for progress once, also behind one that it passed over', async () => {
+  it('answers a progress request once, even after one that it ignored', async () => {
     const put = await client(2).ask(PUT, { 1: 'far/', 2: 'x' });
     const revision = fieldsOf(fieldsOf(put, 1)[0]?.bytes ?? '', 3)[0]?.value ?? 0;
     const watch = client(2).open(WATCH);
-    // Field 3, a message of no bytes.
+    // Field 3, an empty message.
     const askProgress = () => watch.stream.write(frame('\x1a\x00'));
     // A watch that begins later has no progress yet.
     watch.send({ 1: message({ 1: 'far/', 3: revision + 1 }) });
@@ -109,13 +109,13 @@ describe('gRPC', () => {
     watch.stream.close();
   });
 
-  it('lets a watcher that reads too slowly catch up, and keeps nobody else waiting', async () => {
+  it('lets a slow watcher catch up without blocking other clients', async () => {
     const slow = dial(server.endpoints[1] ?? '');
     const watch = slow.open(WATCH);
     watch.send({ 1: message({ 1: 'flood/', 2: 'flood0' }) });
     await watch.next();
     watch.stream.pause();
-    // More than the server holds for one client.
+    // More than the server buffers for one client.
     const count = 60;
     for (let i = 0; i < count; i++) await client(1).ask(PUT, { 1: `flood/${i}`, 2: 'x'.repeat(100_000) });
     watch.stream.resume();
@@ -128,7 +128,7 @@ describe('gRPC', () => {
     slow.close();
   });
 
-  it('keeps a lease alive, and hands a lock on', async () => {
+  it('keeps a lease alive, and passes a lock to the next waiter', async () => {
     const lease = fieldsOf(await client(1).ask('/etcdserverpb.Lease/LeaseGrant', { 1: 60 }), 2)[0]?.id ?? ZERO_ID;
     const alive = client(2).open('/etcdserverpb.Lease/LeaseKeepAlive');
     alive.stream.write(frame(varintField(1, lease)));
@@ -150,7 +150,7 @@ describe('HTTP/1.1 at the same port', () => {
     return [answer.status, await answer.text()] as const;
   };
 
-  it('has the pages of a member, and the JSON gateway', async () => {
+  it('serves the HTTP endpoints of a member, and the JSON gateway', async () => {
     expect(await page('/health')).toEqual([200, '{"health":"true","reason":""}']);
     expect(await page('/version')).toEqual([200, expect.stringContaining('"etcdserver":"3.6.14"')]);
     expect(await page('/metrics')).toEqual([200, expect.stringContaining('etcd_server_has_leader 1')]);

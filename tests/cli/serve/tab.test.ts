@@ -1,5 +1,4 @@
-// The members' ports for a cluster that runs in somebody's tab. The page is played by a served cluster at the other end of a channel without a
-// socket; what is outside asks over real ones.
+// Member ports for a cluster in a tab. A served cluster behind an in-memory channel plays the page; clients use real sockets.
 // @module-tag long
 import { afterEach, expect, it } from 'vitest';
 import {
@@ -70,7 +69,7 @@ async function openTab(before: readonly number[] = []): Promise<Tab> {
   return { page, line, endpoints: ports.slice(0, 3).map((port) => `127.0.0.1:${port}`) };
 }
 
-/** What a new connection comes to. */
+/** The outcome of a new connection attempt. */
 async function answerAt(endpoint = ''): Promise<string> {
   const client = dial(endpoint);
   const refused = new Promise<string>((fulfil) =>
@@ -83,7 +82,7 @@ async function answerAt(endpoint = ''): Promise<string> {
   return said;
 }
 
-it('asks the cluster in the tab, until the page goes', async () => {
+it('forwards calls to the cluster in the tab until the page disconnects', async () => {
   const { page, endpoints } = await openTab();
   const client = dial(endpoints[0] ?? '');
   await client.ask(PUT, { 1: 'name', 2: 'etcd' });
@@ -91,7 +90,7 @@ it('asks the cluster in the tab, until the page goes', async () => {
   watch.send({ 1: '\n\x04name' });
   expect(await watch.next()).toBeDefined();
   page.close();
-  // No word of gRPC's: the connection is gone, and etcd's clients look for another member.
+  // No gRPC status: the connection is lost, so etcd's clients try another member.
   expect((await watch.ended).code).toBe(-1);
   await expect.poll(() => answerAt(endpoints[0])).toBe('ECONNREFUSED');
 });
@@ -115,7 +114,7 @@ it('closes the port of a member that is stopped, and opens it again', async () =
   await expect.poll(() => answerAt(endpoints[1])).toBe('answered');
 });
 
-it('drops whoever is connected when another cluster comes', async () => {
+it('drops all connections when the page opens another cluster', async () => {
   const { line, endpoints } = await openTab();
   const client = dial(endpoints[0] ?? '');
   await client.ask(PUT, { 1: 'name', 2: 'etcd' });

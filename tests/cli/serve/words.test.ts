@@ -1,4 +1,4 @@
-// What a script may say to a served cluster: each line, and what is said of one that is wrong.
+// Parsing of control lines, and the errors for invalid ones.
 import { expect, test } from 'vitest';
 import type { Scene } from '../../../src/cli/serve/scene.ts';
 import { readOrder, WORDS } from '../../../src/cli/serve/words.ts';
@@ -59,7 +59,7 @@ test.each([
   ['cut 2', 4],
   ['slow leader 200ms', 4],
   ['slow 1ms', 6],
-])('%s touches the links among members that there are', (line, count) => {
+])('%s affects only links between existing members', (line, count) => {
   const order = readOrder(line, SCENE);
   const [action] = order.ok && order.value.type === 'act' ? order.value.actions : [];
   const links = action !== undefined && 'links' in action ? action.links : [];
@@ -67,7 +67,7 @@ test.each([
   expect(Math.max(...links.flat())).toBe(3);
 });
 
-test('where nobody leads there is no leader to stop', () => {
+test('stop leader fails if there is no leader', () => {
   expect(readOrder('stop leader', { ...SCENE, leader: 0 })).toEqual({ ok: false, error: 'nobody leads now' });
 });
 
@@ -93,7 +93,7 @@ test.each([
   expect(order).toEqual({ ok: false, error: expect.stringMatching(/^.{10,}$/) });
 });
 
-test('an unknown word is answered with those that there are', () => {
+test('the error for an unknown command lists the valid ones', () => {
   const names = WORDS.match(/^[a-z]+/gm) ?? [];
   const order = readOrder('explode 2', SCENE);
   expect(order.ok).toBe(false);

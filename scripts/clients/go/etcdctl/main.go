@@ -1,4 +1,5 @@
-// The real etcdctl: `go install` refuses its module. It asks where it is told to, and never at etcd's own port: somebody's cluster may be there.
+// Builds the real etcdctl, whose module `go install` rejects. Requires explicit endpoints, because a developer's own cluster may
+// listen at the default port.
 package main
 
 import (
@@ -10,12 +11,12 @@ import (
 )
 
 func main() {
-	isTold := os.Getenv("ETCDCTL_ENDPOINTS") != ""
-	for _, word := range os.Args[1:] {
-		isTold = isTold || strings.HasPrefix(word, "--endpoints") || word == "version"
+	hasEndpoints := os.Getenv("ETCDCTL_ENDPOINTS") != ""
+	for _, arg := range os.Args[1:] {
+		hasEndpoints = hasEndpoints || strings.HasPrefix(arg, "--endpoints") || arg == "version"
 	}
-	if !isTold {
-		fmt.Fprintln(os.Stderr, "ETCDCTL_ENDPOINTS names no address")
+	if !hasEndpoints {
+		fmt.Fprintln(os.Stderr, "ETCDCTL_ENDPOINTS is not set")
 		os.Exit(2)
 	}
 	ctlv3.MustStart()

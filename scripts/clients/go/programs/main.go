@@ -1,5 +1,5 @@
-// Programs over etcd's own client against a served cluster, each with a fault in its middle. Prints a line for each, and exits with 1 where one
-// went wrong. Finds the cluster by ETCDCTL_ENDPOINTS and ETCDSCOPE_CONTROL.
+// Tests a served cluster with etcd's Go client; each test loses the leader halfway. Prints a line per test, and exits with 1 if any
+// failed. Reads ETCDCTL_ENDPOINTS and ETCDSCOPE_CONTROL.
 package main
 
 import (
@@ -26,25 +26,25 @@ type status struct {
 	Members []struct{ Name, State string }
 }
 
-func say(line string) status {
+func control(line string) status {
 	answer, err := http.Post(os.Getenv("ETCDSCOPE_CONTROL"), "text/plain", strings.NewReader(line))
 	must(err)
 	defer answer.Body.Close()
 	body, err := io.ReadAll(answer.Body)
 	must(err)
-	var said status
-	must(json.Unmarshal(body, &said))
-	if !said.Ok {
-		panic(line + ": " + said.Error)
+	var reply status
+	must(json.Unmarshal(body, &reply))
+	if !reply.Ok {
+		panic(line + ": " + reply.Error)
 	}
-	return said
+	return reply
 }
 
-// Stops who leads, and returns how to start it again.
+// Stops the leader, and returns a function that restarts it.
 func loseLeader() func() {
-	leader := say("status").Leader[1:]
-	say("stop " + leader)
-	return func() { say("start " + leader) }
+	leader := control("status").Leader[1:]
+	control("stop " + leader)
+	return func() { control("start " + leader) }
 }
 
 func must(err error) {
@@ -65,7 +65,7 @@ func open() *clientv3.Client {
 	return c
 }
 
-// Writes until it is answered: what was under way when a leader is lost may have an error, and is no more than what etcd says.
+// Retries until the put succeeds: as in etcd, a request in flight may fail when the leader is lost.
 func put(ctx context.Context, c clientv3.KV, key, value string) int64 {
 	for {
 		r, err := c.Put(ctx, key, value)
@@ -113,7 +113,7 @@ func watchOverLeaderChange(ctx context.Context, c *clientv3.Client) {
 	read(5)
 	defer loseLeader()()
 	for i := 5; i < 10; i++ {
-		// A key that is written twice, because its first answer was lost, would be told twice.
+		// Create only: a put that is retried after a lost response would produce a second event.
 		_, err := c.Txn(ctx).If(clientv3.Compare(clientv3.CreateRevision(fmt.Sprintf("w/%d", i)), "=", 0)).Then(clientv3.OpPut(fmt.Sprintf("w/%d", i), "x")).Commit()
 		if err != nil {
 			i--
@@ -139,7 +139,7 @@ func leaseKeptAlive(ctx context.Context, c *clientv3.Client) {
 	start()
 	g, err := c.Get(ctx, "leased")
 	must(err)
-	check(g.Count == 1, "a lease of 4 s that is kept alive is there after 6")
+	check(g.Count == 1, "a lease of 4 s that is kept alive must exist after 6 s")
 	_, err = c.Revoke(ctx, l.ID)
 	must(err)
 }
@@ -151,18 +151,18 @@ func mutex(ctx context.Context, c *clientv3.Client) {
 	must(err)
 	first, second := concurrency.NewMutex(one, "/door"), concurrency.NewMutex(two, "/door")
 	must(first.Lock(ctx))
-	check(second.TryLock(ctx) == concurrency.ErrLocked, "the door is locked")
+	check(second.TryLock(ctx) == concurrency.ErrLocked, "TryLock must fail while the lock is held")
 	entered := make(chan error)
 	go func() { entered <- second.Lock(ctx) }()
-	time.Sleep(500 * time.Millisecond) // it waits in line: from there on its library makes good what is lost
+	time.Sleep(500 * time.Millisecond) // until the waiter is queued; from then on the library retries by itself
 	defer loseLeader()()
 	select {
 	case err := <-entered:
-		panic(fmt.Sprintf("two hold one lock: %v", err))
+		panic(fmt.Sprintf("two sessions hold the lock: %v", err))
 	case <-time.After(500 * time.Millisecond):
 	}
 	for first.Unlock(ctx) != nil {
-		check(ctx.Err() == nil, "the lock is not given up")
+		check(ctx.Err() == nil, "unlock timed out")
 	}
 	must(<-entered)
 	must(two.Close())
@@ -175,12 +175,12 @@ func election(ctx context.Context, c *clientv3.Client) {
 	e := concurrency.NewElection(session, "/chair")
 	must(e.Campaign(ctx, "me"))
 	seen := e.Observe(ctx)
-	check(string((<-seen).Kvs[0].Value) == "me", "I lead")
+	check(string((<-seen).Kvs[0].Value) == "me", "the campaign must win")
 	defer loseLeader()()
 	for e.Proclaim(ctx, "still me") != nil {
-		check(ctx.Err() == nil, "not proclaimed")
+		check(ctx.Err() == nil, "proclaim timed out")
 	}
-	check(string((<-seen).Kvs[0].Value) == "still me", "I still lead")
+	check(string((<-seen).Kvs[0].Value) == "still me", "the proclaimed value must be observed")
 	must(e.Resign(ctx))
 	must(session.Close())
 }
@@ -193,20 +193,20 @@ func namespaceAndMirror(ctx context.Context, c *clientv3.Client) {
 	check(g.Count == 1, "a namespace is a prefix")
 	syncer := mirror.NewSyncer(c, "tenant/", 0)
 	got, errs := syncer.SyncBase(ctx)
-	check(string((<-got).Kvs[0].Key) == "tenant/a", "mirrored")
+	check(string((<-got).Kvs[0].Key) == "tenant/a", "the base must be mirrored")
 	for range got {
 	}
 	must(<-errs)
 	updates := syncer.SyncUpdates(ctx)
 	defer loseLeader()()
 	put(ctx, kv, "b", "2")
-	check(string((<-updates).Events[0].Kv.Key) == "tenant/b", "mirrored on")
+	check(string((<-updates).Events[0].Kv.Key) == "tenant/b", "the update must be mirrored")
 }
 
 func main() {
 	for _, name := range []string{"ETCDCTL_ENDPOINTS", "ETCDSCOPE_CONTROL"} {
 		if os.Getenv(name) == "" {
-			fmt.Fprintln(os.Stderr, name+" names no address")
+			fmt.Fprintln(os.Stderr, name+" is not set")
 			os.Exit(2)
 		}
 	}
@@ -226,16 +226,16 @@ func main() {
 			ctx, cancel := context.WithTimeout(context.Background(), 60*time.Second)
 			defer cancel()
 			defer func() {
-				if wrong := recover(); wrong != nil {
+				if failure := recover(); failure != nil {
 					failed = true
-					fmt.Printf("FAIL %s: %v\n", program.name, wrong)
+					fmt.Printf("FAIL %s: %v\n", program.name, failure)
 				}
 			}()
 			c := open()
 			defer c.Close()
-			began := time.Now()
+			startedAt := time.Now()
 			program.run(ctx, c)
-			fmt.Printf("ok   %s, over a lost leader: %.1f s\n", program.name, time.Since(began).Seconds())
+			fmt.Printf("ok   %s, across a leader failure: %.1f s\n", program.name, time.Since(startedAt).Seconds())
 		}()
 	}
 	if failed {

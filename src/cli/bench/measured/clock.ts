@@ -1,13 +1,13 @@
-/** How things are measured on a machine that may have other things to do. */
+/** Timing helpers that tolerate other load on the machine. */
 import { loadavg } from 'node:os';
 import type { Figure } from '../figure.ts';
 
-/** Tells how far a measurement is. */
+/** Prints a progress line on standard error. */
 export function say(line: string): void {
   process.stderr.write(`${line}\n`);
 }
 
-/** The machine's load of the last minute. */
+/** The one-minute load average. */
 export function load(): string {
   return (loadavg()[0] ?? Number.NaN).toFixed(1);
 }
@@ -16,30 +16,29 @@ export function printFigures(figures: readonly Figure[]): void {
   process.stdout.write(`${JSON.stringify({ figures })}\n`);
 }
 
-/** One of several that are measured in turns, so that whatever else the machine does is shared out among them. */
+/** One of several benchmarks that run interleaved, so that background load affects them equally. */
 export interface Contender {
   readonly id: string;
-  /** Does a slice of work. @returns how many units; what it does before `start` is called is not counted */
+  /** Runs one slice of work and returns its number of operations. Work before the call to `start` is not timed. */
   readonly slice: (start: () => void) => number;
 }
 
 /**
- * Runs every contender's slices in turns, and takes the median of each one's rates. What a slice has taken is the wall's time or this
- * process's processor time, whichever is less: on a machine of one's own the wall's (the collector of garbage has threads of its own),
- * on one that others use as well the processor's, for the wall's then tells of the others.
+ * Runs the contenders' slices round-robin and returns each one's median rate. A slice's duration is the lesser of wall time and
+ * process CPU time: CPU time overstates on an idle machine (the garbage collector has its own threads), wall time on a busy one.
  */
 export function race(contenders: readonly Contender[], rounds: number): Figure[] {
   const rates = contenders.map((): number[] => []);
   const wallRates = contenders.map((): number[] => []);
   for (let round = 0; round <= rounds; round++) {
     contenders.forEach(({ slice }, i) => {
-      globalThis.gc?.(); // what others left behind is not this one's to clear away
-      let watch = startWatch();
+      globalThis.gc?.(); // so that no contender pays for another's garbage
+      let elapsed = startStopwatch();
       const units = slice(() => {
-        watch = startWatch();
+        elapsed = startStopwatch();
       });
-      const { seconds, wallSeconds } = watch();
-      if (round === 0) return; // until everything is compiled
+      const { seconds, wallSeconds } = elapsed();
+      if (round === 0) return; // JIT warm-up
       rates[i]?.push(units / seconds);
       wallRates[i]?.push(units / wallSeconds);
     });
@@ -49,31 +48,31 @@ export function race(contenders: readonly Contender[], rounds: number): Figure[]
     const value = median(own);
     say(
       `${id}: ${Math.round(value)}/s (${Math.round(Math.min(...own))} … ${Math.round(Math.max(...own))}), ` +
-        `by the wall ${Math.round(median(wallRates[i] ?? []))}/s, load ${load()}`,
+        `by wall time ${Math.round(median(wallRates[i] ?? []))}/s, load ${load()}`,
     );
     return { id, value, unit: '1/s' };
   });
 }
 
-/** Milliseconds that a call takes, as {@link race} has them, and what it returns. */
+/** Times a call in ms, measured as in {@link measureInterleaved}, and returns its value. */
 export function timed<T>(call: () => T): { readonly ms: number; readonly value: T } {
-  const watch = startWatch();
+  const elapsed = startStopwatch();
   const value = call();
-  return { ms: watch().seconds * 1_000, value };
+  return { ms: elapsed().seconds * 1_000, value };
 }
 
-/** @returns what tells the time since then */
-function startWatch(): () => { readonly seconds: number; readonly wallSeconds: number } {
+/** @returns a function that reads the elapsed time */
+function startStopwatch(): () => { readonly seconds: number; readonly wallSeconds: number } {
   const used = process.cpuUsage();
-  const begun = performance.now();
+  const startedAt = performance.now();
   return () => {
-    const wallSeconds = (performance.now() - begun) / 1_000;
+    const wallSeconds = (performance.now() - startedAt) / 1_000;
     const { user, system } = process.cpuUsage(used);
     return { seconds: Math.min(wallSeconds, (user + system) / 1e6), wallSeconds };
   };
 }
 
-/** Bytes in use, after a collection of garbage. */
+/** Heap bytes in use after garbage collection. */
 export function heapUsed(): number {
   globalThis.gc?.();
   return process.memoryUsage().heapUsed;

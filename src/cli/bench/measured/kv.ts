@@ -1,4 +1,4 @@
-/** What the store does in a second (`npm run bench -- kv`), at four sizes, in one thread. */
+/** Single-threaded benchmarks of the key-value store at four sizes (`npm run bench -- kv`). */
 import { type Bytes, ZERO_ID } from '../../../base/index.ts';
 import {
   beginWrite,
@@ -26,27 +26,27 @@ import type { Figure } from '../figure.ts';
 import { heapUsed, load, median, printFigures, race, say, timed } from './clock.ts';
 
 const SIZES = [1_000, 10_000, 100_000, 1_000_000] as const;
-/** Versions a member looks at in one step of a compaction, as etcd does. */
+/** Versions examined per compaction step, as in etcd. */
 const COMPACTION_STEP = 1_000;
 const VALUE = flat('v'.repeat(100));
 
 function main(): void {
   say(`load ${load()}`);
   const figures: Figure[] = [];
-  for (const size of SIZES) figures.push(...atSize(size));
-  figures.push(...growing(figures), ...watching(), ...compacting(), ...snapshots());
+  for (const size of SIZES) figures.push(...measureAtSize(size));
+  figures.push(...measureGrowth(figures), ...measureWatches(), ...measureCompaction(), ...measureSnapshots());
   printFigures(figures);
 }
 
-function atSize(size: number): Figure[] {
+function measureAtSize(size: number): Figure[] {
   const keys = shuffled(Array.from({ length: size }, (_, i) => keyOf(i)));
-  const { figures, kv } = filling(keys);
-  figures.push(...searching(kv, keys));
-  // The history that a round leaves behind is swept up before the next one.
+  const { figures, kv } = measureInserts(keys);
+  figures.push(...measureSearchCost(kv, keys));
+  // Each round first compacts the previous round's history.
   const count = 100_000;
   let next = 0;
   const nextKey = () => keys[next++ % size] as Bytes; // % length
-  // A plain Map of records is what no store of versions can be faster than: it tells how fast the machine is.
+  // A plain Map is the upper bound for a versioned store, and calibrates for the machine's speed.
   const map = new Map<Bytes, object>(keys.map((key) => [key, {}]));
   figures.push(
     ...race(
@@ -54,7 +54,7 @@ function atSize(size: number): Figure[] {
         {
           id: `kv/put/keys=${size}`,
           slice: (start) => {
-            sweep(kv);
+            compactAll(kv);
             start();
             for (let i = 0; i < count; i++) put(kv, nextKey());
             return count;
@@ -75,7 +75,7 @@ function atSize(size: number): Figure[] {
           id: `kv/get/keys=${size}`,
           slice: (start) => {
             start();
-            for (let i = 0; i < count; i++) expectCount(range(kv, read(nextKey(), '', 0)), 1);
+            for (let i = 0; i < count; i++) expectCount(range(kv, rangeOptions(nextKey(), '', 0)), 1);
             return count;
           },
         },
@@ -86,7 +86,7 @@ function atSize(size: number): Figure[] {
             start();
             for (let i = 0; i < 20_000; i++) {
               const from = nextKey();
-              expectCount(range(kv, read(from < last ? from : last, '\0', 100)), 100);
+              expectCount(range(kv, rangeOptions(from < last ? from : last, '\0', 100)), 100);
             }
             return 20_000;
           },
@@ -95,28 +95,28 @@ function atSize(size: number): Figure[] {
           id: `kv/txn/keys=${size}`,
           slice: (start) => {
             start();
-            for (let i = 0; i < count / 2; i++) exchange(kv, nextKey(), nextKey());
+            for (let i = 0; i < count / 2; i++) runTxn(kv, nextKey(), nextKey());
             return count / 2;
           },
         },
         {
           id: `kv/delete/keys=${size}`,
           slice: (start) => {
-            const gone = Math.min(size, count) / 2;
+            const batchSize = Math.min(size, count) / 2;
             const from = next;
             start();
-            for (let i = 0; i < gone; i++) remove(kv, nextKey());
+            for (let i = 0; i < batchSize; i++) remove(kv, nextKey());
             next = from; // the next slice puts them back
-            return gone;
+            return batchSize;
           },
         },
         {
           id: `kv/put-back/keys=${size}`,
           slice: (start) => {
-            const gone = Math.min(size, count) / 2;
+            const batchSize = Math.min(size, count) / 2;
             start();
-            for (let i = 0; i < gone; i++) put(kv, nextKey());
-            return gone;
+            for (let i = 0; i < batchSize; i++) put(kv, nextKey());
+            return batchSize;
           },
         },
       ],
@@ -126,8 +126,8 @@ function atSize(size: number): Figure[] {
   return figures;
 }
 
-/** What does not depend on the machine: how far a search goes, on average over some keys. */
-function searching(kv: Kv, keys: readonly Bytes[]): Figure[] {
+/** Machine-independent figures: the average cost of a key search. */
+function measureSearchCost(kv: Kv, keys: readonly Bytes[]): Figure[] {
   const costs = keys.slice(0, 1_000).map((key) => keySearchCost(kv, key));
   return (['nodes', 'comparisons', 'keys'] as const).map((field) => {
     const value = costs.reduce((sum, cost) => sum + cost[field], 0) / costs.length;
@@ -135,8 +135,8 @@ function searching(kv: Kv, keys: readonly Bytes[]): Figure[] {
   });
 }
 
-/** What a unit costs at the largest size, as a multiple of what it costs at the smallest: log n makes 2 of it. */
-function growing(figures: readonly Figure[]): Figure[] {
+/** Cost per operation at the largest size, relative to the smallest. O(log n) gives 2. */
+function measureGrowth(figures: readonly Figure[]): Figure[] {
   const [smallest, largest] = [SIZES[0], SIZES[SIZES.length - 1]];
   const rates = new Map(figures.filter(({ unit }) => unit === '1/s').map(({ id, value }) => [id, value]));
   return [...rates].flatMap(([id, rate]) => {
@@ -148,8 +148,8 @@ function growing(figures: readonly Figure[]): Figure[] {
   });
 }
 
-/** New keys in random order until there are so many, several times over for small stores; and what the last one weighs. */
-function filling(keys: readonly Bytes[]): { readonly figures: Figure[]; readonly kv: Kv } {
+/** Insert rate, for new keys in random order, and memory per key. Small sizes fill several stores. */
+function measureInserts(keys: readonly Bytes[]): { readonly figures: Figure[]; readonly kv: Kv } {
   const size = keys.length;
   const rates: number[] = [];
   let kv = createKv();
@@ -175,8 +175,8 @@ function filling(keys: readonly Bytes[]): { readonly figures: Figure[]; readonly
   };
 }
 
-/** 10,000 watchers of single keys and of ranges over 1,000 keys; a unit is a put, with its ten events taken. */
-function watching(): Figure[] {
+/** 10,000 single-key watchers over 1,000 keys. One operation is a put and the delivery of its ten events. */
+function measureWatches(): Figure[] {
   const kv = createKv();
   const keys = shuffled(Array.from({ length: 1_000 }, (_, i) => keyOf(i)));
   for (const key of keys) put(kv, key);
@@ -190,7 +190,7 @@ function watching(): Figure[] {
       {
         id: 'kv/watch-put/watchers=10000/keys=1000',
         slice: (start) => {
-          sweep(kv);
+          compactAll(kv);
           start();
           for (let i = 0; i < 20_000; i++) {
             put(kv, keys[next++ % 1_000] as Bytes); // % length
@@ -209,8 +209,8 @@ function watching(): Figure[] {
   ];
 }
 
-/** A million revisions of 10,000 keys, worked off in steps as a member does. */
-function compacting(): Figure[] {
+/** Compacts a million revisions of 10,000 keys in steps, as a member does. */
+function measureCompaction(): Figure[] {
   const times: number[] = [];
   const pauses: number[] = [];
   for (let run = 0; run < 3; run++) {
@@ -239,14 +239,14 @@ function compacting(): Figure[] {
   ];
 }
 
-/** 100 MB of keys and values, as the text that a snapshot's file is made of. */
-function snapshots(): Figure[] {
+/** Saves and restores 100 MB of keys and values as the JSON of a snapshot file. */
+function measureSnapshots(): Figure[] {
   const kv = createKv();
   const value = flat('v'.repeat(1_000 - keyOf(0).length));
   for (let i = 0; i < 100_000; i++) put(kv, keyOf(i), value);
   const saved = timed(() => JSON.stringify(snapshotKv(kv)));
   const restored = timed(() => restoreKv(JSON.parse(saved.value) as KvSnapshot));
-  if (kvDigest(restored.value) !== kvDigest(kv)) throw new Error('what was restored is not what was saved');
+  if (kvDigest(restored.value) !== kvDigest(kv)) throw new Error('the restored store differs from the saved one');
   say(`kv/snapshot: ${saved.ms.toFixed(0)} ms, restore ${restored.ms.toFixed(0)} ms, load ${load()}`);
   return [
     { id: 'kv/snapshot/mb=100', value: saved.ms, unit: 'ms' },
@@ -262,27 +262,27 @@ function put(kv: Kv, key: Bytes, value = VALUE): void {
 
 function remove(kv: Kv, key: Bytes): void {
   const write = beginWrite(kv);
-  if (writeDelete(write, { key, rangeEnd: '' }).deleted !== 1) throw new Error('a key was not there');
+  if (writeDelete(write, { key, rangeEnd: '' }).deleted !== 1) throw new Error('a key is missing');
   endWrite(write);
 }
 
 /** A transaction of one condition and two puts. */
-function exchange(kv: Kv, one: Bytes, other: Bytes): void {
+function runTxn(kv: Kv, one: Bytes, other: Bytes): void {
   const condition: Compare = { key: one, rangeEnd: '', target: 'version', result: 'greater', version: 0 };
-  if (!compareHolds(kv, condition)) throw new Error('a key was not there');
+  if (!compareHolds(kv, condition)) throw new Error('a key is missing');
   const write = beginWrite(kv);
   for (const key of [one, other]) writePut(write, { key, value: VALUE, lease: ZERO_ID, ignoreValue: false, ignoreLease: false });
   endWrite(write);
 }
 
-/** All history is forgotten. */
-function sweep(kv: Kv): void {
+/** Compacts all history. */
+function compactAll(kv: Kv): void {
   if (!compact(kv, currentRevision(kv)).ok) return;
   while (compactStep(kv, 1_000_000).isPending);
 }
 
-/** Written out, for to spread a record takes longer than to find a key. */
-function read(key: Bytes, rangeEnd: Bytes, limit: number): RangeOptions {
+/** Lists every field, because an object spread costs more than the lookup. */
+function rangeOptions(key: Bytes, rangeEnd: Bytes, limit: number): RangeOptions {
   return {
     key,
     rangeEnd,
@@ -300,19 +300,19 @@ function read(key: Bytes, rangeEnd: Bytes, limit: number): RangeOptions {
 }
 
 function expectCount(result: ReturnType<typeof range>, count: number): void {
-  if (!result.ok || result.value.kvs.length !== count) throw new Error('a read has not found what is there');
+  if (!result.ok || result.value.kvs.length !== count) throw new Error('a range returned the wrong number of keys');
 }
 
 function keyOf(number: number): Bytes {
   return flat(`/registry/keys/${String(number).padStart(10, '0')}`);
 }
 
-/** Keys and values come from requests that were decoded: one piece each, not a rope. */
+/** Flattens a V8 rope string; keys and values from decoded requests are flat. */
 function flat(text: string): Bytes {
   return Buffer.from(text, 'latin1').toString('latin1');
 }
 
-/** In an order that is the same every time. */
+/** Shuffles in place with a fixed seed. */
 function shuffled<T>(items: T[]): T[] {
   let random = 1;
   for (let i = items.length - 1; i > 0; i--) {

@@ -1,4 +1,4 @@
-/** What the consensus engine does in a second (`npm run bench -- raft`): assertions on, everything in one thread. */
+/** Single-threaded benchmarks of the Raft engine, with assertions on (`npm run bench -- raft`). */
 import { toId64 } from '../../../base/index.ts';
 import { etcdRules, quorumIndex, takeLogLines, tick } from '../../../engine/raft/index.ts';
 import type { Figure } from '../figure.ts';
@@ -10,16 +10,16 @@ const DATA = 'x'.repeat(100);
 const ROUNDS = 7;
 const BATCHES = [1, 64] as const;
 const CATCH_UP = 100_000;
-/** A fifth of a second of them. Slices of a few milliseconds told how far the compiler was: 37 or 57 million a second, by chance. */
-const INDEXES_A_SLICE = 60_000_000;
+/** About 0.2 s of work. Slices of a few milliseconds measure the JIT's progress instead: 37 or 57 million a second, at random. */
+const INDEXES_PER_SLICE = 60_000_000;
 
 function main(): void {
   const peer = findPeer();
-  say(`load ${load()}; the npm port ${peer === undefined ? 'is not installed' : 'is measured in turns with ours'}`);
+  say(`load ${load()}; the npm port ${peer === undefined ? 'is not installed' : 'is measured too'}`);
   const figures: Figure[] = [];
-  // Sizes of cluster one after the other: code that has met one size only is a quarter faster, and a process has but one.
+  // One cluster size at a time: code optimized for a single size, as in a real process, is a quarter faster.
   for (const count of [3, 5]) {
-    const own = ours(count);
+    const own = ownCluster(count);
     const others = peer === undefined || count !== 3 ? undefined : createPeerCluster(peer, count);
     for (const batch of BATCHES) {
       const contenders = [contender(`raft/members=${count}/batch=${batch}`, own, batch)];
@@ -31,7 +31,7 @@ function main(): void {
   printFigures(figures);
 }
 
-function ours(count: number): Driven {
+function ownCluster(count: number): Driven {
   const cluster = createCluster(count);
   return {
     applied: cluster.applied,
@@ -43,7 +43,7 @@ function ours(count: number): Driven {
   };
 }
 
-/** A slice is one second of proposals or two; a unit is an entry that every member has applied. */
+/** A slice takes one or two seconds. One operation is an entry that every member has applied. */
 function contender(id: string, cluster: Driven, batch: number): Contender {
   const entries = 192_000;
   return {
@@ -62,12 +62,12 @@ function contender(id: string, cluster: Driven, batch: number): Contender {
   };
 }
 
-/** The index that a quorum of so many voters holds, of indexes in no order. */
+/** Computing the quorum index from unsorted match indexes. */
 function quorums(): Figure[] {
   const sizes = [5, 1_000];
   return race(
     sizes.map((voters) => {
-      // As far apart as acknowledgements can be; a fixed generator.
+      // Widely spread indexes, from a fixed seed.
       let random = 1;
       const indexes = Array.from({ length: voters }, () => {
         random = (Math.imul(random, 1_103_515_245) + 12_345) >>> 0;
@@ -78,11 +78,11 @@ function quorums(): Figure[] {
       return {
         id: `raft/quorum-index/voters=${voters}`,
         slice: (start) => {
-          const count = INDEXES_A_SLICE / voters;
+          const count = INDEXES_PER_SLICE / voters;
           start();
           for (let i = 0; i < count; i++) {
             for (let voter = 0; voter < voters; voter++) acks[voter] = indexes[voter] as number; // voter < length
-            if (quorumIndex(etcdRules, acks, voters) !== expected) throw new Error('a wrong quorum');
+            if (quorumIndex(etcdRules, acks, voters) !== expected) throw new Error('wrong quorum index');
           }
           return count;
         },
@@ -92,7 +92,7 @@ function quorums(): Figure[] {
   );
 }
 
-/** From the first heartbeat that reaches a follower which has missed so many entries to its application of the last one. */
+/** Time from the first heartbeat that reaches a follower {@link CATCH_UP} entries behind until it has applied the last one. */
 function catchUp(): Figure {
   const times: number[] = [];
   for (let run = 0; run < 5; run++) {
@@ -102,7 +102,7 @@ function catchUp(): Figure {
     for (let done = 0; done < CATCH_UP; done += 100) proposeAndApply(cluster, 100, DATA);
     cluster.unreachable.clear();
     const { ms } = timed(() => {
-      tick(leaderOf(cluster)); // its heartbeat is answered, and the leader starts to look for where the logs agree
+      tick(leaderOf(cluster)); // the heartbeat response makes the leader probe for the match index
       settle(cluster);
     });
     const { committed } = leaderOf(cluster).log;

@@ -1,4 +1,4 @@
-/** Members of one cluster, inline: what the driver does is the least that a driver has to do. */
+/** An in-memory Raft cluster with a minimal Ready loop, for benchmarks. */
 import { toId64 } from '../../../base/index.ts';
 import {
   advance,
@@ -28,14 +28,14 @@ export interface BenchCluster {
   readonly byId: ReadonlyMap<MemberId, Raft>;
   /** Entries that each member has applied. */
   readonly applied: number[];
-  /** Members that nobody can reach. */
+  /** Members whose messages are dropped in both directions. */
   readonly unreachable: Set<MemberId>;
 }
 
-/** Entries that stay in a log: what is older is compacted. */
-const KEPT = 8_192;
+/** Entries retained by log compaction. */
+const RETAINED_ENTRIES = 8_192;
 
-/** A cluster whose first member leads; options as etcd's server has them. */
+/** Creates a cluster with etcd's Raft options, led by its first member. */
 export function createCluster(count: number): BenchCluster {
   const voters = Array.from({ length: count }, (_, i) => toId64(i + 1));
   const members = voters.map((id, i) => {
@@ -60,7 +60,7 @@ export function createCluster(count: number): BenchCluster {
   const cluster = { members, byId, applied: members.map(() => 0), unreachable: new Set<MemberId>() };
   campaign(leaderOf(cluster));
   settle(cluster);
-  if (leaderOf(cluster).role !== 'StateLeader') throw new Error('nobody leads');
+  if (leaderOf(cluster).role !== 'StateLeader') throw new Error('the first member was not elected');
   return cluster;
 }
 
@@ -68,7 +68,7 @@ export function leaderOf(cluster: BenchCluster): Raft {
   return cluster.members[0] as Raft; // there is always one
 }
 
-/** Proposes so many entries one by one, and lets everything that follows happen, up to their application by every member. */
+/** Proposes `count` entries one by one, and runs until every reachable member has applied them. */
 export function proposeAndApply(cluster: BenchCluster, count: number, data: string): void {
   const leader = leaderOf(cluster);
   for (let i = 0; i < count; i++) {
@@ -77,7 +77,7 @@ export function proposeAndApply(cluster: BenchCluster, count: number, data: stri
   settle(cluster);
 }
 
-/** Handles Readys until nobody has one. */
+/** Handles Readys until no member has one. */
 export function settle(cluster: BenchCluster): void {
   const { members, byId, applied, unreachable } = cluster;
   for (let isBusy = true; isBusy; ) {
@@ -91,7 +91,7 @@ export function settle(cluster: BenchCluster): void {
       appendToStorage(raft.storage, work.entries);
       for (const message of work.messages) {
         if (unreachable.size > 0 && (unreachable.has(message.to) || unreachable.has(raft.id))) continue;
-        step(byId.get(message.to) as Raft, message); // nobody else is written to
+        step(byId.get(message.to) as Raft, message); // messages go only to members
       }
       for (const entry of work.committedEntries) if (entry.type !== 'EntryNormal') applyConfChange(raft, decodeConfChange(entry));
       applied[i] = (applied[i] ?? 0) + work.committedEntries.length;
@@ -100,10 +100,10 @@ export function settle(cluster: BenchCluster): void {
   }
 }
 
-/** Forgets old entries, as a member that takes snapshots does. */
+/** Compacts the logs, as a member does after a snapshot. */
 export function compactLogs(cluster: BenchCluster): void {
   for (const { log, storage } of cluster.members) {
-    const index = log.applied - KEPT;
+    const index = log.applied - RETAINED_ENTRIES;
     if (index >= storageFirstIndex(storage)) compactStorage(storage, index);
   }
 }

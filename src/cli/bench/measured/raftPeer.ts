@@ -1,11 +1,11 @@
 /**
- * The port of etcd-io/raft on npm, `@coaty/consensus.raft`, driven as our own engine is. It is no dependency: it is measured where it
- * can be found from the project, or from the folder that `ETCDSCOPE_RAFT_PEER` names (one with a `node_modules`).
+ * Drives `@coaty/consensus.raft`, the npm port of etcd-io/raft, with the same loop as our engine. It is not a dependency: it is
+ * measured if it resolves from the project, or from the folder in `ETCDSCOPE_RAFT_PEER` (which has a `node_modules`).
  */
 import { createRequire, Module } from 'node:module';
 import { join, resolve } from 'node:path';
 
-/** A cluster as it is measured, whosever it is. */
+/** The interface through which either implementation is measured. */
 export interface Driven {
   readonly proposeAndApply: (count: number, data: string) => void;
   readonly compactLogs: () => void;
@@ -13,7 +13,7 @@ export interface Driven {
   readonly applied: readonly number[];
 }
 
-// As much of the port's interface as is used.
+// The parts of the port's API that are used.
 interface PeerMessage {
   readonly to: string;
 }
@@ -53,14 +53,14 @@ interface PeerModules {
   readonly discardLogger: object;
 }
 
-const KEPT = 8_192;
+const RETAINED_ENTRIES = 8_192;
 
 /** The port's modules, or undefined where it is not installed. */
 export function findPeer(): PeerModules | undefined {
   const folder = resolve(process.env.ETCDSCOPE_RAFT_PEER ?? '.');
   const load = createRequire(join(folder, 'package.json'));
   try {
-    leaveOutDatabase(createRequire(load.resolve('@coaty/consensus.raft')));
+    stubSqlite(createRequire(load.resolve('@coaty/consensus.raft')));
     const modules = ['rawnode', 'raft', 'storage', 'raftpb/raft.pb', 'logger'].map((name) =>
       load(`@coaty/consensus.raft/ported/${name}.js`),
     );
@@ -71,8 +71,8 @@ export function findPeer(): PeerModules | undefined {
   }
 }
 
-/** The port's modules load a database, for a part that is not measured; it is a binary that need not be built. */
-function leaveOutDatabase(load: NodeJS.Require): void {
+/** Stubs sqlite3, a native module that the port loads for a part that is not measured. */
+function stubSqlite(load: NodeJS.Require): void {
   const path = load.resolve('sqlite3');
   const module = new Module(path);
   module.loaded = true;
@@ -119,7 +119,7 @@ export function createPeerCluster(peer: PeerModules, count: number): Driven {
         const work = node.ready();
         if (!work.hardState.isEmptyHardState()) storage.SetHardState(work.hardState);
         storage.Append(work.entries);
-        for (const message of work.messages) (byId.get(message.to) as PeerNode).step(message); // nobody else is written to
+        for (const message of work.messages) (byId.get(message.to) as PeerNode).step(message); // messages go only to members
         applied[i] = (applied[i] ?? 0) + work.committedEntries.length;
         node.advance(work);
       }
@@ -136,7 +136,7 @@ export function createPeerCluster(peer: PeerModules, count: number): Driven {
     },
     compactLogs: () => {
       nodes.forEach(({ raft }, i) => {
-        if (raft.raftLog.applied > KEPT) storages[i]?.Compact(raft.raftLog.applied - KEPT);
+        if (raft.raftLog.applied > RETAINED_ENTRIES) storages[i]?.Compact(raft.raftLog.applied - RETAINED_ENTRIES);
       });
     },
   };
