@@ -86,8 +86,8 @@ const ACK_AFTER = 500_000;
 interface SubchannelState {
   handler: Hearing;
   /** Characters sent and not yet acknowledged. */
-  ahead: number;
-  isBehind: boolean;
+  unacked: number;
+  hasBackpressure: boolean;
   /** Characters received and not yet acknowledged. */
   taken: number;
 }
@@ -108,7 +108,7 @@ export function createChannel(end: 'page' | 'server', socket: { send(text: strin
   };
 
   const register = (id: number, handler: Hearing): SubchannelState => {
-    const open = { handler, ahead: 0, isBehind: false, taken: 0 };
+    const open = { handler, unacked: 0, hasBackpressure: false, taken: 0 };
     subchannels.set(id, open);
     return open;
   };
@@ -117,9 +117,9 @@ export function createChannel(end: 'page' | 'server', socket: { send(text: strin
     send(message) {
       const open = subchannels.get(id);
       if (open === undefined) return true;
-      open.ahead += send({ line: id, message });
-      open.isBehind ||= open.ahead > MAX_UNACKED;
-      return !open.isBehind;
+      open.unacked += send({ line: id, message });
+      open.hasBackpressure ||= open.unacked > MAX_UNACKED;
+      return !open.hasBackpressure;
     },
     end(reason) {
       if (subchannels.delete(id)) send({ line: id, end: reason ?? null });
@@ -150,9 +150,9 @@ export function createChannel(end: 'page' | 'server', socket: { send(text: strin
   function acknowledge(id: number, taken: number): void {
     const open = subchannels.get(id);
     if (open === undefined) return;
-    open.ahead -= taken;
-    if (!open.isBehind || open.ahead > MAX_UNACKED / 2) return;
-    open.isBehind = false;
+    open.unacked -= taken;
+    if (!open.hasBackpressure || open.unacked > MAX_UNACKED / 2) return;
+    open.hasBackpressure = false;
     open.handler.caughtUp?.();
   }
 

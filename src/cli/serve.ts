@@ -49,9 +49,10 @@ function main(typed: ParsedWords): number {
   const [operand] = args.operands;
   if (operand !== undefined) throw new UsageError(`unexpected ${operand}`);
   if (args.values.has('run') && (args.values.has('members') || args.values.has('seed')))
-    throw new UsageError('--run says how many members there are, and their seed');
+    throw new UsageError('--run cannot be combined with --members or --seed: the run file sets them');
   const flag = FLAGS.find((name) => args.values.has(name));
-  if (args.values.has('run') && flag !== undefined) throw new UsageError(`--run has its own --${flag}`);
+  if (args.values.has('run') && flag !== undefined)
+    throw new UsageError(`--run cannot be combined with --${flag}: the run file sets it`);
   const options: ServerOptions = {
     members: integerOption(args, 'members', 3, 1, 9),
     port: integerOption(args, 'port', 2379, 0, 65_535),
@@ -65,7 +66,7 @@ function main(typed: ParsedWords): number {
   const save = args.values.get('save');
   for (const path of [save, options.keep]) if (path !== undefined) checkWritable(path);
   if (save !== undefined && options.keep !== undefined && isSameFile(save, options.keep))
-    throw new UsageError('--save and --keep are two files');
+    throw new UsageError('--save and --keep must be different files');
   startServer({ ...options, warn: report }).then(
     (server) => runUntilExit(server, save),
     (error: unknown) => {

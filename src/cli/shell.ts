@@ -27,7 +27,7 @@ const known = { flags: ['json'], values: ['members', 'quota', 'wait'] };
 
 process.exitCode = runCommand({ name: 'shell', help: HELP, known }, process.argv.slice(2), (args) => {
   const [extra] = args.operands;
-  if (extra !== undefined) throw new UsageError(`${extra} is no option: what is to run comes from standard input`);
+  if (extra !== undefined) throw new UsageError(`${extra} is not an option: commands are read from standard input`);
   const members = integerOption(args, 'members', 1, 1, 9);
   const timeout = integerOption(args, 'wait', 2, 1, 86_400) * SECOND;
   const formatHint = (hint: Done['hints'][number]) => sayHint(ENGLISH, hint);

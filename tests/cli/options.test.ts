@@ -69,7 +69,7 @@ describe('sim', () => {
     [['--seeds', '3..1'], '--seeds 3..1 is empty'],
     [['--storage', 'ssd'], '--storage is sync or async, not "ssd"'],
     [['--quota', '2GB'], '--quota is an integer from -1 to 9007199254740991, not "2GB"'],
-    [['--lives', '--faults', 'cut'], 'a life draws what --faults would say'],
+    [['--lives', '--faults', 'cut'], '--lives cannot be combined with --faults'],
     [['--seed', '1', '--seeds', '1..2'], 'either --seed or --seeds'],
     [['--duration', '20'], '--duration is like 20s, 500ms or 2m, up to an hour, not "20"'],
     [['--duration', '0s'], '--duration is like 20s, 500ms or 2m, up to an hour, not "0s"'],

@@ -9,8 +9,8 @@ import type { Contender } from '../../src/cli/bench/measured/clock.ts';
 
 vi.mock('../../src/cli/bench/measured/clock.ts', async (load) => ({
   ...(await load<object>()),
-  race: (contenders: readonly Contender[]) => contenders.map(({ id }) => ({ id, value: 1, unit: '1/s' })),
-  say: () => undefined,
+  measureInterleaved: (contenders: readonly Contender[]) => contenders.map(({ id }) => ({ id, value: 1, unit: '1/s' })),
+  logProgress: () => undefined,
 }));
 
 test('the figure ids of fed9a07 are still reported', async () => {

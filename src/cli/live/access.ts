@@ -25,7 +25,7 @@ export async function readAccess(args: ParsedWords, env: NodeJS.ProcessEnv): Pro
   const option = (name: (typeof ACCESS_OPTIONS.values)[number]) => args.values.get(name) ?? env[`ETCDCTL_${name.toUpperCase()}`];
   const typed = (option('endpoints') ?? '').split(',').map((endpoint) => endpoint.trim());
   // Unlike etcdctl there is no default endpoint: exposing a cluster to a page must be explicit.
-  if (typed.every((endpoint) => endpoint === '')) throw new UsageError('--endpoints HOST:PORT,… says which cluster');
+  if (typed.every((endpoint) => endpoint === '')) throw new UsageError('--endpoints HOST:PORT,… is required');
   const endpoints = typed.filter((endpoint) => endpoint !== '').map(bareAddress);
   const files = readCertificates(option);
   const isUnchecked = (args.values.get('insecure-skip-tls-verify') ?? env.ETCDCTL_INSECURE_SKIP_TLS_VERIFY) === 'true';
@@ -58,11 +58,11 @@ async function loginOf(user: string | undefined, password: string | undefined): 
 
 /** Prompts without echo. */
 async function promptPassword(name: string): Promise<string> {
-  if (!process.stdin.isTTY) throw new UsageError(`the password of ${name} comes from ETCDCTL_PASSWORD, or from a terminal`);
+  if (!process.stdin.isTTY) throw new UsageError(`no password for ${name}: set ETCDCTL_PASSWORD, or run in a terminal`);
   const discard = new Writable({ write: (_part, _encoding, done) => done() });
   const prompt = createInterface({ input: process.stdin, output: discard, terminal: true });
   prompt.on('SIGINT', () => process.exit(130));
-  process.stderr.write(`Password of ${name}: `);
+  process.stderr.write(`Password for ${name}: `);
   const password = await prompt.question('');
   prompt.close();
   process.stderr.write('\n');

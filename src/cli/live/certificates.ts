@@ -9,13 +9,13 @@ type Files = Pick<Security, 'ca' | 'cert' | 'key'>;
 /** Throws {@link UsageError}. @param pathOf returns an option's value; undefined or '' if it was not given */
 export function readCertificates(pathOf: (option: 'cacert' | 'cert' | 'key') => string | undefined): Files {
   const [caPath = '', certPath = '', keyPath = ''] = (['cacert', 'cert', 'key'] as const).map(pathOf);
-  if ((certPath === '') !== (keyPath === '')) throw new UsageError('--cert and --key belong together');
+  if ((certPath === '') !== (keyPath === '')) throw new UsageError('--cert and --key must be given together');
   const ca = caPath === '' ? undefined : readFile('--cacert', caPath);
   if (ca !== undefined) certificateIn(ca, `--cacert ${caPath}`);
   if (certPath === '') return { ca };
   const [cert, key] = [readFile('--cert', certPath), readFile('--key', keyPath)];
   if (!certificateIn(cert, `--cert ${certPath}`).checkPrivateKey(keyIn(key, `--key ${keyPath}`)))
-    throw new UsageError(`the key in --key ${keyPath} is not the one of --cert ${certPath}`);
+    throw new UsageError(`the key in --key ${keyPath} does not match --cert ${certPath}`);
   return { ca, cert, key };
 }
 

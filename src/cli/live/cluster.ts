@@ -172,13 +172,13 @@ function limitSnapshotSize(emit: StreamListener, stop: () => void): StreamListen
 const SNAPSHOT_TOO_LARGE = {
   code: 'foreign',
   grpc: 'ResourceExhausted',
-  text: `a tab takes a snapshot of ${MAX_SNAPSHOT_BYTES / 2 ** 20} MiB, and this one has more: an etcdctl of your own writes it to a file`,
+  text: `the snapshot exceeds the ${MAX_SNAPSHOT_BYTES / 2 ** 20} MiB that a tab can hold: save it with the real etcdctl`,
 } as const;
 
 const NOT_A_MEMBER = {
   code: 'foreign',
   grpc: 'PermissionDenied',
-  text: 'from here only members of the cluster are asked: those of --endpoints when this page was opened, and those of `member list`',
+  text: 'only members of the cluster can be reached from this page: those in --endpoints, and those in `member list`',
 } as const;
 
 /** etcd 3.4 reports "permission denied" for a watch with an expired token, as well as for a missing permission. */

@@ -27,7 +27,7 @@ export async function greet(cluster: RealCluster, { endpoints, security, login }
     if (status.ok) return status.response.type === 'status' ? tooOld(endpoint, status.response.version) : [];
     const { code } = status.error;
     if (code === 'deadlineExceeded' || code === 'connectionPending')
-      return [`${endpoint} takes the connection and says nothing: a member that hangs, or no etcd; --endpoints names another`];
+      return [`${endpoint} accepts the connection but does not respond: the member hangs, or it is not etcd; check --endpoints`];
     const connectError = cluster.refusal(endpoint);
     if (connectError !== undefined) return [explainRefusal(endpoint, connectError, security)];
     // Any other error comes from a member, so the endpoint works.
@@ -39,13 +39,12 @@ export async function greet(cluster: RealCluster, { endpoints, security, login }
     if (outcome.ok && outcome.response.type === 'authenticate') cluster.setToken(outcome.response.token);
     else if (!outcome.ok && outcome.error.code !== 'authNotEnabled')
       throw new UsageError(
-        `${utf8Decode(login.name)} is not let in, --user or the password is wrong: ${describeApiError(outcome.error).text}`,
+        `${utf8Decode(login.name)} cannot authenticate, --user or the password is wrong: ${describeApiError(outcome.error).text}`,
       );
   }
   // Detects that auth is enabled. A user without permission for this key gets a different error.
   const read = await call(target, endpoints, { ...rangeRequest('health', ''), countOnly: true });
-  if (!read.ok && read.error.code === 'userEmpty')
-    throw new UsageError('this cluster has users and wants to know who asks: --user NAME');
+  if (!read.ok && read.error.code === 'userEmpty') throw new UsageError('this cluster has authentication enabled: use --user NAME');
   return problems;
 }
 

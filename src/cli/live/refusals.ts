@@ -10,26 +10,26 @@ export function explainRefusal(endpoint: string, error: NodeJS.ErrnoException, s
   const { code = '', message } = error;
   switch (code) {
     case 'ECONNREFUSED':
-      return `nobody listens at ${endpoint}: --endpoints names the port that a member has for clients, most often 2379`;
+      return `connection refused at ${endpoint}: --endpoints needs a member's client port, usually 2379`;
     case 'ENOTFOUND':
     case 'EAI_AGAIN':
-      return `nobody knows the name of ${endpoint}: --endpoints HOST:PORT`;
+      return `cannot resolve the host name of ${endpoint}: check --endpoints HOST:PORT`;
     case 'ETIMEDOUT':
     case 'EHOSTUNREACH':
     case 'ENETUNREACH':
-      return `${endpoint} cannot be reached from here: another address in --endpoints, or a firewall that lets it through`;
+      return `${endpoint} is unreachable: check --endpoints and any firewall`;
     case 'CERT_HAS_EXPIRED':
-      return `the certificate of ${endpoint} has expired: it needs a new one; --insecure-skip-tls-verify trusts it all the same`;
+      return `the certificate of ${endpoint} has expired: renew it, or skip verification with --insecure-skip-tls-verify`;
     case 'ERR_TLS_CERT_ALTNAME_INVALID':
-      return `the certificate of ${endpoint} is for ${namesIn(error)}: --endpoints with a name that it has`;
+      return `the certificate of ${endpoint} is for ${namesIn(error)}: use one of its names in --endpoints`;
   }
   if (security === undefined)
-    return `${endpoint} does not speak etcd's protocol in the clear: with TLS it is https://${endpoint} in --endpoints, and --cacert FILE`;
+    return `${endpoint} does not speak gRPC without TLS: try https://${endpoint} in --endpoints, with --cacert FILE`;
   if (UNTRUSTED.test(code))
-    return `nobody vouches for the certificate of ${endpoint}: --cacert FILE says who does; --insecure-skip-tls-verify trusts whoever is there`;
-  if (WANTS_CERTIFICATE.test(code)) return `${endpoint} wants to see a certificate that it trusts: --cert FILE --key FILE`;
+    return `the certificate of ${endpoint} is not trusted: give its CA with --cacert FILE, or skip verification with --insecure-skip-tls-verify`;
+  if (WANTS_CERTIFICATE.test(code)) return `${endpoint} requires a client certificate that it trusts: use --cert FILE --key FILE`;
   if (/WRONG_VERSION_NUMBER|EPROTO|PACKET_LENGTH/.test(code) || /before secure TLS/.test(message))
-    return `${endpoint} speaks no TLS: http://${endpoint} in --endpoints, without --cacert, --cert and --insecure-skip-tls-verify`;
+    return `${endpoint} does not use TLS: try http://${endpoint} in --endpoints, without --cacert, --cert and --insecure-skip-tls-verify`;
   return `${endpoint}: ${message}`;
 }
 

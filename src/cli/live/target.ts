@@ -32,7 +32,7 @@ const MAX_TIMER_MS = 2 ** 31 - 1;
 
 const INTERNAL = 13;
 /** The error for requests that are not gRPC methods of etcd. */
-const GRPC_ONLY = 'from here a real member is asked by gRPC: its own pages (/health, /metrics, …) are for a curl of your own';
+const GRPC_ONLY = 'this page reaches a real member only by gRPC: use the real curl for its HTTP endpoints (/health, /metrics, …)';
 const NO_HEADER = { clusterId: ZERO_ID, memberId: ZERO_ID, revision: 0, raftTerm: 0 };
 
 /** The client effects that are reported to the caller. */

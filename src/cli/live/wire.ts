@@ -53,7 +53,7 @@ const UNKNOWN = 2;
 const RESOURCE_EXHAUSTED = 8;
 const TOO_LARGE: GrpcStatus = {
   code: RESOURCE_EXHAUSTED,
-  message: `a tab takes ${MAX_MESSAGE / 2 ** 20} MiB in one answer, and this one has more: --limit, --keys-only or a longer prefix ask for less`,
+  message: `the response exceeds the ${MAX_MESSAGE / 2 ** 20} MiB that a tab can hold: use --limit, --keys-only or a longer prefix`,
 };
 
 /** @param endpoint `host:port` @param security undefined: no TLS */

@@ -16,6 +16,6 @@ export function autoCompactionOf(mode = 'periodic', retention = '0'): AutoCompac
   if (mode !== 'periodic') throw new UsageError(`--auto-compaction-mode is periodic or revision, not "${mode}"`);
   const period = count === undefined ? parseGoDuration(retention) : { ok: true as const, value: count * HOUR };
   if (!period.ok || period.value < 0 || !Number.isSafeInteger(period.value))
-    throw new UsageError(`--auto-compaction-retention is a time as 10m, or a number of hours, not "${retention}"`);
+    throw new UsageError(`--auto-compaction-retention is a duration such as 10m, or a number of hours, not "${retention}"`);
   return period.value === 0 ? undefined : { mode, period: period.value };
 }

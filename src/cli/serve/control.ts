@@ -25,10 +25,10 @@ export function openControl(execute: (line: string) => Promise<Answer>, save: ()
   });
   async function route(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const [path = '', rest] = [request.url?.slice(0, key.length), request.url?.slice(key.length)];
-    if (!isKey(path, key)) sendError(response, 403, 'the address has no key, or another');
+    if (!isKey(path, key)) sendError(response, 403, 'the key in the URL is missing or wrong');
     else if (request.method === 'POST' && rest === '') await executeLines(request, response, execute);
     else if (request.method === 'GET' && rest === '/run') sendRun(response, save());
-    else sendError(response, 404, 'POST takes lines; GET /run has the run so far');
+    else sendError(response, 404, 'POST control lines, or GET /run for the run so far');
   }
   server.keepAliveTimeout = 0; // a test may keep its connection between faults
   return new Promise((fulfil, reject) => {

@@ -94,6 +94,6 @@ function timeOf({ values }: ParsedWords, name: string): number {
   const value = values.get(name) ?? '';
   const time = parseGoDuration(value);
   if (!time.ok || time.value < 1 || !Number.isSafeInteger(time.value))
-    throw new UsageError(`--${name} is a time as 10s, not "${value}"`);
+    throw new UsageError(`--${name} is a duration such as 10s, not "${value}"`);
   return time.value;
 }

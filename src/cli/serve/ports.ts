@@ -66,7 +66,7 @@ export async function openPorts(
       open[i] ??= await openAt(numbers[i] ?? 0);
       open[i]?.hold(state === 'paused');
     } catch (error) {
-      onError(`n${i + 1} has no port any more: ${(error as Error).message}`); // a socket throws nothing else
+      onError(`n${i + 1} cannot reopen its port: ${(error as Error).message}`); // a socket throws nothing else
     }
   }
 

@@ -54,7 +54,7 @@ export function readOrder(line: string, context: Scene): Result<Order, string> {
       if (!named.ok) return named;
       const links = linksBetweenGroups(named.value);
       return links === undefined
-        ? fail(`split wants parts, as 1,2|3,4,5, not "${argument}"`)
+        ? fail(`split needs groups such as 1,2|3,4,5, not "${argument}"`)
         : act([{ type: 'cut', cause: 'hand', links }]);
     }
     case 'heal':
@@ -67,19 +67,19 @@ export function readOrder(line: string, context: Scene): Result<Order, string> {
       const [, amount = '', unit = ''] = /^(\d{1,9}(?:\.\d+)?)(us|ms|s)$/.exec(rest.at(-1) ?? '') ?? [];
       const latency = Math.round(Number(amount) * (UNITS[unit] ?? 0));
       if (amount === '' || latency < 1 || latency > MAX_LATENCY)
-        return fail(`slow wants a time up to 60s last, as in slow 2 200ms`);
+        return fail(`slow needs a latency of up to 60s at the end, as in slow 2 200ms`);
       return ofLinks(rest.slice(0, -1).join(' ') || 'all', context, (links) => [{ type: 'slow', links, latency }]);
     }
     case 'time': {
       const pace = Number(/^x?(\d{1,3}(?:\.\d+)?)$/.exec(argument)?.[1] ?? Number.NaN);
-      return pace <= MAX_PACE ? ok({ type: 'time', pace }) : fail(`time wants a pace from x0 to x${MAX_PACE}, not "${argument}"`);
+      return pace <= MAX_PACE ? ok({ type: 'time', pace }) : fail(`time needs a speed from x0 to x${MAX_PACE}, not "${argument}"`);
     }
     case 'reset':
-      return argument === '' ? ok({ type: 'reset' }) : fail(`reset wants nothing, not "${argument}"`);
+      return argument === '' ? ok({ type: 'reset' }) : fail(`reset takes no argument, not "${argument}"`);
     case 'seed':
       return /^\d{1,10}$/.test(argument) && Number(argument) <= MAX_SEED
         ? ok({ type: 'reset', seed: Number(argument) })
-        : fail(`seed wants a number up to ${MAX_SEED}, not "${argument}"`);
+        : fail(`seed needs a number up to ${MAX_SEED}, not "${argument}"`);
     case 'status':
       return ok({ type: 'status' });
     default:
@@ -94,7 +94,7 @@ function act(actions: readonly Action[]): Result<Order, string> {
 
 /** Replaces `leader` and `n2` by plain ordinals. Fails if a member does not exist. */
 function resolveMembers(argument: string, { members, leader }: Scene): Result<string, string> {
-  if (/\bleader\b/.test(argument) && leader === 0) return fail('nobody leads now');
+  if (/\bleader\b/.test(argument) && leader === 0) return fail('there is no leader now');
   const named = argument.replace(/\bleader\b/g, `${leader}`).replace(/\bn(?=\d)/g, '');
   const unknown = named.match(/\d+/g)?.find((member) => !members.includes(Number(member)));
   return unknown === undefined ? ok(named) : fail(`there is no n${unknown}`);

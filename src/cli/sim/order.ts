@@ -27,7 +27,7 @@ export function readOrder(args: ParsedWords): Order {
   const shared = { seeds: seedsOf(args), isJson: args.flags.has('json') };
   if (args.flags.has('lives')) {
     const drawn = ['faults', 'clients', 'rate', 'storage', 'quota'].find((option) => args.values.has(option));
-    if (drawn !== undefined) throw new UsageError(`a life draws what --${drawn} would say`);
+    if (drawn !== undefined) throw new UsageError(`--lives cannot be combined with --${drawn}`);
     const members = args.values.has('members') ? integerOption(args, 'members', 5, 1, 9) : undefined;
     return { ...shared, type: 'lives', members, duration: durationOf(args.values.get('duration') ?? '30s') };
   }

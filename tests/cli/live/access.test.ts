@@ -30,8 +30,8 @@ test('TLS files must have the right content, and the key must match the certific
     expect(Object.keys((await read(`--cacert=${both}`, `--cert=${both}`, `--key=${both}`)) ?? {})).toContain('key');
     await expect(read(`--cacert=${file('text', 'hello')}`)).rejects.toThrow('text is not in PEM');
     await expect(read(`--cacert=${key}`)).rejects.toThrow('key holds no certificate');
-    await expect(read(`--cert=${both}`)).rejects.toThrow('--cert and --key belong together');
-    await expect(read(`--cert=${both}`, `--key=${key}`)).rejects.toThrow('is not the one of --cert');
+    await expect(read(`--cert=${both}`)).rejects.toThrow('--cert and --key must be given together');
+    await expect(read(`--cert=${both}`, `--key=${key}`)).rejects.toThrow('does not match --cert');
     await expect(read(`--cert=${both}`, `--key=${locked}`)).rejects.toThrow('has a passphrase');
   } finally {
     rmSync(folder, { recursive: true });

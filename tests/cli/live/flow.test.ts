@@ -116,10 +116,10 @@ it('pauses a snapshot at the member while the page does not read', async () => {
 
 it('refuses a response that is too large for a tab before it arrives', async () => {
   const { target } = await openPage();
-  expect(await ask(target, rangeRequest('all', ''))).toContain('a tab takes 64 MiB in one answer');
+  expect(await ask(target, rangeRequest('all', ''))).toContain('the response exceeds the 64 MiB');
   size = 257 * MIB;
   sent = 0;
   const end = await takeSnapshot(target, () => undefined);
-  expect(JSON.stringify(end)).toContain('a tab takes a snapshot of 256 MiB');
+  expect(JSON.stringify(end)).toContain('the snapshot exceeds the 256 MiB');
   expect(sent * PART.length).toBeLessThan(24 * MIB);
 });

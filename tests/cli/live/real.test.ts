@@ -181,7 +181,7 @@ it('connects only to members of the cluster', async () => {
   const [stranger = ''] = other.endpoints;
   const target = open(server.endpoints.slice(0, 1)).connect();
   const ask = (endpoint = '') => run(target, ['get', 'nothing', `--endpoints=${endpoint}`]);
-  expect((await ask(stranger)).stderr).toContain('only members of the cluster are asked');
+  expect((await ask(stranger)).stderr).toContain('only members of the cluster can be reached');
   // The endpoints in `member list` are allowed too.
   expect((await ask(server.endpoints[1])).code).toBe(1);
   await run(target, ['member', 'list']);
@@ -198,7 +198,7 @@ it('supports the JSON gateway in the console, and explains that other HTTP endpo
     });
   await run(target, ['put', 'name', 'etcd']);
   expect(await curl(`/v3/kv/range -d '{"key":"bmFtZQ=="}'`)).toContain('"value":"ZXRjZA=="');
-  expect(await curl('/health')).toContain('its own pages');
+  expect(await curl('/health')).toContain('its HTTP endpoints');
 });
 
 /** The first member behind a TLS proxy. */
@@ -216,7 +216,7 @@ async function behindTls(options: TlsOptions = {}): Promise<string> {
 }
 
 /** The preflight's complaint; '' if there is none. */
-async function said(endpoints: readonly string[], security?: Security): Promise<string> {
+async function complaint(endpoints: readonly string[], security?: Security): Promise<string> {
   const access = { endpoints, security, login: undefined };
   try {
     return (await greet(open(endpoints, security), access)).join('\n');
@@ -228,22 +228,24 @@ async function said(endpoints: readonly string[], security?: Security): Promise<
 describe('a connection problem is reported with the flag that fixes it', () => {
   it('certificates', async () => {
     const endpoint = await behindTls();
-    expect(await said([endpoint], CHECKED)).toBe('');
-    expect(await said([endpoint], { isUnchecked: true })).toBe('');
-    expect(await said([endpoint.replace('127.0.0.1', 'localhost')], CHECKED)).toContain('is for 127.0.0.1: --endpoints');
-    expect(await said([endpoint], { isUnchecked: false })).toMatch(/nobody vouches .*--cacert FILE/);
-    expect(await said([endpoint])).toMatch(/in the clear.*https:\/\/.*--cacert FILE/);
-    expect(await said([server.endpoints[0] ?? ''], CHECKED)).toMatch(/speaks no TLS/);
+    expect(await complaint([endpoint], CHECKED)).toBe('');
+    expect(await complaint([endpoint], { isUnchecked: true })).toBe('');
+    expect(await complaint([endpoint.replace('127.0.0.1', 'localhost')], CHECKED)).toContain(
+      'is for 127.0.0.1: use one of its names in --endpoints',
+    );
+    expect(await complaint([endpoint], { isUnchecked: false })).toMatch(/is not trusted.*--cacert FILE/);
+    expect(await complaint([endpoint])).toMatch(/without TLS.*https:\/\/.*--cacert FILE/);
+    expect(await complaint([server.endpoints[0] ?? ''], CHECKED)).toMatch(/does not use TLS/);
     const strict = await behindTls({ requestCert: true, rejectUnauthorized: true, ca: PEM });
-    expect(await said([strict], CHECKED)).toMatch(/--cert FILE --key FILE/);
-    expect(await said([strict], { ...CHECKED, cert: PEM, key: PEM })).toBe('');
+    expect(await complaint([strict], CHECKED)).toMatch(/--cert FILE --key FILE/);
+    expect(await complaint([strict], { ...CHECKED, cert: PEM, key: PEM })).toBe('');
   });
 
   it('a server that is not etcd, and an etcd that is too old', async () => {
     const web = createHttp((_, response) => response.end('hello')).listen(0, '127.0.0.1');
     closing.push(() => web.close());
     await once(web, 'listening');
-    expect(await said([`127.0.0.1:${(web.address() as AddressInfo).port}`])).toMatch(/does not speak etcd's protocol/);
+    expect(await complaint([`127.0.0.1:${(web.address() as AddressInfo).port}`])).toMatch(/does not speak gRPC/);
     const old: ConsoleTarget = {
       ...twin.connect().target,
       request(asked, onReply) {
@@ -255,14 +257,14 @@ describe('a connection problem is reported with the flag that fixes it', () => {
     };
     const port = await openPort(0, endpointAt, () => ({ target: old, leave: () => undefined }));
     closing.push(() => void port.close());
-    expect(await said([endpointAt(port.port)])).toMatch(/is etcd 3.3.27: 3.4 or later/);
+    expect(await complaint([endpointAt(port.port)])).toMatch(/is etcd 3.3.27: 3.4 or later/);
   });
 
   it('a closed port, alone or among working endpoints', async () => {
     const [gone = '', ...others] = server.endpoints;
     await server.obey('stop 1');
-    expect(await said([gone])).toMatch(/nobody listens at .*--endpoints/);
-    expect(await said([gone, ...others])).toMatch(/^nobody listens at \S+ .*$/);
+    expect(await complaint([gone])).toMatch(/connection refused at .*--endpoints/);
+    expect(await complaint([gone, ...others])).toMatch(/^connection refused at \S+ .*$/);
     await server.obey('start 1');
   });
 });

@@ -68,7 +68,7 @@ test.each([
 });
 
 test('stop leader fails if there is no leader', () => {
-  expect(readOrder('stop leader', { ...SCENE, leader: 0 })).toEqual({ ok: false, error: 'nobody leads now' });
+  expect(readOrder('stop leader', { ...SCENE, leader: 0 })).toEqual({ ok: false, error: 'there is no leader now' });
 });
 
 test.each([

@@ -3,7 +3,7 @@ import { loadavg } from 'node:os';
 import type { Figure } from '../figure.ts';
 
 /** Prints a progress line on standard error. */
-export function say(line: string): void {
+export function logProgress(line: string): void {
   process.stderr.write(`${line}\n`);
 }
 
@@ -27,7 +27,7 @@ export interface Contender {
  * Runs the contenders' slices round-robin and returns each one's median rate. A slice's duration is the lesser of wall time and
  * process CPU time: CPU time overstates on an idle machine (the garbage collector has its own threads), wall time on a busy one.
  */
-export function race(contenders: readonly Contender[], rounds: number): Figure[] {
+export function measureInterleaved(contenders: readonly Contender[], rounds: number): Figure[] {
   const rates = contenders.map((): number[] => []);
   const wallRates = contenders.map((): number[] => []);
   for (let round = 0; round <= rounds; round++) {
@@ -46,7 +46,7 @@ export function race(contenders: readonly Contender[], rounds: number): Figure[]
   return contenders.map(({ id }, i) => {
     const own = rates[i] ?? [];
     const value = median(own);
-    say(
+    logProgress(
       `${id}: ${Math.round(value)}/s (${Math.round(Math.min(...own))} … ${Math.round(Math.max(...own))}), ` +
         `by wall time ${Math.round(median(wallRates[i] ?? []))}/s, load ${load()}`,
     );

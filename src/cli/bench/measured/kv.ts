@@ -23,7 +23,7 @@ import {
   writePut,
 } from '../../../engine/kv/index.ts';
 import type { Figure } from '../figure.ts';
-import { heapUsed, load, median, printFigures, race, say, timed } from './clock.ts';
+import { heapUsed, load, logProgress, measureInterleaved, median, printFigures, timed } from './clock.ts';
 
 const SIZES = [1_000, 10_000, 100_000, 1_000_000] as const;
 /** Versions examined per compaction step, as in etcd. */
@@ -31,7 +31,7 @@ const COMPACTION_STEP = 1_000;
 const VALUE = flat('v'.repeat(100));
 
 function main(): void {
-  say(`load ${load()}`);
+  logProgress(`load ${load()}`);
   const figures: Figure[] = [];
   for (const size of SIZES) figures.push(...measureAtSize(size));
   figures.push(...measureGrowth(figures), ...measureWatches(), ...measureCompaction(), ...measureSnapshots());
@@ -49,7 +49,7 @@ function measureAtSize(size: number): Figure[] {
   // A plain Map is the upper bound for a versioned store, and calibrates for the machine's speed.
   const map = new Map<Bytes, object>(keys.map((key) => [key, {}]));
   figures.push(
-    ...race(
+    ...measureInterleaved(
       [
         {
           id: `kv/put/keys=${size}`,
@@ -165,7 +165,7 @@ function measureInserts(keys: readonly Bytes[]): { readonly figures: Figure[]; r
     bytes = (heapUsed() - before) / (size * stores.length);
     if (stores.some((store) => currentRevision(store) !== size + 1)) throw new Error('a put was lost');
   }
-  say(`kv/insert/keys=${size}: ${rates.map(Math.round).join(', ')}/s, ${bytes.toFixed(0)} bytes a key, load ${load()}`);
+  logProgress(`kv/insert/keys=${size}: ${rates.map(Math.round).join(', ')}/s, ${bytes.toFixed(0)} bytes a key, load ${load()}`);
   return {
     kv,
     figures: [
@@ -185,7 +185,7 @@ function measureWatches(): Figure[] {
     createWatcher(kv, id, { key, rangeEnd: '', startRevision: 0, prevKv: false, noPut: false, noDelete: false });
   }
   let next = 0;
-  const figures = race(
+  const figures = measureInterleaved(
     [
       {
         id: 'kv/watch-put/watchers=10000/keys=1000',
@@ -230,7 +230,7 @@ function measureCompaction(): Figure[] {
     times.push(ms);
     pauses.push(pause);
   }
-  say(
+  logProgress(
     `kv/compact: ${times.map(Math.round).join(', ')} ms, longest pauses ${pauses.map((ms) => ms.toFixed(1)).join(', ')} ms, load ${load()}`,
   );
   return [
@@ -247,7 +247,7 @@ function measureSnapshots(): Figure[] {
   const saved = timed(() => JSON.stringify(snapshotKv(kv)));
   const restored = timed(() => restoreKv(JSON.parse(saved.value) as KvSnapshot));
   if (kvDigest(restored.value) !== kvDigest(kv)) throw new Error('the restored store differs from the saved one');
-  say(`kv/snapshot: ${saved.ms.toFixed(0)} ms, restore ${restored.ms.toFixed(0)} ms, load ${load()}`);
+  logProgress(`kv/snapshot: ${saved.ms.toFixed(0)} ms, restore ${restored.ms.toFixed(0)} ms, load ${load()}`);
   return [
     { id: 'kv/snapshot/mb=100', value: saved.ms, unit: 'ms' },
     { id: 'kv/restore/mb=100', value: restored.ms, unit: 'ms' },

@@ -2,7 +2,7 @@
 import { toId64 } from '../../../base/index.ts';
 import { etcdRules, quorumIndex, takeLogLines, tick } from '../../../engine/raft/index.ts';
 import type { Figure } from '../figure.ts';
-import { type Contender, load, median, printFigures, race, say, timed } from './clock.ts';
+import { type Contender, load, logProgress, measureInterleaved, median, printFigures, timed } from './clock.ts';
 import { compactLogs, createCluster, leaderOf, proposeAndApply, settle } from './raftCluster.ts';
 import { createPeerCluster, type Driven, findPeer } from './raftPeer.ts';
 
@@ -15,7 +15,7 @@ const INDEXES_PER_SLICE = 60_000_000;
 
 function main(): void {
   const peer = findPeer();
-  say(`load ${load()}; the npm port ${peer === undefined ? 'is not installed' : 'is measured too'}`);
+  logProgress(`load ${load()}; the npm port ${peer === undefined ? 'is not installed' : 'is measured too'}`);
   const figures: Figure[] = [];
   // One cluster size at a time: code optimized for a single size, as in a real process, is a quarter faster.
   for (const count of [3, 5]) {
@@ -24,7 +24,7 @@ function main(): void {
     for (const batch of BATCHES) {
       const contenders = [contender(`raft/members=${count}/batch=${batch}`, own, batch)];
       if (others !== undefined) contenders.push(contender(`raft-peer/members=${count}/batch=${batch}`, others, batch));
-      figures.push(...race(contenders, ROUNDS));
+      figures.push(...measureInterleaved(contenders, ROUNDS));
     }
   }
   figures.push(...quorums(), catchUp());
@@ -65,7 +65,7 @@ function contender(id: string, cluster: Driven, batch: number): Contender {
 /** Computing the quorum index from unsorted match indexes. */
 function quorums(): Figure[] {
   const sizes = [5, 1_000];
-  return race(
+  return measureInterleaved(
     sizes.map((voters) => {
       // Widely spread indexes, from a fixed seed.
       let random = 1;
@@ -109,7 +109,7 @@ function catchUp(): Figure {
     if (follower?.log.applied !== committed || committed < CATCH_UP) throw new Error('the follower has not caught up');
     times.push(ms);
   }
-  say(`raft/members=3/catch-up=${CATCH_UP}: ${times.map((ms) => ms.toFixed(0)).join(', ')} ms, load ${load()}`);
+  logProgress(`raft/members=3/catch-up=${CATCH_UP}: ${times.map((ms) => ms.toFixed(0)).join(', ')} ms, load ${load()}`);
   return { id: `raft/members=3/catch-up=${CATCH_UP}`, value: median(times), unit: 'ms' };
 }
 
