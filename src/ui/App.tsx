@@ -1,4 +1,4 @@
-/** The page: who stands where. On a desk all regions are there at once, on a phone one tab at a time. */
+/** The root component: applies theme and language, and picks the layout (desktop with all regions, phone with tabs, or embed). */
 import { LazyMotion, MotionConfig } from 'framer-motion';
 import { useEffect, useState } from 'react';
 import { loadWords, type Words } from '../i18n/index.ts';
@@ -27,34 +27,34 @@ import { Statement } from './statement/Statement.tsx';
 import { TimelineBar } from './timeline/TimelineBar.tsx';
 import { TopBar } from './topbar/TopBar.tsx';
 
-/** etcdctl as a language is large, and nobody types before there is a cluster. */
-const Prompt = onDemand(() => import('./console/Prompt.tsx').then((module) => module.Prompt), NoPrompt);
+/** Lazy-loaded: the shell and etcdctl are large, and are not needed until the cluster is on screen. */
+const Prompt = onDemand(() => import('./console/Prompt.tsx').then((module) => module.Prompt), ChunkError);
 
-/** Few pages stand in another one. */
-const Embedded = onDemand(() => import('./embed/Embedded.tsx').then((module) => module.Embedded), NoPrompt);
+/** Lazy-loaded: few pages are embedded. */
+const Embedded = onDemand(() => import('./embed/Embedded.tsx').then((module) => module.Embedded), ChunkError);
 
-/** Animations of what is few: a chunk of its own, after the first paint. */
+/** Loads framer-motion's animation features after the first paint. */
 const loadMotion = () => import('./frame/motion.ts').then((module) => module.domAnimation);
 
-/** @param words in the visitor's language, as far as they are there */
+/** @param messages in the user's language, or in English if those failed to load */
 export function App({ house, words }: { readonly house: House; readonly words: Words }) {
   return (
     <HouseProvider house={house}>
-      <Chosen first={words} />
+      <Layout first={words} />
     </HouseProvider>
   );
 }
 
-/** Theme and language as chosen, then the layout that the window asks for. */
-function Chosen({ first }: { readonly first: Words }) {
-  const words = useChosenWords(first);
-  useChosenTheme();
+/** Applies the settings and installs the global listeners, then renders the layout that fits the window. */
+function Layout({ first }: { readonly first: Words }) {
+  const words = useLoadedMessages(first);
+  useAppliedTheme();
   useChosenSizes();
   usePageKeys();
   useDoubleClicks();
   const phone = useMedia(PHONE);
   const [embed] = useState(() => readAddress(window.location.search).embed);
-  // A new run is a new cluster: nothing that belonged to the old one stays.
+  // Used as a key, so that a new cluster remounts the layout and resets all component state.
   const generation = useGeneration();
   return (
     <WordsProvider words={words}>
@@ -135,20 +135,20 @@ function StageArea() {
   );
 }
 
-function NoPrompt() {
+function ChunkError() {
   return <p role="alert">{useWords().panels.missing}</p>;
 }
 
 /**
- * Before the first rows, which may never come, there is nothing to tell of but who will be there: members stand in their places, where nobody
- * can do anything to them, and all else is empty.
+ * True until the first trace rows arrive, which may never happen. Meanwhile the members are drawn but inert, and the other regions
+ * are empty.
  */
 function useStarting(): boolean {
   const run = useRun();
   return useRunState(() => !hasPicture(run));
 }
 
-function useChosenWords(first: Words): Words {
+function useLoadedMessages(first: Words): Words {
   const language = useSettings((settings) => settings.language);
   const [words, setWords] = useState(first);
   useEffect(() => {
@@ -158,7 +158,7 @@ function useChosenWords(first: Words): Words {
       (loaded) => {
         if (current) setWords(loaded);
       },
-      // The chunk cannot be had (offline): the words at hand stay.
+      // The chunk failed to load (offline): keep the current messages.
       (error: unknown) => console.warn('etcdscope: words could not be loaded', error),
     );
     return () => {
@@ -168,20 +168,20 @@ function useChosenWords(first: Words): Words {
   return words;
 }
 
-function useChosenTheme(): void {
+function useAppliedTheme(): void {
   const theme = useSettings((settings) => settings.theme);
   const hall = useSettings((settings) => settings.hall);
   const phone = useMedia(PHONE);
   const prefersDark = useMedia(DARK);
   const { tokens, scheduler } = useHouse();
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the look differs by the window and the system as well
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the applied theme also depends on `phone` and `prefersDark`
   useEffect(() => {
     wearTheme(document.documentElement, { theme, hall }, tokens);
     wearLetter(document.documentElement, tokens);
     scheduler.invalidate();
   }, [theme, hall, phone, prefersDark, tokens, scheduler]);
   useEffect(() => {
-    // Sizes differ by the window's width and height.
+    // Size tokens depend on the window's width and height.
     const refresh = () => {
       tokens.refresh();
       scheduler.invalidate();

@@ -1,4 +1,4 @@
-/** Whether something lies over the page: what that is comes when it is first needed. */
+/** Lazy-loads the dialogs and banners when the first one is needed. */
 import { useArrivals, useBranches, useDesk, useRestoring, useRun, useRunState } from './frame/hooks.ts';
 import { onDemand } from './frame/onDemand.tsx';
 import { Legend } from './log/Legend.tsx';
@@ -12,12 +12,12 @@ import { TimelineBar } from './timeline/TimelineBar.tsx';
 const LateDialogs = onDemand(() => import('./LateDialogs.tsx').then((module) => module.LateDialogs), Missing);
 const PARTS = { Stage, Statement, ReplicatedLog, NeededNow, Legend, TimelineBar };
 
-/** A run that opens later than this may have a long way to go, virtual µs. */
-const SOON = 10_000_000;
+/** A run that opens later than this may take long to replay, and gets a progress bar. Virtual µs. */
+const LONG_REPLAY = 10_000_000;
 
 export function Dialogs() {
   const { openAt } = useRun();
-  const isStarting = useRunState((state) => state.phase === 'starting' && openAt > SOON);
+  const isStarting = useRunState((state) => state.phase === 'starting' && openAt > LONG_REPLAY);
   const isOnItsWay = useBranches(({ coming }) => coming !== undefined) || isStarting;
   const needed = [
     useBranches(({ compared }) => compared !== undefined),

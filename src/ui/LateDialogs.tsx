@@ -1,4 +1,4 @@
-/** What lies over the page for a while, each in a chunk of its own: the first view has nothing of it, not even their names. */
+/** Renders the dialogs and banners that are open. Each has its own chunk, and even this list is kept out of the first view. */
 import { useArrivals, useBranches, useDesk, useRestoring } from './frame/hooks.ts';
 import { onDemand } from './frame/onDemand.tsx';
 import { Missing } from './Missing.tsx';
@@ -23,12 +23,12 @@ const OnItsWay = onDemand(
   () => undefined,
 );
 
-/** @param parts what a picture can show @param isOnItsWay a run has yet to come to where it opens */
+/** @param parts the regions that an exported image can show @param isOnItsWay a run is still replaying to its opening time */
 export function LateDialogs({ parts, isOnItsWay }: { readonly parts: PageParts; readonly isOnItsWay: boolean }) {
   const needsHelp = useDesk((desk) => desk.helpOpen);
   const isClass = useDesk((desk) => desk.isClass);
-  const isFollowing = useDesk((desk) => desk.tutorial !== undefined);
-  const hasDoor = useDesk((desk) => desk.outside !== undefined);
+  const isInTutorial = useDesk((desk) => desk.tutorial !== undefined);
+  const hasPortBridge = useDesk((desk) => desk.outside !== undefined);
   const hasFile = useRestoring((restoring) => restoring.given !== undefined);
   const isComparing = useBranches((branches) => branches.compared !== undefined);
   const dialog = useArrivals((arrivals) => arrivals.dialog);
@@ -43,8 +43,8 @@ export function LateDialogs({ parts, isOnItsWay }: { readonly parts: PageParts; 
       {dialog === 'go' && <GoDialog />}
       {dialog === 'class' && <ClassDialog />}
       {dialog === 'tutorial' && <Tutorial />}
-      {isFollowing && <TutorialBar />}
-      {hasDoor && <OutsideBar />}
+      {isInTutorial && <TutorialBar />}
+      {hasPortBridge && <OutsideBar />}
       {isClass && <Hall />}
       {isComparing && <Beside />}
       {isRefused && <RefusedRun />}

@@ -1,4 +1,4 @@
-/** Stands in for a dialog whose part of the page cannot be had (offline): all that was to be open is closed again, and the page says so. */
+/** Fallback for an overlay whose chunk failed to load (offline): closes all overlays and shows an error toast. */
 import { useEffect } from 'react';
 import { useHouse } from './frame/context.tsx';
 

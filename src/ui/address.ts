@@ -1,20 +1,20 @@
+/** Parses the page's URL parameters. */
 import { type Embed, embedIn } from './embed/address.ts';
 
-/** What the page's address asks for. */
 export interface Address {
   /** `?seed=N` repeats a run. */
   readonly seed: number | undefined;
-  /** `?quota=BYTES` is of each member's store in every cluster of the page. */
+  /** `?quota=BYTES` sets the backend quota of each member, in every cluster of the page. */
   readonly quotaBytes: number | undefined;
   /** `?embed=stage,log` shows these parts and nothing else. */
   readonly embed: Embed | undefined;
-  /** `?notes=NAME` is the second window of a class. */
+  /** `?notes=NAME` opens the presenter notes of a class. */
   readonly notes: string | undefined;
-  /** `?live` is the page over a real cluster. */
+  /** `?live` opens the page for a real etcd cluster. */
   readonly isLive: boolean;
 }
 
-/** Anything but a number is as if it was left out. @param search of the page's location */
+/** Numeric parameters with any other value are ignored. @param search `location.search` */
 export function readAddress(search: string): Address {
   const given = new URLSearchParams(search);
   return {

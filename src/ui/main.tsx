@@ -1,6 +1,6 @@
 /**
- * The page's start: the run that its address holds, or the one that this tab had, or else a fresh cluster of five, with the seed and the
- * quota that the address names.
+ * The page's entry point. Opens the run in the URL, or the tab's autosaved run, or a fresh five-member cluster with the seed and
+ * quota of the URL. `?notes=` and `?live` mount other pages instead.
  */
 import './frame/firstLetters.ts';
 import { createRoot } from 'react-dom/client';
@@ -19,27 +19,27 @@ import { createScriptingHandle } from './scripting.ts';
 import { givenFirst, keepRuns, openLinks } from './startup.ts';
 import { type StartRun, started } from './stores/runs.ts';
 
-/** So long after its start a page has all that it shows, ms. */
-const SETTLED = 4_000;
+/** The service worker is registered this long after startup, when the first view has loaded, ms. */
+const SERVICE_WORKER_DELAY_MS = 4_000;
 
 const { seed: givenSeed, quotaBytes, embed, notes, isLive } = readAddress(window.location.search);
-/** What repeats a run, or stands on a slide, begins the same way each time. */
-const keeps = givenSeed === undefined && embed === undefined;
+/** Pages with `?seed=` or `?embed=` must start the same way each time, so they have no autosave. */
+const hasAutosave = givenSeed === undefined && embed === undefined;
 const hasLink = runIn(window.location.hash) !== undefined;
 const seed = givenSeed ?? FIRST_RUN.seed;
 const element = document.getElementById('root');
-// What `public/begin.js` has said there is why nothing can start.
-const isFree = element !== null && element.childElementCount === 0;
-if (isFree && notes !== undefined) import('./class/showNotes.tsx').then(({ showNotes }) => showNotes(element, notes), reportError);
-else if (isFree && isLive) import('./live/showLive.tsx').then(({ showLive }) => showLive(createRoot(element)), reportError);
-else if (isFree) {
+// If `public/begin.js` has written a message there, the browser cannot run the app.
+const canStart = element !== null && element.childElementCount === 0;
+if (canStart && notes !== undefined) import('./class/showNotes.tsx').then(({ showNotes }) => showNotes(element, notes), reportError);
+else if (canStart && isLive) import('./live/showLive.tsx').then(({ showLive }) => showLive(createRoot(element)), reportError);
+else if (canStart) {
   const start: StartRun = (members, restored) =>
     restored === undefined
       ? openRun(members, seed, quotaBytes)
       : openRestoredRun(members, seed, restored.snapshot, restored.options, quotaBytes);
-  const given = givenFirst(window.location, keeps);
+  const loading = givenFirst(window.location, hasAutosave);
   const begin = (first: Run): House => {
-    // The handle is there as soon as the code is; the picture waits for the letters.
+    // The scripting API is available at once; the first render waits for the fonts.
     const { house, drawn } = mount(element, first, start, browserSettings(embed), wearLetters(FIRST_LETTERS, started(first)));
     window.etcdscope = createScriptingHandle(house);
     if (embed === undefined) recordReplacedRuns(house);
@@ -47,12 +47,12 @@ else if (isFree) {
     if (heldClass() !== undefined) house.desk.setState({ isClass: true });
     if (embed === undefined && isInLesson())
       import('./lessons/open.ts').then(({ resumeLesson }) => resumeLesson(house, hasLink), house.acts.missPart);
-    if (given === undefined && keeps) void Promise.all([started(first), drawn.then(behindPicture)]).then(() => keepRuns(house));
-    // What a visit needs comes first. The server for development changes all the time.
-    if (import.meta.env.PROD) setTimeout(() => import('./offline/keepPage.ts').then(({ keepPage }) => keepPage(house)), SETTLED);
+    if (loading === undefined && hasAutosave) void Promise.all([started(first), drawn.then(behindPicture)]).then(() => keepRuns(house));
+    // Precaching must not compete with the first view. The development server's files change too often to cache.
+    if (import.meta.env.PROD) setTimeout(() => import('./offline/keepPage.ts').then(({ keepPage }) => keepPage(house)), SERVICE_WORKER_DELAY_MS);
     return house;
   };
-  // A fresh cluster waits for nothing.
-  if (given === undefined) begin(start(FIRST_RUN.members));
-  else void given.then((arrive) => arrive(begin, () => start(FIRST_RUN.members)));
+  // A fresh cluster starts synchronously.
+  if (loading === undefined) begin(start(FIRST_RUN.members));
+  else void loading.then((startPage) => startPage(begin, () => start(FIRST_RUN.members)));
 }

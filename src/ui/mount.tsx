@@ -1,4 +1,4 @@
-/** Puts the page into an element, around a run that somebody has started. */
+/** Creates the app services around a first run and renders the app into an element. */
 import { flushSync } from 'react-dom';
 import { createRoot, type Root } from 'react-dom/client';
 import './styles/tokens.css';
@@ -14,8 +14,8 @@ import type { StartRun } from './stores/runs.ts';
 import { browserShelf, createSettings, type SettingsStore } from './stores/settings.ts';
 
 /**
- * @param drawable when it may be drawn for the first time; left out: at once
- * @returns the page's stores, React's root to take it away again, and when it has been drawn
+ * @param drawable delays the first render; omitted: render at once
+ * @returns the app services, the React root for unmounting, and a promise of the first render
  */
 export function mount(
   element: HTMLElement,
@@ -28,7 +28,7 @@ export function mount(
   const house = createHouse(page, settings, first, start);
   openFutures(house);
   const root = createRoot(element);
-  // What is drawn first is right at once: in the visitor's language, theme and sizes.
+  // Apply language, theme and sizes before the first render, so that nothing flashes.
   const chosen = settings.getState();
   const words = loadWords(chosen.language).catch(() => ENGLISH);
   const drawn = Promise.all([words, drawable]).then(([words]) => {
@@ -36,19 +36,19 @@ export function mount(
     wearTheme(page, chosen, house.tokens);
     wearLetter(page, house.tokens);
     wearSizes(page, chosen.sizes);
-    // In one step, so that nothing is painted in between.
+    // Synchronous, so that no frame is painted between rendering and removing the first-paint placeholder.
     flushSync(() => root.render(<App house={house} words={words} />));
     document.getElementById('opening')?.remove();
   });
   return { house, root, drawn };
 }
 
-/** Settings kept in this browser; a visitor who never chose gets the browser's own language. @param embed chooses for its frame alone */
+/** Settings persisted in localStorage; the language defaults to the browser's. @param embed overrides them without saving */
 export function browserSettings(embed?: Embed): SettingsStore {
-  const shelf = browserShelf();
+  const storage = browserShelf();
   const language = navigator.language.toLowerCase().startsWith('zh') ? 'zh' : 'en';
-  if (embed === undefined) return createSettings(shelf, {}, language);
+  if (embed === undefined) return createSettings(storage, {}, language);
   const { theme, language: given } = embed;
   const fixed = { ...(theme && { theme }), ...(given && { language: given }) };
-  return createSettings(shelf && { getItem: (key) => shelf.getItem(key), setItem: () => undefined }, fixed, language);
+  return createSettings(storage && { getItem: (key) => storage.getItem(key), setItem: () => undefined }, fixed, language);
 }

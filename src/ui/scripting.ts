@@ -1,21 +1,22 @@
 /**
- * The page's scripting handle, `window.etcdscope`: for the developer console, for scripted scenes in a lecture, and for the tests.
+ * The scripting API, `window.etcdscope`: for the developer console, scripted scenes in a lecture, and the browser tests.
  *
- *     const run = etcdscope.run();
- *     await run.advanceTo(run.live() + 5_000_000);   // five virtual seconds, then it stands
- *     run.frame().members.map((member) => member.role);
+ * @example
+ * const run = etcdscope.run();
+ * await run.advanceTo(run.live() + 5_000_000); // five virtual seconds, then it pauses
+ * run.frame().members.map((member) => member.role);
  */
 import { openPlannedRun, type Run, type RunPlan } from '../workers/index.ts';
 import type { House } from './frame/context.tsx';
 
 export interface ScriptingHandle {
-  /** The run on the page. Reset puts another in its place. */
+  /** The current run. Reset replaces it. */
   run(): Run;
-  /** Puts a run of one's own scenario and journal on the page; it plays at once. */
+  /** Replaces the current run with one built from a scenario and a journal, and plays it. */
   open(plan: RunPlan): Run;
-  /** Draws what a script has moved: the page's loop rests while nothing plays. */
+  /** Wakes the frame scheduler, which is idle while the run is paused, so that changes made by a script are drawn. */
   wake(): void;
-  /** How often the page has called each of its painters since it was opened: it stands still while nothing can change. */
+  /** Number of frames painted since the page was opened. It does not grow while the page is idle. */
   paints(): number;
 }
 
@@ -25,7 +26,6 @@ declare global {
   }
 }
 
-/** The handle of one page. */
 export function createScriptingHandle({ runs, scheduler }: House): ScriptingHandle {
   let paints = 0;
   scheduler.register(() => {

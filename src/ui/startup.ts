@@ -5,22 +5,24 @@ import { givenTo } from './kept/given.ts';
 import { runIn } from './kept/link.ts';
 import type { Keeper } from './recent/restoreTab.ts';
 
-/** Puts the first run on the page. @param begin makes the page around a run @param start a fresh cluster, where nothing else is to be had */
+/**
+ * Mounts the page with its first run. @param begin mounts the page around a run @param start starts the fallback, a fresh cluster
+ */
 export type Arrive = (begin: (first: Run) => House, start: () => Run) => void;
 
-/** @param keeps whether this page's runs are kept @returns undefined: a fresh cluster at once */
-export function givenFirst(location: Location, keeps: boolean): Promise<Arrive> | undefined {
-  const given = givenTo(location, keeps);
+/** @param hasAutosave whether this page persists its runs @returns undefined: start a fresh cluster at once */
+export function givenFirst(location: Location, hasAutosave: boolean): Promise<Arrive> | undefined {
+  const given = givenTo(location, hasAutosave);
   if (given === undefined) return undefined;
   const { link, tab } = given;
   const loaded = Promise.all([import('./recent/restoreTab.ts'), import('./kept/arrive.ts')]);
   return loaded.then(
     async ([{ openKeeper }, { arrive, beginWith, compareMeaning, readLink }]) => {
       const read = link === undefined ? undefined : await readLink(link);
-      if (link !== undefined) leaveLink();
-      const keeper = keeps ? await openKeeper(tab) : undefined;
+      if (link !== undefined) removeLinkFromUrl();
+      const restored = hasAutosave ? await openKeeper(tab) : undefined;
       return (begin, start) => {
-        const own = keeper?.own;
+        const own = restored?.own;
         const first = own ?? (read?.ok === true ? beginWith(read.value) : undefined);
         const house = begin(first?.run ?? start());
         if (own === undefined && first !== undefined) {
@@ -31,7 +33,7 @@ export function givenFirst(location: Location, keeps: boolean): Promise<Arrive> 
           house.acts.tellOpened(read.value.run.title, read.value.ignored);
           void compareMeaning(house, house.runs.getState().run, read.value.run.digests);
         }
-        keeper?.keep(house, false);
+        restored?.keep(house, false);
         // The link replaces the tab's own run, which becomes a recent run. A damaged link is refused.
         if (read !== undefined && (own !== undefined || !read.ok)) arrive(house, '', read);
       };
@@ -40,30 +42,30 @@ export function givenFirst(location: Location, keeps: boolean): Promise<Arrive> 
   );
 }
 
-/** From now on the runs of a page that began afresh are kept. */
+/** Starts autosave on a page that began with a fresh cluster. */
 export async function keepRuns(house: House): Promise<void> {
-  let keeper: Keeper;
+  let restored: Keeper;
   try {
     const { openKeeper } = await import('./recent/restoreTab.ts');
-    keeper = await openKeeper(undefined);
+    restored = await openKeeper(undefined);
   } catch {
     return house.acts.tellUnkept(); // offline
   }
-  keeper.keep(house, true);
+  restored.keep(house, true);
 }
 
-/** A link that is put into the address of a page which is there already loads nothing anew. */
+/** Opens a `#run=` link that is pasted into the address bar of a loaded page, which does not reload for a hash change. */
 export function openLinks(house: House): void {
   window.addEventListener('hashchange', () => {
     const link = runIn(window.location.hash);
     if (link === undefined) return;
-    leaveLink();
+    removeLinkFromUrl();
     import('./kept/arrive.ts').then(({ openLink }) => openLink(house, link)).catch(() => house.acts.missPart());
   });
 }
 
-/** The run goes on, and its address would not: a reload goes on with the run. */
-function leaveLink(): void {
+/** Removes the link from the URL, so that a reload continues the run instead of reopening the link. */
+function removeLinkFromUrl(): void {
   const { pathname, search } = window.location;
   window.history.replaceState(window.history.state, '', `${pathname}${search}`);
 }

@@ -1,4 +1,4 @@
-/** Saved runs: names and file names out of any text, what a list makes of records that it cannot trust, and runs that no file may hold. */
+/** Saved runs: names and file names from arbitrary text, validation of stored summaries, and runs that the file format rejects. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { utf8Encode } from '../../src/base/index.ts';
@@ -13,14 +13,14 @@ import { createFakeRun } from '../scenes/fakeRun.ts';
 const anyText = fc.oneof(fc.string({ unit: 'binary', maxLength: 300 }), fc.string({ unit: 'grapheme', maxLength: 300 }));
 
 describe('a name', () => {
-  it('is one line that a title has room for, whatever was typed', { tags: 'long' }, () => {
+  it('is normalized to one line that fits a title', { tags: 'long' }, () => {
     fc.assert(
       fc.property(anyText, (typed) => {
         const title = tidyName(typed);
         expect(title).toBe(title.trim());
         expect([...title].length).toBeLessThanOrEqual(MOST_NAME);
         expect(tidyName(title)).toBe(title);
-        // The format takes it, and gives it back.
+        // It round-trips through the run format.
         const file = toRunFile({ ...preparedState(1), title });
         expect(file.ok && readRunFile(file.value)).toMatchObject({
           ok: true,
@@ -32,7 +32,7 @@ describe('a name', () => {
     expect(tidyName('  Two\tleaders\n at once ')).toBe('Two leaders at once');
   });
 
-  it('makes a file name that every system takes', { tags: 'long' }, () => {
+  it('gives a file name that is valid on every system', { tags: 'long' }, () => {
     const about = (title: string) => fileNameOf({ title, end: 65_400_000, scenario: { members: 3 } });
     fc.assert(
       fc.property(anyText, (title) => {
@@ -50,13 +50,13 @@ describe('a record', () => {
   const sketch = sketchOf(createFakeRun('partition', 1).frame());
   const note = { id: 4, name: 'Split', savedAt: 5, length: 6, members: 5, sketch };
 
-  it('comes back as it was saved', () => {
+  it('is read back unchanged', () => {
     expect(readNote(structuredClone(note))).toEqual(note);
     expect(sketch.members.map(({ is }) => is)).toContain('leader');
     expect(sketch.cut.length).toBeGreaterThan(0);
   });
 
-  it('is shown as far as it can be read, so that its run can be opened or deleted', () => {
+  it('is listed even if partly invalid, so that its run can be opened or deleted', () => {
     const bare = { id: 4, name: '', savedAt: 0, length: 0, members: 0, sketch: undefined };
     expect(readNote({ id: 4 })).toEqual(bare);
     expect(readNote({ id: 4, name: 7, savedAt: 'now', length: -1, members: Number.NaN, sketch: 'a' })).toEqual(bare);
@@ -70,8 +70,8 @@ describe('a record', () => {
   });
 });
 
-describe('what is saved', () => {
-  it('has in the past what came later as well, and opens where somebody looks', { tags: 'long' }, () => {
+describe('a saved run', () => {
+  it('includes everything after the playhead, and opens at the playhead', { tags: 'long' }, () => {
     const run = createFakeRun('past', 1);
     const { end, place } = wholeOf(run, undefined);
     expect(end).toBe(run.live());
@@ -79,7 +79,7 @@ describe('what is saved', () => {
     expect(place.at).toBeLessThan(end);
   });
 
-  it('is refused with its cause where no page could open it', { tags: 'long' }, () => {
+  it('is rejected with a cause if its file could not be opened', { tags: 'long' }, () => {
     const run = preparedState(1);
     expect(toRunFile(run)).toEqual({ ok: true, value: writeRunFile(run) });
     const stop = { at: 1, order: 0, action: { type: 'crash', member: 1 } } as const;

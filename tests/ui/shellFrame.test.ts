@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 /**
- * The loop rests when nothing moves and wakes when asked; settings survive a broken shelf; acts have their opposites; keys do what
- * the help says and leave fields alone; the verbs' row puts the way back first.
+ * The app's core services: the frame scheduler, settings, actions with undo, replacing the run, keyboard shortcuts, the action
+ * bar's order and colour mixing.
  */
 import { describe, expect, it, vi } from 'vitest';
 import { ENGLISH } from '../../src/i18n/index.ts';
@@ -16,7 +16,7 @@ import { createSettings } from '../../src/ui/stores/settings.ts';
 import type { Action, Run } from '../../src/workers/index.ts';
 import { createFakeRun, type Scene } from '../scenes/fakeRun.ts';
 
-/** Frames that come when the test says so. A rest ends behind the next one. */
+/** Animation frames driven by the test. A sleep ends after the next frame. */
 function manualFrames(): FrameSource & { run(count: number): number; rests(): number } {
   let pending: ((nowMs: number) => void) | undefined;
   let now = 0;
@@ -63,13 +63,13 @@ function houseOf(scene: Scene, playing = true) {
 }
 
 describe('scheduler', () => {
-  it('asks for no frame while the run is paused and nothing is owed', () => {
+  it('requests no frame while the run is paused and nothing is dirty', () => {
     const frames = manualFrames();
     const scheduler = createScheduler(frames);
     const paint = vi.fn();
     scheduler.register(paint);
     scheduler.attach(createFakeRun('open', 1));
-    expect(frames.run(1000)).toBeLessThan(100); // lingers for less than a second, then rests
+    expect(frames.run(1000)).toBeLessThan(100); // lingers for less than a second, then goes idle
     expect(paint).toHaveBeenCalledTimes(1);
     scheduler.invalidate();
     frames.run(1000);
@@ -93,8 +93,8 @@ describe('scheduler', () => {
   });
 });
 
-describe('painters that take turns', () => {
-  it('let the loop rest in every second frame, unless one of them takes all, or something was invalidated', () => {
+describe('paint rates', () => {
+  it('let the loop sleep every second frame, unless a painter needs every frame or something was invalidated', () => {
     const frames = manualFrames();
     const scheduler = createScheduler(frames);
     const run = createFakeRun('open', 1);
@@ -116,7 +116,7 @@ describe('painters that take turns', () => {
     expect(frames.rests() - rested).toBeLessThan(2);
   });
 
-  it('are called every second frame, or a frame after each beat of the run, and all when something was invalidated or time stands', () => {
+  it('call painters every second frame or a frame after each publish tick, and all of them when invalidated or paused', () => {
     const frames = manualFrames();
     const scheduler = createScheduler(frames);
     const run = createFakeRun('open', 1);
@@ -148,7 +148,7 @@ describe('painters that take turns', () => {
 });
 
 describe('settings', () => {
-  it('are remembered, and the visits counted', () => {
+  it('are persisted, and count the visits', () => {
     const shelf = new Map<string, string>();
     const store = {
       getItem: (key: string) => shelf.get(key) ?? null,
@@ -164,7 +164,7 @@ describe('settings', () => {
     expect([again.theme, again.hall, again.visits, again.sizes]).toEqual(['black', true, 2, { column: 500 }]);
   });
 
-  it('do without a shelf that throws or holds nonsense', () => {
+  it('tolerate storage that throws or holds invalid data', () => {
     const broken = {
       getItem: () => {
         throw new Error('forbidden');
@@ -190,8 +190,8 @@ describe('settings', () => {
   });
 });
 
-describe('acts', () => {
-  it('offer their opposite', () => {
+describe('actions', () => {
+  it('offer their inverse as Undo', () => {
     const { house, acted } = houseOf('open');
     house.acts.stop(1);
     house.toasts.getState().current?.undo?.();
@@ -207,7 +207,7 @@ describe('acts', () => {
     });
   });
 
-  it('let a member stand still, and go on', () => {
+  it('pause and resume a member', () => {
     const { house, acted } = houseOf('open');
     house.acts.pause(3);
     expect(house.toasts.getState().current?.say(ENGLISH)).toBe('n3 paused');
@@ -218,7 +218,7 @@ describe('acts', () => {
     expect(acted.map((action) => action.type)).toEqual(['pause', 'resume', 'resume', 'pause']);
   });
 
-  it('make a link slow both ways, and as it was', () => {
+  it('slow a link in both directions, and restore it', () => {
     const { house, acted } = houseOf('open');
     const links = [
       [2, 3],
@@ -233,7 +233,7 @@ describe('acts', () => {
     ]);
   });
 
-  it('are taken back one by one, each once, and what the log has stays', () => {
+  it('are undone one by one, each once, except requests in the log', () => {
     const { house, run, acted } = houseOf('open');
     const said = () => house.toasts.getState().current?.say(ENGLISH);
     house.acts.stop(1);
@@ -250,7 +250,7 @@ describe('acts', () => {
     expect(said()).toBe('Cannot be undone: put color blue. The log keeps it.');
     house.acts.undo();
     expect(said()).toBe('There is nothing to undo');
-    // Another cluster's acts wait until it is back.
+    // Another cluster's actions can be undone only when it is current again.
     house.acts.stop(5);
     house.acts.restart(3);
     house.acts.undo();
@@ -259,7 +259,7 @@ describe('acts', () => {
     expect(acted.at(-1)).toEqual({ type: 'restart', member: 5 });
   });
 
-  it('change their mind about a link while time stands', () => {
+  it('cancel a pending change to a link while paused', () => {
     const { house, run } = houseOf('open', false);
     const waiting = () => run.state().waiting.map((action) => action.type === 'cut' && action.links);
     house.acts.cutLink(2, 3);
@@ -281,7 +281,7 @@ describe('acts', () => {
     expect(run.frame().islands).toHaveLength(2);
   });
 
-  it('of one that waits for play it says so until it has run', () => {
+  it('announce a pending action as pending until it has run', () => {
     const { house, run } = houseOf('open', false);
     const said = () => house.toasts.getState().current?.say(ENGLISH);
     house.acts.cutLink(2, 3);
@@ -291,7 +291,7 @@ describe('acts', () => {
     run.play();
     expect(said()).toBe('n1 stopped');
     expect(house.toasts.getState().current?.undo).toBeDefined();
-    // What was dismissed does not come back.
+    // A dismissed toast does not come back.
     run.pause();
     house.acts.start(1);
     house.toasts.getState().dismiss(house.toasts.getState().current?.id ?? 0);
@@ -299,7 +299,7 @@ describe('acts', () => {
     expect(said()).toBeUndefined();
   });
 
-  it('say of a line what it has cut: only one that parts members is a wall and a split', () => {
+  it('report what a line has cut: only a partition creates a wall', () => {
     const { house, acted } = houseOf('open');
     const said = () => house.toasts.getState().current?.say(ENGLISH);
     const line = { x1: 0.3, y1: 0, x2: 0.4, y2: 1 };
@@ -313,7 +313,7 @@ describe('acts', () => {
     across([1, 3], [1, 2], [1, 4]);
     expect(said()).toBe('Cut two links');
     expect(acted).toHaveLength(2);
-    // The last way to the others.
+    // The last link to the other members.
     across([1, 5]);
     expect(said()).toBe('Split in two');
     expect(acted.at(-1)).toMatchObject({ type: 'cut', cause: 'wall:1', wall: line });
@@ -337,7 +337,7 @@ describe('acts', () => {
     ]);
   });
 
-  it('leave the past as it was, and are done in a branch that begins there', () => {
+  it('start a branch when performed in the past', () => {
     const { house, run, acted } = houseOf('past', false);
     const asked: (() => void)[] = [];
     const acts = createActs({ ...house, goOn: (act) => asked.push(act) });
@@ -353,10 +353,10 @@ describe('acts', () => {
     const lines: string[] = [];
     house.desk.getState().setPrompt({ focus: () => undefined, takeFree: () => 1, submit: (line) => lines.push(line) });
     house.acts.putNext();
-    expect(lines).toEqual(['put color blue']); // green is under way
+    expect(lines).toEqual(['put color blue']); // green is in flight
   });
 
-  it('go to a member that can answer, and the line names it as somebody would type it', () => {
+  it('go to a member that can answer, named by --endpoints', () => {
     const { house, run } = houseOf('open');
     const lines: string[] = [];
     house.desk.getState().setPrompt({ focus: () => undefined, takeFree: () => 2, submit: (line) => lines.push(line) });
@@ -374,8 +374,8 @@ describe('acts', () => {
   });
 });
 
-describe('another cluster', () => {
-  it('takes the place of the present one, which comes back as it was left, and ends when it cannot', () => {
+describe('replacing the cluster', () => {
+  it('keeps the previous run for going back, and disposes of older ones', () => {
     const { house, run } = houseOf('open');
     const started: { run: Run; members: number; snapshot: string | undefined }[] = [];
     const ended: Run[] = [];
@@ -394,7 +394,7 @@ describe('another cluster', () => {
     expect(now().run).toBe(first);
     expect(first.state().playing).toBe(true);
     expect(ended).toEqual([]);
-    // Back and forth as often as somebody likes; the third cluster ends the first but one.
+    // Swapping is repeatable; a third cluster disposes of the previous run.
     now().goBack();
     now().restart(5, { snapshot: 'file', options: { bumpRevision: 0, markCompacted: false } });
     expect(started.map(({ members, snapshot }) => [members, snapshot])).toEqual([
@@ -406,7 +406,7 @@ describe('another cluster', () => {
     expect(house.runs.getState().generation).toBe(1);
   });
 
-  it('offers the way back in a toast, and nothing that was chosen stays', () => {
+  it('offers Undo in a toast, and clears the selection', () => {
     const { house, run } = houseOf('open');
     house.selection.getState().select({ type: 'member', member: 2 });
     house.verbs.getState().enter('cut');
@@ -421,7 +421,7 @@ describe('another cluster', () => {
   });
 });
 
-describe('keys', () => {
+describe('keyboard shortcuts', () => {
   const key = (name: string, target: Element = document.body) => ({
     key: name,
     target,
@@ -454,7 +454,7 @@ describe('keys', () => {
     input.remove();
   });
 
-  it('leave a waiting verb first, then the selection', () => {
+  it('cancel the stage tool first, then the selection', () => {
     const { house } = houseOf('open', false);
     house.selection.getState().select({ type: 'member', member: 2 });
     house.verbs.getState().enter('cut');
@@ -465,7 +465,7 @@ describe('keys', () => {
     expect(house.selection.getState().selected).toBeUndefined();
   });
 
-  it('leave the past: at once where the timeline was clicked, else after the panels', () => {
+  it('return to live: at once from the timeline, otherwise after closing the panels', () => {
     const { house, run } = houseOf('open', false);
     const timeline = document.body.appendChild(document.createElement('footer'));
     timeline.dataset.region = 'timeline';
@@ -481,7 +481,7 @@ describe('keys', () => {
     timeline.remove();
   });
 
-  it('leave the help while it is still on its way', () => {
+  it('close the help while its chunk is still loading', () => {
     const { house } = houseOf('open', false);
     pressPageKey(house, key('?'));
     expect(house.desk.getState().helpOpen).toBe(true);
@@ -498,17 +498,17 @@ describe('keys', () => {
   });
 });
 
-describe('verbs', () => {
+describe('action bar items', () => {
   const typesIn = (scene: Scene) => verbsFor(createFakeRun(scene, 1).frame()).map((verb) => verb.type);
 
-  it('stand in their order, the way back first', () => {
+  it('are in a fixed order, with those that undo a fault first', () => {
     expect(typesIn('open')).toEqual(['stop', 'cut', 'split', 'put']);
     expect(typesIn('partition')).toEqual(['heal', 'stop', 'cut', 'put']);
     expect(typesIn('stopped')).toEqual(['start', 'stop', 'cut', 'split', 'put']);
     expect(typesIn('single')).toEqual(['stop', 'put']);
   });
 
-  it('start the one that stopped last, and name the leader where two lead', () => {
+  it('restart the member that crashed last, and name the leader when there are two', () => {
     expect(verbsFor(createFakeRun('noquorum', 1).frame())[0]).toMatchObject({ type: 'start', name: 'n1' });
     expect(verbsFor(createFakeRun('partition', 1).frame())[1]).toMatchObject({ type: 'stop', name: 'n4', named: true });
   });
@@ -518,6 +518,6 @@ describe('tokens', () => {
   it('mix colours as CSS does', () => {
     expect(mixColours('#ff0000', '#ffffff', 0.5)).toBe('#ff8080');
     expect(mixColours('#3355c4', '#ffffff', 0)).toBe('#ffffff');
-    expect(mixColours('#f00', '#fff', 0.5)).toBe('#ff8080'); // a build shortens what it can
+    expect(mixColours('#f00', '#fff', 0.5)).toBe('#ff8080'); // the minifier shortens colours
   });
 });

@@ -1,4 +1,6 @@
-/** The tree of futures, above the timeline and at its scale: a thin track for each, from where it left another one. A press shows it. */
+/**
+ * Draws the branch tree above the timeline, at the same scale: one track per branch, starting at its fork. A click switches to it.
+ */
 import { type KeyboardEvent, type RefObject, useEffect, useRef, useState } from 'react';
 import { branchWords } from '../../i18n/index.ts';
 import { useHouse, useWords } from '../frame/context.tsx';
@@ -10,19 +12,19 @@ import { distinctNames } from './nameOf.ts';
 import { type Row, rowsOf } from './rows.ts';
 import styles from './Tracks.module.css';
 
-/** Of the timeline: px from its left edge. */
+/** The timeline's scale, in px from its left edge. */
 export interface Scale {
-  /** Ends of what is in sight. */
+  /** Bounds of the visible range. */
   readonly left: number;
   readonly right: number;
-  /** @param time virtual µs, in sight or not */
+  /** @param time virtual µs, which may be outside the visible range */
   xOf(time: number): number;
 }
 
-/** Takes the scale whenever the timeline has been drawn. */
+/** Called with the scale whenever the timeline has been drawn. */
 export type OnScale = (scale: Scale, live: number) => void;
 
-/** @param tall in a tab of its own */
+/** @param tall in the phone's timeline tab */
 export function Tracks({ onScale, tall }: { readonly onScale: RefObject<OnScale | undefined>; readonly tall: boolean }) {
   const all = useWords();
   const words = branchWords(all);
@@ -64,7 +66,7 @@ export function Tracks({ onScale, tall }: { readonly onScale: RefObject<OnScale 
   );
 }
 
-/** px between a track's beginning and its name. */
+/** px between the start of a track and its name. */
 const GAP = 10;
 
 function placeRow(row: HTMLElement, { left, right, xOf }: Scale, { forkAt }: Branch, end: number): void {
@@ -73,7 +75,7 @@ function placeRow(row: HTMLElement, { left, right, xOf }: Scale, { forkAt }: Bra
   row.style.setProperty('--from', `${Math.round(from)}px`);
   row.style.setProperty('--to', `${Math.round(Math.max(from, to))}px`);
   row.dataset.fork = String(from === xOf(forkAt));
-  // Beside its fork, before the track, where there is room: the track itself stays free.
+  // Put the name left of the fork if it fits, so that it does not cover the track.
   const name = row.querySelector<HTMLElement>(`.${styles.name}`);
   if (name !== null) row.dataset.side = from - GAP - name.offsetWidth > 0 ? 'left' : 'right';
 }
@@ -82,7 +84,7 @@ interface TrackProps {
   readonly row: Row;
   readonly isPresent: boolean;
   readonly name: string;
-  /** Of the branch on the page. */
+  /** Name of the current branch. */
   readonly presentName: string;
 }
 
@@ -90,7 +92,7 @@ function Track({ row: { branch, up }, isPresent, name, presentName }: TrackProps
   const words = branchWords(useWords());
   const { branches } = useHouse();
   const [isRenaming, setRenaming] = useState(false);
-  const withFutures = (act: (futures: Futures) => void) =>
+  const withManager = (act: (futures: Futures) => void) =>
     void branches
       .getState()
       .futures()
@@ -102,8 +104,8 @@ function Track({ row: { branch, up }, isPresent, name, presentName }: TrackProps
     choose,
   });
   const rename = choice('rename', () => setRenaming(true));
-  const compare = choice('compare', () => withFutures((futures) => futures.compare(branch.id, [presentName, name])));
-  const remove = choice('delete', () => withFutures((futures) => futures.remove(branch.id, name)));
+  const compare = choice('compare', () => withManager((futures) => futures.compare(branch.id, [presentName, name])));
+  const remove = choice('delete', () => withManager((futures) => futures.remove(branch.id, name)));
   const choices = isPresent ? [rename] : [compare, rename, remove];
   return (
     <li
@@ -120,7 +122,7 @@ function Track({ row: { branch, up }, isPresent, name, presentName }: TrackProps
           name={name}
           onDone={(typed) => {
             setRenaming(false);
-            if (typed !== undefined) withFutures((futures) => futures.rename(branch.id, typed.trim()));
+            if (typed !== undefined) withManager((futures) => futures.rename(branch.id, typed.trim()));
           }}
         />
       ) : (
@@ -129,7 +131,7 @@ function Track({ row: { branch, up }, isPresent, name, presentName }: TrackProps
           className={styles.pick}
           aria-current={isPresent ? 'true' : undefined}
           aria-label={isPresent ? words.shown(name) : name}
-          onClick={() => withFutures((futures) => futures.switchTo(branch.id))}
+          onClick={() => withManager((futures) => futures.switchTo(branch.id))}
         >
           <span className={styles.name}>{name}</span>
         </button>
@@ -141,7 +143,7 @@ function Track({ row: { branch, up }, isPresent, name, presentName }: TrackProps
   );
 }
 
-/** Enter and a press elsewhere keep what was typed, Esc does not. */
+/** Enter and blur commit the name; Esc cancels. */
 function Rename({ name, onDone }: { readonly name: string; readonly onDone: (typed: string | undefined) => void }) {
   const words = branchWords(useWords());
   const field = useRef<HTMLInputElement>(null);

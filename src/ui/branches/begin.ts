@@ -1,4 +1,4 @@
-/** Lets a page go on from its past. Small: most visitors never do. */
+/** Installs the lazy loader of the branch manager, which most visits never need. */
 import type { House } from '../frame/context.tsx';
 import type { Futures } from '../stores/branches.ts';
 

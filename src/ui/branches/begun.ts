@@ -1,8 +1,8 @@
-/** Whether this tab has kept other futures of its run: known before anything is loaded for them. */
+/** Records in sessionStorage whether this tab has stored branches, so that a reload knows without opening the branch database. */
 
 const KEY = 'etcdscope.branches';
 
-/** The tab's name under which they are kept; undefined: there are none. */
+/** The key of the stored tree, which is a tab name. Undefined: there is none. */
 export function treeKept(): string | undefined {
   try {
     return window.sessionStorage.getItem(KEY) ?? undefined;
@@ -16,6 +16,6 @@ export function setTreeKept(tab: string | undefined): void {
     if (tab === undefined) window.sessionStorage.removeItem(KEY);
     else window.sessionStorage.setItem(KEY, tab);
   } catch {
-    // Forbidden, or full: after a reload there is one future.
+    // Forbidden or full: a reload restores only the current branch.
   }
 }

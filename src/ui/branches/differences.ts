@@ -1,8 +1,8 @@
-/** What was done differently in one of two futures, as a fact that is said in any language; pure. */
+/** Finds the first action that distinguishes two branches, as data from which their names are generated. Pure. */
 import type { Action, JournalEntry } from '../../workers/index.ts';
 import type { Difference, Done } from '../stores/branches.ts';
 
-/** @param from virtual µs: up to there the two are one. Undefined: nothing was done in either. */
+/** @param from the fork time, virtual µs @returns undefined if neither branch has an action after it */
 export function differenceOf(own: readonly JournalEntry[], other: readonly JournalEntry[], from: number): Difference | undefined {
   const done = firstDone(own, from);
   if (done !== undefined) return { done, isLeftOut: false };
@@ -10,16 +10,16 @@ export function differenceOf(own: readonly JournalEntry[], other: readonly Journ
   return missed && { done: missed, isLeftOut: true };
 }
 
-/** The first thing that was done at `from` or later and that has a name. */
+/** The first nameable action at or after `from`. */
 export function firstDone(entries: readonly JournalEntry[], from: number): Done | undefined {
   for (const { at, action } of entries) {
-    const done = at < from ? undefined : doneBy(action);
+    const done = at < from ? undefined : summarize(action);
     if (done !== undefined) return { ...done, at };
   }
   return undefined;
 }
 
-function doneBy(action: Action): Omit<Done, 'at'> | undefined {
+function summarize(action: Action): Omit<Done, 'at'> | undefined {
   const done = (is: Done['is'], members: readonly number[] = [], text = '') => ({ is, members, text });
   switch (action.type) {
     case 'crash':
@@ -46,7 +46,7 @@ function doneBy(action: Action): Omit<Done, 'at'> | undefined {
   }
 }
 
-/** The two ends of one link; none where there are more. */
+/** The two ends of a single link; empty if there are more links. */
 function membersOf(links: readonly (readonly [number, number])[]): readonly number[] {
   const members = [...new Set(links.flat())].sort((a, b) => a - b);
   return members.length === 2 ? members : [];

@@ -89,9 +89,9 @@ export async function readSummaries(): Promise<readonly RecentRun[]> {
   return [...(await readPrefix(SUMMARY_PREFIX)).values()].filter((record) => 'kind' in record);
 }
 
-/** @param kept undefined deletes it @param isTemporary {@link deleteOrphans} may delete it */
-export function writeTree(key: string, kept: KeptTree | undefined, isTemporary = false): void {
-  writes().write(key, kept && { tree: kept.tree, left: kept.left, ...(isTemporary && { savedAt: Date.now() }) });
+/** @param serialized undefined deletes it @param isTemporary {@link deleteOrphans} may delete it */
+export function writeTree(key: string, serialized: KeptTree | undefined, isTemporary = false): void {
+  writes().write(key, serialized && { tree: serialized.tree, left: serialized.left, ...(isTemporary && { savedAt: Date.now() }) });
 }
 
 export function writeSummary(key: string, summary: RecentRun | undefined): void {
@@ -100,8 +100,8 @@ export function writeSummary(key: string, summary: RecentRun | undefined): void 
 
 /** The branches of a deleted saved run become temporary, and permanent again on undo. */
 export async function setTemporary(key: string, isTemporary: boolean): Promise<void> {
-  const kept = await readTree(key);
-  if (kept !== undefined) writeTree(key, kept, isTemporary);
+  const serialized = await readTree(key);
+  if (serialized !== undefined) writeTree(key, serialized, isTemporary);
 }
 
 /** @param tabs the tabs that have a stored run */

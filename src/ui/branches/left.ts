@@ -1,4 +1,4 @@
-/** A run as it was left, or as it was at a moment of its past: what a branch is kept as. */
+/** Serializes a run as a branch, either whole or truncated at the playhead. */
 import { commandAt } from '../../console/index.ts';
 import type { JournalEntry, KeptRun, Run } from '../../workers/index.ts';
 import { momentOf } from '../kept/moment.ts';
@@ -19,7 +19,7 @@ export function leftNow(run: Run, sessions: Sessions | undefined): ShelvedRun {
   };
 }
 
-/** What is needed to play it once more, with all that waited. */
+/** Converts a branch to a replayable run, with its pending actions appended to the journal. */
 export function replayOf({ about, scenario, journal, live, undone }: ShelvedRun): KeptRun {
   const waiting = undone.map((action, i): JournalEntry => ({ at: live, order: journal.length + i, action }));
   return {
@@ -33,7 +33,7 @@ export function replayOf({ about, scenario, journal, live, undone }: ShelvedRun)
   };
 }
 
-/** The same run with no future beyond the moment that is shown. */
+/** The run truncated at the playhead. */
 export function leftAtPlayhead(run: Run, sessions: Sessions | undefined): ShelvedRun {
   const { title, marks, journal, end } = momentOf(run, undefined);
   const calls = new Set(journal.map(({ action }) => (action.type === 'call' ? action.call : 0)));
@@ -50,7 +50,7 @@ export function leftAtPlayhead(run: Run, sessions: Sessions | undefined): Shelve
   };
 }
 
-/** The same sessions with what has been typed in them since, and not entered. */
+/** Copies input that has been typed but not submitted from `since` into the sessions. */
 export function withTyped(sessions: Sessions, since: Sessions | undefined): Sessions {
   const tabs = sessions.tabs.map((tab) => {
     const now = since?.tabs.find(({ client }) => client === tab.client);
@@ -59,21 +59,21 @@ export function withTyped(sessions: Sessions, since: Sessions | undefined): Sess
   return { ...sessions, tabs };
 }
 
-/** What stood there before `end`, and the command that was under way. What was typed since is in its history. */
+/** The session as it was at `end`, with the command that was running. Later commands remain in its history. */
 function tabAt(tab: ConsoleTab, end: number, known: ReadonlySet<number>): ConsoleTab {
   const { session } = tab;
   const begun = commandAt(session, end);
   const calls = begun?.calls.filter((call) => known.has(call)) ?? [];
-  const goesOn = begun !== undefined && calls.length > 0;
+  const isResumable = begun !== undefined && calls.length > 0;
   return {
     ...tab,
     begun: '',
     seen: session.nextLine,
     session: {
       ...session,
-      lines: session.lines.filter(({ at, command }) => at < end && (goesOn || command !== begun?.command)),
+      lines: session.lines.filter(({ at, command }) => at < end && (isResumable || command !== begun?.command)),
       finished: session.finished.filter(({ until }) => until < end),
-      running: goesOn ? { command: begun.command, line: begun.line, since: begun.since, waiting: undefined, calls } : undefined,
+      running: isResumable ? { command: begun.command, line: begun.line, since: begun.since, waiting: undefined, calls } : undefined,
       queue: [],
       input: '',
       historyAt: undefined,

@@ -1,18 +1,18 @@
-/** What a branch is called: as somebody has named it, or by what was done differently in it. */
+/** Names a branch: by the user's name for it, or by the action that distinguishes it. */
 import { branchWords, type Words } from '../../i18n/index.ts';
 import type { Branch } from '../stores/branches.ts';
 
 export function nameOf(words: Words, { name, difference, forkAt }: Pick<Branch, 'name' | 'difference' | 'forkAt'>): string {
   if (name !== '') return name;
-  const said = branchWords(words);
-  if (difference === undefined) return said.same(secondsOf(forkAt));
+  const text = branchWords(words);
+  if (difference === undefined) return text.same(secondsOf(forkAt));
   const { done, isLeftOut } = difference;
-  const who =
-    done.is === 'call' ? shortened(done.text) : done.members.map((member) => `n${member}`).join(done.is === 'timeout' ? ', ' : '–');
-  return isLeftOut ? said.leftOut[done.is](who) : said.at(said.done[done.is](who), secondsOf(done.at));
+  const subject =
+    done.is === 'call' ? truncate(done.text) : done.members.map((member) => `n${member}`).join(done.is === 'timeout' ? ', ' : '–');
+  return isLeftOut ? text.leftOut[done.is](subject) : text.at(text.done[done.is](subject), secondsOf(done.at));
 }
 
-/** Names of a tree's branches by their ids: one that is taken already gets a number. */
+/** The names of a tree's branches by id. Duplicate generated names get a number. */
 export function distinctNames(
   words: Words,
   branches: readonly Pick<Branch, 'id' | 'name' | 'difference' | 'forkAt'>[],
@@ -29,13 +29,13 @@ export function distinctNames(
   return names;
 }
 
-/** Never ahead of time, as the clock. */
+/** Rounded down, like the clock. */
 function secondsOf(time: number): string {
   return (Math.floor(time / 100_000) / 10).toFixed(1);
 }
 
-const LONGEST_LINE = 32;
+const MAX_COMMAND_LENGTH = 32;
 
-function shortened(line: string): string {
-  return line.length > LONGEST_LINE ? `${line.slice(0, LONGEST_LINE - 1)}…` : line;
+function truncate(line: string): string {
+  return line.length > MAX_COMMAND_LENGTH ? `${line.slice(0, MAX_COMMAND_LENGTH - 1)}…` : line;
 }

@@ -1,13 +1,13 @@
-/** Where each branch stands in the tree: below the one that it left; pure. */
+/** Assigns each branch a row below its parent. Pure. */
 import type { Branch, Tree } from '../stores/branches.ts';
 
 export interface Row {
   readonly branch: Branch;
-  /** Rows up to the branch that it left; 0 = it was there first. */
+  /** Distance in rows to its parent; 0 for the root. */
   readonly up: number;
 }
 
-/** Who left latest stands next to the branch: so no fork runs through another branch. */
+/** The latest fork comes directly below its parent, so that no fork line crosses another branch. */
 export function rowsOf({ branches }: Tree): readonly Row[] {
   const rows: Row[] = [];
   const place = (branch: Branch, parentAt: number): void => {

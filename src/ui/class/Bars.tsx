@@ -1,4 +1,4 @@
-/** A show of hands as bars, one for each round: what a discussion has changed is seen at once. */
+/** A bar chart of the votes, with one bar per answer and round, which shows how a discussion changed them. */
 import { classWords } from '../../i18n/index.ts';
 import { useWords } from '../frame/context.tsx';
 import { letterOf } from '../marks/say.ts';
@@ -7,7 +7,7 @@ import { type Hands, shareOf } from './hands.ts';
 
 interface BarsProps {
   readonly answers: readonly string[];
-  /** Undefined: nobody is to see it yet. */
+  /** Index of the correct answer. Undefined: not revealed yet. */
   readonly right: number | undefined;
   readonly rounds: readonly Hands[];
 }
@@ -31,7 +31,7 @@ export function Bars({ answers, right, rounds }: BarsProps) {
               <div>
                 <span className={styles.text}>{answer}</span>
                 {rounds.map((hands, round) => (
-                  // biome-ignore lint/suspicious/noArrayIndexKey: rounds have their order
+                  // biome-ignore lint/suspicious/noArrayIndexKey: rounds have a fixed order
                   <span key={round} className={styles.row} data-round={round + 1}>
                     <span className={styles.track}>
                       <i className={styles.bar} style={{ width: `${100 * shareOf(hands, i)}%` }} />

@@ -1,4 +1,4 @@
-/** Before a class: what will happen, and how long it has. */
+/** The dialog that explains classroom mode, asks for the duration, and opens the presenter notes. */
 import { useState } from 'react';
 import { classWords } from '../../i18n/index.ts';
 import { LESSONS } from '../../lessons/index.ts';
@@ -13,19 +13,19 @@ import { beginClass } from './classroom.ts';
 import { notesAddress, openNotes } from './notesWindow.ts';
 import { MOST_MINUTES, readMinutes } from './time.ts';
 
-/** Of one lesson at school. */
-const USUAL_MINUTES = 45;
+/** One school period. */
+const DEFAULT_MINUTES = 45;
 
 export function ClassDialog() {
   const words = classWords(useWords());
   const house = useHouse();
-  const [minutes, setMinutes] = useState(String(USUAL_MINUTES));
+  const [minutes, setMinutes] = useState(String(DEFAULT_MINUTES));
   const [blocked, setBlocked] = useState<string>();
   const hasMarks = useRunState((state) => state.about.marks.length > 0);
   const close = () => house.arrivals.getState().open(undefined);
   const begin = () => {
     if (!hasMarks) void openLesson(house, LESSONS[0]?.id ?? '');
-    const name = beginClass(house, readMinutes(minutes) ?? USUAL_MINUTES);
+    const name = beginClass(house, readMinutes(minutes) ?? DEFAULT_MINUTES);
     if (openNotes(name)) close();
     else setBlocked(notesAddress(name));
   };

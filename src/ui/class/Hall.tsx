@@ -1,4 +1,6 @@
-/** The page before a class: large, without its controls, and with the hands that were counted beside the question. */
+/**
+ * Classroom mode in the projector window: hides the controls, shows the votes, and offers fallback buttons without a notes window.
+ */
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { classWords } from '../../i18n/index.ts';
@@ -17,67 +19,67 @@ type Question = Extract<Mark, { readonly type: 'question' }>;
 
 export function Hall() {
   const house = useHouse();
-  const [room, setRoom] = useState<Classroom>();
+  const [controller, setController] = useState<Classroom>();
   useEffect(() => {
-    const held = heldClass();
-    if (held === undefined) return house.desk.setState({ isClass: false });
-    const opened = openClassroom(house, held);
-    setRoom(opened);
+    const stored = heldClass();
+    if (stored === undefined) return house.desk.setState({ isClass: false });
+    const opened = openClassroom(house, stored);
+    setController(opened);
     document.documentElement.dataset.class = '';
     return () => {
       delete document.documentElement.dataset.class;
       opened.leave();
     };
   }, [house]);
-  return room && <Seen room={room} />;
+  return controller && <Overlays room={controller} />;
 }
 
-function Seen({ room }: { readonly room: Classroom }) {
+function Overlays({ room: controller }: { readonly room: Classroom }) {
   const words = classWords(useWords());
-  const { told, hasNotes } = useStore(room.told);
+  const { told, hasNotes } = useStore(controller.told);
   const question = told?.here.find((mark) => mark.type === 'question');
   const asks = question !== undefined && told?.isAnswered === false;
   return (
     <>
       {told !== undefined && question !== undefined && told.rounds.length > 0 && (
-        <Over region="needed">
+        <RegionOverlay region="needed">
           <Bars
             answers={question.answers.map(({ text }) => plainly(told.language, text))}
             right={told.isAnswered ? question.answers.findIndex(({ isRight }) => isRight) : undefined}
             rounds={told.rounds}
           />
-        </Over>
+        </RegionOverlay>
       )}
       {!hasNotes && (
-        <Over region="prompt">
+        <RegionOverlay region="prompt">
           <div className={styles.alone}>
             <span role="status">{words.alone}</span>
             <button
               type="button"
               className={controls.button}
               data-kind="primary"
-              onClick={() => room.press({ type: told?.isAway ? 'back' : asks ? 'reveal' : 'on' })}
+              onClick={() => controller.press({ type: told?.isAway ? 'back' : asks ? 'reveal' : 'on' })}
             >
               {told?.isAway ? words.comeBack : asks ? words.reveal : words.on[told?.on ?? 'next']}
             </button>
             <button type="button" className={controls.button} onClick={() => openNotes(heldClass()?.name ?? '')}>
               {words.again}
             </button>
-            <button type="button" className={controls.button} onClick={() => room.press({ type: 'end' })}>
+            <button type="button" className={controls.button} onClick={() => controller.press({ type: 'end' })}>
               {words.end}
             </button>
-            {asks && <Count room={room} question={question} />}
+            {asks && <VoteEntry room={controller} question={question} />}
           </div>
-        </Over>
+        </RegionOverlay>
       )}
     </>
   );
 }
 
-/** Whoever has one screen only counts here. */
-function Count({ room, question }: { readonly room: Classroom; readonly question: Question }) {
+/** The vote field for a teacher with only one screen. */
+function VoteEntry({ room: controller, question }: { readonly room: Classroom; readonly question: Question }) {
   const words = classWords(useWords());
-  const counted = useStore(room.told, ({ told }) => told?.rounds.length ?? 0);
+  const counted = useStore(controller.told, ({ told }) => told?.rounds.length ?? 0);
   const round = Math.min(counted, words.hands.length - 1);
   return (
     <HandsField
@@ -85,27 +87,27 @@ function Count({ room, question }: { readonly room: Classroom; readonly question
       label={words.hands[round] ?? ''}
       answers={question.answers.length}
       hands={undefined}
-      onCount={(hands) => room.press({ type: 'hands', round, hands })}
+      onCount={(hands) => controller.press({ type: 'hands', round, hands })}
     />
   );
 }
 
-/** In the place of a region that is empty: the page explains nothing beside counted hands, and nobody types. */
-function Over({ region, children }: { readonly region: 'needed' | 'prompt'; readonly children: React.ReactNode }) {
-  const [place, setPlace] = useState<DOMRect>();
+/** Overlays a region that is unused in class: the quorum card while votes are shown, or the console. */
+function RegionOverlay({ region, children }: { readonly region: 'needed' | 'prompt'; readonly children: React.ReactNode }) {
+  const [rect, setRect] = useState<DOMRect>();
   useEffect(() => {
     const find = () => document.querySelector(`[data-region="${region}"]`);
-    const look = () => setPlace(find()?.getBoundingClientRect());
-    const observer = new ResizeObserver(look);
+    const measure = () => setRect(find()?.getBoundingClientRect());
+    const observer = new ResizeObserver(measure);
     observer.observe(find() ?? document.body);
-    window.addEventListener('resize', look);
-    look();
+    window.addEventListener('resize', measure);
+    measure();
     return () => {
       observer.disconnect();
-      window.removeEventListener('resize', look);
+      window.removeEventListener('resize', measure);
     };
   }, [region]);
-  const style = place && { left: place.left, top: place.top, width: place.width, right: 'auto', bottom: 'auto' };
+  const style = rect && { left: rect.left, top: rect.top, width: rect.width, right: 'auto', bottom: 'auto' };
   return (
     <section className={styles.over} style={style} data-over={region}>
       {children}

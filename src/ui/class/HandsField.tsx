@@ -1,4 +1,4 @@
-/** Hands are typed as they are counted aloud, and can be corrected. */
+/** The field in which the teacher enters or corrects the counts of a show of hands. */
 import { type FormEvent, useId, useState } from 'react';
 import { classWords } from '../../i18n/index.ts';
 import { useWords } from '../frame/context.tsx';
@@ -8,9 +8,9 @@ import styles from './Notes.module.css';
 
 interface HandsFieldProps {
   readonly label: string;
-  /** How many answers there are. */
+  /** Number of answers. */
   readonly answers: number;
-  /** What was counted already. */
+  /** The counts entered earlier. */
   readonly hands: Hands | undefined;
   readonly onCount: (hands: Hands) => void;
 }
@@ -18,13 +18,13 @@ interface HandsFieldProps {
 export function HandsField({ label, answers, hands, onCount }: HandsFieldProps) {
   const words = classWords(useWords());
   const [text, setText] = useState(hands?.join(' ') ?? '');
-  const [flaw, setFlaw] = useState<HandsFlaw>();
+  const [error, setError] = useState<HandsFlaw>();
   const id = useId();
   const count = (event: FormEvent) => {
     event.preventDefault();
     const read = readHands(text, answers);
-    if (typeof read === 'string') return setFlaw(read);
-    setFlaw(undefined);
+    if (typeof read === 'string') return setError(read);
+    setError(undefined);
     onCount(read);
   };
   return (
@@ -37,13 +37,13 @@ export function HandsField({ label, answers, hands, onCount }: HandsFieldProps) 
         autoComplete="off"
         value={text}
         placeholder={words.handsHint}
-        aria-invalid={flaw !== undefined}
+        aria-invalid={error !== undefined}
         onChange={({ target }) => setText(target.value)}
       />
       <button type="submit" className={controls.button}>
         {words.count}
       </button>
-      {flaw !== undefined && <span role="alert">{words.flaws[flaw]}</span>}
+      {error !== undefined && <span role="alert">{words.flaws[error]}</span>}
     </form>
   );
 }

@@ -1,4 +1,4 @@
-/** What only the teacher reads: the answer and why, what comes next, the time that is left; and the buttons that the hall does not have. */
+/** The presenter notes: the correct answer and its explanation, the next annotation, the time left, and the class controls. */
 import { useEffect, useState } from 'react';
 import { classWords, ENGLISH, loadWords, type Words } from '../../i18n/index.ts';
 import type { Mark } from '../../workers/index.ts';
@@ -15,12 +15,12 @@ import { TimeLeft } from './TimeLeft.tsx';
 import type { Pressed, Told } from './told.ts';
 import { type SeenHall, useHall } from './useHall.ts';
 
-type Press = (pressed: Pressed) => void;
+type Press = (command: Pressed) => void;
 
 export function Notes({ name }: { readonly name: string }) {
   const hall = useHall(name);
   return (
-    <WordsProvider words={useWordsIn(hall.told?.language)}>
+    <WordsProvider words={useMessagesIn(hall.told?.language)}>
       <Page hall={hall} />
     </WordsProvider>
   );
@@ -46,7 +46,7 @@ function Page({ hall: { told, isOver, press } }: { readonly hall: SeenHall }) {
         <TimeLeft told={told} press={press} />
       </header>
       <section className={styles.here} aria-live="polite">
-        <Here told={told} press={press} />
+        <CurrentAnnotations told={told} press={press} />
       </section>
       <aside className={styles.next}>
         <h2>{words.next}</h2>
@@ -62,7 +62,7 @@ interface PartProps {
   readonly press: Press;
 }
 
-function Here({ told, press }: PartProps) {
+function CurrentAnnotations({ told, press }: PartProps) {
   const words = classWords(useWords());
   const { here, isPlaying, next, language, isAway, after } = told;
   if (isAway) return <p className={styles.quiet}>{words.isAway}</p>;
@@ -72,7 +72,7 @@ function Here({ told, press }: PartProps) {
     return <p className={styles.quiet}>{isPlaying ? playing : words.silent}</p>;
   }
   return here.map((mark, i) => (
-    // biome-ignore lint/suspicious/noArrayIndexKey: two may say the same
+    // biome-ignore lint/suspicious/noArrayIndexKey: two annotations may have the same text
     <div key={i} className={styles.mark}>
       <p className={styles.text}>{plainly(language, mark.text)}</p>
       {mark.type === 'question' && <Question question={mark} told={told} press={press} />}
@@ -104,7 +104,7 @@ function Question({ question, told, press }: PartProps & { readonly question: Ex
       </ol>
       <p className={styles.state}>{isAnswered ? words.shown : words.hidden}</p>
       <div className={styles.hands}>
-        {/* The second vote is there once there was a first. */}
+        {/* The second round appears once the first has been entered. */}
         {words.hands.slice(0, rounds.length + 1).map((label, round) => (
           <HandsField
             key={`${question.at} ${label}`}
@@ -177,7 +177,7 @@ const KEYS: Readonly<Record<string, 'on' | 'back' | 'reveal'>> = {
   Enter: 'reveal',
 };
 
-/** As a clicker sends them. A field and a focused button keep their own. */
+/** Handles the keys that presentation clickers send, except in a field and for Enter on a button. */
 function useKeys(press: Press): void {
   useEffect(() => {
     const listen = (event: KeyboardEvent) => {
@@ -193,8 +193,8 @@ function useKeys(press: Press): void {
   }, [press]);
 }
 
-/** As the hall has them. */
-function useWordsIn(language: Told['language'] | undefined): Words {
+/** Loads the messages in the projector's language. */
+function useMessagesIn(language: Told['language'] | undefined): Words {
   const [words, setWords] = useState(ENGLISH);
   useEffect(() => {
     if (language === undefined) return;
@@ -204,7 +204,7 @@ function useWordsIn(language: Told['language'] | undefined): Words {
       (loaded) => {
         if (current) setWords(loaded);
       },
-      () => undefined, // offline: the words at hand stay
+      () => undefined, // offline: keep the current messages
     );
     return () => {
       current = false;

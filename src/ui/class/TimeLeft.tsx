@@ -1,4 +1,4 @@
-/** The time of day, and what is left of the class. */
+/** The clock and the remaining class time in the presenter notes. */
 import { useEffect, useState } from 'react';
 import { classWords } from '../../i18n/index.ts';
 import { useWords } from '../frame/context.tsx';
@@ -8,17 +8,17 @@ import type { Pressed, Told } from './told.ts';
 
 interface TimeLeftProps {
   readonly told: Told;
-  readonly press: (pressed: Pressed) => void;
+  readonly press: (command: Pressed) => void;
 }
 
-/** ms; minutes are shown. */
-const LOOK_EVERY = 5_000;
+/** Enough for a display in minutes. */
+const REFRESH_INTERVAL_MS = 5_000;
 
 export function TimeLeft({ told, press }: TimeLeftProps) {
   const words = classWords(useWords());
   const [now, setNow] = useState(() => Date.now());
   useEffect(() => {
-    const timer = setInterval(() => setNow(Date.now()), LOOK_EVERY);
+    const timer = setInterval(() => setNow(Date.now()), REFRESH_INTERVAL_MS);
     return () => clearInterval(timer);
   }, []);
   const [typed, setTyped] = useState(String(told.minutes));

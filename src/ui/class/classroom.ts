@@ -1,4 +1,4 @@
-/** The hall's side of a class: it does what is pressed in the notes, and tells them what is to be seen. */
+/** Runs a class in the projector window: executes the commands of the presenter notes and broadcasts the state to them. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { lessonAfter } from '../../lessons/index.ts';
 import type { Run } from '../../workers/index.ts';
@@ -12,50 +12,50 @@ import { type Held, heldClass, holdClass } from './tab.ts';
 import { openChannel, type Pressed, type Said, type Told } from './told.ts';
 
 export interface Classroom {
-  /** Undefined until something can be told. */
+  /** The state is undefined until the first update. */
   readonly told: StoreApi<{ readonly told: Told | undefined; readonly hasNotes: boolean }>;
-  press(pressed: Pressed): void;
-  /** The page goes, or the class is over: what was listened to is listened to no more. */
+  press(command: Pressed): void;
+  /** Removes all listeners and closes the channel. */
   leave(): void;
 }
 
-/** Notes that are loaded anew are back before this, ms. */
-const PATIENCE = 1_500;
+/** Time for the notes window to reload, ms. */
+const RELOAD_GRACE_MS = 1_500;
 
-/** @param held as it was begun, or before a reload */
-export function openClassroom(house: House, held: Held): Classroom {
+/** @param stored from `beginClass`, or from before a reload */
+export function openClassroom(house: House, stored: Held): Classroom {
   const { desk, runs, scheduler, settings } = house;
   const told: Classroom['told'] = createStore(() => ({ told: undefined, hasNotes: true }));
-  const channel = openChannel(held.name);
-  const say = (said: Said) => channel.postMessage(said);
-  let now = held;
+  const channel = openChannel(stored.name);
+  const send = (message: Said) => channel.postMessage(message);
+  let now = stored;
   let last = '';
-  /** Notes that are not there, or have gone, may come yet. */
-  let missing = setTimeout(() => told.setState({ hasNotes: false }), 2 * PATIENCE);
+  /** The notes count as missing only after a delay, because they may be loading. */
+  let missing = setTimeout(() => told.setState({ hasNotes: false }), 2 * RELOAD_GRACE_MS);
 
-  const present = (): Run => runs.getState().run;
-  /** Of the lesson that the page is in; undefined: in none, or the way there has been left. */
+  const currentRun = (): Run => runs.getState().run;
+  /** Set once a lesson has been opened. */
   let leader: Leader | undefined;
-  let unfollow = (): void => {};
+  let unsubscribe = (): void => {};
   const led = () => {
     const now = leader?.store.getState().led;
     return now?.where === 'step' || now?.where === 'between' ? now : undefined;
   };
-  /** A lesson may begin before the class or in it. */
-  function findLeader(): void {
+  /** A lesson may be opened before or during the class. */
+  function findPlayer(): void {
     if (leader !== undefined || desk.getState().guide === undefined) return;
     void leaderOf(house).then((found) => {
       if (found === undefined || leader !== undefined) return;
       leader = found;
-      unfollow = found.store.subscribe(look);
-      look();
+      unsubscribe = found.store.subscribe(publish);
+      publish();
     });
   }
 
-  function look(): void {
-    const run = present();
+  function publish(): void {
+    const run = currentRun();
     const { about, playing } = run.state();
-    findLeader();
+    findPlayer();
     const lesson = led();
     const moment =
       lesson === undefined
@@ -75,17 +75,17 @@ export function openClassroom(house: House, held: Held): Classroom {
     if (text === last) return;
     last = text;
     told.setState({ told: next });
-    say({ type: 'told', told: next });
+    send({ type: 'told', told: next });
   }
 
-  function hold(part: Partial<Held>): void {
+  function update(part: Partial<Held>): void {
     now = { ...now, ...part };
     holdClass(now);
-    look();
+    publish();
   }
 
-  /** On to what is said next, as it happens; pressed again, it is there at once. */
-  function goOn(run: Run): void {
+  /** Plays to the next annotation; a second press skips to it. */
+  function goForward(run: Run): void {
     const lesson = led();
     const after = lesson?.steps[lesson.at]?.type === 'end' ? lessonAfter(lesson.lesson.id) : undefined;
     if (after !== undefined) return void leader?.open(after.id);
@@ -97,7 +97,7 @@ export function openClassroom(house: House, held: Held): Classroom {
 
   function goBack(run: Run): void {
     if (desk.getState().guide?.press('back')) return;
-    // Whoever has left a lesson to show something else finds the way back.
+    // From a branch or a challenge, Back returns to the lesson.
     if (leader?.store.getState().led !== undefined) leader.comeBack();
     else goToMark(run, true);
   }
@@ -113,7 +113,7 @@ export function openClassroom(house: House, held: Held): Classroom {
       else leader?.choose(most);
       return;
     }
-    // What most were for gets its verdict as well; what is explained is the right one.
+    // Mark the most popular answer as wrong, then explain the correct one.
     if (most !== undefined && most !== right) desk.getState().answer(question, most);
     desk.getState().answer(question, right);
   }
@@ -125,12 +125,12 @@ export function openClassroom(house: House, held: Held): Classroom {
     const rounds = [...(now.votes[name] ?? [])];
     rounds[round] = hands;
     const end = rounds.findLastIndex((each) => each.some((number) => number > 0));
-    hold({ votes: { ...now.votes, [name]: rounds.slice(0, end + 1) } });
+    update({ votes: { ...now.votes, [name]: rounds.slice(0, end + 1) } });
   }
 
-  function press(pressed: Pressed): void {
-    const run = present();
-    switch (pressed.type) {
+  function press(command: Pressed): void {
+    const run = currentRun();
+    switch (command.type) {
       case 'hello':
         clearTimeout(missing);
         told.setState({ hasNotes: true });
@@ -138,10 +138,10 @@ export function openClassroom(house: House, held: Held): Classroom {
         break;
       case 'bye':
         clearTimeout(missing);
-        missing = setTimeout(() => told.setState({ hasNotes: false }), PATIENCE);
+        missing = setTimeout(() => told.setState({ hasNotes: false }), RELOAD_GRACE_MS);
         break;
       case 'on':
-        goOn(run);
+        goForward(run);
         break;
       case 'back':
         goBack(run);
@@ -150,52 +150,52 @@ export function openClassroom(house: House, held: Held): Classroom {
         reveal();
         break;
       case 'hands':
-        count(pressed.round, pressed.hands);
+        count(command.round, command.hands);
         break;
       case 'minutes':
-        hold({ minutes: pressed.minutes });
+        update({ minutes: command.minutes });
         break;
       case 'end':
         holdClass(undefined);
-        say({ type: 'over' });
+        send({ type: 'over' });
         settings.getState().setHall(now.wasLarge);
         desk.setState({ isClass: false });
         return;
     }
     scheduler.wake();
-    look();
+    publish();
   }
 
   channel.addEventListener('message', ({ data }: MessageEvent<Pressed>) => press(data));
-  say({ type: 'hello' });
-  const stops = [scheduler.register(look, 'words'), settings.subscribe(look), desk.subscribe(look)];
-  look();
+  send({ type: 'hello' });
+  const stops = [scheduler.register(publish, 'words'), settings.subscribe(publish), desk.subscribe(publish)];
+  publish();
   return {
     told,
     press,
     leave() {
       clearTimeout(missing);
-      unfollow();
+      unsubscribe();
       for (const stop of stops) stop();
       channel.close();
     },
   };
 }
 
-/** Begins one in this tab. @returns its name, for the notes' address */
+/** Starts a class in this tab. @returns its channel name, for the URL of the notes */
 export function beginClass({ desk, settings }: Pick<House, 'desk' | 'settings'>, minutes: number): string {
   const before = heldClass();
   const { hall, setHall } = settings.getState();
-  const held: Held = before ?? {
+  const stored: Held = before ?? {
     name: crypto.getRandomValues(new Uint32Array(2)).join('-'),
     begunAt: Date.now(),
     minutes,
     wasLarge: hall,
     votes: {},
   };
-  holdClass({ ...held, minutes });
+  holdClass({ ...stored, minutes });
   setHall(true);
-  // Whoever tried the questions beforehand, or asked another class, has not answered them for this one.
+  // Answers from a rehearsal or from another class must not be revealed to this one.
   desk.setState({ isClass: true, ...(before === undefined && { answered: new Map() }) });
-  return held.name;
+  return stored.name;
 }

@@ -1,35 +1,34 @@
-/** A show of hands: typed as people count aloud, drawn as bars. */
+/** Parses and evaluates the counts of a show of hands. */
 
-/** How many were for each answer, in their order. */
+/** Votes per answer, in the order of the answers. */
 export type Hands = readonly number[];
 
-/** 'words': there is something else than numbers; 'many': more numbers than answers. */
+/** 'words': the text contains something other than numbers. 'many': more numbers than answers. */
 export type HandsFlaw = 'words' | 'many';
 
-/** Nobody counts more in one room. */
-const MOST_HANDS = 9_999;
+const MAX_VOTES = 9_999;
 
-/** Numbers with anything between them that stands between numbers: `12 5 20 3`, `12, 5`, `12、5`. Whom nobody was for may be left out at the end. */
+/** Accepts common separators: `12 5 20 3`, `12, 5`, `12、5`. Trailing zeros may be omitted. */
 export function readHands(text: string, answers: number): Hands | HandsFlaw {
-  // What a Chinese keyboard types: １２，５
-  const words = text
+  // NFKC converts the full-width characters of a Chinese input method: １２，５
+  const tokens = text
     .normalize('NFKC')
     .split(/[\s,;/、。]+/)
-    .filter((word) => word !== '');
-  const numbers = words.map((word) => (/^\d{1,4}$/.test(word) ? Number(word) : Number.NaN));
-  if (numbers.some((number) => !(number <= MOST_HANDS))) return 'words';
+    .filter((token) => token !== '');
+  const numbers = tokens.map((token) => (/^\d{1,4}$/.test(token) ? Number(token) : Number.NaN));
+  if (numbers.some((number) => !(number <= MAX_VOTES))) return 'words';
   if (numbers.length > answers) return 'many';
   return Array.from({ length: answers }, (_, i) => numbers[i] ?? 0);
 }
 
-/** Of all hands, 0 … 1: two rounds can be compared, also where somebody has left meanwhile. */
-export function shareOf(hands: Hands, answer: number): number {
-  const all = hands.reduce((sum, count) => sum + count, 0);
-  return all === 0 ? 0 : (hands[answer] ?? 0) / all;
+/** An answer's share of the votes, 0 … 1, so that rounds with different totals can be compared. */
+export function shareOf(counts: Hands, answer: number): number {
+  const all = counts.reduce((sum, count) => sum + count, 0);
+  return all === 0 ? 0 : (counts[answer] ?? 0) / all;
 }
 
-/** The answer that most were for in the last round; the first of several. Undefined: nobody has voted. */
+/** The answer with most votes in the last round that has any; the first on a tie. Undefined: there are no votes. */
 export function favourite(rounds: readonly Hands[]): number | undefined {
-  const last = rounds.findLast((hands) => hands.some((count) => count > 0));
+  const last = rounds.findLast((counts) => counts.some((count) => count > 0));
   return last?.indexOf(Math.max(...last));
 }

@@ -1,12 +1,11 @@
-/** The second window of a class. */
+/** Opens the presenter notes in a second window. */
 
-/** Of this page, with the notes in it. */
 export function notesAddress(name: string): string {
   return `${window.location.pathname}?notes=${encodeURIComponent(name)}`;
 }
 
-/** Only at a click. @returns false: the browser does not let it */
+/** Must be called from a click. @returns false if the browser blocked the popup */
 export function openNotes(name: string): boolean {
-  // One class has one window: opened again, it comes in front.
+  // The window is named after the class, so opening it again brings it to the front.
   return window.open(notesAddress(name), `notes ${name}`, 'popup,width=1040,height=760') !== null;
 }

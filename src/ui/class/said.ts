@@ -1,4 +1,4 @@
-/** What the hall sees and what comes next, out of the marks of a run. Pure. */
+/** Computes the current and the next annotation for the presenter notes, from a run or a lesson. Pure. */
 import type { Language } from '../../i18n/index.ts';
 import { type LessonHead, lessonAfter } from '../../lessons/index.ts';
 import type { Mark, Saying } from '../../workers/index.ts';
@@ -9,7 +9,7 @@ import type { Told } from './told.ts';
 
 export type Moment = Pick<Told, 'here' | 'isPlaying' | 'on' | 'next' | 'after' | 'past' | 'all' | 'isAnswered'>;
 
-/** @param answered as of the desk: answers given so far, by questions */
+/** @param answered the answers chosen so far, by question */
 export function momentOf(
   marks: readonly Mark[],
   playhead: number,
@@ -19,14 +19,14 @@ export function momentOf(
   const here = isPlaying ? [] : marksAt(marks, playhead);
   const past = marks.filter(({ at }) => at <= playhead).length;
   const next = marks[past];
-  // Behind the last mark time has nowhere to skip to: it goes on, or stands.
+  // After the last annotation there is nothing to skip to, so the button plays or pauses.
   const on = isPlaying ? (next === undefined ? 'pause' : 'skip') : next === undefined ? 'play' : 'next';
   const question = here.find((mark) => mark.type === 'question');
   const isAnswered = question !== undefined && (answered.get(question) ?? []).some((answer) => question.answers[answer]?.isRight);
   return { here, isPlaying, on, next, after: undefined, past, all: marks.length, isAnswered };
 }
 
-/** In a lesson each question is a step, and what came of it another one. */
+/** In a lesson, a question and its explanation are separate steps. */
 export function momentInLesson(
   { lesson, steps, at, where }: Pick<Led, 'steps' | 'at' | 'where'> & { readonly lesson: Pick<LessonHead, 'id'> },
   isPlaying: boolean,
@@ -46,12 +46,12 @@ export function momentInLesson(
   };
 }
 
-/** A text as it is read out: what is code stands there without its marks. */
-export function plainly(language: Language, saying: Saying): string {
-  return sayIn(language, saying).replaceAll('`', '');
+/** Localizes a text and removes its backticks. */
+export function plainly(language: Language, text: Saying): string {
+  return sayIn(language, text).replaceAll('`', '');
 }
 
-/** Under which a question's votes are kept: a run that is loaded anew has other objects. */
+/** The key for a question's votes. Object identity would not survive a reload. */
 export function nameOf({ at, text }: Mark): string {
   return `${at} ${typeof text === 'string' ? text : text.en}`;
 }

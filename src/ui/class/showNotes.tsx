@@ -1,4 +1,4 @@
-/** The second window of a class: a page of its own, without a cluster. */
+/** The entry point of the presenter notes window (`?notes=`), which has no cluster of its own. */
 import { createRoot } from 'react-dom/client';
 import '../styles/tokens.css';
 import '../styles/base.css';
@@ -9,7 +9,7 @@ import { createTokens } from '../frame/tokens.ts';
 import { browserShelf, readKept } from '../stores/settings.ts';
 import { Notes } from './Notes.tsx';
 
-/** @param name of the class */
+/** @param name the class's channel name */
 export function showNotes(element: HTMLElement, name: string): void {
   const page = document.documentElement;
   const { theme = 'system', language = 'en' } = readKept(browserShelf());

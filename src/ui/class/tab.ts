@@ -1,35 +1,35 @@
-/** The class that this tab holds, over a reload. Small: the page looks as it begins. */
+/** Persists the tab's class in sessionStorage, so that it survives a reload. Read at startup, so it must stay small. */
 import type { Hands } from './hands.ts';
 
 const KEY = 'etcdscope.class';
 
 export interface Held {
-  /** Of the channel to its notes. */
+  /** Name of the channel to the presenter notes. */
   readonly name: string;
   /** ms since 1970. */
   readonly begunAt: number;
   readonly minutes: number;
-  /** The page was large before. */
+  /** Whether presentation mode was on before the class. */
   readonly wasLarge: boolean;
-  /** By questions, as `nameOf` calls them. */
+  /** By `questionKey`. */
   readonly votes: Readonly<Record<string, readonly Hands[]>>;
 }
 
-/** Undefined: there is none, or the browser remembers nothing. */
+/** Undefined: there is no class, or storage is unavailable. */
 export function heldClass(): Held | undefined {
   try {
-    const held = sessionStorage.getItem(KEY);
-    return held === null ? undefined : (JSON.parse(held) as Held); // nobody else writes there
+    const stored = sessionStorage.getItem(KEY);
+    return stored === null ? undefined : (JSON.parse(stored) as Held); // only `saveClass` writes this key
   } catch {
     return undefined;
   }
 }
 
-export function holdClass(held: Held | undefined): void {
+export function holdClass(stored: Held | undefined): void {
   try {
-    if (held === undefined) sessionStorage.removeItem(KEY);
-    else sessionStorage.setItem(KEY, JSON.stringify(held));
+    if (stored === undefined) sessionStorage.removeItem(KEY);
+    else sessionStorage.setItem(KEY, JSON.stringify(stored));
   } catch {
-    // After a reload the page is as it was before the class.
+    // Forbidden or full: a reload ends the class.
   }
 }

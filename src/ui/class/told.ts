@@ -1,50 +1,53 @@
-/** What the two windows of a class say to each other: the hall has the run and all that is known, the notes show it and press. */
+/**
+ * The BroadcastChannel protocol of a class. The projector window owns the run and all state; the presenter notes display that state
+ * and send commands.
+ */
 import type { Language } from '../../i18n/index.ts';
 import type { Mark, Saying } from '../../workers/index.ts';
 import type { Hands } from './hands.ts';
 
-/** What the notes show: all of it, whenever something in it has changed. */
+/** Everything that the notes show. Sent whole on every change. */
 export interface Told {
   readonly language: Language;
-  /** What is said at the moment that the hall sees, answers in their order there. Nothing: time is on its way, or nobody speaks. */
+  /** The annotations on the projector, with answers in the same order. Empty during playback or between annotations. */
   readonly here: readonly Mark[];
-  /** Time is on its way: to `next`, if there is one. */
+  /** Playing, towards `next` if there is one. */
   readonly isPlaying: boolean;
-  /** What the button for going on does. */
+  /** What the forward button does. */
   readonly on: 'next' | 'skip' | 'play' | 'pause';
   readonly next: Mark | undefined;
-  /** The lesson is over: its title has the one that comes next, if there is any. */
+  /** Set when the lesson is over: the title of the next lesson, or 'nothing'. */
   readonly after: Saying | 'nothing' | undefined;
-  /** Somebody has left the lesson for a cluster of their own. */
+  /** The current run is a branch or a challenge, not the lesson. */
   readonly isAway: boolean;
-  /** Of how many there is one before or at this moment. */
+  /** Position and total, in annotations or lesson steps. */
   readonly past: number;
   readonly all: number;
-  /** The hall sees which answer is right. */
+  /** The projector shows the correct answer. */
   readonly isAnswered: boolean;
-  /** Of the question here: the first vote, and the one after the discussion. */
+  /** Votes on the current question: the first round, and the one after discussion. */
   readonly rounds: readonly Hands[];
   /** ms since 1970. */
   readonly begunAt: number;
-  /** That the class has. */
+  /** Planned duration of the class. */
   readonly minutes: number;
 }
 
-/** What somebody does in the notes. */
+/** From the notes to the projector. */
 export type Pressed =
-  /** The notes are there, and want to know everything. */
+  /** The notes have opened and need the full state. */
   | { readonly type: 'hello' }
-  /** They are closed, or loaded anew. */
+  /** The notes are closing or reloading. */
   | { readonly type: 'bye' }
   | { readonly type: 'on' | 'back' | 'reveal' | 'end' }
-  /** A vote was counted, or counted anew. @see Told.rounds */
+  /** A round of votes was entered or corrected. @see ProjectorState.rounds */
   | { readonly type: 'hands'; readonly round: number; readonly hands: Hands }
   | { readonly type: 'minutes'; readonly minutes: number };
 
-/** From the hall; 'over': there is no class any more. */
+/** From the projector to the notes. 'over': the class has ended. */
 export type Said = { readonly type: 'told'; readonly told: Told } | { readonly type: 'hello' | 'over' };
 
-/** One class in this browser, by its name. */
+/** Each class in this browser has its own channel. */
 export function openChannel(name: string): BroadcastChannel {
   return new BroadcastChannel(`etcdscope class ${name}`);
 }

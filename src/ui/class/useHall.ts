@@ -1,27 +1,27 @@
-/** The window with the cluster, as the notes see it. */
+/** Connects the presenter notes to the projector window. */
 import { useCallback, useEffect, useRef, useState } from 'react';
 import { openChannel, type Pressed, type Said, type Told } from './told.ts';
 
 export interface SeenHall {
-  /** Undefined: it has not answered yet. */
+  /** Undefined: the projector has not answered yet. */
   readonly told: Told | undefined;
   readonly isOver: boolean;
-  readonly press: (pressed: Pressed) => void;
+  readonly press: (command: Pressed) => void;
 }
 
-/** @param name of the class */
+/** @param name the class's channel name */
 export function useHall(name: string): SeenHall {
-  const [told, setTold] = useState<Told>();
+  const [told, setState] = useState<Told>();
   const [isOver, setOver] = useState(false);
   const channel = useRef<BroadcastChannel>(undefined);
-  const press = useCallback((pressed: Pressed) => channel.current?.postMessage(pressed), []);
+  const press = useCallback((command: Pressed) => channel.current?.postMessage(command), []);
   useEffect(() => {
     const opened = openChannel(name);
     channel.current = opened;
     opened.addEventListener('message', ({ data }: MessageEvent<Said>) => {
-      if (data.type === 'told') setTold(data.told);
+      if (data.type === 'told') setState(data.told);
       else if (data.type === 'over') setOver(true);
-      else press({ type: 'hello' }); // it has been loaded anew
+      else press({ type: 'hello' }); // the projector has reloaded
     });
     press({ type: 'hello' });
     const leave = () => press({ type: 'bye' });

@@ -1,4 +1,4 @@
-/** Copies a field's text, and says so. */
+/** A button that copies a field's text to the clipboard and confirms it in its label. */
 import { type Ref, type RefObject, useState } from 'react';
 import controls from './controls.module.css';
 import { copyFrom } from './copy.ts';

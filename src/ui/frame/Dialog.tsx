@@ -1,11 +1,11 @@
-/** A modal dialog: it takes the focus, and gives it back. Esc, or a click beside it, closes it. */
+/** A modal dialog that takes the focus and restores it on close. Esc or a click on the backdrop closes it. */
 import { type ReactNode, useEffect, useRef } from 'react';
 import styles from './Dialog.module.css';
 
 interface DialogProps {
-  /** Of the heading that names it. */
+  /** Id of the dialog's heading. */
   readonly labelledBy: string;
-  /** 'room': as wide as what is in it. */
+  /** 'room': as wide as its content. */
   readonly size: 'text' | 'page' | 'room';
   readonly onClose: () => void;
   readonly children: ReactNode;
@@ -15,7 +15,7 @@ export function Dialog({ labelledBy, size, onClose, children }: DialogProps) {
   const dialog = useRef<HTMLDialogElement>(null);
   useEffect(() => dialog.current?.showModal(), []);
   return (
-    // A click on the dialog itself is one on its backdrop; the keyboard has Esc.
+    // A click whose target is the dialog element is a backdrop click.
     // biome-ignore lint/a11y/useKeyWithClickEvents: Esc closes a modal dialog by itself.
     <dialog
       ref={dialog}

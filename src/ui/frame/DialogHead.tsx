@@ -1,13 +1,13 @@
-/** What a dialog is, and the button that closes it. */
+/** A dialog's title and close button. */
 import controls from './controls.module.css';
 import styles from './DialogHead.module.css';
 import { Icon } from './Icon.tsx';
 
 interface DialogHeadProps {
-  /** As of the dialog's `labelledBy`. */
+  /** The id that the dialog's `labelledBy` refers to. */
   readonly id: string;
   readonly title: string;
-  /** What the button does, in words. */
+  /** Accessible label of the close button. */
   readonly close: string;
   readonly onClose: () => void;
 }

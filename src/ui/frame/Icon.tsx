@@ -1,4 +1,4 @@
-/** Icons of controls, 16 px, and of verbs, 18 px; in the colour of their text. */
+/** Inline SVG icons in the current text colour: 16 px for controls, 18 px for the action bar. */
 
 const LINES = {
   theme: 'M8 2a6 6 0 1 0 0 12z M8 2a6 6 0 0 1 0 12',
@@ -21,7 +21,7 @@ const SOLID = {
   live: 'M3 3.5L9 8l-6 4.5zM12.5 3v10',
 } as const;
 
-const VERBS = {
+const ACTIONS = {
   stop: 'M3 12.6L2.2 5.8L6 8.6L9 4L12 8.6L15.8 5.8L15 12.6Z M2.5 16L15.5 2.5',
   cut: 'M6 5.8a2 2 0 1 1-4 0a2 2 0 1 1 4 0M6 12.2a2 2 0 1 1-4 0a2 2 0 1 1 4 0M5.4 6.9L15 13.4M5.4 11.1L15 4.6',
   split: 'M9 1.5V16.5 M5.7 9a2.1 2.1 0 1 1-4.2 0a2.1 2.1 0 1 1 4.2 0 M16.5 9a2.1 2.1 0 1 1-4.2 0a2.1 2.1 0 1 1 4.2 0',
@@ -31,7 +31,7 @@ const VERBS = {
 } as const;
 
 export type IconName = keyof typeof LINES | keyof typeof SOLID;
-export type VerbIconName = keyof typeof VERBS;
+export type VerbIconName = keyof typeof ACTIONS;
 
 export function Icon({ name }: { readonly name: IconName }) {
   const solid = name in SOLID;
@@ -53,7 +53,7 @@ export function Icon({ name }: { readonly name: IconName }) {
 export function VerbIcon({ name }: { readonly name: VerbIconName }) {
   return (
     <svg viewBox="0 0 18 18" width="18" height="18" aria-hidden="true" focusable="false">
-      <path d={VERBS[name]} fill="none" stroke="currentColor" strokeWidth={1.7} strokeLinecap="round" strokeLinejoin="round" />
+      <path d={ACTIONS[name]} fill="none" stroke="currentColor" strokeWidth={1.7} strokeLinecap="round" strokeLinejoin="round" />
     </svg>
   );
 }

@@ -1,4 +1,4 @@
-/** A button that opens a short list of choices. Arrow keys walk it, Esc closes it and gives the focus back. */
+/** A dropdown menu button. Arrow keys move through the items; Esc closes it and returns the focus. */
 import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef, useState } from 'react';
 import controls from './controls.module.css';
 import { useDismiss } from './dismiss.ts';
@@ -9,11 +9,11 @@ import { useListPlace } from './place.ts';
 export interface Choice {
   readonly id: string;
   readonly text: string;
-  /** Undefined: an act; otherwise one of several that exclude each other, or with `alone` one that is on or off. */
+  /** Undefined for a plain item. Otherwise the state of a radio item or, with `isToggle`, of a checkbox item. */
   readonly chosen: boolean | undefined;
   readonly alone?: boolean;
   readonly choose: () => void;
-  /** What to expect of it, under its words. */
+  /** A description under the label. */
   readonly note?: string | undefined;
   /** Begins a group under this heading. */
   readonly heading?: string;
@@ -23,9 +23,9 @@ export interface MenuProps {
   readonly label: string;
   readonly button: ReactNode;
   readonly choices: readonly Choice[];
-  /** Beside them, where there is room; they may come when it is open already. */
+  /** Shown beside `choices` if there is space. They may arrive after the menu has opened. */
   readonly beside?: readonly Choice[];
-  /** Before it opens. */
+  /** Called when the button is clicked, before the menu opens. */
   readonly onOpen?: () => void;
   readonly kind?: 'quiet' | 'plain';
   readonly iconOnly?: boolean;
@@ -65,14 +65,14 @@ export function Menu({
     opener.current?.focus();
   }
 
-  function walk(event: KeyboardEvent): void {
+  function moveFocus(event: KeyboardEvent): void {
     const items = [...(holder.current?.querySelectorAll<HTMLElement>('[role^="menuitem"]') ?? [])];
     const at = items.findIndex((item) => item.matches(':focus'));
     const to = { ArrowDown: at + 1, ArrowUp: at - 1, Home: 0, End: items.length - 1 }[event.key];
     if (event.key === 'Tab') setOpen(false);
     else if (to !== undefined) items.at(to % items.length)?.focus();
     if (to !== undefined) event.preventDefault();
-    event.stopPropagation(); // The page's own keys stay asleep while a menu is open.
+    event.stopPropagation(); // Suppress the global shortcuts while a menu is open.
   }
 
   const itemOf = (choice: Choice) => (
@@ -125,9 +125,9 @@ export function Menu({
         {button}
       </button>
       {open && (
-        <div ref={list} className={styles.list} id={id} role="menu" aria-label={label} tabIndex={-1} onKeyDown={walk}>
+        <div ref={list} className={styles.list} id={id} role="menu" aria-label={label} tabIndex={-1} onKeyDown={moveFocus}>
           {[choices, beside].map((group, i) => (
-            // biome-ignore lint/suspicious/noArrayIndexKey: there are two, in their order
+            // biome-ignore lint/suspicious/noArrayIndexKey: two columns in a fixed order
             <div key={i} role="none">
               {group.map(itemOf)}
             </div>

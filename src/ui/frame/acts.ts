@@ -1,6 +1,6 @@
 /**
- * The hands on the cluster: each act is done now, says so in a toast, and offers its opposite as the way back; `undo` goes on from there.
- * In the past, and in a run that is to stay as it is, it begins a branch and is done there.
+ * The user's actions on the cluster: inject faults, replace the cluster, edit annotations. Each shows a toast and records its
+ * inverse for undo. In the past, or in a read-only run, an action starts a branch and is applied there.
  */
 
 import type { Words } from '../../i18n/index.ts';
@@ -21,73 +21,73 @@ import type { Scheduler } from './scheduler.ts';
 import { marksAt } from './spoken.ts';
 
 interface MemberActs {
-  /** Stops a member's process. */
+  /** Crashes a member's process, like `kill -9`. */
   stop(member: number): void;
-  /** Starts it again from its disk. */
+  /** Restarts it from its disk. */
   start(member: number): void;
-  /** Lets a member's process stand still, as by `kill -STOP`. */
+  /** Suspends a member's process, like `kill -STOP`. */
   pause(member: number): void;
-  /** Lets it go on with what it remembers. */
+  /** Resumes it with its memory intact. */
   resume(member: number): void;
-  /** Lets the election timers of these members run out in one moment, after others were stopped. */
+  /** Crashes the members in `stopped`, then fires the election timers of `members` at the same instant. */
   timeOut(members: readonly number[], stopped?: readonly number[]): void;
 }
 
 interface LinkActs {
   /** Cuts the link from a to b, and back unless `oneWay`. */
   cutLink(a: number, b: number, oneWay?: boolean): void;
-  /** Takes every cut from the link between a and b, whatever its cause. */
+  /** Removes every cut from the link between a and b, whatever its cause. */
   healLink(a: number, b: number): void;
-  /** Lets messages between a and b take longer, or as long as before. */
+  /** Raises the latency between a and b; the next method restores it. */
   slowLink(a: number, b: number): void;
   quickenLink(a: number, b: number): void;
   /** Cuts a member from all others. */
   isolate(member: number): void;
   rejoin(member: number): void;
-  /** Takes every wall and every cut away. */
+  /** Removes every wall and every cut. */
   healAll(): void;
 }
 
 interface WallActs {
-  /** Cuts what the line crosses. Where that parts nobody, no wall stands there. */
+  /** Cuts the links that the line crosses. A wall is created only if that partitions the cluster. */
   buildWall(plan: WallPlan): void;
   removeWall(wall: number): void;
-  /** Puts a wall that stands somewhere else. */
+  /** Moves an existing wall. */
   moveWall(wall: number, plan: WallPlan): void;
 }
 
 interface ClusterActs {
-  /** A fresh cluster of so many members. */
+  /** Replaces the cluster with a fresh one. */
   restart(members: number): void;
-  /** A new cluster of so many members that begin with what a snapshot holds. */
+  /** Replaces the cluster with one restored from a snapshot. */
   restore(members: number, restored: Restored, name: string): void;
-  /** Puts a run on the page that somebody has kept. @param title '' = it has none @param ignored what of it means nothing here */
+  /** Replaces the current run with a saved or shared one. @param title '' if it has none @param ignored its unknown fields */
   open(run: Run, title: string, ignored: readonly string[]): void;
-  /** Says of such a run what is worth a word, where the page began with it. */
+  /** Shows the title and the ignored fields, if any, of the run that the page started with. */
   tellOpened(title: string, ignored: readonly string[]): void;
-  /** Does without a run that is still on its way to its moment. @param again the same run from its beginning */
+  /** Discards a run that is still replaying to its opening time. @param again recreates it, for Undo */
   giveUp(again: () => Run): void;
-  /** The cluster that was here before, as it was left. */
+  /** Swaps the current and the previous run. */
   goBack(): void;
-  /** Says that another run is on the page, and how the one before comes back. @param back false where it cannot; left out: it undoes the replacement */
-  tellOfChange(say: Say, back?: () => boolean): void;
+  /** Shows a toast with Undo after the run was replaced. @param back a custom undo, which returns false if it is not possible */
+  tellOfChange(text: Say, back?: () => boolean): void;
 }
 
 interface MarkActs {
-  /** Opens what is said at the moment shown, or something new, for writing. Time stands meanwhile. */
+  /** Pauses and opens the editor for the annotation at the playhead, or for a new one. */
   writeMark(): void;
-  /** Says something else at moments of the run. */
-  mark(say: Say, marks: readonly Mark[]): void;
+  /** Replaces the run's annotations. */
+  mark(text: Say, marks: readonly Mark[]): void;
 }
 
 export interface Acts extends Requests, MemberActs, LinkActs, WallActs, ClusterActs, MarkActs {
-  /** Says why something makes no sense now. */
+  /** Shows why an action is not possible now. */
   refuse(reason: string): void;
-  /** Says that a part of the page could not be had. */
+  /** Shows that a lazy chunk failed to load. */
   missPart(): void;
-  /** Says that this browser keeps no runs. */
+  /** Shows that this browser cannot persist runs. */
   tellUnkept(): void;
-  /** Takes back what was done last, then what was done before it, and says what that does not bring back. */
+  /** Undoes the newest action that has not been undone, and says which effects remain. */
   undo(): void;
 }
 
@@ -98,44 +98,44 @@ interface ActsNeeds {
   readonly desk: DeskStore;
   readonly settings: SettingsStore;
   readonly scheduler: Scheduler;
-  /** Does it in a branch that begins at the moment that is shown. */
+  /** Starts a branch at the playhead and calls `act` in it. */
   readonly goOn: (act: () => void) => void;
 }
 
-/** Acts on whatever run is on the page. */
+/** The actions always apply to the current run. */
 export function createActs({ runs, recent, toasts, desk, settings, scheduler, goOn }: ActsNeeds): Acts {
-  const deeds = createDeeds(runs);
-  const doing = createDoing({ runs, toasts, settings, scheduler, deeds });
-  const isOpen = () => {
+  const undoStack = createDeeds(runs);
+  const dispatcher = createDoing({ runs, toasts, settings, scheduler, deeds: undoStack });
+  const isWritable = () => {
     const { run } = runs.getState();
     return run.state().atLive && !desk.getState().guide?.keeps(run);
   };
-  const hands = { ...createRequests({ ...doing, desk, scheduler }), ...memberActs(doing), ...linkActs(doing), ...wallActs(doing) };
+  const branching = { ...createRequests({ ...dispatcher, desk, scheduler }), ...memberActions(dispatcher), ...linkActions(dispatcher), ...wallActions(dispatcher) };
   return {
-    ...fromThePast(hands, (act) => (isOpen() ? act() : goOn(act))),
-    ...clusterActs(doing, runs, recent, deeds),
-    ...markActs(doing, desk, deeds),
-    refuse: (reason) => doing.deny(() => reason),
-    missPart: () => doing.deny((words) => words.panels.missing),
-    tellUnkept: () => doing.deny((words) => words.kept.unkept),
+    ...wrapActions(branching, (act) => (isWritable() ? act() : goOn(act))),
+    ...clusterActions(dispatcher, runs, recent, undoStack),
+    ...annotationActions(dispatcher, desk, undoStack),
+    refuse: (reason) => dispatcher.deny(() => reason),
+    missPart: () => dispatcher.deny((words) => words.panels.missing),
+    tellUnkept: () => dispatcher.deny((words) => words.kept.unkept),
     undo() {
-      if (!deeds.undo()) doing.deny((words) => words.shell.nothingToUndo);
+      if (!undoStack.undo()) dispatcher.deny((words) => words.shell.nothingToUndo);
     },
   };
 }
 
-type Hands = Requests & MemberActs & LinkActs & WallActs;
+type BranchingActions = Requests & MemberActs & LinkActs & WallActs;
 
-/** The same acts, each done by `perform`. */
-function fromThePast(hands: Hands, perform: (act: () => void) => void): Hands {
-  const wrapped = Object.entries(hands).map(([name, hand]: [string, (...given: unknown[]) => void]) => [
+/** Wraps every action, so that `perform` decides when it runs. */
+function wrapActions(branching: BranchingActions, perform: (act: () => void) => void): BranchingActions {
+  const wrapped = Object.entries(branching).map(([name, action]: [string, (...given: unknown[]) => void]) => [
     name,
-    (...given: unknown[]) => perform(() => hand(...given)),
+    (...given: unknown[]) => perform(() => action(...given)),
   ]);
-  return Object.fromEntries(wrapped) as Hands; // each takes what it took, and answers nothing
+  return Object.fromEntries(wrapped) as BranchingActions; // each wrapper has the signature of its action
 }
 
-function memberActs({ run, name, act }: Doing): MemberActs {
+function memberActions({ run, name, act }: Doing): MemberActs {
   return {
     stop(member) {
       const leads = run().frame().members[member - 1]?.role === 'leader';
@@ -162,33 +162,33 @@ function memberActs({ run, name, act }: Doing): MemberActs {
   };
 }
 
-function linkActs({ run, name, act, forget, show }: Doing): LinkActs {
-  const forgetAt = (a: number, b: number) => forget(waitingAt(run().state().waiting, a, b));
+function linkActions({ run, name, act, forget, show }: Doing): LinkActs {
+  const cancelPendingAt = (a: number, b: number) => forget(waitingAt(run().state().waiting, a, b));
 
   const now = () => hamperedAt(run(), run().live());
 
-  /** Takes every cut from these links; they can be cut again as they were. */
-  function uncut(say: Say, links: Links): void {
-    act(say, [{ type: 'heal', cause: 'all', links }], cutsAgain(run().frame(), links), 'since');
+  /** Removes every cut from these links; Undo restores the cuts with their causes. */
+  function uncut(text: Say, links: Links): void {
+    act(text, [{ type: 'heal', cause: 'all', links }], cutsAgain(run().frame(), links), 'since');
   }
 
   return {
     cutLink(a, b, oneWay = false) {
-      const forgets = forgetAt(a, b);
+      const wasCancelled = cancelPendingAt(a, b);
       const links: Links = oneWay ? [[a, b]] : bothWays([[a, b]]);
-      const say = (words: Words) => (oneWay ? words.shell.cutOneWay(name(a), name(b)) : words.shell.cutBothWays(name(a), name(b)));
+      const text = (words: Words) => (oneWay ? words.shell.cutOneWay(name(a), name(b)) : words.shell.cutBothWays(name(a), name(b)));
       const cut: Action = { type: 'cut', cause: 'hand', links };
       const heal: Action = { type: 'heal', cause: 'hand', links: links.filter(([from, to]) => !isCut(run().frame(), from, to)) };
-      // One way only: what was cut the other way carries again.
+      // A one-way cut heals the opposite direction.
       const back: Links = oneWay && isCut(run().frame(), b, a) ? [[b, a]] : [];
-      if (forgets && heal.links.length + back.length === 0)
+      if (wasCancelled && heal.links.length + back.length === 0)
         return show((words) => words.shell.undone(words.shell.healedLink(name(a), name(b))), undefined);
       const open: readonly Action[] = back.length === 0 ? [] : [{ type: 'heal', cause: 'all', links: back }];
-      act(say, [cut, ...open], [...(heal.links.length === 0 ? [] : [heal]), ...cutsAgain(run().frame(), back)], 'messages', 'cut');
+      act(text, [cut, ...open], [...(heal.links.length === 0 ? [] : [heal]), ...cutsAgain(run().frame(), back)], 'messages', 'cut');
     },
     healLink(a, b) {
       const links = bothWays([[a, b]]);
-      if (forgetAt(a, b) && !links.some(([from, to]) => isCut(run().frame(), from, to)))
+      if (cancelPendingAt(a, b) && !links.some(([from, to]) => isCut(run().frame(), from, to)))
         return show((words) => words.shell.undone(words.shell.cutBothWays(name(a), name(b))), undefined);
       uncut((words) => words.shell.healedLink(name(a), name(b)), links);
     },
@@ -216,14 +216,14 @@ function linkActs({ run, name, act, forget, show }: Doing): LinkActs {
   };
 }
 
-function wallActs({ run, name, act, deny }: Doing): WallActs {
+function wallActions({ run, name, act, deny }: Doing): WallActs {
   let walls = 0;
-  const standing = (id: number) =>
+  const wallById = (id: number) =>
     run()
       .frame()
       .walls.find((wall) => wall.id === id);
 
-  /** The cause of a wall that is about to be built. */
+  /** The cause for the next wall. */
   function nextWall(): `wall:${number}` {
     const ids = run()
       .frame()
@@ -232,7 +232,7 @@ function wallActs({ run, name, act, deny }: Doing): WallActs {
     return `wall:${walls}`;
   }
 
-  /** What a line cuts that parts nobody: links, each as if by hand. */
+  /** A line that does not partition the cluster cuts the links that it crosses as individual cuts. */
   function cutAcross(links: Links): void {
     const frame = run().frame();
     const open = links.filter(([from, to]) => !isCut(frame, from, to));
@@ -242,9 +242,9 @@ function wallActs({ run, name, act, deny }: Doing): WallActs {
       return;
     }
     const [a, b] = first.map(name);
-    const say = ({ shell }: Words) =>
+    const text = ({ shell }: Words) =>
       others.length === 0 ? shell.cutBothWays(a ?? '', b ?? '') : shell.cutLinks(others.length + 1);
-    act(say, [{ type: 'cut', cause: 'hand', links: open }], [{ type: 'heal', cause: 'hand', links: open }], 'messages', 'split');
+    act(text, [{ type: 'cut', cause: 'hand', links: open }], [{ type: 'heal', cause: 'hand', links: open }], 'messages', 'split');
   }
 
   return {
@@ -258,19 +258,19 @@ function wallActs({ run, name, act, deny }: Doing): WallActs {
       act((words) => words.shell.split, [cut], [{ type: 'heal', cause, links }], 'messages', 'split');
     },
     removeWall(id) {
-      const wall = standing(id);
+      const wall = wallById(id);
       if (wall === undefined) return;
       const cause = `wall:${id}` as const;
       const again: Action = { type: 'cut', cause, links: wall.links, wall: wall.line };
       act((words) => words.shell.healedSplit, [{ type: 'heal', cause, links: wall.links }], [again], 'since');
     },
     moveWall(id, { line, links }) {
-      const wall = standing(id);
+      const wall = wallById(id);
       if (wall === undefined) return;
       const [before, cause] = [`wall:${id}` as const, nextWall()];
       act(
         (words) => words.shell.movedWall,
-        // Links that both cut carry nothing in between.
+        // Cut before healing, so that no message slips through on links that both walls cross.
         [
           { type: 'cut', cause, links, wall: line },
           { type: 'heal', cause: before, links: wall.links },
@@ -285,8 +285,8 @@ function wallActs({ run, name, act, deny }: Doing): WallActs {
   };
 }
 
-function clusterActs({ show }: Doing, runs: RunStore, recent: RecentStore, deeds: Deeds): ClusterActs {
-  /** The present cluster and the one before it change places, as often as somebody likes. */
+function clusterActions({ show }: Doing, runs: RunStore, recent: RecentStore, undoStack: Deeds): ClusterActs {
+  /** Swaps the current and the previous run. Its toast's Undo swaps them again. */
   function swap(): boolean {
     runs.getState().goBack();
     show((words) => words.shell.wentBack, swap);
@@ -301,9 +301,9 @@ function clusterActs({ show }: Doing, runs: RunStore, recent: RecentStore, deeds
     return true;
   }
 
-  function tellOfChange(say: Say, undo: () => boolean = undoReplacement): void {
+  function tellOfChange(text: Say, undo: () => boolean = undoReplacement): void {
     const { before } = runs.getState();
-    show(say, before && deeds.add({ run: before, isSwap: true, actions: [], undo }));
+    show(text, before && undoStack.add({ run: before, isSwap: true, actions: [], undo }));
   }
 
   return {
@@ -334,23 +334,23 @@ function clusterActs({ show }: Doing, runs: RunStore, recent: RecentStore, deeds
   };
 }
 
-function markActs({ run, show }: Doing, desk: DeskStore, deeds: Deeds): MarkActs {
+function annotationActions({ run, show }: Doing, desk: DeskStore, undoStack: Deeds): MarkActs {
   return {
     writeMark() {
       run().pause();
       desk.getState().setTab('stage');
       desk.getState().write(marksAt(run().state().about.marks, run().playhead()).at(-1) ?? 'new');
     },
-    mark(say, marks) {
+    mark(text, marks) {
       const at = run();
       const { about } = at.state();
       const undo = () => {
         at.describe({ ...at.state().about, marks: about.marks });
-        show((words) => words.shell.undone(say(words)), undefined);
+        show((words) => words.shell.undone(text(words)), undefined);
         return true;
       };
       at.describe({ ...about, marks });
-      show(say, deeds.add({ run: at, isSwap: false, actions: [], undo }));
+      show(text, undoStack.add({ run: at, isSwap: false, actions: [], undo }));
     },
   };
 }

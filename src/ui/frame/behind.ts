@@ -1,35 +1,35 @@
 /**
- * What is needed later is asked for behind the page's first picture, when the cluster in it has begun to move: to ask for files takes as long as
- * to draw a part of the page.
+ * Defers lazy chunks until the first paint is over and the cluster is moving. Issuing the requests costs as much as rendering a
+ * region.
  */
 import { useEffect, useState } from 'react';
 
-/** From the first picture until time runs in it, ms. */
-const SOON = 50;
-/** A page that nobody looks at draws nothing, ms. */
-const LONGEST = 250;
+/** From the first frame until playback has started, ms. */
+const SETTLE_MS = 50;
+/** Fallback for hidden tabs, which get no animation frames, ms. */
+const TIMEOUT_MS = 250;
 
-let picture: Promise<void> | undefined;
+let firstPaint: Promise<void> | undefined;
 let hasResolved = false;
 
-/** Resolves once and for all behind the frame that follows the first call: while the page is drawn for the first time. */
+/** Resolves shortly after the frame that follows the first call, which happens during the first render. */
 export function behindPicture(): Promise<void> {
-  picture ??= new Promise((resolve) => {
+  firstPaint ??= new Promise((resolve) => {
     const end = () => {
       hasResolved = true;
       resolve();
     };
-    setTimeout(end, LONGEST);
-    requestAnimationFrame(() => setTimeout(end, SOON));
+    setTimeout(end, TIMEOUT_MS);
+    requestAnimationFrame(() => setTimeout(end, SETTLE_MS));
   });
-  return picture;
+  return firstPaint;
 }
 
-/** Whether that has been; a part that waits for it leaves the page's first moments to the others. */
+/** Whether {@link afterFirstPaint} has resolved. */
 export function useBehindPicture(): boolean {
-  const [isBehind, setBehind] = useState(hasResolved);
+  const [isAfter, setAfter] = useState(hasResolved);
   useEffect(() => {
-    if (!isBehind) void behindPicture().then(() => setBehind(true));
-  }, [isBehind]);
-  return isBehind;
+    if (!isAfter) void behindPicture().then(() => setAfter(true));
+  }, [isAfter]);
+  return isAfter;
 }

@@ -1,4 +1,4 @@
-/** Asks for a file by the browser's own dialog; nothing happens where none is chosen. To be called from a click or a key. */
+/** Opens the browser's file picker and calls `take` unless it is cancelled. Must be called from a user gesture. */
 export function chooseFile(take: (file: File) => void): void {
   const input = document.createElement('input');
   input.type = 'file';

@@ -1,4 +1,4 @@
-/** Everything that main made, handed down once: stores, loop, tokens. Nothing of it lives at module level. */
+/** The app's stores and services, created once per page and passed down by React context. None of them is a module singleton. */
 import { createContext, type ReactNode, useContext } from 'react';
 import { assert } from '../../base/index.ts';
 import { ENGLISH, type Words } from '../../i18n/index.ts';
@@ -30,27 +30,27 @@ export interface House {
   readonly scheduler: Scheduler;
   readonly tokens: Tokens;
   readonly acts: Acts;
-  /** Console sessions, by run. The console comes with a chunk of its own, and makes the shelf when it is there. */
+  /** The registry of console sessions by run. The console is lazy-loaded and passes `make` once its chunk has arrived. */
   readonly consoles: (make: () => ConsoleShelf) => ConsoleShelf;
-  /** What stands in the consoles of a run: also before they are there, where it came with it. */
+  /** A run's console sessions. Until its consoles exist, those that were attached to it. */
   readonly sessions: (run: Run) => Sessions | undefined;
-  /** Hands a run its sessions, before its consoles are made. */
+  /** Attaches stored or imported sessions to a run, before its consoles are created. */
   readonly bringSessions: (arrived: { readonly run: Run; readonly sessions: Sessions | undefined }) => void;
-  /** The run's other futures. */
+  /** The branches of the current run. */
   readonly branches: BranchStore;
   /** Which runs hold the user's work, and the way back to those that were replaced. */
   readonly recent: RecentStore;
-  /** Runs that are opened from a link or a file, and sent. */
+  /** Which dialog is open, and the error from opening a link or a file. */
   readonly arrivals: ArrivalStore;
-  /** Which panels are open, and whose view they show. */
+  /** Which panels are open, and which member they show. */
   readonly panels: PanelStore;
-  /** The file that a cluster may be started from. */
+  /** The snapshot file that the restore dialog shows. */
   readonly restoring: RestoringStore;
-  /** Asks the window that the page stands in. */
+  /** `matchMedia` of the window that contains the page. */
   readonly media: (query: string) => MediaQueryList;
 }
 
-/** Makes the stores of one page around its first run. */
+/** Creates and wires the stores of one page around its first run. */
 export function createHouse(root: HTMLElement, settings: SettingsStore, first: Run, start: StartRun): House {
   const runs = createRuns(first, start);
   const toasts = createToasts();
@@ -61,7 +61,7 @@ export function createHouse(root: HTMLElement, settings: SettingsStore, first: R
   runs.subscribe(({ run }) => scheduler.attach(run));
   const selection = createSelection();
   const panels = createPanels();
-  // What was chosen belonged to the cluster that has gone.
+  // Selection, tool and editor refer to the cluster that was replaced.
   runs.subscribe(({ generation }, before) => {
     if (generation === before.generation) return;
     selection.getState().clear();
@@ -78,10 +78,10 @@ export function createHouse(root: HTMLElement, settings: SettingsStore, first: R
       .getState()
       .futures()
       .then((futures) => futures?.goOn(act));
-  let shelf: ConsoleShelf | undefined;
-  const brought = new WeakMap<Run, Sessions>();
+  let registry: ConsoleShelf | undefined;
+  const attached = new WeakMap<Run, Sessions>();
   // While a run replays its journal, its consoles have not resumed yet.
-  const sessions = (run: Run) => (run.state().phase === 'starting' ? undefined : shelf?.known(run)) ?? brought.get(run);
+  const sessions = (run: Run) => (run.state().phase === 'starting' ? undefined : registry?.known(run)) ?? attached.get(run);
   const recent = createRecent(runs, sessions);
   const acts = createActs({ runs, recent, toasts, desk, settings, scheduler, goOn });
   return {
@@ -95,12 +95,12 @@ export function createHouse(root: HTMLElement, settings: SettingsStore, first: R
     tokens: createTokens(root),
     acts,
     consoles: (make) => {
-      shelf ??= make();
-      return shelf;
+      registry ??= make();
+      return registry;
     },
     sessions,
     bringSessions: ({ run, sessions }) => {
-      if (sessions !== undefined) brought.set(run, sessions);
+      if (sessions !== undefined) attached.set(run, sessions);
     },
     branches,
     recent,
@@ -128,7 +128,7 @@ export function useHouse(): House {
   return house;
 }
 
-/** All words in the visitor's language: `useWords().stage.leader`. */
+/** The translations in the user's language: `useMessages().stage.leader`. */
 export function useWords(): Words {
   return useContext(WordsContext);
 }

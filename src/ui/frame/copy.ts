@@ -1,11 +1,11 @@
-/** Selects all of a field and copies it. @returns whether it is in the clipboard */
+/** Selects a field's text and copies it to the clipboard. @returns whether that succeeded */
 export async function copyFrom(field: HTMLInputElement | HTMLTextAreaElement | null): Promise<boolean> {
   field?.select();
   try {
     await navigator.clipboard.writeText(field?.value ?? '');
     return true;
   } catch {
-    // Not over plain http: it is selected, and the browser may still copy what is.
+    // Plain http has no Clipboard API, but the browser may still copy the selection.
     return document.execCommand('copy');
   }
 }

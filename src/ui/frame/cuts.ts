@@ -1,10 +1,10 @@
-/** Directed links, and the acts that cut them again as they were. */
+/** Helpers for lists of directed links, and the actions that restore their cuts on undo. */
 import { type Frame, isCut, presentOrdinals } from '../../view/index.ts';
 import type { Action } from '../../workers/index.ts';
 
 export type Links = readonly (readonly [number, number])[];
 
-/** What is cut now, as acts that would cut it again with the same causes. */
+/** The actions that recreate the current cuts on these links, with the same causes. */
 export function cutsAgain(frame: Frame, links: Links): readonly Action[] {
   const again: Action[] = [];
   const behindWalls = new Set<string>();
@@ -18,7 +18,7 @@ export function cutsAgain(frame: Frame, links: Links): readonly Action[] {
   return again;
 }
 
-/** Whether somebody at one end of these links has no way to the other end once they are cut, not even over others. */
+/** Whether cutting these links leaves the ends of one of them with no path between them, not even through other members. */
 export function parts(frame: Frame, links: Links): boolean {
   const members = presentOrdinals(frame);
   const isOpen = (from: number, to: number) => !isCut(frame, from, to) && !links.some(([a, b]) => a === from && b === to);
@@ -31,7 +31,7 @@ export function parts(frame: Frame, links: Links): boolean {
   });
 }
 
-/** What waits for play and changes this link, and no other. */
+/** The pending cuts and heals that affect only the link between a and b. */
 export function waitingAt(waiting: readonly Action[], a: number, b: number): readonly Action[] {
   const isHere = ([from, to]: readonly [number, number]) => (from === a && to === b) || (from === b && to === a);
   return waiting.filter((action) => (action.type === 'cut' || action.type === 'heal') && action.links.every(isHere));
@@ -46,7 +46,7 @@ export function bothWays(links: Links): Links {
   );
 }
 
-/** Each to another member and back, as a kept run says in one word: `3-1,2,4,5`. */
+/** Both directions to every other member, in the order that a run file abbreviates as `3-1,2,4,5`. */
 export function linksOf(frame: Frame, member: number): Links {
   const others = frame.members.map(({ ordinal }) => ordinal).filter((ordinal) => ordinal !== member);
   return bothWays(others.map((other) => [member, other]));

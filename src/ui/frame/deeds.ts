@@ -1,45 +1,44 @@
-/** What was done, newest last, each with its way back: the toast's Undo and Ctrl+Z are the same thing. */
+/** The undo stack, shared by a toast's Undo button and Ctrl+Z. */
 import type { Action, Run } from '../../workers/index.ts';
 import type { RunStore } from '../stores/runs.ts';
 
 export interface Deed {
-  /** The cluster to which it was done, or that it put aside: it can be taken back while that one is on the page, or can come back. */
+  /** The run that was acted on, or that was replaced. The entry applies while that run is the current or the previous one. */
   readonly run: Run;
   readonly isSwap: boolean;
   readonly actions: readonly Action[];
-  /** Takes it back and says so. @returns false where it cannot be done now, and said why */
+  /** Undoes it and shows a toast. @returns false if that is not possible now; the entry then stays */
   readonly undo: () => boolean;
 }
 
 export interface Deeds {
-  /** @returns takes back this one, whatever was done since */
-  add(deed: Deed): () => void;
-  /** These actions never happen: somebody has changed their mind. */
+  /** @returns a function that undoes this entry, whatever was done since */
+  add(entry: Deed): () => void;
+  /** Drops the entries of pending actions that were cancelled. */
   forget(actions: readonly Action[]): void;
-  /** Takes back the newest that can be. @returns whether there was one */
+  /** Undoes the newest applicable entry. @returns whether there was one */
   undo(): boolean;
 }
 
-/** Nothing was done. */
 export function createDeeds(runs: RunStore): Deeds {
-  let deeds: readonly Deed[] = [];
-  const takeBack = (deed: Deed) => {
-    if (deed.undo()) deeds = deeds.filter((other) => other !== deed);
+  let entries: readonly Deed[] = [];
+  const undoEntry = (entry: Deed) => {
+    if (entry.undo()) entries = entries.filter((other) => other !== entry);
   };
   return {
-    add(deed) {
+    add(entry) {
       const { run, before } = runs.getState();
-      // A cluster that has ended is held by nobody.
-      deeds = [...deeds.filter((old) => old.run === run || old.run === before), deed];
-      return () => takeBack(deed);
+      // Drop the entries of disposed runs, so that those can be garbage collected.
+      entries = [...entries.filter((old) => old.run === run || old.run === before), entry];
+      return () => undoEntry(entry);
     },
     forget(actions) {
-      deeds = deeds.filter((deed) => !deed.actions.some((action) => actions.includes(action)));
+      entries = entries.filter((entry) => !entry.actions.some((action) => actions.includes(action)));
     },
     undo() {
       const { run, before } = runs.getState();
-      const newest = deeds.findLast((deed) => deed.run === (deed.isSwap ? before : run));
-      if (newest !== undefined) takeBack(newest);
+      const newest = entries.findLast((entry) => entry.run === (entry.isSwap ? before : run));
+      if (newest !== undefined) undoEntry(newest);
       return newest !== undefined;
     },
   };

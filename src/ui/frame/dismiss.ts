@@ -1,11 +1,9 @@
-/** How everything closes that opens beside a thing: by Esc, wherever the focus is, or by a press beside it, which does nothing else. */
+/** Closes a menu or popover on Esc, wherever the focus is, or on a press outside it. That press has no other effect. */
 import { type RefObject, useEffect, useRef } from 'react';
 
 /**
- * Listens while it is open.
- *
- * @param inside a press in it is its own
- * @param close takes it away; the focus goes back to where it was opened
+ * @param inside presses in this element do not close it
+ * @param close closes it and returns the focus to its opener
  */
 export function useDismiss(isOpen: boolean, inside: RefObject<Element | null>, close: () => void): void {
   const newest = useRef(close);
@@ -16,8 +14,8 @@ export function useDismiss(isOpen: boolean, inside: RefObject<Element | null>, c
     if (!isOpen) return;
     const press = (event: PointerEvent) => {
       if (event.target instanceof Node && inside.current?.contains(event.target) === true) return;
-      // Another button may open another menu.
-      if (event.button === 0) spendPress(event);
+      // A right click may open another menu, so only the primary button is swallowed.
+      if (event.button === 0) swallowPress(event);
       newest.current();
     };
     const leave = (event: KeyboardEvent) => {
@@ -35,24 +33,24 @@ export function useDismiss(isOpen: boolean, inside: RefObject<Element | null>, c
   }, [isOpen, inside]);
 }
 
-/** What follows the beginning of a press, up to its click. */
-const REST = ['mousedown', 'pointerup', 'mouseup', 'click'] as const;
+/** The events that follow `pointerdown`, up to the click. */
+const PRESS_EVENTS = ['mousedown', 'pointerup', 'mouseup', 'click'] as const;
 
-/** Keeps a press from everything that lies under it. */
-function spendPress(event: PointerEvent): void {
+/** Keeps the rest of a press from reaching the elements under it. */
+function swallowPress(event: PointerEvent): void {
   event.stopPropagation();
   const swallow = (part: Event) => {
-    part.preventDefault(); // the focus stays, too
+    part.preventDefault(); // also keeps the focus in place
     part.stopPropagation();
     if (part.type === 'click') end();
   };
   const end = () => {
-    for (const type of REST) window.removeEventListener(type, swallow, true);
+    for (const type of PRESS_EVENTS) window.removeEventListener(type, swallow, true);
     window.removeEventListener('pointerdown', end, true);
     window.removeEventListener('keydown', end, true);
   };
-  for (const type of REST) window.addEventListener(type, swallow, true);
-  // A press that became a drag has no click: the next one is free.
+  for (const type of PRESS_EVENTS) window.addEventListener(type, swallow, true);
+  // A press that becomes a drag has no click, so stop at the next press too.
   window.addEventListener('pointerdown', end, true);
   window.addEventListener('keydown', end, true);
 }

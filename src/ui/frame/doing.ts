@@ -1,4 +1,4 @@
-/** How anything is done to a cluster: now or not at all, with a toast that says so, and with the way back where there is one. */
+/** Dispatches actions to the current run, shows a toast for each, and records its inverse on the undo stack. */
 import type { Words } from '../../i18n/index.ts';
 import type { Action, Run } from '../../workers/index.ts';
 import type { RunStore } from '../stores/runs.ts';
@@ -8,23 +8,23 @@ import type { Deeds } from './deeds.ts';
 import type { Say } from './requests.ts';
 import type { Scheduler } from './scheduler.ts';
 
-/** What an opposite act does not bring back. */
+/** Names the effect that an inverse action cannot reverse. */
 export type Lost = keyof Words['shell']['lost'];
 
 export interface Doing {
-  /** The run on the page. */
+  /** The current run. */
   readonly run: () => Run;
   readonly name: (member: number) => string;
-  /** Does `actions` and shows `say` with Undo, or says why not. */
-  act(say: Say, actions: readonly Action[], opposite: readonly Action[], lost: Lost, chip?: Chip): void;
-  /** What the log has taken in stays there. */
-  keep(say: Say): void;
-  /** Whoever changes a link again while time stands has changed their mind: what waited never happens. @returns whether something did */
+  /** Applies `actions` and shows `text` with Undo. Does nothing more if the run rejects one. */
+  act(text: Say, actions: readonly Action[], inverse: readonly Action[], caveat: Lost, chip?: Chip): void;
+  /** Records a request that cannot be undone because it is in the Raft log. */
+  keep(text: Say): void;
+  /** Withdraws actions that are pending while the run is paused. @returns whether any were withdrawn */
   forget(waiting: readonly Action[]): boolean;
-  /** Says what was done; of what waits for play, that it will be, and once it has run that it was. @param before what waited already */
-  tell(before: readonly Action[], say: Say, undo: (() => void) | undefined): void;
-  show(say: Say, undo: (() => void) | undefined): void;
-  deny(say: Say): void;
+  /** Shows a toast. For pending actions it says so, and is updated once they have run. @param before the actions pending earlier */
+  tell(before: readonly Action[], text: Say, undo: (() => void) | undefined): void;
+  show(text: Say, undo: (() => void) | undefined): void;
+  deny(text: Say): void;
 }
 
 interface DoingNeeds {
@@ -37,45 +37,45 @@ interface DoingNeeds {
 
 export function createDoing({ runs, toasts, settings, scheduler, deeds }: DoingNeeds): Doing {
   const run = (): Run => runs.getState().run;
-  const show = (say: Say, undo: (() => void) | undefined) => toasts.getState().show({ say, undo, tone: 'done' });
-  const deny = (say: Say) => toasts.getState().show({ say, undo: undefined, tone: 'refused' });
+  const show = (text: Say, undo: (() => void) | undefined) => toasts.getState().show({ say: text, undo, tone: 'done' });
+  const deny = (text: Say) => toasts.getState().show({ say: text, undo: undefined, tone: 'refused' });
 
-  function act(say: Say, actions: readonly Action[], opposite: readonly Action[], lost: Lost, chip?: Chip): void {
+  function act(text: Say, actions: readonly Action[], inverse: readonly Action[], caveat: Lost, chip?: Chip): void {
     const at = run();
     const before = at.state().waiting;
     if (!perform(actions)) return;
     if (chip !== undefined) settings.getState().finishChip(chip);
-    const undone: Say = (words) => words.shell.undone(say(words));
+    const undone: Say = (words) => words.shell.undone(text(words));
     const undo = () => {
-      // What was done last is taken back now, whatever is looked at.
+      // Undo applies at the live edge, wherever the playhead is.
       if (!at.state().atLive) at.backToLive();
       const waiting = at.state().waiting;
       if (at.takeBack(actions)) show(undone, undefined);
-      else if (opposite.length === 0) refuse(say, lost);
-      else if (perform(opposite)) tell(waiting, (words) => `${undone(words)} ${words.shell.lost[lost]}`, undefined);
+      else if (inverse.length === 0) refuse(text, caveat);
+      else if (perform(inverse)) tell(waiting, (words) => `${undone(words)} ${words.shell.lost[caveat]}`, undefined);
       return true;
     };
     const takeBack = deeds.add({ run: at, isSwap: false, actions, undo });
-    tell(before, say, opposite.length === 0 ? undefined : takeBack);
+    tell(before, text, inverse.length === 0 ? undefined : takeBack);
   }
 
-  function refuse(say: Say, lost: Lost): void {
-    deny((words) => `${words.shell.cannotUndo(say(words))} ${words.shell.lost[lost]}`);
+  function refuse(text: Say, caveat: Lost): void {
+    deny((words) => `${words.shell.cannotUndo(text(words))} ${words.shell.lost[caveat]}`);
   }
 
-  function tell(before: readonly Action[], say: Say, undo: (() => void) | undefined): void {
+  function tell(before: readonly Action[], text: Say, undo: (() => void) | undefined): void {
     const at = run();
     const waiting = at.state().waiting.filter((action) => !before.includes(action));
     if (waiting.length === 0) {
-      show(say, undo);
+      show(text, undo);
       return;
     }
-    show((words) => words.shell.onPlay(say(words)), undo);
+    show((words) => words.shell.onPlay(text(words)), undo);
     const shown = toasts.getState().current;
     const stop = at.subscribe(() => {
       if (waiting.some((action) => at.state().waiting.includes(action))) return;
       stop();
-      if (toasts.getState().current === shown) show(say, undo);
+      if (toasts.getState().current === shown) show(text, undo);
     });
   }
 
@@ -89,9 +89,9 @@ export function createDoing({ runs, toasts, settings, scheduler, deeds }: DoingN
     run,
     name: (member) => run().frame().members[member - 1]?.name ?? `n${member}`,
     act,
-    keep(say) {
+    keep(text) {
       const undo = () => {
-        refuse(say, 'log');
+        refuse(text, 'log');
         return true;
       };
       deeds.add({ run: run(), isSwap: false, actions: [], undo });

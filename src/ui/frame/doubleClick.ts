@@ -1,23 +1,20 @@
-/**
- * Whoever clicks twice in haste means what stood there at first. What has come in its place meanwhile, another button or the same with other
- * words, is not pressed by the second click.
- */
+/** Ignores the second click of a double click if the control under the pointer, or its label, has changed since the first. */
 import { useEffect } from 'react';
 
-const PRESSED = 'button, a, label, summary, [role="button"], [role="tab"], [role^="menuitem"]';
+const CLICKABLE = 'button, a, label, summary, [role="button"], [role="tab"], [role^="menuitem"]';
 
-interface Pressed {
+interface ClickTarget {
   readonly thing: Element | null;
   readonly name: string;
 }
 
-/** Listens on the window as long as the page stands. */
+/** Listens on the window while the component is mounted. */
 export function useDoubleClicks(): void {
   useEffect(() => {
-    let first: Pressed | undefined;
+    let first: ClickTarget | undefined;
     const click = (event: MouseEvent) => {
-      const pressed = pressedBy(event);
-      // It counts the clicks at one place in a short time; a key has none.
+      const pressed = clickTargetOf(event);
+      // `detail` is the click count; it is 0 for keyboard activation.
       if (event.detail < 2) first = pressed;
       else if (first?.thing !== pressed.thing || first.name !== pressed.name) {
         event.preventDefault();
@@ -29,8 +26,8 @@ export function useDoubleClicks(): void {
   }, []);
 }
 
-function pressedBy({ target }: MouseEvent): Pressed {
-  const thing = target instanceof Element ? target.closest(PRESSED) : null;
-  // A thing on the stage is the same, whatever has become of it: a link is cut and healed by two quick taps.
+function clickTargetOf({ target }: MouseEvent): ClickTarget {
+  const thing = target instanceof Element ? target.closest(CLICKABLE) : null;
+  // SVG elements of the stage are compared without their label, so that two quick taps cut and heal a link.
   return { thing, name: thing instanceof HTMLElement ? (thing.getAttribute('aria-label') ?? thing.textContent ?? '') : '' };
 }

@@ -1,4 +1,4 @@
-/** Faces of letters, for a page and for a worker alike: each loads its own. */
+/** Loads `FontFace` objects. Used by the page and by the painter worker, which each need their own. */
 
 export interface Letters {
   readonly family: string;
@@ -6,9 +6,9 @@ export interface Letters {
   readonly weight: string;
 }
 
-/** Those that can be had: without them a text is as good in the system's own. */
-export async function loadFaces(letters: readonly Letters[]): Promise<readonly FontFace[]> {
-  const faces = letters.map(({ family, address, weight }) => new FontFace(family, `url("${address}")`, { weight }));
+/** Returns the fonts that loaded; text falls back to system fonts for the others. */
+export async function loadFaces(fonts: readonly Letters[]): Promise<readonly FontFace[]> {
+  const faces = fonts.map(({ family, address, weight }) => new FontFace(family, `url("${address}")`, { weight }));
   const loads = await Promise.allSettled(faces.map((face) => face.load()));
   return loads.flatMap((each) => (each.status === 'fulfilled' ? [each.value] : []));
 }

@@ -1,18 +1,18 @@
 /**
- * Asks for the page's letters before the rest of its code runs: `src/ui/main.tsx` imports this first. Not `index.html`, so that the code never
- * waits for them.
+ * Starts loading the web fonts before the rest of the code runs: `src/ui/main.tsx` imports this first. `index.html` does not
+ * preload them, because they would then delay the scripts.
  */
 import { loadFaces } from './faces.ts';
 import { LETTERS } from './letters.ts';
 
-/** Mbit/s; on a slower line the letters would hold up the rest of the code, which comes while the cluster starts. */
-const SLOW = 2.5;
+/** Mbit/s. On a slower connection the fonts would delay the chunks that load while the cluster starts. */
+const SLOW_MBITS = 2.5;
 
-/** Those that came; undefined on a slow line: they are not asked for yet. */
+/** Resolves to the fonts that loaded. Undefined on a slow connection, where they are requested later. */
 export const FIRST_LETTERS: Promise<readonly FontFace[]> | undefined =
-  speedOf(performance.getEntriesByType('resource')) < SLOW ? undefined : loadFaces(LETTERS);
+  speedOf(performance.getEntriesByType('resource')) < SLOW_MBITS ? undefined : loadFaces(LETTERS);
 
-/** At which the code came, all waiting included, Mbit/s. What browsers say of their line themselves is a guess on a first visit. */
+/** Measured download speed of the scripts, latency included, Mbit/s. The browser's own estimate is a guess on a first visit. */
 function speedOf(entries: readonly PerformanceEntry[]): number {
   const files = entries.filter((entry) => entry instanceof PerformanceResourceTiming);
   const bits = files.reduce((sum, file) => sum + 8 * file.encodedBodySize, 0);

@@ -1,19 +1,19 @@
-/** Members that stand still and links that are slow: a frame is made of the trace, which tells neither, so the journal is asked. */
+/** Derives paused members and slow links from the journal, because the trace, and so the frame, records neither. */
 import type { Frame } from '../../view/index.ts';
 import type { Action, JournalEntry, Run } from '../../workers/index.ts';
 import type { Links } from './cuts.ts';
 
-/** µs that a message takes on a link that somebody makes slow by hand: less than an election timeout, and far more than usual. */
+/** Latency of a link that the user slows down, µs: far more than usual, but less than an election timeout. */
 export const SLOW_LATENCY = 200_000;
 
 export interface Hampered {
   /** Ordinals of members whose process is paused. */
   readonly paused: ReadonlySet<number>;
-  /** By `from>to`, µs that a message takes. What is not in it takes as long as the scenario says. */
+  /** Latency in µs by `from>to`. Other links have the scenario's latency. */
   readonly slow: ReadonlyMap<string, number>;
 }
 
-/** How it is at a moment of the run. @param time µs */
+/** @param time virtual µs */
 export function hamperedAt(run: Pick<Run, 'journal'>, time: number): Hampered {
   const paused = new Set<number>();
   const stopped = new Set<number>();
@@ -30,14 +30,14 @@ export function hamperedAt(run: Pick<Run, 'journal'>, time: number): Hampered {
     const { type, member } = action;
     if (type === 'crash') stopped.add(member);
     else if (type === 'restart') stopped.delete(member);
-    // What does not run cannot be paused, and a process that dies takes its pause along.
+    // A crashed member cannot be paused, and a crash ends a pause.
     if (type === 'pause' && !stopped.has(member)) paused.add(member);
     else if (type === 'resume' || type === 'crash') paused.delete(member);
   }
   return { paused, slow };
 }
 
-/** The picture for whoever says what goes on: a paused member takes nothing in and says nothing, as one that does not run. */
+/** The frame for explanations, with paused members marked: like crashed ones, they neither receive nor send. */
 export function withPaused(frame: Frame, run: Pick<Run, 'journal'>): Frame {
   const { paused } = hamperedAt(run, frame.time);
   if (paused.size === 0) return frame;
@@ -47,13 +47,13 @@ export function withPaused(frame: Frame, run: Pick<Run, 'journal'>): Frame {
   return { ...frame, members };
 }
 
-/** µs that a message takes between two members, the longer way of the two; undefined = neither way was made slow. */
+/** The larger latency of the two directions, µs. Undefined: neither is slowed. */
 export function slownessOf({ slow }: Hampered, a: number, b: number): number | undefined {
   const ways = [slow.get(`${a}>${b}`), slow.get(`${b}>${a}`)].filter((way) => way !== undefined);
   return ways.length === 0 ? undefined : Math.max(...ways);
 }
 
-/** Acts that make these links as slow as they are now. */
+/** The actions that restore the current latency of these links. */
 export function slowAgain({ slow }: Hampered, links: Links): readonly Action[] {
   const latencyOf = ([from, to]: Links[number]) => slow.get(`${from}>${to}`);
   return [...new Set(links.map(latencyOf))].map((latency) => ({
@@ -66,7 +66,7 @@ export function slowAgain({ slow }: Hampered, links: Links): readonly Action[] {
 type Fault = Extract<Action, { type: 'pause' | 'resume' | 'crash' | 'restart' | 'slow' }>;
 type FaultEntry = JournalEntry & { readonly action: Fault };
 
-/** Of each journal what has been read of it: it only grows, and most of it are calls. */
+/** The faults of each journal, scanned incrementally: a journal only grows, and most of its entries are calls. */
 const known = new WeakMap<readonly JournalEntry[], { read: number; readonly faults: FaultEntry[] }>();
 
 function faultsIn(journal: readonly JournalEntry[]): readonly FaultEntry[] {

@@ -1,4 +1,4 @@
-/** Narrow looks into run and stores. A component renders again only when what it selected has changed. */
+/** Selector hooks for the run and the stores. A component re-renders only when its selected value changes. */
 import { useCallback, useEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react';
 import type { StoreApi } from 'zustand/vanilla';
 import type { Frame } from '../../view/index.ts';
@@ -21,7 +21,7 @@ export { PHONE } from './media.ts';
 
 type Equal<T> = (a: T, b: T) => boolean;
 
-/** The run on the page. */
+/** The current run. */
 export function useRun(): Run {
   return useRuns((runs) => runs.run);
 }
@@ -34,18 +34,18 @@ export function useRecent<T>(select: (recent: Recent) => T): T {
   return useStore(useHouse().recent, select);
 }
 
-/** Whether there is anything to tell of a run. On its way to where it opens nothing of it is shown, and one that has failed has its past. */
+/** Whether a run has a frame to show. It has none while it replays to its opening time; a failed run still has its past. */
 export function hasPicture(run: Run): boolean {
   const { phase } = run.state();
   return phase === 'ready' || (phase === 'starting' ? run.playhead() : run.live()) > 0;
 }
 
-/** Counts the runs of this page: another number is another cluster. */
+/** Changes when the cluster is replaced, but not when the user switches branches. */
 export function useGeneration(): number {
   return useRuns((runs) => runs.generation);
 }
 
-/** From what changes in steps: playing, pace, waiting, … */
+/** Selects from the run's discrete state: playing, speed, pending actions, … */
 export function useRunState<T>(select: (state: RunState) => T, equal?: Equal<T>): T {
   const run = useRun();
   return useSelected(
@@ -57,8 +57,9 @@ export function useRunState<T>(select: (state: RunState) => T, equal?: Equal<T>)
 }
 
 /**
- * From the picture at the playhead, looked at whenever the run's state changes (its `revision` counts what is discrete).
- * What moves every frame belongs to {@link usePainter}. Select narrowly; hand in `equal` (e.g. {@link shallow}) for fresh objects.
+ * Selects from the frame at the playhead whenever the run publishes its state (`revision` counts discrete changes).
+ * For values that change every animation frame use {@link usePainter}. Pass `equal` (e.g. {@link shallow}) if `select` builds
+ * objects.
  */
 export function useFrame<T>(select: (frame: Frame) => T, equal?: Equal<T>): T {
   const run = useRun();
@@ -107,40 +108,39 @@ export function usePanels<T>(select: (panels: Panels) => T, equal?: Equal<T>): T
 }
 
 /**
- * Draws or writes outside React, when something may have changed. The newest `painter` is the one that is called.
+ * Registers a callback that draws outside React whenever something may have changed. The latest `painter` is called.
  *
- * @param turn how often, while time runs; words left out
+ * @param rate how often it is called during playback
  */
-export function usePainter(painter: Painter, turn: Turn = 'words'): void {
+export function usePainter(painter: Painter, rate: Turn = 'words'): void {
   const { scheduler } = useHouse();
   const newest = useRef(painter);
   useEffect(() => {
     newest.current = painter;
     scheduler.renew();
   }, [painter, scheduler]);
-  useEffect(() => scheduler.register((run, nowMs) => newest.current(run, nowMs), turn), [scheduler, turn]);
+  useEffect(() => scheduler.register((run, nowMs) => newest.current(run, nowMs), rate), [scheduler, rate]);
 }
 
 /**
- * The picture for whom nobody looks at: while time runs it is another one twice a second, for a voice reads no faster. Whenever time stands
- * it is that moment's.
+ * The frame for screen readers: throttled to two updates a second during playback, because speech is no faster, and exact while
+ * paused.
  */
 export function useSpokenFrame(): Frame {
   const run = useRun();
   const [frame, setFrame] = useState(() => run.told());
   const spokenAt = useRef(Number.NEGATIVE_INFINITY);
   usePainter((shown, nowMs) => {
-    if (shown.state().playing && nowMs - spokenAt.current < SPEAK_EVERY) return;
+    if (shown.state().playing && nowMs - spokenAt.current < SCREEN_READER_INTERVAL_MS) return;
     spokenAt.current = nowMs;
     setFrame(shown.frame());
   });
   return frame;
 }
 
-/** ms */
-const SPEAK_EVERY = 500;
+const SCREEN_READER_INTERVAL_MS = 500;
 
-/** A number or text from the picture at the playhead that time alone may change as well. */
+/** Selects a number or string from the frame at the playhead that can change with time alone. */
 export function useMoment<T extends number | string | undefined>(select: (frame: Frame) => T): T {
   const run = useRun();
   const [, setSeen] = useState<T>();
@@ -148,7 +148,7 @@ export function useMoment<T extends number | string | undefined>(select: (frame:
   return select(run.frame());
 }
 
-/** Whether two records or lists have the same fields, one level deep. */
+/** Shallow equality of objects or arrays. */
 export function shallow<T>(a: T, b: T): boolean {
   if (Object.is(a, b)) return true;
   if (Array.isArray(a) && Array.isArray(b)) return a.length === b.length && a.every((item, i) => Object.is(item, b[i]));
@@ -158,7 +158,7 @@ export function shallow<T>(a: T, b: T): boolean {
   return left.length === right.size && left.every(([key, value]) => right.has(key) && Object.is(value, right.get(key)));
 }
 
-/** Whether a media query holds, followed. */
+/** Subscribes to a media query. */
 export function useMedia(query: string): boolean {
   const house = useHouse();
   const media = useMemo(() => house.media(query), [house, query]);
@@ -178,14 +178,14 @@ function useStore<S, T>(store: StoreApi<S>, select: (state: S) => T, equal?: Equ
   return useSelected(store.subscribe, store.getState, select, equal);
 }
 
-/** @param source the same object until something in it changes */
+/** @param source returns the same object until the state changes */
 function useSelected<S, T>(
   subscribe: (listener: () => void) => () => void,
   source: () => S,
   select: (state: S) => T,
   equal: Equal<T> = Object.is,
 ): T {
-  // The same object as long as it says the same, for React compares snapshots by identity; and it asks several times for one change.
+  // Memoized, because React compares snapshots by identity and reads them several times per change.
   const last = useRef<{ readonly from: S; readonly by: (state: S) => T; readonly value: T } | undefined>(undefined);
   const snapshot = () => {
     const from = source();
@@ -196,5 +196,5 @@ function useSelected<S, T>(
     last.current = { from, by: select, value };
     return value;
   };
-  return useSyncExternalStore(subscribe, snapshot, snapshot); // the second is for a page that is rendered to a text
+  return useSyncExternalStore(subscribe, snapshot, snapshot); // the third argument is for server rendering
 }

@@ -1,88 +1,88 @@
-/** The page's keys. A focused field, an open menu or dialog keeps its own. */
+/** Global keyboard shortcuts. They do not apply in a focused field, an open menu or a dialog. */
 import { useEffect } from 'react';
 import { type House, useHouse } from './context.tsx';
 import { goToMark } from './spoken.ts';
 
-/** Listens on the window as long as the page stands. */
+/** Listens on the window while the component is mounted. */
 export function usePageKeys(): void {
   const house = useHouse();
   useEffect(() => {
-    const hand = followHand();
-    /** What was clicked keeps the focus, but not these keys: in the middle of a talk they mean time. */
-    const first = (event: KeyboardEvent) => {
-      if (!hand.reached && TIME.test(event.key) && pressPageKey(house, event, false)) {
+    const focus = trackFocusOrigin();
+    /** Playback keys go to playback even if a clicked control still has the focus, as a presenter expects. */
+    const onKeyCapture = (event: KeyboardEvent) => {
+      if (!focus.reached && PLAYBACK_KEYS.test(event.key) && pressPageKey(house, event, false)) {
         event.preventDefault();
         event.stopPropagation();
-      } else hand.press(event);
+      } else focus.press(event);
     };
     const press = (event: KeyboardEvent) => {
       if (!event.defaultPrevented && pressPageKey(house, event)) event.preventDefault();
     };
-    for (const type of POINTS) window.addEventListener(type, hand.point, true);
-    window.addEventListener('focusin', hand.arrive);
-    window.addEventListener('keydown', first, true);
+    for (const type of POINTER_EVENTS) window.addEventListener(type, focus.point, true);
+    window.addEventListener('focusin', focus.arrive);
+    window.addEventListener('keydown', onKeyCapture, true);
     window.addEventListener('keydown', press);
     return () => {
-      for (const type of POINTS) window.removeEventListener(type, hand.point, true);
-      window.removeEventListener('focusin', hand.arrive);
-      window.removeEventListener('keydown', first, true);
+      for (const type of POINTER_EVENTS) window.removeEventListener(type, focus.point, true);
+      window.removeEventListener('focusin', focus.arrive);
+      window.removeEventListener('keydown', onKeyCapture, true);
       window.removeEventListener('keydown', press);
     };
   }, [house]);
 }
 
-/** Play and pause, back and on. */
-const TIME = /^( |ArrowLeft|ArrowRight)$/;
-/** Parts of a press in which the focus may move. */
-const POINTS = ['pointerdown', 'mousedown', 'click'] as const;
-/** Keys that carry the focus from one thing to the next. */
-const WALKS = /^(Tab|Arrow.*|Home|End)$/;
+/** Play or pause, step back, step forward. */
+const PLAYBACK_KEYS = /^( |ArrowLeft|ArrowRight)$/;
+/** The pointer events during which the focus may move. */
+const POINTER_EVENTS = ['pointerdown', 'mousedown', 'click'] as const;
+/** Keys that move the focus. */
+const NAVIGATION_KEYS = /^(Tab|Arrow.*|Home|End)$/;
 
-/** Whether what has the focus got it by a click: then the focus is only where the hand was last, and no key is meant for it. */
-function followHand() {
-  /** What the focus moves by just now; undefined: a key that walks, or a script. */
+/** Tracks whether the focused element was reached by keyboard (`reached`). If it was clicked, keys are not meant for it. */
+function trackFocusOrigin() {
+  /** What is moving the focus right now. Undefined: a navigation key or a script. */
   let cause: 'pointer' | 'key' | undefined;
-  /** Until what an event brings about has happened. */
+  /** Sets `cause` until the event and its default action are over. */
   const during = (now: typeof cause) => {
     cause = now;
     setTimeout(() => {
       cause = undefined;
     });
   };
-  const hand = {
+  const focus = {
     reached: true,
     point() {
-      hand.reached = false;
+      focus.reached = false;
       during('pointer');
     },
     press({ key }: { readonly key: string }) {
-      during(WALKS.test(key) ? undefined : 'key');
+      during(NAVIGATION_KEYS.test(key) ? undefined : 'key');
     },
     arrive({ target, relatedTarget }: Pick<FocusEvent, 'target' | 'relatedTarget'>) {
-      // What a key opens or closes was reached as its opener was, and so is what a dialog takes and gives back by itself.
+      // Keep the previous value if a key opened or closed something, or if a dialog took or restored the focus.
       if (cause === 'key' || (cause === undefined && (isInDialog(target) || isInDialog(relatedTarget)))) return;
-      hand.reached = cause === undefined;
+      focus.reached = cause === undefined;
     },
   };
-  return hand;
+  return focus;
 }
 
 function isInDialog(target: EventTarget | null): boolean {
   return target instanceof Element && target.closest('dialog') !== null;
 }
 
-/** What of a key's event decides: a plain record in tests. */
+/** The relevant part of a keyboard event; a plain object in tests. */
 export type PageKey = Pick<KeyboardEvent, 'key' | 'shiftKey' | 'ctrlKey' | 'metaKey' | 'altKey' | 'target'>;
 
 /**
- * Does what a key stands for; returns whether it stands for something.
+ * Runs the shortcut for a key. Returns whether there is one.
  *
- * @param reached the keyboard brought the focus to the target, which then is pressed by its own space
+ * @param reached the target was focused by keyboard, so Space activates it
  */
 export function pressPageKey(house: House, event: PageKey, reached = true): boolean {
   const target = event.target instanceof Element ? event.target : undefined;
   if (isUndo(event)) {
-    // What was typed is taken back first, and a dialog covers what would be.
+    // A field with text has its own undo, and a dialog would hide the effect.
     const isTyped = target instanceof HTMLInputElement ? target.value !== '' : target?.closest('textarea, dialog') != null;
     if (!isTyped) house.acts.undo();
     return !isTyped;
@@ -103,11 +103,11 @@ export function pressPageKey(house: House, event: PageKey, reached = true): bool
       else if (!guide?.press('play')) run.play();
       return done();
     case 'ArrowLeft':
-      if (isWalked(target)) return false;
+      if (usesArrowKeys(target)) return false;
       if (!guide?.press('back')) run.stepBack();
       return done();
     case 'ArrowRight':
-      if (isWalked(target)) return false;
+      if (usesArrowKeys(target)) return false;
       if (event.shiftKey || !guide?.press('on')) run.step(event.shiftKey ? 'row' : 'decision');
       return done();
     case 'PageUp':
@@ -129,11 +129,11 @@ export function pressPageKey(house: House, event: PageKey, reached = true): bool
       house.desk.getState().setHelpOpen(true);
       return true;
     case 'Escape':
-      // Asked for, and still on its way.
+      // The help dialog was requested, but its chunk has not loaded yet.
       if (house.desk.getState().helpOpen) house.desk.getState().setHelpOpen(false);
       else if (house.verbs.getState().mode !== 'none') house.verbs.getState().leave();
       else if (house.selection.getState().selected !== undefined) house.selection.getState().select(undefined);
-      // The past is left as it was entered, by the timeline, before a panel that was open already.
+      // Return to live before closing a panel if the timeline has the focus.
       else if (
         !run.state().atLive &&
         (target?.closest('[data-region="timeline"]') != null || house.panels.getState().open.length === 0)
@@ -151,8 +151,8 @@ function isUndo({ key, ctrlKey, metaKey, altKey, shiftKey }: PageKey): boolean {
   return (ctrlKey || metaKey) && !altKey && !shiftKey && key.toLowerCase() === 'z';
 }
 
-/** Things that use arrow keys themselves. */
-function isWalked(target: Element | undefined): boolean {
+/** Whether the target is in a widget that uses the arrow keys itself. */
+function usesArrowKeys(target: Element | undefined): boolean {
   return (
     target?.closest('[role="grid"], [role="tablist"], [role="listbox"], [role="group"][data-walk], [data-arrows="own"]') != null
   );

@@ -1,32 +1,33 @@
 /**
- * The page's own letters: Inter and JetBrains Mono, Latin, all weights in one file each; 中文 comes from the system. The page is drawn once they
- * are there, so that nothing jumps. That costs next to nothing: the cluster takes about as long to start as they to come.
+ * The web fonts: Inter and JetBrains Mono, Latin only, one variable file each; Chinese uses system fonts. The first render waits
+ * for them, to avoid layout shift. That costs little, because the cluster takes about as long to start as they take to load.
  */
 import inter from '@fontsource-variable/inter/files/inter-latin-wght-normal.woff2?url';
 import mono from '@fontsource-variable/jetbrains-mono/files/jetbrains-mono-latin-wght-normal.woff2?url';
 import { type Letters, loadFaces } from './faces.ts';
 
-/** So long the page waits for them where the cluster is sooner, ms. */
-const PATIENCE = 300;
+/** How long the first render waits for the fonts if the cluster is ready sooner, ms. */
+const FONT_TIMEOUT_MS = 300;
 
 /**
- * Puts the letters on the page, and resolves when that may be drawn: as soon as they are there, and soon after the cluster without them. On a
- * slow line that is at once. The letters then follow the cluster, for the next visit: what can be read already keeps its face.
+ * Adds the fonts to the document, and resolves when the page may render: once they have loaded, or once the cluster is ready and
+ * the timeout has passed. On a slow connection it resolves at once and the fonts are only cached for the next visit, so that
+ * visible text never changes its font.
  *
- * @param asked letters that are on their way; undefined on a slow line
+ * @param preloaded the fonts being loaded; undefined on a slow connection
  * @param cluster resolves when there is a cluster to show
  */
-export async function wearLetters(asked: Promise<readonly FontFace[]> | undefined, cluster: Promise<void>): Promise<void> {
-  if (asked === undefined) {
+export async function wearLetters(preloaded: Promise<readonly FontFace[]> | undefined, cluster: Promise<void>): Promise<void> {
+  if (preloaded === undefined) {
     void cluster.then(() => loadFaces(LETTERS));
     return;
   }
   let isDrawn = false;
-  const letters = asked.then((faces) => {
+  const installed = preloaded.then((faces) => {
     if (!isDrawn) for (const face of faces) document.fonts.add(face);
   });
-  const patience = new Promise((resolve) => setTimeout(resolve, PATIENCE));
-  await Promise.race([letters, Promise.all([cluster, patience])]);
+  const timeout = new Promise((resolve) => setTimeout(resolve, FONT_TIMEOUT_MS));
+  await Promise.race([installed, Promise.all([cluster, timeout])]);
   isDrawn = true;
 }
 
@@ -35,7 +36,7 @@ export const LETTERS: readonly Letters[] = [
   { family: 'JetBrains Mono Variable', address: new URL(mono, document.baseURI).href, weight: '100 800' },
 ];
 
-/** Those that the page is drawn in. */
+/** The web fonts that were added to the document. */
 export function lettersInUse(): readonly Letters[] {
   const families = new Set([...document.fonts].map((face) => face.family.replaceAll('"', '')));
   return LETTERS.filter(({ family }) => families.has(family));

@@ -1,7 +1,7 @@
-/** What is asked of the window and the system. */
+/** The media queries that scripts evaluate. */
 
-/** The phone's layout, tabs instead of regions: for every window that has no room for them. The style sheets ask the same. */
+/** The window is too small for all regions and gets the tabbed phone layout. The style sheets use the same query. */
 export const PHONE = '(max-width: 719px), (max-height: 559px)';
 
-/** What the theme `system` follows. */
+/** Followed by the theme `system`. */
 export const DARK = '(prefers-color-scheme: dark)';

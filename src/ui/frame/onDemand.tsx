@@ -1,23 +1,23 @@
-/** Parts of the page that few need come in chunks of their own, when they are first shown. */
+/** `React.lazy` with an error fallback. A component's chunk loads when it is first rendered, but not before the first paint. */
 import { type ComponentType, createElement, lazy, Suspense } from 'react';
 import { behindPicture } from './behind.ts';
 
 /**
- * @param Missing stands in where the chunk cannot be had (offline): the page goes on
- * @param Until stands there until the chunk has come; left out: nothing does
+ * @param Fallback rendered if the chunk fails to load (offline)
+ * @param Placeholder rendered while it loads; omitted: nothing
  */
 export function onDemand<P extends object>(
   load: () => Promise<ComponentType<P>>,
-  Missing: ComponentType<P>,
-  Until?: ComponentType<P>,
+  Fallback: ComponentType<P>,
+  Placeholder?: ComponentType<P>,
 ): ComponentType<P> {
   const Loaded = lazy<ComponentType<P>>(() =>
     behindPicture()
       .then(load)
       .then(
         (component) => ({ default: component }),
-        () => ({ default: Missing }),
+        () => ({ default: Fallback }),
       ),
   );
-  return (props) => <Suspense fallback={Until && createElement(Until, props)}>{createElement(Loaded, props)}</Suspense>;
+  return (props) => <Suspense fallback={Placeholder && createElement(Placeholder, props)}>{createElement(Loaded, props)}</Suspense>;
 }

@@ -1,4 +1,4 @@
-/** Where what opens finds room: beside what it belongs to and inside the window, whatever region that stands in. */
+/** Positions menus and popovers next to their anchor and inside the window. */
 import { type RefObject, useLayoutEffect } from 'react';
 
 interface Size {
@@ -6,29 +6,31 @@ interface Size {
   readonly height: number;
 }
 
-/** px of the window. */
-interface Spot {
+/** In viewport px. */
+interface Position {
   readonly x: number;
   readonly y: number;
 }
 
-type Opener = Size & Spot;
+type Anchor = Size & Position;
 
-/** px that it keeps from the window's edges. */
+/** Minimum distance from the window's edges, px. */
 const MARGIN = 8;
 /** px between a button and its list. */
 const GAP = 4;
 
-/** Inside the window, as near to where it was wanted as can be. What is too large begins at the edge. */
-export function insideWindow({ x, y }: Spot, size: Size, window: Size): Spot {
+/** The nearest position inside the window. A box that is too large is aligned with the top left edge. */
+export function insideWindow({ x, y }: Position, size: Size, window: Size): Position {
   return {
     x: Math.max(MARGIN, Math.min(x, window.width - size.width - MARGIN)),
     y: Math.max(MARGIN, Math.min(y, window.height - size.height - MARGIN)),
   };
 }
 
-/** Of a list: below its button, or above it where there is more room. @param toEnd their right edges are in line */
-export function listPlace(opener: Opener, size: Size, window: Size, toEnd: boolean): Spot {
+/**
+ * Below the button, or above it if the list does not fit below and there is more space above. @param toEnd align the right edges
+ */
+export function listPlace(opener: Anchor, size: Size, window: Size, toEnd: boolean): Position {
   const x = toEnd ? opener.x + opener.width - size.width : opener.x;
   const below = opener.y + opener.height + GAP;
   const above = opener.y - GAP - size.height;
@@ -36,7 +38,7 @@ export function listPlace(opener: Opener, size: Size, window: Size, toEnd: boole
   return insideWindow({ x, y: fitsBelow || opener.y < window.height / 2 ? below : above }, size, window);
 }
 
-/** Keeps an open list at its button, before it is seen and as the window changes. */
+/** Positions an open list at its button before it is painted, and again on resize. */
 export function useListPlace(
   list: RefObject<HTMLElement | null>,
   opener: RefObject<HTMLElement | null>,
@@ -53,7 +55,7 @@ export function useListPlace(
       style.top = `${y}px`;
     };
     put();
-    // What is in it may come later.
+    // Its items may load later.
     const observer = new ResizeObserver(put);
     if (list.current !== null) observer.observe(list.current);
     window.addEventListener('resize', put);

@@ -1,4 +1,7 @@
-/** The verbs that ask the cluster for something, as etcdctl does: a line in the prompt where there is one for it, at a member that can answer. */
+/**
+ * Actions that send etcd requests (put, membership changes, leadership transfer). Where etcdctl has a command for one, it runs in
+ * the console, against a member that can answer.
+ */
 import { formatHex, type Id64 } from '../../base/index.ts';
 import type { Words } from '../../i18n/index.ts';
 import { freePlace, otherToAsk, refusedUntil, type Wish } from '../../view/index.ts';
@@ -11,17 +14,17 @@ import type { Scheduler } from './scheduler.ts';
 export type Say = (words: Words) => string;
 
 export interface Requests {
-  /** Puts the followed key, with the next value of a short round, by the prompt's front session. */
+  /** Puts the followed key with the next value of a short cycle, in the active console session. */
   putNext(): void;
-  /** Runs a line in the front session, at another member where that one cannot answer: then the line names it. */
+  /** Runs a command in the active session, adding `--endpoints` if the session's member cannot answer. */
   enter(line: string): void;
-  /** `etcdctl member add` for the next free place, by the prompt; its process starts as soon as the cluster has been told. */
+  /** `etcdctl member add` for the next free slot. The member's process starts once the change is applied. */
   addMember(isLearner: boolean): void;
   /** `etcdctl member promote` */
   promote(member: number): void;
   /** `etcdctl member remove` */
   remove(member: number): void;
-  /** A member in the next free place takes this voter's, through a joint configuration. */
+  /** Replaces this voter with a member in the next free slot, by joint consensus. */
   replace(member: number): void;
   /** `etcdctl move-leader` to this member. */
   makeLeader(member: number): void;
@@ -32,67 +35,67 @@ interface RequestNeeds {
   readonly desk: DeskStore;
   readonly scheduler: Scheduler;
   readonly name: (member: number) => string;
-  readonly deny: (say: Say) => void;
-  /** What the log has taken in stays there: nothing takes it back. */
-  readonly keep: (say: Say) => void;
-  /** Says what was done. @param before what waited already */
-  readonly tell: (before: readonly Action[], say: Say, undo: undefined) => void;
+  readonly deny: (text: Say) => void;
+  /** Records a request that cannot be undone because it is in the Raft log. */
+  readonly keep: (text: Say) => void;
+  /** Shows a toast. @param before the actions pending earlier */
+  readonly tell: (before: readonly Action[], text: Say, undo: undefined) => void;
 }
 
-/** Asks on behalf of the page's verbs; sessions of the prompt count from 1. */
+/** Client number for requests that bypass the console, whose sessions count from 1. */
 const LOOK_UP_CLIENT = 90;
 /** µs */
 const LOOK_UP_TIMEOUT = 5_000_000;
 
 export function createRequests({ run, desk, scheduler, name, deny, keep, tell }: RequestNeeds): Requests {
-  /** The prompt comes a moment after the first picture: what is clicked before waits for it. */
-  let early: (() => void)[] | undefined = [];
+  /** The console loads after the first paint; commands issued before that are queued here. */
+  let queued: (() => void)[] | undefined = [];
   const unsubscribe = desk.subscribe(({ prompt }) => {
     if (prompt === undefined) return;
     unsubscribe();
-    const lines = early ?? [];
-    early = undefined;
+    const lines = queued ?? [];
+    queued = undefined;
     for (const line of lines) line();
   });
 
-  /** A line for whoever can answer it. @param onFailed as the prompt's */
-  function enter(line: string, wish: Wish, onFailed?: (said: string) => void): void {
+  /** Runs a command against a member that can answer it. @param onFailed see `PromptHandle.submit` */
+  function enter(line: string, need: Wish, onFailed?: (message: string) => void): void {
     const { prompt } = desk.getState();
     if (prompt === undefined) {
-      early?.push(() => enter(line, wish, onFailed));
+      queued?.push(() => enter(line, need, onFailed));
       return;
     }
-    const other = otherToAsk(run().frame(), prompt.takeFree(), wish);
+    const other = otherToAsk(run().frame(), prompt.takeFree(), need);
     prompt.submit(other === undefined ? line : `--endpoints=${other.name}:2379 ${line}`, onFailed);
     scheduler.wake();
   }
 
-  /** Says why, in etcd's words, and from when on it would be taken. */
-  function refused(reason: string, wish: Wish): void {
-    const until = refusedUntil(run().frame(), wish);
+  /** Shows etcd's error, and the time from which the request would be accepted. */
+  function refused(reason: string, need: Wish): void {
+    const until = refusedUntil(run().frame(), need);
     deny((words) => (until === undefined ? words.shell.refused(reason) : words.shell.refusedUntil(reason, formatClock(until))));
   }
 
-  /** Runs a line in the prompt's front session, where its answer is read; says what was done, and what etcd has against it. */
-  function submit(line: string, wish: Wish, say: Say): void {
+  /** Runs a command in the active session and shows a toast, which etcd's error replaces if the command fails. */
+  function submit(line: string, need: Wish, text: Say): void {
     const before = run().state().waiting;
-    enter(line, wish, (said) => refused(said.replace(/^Error: /, ''), wish));
-    keep(say);
-    tell(before, say, undefined);
+    enter(line, need, (message) => refused(message.replace(/^Error: /, ''), need));
+    keep(text);
+    tell(before, text, undefined);
   }
 
-  /** Where to ask first, whatever the prompt follows. */
-  function bestFor(wish: Wish): readonly string[] {
-    const best = otherToAsk(run().frame(), 0, wish);
+  /** The endpoint to try first, regardless of the console's endpoint. */
+  function bestFor(need: Wish): readonly string[] {
+    const best = otherToAsk(run().frame(), 0, need);
     return best === undefined ? [] : [`${best.name}:2379`];
   }
 
-  /** etcdctl names members by id. */
+  /** etcdctl identifies members by their hexadecimal id. */
   function withId(member: number, then: (id: string) => void): void {
     withMember(member, (id) => then(formatHex(id)));
   }
 
-  /** The cluster is asked for a member's id first, as `member list` does. */
+  /** Looks up a member's id with a MemberList request. */
   function withMember(member: number, then: (id: Id64, endpoints: readonly string[]) => void): void {
     const at = run();
     const up = at.frame().members.filter((each) => each.health === 'up' && (each.isVoter || each.isLearner));
@@ -119,12 +122,12 @@ export function createRequests({ run, desk, scheduler, name, deny, keep, tell }:
     },
     enter: (line) => enter(line, { type: 'any' }),
     addMember(isLearner) {
-      const place = freePlace(run().frame());
-      if (place === undefined) {
+      const slot = freePlace(run().frame());
+      if (slot === undefined) {
         deny((words) => words.stage.reason.full);
         return;
       }
-      const to = `n${place}`;
+      const to = `n${slot}`;
       submit(`member add ${to} --peer-urls=http://${to}:2380${isLearner ? ' --learner' : ''}`, { type: 'add' }, (words) =>
         isLearner ? words.shell.addedLearner(to) : words.shell.addedMember(to),
       );
@@ -138,34 +141,34 @@ export function createRequests({ run, desk, scheduler, name, deny, keep, tell }:
       );
     },
     replace(member) {
-      const place = freePlace(run().frame());
-      if (place === undefined) {
+      const slot = freePlace(run().frame());
+      if (slot === undefined) {
         deny((words) => words.stage.reason.full);
         return;
       }
       withMember(member, (id, others) => {
-        const wish: Wish = { type: 'replace', member };
-        const endpoints = [...bestFor(wish), ...others];
+        const need: Wish = { type: 'replace', member };
+        const endpoints = [...bestFor(need), ...others];
         const before = run().state().waiting;
-        const request = { type: 'memberReplace' as const, id, peerUrls: [`http://n${place}:2380`] };
+        const request = { type: 'memberReplace' as const, id, peerUrls: [`http://n${slot}:2380`] };
         run()
           .target(LOOK_UP_CLIENT)
           .request({ endpoints, request, timeout: LOOK_UP_TIMEOUT, token: undefined }, async (outcome) => {
             if (outcome.ok) return;
-            // etcd's words come with the console, in a chunk that the first view does without.
+            // etcd's error texts are in the console's chunk, which is not part of the first view.
             const reason = await import('../../console/index.ts').then(
               ({ describeApiError }) => describeApiError(outcome.error).text,
-              () => outcome.error.code, // the chunk cannot be had: better than nothing
+              () => outcome.error.code, // the chunk failed to load
             );
-            refused(reason, wish);
+            refused(reason, need);
           });
-        const say: Say = (words) => words.shell.replaced(name(member), `n${place}`);
-        keep(say);
-        tell(before, say, undefined);
+        const text: Say = (words) => words.shell.replaced(name(member), `n${slot}`);
+        keep(text);
+        tell(before, text, undefined);
       });
     },
     makeLeader(member) {
-      // etcdctl looks for the leader among its endpoints, and refuses where it is not.
+      // etcdctl looks for the leader among its endpoints, and fails if none of them is the leader.
       withId(member, (id) => submit(`move-leader ${id}`, { type: 'lead' }, (words) => words.shell.movedLeader(name(member))));
     },
   };

@@ -1,143 +1,143 @@
 /**
- * The page's one animation loop. Each frame moves the run's clock and, only if something may have changed, calls the
- * painters: canvases and whatever else is drawn outside React. While the run is paused and nothing is owed, no frame is asked for.
+ * The page's only `requestAnimationFrame` loop. Each frame advances the run's clock and, if something may have changed, calls the
+ * painters: callbacks that draw outside React. No frames are requested while the run is paused and nothing is dirty.
  */
 import type { Run } from '../../workers/index.ts';
 
-/** Draws what it owns for the run's playhead. `nowMs` is the browser's time of the frame, for wall-time easing only. */
+/** Draws the run at its playhead. `nowMs` is the frame's timestamp, for wall-clock easing only. */
 export type Painter = (run: Run, nowMs: number) => void;
 
 export interface Scheduler {
   /**
-   * Adds a painter; it is called at the next frame. Returns the way to take it out.
+   * Adds a painter, which is first called in the next frame. Returns a function that removes it.
    *
-   * @param turn while time runs it is called in these frames only, unless something was invalidated
+   * @param rate how often it is called during playback, unless something was invalidated
    */
-  register(painter: Painter, turn?: Turn): () => void;
-  /** Something on a canvas changed for another reason than time (size, theme, pointer): paint at the next frame. */
+  register(painter: Painter, rate?: Turn): () => void;
+  /** Repaints in the next frame, after a change other than time (size, theme, pointer). */
   invalidate(): void;
-  /** A painter knows something else than before. While time runs its turn comes soon enough. */
+  /** A painter's inputs changed. Repaints unless the run is playing, in which case it is called soon anyway. */
   renew(): void;
-  /** The clock may have been set in motion (play, step, seek, an action): look again. */
+  /** Restarts the loop after something that may have moved the clock (play, step, seek, an action). */
   wake(): void;
-  /** Drives another run; paints it at the next frame. Undefined rests. */
+  /** Switches to another run and paints it in the next frame. Undefined stops the loop. */
   attach(run: Run | undefined): void;
 }
 
 /**
- * While time runs: in every frame, in every second one, or at the run's beats, with what React is told. Whoever writes into the page's elements
- * takes the last: laying the page out costs more than all that is drawn. Where nobody takes the first, the loop itself rests between two
- * frames: a worker draws what flies, in all of them.
+ * During playback: every frame, every second frame, or ('words') at the rate at which the run publishes to React. Painters that
+ * write to the DOM use the last, because layout costs more than all canvas drawing. If no painter needs every frame, the loop
+ * sleeps between frames; a worker still draws the messages in flight in all of them.
  */
 export type Turn = 'frame' | 'second' | 'words';
 
-/** A step or a seek is answered by a worker: so long the loop keeps looking before it rests, ms. */
+/** Workers answer steps and seeks asynchronously, so the loop keeps running this long before it goes idle. */
 const LINGER_MS = 800;
 
-/** Between the beginnings of two looks, ms: some browsers begin a frame that is asked for so late at once, the others with the screen's next. */
-const REST_MS = 30;
-/** The same where time is so slow that little happens in four frames. */
-const LONG_REST_MS = 62;
-const SLOW = 1 / 20;
+/** From the start of one tick to the next. Some browsers run a frame requested this late at once, others at the next refresh. */
+const SLEEP_MS = 30;
+/** The same at speeds so low that little happens in four frames. */
+const LONG_SLEEP_MS = 62;
+const SLOW_SPEED = 1 / 20;
 
-/** What the loop needs of a browser: a fake one in tests. */
+/** The browser's frame and timer APIs, faked in tests. */
 export interface FrameSource {
   request(callback: (nowMs: number) => void): number;
   cancel(handle: number): void;
-  /** Calls back behind the next frames, without asking for them. @param lasts from the beginning of this one, ms */
+  /** Calls back after a delay without requesting frames. @param lasts ms from the start of the current frame */
   rest(callback: () => void, lasts: number): number;
   endRest(handle: number): void;
 }
 
-/** When the page's newest frame really began: its own time may be that of an earlier one. */
-let begun = 0;
+/** When the latest frame really began; its timestamp may be that of an earlier frame. */
+let frameStart = 0;
 
 const BROWSER_FRAMES: FrameSource = {
   request: (callback) =>
     requestAnimationFrame((nowMs) => {
-      begun = performance.now();
+      frameStart = performance.now();
       callback(nowMs);
     }),
   cancel: (handle) => cancelAnimationFrame(handle),
-  rest: (callback, lasts) => window.setTimeout(callback, begun + lasts - performance.now()),
+  rest: (callback, lasts) => window.setTimeout(callback, frameStart + lasts - performance.now()),
   endRest: (handle) => clearTimeout(handle),
 };
 
-/** Creates a loop at rest. */
+/** The loop is idle until a run is attached. */
 export function createScheduler(frames: FrameSource = BROWSER_FRAMES): Scheduler {
   const painters = new Map<Painter, Turn>();
   let isSecond = false;
-  /** The beat that React was told of last, and the one of which words are written: a frame later, so that neither is a long one. */
+  /** The last publish tick, and the one that DOM painters have drawn. They run a frame after React, to keep both frames short. */
   let beat = -1;
   let written = -1;
   let run: Run | undefined;
   let unsubscribe: (() => void) | undefined;
   let handle: number | undefined;
-  let resting: number | undefined;
-  let isLooking = false;
-  /** Something may look different; and if not by time alone, for every painter. */
+  let sleepTimer: number | undefined;
+  let isTicking = false;
+  /** `dirty`: something may have changed. `invalid`: not only time, so every painter must run. */
   let dirty = false;
   let invalid = false;
   let awakeSince: number | undefined; // undefined: set by the next frame
 
-  function look(nowMs: number): void {
+  function tick(nowMs: number): void {
     handle = undefined;
     if (run === undefined) return;
     awakeSince ??= nowMs;
-    isLooking = true;
+    isTicking = true;
     const moved = run.animate(nowMs);
-    isLooking = false;
+    isTicking = false;
     if (moved) awakeSince = nowMs;
     if (moved || dirty || beat !== written) {
       const all = invalid || !run.state().playing;
       dirty = false;
       invalid = false;
-      isSecond = mayRest() || !isSecond;
-      const takes = { frame: true, second: isSecond, words: beat !== written };
+      isSecond = maySleep() || !isSecond;
+      const isDue = { frame: true, second: isSecond, words: beat !== written };
       written = all ? run.beats() : beat;
       beat = run.beats();
-      for (const [paint, turn] of painters) if (all || takes[turn]) paint(run, nowMs);
+      for (const [paint, rate] of painters) if (all || isDue[rate]) paint(run, nowMs);
     }
-    if (!dirty && run.state().playing && mayRest()) rest(run.state().factor < SLOW ? LONG_REST_MS : REST_MS);
-    else if (dirty || run.state().playing || nowMs - awakeSince < LINGER_MS) ask();
+    if (!dirty && run.state().playing && maySleep()) rest(run.state().factor < SLOW_SPEED ? LONG_SLEEP_MS : SLEEP_MS);
+    else if (dirty || run.state().playing || nowMs - awakeSince < LINGER_MS) requestTick();
   }
 
-  function mayRest(): boolean {
+  function maySleep(): boolean {
     return ![...painters.values()].includes('frame');
   }
 
-  function ask(): void {
+  function requestTick(): void {
     if (run === undefined) return;
-    wakeUp();
-    handle ??= frames.request(look);
+    cancelSleepTimer();
+    handle ??= frames.request(tick);
   }
 
   function rest(lasts: number): void {
-    resting ??= frames.rest(() => {
-      resting = undefined;
-      ask();
+    sleepTimer ??= frames.rest(() => {
+      sleepTimer = undefined;
+      requestTick();
     }, lasts);
   }
 
-  function wakeUp(): void {
-    if (resting !== undefined) frames.endRest(resting);
-    resting = undefined;
+  function cancelSleepTimer(): void {
+    if (sleepTimer !== undefined) frames.endRest(sleepTimer);
+    sleepTimer = undefined;
   }
 
   function wake(): void {
     awakeSince = undefined;
-    ask();
+    requestTick();
   }
 
   function invalidate(): void {
     dirty = true;
     invalid = true;
-    ask();
+    requestTick();
   }
 
   return {
-    register(painter, turn = 'second') {
-      painters.set(painter, turn);
+    register(painter, rate = 'second') {
+      painters.set(painter, rate);
       invalidate();
       return () => painters.delete(painter);
     },
@@ -151,11 +151,11 @@ export function createScheduler(frames: FrameSource = BROWSER_FRAMES): Scheduler
       unsubscribe?.();
       if (handle !== undefined) frames.cancel(handle);
       handle = undefined;
-      wakeUp();
+      cancelSleepTimer();
       run = next;
       unsubscribe = next?.subscribe(() => {
         dirty = true;
-        if (!isLooking) wake(); // it is being looked at
+        if (!isTicking) wake(); // otherwise the running tick paints it
       });
       dirty = true;
       invalid = true;

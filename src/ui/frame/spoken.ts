@@ -1,13 +1,13 @@
-/** Where something is said, and the ways there. Small, for every page looks: all else comes when somebody says something. */
+/** Finds the annotations at the playhead and jumps between them. Part of the first view; the annotation UI is lazy-loaded. */
 import type { Mark, Run } from '../../workers/index.ts';
 
-/** In their order. A run that was sent from a moment in its past opens a microsecond behind it: what is said there is said still. */
+/** In order. A run shared from its past opens 1 µs after the shared moment, so annotations 1 µs before the playhead count too. */
 export function marksAt(marks: readonly Mark[], playhead: number): readonly Mark[] {
   const at = marks.findLast((mark) => mark.at <= playhead)?.at ?? Number.NEGATIVE_INFINITY;
   return at < playhead - 1 ? [] : marks.filter((mark) => mark.at === at);
 }
 
-/** To what is said next, or was said before. @returns false: there is nothing */
+/** Goes to the next or the previous annotation. @returns false if there is none */
 export function goToMark(run: Run, isBack: boolean): boolean {
   const { marks } = run.state().about;
   const playhead = run.playhead();
@@ -16,7 +16,7 @@ export function goToMark(run: Run, isBack: boolean): boolean {
   return mark !== undefined;
 }
 
-/** What has not happened yet is played. */
+/** Seeks to `time`, and plays on if that is beyond the live edge. */
 export function goTo(run: Run, time: number): void {
   run.seek(time);
   if (time > run.live()) run.play();

@@ -1,26 +1,26 @@
-/** CSS tokens as canvases read them: one cache for all, emptied when theme, mode or window change. */
+/** Reads CSS custom properties (design tokens) for canvas drawing. Cached until the theme, mode or window size changes. */
 import { termHue } from './hue.ts';
 
 export interface Tokens {
-  /** A token's text, e.g. `text('--ink')`. '' where there is none. */
+  /** A token's value, e.g. `text('--ink')`. '' if it is not defined. */
   text(name: `--${string}`): string;
   /** A token in px, e.g. `px('--member')`. */
   px(name: `--${string}`): number;
-  /** Colour of a term's marks and lines. */
+  /** Colour of a term's markers and lines. */
   hue(term: number): string;
-  /** Ground of a term's committed entries; text on it is `--onf`. */
+  /** Fill colour of a term's committed entries; text on it is `--onf`. */
   ground(term: number): string;
   /** `share` (0 … 1) of colour `a` over colour `b`; both as #rrggbb or #rgb. */
   mix(a: string, b: string, share: number): string;
-  /** How wide the letters of `--font-ui` are beside Inter's: 1, or more in a wider face. */
+  /** Width of `--font-ui` relative to Inter: 1, or more for a wider font. */
   letter(): number;
-  /** Grows each time the tokens may have changed. */
+  /** Increases whenever the tokens may have changed. */
   version(): number;
-  /** Reads everything anew from now on. */
+  /** Clears the cache. */
   refresh(): void;
 }
 
-/** In it the words of the stage are set, and so wide are they in Inter, px. */
+/** A typical stage label and its width in Inter, px. */
 const SAMPLE = { text: 'pre-candidate cannot commit', font: '600 100px', width: 1431.6 } as const;
 
 /** Reads tokens from `root`'s computed style. */
@@ -47,7 +47,7 @@ export function createTokens(root: HTMLElement): Tokens {
     ground: (term) => (termHue(term) === 0 ? text('--ink-2') : text(`--f${termHue(term)}`)),
     mix: mixColours,
     letter() {
-      letter ??= letterOf(text('--font-ui'));
+      letter ??= measureWidthFactor(text('--font-ui'));
       return letter;
     },
     version: () => version,
@@ -60,17 +60,17 @@ export function createTokens(root: HTMLElement): Tokens {
   };
 }
 
-/** A narrower face than Inter gets as much room as Inter. */
-function letterOf(family: string): number {
-  // To measure a first text takes as long as to draw a part of the page.
+/** A font narrower than Inter gets the same space as Inter. */
+function measureWidthFactor(family: string): number {
+  // Skip measuring if possible: the first `measureText` costs as much as rendering a region.
   if ([...document.fonts].some((face) => face.family.startsWith('Inter'))) return 1;
-  const pen = document.createElement('canvas').getContext('2d');
-  if (pen === null) return 1;
-  pen.font = `${SAMPLE.font} ${family}`;
-  return Math.max(1, pen.measureText(SAMPLE.text).width / SAMPLE.width);
+  const context = document.createElement('canvas').getContext('2d');
+  if (context === null) return 1;
+  context.font = `${SAMPLE.font} ${family}`;
+  return Math.max(1, context.measureText(SAMPLE.text).width / SAMPLE.width);
 }
 
-/** `share` of `a` over `b`, both #rrggbb or #rgb (a build shortens what it can); anything else gives `a`. */
+/** Mixes `share` of `a` over `b`, both #rrggbb or #rgb (the minifier shortens colours). Any other format returns `a`. */
 export function mixColours(a: string, b: string, share: number): string {
   const left = parseColour(a);
   const right = parseColour(b);

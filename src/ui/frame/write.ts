@@ -1,8 +1,8 @@
-/** How painters touch the page: only where something differs, for the same value again would still invalidate styles. */
+/** DOM writes for painters that skip unchanged values, because writing the same value still invalidates styles. */
 
 export function writeText(element: Element | null, text: string): void {
   if (element === null || element.textContent === text) return;
-  // Another text in the same node leaves the tree as it is.
+  // Updating the text node leaves the DOM tree unchanged.
   if (element.firstChild instanceof Text && element.childNodes.length === 1) element.firstChild.data = text;
   else element.textContent = text;
 }

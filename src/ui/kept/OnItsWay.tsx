@@ -1,4 +1,4 @@
-/** A run that was kept is played up to its moment first. Where that takes a while: how far it is, and the way to do without it. */
+/** A progress bar with a cancel button, shown while a stored or shared run replays to its opening time. */
 import { useEffect, useState } from 'react';
 import { sendingWords } from '../../i18n/index.ts';
 import { useHouse, useWords } from '../frame/context.tsx';
@@ -7,9 +7,9 @@ import { useBranches, useRun } from '../frame/hooks.ts';
 import { formatClock } from '../units/format.ts';
 import styles from './OnItsWay.module.css';
 
-/** Before that nobody has begun to wait, ms. */
-const PATIENCE = 700;
-const LOOK_EVERY = 100;
+/** Shorter replays show no progress bar, ms. */
+const SHOW_AFTER_MS = 700;
+const POLL_INTERVAL_MS = 100;
 
 export function OnItsWay() {
   const words = sendingWords(useWords());
@@ -24,13 +24,13 @@ export function OnItsWay() {
   };
   const [live, setLive] = useState<number>();
   useEffect(() => {
-    let looks = 0;
+    let polls = 0;
     const timer = setInterval(() => {
-      if (++looks * LOOK_EVERY >= PATIENCE) setLive(run.live());
-    }, LOOK_EVERY);
+      if (++polls * POLL_INTERVAL_MS >= SHOW_AFTER_MS) setLive(run.live());
+    }, POLL_INTERVAL_MS);
     return () => clearInterval(timer);
   }, [run]);
-  // Its first advance tells nothing of how long the rest will take.
+  // Before the first advance there is no progress to estimate from.
   if (live === undefined || (live === 0 && coming === undefined) || live >= run.openAt) return undefined;
   return (
     <div className={styles.card} data-region="opening">

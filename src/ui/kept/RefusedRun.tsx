@@ -1,4 +1,4 @@
-/** Why a link or a file was not opened. */
+/** The dialog that explains why a run link or file could not be opened. */
 import { sayRunRefusal, sendingWords } from '../../i18n/index.ts';
 import { chooseFile } from '../frame/chooseFile.ts';
 import { useHouse, useWords } from '../frame/context.tsx';
@@ -10,7 +10,7 @@ import { takeFile } from './takeFile.ts';
 
 export function RefusedRun() {
   const words = useWords();
-  const said = sendingWords(words);
+  const text = sendingWords(words);
   const house = useHouse();
   const refused = useArrivals((arrivals) => arrivals.refused);
   const close = () => house.arrivals.getState().refuse(undefined);
@@ -27,7 +27,7 @@ export function RefusedRun() {
     <Dialog labelledBy="refused-title" size="text" onClose={close}>
       <div data-refusal={refusal.code}>
         <h2 id="refused-title" className={styles.title}>
-          {name === '' ? said.refusedLink : said.refused(name)}
+          {name === '' ? text.refusedLink : text.refused(name)}
         </h2>
         <p className={styles.lead}>{why}</p>
         {where !== '' && (
@@ -35,7 +35,7 @@ export function RefusedRun() {
             <code>{where}</code>
           </p>
         )}
-        <p className={styles.note}>{said.unchanged}</p>
+        <p className={styles.note}>{text.unchanged}</p>
         <footer className={styles.foot}>
           {name !== '' && (
             <button type="button" className={controls.button} onClick={another}>
@@ -43,7 +43,7 @@ export function RefusedRun() {
             </button>
           )}
           <button type="button" className={controls.button} data-kind="primary" onClick={close}>
-            {said.close}
+            {text.close}
           </button>
         </footer>
       </div>

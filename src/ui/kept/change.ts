@@ -1,4 +1,4 @@
-/** What is written down of a tab's run, as data. */
+/** The records that autosave writes for a tab's run. */
 import type { About, Action, Checkpoint, Examples, JournalEntry, Scenario } from '../../workers/index.ts';
 import type { ConsoleTab } from '../stores/consoles.ts';
 import type { RunInfo } from '../stores/recent.ts';
@@ -11,7 +11,7 @@ export interface TabHistory {
   readonly keys: readonly string[];
 }
 
-/** What is small, and changes all the time. */
+/** The small, frequently changing part of a stored run. */
 export interface Place {
   readonly tab: string;
   /** ms since 1970. */
@@ -28,23 +28,23 @@ export interface Place {
   readonly history?: TabHistory;
   /** The tab was found closed and its run was added to the recent runs. The tab's next write clears this. */
   readonly isArchived?: boolean;
-  /** Left out: nobody has looked yet. */
+  /** Missing until the first digests have been computed. */
   readonly meant?: Meant | undefined;
-  /** Clients of the console's sessions in their order; undefined: there were no consoles yet. */
+  /** Client numbers of the console sessions, in order. Undefined: the console had not loaded yet. */
   readonly sessions: { readonly clients: readonly number[]; readonly active: number; readonly open: boolean } | undefined;
 }
 
-/** What has changed of a tab's run since the last time. */
+/** The changes to a tab's run since the last write. */
 export interface Change {
   readonly place: Place;
-  /** Of a run that is new to the shelf: what was there of another goes. */
+  /** Set for a run's first write, which deletes the records of the tab's previous run. */
   readonly scenario?: Scenario;
-  /** Entries from the one with this number on. */
+  /** `news` holds the journal entries from this index on. */
   readonly first: number;
   readonly news: readonly JournalEntry[];
   readonly tabs: readonly ConsoleTab[];
-  /** The run in its middle, by this engine; left out: as it was. */
+  /** Omitted: unchanged. */
   readonly checkpoint?: Checkpoint | undefined;
-  /** What is planned, of which some may have happened since; left out: as it was. */
+  /** Scheduled journal entries, some of which may have run since. Omitted: unchanged. */
   readonly plan?: readonly JournalEntry[];
 }

@@ -1,17 +1,17 @@
-/** Whether a page begins with a run that was kept: the link in its address, or the one that its tab had. */
+/** Detects, without loading a chunk, whether the page starts from a `#run=` link or from its tab's autosaved run. */
 import { runIn } from './link.ts';
 import { tabBefore } from './tab.ts';
 
 export interface Given {
-  /** What stands behind `#run=`. */
+  /** The value of `#run=`. */
   readonly link: string | undefined;
-  /** Under which this tab has kept its run. */
+  /** The name under which this tab's run is stored. */
   readonly tab: string | undefined;
 }
 
-/** @param keeps whether the page's runs are kept @returns undefined: it begins with a fresh cluster */
-export function givenTo({ hash }: Pick<Location, 'hash'>, keeps: boolean): Given | undefined {
+/** @returns undefined: the page starts with a fresh cluster */
+export function givenTo({ hash }: Pick<Location, 'hash'>, hasAutosave: boolean): Given | undefined {
   const link = runIn(hash);
-  const tab = keeps ? tabBefore() : undefined;
+  const tab = hasAutosave ? tabBefore() : undefined;
   return link === undefined && tab === undefined ? undefined : { link, tab };
 }

@@ -1,4 +1,4 @@
-/** Autosave: persists the run on the page as it grows. */
+/** Autosave: polls the current run and persists its changes to IndexedDB, with periodic checkpoints. */
 import type { Checkpoint, Run } from '../../workers/index.ts';
 import type { House } from '../frame/context.tsx';
 import type { Sessions } from '../stores/consoles.ts';
@@ -9,17 +9,16 @@ import type { RunContext, Shelf } from './shelf.ts';
 import { retryDelayMs } from './writeQueue.ts';
 import { reportWrite } from './writeStatus.ts';
 
-/** Real time between two looks at what is new, ms. */
-const KEEP_EVERY = 400;
-/** Where time alone has passed, it is written down so often, ms: it would pass again. */
-const TIME_EVERY = 2_000;
-/** Rows that a reload may have to repeat until there is a new checkpoint: half a second's work. */
-const MOST_REPEATED = 20_000;
-/** A checkpoint that took long waits longer for the next: so many times what it took. */
-const REST = 10;
+const POLL_INTERVAL_MS = 400;
+/** If only time has advanced, it is saved at this interval, because a reload can replay it. */
+const TIME_INTERVAL_MS = 2_000;
+/** A new checkpoint is due after this many trace rows, about half a second of replay. */
+const MAX_REPLAYED_ROWS = 20_000;
+/** After a checkpoint, wait this many times as long as it took. */
+const COOLDOWN_FACTOR = 10;
 
 /** Starts autosave. A failed write is retried with backoff. @param isRestored the run was read from the database */
-export function autosave(house: House, shelf: Shelf, isRestored: boolean): void {
+export function autosave(house: House, db: Shelf, isRestored: boolean): void {
   let isStored = isRestored;
   let before: readonly unknown[] = [];
   let time: readonly number[] = [];
@@ -29,12 +28,12 @@ export function autosave(house: House, shelf: Shelf, isRestored: boolean): void 
   let retryAt = 0;
   let saved = house.runs.getState().run;
   const checkpoints = createCheckpoints();
-  const lookAtMeaning = createMeant((run, meant) => {
-    shelf.mean(run, meant);
+  const sampleDigests = createMeant((run, digests) => {
+    db.mean(run, digests);
     before = [];
   });
 
-  /** What a bug of ours has ended would end the same way again. */
+  /** A run that failed through a simulator bug would fail again on every reload. */
   function isLost(run: Run): boolean {
     const { phase, isPartMissing } = run.state();
     return phase === 'failed' && !isPartMissing;
@@ -52,21 +51,21 @@ export function autosave(house: House, shelf: Shelf, isRestored: boolean): void 
     return { sessions: house.sessions(run), history: { info: infoOf(run), keys } };
   }
 
-  function look(): void {
+  function poll(): void {
     const run = runToSave();
     const { phase, playing, about } = run.state();
     const context = contextOf(run);
     const { sessions, history } = context;
-    if (!playing || performance.now() - writtenAt > TIME_EVERY) time = [run.live(), run.playhead()];
+    if (!playing || performance.now() - writtenAt > TIME_INTERVAL_MS) time = [run.live(), run.playhead()];
     const now = [run, phase, playing, about, run.journal().length, run.undone(), sessions, history.info, history.keys, ...time];
     const isSame = now.every((each, i) => each === before[i]) && !checkpoints.hasNew();
     if (isWriting || !hasArrived(run) || performance.now() < retryAt) return;
-    if (phase === 'ready' && run === house.runs.getState().run) lookAtMeaning(run);
+    if (phase === 'ready' && run === house.runs.getState().run) sampleDigests(run);
     if (isSame) return;
     before = now;
     writtenAt = performance.now();
     isWriting = true;
-    const work = isLost(run) ? shelf.clear() : shelf.write(run, context, checkpoints.take(run, sessions));
+    const work = isLost(run) ? db.clear() : db.write(run, context, checkpoints.take(run, sessions));
     const settle = (failures: number) => {
       isWriting = false;
       failureCount = failures;
@@ -83,38 +82,38 @@ export function autosave(house: House, shelf: Shelf, isRestored: boolean): void 
     );
   }
 
-  function leave(): void {
+  function onUnload(): void {
     const run = runToSave();
-    if (hasArrived(run) && !isLost(run)) shelf.leave(run, contextOf(run));
+    if (hasArrived(run) && !isLost(run)) db.leave(run, contextOf(run));
   }
 
-  setInterval(look, KEEP_EVERY);
+  setInterval(poll, POLL_INTERVAL_MS);
   // The branches of a run are written as soon as it has started, and the stored run must match them.
-  house.runs.subscribe(({ run }) => void started(run).then(look));
-  window.addEventListener('pagehide', leave);
+  house.runs.subscribe(({ run }) => void started(run).then(poll));
+  window.addEventListener('pagehide', onUnload);
 }
 
 interface Checkpoints {
   hasNew(): boolean;
-  /** A new one of this run, if there is one; asks for the next when it is time. */
+  /** Returns the run's new checkpoint, if there is one, and requests the next when it is due. */
   take(run: Run, sessions: Sessions | undefined): Checkpoint | undefined;
 }
 
 function createCheckpoints(): Checkpoints {
   let of: Run | undefined;
-  /** Rows up to the newest one. */
+  /** Trace rows at the latest checkpoint. */
   let rows = 0;
   let made: Checkpoint | undefined;
-  let restUntil = 0;
+  let cooldownUntil = 0;
 
   async function make(run: Run, calls: readonly number[]): Promise<void> {
     const begun = performance.now();
-    restUntil = Number.POSITIVE_INFINITY;
+    cooldownUntil = Number.POSITIVE_INFINITY;
     rows = run.rows();
-    // Without one the run is as safe, and takes longer to come back.
+    // A missing checkpoint loses nothing; it only makes a reload slower.
     const checkpoint = await run.checkpointAt(run.live(), calls).catch(() => undefined);
     if (of === run) made = checkpoint;
-    restUntil = begun + (1 + REST) * (performance.now() - begun);
+    cooldownUntil = begun + (1 + COOLDOWN_FACTOR) * (performance.now() - begun);
   }
 
   return {
@@ -125,7 +124,7 @@ function createCheckpoints(): Checkpoints {
         rows = 0;
         of = run;
       }
-      const isDue = run.rows() - rows > MOST_REPEATED && performance.now() > restUntil;
+      const isDue = run.rows() - rows > MAX_REPLAYED_ROWS && performance.now() > cooldownUntil;
       if (isDue)
         void make(
           run,

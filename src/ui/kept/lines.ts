@@ -1,30 +1,30 @@
-/** What stands in consoles, as it goes with a run that is saved or sent, and back again. */
+/** Converts console scrollback to and from the format of run files and links. */
 import { utf8Encode } from '../../base/index.ts';
 import type { FinishedCommand, Hint, SessionLine, SessionState } from '../../console/index.ts';
 import type { KeptLine, KeptTab } from '../../workers/index.ts';
 import { askedAt, type ConsoleTab, linesReadByCommands } from '../stores/consoles.ts';
 
-/** What the lines of all consoles together may take of a file, or of a link. */
+/** Limits for the lines of all consoles together. */
 export interface Room {
   readonly lines: number;
   readonly characters: number;
-  /** Characters of one line. */
+  /** Maximum characters per line. */
   readonly width: number;
 }
 
-/** Calls of a command, as many as the format has room for (`src/runs/`). One with more is a script, which could not go on. */
+/** The run format's limit on calls per command (`src/runs/`). A command with more is a script, which cannot be resumed. */
 export const MOST_CALLS = 1_000;
 
 /**
- * @param until nothing later is kept, µs
- * @param again number of a command that will be carried out again, and says everything once more
- * @param say a hint as it is read now
+ * @param until later lines are dropped, virtual µs
+ * @param again the number of a command that will be resumed, and so prints its lines again
+ * @param format formats a hint
  */
 export function keptLines(
   tab: ConsoleTab,
   until: number,
   again: number | undefined,
-  say: (hint: Hint) => string,
+  format: (hint: Hint) => string,
 ): readonly KeptLine[] {
   const { lines, finished } = tab.session;
   const read = linesReadByCommands(lines);
@@ -45,11 +45,11 @@ export function keptLines(
       case 'stderr':
         return { at, err: line.text };
       case 'hint':
-        return { at, hint: say(line.hint) };
+        return { at, hint: format(line.hint) };
       case 'said':
         return { at, hint: line.text };
       default:
-        return []; // how a command ended stands with what was typed
+        return []; // the exit status is stored with the typed line
     }
   });
 }
@@ -61,14 +61,14 @@ function endOf({ until, exit, calls }: FinishedCommand) {
 
 type Scrollback = Pick<SessionState, 'lines' | 'nextLine' | 'finished' | 'nextCommand'> & Pick<ConsoleTab, 'asked'>;
 
-/** @param member that the console asks now */
+/** @param member the member that the console is connected to now */
 export function linesBack(kept: readonly KeptLine[], member: number): Scrollback {
   const lines: SessionLine[] = [];
   const finished: FinishedCommand[] = [];
   const asked = [{ fromLine: 0, member }];
   let command = 0;
   const base = (at: number) => ({ number: lines.length + 1, command, at });
-  /** What has ended the command above, where it was no plain success. */
+  /** Adds the exit line of the previous command if it failed. */
   const end = () => {
     const last = finished.at(-1);
     if (last?.command === command && last.exit.code !== 0) lines.push({ ...base(last.until), kind: 'exit', exit: last.exit });
@@ -101,14 +101,14 @@ function revisionOf({ revision }: { readonly revision?: number | undefined }) {
   return revision === undefined ? {} : { revision };
 }
 
-/** The newest lines of all consoles, as far as there is room. What is too long by itself is cut. */
-export function newestLines(tabs: readonly KeptTab[], room: Room): readonly KeptTab[] {
-  // Of one moment, what stands further down is newer.
+/** Keeps the newest lines of all consoles that fit the budget, and truncates overlong lines. */
+export function newestLines(tabs: readonly KeptTab[], budget: Room): readonly KeptTab[] {
+  // Reversed, so that among lines with the same time the later one counts as newer.
   const all = tabs.flatMap(({ lines }) => lines).reverse();
   const kept = new Map<KeptLine, KeptLine>();
-  let { characters } = room;
-  for (const line of all.sort((a, b) => b.at - a.at).slice(0, room.lines)) {
-    const short = cut(line, room.width);
+  let { characters } = budget;
+  for (const line of all.sort((a, b) => b.at - a.at).slice(0, budget.lines)) {
+    const short = truncate(line, budget.width);
     characters -= textOf(short).length;
     if (characters < 0) break;
     kept.set(line, short);
@@ -123,10 +123,10 @@ function textOf(line: KeptLine): string {
   return 'err' in line ? line.err : line.out;
 }
 
-function cut(line: KeptLine, most: number): KeptLine {
+function truncate(line: KeptLine, maxLength: number): KeptLine {
   const text = textOf(line);
-  if (text.length <= most) return line;
-  const short = `${text.slice(0, most)}…`;
+  if (text.length <= maxLength) return line;
+  const short = `${text.slice(0, maxLength)}…`;
   if ('typed' in line) return { ...line, typed: short };
   if ('read' in line) return { ...line, read: short };
   if ('hint' in line) return { ...line, hint: short };

@@ -1,24 +1,24 @@
-/** A link to a page with a run behind it. */
+/** Builds and parses `#run=` links. */
 
-type Place = Pick<Location, 'origin' | 'pathname' | 'hostname'>;
+type PageLocation = Pick<Location, 'origin' | 'pathname' | 'hostname'>;
 
-/** @param address as of `toAddress` @param published where everybody finds this page: a link leads there where nobody else reaches this one */
-export function linkTo({ origin, pathname, hostname }: Place, address: string, published: string | undefined): string {
+/** @param address from `encodeRunLink` @param published the page's public URL, used instead of a localhost URL */
+export function linkTo({ origin, pathname, hostname }: PageLocation, address: string, published: string | undefined): string {
   const here = `${origin === 'null' ? 'file://' : origin}${pathname}`;
   return `${isLocal(hostname) ? (published ?? here) : here}#run=${address}`;
 }
 
-/** Where everybody finds this page: `vite.config.ts` writes it into the document. Undefined: it was built without. */
+/** The page's public URL, which `vite.config.ts` writes into the document. Undefined: the build has none. */
 export function publishedAt(page: Pick<Document, 'querySelector'>): string | undefined {
   return page.querySelector<HTMLLinkElement>('link[rel="canonical"]')?.href;
 }
 
-/** What stands behind `#run=`; undefined: it is no link to a run. */
+/** The value of `#run=`, if the hash has one. */
 export function runIn(hash: string): string | undefined {
   return /^#run=(.*)$/s.exec(hash)?.[1];
 }
 
-/** Whether no other machine reaches this name. */
+/** Whether the host name is unreachable from other machines. */
 export function isLocal(hostname: string): boolean {
   return ['', '[::1]', '[::]', '0.0.0.0'].includes(hostname) || /(^|\.)localhost$/.test(hostname) || /^127\./.test(hostname);
 }

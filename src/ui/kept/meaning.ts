@@ -1,4 +1,7 @@
-/** What a run means goes with it, at its marks and its end: whoever opens it with a later release hears where that plays it differently. */
+/**
+ * Result digests at a run's annotations and at its end are saved with it, so that a later release can warn if it replays the run
+ * differently.
+ */
 import { sendingWords } from '../../i18n/index.ts';
 import type { KeptRun, Run } from '../../workers/index.ts';
 import type { House } from '../frame/context.tsx';
@@ -6,58 +9,58 @@ import { formatClock } from '../units/format.ts';
 
 type Digest = KeptRun['digests'][number];
 
-/** @param patience as of {@link meaningsOf} */
-export async function withMeaning(run: Pick<Run, 'meaningAt'>, kept: KeptRun, patience: number): Promise<KeptRun> {
-  return { ...kept, digests: await meaningsOf(run, kept, patience) };
+/** @param timeoutMs see {@link computeDigests} */
+export async function withMeaning(run: Pick<Run, 'meaningAt'>, saved: KeptRun, timeoutMs: number): Promise<KeptRun> {
+  return { ...saved, digests: await meaningsOf(run, saved, timeoutMs) };
 }
 
-/** What a run means at its marks and its end, in order of time. @param patience ms: what takes longer is left out, the end last of all */
+/** The digests at the annotations and the end, in time order. The end is computed first; those not done in time are omitted. */
 export async function meaningsOf(
   run: Pick<Run, 'meaningAt'>,
   { end, marks }: Pick<KeptRun, 'end' | 'marks'>,
-  patience: number,
+  timeoutMs: number,
 ): Promise<readonly Digest[]> {
   const found: Digest[] = [];
   let isOver = false;
-  const look = async () => {
+  const compute = async () => {
     for (const at of new Set([end, ...marks.map((mark) => mark.at)])) {
       const digest = await run.meaningAt(at);
       if (isOver) return;
       found.push({ at, digest });
     }
   };
-  const late = new Promise<void>((resolve) => setTimeout(resolve, patience));
-  await Promise.race([look().catch(() => undefined), late]); // a run that has failed is sent as it is
+  const timeout = new Promise<void>((resolve) => setTimeout(resolve, timeoutMs));
+  await Promise.race([compute().catch(() => undefined), timeout]); // a failed run is exported without digests
   isOver = true;
   return found.toSorted((a, b) => a.at - b.at);
 }
 
 /**
- * Up to where a run means what it meant. Digests of another kind say nothing.
+ * Compares a run's digests with stored ones. Digests of another version are skipped.
  *
- * @returns undefined: it is the same run; 0: nothing of it is known to be
+ * @returns the time of the last match before the first mismatch, 0 if the first digest differs, undefined if none differs
  */
 export async function departsAfter(run: Pick<Run, 'meaningAt'>, digests: readonly Digest[]): Promise<number | undefined> {
   let same = 0;
   for (const { at, digest } of digests) {
     const now = await run.meaningAt(at);
-    if (kindOf(now) !== kindOf(digest)) continue;
+    if (versionOf(now) !== versionOf(digest)) continue;
     if (now !== digest) return same;
     same = at;
   }
   return undefined;
 }
 
-/** The version stands before the colon. */
-function kindOf(digest: string): string {
+/** The version precedes the colon. */
+function versionOf(digest: string): string {
   return digest.replace(/:.*/, '');
 }
 
-/** Compares in the background, when a run has come to where it opens, and says once where it differs. */
+/** Compares the digests in the background once the run has replayed, and shows a toast if they differ. */
 export async function compareMeaning({ runs, toasts }: House, run: Run, digests: readonly Digest[]): Promise<void> {
   if (digests.length === 0) return;
   await run.whenIdle();
-  // One that has ended says nothing, and one that has failed has said so.
+  // A disposed run needs no warning, and a failed run has shown its own error.
   const time = await departsAfter(run, digests).catch(() => undefined);
   if (time === undefined || runs.getState().run !== run) return;
   const clock = time === 0 ? '' : formatClock(time);

@@ -7,8 +7,8 @@ import type { Arrived } from './arrive.ts';
 const sources = new WeakMap<Run, ShelvedRun>();
 
 /** Continues a run where it was left. */
-export function reopen(shelved: ShelvedRun): Arrived {
-  const { scenario, journal, live, playhead, isPlaying, undone, examples, about, sessions, checkpoint } = shelved;
+export function reopen(serialized: ShelvedRun): Arrived {
+  const { scenario, journal, live, playhead, isPlaying, undone, examples, about, sessions, checkpoint } = serialized;
   const run = openKeptRun(
     {
       ...about,
@@ -16,13 +16,13 @@ export function reopen(shelved: ShelvedRun): Arrived {
       journal: [...journal, ...undone.map((action, i) => ({ at: live, order: journal.length + i, action }))],
       end: live,
       place: { at: playhead, isPlaying },
-      consoles: { tabs: (sessions?.tabs ?? []).map(underWay), front: 0 },
+      consoles: { tabs: (sessions?.tabs ?? []).map(resumableTab), front: 0 },
       digests: [],
     },
     examples,
     checkpoint,
   );
-  sources.set(run, { ...shelved, checkpoint: undefined });
+  sources.set(run, { ...serialized, checkpoint: undefined });
   return { run, sessions };
 }
 
@@ -37,7 +37,7 @@ export function sourceOf(run: Run): ShelvedRun | undefined {
   return sources.get(run);
 }
 
-function underWay({ client, member, session }: ConsoleTab): KeptTab {
+function resumableTab({ client, member, session }: ConsoleTab): KeptTab {
   const { history, running } = session;
   return { client, member, history, lines: [], ...(running === undefined ? {} : { running }) };
 }

@@ -1,28 +1,28 @@
-/** A run as the file that people get: its name, and what is in it. */
+/** The content and the name of an exported run file. */
 import type { Bytes, Result } from '../../base/index.ts';
 import { type KeptRun, loadRunFormat, type RunRefusal } from '../../workers/index.ts';
 import { formatClock } from '../units/format.ts';
 
-/** Rejects where the format's chunk cannot be had. @returns or why no page could open it */
+/** Rejects if the format's chunk fails to load. @returns the bytes, or the error that opening the file would give */
 export async function contentOf(run: KeptRun): Promise<Result<Bytes, RunRefusal>> {
   const { toRunFile } = await loadRunFormat();
-  // Beside the page: an editor on this machine finds it there, and one elsewhere does without.
+  // The schema is served beside the page. An editor that cannot reach it only loses completion.
   return toRunFile(run, new URL('run-1.schema.json', document.baseURI).href);
 }
 
-/** Letters of a file's name, without its end: systems take 255 bytes, and a letter of 中文 has three. */
-const MOST_LETTERS = 60;
+/** Without the extension. File systems allow 255 bytes, and a Chinese character takes three. */
+const MAX_NAME_LENGTH = 60;
 
-/** By its title, or else by what it has. */
+/** From the title or, without one, from cluster size and duration. */
 export function fileNameOf({
   title,
   scenario,
   end,
 }: Pick<KeptRun, 'title' | 'end'> & { readonly scenario: { readonly members: number } }): string {
-  // What some system takes for something else: separators, wild cards, what cannot be seen, a dot in front.
-  const words = title.replace(/[\\/:*?"<>|\p{C}\s]+/gu, ' ').replace(/^[ .]+/, '');
-  const name = [...words]
-    .slice(0, MOST_LETTERS)
+  // Remove what some file system rejects or treats specially: separators, wildcards, invisible characters, a leading dot.
+  const cleaned = title.replace(/[\\/:*?"<>|\p{C}\s]+/gu, ' ').replace(/^[ .]+/, '');
+  const name = [...cleaned]
+    .slice(0, MAX_NAME_LENGTH)
     .join('')
     .replace(/[ .]+$/, '');
   const seconds = formatClock(end).replace(/\..*/, '').replace(':', 'm');

@@ -1,10 +1,10 @@
-/** Console sessions that come with a run which somebody has saved or sent. */
+/** Rebuilds console sessions from a run file or link. */
 import { createSession } from '../../console/index.ts';
 import type { KeptRun, KeptTab } from '../../workers/index.ts';
 import type { ConsoleTab, Sessions } from '../stores/consoles.ts';
 import { linesBack } from './lines.ts';
 
-/** Undefined: the run came without. */
+/** Undefined: the run has no consoles. */
 export function sessionsOf({ tabs, front, isOpen = false }: KeptRun['consoles']): Sessions | undefined {
   const active = (tabs[front] ?? tabs[0])?.client;
   return active === undefined ? undefined : { tabs: tabs.map(tabOf), active, open: isOpen };

@@ -1,6 +1,6 @@
 /**
- * Runs as this browser keeps them, one for each tab: in parts, so that only what is new is written. What belongs together is written at once
- * or not at all.
+ * The IndexedDB database of autosaved runs, one per tab. A run is split across object stores so that writes are incremental, and
+ * each write is one transaction.
  */
 import { type DBSchema, type IDBPDatabase, type IDBPTransaction, openDB } from 'idb';
 import { type Checkpoint, type JournalEntry, plannedOf, type Run, type Scenario } from '../../workers/index.ts';
@@ -12,15 +12,15 @@ import { tabsInUse } from './tab.ts';
 import { leaveTail, takeTail } from './tail.ts';
 import { commitAll } from './transaction.ts';
 
-interface Shelved extends DBSchema {
+interface Schema extends DBSchema {
   readonly places: { key: string; value: Place; indexes: { savedAt: number } };
   readonly scenarios: { key: string; value: Scenario };
-  /** A run's entries, in parts: the number is that of the first. */
+  /** A run's journal in segments, keyed by the index of their first entry. */
   readonly journals: { key: [tab: string, first: number]; value: readonly JournalEntry[] };
   readonly sessions: { key: [tab: string, client: number]; value: ConsoleTab };
-  /** Since version 2: the newest one of each run. What is read without it is the same, and takes longer. */
+  /** Since version 2: the newest checkpoint of each run. It only makes reopening faster. */
   readonly checkpoints: { key: string; value: Checkpoint };
-  /** Since version 3: what a run had planned when it was first written; before, what it still had stood with its place. */
+  /** Since version 3: a run's scheduled entries at its first write. Earlier versions stored the remaining ones in `places`. */
   readonly plans: { key: string; value: readonly JournalEntry[] };
 }
 
@@ -47,47 +47,47 @@ export interface RunContext {
 }
 
 export interface Shelf {
-  /** Undefined: there is none of this tab. */
+  /** Undefined: the tab has no stored run. */
   read(tab: string): Promise<TabRun | undefined>;
-  /** All tabs whose runs are kept. */
+  /** Names of all tabs that have a stored run. */
   tabs(): Promise<ReadonlySet<string>>;
-  /** The places of closed tabs, oldest first. */
+  /** The records of closed tabs, oldest first. */
   closed(): Promise<readonly Place[]>;
-  /** Changes the place of a closed tab, unless the tab has written again since `place` was read. */
+  /** Updates the record of a closed tab, unless the tab has written again since `place` was read. */
   amend(place: Place, change: Partial<Place>): Promise<void>;
   /** Deletes the oldest archived runs of closed tabs. */
   prune(): Promise<void>;
-  /** The run goes on that was read last: what there is of it need not be written again. */
+  /** Declares that `run` continues this tab's stored run, whose journal then need not be written again. */
   goOn(run: Run): void;
-  /** From now on that is written with this run. */
+  /** Sets the digests that are written with this run from now on. */
   mean(run: Run, meant: Meant): void;
   /** Writes what has changed since the last time. After a rejection the next call writes it again. @param checkpoint a new one of this run */
   write(run: Run, context: RunContext, checkpoint?: Checkpoint): Promise<void>;
-  /** The same of a page that ends now, with no time to wait for the browser. */
+  /** Like `write`, but stashes the changes synchronously because the page is unloading. */
   leave(run: Run, context: RunContext): void;
-  /** Forgets the run of the tab that writes. */
+  /** Deletes this tab's run. */
   clear(): Promise<void>;
 }
 
-/** What is there of a run. */
+/** What has been written of a run. */
 interface Written {
   readonly run: Run;
-  /** Entries of its journal; up to `whole` they are in parts that stay. */
+  /** Number of journal entries written. Those before `whole` are in segments that will not be merged again. */
   readonly count: number;
   readonly whole: number;
   readonly tabs: ReadonlySet<ConsoleTab>;
   readonly hasPlan: boolean;
 }
 
-/** Of tabs that were closed so many are kept: whoever opens one again finds its run. */
-const MOST_CLOSED = 12;
-/** The newest of them keep their checkpoints; the others are played from their start. */
-const MOST_CHECKPOINTS = 2;
-/** A checkpoint that takes more is not kept, bytes. */
-const LARGEST_CHECKPOINT = 64_000_000;
+/** Runs of closed tabs that are retained, so that a reopened tab finds its run. */
+const MAX_CLOSED_TABS = 12;
+/** Only the newest closed tabs keep their checkpoints; the others replay from the start. */
+const MAX_CHECKPOINTS = 2;
+/** Larger checkpoints are not stored. */
+const MAX_CHECKPOINT_BYTES = 64_000_000;
 
-async function connect(): Promise<IDBPDatabase<Shelved>> {
-  const db = await openDB<Shelved>('etcdscope', VERSION, {
+async function connect(): Promise<IDBPDatabase<Schema>> {
+  const db = await openDB<Schema>('etcdscope', VERSION, {
     upgrade(db, before) {
       if (before < 1) {
         db.createObjectStore('places', { keyPath: 'tab' }).createIndex('savedAt', 'savedAt');
@@ -98,23 +98,22 @@ async function connect(): Promise<IDBPDatabase<Shelved>> {
       if (before < 2) db.createObjectStore('checkpoints');
       if (before < 3) db.createObjectStore('plans');
     },
-    // A newer page in another tab.
+    // Let a newer release in another tab upgrade the database.
     blocking: () => db.close(),
   });
   return db;
 }
 
-/** @param mine the tab that writes */
+/** @param mine this tab's name */
 export async function openShelf(mine: string): Promise<Shelf> {
   let db = await connect();
   /** The last write failed, perhaps because the browser closed the connection. */
   let needsReconnect = false;
-  /** What has been written, of which run. */
   let written: Written | undefined;
-  /** The parts since the last checkpoint are becoming one. */
+  /** A write that merges the journal segments since the last checkpoint is in progress. */
   let isMerging = false;
-  let means: { readonly run: Run; readonly meant: Meant } | undefined;
-  /** Entries of the run that was read, if it is this tab's own. */
+  let sampled: { readonly run: Run; readonly meant: Meant } | undefined;
+  /** Journal length of this tab's own run when it was read. */
   let known: number | undefined;
 
   async function closed(): Promise<readonly Place[]> {
@@ -124,8 +123,8 @@ export async function openShelf(mine: string): Promise<Shelf> {
 
   async function prune(): Promise<void> {
     const places = await closed();
-    for (const { tab, isArchived } of places.slice(0, -MOST_CLOSED)) if (isArchived) await drop(tab);
-    for (const { tab } of places.slice(0, -MOST_CHECKPOINTS)) await db.delete('checkpoints', tab);
+    for (const { tab, isArchived } of places.slice(0, -MAX_CLOSED_TABS)) if (isArchived) await drop(tab);
+    for (const { tab } of places.slice(0, -MAX_CHECKPOINTS)) await db.delete('checkpoints', tab);
   }
 
   async function amend({ tab, savedAt }: Place, part: Partial<Place>): Promise<void> {
@@ -141,8 +140,8 @@ export async function openShelf(mine: string): Promise<Shelf> {
     await Promise.all([places, ...dropParts(change, tab), change.done]);
   }
 
-  /** @param isWhole with the parts since the last checkpoint, as one: a long run would be read in thousands of them */
-  function changeOf(run: Run, { sessions, history }: RunContext, isWhole: boolean): Change {
+  /** @param isWhole merge the segments since the last checkpoint into one; otherwise a long run would have thousands */
+  function deltaOf(run: Run, { sessions, history }: RunContext, isWhole: boolean): Change {
     const isNew = written?.run !== run;
     const before = written?.run === run ? written : { count: 0, whole: 0, tabs: new Set<ConsoleTab>(), hasPlan: false };
     const first = isWhole ? before.whole : before.count;
@@ -159,7 +158,7 @@ export async function openShelf(mine: string): Promise<Shelf> {
       hasActed: run.hasActed(),
       about: run.state().about,
       history,
-      meant: means?.run === run ? means.meant : undefined,
+      meant: sampled?.run === run ? sampled.meant : undefined,
       sessions: sessions && { clients: tabs.map(({ client }) => client), active: sessions.active, open: sessions.open },
     };
     return {
@@ -192,14 +191,14 @@ export async function openShelf(mine: string): Promise<Shelf> {
   }
 
   async function readStored(tab: string): Promise<Stored> {
-    const look = db.transaction(STORES);
+    const transaction = db.transaction(STORES);
     const [place, scenario, parts, tabs, checkpoint, plan] = await Promise.all([
-      look.objectStore('places').get(tab),
-      look.objectStore('scenarios').get(tab),
-      look.objectStore('journals').getAll(allOf(tab)),
-      look.objectStore('sessions').getAll(allOf(tab)),
-      look.objectStore('checkpoints').get(tab),
-      look.objectStore('plans').get(tab),
+      transaction.objectStore('places').get(tab),
+      transaction.objectStore('scenarios').get(tab),
+      transaction.objectStore('journals').getAll(allOf(tab)),
+      transaction.objectStore('sessions').getAll(allOf(tab)),
+      transaction.objectStore('checkpoints').get(tab),
+      transaction.objectStore('plans').get(tab),
     ]);
     return { place, scenario, journal: parts.flat(), tabs, checkpoint, plan };
   }
@@ -209,7 +208,7 @@ export async function openShelf(mine: string): Promise<Shelf> {
       const tail = takeTail(tab);
       const stored = await readStored(tab);
       const isNewer = tail !== undefined && tail.place.savedAt >= (stored.place?.savedAt ?? 0);
-      const shelved = runOf(isNewer ? withChange(stored, tail) : stored);
+      const serialized = runOf(isNewer ? withDelta(stored, tail) : stored);
       // If the tail cannot be stored now, the next write stores the whole run.
       const isStored =
         !isNewer ||
@@ -217,8 +216,8 @@ export async function openShelf(mine: string): Promise<Shelf> {
           () => true,
           () => false,
         ));
-      if (tab === mine && isStored) known = shelved?.journal.length;
-      return shelved;
+      if (tab === mine && isStored) known = serialized?.journal.length;
+      return serialized;
     },
     tabs: async () => new Set(await db.getAllKeys('places')),
     closed,
@@ -228,7 +227,7 @@ export async function openShelf(mine: string): Promise<Shelf> {
       if (known !== undefined) written = { run, count: known, whole: known, tabs: new Set(), hasPlan: false };
     },
     mean: (run, meant) => {
-      means = { run, meant };
+      sampled = { run, meant };
     },
     async write(run, context, checkpoint) {
       if (needsReconnect) {
@@ -236,11 +235,11 @@ export async function openShelf(mine: string): Promise<Shelf> {
         db = await connect();
       }
       needsReconnect = true;
-      const isSmall = checkpoint !== undefined && sizeOf(checkpoint) <= LARGEST_CHECKPOINT;
-      const change = { ...changeOf(run, context, isSmall), ...(isSmall ? { checkpoint } : {}) };
+      const isSmall = checkpoint !== undefined && sizeOf(checkpoint) <= MAX_CHECKPOINT_BYTES;
+      const change = { ...deltaOf(run, context, isSmall), ...(isSmall ? { checkpoint } : {}) };
       const { length } = run.journal();
       isMerging = isSmall;
-      // Where there is no room for a checkpoint, there may be for all else.
+      // If the checkpoint exceeds the quota, the rest may still fit.
       await put(change).catch((error: unknown) => (isSmall ? put({ ...change, checkpoint: undefined }) : Promise.reject(error)));
       isMerging = false;
       needsReconnect = false;
@@ -248,9 +247,9 @@ export async function openShelf(mine: string): Promise<Shelf> {
       written = { run, count: length, whole, tabs: new Set(context.sessions?.tabs), hasPlan: true };
     },
     leave(run, context) {
-      const change = changeOf(run, context, isMerging);
+      const change = deltaOf(run, context, isMerging);
       leaveTail(change);
-      // What a tab leaves there goes with it when it is closed, and the browser may still find the time.
+      // sessionStorage is lost when the tab is closed, so also try the write: the browser may still complete it.
       put(change).catch(() => undefined);
     },
     async clear() {
@@ -260,7 +259,7 @@ export async function openShelf(mine: string): Promise<Shelf> {
   };
 }
 
-function dropParts(change: IDBPTransaction<Shelved, typeof STORES, 'readwrite'>, tab: string): Promise<void>[] {
+function dropParts(change: IDBPTransaction<Schema, typeof STORES, 'readwrite'>, tab: string): Promise<void>[] {
   return [
     change.objectStore('scenarios').delete(tab),
     change.objectStore('checkpoints').delete(tab),
@@ -281,7 +280,7 @@ interface Stored {
 }
 
 /** Applies a change in memory, as `put` does in the database. */
-function withChange(stored: Stored, { place, scenario, first, news, tabs, plan }: Change): Stored {
+function withDelta(stored: Stored, { place, scenario, first, news, tabs, plan }: Change): Stored {
   const base = scenario === undefined ? stored : { scenario, journal: [], tabs: [], checkpoint: undefined, plan: undefined };
   const journal = news.length > 0 ? [...base.journal.slice(0, first), ...news] : base.journal;
   return { ...base, place, journal, tabs: [...tabs, ...base.tabs], plan: plan ?? base.plan };
@@ -297,12 +296,12 @@ function runOf({ place, scenario, journal, tabs, checkpoint, plan }: Stored): Ta
   return { ...rest, scenario, journal, examples, sessions: sessions && { ...sessions, tabs: open }, checkpoint, history };
 }
 
-/** Bytes, about: a text of nothing but Latin letters has one for each. */
+/** Approximate size in bytes, counting one per character of Latin text. */
 function sizeOf({ parts }: Checkpoint): number {
   return parts.bytes.byteLength + parts.text.length + parts.ends.byteLength;
 }
 
-/** Keys that begin with this tab. */
+/** The range of keys that start with this tab's name. */
 function allOf(tab: string): IDBKeyRange {
   return IDBKeyRange.bound([tab], [tab, []]);
 }

@@ -1,6 +1,6 @@
 /**
- * The last moments of a page that ends: the browser drops what is still on its way to the shelf, and this store is written at once. The tab
- * that is loaded anew puts it on the shelf.
+ * IndexedDB writes are lost on unload, so autosave's last changes go synchronously to sessionStorage. After a reload they are moved
+ * into the database.
  */
 import type { Change } from './change.ts';
 
@@ -10,14 +10,14 @@ export function leaveTail(change: Change): void {
   try {
     window.sessionStorage.setItem(KEY, JSON.stringify(change));
   } catch {
-    // No room, or the browser keeps nothing.
+    // Storage is full or forbidden.
   }
 }
 
-/** @param tab whose it must be */
+/** Removes the stashed changes, and returns them if they belong to `tab`. */
 export function takeTail(tab: string): Change | undefined {
   const text = window.sessionStorage.getItem(KEY);
   window.sessionStorage.removeItem(KEY);
-  const tail = text === null ? undefined : (JSON.parse(text) as Change); // nobody else writes there
+  const tail = text === null ? undefined : (JSON.parse(text) as Change); // only `stashDelta` writes this key
   return tail?.place.tab === tab ? tail : undefined;
 }

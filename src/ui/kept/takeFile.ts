@@ -1,11 +1,11 @@
-/** A file that somebody gives, by dropping or choosing it: a run, or a snapshot. */
+/** Opens a dropped or chosen file, as a run or as a snapshot. */
 import type { House } from '../frame/context.tsx';
 
-/** A run is JSON, in whatever encoding an editor has left it. */
+/** The start of a JSON object in UTF-8 or UTF-16, with or without a BOM. */
 const RUN = /^(?:\xef\xbb\xbf|\xff\xfe|\xfe\xff)?[\s\0]*\{/;
 const HEAD_SIZE = 64;
 
-/** Opens a run at once. What else it may be is asked about, or refused. */
+/** A run opens at once. Any other file goes to the snapshot restore dialog, which may reject it. */
 export async function takeFile(house: House, file: File): Promise<void> {
   if (await isRun(file)) {
     await import('./arrive.ts').then(
@@ -15,12 +15,12 @@ export async function takeFile(house: House, file: File): Promise<void> {
   } else await house.restoring.getState().take(file);
 }
 
-/** Whether it is, or wants to be, a run. */
+/** Whether the file's name or first bytes suggest a run. It may still be invalid. */
 export async function isRun(file: File): Promise<boolean> {
   return file.name.endsWith('.json') || (await beginsAsRun(file));
 }
 
-/** False where it cannot be read: who takes it says so. */
+/** False if the file cannot be read; the snapshot reader then reports the error. */
 async function beginsAsRun(file: File): Promise<boolean> {
   try {
     const head = new Uint8Array(await file.slice(0, HEAD_SIZE).arrayBuffer());

@@ -1,4 +1,4 @@
-/** What is to be done on one's own cluster, and whether it is. */
+/** Shows a lesson's challenge, and whether the user has met or missed its goal. */
 import { lessonWords } from '../../i18n/index.ts';
 import { useWords } from '../frame/context.tsx';
 import controls from '../frame/controls.module.css';

@@ -1,4 +1,4 @@
-/** After a lesson: something to do by oneself, and the next one. */
+/** The last step of a lesson: offers its challenge and the next lesson. */
 import { lessonWords } from '../../i18n/index.ts';
 import { lessonAfter } from '../../lessons/index.ts';
 import { useWords } from '../frame/context.tsx';
@@ -37,7 +37,7 @@ export function Ending({ led: { lesson } }: { readonly led: Led }) {
   );
 }
 
-/** @param isMain what should be done next */
+/** @param isMain render it as the primary button */
 export function NextLesson({ after, isMain = false }: { readonly after: string; readonly isMain?: boolean }) {
   const words = lessonWords(useWords());
   const language = useLanguage();

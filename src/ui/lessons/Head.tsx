@@ -1,4 +1,4 @@
-/** Above what a lesson says: which one it is, how far it has come, and the way on. */
+/** The lesson header: title, progress dots and navigation buttons. */
 import { useEffect, useRef } from 'react';
 import { lessonWords } from '../../i18n/index.ts';
 import { LESSONS } from '../../lessons/index.ts';
@@ -17,18 +17,18 @@ import { useLeader, useLed } from './useLed.ts';
 
 export function Head() {
   const led = useLed();
-  return led && <HeadOf led={led} />;
+  return led && <HeaderContent led={led} />;
 }
 
-function HeadOf({ led }: { readonly led: Led }) {
+function HeaderContent({ led }: { readonly led: Led }) {
   const words = lessonWords(useWords());
   const language = useLanguage();
   const leader = useLeader();
   const { lesson, where } = led;
   const number = 1 + LESSONS.findIndex(({ id }) => id === lesson.id);
   const title = sayIn(language, lesson.title);
-  const said = where === 'step' ? spokenText(textOf(led, words, language)) : '';
-  useGoOn(led, said);
+  const stepText = where === 'step' ? spokenText(textOf(led, words, language)) : '';
+  useAutoplay(led, stepText);
   const place = useRef<HTMLElement>(null);
   useFocus(place);
   return (
@@ -51,7 +51,7 @@ function HeadOf({ led }: { readonly led: Led }) {
             {words.comeBack}
           </button>
         ) : (
-          <Ways led={led} />
+          <NavigationButtons led={led} />
         )}
         <button
           type="button"
@@ -69,13 +69,13 @@ function HeadOf({ led }: { readonly led: Led }) {
       {where === 'challenge' && <Challenge led={led} />}
       {where === 'away' && <p className={styles.note}>{words.away}</p>}
       <p className="visually-hidden" aria-live="polite">
-        {said}
+        {stepText}
       </p>
     </section>
   );
 }
 
-/** A new cluster on the page takes the focus away with the old one: who uses the keyboard goes on where the way on is. */
+/** Replacing the run remounts the page and loses the focus. This moves it to the Next button for keyboard users. */
 function useFocus(place: React.RefObject<HTMLElement | null>): void {
   useEffect(() => {
     const page = place.current?.ownerDocument;
@@ -86,24 +86,24 @@ function useFocus(place: React.RefObject<HTMLElement | null>): void {
   }, [place]);
 }
 
-/** Goes on by itself once there was time to read, where somebody has asked for that. */
-function useGoOn({ isThrough, where, at, steps }: Led, said: string): void {
+/** During autoplay, advances once there has been time to read the step. */
+function useAutoplay({ isThrough, where, at, steps }: Led, stepText: string): void {
   const leader = useLeader();
   const isOver = steps[at]?.type === 'end';
-  // biome-ignore lint/correctness/useExhaustiveDependencies: each step has its own time, also where two say the same
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the timer restarts for each step, even if two have the same text
   useEffect(() => {
     if (!isThrough || where !== 'step' || isOver) return;
-    const timer = setTimeout(leader.next, readingTime(said));
+    const timer = setTimeout(leader.next, readingTime(stepText));
     return () => clearTimeout(timer);
-  }, [isThrough, where, at, isOver, said, leader]);
+  }, [isThrough, where, at, isOver, stepText, leader]);
 }
 
-function Ways({ led }: { readonly led: Led }) {
+function NavigationButtons({ led }: { readonly led: Led }) {
   const words = lessonWords(useWords());
   const leader = useLeader();
   const { at, steps, where, isThrough, chosen } = led;
   const step = steps[at];
-  const asks = where === 'step' && step?.type === 'ask' && !chosen.has(at) && !isThrough;
+  const needsAnswer = where === 'step' && step?.type === 'ask' && !chosen.has(at) && !isThrough;
   const isOver = step?.type === 'end' && where === 'step';
   return (
     <>
@@ -142,10 +142,10 @@ function Ways({ led }: { readonly led: Led }) {
       <button
         type="button"
         className={`${controls.button} ${styles.next}`}
-        data-kind={asks || isOver ? undefined : 'primary'}
+        data-kind={needsAnswer || isOver ? undefined : 'primary'}
         data-action="nextInLesson"
         title={`${words.next} (→)`}
-        aria-disabled={asks || isOver}
+        aria-disabled={needsAnswer || isOver}
         onClick={leader.next}
       >
         {where === 'between' ? words.skip : words.next}
@@ -160,14 +160,14 @@ function Progress({ led: { at, steps } }: { readonly led: Led }) {
   return (
     <span className={styles.dots} role="img" aria-label={words.step(at + 1, steps.length)}>
       {steps.map((step, i) => (
-        // biome-ignore lint/suspicious/noArrayIndexKey: steps have their places
+        // biome-ignore lint/suspicious/noArrayIndexKey: steps have a fixed order
         <i key={i} data-type={step.type} data-seen={i < at} data-now={i === at} />
       ))}
     </span>
   );
 }
 
-/** What somebody has said will happen, while it happens or not. */
+/** Shows the user's prediction while its result plays. */
 function Expected({ led: { steps, at, chosen } }: { readonly led: Led }) {
   const words = lessonWords(useWords());
   const language = useLanguage();

@@ -1,4 +1,4 @@
-/** The lessons to choose from, with how far somebody has come in each. */
+/** The dialog that lists the lessons with the user's progress in each. */
 import { useState } from 'react';
 import { lessonWords } from '../../i18n/index.ts';
 import { LESSONS } from '../../lessons/index.ts';
@@ -23,7 +23,7 @@ export function Lessons() {
   const close = () => house.arrivals.getState().open(undefined);
   const open = (id: string, step: number) => {
     close();
-    // Whoever chooses a lesson here follows the tutorial no more.
+    // Choosing a lesson here ends the tutorial.
     house.desk.setState({ tutorial: undefined });
     void openLesson(house, id, step);
   };

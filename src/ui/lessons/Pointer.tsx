@@ -1,4 +1,4 @@
-/** A line from what a lesson says to what it speaks of. */
+/** Draws a line from a lesson's text to the member, panel or region that it refers to. */
 import { type RefObject, useEffect, useRef } from 'react';
 import { createPortal } from 'react-dom';
 import type { Mark } from '../../workers/index.ts';
@@ -15,29 +15,29 @@ interface PointerProps {
   readonly topic: Topic;
 }
 
-/** So long something may still be on its way to its place, ms. */
-const SETTLED = 400;
+/** Redraw after this long, when layout transitions have finished, ms. */
+const SETTLE_MS = 400;
 
 export function Pointer({ text, topic }: PointerProps) {
   const { panels } = useHouse();
   const path = useRef<SVGPathElement>(null);
   const end = useRef<SVGCircleElement>(null);
   useEffect(() => {
-    // What is spoken of has to be in sight; the focus stays where it is.
+    // Open the panel that the text refers to, without moving the focus.
     const panel = PANELS.find((each) => each === topic);
     const { open } = panels.getState();
     if (panel !== undefined && !open.includes(panel)) panels.setState({ open: [...open, panel].slice(-2) });
   }, [topic, panels]);
   useEffect(() => {
     const draw = () => {
-      const way = text.current === null ? [] : wayTo(text.current, topic);
-      const last = way.at(-1);
-      path.current?.setAttribute('d', way.map(({ x, y }, i) => `${i === 0 ? 'M' : 'L'}${Math.round(x)} ${Math.round(y)}`).join(''));
+      const route = text.current === null ? [] : routeTo(text.current, topic);
+      const last = route.at(-1);
+      path.current?.setAttribute('d', route.map(({ x, y }, i) => `${i === 0 ? 'M' : 'L'}${Math.round(x)} ${Math.round(y)}`).join(''));
       end.current?.setAttribute('cx', String(Math.round(last?.x ?? -10)));
       end.current?.setAttribute('cy', String(Math.round(last?.y ?? -10)));
     };
     draw();
-    const timer = setTimeout(draw, SETTLED);
+    const timer = setTimeout(draw, SETTLE_MS);
     const observer = new ResizeObserver(draw);
     for (const region of document.querySelectorAll('[data-region="stage"], [data-region="statement"], [data-region="log"]'))
       observer.observe(region);
@@ -59,17 +59,17 @@ export function Pointer({ text, topic }: PointerProps) {
   );
 }
 
-function wayTo(text: HTMLElement, topic: Topic) {
+function routeTo(text: HTMLElement, topic: Topic) {
   const target = targetOf(topic);
   const region = text.closest('[data-region="statement"]');
   if (target === undefined || region === null) return [];
   const { right } = region.getBoundingClientRect();
   const others = document.querySelectorAll('[data-stage-member], [data-verb], [data-answer], [data-call-note]');
   const between = [...others].filter((other) => !other.contains(target) && other !== target).map(rectOf);
-  return lineTo({ from: wordsOf(text), to: rectOf(target), right, between });
+  return lineTo({ from: textBounds(text), to: rectOf(target), right, between });
 }
 
-/** Undefined: it is not in sight, or it is all that one sees. */
+/** Undefined: the target is not on screen, or it is the whole stage. */
 function targetOf(topic: Topic): Element | undefined {
   const isMember = /^n\d$/.test(topic);
   const selector = isMember
@@ -82,14 +82,14 @@ function targetOf(topic: Topic): Element | undefined {
   return topic === 'stage' ? undefined : (document.querySelector(selector) ?? undefined);
 }
 
-/** As wide as its words are: a line of text ends before its place does. */
-function wordsOf(text: HTMLElement): Rect {
+/** The bounds of the text itself, which may be narrower than its element. */
+function textBounds(text: HTMLElement): Rect {
   const range = document.createRange();
   range.selectNodeContents(text);
   return rectOf(range);
 }
 
-function rectOf(thing: Element | Range): Rect {
-  const { x, y, width, height } = thing.getBoundingClientRect();
+function rectOf(node: Element | Range): Rect {
+  const { x, y, width, height } = node.getBoundingClientRect();
   return { x, y, width, height };
 }

@@ -1,4 +1,4 @@
-/** A question of a lesson: an answer is locked, time shows what comes of it, and only then the page explains. */
+/** A lesson question: the user locks in an answer, playback shows the result, and only then is it explained. */
 import { useEffect, useRef } from 'react';
 import { lessonWords } from '../../i18n/index.ts';
 import type { Mark } from '../../workers/index.ts';
@@ -50,7 +50,7 @@ export function Ask({ led, question }: QuestionProps) {
   );
 }
 
-/** Only of the answer that was given, and of the right one: the others were nobody's. */
+/** Explains only the chosen answer and the correct one. */
 export function Explain({ led, question }: QuestionProps) {
   const words = lessonWords(useWords());
   const language = useLanguage();
@@ -75,7 +75,7 @@ export function Explain({ led, question }: QuestionProps) {
   );
 }
 
-/** A, B, …: as people call the answers. */
+/** The keys A, B, … choose an answer. */
 function useLetterKeys(count: number, choose: (answer: number) => void): void {
   useEffect(() => {
     const press = (event: KeyboardEvent) => {

@@ -1,11 +1,11 @@
-/** A text of a lesson: its terms open their meaning, `code` is code, and *this* is stressed. */
+/** Renders the inline markup of lesson text: glossary terms, `code` and *emphasis*. */
 import { Glossed } from '../words/Glossed.tsx';
 
-/** Odd pieces stood between signs. */
-const SIGNS = /(`[^`]+`|\*[^*]+\*)/;
+/** Splitting on this puts the marked-up spans at odd indexes. */
+const MARKUP = /(`[^`]+`|\*[^*]+\*)/;
 
 export function Spoken({ children: text }: { readonly children: string }) {
-  return text.split(SIGNS).map((piece, i) => {
+  return text.split(MARKUP).map((piece, i) => {
     const key = `${i} ${piece}`;
     if (piece === '') return undefined;
     if (i % 2 === 0) return <Glossed key={key}>{piece}</Glossed>;
@@ -14,7 +14,7 @@ export function Spoken({ children: text }: { readonly children: string }) {
   });
 }
 
-/** The same for an ear. */
+/** The text without markup, for screen readers and buttons. */
 export function spokenText(text: string): string {
-  return text.split(SIGNS).reduce((said, piece, i) => said + (i % 2 === 0 ? piece : piece.slice(1, -1)), '');
+  return text.split(MARKUP).reduce((plain, piece, i) => plain + (i % 2 === 0 ? piece : piece.slice(1, -1)), '');
 }

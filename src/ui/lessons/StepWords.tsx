@@ -1,4 +1,4 @@
-/** What a lesson says at its step, where the page says what happens otherwise. */
+/** Renders the current lesson step (caption, question, explanation or ending) in place of the headline. */
 import type { ReactNode } from 'react';
 import { unreachable } from '../../base/index.ts';
 import { useLanguage } from '../marks/language.ts';
@@ -11,9 +11,9 @@ import { Text } from './Text.tsx';
 import { useLed } from './useLed.ts';
 
 interface StepWordsProps {
-  /** The page's own words. */
+  /** The normal headline. */
   readonly page: string;
-  /** What can be done. */
+  /** The action bar. */
   readonly verbs: ReactNode;
 }
 
@@ -22,7 +22,7 @@ export function StepWords({ page, verbs }: StepWordsProps) {
   const led = useLed();
   const step = led?.steps[led.at];
   if (led === undefined || step === undefined) return undefined;
-  // Where to look is said at the beginning.
+  // The first step says where to look.
   const look = led.at === 0 && led.lesson.look !== undefined ? sayIn(language, led.lesson.look) : undefined;
   switch (step.type) {
     case 'say':
@@ -36,7 +36,7 @@ export function StepWords({ page, verbs }: StepWordsProps) {
     case 'ask':
       return (
         <div className={said.here} data-marked="question">
-          {/* What is needed now would be the answer. */}
+          {/* Pointing at the quorum card would give the answer away. */}
           <Text of={step.mark.of === 'needed' ? undefined : step.mark.of}>{sayIn(language, step.mark.text)}</Text>
           {look !== undefined && <p className={styles.page}>{look}</p>}
           <Ask key={led.at} led={led} question={step.mark} />

@@ -1,4 +1,4 @@
-/** What a lesson says, as large as two lines allow: it is read from the last row. */
+/** The text of a lesson step, as large as two lines allow, so that it can be read from the back row. */
 import { useRef } from 'react';
 import type { Mark } from '../../workers/index.ts';
 import said from '../marks/Said.module.css';
@@ -9,19 +9,19 @@ import styles from './StepWords.module.css';
 
 interface TextProps {
   readonly children: string;
-  /** What it speaks of. */
+  /** The target of its pointer line. */
   readonly of?: Mark['of'] | undefined;
 }
 
 export function Text({ children: text, of }: TextProps) {
-  const words = useRef<HTMLHeadingElement>(null);
+  const heading = useRef<HTMLHeadingElement>(null);
   const size = { '--letters': Math.max(1, letters(spokenText(text))) } as React.CSSProperties; // a custom property
   return (
     <div className={said.words}>
-      <h2 ref={words} className={`${said.text} ${styles.text}`} style={size}>
+      <h2 ref={heading} className={`${said.text} ${styles.text}`} style={size}>
         <Spoken>{text}</Spoken>
       </h2>
-      {of !== undefined && <Pointer text={words} topic={of} />}
+      {of !== undefined && <Pointer text={heading} topic={of} />}
     </div>
   );
 }

@@ -1,4 +1,4 @@
-/** Whether this tab was in a lesson: known before anything is loaded for it. */
+/** Checks whether this tab was in a lesson, without loading the lesson code. */
 
 export const KEY = 'etcdscope.lesson';
 

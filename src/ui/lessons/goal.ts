@@ -1,17 +1,17 @@
-/** What has come of a challenge while somebody works on it. */
+/** Checks a challenge's goal and its known mistakes while the user works on it. */
 import { type Challenge, isReached } from '../../lessons/index.ts';
 import type { Scheduler } from '../frame/scheduler.ts';
 
-interface Watched {
-  /** Undefined: nothing is to be reached now. */
+interface ChallengeCallbacks {
+  /** Undefined: no challenge is active. */
   readonly challenge: () => Challenge | undefined;
   readonly reached: () => void;
-  /** @param miss place of what is said of it */
+  /** @param miss index into `challenge.missed` */
   readonly missed: (miss: number) => void;
 }
 
-/** Looks whenever the picture has changed: some goals hold for a moment only. */
-export function watchGoal(scheduler: Scheduler, { challenge, reached, missed }: Watched): void {
+/** Checks on every repaint, because some goals hold only for a moment. */
+export function watchGoal(scheduler: Scheduler, { challenge, reached, missed }: ChallengeCallbacks): void {
   scheduler.register((run) => {
     const wanted = run.state().atLive ? challenge() : undefined;
     if (wanted?.goal === undefined) return;

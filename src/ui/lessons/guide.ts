@@ -1,6 +1,7 @@
 /**
- * Leads through lessons. A scene is a run that grows as time comes to its steps, so that whoever is led sees no future; on the way back it is the
- * past. Nobody changes it: what is done begins a branch, from which one comes back.
+ * The lesson player. Each scene is a run that is simulated only as far as the current step, so the timeline reveals nothing;
+ * earlier steps are in its past. That run is read-only: a user's action starts a branch, from which the user can return to the
+ * lesson.
  */
 import { readableKey } from '../../base/index.ts';
 import { type Lesson, loadLesson } from '../../lessons/index.ts';
@@ -20,74 +21,74 @@ import { noteProgress } from './progress.ts';
 import { mixed, stepAfter, stepAt, stepBefore, stepsOf } from './steps.ts';
 import { notePlaceOfTab, type TabPlace } from './tab.ts';
 
-/** Of a lesson's scene the first branch is the lesson: others leave it. */
+/** The root branch of a scene's run is the lesson itself. */
 const LESSON_BRANCH = 1;
 
 export interface Leader {
   readonly store: LedStore;
-  /** Opens a lesson at a step, in the place of whatever is on the page. */
+  /** Opens a lesson at a step, replacing the current run. */
   open(id: string, step?: number): Promise<void>;
-  /** Goes on where this tab was before it was loaded anew. */
+  /** Resumes a lesson after a reload. */
   resume(place: TabPlace): Promise<void>;
   next(): void;
   back(): void;
-  /** Locks an answer, and lets time show what comes of it. */
+  /** Locks in an answer and plays its result. */
   choose(answer: number): void;
-  /** Lets time show it where nobody has said what they expect. */
+  /** Plays a question's result without an answer. */
   pass(): void;
-  /** Goes on by itself from now on, or stops that. */
+  /** Turns automatic advancing on or off. */
   playThrough(isThrough: boolean): void;
-  /** From a branch or a challenge to where the lesson was left. */
+  /** Returns from a branch or a challenge to the last step. */
   comeBack(): void;
   startChallenge(): Promise<void>;
-  /** Whatever was on the page before the lesson is back. */
+  /** Closes the lesson and returns to the run that it replaced. */
   leave(): Promise<void>;
 }
 
-/** @param parts what stands on the page while somebody is led */
+/** @param parts the components shown during a lesson */
 export function createLeader(house: House, parts: Pick<Guide, 'Head'> & { readonly Words: NonNullable<Guide['Words']> }): Leader {
   const { acts, branches, desk, panels, recent, runs, scheduler, settings } = house;
   const store = createLed();
-  const shelf = browserShelf();
+  const storage = browserShelf();
   /** The panels that were open before the first lesson. */
-  let openAtHome: readonly PanelId[] = [];
-  let unfollow = (): void => {};
-  /** Counts what was asked for: only the newest comes. */
-  let asked = 0;
-  /** The run that comes is the one that was asked for. */
-  let isComing = false;
+  let panelsBefore: readonly PanelId[] = [];
+  let unsubscribe = (): void => {};
+  /** Counts requests to open a run; only the latest one is carried out. */
+  let requestCount = 0;
+  /** The player itself is replacing the run. */
+  let isReplacing = false;
 
   const led = () => store.getState().led;
-  const present = () => runs.getState().run;
+  const currentRun = () => runs.getState().run;
   const sceneOf = ({ lesson, steps, at }: Led) => lesson.scenes[steps[at]?.scene ?? 0];
 
-  const silent: Guide = { Head: parts.Head, Words: undefined, press, keeps, close };
-  const speaking: Guide = { ...silent, Words: parts.Words };
+  const withoutContent: Guide = { Head: parts.Head, Words: undefined, press, keeps, close };
+  const withContent: Guide = { ...withoutContent, Words: parts.Words };
 
   function change(part: Partial<Led>): void {
     const now = led();
     if (now === undefined) return;
     const next = { ...now, ...part };
     store.setState({ led: next });
-    desk.setState({ guide: next.where === 'step' ? speaking : silent });
-    note(next);
+    desk.setState({ guide: next.where === 'step' ? withContent : withoutContent });
+    persist(next);
   }
 
-  function note({ lesson, steps, at, chosen, where, isMet }: Led): void {
+  function persist({ lesson, steps, at, chosen, where, isMet }: Led): void {
     const step = where === 'challenge' ? 'challenge' : at;
     notePlaceOfTab({ id: lesson.id, step, chosen: [...chosen], isAway: where === 'away' });
-    noteProgress(shelf, lesson.id, { step: at, isDone: steps[at]?.type === 'end', isMet });
+    noteProgress(storage, lesson.id, { step: at, isDone: steps[at]?.type === 'end', isMet });
   }
 
   function keeps(run: Run): boolean {
     const now = led();
-    return (now?.where === 'step' || now?.where === 'between') && run === present();
+    return (now?.where === 'step' || now?.where === 'between') && run === currentRun();
   }
 
-  /** Which step the page shows now. */
-  function look(): void {
+  /** Updates the current step from the playhead. */
+  function syncStep(): void {
     const now = led();
-    const run = present();
+    const run = currentRun();
     const { phase, playing } = run.state();
     if (now === undefined || now.where === 'away' || now.where === 'challenge' || phase !== 'ready') return;
     const found = playing ? undefined : stepAt(now.steps, now.at, run.playhead());
@@ -95,17 +96,17 @@ export function createLeader(house: House, parts: Pick<Guide, 'Head'> & { readon
     if (where !== now.where || (found ?? now.at) !== now.at) change({ where, at: found ?? now.at });
   }
 
-  function follow(): void {
-    unfollow();
-    unfollow = present().subscribe(look);
+  function subscribeToRun(): void {
+    unsubscribe();
+    unsubscribe = currentRun().subscribe(syncStep);
   }
 
   runs.subscribe(({ run }, before) => {
     const now = led();
     const scene = now && sceneOf(now);
     if (run === before.run || now === undefined || scene === undefined) return;
-    follow();
-    if (now.where === 'challenge' || isComing) return;
+    subscribeToRun();
+    if (now.where === 'challenge' || isReplacing) return;
     if (!isPath(run, scene)) {
       if (now.where !== 'away') nameBranch(now);
       change({ where: 'away', isThrough: false });
@@ -115,48 +116,48 @@ export function createLeader(house: House, parts: Pick<Guide, 'Head'> & { readon
     }
   });
 
-  /** Among the futures the lesson has its own name. */
+  /** Names the root branch after the lesson. */
   function nameBranch({ lesson }: Led): void {
     const { futures, tree } = branches.getState();
     const name = sayIn(settings.getState().language, lesson.title);
-    if (tree !== undefined) void futures().then((hands) => hands?.rename(LESSON_BRANCH, name));
+    if (tree !== undefined) void futures().then((manager) => manager?.rename(LESSON_BRANCH, name));
   }
 
-  /** Stands at a step of the scene that is on the page. */
+  /** Seeks to a step of the current scene. */
   function show(to: number): void {
     const step = led()?.steps[to];
     if (step === undefined) return;
-    const run = present();
+    const run = currentRun();
     change({ at: to });
     if (step.at > run.live()) {
       run.backToLive();
-      void run.advanceTo(step.at).then(look);
+      void run.advanceTo(step.at).then(syncStep);
     } else run.seek(step.at);
     scheduler.wake();
-    look();
+    syncStep();
   }
 
-  /** Puts a run on the page as soon as it has something to show. @returns whether it has come, and nothing else was asked for meanwhile */
-  async function bring(run: Run, token: number): Promise<boolean> {
-    present().pause();
+  /** Waits for a run to start. @returns false, and disposes of the run, if it failed or a later request superseded it */
+  async function waitForStart(run: Run, token: number): Promise<boolean> {
+    currentRun().pause();
     await started(run);
-    if (token !== asked || run.state().phase === 'failed') {
+    if (token !== requestCount || run.state().phase === 'failed') {
       run.dispose();
       return false;
     }
     return true;
   }
 
-  /** Puts a run on the page that belongs there. */
-  function put(run: Run): void {
+  /** Makes one of the lesson's own runs current. */
+  function makeCurrent(run: Run): void {
     recent.getState().track(run, { isGuided: true });
-    isComing = true;
+    isReplacing = true;
     runs.getState().open(run);
-    isComing = false;
+    isReplacing = false;
   }
 
   async function openScene(now: Led, to: number): Promise<void> {
-    const token = ++asked;
+    const token = ++requestCount;
     const step = now.steps[to];
     const scene = now.lesson.scenes[step?.scene ?? 0];
     if (step === undefined || scene === undefined) return;
@@ -165,18 +166,18 @@ export function createLeader(house: House, parts: Pick<Guide, 'Head'> & { readon
     const { kept, examples } = openedAt(scene, from);
     const run = openKeptRun({ ...kept, title: '' }, examples);
     house.bringSessions({ run, sessions: sessionsOf(kept.consoles) });
-    if (!(await bring(run, token))) return;
+    if (!(await waitForStart(run, token))) return;
     store.setState({ led: { ...now, at: to, where: 'between' } });
-    followFirst(scene);
-    put(run);
+    followFirstKey(scene);
+    makeCurrent(run);
     change({});
-    look();
+    syncStep();
     if (from < step.at) run.play();
     scheduler.wake();
   }
 
-  /** Under the members stands the key that the scene is about. */
-  function followFirst({ journal }: KeptRun): void {
+  /** Shows the scene's first written key under the members. */
+  function followFirstKey({ journal }: KeptRun): void {
     const [key] = journal.flatMap(({ action }) =>
       action.type === 'call' && action.request.type === 'put' ? [readableKey(action.request.key)] : [],
     );
@@ -186,8 +187,8 @@ export function createLeader(house: House, parts: Pick<Guide, 'Head'> & { readon
   async function open(id: string, step = 0): Promise<void> {
     const lesson = await load(id);
     if (lesson === undefined) return;
-    if (led() === undefined) openAtHome = panels.getState().open;
-    // A step opens what it speaks of (see Pointer): what another lesson has opened would lie over this one's words.
+    if (led() === undefined) panelsBefore = panels.getState().open;
+    // Each step opens the panel that it refers to (see PointerLine). Another lesson's panels could cover this one's text.
     if (led()?.lesson.id !== id) panels.setState({ open: [], entering: undefined });
     const steps = stepsOf(lesson);
     const at = Math.max(0, Math.min(step, steps.length - 1));
@@ -211,22 +212,22 @@ export function createLeader(house: House, parts: Pick<Guide, 'Head'> & { readon
     const at = step === 'challenge' ? steps.length - 1 : Math.max(0, Math.min(step, steps.length - 1));
     const now: Led = { lesson, steps, at, where: 'between', chosen: new Map(chosen), isThrough: false, isMet: false };
     const scene = sceneOf(now);
-    const isOurs = scene !== undefined && isPath(present(), scene);
+    const isOurs = scene !== undefined && isPath(currentRun(), scene);
     if (!isOurs && !isAway && step !== 'challenge') return openScene(now, at);
     const where = isOurs && step !== 'challenge' ? 'between' : step === 'challenge' && !isAway ? 'challenge' : 'away';
     store.setState({ led: { ...now, where } });
     change({});
-    follow();
-    look();
+    subscribeToRun();
+    syncStep();
   }
 
   function next(mayPass = false): void {
     const now = led();
     if (now === undefined || now.where === 'away' || now.where === 'challenge') return;
-    const run = present();
+    const run = currentRun();
     const step = now.steps[now.at];
     if (now.where === 'step' && step?.type === 'ask' && !now.chosen.has(now.at) && !now.isThrough && !mayPass) {
-      // Nobody is carried past a question; before a class hands are counted instead.
+      // An unanswered question blocks advancing. In a class, the vote takes the place of the answer buttons.
       if (!desk.getState().isClass) document.querySelector<HTMLElement>('[data-answer]')?.focus();
       return;
     }
@@ -244,7 +245,7 @@ export function createLeader(house: House, parts: Pick<Guide, 'Head'> & { readon
   function back(): void {
     const now = led();
     if (now === undefined || now.where === 'away' || now.where === 'challenge') return;
-    const to = stepBefore(now.steps, now.at, present().playhead());
+    const to = stepBefore(now.steps, now.at, currentRun().playhead());
     change({ isThrough: false });
     if (now.steps[to]?.scene === now.steps[now.at]?.scene) show(to);
     else void openScene(now, to);
@@ -275,11 +276,11 @@ export function createLeader(house: House, parts: Pick<Guide, 'Head'> & { readon
   async function startChallenge(): Promise<void> {
     const now = led();
     if (now === undefined) return;
-    const token = ++asked;
+    const token = ++requestCount;
     const run = openKeptRun(now.lesson.challenge.run);
-    if (!(await bring(run, token))) return;
+    if (!(await waitForStart(run, token))) return;
     change({ where: 'challenge', isThrough: false, missed: undefined });
-    put(run);
+    makeCurrent(run);
     run.play();
     scheduler.wake();
   }
@@ -293,17 +294,17 @@ export function createLeader(house: House, parts: Pick<Guide, 'Head'> & { readon
     missed: (miss) => miss !== led()?.missed && change({ missed: miss }),
   });
 
-  /** The question that stands, as the run on the page has it. */
-  function questionHere(): Question | undefined {
+  /** The current question, as the current run's own object. */
+  function currentQuestion(): Question | undefined {
     const now = led();
     const step = now?.steps[now.at];
-    return now?.where === 'step' && step?.type === 'ask' ? questionIn(present(), step.mark) : undefined;
+    return now?.where === 'step' && step?.type === 'ask' ? questionIn(currentRun(), step.mark) : undefined;
   }
 
-  // Whoever answers, also in front of a class: it is locked, and time shows what comes of it.
+  // An answer, from the user or from a class vote, is locked in, and playback shows its result.
   desk.subscribe(({ answered }, before) => {
     if (answered === before.answered) return;
-    const question = questionHere();
+    const question = currentQuestion();
     const answer = question && answered.get(question)?.at(-1);
     const now = led();
     if (now === undefined || answer === undefined) return;
@@ -317,12 +318,12 @@ export function createLeader(house: House, parts: Pick<Guide, 'Head'> & { readon
   });
 
   function close(): void {
-    asked++;
-    unfollow();
+    requestCount++;
+    unsubscribe();
     store.setState({ led: undefined });
     desk.setState({ guide: undefined });
-    panels.setState({ open: openAtHome, entering: undefined });
-    openAtHome = [];
+    panels.setState({ open: panelsBefore, entering: undefined });
+    panelsBefore = [];
     notePlaceOfTab(undefined);
   }
 
@@ -339,12 +340,12 @@ export function createLeader(house: House, parts: Pick<Guide, 'Head'> & { readon
     pass: () => next(true),
     back,
     choose(answer) {
-      const question = questionHere();
+      const question = currentQuestion();
       if (question !== undefined) desk.getState().answer(question, answer);
     },
     playThrough(isThrough) {
       change({ isThrough });
-      if (!isThrough) present().pause();
+      if (!isThrough) currentRun().pause();
     },
     comeBack,
     startChallenge,

@@ -1,4 +1,4 @@
-/** Who leads on a page, with what stands on it meanwhile. */
+/** Creates the lesson player and binds the lesson's header and step components to it. */
 import type { ReactNode } from 'react';
 import type { House } from '../frame/context.tsx';
 import { createLeader, type Leader } from './guide.ts';

@@ -1,4 +1,4 @@
-/** Somebody in a lesson: where they are, and what they have answered. */
+/** The lesson player's state: the current step, the chosen answers and the challenge's status. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Lesson } from '../../lessons/index.ts';
 import type { Mark } from '../../workers/index.ts';
@@ -7,24 +7,24 @@ import type { Step } from './steps.ts';
 export interface Led {
   readonly lesson: Lesson;
   readonly steps: readonly Step[];
-  /** Position of the step that is shown, or was shown last. */
+  /** Index of the step that is shown, or was shown last. */
   readonly at: number;
   /**
-   * 'step': its words are on the page. 'between': time is on its way to the next one, or somebody looks around. 'away': the run on the page
-   * is another one, as a branch. 'challenge': somebody works on a cluster of their own.
+   * 'step': the step's text is shown. 'between': the playhead is between steps. 'away': the current run is not the lesson's, e.g. a
+   * branch. 'challenge': the user is working on the challenge.
    */
   readonly where: 'step' | 'between' | 'away' | 'challenge';
-  /** Positions of answers, by steps. */
+  /** Answer indexes by step index. */
   readonly chosen: ReadonlyMap<number, number>;
-  /** It goes on by itself. */
+  /** Steps advance automatically. */
   readonly isThrough: boolean;
   /** The challenge was met, in this run or an earlier one. */
   readonly isMet: boolean;
-  /** What is said of the newest try at the challenge, by its place among them. */
+  /** Index into `challenge.missed` of the feedback for the latest attempt. */
   readonly missed?: number | undefined;
 }
 
-/** Undefined: nobody is led. */
+/** Undefined: no lesson is open. */
 export type LedStore = StoreApi<{ readonly led: Led | undefined }>;
 
 export function createLed(): LedStore {
@@ -38,7 +38,7 @@ export function answerAt({ steps, at, chosen }: Pick<Led, 'steps' | 'at' | 'chos
 
 type Answer = Extract<Mark, { readonly type: 'question' }>['answers'][number];
 
-/** Whose reasons are told, in their order: of the answer that was given, and of the right one where that is another. */
+/** Indexes of the answers to explain: the chosen one, then the correct one if it differs. */
 export function toExplain(answers: readonly Answer[], chosen: number | undefined): readonly number[] {
   const right = answers.findIndex(({ isRight }) => isRight);
   if (chosen === undefined) return [right];

@@ -1,72 +1,72 @@
-/** The line from a text to what it speaks of; pure. It turns at right angles, and leaves alone what lies between. */
+/** Routes the right-angled pointer line from a lesson's text to its target, around obstacles. Pure. */
 import type { Point, Rect } from '../stage/geometry/plane.ts';
 
-/** px between the line's end and what it leads to. */
-const AIR = 5;
+/** px between the end of the line and its target. */
+const GAP = 5;
 /** From a text's left edge to the middle of the bar beside it, px. */
 const BAR = 10.5;
-/** px at the right edge that are free all the way down. */
+/** px at the right edge that are always free of obstacles. */
 const GUTTER = 8;
 
 export interface Course {
   /** The text. */
   readonly from: Rect;
-  /** What it speaks of. */
+  /** The target. */
   readonly to: Rect;
-  /** Where the text's part of the page ends, px. */
+  /** Right edge of the text's region, px. */
   readonly right: number;
   readonly between: readonly Rect[];
 }
 
-/** Corners from the text on: by the first way that crosses nothing, or else by the one that crosses least. */
-export function lineTo(course: Course): readonly Point[] {
-  const ways = waysOf(course);
-  const costs = ways.map((way) => crossedBy(way, course.between));
-  return ways[costs.indexOf(Math.min(...costs))] ?? [];
+/** The corners, from the text on, of the first route with the least overlap with obstacles. */
+export function lineTo(geometry: Course): readonly Point[] {
+  const routes = routesOf(geometry);
+  const costs = routes.map((route) => crossedBy(route, geometry.between));
+  return routes[costs.indexOf(Math.min(...costs))] ?? [];
 }
 
-function waysOf({ from, to, right }: Course): readonly (readonly Point[])[] {
+function routesOf({ from, to, right }: Course): readonly (readonly Point[])[] {
   const bottom = from.y + from.height;
   const middle = { x: to.x + to.width / 2, y: to.y + Math.min(to.height / 2, Math.max(20, from.y + from.height / 2 - to.y)) };
-  // What stands beside the text's part of the page is as high as the text, or lower.
+  // A target to the right of the text's region is level with the text or lower.
   if (to.x >= right) {
-    const start = { x: from.x + from.width + AIR, y: from.y + from.height / 2 };
+    const start = { x: from.x + from.width + GAP, y: from.y + from.height / 2 };
     const turn = right - GUTTER;
-    return [[start, { x: turn, y: start.y }, { x: turn, y: middle.y }, { x: to.x - AIR + GUTTER, y: middle.y }]];
+    return [[start, { x: turn, y: start.y }, { x: turn, y: middle.y }, { x: to.x - GAP + GUTTER, y: middle.y }]];
   }
   const level = to.y + to.height / 2;
-  const ways: (readonly Point[])[] = [
-    // As if the bar beside the text went on.
+  const routes: (readonly Point[])[] = [
+    // Down the left side, continuing the bar beside the text.
     [
       { x: from.x - BAR, y: bottom },
       { x: from.x - BAR, y: level },
-      { x: to.x - AIR, y: level },
+      { x: to.x - GAP, y: level },
     ],
-    // Round by the right edge.
+    // Along the right edge.
     [
-      { x: from.x + from.width + AIR, y: from.y + from.height / 2 },
+      { x: from.x + from.width + GAP, y: from.y + from.height / 2 },
       { x: right - GUTTER, y: from.y + from.height / 2 },
       { x: right - GUTTER, y: level },
-      { x: to.x + to.width + AIR, y: level },
+      { x: to.x + to.width + GAP, y: level },
     ],
   ];
   const isBelow = middle.x > from.x && middle.x < from.x + from.width;
   if (isBelow)
-    ways.push([
+    routes.push([
       { x: middle.x, y: bottom + 2 },
-      { x: middle.x, y: to.y - AIR },
+      { x: middle.x, y: to.y - GAP },
     ]);
-  return ways;
+  return routes;
 }
 
-function crossedBy(way: readonly Point[], between: readonly Rect[]): number {
-  return way
+function crossedBy(route: readonly Point[], between: readonly Rect[]): number {
+  return route
     .slice(1)
-    .flatMap((to, i) => between.map((rect) => crossed(way[i] ?? to, to, rect)))
+    .flatMap((to, i) => between.map((rect) => crossed(route[i] ?? to, to, rect)))
     .reduce((sum, length) => sum + length, 0);
 }
 
-/** px of a level or upright piece that lie in a rectangle. */
+/** Length in px of the part of a horizontal or vertical segment that is inside a rectangle. */
 function crossed(a: Point, b: Point, { x, y, width, height }: Rect): number {
   const [left, right] = [Math.max(Math.min(a.x, b.x), x), Math.min(Math.max(a.x, b.x), x + width)];
   const [top, bottom] = [Math.max(Math.min(a.y, b.y), y), Math.min(Math.max(a.y, b.y), y + height)];

@@ -1,37 +1,36 @@
-/** Time on its way to the next step: as slow as ever, but nobody waits long. */
+/** Speeds up playback when the next lesson step takes too long to reach at automatic speed. */
 import type { Run } from '../../workers/index.ts';
 import type { Scheduler } from '../frame/scheduler.ts';
 
-/** Somebody who knows what comes looks no longer, ms. */
-const PATIENCE = 9_000;
-/** The rest of the way takes so long, ms. */
-const REST = 1_200;
+/** Playback speeds up after this long. */
+const SPEED_UP_AFTER_MS = 9_000;
+/** The remaining distance is then covered in this long. */
+const CATCH_UP_MS = 1_200;
 
-/** No step is longer on its way, ms. */
-export const LONGEST_WAY = PATIENCE + REST;
+export const LONGEST_WAY = SPEED_UP_AFTER_MS + CATCH_UP_MS;
 
-/** @param waited ms @param left virtual µs to the next step @returns virtual seconds a second; undefined: it goes on as it does */
+/** @param waited ms @param left virtual µs to the next step @returns virtual seconds per second; undefined: keep the speed */
 export function hurried(waited: number, left: number): number | undefined {
-  return waited < PATIENCE || left <= 0 ? undefined : left / 1_000 / REST;
+  return waited < SPEED_UP_AFTER_MS || left <= 0 ? undefined : left / 1_000 / CATCH_UP_MS;
 }
 
-/** Hurries a run on whose speed nobody has chosen. @param goalOf where it is going, virtual µs; undefined: nowhere */
+/** Applies only at automatic speed. @param goalOf the time of the next step, virtual µs; undefined if there is none */
 export function hurry(scheduler: Scheduler, goalOf: (run: Run) => number | undefined): void {
   let since: number | undefined;
-  let late: Run | undefined;
+  let spedUp: Run | undefined;
   scheduler.register((run, nowMs) => {
     const { playing, pace } = run.state();
     const goal = playing ? goalOf(run) : undefined;
-    if (goal === undefined || (late !== undefined && late !== run)) {
+    if (goal === undefined || (spedUp !== undefined && spedUp !== run)) {
       since = undefined;
-      late?.setPace('auto');
-      late = undefined;
+      spedUp?.setPace('auto');
+      spedUp = undefined;
       return;
     }
     since ??= nowMs;
-    const faster = late === undefined && pace === 'auto' ? hurried(nowMs - since, goal - run.playhead()) : undefined;
+    const faster = spedUp === undefined && pace === 'auto' ? hurried(nowMs - since, goal - run.playhead()) : undefined;
     if (faster === undefined) return;
-    late = run;
+    spedUp = run;
     run.setPace(faster);
   });
 }

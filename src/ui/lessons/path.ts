@@ -1,8 +1,8 @@
-/** The run of a lesson's scene, which nobody changes: whoever acts leaves it on a branch. Pure. */
+/** Opens a lesson scene at a given time, and recognizes whether a run is still the unmodified scene. Pure. */
 import { isSameData } from '../../base/index.ts';
 import type { Examples, JournalEntry, KeptRun, Mark, Run } from '../../workers/index.ts';
 
-/** A scene up to a moment; what it has beyond that will happen by itself, as time comes to it. */
+/** A scene up to some time. Its later journal entries are scheduled, and run when playback reaches them. */
 export interface Opened {
   readonly kept: KeptRun;
   readonly examples: Examples;
@@ -22,33 +22,33 @@ export function openedAt(scene: KeptRun, at: number): Opened {
   };
 }
 
-/** What of a run says whether it is a scene's. */
+/** The parts of a run that are compared with a scene. */
 export type Known = Pick<Run, 'scenario' | 'journal' | 'planned' | 'undone' | 'state'>;
 
-/** Whether a run is this scene's, or has left it. */
+/** Whether a run is this scene or a branch of it. */
 export function isOfScene(run: Pick<Known, 'scenario'>, scene: KeptRun): boolean {
   return isSameData(run.scenario, scene.scenario);
 }
 
-/** Whether everything in it is as the scene has it: also after a reload, or on the way back from a branch. */
+/** Whether a run has exactly the scene's actions. Compares by value, so it holds after a reload or a branch switch. */
 export function isPath(run: Known, scene: KeptRun): boolean {
   const done = [...run.journal(), ...run.planned()];
   return (
     isOfScene(run, scene) &&
     run.undone().length === 0 &&
     run.state().about.marks.length === scene.marks.length &&
-    isSameData(done.map(whatAndWhen), scene.journal.map(whatAndWhen))
+    isSameData(done.map(withoutOrder), scene.journal.map(withoutOrder))
   );
 }
 
-/** Without its number, which counts what was there when it was done. */
-function whatAndWhen({ at, action }: JournalEntry): Pick<JournalEntry, 'at' | 'action'> {
+/** Omits `order`, which depends on when the entry was added. */
+function withoutOrder({ at, action }: JournalEntry): Pick<JournalEntry, 'at' | 'action'> {
   return { at, action };
 }
 
 export type Question = Extract<Mark, { readonly type: 'question' }>;
 
-/** A lesson's question as a run has it: loaded anew, that is another object. */
+/** Finds the run's own copy of a question, which is a different object after a reload. */
 export function questionIn(run: Pick<Run, 'state'>, question: Question): Question | undefined {
   return run.state().about.marks.find((mark): mark is Question => mark.type === 'question' && isSameData(mark, question));
 }

@@ -1,24 +1,24 @@
-/** How far somebody has come: kept in this browser, and sent nowhere. */
+/** Persists lesson progress in localStorage. It never leaves the browser. */
 import type { Shelf } from '../stores/settings.ts';
 
-/** A later form of it gets another number. */
+/** A new format gets a new number. */
 const KEY = 'etcdscope.lessons.1';
 
 export interface Progress {
-  /** The step that was seen last, from 0. */
+  /** The step seen last, from 0. */
   readonly step: number;
   readonly isDone: boolean;
   /** Its challenge was met. */
   readonly isMet: boolean;
 }
 
-/** By the lessons' ids. */
+/** By lesson id. */
 export type ProgressOfAll = Readonly<Record<string, Progress>>;
 
-/** Whatever cannot be read was never written. */
-export function readProgress(shelf: Shelf | undefined): ProgressOfAll {
+/** Invalid records are ignored. */
+export function readProgress(storage: Shelf | undefined): ProgressOfAll {
   try {
-    const value: unknown = JSON.parse(shelf?.getItem(KEY) ?? '{}');
+    const value: unknown = JSON.parse(storage?.getItem(KEY) ?? '{}');
     if (typeof value !== 'object' || value === null) return {};
     return Object.fromEntries(Object.entries(value).filter((entry): entry is [string, Progress] => isProgress(entry[1])));
   } catch {
@@ -26,20 +26,20 @@ export function readProgress(shelf: Shelf | undefined): ProgressOfAll {
   }
 }
 
-/** What was done stays done. */
-export function noteProgress(shelf: Shelf | undefined, id: string, now: Partial<Progress>): void {
-  const all = readProgress(shelf);
+/** `isDone` and `isMet` never go back to false. */
+export function noteProgress(storage: Shelf | undefined, id: string, now: Partial<Progress>): void {
+  const all = readProgress(storage);
   const { step = 0, isDone = false, isMet = false } = all[id] ?? {};
   const next: Progress = { step: now.step ?? step, isDone: isDone || now.isDone === true, isMet: isMet || now.isMet === true };
   try {
-    shelf?.setItem(KEY, JSON.stringify({ ...all, [id]: next }));
+    storage?.setItem(KEY, JSON.stringify({ ...all, [id]: next }));
   } catch {
-    // Forbidden, or full: the lesson goes on all the same.
+    // Forbidden or full: the lesson works without it.
   }
 }
 
 function isProgress(value: unknown): value is Progress {
   if (typeof value !== 'object' || value === null) return false;
-  const { step, isDone, isMet } = value as Record<string, unknown>; // an object: any field may be asked for
+  const { step, isDone, isMet } = value as Record<string, unknown>; // checked above to be an object
   return Number.isSafeInteger(step) && (step as number) >= 0 && typeof isDone === 'boolean' && typeof isMet === 'boolean';
 }

@@ -1,12 +1,12 @@
-/** How long a text takes that somebody reads aloud to a class, slowly. */
+/** Estimates how long it takes to read a text aloud to a class, slowly. */
 
-/** ms a letter, of a script with an alphabet; a Chinese one says as much as three of them. */
+/** ms per letter, and per Chinese character, which carries about three times as much. */
 const LETTER = 62;
 const CHARACTER = 200;
-/** To find the place, ms. */
-const ARRIVE = 1_200;
+/** Time to find the text on screen, ms. */
+const LEAD_IN = 1_200;
 
 export function readingTime(text: string): number {
   const characters = text.match(/\p{Script=Han}/gu)?.length ?? 0;
-  return ARRIVE + characters * CHARACTER + (text.length - characters) * LETTER;
+  return LEAD_IN + characters * CHARACTER + (text.length - characters) * LETTER;
 }

@@ -1,4 +1,4 @@
-/** A lesson as the steps that somebody goes through; pure. */
+/** Flattens a lesson's scenes into steps, and navigates between them. Pure. */
 import { below, createPrng } from '../../base/index.ts';
 import type { Lesson } from '../../lessons/index.ts';
 import type { KeptRun, Mark } from '../../workers/index.ts';
@@ -8,12 +8,12 @@ type Question = Extract<Mark, { readonly type: 'question' }>;
 export type Step =
   | { readonly type: 'say'; readonly scene: number; readonly at: number; readonly mark: Mark }
   | { readonly type: 'ask'; readonly scene: number; readonly at: number; readonly mark: Question }
-  /** What came of it: by now everybody has seen it. `mark` is the question. */
+  /** Explains the question in `mark` after its result has been played. */
   | { readonly type: 'explain'; readonly scene: number; readonly at: number; readonly mark: Question }
-  /** What comes next: a challenge, another lesson. */
+  /** Offers the challenge and the next lesson. */
   | { readonly type: 'end'; readonly scene: number; readonly at: number };
 
-/** In the order in which they come. A question is followed by what happens, and only then explained. */
+/** A question's explanation is at the time of the next annotation, so that its result plays first. */
 export function stepsOf({ scenes }: Pick<Lesson, 'scenes'>): readonly Step[] {
   const steps = scenes.flatMap(({ marks }, scene) =>
     marks.flatMap((mark, i): readonly Step[] => {
@@ -29,7 +29,7 @@ export function stepsOf({ scenes }: Pick<Lesson, 'scenes'>): readonly Step[] {
   return last === undefined ? [] : [...steps, { type: 'end', scene: last.scene, at: last.at }];
 }
 
-/** With the answers of its questions mixed: the right one stands anywhere, and for everybody in the same place, for people call them by letters. */
+/** Shuffles the answers by the scene's seed, so that the order is the same for all users, who refer to answers by letter. */
 export function mixed(scene: KeptRun): KeptRun {
   const { marks, scenario } = scene;
   return {
@@ -47,25 +47,25 @@ function shuffled<T>(items: readonly T[], seed: number, stream: string): readonl
   return order;
 }
 
-/** Which step somebody is at who has come to a moment of its scene. @param before where they were @returns undefined: nothing is said there */
+/** The step at the playhead in the current scene, if there is one. @param before the current step */
 export function stepAt(steps: readonly Step[], before: number, playhead: number): number | undefined {
   const { scene, at } = steps[before] ?? {};
-  // Of several at one moment the one that was reached stays.
+  // If several steps share this time, stay on the current one.
   if (at === playhead) return before;
   const found = steps.findIndex((step) => step.scene === scene && step.at === playhead);
   return found === -1 ? undefined : found;
 }
 
-/** The next step from anywhere in a scene: what is said at a later moment, also for somebody who has looked around. */
+/** The next step from any playhead position in the scene. */
 export function stepAfter(steps: readonly Step[], before: number, playhead: number): number {
   const { scene, at } = steps[before] ?? {};
   if (at === playhead) return Math.min(before + 1, steps.length - 1);
   const found = steps.findIndex((step) => step.scene === scene && step.at > playhead);
-  // Behind its last step a scene is over.
+  // After a scene's last step comes the first of the next scene.
   return found === -1 ? Math.min(steps.length - 1, steps.findLastIndex((step) => step.scene === scene) + 1) : found;
 }
 
-/** The step before; from between two of them, the one that was left. */
+/** The previous step. Between two steps, the earlier one. */
 export function stepBefore(steps: readonly Step[], before: number, playhead: number): number {
   const { scene, at } = steps[before] ?? {};
   if (at === playhead) return Math.max(0, before - 1);

@@ -1,40 +1,40 @@
-/** Where in a lesson this tab is: a reload goes on there. */
+/** Persists the tab's position in a lesson in sessionStorage, so that a reload resumes there. */
 import { KEY } from './begun.ts';
 
 export interface TabPlace {
   readonly id: string;
-  /** Position of a step; 'challenge': somebody works on it. */
+  /** Index of the step, or 'challenge'. */
   readonly step: number | 'challenge';
-  /** What was answered: pairs of a step and an answer. */
+  /** Pairs of step index and answer index. */
   readonly chosen: readonly (readonly [number, number])[];
-  /** Whether the run on the page had left the lesson. */
+  /** Whether the current run was not the lesson's. */
   readonly isAway: boolean;
 }
 
-/** The page was asked for by this, behind its path: another one has another run. */
-interface Noted extends TabPlace {
+/** With the query string: a different one means that the page has a different run. */
+interface StoredPosition extends TabPlace {
   readonly search: string;
 }
 
-/** Undefined: in none. */
+/** Undefined: the tab is not in a lesson. */
 export function placeOfTab(): TabPlace | undefined {
   try {
-    // Written below, by this tab: another release's is as good as none.
-    const place = JSON.parse(window.sessionStorage.getItem(KEY) ?? 'null') as Partial<Noted> | null;
-    if (typeof place?.id !== 'string' || place.step === undefined || !Array.isArray(place.chosen)) return undefined;
+    // Written by `saveLessonPosition`. A record with another shape is ignored.
+    const position = JSON.parse(window.sessionStorage.getItem(KEY) ?? 'null') as Partial<StoredPosition> | null;
+    if (typeof position?.id !== 'string' || position.step === undefined || !Array.isArray(position.chosen)) return undefined;
     const { search } = window.location;
-    const isAway = place.isAway === true || (place.search ?? search) !== search;
-    return { id: place.id, step: place.step, chosen: place.chosen, isAway };
+    const isAway = position.isAway === true || (position.search ?? search) !== search;
+    return { id: position.id, step: position.step, chosen: position.chosen, isAway };
   } catch {
-    return undefined; // forbidden, or not ours
+    return undefined; // forbidden, or not JSON
   }
 }
 
-export function notePlaceOfTab(place: TabPlace | undefined): void {
+export function notePlaceOfTab(position: TabPlace | undefined): void {
   try {
-    if (place === undefined) window.sessionStorage.removeItem(KEY);
-    else window.sessionStorage.setItem(KEY, JSON.stringify({ ...place, search: window.location.search } satisfies Noted));
+    if (position === undefined) window.sessionStorage.removeItem(KEY);
+    else window.sessionStorage.setItem(KEY, JSON.stringify({ ...position, search: window.location.search } satisfies StoredPosition));
   } catch {
-    // Forbidden, or full: after a reload the lesson is to be found in the list.
+    // Forbidden or full: after a reload the user reopens the lesson from the list.
   }
 }

@@ -1,32 +1,32 @@
-/** What a step says, in one text: for an ear, and to know how long it takes. */
+/** The text of a lesson step as one string, for screen readers and for estimating reading time. */
 import { unreachable } from '../../base/index.ts';
 import type { Language, lessonWords } from '../../i18n/index.ts';
 import { letterOf, sayIn } from '../marks/say.ts';
 import { answerAt, type Led, toExplain } from './led.ts';
 
-type Words = ReturnType<typeof lessonWords>;
+type LessonMessages = ReturnType<typeof lessonWords>;
 
-export function textOf(led: Pick<Led, 'lesson' | 'steps' | 'at' | 'chosen'>, words: Words, language: Language): string {
+export function textOf(led: Pick<Led, 'lesson' | 'steps' | 'at' | 'chosen'>, words: LessonMessages, language: Language): string {
   const step = led.steps[led.at];
   if (step === undefined) return '';
-  const say = (saying: Parameters<typeof sayIn>[1]) => sayIn(language, saying);
+  const translate = (text: Parameters<typeof sayIn>[1]) => sayIn(language, text);
   switch (step.type) {
     case 'say':
-      return say(step.mark.text);
+      return translate(step.mark.text);
     case 'ask':
-      return [say(step.mark.text), ...step.mark.answers.map(({ text }, i) => `${letterOf(i)}: ${say(text)}.`)].join(' ');
+      return [translate(step.mark.text), ...step.mark.answers.map(({ text }, i) => `${letterOf(i)}: ${translate(text)}.`)].join(' ');
     case 'explain': {
       const { answers } = step.mark;
       const chosen = answerAt(led);
       return toExplain(answers, chosen)
         .map((i) => {
           const { text = '', why = '', isRight = false } = answers[i] ?? {};
-          return `${i !== chosen ? `${say(text)}.` : isRight ? words.right : words.wrong} ${say(why)}`;
+          return `${i !== chosen ? `${translate(text)}.` : isRight ? words.right : words.wrong} ${translate(why)}`;
         })
         .join(' ');
     }
     case 'end':
-      return words.ended(say(led.lesson.title));
+      return words.ended(translate(led.lesson.title));
     default:
       return unreachable(step);
   }

@@ -1,4 +1,4 @@
-/** Where somebody is in a lesson, for what stands on the page meanwhile. */
+/** The React context and hooks that give lesson components the lesson player and its state. */
 import { createContext, useContext, useSyncExternalStore } from 'react';
 import { assert } from '../../base/index.ts';
 import type { Leader } from './guide.ts';
@@ -12,7 +12,7 @@ export function useLeader(): Leader {
   return leader;
 }
 
-/** Undefined for a moment, while the lesson is being left. */
+/** Briefly undefined while the lesson closes. */
 export function useLed(): Led | undefined {
   const { store } = useLeader();
   const read = () => store.getState().led;

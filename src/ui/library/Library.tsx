@@ -1,4 +1,4 @@
-/** My runs: the one on the page is saved under a name, and others are opened. Files come in by being dropped on it. */
+/** The "My runs" dialog: saves the current run under a name, lists saved and recent runs, and imports dropped files. */
 import { type FormEvent, useEffect, useRef, useState } from 'react';
 import { libraryWords, sayRunRefusal } from '../../i18n/index.ts';
 import { chooseFile } from '../frame/chooseFile.ts';
@@ -25,8 +25,8 @@ export function Library() {
     <Dialog labelledBy="library-title" size="text" onClose={close}>
       <div ref={content}>
         <DialogHead id="library-title" title={title} close={words.close} onClose={close} />
-        {notes !== undefined && <Save library={library} />}
-        {library.trouble !== undefined && <Told trouble={library.trouble} />}
+        {notes !== undefined && <SaveForm library={library} />}
+        {library.trouble !== undefined && <ErrorMessage trouble={library.trouble} />}
         <p className={styles.note} role="status" hidden={library.inPart === undefined}>
           {library.inPart !== undefined && words.oneFuture(library.inPart || words.unnamed)}
         </p>
@@ -63,8 +63,8 @@ export function Library() {
   );
 }
 
-/** The run on the page, under the name that it has or one that says what it is. */
-function Save({ library }: { readonly library: Saved }) {
+/** The form that saves the current run. The name defaults to its title, or to its size and time. */
+function SaveForm({ library }: { readonly library: Saved }) {
   const all = useWords();
   const words = libraryWords(all);
   const run = useRun();
@@ -74,7 +74,7 @@ function Save({ library }: { readonly library: Saved }) {
   });
   const field = useRef<HTMLInputElement>(null);
   useEffect(() => {
-    // Not every browser focuses what is selected.
+    // `select()` does not focus the field in every browser.
     field.current?.focus();
     field.current?.select();
   }, []);
@@ -116,30 +116,30 @@ function Save({ library }: { readonly library: Saved }) {
   );
 }
 
-function Told({ trouble }: { readonly trouble: Trouble }) {
+function ErrorMessage({ trouble }: { readonly trouble: Trouble }) {
   const words = useWords();
-  const said = libraryWords(words);
+  const text = libraryWords(words);
   if (trouble.is === 'full')
     return (
       <p className={styles.trouble} role="alert">
-        {said.full}
+        {text.full}
       </p>
     );
   if (trouble.is === 'gone')
     return (
       <p className={styles.trouble} role="alert">
-        {said.gone(trouble.name)}
+        {text.gone(trouble.name)}
       </p>
     );
   const { why, where } = sayRunRefusal(words, trouble.refusal);
   return (
     <p className={styles.trouble} role="alert">
-      {said.refused} {why} {where !== '' && <code>{where}</code>}
+      {text.refused} {why} {where !== '' && <code>{where}</code>}
     </p>
   );
 }
 
-/** A file that is dropped anywhere while the dialog is open is for it, and not for the page behind it. @returns something in the dialog */
+/** Captures files dropped anywhere while the dialog is open. @returns a ref to put on an element in the dialog */
 function useDrop(take: (files: readonly File[]) => Promise<void>) {
   const content = useRef<HTMLDivElement>(null);
   const newest = useRef(take);

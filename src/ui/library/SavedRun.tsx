@@ -1,4 +1,4 @@
-/** One saved run: a press opens it, its menu has the rest. Where it was deleted, the way back stands in its place. */
+/** A row in the list of saved runs: a click opens the run, and its menu has the other operations. A deleted row shows Undo. */
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
 import { libraryWords } from '../../i18n/index.ts';
 import { useWords } from '../frame/context.tsx';
@@ -23,7 +23,7 @@ export function SavedRun({ note, library }: SavedRunProps) {
   const [isRenaming, setRenaming] = useState(false);
   const opener = useRef<HTMLButtonElement>(null);
   const wantsFocus = useRef(false);
-  // What had the focus has given way to the run.
+  // The focused rename field or Undo button has been replaced by the run's button.
   useEffect(() => {
     if (!wantsFocus.current || opener.current === null) return;
     wantsFocus.current = false;
@@ -73,22 +73,22 @@ export function SavedRun({ note, library }: SavedRunProps) {
 
 interface RenameProps {
   readonly note: SavedNote;
-  /** @param typed undefined: it keeps its name */
+  /** @param typed undefined: renaming was cancelled */
   readonly onDone: (typed: string | undefined, byKey: boolean) => void;
 }
 
-/** Enter and a press elsewhere keep what was typed, Esc does not. */
+/** Enter and blur commit the name; Esc cancels. */
 function Rename({ note, onDone }: RenameProps) {
   const words = libraryWords(useWords());
   const field = useRef<HTMLInputElement>(null);
   useEffect(() => {
-    // Not every browser focuses what is selected.
+    // `select()` does not focus the field in every browser.
     field.current?.focus();
     field.current?.select();
   }, []);
   const press = (event: KeyboardEvent<HTMLInputElement>) => {
     if (event.nativeEvent.isComposing || (event.key !== 'Enter' && event.key !== 'Escape')) return;
-    // The dialog stays.
+    // Keep Esc from closing the dialog.
     event.preventDefault();
     event.stopPropagation();
     onDone(event.key === 'Enter' ? event.currentTarget.value : undefined, true);
@@ -113,7 +113,7 @@ function Rename({ note, onDone }: RenameProps) {
 function Deleted({ name, onUndo }: { readonly name: string; readonly onUndo: () => void }) {
   const words = libraryWords(useWords());
   const undo = useRef<HTMLButtonElement>(null);
-  // What had the focus has gone.
+  // The focused menu button has been removed.
   useEffect(() => undo.current?.focus(), []);
   return (
     <li className={styles.deleted} role="status">
@@ -125,7 +125,7 @@ function Deleted({ name, onUndo }: { readonly name: string; readonly onUndo: () 
   );
 }
 
-/** As this visitor writes dates, in the page's language. */
+/** Formats a date in the page's language, in the user's regional variant of it. */
 export function dateOf(ms: number, language: string): string {
   const own = navigator.languages.find((each) => each.startsWith(language)) ?? language;
   return new Intl.DateTimeFormat(own, { dateStyle: 'medium', timeStyle: 'short' }).format(ms);

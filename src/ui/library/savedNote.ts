@@ -1,4 +1,4 @@
-/** What the list of saved runs shows of one: data that another release may have written, so nothing of it is taken on trust. */
+/** The summary of a saved run that the list shows. Another release may have written it, so every field is validated. */
 import type { Sketch, SketchedMember } from '../stores/sketch.ts';
 
 export interface SavedNote {
@@ -6,28 +6,28 @@ export interface SavedNote {
   readonly name: string;
   /** ms since 1970. */
   readonly savedAt: number;
-  /** How long the run is, virtual µs. */
+  /** Duration, virtual µs. */
   readonly length: number;
   readonly members: number;
-  /** The cluster at the moment at which it opens; undefined: nobody has played it here. */
+  /** The cluster at the run's opening time. Undefined: an imported run that has not been opened yet. */
   readonly sketch: Sketch | undefined;
 }
 
-const LOOKS: readonly string[] = ['leader', 'candidate', 'follower', 'stopped'] satisfies SketchedMember['is'][];
+const MEMBER_STATES: readonly string[] = ['leader', 'candidate', 'follower', 'stopped'] satisfies SketchedMember['is'][];
 
-/** Letters of a name: as many as the format has room for in a title. */
+/** The run format's limit for a title, in characters. */
 export const MOST_NAME = 200;
 
-/** One line without spaces at its ends, and no longer than a title. '' where there is nothing to read in it. */
+/** Collapses whitespace, trims, and truncates to the length of a title. */
 export function tidyName(typed: string): string {
-  const letters = [...typed.replace(/\s+/g, ' ').trim()];
-  return letters.slice(0, MOST_NAME).join('').trim();
+  const characters = [...typed.replace(/\s+/g, ' ').trim()];
+  return characters.slice(0, MOST_NAME).join('').trim();
 }
 
-/** Undefined: it is none, and its file could not be found either. A sketch that cannot be read is left out. */
-export function readNote(kept: unknown): SavedNote | undefined {
-  if (!isRecord(kept)) return undefined;
-  const { id, name, savedAt, length, members, sketch } = kept;
+/** Undefined if the record has no id, without which its file cannot be found. Other invalid fields get defaults. */
+export function readNote(stored: unknown): SavedNote | undefined {
+  if (!isRecord(stored)) return undefined;
+  const { id, name, savedAt, length, members, sketch } = stored;
   if (typeof id !== 'number') return undefined;
   return {
     id,
@@ -39,14 +39,14 @@ export function readNote(kept: unknown): SavedNote | undefined {
   };
 }
 
-function isSketch(kept: unknown): kept is Sketch {
-  if (!isRecord(kept) || !Array.isArray(kept.members) || !Array.isArray(kept.cut)) return false;
-  const { length } = kept.members;
-  const isPlace = (place: unknown) => isCount(place) && place < length;
+function isSketch(stored: unknown): stored is Sketch {
+  if (!isRecord(stored) || !Array.isArray(stored.members) || !Array.isArray(stored.cut)) return false;
+  const { length } = stored.members;
+  const isIndex = (index: unknown) => isCount(index) && index < length;
   return (
     length <= 9 &&
-    kept.members.every((member) => isRecord(member) && isCount(member.term) && LOOKS.includes(String(member.is))) &&
-    kept.cut.every((pair) => Array.isArray(pair) && pair.length === 2 && pair.every(isPlace))
+    stored.members.every((member) => isRecord(member) && isCount(member.term) && MEMBER_STATES.includes(String(member.is))) &&
+    stored.cut.every((pair) => Array.isArray(pair) && pair.length === 2 && pair.every(isIndex))
   );
 }
 

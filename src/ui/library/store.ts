@@ -1,13 +1,13 @@
 /**
- * Runs that somebody has saved in this browser: each is the text of its file, so that every later release reads it by the format. What a list
- * shows of them stands beside it.
+ * The IndexedDB database of saved runs. Each is stored as the bytes of its run file, which every later release can read, with a
+ * summary for the list.
  */
 import { type DBSchema, openDB } from 'idb';
 import type { Bytes } from '../../base/index.ts';
 import { commitAll } from '../kept/transaction.ts';
 import { readNote, type SavedNote } from './savedNote.ts';
 
-interface Saved extends DBSchema {
+interface Schema extends DBSchema {
   readonly notes: { key: number; value: SavedNote };
   readonly files: { key: number; value: Bytes };
 }
@@ -18,9 +18,9 @@ export interface SavedStore {
   /** The newest first. */
   list(): Promise<readonly SavedNote[]>;
   file(id: number): Promise<Bytes | undefined>;
-  /** Writes both or nothing. @param note its `id` may be that of a run that was deleted; left out: a new one */
+  /** Writes both atomically. @param note with the `id` of a deleted run to restore it, or without one for a new run */
   put(note: Omit<SavedNote, 'id'> & { readonly id?: number }, file: Bytes): Promise<SavedNote>;
-  /** Writes what is said of a run; nothing where another tab has deleted it. */
+  /** Updates a summary, unless another tab has deleted the run. */
   change(note: SavedNote): Promise<void>;
   delete(id: number): Promise<void>;
 }
@@ -34,14 +34,14 @@ function newSavedId(): number {
   return (high >>> 12) * 2 ** 32 + low;
 }
 
-/** Rejects where the browser keeps nothing. */
+/** Rejects if IndexedDB is unavailable. */
 export async function openSaved(): Promise<SavedStore> {
-  const db = await openDB<Saved>('etcdscope.saved', 1, {
+  const db = await openDB<Schema>('etcdscope.saved', 1, {
     upgrade(db) {
       db.createObjectStore('notes', { keyPath: 'id' });
       db.createObjectStore('files');
     },
-    // A newer page in another tab.
+    // Let a newer release in another tab upgrade the database.
     blocking: () => db.close(),
   });
   return {

@@ -1,4 +1,4 @@
-/** The saved runs of this browser, and what can be done with them. What was deleted can come back: here, and by a toast once the dialog is closed. */
+/** State and operations of the saved runs dialog. A deletion can be undone in the dialog, or from a toast after it closes. */
 import { useCallback, useEffect, useRef, useState } from 'react';
 import type { Bytes } from '../../base/index.ts';
 import { libraryWords } from '../../i18n/index.ts';
@@ -18,35 +18,35 @@ import { sketchOf } from '../stores/sketch.ts';
 import { type SavedNote, tidyName } from './savedNote.ts';
 import { openSaved, type SavedStore } from './store.ts';
 
-/** So long a run that is saved waits for what it means, ms. */
-const PATIENCE = 2_000;
+/** How long saving waits for the result digests, ms. */
+const DIGEST_TIMEOUT_MS = 2_000;
 
 /** Browsers drop downloads that start in quick succession. */
 const DOWNLOAD_INTERVAL_MS = 200;
 
-/** Why something came to nothing. */
+/** Why an operation failed. */
 export type Trouble =
   | { readonly is: 'full' }
   | { readonly is: 'refused'; readonly refusal: RunRefusal }
   | { readonly is: 'gone'; readonly name: string };
 
 export interface Library {
-  /** 'none': the browser keeps nothing. Undefined: it has not answered yet. */
+  /** 'none': IndexedDB is unavailable. Undefined: still loading. */
   readonly notes: readonly SavedNote[] | 'none' | undefined;
-  /** Those of `notes` that were deleted, with what was in them. */
+  /** The files of deleted runs by id, held for Undo. */
   readonly deleted: ReadonlyMap<number, Bytes>;
   /** Edited runs that were replaced, or whose tab was closed. */
   readonly recent: readonly RecentRun[];
   /** The browser has not promised to keep this site's storage. */
   readonly mayEvict: boolean;
   readonly trouble: Trouble | undefined;
-  /** Name of the run that was written as a file last, where it has other futures: they are not in there. */
+  /** Name of the last exported run if it has other branches, which the file omits. */
   readonly inPart: string | undefined;
   save(name: string): Promise<void>;
-  /** The run on the page as a file: where nothing can be saved. */
+  /** Exports the current run as a file, for when it cannot be saved. */
   download(name: string): Promise<void>;
   open(note: SavedNote): Promise<void>;
-  /** Shows it beside the run on the page. */
+  /** Compares it with the current run side by side. */
   compare(note: SavedNote): Promise<void>;
   rename(note: SavedNote, name: string): Promise<void>;
   export(note: SavedNote): Promise<void>;
@@ -88,7 +88,7 @@ export function useLibrary(house: House): Library {
   const known = Array.isArray(notes) ? (notes as readonly SavedNote[]) : [];
   const change = (note: SavedNote) => setNotes(known.map((each) => (each.id === note.id ? note : each)));
 
-  /** Whatever the browser refuses to write has a way out as a file. */
+  /** If the write fails, the dialog offers a download instead. */
   async function write(note: Omit<SavedNote, 'id'>, file: Bytes): Promise<SavedNote | undefined> {
     try {
       const saved = await store.current?.put(note, file);
@@ -103,12 +103,12 @@ export function useLibrary(house: House): Library {
     }
   }
 
-  /** The run on the page under a name; undefined: no page could open it, and the dialog says why. */
-  async function present(typed: string) {
+  /** Encodes the current run under a name. Undefined: the file would be invalid, and the dialog shows why. */
+  async function encodeCurrent(typed: string) {
     const { run } = runs.getState();
     const whole = { ...wholeOf(run, sessions(run), words), title: tidyName(typed) };
     const sketch = sketchOf(run.frame());
-    const kept = await withMeaning(run, whole, PATIENCE);
+    const kept = await withMeaning(run, whole, DIGEST_TIMEOUT_MS);
     const file = await contentOf(kept);
     if (!file.ok) setTrouble({ is: 'refused', refusal: file.error });
     return file.ok ? { kept, sketch, file: file.value } : undefined;
@@ -121,8 +121,8 @@ export function useLibrary(house: House): Library {
     return file;
   }
 
-  /** A run that came as a file has no picture before somebody has played it here. */
-  async function sketchOnce(note: SavedNote): Promise<void> {
+  /** Adds the thumbnail of an imported run when it is first opened. */
+  async function addThumbnail(note: SavedNote): Promise<void> {
     const { run } = runs.getState();
     await run.whenIdle();
     if (run.state().phase === 'ready') await store.current?.change({ ...note, sketch: sketchOf(run.frame()) });
@@ -134,7 +134,7 @@ export function useLibrary(house: House): Library {
     const { readRunFile } = await loadRunFormat();
     const read = readRunFile(file);
     const about = { title: note.name, end: note.length, scenario: { members: note.members } };
-    // As it was saved, unless it has another name now; what cannot be read goes out as it is.
+    // Export the stored bytes, unless the run was renamed. An unreadable file is exported unchanged.
     const renamed = read.ok && read.value.run.title !== note.name ? await contentOf({ ...read.value.run, title: note.name }) : read;
     download(fileNameOf(about), renamed.ok && typeof renamed.value === 'string' ? renamed.value : file);
     setInPart((await readTree(savedKey(note.id))) && note.name);
@@ -151,8 +151,8 @@ export function useLibrary(house: House): Library {
     setInPart(kept.left.size > 1 ? title : undefined);
   }
 
-  /** A chunk that cannot be had (offline) ends nothing. */
-  const orMiss =
+  /** Reports a chunk that failed to load (offline) instead of rejecting. */
+  const orChunkError =
     <A extends readonly unknown[]>(work: (...given: A) => Promise<void>) =>
     (...given: A) =>
       work(...given).catch(() => acts.missPart());
@@ -172,8 +172,8 @@ export function useLibrary(house: House): Library {
     mayEvict,
     trouble,
     inPart,
-    save: orMiss(async (typed) => {
-      const { kept, sketch, file } = (await present(typed)) ?? {};
+    save: orChunkError(async (typed) => {
+      const { kept, sketch, file } = (await encodeCurrent(typed)) ?? {};
       if (kept === undefined || file === undefined) return;
       const { title: name, end: length } = kept;
       const { run } = runs.getState();
@@ -182,13 +182,13 @@ export function useLibrary(house: House): Library {
       const { tree, futures } = branches.getState();
       if (saved !== undefined && tree !== undefined) writeTree(savedKey(saved.id), (await futures())?.snapshot(run));
     }),
-    download: orMiss(async (typed) => {
-      const { kept, file } = (await present(typed)) ?? {};
+    download: orChunkError(async (typed) => {
+      const { kept, file } = (await encodeCurrent(typed)) ?? {};
       if (kept === undefined || file === undefined) return;
       download(fileNameOf(kept), file);
       setInPart(branches.getState().tree && kept.title);
     }),
-    open: orMiss(async (note) => {
+    open: orChunkError(async (note) => {
       const file = await fileOf(note);
       if (file === undefined) return;
       const read = (await loadRunFormat()).readRunFile(file);
@@ -201,9 +201,9 @@ export function useLibrary(house: House): Library {
         read.ok ? { ...read, value: { ...read.value, run: { ...read.value.run, title: note.name } } } : read,
       );
       if (run !== undefined && tree !== undefined) futures?.attach(run, tree);
-      if (read.ok && note.sketch === undefined) void sketchOnce(note).catch(() => undefined); // the list does without
+      if (read.ok && note.sketch === undefined) void addThumbnail(note).catch(() => undefined); // the thumbnail is optional
     }),
-    compare: orMiss(async (note) => {
+    compare: orChunkError(async (note) => {
       const file = await fileOf(note);
       if (file === undefined) return;
       const read = (await loadRunFormat()).readRunFile(file);
@@ -218,20 +218,20 @@ export function useLibrary(house: House): Library {
       await store.current?.change(renamed);
       change(renamed);
     }),
-    export: orMiss(exportSaved),
+    export: orChunkError(exportSaved),
     openRecent: async ({ key }) => {
       close();
       await (await loadRecent(house))?.open(key);
     },
-    exportRecent: orMiss(exportRecent),
-    exportAll: orMiss(async () => {
+    exportRecent: orChunkError(exportRecent),
+    exportAll: orChunkError(async () => {
       const saved = known.filter(({ id }) => !deleted.has(id));
       for (const start of [...saved.map((note) => () => exportSaved(note)), ...recent.map((run) => () => exportRecent(run))]) {
         await start();
         await new Promise((resolve) => setTimeout(resolve, DOWNLOAD_INTERVAL_MS));
       }
     }),
-    delete: orMiss(async (note) => {
+    delete: orChunkError(async (note) => {
       const file = await store.current?.file(note.id);
       await store.current?.delete(note.id);
       await setTemporary(savedKey(note.id), true);
@@ -242,10 +242,10 @@ export function useLibrary(house: House): Library {
       await setTemporary(savedKey(note.id), false);
       setDeleted((before) => new Map([...before].filter(([id]) => id !== note.id)));
     }),
-    add: orMiss(async (files) => {
+    add: orChunkError(async (files) => {
       for (const file of files) {
         if (!(await isRun(file)) || store.current === undefined) {
-          // A snapshot, or nowhere to put it: it opens as it does anywhere on the page.
+          // A snapshot, or no database: open the file as if it were dropped on the page.
           close();
           return takeFile(house, file);
         }

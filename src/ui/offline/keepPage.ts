@@ -1,11 +1,11 @@
-/** After the first visit the page opens without a network; a newer version is offered and never forced. */
+/** Registers the service worker for offline use. An update is offered in a toast and installed only if the user accepts. */
 import type { House } from '../frame/context.tsx';
 
-/** Does nothing where a browser has no place for it: at an address that is not safe, or in a private window. */
+/** Does nothing where service workers are unavailable: outside a secure context, or in some private windows. */
 export async function keepPage(house: House): Promise<void> {
   const { serviceWorker } = navigator as { readonly serviceWorker?: ServiceWorkerContainer };
   if (serviceWorker === undefined) return;
-  // Without a network, or where it is not allowed, there is none; what blocks it for somebody answers nothing.
+  // Registration fails offline or when forbidden, and some blockers make it resolve to undefined.
   const registration: ServiceWorkerRegistration | undefined = await serviceWorker
     .register('./sw.js', { updateViaCache: 'none' })
     .catch(() => undefined);
@@ -13,13 +13,13 @@ export async function keepPage(house: House): Promise<void> {
   const offer = () => {
     const { waiting } = registration;
     if (waiting === null || serviceWorker.controller === null) return;
-    const begin = () => {
+    const activate = () => {
       serviceWorker.addEventListener('controllerchange', () => window.location.reload(), { once: true });
       waiting.postMessage('begin');
     };
     house.toasts.getState().show({
       say: (words) => words.kept.newVersion,
-      undo: begin,
+      undo: activate,
       button: (words) => words.kept.takeVersion,
       tone: 'done',
     });

@@ -10,8 +10,8 @@ export function loadRecent(house: House): Promise<RecentManager | undefined> {
   const loading =
     managers.get(house) ??
     Promise.all([import('./manager.ts').catch(house.acts.missPart), house.branches.getState().futures()]).then(
-      ([module, futures]) => {
-        if (module && futures) return module.createRecentManager(house, futures);
+      ([module, branchManager]) => {
+        if (module && branchManager) return module.createRecentManager(house, branchManager);
         managers.delete(house);
         return undefined;
       },

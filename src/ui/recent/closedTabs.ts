@@ -8,23 +8,23 @@ import { recentKey } from './records.ts';
 /** Older runs are listed under "My runs" but not offered. */
 const OFFER_FOR_MS = 24 * 3_600_000;
 
-export async function archiveClosedTabs(shelf: Shelf, manager: RecentManager): Promise<void> {
+export async function archiveClosedTabs(db: Shelf, manager: RecentManager): Promise<void> {
   // Pruning comes first, so that it only deletes runs that an earlier visit has archived.
-  await shelf.prune();
-  for (const place of await shelf.closed()) {
-    const shelved = place.isArchived ? undefined : await shelf.read(place.tab);
+  await db.prune();
+  for (const place of await db.closed()) {
+    const shelved = place.isArchived ? undefined : await db.read(place.tab);
     if (shelved === undefined) continue;
     await manager.recordClosed({ tab: place.tab, savedAt: place.savedAt, shelved });
-    await shelf.amend(place, { isArchived: true });
+    await db.amend(place, { isArchived: true });
   }
   // Listing migrates the `before the lesson` records, which would count as orphans.
   await manager.list();
-  await deleteOrphans(await shelf.tabs());
+  await deleteOrphans(await db.tabs());
 }
 
-export async function offerClosedTab(house: House, shelf: Shelf, manager: RecentManager): Promise<void> {
+export async function offerClosedTab(house: House, db: Shelf, manager: RecentManager): Promise<void> {
   const listed = new Set((await manager.list()).map(({ key }) => key));
-  for (const place of (await shelf.closed()).toReversed()) {
+  for (const place of (await db.closed()).toReversed()) {
     const keys = place.history?.keys ?? [];
     // If the tab's last run was not edited, its work is in the run before that.
     const key = [...keys, recentKey(place.tab, place.history?.info.id ?? place.tab)].findLast((each) => listed.has(each));
@@ -33,7 +33,7 @@ export async function offerClosedTab(house: House, shelf: Shelf, manager: Recent
       house.recent.setState((recent) => ({ keys: [...keys, ...recent.keys] }));
       void manager.open(key);
       // The next new tab offers the next run.
-      shelf.amend(place, { savedAt: 0 }).catch(() => undefined);
+      db.amend(place, { savedAt: 0 }).catch(() => undefined);
     };
     house.toasts
       .getState()

@@ -25,7 +25,7 @@ export interface RecentManager extends RecentActions {
   list(): Promise<readonly RecentRun[]>;
 }
 
-export function createRecentManager(house: House, futures: Futures): RecentManager {
+export function createRecentManager(house: House, branchManager: Futures): RecentManager {
   const { acts, desk, recent, runs, scheduler, toasts } = house;
   const { infoOf, track } = recent.getState();
   const current = () => infoOf(runs.getState().run);
@@ -67,12 +67,12 @@ export function createRecentManager(house: House, futures: Futures): RecentManag
   function record(replaced: Run, next: Run): void {
     const info = infoOf(replaced);
     const kind = kindOf(info, infoOf(next).isGuided);
-    const kept = kind && futures.snapshot(replaced);
-    if (kind !== undefined && kept !== undefined) {
+    const serialized = kind && branchManager.snapshot(replaced);
+    if (kind !== undefined && serialized !== undefined) {
       const key = recentKey(tab, info.id);
       newestAt = Math.max(newestAt + 1, Date.now());
       const sketch = hasArrived(replaced) ? sketchOf(replaced.frame()) : undefined;
-      writeRecent({ key, id: info.id, kind, leftAt: newestAt, sketch }, kept);
+      writeRecent({ key, id: info.id, kind, leftAt: newestAt, sketch }, serialized);
       recent.setState(({ keys }) => ({ keys: [...keys.filter((other) => other !== key), key] }));
     }
     scheduleRefresh();
@@ -92,9 +92,9 @@ export function createRecentManager(house: House, futures: Futures): RecentManag
   async function restore(choose: (all: readonly RecentRun[]) => RecentRun | undefined): Promise<boolean> {
     const request = ++requestCount;
     const summary = choose(await listRecent());
-    const kept = summary && (await readTree(summary.key));
-    const shelved = kept?.left.get(kept.tree.present);
-    if (request !== requestCount || summary === undefined || kept === undefined || shelved === undefined) return false;
+    const serialized = summary && (await readTree(summary.key));
+    const shelved = serialized?.left.get(serialized.tree.present);
+    if (request !== requestCount || summary === undefined || serialized === undefined || shelved === undefined) return false;
     const { id, key, kind } = summary;
     desk.getState().guide?.close();
     desk.setState({ tutorial: undefined });
@@ -108,11 +108,11 @@ export function createRecentManager(house: House, futures: Futures): RecentManag
       track(before, info);
       runs.getState().goBack();
     } else {
-      const arrived = reopen(shelved);
-      house.bringSessions(arrived);
-      track(arrived.run, info);
-      futures.attach(arrived.run, kept);
-      runs.getState().open(arrived.run);
+      const opened = reopen(shelved);
+      house.bringSessions(opened);
+      track(opened.run, info);
+      branchManager.attach(opened.run, serialized);
+      runs.getState().open(opened.run);
     }
     scheduler.wake();
     return true;

@@ -35,9 +35,9 @@ function migratedId(tab: string): string {
 
 export function writeRecent(
   head: Pick<RecentRun, 'key' | 'id' | 'kind' | 'leftAt' | 'sketch'>,
-  kept: KeptTree,
+  serialized: KeptTree,
 ): RecentRun | undefined {
-  const run = kept.left.get(kept.tree.present);
+  const run = serialized.left.get(serialized.tree.present);
   if (run === undefined) return undefined;
   const { about, scenario, live, sessions } = run;
   const summary: RecentRun = {
@@ -51,7 +51,7 @@ export function writeRecent(
         ?.session.history.at(-1)
         ?.slice(0, 100) ?? '',
   };
-  writeTree(head.key, kept);
+  writeTree(head.key, serialized);
   writeSummary(head.key, summary);
   return summary;
 }
@@ -64,14 +64,14 @@ export function deleteRecent(key: string): void {
 /** Of all tabs. Migrates the records of earlier releases first. */
 export async function listRecent(): Promise<readonly RecentRun[]> {
   for (const legacy of await listKeys(LEGACY_PREFIX)) {
-    const kept = await readTree(legacy);
-    if (kept === undefined) continue;
+    const serialized = await readTree(legacy);
+    if (serialized === undefined) continue;
     const tab = legacy.slice(LEGACY_PREFIX.length);
-    const isEdited = kept.left.size > 1 || [...kept.left.values()].some(looksEdited);
+    const isEdited = serialized.left.size > 1 || [...serialized.left.values()].some(looksEdited);
     const kind = isEdited ? 'own' : 'untouched';
     writeRecent(
-      { key: recentKey(tab, migratedId(tab)), id: migratedId(tab), kind, leftAt: kept.savedAt ?? 0, sketch: undefined },
-      kept,
+      { key: recentKey(tab, migratedId(tab)), id: migratedId(tab), kind, leftAt: serialized.savedAt ?? 0, sketch: undefined },
+      serialized,
     );
     writeTree(legacy, undefined);
   }

@@ -19,11 +19,14 @@ import { historyOf } from './records.ts';
 export interface Keeper {
   /** The run that this tab had before the reload. */
   readonly own: Arrived | undefined;
-  /** Gives {@link Keeper.own} its consoles, branches and recent runs, and starts autosave. @param isNewTab offers the run of a closed tab */
+  /**
+   * Gives {@link RestoredTab.storedRun} its consoles, branches and recent runs, and starts autosave. @param isNewTab offers the run
+   * of a closed tab
+   */
   keep(house: House, isNewTab: boolean): void;
 }
 
-/** Never rejects: where the browser keeps nothing, {@link Keeper.keep} says so. @param before this tab's name, where it had one */
+/** Never rejects: if storage is unavailable, {@link RestoredTab.start} reports it. @param before this tab's previous name */
 export async function openKeeper(before: string | undefined): Promise<Keeper> {
   try {
     // Autosave overwrites the stored run when another replaces it, so the code that keeps a replaced run must be loaded first.
@@ -57,7 +60,7 @@ export async function openKeeper(before: string | undefined): Promise<Keeper> {
         const meant = shelved?.meant;
         if (arrived !== undefined && meant !== undefined && isOtherEngine(meant))
           void compareMeaning(house, arrived.run, meant.digests);
-        // Programs outside had it as well, and look for it again.
+        // Reopen the ports that were open before the reload: external clients will reconnect.
         if (heldPorts() !== undefined)
           import('../outside/door.ts').then(({ openDoor }) => openDoor(house)).catch(house.acts.missPart);
       },

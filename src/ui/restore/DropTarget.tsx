@@ -1,6 +1,6 @@
 /**
- * Where a file comes in, a run's or a snapshot's: dropped anywhere on the page. A file that is dropped beside a place for it would take the page's
- * place, and the cluster with it.
+ * Accepts a run or snapshot file dropped anywhere on the page. Otherwise the browser would navigate to the file and the cluster
+ * would be lost.
  */
 import { useEffect, useState } from 'react';
 import { useHouse, useWords } from '../frame/context.tsx';

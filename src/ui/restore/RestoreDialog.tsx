@@ -1,4 +1,7 @@
-/** What is in a snapshot, and how large the cluster that starts from it is to be; or why the file is refused, and where that shows. */
+/**
+ * The snapshot restore dialog: summarizes a snapshot file and asks for the cluster size and options, or explains why the file is
+ * invalid.
+ */
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { utf8Decode } from '../../base/index.ts';
 import type { Words } from '../../i18n/index.ts';
@@ -18,23 +21,23 @@ export function RestoreDialog() {
   const { restoring } = useHouse();
   const given = useRestoring((state) => state.given);
   const content = useRef<HTMLDivElement>(null);
-  // Each file begins with what is most likely wanted; a modal dialog would take its first control.
-  // biome-ignore lint/correctness/useExhaustiveDependencies: for each file anew
+  // Focus the primary button; a modal dialog would focus its first control.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: runs again for each file
   useEffect(() => content.current?.querySelector<HTMLElement>('[data-kind="primary"]')?.focus(), [given]);
   const dismiss = () => restoring.getState().dismiss();
   return (
     <Dialog labelledBy="restore-title" size="text" onClose={dismiss}>
       <div ref={content}>
         {given?.outcome.ok === true && (
-          <Offer key={given.outcome.value.token} given={given} store={given.outcome.value} onDone={dismiss} />
+          <RestoreForm key={given.outcome.value.token} given={given} store={given.outcome.value} onDone={dismiss} />
         )}
-        {given?.outcome.ok === false && <Refused given={given} refusal={given.outcome.error} onClose={dismiss} />}
+        {given?.outcome.ok === false && <InvalidFile given={given} refusal={given.outcome.error} onClose={dismiss} />}
       </div>
     </Dialog>
   );
 }
 
-function Offer({ given, store, onDone }: { readonly given: GivenFile; readonly store: SavedStore; readonly onDone: () => void }) {
+function RestoreForm({ given, store, onDone }: { readonly given: GivenFile; readonly store: SavedStore; readonly onDone: () => void }) {
   const words = useWords();
   const { acts } = useHouse();
   const present = useRun().scenario.members;
@@ -112,7 +115,7 @@ function Offer({ given, store, onDone }: { readonly given: GivenFile; readonly s
         {options.ok ? undefined : `Error: ${options.error}`}
       </p>
       <p className={styles.heading}>{said.command('n1')}</p>
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by the keyboard */}
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable element must be reachable by keyboard */}
       <pre className={styles.command} tabIndex={0}>
         {`etcdutl snapshot restore backup.db --name=n1 \\\n  --initial-advertise-peer-urls=http://n1:2380 \\\n  --initial-cluster=${urls} \\\n  --initial-cluster-token=${store.token}${flags}`}
       </pre>
@@ -137,13 +140,13 @@ function Fact({ name, children }: { readonly name: string; readonly children: Re
   );
 }
 
-interface RefusedProps {
+interface InvalidFileProps {
   readonly given: GivenFile;
   readonly refusal: Refusal;
   readonly onClose: () => void;
 }
 
-function Refused({ given, refusal, onClose }: RefusedProps) {
+function InvalidFile({ given, refusal, onClose }: InvalidFileProps) {
   const words = useWords();
   const house = useHouse();
   const said = words.restore;
@@ -172,7 +175,7 @@ function Refused({ given, refusal, onClose }: RefusedProps) {
   );
 }
 
-/** What is wrong with a file, and where that shows. */
+/** The cause of the error, and details of where in the file it is. */
 export function sayRefusal({ restore }: Words, refusal: Refusal): { readonly why: string; readonly where: string } {
   switch (refusal.code) {
     case 'foreign': {
@@ -199,7 +202,7 @@ export function sayRefusal({ restore }: Words, refusal: Refusal): { readonly why
   }
 }
 
-/** Bytes as far as they are text. */
+/** Decodes UTF-8 and replaces control characters with dots. */
 function readable(bytes: string): string {
   return [...utf8Decode(bytes)].map((char) => (char < ' ' || char === '\x7f' ? '·' : char)).join('');
 }

@@ -1,26 +1,25 @@
-/** Runs that come to the page from a link or a file, and go from it; and which dialog of theirs is open. */
+/** The overlay store: which dialog is open, and the error from a run link or file that could not be opened. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { RunRefusal } from '../../workers/index.ts';
 
-/** Why nothing was opened. */
 export interface RefusedRun {
-  /** Of the file; '' = it was a link. */
+  /** The file's name; '' for a link. */
   readonly name: string;
   readonly refusal: RunRefusal | { readonly code: 'unreadable'; readonly message: string };
 }
 
 /**
- * 'send' this moment, 'library' of saved runs, 'lessons' to choose from, 'picture' of the cluster, 'go' program of the last command, 'class'
- * before it begins, 'tutorial' to follow.
+ * 'send': share. 'library': saved runs. 'lessons': the lesson list. 'picture': image export. 'go': the last command as Go code.
+ * 'class': start a class. 'tutorial': the tutorial's rows.
  */
 export type KeptDialog = 'send' | 'library' | 'lessons' | 'picture' | 'go' | 'class' | 'tutorial';
 
 export interface Arrivals {
-  /** What could not be opened, until somebody has read why. */
+  /** Set until the user closes the error dialog. */
   readonly refused: RefusedRun | undefined;
   readonly dialog: KeptDialog | undefined;
   refuse(refused: RefusedRun | undefined): void;
-  /** Opens it in the place of another; undefined: closes what is open. */
+  /** Replaces the open dialog; undefined closes it. */
   open(dialog: KeptDialog | undefined): void;
 }
 

@@ -1,45 +1,45 @@
-/** The futures that the page's run has had: one is on the page, the others are kept beside it. */
+/** The branch tree of the current run, and the types of the branch manager. One branch is running; the others are serialized. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Words } from '../../i18n/index.ts';
 import type { Examples, KeptRun, Run } from '../../workers/index.ts';
 import type { ShelvedRun } from './shelved.ts';
 
-/** Something that somebody did, as far as a name needs it. */
+/** The parts of an action that a branch name needs. */
 export interface Done {
   readonly is: 'stop' | 'start' | 'pause' | 'resume' | 'timeout' | 'cut' | 'isolate' | 'split' | 'heal' | 'slow' | 'call';
   /** Ordinals; none: the whole cluster. */
   readonly members: readonly number[];
-  /** Of a call: its words. */
+  /** The command line of a call. */
   readonly text: string;
   /** Virtual µs. */
   readonly at: number;
 }
 
-/** What was done differently. */
+/** The action that distinguishes a branch from another. */
 export interface Difference {
   readonly done: Done;
-  /** It was done in the other future, and not in this one. */
+  /** The action was performed in the other branch, and not in this one. */
   readonly isLeftOut: boolean;
 }
 
 export interface Branch {
   /** Unique in its tree, counting from 1. */
   readonly id: number;
-  /** The branch that it left; undefined: it was there first. */
+  /** The parent branch; undefined for the root. */
   readonly from: number | undefined;
-  /** Virtual µs at which it did so: up to there the two are one. */
+  /** When it forked from its parent, virtual µs. */
   readonly forkAt: number;
-  /** How far it had come when it left the page, µs. Of the one on the page its run says so. */
+  /** Its live edge when it was last current, virtual µs. For the current branch, ask the run. */
   readonly end: number;
   readonly difference: Difference | undefined;
-  /** Given by hand; '': none. */
+  /** Given by the user; '' if it has none. */
   readonly name: string;
 }
 
 export interface Tree {
-  /** In the order in which they began. */
+  /** In order of creation. */
   readonly branches: readonly Branch[];
-  /** Of the branch on the page. */
+  /** Id of the current branch. */
   readonly present: number;
 }
 
@@ -49,21 +49,20 @@ export interface KeptTree {
   readonly left: ReadonlyMap<number, ShelvedRun>;
 }
 
-/** What can be done with them. */
 export interface Futures {
-  /** Begins a branch at the moment that is shown. @param act what is done in it first, at that moment; left out: nothing */
+  /** Starts a branch at the playhead. @param act called once the new branch is current */
   goOn(act?: () => void): void;
-  /** Puts a branch on the page, at its end, where time stands. */
+  /** Makes a branch current, paused at its end. */
   switchTo(id: number): void;
-  /** Shows the present run and this branch side by side. @param names as they are shown */
+  /** Shows the current run and this branch side by side. @param names the display names of both */
   compare(id: number, names: readonly [string, string]): void;
-  /** The same with a run that somebody has saved. */
+  /** Shows the current run and a saved run side by side. */
   compareWith(run: KeptRun, name: string): void;
-  /** The present run with and without PreVote: all that was done in it is done in both. */
+  /** Replays the current run's journal with and without PreVote, side by side. */
   comparePreVote(): void;
-  /** @param name '' = named by what was done in it */
+  /** @param name '' restores the generated name */
   rename(id: number, name: string): void;
-  /** Takes away a branch that is not on the page; it can come back. @param name as it is shown */
+  /** Deletes a branch other than the current one, with Undo. @param name its display name */
   remove(id: number, name: string): void;
   /** Serializes a run with all its branches and consoles. Undefined: it has not finished starting and was not reopened from storage. */
   snapshot(run: Run): KeptTree | undefined;
@@ -71,14 +70,13 @@ export interface Futures {
   attach(run: Run, kept: KeptTree): void;
 }
 
-/** A run that takes the present one's place as soon as it has come to its moment. */
+/** A branch that becomes current once it has replayed to its opening time. */
 export interface Coming {
   readonly run: Run;
-  /** Does without it. */
   readonly giveUp: () => void;
 }
 
-/** A run that is shown beside another one. */
+/** One side of a comparison. */
 export interface Compared {
   readonly name: (words: Words) => string;
   readonly run: KeptRun;
@@ -86,12 +84,12 @@ export interface Compared {
 }
 
 export interface Branches {
-  /** Undefined: there is one future only. */
+  /** Undefined: the run has only one branch. */
   readonly tree: Tree | undefined;
   readonly coming: Coming | undefined;
-  /** Two that stand side by side. */
+  /** The two runs in the compare dialog. */
   readonly compared: readonly [Compared, Compared] | undefined;
-  /** A chunk of its own, which comes when somebody first does something with them. Undefined: it cannot be had. */
+  /** Lazy-loads the branch manager. Undefined: its chunk failed to load. */
   readonly futures: () => Promise<Futures | undefined>;
 }
 

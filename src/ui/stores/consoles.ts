@@ -1,6 +1,6 @@
 /**
- * The console's sessions: one shell each, each with the member that it asks. They outlive the components that show them (a
- * phone shows one region at a time) and end with their run.
+ * The store of console sessions, each with its own shell and endpoint. Sessions outlive their components (a phone shows one region
+ * at a time) and end with their run.
  */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import {
@@ -21,110 +21,110 @@ import { stamp } from '../units/stamp.ts';
 import { keyOf } from './followed.ts';
 import { informHint } from './informHint.ts';
 
-/** One tab. */
+/** One session. Persisted as it is. */
 export interface ConsoleTab {
-  /** The client's number in the run: the trace knows it by that. */
+  /** The client number that identifies the session in the trace. */
   readonly client: number;
-  /** Ordinal of the member that it asks. */
+  /** Ordinal of the member that it connects to. */
   readonly member: number;
   readonly session: SessionState;
-  /** Lines of a command that goes on, each with its end; '': none. */
+  /** The lines typed so far of a multi-line command, with their newlines; '' if there are none. */
   readonly begun: string;
-  /** Which member it asked, from which line on: an old prompt keeps its name. */
+  /** Endpoint changes by line number, so that old prompts keep their member's name. */
   readonly asked: readonly { readonly fromLine: number; readonly member: number }[];
-  /** Number after the last line that has been in front. */
+  /** Number of the first line that the user has not seen. */
   readonly seen: number;
 }
 
 export interface Consoles {
   readonly tabs: readonly ConsoleTab[];
-  /** Client of the tab in front. */
+  /** Client number of the active tab. */
   readonly active: number;
-  /** Unfolded, because somebody asked for it. */
+  /** Whether the console is expanded. */
   readonly open: boolean;
   shell(client: number): TypingShell | undefined;
-  /** A new session in front, at the member of the present one. */
+  /** Adds and activates a session with the same endpoint as the active one. */
   add(): void;
-  /** Ends what runs there. The last session stays. */
+  /** Closes a session and ends its command. The last session cannot be closed. */
   close(client: number): void;
   activate(client: number): void;
   ask(client: number, member: number): void;
-  /** Brings a session in front that has nothing under way: the present one if it can be. With `member` it asks that one. */
+  /** Activates an idle session, preferably the active one, or adds one. With `member`, connects it to that member. */
   bringFree(member?: number): void;
   setOpen(open: boolean): void;
-  /** Runs lines as if typed; several are run one after the other. */
+  /** Runs lines as if typed, one after the other. */
   submit(client: number, text: string): void;
 }
 
-/** What there is of consoles when nobody types. */
+/** The serializable part of the console state. */
 export type Sessions = Pick<Consoles, 'tabs' | 'active' | 'open'>;
 
 export type ConsoleStore = StoreApi<Consoles>;
 
 export interface ConsoleNeeds {
-  /** A key was put, read or deleted by a typed command. */
+  /** Called when a typed command puts, gets or deletes a key. */
   readonly followKey: (key: string) => void;
-  /** The run may have been set in motion. */
+  /** Wakes the frame scheduler. */
   readonly wake: () => void;
-  /** Descriptions for `--help`, in the language of the moment. */
+  /** Descriptions for `--help`, in the current language. */
   readonly helpWords: (key: HelpKey) => string;
-  /** A file that a command made: one byte a character. */
+  /** Downloads a file that a command wrote. `data` has one byte per character. */
   readonly save: (name: string, data: string) => void;
-  /** As of a shell's options: for `etcdutl`. */
+  /** For `etcdutl`; see {@link ShellOptions}. */
   readonly readSnapshot?: NonNullable<ShellOptions['readSnapshot']>;
   readonly offerRestore?: NonNullable<ShellOptions['offerRestore']>;
-  /** Whether this run stays as it is, also at live: then a branch begins. Left out: none does. */
+  /** Whether commands start a branch even at the live edge. Default: false. */
   readonly keeps?: (run: Run) => boolean;
-  /** Whether a member's process stands still now. Left out: none does. */
+  /** Whether a member is paused now. Default: false. */
   readonly isPaused?: (run: Run, member: number) => boolean;
-  /** Does something in the same consoles of a branch that begins at the moment that is shown. */
+  /** Starts a branch at the playhead and calls `act` with that branch's consoles. */
   readonly goOn: (act: (consoles: Consoles) => void) => void;
-  /** The opening journal's clients come first: sessions take the numbers after theirs. */
+  /** The first client number for sessions; lower ones belong to the initial journal. */
   readonly firstClient: number;
 }
 
 /**
- * Two sessions, at the first member and at the second (where there is one).
+ * Creates two sessions, connected to the first and (if there is one) the second member.
  *
- * @param kept sessions that go on instead, with what was under way in them
+ * @param stored sessions to continue instead, with their running commands
  */
-export function createConsoles(run: Run, needs: ConsoleNeeds, kept?: Sessions): ConsoleStore {
+export function createConsoles(run: Run, options: ConsoleNeeds, kept?: Sessions): ConsoleStore {
   const shells = new Map<number, TypingShell>();
-  let next = (kept?.tabs ?? []).reduce((after, { client }) => Math.max(after, client + 1), needs.firstClient);
+  let next = (kept?.tabs ?? []).reduce((after, { client }) => Math.max(after, client + 1), options.firstClient);
 
-  const isOpen = () => run.state().atLive && needs.keeps?.(run) !== true;
+  const isWritable = () => run.state().atLive && options.keeps?.(run) !== true;
 
   const store = createStore<Consoles>()((set, get) => {
     const change = (client: number, part: Partial<ConsoleTab>) =>
       set({ tabs: get().tabs.map((tab) => (tab.client === client ? { ...tab, ...part } : tab)) });
 
-    const see = (client: number) => {
+    const markSeen = (client: number) => {
       const tab = get().tabs.find((each) => each.client === client);
       if (tab !== undefined && tab.seen !== tab.session.nextLine) change(client, { seen: tab.session.nextLine });
     };
 
-    /** Makes a session; its tab is not shown yet. */
+    /** Creates a session without adding its tab. */
     const begin = (member: number, before?: ConsoleTab): ConsoleTab => {
       const client = before?.client ?? next++;
       const alone = createShell(
         run.target(client),
         endpointsOf(run, member),
         {
-          words: needs.helpWords,
-          save: needs.save,
+          words: options.helpWords,
+          save: options.save,
           scripts: createScripts(),
-          ...(needs.readSnapshot === undefined ? {} : { readSnapshot: needs.readSnapshot }),
-          ...(needs.offerRestore === undefined ? {} : { offerRestore: needs.offerRestore }),
+          ...(options.readSnapshot === undefined ? {} : { readSnapshot: options.readSnapshot }),
+          ...(options.offerRestore === undefined ? {} : { offerRestore: options.offerRestore }),
           timestampOf: (at) => stamp(run.scenario.epoch, at),
-          informed: (hint, own) => informHint(run.frame(), hint, own, client, (member) => needs.isPaused?.(run, member) === true),
+          informed: (hint, own) => informHint(run.frame(), hint, own, client, (member) => options.isPaused?.(run, member) === true),
           kept: before && { ...beforeRunning(before.session), endpoints: endpointsOf(run, member) },
         },
         (session) => {
           change(client, { session });
           const tab = get().tabs.find((each) => each.client === client);
-          // Folded it does not unfold by itself: what went wrong comes in front and keeps its mark.
+          // An error does not expand a collapsed console: its tab becomes active and keeps its unread marker.
           if (!get().open && tab !== undefined && unreadError(tab) !== undefined) set({ active: client });
-          else if (get().active === client) see(client);
+          else if (get().active === client) markSeen(client);
         },
       );
       const typed = typeInto(alone, {
@@ -132,9 +132,9 @@ export function createConsoles(run: Run, needs: ConsoleNeeds, kept?: Sessions): 
         onBegun: (begun) => change(client, { begun }),
       });
       const interrupt = () => {
-        if (isOpen()) typed.interrupt();
+        if (isWritable()) typed.interrupt();
         else if (typed.state().input !== '' || commandAt(typed.state(), run.playhead() + 1) === undefined) typed.edit('');
-        else needs.goOn((consoles) => consoles.shell(client)?.interrupt());
+        else options.goOn((consoles) => consoles.shell(client)?.interrupt());
       };
       const shell = { ...typed, interrupt };
       shells.set(client, shell);
@@ -150,7 +150,7 @@ export function createConsoles(run: Run, needs: ConsoleNeeds, kept?: Sessions): 
         : [first, ...others].map((tab) => begin(tab.member, tab));
     return {
       tabs,
-      active: kept?.active ?? needs.firstClient,
+      active: kept?.active ?? options.firstClient,
       open: kept?.open ?? false,
       shell: (client) => shells.get(client),
       add: () => {
@@ -168,11 +168,11 @@ export function createConsoles(run: Run, needs: ConsoleNeeds, kept?: Sessions): 
         const neighbour = left[Math.min(at, left.length - 1)]?.client ?? active;
         set({ tabs: left });
         get().activate(active === client ? neighbour : active);
-        needs.wake();
+        options.wake();
       },
       activate: (active) => {
         set({ active });
-        see(active);
+        markSeen(active);
       },
       ask: (client, member) => {
         const tab = get().tabs.find((each) => each.client === client);
@@ -190,17 +190,17 @@ export function createConsoles(run: Run, needs: ConsoleNeeds, kept?: Sessions): 
       },
       setOpen: (open) => {
         set({ open });
-        if (open) see(get().active);
+        if (open) markSeen(get().active);
       },
       submit: (client, text) => {
         const key = keyOf(text);
-        if (key !== undefined) needs.followKey(key);
-        if (isOpen()) shells.get(client)?.submit(text);
+        if (key !== undefined) options.followKey(key);
+        if (isWritable()) shells.get(client)?.submit(text);
         else {
           shells.get(client)?.edit('');
-          needs.goOn((consoles) => consoles.submit(client, text));
+          options.goOn((consoles) => consoles.submit(client, text));
         }
-        needs.wake();
+        options.wake();
       },
     };
   });
@@ -208,7 +208,7 @@ export function createConsoles(run: Run, needs: ConsoleNeeds, kept?: Sessions): 
   return store;
 }
 
-/** What was under way goes on. A script cannot: it is interrupted. */
+/** Resumes the commands that were running. A script cannot be resumed and is interrupted. */
 function resume(run: Run, kept: readonly ConsoleTab[], { shell }: Consoles): void {
   for (const { client, session } of kept) {
     const begun = shell(client);
@@ -218,39 +218,39 @@ function resume(run: Run, kept: readonly ConsoleTab[], { shell }: Consoles): voi
   }
 }
 
-/** Calls `tell` with the last that a command says on standard error, once it has failed. @param command of `client`: it may still wait for its turn */
-export function onceFailed(store: ConsoleStore, client: number, command: number, tell: (said: string) => void): void {
+/** Calls `onError` with a command's last line on stderr if it fails. The command may still be queued. */
+export function onceFailed(store: ConsoleStore, client: number, command: number, onError: (error: string) => void): void {
   const stop = store.subscribe(({ tabs }) => {
     const session = tabs.find((tab) => tab.client === client)?.session;
     const end = session?.finished.find((each) => each.command === command);
     if (session !== undefined && end === undefined) return;
     stop();
     if (session === undefined || end === undefined || end.exit.code === 0) return;
-    const said = session.lines.findLast(
+    const error = session.lines.findLast(
       (line) => line.command === command && line.kind === 'stderr' && line.text !== '' && !isAside(line.text),
     );
-    if (said?.kind === 'stderr') tell(said.text);
+    if (error?.kind === 'stderr') onError(error.text);
   });
 }
 
-/** The member's own address: a session asks this one and no other. */
+/** A session has exactly one endpoint. */
 function endpointsOf(run: Run, member: number): readonly string[] {
   return [`${run.frame().members[member - 1]?.name ?? `n${member}`}:2379`];
 }
 
-/** What the newest command said on standard error, if nobody has seen it. */
+/** The latest command's last line on stderr, if the user has not seen it. */
 export function unreadError({ session, seen }: ConsoleTab): string | undefined {
   const command = session.lines.at(-1)?.command;
-  const said = session.lines.findLast((line) => line.kind === 'stderr' && line.text !== '' && !isAside(line.text));
-  return said?.kind === 'stderr' && said.command === command && said.number >= seen ? said.text : undefined;
+  const error = session.lines.findLast((line) => line.kind === 'stderr' && line.text !== '' && !isAside(line.text));
+  return error?.kind === 'stderr' && error.command === command && error.number >= seen ? error.text : undefined;
 }
 
-/** Name of the member that a line's command asked. */
+/** Ordinal of the member that the session was connected to at a line. */
 export function askedAt(tab: ConsoleTab, line: number): number {
   return tab.asked.findLast((each) => each.fromLine <= line)?.member ?? tab.member;
 }
 
-/** Lines that were typed into a command that reads: they had no prompt before them. Blank prompts run nothing. */
+/** Numbers of the lines that a command read from stdin, which are shown without a prompt. Blank lines start no command. */
 export function linesReadByCommands(lines: readonly SessionLine[]): ReadonlySet<number> {
   const begun = new Set<number>();
   const read = new Set<number>();

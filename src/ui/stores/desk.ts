@@ -1,42 +1,45 @@
-/** How the page is laid out now, and the handles that one region lends to the others. */
+/**
+ * Transient page state (phone tab, open modes, answers), and the handles through which console, lesson and port bridge are
+ * controlled.
+ */
 import type { ComponentType, ReactNode } from 'react';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Mark, OutsideState, Run } from '../../workers/index.ts';
 
-/** What fills a phone's screen. */
+/** The region that a phone shows. */
 export type Tab = 'stage' | 'log' | 'time' | 'keys' | 'inspect';
 
-/** What the console lets others do with its prompt. */
+/** Lets other components control the console. */
 export interface PromptHandle {
-  /** Puts the caret into the prompt, opening it where needed. */
+  /** Focuses the prompt, opening the console if needed. */
   focus(): void;
-  /** Brings a session in front that has nothing under way. @returns ordinal of the member that it asks */
+  /** Activates an idle session. @returns the ordinal of the member that it connects to */
   takeFree(): number;
-  /** Runs a line in the front session, as if it were typed and entered. @param onFailed gets the last that it said, if it fails */
+  /** Runs a line in the active session as if typed. @param onFailed gets the last line on stderr if it fails */
   submit(line: string, onFailed?: (said: string) => void): void;
-  /** Points the front session at this member, opening the prompt; undefined where a console cannot. */
+  /** Connects the active session to this member and opens the console. Undefined if the console cannot. */
   readonly follow?: (member: number) => void;
 }
 
-/** Leads through the run on the page: a lesson. */
+/** How an open lesson takes over the headline and the playback controls. */
 export interface Guide {
-  /** Stands above what is said. */
+  /** Rendered above the headline. */
   readonly Head: ComponentType;
-  /** Says something in the page's place; undefined: the page speaks itself. */
+  /** Replaces the headline. Undefined: the normal headline is shown. */
   readonly Words: ComponentType<{ readonly page: string; readonly verbs: ReactNode }> | undefined;
-  /** Back, on, or play, in steps of its own. @returns false: those of the page are meant */
+  /** Handles a playback control in lesson steps. @returns false if the default behaviour should apply */
   press(way: 'back' | 'on' | 'play'): boolean;
-  /** Whether this run stays as it is, also at live: what is done begins a branch. */
+  /** Whether actions in this run start a branch even at the live edge. */
   keeps(run: Run): boolean;
   /** Ends the lesson and leaves the run on the page. */
   close(): void;
 }
 
-/** The members' ports are open for programs outside. */
+/** The members' ports, open to external clients. */
 export interface Door extends OutsideState {
-  /** Lets time go so slowly that requests are seen on their way, or no longer. */
+  /** Slows time down, so that external requests can be seen in flight. */
   watch(isWatched: boolean): void;
-  /** Closes them. */
+  /** Closes the ports. */
   close(): void;
 }
 
@@ -45,19 +48,19 @@ export interface Desk {
   readonly helpOpen: boolean;
   /** Undefined while no console is mounted. */
   readonly prompt: PromptHandle | undefined;
-  /** The key whose value stands under each member. */
+  /** The key whose value is shown under each member. */
   readonly followedKey: string;
-  /** What somebody is writing at a moment of the run: a new mark, or one that is there. Undefined: nobody writes. */
+  /** The annotation in the editor. Undefined: the editor is closed. */
   readonly writing: Mark | 'new' | undefined;
-  /** Answers that were given to questions, by their places, in order. */
+  /** The indexes of the answers chosen for each question, in order. */
   readonly answered: ReadonlyMap<Mark, readonly number[]>;
-  /** The page stands before a class, large and without its controls. */
+  /** Classroom mode: large, and without controls. */
   readonly isClass: boolean;
-  /** Undefined: everybody finds their own way. */
+  /** Undefined: no lesson is open. */
   readonly guide: Guide | undefined;
-  /** Number of the tutorial's line that somebody is at; undefined: nobody follows it. */
+  /** Number of the tutorial's current row. Undefined: the tutorial is closed. */
   readonly tutorial: number | undefined;
-  /** Undefined: nobody outside can ask the cluster. */
+  /** Undefined: the ports are closed. */
   readonly outside: Door | undefined;
   setTab(tab: Tab): void;
   setHelpOpen(open: boolean): void;
@@ -69,7 +72,6 @@ export interface Desk {
 
 export type DeskStore = StoreApi<Desk>;
 
-/** The first opening: the stage, following `color`. */
 export function createDesk(): DeskStore {
   return createStore<Desk>()((set) => ({
     tab: 'stage',

@@ -1,13 +1,13 @@
-/** Hands a file to the person: the browser keeps it where it keeps downloads. */
+/** Saves data as a file through the browser's downloads. */
 
-/** @param data one byte a character */
+/** @param data one byte per character */
 export function bytesOf(data: string): Uint8Array<ArrayBuffer> {
   const bytes = new Uint8Array(data.length);
   for (let i = 0; i < data.length; i++) bytes[i] = data.charCodeAt(i);
   return bytes;
 }
 
-/** @param data one byte a character */
+/** @param data one byte per character */
 export function download(name: string, data: string): void {
   save(name, new Blob([bytesOf(data)], { type: 'application/octet-stream' }));
 }
@@ -18,6 +18,6 @@ export function save(name: string, data: Blob): undefined {
   link.href = url;
   link.download = name;
   link.click();
-  // The browser has begun to read by then; for ever it would keep the bytes.
+  // The download has started by then. Without revoking, the blob would never be freed.
   setTimeout(() => URL.revokeObjectURL(url), 60_000);
 }

@@ -1,7 +1,7 @@
-/** Which key typed lines are about: the stage then shows its value at every member. */
+/** Finds the key that typed commands refer to. The stage shows that key's value at every member. */
 import { keyOfLine } from '../../console/index.ts';
 
-/** The one key that the last of `text`'s lines puts, reads or deletes; undefined where it is none or many. */
+/** The key of the last line that puts, gets or deletes a single key, if there is one. */
 export function keyOf(text: string): string | undefined {
   return text
     .split('\n')

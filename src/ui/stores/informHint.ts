@@ -1,4 +1,6 @@
-/** What the picture of the cluster adds to a hint: the link or member at fault, whether a key is there now. */
+/**
+ * Enriches a console hint with facts from the frame: the link or member at fault, the fate of a write, whether a key exists now.
+ */
 import { type Hint, memberAt, nowhere, type OpenWrite, type Outcome, type Trouble } from '../../console/index.ts';
 import {
   apartFrom,
@@ -14,7 +16,10 @@ import {
   wayOf,
 } from '../../view/index.ts';
 
-/** @param own the address that localhost stands for @param client who asked @param isPaused which members stand still: the trace does not tell */
+/**
+ * @param own the address that localhost resolves to @param client the client that sent the request @param isPaused needed because
+ * the frame does not record pauses
+ */
 export function informHint(
   frame: Frame,
   hint: Hint,
@@ -24,33 +29,33 @@ export function informHint(
 ): Hint {
   switch (hint.code) {
     case 'deadline':
-      return { ...hint, trouble: troubleAt(frame, hint.endpoints, own), ...outcomeFor(frame, client, isPaused) };
+      return { ...hint, trouble: diagnoseEndpoints(frame, hint.endpoints, own), ...outcomeFor(frame, client, isPaused) };
     case 'watchWithoutLeader':
-      return { ...hint, trouble: troubleAt(frame, hint.endpoints, own) };
+      return { ...hint, trouble: diagnoseEndpoints(frame, hint.endpoints, own) };
     case 'refused': {
-      const trouble = hint.endpoints === undefined ? undefined : troubleAt(frame, hint.endpoints, own);
-      const room = hint.error === 'noSpace' ? roomFor(frame, client) : undefined;
+      const trouble = hint.endpoints === undefined ? undefined : diagnoseEndpoints(frame, hint.endpoints, own);
+      const room = hint.error === 'noSpace' ? spaceRecoveryFor(frame, client) : undefined;
       return { ...hint, trouble, ...outcomeFor(frame, client, isPaused), ...(room === undefined ? {} : { room }) };
     }
     case 'unhealthy': {
-      const [member = 0] = placesOf(frame, hint.endpoints, own);
+      const [member = 0] = ordinalsOf(frame, hint.endpoints, own);
       return member === 0 ? hint : { ...hint, apart: apartFrom(frame, member) };
     }
     case 'nothingFound':
-      return hint.range.is === 'key' && hint.revision > 0 ? { ...hint, isThereNow: isThere(frame, hint.range.key) } : hint;
+      return hint.range.is === 'key' && hint.revision > 0 ? { ...hint, isThereNow: keyExists(frame, hint.range.key) } : hint;
     default:
       return hint;
   }
 }
 
-/** Of a write whose outcome was open when the hint was written. */
+/** A hint about a write whose outcome was unknown when the hint was printed. */
 export type OpenHint = Extract<Hint, { readonly code: 'deadline' | 'refused' }> & { readonly open: OpenWrite };
 
 export function isOpenHint(hint: Hint): hint is OpenHint {
   return (hint.code === 'deadline' || hint.code === 'refused') && hint.open !== undefined;
 }
 
-/** What has become of the write since, as `OpenWrite` has it; undefined: it is still open. */
+/** The write's log index if it has committed since, 0 if it was lost, undefined if it is still unknown. */
 export function becameOf(frame: Frame, { open }: OpenHint): number | undefined {
   const entry = frame.entryOfCall.get(open.call);
   const end = entry === undefined ? undefined : endOf(frame, entry.term, entry.index);
@@ -61,7 +66,7 @@ export function withBecame(hint: OpenHint, became: number | undefined): Hint {
   return { ...hint, open: { ...hint.open, became } };
 }
 
-/** What has become of the newest thing that this client asked for; nothing, where nothing is known of it. */
+/** The outcome of this client's latest request, if the frame still has it. */
 function outcomeFor(
   frame: Frame,
   client: number,
@@ -78,41 +83,41 @@ function outcomeOf(frame: Frame, call: CallFrame, isPaused: (member: number) => 
   if (call.index === 0) {
     const asked = frame.members[call.member - 1];
     const way = asked === undefined ? 'ahead' : wayOf(frame, asked, call);
-    // A leader that stands still reads what it was sent as soon as it goes on.
+    // A paused leader reads the forwarded proposal as soon as it resumes.
     if (way === 'flies' || (way === 'lost' && isPaused(asked?.leader ?? 0))) return 'open';
-    // Who never heard of it has written nothing; what waits for a leader ends with its client.
+    // A member that never received it wrote nothing; a proposal that waits for a leader is dropped when its client gives up.
     return asked?.health === 'up' ? 'lost' : 'none';
   }
   if (isDoomed(frame, call)) return 'lost';
   return fateOf(frame, call.term, call.index) === 'committed' ? 'committed' : 'open';
 }
 
-/** What is left to do until the store takes what this client wanted to write. */
-function roomFor(frame: Frame, client: number): MakeRoom | undefined {
+/** The next step needed to free enough space for this client's write. */
+function spaceRecoveryFor(frame: Frame, client: number): MakeRoom | undefined {
   const call = frame.calls.findLast((each) => each.client === client && each.kind !== 'watch');
   return roomNeeded(frame, call === undefined ? 0 : call.key.length + call.value.length);
 }
 
-/** Of several that were asked the first that cannot answer. */
-function troubleAt(frame: Frame, endpoints: readonly string[], own: string | undefined): Trouble | undefined {
-  const places = placesOf(frame, endpoints, own);
-  const asked = places.filter((place) => place > 0);
+/** Diagnoses the first of the endpoints that cannot answer. */
+function diagnoseEndpoints(frame: Frame, endpoints: readonly string[], own: string | undefined): Trouble | undefined {
+  const ordinals = ordinalsOf(frame, endpoints, own);
+  const asked = ordinals.filter((ordinal) => ordinal > 0);
   if (asked.length === 0)
     return nowhere(
       endpoints,
       frame.members.filter(isPresent).map(({ name }) => name),
       own,
     );
-  const troubles = asked.flatMap((place) => troubleOf(frame, place, asked) ?? []);
+  const troubles = asked.flatMap((ordinal) => troubleOf(frame, ordinal, asked) ?? []);
   return troubles.find(({ is }) => is !== 'over') ?? troubles[0];
 }
 
-function placesOf({ members }: Frame, endpoints: readonly string[], own: string | undefined): readonly number[] {
+function ordinalsOf({ members }: Frame, endpoints: readonly string[], own: string | undefined): readonly number[] {
   const names = members.map(({ name }) => name);
   return endpoints.map((endpoint) => memberAt(endpoint, names, own));
 }
 
-function isThere({ changes, begun }: Frame, key: string): boolean {
+function keyExists({ changes, begun }: Frame, key: string): boolean {
   const last = changes.get(key)?.at(-1);
   return last === undefined ? begun.values.has(key) : last.value !== undefined;
 }

@@ -1,47 +1,45 @@
-/** Which panels are open, whose view they show, and which of them takes the focus. */
+/** The panel store: which panels are open, which member they show, and which one takes the focus. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 
 export type PanelId = 'keys' | 'watches' | 'leases' | 'memberLog';
 
-/** What there is, in the order of the rail: a panel's key is its place, counted from 1. */
+/** In the order of the rail. A panel's keyboard shortcut is its position, counted from 1. */
 export const PANELS: readonly PanelId[] = ['keys', 'watches', 'leases', 'memberLog'];
 
-/** Panels in a wide window: the least recently opened one gives way. */
-const WIDE_ROOM = 2;
+/** Panels shown in a wide window. Opening another closes the least recently opened one. */
+const MAX_SHOWN_WIDE = 2;
 
 export interface Panels {
   /** The newest last. */
   readonly open: readonly PanelId[];
-  /** So many of the newest are shown. */
+  /** How many of the newest are shown. */
   readonly room: number;
-  /** On a phone: what the tab `inspect` shows. */
+  /** The panel in a phone's `inspect` tab. */
   readonly inspected: PanelId;
-  /** Whose view is shown; 0 = the leader's. Ordinal. */
+  /** Ordinal of the member shown; 0 follows the leader. */
   readonly member: number;
   /** The panel that has just been opened and takes the focus. */
   readonly entering: PanelId | undefined;
-  /** Closes what is shown, opens what is not. */
+  /** Closes a visible panel; opens any other. */
   toggle(panel: PanelId): void;
   close(panel: PanelId): void;
-  /** Closes what was opened last. */
+  /** Closes the panel that was opened last. */
   closeNewest(): void;
   /** '1' is the first panel. @returns whether there is such a panel */
   toggleByKey(key: string): boolean;
   inspect(panel: PanelId): void;
   showMember(member: number): void;
-  /** The window has become wide or narrow. */
   setWide(isWide: boolean): void;
-  /** The focus has arrived. */
+  /** Called once the new panel has taken the focus. */
   settle(): void;
 }
 
 export type PanelStore = StoreApi<Panels>;
 
-/** The first opening: no panel. */
 export function createPanels(): PanelStore {
   return createStore<Panels>()((set, get) => ({
     open: [],
-    room: WIDE_ROOM,
+    room: MAX_SHOWN_WIDE,
     inspected: 'watches',
     member: 0,
     entering: undefined,
@@ -66,7 +64,7 @@ export function createPanels(): PanelStore {
     },
     inspect: (inspected) => set({ inspected }),
     showMember: (member) => set({ member }),
-    setWide: (isWide) => set({ room: isWide ? WIDE_ROOM : 1 }),
+    setWide: (isWide) => set({ room: isWide ? MAX_SHOWN_WIDE : 1 }),
     settle: () => set({ entering: undefined }),
   }));
 }

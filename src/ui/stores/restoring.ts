@@ -1,9 +1,9 @@
-/** A file that somebody gave, to start a cluster from: what is in it, or why it is refused. */
+/** Reads and validates a snapshot file for the restore dialog. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { type Bytes, fail, type Result } from '../../base/index.ts';
 import { loadSnapshotReader, type SavedStore, type SnapshotRefusal } from '../../workers/index.ts';
 
-/** Why a file is refused: by what is in it, or because it could not be had. */
+/** The file is invalid, or could not be read. */
 export type Refusal = SnapshotRefusal | { readonly code: 'unreadable'; readonly message: string };
 
 export interface GivenFile {
@@ -14,27 +14,26 @@ export interface GivenFile {
 }
 
 export interface Restoring {
-  /** Undefined: nothing is asked. */
+  /** Undefined: the dialog is closed. */
   readonly given: GivenFile | undefined;
-  /** Reads a file; ends when it has been read or refused. Of several that are given at once the last counts. */
+  /** Reads a file. If several reads overlap, the last one wins. */
   take(file: File): Promise<void>;
   dismiss(): void;
 }
 
 export type RestoringStore = StoreApi<Restoring>;
 
-/** No file. */
 export function createRestoring(): RestoringStore {
-  let takes = 0;
+  let loadCount = 0;
   return createStore<Restoring>()((set) => ({
     given: undefined,
     take: async (file) => {
-      const take = ++takes;
+      const take = ++loadCount;
       const outcome = await read(file);
-      if (take === takes) set({ given: { name: file.name, size: file.size, outcome } });
+      if (take === loadCount) set({ given: { name: file.name, size: file.size, outcome } });
     },
     dismiss: () => {
-      takes++;
+      loadCount++;
       set({ given: undefined });
     },
   }));
@@ -47,7 +46,7 @@ async function read(file: Blob): Promise<GivenFile['outcome']> {
     const refusal = refuseByEnds(head, tail, file.size);
     return refusal === undefined ? readSnapshot(await bytesOfFile(file)) : fail(refusal);
   } catch (error) {
-    // A folder, a file that has gone meanwhile, a chunk that cannot be had.
+    // A folder, a deleted file, or a chunk that failed to load.
     return fail({ code: 'unreadable', message: error instanceof Error ? error.message : String(error) });
   }
 }
@@ -55,8 +54,8 @@ async function read(file: Blob): Promise<GivenFile['outcome']> {
 export async function bytesOfFile(file: Blob): Promise<Bytes> {
   const data = new Uint8Array(await file.arrayBuffer());
   const parts: string[] = [];
-  const size = 0x8000; // as many arguments as every engine takes
-  // A spread would go through an iterator, eight times slower; `apply` takes whatever has a length, also where its type asks for a list.
+  const size = 0x8000; // an argument count that every JavaScript engine accepts
+  // Spreading uses an iterator and is eight times slower. `apply` accepts any array-like, although its type requires an array.
   for (let at = 0; at < data.length; at += size)
     parts.push(String.fromCharCode.apply(undefined, data.subarray(at, at + size) as unknown as number[]));
   return parts.join('');

@@ -1,40 +1,42 @@
-/** The run on the page. Reset, another number of members, and a snapshot put a new one in its place; the one before can come back. */
+/**
+ * The store of the current run. A replaced run stays in memory, paused, until the next replacement, so that Undo can bring it back.
+ */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Bytes } from '../../base/index.ts';
 import { FIRST_RUN, type RestoreOptions, type Run } from '../../workers/index.ts';
 
-/** What a new cluster begins with: a snapshot's file, and what its revisions become. */
+/** A snapshot file to restore a cluster from, with the options for its revisions. */
 export interface Restored {
   readonly snapshot: Bytes;
   readonly options: RestoreOptions;
 }
 
-/** Starts a cluster: a fresh one, or one whose members begin with what was saved. */
+/** Starts a cluster, fresh or from a snapshot. */
 export type StartRun = (members: number, restored?: Restored) => Run;
 
 export interface Runs {
   readonly run: Run;
-  /** The one that was here before, as it was left; it stands still. Undefined: there was none. */
+  /** The previous run, paused. Undefined: there is none. */
   readonly before: Run | undefined;
-  /** Counts what was put on the page, from 1. */
+  /** Counts replacements of the cluster, from 1. Switching branches does not count. */
   readonly generation: number;
-  /** Starts a cluster of so many members in the place of the present one, which is kept. The one kept before it ends. */
+  /** Starts a new cluster and opens it. */
   restart(members: number, restored?: Restored): void;
-  /** Puts a run that is there already in the place of the present one, which is kept. */
+  /** Makes `run` current and the current run the previous one. Disposes of the old previous run. */
   open(run: Run): void;
-  /** Puts another future of the same cluster on the page, which goes on as it is. The present one is kept; the one before it ends, unless it is that. */
+  /** Like `open`, for another branch of the same cluster: the generation stays. `run` may be the previous run. */
   goOn(run: Run): void;
-  /** Does without the present run: the one before it is back, or else a fresh cluster comes. */
+  /** Disposes of the current run and returns to the previous one, or to a fresh cluster. */
   giveUp(): void;
-  /** The present run and the one before it change places. */
+  /** Swaps the current and the previous run. */
   goBack(): void;
-  /** Puts `run` in the place of the present one, and ends that and the one before it. */
+  /** Makes `run` current and disposes of both the current and the previous run. */
   replace(run: Run): void;
 }
 
 export type RunStore = StoreApi<Runs>;
 
-/** Resolves when a run that has just been made has something to show, or never will. */
+/** Resolves when a new run is ready or has failed. */
 export function started(run: Run): Promise<void> {
   if (run.state().phase !== 'starting') return Promise.resolve();
   return new Promise((fulfil) => {
@@ -46,12 +48,12 @@ export function started(run: Run): Promise<void> {
   });
 }
 
-/** Holds `first`, and starts later ones by `start`. */
+/** @param start creates later runs */
 export function createRuns(first: Run, start: StartRun): RunStore {
-  /** Whether time ran when the run before left the page. */
+  /** Whether the previous run was playing when it was replaced. */
   let wasPlaying = false;
   return createStore<Runs>()((set, get) => {
-    /** Puts a run on the page; the present one stands still from now on. */
+    /** Makes a run current and pauses the one that it replaces. */
     function change(run: Run, isSameCluster = false): void {
       const { run: left, generation } = get();
       wasPlaying = left.state().playing;

@@ -1,11 +1,11 @@
-/** What is selected, and what the pointer or the focus is on: lit up wherever it is shown. */
+/** The selected and the hovered item, which every region highlights. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 
 export type Thing =
   | { readonly type: 'member'; readonly member: number }
   | { readonly type: 'entry'; readonly term: number; readonly index: number }
   | { readonly type: 'call'; readonly call: number }
-  /** What a change made of the store. */
+  /** A revision of the key-value store. */
   | { readonly type: 'revision'; readonly revision: number }
   /** A message between members, by its id. */
   | { readonly type: 'flight'; readonly flight: number }
@@ -17,15 +17,14 @@ export interface Selection {
   /** Stays until something else is selected or Esc is pressed. */
   readonly selected: Thing | undefined;
   readonly hovered: Thing | undefined;
-  select(thing: Thing | undefined): void;
-  hover(thing: Thing | undefined): void;
-  /** Nothing is selected, and the pointer is on nothing. */
+  select(item: Thing | undefined): void;
+  hover(item: Thing | undefined): void;
+  /** Clears both selection and hover. */
   clear(): void;
 }
 
 export type SelectionStore = StoreApi<Selection>;
 
-/** Nothing is selected. */
 export function createSelection(): SelectionStore {
   return createStore<Selection>()((set, get) => ({
     selected: undefined,
@@ -40,7 +39,7 @@ export function createSelection(): SelectionStore {
   }));
 }
 
-/** Whether both name the same thing (or both nothing). */
+/** Whether both identify the same item, or both are undefined. */
 export function sameThing(a: Thing | undefined, b: Thing | undefined): boolean {
   if (a === b) return true;
   if (a === undefined || b === undefined) return false;

@@ -1,34 +1,34 @@
-/** What a visitor chose, remembered in this browser where it allows that. */
+/** The user's settings, persisted in localStorage where the browser allows it. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Language } from '../../i18n/index.ts';
 
-/** 'black': dark, for a hall with the lights out. */
+/** 'black': the dark theme with a black stage, for projectors in dark rooms. */
 export type ThemeChoice = 'light' | 'dark' | 'black' | 'system';
-/** What the first-run chips teach; 'type' has none any more, and is kept as browsers remember it. */
+/** The hints shown on first use. 'type' is no longer shown, but stored settings may contain it. */
 export type Chip = 'cut' | 'split' | 'type';
 
-/** What can be given another size: the log's column, the panels, the console where it is open. */
+/** The log column, the panels and the open console. */
 export const REGIONS = ['column', 'panels', 'console'] as const;
 export type Region = (typeof REGIONS)[number];
-/** px, of those that were given one. */
+/** px, for the regions that the user has resized. */
 export type Sizes = Readonly<Partial<Record<Region, number>>>;
 
 export interface Settings {
   readonly theme: ThemeChoice;
-  /** Large, to be read from the last row. */
+  /** Presentation mode: everything is large enough to read from the back row. */
   readonly hall: boolean;
   readonly language: Language;
   /** This visit's number, counting from 1. */
   readonly visits: number;
-  /** Chips whose act was done once. */
+  /** The hints whose action the user has performed. */
   readonly chipsDone: readonly Chip[];
   readonly sizes: Sizes;
   setTheme(theme: ThemeChoice): void;
   setHall(hall: boolean): void;
   setLanguage(language: Language): void;
-  /** The chip's act was done: it does not come again. */
+  /** Hides a hint permanently. */
   finishChip(chip: Chip): void;
-  /** @param size px; undefined: its own */
+  /** @param size px; undefined restores the default */
   resize(region: Region, size: number | undefined): void;
 }
 
@@ -36,10 +36,10 @@ export type SettingsStore = StoreApi<Settings>;
 
 const KEY = 'etcdscope.settings';
 
-/** Where settings are kept. May throw: private windows and full disks do. */
+/** Both methods may throw, in private windows or when the disk is full. */
 export type Shelf = Pick<Storage, 'getItem' | 'setItem'>;
 
-/** This browser's; undefined where it keeps nothing. */
+/** localStorage, or undefined if it is unavailable. */
 export function browserShelf(): Shelf | undefined {
   try {
     return window.localStorage; // Throws where storage is forbidden.
@@ -48,7 +48,7 @@ export function browserShelf(): Shelf | undefined {
   }
 }
 
-interface Kept {
+interface StoredSettings {
   readonly theme: ThemeChoice;
   readonly hall: boolean;
   readonly language: Language;
@@ -58,19 +58,19 @@ interface Kept {
 }
 
 /**
- * Reads what was kept, counts this visit, and keeps every change. `shelf` undefined: nothing is remembered.
- * @param fixed overrides what was kept
- * @param language for who never chose one
+ * Loads the settings, counts this visit, and saves every change. Without `storage` nothing is persisted.
+ * @param fixed overrides the stored settings
+ * @param language the default if the user has never chosen one
  */
-export function createSettings(shelf: Shelf | undefined, fixed: Partial<Kept> = {}, language: Language = 'en'): SettingsStore {
-  const kept = { language, ...readKept(shelf), ...fixed };
+export function createSettings(storage: Shelf | undefined, fixed: Partial<StoredSettings> = {}, language: Language = 'en'): SettingsStore {
+  const stored = { language, ...readKept(storage), ...fixed };
   const store = createStore<Settings>()((set, get) => ({
-    theme: kept.theme ?? 'system',
-    hall: kept.hall ?? false,
-    language: kept.language,
-    visits: (kept.visits ?? 0) + 1,
-    chipsDone: kept.chipsDone ?? [],
-    sizes: kept.sizes ?? {},
+    theme: stored.theme ?? 'system',
+    hall: stored.hall ?? false,
+    language: stored.language,
+    visits: (stored.visits ?? 0) + 1,
+    chipsDone: stored.chipsDone ?? [],
+    sizes: stored.sizes ?? {},
     setTheme: (theme) => set({ theme }),
     setHall: (hall) => set({ hall }),
     setLanguage: (language) => set({ language }),
@@ -82,19 +82,19 @@ export function createSettings(shelf: Shelf | undefined, fixed: Partial<Kept> = 
       set({ sizes: size === undefined ? others : { ...others, [region]: size } });
     },
   }));
-  const keep = ({ theme, hall, language, visits, chipsDone, sizes }: Settings) =>
-    writeKept(shelf, { theme, hall, language, visits, chipsDone, sizes });
-  keep(store.getState());
-  store.subscribe(keep);
+  const save = ({ theme, hall, language, visits, chipsDone, sizes }: Settings) =>
+    writeSettings(storage, { theme, hall, language, visits, chipsDone, sizes });
+  save(store.getState());
+  store.subscribe(save);
   return store;
 }
 
-/** What a visitor chose, as far as it can be read. */
-export function readKept(shelf: Shelf | undefined): Partial<Kept> {
+/** The stored settings, without invalid fields. */
+export function readKept(storage: Shelf | undefined): Partial<StoredSettings> {
   try {
-    const value: unknown = JSON.parse(shelf?.getItem(KEY) ?? '{}');
+    const value: unknown = JSON.parse(storage?.getItem(KEY) ?? '{}');
     if (typeof value !== 'object' || value === null) return {};
-    const { theme, hall, language, visits, chipsDone, sizes } = value as Record<string, unknown>; // an object: any field may be asked for
+    const { theme, hall, language, visits, chipsDone, sizes } = value as Record<string, unknown>; // checked above to be an object
     return {
       ...(theme === 'light' || theme === 'dark' || theme === 'black' || theme === 'system' ? { theme } : {}),
       ...(typeof hall === 'boolean' ? { hall } : {}),
@@ -104,24 +104,24 @@ export function readKept(shelf: Shelf | undefined): Partial<Kept> {
       ...(typeof sizes === 'object' && sizes !== null ? { sizes: readSizes(sizes) } : {}),
     };
   } catch {
-    return {}; // Not readable, or not ours: begin anew.
+    return {}; // Unreadable or not JSON: use the defaults.
   }
 }
 
-function readSizes(kept: object): Sizes {
+function readSizes(stored: object): Sizes {
   const isSize = ([region, size]: readonly [string, unknown]) =>
     REGIONS.some((known) => known === region) && Number.isSafeInteger(size) && (size as number) > 0;
-  return Object.fromEntries(Object.entries(kept).filter(isSize));
+  return Object.fromEntries(Object.entries(stored).filter(isSize));
 }
 
 function isChip(value: unknown): value is Chip {
   return value === 'cut' || value === 'split' || value === 'type';
 }
 
-function writeKept(shelf: Shelf | undefined, kept: Kept): void {
+function writeSettings(storage: Shelf | undefined, stored: StoredSettings): void {
   try {
-    shelf?.setItem(KEY, JSON.stringify(kept));
+    storage?.setItem(KEY, JSON.stringify(stored));
   } catch {
-    // Not remembered: the page works all the same.
+    // The page works without persisted settings.
   }
 }

@@ -1,49 +1,49 @@
-/** The consoles of the page's runs: a new run gets fresh ones, and the old ones go with theirs. */
+/** Maps each run to its console store, which is created on first use and garbage collected with the run. */
 import { describeHelp, ENGLISH, type Words } from '../../i18n/index.ts';
 import { loadSnapshotReader, type Run } from '../../workers/index.ts';
 import { type ConsoleNeeds, type ConsoleStore, createConsoles, type Sessions } from './consoles.ts';
 import { bytesOf, download } from './download.ts';
 
 export interface ConsoleShelf {
-  /** The same store for the same run. */
+  /** Always returns the same store for a run. */
   of(run: Run): ConsoleStore;
-  /** Undefined: it has none yet. */
+  /** Undefined: the run has no store yet. */
   known(run: Run): Sessions | undefined;
-  /** What help says from now on. */
+  /** Sets the language of `--help`. */
   speak(words: Words): void;
 }
 
 export interface ShelfNeeds {
   readonly followKey: (key: string) => void;
   readonly wake: () => void;
-  /** Whether a run stays as it is, so that a branch begins. */
+  /** Whether commands in a run start a branch even at the live edge. */
   readonly keeps: (run: Run) => boolean;
-  /** Whether a member's process stands still now. */
+  /** Whether a member is paused now. */
   readonly isPaused: (run: Run, member: number) => boolean;
-  /** Does something in a branch that begins at the moment that is shown. @param act with the run that goes on from there */
+  /** Starts a branch at the playhead and calls `act` with its run. */
   readonly goOn: (act: (run: Run) => void) => void;
-  /** A command has restored a snapshot: a new cluster could start from it. */
+  /** Offers to start a cluster from a snapshot that a command has restored. */
   readonly offerRestore: (file: File) => void;
-  /** Sessions that a run comes with. */
+  /** The stored or imported sessions of a run. */
   readonly kept: (run: Run) => Sessions | undefined;
 }
 
-export function createConsoleShelf(needs: ShelfNeeds): ConsoleShelf {
+export function createConsoleShelf(options: ShelfNeeds): ConsoleShelf {
   const consoles = new WeakMap<Run, ConsoleStore>();
   let words = ENGLISH;
   function of(run: Run): ConsoleStore {
     let store = consoles.get(run);
     if (store === undefined) {
-      const needed: ConsoleNeeds = {
-        ...needs,
+      const storeOptions: ConsoleNeeds = {
+        ...options,
         helpWords: (key) => describeHelp(words, key),
         save: download,
         readSnapshot: async (file) => (await loadSnapshotReader()).snapshotStatus(file),
-        offerRestore: (name, file) => needs.offerRestore(new File([bytesOf(file)], name)),
-        goOn: (act) => needs.goOn((next) => act(of(next).getState())),
+        offerRestore: (name, file) => options.offerRestore(new File([bytesOf(file)], name)),
+        goOn: (act) => options.goOn((next) => act(of(next).getState())),
         firstClient: 1,
       };
-      store = createConsoles(run, needed, needs.kept(run));
+      store = createConsoles(run, storeOptions, options.kept(run));
       consoles.set(run, store);
     }
     return store;

@@ -1,7 +1,8 @@
+/** The serialized form of a run, shared by autosave, branches and recent runs. */
 import type { About, Action, Checkpoint, Examples, JournalEntry, Scenario } from '../../workers/index.ts';
 import type { Sessions } from './consoles.ts';
 
-/** A serialized run, as IndexedDB stores it. Times are virtual µs. */
+/** Stored in IndexedDB as it is. Times are virtual µs. */
 export interface ShelvedRun {
   readonly scenario: Scenario;
   readonly journal: readonly JournalEntry[];

@@ -2,9 +2,9 @@
 import { type Frame, isCut, isPresent } from '../../view/index.ts';
 
 export interface Sketch {
-  /** In the order in which they stand. */
+  /** In the order of the stage. */
   readonly members: readonly SketchedMember[];
-  /** Pairs of places in `members`, from 0, that lose messages. */
+  /** The cut links, as pairs of indexes into `members`. */
   readonly cut: readonly (readonly [number, number])[];
 }
 

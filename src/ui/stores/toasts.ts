@@ -1,30 +1,29 @@
-/** What was just done, in words, with its way back. One at a time: a newer one takes the older one's place. */
+/** The toast store. It holds one toast at a time: a new one replaces the old one. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Words } from '../../i18n/index.ts';
 
 export interface Toast {
   /** Unique on this page. */
   readonly id: number;
-  /** Said in the language of the moment. */
+  /** Evaluated on render, so that it follows the language. */
   readonly say: (words: Words) => string;
-  /** The opposite act, now; undefined where there is none. */
+  /** The button's callback, usually Undo. Undefined: no button. */
   readonly undo: (() => void) | undefined;
-  /** What the button says where it is no way back. */
+  /** The button's label, if it is not Undo. */
   readonly button?: (words: Words) => string;
-  /** Something was refused or went wrong. */
+  /** 'refused' marks an error. */
   readonly tone: 'done' | 'refused';
 }
 
 export interface Toasts {
   readonly current: Toast | undefined;
   show(toast: Omit<Toast, 'id'>): void;
-  /** Takes toast `id` away, if it still is the current one. */
+  /** Removes toast `id` if it is still the current one. */
   dismiss(id: number): void;
 }
 
 export type ToastStore = StoreApi<Toasts>;
 
-/** No toast. */
 export function createToasts(): ToastStore {
   let last = 0;
   return createStore<Toasts>()((set, get) => ({

@@ -1,11 +1,11 @@
-/** A verb that waits for its thing: the stage lifts what fits and fades the rest; Esc leaves. */
+/** The active stage tool (cut a link, draw a partition). The stage highlights valid targets and fades the rest; Esc cancels. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { WallLine } from '../../workers/index.ts';
 
-/** 'cut' waits for a link, 'split' for a line (or for the verb again, which takes the offered wall). */
+/** 'cut' waits for a link. 'split' waits for a line, or for a second press of the button, which takes the suggested wall. */
 export type VerbMode = 'none' | 'cut' | 'split';
 
-/** A wall as it would be built now. */
+/** A wall that has not been built yet. */
 export interface WallPlan {
   readonly line: WallLine;
   /** Directed links that it cuts. */
@@ -14,17 +14,16 @@ export interface WallPlan {
 
 export interface Verbs {
   readonly mode: VerbMode;
-  /** The stage's own line that parts the leader and a minority from the rest; undefined while no stage is mounted. */
+  /** Returns a wall that puts the leader in a minority. Undefined while no stage is mounted. */
   readonly offerSplit: (() => WallPlan | undefined) | undefined;
   enter(mode: VerbMode): void;
   leave(): void;
-  /** Called by the stage, which alone knows where members stand. */
+  /** Called by the stage, because only it knows the members' positions. */
   setOfferSplit(offer: (() => WallPlan | undefined) | undefined): void;
 }
 
 export type VerbStore = StoreApi<Verbs>;
 
-/** No verb waits. */
 export function createVerbs(): VerbStore {
   return createStore<Verbs>()((set) => ({
     mode: 'none',

@@ -1,4 +1,4 @@
-/** What was just done, and its way back. It stands in the top bar, where it covers nothing. */
+/** Shows the current toast with its Undo button, in the top bar where it covers nothing. */
 import { m } from 'framer-motion';
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { useHouse, useWords } from '../frame/context.tsx';
@@ -6,8 +6,8 @@ import { useToasts } from '../frame/hooks.ts';
 import { Icon } from '../frame/Icon.tsx';
 import styles from './Toasts.module.css';
 
-/** So long a toast stays, ms of wall time; a pointer or the focus on it stops the count. */
-const STAYS_MS = 9_000;
+/** Wall-clock time until a toast is dismissed. Hover or focus suspends the timer. */
+const DISMISS_AFTER_MS = 9_000;
 
 export function Toasts() {
   const words = useWords();
@@ -15,20 +15,20 @@ export function Toasts() {
   const toast = useToasts((state) => state.current);
   const [held, setHeld] = useState(false);
   const text = useRef<HTMLSpanElement>(null);
-  const said = toast?.say(words);
+  const message = toast?.say(words);
 
-  // What two lines do not hold is written smaller, in three.
-  // biome-ignore lint/correctness/useExhaustiveDependencies: another text has another length
+  // Text that overflows two lines gets a smaller font and three lines.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: measure again when the text changes
   useLayoutEffect(() => {
     const { current } = text;
     if (current === null) return;
     delete current.dataset.long;
     if (current.scrollHeight > current.clientHeight + 1) current.dataset.long = 'true';
-  }, [said]);
+  }, [message]);
 
   useEffect(() => {
     if (toast === undefined || held) return;
-    const timer = setTimeout(() => toasts.getState().dismiss(toast.id), STAYS_MS);
+    const timer = setTimeout(() => toasts.getState().dismiss(toast.id), DISMISS_AFTER_MS);
     return () => clearTimeout(timer);
   }, [toast, held, toasts]);
 
@@ -53,7 +53,7 @@ export function Toasts() {
           onBlur={() => setHeld(false)}
         >
           <span ref={text} className={styles.text}>
-            {said}
+            {message}
           </span>
           {toast.undo !== undefined && (
             <button

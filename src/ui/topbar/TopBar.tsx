@@ -1,4 +1,4 @@
-/** Scene, transport, clock, pace, live, and what a visitor chooses. */
+/** The top bar: cluster menu, playback controls, toasts, and the share, language, theme and help buttons. */
 import { useState } from 'react';
 import { LANGUAGES } from '../../i18n/index.ts';
 import { refusedUntil } from '../../view/index.ts';
@@ -24,8 +24,8 @@ export function TopBar() {
     <header className={styles.bar} data-region="topbar">
       <div className={styles.left}>
         <h1 className={styles.brand}>etcdscope</h1>
-        <Scene />
-        <Lessons />
+        <ClusterMenu />
+        <LessonsButton />
       </div>
       {!phone && (
         <div className={styles.middle}>
@@ -38,18 +38,18 @@ export function TopBar() {
       <div className={styles.right}>
         <Toasts />
         <BackToMyRun />
-        {phone ? <More /> : <Choices />}
+        {phone ? <MoreMenu /> : <ToolButtons />}
       </div>
     </header>
   );
 }
 
-function Scene() {
+function ClusterMenu() {
   const words = useWords();
   const house = useHouse();
   const { acts } = house;
   const [scenes, setScenes] = useState<readonly Choice[]>([]);
-  const [doors, setDoors] = useState<readonly Choice[]>([]);
+  const [externalItems, setExternalItems] = useState<readonly Choice[]>([]);
   const canGoBack = useRuns((runs) => runs.before !== undefined);
   const { members } = useRun().scenario;
   const scene = words.shell.scene(useFrame(({ config }) => config.voters.length + config.learners.length));
@@ -114,13 +114,13 @@ function Scene() {
           <Icon name="down" />
         </>
       }
-      choices={[...sizes, reset, library, open, restore, ...(canGoBack ? [goBack] : []), ...additions, comparePreVote, ...doors]}
+      choices={[...sizes, reset, library, open, restore, ...(canGoBack ? [goBack] : []), ...additions, comparePreVote, ...externalItems]}
       beside={[tutorial, ...scenes]}
       onOpen={() =>
         void import('./scenes.ts')
           .then((module) => {
             setScenes(module.sceneChoices(house, words));
-            return module.doorChoices(house, words).then(setDoors);
+            return module.doorChoices(house, words).then(setExternalItems);
           })
           .catch(acts.missPart)
       }
@@ -150,8 +150,7 @@ function BackToMyRun() {
   );
 }
 
-/** The way in for whoever wants to be led. */
-function Lessons() {
+function LessonsButton() {
   const words = useWords().kept;
   const { arrivals } = useHouse();
   return (
@@ -167,8 +166,8 @@ function Lessons() {
   );
 }
 
-/** What is sent, language, theme, help: each in its own button. */
-function Choices() {
+/** The share, language, theme and help buttons. */
+function ToolButtons() {
   const words = useWords();
   const { arrivals, desk } = useHouse();
   const language = useSettings((settings) => settings.language);
@@ -225,8 +224,8 @@ function Choices() {
   );
 }
 
-/** The same in one menu. */
-function More() {
+/** The same items in one menu, for phones. */
+function MoreMenu() {
   const words = useWords();
   const language = useSettings((settings) => settings.language);
   const setLanguage = useSettings((settings) => settings.setLanguage);

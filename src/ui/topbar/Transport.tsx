@@ -1,4 +1,4 @@
-/** The clock's controls. Digits and factor change every frame and are written past React. */
+/** The playback controls: step, play, clock, speed and live. Clock and speed change every frame and are written outside React. */
 import { type MouseEvent, useRef } from 'react';
 import type { Pace as PaceChoice } from '../../workers/index.ts';
 import { useHouse, useWords } from '../frame/context.tsx';
@@ -10,7 +10,7 @@ import { writeText } from '../frame/write.ts';
 import { formatClock, formatFactor } from '../units/format.ts';
 import styles from './TopBar.module.css';
 
-const PACES: readonly PaceChoice[] = ['auto', 1 / 1000, 1 / 200, 1 / 50, 1 / 10, 1, 10];
+const SPEEDS: readonly PaceChoice[] = ['auto', 1 / 1000, 1 / 200, 1 / 50, 1 / 10, 1, 10];
 
 export function Transport() {
   const words = useWords();
@@ -18,9 +18,9 @@ export function Transport() {
   const { desk, scheduler } = useHouse();
   const playing = useRunState((state) => state.playing);
   const atLive = useRunState((state) => state.atLive);
-  const says = playing ? words.shell.pause : atLive ? words.shell.play : words.shell.showAgain;
-  /** Whoever is led goes on in the guide's steps. */
-  const isLed = (way: 'back' | 'on' | 'play') => desk.getState().guide?.press(way) === true;
+  const playLabel = playing ? words.shell.pause : atLive ? words.shell.play : words.shell.showAgain;
+  /** Lets an open lesson handle the button in its own steps. */
+  const isHandledByLesson = (way: 'back' | 'on' | 'play') => desk.getState().guide?.press(way) === true;
   const press = (act: (event: MouseEvent) => void) => (event: MouseEvent) => {
     act(event);
     scheduler.wake();
@@ -34,7 +34,7 @@ export function Transport() {
         data-action="stepBack"
         aria-label={words.shell.stepBack}
         title={`${words.shell.stepBack} (←)`}
-        onClick={press(() => isLed('back') || run.stepBack())}
+        onClick={press(() => isHandledByLesson('back') || run.stepBack())}
       >
         <Icon name="back" />
       </button>
@@ -44,11 +44,11 @@ export function Transport() {
         data-kind="primary"
         data-action="play"
         data-playing={playing}
-        title={`${says} (${words.shell.space})`}
-        onClick={press(() => (playing ? run.pause() : isLed('play') || run.play()))}
+        title={`${playLabel} (${words.shell.space})`}
+        onClick={press(() => (playing ? run.pause() : isHandledByLesson('play') || run.play()))}
       >
         <Icon name={playing ? 'pause' : 'play'} />
-        <span className={styles.playWord}>{says}</span>
+        <span className={styles.playWord}>{playLabel}</span>
       </button>
       <button
         type="button"
@@ -57,7 +57,7 @@ export function Transport() {
         data-action="step"
         aria-label={words.shell.step}
         title={words.shell.stepTitle}
-        onClick={press(({ shiftKey }) => (!shiftKey && isLed('on')) || run.step(shiftKey ? 'row' : 'decision'))}
+        onClick={press(({ shiftKey }) => (!shiftKey && isHandledByLesson('on')) || run.step(shiftKey ? 'row' : 'decision'))}
       >
         <Icon name="step" />
       </button>
@@ -79,7 +79,7 @@ export function Clock() {
   );
 }
 
-/** Auto with what it does now, or the speed that a hand has fixed. On a phone the clock stands on the same button. */
+/** Shows the automatic or fixed speed. On a phone the same button also shows the clock. */
 export function Pace({ withClock = false }: { readonly withClock?: boolean }) {
   const words = useWords();
   const run = useRun();
@@ -87,7 +87,7 @@ export function Pace({ withClock = false }: { readonly withClock?: boolean }) {
   const pace = useRunState((state) => state.pace);
   const factor = useRef<HTMLSpanElement>(null);
   usePainter((shown) => writeText(factor.current, formatFactor(shown.state().factor)));
-  const choices = PACES.map((choice) => ({
+  const choices = SPEEDS.map((choice) => ({
     id: choice === 'auto' ? 'auto' : formatFactor(choice),
     text: choice === 'auto' ? words.shell.autoLong : words.shell.speed(formatFactor(choice)),
     chosen: choice === pace,

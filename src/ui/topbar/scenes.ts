@@ -1,4 +1,4 @@
-/** What comes when the menu of the cluster opens: scenes to begin with, each with one sentence of what to try, and ways out of the tab. */
+/** The lazy-loaded items of the cluster menu: example scenes, and the toggle for external clients. */
 import { outsideWords, tutorialWords, type Words } from '../../i18n/index.ts';
 import { loadScene, SCENES } from '../../lessons/index.ts';
 import type { House } from '../frame/context.tsx';
@@ -20,17 +20,17 @@ export function sceneChoices(house: House, words: Words): readonly Choice[] {
   }));
 }
 
-/** None where no local server is behind the page. */
+/** Empty unless the page is served by the local server. */
 export async function doorChoices(house: House, words: Words): Promise<readonly Choice[]> {
   const { open, openNote } = outsideWords(words);
-  // A page of a site has none, and asks nobody.
+  // A hosted page has no local server, so it does not probe for one.
   if (!isLocal(window.location.hostname) || !(await hasDoor())) return [];
   const { outside } = house.desk.getState();
   const choose = () => (outside === undefined ? void openDoor(house).catch(house.acts.missPart) : outside.close());
   return [{ id: 'outside', text: open, note: openNote, chosen: outside !== undefined, alone: true, choose }];
 }
 
-/** In the place of the present run, which can come back. */
+/** Replaces the current run with a scene, with Undo. */
 export async function openScene(house: House, id: string, title: string, isGuided = false): Promise<void> {
   try {
     const run = { ...(await loadScene(id)), title };

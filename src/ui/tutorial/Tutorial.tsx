@@ -1,4 +1,4 @@
-/** The tutorial as a list to click through from top to bottom, or to search. */
+/** The dialog with the searchable list of tutorial rows. */
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
 import { tutorialWords } from '../../i18n/index.ts';
 import { LESSONS, SCENES } from '../../lessons/index.ts';
@@ -30,15 +30,15 @@ export function Tutorial() {
     ({ rows }) => rows.length > 0,
   );
 
-  // Where somebody was is in sight.
+  // Scroll to the row visited last.
   useEffect(() => {
     list.current?.querySelector(`[data-row="${last}"]`)?.scrollIntoView({ block: 'center' });
   }, [last]);
 
-  /** From the search down into the list, up and down in it, and back. */
-  const walk = (event: KeyboardEvent) => {
+  /** Up and down arrows move the focus between the search field and the rows. */
+  const moveFocus = (event: KeyboardEvent) => {
     const stops = [...(event.currentTarget.querySelectorAll<HTMLElement>('input, [data-row]') ?? [])];
-    const at = stops.indexOf(document.activeElement as HTMLElement); // of the list or not: -1
+    const at = stops.indexOf(document.activeElement as HTMLElement); // -1 for any other element
     const by = { ArrowDown: 1, ArrowUp: -1 }[event.key];
     if (by === undefined || at + by < 0) return;
     event.preventDefault();
@@ -47,8 +47,8 @@ export function Tutorial() {
 
   return (
     <Dialog labelledBy="tutorial-title" size="page" onClose={close}>
-      {/* biome-ignore lint/a11y/noStaticElementInteractions: arrow keys only move the focus among what can have it */}
-      <div onKeyDown={walk}>
+      {/* biome-ignore lint/a11y/noStaticElementInteractions: arrow keys only move the focus among the focusable children */}
+      <div onKeyDown={moveFocus}>
         <DialogHead id="tutorial-title" title={words.title} close={words.close} onClose={close} />
         <p className={styles.lead}>{words.lead}</p>
         <form
@@ -119,16 +119,16 @@ function RowButton({ row, isVisited, onOpen }: RowButtonProps) {
       {opens.type === 'page' && opens.command !== undefined ? (
         <code className={styles.opens}>{opens.command}</code>
       ) : (
-        <span className={styles.opens}>{goalName(opens)}</span>
+        <span className={styles.opens}>{targetName(opens)}</span>
       )}
       {care !== undefined && <span className={styles.care}>{sayIn(language, care)}</span>}
     </button>
   );
 
-  function goalName(goal: Goal): string {
-    if (goal.type === 'page') return words.page;
-    const heads: readonly { readonly id: string; readonly title: Row['says'] }[] = goal.type === 'lesson' ? LESSONS : SCENES;
-    const title = heads.find(({ id }) => id === goal.id)?.title ?? goal.id;
-    return words[goal.type](sayIn(language, title));
+  function targetName(target: Goal): string {
+    if (target.type === 'page') return words.page;
+    const heads: readonly { readonly id: string; readonly title: Row['says'] }[] = target.type === 'lesson' ? LESSONS : SCENES;
+    const title = heads.find(({ id }) => id === target.id)?.title ?? target.id;
+    return words[target.type](sayIn(language, title));
   }
 }

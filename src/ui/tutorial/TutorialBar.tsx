@@ -1,4 +1,4 @@
-/** Above the page while somebody follows the tutorial: what there is to do at this line, and the way to the next. */
+/** The banner shown during the tutorial: the current row's task, and buttons for the previous and the next row. */
 import { tutorialWords } from '../../i18n/index.ts';
 import { useHouse, useWords } from '../frame/context.tsx';
 import controls from '../frame/controls.module.css';
@@ -17,7 +17,7 @@ export function TutorialBar() {
   const number = useDesk((desk) => desk.tutorial) ?? 0;
   const row = ROWS[number - 1];
   if (row === undefined) return undefined;
-  const way = (to: number, label: string, icon: React.ReactNode) => (
+  const navButton = (to: number, label: string, icon: React.ReactNode) => (
     <button
       type="button"
       className={controls.button}
@@ -46,8 +46,8 @@ export function TutorialBar() {
         <b>{sayIn(language, row.see)}</b> {row.care !== undefined && <span>{sayIn(language, row.care)}</span>}
       </p>
       <span className={styles.ways}>
-        {way(number - 1, words.before, <Arrow isBack />)}
-        {way(number + 1, words.next, <Arrow />)}
+        {navButton(number - 1, words.before, <Arrow isBack />)}
+        {navButton(number + 1, words.next, <Arrow />)}
         <button
           type="button"
           className={controls.button}

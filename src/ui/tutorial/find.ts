@@ -1,13 +1,13 @@
-/** Rows that have all words of a search somewhere in them, in either language. */
+/** Searches the tutorial's rows: a row matches if it contains every word of the query, in either language. */
 import { ROWS, type Row, SECTIONS } from './rows.ts';
 
-/** Everything that can be read of a row, and what is typed there. */
+/** The searchable text of each row, including its command and number. */
 const TEXTS = new Map<Row, string>(
   SECTIONS.flatMap(({ title, rows }) =>
     rows.map((row): [Row, string] => {
       const { says, see, care, opens } = row;
       const command = opens.type === 'page' ? opens.command : undefined;
-      return [row, plain([JSON.stringify([title, says, see, care]), command, `#${numberOf(row)}`].join(' '))];
+      return [row, normalize([JSON.stringify([title, says, see, care]), command, `#${numberOf(row)}`].join(' '))];
     }),
   ),
 );
@@ -18,10 +18,10 @@ export function numberOf(row: Row): number {
 }
 
 export function isFound(row: Row, search: string): boolean {
-  const words = plain(search).split(/\s+/);
-  return words.every((word) => TEXTS.get(row)?.includes(word));
+  const terms = normalize(search).split(/\s+/);
+  return terms.every((term) => TEXTS.get(row)?.includes(term));
 }
 
-function plain(text: string): string {
+function normalize(text: string): string {
   return text.normalize('NFKC').toLowerCase();
 }

@@ -1,4 +1,4 @@
-/** Where a row of the tutorial leads. */
+/** What a tutorial row opens. */
 import type { PanelId } from '../stores/panels.ts';
 
 export type Goal =
@@ -7,25 +7,25 @@ export type Goal =
   | { readonly type: 'scene'; readonly id: string }
   | PageGoal;
 
-/** The page with a cluster that is prepared for it, and a command that waits at the prompt. */
+/** A prepared cluster, with a command typed into the prompt. */
 export interface PageGoal {
   readonly type: 'page';
-  /** Left out: three. */
+  /** Default: 3. */
   readonly members?: number;
-  /** What was put before, in this order. */
+  /** Keys written beforehand, in this order. */
   readonly has?: readonly (readonly [key: string, value: string])[];
   /** The second session watches this prefix already. */
   readonly watches?: string;
-  /** Typed, and not run. Left out: there is nothing to type. */
+  /** Typed, but not run. */
   readonly command?: string;
-  /** It stands in the second session. */
+  /** Makes the second session the active one. */
   readonly isSecond?: boolean;
-  /** The session asks a member that does not lead. */
+  /** Connects the session to a follower. */
   readonly asksFollower?: boolean;
-  /** The key whose value stands under each member. Left out: the one that was put last. */
+  /** The key whose value is shown under each member. Default: the last one written. */
   readonly follows?: string;
   readonly panel?: PanelId;
-  /** What a phone shows. Left out: the stage, or the panel. */
+  /** The tab that a phone shows. Default: the stage, or the panel. */
   readonly tab?: 'log';
   readonly dialog?: 'go';
 }

@@ -1,4 +1,4 @@
-/** Opens a row of the tutorial: its lesson, its scene, or the page with everything prepared. */
+/** Opens a row of the tutorial: a lesson step, a scene, or a prepared cluster with a command typed in. */
 import { loadRunFormat, openKeptRun, type Run } from '../../workers/index.ts';
 import type { House } from '../frame/context.tsx';
 import { PHONE } from '../frame/media.ts';
@@ -13,7 +13,7 @@ import { preparedRun } from './prepare.ts';
 import { noteVisit } from './progress.ts';
 import { ROWS } from './rows.ts';
 
-/** @param number from 1 @param title of its run */
+/** @param number counted from 1 @param title the title for its run */
 export async function openRow(house: House, number: number, title: string): Promise<void> {
   const row = ROWS[number - 1];
   if (row === undefined) return;
@@ -37,31 +37,31 @@ export async function openRow(house: House, number: number, title: string): Prom
   }
 }
 
-async function openPage(house: House, goal: PageGoal, title: string): Promise<void> {
+async function openPage(house: House, target: PageGoal, title: string): Promise<void> {
   const { acts, arrivals, desk, recent, scheduler } = house;
   const { readRun } = await loadRunFormat();
-  const read = readRun(preparedRun(goal, title));
+  const read = readRun(preparedRun(target, title));
   if (!read.ok) throw new Error(JSON.stringify(read.error));
   const isPhone = house.media(PHONE).matches;
   const kept = read.value.run;
   const run = openKeptRun(kept);
-  house.bringSessions({ run, sessions: typed(sessionsOf(kept.consoles), goal.command ?? '', !isPhone) });
+  house.bringSessions({ run, sessions: withCommand(sessionsOf(kept.consoles), target.command ?? '', !isPhone) });
   recent.getState().track(run, { isGuided: true });
   acts.open(run, title, []);
-  show(house, goal, isPhone);
+  show(house, target, isPhone);
   scheduler.wake();
   await started(run);
   if (!isOnPage(house, run)) return;
-  if (goal.dialog !== undefined) arrivals.getState().open(goal.dialog);
-  // The console is drawn with the next frame. On a phone a keyboard would cover what there is to see.
-  else if (goal.command !== undefined && !isPhone) requestAnimationFrame(() => desk.getState().prompt?.focus());
+  if (target.dialog !== undefined) arrivals.getState().open(target.dialog);
+  // The console renders in the next frame. On a phone the on-screen keyboard would cover the cluster.
+  else if (target.command !== undefined && !isPhone) requestAnimationFrame(() => desk.getState().prompt?.focus());
 }
 
 function isOnPage({ runs }: House, run: Run): boolean {
   return runs.getState().run === run;
 }
 
-/** What is to be seen comes in front. */
+/** Opens the row's panel and tab, and follows its key. */
 function show({ desk, panels }: House, { has = [], follows, panel, tab, command }: PageGoal, isPhone: boolean): void {
   desk.getState().followKey(follows ?? has.at(-1)?.[0] ?? 'name');
   const { open, close, toggle, inspect } = panels.getState();
@@ -69,12 +69,12 @@ function show({ desk, panels }: House, { has = [], follows, panel, tab, command 
   if (panel !== undefined && !open.includes(panel)) toggle(panel);
   if (!isPhone) return;
   if (panel !== undefined && panel !== 'keys') inspect(panel);
-  // Whoever has something to type begins there.
+  // A row with a command starts on the tab that has the console.
   desk.getState().setTab(tab ?? (command !== undefined || panel === undefined ? 'stage' : panel === 'keys' ? 'keys' : 'inspect'));
 }
 
-/** A line that waits at the prompt of the session in front. */
-function typed(sessions: Sessions | undefined, command: string, isOpen: boolean): Sessions | undefined {
+/** Puts a command into the active session's prompt without running it. */
+function withCommand(sessions: Sessions | undefined, command: string, isOpen: boolean): Sessions | undefined {
   return (
     sessions && {
       ...sessions,

@@ -1,15 +1,15 @@
-/** A cluster in which a row of the tutorial can be tried: all that the rows before it have written is there. Pure. */
+/** Builds the run for a tutorial row, with the keys that the row needs already written. Pure. */
 import type { PageGoal } from './goal.ts';
 
-/** Seconds of virtual time: a leader is there, and all that was put has arrived. */
+/** Virtual seconds, long enough for the election and for each put to be applied. */
 const FIRST_PUT = 2;
 const BETWEEN = 0.2;
 const AFTER = 0.4;
 
-/** n1 leads, so that a row knows who follows; its clients are the two sessions of the prompt. */
+/** Makes n1 the leader, so that a row knows which members are followers. */
 const TIMEOUTS = { '1': [10], '2': [14], '3': [17], '4': [15], '5': [19] };
 
-/** As a run's file has it (docs/run-format.md). @param title of the run */
+/** Returns JSON in the run file format (docs/run-format.md). Its clients are the two console sessions. */
 export function preparedRun({ members = 3, has = [], watches, isSecond = false, asksFollower = false }: PageGoal, title: string) {
   const puts = has.map((pair, i) => ({ at: inTenths(FIRST_PUT + i * BETWEEN), put: [...pair] }));
   const end = inTenths(FIRST_PUT + has.length * BETWEEN + AFTER);
@@ -19,7 +19,7 @@ export function preparedRun({ members = 3, has = [], watches, isSecond = false, 
     client: 2,
     to: second,
     call: has.length + 1,
-    ask: { type: 'watch', key: watches, rangeEnd: behind(watches) },
+    ask: { type: 'watch', key: watches, rangeEnd: prefixEnd(watches) },
     text: `watch ${watches}`,
   };
   const running = watch && { line: `watch ${watches} --prefix`, calls: [watch.call] };
@@ -40,12 +40,12 @@ export function preparedRun({ members = 3, has = [], watches, isSecond = false, 
   };
 }
 
-/** Times are written as people would. */
+/** Rounds away floating-point error. */
 function inTenths(seconds: number): number {
   return Math.round(seconds * 10) / 10;
 }
 
-/** The first key behind all that begin with an ASCII prefix. */
-function behind(prefix: string): string {
+/** The range end for an ASCII prefix. */
+function prefixEnd(prefix: string): string {
   return prefix.slice(0, -1) + String.fromCharCode(prefix.charCodeAt(prefix.length - 1) + 1);
 }

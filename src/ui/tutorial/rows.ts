@@ -1,22 +1,22 @@
 /**
- * The Chinese beginner's tutorial that this page follows, thing by thing in its own order: what it says, where that is seen here, and what is
- * to be put right in it. Over 400 lines long, for it is one table: who compares it with the tutorial goes down both.
+ * The tutorial's content, which follows a Chinese beginner's tutorial point by point: each claim, how to see it here, and a
+ * correction where needed. Over 400 lines, because it is one table in the order of the original.
  */
 import type { Saying } from '../../workers/index.ts';
 import type { Goal } from './goal.ts';
 
 export interface Section {
-  /** As the tutorial calls it, and in English. */
+  /** The original heading, and its translation. */
   readonly title: Saying;
   readonly rows: readonly Row[];
 }
 
 export interface Row {
-  /** What the tutorial says. */
+  /** The original tutorial's statement. */
   readonly says: Saying;
-  /** What there is to do, and to see. */
+  /** What the user should do and observe. */
   readonly see: Saying;
-  /** One sentence that puts right what the tutorial says. Left out: it is right. */
+  /** One sentence that corrects the claim. Omitted: the claim is right. */
   readonly care?: Saying;
   readonly opens: Goal;
 }
@@ -516,7 +516,7 @@ export const SECTIONS: readonly Section[] = [
   ]),
 ];
 
-/** In their order: a row's number is its place, counted from 1. */
+/** A row's number is its position, counted from 1. */
 export const ROWS: readonly Row[] = SECTIONS.flatMap(({ rows }) => rows);
 
 function section(english: string, chinese: string, rows: readonly Row[]): Section {

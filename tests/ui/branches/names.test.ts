@@ -1,4 +1,4 @@
-/** What a future is called: by what was done in it first, or else by what was done in the other one and not in it. */
+/** A branch is named by its first action, or else by the other branch's action that it omits. */
 import { expect, test } from 'vitest';
 import { ENGLISH, loadWords } from '../../../src/i18n/index.ts';
 import { differenceOf } from '../../../src/ui/branches/differences.ts';
@@ -9,7 +9,7 @@ const links = [
   [1, 2],
   [2, 1],
 ] as const;
-const put = (text: string) => ({ type: 'call', text }) as Action; // as much as is looked at
+const put = (text: string) => ({ type: 'call', text }) as Action; // no other field is read
 const at = (seconds: number, action: Action): JournalEntry => ({ at: seconds * 1_000_000, order: 0, action });
 
 function namesOf(own: readonly JournalEntry[], other: readonly JournalEntry[], words = ENGLISH): readonly string[] {
@@ -19,17 +19,17 @@ function namesOf(own: readonly JournalEntry[], other: readonly JournalEntry[], w
   return [name(own, other), name(other, own)];
 }
 
-test('a future is named by what was done in it first, or by what was left out', () => {
+test('a branch is named by its first action, or by the one that it omits', () => {
   const past = at(2, { type: 'crash', member: 5 });
   const stop = at(5, { type: 'crash', member: 2 });
   expect(namesOf([past, stop], [past])).toEqual(['n2 stopped at 5.0 s', 'n2 not stopped']);
   expect(namesOf([past, stop], [past, at(6.29, put('put color red'))])).toEqual(['n2 stopped at 5.0 s', 'put color red at 6.2 s']);
   expect(namesOf([past], [past])).toEqual(['from 5.0 s on', 'from 5.0 s on']);
-  // What the page asks by itself, and a command that was given up, name nothing.
+  // The page's own requests and cancellations do not name a branch.
   expect(namesOf([at(5, put('')), at(6, { type: 'cancel', call: 1 }), at(7, put('get a'))], [])[0]).toBe('get a at 7.0 s');
 });
 
-test('no two futures of a run have the same name, and what somebody has typed stays', () => {
+test('generated names are unique, and names given by the user are unchanged', () => {
   const difference = differenceOf([at(6, { type: 'crash', member: 4 })], [], 5_000_000);
   const named = ['', '', 'n4 stopped at 6.0 s (2)', ''].map((name, i) => ({ id: i + 1, name, forkAt: 5_000_000, difference }));
   expect([...distinctNames(ENGLISH, named)]).toEqual([
@@ -40,7 +40,7 @@ test('no two futures of a run have the same name, and what somebody has typed st
   ]);
 });
 
-test('every deed has its words, in both languages', async () => {
+test('every kind of action has a name in both languages', async () => {
   const deeds: readonly Action[] = [
     { type: 'restart', member: 3 },
     { type: 'pause', member: 3 },

@@ -1,13 +1,10 @@
-/**
- * The tree of futures, against the obvious: each branch written out as all that ever happened in it. Wherever branches begin, and whichever
- * are deleted, the others part where their stories do.
- */
+/** Checks the branch tree against a naive model that stores each branch's full history, under random forks and deletions. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { rowsOf } from '../../../src/ui/branches/rows.ts';
 import { alone, branchOf, forked, partingOf, switched, without } from '../../../src/ui/branches/tree.ts';
 
-/** Who has written each second of a branch's story. */
+/** For each second of a branch's history, the branch that created it. */
 type Story = readonly number[];
 
 const LENGTH = 30;
@@ -18,7 +15,7 @@ const step = fc.record({
   at: fc.integer({ min: 1, max: LENGTH - 1 }),
 });
 
-test('branches part where their stories do, also when others were deleted', () => {
+test('branches diverge where their histories do, even after others were deleted', () => {
   fc.assert(
     fc.property(fc.array(step, { maxLength: 25 }), (steps) => {
       let tree = alone();

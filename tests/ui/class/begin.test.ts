@@ -1,4 +1,4 @@
-/** How a class begins: nobody in the hall has seen an answer. */
+/** Starting a class reveals no earlier answers. */
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { beginClass } from '../../../src/ui/class/classroom.ts';
 import { holdClass } from '../../../src/ui/class/tab.ts';
@@ -18,7 +18,7 @@ beforeEach(() => {
 });
 afterEach(() => vi.unstubAllGlobals());
 
-it('asks anew what was answered in another class, and keeps what this one has answered', () => {
+it('clears the answers of another class, and keeps those of the same class', () => {
   const house = { desk: createDesk(), settings: createSettings(undefined) };
   const answered = () => house.desk.getState().answered.get(question);
   house.desk.getState().answer(question, 0);

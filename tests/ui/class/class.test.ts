@@ -1,4 +1,4 @@
-/** A class's arithmetic: hands as they are typed, the time that is left, and what the teacher reads at a moment. */
+/** Classroom logic: parsing votes, the remaining time, and the position shown in the presenter notes. */
 import { describe, expect, it, test } from 'vitest';
 import { LESSONS } from '../../../src/lessons/index.ts';
 import { favourite, readHands, shareOf } from '../../../src/ui/class/hands.ts';
@@ -7,7 +7,7 @@ import { minutesOf, readMinutes } from '../../../src/ui/class/time.ts';
 import { stepsOf } from '../../../src/ui/lessons/steps.ts';
 import type { Mark } from '../../../src/workers/index.ts';
 
-describe('hands', () => {
+describe('vote counts', () => {
   test.each([
     ['12 5 20 3', [12, 5, 20, 3]],
     [' 12, 5,20 ', [12, 5, 20, 0]],
@@ -21,13 +21,13 @@ describe('hands', () => {
     ['123456', 'words'],
   ] as const)('%j', (text, hands) => expect(readHands(text, 4)).toEqual(hands));
 
-  it('are compared by their share, for a room grows and shrinks', () => {
+  it('are compared by share, because totals differ between rounds', () => {
     expect(shareOf([10, 30], 1)).toBe(0.75);
     expect(shareOf([1, 3], 1)).toBe(0.75);
     expect(shareOf([0, 0], 1)).toBe(0);
   });
 
-  it('have a favourite, in the last round that counted somebody', () => {
+  it('give the most voted answer of the last round with votes', () => {
     expect(favourite([])).toBeUndefined();
     expect(favourite([[0, 0]])).toBeUndefined();
     expect(
@@ -45,7 +45,7 @@ describe('hands', () => {
   });
 });
 
-test('minutes that are left go below zero, and a clock that was set back takes none away', () => {
+test('minutes left become negative in overtime, and a clock set back subtracts none', () => {
   const begun = { begunAt: 1_000_000, minutes: 45 };
   expect(minutesOf(begun, 1_000_000 + 59_999)).toEqual({ gone: 0, left: 45 });
   expect(minutesOf(begun, 1_000_000 + 46 * 60_000)).toEqual({ gone: 46, left: -1 });
@@ -53,7 +53,7 @@ test('minutes that are left go below zero, and a clock that was set back takes n
   expect(['45', ' 90 ', '0', '601', '', '4.5', '1e2'].map(readMinutes)).toEqual([45, 90, ...Array(5).fill(undefined)]);
 });
 
-describe('what the notes say of a moment', () => {
+describe('the position in the presenter notes', () => {
   const answers = [
     { text: 'yes', isRight: false, why: '' },
     { text: 'no', isRight: true, why: '' },
@@ -67,7 +67,7 @@ describe('what the notes say of a moment', () => {
   const at = (playhead: number, isPlaying = false, given: readonly number[] = []) =>
     momentOf(marks, playhead, isPlaying, new Map([[question, given]]));
 
-  it('has what is said, what comes next, and how far it is', () => {
+  it('has the current and the next annotation, and the progress', () => {
     expect(at(20)).toMatchObject({ here: [question], next: marks[2], past: 2, all: 3, isAnswered: false });
     expect(at(25)).toMatchObject({ here: [], next: marks[2], past: 2 });
     expect(at(30)).toMatchObject({ here: [marks[2]], next: undefined, past: 3 });
@@ -78,12 +78,12 @@ describe('what the notes say of a moment', () => {
     expect([at(20), at(25, true), at(30), at(35, true)].map(({ on }) => on)).toEqual(['next', 'skip', 'play', 'pause']);
   });
 
-  it('knows that the hall has the answer only when it is the right one', () => {
+  it('counts a question as answered only by the correct answer', () => {
     expect(at(20, false, [0]).isAnswered).toBe(false);
     expect(at(20, false, [0, 1]).isAnswered).toBe(true);
   });
 
-  it('goes by the steps of a lesson, where an answer is known once it is explained', () => {
+  it('follows the steps of a lesson, where a question is answered once it is explained', () => {
     const steps = stepsOf({ scenes: [{ marks, scenario: { seed: 1 } } as Parameters<typeof stepsOf>[0]['scenes'][number]] });
     const [, asked] = steps;
     const inLesson = (at: number, where: 'step' | 'between' = 'step') =>
@@ -101,7 +101,7 @@ describe('what the notes say of a moment', () => {
     expect(momentInLesson({ lesson: { id: LESSONS.at(-1)?.id ?? '' }, steps, at: 4, where: 'step' }, false).after).toBe('nothing');
   });
 
-  it('calls a question the same after a reload', () => {
+  it('gives a question the same key after a reload', () => {
     expect(nameOf(structuredClone(question))).toBe(nameOf(question));
     expect(nameOf({ ...question, at: 21 })).not.toBe(nameOf(question));
   });

@@ -1,4 +1,4 @@
-/** What stands in consoles goes with a run that is saved or sent: typed into sessions here, through a file or a link, and back. */
+/** Console scrollback round-trips through run files and links. */
 import { expect, test } from 'vitest';
 import { utf8Encode } from '../../../src/base/index.ts';
 import { createSession, type SessionAction, type SessionState, stepSession } from '../../../src/console/index.ts';
@@ -56,7 +56,7 @@ const SESSION = play([
   { ...say('stdout', 'PUT\na\n1\n', 450), revision: 7 } as SessionAction,
   { type: 'exited', exit: { code: undefined, signal: 'SIGINT' }, at: 500 },
 ]);
-/** It asked n1 until the watch, and asks n3 now. */
+/** Connected to n1 until the watch, and to n3 now. */
 const asked = [
   { fromLine: 0, member: 1 },
   { fromLine: SESSION.nextLine, member: 3 },
@@ -69,7 +69,7 @@ function throughFile(run: KeptRun): ConsoleTab | undefined {
   return read.ok ? sessionsOf(read.value.run.consoles)?.tabs[0] : undefined;
 }
 
-/** As somebody reads it. */
+/** The lines as displayed. */
 function readIn(tab: ConsoleTab | undefined) {
   return tab?.session.lines.map((line) => {
     const text = line.kind === 'hint' ? sayHint(ENGLISH, line.hint) : line.kind === 'exit' ? line.exit : line.text;
@@ -77,12 +77,12 @@ function readIn(tab: ConsoleTab | undefined) {
   });
 }
 
-test('a file has all that stood there, and what each command asked', () => {
+test('a file has all scrollback, and the calls of each command', () => {
   const back = throughFile(momentOf(runAt(LIVE), SESSIONS));
   expect(readIn(back)).toEqual(readIn(TAB));
   expect(back?.session.finished).toEqual(SESSION.finished);
   expect(back?.session.lines.filter((line) => 'revision' in line)).toHaveLength(3);
-  // And so has one that is saved again.
+  // It also survives being saved again.
   expect(readIn(throughFile(momentOf(runAt(LIVE), back && { ...SESSIONS, tabs: [back] })))).toEqual(readIn(TAB));
 });
 
@@ -92,16 +92,16 @@ test('a password that was typed is in no file', () => {
   expect(file).not.toContain('hunter2');
 });
 
-test('a moment of the past has nothing that was said later; a whole run has it, to be shown when time comes there', () => {
+test('an export to the playhead omits later lines; a whole run includes them', () => {
   const times = (run: KeptRun) => throughFile(run)?.session.lines.map(({ at }) => at);
   expect(times(momentOf(runAt(199), SESSIONS))).toEqual([100]);
   expect(times(momentOf(runAt(200), SESSIONS))).toEqual([100, 200, 200, 200]);
   expect(times(wholeOf(runAt(200), SESSIONS))).toEqual(SESSION.lines.map(({ at }) => at));
 });
 
-test('what is carried out again says its lines itself', () => {
+test('omits the lines of a command that will be resumed', () => {
   const watching = play([type('watch b', 600), { type: 'started', id: 8 }, say('stdout', 'PUT\nb\n2\n', 700)], SESSION);
-  const call = { type: 'call', client: 1, call: 8 } as never; // as much as is looked at
+  const call = { type: 'call', client: 1, call: 8 } as never; // no other field is read
   const run = { ...runAt(LIVE), journal: () => [{ at: 600, order: 0, action: call }] };
   const [tab] = momentOf(run, { ...SESSIONS, tabs: [{ ...TAB, session: watching }] }).consoles.tabs;
   expect(tab?.running).toEqual({ line: 'watch b', calls: [8] });
@@ -130,11 +130,11 @@ test('a link has the newest lines, and none of the logs that a client writes', (
   ]);
 });
 
-test('lines never take a link its code', () => {
+test('lines never make a link too long for a QR code', () => {
   const run = momentOf(runAt(LIVE), SESSIONS);
   const bare = { ...run, consoles: { ...run.consoles, tabs: run.consoles.tabs.map((tab) => ({ ...tab, lines: [] })) } };
   const address = toAddress(bare);
-  // The page's own address leaves just so much room.
+  // The page's own URL leaves just this much space.
   const page = 'x'.repeat(MOST_CODED - (address.ok ? address.value.length : 0));
   const linkOf = (kept: KeptRun, before: string) => shortLink({ toAddress }, kept, (after) => before + after);
   expect(linkOf(run, '')).not.toBe(linkOf(bare, ''));

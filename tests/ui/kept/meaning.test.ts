@@ -1,11 +1,11 @@
-/** What a run meant goes with it where there is room and time, and is compared moment by moment. */
+/** Result digests are exported with a run if time and space allow, and compared in time order. */
 import { expect, it } from 'vitest';
 import { fromAddress, type KeptRun, toAddress } from '../../../src/runs/index.ts';
 import { departsAfter, withMeaning } from '../../../src/ui/kept/meaning.ts';
 import { shortLink } from '../../../src/ui/send/shortLink.ts';
 import { longDemo, preparedState } from '../../runs/lectures.ts';
 
-/** A run that means something else from a moment on. */
+/** A stub run whose digests differ from a given time on. */
 const meant = (from = Number.POSITIVE_INFINITY, version = 1) => ({
   meaningAt: async (at: number) => `${version}:${at < from ? 'as it was' : 'otherwise'} ${at}`,
 });
@@ -14,27 +14,27 @@ const marked: KeptRun = {
   marks: [3_000_000, 3_000_000, 5_000_000].map((at) => ({ type: 'caption', at, text: 'Look' })),
 };
 
-it('is known at marks and at the end, each once and in order', async () => {
+it('computes digests at annotations and at the end, each once and in order', async () => {
   const { digests } = await withMeaning(meant(), marked, 1_000);
   expect(digests.map(({ at }) => at)).toEqual([3_000_000, 5_000_000, marked.end]);
 });
 
-it('is left out where it takes too long, or where the run has failed', async () => {
+it('omits digests that time out, and those of a failed run', async () => {
   const never = { meaningAt: () => new Promise<string>(() => undefined) };
   expect((await withMeaning(never, marked, 1)).digests).toEqual([]);
   const failed = { meaningAt: () => Promise.reject(new Error('gone')) };
   expect((await withMeaning(failed, marked, 1_000)).digests).toEqual([]);
 });
 
-it('differs after the last moment at which it was the same', async () => {
+it('reports the last time at which the digests match', async () => {
   const { digests } = await withMeaning(meant(), marked, 1_000);
   const after = (from: number) => departsAfter(meant(from), digests);
   expect(await Promise.all([1, 3_000_001, 5_000_001, marked.end + 1].map(after))).toEqual([0, 3_000_000, 5_000_000, undefined]);
-  // What another version of the digest says is another thing.
+  // Digests of another version are not compared.
   expect(await departsAfter(meant(1, 2), digests)).toBeUndefined();
 });
 
-it('is in a link as far as its code stays as coarse', { tags: 'long' }, async () => {
+it('adds digests to a link only while its QR code gets no denser', { tags: 'long' }, async () => {
   const digestsIn = async (run: KeptRun) => {
     const whole = await withMeaning({ meaningAt: async (at) => `1:${'0123456789abcdef'.slice(at % 7)}${at}` }, run, 1_000);
     const link = shortLink({ toAddress }, whole, (address) => address);

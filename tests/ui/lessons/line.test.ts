@@ -1,4 +1,4 @@
-/** The line from a text to what it speaks of: it arrives, and goes round what lies between. */
+/** The pointer line reaches its target and avoids obstacles. */
 import { expect, test } from 'vitest';
 import { lineTo } from '../../../src/ui/lessons/line.ts';
 
@@ -6,7 +6,7 @@ const TEXT = { x: 24, y: 90, width: 700, height: 50 };
 const RIGHT = 832;
 const member = (x: number, y: number) => ({ x: x - 60, y: y - 60, width: 120, height: 120 });
 
-test('to a member at the left it goes down beside the text', () => {
+test('runs down beside the text to a member on the left', () => {
   const line = lineTo({ from: TEXT, to: member(180, 430), right: RIGHT, between: [member(650, 430)] });
   expect(line).toEqual([
     { x: 13.5, y: 140 },
@@ -15,7 +15,7 @@ test('to a member at the left it goes down beside the text', () => {
   ]);
 });
 
-test('to one behind another it comes from the other side, or from above', () => {
+test('reaches an obstructed member from the other side or from above', () => {
   const [left, target] = [member(180, 430), member(650, 430)];
   const round = lineTo({ from: TEXT, to: target, right: RIGHT, between: [left] });
   expect(round.at(-1)).toEqual({ x: 715, y: 430 });
@@ -23,7 +23,7 @@ test('to one behind another it comes from the other side, or from above', () => 
   expect(above.at(-1)).toEqual({ x: 650, y: 365 });
 });
 
-test('to what stands beside the cluster it keeps to the edge between them', () => {
+test('follows the region edge to a target beside the stage', () => {
   const log = { x: 849, y: 60, width: 350, height: 300 };
   const needed = { x: 849, y: 380, width: 350, height: 100 };
   expect(new Set(lineTo({ from: TEXT, to: log, right: RIGHT, between: [] }).map(({ y }) => y))).toEqual(new Set([115]));

@@ -1,4 +1,4 @@
-// How long a class of lessons takes: all of it read aloud, each question with a show of hands, and time on its way in between.
+// Estimates how long lessons take in class: reading aloud, a vote on each question, and playback between steps.
 import { expect, it } from 'vitest';
 import { LANGUAGES, type Language, lessonWords, loadWords } from '../../../src/i18n/index.ts';
 import { LESSONS, loadLesson } from '../../../src/lessons/index.ts';
@@ -15,7 +15,7 @@ async function timeFor(id: string, language: Language): Promise<number> {
   const lesson = await loadLesson(id);
   const words = lessonWords(await loadWords(language));
   const steps = stepsOf(lesson);
-  // Everybody is wrong at first: that takes longest to explain.
+  // Assume a wrong answer, which takes longest to explain.
   const chosen = new Map(
     steps.flatMap((step, i) => (step.type === 'ask' ? [[i, step.mark.answers.findIndex(({ isRight }) => !isRight)] as const] : [])),
   );

@@ -1,4 +1,4 @@
-/** How far somebody has come, as a browser keeps it: whatever stands there, the page can read it. */
+/** Lesson progress is persisted, and invalid stored data is ignored. */
 import { expect, test } from 'vitest';
 import { noteProgress, readProgress } from '../../../src/ui/lessons/progress.ts';
 
@@ -12,7 +12,7 @@ function shelfWith(kept: string | null) {
   };
 }
 
-test('what was done stays done, and each lesson has its own place', () => {
+test('completion is never reset, and each lesson has its own position', () => {
   const shelf = shelfWith(null);
   noteProgress(shelf, 'L01', { step: 4, isDone: true });
   noteProgress(shelf, 'L01', { step: 0 });
@@ -23,7 +23,7 @@ test('what was done stays done, and each lesson has its own place', () => {
   });
 });
 
-test('what cannot be read was never written', () => {
+test('ignores unreadable records', () => {
   for (const kept of ['{', 'null', '7', '{"L01": {"step": -1, "isDone": false, "isMet": false}}', '{"L01": 3}'])
     expect(readProgress(shelfWith(kept))).toEqual({});
   expect(readProgress(undefined)).toEqual({});

@@ -1,4 +1,4 @@
-/** The way through a lesson, on one that is made up: in its order, from anywhere, back, and with answers in an order of their own. */
+/** Step order, navigation from any playhead position and answer shuffling, on a synthetic lesson. */
 import { expect, test } from 'vitest';
 import type { KeptRun } from '../../../src/runs/index.ts';
 import { freshScenario } from '../../../src/sim/index.ts';
@@ -28,21 +28,21 @@ function scene(seed: number, marks: KeptRun['marks']): KeptRun {
 const STEPS = stepsOf({ scenes: [scene(1, [caption(10), question(10, 3), caption(30), caption(30)]), scene(2, [question(5, 2)])] });
 const told = (step: Step | undefined) => step && `${step.type} ${step.scene} ${step.at}`;
 
-test('a question is explained once time has shown what comes of it', () => {
+test('a question is explained after its result has played', () => {
   expect(STEPS.map(told)).toEqual([
     'say 0 10',
     'ask 0 10',
     'explain 0 30',
     'say 0 30',
     'say 0 30',
-    // Nothing happens behind the last one.
+    // Nothing happens after the last annotation.
     'ask 1 5',
     'explain 1 5',
     'end 1 5',
   ]);
 });
 
-test('the way on and the way back pass each step once, also where several are at one moment', () => {
+test('forward and back visit each step once, even if several share a time', () => {
   let at = 0;
   const way: number[] = [];
   while (STEPS[at]?.type !== 'end') {
@@ -57,20 +57,20 @@ test('the way on and the way back pass each step once, also where several are at
   expect(stepBefore(STEPS, 0, 10)).toBe(0);
 });
 
-test('from between two steps one goes on to the next, and back to the one that was left', () => {
+test('between two steps, forward goes to the later and back to the earlier', () => {
   expect(stepAt(STEPS, 1, 20)).toBeUndefined();
   expect(stepAfter(STEPS, 1, 20)).toBe(2);
   expect(stepBefore(STEPS, 1, 20)).toBe(1);
-  // Somebody has looked at the beginning, and then behind the end.
+  // The playhead is before the first step, then after the last.
   expect(stepAfter(STEPS, 3, 2)).toBe(0);
   expect(stepBefore(STEPS, 3, 2)).toBe(0);
   expect(stepAfter(STEPS, 0, 90)).toBe(5);
-  // Who comes to a moment is at the first that is said there, who was there stays.
+  // Arriving at a time selects its first step, unless the current step is at that time.
   expect(stepAt(STEPS, 1, 30)).toBe(2);
   expect(stepAt(STEPS, 4, 30)).toBe(4);
 });
 
-test('answers are mixed by the seed: the right one is everywhere, and for one seed always at the same place', () => {
+test('answers are shuffled by the seed: the correct one can be anywhere, and is stable for a seed', () => {
   const places = Array.from({ length: 40 }, (_, seed) => {
     const [once, again] = [0, 1].map(() => mixed(scene(seed, [question(1, 3)])).marks[0]);
     expect(again).toEqual(once);

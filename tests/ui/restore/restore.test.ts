@@ -1,6 +1,6 @@
 /**
- * What a file that somebody gives comes to: what is in it is told before a cluster starts from it, and why a file is refused is said in
- * both languages, with the place.
+ * Snapshot files: a valid one is summarized before a cluster starts from it, and an invalid one is explained in both languages,
+ * with the position of the error.
  */
 import { describe, expect, it } from 'vitest';
 import { ZERO_ID } from '../../../src/base/index.ts';
@@ -30,7 +30,7 @@ const STATE: StateSnapshot = {
 };
 const FILE = encodeSnapshotFile(STATE);
 
-/** Bytes as a browser hands them over. */
+/** Wraps bytes in a browser `File`. */
 function fileOf(bytes: string): File {
   return new File([Uint8Array.from(bytes, (char) => char.charCodeAt(0))], 's.db');
 }
@@ -44,7 +44,7 @@ async function take(bytes: string) {
 }
 
 describe('a file', () => {
-  it('tells what is in it, byte for byte', async () => {
+  it('is summarized, and its bytes are preserved', async () => {
     const given = await take(FILE);
     expect(given).toMatchObject({ name: 's.db', size: FILE.length });
     const token = expect.stringMatching(/^etcd-cluster-[0-9a-f]{8}$/);
@@ -52,7 +52,7 @@ describe('a file', () => {
     expect(given.outcome).toEqual({ ok: true, value: { file: FILE, ...told } });
   });
 
-  it('is read whole also where it is long', { tags: 'long' }, async () => {
+  it('is read whole even if it is long', { tags: 'long' }, async () => {
     const long = encodeSnapshotFile({
       ...STATE,
       kv: { ...STATE.kv, versions: [{ ...pair('a', 4, 1), kv: { ...pair('a', 4, 1).kv, value: '\xe9'.repeat(200_000) } }] },
@@ -60,7 +60,7 @@ describe('a file', () => {
     expect((await take(long)).outcome.ok).toBe(true);
   });
 
-  it('that is something else is refused by its first bytes alone', async () => {
+  it('of another type is rejected by its first bytes alone', async () => {
     let read = 0;
     const film = Object.assign(new File(['x'.repeat(1_000_000)], 'film.mp4'), {
       arrayBuffer: () => {
@@ -98,8 +98,8 @@ describe('a file', () => {
     expect((await take(bytes)).outcome).toEqual({ ok: false, error: { code: 'edited', as } });
   });
 
-  it('that is too large, or not as large as its head says, is refused by its ends alone', async () => {
-    /** 300 MB of which nobody reads more than the ends. */
+  it('that is too large, or differs from its declared size, is rejected by its ends alone', async () => {
+    /** A 300 MB file of which only the ends can be read. */
     const hugeFile = (head: string) => {
       const size = 300_000_000;
       const bytes = (from: number, to = size) => {
@@ -107,7 +107,7 @@ describe('a file', () => {
         expect(length).toBeLessThanOrEqual(64);
         return fileOf(from === 0 ? head.padEnd(length, '{') : '\xff'.repeat(length));
       };
-      return { name: 'huge.db', size, slice: bytes, arrayBuffer: () => Promise.reject(new Error('too much')) } as unknown as File; // as much of one as is asked for
+      return { name: 'huge.db', size, slice: bytes, arrayBuffer: () => Promise.reject(new Error('too much')) } as unknown as File; // no other member is used
     };
     const restoring = createRestoring();
     await restoring.getState().take(hugeFile(FILE.slice(0, 25)));
@@ -121,13 +121,13 @@ describe('a file', () => {
     expect(restoring.getState().given?.outcome).toMatchObject({ ok: false, error: { code: 'large', size: 300_000_000 } });
   });
 
-  it('that cannot be read is refused in the browser’s words, and the last of several counts', async () => {
+  it('that cannot be read is rejected with the browser’s error, and the last of several wins', async () => {
     const restoring = createRestoring();
     const gone = {
       name: 'gone.db',
       size: 5,
       slice: () => ({ arrayBuffer: () => Promise.reject(new Error('gone')) }),
-    } as unknown as File; // as much of one as is asked for
+    } as unknown as File; // no other member is used
     const first = restoring.getState().take(gone);
     const second = restoring.getState().take(fileOf(FILE));
     await Promise.all([first, second]);
@@ -139,12 +139,12 @@ describe('a file', () => {
   });
 });
 
-it('the line for etcdutl is said not to be for this file, which a real etcd cannot read', async () => {
+it('the etcdutl command is labelled as not for this file, which a real etcd cannot read', async () => {
   expect(ENGLISH.restore.command('n1')).toContain('it cannot read this one');
   expect((await loadWords('zh')).restore.command('n1')).toContain('它读不了本文件');
 });
 
-describe('a refusal', () => {
+describe('an error message', () => {
   const refusalOf = async (bytes: string): Promise<Refusal> => {
     const { outcome } = await take(bytes);
     if (outcome.ok) throw new Error('it was taken');
@@ -163,7 +163,7 @@ describe('a refusal', () => {
     expect((await said(encodeSnapshotFile({ ...STATE, kv: { ...STATE.kv, revision: 9 } }))).where).toBe('kv.revision');
   });
 
-  it('has its words in 中文', async () => {
+  it('is translated into Chinese', async () => {
     const words = await loadWords('zh');
     const files = ['', 'x', FILE.slice(0, -1), `${FILE}!`, FILE.replace('"kv"', '"kw"'), FILE.replaceAll('\n', '\r')];
     for (const refusal of [...(await Promise.all(files.map(refusalOf))), { code: 'large', size: 9, most: 8 } as const]) {

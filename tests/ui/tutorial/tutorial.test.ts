@@ -18,13 +18,13 @@ const pages = ROWS.flatMap(({ opens }, i): readonly (readonly [number, PageGoal]
   opens.type === 'page' ? [[i + 1, opens]] : [],
 );
 
-it('has 56 lines, and each text in both languages', () => {
+it('has 56 rows, and each text in both languages', () => {
   expect(ROWS).toHaveLength(56);
   const sayings = [...SECTIONS.map(({ title }) => title), ...ROWS.flatMap(({ says, see, care }) => [says, see, care ?? says])];
   for (const saying of sayings) expect(saying).toEqual({ en: expect.stringMatching(/\S/), zh: expect.stringMatching(/\S/) });
 });
 
-it('leads to steps that lessons have, and to scenes that there are', async () => {
+it('refers only to lesson steps and scenes that exist', async () => {
   for (const { opens } of ROWS) {
     if (opens.type === 'lesson') expect(stepsOf(await loadLesson(opens.id))[opens.step]?.type).toMatch(/say|ask|explain/);
     if (opens.type === 'scene') expect(SCENES.map(({ id }) => id)).toContain(opens.id);
@@ -36,8 +36,8 @@ test.each(pages)('line %i has a cluster that can be opened', (_, goal) => {
   expect(read).toMatchObject({ ok: true, value: { ignored: [] } });
 });
 
-describe('a command that waits at the prompt', { tags: 'long' }, () => {
-  /** What it prints where everything is as it was prepared. */
+describe('a prepared command', { tags: 'long' }, () => {
+  /** The command's output in the prepared cluster. */
   async function run({ members = 3, has = [], command = '' }: PageGoal): Promise<{ readonly text: string; readonly exit: number }> {
     const done: Done[] = [];
     const terminal = new Terminal({ members, onDone: (each) => done.push(each) });
@@ -55,7 +55,7 @@ describe('a command that waits at the prompt', { tags: 'long' }, () => {
     expect((await run(goal)).exit).toBe(goal.command?.startsWith('watch') ? 130 : 0);
   });
 
-  const at = (number: number) => ROWS[number - 1]?.opens as PageGoal; // the lines below are such
+  const at = (number: number) => ROWS[number - 1]?.opens as PageGoal; // the rows below are page targets
 
   test.each([
     [35, 'job10\n\njob2\n\n'],
@@ -67,7 +67,7 @@ describe('a command that waits at the prompt', { tags: 'long' }, () => {
   ])('prints at line %i what was promised', async (line, text) => expect((await run(at(line))).text).toBe(text));
 });
 
-test('a search finds lines by words of both languages, by commands and by numbers', () => {
+test('a search finds rows by words of both languages, by commands and by numbers', () => {
   const found = (search: string) => ROWS.filter((row: Row) => isFound(row, search)).map(numberOf);
   expect(found('')).toHaveLength(56);
   expect(found('Kubernetes')).toEqual([5]);
@@ -77,7 +77,7 @@ test('a search finds lines by words of both languages, by commands and by number
   expect(found('zebra')).toEqual([]);
 });
 
-test('visits are remembered, and whatever else stands there is none', () => {
+test('visits are persisted, and invalid stored data is ignored', () => {
   let kept: string | null = null;
   const shelf = {
     getItem: () => kept,
