@@ -37,17 +37,17 @@ const Embedded = onDemand(() => import('./embed/Embedded.tsx').then((module) => 
 const loadMotion = () => import('./frame/motion.ts').then((module) => module.domAnimation);
 
 /** @param messages in the user's language, or in English if those failed to load */
-export function App({ house, words }: { readonly house: House; readonly words: Words }) {
+export function App({ app, messages }: { readonly app: House; readonly messages: Words }) {
   return (
-    <HouseProvider house={house}>
-      <Layout first={words} />
+    <HouseProvider app={app}>
+      <Layout first={messages} />
     </HouseProvider>
   );
 }
 
 /** Applies the settings and installs the global listeners, then renders the layout that fits the window. */
 function Layout({ first }: { readonly first: Words }) {
-  const words = useLoadedMessages(first);
+  const messages = useLoadedMessages(first);
   useAppliedTheme();
   useChosenSizes();
   usePageKeys();
@@ -57,7 +57,7 @@ function Layout({ first }: { readonly first: Words }) {
   // Used as a key, so that a new cluster remounts the layout and resets all component state.
   const generation = useGeneration();
   return (
-    <WordsProvider words={words}>
+    <WordsProvider words={messages}>
       <LazyMotion features={loadMotion} strict>
         <MotionConfig reducedMotion="user">
           {embed !== undefined ? (
@@ -150,7 +150,7 @@ function useStarting(): boolean {
 
 function useLoadedMessages(first: Words): Words {
   const language = useSettings((settings) => settings.language);
-  const [words, setWords] = useState(first);
+  const [messages, setWords] = useState(first);
   useEffect(() => {
     let current = true;
     wearLanguage(document.documentElement, language);
@@ -159,13 +159,13 @@ function useLoadedMessages(first: Words): Words {
         if (current) setWords(loaded);
       },
       // The chunk failed to load (offline): keep the current messages.
-      (error: unknown) => console.warn('etcdscope: words could not be loaded', error),
+      (error: unknown) => console.warn('etcdscope: translations could not be loaded', error),
     );
     return () => {
       current = false;
     };
   }, [language]);
-  return words;
+  return messages;
 }
 
 function useAppliedTheme(): void {

@@ -30,7 +30,8 @@ const seed = givenSeed ?? FIRST_RUN.seed;
 const element = document.getElementById('root');
 // If `public/begin.js` has written a message there, the browser cannot run the app.
 const canStart = element !== null && element.childElementCount === 0;
-if (canStart && notes !== undefined) import('./class/showNotes.tsx').then(({ showNotes }) => showNotes(element, notes), reportError);
+if (canStart && notes !== undefined)
+  import('./class/showNotes.tsx').then(({ showNotes }) => showNotes(element, notes), reportError);
 else if (canStart && isLive) import('./live/showLive.tsx').then(({ showLive }) => showLive(createRoot(element)), reportError);
 else if (canStart) {
   const start: StartRun = (members, restored) =>
@@ -40,17 +41,19 @@ else if (canStart) {
   const loading = givenFirst(window.location, hasAutosave);
   const begin = (first: Run): House => {
     // The scripting API is available at once; the first render waits for the fonts.
-    const { house, drawn } = mount(element, first, start, browserSettings(embed), wearLetters(FIRST_LETTERS, started(first)));
-    window.etcdscope = createScriptingHandle(house);
-    if (embed === undefined) recordReplacedRuns(house);
-    openLinks(house);
-    if (heldClass() !== undefined) house.desk.setState({ isClass: true });
+    const { app, drawn } = mount(element, first, start, browserSettings(embed), wearLetters(FIRST_LETTERS, started(first)));
+    window.etcdscope = createScriptingHandle(app);
+    if (embed === undefined) recordReplacedRuns(app);
+    openLinks(app);
+    if (heldClass() !== undefined) app.desk.setState({ isClass: true });
     if (embed === undefined && isInLesson())
-      import('./lessons/open.ts').then(({ resumeLesson }) => resumeLesson(house, hasLink), house.acts.missPart);
-    if (loading === undefined && hasAutosave) void Promise.all([started(first), drawn.then(behindPicture)]).then(() => keepRuns(house));
+      import('./lessons/open.ts').then(({ resumeLesson }) => resumeLesson(app, hasLink), app.acts.missPart);
+    if (loading === undefined && hasAutosave)
+      void Promise.all([started(first), drawn.then(behindPicture)]).then(() => keepRuns(app));
     // Precaching must not compete with the first view. The development server's files change too often to cache.
-    if (import.meta.env.PROD) setTimeout(() => import('./offline/keepPage.ts').then(({ keepPage }) => keepPage(house)), SERVICE_WORKER_DELAY_MS);
-    return house;
+    if (import.meta.env.PROD)
+      setTimeout(() => import('./offline/keepPage.ts').then(({ keepPage }) => keepPage(app)), SERVICE_WORKER_DELAY_MS);
+    return app;
   };
   // A fresh cluster starts synchronously.
   if (loading === undefined) begin(start(FIRST_RUN.members));

@@ -23,24 +23,24 @@ export function mount(
   start: StartRun,
   settings: SettingsStore,
   drawable?: Promise<unknown>,
-): { readonly house: House; readonly root: Root; readonly drawn: Promise<void> } {
+): { readonly app: House; readonly root: Root; readonly drawn: Promise<void> } {
   const page = document.documentElement;
-  const house = createHouse(page, settings, first, start);
-  openFutures(house);
+  const app = createHouse(page, settings, first, start);
+  openFutures(app);
   const root = createRoot(element);
   // Apply language, theme and sizes before the first render, so that nothing flashes.
   const chosen = settings.getState();
-  const words = loadWords(chosen.language).catch(() => ENGLISH);
-  const drawn = Promise.all([words, drawable]).then(([words]) => {
+  const messages = loadWords(chosen.language).catch(() => ENGLISH);
+  const drawn = Promise.all([messages, drawable]).then(([messages]) => {
     wearLanguage(page, chosen.language);
-    wearTheme(page, chosen, house.tokens);
-    wearLetter(page, house.tokens);
+    wearTheme(page, chosen, app.tokens);
+    wearLetter(page, app.tokens);
     wearSizes(page, chosen.sizes);
     // Synchronous, so that no frame is painted between rendering and removing the first-paint placeholder.
-    flushSync(() => root.render(<App house={house} words={words} />));
+    flushSync(() => root.render(<App app={app} messages={messages} />));
     document.getElementById('opening')?.remove();
   });
-  return { house, root, drawn };
+  return { app, root, drawn };
 }
 
 /** Settings persisted in localStorage; the language defaults to the browser's. @param embed overrides them without saving */

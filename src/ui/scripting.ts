@@ -1,10 +1,9 @@
 /**
  * The scripting API, `window.etcdscope`: for the developer console, scripted scenes in a lecture, and the browser tests.
  *
- * @example
- * const run = etcdscope.run();
- * await run.advanceTo(run.live() + 5_000_000); // five virtual seconds, then it pauses
- * run.frame().members.map((member) => member.role);
+ *     const run = etcdscope.run();
+ *     await run.advanceTo(run.live() + 5_000_000); // five virtual seconds, then it pauses
+ *     run.frame().members.map((member) => member.role);
  */
 import { openPlannedRun, type Run, type RunPlan } from '../workers/index.ts';
 import type { House } from './frame/context.tsx';

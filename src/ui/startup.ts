@@ -24,18 +24,18 @@ export function givenFirst(location: Location, hasAutosave: boolean): Promise<Ar
       return (begin, start) => {
         const own = restored?.own;
         const first = own ?? (read?.ok === true ? beginWith(read.value) : undefined);
-        const house = begin(first?.run ?? start());
+        const app = begin(first?.run ?? start());
         if (own === undefined && first !== undefined) {
-          house.bringSessions(first);
-          house.recent.getState().track(first.run);
+          app.bringSessions(first);
+          app.recent.getState().track(first.run);
         }
         if (own === undefined && read?.ok === true) {
-          house.acts.tellOpened(read.value.run.title, read.value.ignored);
-          void compareMeaning(house, house.runs.getState().run, read.value.run.digests);
+          app.acts.tellOpened(read.value.run.title, read.value.ignored);
+          void compareMeaning(app, app.runs.getState().run, read.value.run.digests);
         }
-        restored?.keep(house, false);
+        restored?.keep(app, false);
         // The link replaces the tab's own run, which becomes a recent run. A damaged link is refused.
-        if (read !== undefined && (own !== undefined || !read.ok)) arrive(house, '', read);
+        if (read !== undefined && (own !== undefined || !read.ok)) arrive(app, '', read);
       };
     },
     () => (begin, start) => begin(start()).acts.missPart(),
@@ -43,24 +43,24 @@ export function givenFirst(location: Location, hasAutosave: boolean): Promise<Ar
 }
 
 /** Starts autosave on a page that began with a fresh cluster. */
-export async function keepRuns(house: House): Promise<void> {
+export async function keepRuns(app: House): Promise<void> {
   let restored: Keeper;
   try {
     const { openKeeper } = await import('./recent/restoreTab.ts');
     restored = await openKeeper(undefined);
   } catch {
-    return house.acts.tellUnkept(); // offline
+    return app.acts.tellUnkept(); // offline
   }
-  restored.keep(house, true);
+  restored.keep(app, true);
 }
 
 /** Opens a `#run=` link that is pasted into the address bar of a loaded page, which does not reload for a hash change. */
-export function openLinks(house: House): void {
+export function openLinks(app: House): void {
   window.addEventListener('hashchange', () => {
     const link = runIn(window.location.hash);
     if (link === undefined) return;
     removeLinkFromUrl();
-    import('./kept/arrive.ts').then(({ openLink }) => openLink(house, link)).catch(() => house.acts.missPart());
+    import('./kept/arrive.ts').then(({ openLink }) => openLink(app, link)).catch(() => app.acts.missPart());
   });
 }
 

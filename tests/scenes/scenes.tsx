@@ -23,6 +23,6 @@ if (query.get('play') === '1') run.play();
 const root = document.getElementById('root');
 if (root === null) throw new Error('index.html has a root');
 let seed = 1;
-const { house } = mount(root, run, (members) => createFakeRun('open', ++seed, members), settings);
+const { app } = mount(root, run, (members) => createFakeRun('open', ++seed, members), settings);
 // For whoever drives this page from outside.
-Object.assign(window, { house });
+Object.assign(window, { app });

@@ -58,8 +58,8 @@ function houseOf(scene: Scene, playing = true) {
   if (playing) run.play();
   const acted: Action[] = [];
   const watched: Run = { ...run, act: (action) => run.act(action) && acted.push(action) > 0 };
-  const house = createHouse(document.documentElement, createSettings(undefined), watched, () => createFakeRun('open', 2));
-  return { house, run: watched, acted };
+  const app = createHouse(document.documentElement, createSettings(undefined), watched, () => createFakeRun('open', 2));
+  return { app, run: watched, acted };
 }
 
 describe('scheduler', () => {
@@ -192,11 +192,11 @@ describe('settings', () => {
 
 describe('actions', () => {
   it('offer their inverse as Undo', () => {
-    const { house, acted } = houseOf('open');
-    house.acts.stop(1);
-    house.toasts.getState().current?.undo?.();
-    house.acts.cutLink(2, 3);
-    house.toasts.getState().current?.undo?.();
+    const { app, acted } = houseOf('open');
+    app.acts.stop(1);
+    app.toasts.getState().current?.undo?.();
+    app.acts.cutLink(2, 3);
+    app.toasts.getState().current?.undo?.();
     expect(acted.map((action) => action.type)).toEqual(['crash', 'restart', 'cut', 'heal']);
     expect(acted[2]).toMatchObject({
       cause: 'hand',
@@ -208,25 +208,25 @@ describe('actions', () => {
   });
 
   it('pause and resume a member', () => {
-    const { house, acted } = houseOf('open');
-    house.acts.pause(3);
-    expect(house.toasts.getState().current?.say(ENGLISH)).toBe('n3 paused');
-    house.toasts.getState().current?.undo?.();
-    expect(house.toasts.getState().current?.say(ENGLISH)).toBe('Undone: n3 paused. What happened meanwhile stays.');
-    house.acts.resume(3);
-    house.acts.undo();
+    const { app, acted } = houseOf('open');
+    app.acts.pause(3);
+    expect(app.toasts.getState().current?.say(ENGLISH)).toBe('n3 paused');
+    app.toasts.getState().current?.undo?.();
+    expect(app.toasts.getState().current?.say(ENGLISH)).toBe('Undone: n3 paused. What happened meanwhile stays.');
+    app.acts.resume(3);
+    app.acts.undo();
     expect(acted.map((action) => action.type)).toEqual(['pause', 'resume', 'resume', 'pause']);
   });
 
   it('slow a link in both directions, and restore it', () => {
-    const { house, acted } = houseOf('open');
+    const { app, acted } = houseOf('open');
     const links = [
       [2, 3],
       [3, 2],
     ];
-    house.acts.slowLink(2, 3);
-    expect(house.toasts.getState().current?.say(ENGLISH)).toBe('Slowed n2 – n3');
-    house.toasts.getState().current?.undo?.();
+    app.acts.slowLink(2, 3);
+    expect(app.toasts.getState().current?.say(ENGLISH)).toBe('Slowed n2 – n3');
+    app.toasts.getState().current?.undo?.();
     expect(acted).toEqual([
       { type: 'slow', links, latency: 200_000 },
       { type: 'slow', links },
@@ -234,77 +234,77 @@ describe('actions', () => {
   });
 
   it('are undone one by one, each once, except requests in the log', () => {
-    const { house, run, acted } = houseOf('open');
-    const said = () => house.toasts.getState().current?.say(ENGLISH);
-    house.acts.stop(1);
-    house.acts.cutLink(2, 3);
-    house.acts.stop(4);
-    house.toasts.getState().current?.undo?.();
-    house.acts.undo();
+    const { app, run, acted } = houseOf('open');
+    const said = () => app.toasts.getState().current?.say(ENGLISH);
+    app.acts.stop(1);
+    app.acts.cutLink(2, 3);
+    app.acts.stop(4);
+    app.toasts.getState().current?.undo?.();
+    app.acts.undo();
     expect(said()).toBe('Undone: Cut n2 – n3. Lost messages stay lost.');
-    house.acts.undo();
+    app.acts.undo();
     expect(acted.map((action) => action.type)).toEqual(['crash', 'cut', 'crash', 'restart', 'heal', 'restart']);
-    house.desk.getState().setPrompt({ focus: () => undefined, takeFree: () => 1, submit: () => undefined });
-    house.acts.putNext();
-    house.acts.undo();
+    app.desk.getState().setPrompt({ focus: () => undefined, takeFree: () => 1, submit: () => undefined });
+    app.acts.putNext();
+    app.acts.undo();
     expect(said()).toBe('Cannot be undone: put color blue. The log keeps it.');
-    house.acts.undo();
+    app.acts.undo();
     expect(said()).toBe('There is nothing to undo');
     // Another cluster's actions can be undone only when it is current again.
-    house.acts.stop(5);
-    house.acts.restart(3);
-    house.acts.undo();
-    expect(house.runs.getState().run).toBe(run);
-    house.acts.undo();
+    app.acts.stop(5);
+    app.acts.restart(3);
+    app.acts.undo();
+    expect(app.runs.getState().run).toBe(run);
+    app.acts.undo();
     expect(acted.at(-1)).toEqual({ type: 'restart', member: 5 });
   });
 
   it('cancel a pending change to a link while paused', () => {
-    const { house, run } = houseOf('open', false);
+    const { app, run } = houseOf('open', false);
     const waiting = () => run.state().waiting.map((action) => action.type === 'cut' && action.links);
-    house.acts.cutLink(2, 3);
-    house.acts.cutLink(2, 3, true);
+    app.acts.cutLink(2, 3);
+    app.acts.cutLink(2, 3, true);
     expect(waiting()).toEqual([[[2, 3]]]);
-    house.acts.healLink(2, 3);
+    app.acts.healLink(2, 3);
     expect(waiting()).toEqual([]);
-    house.acts.undo();
-    expect(house.toasts.getState().current?.say(ENGLISH)).toBe('There is nothing to undo');
+    app.acts.undo();
+    expect(app.toasts.getState().current?.say(ENGLISH)).toBe('There is nothing to undo');
   });
 
   it('heal a wall, and build the same wall again', () => {
-    const { house, run, acted } = houseOf('partition');
+    const { app, run, acted } = houseOf('partition');
     const [wall] = run.frame().walls;
-    house.acts.healAll();
-    house.toasts.getState().current?.undo?.();
+    app.acts.healAll();
+    app.toasts.getState().current?.undo?.();
     expect(acted[1]).toMatchObject({ type: 'cut', cause: 'wall:1', wall: wall?.line });
     expect(run.frame().walls).toHaveLength(1);
     expect(run.frame().islands).toHaveLength(2);
   });
 
   it('announce a pending action as pending until it has run', () => {
-    const { house, run } = houseOf('open', false);
-    const said = () => house.toasts.getState().current?.say(ENGLISH);
-    house.acts.cutLink(2, 3);
+    const { app, run } = houseOf('open', false);
+    const said = () => app.toasts.getState().current?.say(ENGLISH);
+    app.acts.cutLink(2, 3);
     expect(said()).toBe('On play: Cut n2 – n3');
-    house.acts.stop(1);
+    app.acts.stop(1);
     expect(said()).toBe('On play: n1 stopped');
     run.play();
     expect(said()).toBe('n1 stopped');
-    expect(house.toasts.getState().current?.undo).toBeDefined();
+    expect(app.toasts.getState().current?.undo).toBeDefined();
     // A dismissed toast does not come back.
     run.pause();
-    house.acts.start(1);
-    house.toasts.getState().dismiss(house.toasts.getState().current?.id ?? 0);
+    app.acts.start(1);
+    app.toasts.getState().dismiss(app.toasts.getState().current?.id ?? 0);
     run.play();
     expect(said()).toBeUndefined();
   });
 
   it('report what a line has cut: only a partition creates a wall', () => {
-    const { house, acted } = houseOf('open');
-    const said = () => house.toasts.getState().current?.say(ENGLISH);
+    const { app, acted } = houseOf('open');
+    const said = () => app.toasts.getState().current?.say(ENGLISH);
     const line = { x1: 0.3, y1: 0, x2: 0.4, y2: 1 };
     const across = (...pairs: readonly (readonly [number, number])[]) =>
-      house.acts.buildWall({ line, links: pairs.flatMap(([a, b]) => [[a, b] as const, [b, a] as const]) });
+      app.acts.buildWall({ line, links: pairs.flatMap(([a, b]) => [[a, b] as const, [b, a] as const]) });
     across([1, 3]);
     expect(said()).toBe('Cut n1 – n3');
     expect(acted.at(-1)).toMatchObject({ type: 'cut', cause: 'hand' });
@@ -320,17 +320,17 @@ describe('actions', () => {
   });
 
   it('move a wall without letting anything through, and back', () => {
-    const { house, run, acted } = houseOf('partition');
+    const { app, run, acted } = houseOf('partition');
     const [wall] = run.frame().walls;
     if (wall === undefined) throw new Error('there is a wall');
     const plan = { line: { x1: 0.1, y1: 0, x2: 0.2, y2: 1 }, links: wall.links.slice(2) };
-    house.acts.moveWall(wall.id, plan);
+    app.acts.moveWall(wall.id, plan);
     const cause = `wall:${wall.id + 1}`;
     expect(acted).toMatchObject([
       { type: 'cut', cause, links: plan.links, wall: plan.line },
       { type: 'heal', cause: `wall:${wall.id}`, links: wall.links },
     ]);
-    house.toasts.getState().current?.undo?.();
+    app.toasts.getState().current?.undo?.();
     expect(acted.slice(2)).toMatchObject([
       { type: 'cut', cause: `wall:${wall.id}`, links: wall.links, wall: wall.line },
       { type: 'heal', cause, links: plan.links },
@@ -338,9 +338,9 @@ describe('actions', () => {
   });
 
   it('start a branch when performed in the past', () => {
-    const { house, run, acted } = houseOf('past', false);
+    const { app, run, acted } = houseOf('past', false);
     const asked: (() => void)[] = [];
-    const acts = createActs({ ...house, goOn: (act) => asked.push(act) });
+    const acts = createActs({ ...app, goOn: (act) => asked.push(act) });
     acts.stop(1);
     expect([acted, asked.length]).toEqual([[], 1]);
     run.backToLive();
@@ -349,23 +349,23 @@ describe('actions', () => {
   });
 
   it('put a value that the key does not have', () => {
-    const { house } = houseOf('open');
+    const { app } = houseOf('open');
     const lines: string[] = [];
-    house.desk.getState().setPrompt({ focus: () => undefined, takeFree: () => 1, submit: (line) => lines.push(line) });
-    house.acts.putNext();
+    app.desk.getState().setPrompt({ focus: () => undefined, takeFree: () => 1, submit: (line) => lines.push(line) });
+    app.acts.putNext();
     expect(lines).toEqual(['put color blue']); // green is in flight
   });
 
   it('go to a member that can answer, named by --endpoints', () => {
-    const { house, run } = houseOf('open');
+    const { app, run } = houseOf('open');
     const lines: string[] = [];
-    house.desk.getState().setPrompt({ focus: () => undefined, takeFree: () => 2, submit: (line) => lines.push(line) });
+    app.desk.getState().setPrompt({ focus: () => undefined, takeFree: () => 2, submit: (line) => lines.push(line) });
     const leader = run.frame().members.find((member) => member.role === 'leader')?.name;
-    house.acts.stop(2);
-    house.acts.putNext();
-    house.acts.enter('lease grant 60');
-    house.acts.start(2);
-    house.acts.enter('lease grant 60');
+    app.acts.stop(2);
+    app.acts.putNext();
+    app.acts.enter('lease grant 60');
+    app.acts.start(2);
+    app.acts.enter('lease grant 60');
     expect(lines).toEqual([
       `--endpoints=${leader}:2379 put color blue`,
       `--endpoints=${leader}:2379 lease grant 60`,
@@ -376,7 +376,7 @@ describe('actions', () => {
 
 describe('replacing the cluster', () => {
   it('keeps the previous run for going back, and disposes of older ones', () => {
-    const { house, run } = houseOf('open');
+    const { app, run } = houseOf('open');
     const started: { run: Run; members: number; snapshot: string | undefined }[] = [];
     const ended: Run[] = [];
     const runs = createRuns({ ...run, dispose: () => ended.push(run) }, (members, restored) => {
@@ -402,22 +402,22 @@ describe('replacing the cluster', () => {
       [5, 'file'],
     ]);
     expect(ended).toEqual([run]);
-    house.runs.getState().goBack(); // there is none
-    expect(house.runs.getState().generation).toBe(1);
+    app.runs.getState().goBack(); // there is none
+    expect(app.runs.getState().generation).toBe(1);
   });
 
   it('offers Undo in a toast, and clears the selection', () => {
-    const { house, run } = houseOf('open');
-    house.selection.getState().select({ type: 'member', member: 2 });
-    house.verbs.getState().enter('cut');
-    house.panels.getState().showMember(4);
-    house.acts.restart(3);
-    expect(house.runs.getState().run).not.toBe(run);
-    expect(house.selection.getState().selected).toBeUndefined();
-    expect(house.verbs.getState().mode).toBe('none');
-    expect(house.panels.getState().member).toBe(0);
-    house.toasts.getState().current?.undo?.();
-    expect(house.runs.getState().run).toBe(run);
+    const { app, run } = houseOf('open');
+    app.selection.getState().select({ type: 'member', member: 2 });
+    app.verbs.getState().enter('cut');
+    app.panels.getState().showMember(4);
+    app.acts.restart(3);
+    expect(app.runs.getState().run).not.toBe(run);
+    expect(app.selection.getState().selected).toBeUndefined();
+    expect(app.verbs.getState().mode).toBe('none');
+    expect(app.panels.getState().member).toBe(0);
+    app.toasts.getState().current?.undo?.();
+    expect(app.runs.getState().run).toBe(run);
   });
 });
 
@@ -432,67 +432,67 @@ describe('keyboard shortcuts', () => {
   });
 
   it('play, step, go back and return', () => {
-    const { house, run } = houseOf('open', false);
-    expect(pressPageKey(house, key(' '))).toBe(true);
+    const { app, run } = houseOf('open', false);
+    expect(pressPageKey(app, key(' '))).toBe(true);
     expect(run.state().playing).toBe(true);
-    pressPageKey(house, key('ArrowLeft'));
+    pressPageKey(app, key('ArrowLeft'));
     expect(run.state()).toMatchObject({ playing: false, atLive: false });
-    pressPageKey(house, key('l'));
+    pressPageKey(app, key('l'));
     expect(run.state().atLive).toBe(true);
   });
 
   it('undo, but not in a field where something is typed', () => {
-    const { house, run } = houseOf('open', false);
-    house.acts.stop(1);
+    const { app, run } = houseOf('open', false);
+    app.acts.stop(1);
     const input = document.body.appendChild(document.createElement('input'));
     input.value = 'put';
-    expect(pressPageKey(house, { ...key('z', input), ctrlKey: true })).toBe(false);
+    expect(pressPageKey(app, { ...key('z', input), ctrlKey: true })).toBe(false);
     expect(run.state().waiting).toHaveLength(1);
     input.value = '';
-    expect(pressPageKey(house, { ...key('z', input), ctrlKey: true })).toBe(true);
+    expect(pressPageKey(app, { ...key('z', input), ctrlKey: true })).toBe(true);
     expect(run.state().waiting).toEqual([]);
     input.remove();
   });
 
   it('cancel the stage tool first, then the selection', () => {
-    const { house } = houseOf('open', false);
-    house.selection.getState().select({ type: 'member', member: 2 });
-    house.verbs.getState().enter('cut');
-    pressPageKey(house, key('Escape'));
-    expect(house.verbs.getState().mode).toBe('none');
-    expect(house.selection.getState().selected).toBeDefined();
-    pressPageKey(house, key('Escape'));
-    expect(house.selection.getState().selected).toBeUndefined();
+    const { app } = houseOf('open', false);
+    app.selection.getState().select({ type: 'member', member: 2 });
+    app.verbs.getState().enter('cut');
+    pressPageKey(app, key('Escape'));
+    expect(app.verbs.getState().mode).toBe('none');
+    expect(app.selection.getState().selected).toBeDefined();
+    pressPageKey(app, key('Escape'));
+    expect(app.selection.getState().selected).toBeUndefined();
   });
 
   it('return to live: at once from the timeline, otherwise after closing the panels', () => {
-    const { house, run } = houseOf('open', false);
+    const { app, run } = houseOf('open', false);
     const timeline = document.body.appendChild(document.createElement('footer'));
     timeline.dataset.region = 'timeline';
     run.seek(run.live() - 1_000);
-    house.panels.getState().toggle('keys');
-    pressPageKey(house, key('Escape', timeline));
-    expect([run.state().atLive, house.panels.getState().open.length]).toEqual([true, 1]);
+    app.panels.getState().toggle('keys');
+    pressPageKey(app, key('Escape', timeline));
+    expect([run.state().atLive, app.panels.getState().open.length]).toEqual([true, 1]);
     run.seek(run.live() - 1_000);
-    pressPageKey(house, key('Escape'));
-    expect([run.state().atLive, house.panels.getState().open.length]).toEqual([false, 0]);
-    pressPageKey(house, key('Escape'));
+    pressPageKey(app, key('Escape'));
+    expect([run.state().atLive, app.panels.getState().open.length]).toEqual([false, 0]);
+    pressPageKey(app, key('Escape'));
     expect(run.state().atLive).toBe(true);
     timeline.remove();
   });
 
   it('close the help while its chunk is still loading', () => {
-    const { house } = houseOf('open', false);
-    pressPageKey(house, key('?'));
-    expect(house.desk.getState().helpOpen).toBe(true);
-    pressPageKey(house, key('Escape'));
-    expect(house.desk.getState().helpOpen).toBe(false);
+    const { app } = houseOf('open', false);
+    pressPageKey(app, key('?'));
+    expect(app.desk.getState().helpOpen).toBe(true);
+    pressPageKey(app, key('Escape'));
+    expect(app.desk.getState().helpOpen).toBe(false);
   });
 
   it('belong to a field that has the focus', () => {
-    const { house, run } = houseOf('open', false);
+    const { app, run } = houseOf('open', false);
     const input = document.body.appendChild(document.createElement('input'));
-    expect([' ', 'l', '/', '?', 'ArrowLeft'].map((name) => pressPageKey(house, key(name, input)))).toEqual(Array(5).fill(false));
+    expect([' ', 'l', '/', '?', 'ArrowLeft'].map((name) => pressPageKey(app, key(name, input)))).toEqual(Array(5).fill(false));
     expect(run.state().playing).toBe(false);
     input.remove();
   });

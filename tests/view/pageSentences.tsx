@@ -29,7 +29,7 @@ import {
 } from '../../src/view/index.ts';
 
 /** The only members that these components read. */
-const house = { selection: createSelection(), settings: createSettings(undefined) } as unknown as House;
+const app = { selection: createSelection(), settings: createSettings(undefined) } as unknown as House;
 
 /** No member is paused, and no link is slow. */
 const NOTHING = { paused: new Set<number>(), slow: new Map<string, number>() };
@@ -75,7 +75,7 @@ const NEEDED = new Map<string, readonly string[]>();
 
 function Needed({ fact }: { readonly fact: ReturnType<typeof neededNow> }) {
   return (
-    <HouseProvider house={house}>
+    <HouseProvider app={app}>
       <FactView fact={fact} words={ENGLISH.log.needed} />
     </HouseProvider>
   );

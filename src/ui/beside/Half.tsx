@@ -32,7 +32,7 @@ export function Half({ name, run, together }: ComparePaneProps) {
     };
   }, [services, run, together]);
   return (
-    <HouseProvider house={services}>
+    <HouseProvider app={services}>
       <PaneContent name={name} />
     </HouseProvider>
   );

@@ -27,7 +27,7 @@ export type OnScale = (scale: Scale, live: number) => void;
 /** @param tall in the phone's timeline tab */
 export function Tracks({ onScale, tall }: { readonly onScale: RefObject<OnScale | undefined>; readonly tall: boolean }) {
   const all = useWords();
-  const words = branchWords(all);
+  const messages = branchWords(all);
   const { scheduler } = useHouse();
   const tree = useBranches((branches) => branches.tree);
   const list = useRef<HTMLUListElement>(null);
@@ -52,7 +52,7 @@ export function Tracks({ onScale, tall }: { readonly onScale: RefObject<OnScale 
   const names = distinctNames(all, tree.branches);
   const nameOf = ({ id }: Branch) => names.get(id) ?? '';
   return (
-    <ul ref={list} className={styles.tracks} aria-label={words.tree} data-region="branches" data-tall={tall}>
+    <ul ref={list} className={styles.tracks} aria-label={messages.tree} data-region="branches" data-tall={tall}>
       {rows.map((row) => (
         <Track
           key={row.branch.id}
@@ -89,7 +89,7 @@ interface TrackProps {
 }
 
 function Track({ row: { branch, up }, isPresent, name, presentName }: TrackProps) {
-  const words = branchWords(useWords());
+  const messages = branchWords(useWords());
   const { branches } = useHouse();
   const [isRenaming, setRenaming] = useState(false);
   const withManager = (act: (futures: Futures) => void) =>
@@ -99,7 +99,7 @@ function Track({ row: { branch, up }, isPresent, name, presentName }: TrackProps
       .then((futures) => futures && act(futures));
   const choice = (id: 'compare' | 'rename' | 'delete', choose: () => void): Choice => ({
     id,
-    text: words[id],
+    text: messages[id],
     chosen: undefined,
     choose,
   });
@@ -130,14 +130,14 @@ function Track({ row: { branch, up }, isPresent, name, presentName }: TrackProps
           type="button"
           className={styles.pick}
           aria-current={isPresent ? 'true' : undefined}
-          aria-label={isPresent ? words.shown(name) : name}
+          aria-label={isPresent ? messages.shown(name) : name}
           onClick={() => withManager((futures) => futures.switchTo(branch.id))}
         >
           <span className={styles.name}>{name}</span>
         </button>
       )}
       <span className={styles.menu}>
-        <Menu name="branch" label={words.more(name)} button={<Icon name="more" />} iconOnly align="end" choices={choices} />
+        <Menu name="branch" label={messages.more(name)} button={<Icon name="more" />} iconOnly align="end" choices={choices} />
       </span>
     </li>
   );
@@ -145,7 +145,7 @@ function Track({ row: { branch, up }, isPresent, name, presentName }: TrackProps
 
 /** Enter and blur commit the name; Esc cancels. */
 function Rename({ name, onDone }: { readonly name: string; readonly onDone: (typed: string | undefined) => void }) {
-  const words = branchWords(useWords());
+  const messages = branchWords(useWords());
   const field = useRef<HTMLInputElement>(null);
   useEffect(() => field.current?.select(), []);
   const press = (event: KeyboardEvent<HTMLInputElement>) => {
@@ -158,7 +158,7 @@ function Rename({ name, onDone }: { readonly name: string; readonly onDone: (typ
     <input
       ref={field}
       className={`${styles.name} ${styles.field}`}
-      aria-label={words.name}
+      aria-label={messages.name}
       autoComplete="off"
       maxLength={60}
       defaultValue={name}

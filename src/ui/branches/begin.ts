@@ -2,15 +2,15 @@
 import type { House } from '../frame/context.tsx';
 import type { Futures } from '../stores/branches.ts';
 
-export function openFutures(house: House): void {
+export function openFutures(app: House): void {
   let opened: Promise<Futures> | undefined;
   const futures = () => {
-    opened ??= import('./futures.ts').then(({ createFutures }) => createFutures(house));
+    opened ??= import('./futures.ts').then(({ createFutures }) => createFutures(app));
     return opened.catch(() => {
       opened = undefined;
-      house.acts.missPart();
+      app.acts.missPart();
       return undefined;
     });
   };
-  house.branches.setState({ futures });
+  app.branches.setState({ futures });
 }

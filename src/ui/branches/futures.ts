@@ -28,8 +28,8 @@ interface Family {
   readonly left: Map<number, ShelvedRun>;
 }
 
-export function createFutures(house: House): Futures {
-  const { acts, branches, runs, scheduler, toasts } = house;
+export function createFutures(app: House): Futures {
+  const { acts, branches, runs, scheduler, toasts } = app;
   /** The branch of each run, including the previous run. */
   const branchOfRun = new WeakMap<Run, { readonly family: Family; readonly id: number }>();
   /** Actions requested while a new branch is replaying. */
@@ -52,7 +52,7 @@ export function createFutures(house: House): Futures {
     if (left !== undefined && hasArrived(old)) {
       const { family, id } = left;
       family.tree = changed(family.tree, id, { end: old.live() });
-      family.left.set(id, leftNow(old, house.sessions(old)));
+      family.left.set(id, leftNow(old, app.sessions(old)));
     }
     if (place !== undefined) {
       const { family, id } = place;
@@ -93,7 +93,7 @@ export function createFutures(house: House): Futures {
       if (runs.getState().before !== before) return false;
       const now = { run: runs.getState().run, tree: family.tree };
       makeCurrent(before, family, tree);
-      announce((words) => words.kept.backInFuture, family, now.run, now.tree);
+      announce((messages) => messages.kept.backInFuture, family, now.run, now.tree);
       return true;
     });
   }
@@ -102,7 +102,7 @@ export function createFutures(house: House): Futures {
   async function replay({ run: next, sessions }: Arrived): Promise<boolean> {
     const { run } = runs.getState();
     run.pause();
-    house.bringSessions({ run: next, sessions });
+    app.bringSessions({ run: next, sessions });
     const isReady = await new Promise<boolean>((resolve) => {
       branches.setState({ coming: { run: next, giveUp: () => resolve(false) } });
       void Promise.all([started(next), run.whenIdle()]).then(() => resolve(next.state().phase === 'ready'));
@@ -119,14 +119,14 @@ export function createFutures(house: House): Futures {
     if ((coming !== undefined && queued.length === 0) || queued.push(act) > 1) return;
     const { run: old } = runs.getState();
     old.pause();
-    const from = leftAtPlayhead(old, house.sessions(old));
+    const from = leftAtPlayhead(old, app.sessions(old));
     const opened = reopen({ ...from, checkpoint: await checkpointOf(old, from) });
     const isReady = await replay(opened);
     const toRun = queued;
     queued = [];
     if (!isReady) return;
     const { run, sessions } = opened;
-    if (sessions !== undefined) house.bringSessions({ run, sessions: withTyped(sessions, house.sessions(old)) });
+    if (sessions !== undefined) app.bringSessions({ run, sessions: withTyped(sessions, app.sessions(old)) });
     const family = familyOf(old);
     const before = family.tree;
     makeCurrent(run, family, forked(before, from.live));
@@ -138,7 +138,12 @@ export function createFutures(house: House): Futures {
     const done = toasts.getState().current;
     family.tree = withDifferences(family.tree, before.present, entriesOf(old), entriesOf(run), from.live);
     publish(run);
-    announce((words) => words.kept.branched(done === undefined || done === toastBefore ? '' : done.say(words)), family, old, before);
+    announce(
+      (messages) => messages.kept.branched(done === undefined || done === toastBefore ? '' : done.say(messages)),
+      family,
+      old,
+      before,
+    );
   }
 
   async function switchTo(id: number): Promise<void> {
@@ -180,16 +185,19 @@ export function createFutures(house: House): Futures {
   function comparePreVote(): void {
     const { preVote } = runs.getState().run.scenario;
     void compare(
-      (words) => besideWords(words).preVote(preVote),
+      (messages) => besideWords(messages).preVote(preVote),
       (left) =>
-        comparedRun((words) => besideWords(words).preVote(!preVote), { ...left, scenario: { ...left.scenario, preVote: !preVote } }),
+        comparedRun((messages) => besideWords(messages).preVote(!preVote), {
+          ...left,
+          scenario: { ...left.scenario, preVote: !preVote },
+        }),
     );
   }
 
   function compareWith(run: KeptRun, name: string): void {
     const examples = { exampleCalls: 0, planned: [] };
     void compare(
-      (words) => besideWords(words).present,
+      (messages) => besideWords(messages).present,
       () => ({ name: () => name, run, examples }),
     );
   }
@@ -201,7 +209,7 @@ export function createFutures(house: House): Futures {
   }
 
   function snapshot(run: Run): KeptTree | undefined {
-    const present = hasArrived(run) ? leftNow(run, house.sessions(run)) : sourceOf(run);
+    const present = hasArrived(run) ? leftNow(run, app.sessions(run)) : sourceOf(run);
     if (present === undefined) return undefined;
     const { tree, left } = serializeFamily(familyOf(run));
     return { tree: changed(tree, tree.present, { end: present.live }), left: new Map(left).set(tree.present, present) };
@@ -219,7 +227,7 @@ export function createFutures(house: House): Futures {
     const { tree } = familyOf(runs.getState().run);
     change(() => without(tree, id));
     const undo = () => change(({ present }) => ({ ...tree, present }));
-    toasts.getState().show({ say: (words) => branchWords(words).deleted(name), undo, tone: 'done' });
+    toasts.getState().show({ say: (messages) => branchWords(messages).deleted(name), undo, tone: 'done' });
   }
 
   return {
@@ -259,7 +267,13 @@ function entriesOf(run: Run): readonly JournalEntry[] {
 }
 
 /** Records how the new and the previous branch differ, which gives them their generated names. */
-function withDifferences(tree: Tree, before: number, then: readonly JournalEntry[], now: readonly JournalEntry[], from: number): Tree {
+function withDifferences(
+  tree: Tree,
+  before: number,
+  then: readonly JournalEntry[],
+  now: readonly JournalEntry[],
+  from: number,
+): Tree {
   const own = changed(tree, tree.present, { difference: differenceOf(now, then, from) });
   const old = branchOf(tree, before);
   return old === undefined ? own : changed(own, old.id, { difference: old.difference ?? differenceOf(then, now, from) });

@@ -73,7 +73,9 @@ function tabAt(tab: ConsoleTab, end: number, known: ReadonlySet<number>): Consol
       ...session,
       lines: session.lines.filter(({ at, command }) => at < end && (isResumable || command !== begun?.command)),
       finished: session.finished.filter(({ until }) => until < end),
-      running: isResumable ? { command: begun.command, line: begun.line, since: begun.since, waiting: undefined, calls } : undefined,
+      running: isResumable
+        ? { command: begun.command, line: begun.line, since: begun.since, waiting: undefined, calls }
+        : undefined,
       queue: [],
       input: '',
       historyAt: undefined,

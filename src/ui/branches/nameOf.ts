@@ -2,9 +2,9 @@
 import { branchWords, type Words } from '../../i18n/index.ts';
 import type { Branch } from '../stores/branches.ts';
 
-export function nameOf(words: Words, { name, difference, forkAt }: Pick<Branch, 'name' | 'difference' | 'forkAt'>): string {
+export function nameOf(messages: Words, { name, difference, forkAt }: Pick<Branch, 'name' | 'difference' | 'forkAt'>): string {
   if (name !== '') return name;
-  const text = branchWords(words);
+  const text = branchWords(messages);
   if (difference === undefined) return text.same(secondsOf(forkAt));
   const { done, isLeftOut } = difference;
   const subject =
@@ -14,13 +14,13 @@ export function nameOf(words: Words, { name, difference, forkAt }: Pick<Branch, 
 
 /** The names of a tree's branches by id. Duplicate generated names get a number. */
 export function distinctNames(
-  words: Words,
+  messages: Words,
   branches: readonly Pick<Branch, 'id' | 'name' | 'difference' | 'forkAt'>[],
 ): ReadonlyMap<number, string> {
   const names = new Map<number, string>();
   const taken = new Set(branches.map(({ name }) => name));
   for (const branch of branches) {
-    const plain = nameOf(words, branch);
+    const plain = nameOf(messages, branch);
     let name = plain;
     for (let count = 2; branch.name === '' && taken.has(name); count++) name = `${plain} (${count})`;
     taken.add(name);

@@ -13,9 +13,9 @@ interface BarsProps {
 }
 
 export function Bars({ answers, right, rounds }: BarsProps) {
-  const words = classWords(useWords());
+  const messages = classWords(useWords());
   return (
-    <figure className={styles.bars} aria-label={words.votes}>
+    <figure className={styles.bars} aria-label={messages.votes}>
       <ul>
         {answers.map((answer, i) => {
           const letter = letterOf(i);
@@ -25,7 +25,7 @@ export function Bars({ answers, right, rounds }: BarsProps) {
               key={letter}
               className={styles.answer}
               data-right={i === right || undefined}
-              aria-label={words.vote(letter, counts)}
+              aria-label={messages.vote(letter, counts)}
             >
               <b className={styles.letter}>{letter}</b>
               <div>
@@ -46,7 +46,7 @@ export function Bars({ answers, right, rounds }: BarsProps) {
       </ul>
       {rounds.length > 1 && (
         <figcaption className={styles.legend}>
-          {words.rounds.map((round, i) => (
+          {messages.rounds.map((round, i) => (
             <span key={round} data-round={i + 1}>
               <i className={styles.bar} />
               {round}

@@ -17,37 +17,37 @@ import { MOST_MINUTES, readMinutes } from './time.ts';
 const DEFAULT_MINUTES = 45;
 
 export function ClassDialog() {
-  const words = classWords(useWords());
-  const house = useHouse();
+  const messages = classWords(useWords());
+  const app = useHouse();
   const [minutes, setMinutes] = useState(String(DEFAULT_MINUTES));
   const [blocked, setBlocked] = useState<string>();
   const hasMarks = useRunState((state) => state.about.marks.length > 0);
-  const close = () => house.arrivals.getState().open(undefined);
+  const close = () => app.arrivals.getState().open(undefined);
   const begin = () => {
-    if (!hasMarks) void openLesson(house, LESSONS[0]?.id ?? '');
-    const name = beginClass(house, readMinutes(minutes) ?? DEFAULT_MINUTES);
+    if (!hasMarks) void openLesson(app, LESSONS[0]?.id ?? '');
+    const name = beginClass(app, readMinutes(minutes) ?? DEFAULT_MINUTES);
     if (openNotes(name)) close();
     else setBlocked(notesAddress(name));
   };
   return (
     <Dialog labelledBy="class-title" size="text" onClose={close}>
-      <DialogHead id="class-title" title={words.title} close={words.close} onClose={close} />
+      <DialogHead id="class-title" title={messages.title} close={messages.close} onClose={close} />
       <div className={styles.content}>
-        <p>{words.lead}</p>
-        <p className={styles.note}>{hasMarks ? words.wall : words.marks}</p>
+        <p>{messages.lead}</p>
+        <p className={styles.note}>{hasMarks ? messages.wall : messages.marks}</p>
         <label className={styles.minutes}>
-          {words.minutes}
+          {messages.minutes}
           <input type="number" min={1} max={MOST_MINUTES} value={minutes} onChange={({ target }) => setMinutes(target.value)} />
         </label>
         {blocked === undefined ? (
           <button type="button" className={controls.button} data-kind="primary" onClick={begin}>
-            {words.begin}
+            {messages.begin}
           </button>
         ) : (
           <p role="alert">
-            {words.blocked}{' '}
+            {messages.blocked}{' '}
             <a href={blocked} target="_blank" rel="noreferrer" onClick={close}>
-              {words.notes}
+              {messages.notes}
             </a>
           </p>
         )}

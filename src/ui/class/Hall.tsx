@@ -18,24 +18,24 @@ import { heldClass } from './tab.ts';
 type Question = Extract<Mark, { readonly type: 'question' }>;
 
 export function Hall() {
-  const house = useHouse();
+  const app = useHouse();
   const [controller, setController] = useState<Classroom>();
   useEffect(() => {
     const stored = heldClass();
-    if (stored === undefined) return house.desk.setState({ isClass: false });
-    const opened = openClassroom(house, stored);
+    if (stored === undefined) return app.desk.setState({ isClass: false });
+    const opened = openClassroom(app, stored);
     setController(opened);
     document.documentElement.dataset.class = '';
     return () => {
       delete document.documentElement.dataset.class;
       opened.leave();
     };
-  }, [house]);
+  }, [app]);
   return controller && <Overlays room={controller} />;
 }
 
 function Overlays({ room: controller }: { readonly room: Classroom }) {
-  const words = classWords(useWords());
+  const messages = classWords(useWords());
   const { told, hasNotes } = useStore(controller.told);
   const question = told?.here.find((mark) => mark.type === 'question');
   const asks = question !== undefined && told?.isAnswered === false;
@@ -53,20 +53,20 @@ function Overlays({ room: controller }: { readonly room: Classroom }) {
       {!hasNotes && (
         <RegionOverlay region="prompt">
           <div className={styles.alone}>
-            <span role="status">{words.alone}</span>
+            <span role="status">{messages.alone}</span>
             <button
               type="button"
               className={controls.button}
               data-kind="primary"
               onClick={() => controller.press({ type: told?.isAway ? 'back' : asks ? 'reveal' : 'on' })}
             >
-              {told?.isAway ? words.comeBack : asks ? words.reveal : words.on[told?.on ?? 'next']}
+              {told?.isAway ? messages.comeBack : asks ? messages.reveal : messages.on[told?.on ?? 'next']}
             </button>
             <button type="button" className={controls.button} onClick={() => openNotes(heldClass()?.name ?? '')}>
-              {words.again}
+              {messages.again}
             </button>
             <button type="button" className={controls.button} onClick={() => controller.press({ type: 'end' })}>
-              {words.end}
+              {messages.end}
             </button>
             {asks && <VoteEntry room={controller} question={question} />}
           </div>
@@ -78,13 +78,13 @@ function Overlays({ room: controller }: { readonly room: Classroom }) {
 
 /** The vote field for a teacher with only one screen. */
 function VoteEntry({ room: controller, question }: { readonly room: Classroom; readonly question: Question }) {
-  const words = classWords(useWords());
+  const messages = classWords(useWords());
   const counted = useStore(controller.told, ({ told }) => told?.rounds.length ?? 0);
-  const round = Math.min(counted, words.hands.length - 1);
+  const round = Math.min(counted, messages.hands.length - 1);
   return (
     <HandsField
       key={`${question.at} ${round}`}
-      label={words.hands[round] ?? ''}
+      label={messages.hands[round] ?? ''}
       answers={question.answers.length}
       hands={undefined}
       onCount={(hands) => controller.press({ type: 'hands', round, hands })}

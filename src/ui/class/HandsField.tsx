@@ -16,7 +16,7 @@ interface HandsFieldProps {
 }
 
 export function HandsField({ label, answers, hands, onCount }: HandsFieldProps) {
-  const words = classWords(useWords());
+  const messages = classWords(useWords());
   const [text, setText] = useState(hands?.join(' ') ?? '');
   const [error, setError] = useState<HandsFlaw>();
   const id = useId();
@@ -36,14 +36,14 @@ export function HandsField({ label, answers, hands, onCount }: HandsFieldProps) 
         inputMode="numeric"
         autoComplete="off"
         value={text}
-        placeholder={words.handsHint}
+        placeholder={messages.handsHint}
         aria-invalid={error !== undefined}
         onChange={({ target }) => setText(target.value)}
       />
       <button type="submit" className={controls.button}>
-        {words.count}
+        {messages.count}
       </button>
-      {error !== undefined && <span role="alert">{words.flaws[error]}</span>}
+      {error !== undefined && <span role="alert">{messages.flaws[error]}</span>}
     </form>
   );
 }

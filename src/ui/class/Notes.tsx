@@ -27,29 +27,29 @@ export function Notes({ name }: { readonly name: string }) {
 }
 
 function Page({ hall: { told, isOver, press } }: { readonly hall: SeenHall }) {
-  const words = classWords(useWords());
+  const messages = classWords(useWords());
   useKeys(press);
   useEffect(() => {
-    document.title = words.notesTitle;
-  }, [words]);
+    document.title = messages.notesTitle;
+  }, [messages]);
   if (isOver || told === undefined)
     return (
       <main className={styles.empty}>
-        <p role="status">{isOver ? words.over : words.waiting}</p>
+        <p role="status">{isOver ? messages.over : messages.waiting}</p>
       </main>
     );
   return (
     <main className={styles.page} data-answered={told.isAnswered}>
       <header className={styles.head}>
-        <h1>{words.notes}</h1>
-        <span className={styles.past}>{told.all > 0 && words.past(told.past, told.all)}</span>
+        <h1>{messages.notes}</h1>
+        <span className={styles.past}>{told.all > 0 && messages.past(told.past, told.all)}</span>
         <TimeLeft told={told} press={press} />
       </header>
       <section className={styles.here} aria-live="polite">
         <CurrentAnnotations told={told} press={press} />
       </section>
       <aside className={styles.next}>
-        <h2>{words.next}</h2>
+        <h2>{messages.next}</h2>
         <Next told={told} />
       </aside>
       <Buttons told={told} press={press} />
@@ -63,13 +63,13 @@ interface PartProps {
 }
 
 function CurrentAnnotations({ told, press }: PartProps) {
-  const words = classWords(useWords());
+  const messages = classWords(useWords());
   const { here, isPlaying, next, language, isAway, after } = told;
-  if (isAway) return <p className={styles.quiet}>{words.isAway}</p>;
-  if (after !== undefined) return <p className={styles.quiet}>{words.lessonOver}</p>;
+  if (isAway) return <p className={styles.quiet}>{messages.isAway}</p>;
+  if (after !== undefined) return <p className={styles.quiet}>{messages.lessonOver}</p>;
   if (here.length === 0) {
-    const playing = next === undefined ? words.goesOn : words.playing;
-    return <p className={styles.quiet}>{isPlaying ? playing : words.silent}</p>;
+    const playing = next === undefined ? messages.goesOn : messages.playing;
+    return <p className={styles.quiet}>{isPlaying ? playing : messages.silent}</p>;
   }
   return here.map((mark, i) => (
     // biome-ignore lint/suspicious/noArrayIndexKey: two annotations may have the same text
@@ -81,7 +81,7 @@ function CurrentAnnotations({ told, press }: PartProps) {
 }
 
 function Question({ question, told, press }: PartProps & { readonly question: Extract<Mark, { type: 'question' }> }) {
-  const words = classWords(useWords());
+  const messages = classWords(useWords());
   const { language, rounds, isAnswered } = told;
   const { answers } = question;
   return (
@@ -94,7 +94,7 @@ function Question({ question, told, press }: PartProps & { readonly question: Ex
               <b>{letter}</b>
               <div>
                 <p className={styles.answer}>
-                  {plainly(language, answer.text)} {answer.isRight && <em>{words.right}</em>}
+                  {plainly(language, answer.text)} {answer.isRight && <em>{messages.right}</em>}
                 </p>
                 <p className={styles.why}>{plainly(language, answer.why)}</p>
               </div>
@@ -102,10 +102,10 @@ function Question({ question, told, press }: PartProps & { readonly question: Ex
           );
         })}
       </ol>
-      <p className={styles.state}>{isAnswered ? words.shown : words.hidden}</p>
+      <p className={styles.state}>{isAnswered ? messages.shown : messages.hidden}</p>
       <div className={styles.hands}>
         {/* The second round appears once the first has been entered. */}
-        {words.hands.slice(0, rounds.length + 1).map((label, round) => (
+        {messages.hands.slice(0, rounds.length + 1).map((label, round) => (
           <HandsField
             key={`${question.at} ${label}`}
             label={label}
@@ -121,11 +121,11 @@ function Question({ question, told, press }: PartProps & { readonly question: Ex
 }
 
 function Next({ told }: Omit<PartProps, 'press'>) {
-  const words = classWords(useWords());
+  const messages = classWords(useWords());
   const { next, language, after, isAway } = told;
   if (isAway) return undefined;
-  if (after !== undefined && after !== 'nothing') return <p>{words.nextLesson(plainly(language, after))}</p>;
-  if (next === undefined) return <p className={styles.quiet}>{words.nothingNext}</p>;
+  if (after !== undefined && after !== 'nothing') return <p>{messages.nextLesson(plainly(language, after))}</p>;
+  if (next === undefined) return <p className={styles.quiet}>{messages.nothingNext}</p>;
   return (
     <>
       <p className={styles.at}>{formatClock(next.at)}</p>
@@ -144,7 +144,7 @@ function Next({ told }: Omit<PartProps, 'press'>) {
 }
 
 function Buttons({ told, press }: PartProps) {
-  const words = classWords(useWords());
+  const messages = classWords(useWords());
   const asks = told.here.some((mark) => mark.type === 'question') && !told.isAnswered;
   const button = (type: 'on' | 'back' | 'reveal' | 'end', text: string, kind?: 'primary' | 'quiet') => (
     <button
@@ -160,11 +160,11 @@ function Buttons({ told, press }: PartProps) {
   );
   return (
     <footer className={styles.foot}>
-      {button('back', told.isAway ? words.comeBack : words.back, told.isAway ? 'primary' : undefined)}
-      {button('on', words.on[told.on], asks || told.isAway ? undefined : 'primary')}
-      {button('reveal', words.reveal, asks ? 'primary' : undefined)}
-      <span className={styles.keys}>{words.keys}</span>
-      {button('end', words.end, 'quiet')}
+      {button('back', told.isAway ? messages.comeBack : messages.back, told.isAway ? 'primary' : undefined)}
+      {button('on', messages.on[told.on], asks || told.isAway ? undefined : 'primary')}
+      {button('reveal', messages.reveal, asks ? 'primary' : undefined)}
+      <span className={styles.keys}>{messages.keys}</span>
+      {button('end', messages.end, 'quiet')}
     </footer>
   );
 }
@@ -195,7 +195,7 @@ function useKeys(press: Press): void {
 
 /** Loads the messages in the projector's language. */
 function useMessagesIn(language: Told['language'] | undefined): Words {
-  const [words, setWords] = useState(ENGLISH);
+  const [messages, setWords] = useState(ENGLISH);
   useEffect(() => {
     if (language === undefined) return;
     wearLanguage(document.documentElement, language);
@@ -210,5 +210,5 @@ function useMessagesIn(language: Told['language'] | undefined): Words {
       current = false;
     };
   }, [language]);
-  return words;
+  return messages;
 }

@@ -15,7 +15,7 @@ interface TimeLeftProps {
 const REFRESH_INTERVAL_MS = 5_000;
 
 export function TimeLeft({ told, press }: TimeLeftProps) {
-  const words = classWords(useWords());
+  const messages = classWords(useWords());
   const [now, setNow] = useState(() => Date.now());
   useEffect(() => {
     const timer = setInterval(() => setNow(Date.now()), REFRESH_INTERVAL_MS);
@@ -27,17 +27,17 @@ export function TimeLeft({ told, press }: TimeLeftProps) {
   return (
     <div className={styles.time}>
       <time>{time}</time>
-      <b data-over={left < 0} title={words.gone(gone)}>
-        {words.left(left)}
+      <b data-over={left < 0} title={messages.gone(gone)}>
+        {messages.left(left)}
       </b>
       <label>
-        {words.of}{' '}
+        {messages.of}{' '}
         <input
           type="number"
           min={1}
           max={MOST_MINUTES}
           value={typed}
-          aria-label={words.minutes}
+          aria-label={messages.minutes}
           onChange={({ target }) => {
             setTyped(target.value);
             const minutes = readMinutes(target.value);

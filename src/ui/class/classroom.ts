@@ -23,8 +23,8 @@ export interface Classroom {
 const RELOAD_GRACE_MS = 1_500;
 
 /** @param stored from `beginClass`, or from before a reload */
-export function openClassroom(house: House, stored: Held): Classroom {
-  const { desk, runs, scheduler, settings } = house;
+export function openClassroom(app: House, stored: Held): Classroom {
+  const { desk, runs, scheduler, settings } = app;
   const told: Classroom['told'] = createStore(() => ({ told: undefined, hasNotes: true }));
   const channel = openChannel(stored.name);
   const send = (message: Said) => channel.postMessage(message);
@@ -44,7 +44,7 @@ export function openClassroom(house: House, stored: Held): Classroom {
   /** A lesson may be opened before or during the class. */
   function findPlayer(): void {
     if (leader !== undefined || desk.getState().guide === undefined) return;
-    void leaderOf(house).then((found) => {
+    void leaderOf(app).then((found) => {
       if (found === undefined || leader !== undefined) return;
       leader = found;
       unsubscribe = found.store.subscribe(publish);

@@ -110,16 +110,21 @@ export function createActs({ runs, recent, toasts, desk, settings, scheduler, go
     const { run } = runs.getState();
     return run.state().atLive && !desk.getState().guide?.keeps(run);
   };
-  const branching = { ...createRequests({ ...dispatcher, desk, scheduler }), ...memberActions(dispatcher), ...linkActions(dispatcher), ...wallActions(dispatcher) };
+  const branching = {
+    ...createRequests({ ...dispatcher, desk, scheduler }),
+    ...memberActions(dispatcher),
+    ...linkActions(dispatcher),
+    ...wallActions(dispatcher),
+  };
   return {
     ...wrapActions(branching, (act) => (isWritable() ? act() : goOn(act))),
     ...clusterActions(dispatcher, runs, recent, undoStack),
     ...annotationActions(dispatcher, desk, undoStack),
     refuse: (reason) => dispatcher.deny(() => reason),
-    missPart: () => dispatcher.deny((words) => words.panels.missing),
-    tellUnkept: () => dispatcher.deny((words) => words.kept.unkept),
+    missPart: () => dispatcher.deny((messages) => messages.panels.missing),
+    tellUnkept: () => dispatcher.deny((messages) => messages.kept.unkept),
     undo() {
-      if (!undoStack.undo()) dispatcher.deny((words) => words.shell.nothingToUndo);
+      if (!undoStack.undo()) dispatcher.deny((messages) => messages.shell.nothingToUndo);
     },
   };
 }
@@ -140,20 +145,30 @@ function memberActions({ run, name, act }: Doing): MemberActs {
     stop(member) {
       const leads = run().frame().members[member - 1]?.role === 'leader';
       const lost = leads ? 'lead' : 'memory';
-      act((words) => words.shell.stopped(name(member)), [{ type: 'crash', member }], [{ type: 'restart', member }], lost);
+      act((messages) => messages.shell.stopped(name(member)), [{ type: 'crash', member }], [{ type: 'restart', member }], lost);
     },
     start(member) {
-      act((words) => words.shell.started(name(member)), [{ type: 'restart', member }], [{ type: 'crash', member }], 'since');
+      act((messages) => messages.shell.started(name(member)), [{ type: 'restart', member }], [{ type: 'crash', member }], 'since');
     },
     pause(member) {
-      act((words) => words.shell.paused(name(member)), [{ type: 'pause', member }], [{ type: 'resume', member }], 'meanwhile');
+      act(
+        (messages) => messages.shell.paused(name(member)),
+        [{ type: 'pause', member }],
+        [{ type: 'resume', member }],
+        'meanwhile',
+      );
     },
     resume(member) {
-      act((words) => words.shell.resumed(name(member)), [{ type: 'resume', member }], [{ type: 'pause', member }], 'meanwhile');
+      act(
+        (messages) => messages.shell.resumed(name(member)),
+        [{ type: 'resume', member }],
+        [{ type: 'pause', member }],
+        'meanwhile',
+      );
     },
     timeOut(members, stopped = []) {
       act(
-        (words) => words.shell.timedOut(members.map(name), stopped.map(name)),
+        (messages) => messages.shell.timedOut(members.map(name), stopped.map(name)),
         [...stopped.map((member): Action => ({ type: 'crash', member })), { type: 'electionTimeout', members }],
         stopped.map((member): Action => ({ type: 'restart', member })),
         'term',
@@ -176,43 +191,49 @@ function linkActions({ run, name, act, forget, show }: Doing): LinkActs {
     cutLink(a, b, oneWay = false) {
       const wasCancelled = cancelPendingAt(a, b);
       const links: Links = oneWay ? [[a, b]] : bothWays([[a, b]]);
-      const text = (words: Words) => (oneWay ? words.shell.cutOneWay(name(a), name(b)) : words.shell.cutBothWays(name(a), name(b)));
+      const text = (messages: Words) =>
+        oneWay ? messages.shell.cutOneWay(name(a), name(b)) : messages.shell.cutBothWays(name(a), name(b));
       const cut: Action = { type: 'cut', cause: 'hand', links };
       const heal: Action = { type: 'heal', cause: 'hand', links: links.filter(([from, to]) => !isCut(run().frame(), from, to)) };
       // A one-way cut heals the opposite direction.
       const back: Links = oneWay && isCut(run().frame(), b, a) ? [[b, a]] : [];
       if (wasCancelled && heal.links.length + back.length === 0)
-        return show((words) => words.shell.undone(words.shell.healedLink(name(a), name(b))), undefined);
+        return show((messages) => messages.shell.undone(messages.shell.healedLink(name(a), name(b))), undefined);
       const open: readonly Action[] = back.length === 0 ? [] : [{ type: 'heal', cause: 'all', links: back }];
       act(text, [cut, ...open], [...(heal.links.length === 0 ? [] : [heal]), ...cutsAgain(run().frame(), back)], 'messages', 'cut');
     },
     healLink(a, b) {
       const links = bothWays([[a, b]]);
       if (cancelPendingAt(a, b) && !links.some(([from, to]) => isCut(run().frame(), from, to)))
-        return show((words) => words.shell.undone(words.shell.cutBothWays(name(a), name(b))), undefined);
-      uncut((words) => words.shell.healedLink(name(a), name(b)), links);
+        return show((messages) => messages.shell.undone(messages.shell.cutBothWays(name(a), name(b))), undefined);
+      uncut((messages) => messages.shell.healedLink(name(a), name(b)), links);
     },
     slowLink(a, b) {
       const links = bothWays([[a, b]]);
       const slow: Action = { type: 'slow', links, latency: SLOW_LATENCY };
-      act((words) => words.shell.slowed(name(a), name(b)), [slow], slowAgain(now(), links), 'meanwhile');
+      act((messages) => messages.shell.slowed(name(a), name(b)), [slow], slowAgain(now(), links), 'meanwhile');
     },
     quickenLink(a, b) {
       const links = bothWays([[a, b]]);
-      act((words) => words.shell.quickened(name(a), name(b)), [{ type: 'slow', links }], slowAgain(now(), links), 'meanwhile');
+      act(
+        (messages) => messages.shell.quickened(name(a), name(b)),
+        [{ type: 'slow', links }],
+        slowAgain(now(), links),
+        'meanwhile',
+      );
     },
     isolate(member) {
       const links = linksOf(run().frame(), member);
       const cause = `isolate:${member}` as const;
       act(
-        (words) => words.shell.isolated(name(member)),
+        (messages) => messages.shell.isolated(name(member)),
         [{ type: 'cut', cause, links }],
         [{ type: 'heal', cause, links }],
         'messages',
       );
     },
-    rejoin: (member) => uncut((words) => words.shell.rejoined(name(member)), linksOf(run().frame(), member)),
-    healAll: () => uncut((words) => words.shell.healedAll, allLinks(run().frame())),
+    rejoin: (member) => uncut((messages) => messages.shell.rejoined(name(member)), linksOf(run().frame(), member)),
+    healAll: () => uncut((messages) => messages.shell.healedAll, allLinks(run().frame())),
   };
 }
 
@@ -255,21 +276,21 @@ function wallActions({ run, name, act, deny }: Doing): WallActs {
       }
       const cause = nextWall();
       const cut: Action = { type: 'cut', cause, links, wall: line };
-      act((words) => words.shell.split, [cut], [{ type: 'heal', cause, links }], 'messages', 'split');
+      act((messages) => messages.shell.split, [cut], [{ type: 'heal', cause, links }], 'messages', 'split');
     },
     removeWall(id) {
       const wall = wallById(id);
       if (wall === undefined) return;
       const cause = `wall:${id}` as const;
       const again: Action = { type: 'cut', cause, links: wall.links, wall: wall.line };
-      act((words) => words.shell.healedSplit, [{ type: 'heal', cause, links: wall.links }], [again], 'since');
+      act((messages) => messages.shell.healedSplit, [{ type: 'heal', cause, links: wall.links }], [again], 'since');
     },
     moveWall(id, { line, links }) {
       const wall = wallById(id);
       if (wall === undefined) return;
       const [before, cause] = [`wall:${id}` as const, nextWall()];
       act(
-        (words) => words.shell.movedWall,
+        (messages) => messages.shell.movedWall,
         // Cut before healing, so that no message slips through on links that both walls cross.
         [
           { type: 'cut', cause, links, wall: line },
@@ -289,7 +310,7 @@ function clusterActions({ show }: Doing, runs: RunStore, recent: RecentStore, un
   /** Swaps the current and the previous run. Its toast's Undo swaps them again. */
   function swap(): boolean {
     runs.getState().goBack();
-    show((words) => words.shell.wentBack, swap);
+    show((messages) => messages.shell.wentBack, swap);
     return true;
   }
 
@@ -309,23 +330,23 @@ function clusterActions({ show }: Doing, runs: RunStore, recent: RecentStore, un
   return {
     restart(members) {
       runs.getState().restart(members);
-      tellOfChange((words) => words.shell.fresh(members));
+      tellOfChange((messages) => messages.shell.fresh(members));
     },
     restore(members, restored, file) {
       runs.getState().restart(members, restored);
-      tellOfChange((words) => words.shell.restored(file));
+      tellOfChange((messages) => messages.shell.restored(file));
     },
     open(run, title, ignored) {
       runs.getState().open(run);
-      tellOfChange((words) => words.kept.opened(title, ignored));
+      tellOfChange((messages) => messages.kept.opened(title, ignored));
     },
     tellOpened(title, ignored) {
-      if (title !== '' || ignored.length > 0) show((words) => words.kept.opened(title, ignored), undefined);
+      if (title !== '' || ignored.length > 0) show((messages) => messages.kept.opened(title, ignored), undefined);
     },
     giveUp(again) {
       runs.getState().giveUp();
       show(
-        (words) => words.kept.gaveUp,
+        (messages) => messages.kept.gaveUp,
         () => runs.getState().open(again()),
       );
     },
@@ -346,7 +367,7 @@ function annotationActions({ run, show }: Doing, desk: DeskStore, undoStack: Dee
       const { about } = at.state();
       const undo = () => {
         at.describe({ ...at.state().about, marks: about.marks });
-        show((words) => words.shell.undone(text(words)), undefined);
+        show((messages) => messages.shell.undone(text(messages)), undefined);
         return true;
       };
       at.describe({ ...about, marks });

@@ -114,8 +114,8 @@ export function createHouse(root: HTMLElement, settings: SettingsStore, first: R
 const HouseContext = createContext<House | undefined>(undefined);
 const WordsContext = createContext<Words>(ENGLISH);
 
-export function HouseProvider({ house, children }: { readonly house: House; readonly children: ReactNode }) {
-  return <HouseContext value={house}>{children}</HouseContext>;
+export function HouseProvider({ app, children }: { readonly app: House; readonly children: ReactNode }) {
+  return <HouseContext value={app}>{children}</HouseContext>;
 }
 
 export function WordsProvider({ words, children }: { readonly words: Words; readonly children: ReactNode }) {
@@ -123,9 +123,9 @@ export function WordsProvider({ words, children }: { readonly words: Words; read
 }
 
 export function useHouse(): House {
-  const house = useContext(HouseContext);
-  assert(house !== undefined, 'a component stands inside HouseProvider', {});
-  return house;
+  const app = useContext(HouseContext);
+  assert(app !== undefined, 'components are rendered inside the app context provider', {});
+  return app;
 }
 
 /** The translations in the user's language: `useMessages().stage.leader`. */

@@ -45,14 +45,14 @@ export function createDoing({ runs, toasts, settings, scheduler, deeds }: DoingN
     const before = at.state().waiting;
     if (!perform(actions)) return;
     if (chip !== undefined) settings.getState().finishChip(chip);
-    const undone: Say = (words) => words.shell.undone(text(words));
+    const undone: Say = (messages) => messages.shell.undone(text(messages));
     const undo = () => {
       // Undo applies at the live edge, wherever the playhead is.
       if (!at.state().atLive) at.backToLive();
       const waiting = at.state().waiting;
       if (at.takeBack(actions)) show(undone, undefined);
       else if (inverse.length === 0) refuse(text, caveat);
-      else if (perform(inverse)) tell(waiting, (words) => `${undone(words)} ${words.shell.lost[caveat]}`, undefined);
+      else if (perform(inverse)) tell(waiting, (messages) => `${undone(messages)} ${messages.shell.lost[caveat]}`, undefined);
       return true;
     };
     const takeBack = deeds.add({ run: at, isSwap: false, actions, undo });
@@ -60,7 +60,7 @@ export function createDoing({ runs, toasts, settings, scheduler, deeds }: DoingN
   }
 
   function refuse(text: Say, caveat: Lost): void {
-    deny((words) => `${words.shell.cannotUndo(text(words))} ${words.shell.lost[caveat]}`);
+    deny((messages) => `${messages.shell.cannotUndo(text(messages))} ${messages.shell.lost[caveat]}`);
   }
 
   function tell(before: readonly Action[], text: Say, undo: (() => void) | undefined): void {
@@ -70,7 +70,7 @@ export function createDoing({ runs, toasts, settings, scheduler, deeds }: DoingN
       show(text, undo);
       return;
     }
-    show((words) => words.shell.onPlay(text(words)), undo);
+    show((messages) => messages.shell.onPlay(text(messages)), undo);
     const shown = toasts.getState().current;
     const stop = at.subscribe(() => {
       if (waiting.some((action) => at.state().waiting.includes(action))) return;

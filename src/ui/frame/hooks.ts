@@ -160,8 +160,8 @@ export function shallow<T>(a: T, b: T): boolean {
 
 /** Subscribes to a media query. */
 export function useMedia(query: string): boolean {
-  const house = useHouse();
-  const media = useMemo(() => house.media(query), [house, query]);
+  const app = useHouse();
+  const media = useMemo(() => app.media(query), [app, query]);
   return useSyncExternalStore(
     useCallback(
       (listener: () => void) => {

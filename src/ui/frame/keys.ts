@@ -5,18 +5,18 @@ import { goToMark } from './spoken.ts';
 
 /** Listens on the window while the component is mounted. */
 export function usePageKeys(): void {
-  const house = useHouse();
+  const app = useHouse();
   useEffect(() => {
     const focus = trackFocusOrigin();
     /** Playback keys go to playback even if a clicked control still has the focus, as a presenter expects. */
     const onKeyCapture = (event: KeyboardEvent) => {
-      if (!focus.reached && PLAYBACK_KEYS.test(event.key) && pressPageKey(house, event, false)) {
+      if (!focus.reached && PLAYBACK_KEYS.test(event.key) && pressPageKey(app, event, false)) {
         event.preventDefault();
         event.stopPropagation();
       } else focus.press(event);
     };
     const press = (event: KeyboardEvent) => {
-      if (!event.defaultPrevented && pressPageKey(house, event)) event.preventDefault();
+      if (!event.defaultPrevented && pressPageKey(app, event)) event.preventDefault();
     };
     for (const type of POINTER_EVENTS) window.addEventListener(type, focus.point, true);
     window.addEventListener('focusin', focus.arrive);
@@ -28,7 +28,7 @@ export function usePageKeys(): void {
       window.removeEventListener('keydown', onKeyCapture, true);
       window.removeEventListener('keydown', press);
     };
-  }, [house]);
+  }, [app]);
 }
 
 /** Play or pause, step back, step forward. */
@@ -79,21 +79,21 @@ export type PageKey = Pick<KeyboardEvent, 'key' | 'shiftKey' | 'ctrlKey' | 'meta
  *
  * @param reached the target was focused by keyboard, so Space activates it
  */
-export function pressPageKey(house: House, event: PageKey, reached = true): boolean {
+export function pressPageKey(app: House, event: PageKey, reached = true): boolean {
   const target = event.target instanceof Element ? event.target : undefined;
   if (isUndo(event)) {
     // A field with text has its own undo, and a dialog would hide the effect.
     const isTyped = target instanceof HTMLInputElement ? target.value !== '' : target?.closest('textarea, dialog') != null;
-    if (!isTyped) house.acts.undo();
+    if (!isTyped) app.acts.undo();
     return !isTyped;
   }
   if (event.ctrlKey || event.metaKey || event.altKey) return false;
   if (target?.closest('input, textarea, select, [contenteditable="true"], dialog') != null) return false;
   if (target?.closest('[role="menu"]') != null && (reached || event.key !== ' ')) return false;
-  const { run } = house.runs.getState();
-  const { guide } = house.desk.getState();
+  const { run } = app.runs.getState();
+  const { guide } = app.desk.getState();
   const done = () => {
-    house.scheduler.wake();
+    app.scheduler.wake();
     return true;
   };
   switch (event.key) {
@@ -115,35 +115,35 @@ export function pressPageKey(house: House, event: PageKey, reached = true): bool
       return (guide?.press(event.key === 'PageUp' ? 'back' : 'on') || goToMark(run, event.key === 'PageUp')) && done();
     case 'm':
     case 'M':
-      house.acts.writeMark();
+      app.acts.writeMark();
       return done();
     case 'l':
     case 'L':
       run.backToLive();
       return done();
     case '/':
-      house.desk.getState().setTab('stage');
-      house.desk.getState().prompt?.focus();
+      app.desk.getState().setTab('stage');
+      app.desk.getState().prompt?.focus();
       return true;
     case '?':
-      house.desk.getState().setHelpOpen(true);
+      app.desk.getState().setHelpOpen(true);
       return true;
     case 'Escape':
       // The help dialog was requested, but its chunk has not loaded yet.
-      if (house.desk.getState().helpOpen) house.desk.getState().setHelpOpen(false);
-      else if (house.verbs.getState().mode !== 'none') house.verbs.getState().leave();
-      else if (house.selection.getState().selected !== undefined) house.selection.getState().select(undefined);
+      if (app.desk.getState().helpOpen) app.desk.getState().setHelpOpen(false);
+      else if (app.verbs.getState().mode !== 'none') app.verbs.getState().leave();
+      else if (app.selection.getState().selected !== undefined) app.selection.getState().select(undefined);
       // Return to live before closing a panel if the timeline has the focus.
       else if (
         !run.state().atLive &&
-        (target?.closest('[data-region="timeline"]') != null || house.panels.getState().open.length === 0)
+        (target?.closest('[data-region="timeline"]') != null || app.panels.getState().open.length === 0)
       ) {
         run.backToLive();
         return done();
-      } else house.panels.getState().closeNewest();
+      } else app.panels.getState().closeNewest();
       return true;
     default:
-      return house.panels.getState().toggleByKey(event.key);
+      return app.panels.getState().toggleByKey(event.key);
   }
 }
 

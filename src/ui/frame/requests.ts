@@ -11,7 +11,7 @@ import { formatClock } from '../units/format.ts';
 import { nextValue } from './nextValue.ts';
 import type { Scheduler } from './scheduler.ts';
 
-export type Say = (words: Words) => string;
+export type Say = (messages: Words) => string;
 
 export interface Requests {
   /** Puts the followed key with the next value of a short cycle, in the active console session. */
@@ -73,7 +73,9 @@ export function createRequests({ run, desk, scheduler, name, deny, keep, tell }:
   /** Shows etcd's error, and the time from which the request would be accepted. */
   function refused(reason: string, need: Wish): void {
     const until = refusedUntil(run().frame(), need);
-    deny((words) => (until === undefined ? words.shell.refused(reason) : words.shell.refusedUntil(reason, formatClock(until))));
+    deny((messages) =>
+      until === undefined ? messages.shell.refused(reason) : messages.shell.refusedUntil(reason, formatClock(until)),
+    );
   }
 
   /** Runs a command in the active session and shows a toast, which etcd's error replaces if the command fails. */
@@ -106,7 +108,7 @@ export function createRequests({ run, desk, scheduler, name, deny, keep, tell }:
         if (run() !== at) return;
         const members = outcome.ok && outcome.response.type === 'memberList' ? outcome.response.members : [];
         const found = members.find(({ peerUrls }) => peerUrls.includes(`http://${name(member)}:2380`));
-        if (found === undefined) deny((words) => words.shell.noAnswer);
+        if (found === undefined) deny((messages) => messages.shell.noAnswer);
         else then(found.id, endpoints);
       },
     );
@@ -124,26 +126,26 @@ export function createRequests({ run, desk, scheduler, name, deny, keep, tell }:
     addMember(isLearner) {
       const slot = freePlace(run().frame());
       if (slot === undefined) {
-        deny((words) => words.stage.reason.full);
+        deny((messages) => messages.stage.reason.full);
         return;
       }
       const to = `n${slot}`;
-      submit(`member add ${to} --peer-urls=http://${to}:2380${isLearner ? ' --learner' : ''}`, { type: 'add' }, (words) =>
-        isLearner ? words.shell.addedLearner(to) : words.shell.addedMember(to),
+      submit(`member add ${to} --peer-urls=http://${to}:2380${isLearner ? ' --learner' : ''}`, { type: 'add' }, (messages) =>
+        isLearner ? messages.shell.addedLearner(to) : messages.shell.addedMember(to),
       );
     },
     promote(member) {
-      withId(member, (id) => submit(`member promote ${id}`, { type: 'any' }, (words) => words.shell.promoted(name(member))));
+      withId(member, (id) => submit(`member promote ${id}`, { type: 'any' }, (messages) => messages.shell.promoted(name(member))));
     },
     remove(member) {
       withId(member, (id) =>
-        submit(`member remove ${id}`, { type: 'remove', member }, (words) => words.shell.removed(name(member))),
+        submit(`member remove ${id}`, { type: 'remove', member }, (messages) => messages.shell.removed(name(member))),
       );
     },
     replace(member) {
       const slot = freePlace(run().frame());
       if (slot === undefined) {
-        deny((words) => words.stage.reason.full);
+        deny((messages) => messages.stage.reason.full);
         return;
       }
       withMember(member, (id, others) => {
@@ -162,14 +164,14 @@ export function createRequests({ run, desk, scheduler, name, deny, keep, tell }:
             );
             refused(reason, need);
           });
-        const text: Say = (words) => words.shell.replaced(name(member), `n${slot}`);
+        const text: Say = (messages) => messages.shell.replaced(name(member), `n${slot}`);
         keep(text);
         tell(before, text, undefined);
       });
     },
     makeLeader(member) {
       // etcdctl looks for the leader among its endpoints, and fails if none of them is the leader.
-      withId(member, (id) => submit(`move-leader ${id}`, { type: 'lead' }, (words) => words.shell.movedLeader(name(member))));
+      withId(member, (id) => submit(`move-leader ${id}`, { type: 'lead' }, (messages) => messages.shell.movedLeader(name(member))));
     },
   };
 }

@@ -12,7 +12,7 @@ const SHOW_AFTER_MS = 700;
 const POLL_INTERVAL_MS = 100;
 
 export function OnItsWay() {
-  const words = sendingWords(useWords());
+  const messages = sendingWords(useWords());
   const { acts, bringSessions, sessions } = useHouse();
   const coming = useBranches((branches) => branches.coming);
   const shown = useRun();
@@ -34,16 +34,16 @@ export function OnItsWay() {
   if (live === undefined || (live === 0 && coming === undefined) || live >= run.openAt) return undefined;
   return (
     <div className={styles.card} data-region="opening">
-      <label htmlFor="on-its-way">{words.opening}</label>
+      <label htmlFor="on-its-way">{messages.opening}</label>
       <progress id="on-its-way" max={run.openAt} value={live} />
       <p>
-        <span className={styles.clock}>{words.openingAt(formatClock(live), formatClock(run.openAt))}</span>
+        <span className={styles.clock}>{messages.openingAt(formatClock(live), formatClock(run.openAt))}</span>
         <button
           type="button"
           className={controls.button}
           onClick={() => (coming === undefined ? acts.giveUp(again) : coming.giveUp())}
         >
-          {words.giveUp}
+          {messages.giveUp}
         </button>
       </p>
     </div>

@@ -9,19 +9,19 @@ import styles from '../frame/notice.module.css';
 import { takeFile } from './takeFile.ts';
 
 export function RefusedRun() {
-  const words = useWords();
-  const text = sendingWords(words);
-  const house = useHouse();
+  const messages = useWords();
+  const text = sendingWords(messages);
+  const app = useHouse();
   const refused = useArrivals((arrivals) => arrivals.refused);
-  const close = () => house.arrivals.getState().refuse(undefined);
+  const close = () => app.arrivals.getState().refuse(undefined);
   if (refused === undefined) return undefined;
   const { name, refusal } = refused;
   const { why, where } =
-    refusal.code === 'unreadable' ? { why: words.restore.unreadable, where: refusal.message } : sayRunRefusal(words, refusal);
+    refusal.code === 'unreadable' ? { why: messages.restore.unreadable, where: refusal.message } : sayRunRefusal(messages, refusal);
   const another = () =>
     chooseFile((file) => {
       close();
-      void takeFile(house, file);
+      void takeFile(app, file);
     });
   return (
     <Dialog labelledBy="refused-title" size="text" onClose={close}>
@@ -39,7 +39,7 @@ export function RefusedRun() {
         <footer className={styles.foot}>
           {name !== '' && (
             <button type="button" className={controls.button} onClick={another}>
-              {words.restore.another}
+              {messages.restore.another}
             </button>
           )}
           <button type="button" className={controls.button} data-kind="primary" onClick={close}>

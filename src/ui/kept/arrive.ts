@@ -29,19 +29,19 @@ export function beginWith({ run }: ReadRun): Arrived {
 }
 
 /** Replaces the current run with a link's run, with Undo. */
-export async function openLink(house: House, link: string): Promise<void> {
-  arrive(house, '', await readLink(link));
+export async function openLink(app: House, link: string): Promise<void> {
+  arrive(app, '', await readLink(link));
 }
 
 /** Replaces the current run with a file's run, with Undo. */
-export async function openFile(house: House, file: File): Promise<void> {
+export async function openFile(app: House, file: File): Promise<void> {
   try {
     const data = await bytesOfFile(file);
-    arrive(house, file.name, (await loadRunFormat()).readRunFile(data));
+    arrive(app, file.name, (await loadRunFormat()).readRunFile(data));
   } catch (error) {
     // For example, the file has been deleted.
     const message = error instanceof Error ? error.message : String(error);
-    house.arrivals.getState().refuse({ name: file.name, refusal: { code: 'unreadable', message } });
+    app.arrivals.getState().refuse({ name: file.name, refusal: { code: 'unreadable', message } });
   }
 }
 
@@ -50,15 +50,15 @@ export async function openFile(house: House, file: File): Promise<void> {
  * @param isGuided opened by the tutorial
  * @returns the new current run; undefined if `read` is an error
  */
-export function arrive(house: House, name: string, read: Result<ReadRun, RunRefusal>, isGuided = false): Run | undefined {
+export function arrive(app: House, name: string, read: Result<ReadRun, RunRefusal>, isGuided = false): Run | undefined {
   if (!read.ok) {
-    house.arrivals.getState().refuse({ name, refusal: read.error });
+    app.arrivals.getState().refuse({ name, refusal: read.error });
     return undefined;
   }
   const opened = beginWith(read.value);
-  house.bringSessions(opened);
-  house.recent.getState().track(opened.run, { isGuided });
-  house.acts.open(opened.run, read.value.run.title, read.value.ignored);
-  void compareMeaning(house, opened.run, read.value.run.digests);
+  app.bringSessions(opened);
+  app.recent.getState().track(opened.run, { isGuided });
+  app.acts.open(opened.run, read.value.run.title, read.value.ignored);
+  void compareMeaning(app, opened.run, read.value.run.digests);
   return opened.run;
 }

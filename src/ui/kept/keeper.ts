@@ -18,7 +18,7 @@ const MAX_REPLAYED_ROWS = 20_000;
 const COOLDOWN_FACTOR = 10;
 
 /** Starts autosave. A failed write is retried with backoff. @param isRestored the run was read from the database */
-export function autosave(house: House, db: Shelf, isRestored: boolean): void {
+export function autosave(app: House, db: Shelf, isRestored: boolean): void {
   let isStored = isRestored;
   let before: readonly unknown[] = [];
   let time: readonly number[] = [];
@@ -26,7 +26,7 @@ export function autosave(house: House, db: Shelf, isRestored: boolean): void {
   let isWriting = false;
   let failureCount = 0;
   let retryAt = 0;
-  let saved = house.runs.getState().run;
+  let saved = app.runs.getState().run;
   const checkpoints = createCheckpoints();
   const sampleDigests = createMeant((run, digests) => {
     db.mean(run, digests);
@@ -41,14 +41,14 @@ export function autosave(house: House, db: Shelf, isRestored: boolean): void {
 
   /** The run on the page or, until that has started, the one that it replaced. */
   function runToSave(): Run {
-    const { run } = house.runs.getState();
+    const { run } = app.runs.getState();
     if (hasArrived(run)) saved = run;
     return saved;
   }
 
   function contextOf(run: Run): RunContext {
-    const { infoOf, keys } = house.recent.getState();
-    return { sessions: house.sessions(run), history: { info: infoOf(run), keys } };
+    const { infoOf, keys } = app.recent.getState();
+    return { sessions: app.sessions(run), history: { info: infoOf(run), keys } };
   }
 
   function poll(): void {
@@ -60,7 +60,7 @@ export function autosave(house: House, db: Shelf, isRestored: boolean): void {
     const now = [run, phase, playing, about, run.journal().length, run.undone(), sessions, history.info, history.keys, ...time];
     const isSame = now.every((each, i) => each === before[i]) && !checkpoints.hasNew();
     if (isWriting || !hasArrived(run) || performance.now() < retryAt) return;
-    if (phase === 'ready' && run === house.runs.getState().run) sampleDigests(run);
+    if (phase === 'ready' && run === app.runs.getState().run) sampleDigests(run);
     if (isSame) return;
     before = now;
     writtenAt = performance.now();
@@ -74,7 +74,7 @@ export function autosave(house: House, db: Shelf, isRestored: boolean): void {
         retryAt = performance.now() + retryDelayMs(failures);
       }
       isStored ||= failures === 0;
-      reportWrite(house, 'run', failures, isStored);
+      reportWrite(app, 'run', failures, isStored);
     };
     work.then(
       () => settle(0),
@@ -89,7 +89,7 @@ export function autosave(house: House, db: Shelf, isRestored: boolean): void {
 
   setInterval(poll, POLL_INTERVAL_MS);
   // The branches of a run are written as soon as it has started, and the stored run must match them.
-  house.runs.subscribe(({ run }) => void started(run).then(poll));
+  app.runs.subscribe(({ run }) => void started(run).then(poll));
   window.addEventListener('pagehide', onUnload);
 }
 

@@ -64,5 +64,5 @@ export async function compareMeaning({ runs, toasts }: House, run: Run, digests:
   const time = await departsAfter(run, digests).catch(() => undefined);
   if (time === undefined || runs.getState().run !== run) return;
   const clock = time === 0 ? '' : formatClock(time);
-  toasts.getState().show({ say: (words) => sendingWords(words).departs(clock), undo: undefined, tone: 'done' });
+  toasts.getState().show({ say: (messages) => sendingWords(messages).departs(clock), undo: undefined, tone: 'done' });
 }

@@ -18,22 +18,22 @@ const FILE_BUDGET = { lines: MAX_TABS * MAX_LINES, characters: 5_000_000, width:
  *
  * @param messages the language in which console hints are stored
  */
-export function momentOf(run: Run, sessions: Sessions | undefined, words: Words = ENGLISH): KeptRun {
+export function momentOf(run: Run, sessions: Sessions | undefined, messages: Words = ENGLISH): KeptRun {
   const { atLive } = run.state();
   // The frame at the playhead includes the events at that instant.
   const end = atLive ? run.live() : Math.min(run.live(), run.playhead() + 1);
-  return upTo(end, end, dataOf(run), sessions, hintsOf(run, words));
+  return upTo(end, end, dataOf(run), sessions, hintsOf(run, messages));
 }
 
 /** The whole run, which opens at the current playhead. @param messages see {@link exportToPlayhead} */
-export function wholeOf(run: Run, sessions: Sessions | undefined, words: Words = ENGLISH): KeptRun {
-  return upTo(run.live(), run.playhead(), dataOf(run), sessions, hintsOf(run, words));
+export function wholeOf(run: Run, sessions: Sessions | undefined, messages: Words = ENGLISH): KeptRun {
+  return upTo(run.live(), run.playhead(), dataOf(run), sessions, hintsOf(run, messages));
 }
 
 /** Like {@link exportWholeRun}, for a run that is not running. */
-export function wholeOfShelved(shelved: ShelvedRun, words: Words): KeptRun {
+export function wholeOfShelved(shelved: ShelvedRun, messages: Words): KeptRun {
   const { scenario, journal, undone, live, playhead, isPlaying, about, sessions } = shelved;
-  return upTo(live, playhead, { scenario, journal, undone, live, isPlaying, about }, sessions, (hint) => sayHint(words, hint));
+  return upTo(live, playhead, { scenario, journal, undone, live, isPlaying, about }, sessions, (hint) => sayHint(messages, hint));
 }
 
 type RunData = Pick<ShelvedRun, 'scenario' | 'journal' | 'undone' | 'live' | 'isPlaying' | 'about'>;
@@ -44,9 +44,9 @@ function dataOf(run: Run): RunData {
 }
 
 /** Formats hints with the outcomes that the run knows by now. */
-function hintsOf(run: Run, words: Words): (hint: Hint) => string {
+function hintsOf(run: Run, messages: Words): (hint: Hint) => string {
   const frame = run.frame();
-  return (hint) => sayHint(words, isOpenHint(hint) ? withBecame(hint, becameOf(frame, hint)) : hint);
+  return (hint) => sayHint(messages, isOpenHint(hint) ? withBecame(hint, becameOf(frame, hint)) : hint);
 }
 
 /** @param at the time at which it opens */

@@ -6,13 +6,13 @@ const RUN = /^(?:\xef\xbb\xbf|\xff\xfe|\xfe\xff)?[\s\0]*\{/;
 const HEAD_SIZE = 64;
 
 /** A run opens at once. Any other file goes to the snapshot restore dialog, which may reject it. */
-export async function takeFile(house: House, file: File): Promise<void> {
+export async function takeFile(app: House, file: File): Promise<void> {
   if (await isRun(file)) {
     await import('./arrive.ts').then(
-      ({ openFile }) => openFile(house, file),
-      () => house.acts.missPart(),
+      ({ openFile }) => openFile(app, file),
+      () => app.acts.missPart(),
     );
-  } else await house.restoring.getState().take(file);
+  } else await app.restoring.getState().take(file);
 }
 
 /** Whether the file's name or first bytes suggest a run. It may still be invalid. */

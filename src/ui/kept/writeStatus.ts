@@ -20,7 +20,7 @@ export function reportWrite({ toasts }: Pick<House, 'toasts'>, source: Source, f
   if (isFailing === wasFailing) return;
   const failure = isStored ? 'autosaveFailed' : 'nothingStored';
   toasts.getState().show({
-    say: (words) => libraryWords(words)[isFailing ? failure : 'autosaveResumed'],
+    say: (messages) => libraryWords(messages)[isFailing ? failure : 'autosaveResumed'],
     undo: undefined,
     tone: isFailing ? 'refused' : 'done',
   });

@@ -12,7 +12,7 @@ import { Spoken } from './Spoken.tsx';
 import { useLeader } from './useLed.ts';
 
 export function Challenge({ led: { lesson, isMet, missed } }: { readonly led: Led }) {
-  const words = lessonWords(useWords());
+  const messages = lessonWords(useWords());
   const language = useLanguage();
   const leader = useLeader();
   const miss = missed === undefined ? undefined : lesson.challenge.missed?.[missed];
@@ -24,7 +24,7 @@ export function Challenge({ led: { lesson, isMet, missed } }: { readonly led: Le
       <p className={styles.met} aria-live="polite">
         {isMet && (
           <>
-            <Verdict isRight /> <b>{words.met}</b>
+            <Verdict isRight /> <b>{messages.met}</b>
             {lesson.challenge.why && (
               <span>
                 <Spoken>{sayIn(language, lesson.challenge.why)}</Spoken>
@@ -39,7 +39,7 @@ export function Challenge({ led: { lesson, isMet, missed } }: { readonly led: Le
               <Spoken>{sayIn(language, miss.text)}</Spoken>
             </span>
             <button type="button" className={controls.button} data-action="beginAgain" onClick={() => void leader.startChallenge()}>
-              {words.beginAgain}
+              {messages.beginAgain}
             </button>
           </>
         )}

@@ -12,13 +12,13 @@ import { Text } from './Text.tsx';
 import { useLeader } from './useLed.ts';
 
 export function Ending({ led: { lesson } }: { readonly led: Led }) {
-  const words = lessonWords(useWords());
+  const messages = lessonWords(useWords());
   const language = useLanguage();
   const leader = useLeader();
   return (
     <div className={said.here} data-marked="end">
       <p className={styles.lead}>
-        {words.ended(sayIn(language, lesson.title))} {words.challenge}
+        {messages.ended(sayIn(language, lesson.title))} {messages.challenge}
       </p>
       <Text>{sayIn(language, lesson.challenge.text)}</Text>
       <div className={styles.ways}>
@@ -29,7 +29,7 @@ export function Ending({ led: { lesson } }: { readonly led: Led }) {
           data-action="tryIt"
           onClick={() => void leader.startChallenge()}
         >
-          {words.tryIt}
+          {messages.tryIt}
         </button>
         <NextLesson after={lesson.id} />
       </div>
@@ -39,11 +39,11 @@ export function Ending({ led: { lesson } }: { readonly led: Led }) {
 
 /** @param isMain render it as the primary button */
 export function NextLesson({ after, isMain = false }: { readonly after: string; readonly isMain?: boolean }) {
-  const words = lessonWords(useWords());
+  const messages = lessonWords(useWords());
   const language = useLanguage();
   const leader = useLeader();
   const next = lessonAfter(after);
-  if (next === undefined) return <span>{words.last}</span>;
+  if (next === undefined) return <span>{messages.last}</span>;
   return (
     <button
       type="button"
@@ -52,7 +52,7 @@ export function NextLesson({ after, isMain = false }: { readonly after: string; 
       data-action="nextLesson"
       onClick={() => void leader.open(next.id)}
     >
-      {words.nextLesson(sayIn(language, next.title))}
+      {messages.nextLesson(sayIn(language, next.title))}
     </button>
   );
 }

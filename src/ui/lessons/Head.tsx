@@ -21,13 +21,13 @@ export function Head() {
 }
 
 function HeaderContent({ led }: { readonly led: Led }) {
-  const words = lessonWords(useWords());
+  const messages = lessonWords(useWords());
   const language = useLanguage();
   const leader = useLeader();
   const { lesson, where } = led;
   const number = 1 + LESSONS.findIndex(({ id }) => id === lesson.id);
   const title = sayIn(language, lesson.title);
-  const stepText = where === 'step' ? spokenText(textOf(led, words, language)) : '';
+  const stepText = where === 'step' ? spokenText(textOf(led, messages, language)) : '';
   useAutoplay(led, stepText);
   const place = useRef<HTMLElement>(null);
   useFocus(place);
@@ -35,7 +35,7 @@ function HeaderContent({ led }: { readonly led: Led }) {
     <section
       ref={place}
       className={styles.head}
-      aria-label={words.region(number, title)}
+      aria-label={messages.region(number, title)}
       data-lesson={lesson.id}
       data-step={led.at}
       data-where={where}
@@ -48,7 +48,7 @@ function HeaderContent({ led }: { readonly led: Led }) {
         <p className={styles.expected}>{where === 'between' && <Expected led={led} />}</p>
         {where === 'away' || where === 'challenge' ? (
           <button type="button" className={controls.button} data-action="comeBack" onClick={leader.comeBack}>
-            {words.comeBack}
+            {messages.comeBack}
           </button>
         ) : (
           <NavigationButtons led={led} />
@@ -59,15 +59,15 @@ function HeaderContent({ led }: { readonly led: Led }) {
           data-kind="quiet"
           data-icon="only"
           data-action="leaveLesson"
-          aria-label={words.leave}
-          title={words.leave}
+          aria-label={messages.leave}
+          title={messages.leave}
           onClick={() => void leader.leave()}
         >
           <Icon name="close" />
         </button>
       </div>
       {where === 'challenge' && <Challenge led={led} />}
-      {where === 'away' && <p className={styles.note}>{words.away}</p>}
+      {where === 'away' && <p className={styles.note}>{messages.away}</p>}
       <p className="visually-hidden" aria-live="polite">
         {stepText}
       </p>
@@ -99,7 +99,7 @@ function useAutoplay({ isThrough, where, at, steps }: Led, stepText: string): vo
 }
 
 function NavigationButtons({ led }: { readonly led: Led }) {
-  const words = lessonWords(useWords());
+  const messages = lessonWords(useWords());
   const leader = useLeader();
   const { at, steps, where, isThrough, chosen } = led;
   const step = steps[at];
@@ -113,18 +113,18 @@ function NavigationButtons({ led }: { readonly led: Led }) {
         data-kind="quiet"
         data-action="through"
         aria-pressed={isThrough}
-        title={words.throughTitle}
+        title={messages.throughTitle}
         onClick={() => leader.playThrough(!isThrough)}
       >
-        {isThrough ? words.stop : words.through}
+        {isThrough ? messages.stop : messages.through}
       </button>
       <button
         type="button"
         className={controls.button}
         data-icon="only"
         data-action="backInLesson"
-        aria-label={words.back}
-        title={`${words.back} (←)`}
+        aria-label={messages.back}
+        title={`${messages.back} (←)`}
         aria-disabled={at === 0}
         onClick={leader.back}
       >
@@ -144,11 +144,11 @@ function NavigationButtons({ led }: { readonly led: Led }) {
         className={`${controls.button} ${styles.next}`}
         data-kind={needsAnswer || isOver ? undefined : 'primary'}
         data-action="nextInLesson"
-        title={`${words.next} (→)`}
+        title={`${messages.next} (→)`}
         aria-disabled={needsAnswer || isOver}
         onClick={leader.next}
       >
-        {where === 'between' ? words.skip : words.next}
+        {where === 'between' ? messages.skip : messages.next}
       </button>
     </>
   );
@@ -156,9 +156,9 @@ function NavigationButtons({ led }: { readonly led: Led }) {
 
 /** A dot for each step. */
 function Progress({ led: { at, steps } }: { readonly led: Led }) {
-  const words = lessonWords(useWords());
+  const messages = lessonWords(useWords());
   return (
-    <span className={styles.dots} role="img" aria-label={words.step(at + 1, steps.length)}>
+    <span className={styles.dots} role="img" aria-label={messages.step(at + 1, steps.length)}>
       {steps.map((step, i) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: steps have a fixed order
         <i key={i} data-type={step.type} data-seen={i < at} data-now={i === at} />
@@ -169,14 +169,14 @@ function Progress({ led: { at, steps } }: { readonly led: Led }) {
 
 /** Shows the user's prediction while its result plays. */
 function Expected({ led: { steps, at, chosen } }: { readonly led: Led }) {
-  const words = lessonWords(useWords());
+  const messages = lessonWords(useWords());
   const language = useLanguage();
   const step = steps[at];
   const answer = step?.type === 'ask' ? step.mark.answers[chosen.get(at) ?? -1] : undefined;
   if (answer === undefined) return undefined;
   return (
     <>
-      {words.expected} <b>{spokenText(sayIn(language, answer.text))}</b>
+      {messages.expected} <b>{spokenText(sayIn(language, answer.text))}</b>
     </>
   );
 }

@@ -16,32 +16,37 @@ import { readProgress } from './progress.ts';
 
 export function Lessons() {
   const all = useWords();
-  const words = lessonWords(all);
+  const messages = lessonWords(all);
   const language = useLanguage();
-  const house = useHouse();
+  const app = useHouse();
   const [progress] = useState(() => readProgress(browserShelf()));
-  const close = () => house.arrivals.getState().open(undefined);
+  const close = () => app.arrivals.getState().open(undefined);
   const open = (id: string, step: number) => {
     close();
     // Choosing a lesson here ends the tutorial.
-    house.desk.setState({ tutorial: undefined });
-    void openLesson(house, id, step);
+    app.desk.setState({ tutorial: undefined });
+    void openLesson(app, id, step);
   };
   const next = LESSONS.find(({ id }) => progress[id]?.isDone !== true);
   return (
     <Dialog labelledBy="lessons-title" size="text" onClose={close}>
-      <DialogHead id="lessons-title" title={words.list} close={words.close} onClose={close} />
+      <DialogHead id="lessons-title" title={messages.list} close={messages.close} onClose={close} />
       {next === LESSONS[0] && (
         <p className={styles.lead}>
           <Glossed>{all.help.etcd}</Glossed>
         </p>
       )}
-      <p className={styles.lead}>{words.lead}</p>
+      <p className={styles.lead}>{messages.lead}</p>
       <ol className={styles.list}>
         {LESSONS.map(({ id, title, minutes }, i) => {
           const { step = 0, isDone = false, isMet = false } = progress[id] ?? {};
           const isBegun = !isDone && step > 0;
-          const notes = [words.minutes(minutes), isDone && words.isDone, isMet && words.isMet, isBegun && words.isBegun];
+          const notes = [
+            messages.minutes(minutes),
+            isDone && messages.isDone,
+            isMet && messages.isMet,
+            isBegun && messages.isBegun,
+          ];
           return (
             <li key={id}>
               <button
@@ -57,7 +62,7 @@ export function Lessons() {
               </button>
               {isBegun && (
                 <button type="button" className={styles.again} data-again={id} onClick={() => open(id, 0)}>
-                  {words.again}
+                  {messages.again}
                 </button>
               )}
             </li>
@@ -69,9 +74,9 @@ export function Lessons() {
         className={controls.button}
         data-kind="quiet"
         data-action="class"
-        onClick={() => house.arrivals.getState().open('class')}
+        onClick={() => app.arrivals.getState().open('class')}
       >
-        {words.inClass}
+        {messages.inClass}
       </button>
     </Dialog>
   );

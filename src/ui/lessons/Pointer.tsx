@@ -32,7 +32,10 @@ export function Pointer({ text, topic }: PointerProps) {
     const draw = () => {
       const route = text.current === null ? [] : routeTo(text.current, topic);
       const last = route.at(-1);
-      path.current?.setAttribute('d', route.map(({ x, y }, i) => `${i === 0 ? 'M' : 'L'}${Math.round(x)} ${Math.round(y)}`).join(''));
+      path.current?.setAttribute(
+        'd',
+        route.map(({ x, y }, i) => `${i === 0 ? 'M' : 'L'}${Math.round(x)} ${Math.round(y)}`).join(''),
+      );
       end.current?.setAttribute('cx', String(Math.round(last?.x ?? -10)));
       end.current?.setAttribute('cy', String(Math.round(last?.y ?? -10)));
     };

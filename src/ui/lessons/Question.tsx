@@ -19,7 +19,7 @@ interface QuestionProps {
 }
 
 export function Ask({ led, question }: QuestionProps) {
-  const words = lessonWords(useWords());
+  const messages = lessonWords(useWords());
   const language = useLanguage();
   const leader = useLeader();
   const place = useRef<HTMLDivElement>(null);
@@ -27,7 +27,7 @@ export function Ask({ led, question }: QuestionProps) {
   useLetterKeys(question.answers.length, leader.choose);
   return (
     <div ref={place} className={answers.question}>
-      <fieldset className={answers.answers} aria-label={words.answers}>
+      <fieldset className={answers.answers} aria-label={messages.answers}>
         {question.answers.map((answer, i) => {
           const letter = letterOf(i);
           return (
@@ -45,14 +45,14 @@ export function Ask({ led, question }: QuestionProps) {
           );
         })}
       </fieldset>
-      <p className={answers.why}>{words.choose}</p>
+      <p className={answers.why}>{messages.choose}</p>
     </div>
   );
 }
 
 /** Explains only the chosen answer and the correct one. */
 export function Explain({ led, question }: QuestionProps) {
-  const words = lessonWords(useWords());
+  const messages = lessonWords(useWords());
   const language = useLanguage();
   const chosen = answerAt(led);
   return (
@@ -65,8 +65,8 @@ export function Explain({ led, question }: QuestionProps) {
               <Verdict isRight={isRight} />
             </b>
             <p>
-              {i === chosen && <span className="visually-hidden">{isRight ? words.right : words.wrong} </span>}
-              <b>{words.answer(spokenText(sayIn(language, text)))}</b> <Spoken>{sayIn(language, why)}</Spoken>
+              {i === chosen && <span className="visually-hidden">{isRight ? messages.right : messages.wrong} </span>}
+              <b>{messages.answer(spokenText(sayIn(language, text)))}</b> <Spoken>{sayIn(language, why)}</Spoken>
             </p>
           </li>
         );

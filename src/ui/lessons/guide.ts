@@ -46,8 +46,8 @@ export interface Leader {
 }
 
 /** @param parts the components shown during a lesson */
-export function createLeader(house: House, parts: Pick<Guide, 'Head'> & { readonly Words: NonNullable<Guide['Words']> }): Leader {
-  const { acts, branches, desk, panels, recent, runs, scheduler, settings } = house;
+export function createLeader(app: House, parts: Pick<Guide, 'Head'> & { readonly Words: NonNullable<Guide['Words']> }): Leader {
+  const { acts, branches, desk, panels, recent, runs, scheduler, settings } = app;
   const store = createLed();
   const storage = browserShelf();
   /** The panels that were open before the first lesson. */
@@ -165,7 +165,7 @@ export function createLeader(house: House, parts: Pick<Guide, 'Head'> & { readon
     const from = isFirst ? Math.min(scene.place.at, step.at) : step.at;
     const { kept, examples } = openedAt(scene, from);
     const run = openKeptRun({ ...kept, title: '' }, examples);
-    house.bringSessions({ run, sessions: sessionsOf(kept.consoles) });
+    app.bringSessions({ run, sessions: sessionsOf(kept.consoles) });
     if (!(await waitForStart(run, token))) return;
     store.setState({ led: { ...now, at: to, where: 'between' } });
     followFirstKey(scene);

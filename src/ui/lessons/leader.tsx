@@ -6,8 +6,8 @@ import { Head } from './Head.tsx';
 import { StepWords } from './StepWords.tsx';
 import { LeaderContext } from './useLed.ts';
 
-export function leaderFor(house: House): Leader {
-  const leader: Leader = createLeader(house, {
+export function leaderFor(app: House): Leader {
+  const leader: Leader = createLeader(app, {
     Head: () => (
       <LeaderContext value={leader}>
         <Head />

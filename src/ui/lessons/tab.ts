@@ -33,7 +33,8 @@ export function placeOfTab(): TabPlace | undefined {
 export function notePlaceOfTab(position: TabPlace | undefined): void {
   try {
     if (position === undefined) window.sessionStorage.removeItem(KEY);
-    else window.sessionStorage.setItem(KEY, JSON.stringify({ ...position, search: window.location.search } satisfies StoredPosition));
+    else
+      window.sessionStorage.setItem(KEY, JSON.stringify({ ...position, search: window.location.search } satisfies StoredPosition));
   } catch {
     // Forbidden or full: after a reload the user reopens the lesson from the list.
   }

@@ -6,7 +6,7 @@ import { answerAt, type Led, toExplain } from './led.ts';
 
 type LessonMessages = ReturnType<typeof lessonWords>;
 
-export function textOf(led: Pick<Led, 'lesson' | 'steps' | 'at' | 'chosen'>, words: LessonMessages, language: Language): string {
+export function textOf(led: Pick<Led, 'lesson' | 'steps' | 'at' | 'chosen'>, messages: LessonMessages, language: Language): string {
   const step = led.steps[led.at];
   if (step === undefined) return '';
   const translate = (text: Parameters<typeof sayIn>[1]) => sayIn(language, text);
@@ -14,19 +14,21 @@ export function textOf(led: Pick<Led, 'lesson' | 'steps' | 'at' | 'chosen'>, wor
     case 'say':
       return translate(step.mark.text);
     case 'ask':
-      return [translate(step.mark.text), ...step.mark.answers.map(({ text }, i) => `${letterOf(i)}: ${translate(text)}.`)].join(' ');
+      return [translate(step.mark.text), ...step.mark.answers.map(({ text }, i) => `${letterOf(i)}: ${translate(text)}.`)].join(
+        ' ',
+      );
     case 'explain': {
       const { answers } = step.mark;
       const chosen = answerAt(led);
       return toExplain(answers, chosen)
         .map((i) => {
           const { text = '', why = '', isRight = false } = answers[i] ?? {};
-          return `${i !== chosen ? `${translate(text)}.` : isRight ? words.right : words.wrong} ${translate(why)}`;
+          return `${i !== chosen ? `${translate(text)}.` : isRight ? messages.right : messages.wrong} ${translate(why)}`;
         })
         .join(' ');
     }
     case 'end':
-      return words.ended(translate(led.lesson.title));
+      return messages.ended(translate(led.lesson.title));
     default:
       return unreachable(step);
   }

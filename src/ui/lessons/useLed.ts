@@ -8,7 +8,7 @@ export const LeaderContext = createContext<Leader | undefined>(undefined);
 
 export function useLeader(): Leader {
   const leader = useContext(LeaderContext);
-  assert(leader !== undefined, 'words of a lesson stand where somebody leads', {});
+  assert(leader !== undefined, 'lesson components are rendered inside the lesson player context', {});
   return leader;
 }
 

@@ -15,32 +15,34 @@ import { MOST_NAME } from './savedNote.ts';
 import { type Library as Saved, type Trouble, useLibrary } from './useLibrary.ts';
 
 export function Library() {
-  const house = useHouse();
+  const app = useHouse();
   const title = useWords().kept.library;
-  const words = libraryWords(useWords());
-  const library = useLibrary(house);
+  const messages = libraryWords(useWords());
+  const library = useLibrary(app);
   const { notes, add, close } = library;
   const content = useDrop(add);
   return (
     <Dialog labelledBy="library-title" size="text" onClose={close}>
       <div ref={content}>
-        <DialogHead id="library-title" title={title} close={words.close} onClose={close} />
+        <DialogHead id="library-title" title={title} close={messages.close} onClose={close} />
         {notes !== undefined && <SaveForm library={library} />}
         {library.trouble !== undefined && <ErrorMessage trouble={library.trouble} />}
         <p className={styles.note} role="status" hidden={library.inPart === undefined}>
-          {library.inPart !== undefined && words.oneFuture(library.inPart || words.unnamed)}
+          {library.inPart !== undefined && messages.oneFuture(library.inPart || messages.unnamed)}
         </p>
         {library.mayEvict && Array.isArray(notes) && notes.length - library.deleted.size + library.recent.length > 0 && (
           <p className={styles.eviction}>
-            <span>{words.mayEvict}</span>
+            <span>{messages.mayEvict}</span>
             <button type="button" className={controls.button} onClick={() => void library.exportAll()}>
-              {words.exportAll}
+              {messages.exportAll}
             </button>
           </p>
         )}
-        {Array.isArray(notes) && notes.length === 0 && library.recent.length === 0 && <p className={styles.note}>{words.none}</p>}
+        {Array.isArray(notes) && notes.length === 0 && library.recent.length === 0 && (
+          <p className={styles.note}>{messages.none}</p>
+        )}
         {Array.isArray(notes) && notes.length > 0 && (
-          <ul className={styles.list} aria-label={words.list}>
+          <ul className={styles.list} aria-label={messages.list}>
             {notes.map((note) => (
               <SavedRun key={note.id} note={note} library={library} />
             ))}
@@ -54,9 +56,9 @@ export function Library() {
             data-kind="quiet"
             onClick={() => chooseFile((file) => void add([file]))}
           >
-            {words.add}
+            {messages.add}
           </button>
-          <span className={styles.drop}>{words.drop}</span>
+          <span className={styles.drop}>{messages.drop}</span>
         </footer>
       </div>
     </Dialog>
@@ -66,11 +68,11 @@ export function Library() {
 /** The form that saves the current run. The name defaults to its title, or to its size and time. */
 function SaveForm({ library }: { readonly library: Saved }) {
   const all = useWords();
-  const words = libraryWords(all);
+  const messages = libraryWords(all);
   const run = useRun();
   const [name, setName] = useState(() => {
     const { members } = run.scenario;
-    return run.state().about.title || words.suggested(all.shell.scene(members), formatClock(run.playhead()).replace(/\..*/, ''));
+    return run.state().about.title || messages.suggested(all.shell.scene(members), formatClock(run.playhead()).replace(/\..*/, ''));
   });
   const field = useRef<HTMLInputElement>(null);
   useEffect(() => {
@@ -86,7 +88,7 @@ function SaveForm({ library }: { readonly library: Saved }) {
   const isFull = library.trouble?.is === 'full';
   return (
     <form className={styles.save} onSubmit={submit}>
-      <label htmlFor="library-name">{words.lead}</label>
+      <label htmlFor="library-name">{messages.lead}</label>
       <input
         ref={field}
         id="library-name"
@@ -98,7 +100,7 @@ function SaveForm({ library }: { readonly library: Saved }) {
       />
       {canSave && (
         <button type="submit" className={controls.button} data-kind="primary">
-          {words.save}
+          {messages.save}
         </button>
       )}
       {(!canSave || isFull) && (
@@ -108,17 +110,17 @@ function SaveForm({ library }: { readonly library: Saved }) {
           data-kind={canSave ? undefined : 'primary'}
           onClick={() => void library.download(name)}
         >
-          {words.export}
+          {messages.export}
         </button>
       )}
-      {!canSave && <p className={styles.note}>{words.unkept}</p>}
+      {!canSave && <p className={styles.note}>{messages.unkept}</p>}
     </form>
   );
 }
 
 function ErrorMessage({ trouble }: { readonly trouble: Trouble }) {
-  const words = useWords();
-  const text = libraryWords(words);
+  const messages = useWords();
+  const text = libraryWords(messages);
   if (trouble.is === 'full')
     return (
       <p className={styles.trouble} role="alert">
@@ -131,7 +133,7 @@ function ErrorMessage({ trouble }: { readonly trouble: Trouble }) {
         {text.gone(trouble.name)}
       </p>
     );
-  const { why, where } = sayRunRefusal(words, trouble.refusal);
+  const { why, where } = sayRunRefusal(messages, trouble.refusal);
   return (
     <p className={styles.trouble} role="alert">
       {text.refused} {why} {where !== '' && <code>{where}</code>}

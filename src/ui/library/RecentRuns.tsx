@@ -13,16 +13,16 @@ import type { Library } from './useLibrary.ts';
 
 export function RecentRuns({ library }: { readonly library: Library }) {
   const all = useWords();
-  const words = libraryWords(all);
+  const messages = libraryWords(all);
   const language = useSettings((settings) => settings.language);
   if (library.recent.length === 0) return undefined;
   return (
     <section className={styles.recent}>
-      <h3 id="recent-runs">{words.recent}</h3>
-      <p>{words.recentLimit(RECENT_LIMIT)}</p>
+      <h3 id="recent-runs">{messages.recent}</h3>
+      <p>{messages.recentLimit(RECENT_LIMIT)}</p>
       <ul className={styles.list} aria-labelledby="recent-runs">
         {library.recent.map((run) => {
-          const name = run.title || (run.kind === 'exercise' ? words.exercise : all.shell.scene(run.members));
+          const name = run.title || (run.kind === 'exercise' ? messages.exercise : all.shell.scene(run.members));
           return (
             <li key={run.key} className={styles.run}>
               <button type="button" className={styles.open} onClick={() => void library.openRecent(run)}>
@@ -31,7 +31,7 @@ export function RecentRuns({ library }: { readonly library: Library }) {
                   <span className={styles.name}>{name}</span>
                   {run.lastCommand !== '' && <code className={styles.command}>{run.lastCommand}</code>}
                   <span className={styles.about}>
-                    {dateOf(run.leftAt, language)} · <span>{words.lasts(formatClock(run.length).replace(/\..*/, ''))}</span>
+                    {dateOf(run.leftAt, language)} · <span>{messages.lasts(formatClock(run.length).replace(/\..*/, ''))}</span>
                   </span>
                 </span>
               </button>
@@ -40,8 +40,8 @@ export function RecentRuns({ library }: { readonly library: Library }) {
                 className={controls.button}
                 data-kind="quiet"
                 data-icon="only"
-                aria-label={words.exportRecent(name)}
-                title={words.export}
+                aria-label={messages.exportRecent(name)}
+                title={messages.export}
                 onClick={() => void library.exportRecent(run)}
               >
                 <Icon name="download" />

@@ -18,7 +18,7 @@ interface SavedRunProps {
 }
 
 export function SavedRun({ note, library }: SavedRunProps) {
-  const words = libraryWords(useWords());
+  const messages = libraryWords(useWords());
   const language = useSettings((settings) => settings.language);
   const [isRenaming, setRenaming] = useState(false);
   const opener = useRef<HTMLButtonElement>(null);
@@ -29,7 +29,7 @@ export function SavedRun({ note, library }: SavedRunProps) {
     wantsFocus.current = false;
     opener.current.focus();
   });
-  const name = note.name === '' ? words.unnamed : note.name;
+  const name = note.name === '' ? messages.unnamed : note.name;
   if (library.deleted.has(note.id)) {
     const undo = () => {
       wantsFocus.current = true;
@@ -38,12 +38,12 @@ export function SavedRun({ note, library }: SavedRunProps) {
     return <Deleted name={name} onUndo={undo} />;
   }
   const choices: readonly Choice[] = [
-    { id: 'compare', text: words.compare, chosen: undefined, choose: () => void library.compare(note) },
-    { id: 'rename', text: words.rename, chosen: undefined, choose: () => setRenaming(true) },
-    { id: 'export', text: words.export, chosen: undefined, choose: () => void library.export(note) },
-    { id: 'delete', text: words.delete, chosen: undefined, choose: () => void library.delete(note) },
+    { id: 'compare', text: messages.compare, chosen: undefined, choose: () => void library.compare(note) },
+    { id: 'rename', text: messages.rename, chosen: undefined, choose: () => setRenaming(true) },
+    { id: 'export', text: messages.export, chosen: undefined, choose: () => void library.export(note) },
+    { id: 'delete', text: messages.delete, chosen: undefined, choose: () => void library.delete(note) },
   ];
-  const length = words.lasts(formatClock(note.length).replace(/\..*/, ''));
+  const length = messages.lasts(formatClock(note.length).replace(/\..*/, ''));
   return (
     <li className={styles.run} data-saved={note.id}>
       {isRenaming ? (
@@ -66,7 +66,7 @@ export function SavedRun({ note, library }: SavedRunProps) {
           </span>
         </button>
       )}
-      <Menu name="saved" label={words.more(name)} button={<Icon name="more" />} iconOnly align="end" choices={choices} />
+      <Menu name="saved" label={messages.more(name)} button={<Icon name="more" />} iconOnly align="end" choices={choices} />
     </li>
   );
 }
@@ -79,7 +79,7 @@ interface RenameProps {
 
 /** Enter and blur commit the name; Esc cancels. */
 function Rename({ note, onDone }: RenameProps) {
-  const words = libraryWords(useWords());
+  const messages = libraryWords(useWords());
   const field = useRef<HTMLInputElement>(null);
   useEffect(() => {
     // `select()` does not focus the field in every browser.
@@ -99,7 +99,7 @@ function Rename({ note, onDone }: RenameProps) {
       <input
         ref={field}
         className={styles.field}
-        aria-label={words.name}
+        aria-label={messages.name}
         autoComplete="off"
         maxLength={MOST_NAME}
         defaultValue={note.name}
@@ -111,15 +111,15 @@ function Rename({ note, onDone }: RenameProps) {
 }
 
 function Deleted({ name, onUndo }: { readonly name: string; readonly onUndo: () => void }) {
-  const words = libraryWords(useWords());
+  const messages = libraryWords(useWords());
   const undo = useRef<HTMLButtonElement>(null);
   // The focused menu button has been removed.
   useEffect(() => undo.current?.focus(), []);
   return (
     <li className={styles.deleted} role="status">
-      <span>{words.deleted(name)}</span>
+      <span>{messages.deleted(name)}</span>
       <button ref={undo} type="button" className={controls.button} onClick={onUndo}>
-        {words.undo}
+        {messages.undo}
       </button>
     </li>
   );

@@ -60,7 +60,7 @@ export interface Library {
   close(): void;
 }
 
-export function useLibrary(house: House): Library {
+export function useLibrary(app: House): Library {
   const store = useRef<SavedStore | undefined>(undefined);
   const [notes, setNotes] = useState<Library['notes']>();
   const [deleted, setDeleted] = useState<ReadonlyMap<number, Bytes>>(new Map());
@@ -68,8 +68,8 @@ export function useLibrary(house: House): Library {
   const [inPart, setInPart] = useState<string>();
   const [recent, setRecent] = useState<readonly RecentRun[]>([]);
   const [mayEvict, setMayEvict] = useState(false);
-  const { acts, arrivals, branches, runs, sessions, toasts } = house;
-  const words = useWords();
+  const { acts, arrivals, branches, runs, sessions, toasts } = app;
+  const messages = useWords();
 
   useEffect(() => {
     openSaved()
@@ -81,9 +81,9 @@ export function useLibrary(house: House): Library {
   }, []);
 
   useEffect(() => {
-    void loadRecent(house).then(async (manager) => setRecent((await manager?.list()) ?? []));
+    void loadRecent(app).then(async (manager) => setRecent((await manager?.list()) ?? []));
     void isPersistent('persisted').then((isSafe) => setMayEvict(!isSafe));
-  }, [house]);
+  }, [app]);
 
   const known = Array.isArray(notes) ? (notes as readonly SavedNote[]) : [];
   const change = (note: SavedNote) => setNotes(known.map((each) => (each.id === note.id ? note : each)));
@@ -106,7 +106,7 @@ export function useLibrary(house: House): Library {
   /** Encodes the current run under a name. Undefined: the file would be invalid, and the dialog shows why. */
   async function encodeCurrent(typed: string) {
     const { run } = runs.getState();
-    const whole = { ...wholeOf(run, sessions(run), words), title: tidyName(typed) };
+    const whole = { ...wholeOf(run, sessions(run), messages), title: tidyName(typed) };
     const sketch = sketchOf(run.frame());
     const kept = await withMeaning(run, whole, DIGEST_TIMEOUT_MS);
     const file = await contentOf(kept);
@@ -143,8 +143,9 @@ export function useLibrary(house: House): Library {
   async function exportRecent({ key, title }: RecentRun): Promise<void> {
     const kept = await readTree(key);
     const shelved = kept?.left.get(kept.tree.present);
-    if (kept === undefined || shelved === undefined) return setTrouble({ is: 'gone', name: title || libraryWords(words).unnamed });
-    const whole = wholeOfShelved(shelved, words);
+    if (kept === undefined || shelved === undefined)
+      return setTrouble({ is: 'gone', name: title || libraryWords(messages).unnamed });
+    const whole = wholeOfShelved(shelved, messages);
     const file = await contentOf(whole);
     if (!file.ok) return setTrouble({ is: 'refused', refusal: file.error });
     download(fileNameOf(whole), file.value);
@@ -196,7 +197,7 @@ export function useLibrary(house: House): Library {
       const futures = tree && (await branches.getState().futures());
       close();
       const run = arrive(
-        house,
+        app,
         note.name,
         read.ok ? { ...read, value: { ...read.value, run: { ...read.value.run, title: note.name } } } : read,
       );
@@ -207,7 +208,7 @@ export function useLibrary(house: House): Library {
       const file = await fileOf(note);
       if (file === undefined) return;
       const read = (await loadRunFormat()).readRunFile(file);
-      if (!read.ok) return house.arrivals.getState().refuse({ name: note.name, refusal: read.error });
+      if (!read.ok) return app.arrivals.getState().refuse({ name: note.name, refusal: read.error });
       close();
       (await branches.getState().futures())?.compareWith(read.value.run, note.name);
     }),
@@ -221,7 +222,7 @@ export function useLibrary(house: House): Library {
     export: orChunkError(exportSaved),
     openRecent: async ({ key }) => {
       close();
-      await (await loadRecent(house))?.open(key);
+      await (await loadRecent(app))?.open(key);
     },
     exportRecent: orChunkError(exportRecent),
     exportAll: orChunkError(async () => {
@@ -247,7 +248,7 @@ export function useLibrary(house: House): Library {
         if (!(await isRun(file)) || store.current === undefined) {
           // A snapshot, or no database: open the file as if it were dropped on the page.
           close();
-          return takeFile(house, file);
+          return takeFile(app, file);
         }
         const data = await bytesOfFile(file);
         const read = (await loadRunFormat()).readRunFile(data);
@@ -264,13 +265,13 @@ export function useLibrary(house: House): Library {
       const names = gone.map(({ name }) => name).join(', ');
       const undo = () => {
         const offerAgain = () =>
-          toasts.getState().show({ say: (words) => libraryWords(words).notRestored(names), undo, tone: 'refused' });
+          toasts.getState().show({ say: (messages) => libraryWords(messages).notRestored(names), undo, tone: 'refused' });
         for (const note of gone) {
           void store.current?.put(note, deleted.get(note.id) ?? '').catch(offerAgain);
           void setTemporary(savedKey(note.id), false);
         }
       };
-      toasts.getState().show({ say: (words) => libraryWords(words).deleted(names), undo, tone: 'done' });
+      toasts.getState().show({ say: (messages) => libraryWords(messages).deleted(names), undo, tone: 'done' });
     },
   };
 }

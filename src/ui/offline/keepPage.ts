@@ -2,7 +2,7 @@
 import type { House } from '../frame/context.tsx';
 
 /** Does nothing where service workers are unavailable: outside a secure context, or in some private windows. */
-export async function keepPage(house: House): Promise<void> {
+export async function keepPage(app: House): Promise<void> {
   const { serviceWorker } = navigator as { readonly serviceWorker?: ServiceWorkerContainer };
   if (serviceWorker === undefined) return;
   // Registration fails offline or when forbidden, and some blockers make it resolve to undefined.
@@ -17,10 +17,10 @@ export async function keepPage(house: House): Promise<void> {
       serviceWorker.addEventListener('controllerchange', () => window.location.reload(), { once: true });
       waiting.postMessage('begin');
     };
-    house.toasts.getState().show({
-      say: (words) => words.kept.newVersion,
+    app.toasts.getState().show({
+      say: (messages) => messages.kept.newVersion,
       undo: activate,
-      button: (words) => words.kept.takeVersion,
+      button: (messages) => messages.kept.takeVersion,
       tone: 'done',
     });
   };

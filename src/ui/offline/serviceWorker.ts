@@ -47,7 +47,9 @@ async function precache(): Promise<void> {
 }
 
 async function deleteOldCaches(): Promise<void> {
-  const names = (await caches.keys()).filter((name) => name.startsWith(`${PREFIX}${worker.registration.scope} `) && name !== CACHE_NAME);
+  const names = (await caches.keys()).filter(
+    (name) => name.startsWith(`${PREFIX}${worker.registration.scope} `) && name !== CACHE_NAME,
+  );
   for (const name of names.slice(0, -(MAX_VERSIONS - 1))) await caches.delete(name);
 }
 

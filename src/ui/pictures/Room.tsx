@@ -29,7 +29,7 @@ interface OffscreenFrameProps {
 }
 
 interface PreparedFrame extends Sight {
-  readonly house: House;
+  readonly app: House;
   readonly body: HTMLElement;
 }
 
@@ -50,7 +50,7 @@ export function Room({ run, part, theme, language, parts, onTaken }: OffscreenFr
     });
     return () => {
       isCurrent = false;
-      prepared.house.scheduler.attach(undefined);
+      prepared.app.scheduler.attach(undefined);
     };
   }, [prepared]);
 
@@ -60,11 +60,11 @@ export function Room({ run, part, theme, language, parts, onTaken }: OffscreenFr
     const root = view.document.documentElement;
     await copyStyles(view);
     const settings = createSettings(undefined, { theme, language, visits: 9, chipsDone: ['cut', 'split'] });
-    const house = createHouse(root, settings, run, () => run);
+    const app = createHouse(root, settings, run, () => run);
     wearLanguage(root, language);
-    wearTheme(root, settings.getState(), house.tokens);
-    wearLetter(root, house.tokens);
-    setPrepared({ ...recordCanvases(view), house, body: view.document.body });
+    wearTheme(root, settings.getState(), app.tokens);
+    wearLetter(root, app.tokens);
+    setPrepared({ ...recordCanvases(view), app, body: view.document.body });
   };
   return (
     <>
@@ -80,7 +80,7 @@ export function Room({ run, part, theme, language, parts, onTaken }: OffscreenFr
       />
       {prepared !== undefined &&
         createPortal(
-          <HouseProvider house={prepared.house}>
+          <HouseProvider app={prepared.app}>
             <Scene part={part} parts={parts} />
           </HouseProvider>,
           prepared.body,

@@ -6,27 +6,27 @@ import type { RecentManager } from './manager.ts';
 const managers = new WeakMap<House, Promise<RecentManager | undefined>>();
 
 /** Undefined: a chunk failed to load, and the user has been told. The next call tries again. */
-export function loadRecent(house: House): Promise<RecentManager | undefined> {
+export function loadRecent(app: House): Promise<RecentManager | undefined> {
   const loading =
-    managers.get(house) ??
-    Promise.all([import('./manager.ts').catch(house.acts.missPart), house.branches.getState().futures()]).then(
+    managers.get(app) ??
+    Promise.all([import('./manager.ts').catch(app.acts.missPart), app.branches.getState().futures()]).then(
       ([module, branchManager]) => {
-        if (module && branchManager) return module.createRecentManager(house, branchManager);
-        managers.delete(house);
+        if (module && branchManager) return module.createRecentManager(app, branchManager);
+        managers.delete(app);
         return undefined;
       },
     );
-  managers.set(house, loading);
+  managers.set(app, loading);
   return loading;
 }
 
-export function recordReplacedRuns(house: House): void {
+export function recordReplacedRuns(app: House): void {
   const queue: { readonly replaced: Run; readonly next: Run }[] = [];
-  house.recent.setState({ actions: () => loadRecent(house) });
-  house.runs.subscribe(({ run: next, generation }, old) => {
+  app.recent.setState({ actions: () => loadRecent(app) });
+  app.runs.subscribe(({ run: next, generation }, old) => {
     if (generation === old.generation) return;
     queue.push({ replaced: old.run, next });
-    void loadRecent(house).then((manager) => {
+    void loadRecent(app).then((manager) => {
       if (manager !== undefined) for (const each of queue.splice(0)) manager.record(each.replaced, each.next);
     });
   });

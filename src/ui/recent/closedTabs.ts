@@ -22,7 +22,7 @@ export async function archiveClosedTabs(db: Shelf, manager: RecentManager): Prom
   await deleteOrphans(await db.tabs());
 }
 
-export async function offerClosedTab(house: House, db: Shelf, manager: RecentManager): Promise<void> {
+export async function offerClosedTab(app: House, db: Shelf, manager: RecentManager): Promise<void> {
   const listed = new Set((await manager.list()).map(({ key }) => key));
   for (const place of (await db.closed()).toReversed()) {
     const keys = place.history?.keys ?? [];
@@ -30,14 +30,14 @@ export async function offerClosedTab(house: House, db: Shelf, manager: RecentMan
     const key = [...keys, recentKey(place.tab, place.history?.info.id ?? place.tab)].findLast((each) => listed.has(each));
     if (key === undefined || place.savedAt < Date.now() - OFFER_FOR_MS) continue;
     const accept = () => {
-      house.recent.setState((recent) => ({ keys: [...keys, ...recent.keys] }));
+      app.recent.setState((recent) => ({ keys: [...keys, ...recent.keys] }));
       void manager.open(key);
       // The next new tab offers the next run.
       db.amend(place, { savedAt: 0 }).catch(() => undefined);
     };
-    house.toasts
+    app.toasts
       .getState()
-      .show({ say: (words) => words.kept.left, undo: accept, button: (words) => words.kept.takeLeft, tone: 'done' });
+      .show({ say: (messages) => messages.kept.left, undo: accept, button: (messages) => messages.kept.takeLeft, tone: 'done' });
     return;
   }
 }

@@ -25,8 +25,8 @@ export interface RecentManager extends RecentActions {
   list(): Promise<readonly RecentRun[]>;
 }
 
-export function createRecentManager(house: House, branchManager: Futures): RecentManager {
-  const { acts, desk, recent, runs, scheduler, toasts } = house;
+export function createRecentManager(app: House, branchManager: Futures): RecentManager {
+  const { acts, desk, recent, runs, scheduler, toasts } = app;
   const { infoOf, track } = recent.getState();
   const current = () => infoOf(runs.getState().run);
   /** A page without autosave (`?seed=`) never takes a tab name. */
@@ -60,7 +60,7 @@ export function createRecentManager(house: House, branchManager: Futures): Recen
   /** Extends the toast that announced the replacement, which keeps its Undo. */
   function reportDropped(): void {
     const shown = toasts.getState().current;
-    const say = (words: Words) => libraryWords(words).dropped(shown?.say(words) ?? '', RECENT_LIMIT);
+    const say = (messages: Words) => libraryWords(messages).dropped(shown?.say(messages) ?? '', RECENT_LIMIT);
     toasts.getState().show({ undo: undefined, tone: 'done', ...shown, say });
   }
 
@@ -109,7 +109,7 @@ export function createRecentManager(house: House, branchManager: Futures): Recen
       runs.getState().goBack();
     } else {
       const opened = reopen(shelved);
-      house.bringSessions(opened);
+      app.bringSessions(opened);
       track(opened.run, info);
       branchManager.attach(opened.run, serialized);
       runs.getState().open(opened.run);
@@ -118,7 +118,7 @@ export function createRecentManager(house: House, branchManager: Futures): Recen
     return true;
   }
 
-  onTreeWrite((failureCount) => reportWrite(house, 'branches', failureCount));
+  onTreeWrite((failureCount) => reportWrite(app, 'branches', failureCount));
 
   return {
     record,
@@ -127,9 +127,9 @@ export function createRecentManager(house: House, branchManager: Futures): Recen
     list: async () => othersOf(await listRecent(), current()).filter(({ kind }) => kind !== 'untouched'),
     async open(key) {
       const request = requestCount + 1;
-      if (await restore((all) => all.find((each) => each.key === key))) acts.tellOfChange((words) => words.kept.returned);
+      if (await restore((all) => all.find((each) => each.key === key))) acts.tellOfChange((messages) => messages.kept.returned);
       else if (request === requestCount) {
-        toasts.getState().show({ say: (words) => libraryWords(words).unreadable, undo: undefined, tone: 'refused' });
+        toasts.getState().show({ say: (messages) => libraryWords(messages).unreadable, undo: undefined, tone: 'refused' });
         scheduleRefresh();
       }
     },

@@ -23,7 +23,7 @@ export interface Keeper {
    * Gives {@link RestoredTab.storedRun} its consoles, branches and recent runs, and starts autosave. @param isNewTab offers the run
    * of a closed tab
    */
-  keep(house: House, isNewTab: boolean): void;
+  keep(app: House, isNewTab: boolean): void;
 }
 
 /** Never rejects: if storage is unavailable, {@link RestoredTab.start} reports it. @param before this tab's previous name */
@@ -40,29 +40,28 @@ export async function openKeeper(before: string | undefined): Promise<Keeper> {
     if (arrived !== undefined) shelf.goOn(arrived.run);
     return {
       own: arrived,
-      keep(house, isNewTab) {
+      keep(app, isNewTab) {
         if (arrived !== undefined && history !== undefined) {
-          house.bringSessions(arrived);
-          house.recent.getState().track(arrived.run, { ...history.info, isEdited: history.info.isEdited || tree !== undefined });
-          house.recent.setState({ keys: history.keys });
-          const { futures } = house.branches.getState();
+          app.bringSessions(arrived);
+          app.recent.getState().track(arrived.run, { ...history.info, isEdited: history.info.isEdited || tree !== undefined });
+          app.recent.setState({ keys: history.keys });
+          const { futures } = app.branches.getState();
           if (tree !== undefined) void futures().then((loaded) => loaded?.attach(arrived.run, tree));
         }
-        autosave(house, shelf, arrived !== undefined);
-        void loadRecent(house)
+        autosave(app, shelf, arrived !== undefined);
+        void loadRecent(app)
           .then(async (manager) => {
             if (manager === undefined) return;
             await archiveClosedTabs(shelf, manager);
-            if (isNewTab) await offerClosedTab(house, shelf, manager);
+            if (isNewTab) await offerClosedTab(app, shelf, manager);
             manager.refresh();
           })
           .catch(() => undefined); // The runs of closed tabs stay where they are until the next visit.
         const meant = shelved?.meant;
         if (arrived !== undefined && meant !== undefined && isOtherEngine(meant))
-          void compareMeaning(house, arrived.run, meant.digests);
+          void compareMeaning(app, arrived.run, meant.digests);
         // Reopen the ports that were open before the reload: external clients will reconnect.
-        if (heldPorts() !== undefined)
-          import('../outside/door.ts').then(({ openDoor }) => openDoor(house)).catch(house.acts.missPart);
+        if (heldPorts() !== undefined) import('../outside/door.ts').then(({ openDoor }) => openDoor(app)).catch(app.acts.missPart);
       },
     };
   } catch {

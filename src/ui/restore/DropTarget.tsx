@@ -8,8 +8,8 @@ import { takeFile } from '../kept/takeFile.ts';
 import styles from './DropTarget.module.css';
 
 export function DropTarget() {
-  const words = useWords().restore;
-  const house = useHouse();
+  const messages = useWords().restore;
+  const app = useHouse();
   const [over, setOver] = useState(false);
   useEffect(() => {
     const move = (event: DragEvent) => {
@@ -25,7 +25,7 @@ export function DropTarget() {
       event.preventDefault();
       setOver(false);
       const file = event.dataTransfer?.files[0];
-      if (file !== undefined) void takeFile(house, file);
+      if (file !== undefined) void takeFile(app, file);
     };
     window.addEventListener('dragover', move);
     window.addEventListener('dragleave', leave);
@@ -35,10 +35,10 @@ export function DropTarget() {
       window.removeEventListener('dragleave', leave);
       window.removeEventListener('drop', drop);
     };
-  }, [house]);
+  }, [app]);
   return over ? (
     <div className={styles.target} data-region="drop">
-      <p>{words.drop}</p>
+      <p>{messages.drop}</p>
     </div>
   ) : undefined;
 }

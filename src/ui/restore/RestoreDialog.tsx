@@ -37,8 +37,16 @@ export function RestoreDialog() {
   );
 }
 
-function RestoreForm({ given, store, onDone }: { readonly given: GivenFile; readonly store: SavedStore; readonly onDone: () => void }) {
-  const words = useWords();
+function RestoreForm({
+  given,
+  store,
+  onDone,
+}: {
+  readonly given: GivenFile;
+  readonly store: SavedStore;
+  readonly onDone: () => void;
+}) {
+  const messages = useWords();
   const { acts } = useHouse();
   const present = useRun().scenario.members;
   const [members, setMembers] = useState(present);
@@ -46,7 +54,7 @@ function RestoreForm({ given, store, onDone }: { readonly given: GivenFile; read
   const [marks, setMarks] = useState(false);
   const bumpInput = useRef<HTMLInputElement>(null);
   const options = readRestoreOptions(bump.trim(), marks, store.revision);
-  const said = words.restore;
+  const said = messages.restore;
   const urls = Array.from({ length: members }, (_, i) => `n${i + 1}=http://n${i + 1}:2380`).join(',');
   const flags = `${bump.trim() === '' ? '' : ` \\\n  --bump-revision=${bump.trim()}`}${marks ? ' \\\n  --mark-compacted' : ''}`;
   return (
@@ -147,10 +155,10 @@ interface InvalidFileProps {
 }
 
 function InvalidFile({ given, refusal, onClose }: InvalidFileProps) {
-  const words = useWords();
-  const house = useHouse();
-  const said = words.restore;
-  const { why, where } = sayRefusal(words, refusal);
+  const messages = useWords();
+  const app = useHouse();
+  const said = messages.restore;
+  const { why, where } = sayRefusal(messages, refusal);
   return (
     <div data-refusal={refusal.code}>
       <h2 id="restore-title" className={notice.title}>
@@ -164,7 +172,7 @@ function InvalidFile({ given, refusal, onClose }: InvalidFileProps) {
       )}
       <p className={notice.note}>{said.unchanged}</p>
       <footer className={notice.foot}>
-        <button type="button" className={controls.button} onClick={() => chooseFile((file) => void takeFile(house, file))}>
+        <button type="button" className={controls.button} onClick={() => chooseFile((file) => void takeFile(app, file))}>
           {said.another}
         </button>
         <button type="button" className={controls.button} data-kind="primary" onClick={onClose}>

@@ -78,7 +78,7 @@ export interface Coming {
 
 /** One side of a comparison. */
 export interface Compared {
-  readonly name: (words: Words) => string;
+  readonly name: (messages: Words) => string;
   readonly run: KeptRun;
   readonly examples: Examples;
 }

@@ -62,7 +62,11 @@ interface StoredSettings {
  * @param fixed overrides the stored settings
  * @param language the default if the user has never chosen one
  */
-export function createSettings(storage: Shelf | undefined, fixed: Partial<StoredSettings> = {}, language: Language = 'en'): SettingsStore {
+export function createSettings(
+  storage: Shelf | undefined,
+  fixed: Partial<StoredSettings> = {},
+  language: Language = 'en',
+): SettingsStore {
   const stored = { language, ...readKept(storage), ...fixed };
   const store = createStore<Settings>()((set, get) => ({
     theme: stored.theme ?? 'system',

@@ -10,7 +10,7 @@ export interface ConsoleShelf {
   /** Undefined: the run has no store yet. */
   known(run: Run): Sessions | undefined;
   /** Sets the language of `--help`. */
-  speak(words: Words): void;
+  speak(messages: Words): void;
 }
 
 export interface ShelfNeeds {
@@ -30,13 +30,13 @@ export interface ShelfNeeds {
 
 export function createConsoleShelf(options: ShelfNeeds): ConsoleShelf {
   const consoles = new WeakMap<Run, ConsoleStore>();
-  let words = ENGLISH;
+  let messages = ENGLISH;
   function of(run: Run): ConsoleStore {
     let store = consoles.get(run);
     if (store === undefined) {
       const storeOptions: ConsoleNeeds = {
         ...options,
-        helpWords: (key) => describeHelp(words, key),
+        helpWords: (key) => describeHelp(messages, key),
         save: download,
         readSnapshot: async (file) => (await loadSnapshotReader()).snapshotStatus(file),
         offerRestore: (name, file) => options.offerRestore(new File([bytesOf(file)], name)),
@@ -52,7 +52,7 @@ export function createConsoleShelf(options: ShelfNeeds): ConsoleShelf {
     of,
     known: (run) => consoles.get(run)?.getState(),
     speak(next) {
-      words = next;
+      messages = next;
     },
   };
 }

@@ -6,11 +6,11 @@ export interface Toast {
   /** Unique on this page. */
   readonly id: number;
   /** Evaluated on render, so that it follows the language. */
-  readonly say: (words: Words) => string;
+  readonly say: (messages: Words) => string;
   /** The button's callback, usually Undo. Undefined: no button. */
   readonly undo: (() => void) | undefined;
   /** The button's label, if it is not Undo. */
-  readonly button?: (words: Words) => string;
+  readonly button?: (messages: Words) => string;
   /** 'refused' marks an error. */
   readonly tone: 'done' | 'refused';
 }

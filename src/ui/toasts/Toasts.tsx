@@ -10,12 +10,12 @@ import styles from './Toasts.module.css';
 const DISMISS_AFTER_MS = 9_000;
 
 export function Toasts() {
-  const words = useWords();
+  const messages = useWords();
   const { toasts } = useHouse();
   const toast = useToasts((state) => state.current);
   const [held, setHeld] = useState(false);
   const text = useRef<HTMLSpanElement>(null);
-  const message = toast?.say(words);
+  const message = toast?.say(messages);
 
   // Text that overflows two lines gets a smaller font and three lines.
   // biome-ignore lint/correctness/useExhaustiveDependencies: measure again when the text changes
@@ -66,10 +66,10 @@ export function Toasts() {
                 undo?.();
               }}
             >
-              {toast.button?.(words) ?? words.shell.undo}
+              {toast.button?.(messages) ?? messages.shell.undo}
             </button>
           )}
-          <button type="button" className={styles.close} aria-label={words.shell.dismiss} onClick={dismiss}>
+          <button type="button" className={styles.close} aria-label={messages.shell.dismiss} onClick={dismiss}>
             <Icon name="close" />
           </button>
         </m.div>

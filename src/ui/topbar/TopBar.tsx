@@ -45,20 +45,20 @@ export function TopBar() {
 }
 
 function ClusterMenu() {
-  const words = useWords();
-  const house = useHouse();
-  const { acts } = house;
+  const messages = useWords();
+  const app = useHouse();
+  const { acts } = app;
   const [scenes, setScenes] = useState<readonly Choice[]>([]);
   const [externalItems, setExternalItems] = useState<readonly Choice[]>([]);
   const canGoBack = useRuns((runs) => runs.before !== undefined);
   const { members } = useRun().scenario;
-  const scene = words.shell.scene(useFrame(({ config }) => config.voters.length + config.learners.length));
+  const scene = messages.shell.scene(useFrame(({ config }) => config.voters.length + config.learners.length));
   const until = useMoment((frame) => refusedUntil(frame, { type: 'add' }));
-  const note = until === undefined ? undefined : words.stage.notBefore(formatClock(until));
+  const note = until === undefined ? undefined : messages.stage.notBefore(formatClock(until));
   const sizes = SIZES.map(
     (size): Choice => ({
       id: String(size),
-      text: words.shell.scene(size),
+      text: messages.shell.scene(size),
       chosen: size === members,
       choose: () => acts.restart(size),
     }),
@@ -66,61 +66,71 @@ function ClusterMenu() {
   const additions = [true, false].map(
     (learner): Choice => ({
       id: learner ? 'addLearner' : 'addMember',
-      text: learner ? words.stage.addLearner : words.stage.addMember,
+      text: learner ? messages.stage.addLearner : messages.stage.addMember,
       chosen: undefined,
       choose: () => acts.addMember(learner),
       note,
-      ...(learner ? { heading: words.shell.thisCluster } : {}),
+      ...(learner ? { heading: messages.shell.thisCluster } : {}),
     }),
   );
-  const reset: Choice = { id: 'reset', text: words.shell.reset, chosen: undefined, choose: () => acts.restart(members) };
+  const reset: Choice = { id: 'reset', text: messages.shell.reset, chosen: undefined, choose: () => acts.restart(members) };
   const restore: Choice = {
     id: 'restore',
-    text: words.restore.choose,
+    text: messages.restore.choose,
     chosen: undefined,
-    choose: () => chooseFile((file) => void takeFile(house, file)),
+    choose: () => chooseFile((file) => void takeFile(app, file)),
   };
-  const open: Choice = { ...restore, id: 'open', text: words.kept.choose };
+  const open: Choice = { ...restore, id: 'open', text: messages.kept.choose };
   const library: Choice = {
     id: 'library',
-    text: words.kept.library,
+    text: messages.kept.library,
     chosen: undefined,
-    choose: () => house.arrivals.getState().open('library'),
+    choose: () => app.arrivals.getState().open('library'),
   };
   const tutorial: Choice = {
     id: 'tutorial',
-    text: words.kept.tutorial,
+    text: messages.kept.tutorial,
     chosen: undefined,
-    choose: () => house.arrivals.getState().open('tutorial'),
+    choose: () => app.arrivals.getState().open('tutorial'),
   };
   const comparePreVote: Choice = {
     id: 'comparePreVote',
-    text: words.kept.comparePreVote,
+    text: messages.kept.comparePreVote,
     chosen: undefined,
     choose: () =>
-      void house.branches
+      void app.branches
         .getState()
         .futures()
         .then((futures) => futures?.comparePreVote()),
   };
-  const goBack: Choice = { id: 'goBack', text: words.shell.wentBack, chosen: undefined, choose: acts.goBack };
+  const goBack: Choice = { id: 'goBack', text: messages.shell.wentBack, chosen: undefined, choose: acts.goBack };
   return (
     <Menu
       name="scene"
-      label={words.shell.sceneMenu(scene)}
+      label={messages.shell.sceneMenu(scene)}
       button={
         <>
           {scene}
           <Icon name="down" />
         </>
       }
-      choices={[...sizes, reset, library, open, restore, ...(canGoBack ? [goBack] : []), ...additions, comparePreVote, ...externalItems]}
+      choices={[
+        ...sizes,
+        reset,
+        library,
+        open,
+        restore,
+        ...(canGoBack ? [goBack] : []),
+        ...additions,
+        comparePreVote,
+        ...externalItems,
+      ]}
       beside={[tutorial, ...scenes]}
       onOpen={() =>
         void import('./scenes.ts')
           .then((module) => {
-            setScenes(module.sceneChoices(house, words));
-            return module.doorChoices(house, words).then(setExternalItems);
+            setScenes(module.sceneChoices(app, messages));
+            return module.doorChoices(app, messages).then(setExternalItems);
           })
           .catch(acts.missPart)
       }
@@ -151,7 +161,7 @@ function BackToMyRun() {
 }
 
 function LessonsButton() {
-  const words = useWords().kept;
+  const messages = useWords().kept;
   const { arrivals } = useHouse();
   return (
     <button
@@ -161,14 +171,14 @@ function LessonsButton() {
       data-action="lessons"
       onClick={() => arrivals.getState().open('lessons')}
     >
-      {words.lessons}
+      {messages.lessons}
     </button>
   );
 }
 
 /** The share, language, theme and help buttons. */
 function ToolButtons() {
-  const words = useWords();
+  const messages = useWords();
   const { arrivals, desk } = useHouse();
   const language = useSettings((settings) => settings.language);
   const setLanguage = useSettings((settings) => settings.setLanguage);
@@ -181,8 +191,8 @@ function ToolButtons() {
         data-kind="quiet"
         data-icon="only"
         data-action="send"
-        aria-label={words.kept.send}
-        title={words.kept.send}
+        aria-label={messages.kept.send}
+        title={messages.kept.send}
         onClick={() => arrivals.getState().open('send')}
       >
         <Icon name="send" />
@@ -194,7 +204,7 @@ function ToolButtons() {
           data-kind="quiet"
           data-action="language"
           lang={other.language}
-          title={words.shell.language}
+          title={messages.shell.language}
           onClick={() => setLanguage(other.language)}
         >
           {other.name}
@@ -202,7 +212,7 @@ function ToolButtons() {
       )}
       <Menu
         name="theme"
-        label={words.shell.theme}
+        label={messages.shell.theme}
         button={<Icon name="theme" />}
         iconOnly
         align="end"
@@ -214,8 +224,8 @@ function ToolButtons() {
         data-kind="quiet"
         data-icon="only"
         data-action="help"
-        aria-label={words.shell.help}
-        title={`${words.shell.help} (?)`}
+        aria-label={messages.shell.help}
+        title={`${messages.shell.help} (?)`}
         onClick={() => desk.getState().setHelpOpen(true)}
       >
         <Icon name="help" />
@@ -226,7 +236,7 @@ function ToolButtons() {
 
 /** The same items in one menu, for phones. */
 function MoreMenu() {
-  const words = useWords();
+  const messages = useWords();
   const language = useSettings((settings) => settings.language);
   const setLanguage = useSettings((settings) => settings.setLanguage);
   const setHelpOpen = useDesk((desk) => desk.setHelpOpen);
@@ -237,22 +247,22 @@ function MoreMenu() {
       text: candidate.name,
       chosen: candidate.language === language,
       choose: () => setLanguage(candidate.language),
-      ...(i === 0 ? { heading: words.shell.language } : {}),
+      ...(i === 0 ? { heading: messages.shell.language } : {}),
     }),
   );
-  const themes = useThemeChoices().map((choice, i) => (i === 0 ? { ...choice, heading: words.shell.theme } : choice));
-  const help: Choice = { id: 'help', text: words.shell.help, chosen: undefined, choose: () => setHelpOpen(true) };
+  const themes = useThemeChoices().map((choice, i) => (i === 0 ? { ...choice, heading: messages.shell.theme } : choice));
+  const help: Choice = { id: 'help', text: messages.shell.help, chosen: undefined, choose: () => setHelpOpen(true) };
   const send: Choice = {
     id: 'send',
-    text: words.kept.send,
+    text: messages.kept.send,
     chosen: undefined,
     choose: () => arrivals.getState().open('send'),
   };
-  const mark: Choice = { id: 'mark', text: words.kept.mark, chosen: undefined, choose: acts.writeMark };
+  const mark: Choice = { id: 'mark', text: messages.kept.mark, chosen: undefined, choose: acts.writeMark };
   return (
     <Menu
       name="more"
-      label={words.shell.more}
+      label={messages.shell.more}
       button={<Icon name="more" />}
       iconOnly
       align="end"
@@ -262,7 +272,7 @@ function MoreMenu() {
 }
 
 function useThemeChoices(): readonly Choice[] {
-  const words = useWords();
+  const messages = useWords();
   const { arrivals } = useHouse();
   const theme = useSettings((settings) => settings.theme);
   const setTheme = useSettings((settings) => settings.setTheme);
@@ -272,15 +282,15 @@ function useThemeChoices(): readonly Choice[] {
   const themes = THEMES.map(
     (choice): Choice => ({
       id: choice,
-      text: words.shell.themes[choice],
+      text: messages.shell.themes[choice],
       chosen: choice === theme,
       choose: () => setTheme(choice),
     }),
   );
-  const large: Choice = { id: 'hall', text: words.shell.hall, chosen: hall, alone: true, choose: () => setHall(!hall) };
+  const large: Choice = { id: 'hall', text: messages.shell.hall, chosen: hall, alone: true, choose: () => setHall(!hall) };
   const inClass: Choice = {
     id: 'class',
-    text: words.shell.inClass,
+    text: messages.shell.inClass,
     chosen: undefined,
     choose: () => arrivals.getState().open('class'),
   };

@@ -13,12 +13,12 @@ import styles from './TopBar.module.css';
 const SPEEDS: readonly PaceChoice[] = ['auto', 1 / 1000, 1 / 200, 1 / 50, 1 / 10, 1, 10];
 
 export function Transport() {
-  const words = useWords();
+  const messages = useWords();
   const run = useRun();
   const { desk, scheduler } = useHouse();
   const playing = useRunState((state) => state.playing);
   const atLive = useRunState((state) => state.atLive);
-  const playLabel = playing ? words.shell.pause : atLive ? words.shell.play : words.shell.showAgain;
+  const playLabel = playing ? messages.shell.pause : atLive ? messages.shell.play : messages.shell.showAgain;
   /** Lets an open lesson handle the button in its own steps. */
   const isHandledByLesson = (way: 'back' | 'on' | 'play') => desk.getState().guide?.press(way) === true;
   const press = (act: (event: MouseEvent) => void) => (event: MouseEvent) => {
@@ -26,14 +26,14 @@ export function Transport() {
     scheduler.wake();
   };
   return (
-    <fieldset className={controls.group} aria-label={words.shell.transport}>
+    <fieldset className={controls.group} aria-label={messages.shell.transport}>
       <button
         type="button"
         className={controls.button}
         data-icon="only"
         data-action="stepBack"
-        aria-label={words.shell.stepBack}
-        title={`${words.shell.stepBack} (←)`}
+        aria-label={messages.shell.stepBack}
+        title={`${messages.shell.stepBack} (←)`}
         onClick={press(() => isHandledByLesson('back') || run.stepBack())}
       >
         <Icon name="back" />
@@ -44,7 +44,7 @@ export function Transport() {
         data-kind="primary"
         data-action="play"
         data-playing={playing}
-        title={`${playLabel} (${words.shell.space})`}
+        title={`${playLabel} (${messages.shell.space})`}
         onClick={press(() => (playing ? run.pause() : isHandledByLesson('play') || run.play()))}
       >
         <Icon name={playing ? 'pause' : 'play'} />
@@ -55,8 +55,8 @@ export function Transport() {
         className={controls.button}
         data-icon="only"
         data-action="step"
-        aria-label={words.shell.step}
-        title={words.shell.stepTitle}
+        aria-label={messages.shell.step}
+        title={messages.shell.stepTitle}
         onClick={press(({ shiftKey }) => (!shiftKey && isHandledByLesson('on')) || run.step(shiftKey ? 'row' : 'decision'))}
       >
         <Icon name="step" />
@@ -66,12 +66,12 @@ export function Transport() {
 }
 
 export function Clock() {
-  const words = useWords();
+  const messages = useWords();
   const run = useRun();
   const digits = useRef<HTMLSpanElement>(null);
   usePainter((shown) => writeText(digits.current, formatClock(shown.playhead())));
   return (
-    <time className={styles.clock} title={words.shell.clock} data-clock>
+    <time className={styles.clock} title={messages.shell.clock} data-clock>
       <span className={styles.digits} ref={digits} suppressHydrationWarning>
         {formatClock(run.playhead())}
       </span>
@@ -81,7 +81,7 @@ export function Clock() {
 
 /** Shows the automatic or fixed speed. On a phone the same button also shows the clock. */
 export function Pace({ withClock = false }: { readonly withClock?: boolean }) {
-  const words = useWords();
+  const messages = useWords();
   const run = useRun();
   const { scheduler } = useHouse();
   const pace = useRunState((state) => state.pace);
@@ -89,7 +89,7 @@ export function Pace({ withClock = false }: { readonly withClock?: boolean }) {
   usePainter((shown) => writeText(factor.current, formatFactor(shown.state().factor)));
   const choices = SPEEDS.map((choice) => ({
     id: choice === 'auto' ? 'auto' : formatFactor(choice),
-    text: choice === 'auto' ? words.shell.autoLong : words.shell.speed(formatFactor(choice)),
+    text: choice === 'auto' ? messages.shell.autoLong : messages.shell.speed(formatFactor(choice)),
     chosen: choice === pace,
     choose: () => {
       run.setPace(choice);
@@ -99,13 +99,13 @@ export function Pace({ withClock = false }: { readonly withClock?: boolean }) {
   return (
     <Menu
       name="pace"
-      label={words.shell.pace}
+      label={messages.shell.pace}
       kind={withClock ? 'quiet' : 'plain'}
       button={
         <span className={styles.paceHolder}>
           {withClock && <Clock />}
           <span className={styles.pace} data-pace={pace === 'auto' ? 'auto' : 'fixed'}>
-            <b>{pace === 'auto' ? words.shell.auto : words.shell.fixed}</b>
+            <b>{pace === 'auto' ? messages.shell.auto : messages.shell.fixed}</b>
             <span className={styles.factor} ref={factor} data-factor>
               {formatFactor(run.state().factor)}
             </span>
@@ -119,7 +119,7 @@ export function Pace({ withClock = false }: { readonly withClock?: boolean }) {
 }
 
 export function Live({ brief = false }: { readonly brief?: boolean }) {
-  const words = useWords();
+  const messages = useWords();
   const run = useRun();
   const { scheduler } = useHouse();
   const atLive = useRunState((state) => state.atLive);
@@ -127,24 +127,24 @@ export function Live({ brief = false }: { readonly brief?: boolean }) {
   return (
     <div className={styles.live} data-live={atLive}>
       {atLive ? (
-        <span className={styles.now} data-runs={playing} title={playing ? undefined : words.shell.stands}>
+        <span className={styles.now} data-runs={playing} title={playing ? undefined : messages.shell.stands}>
           <i className={styles.dot} />
-          {words.shell.live}
+          {messages.shell.live}
         </span>
       ) : (
         <button
           type="button"
           className={controls.button}
           data-action="live"
-          aria-label={words.shell.backToLive}
-          title={`${words.shell.backToLive} (L)`}
+          aria-label={messages.shell.backToLive}
+          title={`${messages.shell.backToLive} (L)`}
           onClick={() => {
             run.backToLive();
             scheduler.wake();
           }}
         >
           <Icon name="live" />
-          {brief ? words.shell.live : words.shell.backToLive}
+          {brief ? messages.shell.live : messages.shell.backToLive}
         </button>
       )}
     </div>

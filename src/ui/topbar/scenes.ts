@@ -8,34 +8,34 @@ import { isLocal } from '../kept/link.ts';
 import { sayIn } from '../marks/say.ts';
 import { hasDoor, openDoor } from '../outside/door.ts';
 
-export function sceneChoices(house: House, words: Words): readonly Choice[] {
-  const { language } = house.settings.getState();
+export function sceneChoices(app: House, messages: Words): readonly Choice[] {
+  const { language } = app.settings.getState();
   return SCENES.map(({ id, title, text }, i) => ({
     id,
     text: sayIn(language, title),
     note: sayIn(language, text).replaceAll('`', ''),
     chosen: undefined,
-    choose: () => void openScene(house, id, sayIn(language, title)),
-    ...(i === 0 ? { heading: tutorialWords(words).scenes } : {}),
+    choose: () => void openScene(app, id, sayIn(language, title)),
+    ...(i === 0 ? { heading: tutorialWords(messages).scenes } : {}),
   }));
 }
 
 /** Empty unless the page is served by the local server. */
-export async function doorChoices(house: House, words: Words): Promise<readonly Choice[]> {
-  const { open, openNote } = outsideWords(words);
+export async function doorChoices(app: House, messages: Words): Promise<readonly Choice[]> {
+  const { open, openNote } = outsideWords(messages);
   // A hosted page has no local server, so it does not probe for one.
   if (!isLocal(window.location.hostname) || !(await hasDoor())) return [];
-  const { outside } = house.desk.getState();
-  const choose = () => (outside === undefined ? void openDoor(house).catch(house.acts.missPart) : outside.close());
+  const { outside } = app.desk.getState();
+  const choose = () => (outside === undefined ? void openDoor(app).catch(app.acts.missPart) : outside.close());
   return [{ id: 'outside', text: open, note: openNote, chosen: outside !== undefined, alone: true, choose }];
 }
 
 /** Replaces the current run with a scene, with Undo. */
-export async function openScene(house: House, id: string, title: string, isGuided = false): Promise<void> {
+export async function openScene(app: House, id: string, title: string, isGuided = false): Promise<void> {
   try {
     const run = { ...(await loadScene(id)), title };
-    arrive(house, '', { ok: true, value: { run, ignored: [] } }, isGuided);
+    arrive(app, '', { ok: true, value: { run, ignored: [] } }, isGuided);
   } catch {
-    house.acts.missPart();
+    app.acts.missPart();
   }
 }

@@ -18,14 +18,14 @@ import { ROWS, type Row, SECTIONS } from './rows.ts';
 import styles from './Tutorial.module.css';
 
 export function Tutorial() {
-  const words = tutorialWords(useWords());
+  const messages = tutorialWords(useWords());
   const language = useLanguage();
-  const house = useHouse();
+  const app = useHouse();
   const [{ visited, last }] = useState(() => readProgress(browserShelf(), ROWS.length));
   const [search, setSearch] = useState('');
   const list = useRef<HTMLDivElement>(null);
-  const close = () => house.arrivals.getState().open(undefined);
-  const open = (number: number) => void openRow(house, number, words.run(number));
+  const close = () => app.arrivals.getState().open(undefined);
+  const open = (number: number) => void openRow(app, number, messages.run(number));
   const sections = SECTIONS.map((section) => ({ ...section, rows: section.rows.filter((row) => isFound(row, search)) })).filter(
     ({ rows }) => rows.length > 0,
   );
@@ -49,8 +49,8 @@ export function Tutorial() {
     <Dialog labelledBy="tutorial-title" size="page" onClose={close}>
       {/* biome-ignore lint/a11y/noStaticElementInteractions: arrow keys only move the focus among the focusable children */}
       <div onKeyDown={moveFocus}>
-        <DialogHead id="tutorial-title" title={words.title} close={words.close} onClose={close} />
-        <p className={styles.lead}>{words.lead}</p>
+        <DialogHead id="tutorial-title" title={messages.title} close={messages.close} onClose={close} />
+        <p className={styles.lead}>{messages.lead}</p>
         <form
           className={styles.search}
           onSubmit={(event) => {
@@ -61,15 +61,15 @@ export function Tutorial() {
         >
           <input
             type="search"
-            aria-label={words.search}
-            placeholder={words.searchHint}
+            aria-label={messages.search}
+            placeholder={messages.searchHint}
             value={search}
             onChange={({ target }) => setSearch(target.value)}
           />
-          <span>{words.visited(visited.length, ROWS.length)}</span>
+          <span>{messages.visited(visited.length, ROWS.length)}</span>
           {last > 0 && last < ROWS.length && (
             <button type="button" className={controls.button} data-kind="primary" onClick={() => open(last + 1)}>
-              {words.goOn(last + 1)}
+              {messages.goOn(last + 1)}
             </button>
           )}
         </form>
@@ -87,7 +87,7 @@ export function Tutorial() {
             </section>
           ))}
         </div>
-        {sections.length === 0 && <p role="status">{words.nothing}</p>}
+        {sections.length === 0 && <p role="status">{messages.nothing}</p>}
       </div>
     </Dialog>
   );
@@ -100,7 +100,7 @@ interface RowButtonProps {
 }
 
 function RowButton({ row, isVisited, onOpen }: RowButtonProps) {
-  const words = tutorialWords(useWords());
+  const messages = tutorialWords(useWords());
   const language = useLanguage();
   const number = numberOf(row);
   const { says, care, opens } = row;
@@ -108,7 +108,7 @@ function RowButton({ row, isVisited, onOpen }: RowButtonProps) {
     <button type="button" className={styles.row} data-row={number} data-opens={opens.type} onClick={() => onOpen(number)}>
       <span className={styles.number}>
         {isVisited ? (
-          <span role="img" aria-label={words.isVisited}>
+          <span role="img" aria-label={messages.isVisited}>
             <Icon name="check" />
           </span>
         ) : (
@@ -126,9 +126,9 @@ function RowButton({ row, isVisited, onOpen }: RowButtonProps) {
   );
 
   function targetName(target: Goal): string {
-    if (target.type === 'page') return words.page;
+    if (target.type === 'page') return messages.page;
     const heads: readonly { readonly id: string; readonly title: Row['says'] }[] = target.type === 'lesson' ? LESSONS : SCENES;
     const title = heads.find(({ id }) => id === target.id)?.title ?? target.id;
-    return words[target.type](sayIn(language, title));
+    return messages[target.type](sayIn(language, title));
   }
 }

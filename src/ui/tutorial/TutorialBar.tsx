@@ -11,9 +11,9 @@ import { ROWS } from './rows.ts';
 import styles from './TutorialBar.module.css';
 
 export function TutorialBar() {
-  const words = tutorialWords(useWords());
+  const messages = tutorialWords(useWords());
   const language = useLanguage();
-  const house = useHouse();
+  const app = useHouse();
   const number = useDesk((desk) => desk.tutorial) ?? 0;
   const row = ROWS[number - 1];
   if (row === undefined) return undefined;
@@ -26,36 +26,36 @@ export function TutorialBar() {
       aria-label={label}
       title={label}
       disabled={to < 1 || to > ROWS.length}
-      onClick={() => void openRow(house, to, words.run(to))}
+      onClick={() => void openRow(app, to, messages.run(to))}
     >
       {icon}
     </button>
   );
   return (
-    <section className={styles.bar} aria-label={words.title} data-region="tutorial">
+    <section className={styles.bar} aria-label={messages.title} data-region="tutorial">
       <button
         type="button"
         className={controls.button}
         data-kind="quiet"
-        title={words.list}
-        onClick={() => house.arrivals.getState().open('tutorial')}
+        title={messages.list}
+        onClick={() => app.arrivals.getState().open('tutorial')}
       >
-        {words.at(number, ROWS.length)}
+        {messages.at(number, ROWS.length)}
       </button>
       <p className={styles.text} aria-live="polite">
         <b>{sayIn(language, row.see)}</b> {row.care !== undefined && <span>{sayIn(language, row.care)}</span>}
       </p>
       <span className={styles.ways}>
-        {navButton(number - 1, words.before, <Arrow isBack />)}
-        {navButton(number + 1, words.next, <Arrow />)}
+        {navButton(number - 1, messages.before, <Arrow isBack />)}
+        {navButton(number + 1, messages.next, <Arrow />)}
         <button
           type="button"
           className={controls.button}
           data-kind="quiet"
           data-icon="only"
-          aria-label={words.leave}
-          title={words.leave}
-          onClick={() => house.desk.setState({ tutorial: undefined })}
+          aria-label={messages.leave}
+          title={messages.leave}
+          onClick={() => app.desk.setState({ tutorial: undefined })}
         >
           <Icon name="close" />
         </button>

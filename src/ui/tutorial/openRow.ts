@@ -14,10 +14,10 @@ import { noteVisit } from './progress.ts';
 import { ROWS } from './rows.ts';
 
 /** @param number counted from 1 @param title the title for its run */
-export async function openRow(house: House, number: number, title: string): Promise<void> {
+export async function openRow(app: House, number: number, title: string): Promise<void> {
   const row = ROWS[number - 1];
   if (row === undefined) return;
-  const { acts, arrivals, desk, runs } = house;
+  const { acts, arrivals, desk, runs } = app;
   noteVisit(browserShelf(), ROWS.length, number);
   arrivals.getState().open(undefined);
   desk.setState({ tutorial: number });
@@ -25,33 +25,33 @@ export async function openRow(house: House, number: number, title: string): Prom
   try {
     if (opens.type === 'lesson') {
       const replaced = runs.getState().run;
-      await openLesson(house, opens.id, opens.step);
-      if (!isOnPage(house, replaced)) acts.tellOfChange((words) => words.kept.opened(title, []));
+      await openLesson(app, opens.id, opens.step);
+      if (!isOnPage(app, replaced)) acts.tellOfChange((messages) => messages.kept.opened(title, []));
       return;
     }
     desk.getState().guide?.close();
-    if (opens.type === 'scene') await openScene(house, opens.id, title, true);
-    else await openPage(house, opens, title);
+    if (opens.type === 'scene') await openScene(app, opens.id, title, true);
+    else await openPage(app, opens, title);
   } catch {
     acts.missPart();
   }
 }
 
-async function openPage(house: House, target: PageGoal, title: string): Promise<void> {
-  const { acts, arrivals, desk, recent, scheduler } = house;
+async function openPage(app: House, target: PageGoal, title: string): Promise<void> {
+  const { acts, arrivals, desk, recent, scheduler } = app;
   const { readRun } = await loadRunFormat();
   const read = readRun(preparedRun(target, title));
   if (!read.ok) throw new Error(JSON.stringify(read.error));
-  const isPhone = house.media(PHONE).matches;
+  const isPhone = app.media(PHONE).matches;
   const kept = read.value.run;
   const run = openKeptRun(kept);
-  house.bringSessions({ run, sessions: withCommand(sessionsOf(kept.consoles), target.command ?? '', !isPhone) });
+  app.bringSessions({ run, sessions: withCommand(sessionsOf(kept.consoles), target.command ?? '', !isPhone) });
   recent.getState().track(run, { isGuided: true });
   acts.open(run, title, []);
-  show(house, target, isPhone);
+  show(app, target, isPhone);
   scheduler.wake();
   await started(run);
-  if (!isOnPage(house, run)) return;
+  if (!isOnPage(app, run)) return;
   if (target.dialog !== undefined) arrivals.getState().open(target.dialog);
   // The console renders in the next frame. On a phone the on-screen keyboard would cover the cluster.
   else if (target.command !== undefined && !isPhone) requestAnimationFrame(() => desk.getState().prompt?.focus());

@@ -19,17 +19,17 @@ beforeEach(() => {
 afterEach(() => vi.unstubAllGlobals());
 
 it('clears the answers of another class, and keeps those of the same class', () => {
-  const house = { desk: createDesk(), settings: createSettings(undefined) };
-  const answered = () => house.desk.getState().answered.get(question);
-  house.desk.getState().answer(question, 0);
-  const first = beginClass(house, 45);
+  const app = { desk: createDesk(), settings: createSettings(undefined) };
+  const answered = () => app.desk.getState().answered.get(question);
+  app.desk.getState().answer(question, 0);
+  const first = beginClass(app, 45);
   expect(answered()).toBeUndefined();
 
-  house.desk.getState().answer(question, 0);
-  expect(beginClass(house, 60)).toBe(first);
+  app.desk.getState().answer(question, 0);
+  expect(beginClass(app, 60)).toBe(first);
   expect(answered()).toEqual([0]);
 
   holdClass(undefined);
-  expect(beginClass(house, 45)).not.toBe(first);
+  expect(beginClass(app, 45)).not.toBe(first);
   expect(answered()).toBeUndefined();
 });

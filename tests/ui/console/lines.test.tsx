@@ -22,7 +22,7 @@ it('shows the outcome of a write as of the playhead', { tags: 'long' }, async ()
     return () => listeners.delete(listener);
   };
   const run = { ...createFakeRun('open', 1), told: () => frame, subscribe };
-  const house = createHouse(document.documentElement, createSettings(undefined), run, () => run);
+  const app = createHouse(document.documentElement, createSettings(undefined), run, () => run);
   const hint = { code: 'refused', error: 'timeout', outcome: 'open', open: { call: 7 } } as const;
   const session = { ...createSession([]), lines: [{ number: 0, command: 0, at: 0, kind: 'hint', hint } as const] };
   const tab = { client: 1, member: 1, session, begun: '', asked: [], seen: 0 };
@@ -30,7 +30,7 @@ it('shows the outcome of a write as of the playhead', { tags: 'long' }, async ()
   const root = createRoot(page);
   await act(async () =>
     root.render(
-      <HouseProvider house={house}>
+      <HouseProvider app={app}>
         <Lines tab={tab} names={['n1']} until={1} label="" begunId="" />
       </HouseProvider>,
     ),

@@ -9,7 +9,7 @@ import { createSettings } from '../../../src/ui/stores/settings.ts';
 import type { Run } from '../../../src/workers/index.ts';
 import { createFakeRun } from '../../scenes/fakeRun.ts';
 
-let house: House;
+let app: House;
 let run: Run;
 let root: Root;
 let page: HTMLElement;
@@ -19,11 +19,11 @@ beforeEach(async () => {
   page = document.createElement('div');
   document.body.append(page);
   run = createFakeRun('open', 1);
-  house = createHouse(document.documentElement, createSettings(undefined), run, (members) => createFakeRun('open', 2, members));
+  app = createHouse(document.documentElement, createSettings(undefined), run, (members) => createFakeRun('open', 2, members));
   root = createRoot(page);
   await act(async () =>
     root.render(
-      <HouseProvider house={house}>
+      <HouseProvider app={app}>
         <Prompt />
       </HouseProvider>,
     ),
@@ -60,7 +60,7 @@ it('runs an entered command, follows its key, and supports Ctrl-C and history', 
   await act(async () => input().focus());
   await type('put name raft');
   await press('Enter');
-  expect(house.desk.getState().followedKey).toBe('name');
+  expect(app.desk.getState().followedKey).toBe('name');
   expect(output()).toEqual(['n1 $ put name raft']);
   expect(input().value).toBe('');
   expect(input().dataset.waiting).toBe('true');
@@ -112,7 +112,7 @@ it('explains what a command does in the past, and hides later output', { tags: '
 });
 
 it('marks unread output on a background tab, but only at live time', async () => {
-  const shelf = house.consoles(() => {
+  const shelf = app.consoles(() => {
     throw new Error('the prompt has made it');
   });
   const tab = () => page.querySelector<HTMLElement>('[role="tab"][data-client="2"]');

@@ -8,7 +8,7 @@ import { ReplicatedLog } from '../../../src/ui/log/ReplicatedLog.tsx';
 import { createSettings } from '../../../src/ui/stores/settings.ts';
 import { createFakeRun } from '../../scenes/fakeRun.ts';
 
-let house: House;
+let app: House;
 let root: Root;
 let page: HTMLElement;
 
@@ -16,13 +16,13 @@ beforeEach(async () => {
   Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
   page = document.createElement('div');
   document.body.append(page);
-  house = createHouse(document.documentElement, createSettings(undefined), createFakeRun('partition', 1), (members) =>
+  app = createHouse(document.documentElement, createSettings(undefined), createFakeRun('partition', 1), (members) =>
     createFakeRun('open', 2, members),
   );
   root = createRoot(page);
   await act(async () =>
     root.render(
-      <HouseProvider house={house}>
+      <HouseProvider app={app}>
         <ReplicatedLog />
       </HouseProvider>,
     ),
@@ -31,7 +31,7 @@ beforeEach(async () => {
 
 afterEach(async () => {
   await act(async () => root.unmount());
-  house.runs.getState().run.dispose();
+  app.runs.getState().run.dispose();
   page.remove();
 });
 
@@ -42,7 +42,7 @@ const cell = (member: number, index: number) => {
 };
 
 it('labels each cell with its member, its entry and the state of that entry', { tags: 'long' }, () => {
-  const { flag } = house.runs.getState().run.frame();
+  const { flag } = app.runs.getState().run.frame();
   expect(page.querySelector('[role="grid"]')).not.toBeNull();
   expect(page.textContent).toContain(`committed to ${flag}`);
   expect({ ...cell(1, flag).dataset }).toMatchObject({ term: '2', fill: 'disk', kind: 'put', replaced: '3' });
@@ -57,7 +57,7 @@ it('labels each cell with its member, its entry and the state of that entry', { 
 it('moves the focus by arrow keys, also between islands, and highlights the same entry in every row', {
   tags: 'long',
 }, async () => {
-  const { flag } = house.runs.getState().run.frame();
+  const { flag } = app.runs.getState().run.frame();
   const press = (key: string) =>
     act(async () => document.activeElement?.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true })));
   await act(async () => cell(1, flag).focus());
@@ -70,7 +70,7 @@ it('moves the focus by arrow keys, also between islands, and highlights the same
   expect([...page.querySelectorAll('[role="grid"] td[tabindex="0"]')]).toEqual([cell(3, flag + 1)]);
   await press('ArrowLeft');
   await press('Enter');
-  expect(house.selection.getState().selected).toEqual({ type: 'entry', term: 3, index: flag });
+  expect(app.selection.getState().selected).toEqual({ type: 'entry', term: 3, index: flag });
   expect([...page.querySelectorAll<HTMLElement>('td[aria-selected="true"]')].map((lit) => lit.dataset.member)).toEqual([
     '3',
     '4',
@@ -79,7 +79,7 @@ it('moves the focus by arrow keys, also between islands, and highlights the same
 });
 
 it('scrolls to the first entry on Home', { tags: 'long' }, async () => {
-  const { flag } = house.runs.getState().run.frame();
+  const { flag } = app.runs.getState().run.frame();
   await act(async () => cell(5, flag).focus());
   await act(async () => document.activeElement?.dispatchEvent(new KeyboardEvent('keydown', { key: 'Home', bubbles: true })));
   expect(document.activeElement).toBe(cell(5, 1));

@@ -28,12 +28,12 @@ it('shows no annotation until the run reaches its opening time, then shows it sy
       return () => void listeners.delete(listener);
     },
   };
-  const house = createHouse(document.documentElement, createSettings(undefined), run, () => run);
+  const app = createHouse(document.documentElement, createSettings(undefined), run, () => run);
   const page = document.createElement('div');
   const root = createRoot(page);
   act(() =>
     root.render(
-      <HouseProvider house={house}>
+      <HouseProvider app={app}>
         <Spoken />
       </HouseProvider>,
     ),
@@ -47,6 +47,6 @@ it('shows no annotation until the run reaches its opening time, then shows it sy
   });
   expect(page.textContent).toBe('really?');
   act(() => root.unmount());
-  house.scheduler.attach(undefined);
+  app.scheduler.attach(undefined);
   run.dispose();
 });

@@ -76,21 +76,21 @@ describe('query throttle', () => {
 describe('panels', () => {
   it('open by number key and close by Esc, newest first, after any selection is cleared', () => {
     const run = createFakeRun('open', 1);
-    const house = createHouse(document.documentElement, createSettings(undefined), run, () => createFakeRun('open', 2));
+    const app = createHouse(document.documentElement, createSettings(undefined), run, () => createFakeRun('open', 2));
     const press = (key: string) =>
-      pressPageKey(house, { key, shiftKey: false, ctrlKey: false, metaKey: false, altKey: false, target: document.body });
-    expect(house.panels.getState().open).toEqual([]);
+      pressPageKey(app, { key, shiftKey: false, ctrlKey: false, metaKey: false, altKey: false, target: document.body });
+    expect(app.panels.getState().open).toEqual([]);
     expect(press('1')).toBe(true);
     expect(press('2')).toBe(true);
     expect(press('9')).toBe(false);
-    expect(house.panels.getState().open).toEqual(PANELS.slice(0, 2));
-    house.selection.getState().select({ type: 'member', member: 1 });
+    expect(app.panels.getState().open).toEqual(PANELS.slice(0, 2));
+    app.selection.getState().select({ type: 'member', member: 1 });
     press('Escape');
-    expect(house.panels.getState().open).toHaveLength(2);
+    expect(app.panels.getState().open).toHaveLength(2);
     press('Escape');
-    expect(house.panels.getState().open).toEqual(PANELS.slice(0, 1));
+    expect(app.panels.getState().open).toEqual(PANELS.slice(0, 1));
     press('1');
-    expect(house.panels.getState().open).toEqual([]);
+    expect(app.panels.getState().open).toEqual([]);
     run.dispose();
   });
 

@@ -18,14 +18,14 @@ import { createFakeRun } from '../../scenes/fakeRun.ts';
 const fresh = (): Run => ({ ...createFakeRun('single', 1), journal: () => [] });
 
 async function openPage() {
-  const house = createHouse(document.documentElement, createSettings(undefined), fresh(), fresh);
-  const futures = createFutures(house);
-  house.branches.setState({ futures: async () => futures });
-  recordReplacedRuns(house);
-  await loadRecent(house);
-  const run = () => house.runs.getState().run;
+  const app = createHouse(document.documentElement, createSettings(undefined), fresh(), fresh);
+  const futures = createFutures(app);
+  app.branches.setState({ futures: async () => futures });
+  recordReplacedRuns(app);
+  await loadRecent(app);
+  const run = () => app.runs.getState().run;
   return {
-    house,
+    app,
     futures,
     run,
     work(title: string) {
@@ -34,8 +34,8 @@ async function openPage() {
     },
     async replace(isGuided = false) {
       const next = fresh();
-      house.recent.getState().track(next, { isGuided });
-      house.acts.open(next, '', []);
+      app.recent.getState().track(next, { isGuided });
+      app.acts.open(next, '', []);
       await settle();
     },
   };
@@ -55,59 +55,59 @@ afterEach(async () => {
 
 describe('a replaced run', { tags: 'long' }, () => {
   const typed = sessionsOf({ tabs: [{ client: 1, member: 1, history: ['echo hi'], lines: [] }], front: 0 });
-  const edits: Readonly<Record<string, (house: House, run: Run) => unknown>> = {
+  const edits: Readonly<Record<string, (app: House, run: Run) => unknown>> = {
     'an action': (_, run) => run.act({ type: 'crash', member: 1 }),
     'a note': (_, run) => run.describe({ title: '', marks: [{ type: 'caption', at: 1, text: 'look' }] }),
-    'a command that asks no member': (house, run) => house.bringSessions({ run, sessions: typed }),
+    'a command that asks no member': (app, run) => app.bringSessions({ run, sessions: typed }),
   };
   it.each(Object.entries(edits))('is kept after %s, and untouched runs are not', async (_, edit) => {
-    const { house, run, replace } = await openPage();
+    const { app, run, replace } = await openPage();
     await replace();
-    edit(house, run());
+    edit(app, run());
     for (let i = 0; i < 3; i++) await replace();
-    expect(await listRecent()).toMatchObject([{ kind: 'own', key: house.recent.getState().previous }]);
+    expect(await listRecent()).toMatchObject([{ kind: 'own', key: app.recent.getState().previous }]);
   });
 
   it('is listed once, however often the user returns to it', async () => {
-    const { house, work, replace } = await openPage();
+    const { app, work, replace } = await openPage();
     work('a');
     await replace();
     work('b');
     for (const expected of ['b', 'a', 'b']) {
-      house.acts.goBack();
+      app.acts.goBack();
       await settle();
-      expect(await previousTitle(house)).toBe(expected);
+      expect(await previousTitle(app)).toBe(expected);
     }
     expect(await titles()).toEqual(['a', 'b']);
   });
 
   it('is deleted only beyond the limit, oldest first, with a message that keeps its Undo', async () => {
-    const { house, work, replace } = await openPage();
+    const { app, work, replace } = await openPage();
     const names = Array.from({ length: RECENT_LIMIT + 1 }, (_, i) => `run ${i}`);
     for (const name of names) {
-      expect(toast(house) ?? '').not.toContain('deleted');
+      expect(toast(app) ?? '').not.toContain('deleted');
       work(name);
       await replace();
     }
     expect(await titles()).toEqual(names.slice(1).sort());
-    expect(toast(house)).toBe(`Opened a run. Oldest recent run deleted (limit: ${RECENT_LIMIT})`);
-    expect(house.toasts.getState().current?.undo).toBeDefined();
+    expect(toast(app)).toBe(`Opened a run. Oldest recent run deleted (limit: ${RECENT_LIMIT})`);
+    expect(app.toasts.getState().current?.undo).toBeDefined();
   });
 
   it('stays the way back through any number of exercises', async () => {
-    const { house, work, replace } = await openPage();
+    const { app, work, replace } = await openPage();
     work('mine');
     for (let i = 0; i < RECENT_LIMIT + 3; i++) {
       await replace(true);
       work('exercise');
     }
-    expect(await previousTitle(house)).toBe('mine');
+    expect(await previousTitle(app)).toBe('mine');
     expect(await titles()).toHaveLength(RECENT_LIMIT + 1);
   });
 
   it('comes back on leaving a lesson even if untouched, unless the user has begun another run', async () => {
-    const { house, run, work, replace } = await openPage();
-    const leave = async () => (await loadRecent(house))?.returnFromGuide();
+    const { app, run, work, replace } = await openPage();
+    const leave = async () => (await loadRecent(app))?.returnFromGuide();
     const first = run();
     await replace(true);
     await leave();

@@ -1,6 +1,5 @@
 /**
- * The tutorial's 56 lines: each leads somewhere that is there, what is prepared can be opened, and a command that waits at the prompt prints
- * what its line promises.
+ * The tutorial's 56 rows: each target exists, each prepared run opens, and each typed command prints what its row says.
  */
 import { describe, expect, it, test } from 'vitest';
 import { utf8Decode } from '../../../src/base/index.ts';
