@@ -1,6 +1,6 @@
 import { defineConfig } from '@playwright/test';
-import { CHROMIUM_ARGS, obtainChromium } from './scripts/findChromium.ts';
-import { fontsOfTests } from './scripts/fonts.ts';
+import { CHROMIUM_ARGS, obtainChromium } from './scripts/test/findChromium.ts';
+import { fontsOfTests } from './scripts/test/fontConfig.ts';
 
 const chromium = obtainChromium();
 if (process.env.CHROME !== chromium.path) console.error(`Chromium: ${chromium.path} (${chromium.source})`);
@@ -24,7 +24,7 @@ const STORAGE_SPECS = /(branches|embed|kept|library|lost|marks|offline|outside|r
 export default defineConfig({
   testDir: 'tests/e2e',
   outputDir: 'test-results/browser',
-  globalSetup: './scripts/globalSetup.ts',
+  globalSetup: './scripts/test/globalSetup.ts',
   // One page with nine web workers already occupies both cores of a small machine.
   workers: 1,
   fullyParallel: false,

@@ -3,10 +3,10 @@ import { fileURLToPath } from 'node:url';
 import react from '@vitejs/plugin-react';
 import { build, defineConfig, type InlineConfig, type Plugin, runnerImport } from 'vite';
 import project from './package.json' with { type: 'json' };
-import { engineIdOfSources } from './scripts/engineId.ts';
-import { thirdPartyNotices } from './scripts/vite/notices.ts';
-import { offline } from './scripts/vite/offline.ts';
-import { oneScript } from './scripts/vite/oneScript.ts';
+import { engineIdOfSources } from './scripts/build/engineId.ts';
+import { thirdPartyNotices } from './scripts/build/noticesPlugin.ts';
+import { offline } from './scripts/build/offlinePlugin.ts';
+import { oneScript } from './scripts/build/firstViewChunkPlugin.ts';
 
 /**
  * What the built page may load: its own files and nothing else. No inline script, no eval, no other origin.
@@ -64,7 +64,7 @@ function engineId(): Plugin {
 }
 
 /** Modules that are evaluated at build time. They hold the data that the page shows before any worker has started. */
-const PRECOMPUTED = ['src/workers/firstOpening.ts', 'src/workers/firstBegun.ts', 'src/ui/opening/members.ts'].map(pathOf);
+const PRECOMPUTED = ['src/workers/prebuilt/prebuiltBatch.ts', 'src/workers/prebuilt/prebuiltBusState.ts', 'src/ui/app/firstPaint/prebuiltMemberViews.ts'].map(pathOf);
 
 /** Replaces each of these modules by its exported values, which keeps the engine out of the page's bundle. */
 function precompute(): Plugin {
@@ -104,13 +104,13 @@ function firstPaintScript(): Plugin {
         configFile: false,
         logLevel: 'error',
         publicDir: false,
-        resolve: { alias: { 'react/jsx-runtime': pathOf('src/ui/opening/still.ts') } },
+        resolve: { alias: { 'react/jsx-runtime': pathOf('src/ui/app/firstPaint/staticJsxRuntime.ts') } },
         plugins: [react(), precompute()],
         build: {
           write: false,
           cssCodeSplit: false, // the page's stylesheet covers it
           target: TARGET,
-          rolldownOptions: { input: pathOf('src/ui/opening/picture.tsx'), output: { format: 'iife' } },
+          rolldownOptions: { input: pathOf('src/ui/app/firstPaint/firstPaint.tsx'), output: { format: 'iife' } },
         },
       });
       const [output] = [built].flat();
@@ -171,7 +171,7 @@ export default defineConfig({
     notices.collect(),
     notices.emit,
     firstPaintScript(),
-    offline(pathOf('src/ui/offline/serviceWorker.ts'), TARGET),
+    offline(pathOf('src/ui/app/offline/serviceWorker.ts'), TARGET),
   ],
   // With the default format a worker's dynamic imports are silently inlined.
   worker: { format: 'es', plugins: () => [precompute(), notices.collect()] },

@@ -5,7 +5,7 @@
  */
 
 import { createRealTarget } from '../../src/cli/live/target.ts';
-import { createWire, type Wire } from '../../src/cli/live/wire.ts';
+import { createWire, type Wire } from '../../src/cli/live/grpcConnection.ts';
 import { etcdctl, runProgram } from '../../src/console/index.ts';
 
 const allowed = (process.env.REACH ?? '').split(',').filter((endpoint) => endpoint !== '');

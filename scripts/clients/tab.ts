@@ -5,13 +5,13 @@
 import { chromium } from 'playwright';
 import { TAB } from '../../src/channel/index.ts';
 import { serve } from '../../src/cli/page/serve.ts';
-import { type Answer, openControl } from '../../src/cli/serve/control.ts';
-import type { Scene } from '../../src/cli/serve/scene.ts';
+import { type Answer, openControl } from '../../src/cli/serve/controlPort.ts';
+import type { Scene } from '../../src/cli/serve/controlContext.ts';
 import type { Server } from '../../src/cli/serve/server.ts';
 import { tabPorts } from '../../src/cli/serve/tab.ts';
-import { readOrder } from '../../src/cli/serve/words.ts';
+import { readOrder } from '../../src/cli/serve/controlLines.ts';
 import { MAX_MEMBERS } from '../../src/sim/index.ts';
-import { CHROMIUM_ARGS, obtainChromium } from '../findChromium.ts';
+import { CHROMIUM_ARGS, obtainChromium } from '../test/findChromium.ts';
 
 /** Accepts every member number: only the page knows which members exist. */
 const PERMISSIVE_CONTEXT: Scene = {
@@ -21,7 +21,7 @@ const PERMISSIVE_CONTEXT: Scene = {
   isSlowed: () => true,
 };
 
-/** Serves `dist/`. @param plan the argument of `etcdscope.open` (src/ui/scripting.ts); omitted: the default run */
+/** Serves `dist/`. @param plan the argument of `etcdscope.open` (src/ui/app/scriptingApi.ts); omitted: the default run */
 export async function startTab(plan?: object): Promise<Pick<Server, 'endpoints' | 'control' | 'close'>> {
   const site = await serve({ root: 'dist', onPage: (page) => page.offer(TAB, tabPorts(page, 0)) });
   const browser = await chromium.launch({ executablePath: obtainChromium().path, args: [...CHROMIUM_ARGS] });

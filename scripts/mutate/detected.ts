@@ -2,7 +2,7 @@
  * Mutants that etcd-io/raft's data-driven test files detect; their ids start with 9.1. Only engine bugs, not bugs of the file
  * runner.
  */
-import { edit, type Mistake, mistake } from './mistake.ts';
+import { edit, type Mistake, mistake } from './mutant.ts';
 
 export const DETECTED: readonly Mistake[] = [
   mistake(

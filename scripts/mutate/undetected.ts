@@ -2,7 +2,7 @@
  * Mutants that none of etcd-io/raft's data-driven test files detects; their ids start with 9.2. Number 26 (the order in which
  * `advance` steps its messages) is omitted, because it only affects speed.
  */
-import { edit, type Mistake, mistake } from './mistake.ts';
+import { edit, type Mistake, mistake } from './mutant.ts';
 
 export const UNDETECTED: readonly Mistake[] = [
   mistake(

@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import type { Figure } from './bench/figure.ts';
 import { measureServe } from './bench/serve.ts';
 import { SUITES, type Suite } from './bench/suites.ts';
-import { runTool } from './bench/tool.ts';
-import { parseWords, UsageError } from './words/options.ts';
-import { callOf } from './words/program.ts';
+import { runTool } from './bench/subprocess.ts';
+import { parseWords, UsageError } from './shared/options.ts';
+import { callOf } from './shared/program.ts';
 
 const HELP = `usage: ${callOf('bench')} [--json] [--etcd PATH] [--raftscope FOLDER] [NAME...]
 
@@ -69,7 +69,7 @@ function raftscopeSuite(folder: string, names: readonly string[]): Suite {
     (path) => !existsSync(join(folder, path)),
   );
   if (missing !== undefined) throw new UsageError(`--raftscope: ${join(folder, missing)} does not exist`);
-  return { name: 'ui', about: 'comparison with RaftScope', run: (log) => runTool(['scripts/benchBeside.ts', folder], log) };
+  return { name: 'ui', about: 'comparison with RaftScope', run: (log) => runTool(['scripts/bench/compareRaftscope.ts', folder], log) };
 }
 
 function suiteOf(name: string): Suite {

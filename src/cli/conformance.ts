@@ -2,8 +2,8 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import { FormatError } from './conformance/directives.ts';
 import { checkDataFile, type Difference, listDataFiles, MemberStopped, rewriteDataFile } from './conformance/files.ts';
-import { UsageError } from './words/options.ts';
-import { callOf } from './words/program.ts';
+import { UsageError } from './shared/options.ts';
+import { callOf } from './shared/program.ts';
 
 const HELP = `usage: ${callOf('conformance')} [--rewrite] [--help] FILE|DIR...
 

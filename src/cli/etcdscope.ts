@@ -2,10 +2,10 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { type Channel, TAB } from '../channel/index.ts';
 import { openBrowser } from './page/openBrowser.ts';
-import { isWildcard } from './page/reach.ts';
+import { isWildcard } from './page/networkAddresses.ts';
 import { LOOPBACK, type Server, serve, serveNear } from './page/serve.ts';
-import { integerOption, type ParsedWords, runCommand, tellMistake, UsageError } from './words/options.ts';
-import { callOf, homeFolder, PROGRAM } from './words/program.ts';
+import { integerOption, type ParsedWords, runCommand, tellMistake, UsageError } from './shared/options.ts';
+import { callOf, homeFolder, PROGRAM } from './shared/program.ts';
 
 /**
  * A fixed default port, because browser storage is per origin: at another port the saved runs would be missing. It is 2 followed by

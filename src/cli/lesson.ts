@@ -3,11 +3,11 @@ import { writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { writeRunFile } from '../runs/index.ts';
 import { compile } from './lesson/compile.ts';
-import { compiledFiles, compiledPath, compileLesson, compileScene, LESSON_IDS, SCENE_IDS } from './lesson/ours.ts';
+import { compiledFiles, compiledPath, compileLesson, compileScene, LESSON_IDS, SCENE_IDS } from './lesson/builtIn.ts';
 import { formatReport } from './lesson/report.ts';
 import { readSource } from './lesson/source.ts';
-import { readTextFile, runCommand, tellMistake, UsageError } from './words/options.ts';
-import { callOf } from './words/program.ts';
+import { readTextFile, runCommand, tellMistake, UsageError } from './shared/options.ts';
+import { callOf } from './shared/program.ts';
 
 const HELP = `usage: ${callOf('lesson')} [--help] FILE…
        ${callOf('lesson')} --ours

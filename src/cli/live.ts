@@ -1,10 +1,10 @@
 /** `etcdscope live`: serves the page connected to a real etcd cluster. */
 import { existsSync } from 'node:fs';
-import { ACCESS_OPTIONS, readAccess } from './live/access.ts';
+import { ACCESS_OPTIONS, readAccess } from './live/connectionConfig.ts';
 import { startLive } from './live/server.ts';
 import { openBrowser } from './page/openBrowser.ts';
-import { integerOption, type ParsedWords, runCommand, tellMistake, UsageError } from './words/options.ts';
-import { callOf, homeFolder } from './words/program.ts';
+import { integerOption, type ParsedWords, runCommand, tellMistake, UsageError } from './shared/options.ts';
+import { callOf, homeFolder } from './shared/program.ts';
 
 const HELP = `usage: ${callOf('live')} --endpoints HOST:PORT,… [OPTIONS]
 

@@ -4,9 +4,9 @@ import { checkWritable, FileError, isSameFile } from './serve/files.ts';
 import { clusterSettingsOf, FLAGS, memberOptionsOf } from './serve/flags.ts';
 import { report, runUntilExit } from './serve/lifecycle.ts';
 import { type ServerOptions, startServer } from './serve/server.ts';
-import { WORDS } from './serve/words.ts';
-import { integerOption, type ParsedWords, runCommand, tellMistake, UsageError } from './words/options.ts';
-import { callOf } from './words/program.ts';
+import { WORDS } from './serve/controlLines.ts';
+import { integerOption, type ParsedWords, runCommand, tellMistake, UsageError } from './shared/options.ts';
+import { callOf } from './shared/program.ts';
 
 const HELP = `usage: ${callOf('serve')} [OPTIONS]
 

@@ -3,10 +3,10 @@ import { buffer } from 'node:stream/consumers';
 import { utf8Decode } from '../base/index.ts';
 import { ENGLISH, sayHint } from '../i18n/index.ts';
 import { SECOND } from '../sim/index.ts';
-import { converse } from './shell/converse.ts';
+import { converse } from './shell/repl.ts';
 import { type Done, Terminal } from './shell/terminal.ts';
-import { integerOption, quotaOption, runCommand, tellMistake, textOf, UsageError } from './words/options.ts';
-import { callOf } from './words/program.ts';
+import { integerOption, quotaOption, runCommand, tellMistake, textOf, UsageError } from './shared/options.ts';
+import { callOf } from './shared/program.ts';
 
 const HELP = `usage: ${callOf('shell')} [--help] [--members N] [--quota BYTES] [--json] [--wait SECONDS]
 

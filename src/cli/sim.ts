@@ -1,13 +1,13 @@
 /** `etcdscope sim`: runs seeded random workloads under random faults, and checks all invariants. */
 import { SECOND, type SimTime } from '../sim/index.ts';
 import { runExperiment } from './sim/experiment.ts';
-import { foundersOf, runLife } from './sim/life.ts';
-import type { Report } from './sim/observed.ts';
-import { type Order, readOrder, SIM_OPTIONS } from './sim/order.ts';
+import { foundersOf, runLife } from './sim/membershipChurn.ts';
+import type { Report } from './sim/checkedRun.ts';
+import { type Order, readOrder, SIM_OPTIONS } from './sim/config.ts';
 import { planRun } from './sim/plan.ts';
-import { describeViolation } from './sim/violationWords.ts';
-import { type ParsedWords, runCommand } from './words/options.ts';
-import { callOf } from './words/program.ts';
+import { describeViolation } from './sim/describeViolation.ts';
+import { type ParsedWords, runCommand } from './shared/options.ts';
+import { callOf } from './shared/program.ts';
 
 const HELP = `usage: ${callOf('sim')} [OPTIONS]
 

@@ -2,8 +2,8 @@
 
 import { playSession } from './transcript/player.ts';
 import { readSession } from './transcript/session.ts';
-import { runCommand, UsageError } from './words/options.ts';
-import { callOf } from './words/program.ts';
+import { runCommand, UsageError } from './shared/options.ts';
+import { callOf } from './shared/program.ts';
 
 const HELP = `usage: ${callOf('transcript')} [--help] FILE
 

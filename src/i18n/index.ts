@@ -1,24 +1,24 @@
 /** Typed translations. English is in the main bundle; every other language is a lazy-loaded chunk. */
 import { en } from './en/index.ts';
-import type { Words } from './en/words.ts';
+import type { Words } from './en/messages.ts';
 
 export type Language = 'en' | 'zh';
-export { besideWords } from './beside.ts';
+export { besideWords } from './compare.ts';
 export { branchWords } from './branches.ts';
-export { classWords } from './class.ts';
+export { classWords } from './classroom.ts';
 export { describeHelp } from './describeHelp.ts';
 export { goCodeWords } from './goCode.ts';
 export { lessonWords } from './lessons.ts';
-export { libraryWords } from './library.ts';
+export { libraryWords } from './savedRuns.ts';
 export { liveWords } from './live.ts';
-export { marksWords } from './marks.ts';
-export { outsideWords } from './outside.ts';
-export { outsideBarWords } from './outsideBar.ts';
-export { pictureWords } from './pictures.ts';
-export { sayHint } from './sayHint.ts';
-export { type SaidRefusal, sayRunRefusal } from './sayRunRefusal.ts';
-export { sayTroubleNow } from './sayTrouble.ts';
-export { sendingWords } from './sending.ts';
+export { marksWords } from './annotations.ts';
+export { outsideWords } from './externalClients.ts';
+export { outsideBarWords } from './externalClientsBar.ts';
+export { pictureWords } from './imageExport.ts';
+export { sayHint } from './formatHint.ts';
+export { type SaidRefusal, sayRunRefusal } from './formatRunReadError.ts';
+export { sayTroubleNow } from './formatDiagnosis.ts';
+export { sendingWords } from './share.ts';
 export { tutorialWords } from './tutorial.ts';
 export type { Words };
 

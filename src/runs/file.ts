@@ -1,9 +1,9 @@
 /** Reads and writes run files (`*.etcdscope.json`), and reports errors with their line. */
 import { type Bytes, fail, ok, type Result, readText, utf8Encode } from '../base/index.ts';
 import { readRun, writeRun } from './format/run.ts';
-import type { KeptRun } from './kept/keptRun.ts';
-import { MOST_FILE_BYTES, MOST_THINGS } from './kept/limits.ts';
-import type { RunRefusal } from './kept/refusal.ts';
+import type { KeptRun } from './model/savedRun.ts';
+import { MOST_FILE_BYTES, MOST_THINGS } from './model/limits.ts';
+import type { RunRefusal } from './model/errors.ts';
 import { findInJson, parseJson } from './shape/parse.ts';
 import { print } from './shape/print.ts';
 import { type Flaw, keysOf, pathOf } from './shape/shape.ts';
@@ -17,7 +17,7 @@ export interface ReadRun {
 }
 
 /**
- * Serializes a run and checks that it can be read back. Fails if the run exceeds `kept/limits.ts`.
+ * Serializes a run and checks that it can be read back. Fails if the run exceeds `model/limits.ts`.
  *
  * @param schema see {@link writeRunFile}
  */
@@ -32,7 +32,7 @@ export function toRunFile(run: KeptRun, schema?: string): Result<Bytes, RunRefus
 /**
  * Serializes a run without checking it.
  *
- * @param run must be within `kept/limits.ts`, or the file cannot be read back
+ * @param run must be within `model/limits.ts`, or the file cannot be read back
  * @param schema URL of `public/run-1.schema.json`, for editors
  */
 export function writeRunFile(run: KeptRun, schema?: string): Bytes {

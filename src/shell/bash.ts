@@ -1,11 +1,11 @@
 /** Entry point of the lazy-loaded part of the shell. */
 import type { Bytes } from '../base/index.ts';
 import type { ScriptShell, Scripts } from '../console/index.ts';
-import type { Clock } from './clock.ts';
-import { readBytes } from './files.ts';
-import { Home } from './home.ts';
-import { Run } from './run.ts';
-import type { Unmade } from './unmade.ts';
+import type { Clock } from './system/clock.ts';
+import { readBytes } from './system/fileSystem.ts';
+import { Home } from './session/sessionState.ts';
+import { Run } from './scriptRun.ts';
+import type { Unmade } from './rewrite/missingPrograms.ts';
 
 /**
  * @param functions names of the functions defined so far; the shell adds to it

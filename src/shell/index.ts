@@ -1,10 +1,10 @@
 /** The shell of one console session. just-bash is lazy-loaded when a line first needs it. */
 import type { ScriptShell, Scripts } from '../console/index.ts';
-import { Clock } from './clock.ts';
-import { FOLDERS, foldersOf, HOME, wholePath } from './folders.ts';
-import { isHeld } from './held.ts';
-import { isShellName } from './names.ts';
-import type { Unmade } from './unmade.ts';
+import { Clock } from './system/clock.ts';
+import { FOLDERS, foldersOf, HOME, wholePath } from './system/paths.ts';
+import { isHeld } from './rewrite/execCommand.ts';
+import { isShellName } from './system/commandNames.ts';
+import type { Unmade } from './rewrite/missingPrograms.ts';
 
 /** Files, functions and the working directory last as long as the returned object. */
 export function createScripts(): Scripts {

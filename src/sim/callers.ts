@@ -14,7 +14,7 @@ import type {
 } from '../engine/server/index.ts';
 import type { ClientNews } from './kernel/index.ts';
 import { callText } from './run/callText.ts';
-import type { Action } from './run/command.ts';
+import type { Action } from './run/action.ts';
 import type { SimTime } from './run/scenario.ts';
 import type { FailedAttempt } from './world/client/state.ts';
 

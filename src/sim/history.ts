@@ -18,9 +18,9 @@ import {
 import { formatLogLine } from '../engine/raft/index.ts';
 import { describeApiError, type KeyValue, type ServerLine, type WatchRequest } from '../engine/server/index.ts';
 import { type Host, type HostLine, hostDigest, hostLines } from './host/index.ts';
-import { advanceInline, cloneInlineRun, createInlineRun, digestsInline, type InlineRun } from './inline.ts';
+import { advanceInline, cloneInlineRun, createInlineRun, digestsInline, type InlineRun } from './inlineDriver.ts';
 import { type ClientNews, loadJournal, type Released } from './kernel/index.ts';
-import type { JournalEntry } from './run/command.ts';
+import type { JournalEntry } from './run/action.ts';
 import { addressOf, type Scenario, SECOND, type SimTime } from './run/scenario.ts';
 import { traceDigest } from './run/trace.ts';
 import { watchesOf } from './world/client/state.ts';

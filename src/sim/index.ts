@@ -50,7 +50,7 @@ export {
   digestsInline,
   type InlineRun,
   leaderInline,
-} from './inline.ts';
+} from './inlineDriver.ts';
 export {
   act,
   advance,
@@ -72,11 +72,11 @@ export {
   withdrawCalls,
 } from './kernel/index.ts';
 export { callText } from './run/callText.ts';
-export type * from './run/command.ts';
-export * from './run/founding.ts';
+export type * from './run/action.ts';
+export * from './run/initialCluster.ts';
 export * from './run/scenario.ts';
 export * from './run/trace.ts';
-export { hostOf, kernelOf, runOf, type StoredHost, type StoredKernel, type StoredRun, storedHost, storedRun } from './stored.ts';
+export { hostOf, kernelOf, runOf, type StoredHost, type StoredKernel, type StoredRun, storedHost, storedRun } from './serializeCluster.ts';
 export {
   type CallEnd,
   type CallSpec,
@@ -87,4 +87,4 @@ export {
   type FailedAttempt,
 } from './world/client/state.ts';
 export { beginCall, cancelCall, clientEvent } from './world/client.ts';
-export { connectedParts, isCut, isLinked, linkIndex, linkTable, pairIndex, SILENCE } from './world/links.ts';
+export { connectedParts, isCut, isLinked, linkIndex, linkTable, pairIndex, SILENCE } from './world/linkTable.ts';

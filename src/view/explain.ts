@@ -5,16 +5,16 @@
 
 import { explainElection } from './explain/election.ts';
 import type { Explanation, Finding, Said, Why } from './explain/explanation.ts';
-import { silenceOf } from './explain/hearing.ts';
+import { silenceOf } from './explain/quorumSilence.ts';
 import { explainFaults, explainJoint, explainLag, explainReplaced, explainTransfer } from './explain/members.ts';
-import { explainVain, refusedBy } from './explain/refusals.ts';
-import { standing } from './explain/standing.ts';
-import { explainFirstEntry, explainWork, waiting } from './explain/work.ts';
+import { explainVain, refusedBy } from './explain/voteRejections.ts';
+import { standing } from './explain/faultTolerance.ts';
+import { explainFirstEntry, explainWork, waiting } from './explain/clientRequests.ts';
 import { isStanding } from './frame/election.ts';
 import type { Frame, MemberFrame } from './frame/frame.ts';
 import { firstTimer, votersOf } from './frame/membership.ts';
-import { canLead, hears, isHeardByQuorum, reaches, reachesQuorum, votersReached } from './frame/reach.ts';
-import { alarmAt } from './frame/stores.ts';
+import { canLead, hears, isHeardByQuorum, reaches, reachesQuorum, votersReached } from './frame/reachability.ts';
+import { alarmAt } from './frame/alarms.ts';
 
 export type { Explanation, Note, Refused, Said, Why, Work } from './explain/explanation.ts';
 

@@ -1,12 +1,12 @@
 /** Public API of `view`. */
-export { callWords } from './callWords.ts';
-export { type Chronicle, chronicle, createChronicle } from './chronicle.ts';
-export { refusalIn, refusedBy } from './explain/refusals.ts';
+export { callWords } from './formatCall.ts';
+export { type Chronicle, chronicle, createChronicle } from './timelineBuilder.ts';
+export { refusalIn, refusedBy } from './explain/voteRejections.ts';
 export type { Explanation, Note, Refused, Said, Why, Work } from './explain.ts';
 export { explain } from './explain.ts';
-export * from './facts.ts';
-export { otherToAsk, refusedUntil, type Wish } from './frame/asking.ts';
-export { committedTerm, endOf, type Fate, fateOf, isDoomed, wayOf } from './frame/fate.ts';
+export * from './stageSelectors.ts';
+export { otherToAsk, refusedUntil, type Wish } from './frame/chooseEndpoint.ts';
+export { committedTerm, endOf, type Fate, fateOf, isDoomed, wayOf } from './frame/entryFate.ts';
 export type * from './frame/frame.ts';
 export { type IslandPower, islandOf, islandPower } from './frame/islands.ts';
 export { type CutState, cutPairs, cutState, isCut, isLinked, isWalled } from './frame/links.ts';
@@ -37,11 +37,11 @@ export {
   votersOf,
 } from './frame/membership.ts';
 export { foundersConfig, hasQuorum } from './frame/quorum.ts';
-export { hears, reaches, reachesQuorum, votersReached } from './frame/reach.ts';
-export { refusalsOf } from './frame/refused.ts';
-export { type Alarm, alarmAt, type MakeRoom, roomNeeded } from './frame/stores.ts';
-export { entryText } from './frame/texts.ts';
-export { apartFrom, type Trouble, troubleOf } from './frame/trouble.ts';
+export { hears, reaches, reachesQuorum, votersReached } from './frame/reachability.ts';
+export { refusalsOf } from './frame/recentVoteRefusals.ts';
+export { type Alarm, alarmAt, type MakeRoom, roomNeeded } from './frame/alarms.ts';
+export { entryText } from './frame/entryTexts.ts';
+export { apartFrom, type Trouble, troubleOf } from './frame/diagnoseMember.ts';
 export {
   entryOfRevision,
   type KeyRibbon,
@@ -70,14 +70,14 @@ export {
   type PastLines,
   passesFilter,
   prettyField,
-} from './memberLog.ts';
-export * from './needed/index.ts';
-export { earliestDeadline, GEAR_FACTOR, type Gear, gearOf, type Stride, strideOf } from './pace.ts';
-export { clonePicture, createPicture, createPictureContext, growPicture, type Picture, type PictureContext } from './picture.ts';
+} from './serverLog.ts';
+export * from './quorumStatus/index.ts';
+export { earliestDeadline, GEAR_FACTOR, type Gear, gearOf, type Stride, strideOf } from './autoSpeed.ts';
+export { clonePicture, createPicture, createPictureContext, growPicture, type Picture, type PictureContext } from './viewCheckpoint.ts';
 export { createProjector, type Projector, project, projectorRevision } from './projector.ts';
-export { complete, createRetraced, type Retraced, recall, retrace } from './recall.ts';
+export { complete, createRetraced, type Retraced, recall, retrace } from './restoreRecording.ts';
 export { createRecording, type Increment, type Recording, record, recordedRow, rowsUpTo } from './recording.ts';
-export { heardByOthers, newestOf, type Rivals, rivalsOf, withTimersDue } from './timers.ts';
+export { heardByOthers, newestOf, type Rivals, rivalsOf, withTimersDue } from './electionTimers.ts';
 export {
   type AwayWatch,
   type OpenWatch,

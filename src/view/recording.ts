@@ -2,7 +2,7 @@
 import type { Action, ChangeNote, EntryRecord, FoundingStore, JournalEntry, Row, RowBatch, StoreNote } from '../sim/index.ts';
 import { ROW_KIND, rowAt } from '../sim/index.ts';
 import type { EntryText } from './frame/frame.ts';
-import { keepTexts } from './frame/texts.ts';
+import { keepTexts } from './frame/entryTexts.ts';
 
 /** The output of one advance. */
 export interface Increment {

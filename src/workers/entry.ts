@@ -2,8 +2,8 @@
  * The entry point of the bus, member and historian workers. The worker's name selects its role, whose code is imported on demand,
  * so that all workers share the same chunks. Messages that arrive before the role has loaded are buffered.
  */
-import type { Greeting, WorkerFailure, WorkerRole } from './protocol.ts';
-import { trustOwnWorkers } from './trust.ts';
+import type { Greeting, WorkerFailure, WorkerRole } from './shared/protocol.ts';
+import { trustOwnWorkers } from './shared/trustedTypes.ts';
 
 const scope = self as unknown as DedicatedWorkerScope; // the DOM library types `self` as a window
 
@@ -44,15 +44,15 @@ async function start(role: WorkerRole): Promise<void> {
 
 async function loadRole(role: WorkerRole): Promise<(message: unknown) => void> {
   if (role === 'bus') {
-    const { startBus } = await import('./bus.ts');
+    const { startBus } = await import('./bus/bus.ts');
     const init = startBus(startWorker);
     return (message) => init(message as Greeting); // the page sends the init message first
   }
   if (role === 'historian') {
-    const { startHistorian } = await import('./historian.ts');
+    const { startHistorian } = await import('./historian/historian.ts');
     return (message) => startHistorian(message as Greeting); // the page sends the init message first
   }
-  const { startMember } = await import('./member.ts');
+  const { startMember } = await import('./member/member.ts');
   return startMember((message) => scope.postMessage(message));
 }
 

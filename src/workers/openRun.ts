@@ -3,14 +3,14 @@ import type { Bytes } from '../base/index.ts';
 import type { RestoreOptions } from '../engine/server/index.ts';
 import type { KeptRun } from '../runs/index.ts';
 import { assertScenario, freshScenario, type JournalEntry, type Pacing, type Scenario } from '../sim/index.ts';
-import type { Checkpoint } from './checkpoint.ts';
-import { takeEarly } from './early.ts';
-import { FIRST_OPENING } from './firstOpening.ts';
-import { type Examples, FIRST_RUN, keptOpening, openingOf, restoredOpening } from './opening.ts';
-import { openPageRun } from './pageRun.ts';
-import type { WorkerRole } from './protocol.ts';
-import type { Run } from './run.ts';
-import { trustOwnWorkers } from './trust.ts';
+import type { Checkpoint } from './shared/checkpoint.ts';
+import { takeEarly } from './main/prestartBus.ts';
+import { FIRST_OPENING } from './prebuilt/prebuiltBatch.ts';
+import { type Examples, FIRST_RUN, keptOpening, openingOf, restoredOpening } from './shared/runSetup.ts';
+import { openPageRun } from './main/pageRun.ts';
+import type { WorkerRole } from './shared/protocol.ts';
+import type { Run } from './main/run.ts';
+import { trustOwnWorkers } from './shared/trustedTypes.ts';
 
 /** Describes a scripted run. */
 export interface RunPlan {

@@ -38,7 +38,7 @@ it('bundles and runs a module without the files of the page', () => {
   const folder = mkdtempSync(join(tmpdir(), 'etcdscope-built-'));
   try {
     writeFileSync(join(folder, 'measured.ts'), 'const says: string = typeof gc;\nconsole.log(says);\n');
-    const args = ['node_modules/tsx/dist/cli.mjs', 'scripts/benchBuilt.ts', join(folder, 'measured.ts')];
+    const args = ['node_modules/tsx/dist/cli.mjs', 'scripts/bench/buildAndRun.ts', join(folder, 'measured.ts')];
     const { status, stdout } = spawnSync(process.execPath, args, { encoding: 'utf8' });
     expect([status, stdout]).toEqual([0, 'function\n']);
   } finally {

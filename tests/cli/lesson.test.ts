@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { COMMAND_FUNCTIONS } from '../../src/cli/lesson/commands.ts';
 import { readSource } from '../../src/cli/lesson/source.ts';
-import { textOf, UsageError } from '../../src/cli/words/options.ts';
+import { textOf, UsageError } from '../../src/cli/shared/options.ts';
 import { CLUSTER_FUNCTIONS } from '../../src/lessons/index.ts';
 
 /** The first step is on line 3. */

@@ -6,7 +6,7 @@ import fc from 'fast-check';
 import { afterAll, describe, expect, test } from 'vitest';
 import { playSession } from '../../src/cli/transcript/player.ts';
 import { readSession } from '../../src/cli/transcript/session.ts';
-import { UsageError } from '../../src/cli/words/options.ts';
+import { UsageError } from '../../src/cli/shared/options.ts';
 import { runCli } from './support.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'transcript-'));

@@ -1,7 +1,7 @@
 /** Generates arbitrary etcd messages from their descriptors in `src/engine/server/codec/messages.ts`. */
 import fc from 'fast-check';
 import { toId64, utf8Encode } from '../../src/base/index.ts';
-import { type Message, messageOf, type PlacedField } from '../../src/engine/server/codec/message.ts';
+import { type Message, messageOf, type PlacedField } from '../../src/engine/server/codec/descriptor.ts';
 
 /** @param depth the nesting depth of messages */
 export function anyMessage<T>(type: Message<T>, depth: number): fc.Arbitrary<T> {

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { utf8Decode } from '../../src/base/index.ts';
 import * as lockMessages from '../../src/console/gateway/lockMessages.ts';
 import { UNARY_METHODS } from '../../src/console/gateway/requests.ts';
-import type { Message } from '../../src/engine/server/codec/message.ts';
+import type { Message } from '../../src/engine/server/codec/descriptor.ts';
 import { REQUESTS, WatchRequest } from '../../src/engine/server/codec/messages.ts';
 import { actInline, MILLISECOND, SECOND } from '../../src/sim/index.ts';
 import { openTerminal } from './terminal.ts';

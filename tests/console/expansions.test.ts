@@ -1,6 +1,6 @@
 /** Tests which simple lines load the shell. It is 364 kB, so lines that do not need it must not load it. */
 import { expect, it } from 'vitest';
-import { needsShell } from '../../src/console/words/expansions.ts';
+import { needsShell } from '../../src/console/parse/expansions.ts';
 
 it.each(['echo $?', 'put a 1 # {1,2} or *', "put 'a*' '{1,2}'", 'put a "what?"', 'get a --prefix', 'put a~b 1'])(
   'not %s',

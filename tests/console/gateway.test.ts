@@ -12,7 +12,7 @@ import { readSession } from '../../src/cli/transcript/session.ts';
 import { scanJson } from '../../src/console/gateway/goJson.ts';
 import * as lockMessages from '../../src/console/gateway/lockMessages.ts';
 import { decodeProtoJson, encodeProtoJson, readBase64 } from '../../src/console/gateway/protoJson.ts';
-import type { Message } from '../../src/engine/server/codec/message.ts';
+import type { Message } from '../../src/engine/server/codec/descriptor.ts';
 import { REQUESTS, RESPONSES, WatchRequest } from '../../src/engine/server/codec/messages.ts';
 import { anyMessage } from './anyMessage.ts';
 

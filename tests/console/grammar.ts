@@ -4,7 +4,7 @@
  */
 import fc from 'fast-check';
 import { quoteWord } from '../../src/console/index.ts';
-import { type CommandSpec, GLOBAL_FLAGS, ROOT } from '../../src/console/words/table.ts';
+import { type CommandSpec, GLOBAL_FLAGS, ROOT } from '../../src/console/parse/commandTable.ts';
 
 type Words = fc.Arbitrary<readonly string[]>;
 
@@ -103,7 +103,7 @@ const PROGRAM: Words = fc.oneof(
   fc.constant(['etcdctl', 'put', 'k', 'v']),
 );
 
-/** A real check makes ten thousand calls, so it has its own test (cluster.test.ts). */
+/** A real check makes ten thousand calls, so it has its own test (mirrorCheckAndTls.test.ts). */
 const LEAVES: readonly (readonly CommandSpec[])[] = leavesBelow([ROOT]).filter((path) => path[1]?.name !== 'check');
 
 /** Words of a command of the table, its flags anywhere among its arguments. */

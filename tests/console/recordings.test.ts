@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { ZERO_ID } from '../../src/base/index.ts';
 import type { CallOutcome, UnaryRequest } from '../../src/engine/server/api/index.ts';
 import { createModelEtcd } from './model.ts';
-import { playSteps } from './play.ts';
+import { playSteps } from './replaySession.ts';
 import { answering, loadNormalize, loadSession, type RecordedCommand, type RecordedStep, run, sessionNames } from './support.ts';
 
 const normalize = await loadNormalize();

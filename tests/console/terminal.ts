@@ -1,6 +1,6 @@
 /** Runs console lines against a simulated cluster in virtual time. */
 import { utf8Decode, utf8Encode } from '../../src/base/index.ts';
-import { createStage, type Stage } from '../../src/cli/transcript/stage.ts';
+import { createStage, type Stage } from '../../src/cli/transcript/inlineDriver.ts';
 import { atHome, type CollectedRun, collectRun, compileLine, type Hint, memberAt } from '../../src/console/index.ts';
 import { advanceInline, createInlineRun, freshScenario, type Scenario, SECOND } from '../../src/sim/index.ts';
 

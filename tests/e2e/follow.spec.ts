@@ -1,6 +1,6 @@
 /**
  * The tutorial as a menu: all of its lines are walked through by keyboard, from top to bottom, and those are opened that lead to something of
- * their own kind. Whether every line's goal exists is seen without a page (tests/ui/tutorial).
+ * their own kind. Whether every line's goal exists is seen without a page (tests/ui/features/tutorial).
  */
 import { expect, test } from '@playwright/test';
 import { advanceBy, advanceUntilAnswered, inPage, openPage, ready, SECOND } from './page.ts';

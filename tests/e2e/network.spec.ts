@@ -1,6 +1,6 @@
 // A classroom on plain http: links made in the teacher's own tab carry an address that other machines can reach.
 import { expect, test } from '@playwright/test';
-import { networkAddresses } from '../../src/cli/page/reach.ts';
+import { networkAddresses } from '../../src/cli/page/networkAddresses.ts';
 import { serve } from '../../src/cli/page/serve.ts';
 import { openPlainly } from './page.ts';
 

@@ -5,9 +5,9 @@
  * @module-tag long
  */
 import { expect, test, vi } from 'vitest';
-import type { Contender } from '../../src/cli/bench/measured/clock.ts';
+import type { Contender } from '../../src/cli/bench/measured/timing.ts';
 
-vi.mock('../../src/cli/bench/measured/clock.ts', async (load) => ({
+vi.mock('../../src/cli/bench/measured/timing.ts', async (load) => ({
   ...(await load<object>()),
   measureInterleaved: (contenders: readonly Contender[]) => contenders.map(({ id }) => ({ id, value: 1, unit: '1/s' })),
   logProgress: () => undefined,

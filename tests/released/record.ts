@@ -8,7 +8,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { chromium } from 'playwright';
-import { CHROMIUM_ARGS, obtainChromium } from '../../scripts/findChromium.ts';
+import { CHROMIUM_ARGS, obtainChromium } from '../../scripts/test/findChromium.ts';
 import { serve } from '../../src/cli/page/serve.ts';
 import { readPrograms, runLine, writePrograms } from './programs.ts';
 

@@ -11,7 +11,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { chromium, type Page } from '@playwright/test';
-import { CHROMIUM_ARGS, obtainChromium } from '../../scripts/findChromium.ts';
+import { CHROMIUM_ARGS, obtainChromium } from '../../scripts/test/findChromium.ts';
 import { serve } from '../../src/cli/page/serve.ts';
 import { advanceBy, inPage, openPlainly, pause, runLine, SECOND } from '../e2e/page.ts';
 

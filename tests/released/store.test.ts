@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { UnaryRequest } from '../../src/engine/server/index.ts';
 import { SECOND } from '../../src/sim/index.ts';
-import { createSettings } from '../../src/ui/stores/settings.ts';
-import { readSnapshot } from '../../src/workers/snapshot.ts';
+import { createSettings } from '../../src/ui/core/stores/settings.ts';
+import { readSnapshot } from '../../src/workers/main/readSnapshot.ts';
 import { ask, createLedCluster, endOf, pass } from '../sim/support.ts';
 
 const fileOf = (name: string) => readFileSync(new URL(`recorded/fed9a07/${name}`, import.meta.url), 'latin1');

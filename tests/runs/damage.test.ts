@@ -5,8 +5,8 @@
 import { describe, expect, it } from 'vitest';
 import { below, createPrng, fail, type Prng, type Result } from '../../src/base/index.ts';
 import { fromAddress, type ReadRun, type RunRefusal, readRunFile, toAddress, writeRunFile } from '../../src/runs/index.ts';
-import { runOdds } from '../../src/runs/squeeze/sample.ts';
-import { squeeze, unsqueeze } from '../../src/runs/squeeze/squeeze.ts';
+import { runOdds } from '../../src/runs/compression/sample.ts';
+import { squeeze, unsqueeze } from '../../src/runs/compression/arithmeticCoder.ts';
 import { assertScenario, createInlineRun } from '../../src/sim/index.ts';
 import { longDemo, preparedState } from './lectures.ts';
 

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it, vi } from 'vitest';
-import { readRun } from '../../src/cli/serve/beginning.ts';
+import { readRun } from '../../src/cli/serve/initialRun.ts';
 import { readRunFile } from '../../src/runs/index.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'etcdscope-fields-'));

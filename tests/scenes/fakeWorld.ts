@@ -4,7 +4,7 @@
  */
 import { type Chunks, chunkAt, chunkPush, chunkTruncate, cloneChunks, createChunks, utf8Decode } from '../../src/base/index.ts';
 import { linkTable } from '../../src/sim/index.ts';
-import { extendCommitted } from '../../src/view/frame/fate.ts';
+import { extendCommitted } from '../../src/view/frame/entryFate.ts';
 import { islandsOf } from '../../src/view/frame/islands.ts';
 import {
   type CallFrame,

@@ -2,8 +2,8 @@
  * The page around a hand-made run, for looking at it: `?scene=partition&theme=dark&lang=zh&stage=black&mode=projector&play=1`.
  * Scenes: open, election, partition, stopped, many, past, noquorum, single. It stands still unless `play=1`.
  */
-import { mount } from '../../src/ui/mount.tsx';
-import { createSettings } from '../../src/ui/stores/settings.ts';
+import { mount } from '../../src/ui/app/mount.tsx';
+import { createSettings } from '../../src/ui/core/stores/settings.ts';
 import { createFakeRun, isScene } from './fakeRun.ts';
 
 const query = new URLSearchParams(location.search);

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { utf8Decode } from '../../src/base/index.ts';
 import { Terminal } from '../../src/cli/shell/terminal.ts';
 import { type Hint, isElsewhere } from '../../src/console/index.ts';
-import { ROOT } from '../../src/console/words/table.ts';
+import { ROOT } from '../../src/console/parse/commandTable.ts';
 import { ENGLISH, loadWords, sayHint } from '../../src/i18n/index.ts';
 import { SECOND } from '../../src/sim/index.ts';
 

@@ -1,8 +1,8 @@
 /** Line-by-line input: incomplete commands are buffered, and become one history entry. */
 import { describe, expect, test } from 'vitest';
-import { completeLine, historyOf } from '../../src/cli/shell/converse.ts';
+import { completeLine, historyOf } from '../../src/cli/shell/repl.ts';
 import { inLines, typeInto } from '../../src/console/index.ts';
-import { mayGoOn, openQuoteIn } from '../../src/console/words/open.ts';
+import { mayGoOn, openQuoteIn } from '../../src/console/parse/continuation.ts';
 import { SECOND } from '../../src/sim/index.ts';
 import { openPrompt } from './support.ts';
 

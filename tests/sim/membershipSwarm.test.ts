@@ -7,9 +7,9 @@
  */
 import { describe, expect, it } from 'vitest';
 import { ZERO_ID } from '../../src/base/index.ts';
-import { foundersOf, type LifeCounts, MENDED_RULES, runLife } from '../../src/cli/sim/life.ts';
-import type { Counts } from '../../src/cli/sim/observed.ts';
-import { describeViolation } from '../../src/cli/sim/violationWords.ts';
+import { foundersOf, type LifeCounts, MENDED_RULES, runLife } from '../../src/cli/sim/membershipChurn.ts';
+import type { Counts } from '../../src/cli/sim/checkedRun.ts';
+import { describeViolation } from '../../src/cli/sim/describeViolation.ts';
 import {
   advanceInline,
   createHistory,

@@ -3,7 +3,7 @@
  * accept the preset state and still detect violations against it.
  */
 import { describe, expect, it } from 'vitest';
-import { conclude, letPass, observe } from '../../src/cli/sim/observed.ts';
+import { conclude, letPass, observe } from '../../src/cli/sim/checkedRun.ts';
 import { raftLastIndex, raftTermAt } from '../../src/engine/raft/index.ts';
 import {
   type Action,

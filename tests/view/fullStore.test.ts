@@ -2,9 +2,9 @@
 import { expect, it } from 'vitest';
 import { ENGLISH, sayHint } from '../../src/i18n/index.ts';
 import { type Action, actInline, createInlineRun, freshScenario, MILLISECOND, SECOND } from '../../src/sim/index.ts';
-import { informHint } from '../../src/ui/stores/informHint.ts';
+import { informHint } from '../../src/ui/core/stores/diagnoseHint.ts';
 import { explain, type Frame } from '../../src/view/index.ts';
-import { askAt, observe, putAt } from './observed.ts';
+import { askAt, observe, putAt } from './observedRun.ts';
 import { isSo } from './oracle.ts';
 import { pageSentences } from './pageSentences.tsx';
 

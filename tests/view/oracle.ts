@@ -1,6 +1,6 @@
 /** The oracle: decides for each sentence that the page can show whether it is true. An unknown sentence is rejected. */
-import { ABOUT_MEMBERS } from './oracleOfMembers.ts';
-import { ABOUT_WORK } from './oracleOfWork.ts';
+import { ABOUT_MEMBERS } from './oracleMemberRules.ts';
+import { ABOUT_WORK } from './oracleRequestRules.ts';
 import {
   best,
   C,
@@ -24,8 +24,8 @@ import {
   tolerates,
   top,
   V,
-} from './oracleWords.ts';
-import { allVoters, being, company, goesOnWithout, isMajority, leaders, mayFail, meet, type Truth } from './truth.ts';
+} from './oracleHelpers.ts';
+import { allVoters, being, company, goesOnWithout, isMajority, leaders, mayFail, meet, type Truth } from './groundTruth.ts';
 
 /** Its messages arrive at a majority. */
 const isHeard = (truth: Truth, name: string) => {

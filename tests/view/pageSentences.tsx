@@ -4,15 +4,15 @@
  */
 import { renderToStaticMarkup } from 'react-dom/server';
 import { ENGLISH, sayHint } from '../../src/i18n/index.ts';
-import { type House, HouseProvider } from '../../src/ui/frame/context.tsx';
-import { describeCell } from '../../src/ui/log/LogCell.tsx';
-import { FactView } from '../../src/ui/needed/NeededNow.tsx';
-import { memberView, sayRole } from '../../src/ui/stage/members/memberView.ts';
-import { type MemberVerbNeeds, memberVerbs } from '../../src/ui/stage/members/verbs.ts';
-import { Twin } from '../../src/ui/stage/Twin.tsx';
-import { becameOf, informHint, type OpenHint, withBecame } from '../../src/ui/stores/informHint.ts';
-import { createSelection } from '../../src/ui/stores/selection.ts';
-import { createSettings } from '../../src/ui/stores/settings.ts';
+import { type House, HouseProvider } from '../../src/ui/core/appContext.tsx';
+import { describeCell } from '../../src/ui/regions/log/LogCell.tsx';
+import { FactView } from '../../src/ui/regions/quorum/QuorumStatus.tsx';
+import { memberView, sayRole } from '../../src/ui/regions/stage/members/memberView.ts';
+import { type MemberVerbNeeds, memberVerbs } from '../../src/ui/regions/stage/members/menuItems.ts';
+import { Twin } from '../../src/ui/regions/stage/StageA11y.tsx';
+import { becameOf, informHint, type OpenHint, withBecame } from '../../src/ui/core/stores/diagnoseHint.ts';
+import { createSelection } from '../../src/ui/core/stores/selection.ts';
+import { createSettings } from '../../src/ui/core/stores/settings.ts';
 import {
   type CallFrame,
   callWords,

@@ -8,7 +8,7 @@ import { copyFileSync, cpSync, mkdirSync, readdirSync, readFileSync, rmSync, wri
 import { join, resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { build } from 'vite';
-import { FILES_LEFT_OUT, LEFT_OUT } from './leftOut.ts';
+import { FILES_LEFT_OUT, LEFT_OUT } from './skipped.ts';
 
 const MODULE = 'go.etcd.io/etcd/tests/v3';
 /** The parts of the module that the packages below need. */

@@ -4,9 +4,9 @@ import { existsSync } from 'node:fs';
 import { type ClientHttp2Session, type ClientHttp2Stream, connect } from 'node:http2';
 import { bytesField } from '../../base/index.ts';
 import { frame } from '../serve/frames.ts';
-import { UsageError } from '../words/options.ts';
+import { UsageError } from '../shared/options.ts';
 import type { Figure } from './figure.ts';
-import { startEtcd, startServed } from './peers.ts';
+import { startEtcd, startServed } from './clusterProcesses.ts';
 
 /** Concurrent callers, and their total number of requests. */
 const LOADS = [

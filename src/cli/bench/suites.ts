@@ -1,5 +1,5 @@
 /** The table of benchmark suites. */
-import { isInstalled } from '../words/program.ts';
+import { isInstalled } from '../shared/program.ts';
 import { measureBuilt } from './built.ts';
 import type { Figure } from './figure.ts';
 import { measurePage } from './page.ts';

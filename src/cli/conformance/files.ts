@@ -2,7 +2,7 @@
 import { readdirSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { RaftPanic } from '../../engine/raft/index.ts';
-import { readTextFile } from '../words/options.ts';
+import { readTextFile } from '../shared/options.ts';
 import { createInteractionPlayer } from './commands.ts';
 import { createConfChangePlayer } from './confChangeFiles.ts';
 import { type DataFile, type Directive, parseDataFile, printDataFile } from './directives.ts';

@@ -5,7 +5,7 @@ import type { Both, Challenge } from '../../lessons/index.ts';
 import { type Answers, type KeptRun, type Mark, meaningOf, noteAnswers } from '../../runs/index.ts';
 import { advanceInline, createInlineRun, MILLISECOND, SECOND, type SimTime, traceDigest } from '../../sim/index.ts';
 import { explain } from '../../view/index.ts';
-import { describeViolation } from '../sim/violationWords.ts';
+import { describeViolation } from '../sim/describeViolation.ts';
 import type { ReportEntry } from './report.ts';
 import { ScenePlayer } from './scenePlayer.ts';
 import { type ChallengeSource, type LessonSource, runTitle, type SceneSource } from './source.ts';

@@ -1,8 +1,8 @@
 /** Reads and validates the TLS files before connecting, because OpenSSL's later errors would not name the file or the flag. */
 import { createPrivateKey, type KeyObject, X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { UsageError } from '../words/options.ts';
-import type { Security } from './wire.ts';
+import { UsageError } from '../shared/options.ts';
+import type { Security } from './grpcConnection.ts';
 
 type Files = Pick<Security, 'ca' | 'cert' | 'key'>;
 

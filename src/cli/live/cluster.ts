@@ -5,9 +5,9 @@ import type { Bytes } from '../../base/index.ts';
 import type { ConsoleTarget, FailedAttempt, StreamEvent, TargetHandle } from '../../console/index.ts';
 import type { CallOutcome } from '../../engine/server/index.ts';
 import { SECOND } from '../../sim/index.ts';
-import type { Access } from './access.ts';
+import type { Access } from './connectionConfig.ts';
 import { createRealTarget } from './target.ts';
-import { createWire, type Wire } from './wire.ts';
+import { createWire, type Wire } from './grpcConnection.ts';
 
 const LOGIN_TIMEOUT = 5 * SECOND;
 /** In bytes. A tab holds several copies of a snapshot in memory until it is saved. */

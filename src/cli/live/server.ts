@@ -2,9 +2,9 @@
 import { utf8Decode } from '../../base/index.ts';
 import { type Channel, serveTarget } from '../../channel/index.ts';
 import { type ServeOptions, serve } from '../page/serve.ts';
-import type { Access } from './access.ts';
+import type { Access } from './connectionConfig.ts';
 import { openCluster, type RealCluster } from './cluster.ts';
-import { greet } from './greet.ts';
+import { greet } from './preflight.ts';
 
 export interface LiveServer {
   /** The page's URL. */

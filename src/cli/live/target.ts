@@ -23,7 +23,7 @@ import {
   clientEvent,
   createClient,
 } from '../../sim/index.ts';
-import type { Wire, WireCall } from './wire.ts';
+import type { Wire, WireCall } from './grpcConnection.ts';
 
 /** An endpoint that has not completed its handshake after this many ms is skipped. */
 const HANDSHAKE_TIMEOUT_MS = 1_000;

@@ -3,7 +3,7 @@ import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { type WebSocket, WebSocketServer } from 'ws';
 import { CHANNEL_PATH, type Channel, createChannel } from '../../channel/index.ts';
-import { isKey, isOwnPage, newKey } from './guard.ts';
+import { isKey, isOwnPage, newKey } from './originCheck.ts';
 
 /**
  * A page is disconnected when this many bytes are buffered for it. With flow control that never happens: the limit covers the

@@ -4,7 +4,7 @@ import { createServer, type IncomingMessage, type ServerResponse } from 'node:ht
 import { extname, join, resolve, sep } from 'node:path';
 import { pipeline } from 'node:stream';
 import { type Channels, type OnPage, openChannels } from './channel.ts';
-import { isWildcard, networkAddresses } from './reach.ts';
+import { isWildcard, networkAddresses } from './networkAddresses.ts';
 
 export interface ServeOptions {
   /** Folder whose files are served. */
@@ -52,7 +52,7 @@ export function serve({ root, port = 0, host = LOOPBACK, base = '/', onPage }: S
   let bound = port;
   const networkUrls = () => (isWildcard(host) ? networkAddresses() : []).map((address) => `http://${address}:${bound}${base}`);
   const server = createServer((request, response) => {
-    // The share dialog in the teacher's own tab asks for this (`src/ui/send/networkUrls.ts`).
+    // The share dialog in the teacher's own tab asks for this (`src/ui/features/share/networkUrls.ts`).
     if (request.url === `${base}network-addresses.txt`) sendText(response, 200, networkUrls().join('\n'));
     else if (channels?.answer(request, response) !== true) serveStatic(folder, base, request, response);
   });

@@ -15,7 +15,7 @@ import {
   SECOND,
   type SimTime,
 } from '../../sim/index.ts';
-import type { MemberSource, Visitor } from './source.ts';
+import type { MemberSource, Visitor } from './memberSource.ts';
 
 /** Client numbers, for which the page has colours and positions. Further connections share them. */
 const MAX_CLIENTS = 100;

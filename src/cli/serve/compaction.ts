@@ -2,7 +2,7 @@
 import { parseGoDuration } from '../../base/index.ts';
 import type { AutoCompaction } from '../../engine/server/index.ts';
 import { SECOND } from '../../sim/index.ts';
-import { UsageError } from '../words/options.ts';
+import { UsageError } from '../shared/options.ts';
 
 const HOUR = 3_600 * SECOND;
 

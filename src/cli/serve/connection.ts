@@ -1,7 +1,7 @@
 /** Confines an exception to the connection whose request caused it: that connection is closed, and the server goes on. */
 import type { ConsoleTarget } from '../../console/index.ts';
 import { maxMessageBytes } from '../../engine/server/index.ts';
-import type { Visitor } from './source.ts';
+import type { Visitor } from './memberSource.ts';
 
 /** A client session whose target calls back through {@link guard}. */
 export interface Connection extends Visitor {

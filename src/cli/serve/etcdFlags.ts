@@ -4,7 +4,7 @@
  */
 import { existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { type KnownOptions, type ParsedWords, UsageError } from '../words/options.ts';
+import { type KnownOptions, type ParsedWords, UsageError } from '../shared/options.ts';
 import { BOOLEAN_FLAGS, FLAGS } from './flags.ts';
 
 const names = (list: string): readonly string[] => list.split(/\s+/);

@@ -18,7 +18,7 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, isAbsolute, join, sep } from 'node:path';
-import { UsageError } from '../words/options.ts';
+import { UsageError } from '../shared/options.ts';
 
 /** A file is damaged, locked or cannot be written. Reported in one line, without a pointer to `--help`. */
 export class FileError extends UsageError {}

@@ -2,7 +2,7 @@
 import { parseGoDuration } from '../../base/index.ts';
 import { type FeatureGate, type ServerOptions as MemberOptions, optionsError } from '../../engine/server/index.ts';
 import { MILLISECOND, type Scenario } from '../../sim/index.ts';
-import { integerOption, type ParsedWords, toBoolean, UsageError } from '../words/options.ts';
+import { integerOption, type ParsedWords, toBoolean, UsageError } from '../shared/options.ts';
 import { autoCompactionOf } from './compaction.ts';
 
 export const FLAGS = [

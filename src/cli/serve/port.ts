@@ -7,7 +7,7 @@ import { type AddressInfo, createServer, type Socket } from 'node:net';
 import { type Connection, guardConnection } from './connection.ts';
 import { serveJson } from './http1.ts';
 import { serveGrpc } from './http2.ts';
-import type { Visitor } from './source.ts';
+import type { Visitor } from './memberSource.ts';
 import { GatewayRequest, serveWebSocket } from './webSocket.ts';
 
 export interface MemberPort {

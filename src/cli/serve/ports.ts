@@ -1,7 +1,7 @@
 /** Opens, pauses and closes the ports of all members to follow their process states. */
 import type { MemberState } from '../../channel/index.ts';
 import { type MemberPort, openPort } from './port.ts';
-import type { MemberSource } from './source.ts';
+import type { MemberSource } from './memberSource.ts';
 
 export const LAST_PORT = 65_535;
 

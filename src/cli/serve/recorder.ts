@@ -12,8 +12,8 @@ import {
   SECOND,
   type SimTime,
 } from '../../sim/index.ts';
-import { newestMember } from './keep.ts';
-import { isSlowedLink } from './scene.ts';
+import { newestMember } from './keepWriter.ts';
+import { isSlowedLink } from './controlContext.ts';
 
 /** A segment ends at this many actions, or when its requests carry this many bytes. */
 const MAX_SEGMENT_ACTIONS = 25_000;

@@ -1,19 +1,19 @@
 /** Assembles a served cluster: member ports, the control port, the keep file and the recording of the run. */
 import type { ServerOptions as MemberOptions, StateSnapshot } from '../../engine/server/index.ts';
 import { type InlineRun, MAX_MEMBERS, SECOND } from '../../sim/index.ts';
-import { UsageError } from '../words/options.ts';
-import { type Founding, foundRun, readRun, repeatRun } from './beginning.ts';
-import { claimFile } from './claim.ts';
+import { UsageError } from '../shared/options.ts';
+import { type Founding, foundRun, readRun, repeatRun } from './initialRun.ts';
+import { claimFile } from './fileLock.ts';
 import { type LiveCluster, startCluster } from './cluster.ts';
-import { type Answer, openControl } from './control.ts';
+import { type Answer, openControl } from './controlPort.ts';
 import { checkWritable, FileError, followLinks, isRegularOrMissing, messageOf } from './files.ts';
-import { createKeeper, type Keeper, newestMember } from './keep.ts';
+import { createKeeper, type Keeper, newestMember } from './keepWriter.ts';
 import { readKept } from './keepReader.ts';
 import { endpointAt, openPorts, portsFrom } from './ports.ts';
 import { createRecorder, type Recorder } from './recorder.ts';
 import { encodeRun, exceedsRunFile } from './runFile.ts';
-import { sceneOf } from './scene.ts';
-import { readOrder } from './words.ts';
+import { sceneOf } from './controlContext.ts';
+import { readOrder } from './controlLines.ts';
 
 export interface ServerOptions {
   readonly members: number;

@@ -14,7 +14,7 @@ import {
 } from '../../channel/index.ts';
 import { MAX_MEMBERS } from '../../sim/index.ts';
 import { LAST_PORT, openPorts, portsFrom } from './ports.ts';
-import type { MemberSource } from './source.ts';
+import type { MemberSource } from './memberSource.ts';
 
 /** @param page the channel to the tab @param first the first member's port, unless the page had ports before; 0: any */
 export function tabPorts(page: Channel, first: number): Service {

@@ -16,7 +16,7 @@ import { snapshotStatus } from '../../engine/server/index.ts';
 import { describeHelp, ENGLISH } from '../../i18n/index.ts';
 import { createScripts } from '../../shell/index.ts';
 import { advanceInline, createInlineRun, freshScenario, type InlineRun, MILLISECOND, namesOf, SECOND } from '../../sim/index.ts';
-import { createStage, type Stage } from '../transcript/stage.ts';
+import { createStage, type Stage } from '../transcript/inlineDriver.ts';
 
 /** The result of one complete input; a whole loop is one input. */
 export interface Done {

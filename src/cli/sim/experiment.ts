@@ -1,6 +1,6 @@
 /** Executes a planned run under all invariant checkers, then reads back every acknowledged write. */
 import { createInlineRun, type KernelRules, type Pacing, SECOND, type SimTime } from '../../sim/index.ts';
-import { conclude, letPass, observe, type Report } from './observed.ts';
+import { conclude, letPass, observe, type Report } from './checkedRun.ts';
 import { type Plan, placesOf } from './plan.ts';
 
 export interface ExperimentOptions {

@@ -22,9 +22,9 @@ import {
   type Scenario,
   SECOND,
 } from '../../sim/index.ts';
-import { UsageError } from '../words/options.ts';
+import { UsageError } from '../shared/options.ts';
 import type { Capture, EndpointChoice, FaultVerb, Session, Step } from './session.ts';
-import { createStage, type Stage } from './stage.ts';
+import { createStage, type Stage } from './inlineDriver.ts';
 
 /** The result of one step. */
 export interface StepRecord {

@@ -1,7 +1,7 @@
 /** Reads and validates a session file (tests/recorded/etcdctl/README.md). Errors name the path of the field. */
 import { suggestName } from '../../base/index.ts';
 import { optionsError } from '../../engine/server/index.ts';
-import { readJson, UsageError } from '../words/options.ts';
+import { readJson, UsageError } from '../shared/options.ts';
 
 /** Which members a command talks to. */
 export type EndpointChoice = string | number | undefined;

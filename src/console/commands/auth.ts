@@ -4,8 +4,8 @@ import type { AuthRequest, AuthResponse, Permission } from '../../engine/server/
 import { describeRole } from '../print/print.ts';
 import { keyRange } from '../program/keyRange.ts';
 import { callWithin, type ExitCode, print, type ResponseTo, readLine, type Steps } from '../program/program.ts';
-import { boolFlag, textFlag } from '../words/flags.ts';
-import { ROLE_PERMISSION, USER_ADD, USER_GET, USER_PASSWD } from '../words/table.ts';
+import { boolFlag, textFlag } from '../parse/flags.ts';
+import { ROLE_PERMISSION, USER_ADD, USER_GET, USER_PASSWD } from '../parse/commandTable.ts';
 import {
   askPassword,
   type CommandContext,

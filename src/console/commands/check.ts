@@ -4,7 +4,7 @@ import { type ApiError, describeApiError } from '../../engine/server/api/errors.
 import type { PutRequest, UnaryRequest } from '../../engine/server/api/index.ts';
 import { renderBar } from '../print/progressBar.ts';
 import { keyRange } from '../program/keyRange.ts';
-import { putOf, rangeRequest } from '../program/plainRequests.ts';
+import { putOf, rangeRequest } from '../program/defaultRequests.ts';
 import {
   type Connection,
   call,
@@ -18,9 +18,9 @@ import {
   printError,
   type Steps,
 } from '../program/program.ts';
-import { boolFlag, textFlag } from '../words/flags.ts';
-import { goQuote } from '../words/goText.ts';
-import { CHECK, CHECK_DATASCALE, CHECK_PERF } from '../words/table.ts';
+import { boolFlag, textFlag } from '../parse/flags.ts';
+import { goQuote } from '../parse/goText.ts';
+import { CHECK, CHECK_DATASCALE, CHECK_PERF } from '../parse/commandTable.ts';
 import {
   type Client,
   type CommandContext,

@@ -3,10 +3,10 @@ import { type Bytes, byText, fail, ok, type Result, utf8Decode, utf8Encode } fro
 import { type ApiError, describeApiError } from '../../engine/server/api/errors.ts';
 import type { UnaryRequest } from '../../engine/server/api/index.ts';
 import { type PrintOptions, printResponse, type Writer } from '../print/print.ts';
-import type { PrintedResponse } from '../print/printed.ts';
+import type { PrintedResponse } from '../print/printable.ts';
 import { dialed } from '../program/address.ts';
 import { NO_TIME } from '../program/clientLog.ts';
-import { type HintContext, hintFor } from '../program/hint.ts';
+import { type HintContext, hintFor } from '../program/hints.ts';
 import {
   type Connection,
   call,
@@ -32,9 +32,9 @@ import {
   textFlag,
   valueFault,
   variableOf,
-} from '../words/flags.ts';
-import type { HelpWords } from '../words/help.ts';
-import { GLOBAL, GLOBAL_FLAGS } from '../words/table.ts';
+} from '../parse/flags.ts';
+import type { HelpWords } from '../parse/help.ts';
+import { GLOBAL, GLOBAL_FLAGS } from '../parse/commandTable.ts';
 import type { RunEtcdctl } from './exec.ts';
 
 /** Exit codes of etcdctl. etcd-io/etcd:pkg/cobrautl/error.go */

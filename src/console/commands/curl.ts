@@ -3,9 +3,9 @@ import { type Bytes, utf8Decode } from '../../base/index.ts';
 import { headerOf } from '../gateway/http.ts';
 import { type ExitCode, giveHint, now, type Program, print, printError, readInput, type Steps } from '../program/program.ts';
 import { exchange, type Transfer } from './curl/exchange.ts';
-import { writeOut } from './curl/said.ts';
+import { writeOut } from './curl/output.ts';
 import { type Fault, readUrl } from './curl/url.ts';
-import { help, readWords, type Wish } from './curl/wish.ts';
+import { help, readWords, type Wish } from './curl/options.ts';
 
 const EXIT_USAGE = 2;
 /** The shell's exit code for a program killed by SIGINT. */

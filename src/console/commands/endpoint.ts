@@ -3,11 +3,11 @@ import { type Bytes, fail, ok, type Result, utf8Encode, ZERO_ID } from '../../ba
 import { type ApiError, describeApiError } from '../../engine/server/api/errors.ts';
 import type { HashKvRequest, HashKvResponse, StatusRequest, StatusResponse } from '../../engine/server/api/index.ts';
 import { printEndpoints, printHealth } from '../print/print.ts';
-import type { EndpointAnswer, EndpointHealth } from '../print/printed.ts';
-import { rangeRequest } from '../program/plainRequests.ts';
+import type { EndpointAnswer, EndpointHealth } from '../print/printable.ts';
+import { rangeRequest } from '../program/defaultRequests.ts';
 import { callWithin, type ExitCode, now, print, printError, type Steps, together } from '../program/program.ts';
-import { boolFlag, type FlagSpec, intFlag } from '../words/flags.ts';
-import { ENDPOINT, GLOBAL, HASHKV } from '../words/table.ts';
+import { boolFlag, type FlagSpec, intFlag } from '../parse/flags.ts';
+import { ENDPOINT, GLOBAL, HASHKV } from '../parse/commandTable.ts';
 import {
   type Client,
   type CommandContext,

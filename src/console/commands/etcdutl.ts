@@ -2,10 +2,10 @@
 import { type Bytes, goSize, utf8Decode, utf8Encode } from '../../base/index.ts';
 import { renderTable } from '../print/printTable.ts';
 import { type ExitCode, giveHint, type OpenedSnapshot, type Program, print, printError, type Steps } from '../program/program.ts';
-import { bool, boolFlag, type ParsedFlags, parseFlags, text, textFlag, uint } from '../words/flags.ts';
-import { goQuote } from '../words/goText.ts';
-import { API_VERSION, ETCDCTL_VERSION } from '../words/help.ts';
-import { HELP_FLAG } from '../words/table.ts';
+import { bool, boolFlag, type ParsedFlags, parseFlags, text, textFlag, uint } from '../parse/flags.ts';
+import { goQuote } from '../parse/goText.ts';
+import { API_VERSION, ETCDCTL_VERSION } from '../parse/help.ts';
+import { HELP_FLAG } from '../parse/commandTable.ts';
 import { type CommandOptions, EXIT, exitWithError, timestamp } from './context.ts';
 
 const WRITE_OUT = text('write-out', 'simple', 'w');

@@ -5,9 +5,9 @@
 
 import { type Bytes, utf8Decode, utf8Encode } from '../../base/index.ts';
 import { type ExitCode, giveHint, now, type Program, print, printError, type Steps } from '../program/program.ts';
-import { goQuote, parseGoInt } from '../words/goText.ts';
-import { type ScriptCommand, splitScript } from '../words/script.ts';
-import { type TokenizeError, tokenize, type Variables } from '../words/tokenize.ts';
+import { goQuote, parseGoInt } from '../parse/goText.ts';
+import { type ScriptCommand, splitScript } from '../parse/splitScript.ts';
+import { type TokenizeError, tokenize, type Variables } from '../parse/tokenize.ts';
 import { curl } from './curl.ts';
 
 /** Environment variables by name. */

@@ -3,9 +3,9 @@ import { fail, ok, type Result } from '../../base/index.ts';
 import type { RangeRequest, SortOrder, SortTarget } from '../../engine/server/api/index.ts';
 import { keyRange } from '../program/keyRange.ts';
 import { type ExitCode, giveHint, type Steps } from '../program/program.ts';
-import { bigFlag, boolFlag, intFlag, textFlag } from '../words/flags.ts';
-import { goQuote } from '../words/goText.ts';
-import { GET } from '../words/table.ts';
+import { bigFlag, boolFlag, intFlag, textFlag } from '../parse/flags.ts';
+import { goQuote } from '../parse/goText.ts';
+import { GET } from '../parse/commandTable.ts';
 import {
   type CommandContext,
   callOrExit,
@@ -16,7 +16,7 @@ import {
   exitWithUsage,
   openClient,
 } from './context.ts';
-import { hintForNothing } from './emptyAnswer.ts';
+import { hintForNothing } from './emptyResultHint.ts';
 
 const ORDERS: Readonly<Record<string, SortOrder>> = { '': 'none', ASCEND: 'ascend', DESCEND: 'descend' };
 const TARGETS: Readonly<Record<string, SortTarget>> = {

@@ -2,11 +2,11 @@
 import { type Bytes, fail, formatDecimal, type Id64, ok, type Result, toId64, ZERO_ID } from '../../base/index.ts';
 import type { ApiError } from '../../engine/server/api/errors.ts';
 import type { LeaseTimeToLiveResponse, ResponseHeader, UnaryRequest } from '../../engine/server/api/index.ts';
-import { createKeeper, nextNews } from '../program/keeper.ts';
+import { createKeeper, nextNews } from '../program/leaseKeeper.ts';
 import { callWithin, type ExitCode, now, print, type Steps } from '../program/program.ts';
-import { boolFlag, durationFlag } from '../words/flags.ts';
-import { goQuote, parseGoInt, signedHex } from '../words/goText.ts';
-import { GLOBAL, LEASE_KEEP_ALIVE, LEASE_TIMETOLIVE } from '../words/table.ts';
+import { boolFlag, durationFlag } from '../parse/flags.ts';
+import { goQuote, parseGoInt, signedHex } from '../parse/goText.ts';
+import { GLOBAL, LEASE_KEEP_ALIVE, LEASE_TIMETOLIVE } from '../parse/commandTable.ts';
 import {
   type Client,
   type CommandContext,

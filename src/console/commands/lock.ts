@@ -7,9 +7,9 @@
 import { assert, type Bytes, fail, formatHex, ok, type Result, utf8Decode, ZERO_ID } from '../../base/index.ts';
 import { type ApiError, describeApiError } from '../../engine/server/api/errors.ts';
 import type { KeyValue, RangeRequest, RangeResponse, ResponseHeader, TxnRequest } from '../../engine/server/api/index.ts';
-import { callKeeping, createKeeper, eventKeeping, guestKeeping, type Keeper, nextNews, openKeeping } from '../program/keeper.ts';
+import { callKeeping, createKeeper, eventKeeping, guestKeeping, type Keeper, nextNews, openKeeping } from '../program/leaseKeeper.ts';
 import { keyRange } from '../program/keyRange.ts';
-import { deletionOf, putOf, rangeRequest, watchOf } from '../program/plainRequests.ts';
+import { deletionOf, putOf, rangeRequest, watchOf } from '../program/defaultRequests.ts';
 import {
   call,
   type ExitCode,
@@ -20,8 +20,8 @@ import {
   printError,
   type Steps,
 } from '../program/program.ts';
-import { boolFlag, durationFlag, intFlag } from '../words/flags.ts';
-import { ELECT, GLOBAL, LOCK } from '../words/table.ts';
+import { boolFlag, durationFlag, intFlag } from '../parse/flags.ts';
+import { ELECT, GLOBAL, LOCK } from '../parse/commandTable.ts';
 import {
   type Client,
   type CommandContext,

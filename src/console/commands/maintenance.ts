@@ -4,10 +4,10 @@ import { describeApiError } from '../../engine/server/api/errors.ts';
 import type { AlarmMember } from '../../engine/server/api/index.ts';
 import { wireError } from '../program/clientLog.ts';
 import { callWithin, type ExitCode, giveHint, now, print, printError, type Steps } from '../program/program.ts';
-import { durationFlag } from '../words/flags.ts';
-import { formatGoDuration, goQuote, parseGoUint } from '../words/goText.ts';
-import { DEFRAG, GLOBAL } from '../words/table.ts';
-import { quoteWord } from '../words/tokenize.ts';
+import { durationFlag } from '../parse/flags.ts';
+import { formatGoDuration, goQuote, parseGoUint } from '../parse/goText.ts';
+import { DEFRAG, GLOBAL } from '../parse/commandTable.ts';
+import { quoteWord } from '../parse/tokenize.ts';
 import {
   type CommandContext,
   callOrExit,

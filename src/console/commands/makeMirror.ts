@@ -8,7 +8,7 @@ import { assert, type Bytes, fail, ok, type Result, utf8Decode, ZERO_ID } from '
 import type { ApiError } from '../../engine/server/api/errors.ts';
 import type { TxnOperation, UnaryRequest, WatchResponse } from '../../engine/server/api/index.ts';
 import { keyRange } from '../program/keyRange.ts';
-import { deletionOf, putOf, rangeRequest, watchOf } from '../program/plainRequests.ts';
+import { deletionOf, putOf, rangeRequest, watchOf } from '../program/defaultRequests.ts';
 import {
   type Connection,
   type ExitCode,
@@ -19,8 +19,8 @@ import {
   type Reply,
   type Steps,
 } from '../program/program.ts';
-import { boolFlag, intFlag, textFlag } from '../words/flags.ts';
-import { MAKE_MIRROR } from '../words/table.ts';
+import { boolFlag, intFlag, textFlag } from '../parse/flags.ts';
+import { MAKE_MIRROR } from '../parse/commandTable.ts';
 import {
   type Client,
   type CommandContext,

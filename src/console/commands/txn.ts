@@ -1,21 +1,21 @@
 /** The `txn` command: reads comparisons and operations from standard input and sends them as one transaction. */
 import { type Bytes, fail, ok, type Result, utf8Decode, utf8Encode } from '../../base/index.ts';
 import type { Compare, TxnOperation } from '../../engine/server/api/index.ts';
-import type { Hint } from '../program/hint.ts';
+import type { Hint } from '../program/hints.ts';
 import { type ExitCode, giveHint, print, printError, type Steps } from '../program/program.ts';
-import { boolFlag, parseFlags } from '../words/flags.ts';
-import { goBackquote } from '../words/goText.ts';
-import { type HelpWords, plainWords, renderUsage, renderUsageHelp } from '../words/help.ts';
-import { lookalikeIn } from '../words/lookalikes.ts';
-import { commandName, findCommandBelow, visibleFlags } from '../words/resolve.ts';
-import { type CommandSpec, HELP_FLAG, ROOT, TXN } from '../words/table.ts';
+import { boolFlag, parseFlags } from '../parse/flags.ts';
+import { goBackquote } from '../parse/goText.ts';
+import { type HelpWords, plainWords, renderUsage, renderUsageHelp } from '../parse/help.ts';
+import { lookalikeIn } from '../parse/lookalikes.ts';
+import { commandName, findCommandBelow, visibleFlags } from '../parse/findCommand.ts';
+import { type CommandSpec, HELP_FLAG, ROOT, TXN } from '../parse/commandTable.ts';
 import { type CommandContext, callOrExit, display, EXIT, exitWithError, exitWithUsage, openClient } from './context.ts';
 import { delRequest } from './del.ts';
-import { hintForDropped } from './dropped.ts';
+import { hintForDropped } from './ignoredArguments.ts';
 import { getRequest } from './get.ts';
 import { putRequest } from './put.ts';
 import { hintForCompare, hintForOperation, lookalikeHint, meantCompare } from './txnHints.ts';
-import { parseCompare, splitWords, trimBlanks } from './txnText.ts';
+import { parseCompare, splitWords, trimBlanks } from './txnParser.ts';
 
 /** The commands allowed in a transaction block. Each line is resolved like a separate command line. */
 const OPERATIONS: CommandSpec = {

@@ -1,9 +1,9 @@
 /** Suggests corrections for lines that `txn` rejects. */
 import { utf8Encode } from '../../base/index.ts';
-import type { Hint } from '../program/hint.ts';
-import { type Lookalike, lookalikeIn } from '../words/lookalikes.ts';
-import { callsEtcdctl, isCommandLine } from '../words/typed.ts';
-import { parseCompare } from './txnText.ts';
+import type { Hint } from '../program/hints.ts';
+import { type Lookalike, lookalikeIn } from '../parse/lookalikes.ts';
+import { callsEtcdctl, isCommandLine } from '../parse/classifyLine.ts';
+import { parseCompare } from './txnParser.ts';
 
 /** Comparison targets by their common spellings, in lower case. */
 const TARGETS: Readonly<Record<string, string>> = {

@@ -2,7 +2,7 @@
 import { assert, type Bytes, fail, ok, type Result, utf8Decode, utf8Encode, ZERO_ID } from '../../base/index.ts';
 import { type ApiError, describeApiError } from '../../engine/server/api/errors.ts';
 import type { WatchRequest, WatchResponse } from '../../engine/server/api/index.ts';
-import { createIdleKeeper, guestKeeping, type Keeper, nextNews } from '../program/keeper.ts';
+import { createIdleKeeper, guestKeeping, type Keeper, nextNews } from '../program/leaseKeeper.ts';
 import { keyRange } from '../program/keyRange.ts';
 import {
   type ExitCode,
@@ -14,12 +14,12 @@ import {
   type StreamEvent,
   type StreamNumber,
 } from '../program/program.ts';
-import { boolFlag, intFlag, type ParsedFlags, parseFlags } from '../words/flags.ts';
-import { goQuote } from '../words/goText.ts';
-import { WATCH } from '../words/table.ts';
+import { boolFlag, intFlag, type ParsedFlags, parseFlags } from '../parse/flags.ts';
+import { goQuote } from '../parse/goText.ts';
+import { WATCH } from '../parse/commandTable.ts';
 import { type Client, type CommandContext, display, EXIT, exitWithError, exitWithUsage, hintAt, openClient } from './context.ts';
 import { execute } from './exec.ts';
-import { splitWords } from './txnText.ts';
+import { splitWords } from './txnParser.ts';
 
 /** The parsed arguments of a watch. */
 interface WatchArgs {

@@ -1,6 +1,6 @@
 /** Reads a request body as a sequence of JSON values. The body of a WebSocket request keeps growing while it is read. */
 import { type Bytes, ok, type Result } from '../../base/index.ts';
-import type { Message } from '../../engine/server/codec/message.ts';
+import type { Message } from '../../engine/server/codec/descriptor.ts';
 import type { Steps } from '../program/program.ts';
 import { scanJson, UNEXPECTED_EOF } from './goJson.ts';
 import { decodeProtoJson } from './protoJson.ts';

@@ -1,6 +1,6 @@
 /** Finds the boundaries of JSON values, and reports syntax errors as Go's encoding/json does (scanner.go, Decoder). */
 import { type Bytes, fail, ok, type Result, utf8Encode } from '../../base/index.ts';
-import { goQuote } from '../words/goText.ts';
+import { goQuote } from '../parse/goText.ts';
 
 /** The position of one value in a body, excluding surrounding whitespace. */
 export interface JsonSpan {

@@ -1,7 +1,7 @@
 /** Protobuf messages of the lock and election services (etcd-io/etcd:api/v3lockpb/v3lock.proto, v3election.proto). */
 import type { Bytes, Id64 } from '../../base/index.ts';
 import type { KeyValue, ResponseHeader } from '../../engine/server/api/index.ts';
-import { bytes, int64, lease, maybe, message, one } from '../../engine/server/codec/message.ts';
+import { bytes, int64, lease, maybe, message, one } from '../../engine/server/codec/descriptor.ts';
 import { header, KeyValue as KeyValueMessage } from '../../engine/server/codec/messages.ts';
 
 /** A request for a lock or for leadership. If it has no lease, the server grants one. */

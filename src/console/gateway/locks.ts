@@ -15,9 +15,9 @@ import type {
   UnaryRequest,
   WatchResponse,
 } from '../../engine/server/api/index.ts';
-import type { Message } from '../../engine/server/codec/message.ts';
+import type { Message } from '../../engine/server/codec/descriptor.ts';
 import { keyRange } from '../program/keyRange.ts';
-import { deletionOf, putOf, rangeRequest, watchOf } from '../program/plainRequests.ts';
+import { deletionOf, putOf, rangeRequest, watchOf } from '../program/defaultRequests.ts';
 import { type Connection, callOrInterrupt, INTERRUPTED, type ResponseTo, type Steps } from '../program/program.ts';
 import { connectionEnd, type HttpEnd } from './http.ts';
 import {

@@ -23,9 +23,9 @@ import {
   put,
   toSafe,
   wordName,
-} from '../../engine/server/codec/message.ts';
+} from '../../engine/server/codec/descriptor.ts';
 import { messageJson } from '../print/messageJson.ts';
-import { goQuote } from '../words/goText.ts';
+import { goQuote } from '../parse/goText.ts';
 
 /** The maximum message nesting. protojson allows 10,000, which could overflow the JavaScript stack. */
 const MAX_DEPTH = 1_000;

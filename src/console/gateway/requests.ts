@@ -2,7 +2,7 @@
 import type { ApiError, ApiErrorCode } from '../../engine/server/api/errors.ts';
 import type { RangeRequest, TxnRequest, UnaryRequest } from '../../engine/server/api/index.ts';
 import { sizeOf } from '../../engine/server/codec/encode.ts';
-import type { Message } from '../../engine/server/codec/message.ts';
+import type { Message } from '../../engine/server/codec/descriptor.ts';
 import type { Asked } from '../../engine/server/codec/messages.ts';
 
 /** A decoded request of a unary method. */

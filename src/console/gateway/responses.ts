@@ -1,7 +1,7 @@
 /** Encodes API responses and errors as the gateway's JSON, and maps errors to gRPC and HTTP status codes. */
 import type { Bytes } from '../../base/index.ts';
 import { type ApiError, describeApiError, type GrpcCode, onWire, readApiError } from '../../engine/server/api/errors.ts';
-import { message, string, uint32 } from '../../engine/server/codec/message.ts';
+import { message, string, uint32 } from '../../engine/server/codec/descriptor.ts';
 import { type Answer, RESPONSES } from '../../engine/server/codec/messages.ts';
 import { encodeProtoJson } from './protoJson.ts';
 

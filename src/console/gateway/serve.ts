@@ -3,7 +3,7 @@
  * so they run against any console target. etcd-io/etcd:server/embed/serve.go
  */
 import { type Bytes, ok, type Result } from '../../base/index.ts';
-import type { Message } from '../../engine/server/codec/message.ts';
+import type { Message } from '../../engine/server/codec/descriptor.ts';
 import { MAX_MESSAGE_SIZE } from '../../engine/server/codec/messageSize.ts';
 import { type Answer, REQUESTS } from '../../engine/server/codec/messages.ts';
 import { call, callWithin, type Steps } from '../program/program.ts';
@@ -25,7 +25,7 @@ import {
 } from './http.ts';
 import { LeaderRequest } from './lockMessages.ts';
 import { CONCURRENCY_METHODS, type ConcurrencyAnswer, type ConcurrencyMethod, observeElection } from './locks.ts';
-import { PAGES } from './pages.ts';
+import { PAGES } from './statusEndpoints.ts';
 import { decodeProtoJson, encodeProtoJson } from './protoJson.ts';
 import { type AskedOnce, askedOf, sizeRefusal, UNARY_METHODS } from './requests.ts';
 import { encodeResponse, encodeStatus, type GrpcStatus, grpcStatusOf, httpStatusOf, INVALID_ARGUMENT } from './responses.ts';

@@ -1,7 +1,7 @@
 /** Streaming gateway responses, as newline-delimited JSON: lease keep-alives, snapshots, and the shared sink and timeout. */
 import { type Bytes, ZERO_ID } from '../../base/index.ts';
 import type { ApiError } from '../../engine/server/api/errors.ts';
-import type { Message } from '../../engine/server/codec/message.ts';
+import type { Message } from '../../engine/server/codec/descriptor.ts';
 import { REQUESTS } from '../../engine/server/codec/messages.ts';
 import { type Connection, call, now, type Reply, type Steps, type StreamNumber } from '../program/program.ts';
 import type { JsonBody } from './body.ts';

@@ -6,7 +6,7 @@ import type { Bytes } from '../../base/index.ts';
 import type { ApiError } from '../../engine/server/api/errors.ts';
 import { decode } from '../../engine/server/codec/decode.ts';
 import { encode } from '../../engine/server/codec/encode.ts';
-import type { Message } from '../../engine/server/codec/message.ts';
+import type { Message } from '../../engine/server/codec/descriptor.ts';
 import { type Answer, RESPONSES } from '../../engine/server/codec/messages.ts';
 import { connectionEnd } from '../gateway/http.ts';
 import { type GrpcStatus, grpcStatusOf } from '../gateway/responses.ts';

@@ -1,6 +1,6 @@
 /** Serializes a message as a JSON object keyed by its .proto field names. Shared by the encoding/json and protojson formats. */
 import type { Bytes } from '../../base/index.ts';
-import { type Message, type PlacedField, propertiesOf } from '../../engine/server/codec/message.ts';
+import { type Message, type PlacedField, propertiesOf } from '../../engine/server/codec/descriptor.ts';
 
 /** Omits fields with zero values. @param write serializes one value of a field */
 export function messageJson<T>(

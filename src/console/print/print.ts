@@ -10,8 +10,8 @@ import type {
   WatchEvent,
 } from '../../engine/server/api/index.ts';
 import { prefixEnd } from '../program/keyRange.ts';
-import { hexBytes, signedHex } from '../words/goText.ts';
-import { type EndpointAnswer, type EndpointHealth, type PrintedResponse, tookText } from './printed.ts';
+import { hexBytes, signedHex } from '../parse/goText.ts';
+import { type EndpointAnswer, type EndpointHealth, type PrintedResponse, tookText } from './printable.ts';
 import { fieldsEndpoints, fieldsHealth, printFields } from './printFields.ts';
 import { jsonEndpoints, jsonHealth, printJson } from './printJson.ts';
 import { printProtobuf } from './printProtobuf.ts';

@@ -8,8 +8,8 @@ import type {
   StatusResponse,
   WatchEvent,
 } from '../../engine/server/api/index.ts';
-import { goQuote } from '../words/goText.ts';
-import { type EndpointAnswer, type EndpointHealth, type PrintedResponse, tookText } from './printed.ts';
+import { goQuote } from '../parse/goText.ts';
+import { type EndpointAnswer, type EndpointHealth, type PrintedResponse, tookText } from './printable.ts';
 
 /** Returns undefined if etcdctl has no `fields` output for this response. */
 export function printFields(response: PrintedResponse, isHex: boolean): Bytes | undefined {

@@ -7,10 +7,10 @@ import type {
   StatusResponse,
   WatchResponse,
 } from '../../engine/server/api/index.ts';
-import { type Message, type PlacedField, plainText } from '../../engine/server/codec/message.ts';
+import { type Message, type PlacedField, plainText } from '../../engine/server/codec/descriptor.ts';
 import { type Answer, Event, ResponseHeader as Header, RESPONSES } from '../../engine/server/codec/messages.ts';
 import { messageJson } from './messageJson.ts';
-import { type EndpointAnswer, type EndpointHealth, type PrintedResponse, tookText } from './printed.ts';
+import { type EndpointAnswer, type EndpointHealth, type PrintedResponse, tookText } from './printable.ts';
 
 /** One line without its newline. */
 export function printJson(response: PrintedResponse, isHex: boolean): Bytes {

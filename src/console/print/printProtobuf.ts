@@ -2,7 +2,7 @@
 import type { Bytes } from '../../base/index.ts';
 import { encode } from '../../engine/server/codec/encode.ts';
 import { type Answer, RESPONSES, ResponseHeader } from '../../engine/server/codec/messages.ts';
-import type { PrintedResponse } from './printed.ts';
+import type { PrintedResponse } from './printable.ts';
 
 export function printProtobuf(response: PrintedResponse): Bytes {
   switch (response.type) {

@@ -1,7 +1,7 @@
 /** Parses endpoint addresses and resolves them to members. Shared by etcdctl, curl and the targets that serve them. */
 import type { Connection } from './program.ts';
 import type { ConsoleTarget } from './target.ts';
-import type { Trouble } from './trouble.ts';
+import type { Trouble } from './diagnosis.ts';
 
 /** The client port of every member. */
 const PORT = 2379;

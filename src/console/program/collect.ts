@@ -1,6 +1,6 @@
 /** Runs one program and collects its output, hints and exit status, for transcripts and tests. */
 import type { Bytes } from '../../base/index.ts';
-import type { Hint } from './hint.ts';
+import type { Hint } from './hints.ts';
 import type { ProgramExit, RunningProgram } from './io.ts';
 import type { Program } from './program.ts';
 import { runProgram } from './run.ts';

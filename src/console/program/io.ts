@@ -1,7 +1,7 @@
 /** The interface between a running program and its caller: output callbacks, wait states, standard input and exit status. */
 import type { Bytes } from '../../base/index.ts';
 import type { UnaryRequest } from '../../engine/server/api/index.ts';
-import type { Hint } from './hint.ts';
+import type { Hint } from './hints.ts';
 import type { ExitCode, SavedSnapshot } from './program.ts';
 
 /** How a program ended. */

@@ -14,7 +14,7 @@ import type {
 } from '../../engine/server/api/index.ts';
 import { MAX_MESSAGE_SIZE, requestSize, responseSize } from '../../engine/server/codec/messageSize.ts';
 import type { Logger } from './clientLog.ts';
-import type { Hint } from './hint.ts';
+import type { Hint } from './hints.ts';
 
 /** Exit status of a command, as a shell sees it; `EXIT` in `commands/context.ts` names them. */
 export type ExitCode = number;

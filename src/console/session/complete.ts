@@ -1,11 +1,11 @@
 /** Tab completion of commands, flags, flag values and names in the cluster, driven by the same command table as help. */
 import { byText, utf8Encode } from '../../base/index.ts';
-import { PAGES } from '../gateway/pages.ts';
+import { PAGES } from '../gateway/statusEndpoints.ts';
 import { UNARY_METHODS } from '../gateway/requests.ts';
-import { boolFlag, type FlagSpec, parseFlags, variableOf } from '../words/flags.ts';
-import { commandName, findCommand, visibleFlags } from '../words/resolve.ts';
-import { type CommandSpec, GLOBAL_FLAGS, HELP_FLAG, ROOT } from '../words/table.ts';
-import { quoteWord, tokenize } from '../words/tokenize.ts';
+import { boolFlag, type FlagSpec, parseFlags, variableOf } from '../parse/flags.ts';
+import { commandName, findCommand, visibleFlags } from '../parse/findCommand.ts';
+import { type CommandSpec, GLOBAL_FLAGS, HELP_FLAG, ROOT } from '../parse/commandTable.ts';
+import { quoteWord, tokenize } from '../parse/tokenize.ts';
 
 /** Candidates to replace the word between `from` and `to`. */
 export interface Completion {

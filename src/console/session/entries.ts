@@ -1,14 +1,14 @@
 /** Splits typed or pasted text into entries: commands, which may span several lines, and the input lines that they read. */
-import type { Hint } from '../program/hint.ts';
-import { answerLength } from '../words/answers.ts';
-import { calledPlainly, isEtcdctl } from '../words/called.ts';
-import { isNoShells } from '../words/elsewhere.ts';
-import { isShellsEcho, needsShell, placeholdersIn } from '../words/expansions.ts';
-import { entityIn } from '../words/lookalikes.ts';
-import { readingOf } from '../words/reader.ts';
-import { readScreen, withoutFences, withoutSign } from '../words/screen.ts';
-import { type TokenizeError, tokenize } from '../words/tokenize.ts';
-import { changeVariables } from '../words/variables.ts';
+import type { Hint } from '../program/hints.ts';
+import { answerLength } from '../parse/pastedOutput.ts';
+import { calledPlainly, isEtcdctl } from '../parse/invocation.ts';
+import { isNoShells } from '../parse/hostPrograms.ts';
+import { isShellsEcho, needsShell, placeholdersIn } from '../parse/expansions.ts';
+import { entityIn } from '../parse/lookalikes.ts';
+import { readingOf } from '../parse/pastedInput.ts';
+import { readScreen, withoutFences, withoutSign } from '../parse/pastedSession.ts';
+import { type TokenizeError, tokenize } from '../parse/tokenize.ts';
+import { changeVariables } from '../parse/variables.ts';
 import {
   fromWindows,
   goesOnInCmd,
@@ -17,7 +17,7 @@ import {
   powerShellIn,
   unclearIn,
   withCmdVariables,
-} from '../words/windows.ts';
+} from '../parse/windowsShells.ts';
 
 /** One item in the session's queue. */
 export type Entry =

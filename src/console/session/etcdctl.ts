@@ -24,7 +24,7 @@ import { type CommandContext, type CommandOptions, EXIT, exitWithError } from '.
 import { curl } from '../commands/curl.ts';
 import { del } from '../commands/del.ts';
 import { downgradeCancel, downgradeEnable, downgradeValidate } from '../commands/downgrade.ts';
-import { hintForDropped } from '../commands/dropped.ts';
+import { hintForDropped } from '../commands/ignoredArguments.ts';
 import { endpointHashKv, endpointHealth, endpointStatus } from '../commands/endpoint.ts';
 import { etcdutl } from '../commands/etcdutl.ts';
 import { isProgram, refuseLine, runInShell, variablesOf } from '../commands/exec.ts';
@@ -37,18 +37,18 @@ import { memberAdd, memberList, memberPromote, memberRemove, memberUpdate } from
 import { put } from '../commands/put.ts';
 import { txn } from '../commands/txn.ts';
 import { watch } from '../commands/watch.ts';
-import type { Hint } from '../program/hint.ts';
+import type { Hint } from '../program/hints.ts';
 import { type ExitCode, giveHint, type Program, print, printError, type Steps } from '../program/program.ts';
-import { calledPlainly } from '../words/called.ts';
-import { hintForProgram, isElsewhere, sayMissing } from '../words/elsewhere.ts';
-import { boolFlag, type FlagError, parseFlags } from '../words/flags.ts';
-import { goBackquote, goQuote } from '../words/goText.ts';
-import { API_VERSION, ETCDCTL_VERSION, plainWords, renderHelp } from '../words/help.ts';
-import { forEtcdutl, todaysCommand, todaysFlag } from '../words/oldApi.ts';
-import { commandName, findCommand, nearest, visibleFlags } from '../words/resolve.ts';
-import { type CommandSpec, HELP_FLAG, ROOT } from '../words/table.ts';
-import { tokenize } from '../words/tokenize.ts';
-import { changeVariables } from '../words/variables.ts';
+import { calledPlainly } from '../parse/invocation.ts';
+import { hintForProgram, isElsewhere, sayMissing } from '../parse/hostPrograms.ts';
+import { boolFlag, type FlagError, parseFlags } from '../parse/flags.ts';
+import { goBackquote, goQuote } from '../parse/goText.ts';
+import { API_VERSION, ETCDCTL_VERSION, plainWords, renderHelp } from '../parse/help.ts';
+import { forEtcdutl, todaysCommand, todaysFlag } from '../parse/legacyCommands.ts';
+import { commandName, findCommand, nearest, visibleFlags } from '../parse/findCommand.ts';
+import { type CommandSpec, HELP_FLAG, ROOT } from '../parse/commandTable.ts';
+import { tokenize } from '../parse/tokenize.ts';
+import { changeVariables } from '../parse/variables.ts';
 
 export type { CommandOptions } from '../commands/context.ts';
 

@@ -3,9 +3,9 @@
  * Lines carry the virtual time at which they appeared, so the page can hide those after the playhead.
  */
 import { type Bytes, unreachable, utf8Decode, utf8Encode } from '../../base/index.ts';
-import type { Hint } from '../program/hint.ts';
+import type { Hint } from '../program/hints.ts';
 import type { ProgramExit, Waiting } from '../program/io.ts';
-import { isCommandLine } from '../words/typed.ts';
+import { isCommandLine } from '../parse/classifyLine.ts';
 import { type Entry, splitLines } from './entries.ts';
 
 /** The oldest scrollback lines beyond this limit are dropped. */

@@ -2,14 +2,14 @@
 import { type Bytes, unreachable, utf8Encode } from '../../base/index.ts';
 import { refuseLine } from '../commands/exec.ts';
 import { atHome } from '../program/address.ts';
-import type { Hint } from '../program/hint.ts';
+import type { Hint } from '../program/hints.ts';
 import type { ProgramIo, RunningProgram } from '../program/io.ts';
 import { type ExitCode, giveHint, type Program, printError } from '../program/program.ts';
 import { runProgram } from '../program/run.ts';
 import type { ConsoleTarget } from '../program/target.ts';
 import { countCommands, type Entry, type Judge, judgeWords, type Refusal, readEntries, strangerIn } from './entries.ts';
 import { type CommandOptions, compileLine } from './etcdctl.ts';
-import { hearLine } from './heard.ts';
+import { hearLine } from './unsetVariableHints.ts';
 import type { PasteJudge, Script, ScriptShell, Scripts } from './scripts.ts';
 import { createSession, type SessionAction, type SessionCommand, type SessionState, stepSession } from './session.ts';
 

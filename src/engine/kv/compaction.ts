@@ -3,7 +3,7 @@ import { assert, fail, ok, type Result } from '../../base/index.ts';
 import { finishHash, hashVersion, startHash } from './hash.ts';
 import { findNewest, removeKey } from './keyTree.ts';
 import type { CompactionJob, Kv } from './state.ts';
-import { isSurvivor } from './survivor.ts';
+import { isSurvivor } from './compactionRetention.ts';
 import type { HashKvResult, RevisionError } from './types.ts';
 import { isTombstone, sweepChunk, type Version } from './versionLog.ts';
 

@@ -3,7 +3,7 @@ import { unreachable, ZERO_ID } from '../../base/index.ts';
 import { DEBUG, INFO, WARN, writeLine } from './lineSink.ts';
 import { lastIndex, lastTerm, someEntry } from './log.ts';
 import { createMessage } from './message.ts';
-import { noteRefusal, takenBy } from './refusal.ts';
+import { noteRefusal, takenBy } from './voteRefusals.ts';
 import { broadcastAppend } from './replication.ts';
 import { becomeCandidate, becomeFollower, becomeLeader, becomePreCandidate } from './roles.ts';
 import { send } from './send.ts';

@@ -1,6 +1,6 @@
 /** Message handlers for followers and candidates in the current term (etcd-io/raft:raft.go, stepFollower, stepCandidate). */
 import { ZERO_ID } from '../../base/index.ts';
-import { restoreConfiguration } from './configuration.ts';
+import { restoreConfiguration } from './applyConfChange.ts';
 import { handleVoteResponse, standForElection } from './election.ts';
 import { DEBUG, ERROR, fatal, INFO, WARN, writeLine } from './lineSink.ts';
 import { appendToLog, commitTo, findConflict, findConflictByTerm, lastIndex, lastTerm, restoreLog, termAt } from './log.ts';

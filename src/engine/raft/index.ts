@@ -11,7 +11,7 @@ export {
 } from './confChange.ts';
 export { decodeConfChange, encodeConfChange, readConfChange, toConfChangeV2 } from './confCodec.ts';
 export { configError, type RaftConfig, raftConfig } from './config.ts';
-export { applyConfChange } from './configuration.ts';
+export { applyConfChange } from './applyConfChange.ts';
 export {
   type DataFormatter,
   describeConfState,
@@ -66,7 +66,7 @@ export {
   transferLeader,
 } from './raft.ts';
 export { advance, hasReady, ready } from './ready.ts';
-export { takeRefusals } from './refusal.ts';
+export { takeRefusals } from './voteRefusals.ts';
 export { etcdRules, type RaftRules, type VoteResult } from './rules.ts';
 export { isEmptyHardState, type Raft } from './state.ts';
 export { basicStatus, confStateOf, progressViews, status, statusJson } from './status.ts';

@@ -2,7 +2,7 @@
 import { type Bytes, clonePrng, createPrng, formatHex, ZERO_ID } from '../../base/index.ts';
 import { encodeConfChange } from './confCodec.ts';
 import { configError, type RaftConfig, resolveConfig } from './config.ts';
-import { applyConfChange, restoreConfiguration } from './configuration.ts';
+import { applyConfChange, restoreConfiguration } from './applyConfChange.ts';
 import { makeEntry } from './entry.ts';
 import { assertRaftInvariants } from './invariants.ts';
 import { createLineSink, DEBUG, fatal, INFO, writeLine } from './lineSink.ts';

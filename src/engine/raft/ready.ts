@@ -3,7 +3,7 @@ import { encodedSize } from './entry.ts';
 import { acceptApplying, hasNextCommittedEntries, hasNextSnapshot, lastIndex, lastTerm, nextCommittedEntries } from './log.ts';
 import { createMessage, NO_MESSAGES } from './message.ts';
 import { RaftPanic } from './panic.ts';
-import { empty } from './queue.ts';
+import { empty } from './clearArray.ts';
 import { hardStateOf, isEmptyHardState, type Raft, softStateOf } from './state.ts';
 import { stepCore } from './step.ts';
 import {

@@ -11,7 +11,7 @@ import { stepLeader } from './leader.ts';
 import { INFO, writeLine } from './lineSink.ts';
 import { createMessage } from './message.ts';
 import { appliedTo } from './proposals.ts';
-import { noteRefusal } from './refusal.ts';
+import { noteRefusal } from './voteRefusals.ts';
 import { shrinkUncommitted } from './replication.ts';
 import { becomeFollower } from './roles.ts';
 import { send } from './send.ts';

@@ -1,7 +1,7 @@
 /** The unstable tail of the log: entries and a snapshot that are not yet known to be durable (etcd-io/raft:log_unstable.go). */
 import { fatal, INFO, type LineSink, writeLine } from './lineSink.ts';
 import { NO_ENTRIES } from './message.ts';
-import { empty } from './queue.ts';
+import { empty } from './clearArray.ts';
 import type { Entry, LogIndex, Snapshot, Term } from './types.ts';
 
 /** `offset` may be below the storage's last index, in which case the next write replaces the storage from there on. */

@@ -11,9 +11,9 @@ export {
   encodeCommand,
   type LoggedRequest,
 } from './codec/requestCodec.ts';
-export { type ClusterIdentity, identifyCluster, type MemberAddress } from './machine/identity.ts';
-export type { Membership } from './machine/membership.ts';
-export { type StateSnapshot, takeState } from './machine/stateSnapshot.ts';
+export { type ClusterIdentity, identifyCluster, type MemberAddress } from './stateMachine/identity.ts';
+export type { Membership } from './stateMachine/membership.ts';
+export { type StateSnapshot, takeState } from './stateMachine/stateSnapshot.ts';
 export { handleInput, takeOutputs } from './member.ts';
 export type { MemberConfig } from './process/config.ts';
 export type { CallId, DiskRecord, MemberInput, MemberOutput, PeerMessage } from './process/input.ts';
@@ -31,6 +31,6 @@ export { restoredRecords } from './restore/restore.ts';
 export { type RestoreOptions, readRestoreOptions } from './restore/restoreOptions.ts';
 export { decodeSnapshotFile, encodeSnapshotFile, type SnapshotFileError, snapshotFileId } from './restore/snapshotFile.ts';
 export { countKeys, snapshotStatus } from './restore/snapshotStatus.ts';
-export { findFlaw } from './restore/stateShape.ts';
+export { findFlaw } from './restore/validateSnapshot.ts';
 export { type PutRoom, roomForPut } from './state/quota.ts';
 export { cloneMember, type Member, memberDigest } from './state/state.ts';

@@ -2,11 +2,11 @@
 import { unreachable } from '../../base/index.ts';
 import type { ApiRequest } from '../../engine/server/index.ts';
 import { type Action, callText, type JournalEntry, SECOND } from '../../sim/index.ts';
-import { MOST_ACTS } from '../kept/limits.ts';
-import { list } from '../shape/groups.ts';
+import { MOST_ACTS } from '../model/limits.ts';
+import { list } from '../shape/containers.ts';
 import { type Flaw, flawAt, inside, type Json, type Shape, type Spot } from '../shape/shape.ts';
-import { shortWordOf } from './asked.ts';
-import { SAID, type Said } from './said.ts';
+import { shortWordOf } from './shorthand.ts';
+import { SAID, type Said } from './journalEntry.ts';
 
 type Call = Extract<Action, { type: 'call' }>;
 

@@ -1,7 +1,7 @@
 /** Shapes of KV requests: the fields of etcd's API, with zero values omitted. */
 import { ZERO_ID } from '../../base/index.ts';
 import type { Compare, RangeRequest, TxnOperation, TxnRequest } from '../../engine/server/index.ts';
-import { list, type Named, named, needed, record, usually, variants } from '../shape/groups.ts';
+import { list, type Named, named, needed, record, usually, variants } from '../shape/containers.ts';
 import type { Shape } from '../shape/shape.ts';
 import { flag, id64, word } from '../shape/values.ts';
 import { BYTES, NUMBER } from './units.ts';

@@ -1,9 +1,9 @@
 /** Shapes of captions (`{"at": 4.2, "say": "…"}`) and questions. */
 
 import type { SimTime } from '../../sim/index.ts';
-import { type Answer, type Mark, type Saying, TOPICS, type Topic } from '../kept/keptRun.ts';
-import { MOST_ANSWERS, MOST_MARKS, MOST_TEXT } from '../kept/limits.ts';
-import { list, needed, perhaps, record, usually } from '../shape/groups.ts';
+import { type Answer, type Mark, type Saying, TOPICS, type Topic } from '../model/savedRun.ts';
+import { MOST_ANSWERS, MOST_MARKS, MOST_TEXT } from '../model/limits.ts';
+import { list, needed, perhaps, record, usually } from '../shape/containers.ts';
 import { flawAt, inside, isObject, type Json, type Shape } from '../shape/shape.ts';
 import { flag, text, word } from '../shape/values.ts';
 import { MOMENT } from './units.ts';

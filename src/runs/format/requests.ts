@@ -1,7 +1,7 @@
 /** Shapes of all API requests. A new request field does not compile until it is added here. */
 import { ZERO_ID } from '../../base/index.ts';
 import type { ApiRequest, Permission, SnapshotRequest, WatchRequest } from '../../engine/server/index.ts';
-import { list, named, needed, perhaps, record, usually, variants } from '../shape/groups.ts';
+import { list, named, needed, perhaps, record, usually, variants } from '../shape/containers.ts';
 import type { Shape } from '../shape/shape.ts';
 import { flag, id64, integer, word } from '../shape/values.ts';
 import { DELETE_RANGE, KV_DEFINITIONS, PUT, RANGE, TXN } from './kvRequests.ts';

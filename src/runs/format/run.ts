@@ -8,13 +8,13 @@ import {
   type KeptRun,
   type MomentDigest,
   type RunningCommand,
-} from '../kept/keptRun.ts';
-import { MOST_LINES, MOST_MARKS, MOST_TABS, MOST_TITLE } from '../kept/limits.ts';
-import { list, needed, perhaps, record, usually } from '../shape/groups.ts';
+} from '../model/savedRun.ts';
+import { MOST_LINES, MOST_MARKS, MOST_TABS, MOST_TITLE } from '../model/limits.ts';
+import { list, needed, perhaps, record, usually } from '../shape/containers.ts';
 import { type Flaw, flawAt, inside, isObject, type Json, type Spot } from '../shape/shape.ts';
 import { flag, integer, text, word } from '../shape/values.ts';
 import { JOURNAL } from './journal.ts';
-import { CONSOLE_LINES, MOST_CALLS } from './lines.ts';
+import { CONSOLE_LINES, MOST_CALLS } from './consoleLines.ts';
 import { MARKS } from './marks.ts';
 import { SCENARIO } from './scenario.ts';
 import { CALL, CLIENT, MEMBER, MOMENT, TEXT } from './units.ts';

@@ -10,8 +10,8 @@ import {
   type ServerOptions,
 } from '../../engine/server/index.ts';
 import { areLogsPossible, MAX_MEMBERS, MILLISECOND, type PresetLog, type Scenario } from '../../sim/index.ts';
-import { MOST_BCRYPT_COST } from '../kept/limits.ts';
-import { list, needed, perhaps, record, usually, variants } from '../shape/groups.ts';
+import { MOST_BCRYPT_COST } from '../model/limits.ts';
+import { list, needed, perhaps, record, usually, variants } from '../shape/containers.ts';
 import { type Flaw, flawAt, inside, type Shape, type Spot } from '../shape/shape.ts';
 import { flag, integer, scaled, word } from '../shape/values.ts';
 import { byLink, byMember } from './tables.ts';

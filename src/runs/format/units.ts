@@ -1,7 +1,7 @@
 /** Shapes that many fields share. */
 import { MAX_MEMBERS, SECOND, type SimTime } from '../../sim/index.ts';
-import { LAST_MOMENT, MOST_TEXT } from '../kept/limits.ts';
-import { named } from '../shape/groups.ts';
+import { LAST_MOMENT, MOST_TEXT } from '../model/limits.ts';
+import { named } from '../shape/containers.ts';
 import type { Shape } from '../shape/shape.ts';
 import { bytes, integer, scaled, text } from '../shape/values.ts';
 

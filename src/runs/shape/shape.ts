@@ -1,6 +1,6 @@
 /** `Shape`: one declaration that validates, decodes and encodes a JSON value, and describes it as JSON Schema (draft 7). */
 import { suggestName } from '../../base/index.ts';
-import type { Problem } from '../kept/refusal.ts';
+import type { Problem } from '../model/errors.ts';
 
 export type Json = null | boolean | number | string | readonly Json[] | JsonObject;
 export interface JsonObject {

@@ -1,6 +1,6 @@
 /** Shapes of scalar values. */
 import { type Bytes, base64Decode, base64Encode, type Id64, utf8Decode, utf8Encode } from '../../base/index.ts';
-import type { Kind, Problem } from '../kept/refusal.ts';
+import type { Kind, Problem } from '../model/errors.ts';
 import { flawAt, isObject, type Json, type JsonObject, type Shape } from './shape.ts';
 
 export function integer(least: number, most: number): Shape<number> {

@@ -5,10 +5,10 @@
 
 import { ZERO_ID } from '../../base/index.ts';
 import type { ClientNews } from '../kernel/index.ts';
-import type { Action, JournalEntry } from '../run/command.ts';
-import { presetPut } from '../run/founding.ts';
+import type { Action, JournalEntry } from '../run/action.ts';
+import { presetPut } from '../run/initialCluster.ts';
 import { committedIn, type Scenario, type SimTime } from '../run/scenario.ts';
-import { isLinearizable, type RegisterOperation } from './register.ts';
+import { isLinearizable, type RegisterOperation } from './linearizability.ts';
 import { makeViolation, type Violation } from './violation.ts';
 
 type Call = Extract<Action, { type: 'call' }>;

@@ -8,7 +8,7 @@ export {
   createClientHistory,
   noteClients,
 } from './clientHistory.ts';
-export { checkAgreement, checkLogs, checkStores, type RunningMembers } from './members.ts';
-export { isLinearizable, type RegisterOperation } from './register.ts';
-export { checkRows, createSafetyChecker, type SafetyChecker } from './safety.ts';
+export { checkAgreement, checkLogs, checkStores, type RunningMembers } from './replicaConsistency.ts';
+export { isLinearizable, type RegisterOperation } from './linearizability.ts';
+export { checkRows, createSafetyChecker, type SafetyChecker } from './raftSafety.ts';
 export { type CheckedRule, makeViolation, type Violation } from './violation.ts';

@@ -1,5 +1,5 @@
 /** Public API of the host, which runs one member. */
-export { bootHost, cloneHost, hostDigest, hostLines, runHost } from './run.ts';
+export { bootHost, cloneHost, hostDigest, hostLines, runHost } from './runHost.ts';
 export type {
   ChangeNote,
   Delivery,

@@ -3,17 +3,17 @@
  * its own deterministic order (ARCHITECTURE.md, rule 2). It never calls a member. Between two calls of {@link advance} its state is
  * plain data.
  */
-import type { JournalEntry } from '../run/command.ts';
+import type { JournalEntry } from '../run/action.ts';
 import type { SimTime } from '../run/scenario.ts';
 import type { StopAt } from '../run/trace.ts';
 import { runClient } from './clients.ts';
 import { settleConnections } from './connections.ts';
 import { nextEvent, planHorizons } from './horizons.ts';
 import { takeDeliveries } from './messages.ts';
-import { happen } from './people.ts';
-import { perform } from './perform.ts';
-import { bootWork } from './process.ts';
-import { hasStopRow, releaseRows } from './rows.ts';
+import { happen } from './executeAction.ts';
+import { perform } from './performWork.ts';
+import { bootWork } from './processLifecycle.ts';
+import { hasStopRow, releaseRows } from './releaseRows.ts';
 import { CLIENT_SOURCE, type Kernel } from './state.ts';
 import type { Work, Working } from './work.ts';
 

@@ -4,7 +4,7 @@ import type { SimTime } from '../run/scenario.ts';
 import { makeRow, OUTCOME_CODE, ROW_KIND } from '../run/trace.ts';
 import type { ClientEffect, ClientEvent } from '../world/client/state.ts';
 import { clientEvent } from '../world/client.ts';
-import { addRow } from './rows.ts';
+import { addRow } from './releaseRows.ts';
 import { CLIENT_SOURCE, type ClientNews, enqueue, insertOrdered, type Kernel, type KernelClient, memberOf } from './state.ts';
 
 /** Processes a client's queued events before `until`. */

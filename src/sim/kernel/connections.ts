@@ -1,7 +1,7 @@
 /** Tracks the connections between members, and notifies both ends when one is established or lost. */
 
 import type { SimTime } from '../run/scenario.ts';
-import { linkIndex, SILENCE } from '../world/links.ts';
+import { linkIndex, SILENCE } from '../world/linkTable.ts';
 import { isSevered, linkOf } from '../world/network.ts';
 import { ADDRESS_SOURCE, type Connection, type Kernel, notify } from './state.ts';
 

@@ -1,6 +1,6 @@
 /** Maintains the journal: the ordered list of executed and scheduled user actions. */
 import { assert } from '../../base/index.ts';
-import type { Action, JournalEntry } from '../run/command.ts';
+import type { Action, JournalEntry } from '../run/action.ts';
 import type { Kernel } from './state.ts';
 
 /**

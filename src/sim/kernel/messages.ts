@@ -5,10 +5,10 @@ import type { Delivery } from '../host/index.ts';
 import { messageCode, messageIndex } from '../run/messageCode.ts';
 import type { SimTime } from '../run/scenario.ts';
 import { makeRow, ROW_KIND, type Row } from '../run/trace.ts';
-import { SILENCE } from '../world/links.ts';
+import { SILENCE } from '../world/linkTable.ts';
 import { drawArrival, drawSnapshotArrival, isSevered, type Link, linkOf } from '../world/network.ts';
 import { tellClient } from './clients.ts';
-import { addRow } from './rows.ts';
+import { addRow } from './releaseRows.ts';
 import { ADDRESS_SOURCE, enqueue, type Kernel, type KernelMember, memberOf, notify, type Queued } from './state.ts';
 
 const MESSAGE_IDS_PER_MEMBER = 1_000_000_000;

@@ -3,8 +3,8 @@ import { assert, type Id64, ZERO_ID } from '../../base/index.ts';
 import { etcdRules, type MemberId, type RaftRules } from '../../engine/raft/index.ts';
 import { type DiskRecord, etcdServerRules, type MemberInfo, type ServerRules } from '../../engine/server/index.ts';
 import type { ChangeNote, Delivery, EntryNote, StoreNote } from '../host/index.ts';
-import type { JournalEntry } from '../run/command.ts';
-import { clusterOf, foundingRecords } from '../run/founding.ts';
+import type { JournalEntry } from '../run/action.ts';
+import { clusterOf, foundingRecords } from '../run/initialCluster.ts';
 import { MAX_MEMBERS, type Scenario, type SimTime } from '../run/scenario.ts';
 import { createTraceHash, type Row, type TraceHash } from '../run/trace.ts';
 import {
@@ -16,7 +16,7 @@ import {
   type FailedAttempt,
 } from '../world/client/state.ts';
 import { cloneDisk, createDisk, type Disk, diskSynced, diskWrite } from '../world/disk.ts';
-import { linkTable } from '../world/links.ts';
+import { linkTable } from '../world/linkTable.ts';
 import { cloneNetwork, createNetwork, type Network } from '../world/network.ts';
 
 /** Display summary of an appended entry, with the call that proposed it. */

@@ -5,7 +5,7 @@
 import { assert, type Bytes, between } from '../../base/index.ts';
 import type { ApiError, ApiRequest, StreamResponse, WatchProgressRequest, WatchResponse } from '../../engine/server/index.ts';
 import { MILLISECOND, SECOND } from '../run/scenario.ts';
-import { isRepeated, isResumed, isStale, isUnary } from './client/repeats.ts';
+import { isRepeated, isResumed, isStale, isUnary } from './client/retryPolicy.ts';
 import type { CallEnd, CallSpec, Client, ClientEffect, ClientEvent, FailedAttempt, OpenCall } from './client/state.ts';
 
 /** Wait after each full round over the endpoints, ± 10 %. */

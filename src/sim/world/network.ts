@@ -1,8 +1,8 @@
 /** The simulated network: directed links between members, with latency, jitter and cuts. Each link has its own random stream. */
 import { assert, between, clonePrng, createPrng, type Prng } from '../../base/index.ts';
-import type { CutCause } from '../run/command.ts';
+import type { CutCause } from '../run/action.ts';
 import { MAX_MEMBERS, type Scenario, type SimTime } from '../run/scenario.ts';
-import { linkIndex, linkTable } from './links.ts';
+import { linkIndex, linkTable } from './linkTable.ts';
 
 export interface Link {
   readonly from: number;

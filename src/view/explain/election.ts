@@ -1,9 +1,9 @@
 /** Explains an election in progress: PreVote, vote requests, split votes and rejections. */
 import { canSucceed, frontRunner, isStanding, splitVote } from '../frame/election.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
-import { hears } from '../frame/reach.ts';
+import { hears } from '../frame/reachability.ts';
 import type { Finding, Note, Why } from './explanation.ts';
-import { refusedBy } from './refusals.ts';
+import { refusedBy } from './voteRejections.ts';
 
 /** Describes the election from the front runner's point of view; undefined if there is no candidate and no split vote. */
 export function explainElection(frame: Frame): Finding | undefined {

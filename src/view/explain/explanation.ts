@@ -3,7 +3,7 @@
  * µs.
  */
 
-import type { Alarm } from '../frame/stores.ts';
+import type { Alarm } from '../frame/alarms.ts';
 
 export type Work = 'put' | 'delete' | 'read';
 

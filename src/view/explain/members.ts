@@ -7,9 +7,9 @@ import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { cutPairs } from '../frame/links.ts';
 import { alikeUpTo } from '../frame/lookup.ts';
 import { catchUp, idleState, isPresent, quorumHalves, snapshotIndex, standingOf, transferOf } from '../frame/membership.ts';
-import { hears, reaches } from '../frame/reach.ts';
+import { hears, reaches } from '../frame/reachability.ts';
 import type { Finding, Why } from './explanation.ts';
-import { standing } from './standing.ts';
+import { standing } from './faultTolerance.ts';
 
 /** A reachable member has an entry that conflicts with the leader's. Raft §5.3. */
 export function explainReplaced(frame: Frame, leader: MemberFrame): Finding | undefined {

@@ -2,7 +2,7 @@
 import { readableKey, utf8Decode, visible } from '../../base/index.ts';
 import { type Action, OUTCOME_CODE, type Row } from '../../sim/index.ts';
 import type { CallFrame } from '../frame/frame.ts';
-import { entryText } from '../frame/texts.ts';
+import { entryText } from '../frame/entryTexts.ts';
 import type { Fold, FoldContext } from './state.ts';
 
 /** How long an ended call stays visible, virtual µs. */

@@ -1,7 +1,7 @@
 /** Folds the rows that change a member's state or the cluster's configuration. */
 import { chunkDrop, chunkPush, chunkTruncate, createChunks } from '../../base/index.ts';
 import { MAX_MEMBERS, REFUSAL_CODE, ROW_KIND, type Row } from '../../sim/index.ts';
-import { extendCommitted } from '../frame/fate.ts';
+import { extendCommitted } from '../frame/entryFate.ts';
 import type { ConfigFrame, FeedState, PeerProgress, Refusal, Role, Vote } from '../frame/frame.ts';
 import { linkCalls } from './calls.ts';
 import { emptyLog, type Fold, type FoldContext, type FoldedMember } from './state.ts';

@@ -1,7 +1,7 @@
 /** Selectors for an election in progress: each voter's ballot state, the front runner, and split votes. Raft §5.2. */
 import type { Frame, MemberFrame } from './frame.ts';
 import { canDecide, firstTimer, idleState, votersOf } from './membership.ts';
-import { decidingLeader, reaches } from './reach.ts';
+import { decidingLeader, reaches } from './reachability.ts';
 
 /** The state of one voter's vote for a candidate. */
 export type BallotState =

@@ -2,7 +2,7 @@
 import { connectedParts } from '../../sim/index.ts';
 import type { ConfigFrame, Frame, Island, MemberFrame } from './frame.ts';
 import { quorumOf } from './quorum.ts';
-import { canLead, decidingLeader, type Net, votersReached } from './reach.ts';
+import { canLead, decidingLeader, type Net, votersReached } from './reachability.ts';
 
 /**
  * The islands in order of their lowest ordinal.

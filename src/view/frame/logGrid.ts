@@ -3,13 +3,13 @@
  * the visible columns and never scans a whole log.
  */
 import type { Chunks } from '../../base/index.ts';
-import { committedTerm } from './fate.ts';
+import { committedTerm } from './entryFate.ts';
 import type { EntryKind, Fill, Frame, Health, MemberFrame, Role } from './frame.ts';
 import { islandOf } from './islands.ts';
 import { isLinked } from './links.ts';
 import { logEnd, logTerm, topLeader } from './lookup.ts';
 import { catchUp, isPresent, type Standing, standingOf } from './membership.ts';
-import { entryText } from './texts.ts';
+import { entryText } from './entryTexts.ts';
 
 /** The leader icon: solid for the current leader, hollow for a deposed leader that does not know it yet. */
 export type Crown = 'none' | 'solid' | 'hollow';

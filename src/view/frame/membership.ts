@@ -3,7 +3,7 @@
 import type { Frame, MemberFrame } from './frame.ts';
 import { logEnd, topLeader } from './lookup.ts';
 import { hasQuorum } from './quorum.ts';
-import { hears, reaches } from './reach.ts';
+import { hears, reaches } from './reachability.ts';
 
 /** 'joining': added to the cluster but never started. 'removed': no longer in the configuration. */
 export type Standing = 'voter' | 'learner' | 'joining' | 'removed';

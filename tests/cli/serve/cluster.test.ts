@@ -1,7 +1,7 @@
 // The member states that a served cluster reports to its ports.
 // @module-tag long
 import { expect, it } from 'vitest';
-import { foundRun } from '../../../src/cli/serve/beginning.ts';
+import { foundRun } from '../../../src/cli/serve/initialRun.ts';
 import { startCluster } from '../../../src/cli/serve/cluster.ts';
 
 it('serves no client until a quorum has published the member', async () => {

@@ -1,7 +1,7 @@
 // The auto-compaction flags are parsed as in etcd, and take effect in a served cluster.
 import { expect, test } from 'vitest';
 import { ZERO_ID } from '../../../src/base/index.ts';
-import { foundRun } from '../../../src/cli/serve/beginning.ts';
+import { foundRun } from '../../../src/cli/serve/initialRun.ts';
 import { autoCompactionOf } from '../../../src/cli/serve/compaction.ts';
 import { actInline, advanceInline, SECOND } from '../../../src/sim/index.ts';
 

@@ -6,7 +6,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { ETCD_OPTIONS, translateEtcdFlags } from '../../../src/cli/serve/etcdFlags.ts';
 import { clusterSettingsOf, memberOptionsOf } from '../../../src/cli/serve/flags.ts';
 import { startServer } from '../../../src/cli/serve/server.ts';
-import { parseWords } from '../../../src/cli/words/options.ts';
+import { parseWords } from '../../../src/cli/shared/options.ts';
 
 function read(line: string | readonly string[]) {
   const warnings: string[] = [];

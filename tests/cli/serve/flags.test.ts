@@ -2,10 +2,10 @@
 // @module-tag long
 import { expect, test } from 'vitest';
 import { ZERO_ID } from '../../../src/base/index.ts';
-import { foundRun } from '../../../src/cli/serve/beginning.ts';
+import { foundRun } from '../../../src/cli/serve/initialRun.ts';
 import { ETCD_OPTIONS } from '../../../src/cli/serve/etcdFlags.ts';
 import { memberOptionsOf } from '../../../src/cli/serve/flags.ts';
-import { parseWords } from '../../../src/cli/words/options.ts';
+import { parseWords } from '../../../src/cli/shared/options.ts';
 import type { ServerOptions, UnaryRequest } from '../../../src/engine/server/index.ts';
 import { actInline, advanceInline, type InlineRun, leaderInline, SECOND } from '../../../src/sim/index.ts';
 

@@ -12,7 +12,7 @@ import { type Server, startServer } from '../../../src/cli/serve/server.ts';
 import { UNARY_METHODS } from '../../../src/console/gateway/requests.ts';
 import { GRPC_UNARY } from '../../../src/console/grpc/methods.ts';
 import { decode } from '../../../src/engine/server/codec/decode.ts';
-import { isDelimited, type Message } from '../../../src/engine/server/codec/message.ts';
+import { isDelimited, type Message } from '../../../src/engine/server/codec/descriptor.ts';
 import { REQUESTS, RESPONSES, WatchRequest } from '../../../src/engine/server/codec/messages.ts';
 import { dial, type GrpcClient } from './grpcClient.ts';
 

@@ -4,7 +4,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { FileError, saveRun } from '../../../src/cli/serve/files.ts';
-import { createKeeper } from '../../../src/cli/serve/keep.ts';
+import { createKeeper } from '../../../src/cli/serve/keepWriter.ts';
 import { readKept } from '../../../src/cli/serve/keepReader.ts';
 import { startServer } from '../../../src/cli/serve/server.ts';
 import { cloneMember, type Member } from '../../../src/engine/server/index.ts';

@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll } from 'vitest';
 import { ZERO_ID } from '../../../src/base/index.ts';
-import { foundRun } from '../../../src/cli/serve/beginning.ts';
-import { createKeeper, newestMember } from '../../../src/cli/serve/keep.ts';
+import { foundRun } from '../../../src/cli/serve/initialRun.ts';
+import { createKeeper, newestMember } from '../../../src/cli/serve/keepWriter.ts';
 import { type Member, type StateSnapshot, takeState } from '../../../src/engine/server/index.ts';
 import { type Action, actInline, advanceInline, type InlineRun, MILLISECOND } from '../../../src/sim/index.ts';
 

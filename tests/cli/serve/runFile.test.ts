@@ -1,7 +1,7 @@
 // A served run that exceeds the limits of a run file is shortened until it fits.
 // @module-tag long
 import { expect, test } from 'vitest';
-import { repeatRun } from '../../../src/cli/serve/beginning.ts';
+import { repeatRun } from '../../../src/cli/serve/initialRun.ts';
 import { createRecorder, type Recorder } from '../../../src/cli/serve/recorder.ts';
 import { encodeRun } from '../../../src/cli/serve/runFile.ts';
 import { LAST_MOMENT, readRunFile } from '../../../src/runs/index.ts';

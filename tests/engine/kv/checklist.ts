@@ -1,6 +1,6 @@
 /**
  * The tests of etcd's MVCC store (etcd-io/etcd:server/storage/mvcc). A test in this folder that covers one of them names it before
- * the first colon of its title; tests/tooling/checklists.test.ts checks that all are covered.
+ * the first colon of its title; tests/scripts/checklists.test.ts checks that all are covered.
  */
 
 /** Test names by upstream file. */

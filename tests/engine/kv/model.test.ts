@@ -61,7 +61,7 @@ import {
   modelRange,
   modelStored,
 } from './model.ts';
-import { type Change, drawStep, type Flavour, type Step } from './steps.ts';
+import { type Change, drawStep, type Flavour, type Step } from './randomSteps.ts';
 import { getKeyAt } from './support.ts';
 
 const RUNS = Number(process.env.KV_RUNS ?? 1);

@@ -1,7 +1,7 @@
 /**
  * A scripted fault-injection cluster: messages are reordered, lost and duplicated, writes are delayed or torn, members crash and
  * restart from their synced state, and others join and leave. The script determines everything, so a failing one can be shrunk and
- * printed. The safety properties are checked after each step (promises.ts).
+ * printed. The safety properties are checked after each step (safetyChecker.ts).
  */
 import {
   advance,
@@ -57,7 +57,7 @@ import {
   observe,
   observeAll,
   type Promises,
-} from './promises.ts';
+} from './safetyChecker.ts';
 
 /** Total number of members. The last ones join later, or never. */
 export const MEMBERS = 6;

@@ -1,6 +1,6 @@
 /**
  * The tests of etcd-io/raft. A test in this folder that covers one of them names it before the first colon of its title;
- * tests/tooling/checklists.test.ts checks that all are covered.
+ * tests/scripts/checklists.test.ts checks that all are covered.
  */
 
 /** Test names by upstream file. */

@@ -1,5 +1,5 @@
 /**
- * Checks Raft's safety properties (promises.ts) under random scripts of member, disk and link faults (chaos.ts): Election Safety,
+ * Checks Raft's safety properties (safetyChecker.ts) under random scripts of member, disk and link faults (chaos.ts): Election Safety,
  * Log Matching, Leader Completeness, State Machine Safety, equal committed prefixes and linearizable reads. A failing script is
  * shrunk and printed. RAFT_SCRIPTS multiplies the number of scripts, and PROPERTY_SEED selects others.
  *

@@ -4,8 +4,8 @@ import { expect, test } from 'vitest';
 import type { Bytes } from '../../../src/base/index.ts';
 import { bcryptMatches, toId64, ZERO_ID } from '../../../src/base/index.ts';
 import type { AuthRequest, Permission, TxnOperation, UnaryRequest } from '../../../src/engine/server/index.ts';
-import { NO_AUTH } from '../../../src/engine/server/machine/auth.ts';
-import { checkRange } from '../../../src/engine/server/machine/permissions.ts';
+import { NO_AUTH } from '../../../src/engine/server/stateMachine/auth.ts';
+import { checkRange } from '../../../src/engine/server/stateMachine/permissions.ts';
 import {
   ask,
   type Cluster,
@@ -26,7 +26,7 @@ import {
   stop,
   watch,
 } from './cluster.ts';
-import { answersTo, createLedBench, feed, handOf, settle } from './support.ts';
+import { answersTo, createLedBench, feed, handOf, settle } from './manualHarness.ts';
 
 const all = (cluster: Cluster, requests: readonly AuthRequest[], token?: Bytes) => {
   for (const request of requests) must(call(cluster, 1, request, token), request.type);

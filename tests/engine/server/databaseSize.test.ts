@@ -3,7 +3,7 @@
  * backend commit after each.
  */
 import { expect, test } from 'vitest';
-import { addPairs, fileSize, keepPairs, usedSize, writeFile } from '../../../src/engine/server/machine/databaseSize.ts';
+import { addPairs, fileSize, keepPairs, usedSize, writeFile } from '../../../src/engine/server/stateMachine/databaseSize.ts';
 
 const PAGE = 4096;
 /** Stored bytes of a pair, excluding its value. */

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { toId64, ZERO_ID } from '../../../src/base/index.ts';
 import { raftFirstIndex } from '../../../src/engine/raft/index.ts';
 import { cloneMember, memberDigest, type WatchRequest } from '../../../src/engine/server/index.ts';
-import { takeState } from '../../../src/engine/server/machine/stateSnapshot.ts';
+import { takeState } from '../../../src/engine/server/stateMachine/stateSnapshot.ts';
 import { decodeSnapshotFile, encodeSnapshotFile } from '../../../src/engine/server/restore/snapshotFile.ts';
 import {
   ask,

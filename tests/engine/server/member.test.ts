@@ -9,7 +9,7 @@ import {
   memberDigest,
   takeOutputs,
 } from '../../../src/engine/server/index.ts';
-import { answersTo, ask, createBench, createLedBench, feed, get, handOf, put, sent, settle, sync, tick } from './support.ts';
+import { answersTo, ask, createBench, createLedBench, feed, get, handOf, put, sent, settle, sync, tick } from './manualHarness.ts';
 
 /** The kinds of the outputs in order, without those that only feed the trace. */
 const kinds = (outputs: readonly MemberOutput[]) =>

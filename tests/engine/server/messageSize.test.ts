@@ -1,5 +1,5 @@
 /**
- * Compares message sizes with the `request stats` logged by a real etcd 3.6.14. tests/console/wire.test.ts covers all message
+ * Compares message sizes with the `request stats` logged by a real etcd 3.6.14. tests/console/protobufCodec.test.ts covers all message
  * types.
  */
 import { expect, test } from 'vitest';

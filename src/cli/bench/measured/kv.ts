@@ -23,7 +23,7 @@ import {
   writePut,
 } from '../../../engine/kv/index.ts';
 import type { Figure } from '../figure.ts';
-import { heapUsed, load, logProgress, measureInterleaved, median, printFigures, timed } from './clock.ts';
+import { heapUsed, load, logProgress, measureInterleaved, median, printFigures, timed } from './timing.ts';
 
 const SIZES = [1_000, 10_000, 100_000, 1_000_000] as const;
 /** Versions examined per compaction step, as in etcd. */

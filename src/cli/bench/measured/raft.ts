@@ -2,7 +2,7 @@
 import { toId64 } from '../../../base/index.ts';
 import { etcdRules, quorumIndex, takeLogLines, tick } from '../../../engine/raft/index.ts';
 import type { Figure } from '../figure.ts';
-import { type Contender, load, logProgress, measureInterleaved, median, printFigures, timed } from './clock.ts';
+import { type Contender, load, logProgress, measureInterleaved, median, printFigures, timed } from './timing.ts';
 import { compactLogs, createCluster, leaderOf, proposeAndApply, settle } from './raftCluster.ts';
 import { createPeerCluster, type Driven, findPeer } from './raftPeer.ts';
 

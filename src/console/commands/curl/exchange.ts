@@ -3,9 +3,9 @@ import { type Bytes, utf8Decode } from '../../../base/index.ts';
 import type { HttpEnd, HttpHead, HttpRequest } from '../../gateway/http.ts';
 import { serveHttp } from '../../gateway/serve.ts';
 import { type Effect, giveHint, now, print, type Reply, type Steps } from '../../program/program.ts';
-import { printHead } from './said.ts';
+import { printHead } from './output.ts';
 import type { Fault, Url } from './url.ts';
-import type { Wish } from './wish.ts';
+import type { Wish } from './options.ts';
 
 /** The progress of a transfer, updated in place. */
 export interface Transfer {

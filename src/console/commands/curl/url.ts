@@ -1,6 +1,6 @@
 /** Parses URLs as curl does. */
 import { type Bytes, fail, ok, type Result } from '../../../base/index.ts';
-import type { Hint } from '../../program/hint.ts';
+import type { Hint } from '../../program/hints.ts';
 import type { ExitCode } from '../../program/program.ts';
 
 export interface Url {

@@ -10,7 +10,7 @@ import type { PlainResponse } from './header.ts';
 import type { KvRequest, KvResponse } from './kv.ts';
 import type { LeaseRequest, LeaseResponse } from './lease.ts';
 import type { MaintenanceRequest, MaintenanceResponse, SnapshotRequest, SnapshotResponse } from './maintenance.ts';
-import type { HealthRequest, HealthResponse, InspectRequest, InspectResponse } from './pages.ts';
+import type { HealthRequest, HealthResponse, InspectRequest, InspectResponse } from './http.ts';
 import type { WatchProgressRequest, WatchRequest, WatchResponse } from './watch.ts';
 
 export type * from './auth.ts';
@@ -19,7 +19,7 @@ export type * from './header.ts';
 export type * from './kv.ts';
 export type * from './lease.ts';
 export type * from './maintenance.ts';
-export * from './pages.ts';
+export * from './http.ts';
 export type * from './watch.ts';
 
 /** Requests with a single response. */

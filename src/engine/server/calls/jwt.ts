@@ -11,7 +11,7 @@ import {
   utf8Decode,
   utf8Encode,
 } from '../../../base/index.ts';
-import type { AuthInfo } from '../codec/logged.ts';
+import type { AuthInfo } from '../codec/loggedRequests.ts';
 import { isKnownMethod, JWT_HASHES, type JwtProvider } from '../process/authToken.ts';
 
 const SECOND = 1_000_000;

@@ -4,11 +4,11 @@
  * server/etcdserver/server.go).
  */
 import { byNumber, byText, type Id64 } from '../../../base/index.ts';
-import { type LeaseCheckpointRequest, NOBODY } from '../codec/logged.ts';
-import { wantsDebug, writeServerLine } from '../lines/lines.ts';
-import { internalText } from '../machine/internalText.ts';
-import { checkpointLease, type Lease, listLeases } from '../machine/leases.ts';
-import type { OwnOutcome } from '../parts/writes.ts';
+import { type LeaseCheckpointRequest, NOBODY } from '../codec/loggedRequests.ts';
+import { wantsDebug, writeServerLine } from '../logging/logger.ts';
+import { internalText } from '../stateMachine/internalErrorText.ts';
+import { checkpointLease, type Lease, listLeases } from '../stateMachine/leases.ts';
+import type { OwnOutcome } from '../localState/writes.ts';
 import { electionTimeout, isTimeFor, requestTimeout } from '../peers/timeouts.ts';
 import { isEnabled } from '../process/options.ts';
 import type { LineField } from '../process/serverLine.ts';

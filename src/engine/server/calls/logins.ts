@@ -4,10 +4,10 @@
  */
 import { assert, BCRYPT_MAX_PASSWORD, BCRYPT_MIN_COST, type Bytes, bcryptHash, digestOf, utf8Decode } from '../../../base/index.ts';
 import type { ApiErrorCode } from '../api/errors.ts';
-import { NOBODY } from '../codec/logged.ts';
-import { writeServerLine } from '../lines/lines.ts';
-import { checkPassword, findUser } from '../machine/auth.ts';
-import { internalText } from '../machine/internalText.ts';
+import { NOBODY } from '../codec/loggedRequests.ts';
+import { writeServerLine } from '../logging/logger.ts';
+import { checkPassword, findUser } from '../stateMachine/auth.ts';
+import { internalText } from '../stateMachine/internalErrorText.ts';
 import type { CallId } from '../process/input.ts';
 import { nextRequestId } from '../state/requestId.ts';
 import type { Member } from '../state/state.ts';

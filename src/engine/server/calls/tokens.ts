@@ -4,9 +4,9 @@
  */
 import { assert, type Bytes, digestOf, fail, ok, type Result, utf8Decode } from '../../../base/index.ts';
 import type { ApiErrorCode } from '../api/errors.ts';
-import { type AuthInfo, NOBODY } from '../codec/logged.ts';
-import { fingerprintOf } from '../lines/authLines.ts';
-import { wantsDebug, writeServerLine } from '../lines/lines.ts';
+import { type AuthInfo, NOBODY } from '../codec/loggedRequests.ts';
+import { fingerprintOf } from '../logging/authLog.ts';
+import { wantsDebug, writeServerLine } from '../logging/logger.ts';
 import type { JwtProvider } from '../process/authToken.ts';
 import { isReplay } from '../state/replay.ts';
 import { nextRequestId } from '../state/requestId.ts';

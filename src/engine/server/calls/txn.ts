@@ -32,9 +32,9 @@ import type {
   TxnRequest,
   TxnResponse,
 } from '../api/index.ts';
-import type { StateMachine } from '../machine/applied.ts';
-import { moveKey } from '../machine/leases.ts';
-import { type Counters, countUse, createUse, type StoreUse } from '../parts/counters.ts';
+import type { StateMachine } from '../stateMachine/stateMachine.ts';
+import { moveKey } from '../stateMachine/leases.ts';
+import { type Counters, countUse, createUse, type StoreUse } from '../localState/counters.ts';
 
 /** etcd: DefaultMaxTxnOps. */
 const MAX_OPERATIONS = 128;

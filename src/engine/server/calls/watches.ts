@@ -7,8 +7,8 @@ import { cancelWatcher, createWatcher, progressRevision, syncWatchers, takeWatch
 import { type ApiErrorCode, describeApiError } from '../api/errors.ts';
 import type { WatchEvent, WatchRequest, WatchResponse } from '../api/index.ts';
 import { responseSize, watchEventSize } from '../codec/messageSize.ts';
-import { checkRange } from '../machine/permissions.ts';
-import type { IncomingRequest } from '../parts/calls.ts';
+import { checkRange } from '../stateMachine/permissions.ts';
+import type { IncomingRequest } from '../localState/calls.ts';
 import type { CallId } from '../process/input.ts';
 import { maxMessageBytes } from '../process/options.ts';
 import { headerOf } from '../state/header.ts';

@@ -6,10 +6,10 @@ import { assert, fail, type Id64, ok, type Result, ZERO_ID } from '../../../base
 import { currentRevision } from '../../kv/index.ts';
 import { propose, proposeConfChange } from '../../raft/index.ts';
 import type { ApiErrorCode } from '../api/errors.ts';
-import { type AuthInfo, type LoggedRequest, type LoggedResponse, NOBODY } from '../codec/logged.ts';
+import { type AuthInfo, type LoggedRequest, type LoggedResponse, NOBODY } from '../codec/loggedRequests.ts';
 import { encodeCommand } from '../codec/requestCodec.ts';
-import { ROOT } from '../machine/auth.ts';
-import { isOwnRequest, type OwnRequest, type PendingWrite } from '../parts/writes.ts';
+import { ROOT } from '../stateMachine/auth.ts';
+import { isOwnRequest, type OwnRequest, type PendingWrite } from '../localState/writes.ts';
 import { requestTimeout, timeoutReason } from '../peers/timeouts.ts';
 import type { CallId } from '../process/input.ts';
 import { maxRequestBytes } from '../process/options.ts';

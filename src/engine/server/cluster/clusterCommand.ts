@@ -2,11 +2,11 @@
 import { formatHex, goDuration } from '../../../base/index.ts';
 import { type ClusterCommand, encodeClusterCommand } from '../codec/requestCodec.ts';
 import { CLUSTER_VERSION, OLD_STORAGE_VERSION, STORAGE_VERSION } from '../codec/versions.ts';
-import { idField, whoseLine, writeServerLine } from '../lines/lines.ts';
-import { writeUnknownVersion } from '../lines/peerLines.ts';
-import { writeServingLines } from '../lines/startLines.ts';
-import { internalText } from '../machine/internalText.ts';
-import { publishMember } from '../machine/membership.ts';
+import { idField, whoseLine, writeServerLine } from '../logging/logger.ts';
+import { writeUnknownVersion } from '../logging/peerLog.ts';
+import { writeServingLines } from '../logging/startupLog.ts';
+import { internalText } from '../stateMachine/internalErrorText.ts';
+import { publishMember } from '../stateMachine/membership.ts';
 import { isTimeFor, requestTimeout, timeoutReason } from '../peers/timeouts.ts';
 import { isReplay } from '../state/replay.ts';
 import { nextRequestId } from '../state/requestId.ts';

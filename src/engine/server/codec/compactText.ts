@@ -3,7 +3,7 @@
  * `. Zero fields are omitted, and every other field is followed by a space.
  */
 import { type Bytes, utf8Encode } from '../../../base/index.ts';
-import { type Message, type PlacedField, plainText, propertiesOf, wordName } from './message.ts';
+import { type Message, type PlacedField, plainText, propertiesOf, wordName } from './descriptor.ts';
 
 export function compactText<T>(message: Message<T>, value: NoInfer<T>): string {
   const properties = propertiesOf(message, value);

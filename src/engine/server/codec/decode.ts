@@ -1,6 +1,6 @@
 /** Decodes protobuf messages from untrusted bytes (protobuf.dev, "Encoding"). */
 import { type Bytes, fail, hex8, type Id64, ok, type Result, toId64, utf8Decode } from '../../../base/index.ts';
-import { isDelimited, type Message, messageOf, type PlacedField, put, toSafe } from './message.ts';
+import { isDelimited, type Message, messageOf, type PlacedField, put, toSafe } from './descriptor.ts';
 
 /** Nesting limit. It is lower than protobuf-go's, which would overflow the JavaScript stack. */
 const MAX_DEPTH = 1_000;

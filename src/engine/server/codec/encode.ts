@@ -1,6 +1,6 @@
 /** Encodes protobuf messages and computes their sizes (protobuf.dev, "Encoding"). Zero values are omitted, as in proto3. */
 import { type Bytes, type Id64, toId64, utf8Encode, varint, varint64, varint64Size, varintSize } from '../../../base/index.ts';
-import { type Message, type PlacedField, propertiesOf } from './message.ts';
+import { type Message, type PlacedField, propertiesOf } from './descriptor.ts';
 
 export function encode<T>(message: Message<T>, value: NoInfer<T>): Bytes {
   const properties = propertiesOf(message, value);

@@ -3,7 +3,7 @@
  * api/membershippb/membership.proto).
  */
 import { type Bytes, base64Decode, base64Encode, type Id64 } from '../../../base/index.ts';
-import type { AuthInfo, LoggedRequest } from './logged.ts';
+import type { AuthInfo, LoggedRequest } from './loggedRequests.ts';
 import {
   at,
   bool,
@@ -21,7 +21,7 @@ import {
   string,
   text,
   uint64,
-} from './message.ts';
+} from './descriptor.ts';
 import { NewPassword, NewUser, REQUESTS } from './messages.ts';
 
 /** Changes that members propose themselves: the cluster version and their own attributes. */

@@ -27,7 +27,7 @@ import {
   uint32,
   uint64,
   word,
-} from './message.ts';
+} from './descriptor.ts';
 
 export const KeyValue: Message<api.KeyValue> = {
   ...message<api.KeyValue>({

@@ -2,11 +2,11 @@
 import { assert, type Bytes, type Id64 } from '../../../base/index.ts';
 import { decode } from './decode.ts';
 import { encodeField } from './encode.ts';
-import { type AuthInfo, type LoggedRequest, NOBODY } from './logged.ts';
+import { type AuthInfo, type LoggedRequest, NOBODY } from './loggedRequests.ts';
 import { type ClusterChange, InternalRaftRequest, type RequestHeader } from './logMessages.ts';
-import type { PlacedField } from './message.ts';
+import type { PlacedField } from './descriptor.ts';
 
-export type { LoggedRequest } from './logged.ts';
+export type { LoggedRequest } from './loggedRequests.ts';
 
 /** A request that every member executes when it applies the entry. */
 export interface Command {

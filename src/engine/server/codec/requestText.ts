@@ -5,7 +5,7 @@
 import { utf8Decode } from '../../../base/index.ts';
 import type { Compare, DeleteRangeRequest, PutRequest, RangeRequest, TxnOperation, TxnRequest } from '../api/index.ts';
 import { compactText, fieldText } from './compactText.ts';
-import type { Message } from './message.ts';
+import type { Message } from './descriptor.ts';
 import { Compare as Comparison, REQUESTS, RequestOp } from './messages.ts';
 import { type ClusterCommand, type Command, entryField } from './requestCodec.ts';
 

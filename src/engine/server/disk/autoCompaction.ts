@@ -5,11 +5,11 @@
 import { goDuration } from '../../../base/index.ts';
 import { currentRevision } from '../../kv/index.ts';
 import { beginOwnWrite } from '../calls/writes.ts';
-import { NOBODY } from '../codec/logged.ts';
-import { writeServerLine } from '../lines/lines.ts';
-import { internalText } from '../machine/internalText.ts';
-import { type Compactor, HOUR, lookInterval } from '../parts/compaction.ts';
-import type { OwnOutcome } from '../parts/writes.ts';
+import { NOBODY } from '../codec/loggedRequests.ts';
+import { writeServerLine } from '../logging/logger.ts';
+import { internalText } from '../stateMachine/internalErrorText.ts';
+import { type Compactor, HOUR, lookInterval } from '../localState/compaction.ts';
+import type { OwnOutcome } from '../localState/writes.ts';
 import type { AutoCompaction } from '../process/options.ts';
 import type { LineField, LineLevel } from '../process/serverLine.ts';
 import type { Member } from '../state/state.ts';

@@ -9,10 +9,10 @@
  */
 import { assert, goDuration } from '../../../base/index.ts';
 import { advance, appendToStorage, applySnapshot, type Message, type Ready, setHardState, step } from '../../raft/index.ts';
-import { writeServerLine } from '../lines/lines.ts';
-import { takeState } from '../machine/stateSnapshot.ts';
-import type { Writing } from '../parts/disk.ts';
-import { observe } from '../parts/meters.ts';
+import { writeServerLine } from '../logging/logger.ts';
+import { takeState } from '../stateMachine/stateSnapshot.ts';
+import type { Writing } from '../localState/disk.ts';
+import { observe } from '../localState/labelledMetrics.ts';
 import { onPeerSend } from '../peers/peers.ts';
 import { countSent, watchHeartbeat } from '../peers/traffic.ts';
 import type { DiskRecord } from '../process/input.ts';

@@ -3,7 +3,7 @@
  */
 import { goDuration } from '../../../base/index.ts';
 import { tick as tickRaft } from '../../raft/index.ts';
-import { idField, writeServerLine } from '../lines/lines.ts';
+import { idField, writeServerLine } from '../logging/logger.ts';
 import { electionTicks, tickOf } from '../process/options.ts';
 import type { LineField } from '../process/serverLine.ts';
 import type { Member } from '../state/state.ts';

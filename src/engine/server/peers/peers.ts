@@ -2,9 +2,9 @@
 import { formatHex, type Id64 } from '../../../base/index.ts';
 import { reportUnreachable } from '../../raft/index.ts';
 import type { MemberInfo } from '../api/index.ts';
-import { writeLostWriters, writePeerActive, writePeerInactive, writeRejectedPeer, writeUnhealthyPeer } from '../lines/peerLines.ts';
-import type { Probe } from '../parts/links.ts';
-import { addCount, type Labels, observe } from '../parts/meters.ts';
+import { writeLostWriters, writePeerActive, writePeerInactive, writeRejectedPeer, writeUnhealthyPeer } from '../logging/peerLog.ts';
+import type { Probe } from '../localState/peerConnections.ts';
+import { addCount, type Labels, observe } from '../localState/labelledMetrics.ts';
 import type { Member } from '../state/state.ts';
 
 /** Virtual µs between two probes. etcd: proberInterval. */

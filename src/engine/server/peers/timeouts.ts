@@ -1,7 +1,7 @@
 /** Election and request timeouts, periodic tick checks, and the choice of error for a timed-out request. */
 import { ZERO_ID } from '../../../base/index.ts';
 import type { ApiErrorCode } from '../api/errors.ts';
-import { quorumOf } from '../machine/membership.ts';
+import { quorumOf } from '../stateMachine/membership.ts';
 import { electionTicks, tickOf } from '../process/options.ts';
 import type { Member } from '../state/state.ts';
 import { connectedSince, isConnectedSince } from './peers.ts';

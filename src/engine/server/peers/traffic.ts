@@ -1,8 +1,8 @@
 /** Metrics for peer traffic: bytes sent and received, and late heartbeats. */
 import { formatHex, goDuration, varint64Size, varintSize } from '../../../base/index.ts';
 import type { Entry, MemberId, Message, Snapshot } from '../../raft/index.ts';
-import { idField, writeServerLine } from '../lines/lines.ts';
-import { addCount } from '../parts/meters.ts';
+import { idField, writeServerLine } from '../logging/logger.ts';
+import { addCount } from '../localState/labelledMetrics.ts';
 import { tickOf } from '../process/options.ts';
 import type { Member } from '../state/state.ts';
 

@@ -1,6 +1,6 @@
 /** The startup configuration of a member. */
 import type { MemberId, RaftRules } from '../../raft/index.ts';
-import type { ClusterIdentity } from '../machine/identity.ts';
+import type { ClusterIdentity } from '../stateMachine/identity.ts';
 import type { ServerOptions } from './options.ts';
 import type { ServerRules } from './rules.ts';
 

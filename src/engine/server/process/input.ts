@@ -11,7 +11,7 @@ import type {
   StreamResponse,
   UnaryResponse,
 } from '../api/index.ts';
-import type { StateSnapshot } from '../machine/stateSnapshot.ts';
+import type { StateSnapshot } from '../stateMachine/stateSnapshot.ts';
 import type { ServerLine } from './serverLine.ts';
 
 /** Identifies a client's call or stream. Unique within a run. */

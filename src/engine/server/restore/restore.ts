@@ -7,11 +7,11 @@ import { assert, byText, ZERO_ID } from '../../../base/index.ts';
 import type { KvSnapshot } from '../../kv/index.ts';
 import type { ConfState, HardState, Snapshot } from '../../raft/index.ts';
 import type { MemberInfo } from '../api/index.ts';
-import { membershipOf } from '../machine/membership.ts';
-import type { StateSnapshot } from '../machine/stateSnapshot.ts';
+import { membershipOf } from '../stateMachine/membership.ts';
+import type { StateSnapshot } from '../stateMachine/stateSnapshot.ts';
 import type { DiskRecord } from '../process/input.ts';
 import { NO_BUMP, type RestoreOptions } from './restoreOptions.ts';
-import { MOST } from './stateShape.ts';
+import { MOST } from './validateSnapshot.ts';
 
 /** The log of a restored member begins in this term. */
 const FIRST_TERM = 1;

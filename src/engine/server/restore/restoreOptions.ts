@@ -1,6 +1,6 @@
 /** Parses the revision flags of `etcdutl snapshot restore` (etcd-io/etcd:etcdutl/etcdutl/snapshot_command.go). */
 import { fail, ok, type Result } from '../../../base/index.ts';
-import { MOST } from './stateShape.ts';
+import { MOST } from './validateSnapshot.ts';
 
 export interface RestoreOptions {
   /** Added to the snapshot's latest revision; 0 leaves it unchanged. etcdutl: --bump-revision. */

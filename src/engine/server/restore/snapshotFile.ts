@@ -8,8 +8,8 @@
  *     32 bytes                    SHA-256 of everything before, as at the end of etcd's
  */
 import { type Bytes, fail, hexEncode, ok, type Result, sha256, utf8Decode, utf8Encode } from '../../../base/index.ts';
-import type { StateSnapshot } from '../machine/stateSnapshot.ts';
-import { findFlaw } from './stateShape.ts';
+import type { StateSnapshot } from '../stateMachine/stateSnapshot.ts';
+import { findFlaw } from './validateSnapshot.ts';
 
 const MAGIC: Bytes = 'etcdscope snapshot 1\n';
 const BODY_AT = MAGIC.length + 4;

@@ -4,9 +4,9 @@
  */
 import { currentRevision, PLAIN_RANGE, range, storedSizeOf, storedSizes } from '../../kv/index.ts';
 import type { TxnOperation, TxnRequest } from '../api/index.ts';
-import type { LoggedRequest } from '../codec/logged.ts';
-import { addPairs, fileSize, keepPairs, usedSize, writeFile } from '../machine/databaseSize.ts';
-import { observe } from '../parts/meters.ts';
+import type { LoggedRequest } from '../codec/loggedRequests.ts';
+import { addPairs, fileSize, keepPairs, usedSize, writeFile } from '../stateMachine/databaseSize.ts';
+import { observe } from '../localState/labelledMetrics.ts';
 import type { Member } from './state.ts';
 
 /** etcd: DefaultQuotaBytes, 2 GiB. */

@@ -18,21 +18,21 @@ import {
   storageLastIndex,
   type Term,
 } from '../../raft/index.ts';
-import { type StateMachine, stateView } from '../machine/applied.ts';
-import { cloneLeases } from '../machine/leases.ts';
-import type { Calls } from '../parts/calls.ts';
-import type { Changes } from '../parts/changes.ts';
-import type { Clock } from '../parts/clock.ts';
-import type { Compaction } from '../parts/compaction.ts';
-import { copyFlat, copyWith } from '../parts/copy.ts';
-import type { Counters } from '../parts/counters.ts';
-import type { Disk } from '../parts/disk.ts';
-import type { Lessor } from '../parts/lessor.ts';
-import type { Links } from '../parts/links.ts';
-import type { Logins } from '../parts/logins.ts';
-import { cloneMeters, type Meters } from '../parts/meters.ts';
-import type { Reads } from '../parts/reads.ts';
-import type { Writes } from '../parts/writes.ts';
+import { type StateMachine, stateView } from '../stateMachine/stateMachine.ts';
+import { cloneLeases } from '../stateMachine/leases.ts';
+import type { Calls } from '../localState/calls.ts';
+import type { Changes } from '../localState/clusterChanges.ts';
+import type { Clock } from '../localState/clock.ts';
+import type { Compaction } from '../localState/compaction.ts';
+import { copyFlat, copyWith } from '../localState/clone.ts';
+import type { Counters } from '../localState/counters.ts';
+import type { Disk } from '../localState/disk.ts';
+import type { Lessor } from '../localState/lessor.ts';
+import type { Links } from '../localState/peerConnections.ts';
+import type { Logins } from '../localState/logins.ts';
+import { cloneMeters, type Meters } from '../localState/labelledMetrics.ts';
+import type { Reads } from '../localState/reads.ts';
+import type { Writes } from '../localState/writes.ts';
 import type { MemberConfig } from '../process/config.ts';
 import type { MemberOutput } from '../process/input.ts';
 

@@ -5,10 +5,10 @@
 import { ZERO_ID } from '../../../base/index.ts';
 import type { ApiErrorCode } from '../api/errors.ts';
 import { HEALTH_CHECKS, type HealthRequest } from '../api/index.ts';
-import { wantsDebug, writeServerLine } from '../lines/lines.ts';
-import { internalText } from '../machine/internalText.ts';
-import { countRange } from '../parts/counters.ts';
-import { addCount, setCount } from '../parts/meters.ts';
+import { wantsDebug, writeServerLine } from '../logging/logger.ts';
+import { internalText } from '../stateMachine/internalErrorText.ts';
+import { countRange } from '../localState/counters.ts';
+import { addCount, setCount } from '../localState/labelledMetrics.ts';
 import type { CallId } from '../process/input.ts';
 import { headerOf } from '../state/header.ts';
 import type { Member } from '../state/state.ts';

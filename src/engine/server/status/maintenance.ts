@@ -6,10 +6,10 @@ import { digestOf, formatDecimal, goSize, ZERO_ID } from '../../../base/index.ts
 import { hashKv, kvState } from '../../kv/index.ts';
 import type { AlarmMember, SnapshotRequest, StatusResponse } from '../api/index.ts';
 import { OLD_STORAGE_VERSION, STORAGE_VERSION } from '../codec/versions.ts';
-import { sizeFields, writeServerLine } from '../lines/lines.ts';
-import { writeDbLines, writeServing } from '../lines/startLines.ts';
-import { takeState } from '../machine/stateSnapshot.ts';
-import { observe } from '../parts/meters.ts';
+import { sizeFields, writeServerLine } from '../logging/logger.ts';
+import { writeDbLines, writeServing } from '../logging/startupLog.ts';
+import { takeState } from '../stateMachine/stateSnapshot.ts';
+import { observe } from '../localState/labelledMetrics.ts';
 import type { CallId } from '../process/input.ts';
 import type { LineField } from '../process/serverLine.ts';
 import { encodeSnapshotFile, HASH_SIZE } from '../restore/snapshotFile.ts';

@@ -1,7 +1,7 @@
 /** A simulated client's state, input events and output effects, as plain data. */
 import { type Bytes, clonePrng, createPrng, type Prng } from '../../../base/index.ts';
 import type { ApiError, ApiRequest, StreamResponse, UnaryResponse } from '../../../engine/server/index.ts';
-import type { Action } from '../../run/command.ts';
+import type { Action } from '../../run/action.ts';
 import type { SimTime } from '../../run/scenario.ts';
 
 export type ClientEvent =

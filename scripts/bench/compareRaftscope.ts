@@ -1,0 +1,223 @@
+/**
+ * Compares the page with RaftScope: alternately in one browser, with the same load and playback speed. Prints `{"figures": […]}`.
+ * Run by `npm run bench -- ui --raftscope FOLDER`, where FOLDER is a checkout of ongardie/raftscope with its two submodules.
+ * Results are in docs/performance.md.
+ *
+ *     tsx scripts/bench/compareRaftscope.ts FOLDER
+ */
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { loadavg, tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { type Browser, type CDPSession, chromium, type Page } from 'playwright';
+import { build } from 'vite';
+import { serve } from '../../src/cli/page/serve.ts';
+import { type Scope, watchDrawings } from './drawTimes.ts';
+import { CHROMIUM_ARGS, obtainChromium } from '../test/findChromium.ts';
+import { median } from './median.ts';
+import { putSteadily } from './putWorkload.ts';
+import { ETCDSCOPE, measureStarts } from './startup.ts';
+
+const SECONDS = 8;
+const ROUNDS = 3;
+const PACE = 1 / 100;
+
+/** RaftScope's simulation runs from the load event on. */
+const LOADED = "performance.getEntriesByType('navigation')[0].loadEventEnd";
+
+/** A load case that both pages are measured under. */
+interface Case {
+  readonly name: string;
+  readonly requestsPerSecond: number;
+  /** CPU throttling factor of the main thread. */
+  readonly slower: number;
+  /** Pins the browser to one core. */
+  readonly oneCore?: true;
+  /** RaftScope is fixed at five members and skips such a case. */
+  readonly members?: 9;
+}
+
+const CASES: readonly Case[] = [
+  { name: 'idle', requestsPerSecond: 0, slower: 1 },
+  { name: 'requests=10', requestsPerSecond: 10, slower: 1 },
+  { name: 'requests=10/cpu=quarter', requestsPerSecond: 10, slower: 4 },
+  { name: 'requests=10/cores=1', requestsPerSecond: 10, slower: 1, oneCore: true },
+  { name: 'requests=10/members=9', requestsPerSecond: 10, slower: 1, members: 9 },
+];
+
+interface Peer {
+  readonly name: string;
+  readonly url: string;
+  /** Resolves once there is a leader and the playback speed is set. */
+  begin(page: Page, members: number): Promise<void>;
+  load(page: Page, perSecond: number): Promise<void>;
+  /** Starts recording draw times in `globalThis.drawn`. Returns the page or worker that holds the list. */
+  watch(page: Page): Promise<Pick<Page, 'evaluate'>>;
+}
+
+const log = (line: string) => process.stderr.write(`${line}\n`);
+
+async function main(folder: string): Promise<void> {
+  if (process.env.ETCDSCOPE_BUILT !== '1') await build({ logLevel: 'error' });
+  const [own, other] = [await serve({ root: 'dist' }), await serve({ root: folder })];
+  const peers = [raftscope(other.url), etcdscope(own.url)];
+  const figures: { readonly id: string; readonly value: number; readonly unit: string }[] = [];
+  try {
+    for (const each of CASES) {
+      const found = new Map<string, FrameStats[]>(peers.map(({ name }) => [name, []]));
+      for (let round = 0; round < ROUNDS; round++) {
+        await inBrowser(each.oneCore === true, async (browser) => {
+          for (const peer of peers) {
+            if (each.members !== undefined && peer.name === 'raftscope') continue;
+            const stats = await measure(browser, peer, each);
+            found.get(peer.name)?.push(stats);
+            log(`${each.name}, ${peer.name}: ${JSON.stringify(stats)}, load ${loadavg()[0]?.toFixed(1)}`);
+          }
+        });
+      }
+      for (const [name, stats] of found) {
+        if (stats.length === 0) continue;
+        const id = `ui/features/compare/${each.name}/${name}`;
+        figures.push(
+          { id: `${id}/frames`, value: median(stats.map((one) => one.frames)), unit: '/s' },
+          { id: `${id}/interval-p99`, value: median(stats.map((one) => one.p99)), unit: 'ms' },
+          { id: `${id}/work`, value: median(stats.map((one) => one.work)), unit: 'ms' },
+        );
+      }
+    }
+    for (const [name, { content, alive }] of await measureStarts([ETCDSCOPE, { name: 'raftscope', root: folder, since: LOADED }])) {
+      figures.push({ id: `ui/beside/first-content/${name}`, value: content, unit: 'ms' });
+      figures.push({ id: `ui/beside/alive/${name}`, value: alive, unit: 'ms' });
+    }
+    process.stdout.write(`${JSON.stringify({ figures })}\n`);
+  } finally {
+    await own.close();
+    await other.close();
+  }
+}
+
+interface FrameStats {
+  /** Stage redraws per second. */
+  readonly frames: number;
+  /** 99th percentile of the interval between redraws, ms. */
+  readonly p99: number;
+  /** Main-thread CPU time per redraw, ms. */
+  readonly work: number;
+}
+
+async function measure(browser: Browser, peer: Peer, { requestsPerSecond, slower, members }: Case): Promise<FrameStats> {
+  const page = await openPage(browser);
+  const session = await page.context().newCDPSession(page);
+  await session.send('Performance.enable', { timeDomain: 'threadTicks' });
+  await page.goto(peer.url);
+  await peer.begin(page, members ?? 5);
+  if (slower > 1) await session.send('Emulation.setCPUThrottlingRate', { rate: slower });
+  if (requestsPerSecond > 0) await peer.load(page, requestsPerSecond);
+  // Lets the number of requests in flight reach its steady state.
+  await page.waitForTimeout(requestsPerSecond > 0 ? 10_000 : 1_500);
+  const scope = await peer.watch(page);
+  await scope.evaluate(() => {
+    (globalThis as unknown as Scope).drawn.length = 0;
+  });
+  const before = await taskTime(session);
+  await page.waitForTimeout(SECONDS * 1_000);
+  const stamps = await scope.evaluate(() => (globalThis as unknown as Scope).drawn);
+  const work = (await taskTime(session)) - before;
+  await page.context().close();
+  const passed = (stamps.at(-1) ?? 0) - (stamps[0] ?? 0);
+  const intervals = stamps.slice(1).map((stamp, i) => stamp - (stamps[i] ?? stamp));
+  return {
+    frames: round((1_000 * intervals.length) / passed),
+    p99: round(intervals.sort((a, b) => a - b)[Math.floor(intervals.length * 0.99)] ?? Number.NaN),
+    work: round((1_000 * work) / stamps.length),
+  };
+}
+
+/** Total task time of the main thread, in seconds. */
+async function taskTime(session: CDPSession): Promise<number> {
+  const { metrics } = await session.send('Performance.getMetrics');
+  return metrics.find(({ name }) => name === 'TaskDuration')?.value ?? Number.NaN;
+}
+
+async function openPage(browser: Browser): Promise<Page> {
+  const context = await browser.newContext({ viewport: { width: 1280, height: 800 }, locale: 'en-GB', bypassCSP: true });
+  const page = await context.newPage();
+  // tsx wraps functions in a `__name` helper, which is missing when they are serialized into a page.
+  await page.addInitScript({ content: 'globalThis.__name = (value) => value;' });
+  await page.addInitScript(() => {
+    localStorage.setItem('etcdscope.settings', JSON.stringify({ theme: 'light', language: 'en', visits: 9, chipsDone: [] }));
+  });
+  return page;
+}
+
+/** Launches through a wrapper script, so that the CPU affinity is set before the browser starts any thread. */
+async function inBrowser<T>(oneCore: boolean, work: (browser: Browser) => Promise<T>): Promise<T> {
+  const folder = mkdtempSync(join(tmpdir(), 'etcdscope-bench-'));
+  const { path } = obtainChromium();
+  const script = join(folder, 'chromium');
+  writeFileSync(script, `#!/bin/sh\nexec ${oneCore ? 'taskset -c 0 ' : ''}'${path}' "$@"\n`, { mode: 0o755 });
+  const browser = await chromium.launch({ executablePath: script, args: [...CHROMIUM_ARGS, '--disable-gpu'] });
+  try {
+    return await work(browser);
+  } finally {
+    await browser.close();
+    rmSync(folder, { recursive: true, force: true });
+  }
+}
+
+/** RaftScope redraws everything in every animation frame. */
+function raftscope(url: string): Peer {
+  return {
+    name: 'raftscope',
+    url,
+    async begin(page) {
+      const speed = (value: number) => page.evaluate(`$('#speed').slider('setValue', ${value})`);
+      await speed(1); // a tenth
+      await page.waitForFunction("state.current.servers.some((one) => one.state === 'leader')", undefined, { polling: 50 });
+      await speed(-Math.log10(PACE));
+    },
+    async load(page, perSecond) {
+      await page.evaluate(`setInterval(() => {
+        const key = new Event('keyup', { bubbles: true });
+        key.keyCode = 67; // C: a request to the leader
+        document.body.dispatchEvent(key);
+      }, ${1_000 / perSecond})`);
+    },
+    async watch(page) {
+      await page.evaluate(() => {
+        const drawn: number[] = [];
+        (globalThis as unknown as Scope).drawn = drawn;
+        requestAnimationFrame(function look(stamp) {
+          drawn.push(stamp);
+          requestAnimationFrame(look);
+        });
+      });
+      return page;
+    },
+  };
+}
+
+function etcdscope(url: string): Peer {
+  const ready = "window.etcdscope?.run().state().phase === 'ready'";
+  return {
+    name: 'etcdscope',
+    url,
+    async begin(page, members) {
+      await page.waitForFunction(ready, undefined, { polling: 50 });
+      if (members > 5) {
+        await page.evaluate(`void window.etcdscope.open({ scenario: { members: ${members} }, openAt: 4e6 })`);
+        await page.waitForFunction(ready, undefined, { polling: 50 });
+      }
+      await page.evaluate(`window.etcdscope.run().setPace(${PACE})`);
+    },
+    load: putSteadily,
+    watch: watchDrawings,
+  };
+}
+
+function round(value: number): number {
+  return Math.round(value * 100) / 100;
+}
+
+const [folder] = process.argv.slice(2);
+if (folder === undefined) throw new Error('usage: compareRaftscope.ts FOLDER');
+await main(folder);

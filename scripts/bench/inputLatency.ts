@@ -1,0 +1,90 @@
+/**
+ * Measures input latency, from a key press or click to the next paint, with the Event Timing API. The cluster is under load
+ * meanwhile, and the main thread is throttled to a quarter of its speed.
+ */
+import type { Browser, Page } from 'playwright';
+import { median } from './median.ts';
+import { putSteadily } from './putWorkload.ts';
+
+const CPU_SLOWDOWN = 4;
+const PUTS_PER_SECOND = 10;
+const PACE = 1 / 100;
+const ROUNDS = 5;
+/** Wait before and after each interaction, ms. */
+const SETTLE_MS = 700;
+/** How long a button or key is held down, ms. */
+const PRESS_MS = 80;
+
+/** Returns the median latency of each interaction, in ms. */
+export async function measureAnswers(browser: Browser, url: string): Promise<ReadonlyMap<string, number>> {
+  const context = await browser.newContext({ viewport: { width: 1280, height: 800 }, locale: 'en-GB', bypassCSP: true });
+  const page = await context.newPage();
+  await page.addInitScript(OBSERVE_LATENCY);
+  await page.goto(url);
+  await page.waitForFunction("window.etcdscope?.run().state().phase === 'ready'");
+  await page.waitForSelector(CONSOLE_INPUT);
+  await page.evaluate(`window.etcdscope.run().setPace(${PACE})`);
+  await putSteadily(page, PUTS_PER_SECOND);
+  const session = await context.newCDPSession(page);
+  await session.send('Emulation.setCPUThrottlingRate', { rate: CPU_SLOWDOWN });
+  const samples = new Map<string, number[]>();
+  // Round 0 is a warm-up that loads the lazy chunks.
+  for (let round = 0; round <= ROUNDS; round++)
+    for (const [name, act, undo] of INTERACTIONS) {
+      await page.waitForTimeout(SETTLE_MS);
+      await page.evaluate('answers.length = 0');
+      await act(page);
+      await page.waitForTimeout(SETTLE_MS);
+      const longest = await page.evaluate<number>('Math.max(0, ...answers)');
+      if (round > 0) samples.set(name, [...(samples.get(name) ?? []), longest]);
+      await undo?.(page);
+    }
+  await context.close();
+  return new Map([...samples].map(([name, answers]) => [name, median(answers)]));
+}
+
+const CONSOLE_INPUT = '[data-region="prompt"] input';
+
+type Interaction = (page: Page) => Promise<void>;
+
+const press = (selector: string): Interaction => {
+  return async (page) => {
+    const box = await page.locator(selector).first().boundingBox();
+    if (box === null) throw new Error(`${selector} is not visible`);
+    await page.mouse.move(box.x + box.width / 2, box.y + box.height / 2);
+    await page.waitForTimeout(PRESS_MS);
+    await page.mouse.down();
+    await page.waitForTimeout(PRESS_MS);
+    await page.mouse.up();
+  };
+};
+const key = (name: string): Interaction => {
+  return (page) => page.keyboard.press(name, { delay: PRESS_MS });
+};
+
+const INTERACTIONS: readonly (readonly [name: string, act: Interaction, undo?: Interaction])[] = [
+  ['letter', (page) => page.locator(CONSOLE_INPUT).press('k', { delay: PRESS_MS })],
+  [
+    'command',
+    async (page) => {
+      await page.locator(CONSOLE_INPUT).fill('get k1');
+      await key('Enter')(page);
+    },
+    key('Escape'),
+  ],
+  ['member', press('[data-stage-member="2"] circle'), key('Escape')],
+  ['pause', key('Space'), key('Space')],
+  ['split', press('button[data-verb="split"]'), key('Escape')],
+  ['theme', press('[data-menu="theme"] > button'), key('Escape')],
+  ['help', key('?'), key('Escape')],
+  ['language', press('[data-action="language"]'), press('[data-action="language"]')],
+];
+
+/** Runs in the page and collects each interaction's duration (ms) in `answers`. Browsers report none below 16 ms. */
+const OBSERVE_LATENCY = `
+  localStorage.setItem('etcdscope.settings', JSON.stringify({ theme: 'light', language: 'en', visits: 9, chipsDone: [] }));
+  globalThis.answers = [];
+  new PerformanceObserver((list) => {
+    for (const { interactionId, duration } of list.getEntries()) if (interactionId > 0) answers.push(duration);
+  }).observe({ type: 'event', durationThreshold: 16 });
+`;

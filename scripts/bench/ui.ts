@@ -1,0 +1,429 @@
+/**
+ * Benchmarks the built page in headless Chromium without a GPU, and prints `{"figures": […]}`. Run by `npm run bench -- ui`;
+ * results are in docs/performance.md. Each function describes its method.
+ *
+ *     tsx scripts/bench/ui.ts
+ */
+import { loadavg } from 'node:os';
+import { type Browser, type CDPSession, chromium, type Page } from 'playwright';
+import { build } from 'vite';
+import { serve } from '../../src/cli/page/serve.ts';
+import { measureAnswers } from './inputLatency.ts';
+import { weigh } from '../checks/checkSize.ts';
+import { type Scope, watchDrawings } from './drawTimes.ts';
+import { CHROMIUM_ARGS, obtainChromium } from '../test/findChromium.ts';
+import { ETCDSCOPE, measureStarts } from './startup.ts';
+
+interface Figure {
+  readonly id: string;
+  readonly value: number;
+  readonly unit: string;
+}
+
+/** The part of the scripting API (src/ui/app/scriptingApi.ts) that this benchmark uses. */
+interface ScriptingApi {
+  run(): Run;
+  open(plan: object): Run;
+  paints(): number;
+}
+interface Run {
+  state(): { readonly phase: string; readonly failure: string; readonly proof: string };
+  frame(): { readonly flights: readonly unknown[]; readonly members: readonly { readonly role: string }[] };
+  live(): number;
+  play(): void;
+  pause(): void;
+  seek(time: number): void;
+  backToLive(): void;
+  setPace(pace: number): void;
+  whenIdle(): Promise<void>;
+  advanceTo(time: number): Promise<void>;
+  prove(): Promise<void>;
+}
+interface PageCounters {
+  /** Number of `requestAnimationFrame` calls. */
+  asked: number;
+  /** Milliseconds from navigation to the first frame with a leader in it. */
+  alive: number;
+}
+declare global {
+  interface Window {
+    bench: PageCounters;
+  }
+}
+
+const SECOND = 1_000_000;
+const RUNS = 3;
+/** Duration of one run, ms. */
+const RUN_MS = 10_500;
+const SEEKS = 300;
+const log = (line: string) => process.stderr.write(`${line}\n`);
+const load = () =>
+  loadavg()
+    .map((value) => value.toFixed(1))
+    .join(' ');
+
+async function main(): Promise<void> {
+  if (process.env.ETCDSCOPE_BUILT !== '1') await build({ logLevel: 'error' });
+  const server = await serve({ root: 'dist' });
+  const browser = await chromium.launch({ executablePath: obtainChromium().path, args: [...CHROMIUM_ARGS] });
+  log(`${browser.version()}, load ${load()}`);
+  try {
+    const figures = [
+      ...firstView(),
+      ...(await alive()),
+      ...[...(await measureAnswers(browser, server.url))].map(([name, value]) => ({ id: `ui/answer/${name}`, value, unit: 'ms' })),
+      ...(await frames(browser, server.url)),
+      ...(await tenMinutes(browser, server.url)),
+    ];
+    log(`load ${load()}`);
+    process.stdout.write(`${JSON.stringify({ figures })}\n`);
+  } finally {
+    await browser.close();
+    await server.close();
+  }
+}
+
+/** Size of the files needed for the first view, gzip -9. */
+function firstView(): Figure[] {
+  const { firstView: files } = weigh('dist');
+  const bytes = [...files.values()].reduce((sum, size) => sum + size, 0);
+  return [{ id: 'ui/first-view', value: bytes / 1_000, unit: 'kB' }];
+}
+
+/** Startup times with a cold cache. */
+async function alive(): Promise<Figure[]> {
+  const starts = await measureStarts([ETCDSCOPE]);
+  return [...starts.values()].flatMap(({ content, alive }) => [
+    { id: 'ui/members=5/first-content', value: content, unit: 'ms' },
+    { id: 'ui/members=5/alive', value: alive, unit: 'ms' },
+  ]);
+}
+
+/**
+ * Frame timing with five members, 200 ms links, and 100 puts a second from four clients. `interval` is the time between two redraws
+ * of the stage, on whichever thread. `work` is the main thread's CPU time per frame, summed over the tasks of a Chromium trace (bus
+ * messages, React, painters, style, layout, paint, and the tracing itself). Wall time would also count waiting for a core: of two
+ * cores, one draws and one runs six workers.
+ */
+async function frames(browser: Browser, url: string): Promise<Figure[]> {
+  const figures: Figure[] = [];
+  const worst = { interval99: 0, work50: 0 };
+  const pausedPaints: number[] = [];
+  const pausedFrames: number[] = [];
+  for (const [name, pace] of [
+    ['1:50', 1 / 50],
+    ['1', 1],
+  ] as const) {
+    const of: Record<'interval50' | 'interval99' | 'work50' | 'work99' | 'inflight', number[]> = {
+      interval50: [],
+      interval99: [],
+      work50: [],
+      work99: [],
+      inflight: [],
+    };
+    for (let run = 0; run < RUNS; run++) {
+      const page = await open(browser, url);
+      const from = 6 * SECOND;
+      const lasts = (pace === 1 ? 30 : 2) * SECOND;
+      await openPlannedRun(page, { latency: 200_000 }, workload(from, from + 3 * SECOND + lasts, 100), from + 3 * SECOND);
+      await browser.startTracing(page, { categories: ['toplevel', 'devtools.timeline', '__metadata'] });
+      const painter = await watchDrawings(page);
+      const inFlight = await page.evaluate(
+        async ({ pace, lasts }) => {
+          const run = (window as unknown as { etcdscope: ScriptingApi }).etcdscope.run();
+          run.setPace(pace);
+          run.play();
+          const flights: number[] = [];
+          for (const end = performance.now() + lasts; performance.now() < end; ) {
+            await new Promise((resolve) => setTimeout(resolve, 100));
+            flights.push(run.frame().flights.length);
+          }
+          run.pause();
+          await run.whenIdle();
+          if (run.state().phase === 'failed') throw new Error(run.state().failure);
+          return flights;
+        },
+        { pace, lasts: RUN_MS },
+      );
+      // Drops the first half second, while playback starts, and the last redraws, which belong to the pause.
+      const works = workPerFrame((await browser.stopTracing()).toString()).slice(15);
+      const stamps = (await painter.evaluate(() => (globalThis as unknown as Scope).drawn)).slice(30, -3);
+      const intervals = stamps.slice(1).map((stamp, i) => stamp - (stamps[i] ?? stamp));
+      of.interval50.push(quantile(intervals, 0.5));
+      of.interval99.push(quantile(intervals, 0.99));
+      of.work50.push(quantile(works, 0.5));
+      of.work99.push(quantile(works, 0.99));
+      of.inflight.push(median(inFlight));
+      const paused = await whilePaused(page);
+      pausedPaints.push(paused.paints);
+      pausedFrames.push(paused.asked);
+      log(
+        `speed ${name}, run ${run + 1}: ${intervals.length} frames, ${median(inFlight)} in flight, interval ${quantile(intervals, 0.5).toFixed(1)} / ` +
+          `${quantile(intervals, 0.99).toFixed(1)} ms, work ${quantile(works, 0.5).toFixed(2)} / ${quantile(works, 0.99).toFixed(2)} ms, ` +
+          `paused ${paused.paints} paints, ${paused.asked} frames, load ${load()}`,
+      );
+      await page.context().close();
+    }
+    const id = `ui/members=5/inflight=200/speed=${name}`;
+    figures.push(
+      { id: `${id}/inflight`, value: median(of.inflight), unit: 'count' },
+      { id: `${id}/interval-p50`, value: median(of.interval50), unit: 'ms' },
+      { id: `${id}/interval-p99`, value: median(of.interval99), unit: 'ms' },
+      { id: `${id}/work-p50`, value: median(of.work50), unit: 'ms' },
+      { id: `${id}/work-p99`, value: median(of.work99), unit: 'ms' },
+    );
+    worst.interval99 = Math.max(worst.interval99, median(of.interval99));
+    worst.work50 = Math.max(worst.work50, median(of.work50));
+  }
+  return [
+    ...figures,
+    { id: 'ui/members=5/inflight=200/interval-p99', value: worst.interval99, unit: 'ms' },
+    { id: 'ui/members=5/inflight=200/work-p50', value: worst.work50, unit: 'ms' },
+    { id: 'ui/members=5/inflight=200/paused-paints', value: Math.max(...pausedPaints), unit: 'count' },
+    { id: 'ui/members=5/inflight=200/paused-frames', value: Math.max(...pausedFrames), unit: 'count' },
+  ];
+}
+
+/** Counts painter calls and requested animation frames during two paused seconds. */
+async function whilePaused(page: Page): Promise<{ readonly paints: number; readonly asked: number }> {
+  return page.evaluate(async () => {
+    const { etcdscope } = window as unknown as { etcdscope: ScriptingApi };
+    const wait = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
+    await wait(1_500); // the frame loop idles on briefly after a pause
+    const before = { paints: etcdscope.paints(), asked: window.bench.asked };
+    await wait(2_000);
+    return { paints: etcdscope.paints() - before.paints, asked: window.bench.asked - before.asked };
+  });
+}
+
+/**
+ * Seek time and memory after ten virtual minutes at 20 puts a second. Seeks go to random times and are measured from the call to
+ * the end of the frame that shows the result. Heaps are measured after garbage collection, and include array buffers.
+ */
+async function tenMinutes(browser: Browser, url: string): Promise<Figure[]> {
+  const page = await open(browser, url);
+  const end = 600 * SECOND;
+  await openPlannedRun(page, {}, workload(2 * SECOND, end, 20), 2 * SECOND);
+  const started = Date.now();
+  for (let minute = 1; minute <= 10; minute++) {
+    await page.evaluate(
+      async (to) => {
+        const run = (window as unknown as { etcdscope: ScriptingApi }).etcdscope.run();
+        await run.advanceTo(to);
+        await run.prove();
+      },
+      minute * 60 * SECOND,
+    );
+    log(`${minute} of 10 virtual minutes after ${((Date.now() - started) / 1_000).toFixed(0)} s`);
+  }
+  const proof = await page.evaluate(() => (window as unknown as { etcdscope: ScriptingApi }).etcdscope.run().state().proof);
+  if (proof !== 'same') throw new Error(`the historian's run differs from the page's: ${proof}`);
+  const heaps = await heapsOf(page);
+  log(`heaps: ${[...heaps].map(([name, bytes]) => `${name} ${(bytes / 1e6).toFixed(0)} MB`).join(', ')}`);
+  const seeks = await page.evaluate(
+    async ({ count, end }) => {
+      const run = (window as unknown as { etcdscope: ScriptingApi }).etcdscope.run();
+      const times: number[] = [];
+      let random = 12_345;
+      for (let seek = 0; seek < count; seek++) {
+        random = (Math.imul(random, 1_103_515_245) + 12_345) >>> 1;
+        const to = Math.floor((random / 2 ** 31) * end);
+        const before = performance.now();
+        run.seek(to);
+        // The page's frame callback was registered first and runs before this one. The message arrives after the frame has ended.
+        await new Promise((resolve) => requestAnimationFrame(resolve));
+        await new Promise((resolve) => {
+          const { port1, port2 } = new MessageChannel();
+          port1.onmessage = resolve;
+          port2.postMessage(undefined);
+        });
+        times.push(performance.now() - before);
+      }
+      run.backToLive();
+      return times;
+    },
+    { count: SEEKS, end },
+  );
+  log(`seeks: ${quantile(seeks, 0.5).toFixed(1)} ms p50, ${quantile(seeks, 0.99).toFixed(1)} p99, load ${load()}`);
+  await page.context().close();
+  return [
+    { id: 'ui/members=5/minutes=10/seek-p50', value: quantile(seeks, 0.5), unit: 'ms' },
+    { id: 'ui/members=5/minutes=10/seek-p99', value: quantile(seeks, 0.99), unit: 'ms' },
+    { id: 'ui/members=5/minutes=10/heap-page', value: (heaps.get('page') ?? Number.NaN) / 1e6, unit: 'MB' },
+    { id: 'ui/members=5/minutes=10/heap-historian', value: (heaps.get('historian') ?? Number.NaN) / 1e6, unit: 'MB' },
+    { id: 'ui/members=5/minutes=10/heap-bus', value: (heaps.get('bus') ?? Number.NaN) / 1e6, unit: 'MB' },
+  ];
+}
+
+/** Opens a fresh page that counts its animation frames, and waits for a leader. */
+async function open(browser: Browser, url: string): Promise<Page> {
+  const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, locale: 'en-GB' });
+  const page = await context.newPage();
+  page.on('pageerror', (error) => log(`page: ${error.stack ?? error.message}`));
+  // tsx wraps functions in a `__name` helper, which is missing when they are serialized into a page.
+  await page.addInitScript({ content: 'globalThis.__name = (value) => value;' });
+  await page.addInitScript(() => {
+    // Poses as a returning user, so that first-visit hints are not measured.
+    localStorage.setItem('etcdscope.settings', JSON.stringify({ theme: 'light', language: 'en', visits: 9, chipsDone: [] }));
+    const counters: PageCounters = { asked: 0, alive: 0 };
+    window.bench = counters;
+    const request = window.requestAnimationFrame.bind(window);
+    window.requestAnimationFrame = (callback) => {
+      counters.asked++;
+      return request(callback);
+    };
+    const poll = () => {
+      const { etcdscope } = window as unknown as { etcdscope?: ScriptingApi };
+      const run = etcdscope?.run();
+      if (run?.state().phase === 'ready' && run.frame().members.some((member) => member.role === 'leader'))
+        counters.alive = performance.now();
+      else request(poll);
+    };
+    request(poll);
+  });
+  await page.goto(url);
+  await page.waitForFunction(() => window.bench.alive > 0, undefined, { polling: 50 });
+  return page;
+}
+
+/** Opens a run with the given journal, paused at `openAt`. */
+async function openPlannedRun(page: Page, scenario: object, journal: readonly object[], openAt: number): Promise<void> {
+  const failure = await page.evaluate(
+    async (plan) => {
+      const { etcdscope } = window as unknown as { etcdscope: ScriptingApi };
+      const run = etcdscope.open(plan);
+      run.pause();
+      while (run.state().phase === 'starting') await new Promise((resolve) => setTimeout(resolve, 50));
+      if (run.state().phase === 'ready' && !run.frame().members.some((member) => member.role === 'leader'))
+        return 'there is no leader';
+      return run.state().failure;
+    },
+    { scenario, journal, openAt },
+  );
+  if (failure !== '') throw new Error(failure);
+}
+
+/** Evenly spaced puts from four clients, round-robin over the members. */
+function workload(from: number, to: number, perSecond: number): object[] {
+  const journal: object[] = [];
+  for (let at = from; at < to; at += SECOND / perSecond) {
+    const call = journal.length + 1;
+    const request = {
+      type: 'put',
+      key: `key${call % 50}`,
+      value: `value ${call}`,
+      lease: '0000000000000000',
+      prevKv: false,
+      ignoreValue: false,
+      ignoreLease: false,
+    };
+    const endpoints = [1 + (call % 5)];
+    const action = {
+      type: 'call',
+      client: 1 + (call % 4),
+      call,
+      endpoints,
+      request,
+      timeout: 5 * SECOND,
+      requireLeader: false,
+      text: '',
+    };
+    journal.push({ at, order: journal.length, action });
+  }
+  return journal;
+}
+
+interface TraceEvent {
+  readonly name: string;
+  readonly ph: string;
+  readonly pid: number;
+  readonly tid: number;
+  readonly ts: number;
+  readonly dur?: number;
+  /** CPU time within `dur`. */
+  readonly tdur?: number;
+  readonly args?: { readonly name?: string };
+}
+
+/** Main-thread CPU time per frame in ms, from the end of one frame's task to the end of the next. */
+function workPerFrame(trace: string): number[] {
+  const { traceEvents } = JSON.parse(trace) as { readonly traceEvents: readonly TraceEvent[] }; // Chromium's own format
+  const mains = new Set(
+    traceEvents
+      .filter((event) => event.name === 'thread_name' && event.args?.name === 'CrRendererMain')
+      .map((event) => `${event.pid} ${event.tid}`),
+  );
+  const onMain = traceEvents.filter((event) => event.ph === 'X' && mains.has(`${event.pid} ${event.tid}`));
+  const callbacks = onMain.filter((event) => event.name === 'FireAnimationFrame').sort((a, b) => a.ts - b.ts);
+  const thread = callbacks[0];
+  if (thread === undefined) throw new Error('the trace has no frame');
+  const tasks = onMain
+    .filter((event) => event.pid === thread.pid && event.tid === thread.tid && /RunTask$/.test(event.name))
+    .sort((a, b) => a.ts - b.ts);
+  const works: number[] = [];
+  let work = 0;
+  let next = 0;
+  let coveredUntil = 0;
+  for (const task of tasks) {
+    const end = task.ts + (task.dur ?? 0);
+    if (end <= coveredUntil) continue; // a task inside a task
+    work += task.tdur ?? task.dur ?? 0;
+    coveredUntil = end;
+    let isFrame = false;
+    while ((callbacks[next]?.ts ?? Number.POSITIVE_INFINITY) < end) {
+      isFrame = true;
+      next++;
+    }
+    if (!isFrame) continue;
+    works.push(work / 1_000);
+    work = 0;
+  }
+  return works;
+}
+
+/** Heap usage in bytes of the page and of each worker, by role, after garbage collection. */
+async function heapsOf(page: Page): Promise<ReadonlyMap<string, number>> {
+  const session = await page.context().newCDPSession(page);
+  const heaps = new Map<string, number>();
+  const used = (usage: { usedSize: number; backingStorageSize?: number }) => usage.usedSize + (usage.backingStorageSize ?? 0);
+  await session.send('HeapProfiler.collectGarbage');
+  heaps.set('page', used(await session.send('Runtime.getHeapUsage')));
+  const workers: { readonly role: string; readonly sessionId: string }[] = [];
+  session.on('Target.attachedToTarget', ({ sessionId, targetInfo }) => workers.push({ role: targetInfo.title, sessionId }));
+  await session.send('Target.setAutoAttach', { autoAttach: true, waitForDebuggerOnStart: false, flatten: false });
+  for (const { role, sessionId } of workers) {
+    await sendToWorker(session, sessionId, 'HeapProfiler.collectGarbage');
+    heaps.set(role, used((await sendToWorker(session, sessionId, 'Runtime.getHeapUsage')) as Parameters<typeof used>[0])); // the documented CDP result
+  }
+  await session.detach();
+  return heaps;
+}
+
+let asked = 0;
+
+/** Sends a CDP command to a worker through its page's session. */
+function sendToWorker(session: CDPSession, sessionId: string, method: string): Promise<unknown> {
+  const id = ++asked;
+  return new Promise((fulfil) => {
+    const listen = (event: { readonly message: string }) => {
+      const answer = JSON.parse(event.message) as { readonly id?: number; readonly result?: unknown };
+      if (answer.id !== id) return;
+      session.off('Target.receivedMessageFromTarget', listen);
+      fulfil(answer.result);
+    };
+    session.on('Target.receivedMessageFromTarget', listen);
+    void session.send('Target.sendMessageToTarget', { sessionId, message: JSON.stringify({ id, method, params: {} }) });
+  });
+}
+
+function median(values: readonly number[]): number {
+  return quantile(values, 0.5);
+}
+
+/** The smallest value that at least `share` of the values do not exceed. */
+function quantile(values: readonly number[], share: number): number {
+  const sorted = [...values].sort((a, b) => a - b);
+  return sorted[Math.max(0, Math.ceil(sorted.length * share) - 1)] ?? Number.NaN;
+}
+
+await main();

@@ -1,0 +1,235 @@
+/**
+ * Enforces the architecture (scripts/checks/layers.ts, ARCHITECTURE.md): imports point down and go through a layer's index, files and
+ * folders form no cycles, deterministic layers use nothing nondeterministic, exports are named, long files give a reason, and cited
+ * paths exist. Prints each violation as `file:line reason`, then a count.
+ *
+ *     npm run tidy
+ */
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join, posix, relative, sep } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { findCircles } from './cycles.ts';
+import { checkCitations } from './citedPaths.ts';
+import { LAYERS, type Layer } from './layers.ts';
+import { isNode, type Node, parse, type Reference, referenceOf, textOf, walk } from './syntaxTree.ts';
+
+/** One broken rule. `file` is relative to the root of the tree, with forward slashes; `line` counts from 1. */
+export interface Offence {
+  readonly file: string;
+  readonly line: number;
+  readonly why: string;
+}
+
+/** Checks `<root>/src`. Returns the number of files and their violations, sorted by file and line. */
+export function checkTree(root: string): { readonly files: number; readonly violations: readonly Offence[] } {
+  const sources = listSources(join(root, 'src')).map((path) => readSource(root, path));
+  const violations = [
+    ...missingReadmes(root),
+    ...sources.flatMap((source) => checkSource(root, source)),
+    ...findCircles(sources),
+    ...checkCitations(root),
+  ];
+  violations.sort((a, b) => (a.file === b.file ? a.line - b.line : a.file < b.file ? -1 : 1));
+  return { files: sources.length, violations };
+}
+
+export interface Import {
+  /** As written, e.g. `./layers.ts` or `react`. */
+  readonly specifier: string;
+  readonly line: number;
+  readonly kind: Reference['kind'];
+}
+
+export interface Source {
+  /** Relative to the root, with forward slashes. */
+  readonly file: string;
+  readonly imports: readonly Import[];
+  readonly misuses: readonly Offence[];
+}
+
+/** A longer file must justify its length in its header comment, with the words `400 lines`. */
+const MAX_LINES = 400;
+
+const DETERMINISTIC_MATH = new Set([
+  'abs',
+  'ceil',
+  'clz32',
+  'floor',
+  'fround',
+  'imul',
+  'max',
+  'min',
+  'round',
+  'sign',
+  'sqrt',
+  'trunc',
+]);
+
+const NONDETERMINISTIC_GLOBALS = new Map([
+  ['Date', 'reads the clock'],
+  ['performance', 'reads the clock'],
+  ['setTimeout', 'is a timer'],
+  ['setInterval', 'is a timer'],
+  ['setImmediate', 'is a timer'],
+  ['queueMicrotask', 'depends on the event loop'],
+  ['Promise', 'depends on the event loop'],
+  ['Atomics', 'depends on other threads'],
+  ['WeakRef', 'depends on the garbage collector'],
+  ['FinalizationRegistry', 'depends on the garbage collector'],
+  ['Intl', 'depends on the locale'],
+  ['crypto', 'is random'],
+  ['eval', 'hides code from this check'],
+  ['globalThis', 'hides names from this check'],
+]);
+
+const NONDETERMINISTIC_METHODS = new Map([
+  ['localeCompare', 'depends on the locale'],
+  ['toLocaleString', 'depends on the locale'],
+  ['toLocaleLowerCase', 'depends on the locale'],
+  ['toLocaleUpperCase', 'depends on the locale'],
+]);
+
+function listSources(folder: string): string[] {
+  const found: string[] = [];
+  for (const entry of readdirSync(folder, { withFileTypes: true })) {
+    const path = join(folder, entry.name);
+    if (entry.isDirectory()) found.push(...listSources(path));
+    else if (/\.tsx?$/.test(entry.name)) found.push(path);
+  }
+  return found.sort();
+}
+
+function readSource(root: string, path: string): Source {
+  const file = relative(root, path).split(sep).join('/');
+  const text = readFileSync(path, 'utf8');
+  const { program, errors } = parse(file, text);
+  const lineAt = (offset: number) => text.slice(0, offset).split('\n').length;
+  const imports: Import[] = [];
+  const misuses: Offence[] = errors.map(({ at, message }) => ({ file, line: lineAt(at), why: `does not parse: ${message}` }));
+  const deterministic = layerOf(file)?.deterministic ?? false;
+  walk(program, (node, parent, field) => {
+    const reference = referenceOf(node);
+    if (reference !== undefined) imports.push({ ...reference, line: lineAt(node.start) });
+    const why = isDefaultExport(node)
+      ? 'has a default export: use named exports'
+      : deterministic
+        ? nondeterminismOf(node, parent, field)
+        : undefined;
+    if (why !== undefined) misuses.push({ file, line: lineAt(node.start), why });
+  });
+  if (isTooLong(text)) misuses.push({ file, line: MAX_LINES + 1, why: 'is over 400 lines long, and its header does not say why' });
+  return { file, imports, misuses };
+}
+
+function isTooLong(text: string): boolean {
+  const header = /^(?:\/\*[\s\S]*?\*\/|(?:\/\/.*\n)+)/.exec(text)?.[0] ?? '';
+  return text.trimEnd().split('\n').length > MAX_LINES && !header.replace(/\s*\n\s*\*?\s*/g, ' ').includes('400 lines');
+}
+
+function isDefaultExport(node: Node): boolean {
+  if (node.type === 'ExportDefaultDeclaration') return true;
+  return node.type === 'ExportSpecifier' && isNode(node.exported) && node.exported.name === 'default';
+}
+
+/** Why a syntax node is forbidden in a deterministic layer; undefined if it is allowed. */
+function nondeterminismOf(node: Node, parent: Node | undefined, field: string): string | undefined {
+  if (node.type === 'AwaitExpression' || (node.type === 'ForOfStatement' && node.await === true))
+    return 'awaits: the event loop decides what comes next';
+  if (node.async === true) return 'is async: the event loop decides what comes next';
+  if (node.type === 'MemberExpression' && isNode(node.object) && isNode(node.property)) {
+    const property = node.computed === true ? textOf(node.property) : String(node.property.name);
+    if (node.object.type === 'Identifier' && node.object.name === 'Math') {
+      if (property === undefined || !(DETERMINISTIC_MATH.has(property) || /^[A-Z]/.test(property))) {
+        return `Math.${property ?? '[…]'}: ${property === 'random' ? 'is random' : 'may differ between machines'}`;
+      }
+    }
+    const reason = property === undefined ? undefined : NONDETERMINISTIC_METHODS.get(property);
+    return reason && `${property} ${reason}`;
+  }
+  if (node.type === 'BinaryExpression' && node.operator === '**' && !(isInteger(node.left) && isInteger(node.right))) {
+    return '** may differ between machines, as Math.pow does';
+  }
+  if (node.type !== 'Identifier' || isPropertyName(parent, field)) return undefined;
+  const reason = NONDETERMINISTIC_GLOBALS.get(String(node.name));
+  return reason && `${String(node.name)} ${reason}`;
+}
+
+function isInteger(value: unknown): boolean {
+  return isNode(value) && value.type === 'Literal' && (typeof value.value === 'bigint' || Number.isInteger(value.value));
+}
+
+/** Whether an identifier is only a property name, not a global: `message.Date`, `{ performance: 1 }`. */
+function isPropertyName(parent: Node | undefined, field: string): boolean {
+  if (parent === undefined || parent.computed === true) return false;
+  return (
+    (parent.type === 'MemberExpression' && field === 'property') ||
+    (parent.type === 'TSQualifiedName' && field === 'right') ||
+    (field === 'key' && parent.shorthand !== true)
+  );
+}
+
+function layerOf(file: string): Layer | undefined {
+  return LAYERS.find((layer) => file.startsWith(`src/${layer.folder}/`));
+}
+
+function missingReadmes(root: string): Offence[] {
+  return LAYERS.filter(
+    ({ folder }) => existsSync(join(root, 'src', folder)) && !existsSync(join(root, 'src', folder, 'README.md')),
+  ).map(({ folder }) => ({
+    file: `src/${folder}`,
+    line: 1,
+    why: 'has no README.md with its purpose, its import limits and where to start',
+  }));
+}
+
+function checkSource(root: string, source: Source): Offence[] {
+  const layer = layerOf(source.file);
+  if (layer === undefined) return [{ file: source.file, line: 1, why: 'is in no layer of scripts/checks/layers.ts' }];
+  const violations = [...source.misuses];
+  for (const { specifier, line } of source.imports) {
+    const why = specifier.startsWith('.')
+      ? fileImportError(root, source.file, layer, specifier)
+      : packageImportError(layer, specifier);
+    if (why !== undefined) violations.push({ file: source.file, line, why });
+  }
+  return violations;
+}
+
+function packageImportError(layer: Layer, specifier: string): string | undefined {
+  const admitted = layer.packages.some((name) =>
+    name.endsWith(':') ? specifier.startsWith(name) : specifier === name || specifier.startsWith(`${name}/`),
+  );
+  return admitted ? undefined : `${layer.folder} must not import ${specifier}`;
+}
+
+function fileImportError(root: string, from: string, layer: Layer, specifier: string): string | undefined {
+  const path = specifier.replace(/\?.*$/, '');
+  const target = posix.join(posix.dirname(from), path);
+  if (!existsSync(join(root, target))) return `imports ${specifier}, which does not exist (include the file extension)`;
+  if (layer.packages.includes(target)) return undefined;
+  const other = layerOf(target);
+  if (other === undefined) return `imports ${specifier}, which is outside all layers`;
+  if (other === layer) return undefined;
+  const module = target.slice(`src/${other.folder}/`.length).replace(/\.tsx?$/, '');
+  const rule = layer.mayImport.find((entry) => entry.split(':')[0] === other.folder);
+  if (rule === undefined) return `${layer.folder} must not import ${other.folder}${rankHint(layer, other)}`;
+  const named = rule.split(':')[1]?.split(',') ?? [];
+  if (module === 'index' || named.includes(module)) return undefined;
+  if (named.length > 0) return `from ${other.folder}, ${layer.folder} may import only ${named.join(', ')}`;
+  return `imports an internal module of ${other.folder}: import its index.ts`;
+}
+
+function rankHint(layer: Layer, other: Layer): string {
+  if (layer.rank === undefined || other.rank === undefined) return '';
+  if (layer.rank === other.rank) return ': layers of equal rank are independent';
+  return layer.rank < other.rank ? ': imports point down' : '';
+}
+
+function main(): void {
+  const { files, violations } = checkTree(process.cwd());
+  for (const { file, line, why } of violations) console.log(`${file}:${line} ${why}`);
+  console.log(`${files} files, ${violations.length} violations`);
+  if (violations.length > 0 || files === 0) process.exitCode = 1;
+}
+
+if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) main();

@@ -1,0 +1,163 @@
+/**
+ * Mutation testing of the Raft engine: applies one mutant at a time to a copy of the tree and runs the engine's tests there. The
+ * mutants are typical Raft implementation bugs, plus random ones. Results are in docs/mutation.md.
+ *
+ *     npm run mutate                      # all mutants, about 20 minutes
+ *     npm run mutate -- 9.1 drawn/17      # those with these id prefixes
+ *     npm run mutate -- --list            # lists them; fails if one no longer matches the source
+ */
+import { spawn } from 'node:child_process';
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { parseArgs } from 'node:util';
+import { DETECTED } from './detected.ts';
+import { applyEdit, type Mistake } from './mutant.ts';
+import { drawMutants } from './randomMutants.ts';
+import { UNDETECTED } from './undetected.ts';
+
+const ENGINE = 'src/engine/raft';
+/** The files that are copied. Upstream's test data is not among them, so only this repository's tests can catch a mutant. */
+const COPIED_PATHS = [
+  'src/base',
+  ENGINE,
+  'src/cli/conformance',
+  'src/cli/shared/options.ts',
+  'src/cli/shared/program.ts',
+  'tests/setup.ts',
+  'tests/engine/raft',
+  'tests/recorded/raft',
+  'vitest.config.ts',
+  'package.json',
+];
+/** No per-test timeout: on a busy machine it would count as catching the mutant. */
+const VITEST_FLAGS = ['--bail', '1', '--no-isolate', '--pool', 'threads', '--testTimeout', '0'];
+const TESTS = ['run', '--project', 'unit', ...VITEST_FLAGS, 'tests/engine/raft'];
+/** A mutant counts as an endless loop after this multiple of the unmutated test time. */
+const TIMEOUT_FACTOR = 4;
+
+type Verdict = 'caught' | 'caught: endless' | 'survived';
+
+const { values: options, positionals: wanted } = parseArgs({
+  allowPositionals: true,
+  options: {
+    list: { type: 'boolean', default: false },
+    seed: { type: 'string', default: '1' },
+    drawn: { type: 'string', default: '80' },
+    jobs: { type: 'string', default: '2' },
+  },
+});
+
+/** The sources as of startup, in case the checkout changes during the run. */
+const originals = new Map<string, string>();
+const mutants = collect();
+if (options.list) for (const { id, about } of mutants) console.info(`${id.padEnd(10)} ${about}`);
+else process.exitCode = await run();
+
+function collect(): readonly Mistake[] {
+  const drawn = drawMutants(engineSources(), Number(options.drawn), generator(Number(options.seed)));
+  const all = [...DETECTED, ...UNDETECTED, ...drawn];
+  // Validates every mutant, selected or not: one that no longer matches the source tests nothing.
+  for (const one of all) mutate(one);
+  return wanted.length === 0 ? all : all.filter(({ id }) => wanted.some((prefix) => id.startsWith(prefix)));
+}
+
+async function run(): Promise<number> {
+  const verdicts = new Map<string, Verdict>();
+  const queue = [...mutants];
+  const work = async () => {
+    const tree = copyTree();
+    try {
+      const startedAt = Date.now();
+      const clean = await runTests(tree, Number.POSITIVE_INFINITY);
+      if (clean !== 'survived') throw new Error('the tests fail even without a mutant');
+      const limitMs = TIMEOUT_FACTOR * (Date.now() - startedAt);
+      for (let one = queue.shift(); one !== undefined; one = queue.shift()) {
+        const verdict = await testMutant(tree, one, limitMs);
+        verdicts.set(one.id, verdict);
+        console.info(`${verdict.padEnd(16)} ${one.id.padEnd(10)} ${one.about}`);
+      }
+    } finally {
+      rmSync(tree, { recursive: true, force: true });
+    }
+  };
+  await Promise.all(Array.from({ length: Math.max(1, Number(options.jobs)) }, work));
+  const count = (prefix: string, verdict: string) =>
+    [...verdicts].filter(([id, one]) => id.startsWith(prefix) && one.startsWith(verdict)).length;
+  for (const group of ['9.1', '9.2', 'drawn']) {
+    console.info(`${group.padEnd(6)} ${count(group, 'caught')} of ${count(group, '')} caught`);
+  }
+  return count('9', 'survived') === 0 ? 0 : 1;
+}
+
+async function testMutant(tree: string, one: Mistake, limitMs: number): Promise<Verdict> {
+  const mutated = mutate(one);
+  for (const [file, text] of mutated) writeFileSync(join(tree, file), text);
+  try {
+    return await runTests(tree, limitMs);
+  } finally {
+    for (const file of mutated.keys()) writeFileSync(join(tree, file), original(file));
+  }
+}
+
+function original(file: string): string {
+  const text = originals.get(file) ?? readFileSync(file, 'utf8');
+  originals.set(file, text);
+  return text;
+}
+
+/** @returns the mutated text of each changed file */
+function mutate({ id, edits }: Mistake): ReadonlyMap<string, string> {
+  const texts = new Map<string, string>();
+  for (const one of edits) {
+    try {
+      texts.set(one.file, applyEdit(texts.get(one.file) ?? original(one.file), one));
+    } catch (error) {
+      throw new Error(`${id} no longer matches the source`, { cause: error });
+    }
+  }
+  return texts;
+}
+
+function runTests(tree: string, limitMs: number): Promise<Verdict> {
+  return new Promise((fulfil, reject) => {
+    const child = spawn(process.execPath, ['node_modules/vitest/vitest.mjs', ...TESTS], { cwd: tree, stdio: 'ignore' });
+    let verdict: Verdict | undefined;
+    const stop = () => {
+      verdict = 'caught: endless';
+      child.kill('SIGKILL');
+    };
+    const timer = limitMs === Number.POSITIVE_INFINITY ? undefined : setTimeout(stop, limitMs);
+    child.on('error', reject);
+    child.on('close', (code) => {
+      clearTimeout(timer);
+      fulfil(verdict ?? (code === 0 ? 'survived' : 'caught'));
+    });
+  });
+}
+
+/** Copies the files that the engine's tests need. Packages are symlinked individually, so that tool caches stay in the copy. */
+function copyTree(): string {
+  const tree = mkdtempSync(join(tmpdir(), 'etcdscope-mutate-'));
+  for (const path of COPIED_PATHS) cpSync(path, join(tree, path), { recursive: true });
+  for (const [file, text] of originals) writeFileSync(join(tree, file), text);
+  mkdirSync(join(tree, 'node_modules'));
+  for (const name of readdirSync('node_modules')) {
+    if (!name.startsWith('.')) symlinkSync(join(process.cwd(), 'node_modules', name), join(tree, 'node_modules', name));
+  }
+  return tree;
+}
+
+function engineSources(): ReadonlyMap<string, string> {
+  const files = readdirSync(ENGINE).filter((name) => name.endsWith('.ts') && name !== 'index.ts' && name !== 'types.ts');
+  return new Map(files.sort().map((name) => [`${ENGINE}/${name}`, original(`${ENGINE}/${name}`)]));
+}
+
+/** The linear congruential generator of Numerical Recipes. */
+function generator(seed: number): (below: number) => number {
+  let state = seed >>> 0;
+  return (below) => {
+    state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0;
+    return Math.floor((state / 2 ** 32) * below);
+  };
+}

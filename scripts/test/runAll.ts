@@ -1,0 +1,168 @@
+/**
+ * Runs all CI steps in order: types, lint, imports, unit tests, simulations, build and bundle size, browser tests. The last line is
+ * the total, `N passed, N failed`; a skipped test counts as failed. Exits non-zero on any failure.
+ *
+ *     npm test
+ *     npm run test:quick
+ *
+ * The quick run does the three static checks and, in parallel, the unit tests and simulations that are not tagged `long`
+ * (vitest.config.ts). Its output and exit code have the same form.
+ */
+import { spawn } from 'node:child_process';
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { obtainChromium } from './findChromium.ts';
+
+/** The result of one step. */
+export interface Tally {
+  readonly passed: number;
+  readonly failed: number;
+}
+
+interface Step {
+  readonly name: string;
+  readonly run: (done: ReadonlyMap<string, Tally>) => Promise<Tally>;
+}
+
+const REPORTS = join('test-results', 'reports');
+const TSX = ['node_modules/tsx/dist/cli.mjs'];
+const VITEST = ['node_modules/vitest/vitest.mjs', 'run'];
+
+const STEPS: readonly Step[] = [
+  { name: 'types', run: () => check([...TSX, 'scripts/checks/typecheck.ts']) },
+  { name: 'lint', run: () => check(['node_modules/@biomejs/biome/bin/biome', 'check', '.']) },
+  { name: 'imports', run: () => check([...TSX, 'scripts/checks/checkImports.ts']) },
+  { name: 'unit', run: () => vitest('unit') },
+  { name: 'simulation', run: () => vitest('sim') },
+  {
+    name: 'build',
+    run: () =>
+      check(['node_modules/vite/bin/vite.js', 'build'], [...TSX, 'scripts/checks/checkSize.ts'], [...TSX, 'scripts/build/buildCli.ts']),
+  },
+  { name: 'browser', run: (done) => browser(done.get('build')?.failed === 0) },
+];
+
+/**
+ * Loads each module once for all test files, and caches its compiled form. Uses processes, because a thread whose tests opened
+ * sockets may never exit (Node 20 waits for a handle that is already closed).
+ */
+const SHARED_MODULES = ['--no-isolate', '--pool', 'forks', '--experimental.fsModuleCache'];
+const CHECKS = STEPS.filter(({ name }) => name === 'types' || name === 'lint' || name === 'imports');
+/** The lists run in parallel; the steps of a list run in order. */
+const QUICK: readonly (readonly Step[])[] = [CHECKS, [{ name: 'unit', run: quickTests }]];
+
+/**
+ * Tallies a Vitest JSON report. Skipped and todo tests count as failed, and so does a file that failed to load, which only the exit
+ * code reveals.
+ */
+export function tallyVitest(report: string, exitCode: number): Tally {
+  const { numPassedTests, numTotalTests } = JSON.parse(report) as { numPassedTests: number; numTotalTests: number }; // its documented form
+  return settle({ passed: numPassedTests, failed: numTotalTests - numPassedTests }, exitCode);
+}
+
+/** Tallies a Vitest run that was filtered by tag, where the report lists the excluded tests as pending. */
+export function tallyTagged(report: string, exitCode: number): Tally {
+  const { numPassedTests, numFailedTests } = JSON.parse(report) as { numPassedTests: number; numFailedTests: number }; // its documented form
+  return settle({ passed: numPassedTests, failed: numFailedTests }, exitCode);
+}
+
+/** Tallies a Playwright JSON report by the same rules. A flaky test counts as failed. */
+export function tallyPlaywright(report: string, exitCode: number): Tally {
+  const { stats } = JSON.parse(report) as { stats: { expected: number; unexpected: number; flaky: number; skipped: number } }; // its documented form
+  return settle({ passed: stats.expected, failed: stats.unexpected + stats.flaky + stats.skipped }, exitCode);
+}
+
+/** A suite that exits non-zero or runs no tests counts as one failure, even if no test failed. */
+function settle(tally: Tally, exitCode: number): Tally {
+  const isEmpty = tally.passed + tally.failed === 0;
+  return tally.failed === 0 && (exitCode !== 0 || isEmpty) ? { ...tally, failed: 1 } : tally;
+}
+
+/** Runs commands until one fails; together they count as one test. */
+async function check(...commands: readonly (readonly string[])[]): Promise<Tally> {
+  for (const command of commands) if ((await node(command)) !== 0) return { passed: 0, failed: 1 };
+  return { passed: 1, failed: 0 };
+}
+
+function vitest(project: string): Promise<Tally> {
+  return report(project, ['--project', project, ...(project === 'unit' ? SHARED_MODULES : []), '--reporter=default'], tallyVitest);
+}
+
+function quickTests(): Promise<Tally> {
+  return report('quick', ['--tagsFilter', '!long', ...SHARED_MODULES, '--reporter=minimal', ...quickFiles('tests')], tallyTagged);
+}
+
+/** The test files in a folder that are not tagged `long` as a whole. Vitest would load the others only to skip them. */
+export function quickFiles(folder: string): readonly string[] {
+  return readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    .map((path) => join(folder, path))
+    .filter((path) => /\.test\.tsx?$/.test(path) && !readFileSync(path, 'utf8').includes('@module-tag long'));
+}
+
+async function report(name: string, options: readonly string[], tally: typeof tallyVitest): Promise<Tally> {
+  const path = join(REPORTS, `${name}.json`);
+  const code = await node([...VITEST, ...options, '--reporter=json', `--outputFile.json=${path}`]);
+  return read(path, code, tally);
+}
+
+async function browser(isBuilt: boolean): Promise<Tally> {
+  let path: string;
+  try {
+    const chromium = obtainChromium();
+    path = chromium.path;
+    console.log(`Chromium: ${path} (${chromium.source})`);
+  } catch (error) {
+    console.log(error instanceof Error ? error.message : error);
+    return { passed: 0, failed: 1 };
+  }
+  const report = join(REPORTS, 'browser.json');
+  const code = await node(['node_modules/@playwright/test/cli.js', 'test', '--reporter=list,json'], {
+    CHROME: path,
+    ETCDSCOPE_BUILT: isBuilt ? '1' : '0',
+    PLAYWRIGHT_JSON_OUTPUT_FILE: report,
+  });
+  return read(report, code, tallyPlaywright);
+}
+
+/** A runner that could not even start leaves no report. */
+function read(report: string, code: number, tally: (report: string, exitCode: number) => Tally): Tally {
+  return existsSync(report) ? tally(readFileSync(report, 'utf8'), code) : { passed: 0, failed: 1 };
+}
+
+/** Runs a Node script with inherited output, and returns its exit code; 1 if it was killed by a signal. */
+function node(command: readonly string[], env: Readonly<Record<string, string>> = {}): Promise<number> {
+  return new Promise((fulfil, reject) => {
+    const child = spawn(process.execPath, command, { stdio: 'inherit', env: { ...process.env, ...env } });
+    child.on('error', reject);
+    child.on('exit', (code) => fulfil(code ?? 1));
+  });
+}
+
+async function main(lists: readonly (readonly Step[])[]): Promise<void> {
+  rmSync(REPORTS, { recursive: true, force: true });
+  mkdirSync(REPORTS, { recursive: true });
+  const done = new Map<string, Tally>();
+  const lines: string[] = [];
+  const runAll = async (steps: readonly Step[]) => {
+    for (const step of steps) await runOne(step);
+  };
+  const count = lists.flat().length;
+  let started = 0;
+  const runOne = async ({ name, run }: Step) => {
+    console.log(`\n── ${++started}/${count} ${name}`);
+    const start = performance.now();
+    const tally = await run(done);
+    done.set(name, tally);
+    const seconds = ((performance.now() - start) / 1000).toFixed(1);
+    const verdict = tally.failed === 0 ? 'ok    ' : 'FAILED';
+    lines.push(`${verdict} ${name.padEnd(10)} ${tally.passed} passed, ${tally.failed} failed, ${seconds} s`);
+  };
+  await Promise.all(lists.map(runAll));
+  const passed = [...done.values()].reduce((total, tally) => total + tally.passed, 0);
+  const failed = [...done.values()].reduce((total, tally) => total + tally.failed, 0);
+  console.log(`\n${lines.join('\n')}\n\n${passed} passed, ${failed} failed`);
+  if (failed > 0) process.exitCode = 1;
+}
+
+if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) await main(process.argv.includes('--quick') ? QUICK : [STEPS]);

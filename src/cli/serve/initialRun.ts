@@ -1,0 +1,98 @@
+/** Creates the run that a served cluster starts from: a new cluster, a restored store, or a run file. */
+import { readFileSync } from 'node:fs';
+import { type Bytes, chunkPush, chunkSlice, chunkTruncate } from '../../base/index.ts';
+import { createKv, snapshotKv } from '../../engine/kv/index.ts';
+import { encodeSnapshotFile, type ServerOptions as MemberOptions, type StateSnapshot } from '../../engine/server/index.ts';
+import { ENGLISH, sayRunRefusal } from '../../i18n/index.ts';
+import { type KeptRun, type RunRefusal, readRunFile } from '../../runs/index.ts';
+import {
+  advanceInline,
+  createInlineRun,
+  freshScenario,
+  type InlineRun,
+  leaderInline,
+  type Scenario,
+  SECOND,
+  TICK,
+} from '../../sim/index.ts';
+import { UsageError } from '../shared/options.ts';
+import type { ClusterSettings } from './flags.ts';
+import { exceedsRunFile } from './runFile.ts';
+
+/** Virtual time before the ports open: a leader is elected, and members have been connected long enough to allow reconfiguration. */
+const HEAD_START = 10 * SECOND;
+
+/** Latencies of loopback and a fast disk, in µs: a response takes about as long as its computation. */
+const QUICK = { latency: 50, jitter: 10, clientLatency: 1, diskSync: 50 } as const;
+
+export interface Founding {
+  readonly settings?: ClusterSettings | undefined;
+  readonly members: number;
+  readonly seed: number;
+  /** By ordinal - 1. */
+  readonly clientPorts: readonly number[];
+  /** Server flags of all members; omitted: etcd's defaults. */
+  readonly options?: MemberOptions;
+  /** The store to restore; undefined: an empty one. */
+  readonly snapshot: StateSnapshot | undefined;
+}
+
+export function foundRun({ members, seed, clientPorts, options = {}, settings, snapshot }: Founding): InlineRun {
+  const epoch = Date.now() - HEAD_START / 1_000;
+  const scenario: Scenario = { ...freshScenario(members, seed), ...QUICK, ...settings, options, boot: 'etcd', epoch, clientPorts };
+  if (snapshot === undefined) {
+    const run = createInlineRun(scenario);
+    advanceInline(run, HEAD_START);
+    return run;
+  }
+  const run = createRestoredRun(scenario, snapshot);
+  // Advances only until there is a leader, because this time counts against the leases.
+  while (leaderInline(run) === 0 && run.kernel.now < HEAD_START) advanceInline(run, run.kernel.now + TICK);
+  advanceInline(run, run.kernel.now + TICK);
+  return run;
+}
+
+/**
+ * A store that is too large for a scenario goes directly onto the members' disks. The scenario's snapshot then lacks the keys,
+ * so the scenario alone does not replay the run.
+ */
+function createRestoredRun(scenario: Scenario, state: StateSnapshot): InlineRun {
+  if (!exceedsRunFile(state)) return createInlineRun({ ...scenario, snapshot: encodeSnapshotFile(state) });
+  const run = createInlineRun({ ...scenario, snapshot: encodeSnapshotFile({ ...state, kv: snapshotKv(createKv()) }) });
+  for (const { disk } of run.kernel.members) {
+    const records = chunkSlice(disk.records, 0, disk.records.end);
+    chunkTruncate(disk.records, 0);
+    for (const record of records)
+      chunkPush(disk.records, record.type === 'snapshot' ? { ...record, state: { ...record.state, kv: state.kv } } : record);
+  }
+  return run;
+}
+
+/** Reads a run file. Throws {@link UsageError} if it is invalid. */
+export function readRun(path: string): KeptRun {
+  const read = readRunFile(readBytes(path));
+  const refuse = (refusal: RunRefusal): never => {
+    const { why, where } = sayRunRefusal(ENGLISH, refusal);
+    throw new UsageError([path, where, why].filter((part) => part !== '').join(': '));
+  };
+  if (!read.ok) return refuse(read.error);
+  const { run, ignored, misspelling } = read.value;
+  if (misspelling !== undefined) return refuse(misspelling);
+  if (ignored.length > 0) process.stderr.write(`serve: ${path}: ignoring unknown fields: ${ignored.join(', ')}\n`);
+  return run;
+}
+
+/** Replays a run up to the moment at which it opens. */
+export function repeatRun({ scenario, journal, place }: KeptRun, clientPorts: readonly number[]): InlineRun {
+  const run = createInlineRun({ ...scenario, clientPorts }, { journal: journal.filter(({ at }) => at <= place.at) });
+  advanceInline(run, place.at + 1);
+  return run;
+}
+
+function readBytes(path: string): Bytes {
+  try {
+    return readFileSync(path, 'latin1');
+  } catch (error) {
+    throw new UsageError(`${path}: ${(error as Error).message}`); // readFileSync throws nothing else
+  }
+}

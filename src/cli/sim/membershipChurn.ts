@@ -1,0 +1,200 @@
+/**
+ * A random run with membership churn (`sim --lives`): additions, promotions, removals, leadership transfers, frequent snapshots,
+ * crashes, pauses and partitions, under a client workload. Each action depends on the current membership, so it is drawn during the
+ * run; the journal reproduces it.
+ */
+import { below, chance, createPrng, type Prng, pick } from '../../base/index.ts';
+import type { MemberInfo, UnaryRequest } from '../../engine/server/index.ts';
+import {
+  type Action,
+  actInline,
+  createInlineRun,
+  ETCD_RULES,
+  freshScenario,
+  type InlineRun,
+  type KernelRules,
+  leaderInline,
+  MAX_MEMBERS,
+  type Pacing,
+  ROW_KIND,
+  type Row,
+  type Scenario,
+  SECOND,
+  type SimTime,
+} from '../../sim/index.ts';
+import { conclude, letPass, type Observed, observe, type Report } from './checkedRun.ts';
+import { drawLinks, drawPartition, drawRequest, healAll, restoreAll } from './plan.ts';
+
+export interface LifeOptions {
+  readonly seed: number;
+  /** Initial cluster size. */
+  readonly members: number;
+  /** Duration of changes, faults and workload, µs. It starts after the first election, and everything is healed afterwards. */
+  readonly duration: SimTime;
+  /** Omitted: {@link PATCHED_RULES}. */
+  readonly rules?: KernelRules;
+  readonly pacing?: Pacing;
+  /** Called at least once per virtual second. */
+  readonly onProgress?: (now: SimTime) => void;
+}
+
+/** Membership counts, in addition to those of the report. */
+export interface LifeCounts {
+  /** Configuration changes. */
+  readonly changes: number;
+  readonly transfers: number;
+  /** Joint configurations that any member entered. */
+  readonly joints: number;
+  /** Members that were started to join. */
+  readonly joins: number;
+  /** Members that stopped because they had been removed. */
+  readonly exits: number;
+  /** Log compactions, summed over the members. */
+  readonly compactions: number;
+}
+
+/** The default initial cluster size for a seed: 3, 5 or 7. */
+export function foundersOf(seed: number): number {
+  return 3 + 2 * (seed % 3);
+}
+
+export interface Life {
+  readonly report: Report;
+  readonly counts: LifeCounts;
+  readonly run: InlineRun;
+}
+
+/** etcd's rules with one fix: in etcd, a removed leader that leaves a single voter behind can serve stale reads. */
+export const MENDED_RULES: KernelRules = {
+  ...ETCD_RULES,
+  raft: {
+    ...ETCD_RULES.raft,
+    mustConfirmRead: (option, isSingleVoter, isVoter) => option === 'safe' && !(isSingleVoter && isVoter),
+  },
+};
+const BEGIN = 8 * SECOND;
+const CALL_TIMEOUT = 5 * SECOND;
+
+/** Deterministic: the same options give the same report. */
+export function runLife({ seed, members, duration, rules = MENDED_RULES, pacing, onProgress }: LifeOptions): Life {
+  const run = createInlineRun(scenarioOf(seed, members), { rules, ...(pacing === undefined ? {} : { pacing }) });
+  const rows: Row[] = [];
+  const checked = observe(run, onProgress, (some) => rows.push(...some));
+  const prng = createPrng(seed, 'life');
+  const calls = { next: 1 };
+  letPass(checked, BEGIN);
+  while (run.kernel.now < BEGIN + duration) {
+    takeRandomAction(run, calls, prng);
+    letPass(checked, run.kernel.now + 1 + below(prng, SECOND));
+  }
+  // Two rounds: a member that was added while others were down can join only after they are back.
+  for (const rest of [3 * SECOND, 14 * SECOND]) {
+    for (const { action } of restoreAll(MAX_MEMBERS, run.kernel.now)) actInline(run, action);
+    letPass(checked, run.kernel.now + rest);
+  }
+  const report = conclude(checked, calls.next, voterOrdinals(run));
+  return { report, counts: countsOf(checked, rows), run };
+}
+
+function scenarioOf(seed: number, members: number): Scenario {
+  const prng = createPrng(seed, 'scenario');
+  return {
+    ...freshScenario(members, seed),
+    boot: chance(prng, 3, 4) ? 'etcd' : 'lean',
+    storageWrites: chance(prng, 1, 2) ? 'sync' : 'async',
+    snapshotCount: 5 + below(prng, 60),
+    catchUpEntries: below(prng, 12),
+    bandwidth: chance(prng, 1, 2) ? 10_000_000 : 40_000,
+  };
+}
+
+/**
+ * The ordinals of the voters, all of which must serve linearizable reads. Empty if the quorum is lost for good, because an added
+ * voter cannot start while another member occupies its slot.
+ */
+function voterOrdinals({ kernel, hosts }: InlineRun): number[] {
+  const voters = kernel.roster.members.filter(({ isLearner }) => !isLearner);
+  const ordinals = [...hosts]
+    .filter(([, { member }]) => voters.some(({ id }) => id === member.config.id))
+    .map(([ordinal]) => ordinal);
+  return 2 * ordinals.length > voters.length ? ordinals.sort((a, b) => a - b) : [];
+}
+
+function takeRandomAction(run: InlineRun, calls: { next: number }, prng: Prng): void {
+  const { kernel, hosts } = run;
+  const ordinals = kernel.members.map(({ ordinal }) => ordinal);
+  const roster = kernel.roster.members;
+  const randomMember = (): MemberInfo => pick(prng, roster);
+  const act = (action: Action) => actInline(run, action);
+  const sendRequest = (request: UnaryRequest) => {
+    const leader = leaderInline(run);
+    const endpoint = chance(prng, 2, 3) && leader > 0 ? leader : pick(prng, ordinals);
+    const client = 1 + below(prng, 4);
+    act({
+      type: 'call',
+      client,
+      call: calls.next++,
+      endpoints: [endpoint],
+      request,
+      timeout: CALL_TIMEOUT,
+      requireLeader: false,
+      text: '',
+    });
+  };
+  const peerUrls = [`http://n${1 + below(prng, MAX_MEMBERS)}:2380`];
+  switch (below(prng, 16)) {
+    case 0:
+    case 1:
+      sendRequest({ type: 'memberAdd', peerUrls, isLearner: chance(prng, 1, 2) });
+      return;
+    case 2:
+    case 3:
+      if (roster.length > 2) sendRequest({ type: 'memberRemove', id: randomMember().id });
+      return;
+    case 4:
+      sendRequest({ type: 'memberPromote', id: (roster.find(({ isLearner }) => isLearner) ?? randomMember()).id });
+      return;
+    case 5:
+      sendRequest({ type: 'moveLeader', targetId: randomMember().id });
+      return;
+    case 6:
+    case 7:
+      for (let member = 1; member <= MAX_MEMBERS; member++) if (!hosts.has(member)) act({ type: 'restart', member });
+      return;
+    case 8:
+      act({ type: 'crash', member: pick(prng, ordinals) });
+      return;
+    case 9:
+      act({ type: 'cut', cause: 'hand', links: drawLinks(prng, ordinals.length) });
+      return;
+    case 10:
+      act({ type: 'cut', cause: 'wall:1', links: drawPartition(prng, ordinals.length) });
+      return;
+    case 11:
+      act(healAll(MAX_MEMBERS));
+      return;
+    case 12:
+      sendRequest({ type: 'memberReplace', id: randomMember().id, peerUrls });
+      return;
+    case 13:
+      act({ type: chance(prng, 1, 2) ? 'pause' : 'resume', member: pick(prng, ordinals) });
+      return;
+    default:
+      for (let i = 0; i < 12; i++) sendRequest(drawRequest(prng, calls.next));
+  }
+}
+
+function countsOf({ history }: Observed, rows: readonly Row[]): LifeCounts {
+  const configs = new Set(rows.filter(({ kind }) => kind === ROW_KIND.config).map(({ index, p, r }) => `${index} ${p} ${r}`));
+  const moved = [...history.calls.values()].filter(
+    ({ outcome }) => outcome?.type === 'ok' && outcome.response.type === 'moveLeader',
+  );
+  return {
+    changes: configs.size - 1,
+    transfers: moved.length,
+    joints: new Set(rows.filter(({ kind, q }) => kind === ROW_KIND.config && q !== 0).map(({ index }) => index)).size,
+    joins: rows.filter(({ kind, q }) => kind === ROW_KIND.boot && q === 1).length,
+    exits: rows.filter(({ kind, p }) => kind === ROW_KIND.stop && p === 2).length,
+    compactions: rows.filter(({ kind }) => kind === ROW_KIND.compact).length,
+  };
+}

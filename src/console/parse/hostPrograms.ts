@@ -1,0 +1,96 @@
+/** Recognizes programs and files that exist only on a real host, and builds hints that point to the page's equivalent. */
+import type { Hint, ShownBy } from '../program/hints.ts';
+import { isEtcdctl } from './invocation.ts';
+import { todaysCommand } from './legacyCommands.ts';
+import { quoteWord } from './tokenize.ts';
+
+const PROGRAMS_BY_FEATURE: Readonly<Record<ShownBy, string>> = {
+  start:
+    'etcd goreman docker docker-compose podman nerdctl kubectl helm systemctl service nohup supervisorctl minikube kind kubeadm',
+  install: 'wget tar unzip apt apt-get yum dnf brew apk pacman dpkg rpm pip git go npm useradd groupadd chown install',
+  log: 'less more journalctl dmesg',
+  options: 'vi vim nano emacs',
+  stop: 'kill pkill killall reboot shutdown poweroff',
+  network:
+    'iptables nft tc ip ifconfig ping telnet nc ncat netcat ss netstat lsof nslookup dig traceroute tcpdump ssh scp ufw firewall-cmd',
+  processes: 'ps top htop pgrep pidof free',
+  size: 'df',
+  load: 'benchmark ab hey wrk',
+};
+
+const PROGRAMS: ReadonlyMap<string, ShownBy> = new Map(
+  Object.entries(PROGRAMS_BY_FEATURE).flatMap(([shownBy, names]) =>
+    names.split(' ').map((name) => [name, shownBy as ShownBy] as const),
+  ), // Object.entries widens the keys
+);
+
+/** Process and container managers, whose subcommand decides the hint. */
+const MANAGERS = /^(?:systemctl|service|supervisorctl|docker|docker-compose|podman|nerdctl|kubectl)$/;
+const STOP_SUBCOMMANDS = /^(?:stop|kill|rm|restart|pause|down|delete|scale)$/;
+const STATUS_SUBCOMMANDS = /^(?:status|logs?|describe)$/;
+
+/** Paths of typical files on an etcd host. */
+const FILES: readonly (readonly [RegExp, ShownBy])[] = [
+  [/(?:^|\/)nohup\.out$|\.log(?:\.\d+)?$|^\/var\/log\b/, 'log'],
+  [
+    /(?:^|\/)(?:etcd[\w.-]*|(?:docker-)?compose)\.(?:ya?ml|conf|service|env)$|^\/etc\/(?:etcd|default|sysconfig|systemd|kubernetes)\b|(?:^|\/)Procfile$/,
+    'options',
+  ],
+  [/\.etcd(?:\/|$)|^\/var\/lib\b|^\/var\/etcd\b/, 'size'],
+];
+
+/** Whether a name or path is a program that exists only on a real host. */
+export function isElsewhere(name: string): boolean {
+  return PROGRAMS.has(baseName(name));
+}
+
+/** Whether a line must not go to the shell: a host program such as `./etcd`, or the v2 command `set KEY VALUE`. */
+export function isNoShells([name = '', ...args]: readonly string[]): boolean {
+  return isElsewhere(name) || (name === 'set' && args.length > 1 && !/^[-+]/.test(args[0] ?? ''));
+}
+
+/** Returns bash's error message for a host program, given all words of the command. */
+export function sayMissing([name = '', ...args]: readonly string[]): string {
+  // `kill` is a builtin, so the error is that the process does not exist.
+  if (name === 'kill') return `bash: kill: (${args.at(-1) ?? ''}) - No such process\n`;
+  return `bash: ${name}: ${name.includes('/') ? 'No such file or directory' : 'command not found'}\n`;
+}
+
+/** Returns the hint for a host program, given all words of the command. */
+export function hintForProgram([name = '', ...args]: readonly string[]): Hint {
+  const base = baseName(name);
+  // `ssh HOST etcdctl …` works here without the wrapper.
+  const at = args.findIndex(isEtcdctl);
+  if (at >= 0) return { code: 'without', name: base, command: ['etcdctl', ...args.slice(at + 1).map(quoteWord)].join(' ') };
+  // `kubectl exec -it etcd-0 -- sh`: the user's next step would be to run etcdctl.
+  if (MANAGERS.test(base) && args.includes('exec')) return { code: 'without', name: base, command: 'etcdctl' };
+  if (MANAGERS.test(base)) {
+    if (args.some((arg) => STATUS_SUBCOMMANDS.test(arg))) return { code: 'notHere', name, shownBy: 'log' };
+    if (args.some((arg) => STOP_SUBCOMMANDS.test(arg))) return { code: 'notHere', name, shownBy: 'stop' };
+  }
+  return { code: 'notHere', name, shownBy: PROGRAMS.get(base) };
+}
+
+/**
+ * Returns the hint for a shell program that found nothing. The user may have meant a file of a real host, or a key: the v2 etcdctl
+ * also had commands named `ls`, `rm` and `rmdir`.
+ */
+export function hintForFailed(
+  name: string,
+  args: readonly string[],
+  { stdout, stderr, exitCode }: { readonly stdout: string; readonly stderr: string; readonly exitCode: number },
+): Hint | undefined {
+  const isEmptyList = name === 'ls' && exitCode === 0 && stdout === '';
+  if (exitCode === 0 && !isEmptyList) return undefined;
+  for (const arg of args) {
+    const [, shownBy] = FILES.find(([pattern]) => pattern.test(arg)) ?? [];
+    // diff and grep also fail when the file exists, so check the message.
+    if (shownBy !== undefined && (isEmptyList || /No such file/.test(stderr))) return { code: 'noFile', shownBy };
+  }
+  const today = /^(?:ls|rm|rmdir)$/.test(name) ? todaysCommand([name, ...args]) : undefined;
+  return today === undefined ? undefined : { code: 'keysInstead', today };
+}
+
+function baseName(name: string): string {
+  return name.slice(name.lastIndexOf('/') + 1);
+}

@@ -1,0 +1,87 @@
+/**
+ * Decides which pasted lines below a command are its standard input: `txn` blocks, `put` values, `watch -i` lines and passwords.
+ */
+import { boolFlag, textFlag } from './flags.ts';
+import { GLOBAL, HELP_FLAG, PUT, USER_ADD, USER_PASSWD, WATCH } from './commandTable.ts';
+import { callsEtcdctl, isCommandLine, readEtcdctl } from './classifyLine.ts';
+
+/** The pasted lines that a command reads. */
+export interface Reading {
+  /** The number of lines consumed, which are not commands. */
+  readonly count: number;
+  /** The input for the command: the consumed lines without copied prompts. */
+  readonly lines: readonly string[];
+  /** The lines are passwords and must not be echoed. */
+  readonly isSecret: boolean;
+  /** In a copied session, these lines can be distinguished from output. */
+  readonly isTold: boolean;
+  /** The command expects more input, but the next line is a command and must not be consumed. */
+  readonly isShort?: boolean;
+}
+
+const NOTHING: Reading = { count: 0, lines: [], isSecret: false, isTold: false };
+
+/** What `txn -i` prints in front of each block. */
+const HEADING = /^(?:compares|(?:success|failure) requests \([^)]*\)):\s*$/;
+
+/** @param line a complete command @param linesBelow returns the lines pasted after it */
+export function readingOf(line: string, linesBelow: () => readonly string[]): Reading {
+  const command = readEtcdctl(line, () => 'x');
+  if (command === undefined || boolFlag(command.flags, HELP_FLAG)) return NOTHING;
+  const { name, path, flags } = command;
+  const { args } = flags;
+  const user = textFlag(flags, GLOBAL.user);
+  const login = user !== '' && !user.includes(':') && textFlag(flags, GLOBAL.password) === '' ? 1 : 0;
+  switch (name) {
+    case 'txn':
+      return args.length === 0 ? readBlocks(linesBelow()) : NOTHING;
+    case 'put':
+      return args.length === 1 && !boolFlag(flags, PUT.ignoreValue) ? upToCommand(linesBelow()) : readPasswords(linesBelow, login);
+    case 'watch':
+      return boolFlag(flags, WATCH.interactive) ? readAll(linesBelow()) : readPasswords(linesBelow, login);
+    case 'user add': {
+      const promptsForPassword =
+        !boolFlag(flags, USER_ADD.noPassword) &&
+        textFlag(flags, USER_ADD.newUserPassword) === '' &&
+        args[0]?.includes(':') === false;
+      return readPasswords(linesBelow, login + (promptsForPassword ? (boolFlag(flags, USER_ADD.interactive) ? 2 : 1) : 0));
+    }
+    case 'user passwd':
+      return readPasswords(linesBelow, login + (boolFlag(flags, USER_PASSWD.interactive) ? 2 : 1));
+    default:
+      return path.length > 1 && path.at(-1)?.children.length === 0 ? readPasswords(linesBelow, login) : NOTHING;
+  }
+}
+
+/** Reads up to the third empty line. Headings mean that the text was copied from a terminal; empty lines may precede the first. */
+function readBlocks(below: readonly string[]): Reading {
+  const heading = below.findIndex((line) => HEADING.test(line));
+  const isCopied = heading >= 0 && below.slice(0, heading).every((line) => line.trim() === '');
+  const lines: string[] = [];
+  let count = isCopied ? heading : 0;
+  for (let blocks = 0; blocks < 3 && count < below.length; count++) {
+    const line = below[count] ?? '';
+    if (isCopied && HEADING.test(line)) continue;
+    lines.push(line);
+    if (line.trim() === '') blocks++;
+  }
+  return { count, lines, isSecret: false, isTold: true };
+}
+
+function readAll(lines: readonly string[]): Reading {
+  return { count: lines.length, lines, isSecret: false, isTold: false };
+}
+
+/** Reads up to the next etcdctl command, which would otherwise be silently consumed as a value. */
+function upToCommand(lines: readonly string[]): Reading {
+  const end = lines.findIndex(callsEtcdctl);
+  return end < 0 ? readAll(lines) : { ...readAll(lines.slice(0, end)), isShort: true };
+}
+
+function readPasswords(linesBelow: () => readonly string[], count: number): Reading {
+  if (count === 0) return NOTHING;
+  const below = linesBelow();
+  const end = below.findIndex((line) => line.trim() === '' || isCommandLine(line));
+  const lines = below.slice(0, end < 0 ? count : Math.min(count, end));
+  return { count: lines.length, lines, isSecret: true, isTold: false, isShort: lines.length < count };
+}

@@ -1,0 +1,52 @@
+/** Recognizes the output of etcdctl, etcdutl and members when it is pasted below a command without prompts to separate the two. */
+import { utf8Decode } from '../../base/index.ts';
+import { boolFlag, type ParsedFlags } from './flags.ts';
+import { GET } from './commandTable.ts';
+import { isCommandLine, readEtcdctl } from './classifyLine.ts';
+
+/** Patterns of output lines. None of them is a valid etcdctl or shell command. */
+const OUTPUT_PATTERNS = [
+  /^(?:OK|SUCCESS|FAILURE|\d+)$/,
+  /^(?:\+-[-+]*\+|\|.*\|)$/,
+  /^\{"(?:header|level|hash|cluster_id|watch_id|health|etcdserver|result|error)":/,
+  /^\d{4}-\d\d-\d\dT[\d:.]+Z\s+(?:debug|info|warn|error)\s/,
+  /^[\da-f]{6,8}, \d+, \d+, [\d.]+ [kMG]?B/,
+  /^\[?\{"Endpoint":/,
+  /^"\w+" : /,
+  /^[\da-f]{12,16}, (?:un)?started, /,
+  /^(?:https?:\/\/)?[\w.:[\]-]+(?:, [\da-f]{12,16}, \d| is (?:un)?healthy: )/,
+  /^lease [\da-f]{8,16} (?:granted|revoked|already|keepalived|expired)/,
+  /^Member +[\da-f]{8,16} (?:added|removed|updated|promoted)/,
+  /^(?:User|Role) \S+ (?:created|deleted|updated|is )/,
+  /^Authentication (?:Enabled|Disabled|Status)/,
+  /^(?:Password of|Type password of) /,
+  /^Snapshot saved at |^Server version \d/,
+  /^etcd(?:ctl|utl) version: |^API version: /,
+  /^compacted revision \d+$|^Finished defragmenting /,
+  /^Error: /,
+];
+
+/** Counts the lines below a command that are its pasted output. @param below the lines pasted after the command */
+export function answerLength(command: string, below: readonly string[]): number {
+  const parsed = readEtcdctl(command, () => 'x');
+  const isOutput = (line: string) => OUTPUT_PATTERNS.some((pattern) => pattern.test(line));
+  let length = 0;
+  for (let at = 0; at < below.length; ) {
+    const line = below[at] ?? '';
+    const pair = parsed?.name === 'get' ? pairLength(parsed.flags, below.slice(at)) : 0;
+    if (pair === 0 && !isOutput(line) && line.trim() !== '') break;
+    at += Math.max(1, pair);
+    // Empty lines count only if more output follows.
+    if (line.trim() !== '') length = at;
+  }
+  return length;
+}
+
+/** Counts the lines (0 to 2) that are a requested key and its value. */
+function pairLength(flags: ParsedFlags, [line = '', value]: readonly string[]): number {
+  const key = utf8Decode(flags.args[0] ?? '');
+  const isRequested = boolFlag(flags, GET.prefix) ? key !== '' && line.startsWith(key) : line === key;
+  if (!isRequested || /\s/.test(line) || isCommandLine(line)) return 0;
+  const hasValue = !boolFlag(flags, GET.keysOnly) && value !== undefined && value !== '' && !isCommandLine(value);
+  return hasValue ? 2 : 1;
+}

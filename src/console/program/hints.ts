@@ -1,0 +1,204 @@
+/** Hints that explain a command's error or empty result to a student. They are plain data; src/i18n has their texts. */
+import type { ApiError, ApiErrorCode } from '../../engine/server/api/errors.ts';
+import type { Apart, OpenWrite, Outcome, Trouble } from './diagnosis.ts';
+
+/** Discriminated by `code`. Hints are stored in run files, so codes and field names must not change. */
+export type Hint =
+  /** A flag requests TLS or names a TLS file, but members do not support TLS and the file does not exist. */
+  | { readonly code: 'noTls' }
+  /** A command written for a TLS cluster was served without checking its certificates. */
+  | { readonly code: 'uncheckedTls' }
+  /** An `https://` address was used without an option that trusts its certificate. */
+  | { readonly code: 'plainHttp'; readonly address: string }
+  /** `--endpoints` is empty. `endpoints` lists the console's defaults. */
+  | { readonly code: 'noEndpoints'; readonly endpoints: readonly string[] }
+  /** The line uses unset variables where an argument is required. `line` is a command that sets them. */
+  | { readonly code: 'unset'; readonly names: readonly string[]; readonly line: string }
+  /** A flag needs DNS, which is not simulated. */
+  | { readonly code: 'noDns' }
+  /** A shell completion script was requested, but the console has its own Tab completion. */
+  | { readonly code: 'noShell' }
+  /** Memory use is reported as the growth of the member's store, because there is no process to measure. */
+  | { readonly code: 'storeAsMemory' }
+  /** The mirror's destination prefix is inside its source prefix, so every copy is mirrored again. */
+  | { readonly code: 'mirrorsItself' }
+  /** An unknown command; `suggestions` as in "Did you mean". */
+  | { readonly code: 'unknownCommand'; readonly typed: string; readonly suggestions: readonly string[] }
+  /** An unknown flag; `suggestion` is the closest known one. */
+  | { readonly code: 'unknownFlag'; readonly command: string; readonly typed: string; readonly suggestion: string | undefined }
+  /** A value that begins with a dash was parsed as flags; it needs `--` before it. */
+  | { readonly code: 'dashValue'; readonly command: string; readonly typed: string }
+  /** The number of arguments or the value of a flag is invalid. */
+  | { readonly code: 'usage'; readonly command: string }
+  /** A member name was given where a member ID is required. */
+  | { readonly code: 'memberId'; readonly typed: string }
+  /** The line ended inside a quote that began at column `at` (0-based). */
+  | { readonly code: 'unclosedQuote'; readonly quote: "'" | '"'; readonly at: number }
+  /** The line ends in a backslash at column `at`. */
+  | { readonly code: 'trailingBackslash'; readonly at: number }
+  /** A shell construct (pipe, redirection, substitution …) at column `at`. */
+  | { readonly code: 'unsupportedShell'; readonly construct: string; readonly at: number }
+  /** The command never exits by itself, but a pipe or a substitution waits for it to exit. */
+  | { readonly code: 'endless'; readonly command: string }
+  /** Part of a paste is invalid, so none of it ran. */
+  | { readonly code: 'nothingRan' }
+  /** An argument exceeds the operating system's length limit; standard input has no such limit. */
+  | { readonly code: 'longArgument' }
+  /** The shell exited in the middle of a paste, e.g. by `exit`. `count` is the number of commands skipped. */
+  | { readonly code: 'leftOut'; readonly count: number }
+  /** A command ran too long and was interrupted. `count` is the number of later commands skipped. */
+  | { readonly code: 'interrupted'; readonly seconds: number; readonly count: number }
+  /** The line was pasted as input for a command that exited before reading it. */
+  | { readonly code: 'unread' }
+  /** A program that exists only on a real host. `shownBy` names the equivalent feature of the page. */
+  | { readonly code: 'notHere'; readonly name: string; readonly shownBy: ShownBy | undefined }
+  /** A host program such as ssh wraps a command that can be run directly here. */
+  | { readonly code: 'without'; readonly name: string; readonly command: string }
+  /** A file that exists only on a real host. */
+  | { readonly code: 'noFile'; readonly shownBy: ShownBy }
+  /** A host name that would need DNS to resolve. */
+  | { readonly code: 'noInternet'; readonly host: string }
+  /** A command or flag that etcdctl no longer has. `today` is its current equivalent, if any. */
+  | { readonly code: 'oldApi'; readonly typed: string; readonly today: string | undefined }
+  /** A file command such as `ls` found nothing. `today` is the equivalent command for keys. */
+  | { readonly code: 'keysInstead'; readonly today: string }
+  /** A character resembles a shell metacharacter but is a different one, e.g. a curly quote. */
+  | { readonly code: 'lookalike'; readonly found: string; readonly meant: string }
+  /** Unsupported PowerShell or cmd syntax. `meant` is the bash equivalent. */
+  | { readonly code: 'powerShell'; readonly found: string; readonly meant?: string }
+  /** Arguments that etcdctl silently ignores. `instead` is the line that was probably intended. */
+  | { readonly code: 'dropped'; readonly words: readonly string[]; readonly instead: string | undefined }
+  /** A malformed `txn` comparison. `instead` is the suggested correction. */
+  | { readonly code: 'txnCompare'; readonly instead: string }
+  /** An empty line is missing in `txn`: an operation appears among the comparisons, or a new command among the operations. */
+  | { readonly code: 'txnEmptyLine'; readonly before: string }
+  /** A malformed `txn` operation. `instead` is the suggested correction. */
+  | { readonly code: 'txnOperation'; readonly instead: string | undefined }
+  /** Standard input ended before the third empty line. */
+  | { readonly code: 'txnEnd' }
+  /** The lazy-loaded shell failed to load. */
+  | { readonly code: 'notLoaded' }
+  /** A program that the console does not have; exec.ts lists the available ones. */
+  | { readonly code: 'noProgram'; readonly name: string }
+  /** The real etcdctl panics on this input. */
+  | { readonly code: 'etcdctlPanics' }
+  /** A snapshot was saved or a restore was attempted: a cluster is restored from the page, not by etcdctl. */
+  | { readonly code: 'restoreHere' }
+  /** Placeholders such as `<file>` were copied with the line. */
+  | { readonly code: 'placeholder'; readonly names: readonly string[] }
+  /** A file was to be saved in a folder that does not exist. */
+  | { readonly code: 'noFolder'; readonly folder: string }
+  /** An offline etcdutl command was used. `command` does the same on a running member. */
+  | { readonly code: 'online'; readonly command: string }
+  /** The named snapshot file does not exist or is not a snapshot. */
+  | { readonly code: 'noSnapshot' }
+  /** Nothing is printed for a key that does not exist. */
+  | { readonly code: 'noSuchKey'; readonly key: string }
+  /** `get` printed nothing because no key matched. */
+  | {
+      readonly code: 'nothingFound';
+      readonly range: AskedRange;
+      /** The requested revision; 0 = latest. */
+      readonly revision: number;
+      /** Keys exist in the range, but the revision filters exclude all of them. */
+      readonly isFiltered: boolean;
+      /** The read was serializable, so the member's store may be stale. */
+      readonly isOwnStore: boolean;
+      /** Whether the key exists now; undefined if unknown. */
+      readonly isThereNow?: boolean | undefined;
+    }
+  /** The call exceeded its deadline, e.g. without a quorum or with the member down. `timeout` is in µs. */
+  | {
+      readonly code: 'deadline';
+      readonly request: string;
+      readonly endpoints: readonly string[];
+      readonly timeout: number | undefined;
+      /** The request was a serializable read, which needs no quorum. */
+      readonly isOwnStore?: boolean | undefined;
+      /** The diagnosis at the time of the deadline; undefined if unknown. */
+      readonly trouble?: Trouble | undefined;
+      readonly outcome?: Outcome | undefined;
+      readonly open?: OpenWrite | undefined;
+    }
+  /** etcd changes membership only if enough members have been connected for five seconds. */
+  | {
+      readonly code: 'unhealthy';
+      readonly request: 'memberAdd' | 'memberRemove';
+      readonly endpoints: readonly string[];
+      /** As seen from the first endpoint; undefined if unknown. */
+      readonly apart?: Apart | undefined;
+    }
+  /** The requested revision has been compacted. */
+  | { readonly code: 'compacted'; readonly revision: number | undefined }
+  /** The requested revision does not exist yet. */
+  | { readonly code: 'futureRevision'; readonly revision: number | undefined }
+  /** The watch ended because its member has had no leader for too long. */
+  | { readonly code: 'watchWithoutLeader'; readonly endpoints: readonly string[]; readonly trouble?: Trouble | undefined }
+  /** Any other error from the server. */
+  | {
+      readonly code: 'refused';
+      readonly error: ApiErrorCode;
+      /** Set for errors caused by a missing leader or quorum. */
+      readonly endpoints?: readonly string[] | undefined;
+      readonly trouble?: Trouble | undefined;
+      /** As in `deadline`. */
+      readonly outcome?: Outcome | undefined;
+      readonly open?: OpenWrite | undefined;
+      /** For a full store: the next recovery step (compact, then defragment, then disarm); undefined if unknown. */
+      readonly room?: 'compaction' | 'defrag' | 'disarm' | undefined;
+    };
+
+/** The feature of the page that replaces a program or file of a real host. */
+export type ShownBy = 'start' | 'install' | 'log' | 'options' | 'stop' | 'network' | 'processes' | 'size' | 'load';
+
+/** The requested keys, in terms of the command line. */
+export type AskedRange =
+  | { readonly is: 'all' }
+  | { readonly is: 'key'; readonly key: string }
+  | { readonly is: 'prefix'; readonly prefix: string }
+  | { readonly is: 'from'; readonly key: string }
+  | { readonly is: 'range'; readonly key: string; readonly end: string }
+  /** A range that ends before it begins. */
+  | { readonly is: 'backwards'; readonly key: string; readonly end: string };
+
+/** Errors that the page can diagnose from the state of links and members. */
+const DIAGNOSABLE_ERRORS: ReadonlySet<ApiErrorCode> = new Set<ApiErrorCode>([
+  'timeout',
+  'noLeader',
+  'timeoutDueToLeaderFail',
+  'timeoutDueToConnectionLost',
+  'learnerNotSupported',
+]);
+
+/** The request that failed. */
+export interface HintContext {
+  readonly request: string;
+  readonly endpoints: readonly string[];
+  /** µs; undefined = none. */
+  readonly timeout: number | undefined;
+  /** The requested revision, if any. */
+  readonly revision?: number | undefined;
+  /** Whether the request was a serializable read. */
+  readonly isOwnStore?: boolean | undefined;
+}
+
+/** Returns the hint for the error of a call or stream. */
+export function hintFor(error: ApiError, context: HintContext): Hint {
+  const { request, endpoints, timeout, revision, isOwnStore } = context;
+  switch (error.code) {
+    case 'deadlineExceeded':
+      return { code: 'deadline', request, endpoints, timeout, ...(isOwnStore === true ? { isOwnStore } : {}) };
+    case 'compacted':
+      return { code: 'compacted', revision };
+    case 'futureRevision':
+      return { code: 'futureRevision', revision };
+    case 'unhealthyCluster':
+      return request === 'memberAdd' || request === 'memberRemove'
+        ? { code: 'unhealthy', request, endpoints }
+        : { code: 'refused', error: error.code };
+    case 'noLeader':
+      return request === 'watch' ? { code: 'watchWithoutLeader', endpoints } : { code: 'refused', error: error.code, endpoints };
+    default:
+      return { code: 'refused', error: error.code, ...(DIAGNOSABLE_ERRORS.has(error.code) ? { endpoints } : {}) };
+  }
+}

@@ -1,0 +1,43 @@
+/** Emits one hint for a line with lookalike characters, when its command starts waiting on a stream or input, or exits. */
+import type { Hint } from '../program/hints.ts';
+import type { ProgramIo } from '../program/io.ts';
+import { lookalikeIn } from '../parse/lookalikes.ts';
+
+/** Hints that are suppressed because the lookalike character is their real cause. */
+const SUPERSEDED_HINTS: ReadonlySet<Hint['code']> = new Set<Hint['code']>([
+  'unknownCommand',
+  'unknownFlag',
+  'dashValue',
+  'usage',
+  'unclosedQuote',
+  'notHere',
+  'oldApi',
+  'dropped',
+  'noSuchKey',
+  'nothingFound',
+]);
+
+/** Wraps `io` if the line contains a lookalike character. @param line the line as typed */
+export function hearLookalikes(line: string, io: ProgramIo): ProgramIo {
+  const lookalike = lookalikeIn(line);
+  if (lookalike === undefined) return io;
+  let isEmitted = false;
+  const emitOnce = (): void => {
+    if (!isEmitted) io.hint({ code: 'lookalike', ...lookalike });
+    isEmitted = true;
+  };
+  return {
+    ...io,
+    hint: (hint) => {
+      if (!SUPERSEDED_HINTS.has(hint.code)) io.hint(hint);
+    },
+    waiting: (waiting) => {
+      if (waiting?.for === 'stream' || waiting?.for === 'input') emitOnce();
+      io.waiting?.(waiting);
+    },
+    exited: (exit) => {
+      emitOnce();
+      io.exited(exit);
+    },
+  };
+}

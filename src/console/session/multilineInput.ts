@@ -1,0 +1,65 @@
+/** Line-by-line input: buffers an incomplete command until it is complete, then submits it as a whole. */
+import { mayGoOn } from '../parse/continuation.ts';
+import { wantsInput } from './session.ts';
+import type { Shell } from './shell.ts';
+
+export interface TypingShell extends Shell {
+  /** The buffered lines of an incomplete command, each with its newline; '' if there are none. */
+  begun(): string;
+  /** Enter, or a paste. Resolves once it is known whether the command is complete. */
+  enter(text: string): Promise<void>;
+}
+
+export interface TypingOptions {
+  /** Receives each complete command; defaults to the shell's `submit`. */
+  readonly submit?: (text: string) => void;
+  readonly onBegun?: (pending: string) => void;
+}
+
+/** Wraps a shell. Ctrl-C discards the buffered lines, and Ctrl-D submits them as they are. */
+export function typeInto(shell: Shell, { submit = shell.submit, onBegun = () => {} }: TypingOptions = {}): TypingShell {
+  let pending = '';
+  const setPending = (text: string): void => {
+    if (text === pending) return;
+    pending = text;
+    onBegun(text);
+  };
+  const flush = (text: string): void => {
+    setPending('');
+    submit(text);
+  };
+  return {
+    ...shell,
+    begun: () => pending,
+    enter: async (text) => {
+      const whole = pending + text.replace(/\n$/, '');
+      // Input for a running command, and text that is clearly complete, is submitted at once.
+      if ((pending === '' && wantsInput(shell.state())) || !mayGoOn(whole)) {
+        flush(whole);
+        return;
+      }
+      const checked = `${whole}\n`;
+      setPending(checked);
+      shell.edit('');
+      // If the shell fails to load, submit the text so that the error is shown.
+      const isIncomplete = await shell.goesOn(whole).catch(() => false);
+      // If another line arrived meanwhile, its own check decides.
+      if (!isIncomplete && pending === checked) flush(whole);
+    },
+    interrupt: () => {
+      if (pending === '') shell.interrupt();
+      else {
+        setPending('');
+        shell.edit('');
+      }
+    },
+    endOfInput: () => {
+      if (pending === '') shell.endOfInput();
+      else flush(pending);
+    },
+    end: () => {
+      setPending('');
+      shell.end();
+    },
+  };
+}

@@ -1,0 +1,46 @@
+/** Replaces a command's hint with an `unset` hint when an unset variable in the line probably caused the missing argument. */
+import type { Hint } from '../program/hints.ts';
+import type { ProgramIo } from '../program/io.ts';
+import { isOfShell } from '../parse/expansions.ts';
+import { hearLookalikes } from './lookalikeHints.ts';
+import type { SessionState } from './session.ts';
+
+/** The session state when the line starts. */
+type LineContext = Pick<SessionState, 'env' | 'endpoints'>;
+
+/** Wraps `io` to add the hints for unset variables and lookalike characters. @param line the line as typed */
+export function hearLine(line: string, context: LineContext, io: ProgramIo): ProgramIo {
+  const { env, endpoints } = context;
+  const onHint = (hint: Hint): void => {
+    const names = suggestsMissingArgument(hint) ? unsetVariablesIn(line, env) : [];
+    const isAddress = (name: string) => new RegExp(`--endpoints[= ]\\S*\\$\\{?${name}\\b`).test(line);
+    const set = names.map((name) => `${name}=${isAddress(name) ? endpoints.join(',') : 'VALUE'}`);
+    io.hint(names.length === 0 ? hint : { code: 'unset', names, line: set.join(' ') });
+  };
+  return hearLookalikes(line, { ...io, hint: onHint });
+}
+
+/** Whether a missing argument could have caused this hint. */
+function suggestsMissingArgument(hint: Hint): boolean {
+  switch (hint.code) {
+    case 'noEndpoints':
+    case 'usage':
+      return true;
+    case 'unknownCommand':
+      return hint.suggestions.length === 0;
+    default:
+      return hint.code === 'refused' && hint.error === 'emptyKey';
+  }
+}
+
+/** Returns the variables that a line uses but that neither the environment nor the line itself sets. */
+function unsetVariablesIn(line: string, env: LineContext['env']): readonly string[] {
+  const used = line.replace(/'[^']*'|\\[\s\S]/g, '_').matchAll(/\$(?:([A-Za-z_]\w*)|\{([A-Za-z_]\w*)\})/g);
+  const names = new Set([...used].map(([, plain, braced]) => plain ?? braced ?? ''));
+  return [...names].filter((name) => {
+    const sets = new RegExp(
+      `(?:^|[\\s;(])${name}\\+?=|\\bfor\\s+${name}\\b|\\b(?:read|readarray|mapfile|getopts)\\b[^\\n;]*\\s${name}\\b`,
+    );
+    return !Object.hasOwn(env, name) && !isOfShell(name) && !sets.test(line);
+  });
+}

@@ -1,0 +1,118 @@
+/** Applies a committed conf change to Raft and to the membership that clients see (etcd-io/etcd:server/etcdserver/server.go). */
+import { ZERO_ID } from '../../../base/index.ts';
+import { applyConfChange, type ConfChangeV1, type LogIndex } from '../../raft/index.ts';
+import type { ApiErrorCode } from '../api/errors.ts';
+import { idField, whoseLine, writeServerLine } from '../logging/logger.ts';
+import { writeLostPeer, writeNewPeer, writeUpdatedPeer } from '../logging/peerLog.ts';
+import {
+  changeMembers,
+  changeRefusal,
+  changeRefusalText,
+  decodeMemberContext,
+  findMember,
+  type MemberContext,
+  type Membership,
+} from '../stateMachine/membership.ts';
+import { countInactive } from '../peers/peers.ts';
+import { maxLearners } from '../process/options.ts';
+import type { LineField } from '../process/serverLine.ts';
+import { isReplay } from '../state/replay.ts';
+import type { Member } from '../state/state.ts';
+import { finishConfigure } from './membershipRequests.ts';
+
+/** Delay before a removed member exits, so that its last acknowledgements are still sent. In virtual µs. */
+const STOP_DELAY = 1_000_000;
+
+/** Validates and applies a conf change, then responds to the client that requested it. */
+export function applyConfiguration(member: Member, index: LogIndex, change: ConfChangeV1): void {
+  const context = decodeMemberContext(change.context);
+  const before = member.membership;
+  const refusal = changeRefusal(before, change, context, maxLearners(member.config.options));
+  if (refusal !== undefined) refuseChange(member, change, refusal);
+  else {
+    applyConfChange(member.raft, change);
+    member.membership = changeMembers(before, change, context);
+    writeChange(member, before, change, context);
+    if (change.type === 'ConfChangeRemoveNode') forgetMember(member, change);
+  }
+  tellMembers(member, index);
+  finishConfigure(member, change, refusal);
+}
+
+/** Rejects a committed change. Raft still receives it, but with node id 0, which makes it a no-op. */
+export function refuseChange(member: Member, change: ConfChangeV1, refusal: ApiErrorCode): void {
+  applyConfChange(member.raft, { ...change, nodeId: ZERO_ID });
+  writeServerLine(member, 'error', 'Validation on configuration change failed', [
+    ['shouldApplyV3', true],
+    ['error', changeRefusalText(member.membership, change.nodeId, refusal)],
+  ]);
+}
+
+/** Emits the current member list for the simulation, which starts the members' processes. */
+export function tellMembers(member: Member, index: number): void {
+  member.outputs.push({ type: 'members', index, members: member.membership.members });
+}
+
+/** Schedules the exit of this member after its removal from the cluster. */
+export function beginStop(member: Member): void {
+  if (member.changes.stopAt !== undefined) return;
+  member.changes.stopAt = member.now + STOP_DELAY;
+  writeServerLine(member, 'warn', 'server error', [['error', 'the member has been permanently removed from the cluster']]);
+  writeServerLine(member, 'warn', 'data-dir used by this member must be removed');
+}
+
+/** Disconnects a removed peer, or begins to stop if this member was the one removed. */
+export function forgetMember(member: Member, change: ConfChangeV1): void {
+  // The peer is notified now and on every reconnect, so it learns of its removal even if it receives no more entries.
+  if (member.links.peers.delete(change.nodeId)) {
+    countInactive(member, change.nodeId);
+    member.outputs.push({ type: 'sendPeer', to: change.nodeId, message: { type: 'removed' } });
+  }
+  member.disk.sentSnapshots = member.disk.sentSnapshots.filter(({ peer }) => peer !== change.nodeId);
+  if (change.nodeId === member.config.id) beginStop(member);
+}
+
+/** Logs a membership change as etcd does. */
+export function writeChange(member: Member, before: Membership, change: ConfChangeV1, context: MemberContext): void {
+  const { nodeId: id } = change;
+  const isReplayed = isReplay(member);
+  const peerFields = (verb: string, urls: readonly string[], isLearner: boolean): LineField[] => [
+    ...whoseLine(member),
+    idField(`${verb}-peer-id`, id),
+    [`${verb}-peer-${verb === 'added' ? 'peer-' : ''}urls`, urls],
+    [`${verb}-peer-is-learner`, isLearner],
+  ];
+  switch (change.type) {
+    case 'ConfChangeAddNode':
+    case 'ConfChangeAddLearnerNode':
+      if (context.isPromote) {
+        const message = isReplayed ? 'ignore already promoted member in v3store' : 'promote member';
+        writeServerLine(member, 'info', message, [...whoseLine(member), idField('promoted-member-id', id)]);
+      } else {
+        const isLearner = change.type === 'ConfChangeAddLearnerNode';
+        const message = isReplayed ? 'ignore already added member' : 'added member';
+        writeServerLine(member, 'info', message, peerFields('added', context.peerUrls, isLearner));
+        const added = findMember(member.membership, id);
+        const isNew = !isReplayed && id !== member.config.id && !member.config.cluster.members.some((other) => other.id === id);
+        if (isNew && added !== undefined) writeNewPeer(member, added);
+      }
+      return;
+    case 'ConfChangeRemoveNode': {
+      const removed = findMember(before, id);
+      const fields = peerFields('removed-remote', removed?.peerUrls ?? [], removed?.isLearner ?? false);
+      const message = isReplayed ? 'ignore already removed member' : 'removed member';
+      writeServerLine(member, 'info', message, isReplayed ? fields.slice(0, 3) : fields);
+      if (!isReplayed && id !== member.config.id) writeLostPeer(member, id);
+      return;
+    }
+    case 'ConfChangeUpdateNode':
+      writeServerLine(
+        member,
+        'info',
+        isReplayed ? 'ignored already updated member' : 'updated member',
+        peerFields('updated-remote', context.peerUrls, false),
+      );
+      if (!isReplayed && id !== member.config.id) writeUpdatedPeer(member, id, context.peerUrls);
+      return;
+  }
+}

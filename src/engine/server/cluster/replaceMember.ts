@@ -1,0 +1,102 @@
+/**
+ * Replaces one voter with another in a single step, using joint consensus (Raft §6): in the joint configuration an entry needs a
+ * majority of both the old and the new voters. etcd's Raft library supports this but its API does not; it is offered for teaching.
+ */
+import { assert, type Bytes, type Id64, toId64, utf8Decode, utf8Encode, ZERO_ID } from '../../../base/index.ts';
+import { applyConfChange, type ConfChangeV1, type ConfChangeV2, type LogIndex } from '../../raft/index.ts';
+import type { ApiErrorCode } from '../api/errors.ts';
+import type { MemberInfo, MemberReplaceRequest } from '../api/index.ts';
+import {
+  changeMembers,
+  changeRefusal,
+  decodeMemberContext,
+  encodeMemberContext,
+  findMember,
+  isStarted,
+  quorumOf,
+  votersOf,
+} from '../stateMachine/membership.ts';
+import { connectedSince } from '../peers/peers.ts';
+import type { CallId } from '../process/input.ts';
+import { maxLearners } from '../process/options.ts';
+import { nextRequestId } from '../state/requestId.ts';
+import type { Member } from '../state/state.ts';
+import { forgetMember, refuseChange, tellMembers, writeChange } from './applyConfChange.ts';
+import { finishConfigure, HEALTH_INTERVAL, keptPeerUrls, nameless, newMemberId, proposeChange } from './membershipRequests.ts';
+
+/** Starts a replacement. Returns an error if the request is rejected before it is proposed. */
+export function beginReplace(member: Member, call: CallId, request: MemberReplaceRequest): ApiErrorCode | undefined {
+  const { id } = request;
+  const peerUrls = keptPeerUrls(request.peerUrls);
+  if (peerUrls === undefined) return 'badMemberUrls';
+  const voters = votersOf(member.membership);
+  const staying = voters.filter((voter) => voter.id !== id);
+  if (staying.length === voters.length) return 'memberNotFound';
+  const quorum = quorumOf(voters.length);
+  if (staying.filter(isStarted).length < quorum) return 'notEnoughStartedMembers';
+  if (connectedSince(member, staying, member.now - HEALTH_INTERVAL) < quorum) return 'unhealthyCluster';
+  const added = nameless(newMemberId(member, peerUrls), peerUrls);
+  const requestId = nextRequestId(member);
+  const change: ConfChangeV2 = {
+    version: 2,
+    transition: 'ConfChangeTransitionAuto',
+    changes: [
+      { type: 'ConfChangeAddNode', nodeId: added.id },
+      { type: 'ConfChangeRemoveNode', nodeId: id },
+    ],
+    context: encodeReplacement(requestId, added),
+  };
+  proposeChange(member, { requestId, call, asker: undefined, type: 'memberReplace' }, change);
+  return undefined;
+}
+
+/** Applies a committed ConfChangeV2. One with changes enters the joint configuration, and an empty one leaves it. */
+export function applyReplacement(member: Member, index: LogIndex, change: ConfChangeV2): void {
+  if (change.changes.length === 0) leaveJoint(member, change);
+  else enterJoint(member, change);
+  tellMembers(member, index);
+}
+
+function enterJoint(member: Member, change: ConfChangeV2): void {
+  const { requestId, context } = decodeReplacement(change.context);
+  const [add, remove] = change.changes.map((one): ConfChangeV1 => ({ ...one, version: 1, context: undefined, id: requestId }));
+  assert(add !== undefined && remove !== undefined, 'members propose one for one', { changes: change.changes.length });
+  const before = member.membership;
+  const memberContext = decodeMemberContext(context);
+  const learnerLimit = maxLearners(member.config.options);
+  const refusal =
+    changeRefusal(before, add, memberContext, learnerLimit) ?? changeRefusal(before, remove, memberContext, learnerLimit);
+  if (refusal !== undefined) refuseChange(member, add, refusal);
+  else {
+    applyConfChange(member.raft, change);
+    member.membership = changeMembers(before, add, memberContext);
+    writeChange(member, before, add, memberContext);
+  }
+  finishConfigure(member, add, refusal);
+}
+
+function leaveJoint(member: Member, change: ConfChangeV2): void {
+  const { voters, votersOutgoing } = member.raft.tracker.config;
+  const removed = votersOutgoing.filter((id) => !voters.includes(id));
+  applyConfChange(member.raft, change);
+  for (const nodeId of removed) {
+    const remove: ConfChangeV1 = { version: 1, type: 'ConfChangeRemoveNode', nodeId, context: undefined, id: undefined };
+    const before = member.membership;
+    if (findMember(before, nodeId) === undefined) continue;
+    member.membership = changeMembers(before, remove, EMPTY_CONTEXT);
+    writeChange(member, before, remove, EMPTY_CONTEXT);
+    forgetMember(member, remove);
+  }
+}
+
+const EMPTY_CONTEXT = { peerUrls: [], isLearner: false, isPromote: false };
+
+function encodeReplacement(requestId: Id64, added: MemberInfo): Bytes {
+  return utf8Encode(`${requestId} `) + encodeMemberContext(added, undefined);
+}
+
+function decodeReplacement(context: Bytes | undefined): { readonly requestId: Id64; readonly context: Bytes } {
+  const at = context?.indexOf(' ') ?? -1;
+  if (context === undefined || at < 0) return { requestId: ZERO_ID, context: '' };
+  return { requestId: toId64(BigInt(`0x${utf8Decode(context.slice(0, at))}`)), context: context.slice(at + 1) };
+}

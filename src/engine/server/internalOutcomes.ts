@@ -1,0 +1,31 @@
+/** Dispatches the outcomes of writes that a member proposed itself: lease revocations, lease checkpoints and auto-compactions. */
+import { unreachable } from '../../base/index.ts';
+import { onCleared } from './calls/leaseRequests.ts';
+import { onCheckpointed, onRevoked } from './calls/lessor.ts';
+import { onCompacted } from './disk/autoCompaction.ts';
+import type { Member } from './state/state.ts';
+
+/** Handles all queued outcomes. A handler can start a write that fails immediately, hence the loop. */
+export function settleOwn(member: Member): void {
+  while (member.writes.ownOutcomes.length > 0) {
+    const outcomes = member.writes.ownOutcomes;
+    member.writes.ownOutcomes = [];
+    for (const outcome of outcomes) {
+      const { request } = outcome;
+      switch (request.type) {
+        case 'leaseRevoke':
+          onRevoked(member, request.id, outcome);
+          break;
+        case 'leaseCheckpoint':
+          onCheckpointed(member, outcome);
+          onCleared(member, outcome);
+          break;
+        case 'compaction':
+          onCompacted(member, outcome);
+          break;
+        default:
+          unreachable(request);
+      }
+    }
+  }
+}

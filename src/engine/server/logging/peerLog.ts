@@ -1,0 +1,141 @@
+/** Log lines about peer connections (etcd-io/etcd:server/etcdserver/api/rafthttp). */
+import { formatHex, goDuration, type Id64 } from '../../../base/index.ts';
+import type { MemberInfo } from '../api/index.ts';
+import type { LineField } from '../process/serverLine.ts';
+import type { Member } from '../state/state.ts';
+import { idField, writeServerLine } from './logger.ts';
+
+const STREAMS = ['stream MsgApp v2', 'stream Message'] as const;
+
+/** Logs that a peer was added to the transport. */
+export function writeNewPeer(member: Member, peer: MemberInfo): void {
+  const remote = idField('remote-peer-id', peer.id);
+  const idFields = [idField('local-member-id', member.config.id), remote];
+  writeServerLine(member, 'info', 'starting remote peer', [remote]);
+  writeServerLine(member, 'info', 'started HTTP pipelining with remote peer', idFields);
+  for (const _ of STREAMS) writeServerLine(member, 'info', 'started stream writer with remote peer', idFields);
+  writeServerLine(member, 'info', 'started remote peer', [remote]);
+  writeServerLine(member, 'info', 'added remote peer', [...idFields, ['remote-peer-urls', peer.peerUrls]]);
+  for (const stream of STREAMS)
+    writeServerLine(member, 'info', 'started stream reader with remote peer', readerFields(stream, idFields));
+}
+
+/** Logs that a joining member added a remote, which it can contact before it knows the membership. */
+export function writeNewRemote(member: Member, peer: MemberInfo): void {
+  const idFields = [idField('local-member-id', member.config.id), idField('remote-peer-id', peer.id)];
+  writeServerLine(member, 'info', 'started HTTP pipelining with remote peer', idFields);
+  writeServerLine(member, 'info', 'added new remote peer', [...idFields, ['remote-peer-urls', peer.peerUrls]]);
+}
+
+/** Logs that a peer was removed from the transport. */
+export function writeLostPeer(member: Member, id: Id64): void {
+  const remote = idField('remote-peer-id', id);
+  const idFields = [idField('local-member-id', member.config.id), remote];
+  const isConnected = member.links.peers.has(id);
+  writeServerLine(member, 'info', 'stopping remote peer', [remote]);
+  for (const stream of STREAMS) {
+    const writer: LineField[] = [['stream-writer-type', stream], remote];
+    if (isConnected) writeServerLine(member, 'warn', 'closed TCP streaming connection with remote peer', writer);
+    writeServerLine(member, 'info', 'stopped TCP streaming connection with remote peer', writer);
+  }
+  writeServerLine(member, 'info', 'stopped HTTP pipelining with remote peer', idFields);
+  for (const [i, stream] of STREAMS.entries()) {
+    if (isConnected) logLostReader(member, id, stream, 'context canceled');
+    if (isConnected && i === 0) logInactive(member, id, `failed to read ${formatHex(id)} on ${stream} (context canceled)`);
+    writeServerLine(member, 'info', 'stopped stream reader with remote peer', readerFields(stream, idFields));
+  }
+  writeServerLine(member, 'info', 'stopped remote peer', [remote]);
+  writeServerLine(member, 'info', 'removed remote peer', [
+    idField('local-member-id', member.config.id),
+    ['removed-remote-peer-id', formatHex(id)],
+  ]);
+}
+
+/** Logs that the connection to a peer was established. */
+export function writePeerActive(member: Member, id: Id64): void {
+  const idFields = [idField('local-member-id', member.config.id), idField('remote-peer-id', id)];
+  writeServerLine(member, 'info', 'peer became active', [idField('peer-id', id)]);
+  for (const stream of STREAMS) {
+    const endpoints: LineField[] = [idField('from', member.config.id), idField('to', id), ['stream-type', stream]];
+    writeServerLine(member, 'info', 'set message encoder', endpoints);
+    const writer: LineField[] = [['stream-writer-type', stream], ...idFields];
+    writeServerLine(member, 'info', 'established TCP streaming connection with remote peer', writer);
+  }
+  for (const stream of STREAMS) {
+    writeServerLine(member, 'info', 'established TCP streaming connection with remote peer', readerFields(stream, idFields));
+  }
+}
+
+/** Logs that the connection to a peer was lost. */
+export function writePeerInactive(member: Member, id: Id64): void {
+  const error = 'unexpected EOF';
+  for (const stream of STREAMS) logLostReader(member, id, stream, error);
+  logInactive(member, id, `failed to read ${formatHex(id)} on stream Message (${error})`);
+}
+
+/** Logs the first failed send on a lost connection. */
+export function writeLostWriters(member: Member, id: Id64): void {
+  const idFields = [idField('local-member-id', member.config.id), idField('remote-peer-id', id)];
+  for (const stream of STREAMS) {
+    writeServerLine(member, 'warn', 'lost TCP streaming connection with remote peer', [
+      ['stream-writer-type', stream],
+      ...idFields,
+    ]);
+  }
+}
+
+/** Logs a change of a peer's URLs. */
+export function writeUpdatedPeer(member: Member, id: Id64, urls: readonly string[]): void {
+  const fields: LineField[] = [idField('local-member-id', member.config.id), idField('updated-remote-peer-id', id)];
+  writeServerLine(member, 'info', 'updated remote peer', [...fields, ['updated-remote-peer-urls', urls]]);
+}
+
+/** Logs a failed health probe. @param roundTrip the last smoothed round-trip time, in virtual µs */
+export function writeUnhealthyPeer(member: Member, peer: MemberInfo, roundTripper: string, roundTrip: number): void {
+  writeServerLine(member, 'warn', 'prober detected unhealthy status', [
+    ['round-tripper-name', roundTripper],
+    idField('remote-peer-id', peer.id),
+    ['rtt', goDuration(roundTrip)],
+    ['error', connectionRefusedText(peer)],
+  ]);
+}
+
+/** Logs that the leader could not fetch a peer's version. */
+export function writeUnknownVersion(member: Member, peer: MemberInfo): void {
+  const id = idField('remote-member-id', peer.id);
+  for (const url of peer.peerUrls) {
+    const address = `${url}/version`;
+    const error: LineField = ['error', `Get "${address}": ${connectionRefusedText(peer)}`];
+    writeServerLine(member, 'warn', 'failed to reach the peer URL', [['address', address], id, error]);
+    writeServerLine(member, 'warn', 'failed to get version', [id, error]);
+  }
+}
+
+function connectionRefusedText({ peerUrls }: MemberInfo): string {
+  return `dial tcp ${(peerUrls[0] ?? '').replace(/^https?:\/\//, '')}: connect: connection refused`;
+}
+
+function logLostReader(member: Member, id: Id64, stream: string, error: string): void {
+  const idFields = [idField('local-member-id', member.config.id), idField('remote-peer-id', id)];
+  writeServerLine(member, 'warn', 'lost TCP streaming connection with remote peer', [
+    ...readerFields(stream, idFields),
+    ['error', error],
+  ]);
+}
+
+function logInactive(member: Member, id: Id64, error: string): void {
+  writeServerLine(member, 'warn', 'peer became inactive (message send to peer failed)', [idField('peer-id', id), ['error', error]]);
+}
+
+/** Logs a connection attempt by a removed member. */
+export function writeRejectedPeer(member: Member, id: Id64): void {
+  writeServerLine(member, 'warn', 'rejected stream from remote peer because it was removed', [
+    idField('local-member-id', member.config.id),
+    idField('remote-peer-id-stream-handler', member.config.id),
+    idField('remote-peer-id-from', id),
+  ]);
+}
+
+function readerFields(stream: string, idFields: readonly LineField[]): LineField[] {
+  return [['stream-reader-type', stream], ...idFields];
+}

@@ -1,0 +1,38 @@
+/** Formats the diagnosis of an unresponsive member (stopped, cut off, no quorum, …) and its remedy as translated text. */
+import type { Trouble } from '../console/index.ts';
+import type { Words } from './en/messages.ts';
+
+/** Present tense, for a fault that still lasts. */
+export function sayTroubleNow({ hints }: Words, trouble: Extract<Trouble, { readonly is: 'quorum' | 'link' | 'stopped' }>): string {
+  return sayTrouble({ ...hints, trouble: { ...hints.trouble, ...hints.now } }, trouble) ?? '';
+}
+
+/** Past tense, for the scrollback. Returns undefined if the cause is unknown or already over. */
+export function sayTrouble(
+  { trouble: texts, gap }: Pick<Words['hints'], 'trouble' | 'gap'>,
+  trouble: Trouble | undefined,
+): string | undefined {
+  switch (trouble?.is) {
+    case 'nowhere':
+      return /^https:/.test(trouble.address) ? texts.https(trouble.address) : texts.nowhere(trouble.address, trouble.members);
+    case 'removed':
+    case 'stopped':
+      return texts[trouble.is](trouble.name, trouble.ask);
+    case 'link':
+      return texts[trouble.lost === 'to' ? 'linkTo' : 'linkFrom'](trouble.name, trouble.leader, trouble.ask, trouble.isSplit);
+    case 'quorum': {
+      const { name, reached, isHeard, voters, needed, stopped, cut, ask, isSplit } = trouble;
+      return [
+        texts[isHeard ? 'answers' : 'quorum'](name, reached, voters, needed),
+        texts.remedy(stopped, cut, ask, needed - reached, isSplit),
+      ]
+        .filter((part) => part !== '')
+        .join(gap);
+    }
+    case 'election':
+      return texts.election(trouble.name);
+    case 'over':
+    case undefined:
+      return undefined;
+  }
+}

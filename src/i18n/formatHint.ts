@@ -1,0 +1,198 @@
+/** Formats the console's structured hints (`Hint`) as translated sentences. */
+import type { Hint, OpenWrite, Outcome } from '../console/index.ts';
+import { advice as english } from './en/consoleHints.ts';
+import type { LateWords, Words } from './en/messages.ts';
+import { sayTrouble } from './formatDiagnosis.ts';
+
+/** The console's lazy-loaded advice, merged with the member diagnoses that the rest of the page also uses. */
+type Hints = LateWords['advice'] & Words['hints'];
+
+/** Returns the one or two sentences shown beside an error or an empty result. */
+export function sayHint(messages: Words, hint: Hint): string {
+  const hints: Hints = { ...(messages.advice ?? english), ...messages.hints };
+  switch (hint.code) {
+    case 'noTls':
+    case 'uncheckedTls':
+    case 'noDns':
+    case 'noShell':
+    case 'storeAsMemory':
+    case 'mirrorsItself':
+    case 'nothingRan':
+    case 'longArgument':
+    case 'unread':
+    case 'notLoaded':
+    case 'noInternet':
+    case 'txnEnd':
+    case 'noSnapshot':
+      return hints[hint.code];
+    case 'noEndpoints':
+      return hints.noEndpoints(hint.endpoints.join(','));
+    case 'unset':
+      return hints.unset(hint.names, hint.line);
+    case 'unknownCommand':
+      return hints.unknownCommand(hint.suggestions);
+    case 'unknownFlag':
+      return hints.unknownFlag(hint.command, hint.suggestion);
+    case 'dashValue':
+      return hints.dashValue(hint.typed);
+    case 'usage':
+      return hints.usage(hint.command);
+    case 'memberId':
+      return hints.memberId(hint.typed);
+    case 'unclosedQuote':
+      return hints.unclosedQuote(hint.quote);
+    case 'trailingBackslash':
+      return hints.trailingBackslash;
+    case 'unsupportedShell':
+      return hints.unsupportedShell(hint.construct);
+    case 'endless':
+      return hints.endless(hint.command);
+    case 'leftOut':
+      return hints.leftOut(hint.count);
+    case 'interrupted':
+      return hints.interrupted(hint.seconds, hint.count);
+    case 'notHere':
+    case 'noFile':
+      return hint.shownBy === undefined ? hints.notHere(hint.name) : hints.shownBy[hint.shownBy](messages.panels.names.memberLog);
+    case 'without':
+      return hints.without(hint.name, hint.command);
+    case 'placeholder':
+      return hints.placeholder(hint.names);
+    case 'plainHttp':
+      return hints.trouble.https(hint.address);
+    case 'noFolder':
+      return hints.noFolder(hint.folder);
+    case 'online':
+      return hints.online(hint.command);
+    case 'oldApi':
+      return hints.oldApi(hint.typed, hint.today);
+    case 'keysInstead':
+      return hints.keysInstead(hint.today);
+    case 'lookalike':
+      return hints.lookalike[lookalikeKind(hint.found, hint.meant)](hint.found, hint.meant);
+    case 'powerShell':
+      return hint.meant === undefined ? hints.powerShell(hint.found) : hints.powerShellGoesOn(hint.found, hint.meant);
+    case 'dropped':
+      return hints.dropped(hint.words.join(' '), hint.instead);
+    case 'txnCompare':
+      return hints.txnCompare(hint.instead);
+    case 'txnEmptyLine':
+      return hints.txnEmptyLine(hint.before);
+    case 'txnOperation':
+      return hints.txnOperation(hint.instead);
+    case 'noProgram':
+      return hints.noProgram(hint.name);
+    case 'etcdctlPanics':
+      return hints.etcdctlPanics;
+    case 'restoreHere':
+      return hints.restoreHere(messages.restore.choose);
+    case 'noSuchKey':
+      return hints.noSuchKey(hint.key);
+    case 'nothingFound':
+      return formatNothingFound(hints, hint);
+    case 'deadline':
+      return formatDeadline(hints, hint);
+    case 'unhealthy': {
+      const { unhealthy } = hints;
+      const apart = hint.apart === undefined ? '' : unhealthy.apart(hint.apart.stopped, hint.apart.cut);
+      return [unhealthy[hint.request], apart === '' ? unhealthy.wait : apart].join(hints.gap);
+    }
+    case 'compacted':
+      return hints.compacted;
+    case 'futureRevision':
+      return hints.futureRevision;
+    case 'watchWithoutLeader':
+      return sayTrouble(hints, hint.trouble) ?? hints.watchWithoutLeader(memberNames(hint.endpoints));
+    case 'refused': {
+      if (hint.outcome === 'committed' && INDETERMINATE_ERRORS.has(hint.error)) return hints.outcome.committed;
+      const trouble = sayTrouble(hints, hint.trouble);
+      const outcome = INDETERMINATE_ERRORS.has(hint.error) ? formatOutcome(hints, hint.outcome ?? 'open', hint.open) : '';
+      const text = trouble ?? formatRequestError(hints, hint);
+      return outcome === '' ? text : text + hints.gap + outcome;
+    }
+  }
+}
+
+function formatRequestError({ refused, noSpace }: Hints, { error, room }: Extract<Hint, { readonly code: 'refused' }>): string {
+  if (error === 'noSpace') return noSpace[room ?? 'compaction'];
+  return refused[error in refused ? (error as keyof typeof refused) : 'other']; // the check before it makes it one of the keys
+}
+
+function formatDeadline(hints: Hints, hint: Extract<Hint, { readonly code: 'deadline' }>): string {
+  const { request, endpoints, timeout, isOwnStore, trouble, outcome } = hint;
+  // The write was committed despite the timeout, so the cause does not matter.
+  if (outcome === 'committed') return hints.outcome.committed;
+  const seconds = (timeout ?? 0) / 1_000_000;
+  const isShort = trouble?.is === 'over' && timeout !== undefined && seconds < SHORT_TIMEOUT_SECONDS;
+  const why = isShort
+    ? hints.trouble.short(trouble.name, String(seconds))
+    : trouble?.is === 'over'
+      ? hints.trouble.over(trouble.name)
+      : sayTrouble(hints, trouble);
+  // The request never reached a member, so nothing was written or read.
+  const isUnreached = trouble?.is === 'nowhere' || trouble?.is === 'stopped' || trouble?.is === 'removed';
+  const tail =
+    request === 'put' || request === 'deleteRange'
+      ? formatOutcome(hints, outcome ?? (isUnreached ? 'none' : 'open'), hint.open)
+      : request === 'range' && isOwnStore !== true && trouble?.is !== 'over' && !isUnreached
+        ? hints.afterRead
+        : undefined;
+  return [why ?? hints.deadline(memberNames(endpoints), String(seconds)), tail]
+    .filter((part) => part !== undefined && part !== '')
+    .join(hints.gap);
+}
+
+/** Describes a write's outcome at the time of the error and, once known, whether it was later committed or lost. */
+function formatOutcome({ outcome: text, since, gap }: Hints, outcome: Outcome, open: OpenWrite | undefined): string {
+  const became = open?.became;
+  if (became === undefined) return text[outcome];
+  return text[outcome] + gap + (became > 0 ? since.committed(became) : since.lost);
+}
+
+/** Errors after which a write may or may not have been committed. */
+const INDETERMINATE_ERRORS: ReadonlySet<string> = new Set([
+  'leaderChanged',
+  'timeout',
+  'timeoutDueToLeaderFail',
+  'timeoutDueToConnectionLost',
+  'connectionLost',
+]);
+
+/** Below this timeout, in seconds, even a healthy cluster may not respond in time. */
+const SHORT_TIMEOUT_SECONDS = 1;
+
+function formatNothingFound(hints: Hints, hint: Extract<Hint, { readonly code: 'nothingFound' }>): string {
+  const { nothingFound: text, gap } = hints;
+  const { range, revision, isFiltered, isOwnStore, isThereNow } = hint;
+  if (isFiltered) return text.filtered;
+  const why = (): string => {
+    switch (range.is) {
+      case 'all':
+        return text.all(revision);
+      case 'key':
+        return text.key(range.key, revision, isThereNow);
+      case 'prefix':
+        return text.prefix(range.prefix, revision);
+      case 'from':
+        return text.from(range.key, revision);
+      case 'range':
+        return text.range(range.key, range.end, revision);
+      case 'backwards':
+        return text.backwards(range.key, range.end);
+    }
+  };
+  return isOwnStore && range.is !== 'backwards' ? why() + gap + text.ownStore : why();
+}
+
+/** Classifies a lookalike character, such as a curly quote or full-width punctuation. */
+function lookalikeKind(found: string, meant: string): keyof Hints['lookalike'] {
+  if (found.startsWith('&')) return 'entity';
+  if (meant === ' ') return 'blank';
+  if (meant.startsWith('-') && meant.length > 1) return 'flag';
+  return /[\uff01-\uff5e]/.test(found) && !/["']/.test(meant) ? 'fullWidth' : 'quote';
+}
+
+/** Lists the endpoints by member name, without the default client port. */
+function memberNames(endpoints: readonly string[]): string {
+  return endpoints.map((endpoint) => endpoint.replace(/:2379$/, '')).join(', ');
+}

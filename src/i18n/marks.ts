@@ -1,7 +1,0 @@
-/** Accessor for the annotation messages, with the English ones as the fallback. */
-import { marks as english } from './en/marks.ts';
-import type { LateWords, Words } from './en/words.ts';
-
-export function marksWords(messages: Words): LateWords['marks'] {
-  return messages.marks ?? english;
-}

@@ -1,7 +1,0 @@
-/** Accessor for the messages of the share and open dialogs, with the English ones as the fallback. */
-import { sending as english } from './en/sending.ts';
-import type { LateWords, Words } from './en/words.ts';
-
-export function sendingWords(messages: Words): LateWords['sending'] {
-  return messages.sending ?? english;
-}

@@ -1,0 +1,33 @@
+/** Chinese messages for annotations (captions and questions) and their editor. */
+import type { marks as english } from '../en/annotations.ts';
+
+export const marks: typeof english = {
+  row: '标记',
+  goTo: (clock, text) => `${clock}：${text}`,
+  goTitle: '跳到这里（Page Up、Page Down）；拖动可移到别的时刻',
+  edit: '修改这里的话',
+  choose: '请选择一个答案。',
+  answers: '答案',
+  right: '正确',
+  wrong: '不太对',
+  write: (clock) => `在 ${clock}`,
+  say: '想说什么？',
+  ask: '想问什么？',
+  isQuestion: '附上选项',
+  answer: (letter) => `答案 ${letter}`,
+  isRight: (letter) => `${letter} 正确`,
+  why: (letter) => `${letter} 为什么对，或者错在哪里`,
+  drop: (letter) => `去掉 ${letter}`,
+  add: '再加一个答案',
+  both: '中英文都写',
+  save: '保存',
+  cancel: '取消',
+  remove: '删除',
+  moveHere: (clock) => `移到 ${clock}`,
+  needsText: '还没有写内容。',
+  needsAnswers: '一个问题至少要有两个答案，其中至少一个正确。',
+  saved: (clock) => `已标记 ${clock}`,
+  changed: (clock) => `已修改 ${clock} 的话`,
+  moved: (from, to) => `已从 ${from} 移到 ${to}`,
+  removed: (clock) => `已删除 ${clock} 的话`,
+};

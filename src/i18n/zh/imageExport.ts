@@ -1,0 +1,17 @@
+/** Chinese messages of the image export dialog. */
+import type { pictures as english } from '../en/imageExport.ts';
+
+export const pictures: typeof english = {
+  part: '内容',
+  parts: { whole: '整个视图', stage: '集群图', log: '日志', timeline: '时间线' },
+  theme: '主题',
+  size: '尺寸',
+  pixels: (width, height) => `${width} × ${height}`,
+  copy: '复制',
+  copied: '已复制',
+  png: '存为 PNG',
+  svg: '存为 SVG',
+  svgNote: 'SVG 在任何尺寸下都清晰，其中的图形和文字可以在绘图软件里修改。',
+  failed: '浏览器里放不下这个尺寸的图片。',
+  close: '关闭',
+};

@@ -1,0 +1,48 @@
+/** Chinese messages for invalid run files and links. */
+import type { runs as english } from '../en/runReadErrors.ts';
+
+export const runs: typeof english = {
+  encoding: (encoding) => `文件不是文本：这些字节不是 ${encoding}。`,
+  syntax: (found) => `这不是 JSON：这里不能出现“${found}”。`,
+  ends: '这不是 JSON：文本提前结束了。',
+  foreign: '这不是 etcdscope 的运行记录：文件应以“"format": "etcdscope run 1"”开头。',
+  newer: (version, known) =>
+    `这是更新版本的 etcdscope 写出的：格式 ${version}，而本页最多能读格式 ${known}。请重新加载页面，或打开最新版本。`,
+  damaged: '链接不完整，或在途中被改动过。请复制完整的链接。',
+  long: {
+    bytes: (most) => `太长了：一次运行最多 ${most} 字节。`,
+    characters: (most) => `链接放不下：最多 ${most} 个字符。请把这次运行保存为文件。`,
+    things: (most) => `内容太多：一次运行最多有 ${most} 个值。`,
+  },
+  line: (line) => `第 ${line} 行`,
+  column: (line, column) => `第 ${line} 行第 ${column} 列`,
+  byte: (line, byte) => `第 ${line} 行，第 ${byte} 字节`,
+  missing: '缺少这一项。',
+  unknown: '这个版本不认识这个名字；略去它，运行就会不同。',
+  misspelled: (suggestion) => `未知字段。是不是想写“${suggestion}”？`,
+  kind: {
+    number: '这里应是数字。',
+    integer: '这里应是整数。',
+    text: '这里应是文本。',
+    flag: '这里应是 true 或 false。',
+    list: '这里应是列表：[ … ]。',
+    object: '这里应是若干字段：{ … }。',
+    bytes: '这里应是文本，或 {"base64": "…"}。',
+    id: '这里应是 16 位十六进制的 ID。',
+    links: '这里应是链路，例如 "1-3"、"1>3" 或 "1,2-3,4,5"。',
+    cause: '这里应是原因：hand、isolate:N 或 wall:N。',
+    saying: '这里应是文本，或两种语言各一份：{"en": "…", "zh": "…"}。',
+  },
+  range: (least, most) => `应在 ${least} 和 ${most} 之间。`,
+  longest: (most) => `太长了：最多 ${most}。`,
+  shortest: (least) => `太短了：至少 ${least}。`,
+  word: (words) => `这里应是 ${words.join('、')} 之一。`,
+  act: (words) => `这里必须有且只有以下词中的一个：${words.join('、')}。`,
+  order: '这个时刻太早：前面的内容比它晚。',
+  twice: (value) => `${value} 已经有了。`,
+  latency: '消息的延迟必须大于抖动。',
+  logs: '没有哪个集群会有这样的日志：只有 lean 的集群可以预置，任期不能下降，已提交的部分处处相同。',
+  flags: (why) => `成员无法用这些参数启动：${why}。`,
+  snapshot: '无法用这份快照启动集群。',
+  answer: '没有一个答案是对的。',
+};

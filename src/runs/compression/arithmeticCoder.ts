@@ -1,0 +1,68 @@
+/**
+ * Arithmetic coder for links, driven by a primed model ({@link Odds}). DEFLATE's output is more than twice as long for a short run, and
+ * the browser's implementation is asynchronous, which is too late for a click that copies a link.
+ */
+import type { Bytes } from '../../base/index.ts';
+import { foretell, learn, type Odds } from './model.ts';
+
+/** Terminates the text, which contains no other zero byte. */
+const END = 0;
+const MOST = 0xffff_ffff;
+
+/** @param text must not contain a zero byte @param odds the model, which is updated in place */
+export function squeeze(text: Bytes, odds: Odds): Bytes {
+  const out: number[] = [];
+  let [low, high] = [0, MOST];
+  for (let at = 0; at <= text.length; at++) {
+    const letter = at === text.length ? END : text.charCodeAt(at);
+    for (let shift = 7; shift >= 0; shift--) {
+      const middle = split(low, high, foretell(odds));
+      const bit = (letter >> shift) & 1 ? 1 : 0;
+      if (bit === 1) high = middle;
+      else low = middle + 1;
+      learn(odds, bit);
+      for (; (low ^ high) >>> 24 === 0; high = ((high << 8) | 255) >>> 0) {
+        out.push(high >>> 24);
+        low = (low << 8) >>> 0;
+      }
+    }
+  }
+  // The decoder pads with zeros, so the shortest number inside the interval is enough.
+  const unit = [0x100_0000, 0x1_0000, 0x100, 1].find((each) => Math.ceil(low / each) * each <= high) ?? 1;
+  const last = Math.ceil(low / unit) * unit;
+  out.push(last >>> 24, (last >>> 16) & 255, (last >>> 8) & 255, last & 255);
+  while (out.at(-1) === 0) out.pop();
+  return out.map((byte) => String.fromCharCode(byte)).join('');
+}
+
+/** @param odds in the same state as for {@link squeeze} @returns undefined as soon as the text exceeds `most` bytes */
+export function unsqueeze(bytes: Bytes, odds: Odds, most: number): Bytes | undefined {
+  const out: string[] = [];
+  let [low, high, value] = [0, MOST, 0];
+  let at = 0;
+  const next = () => (at < bytes.length ? bytes.charCodeAt(at++) : 0);
+  for (let i = 0; i < 4; i++) value = ((value << 8) | next()) >>> 0;
+  while (out.length <= most) {
+    let letter = 0;
+    for (let i = 0; i < 8; i++) {
+      const middle = split(low, high, foretell(odds));
+      const bit = value <= middle ? 1 : 0;
+      if (bit === 1) high = middle;
+      else low = middle + 1;
+      learn(odds, bit);
+      letter = letter * 2 + bit;
+      for (; (low ^ high) >>> 24 === 0; high = ((high << 8) | 255) >>> 0) {
+        low = (low << 8) >>> 0;
+        value = ((value << 8) | next()) >>> 0;
+      }
+    }
+    if (letter === END) return out.join('');
+    out.push(String.fromCharCode(letter));
+  }
+  return undefined;
+}
+
+/** Upper end of the subinterval for a 1 bit. */
+function split(low: number, high: number, chance: number): number {
+  return low + Math.floor(((high - low) * chance) / 65_536);
+}

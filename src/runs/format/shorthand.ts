@@ -1,0 +1,45 @@
+/** Shorthand for simple requests: `"put": ["name", "etcd"]` means `"ask": {"type": "put", "key": "name", "value": "etcd"}`. */
+import type { ApiRequest } from '../../engine/server/index.ts';
+import { list } from '../shape/containers.ts';
+import type { Json, JsonObject, Shape } from '../shape/shape.ts';
+import { REQUEST } from './requests.ts';
+import { BYTES } from './units.ts';
+
+/** Shorthand keys, for requests that have only a key (and a value, for `put`). */
+const TYPES = { put: 'put', get: 'range', del: 'deleteRange', watch: 'watch' } as const;
+export type ShortWord = keyof typeof TYPES;
+
+const PAIR = list(BYTES, { least: 2, most: 2 });
+
+/** The shorthand that expresses the whole request, if there is one. */
+export function shortWordOf(request: ApiRequest): ShortWord | undefined {
+  const words = Object.keys(TYPES) as ShortWord[]; // its own names
+  const word = words.find((each) => TYPES[each] === request.type);
+  if (word === undefined) return undefined;
+  const fields = Object.keys(REQUEST.write(request) as JsonObject); // a record's
+  return fields.every((name) => name === 'type' || name === 'key' || (name === 'value' && word === 'put')) ? word : undefined;
+}
+
+export function shortly(word: ShortWord): Shape<ApiRequest> {
+  const type = TYPES[word];
+  if (word !== 'put') {
+    return {
+      check: BYTES.check,
+      read: (key) => REQUEST.read({ type, key }),
+      write: (request) => (REQUEST.write(request) as JsonObject).key ?? '', // a record's
+      schema: BYTES.schema,
+    };
+  }
+  return {
+    check: PAIR.check,
+    read(json) {
+      const [key = '', value = ''] = json as readonly Json[]; // a pair, as checked
+      return REQUEST.read({ type, key, value });
+    },
+    write(request) {
+      const { key = '', value = '' } = REQUEST.write(request) as JsonObject; // a record's
+      return [key, value];
+    },
+    schema: PAIR.schema,
+  };
+}

@@ -1,0 +1,113 @@
+/** Runs the console's programs (etcdctl, etcdutl, curl) inside a script. */
+import type { ExecResult } from 'just-bash/browser';
+import { type Bytes, utf8Decode } from '../../base/index.ts';
+import {
+  type CommandOptions,
+  type ProgramExit,
+  type ProgramIo,
+  programOf,
+  type RunningProgram,
+  runProgram,
+} from '../../console/index.ts';
+import { bytesOf, isGiven } from '../rewrite/streams.ts';
+import { readBytes, saveBytes } from '../system/fileSystem.ts';
+import { type Context, type Host, variablesIn } from '../session/host.ts';
+import { toBytes, toText } from '../system/binaryText.ts';
+import { failed } from '../system/result.ts';
+
+/** Linux's limit for one argument, in bytes: MAX_ARG_STRLEN without the NUL. */
+const LONGEST_ARGUMENT = 131_071;
+
+interface Begun {
+  readonly program: RunningProgram;
+  /** Resolves after the program's files have been written. */
+  readonly exit: Promise<ProgramExit>;
+}
+
+/** Starts a program. Its output goes to `print`, and to the terminal if `print` returns false. */
+export function begin(
+  host: Host,
+  words: readonly string[],
+  context: Context,
+  print: (to: 'stdout' | 'stderr', data: Bytes) => boolean,
+): Begun {
+  const marks = host.endsOf(context);
+  const stdin = bytesOf(context.stdin, marks);
+  const isPiped = isGiven(marks) || stdin !== '';
+  const options: CommandOptions = {
+    ...host.script.options,
+    env: variablesIn(context),
+    isPiped,
+    encode: toBytes,
+  };
+  // bash drops NUL bytes from arguments.
+  const plain = words.map((each) => each.replaceAll('\0', ''));
+  const files: Promise<void>[] = [];
+  const { cwd } = context;
+  const { fs } = host.home;
+  let end = (_exit: ProgramExit): void => {};
+  const exit = new Promise<ProgramExit>((resolve) => {
+    end = resolve;
+  });
+  const io: ProgramIo = {
+    ...host.io,
+    stdout: (data, revision) => {
+      if (!print('stdout', data)) host.io.stdout(data, revision);
+    },
+    stderr: (data) => {
+      if (!print('stderr', data)) host.io.stderr(data);
+    },
+    // Hints about an empty result are for the user, so they are dropped when a script captures the output.
+    hint: (hint) => {
+      if (!marks.includes('o') || !/^(?:nothingFound|noSuchKey)$/.test(hint.code)) host.io.hint(hint);
+    },
+    load: (path) => readBytes(fs, cwd, path),
+    disk: host.home.diskAt(cwd),
+    save: (name, data, path) => {
+      files.push(saveBytes(fs, cwd, path, data));
+      host.io.save?.(name, data, path);
+    },
+    // Do not prompt the user for input that comes from a pipe.
+    waiting: (waiting) => {
+      const isForInput = waiting?.for === 'input' || (waiting?.for === 'stream' && waiting.input);
+      if (!isPiped || !isForInput) host.io.waiting?.(waiting);
+    },
+    exited: (how) => end(how),
+  };
+  const program = runProgram(programOf(plain, options), host.target, io);
+  const given = isPiped ? { data: stdin, isClosed: true } : host.takeTyped();
+  program.write(given.data);
+  if (given.isClosed) program.closeInput();
+  return { program, exit: exit.then(async (how) => Promise.all(files).then(() => how)) };
+}
+
+/** Runs a program to its end. */
+export async function runOurs(host: Host, words: readonly string[], context: Context): Promise<ExecResult> {
+  const ends = host.endsOf(context);
+  if (words.some((each) => toBytes(each).length > LONGEST_ARGUMENT))
+    return host.show(failed('bash: /usr/local/bin/etcdctl: Argument list too long', 126), ends, { code: 'longArgument' });
+  const head = /h(\d+),/.exec(ends)?.[1];
+  const kept = { stdout: '', stderr: '' };
+  let program: RunningProgram | undefined;
+  const stopAtHead = (): void => {
+    if (head !== undefined && kept.stdout.split('\n').length > Number(head)) program?.kill();
+  };
+  const begun = begin(host, words, context, (to, data) => {
+    if (!ends.includes(to === 'stdout' ? 'o' : 'e')) {
+      if (to === 'stderr' || !ends.includes('s')) return false;
+      host.io.stderr(data);
+      return true;
+    }
+    kept[to] += data;
+    stopAtHead();
+    return true;
+  });
+  ({ program } = begun);
+  stopAtHead();
+  const letGo = host.attend(program);
+  const exit = await begun.exit;
+  letGo();
+  if (exit.signal === 'SIGINT') host.stop('SIGINT');
+  const code = exit.code ?? (exit.signal === 'SIGINT' ? 130 : head === undefined ? 137 : 141);
+  return { stdout: toText(kept.stdout), stderr: utf8Decode(kept.stderr), exitCode: code, stdoutKind: 'text' };
+}

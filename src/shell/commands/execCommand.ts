@@ -1,0 +1,101 @@
+/** Runs the command of `lock` while the lock is held, and the command of `watch` for each event. */
+import type { ExecResult } from 'just-bash/browser';
+import { type Bytes, utf8Decode } from '../../base/index.ts';
+import { type ProgramExit, quoteWord } from '../../console/index.ts';
+import { bytesOf } from '../rewrite/streams.ts';
+import { eventsIn, HAND_ON, type Variables } from '../rewrite/watchEvents.ts';
+import type { Held } from '../rewrite/execCommand.ts';
+import type { Context, Host } from '../session/host.ts';
+import { begin } from './etcdCommands.ts';
+import { ended, failed } from '../system/result.ts';
+
+export async function runHolding(host: Host, { kind, words, command }: Held, context: Context): Promise<ExecResult> {
+  const ends = host.endsOf(context);
+  const queue: Bytes[] = [];
+  let exit: ProgramExit | undefined;
+  let wake = (): void => {};
+  const asked = kind === 'lock' ? [...words, '--write-out=json'] : [...words, ...HAND_ON];
+  const begun = begin(host, ['etcdctl', ...asked], context, (to, data) => {
+    if (to === 'stderr') return false;
+    queue.push(data);
+    wake();
+    return true;
+  });
+  const { program } = begun;
+  void begun.exit.then((how) => {
+    exit = how;
+    wake();
+  });
+  host.onStop(() => program.interrupt());
+  const printed = { ...ended(0), stdoutKind: 'text' as const };
+  const show = (result: ExecResult): void => {
+    const left = host.show(result, ends);
+    printed.stdout += left.stdout;
+    printed.stderr += left.stderr;
+  };
+  for (;;) {
+    while (queue.length === 0 && exit === undefined) {
+      const letGo = host.attend(program);
+      await new Promise<void>((resolve) => {
+        wake = () => {
+          letGo();
+          resolve();
+        };
+      });
+    }
+    const data = queue.shift();
+    if (data === undefined) break;
+    if (kind === 'lock') {
+      const result = await runFor(host, command, variablesOf(data), context);
+      show(result);
+      const status = result.exitCode;
+      // Releasing the lock takes virtual time.
+      const letGo = host.attend(program);
+      program.interrupt();
+      await begun.exit;
+      letGo();
+      if (status !== 0) show(failed(`Error: exit status ${status}`));
+      return { ...printed, exitCode: status };
+    }
+    for (const event of eventsIn(data))
+      show(
+        typeof event === 'string'
+          ? { ...ended(0), stdout: event, stdoutKind: 'text' }
+          : await runFor(host, command, event, context),
+      );
+  }
+  if (exit?.signal === 'SIGINT') host.stop('SIGINT');
+  return { ...printed, exitCode: exit?.code ?? 130 };
+}
+
+/** `watch k -- CMD | grep x`: runs CMD for each event that arrives on stdin. */
+export async function runForEvents(host: Host, command: readonly string[], context: Context): Promise<ExecResult> {
+  const ends = host.endsOf(context);
+  const printed = { ...ended(0), stdoutKind: 'text' as const };
+  for (const event of eventsIn(bytesOf(context.stdin, ends))) {
+    const result = typeof event === 'string' ? { ...ended(0), stdout: event } : await runFor(host, command, event, context);
+    const left = host.show(result, ends);
+    printed.stdout += left.stdout;
+    printed.stderr += left.stderr;
+  }
+  return printed;
+}
+
+async function runFor(
+  host: Host,
+  [name = '', ...args]: readonly string[],
+  variables: Variables,
+  context: Context,
+): Promise<ExecResult> {
+  const { cwd, env, exec } = context;
+  // As prefix assignments, the variables are exported to the command's children.
+  const set = Object.entries(variables).map(([variable, value]) => `${variable}='${value.replaceAll("'", "'\\''")}' `);
+  const run = async () => (await exec?.(set.join('') + quoteWord(name), { cwd, env: Object.fromEntries(env), args })) ?? ended(127);
+  return await host.within(host.endsOf(context), run);
+}
+
+/** The environment for a lock's command. @param answer etcdctl's JSON output, which has the lock's key */
+function variablesOf(answer: Bytes): Record<string, string> {
+  const { header, kvs } = JSON.parse(answer) as { header?: { revision?: number }; kvs?: { key?: string }[] }; // etcdctl's own form
+  return { ETCD_LOCK_KEY: utf8Decode(atob(kvs?.[0]?.key ?? '')), ETCD_LOCK_REV: String(header?.revision ?? '') };
+}

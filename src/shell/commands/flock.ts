@@ -1,0 +1,100 @@
+/** `flock FILE COMMAND` and `flock 200`: mutual exclusion between jobs. */
+import type { ExecResult } from 'just-bash/browser';
+import { quoteWord, type Waiting } from '../../console/index.ts';
+import type { Context, Host } from '../session/host.ts';
+import { ended, failed } from '../system/result.ts';
+
+interface Wish {
+  readonly isPatient: boolean;
+  readonly unlocks: boolean;
+  /** The timeout in µs; undefined waits forever. */
+  readonly patience: number | undefined;
+  /** The exit status if the lock is not acquired. */
+  readonly conflict: number;
+  readonly words: readonly string[];
+}
+
+export async function runLocked(host: Host, args: readonly string[], context: Context): Promise<ExecResult> {
+  const { locks, fs } = host.home;
+  const { shell } = host;
+  const ends = host.endsOf(context);
+  const wish = readWish(args);
+  const [file = '', ...given] = wish.words;
+  const [name, ...words] = given[0] === '-c' ? ['sh', ...given] : given;
+  const descriptor = name === undefined ? file : undefined;
+  const path = name === undefined ? pathOf(file, context) : fs.resolvePath(context.cwd, file);
+  if (path === undefined) return host.show(failed(`flock: ${file}: Bad file descriptor`, 65), ends);
+  if (wish.unlocks) {
+    locks.releaseOne(shell, path);
+    return ended(0);
+  }
+  if (!(await fs.exists(path))) await fs.writeFile(path, '');
+  const isNew = await takeLock(host, descriptor, path, wish);
+  if (isNew === undefined) return ended(wish.conflict);
+  if (isNew) host.onStop(() => locks.releaseOne(shell, path));
+  const { exec, cwd, env } = context;
+  if (name === undefined || exec === undefined) return ended(0);
+  const result = await host.within(ends, () => exec(quoteWord(name), { cwd, env: Object.fromEntries(env), args: words }));
+  if (isNew) locks.releaseOne(shell, path);
+  return host.show(result, ends);
+}
+
+function readWish(args: readonly string[]): Wish {
+  let at = 0;
+  let [patience, conflict]: [number | undefined, number] = [undefined, 1];
+  for (; args[at]?.startsWith('-') === true; at++) {
+    const [, short, long, joined] = /^(?:-\w*([wE])|--(wait|timeout|conflict-exit-code))(?:=?(.+))?$/.exec(args[at] ?? '') ?? [];
+    if (short === undefined && long === undefined) continue;
+    const value = Number(joined ?? args[++at]);
+    if (short === 'E' || long === 'conflict-exit-code') conflict = value;
+    else patience = value * 1_000_000;
+  }
+  const flags = args.slice(0, at);
+  return {
+    isPatient: !flags.some((flag) => /^(?:-\w*n|--nonblock$|--nb$)/.test(flag)),
+    unlocks: flags.some((flag) => /^(?:-\w*u|--unlock$)/.test(flag)),
+    patience,
+    conflict,
+    words: args.slice(at),
+  };
+}
+
+/** True if newly acquired, false if the descriptor already held it, undefined if not acquired. */
+async function takeLock(
+  host: Host,
+  descriptor: string | undefined,
+  path: string,
+  { isPatient, patience }: Wish,
+): Promise<boolean | undefined> {
+  const { home, shell, target } = host;
+  const since = target.now();
+  const until = patience === undefined ? undefined : since + patience;
+  for (
+    let free = home.locks.heldFrom(shell, descriptor, path);
+    free !== undefined;
+    free = home.locks.heldFrom(shell, descriptor, path)
+  ) {
+    if (!isPatient || (until !== undefined && target.now() >= until)) return undefined;
+    const awaited = free;
+    const isHeld = () => home.locks.heldFrom(shell, descriptor, path) === awaited && (until === undefined || target.now() < until);
+    const waiting: Waiting = until === undefined ? { for: 'stream', since, input: false } : { for: 'sleep', since, until };
+    let cancel = (): void => {};
+    const slept = new Promise<void>((resolve) => {
+      if (until === undefined) return;
+      const timer = target.sleep(until - target.now(), resolve);
+      cancel = () => timer.cancel();
+    });
+    await host.pause(Promise.race([awaited, slept]), () => (isHeld() ? waiting : undefined), cancel);
+    cancel();
+  }
+  // Take it synchronously, because other waiters have been woken too.
+  return home.locks.take(shell, path, descriptor);
+}
+
+/** The file that a descriptor is open on; undefined if it is closed. */
+function pathOf(descriptor: string, { fileDescriptors }: Context): string | undefined {
+  const entry = fileDescriptors?.get(Number(descriptor)) ?? '';
+  const [, size] = /^__rw__:(\d+):/.exec(entry) ?? [];
+  if (size !== undefined) return entry.slice(entry.indexOf(':', 7) + 1).slice(0, Number(size));
+  return /^__file(?:_append)?__:([\s\S]+)$/.exec(entry)?.[1];
+}

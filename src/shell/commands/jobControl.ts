@@ -1,0 +1,90 @@
+/** The job control builtins: `wait`, `fg`, `bg` and `kill`. */
+import type { ExecResult } from 'just-bash/browser';
+import type { Host } from '../session/host.ts';
+import { type Job, SIGNALS } from '../session/jobs.ts';
+import { parseOptions, unsupported } from '../utilities/options.ts';
+import { ended, failed } from '../system/result.ts';
+
+/** Linux's numbers. */
+const SIGNAL_NAMES: Readonly<Record<string, string>> = {
+  1: 'HUP',
+  2: 'INT',
+  9: 'KILL',
+  15: 'TERM',
+  18: 'CONT',
+  19: 'STOP',
+  20: 'TSTP',
+};
+
+/** `wait`, `wait %1`, `wait $!`, `wait -n`. */
+export async function waitForJobs(host: Host, args: readonly string[], shell: string): Promise<ExecResult> {
+  const { jobs } = host.home;
+  const parsed = parseOptions('bash: wait', 'n f', args);
+  if (!parsed.ok) return parsed.error;
+  const { options, operands: names } = parsed.value;
+  const firstToEnd = async (among: readonly Job[]): Promise<number> => {
+    const since = host.target.now();
+    const end = Promise.race(among.map((job) => job.end));
+    const isWaiting = () => among.every((job) => job.status === undefined);
+    await host.pause(end, () => (isWaiting() ? { for: 'stream', since, input: false } : undefined));
+    return await end;
+  };
+  if (options.some(([name]) => name === 'n')) {
+    const among = names.length === 0 ? jobs.running(shell) : names.flatMap((name) => jobs.find(name) ?? []);
+    return ended(among.length === 0 ? 127 : await firstToEnd(among));
+  }
+  if (names.length === 0) for (const job of jobs.running(shell)) await firstToEnd([job]);
+  let status = 0;
+  for (const name of names) {
+    const job = jobs.find(name);
+    status = job === undefined ? (jobs.statusOf(name) ?? 127) : await firstToEnd([job]);
+  }
+  return ended(status);
+}
+
+/** `fg %1`: resumes the job and gives it Ctrl-C. */
+export async function bringBack(host: Host, [name = '%%']: readonly string[]): Promise<ExecResult> {
+  const job = host.home.jobs.find(name);
+  if (job === undefined) return noSuchJob('fg', name);
+  host.io.stdout(`${job.text}\n`, undefined);
+  const detach = host.attend(job.program);
+  host.home.jobs.signal(job, 'CONT');
+  const status = await job.end;
+  detach();
+  return ended(status);
+}
+
+/** `bg %1`: resumes a stopped job. */
+export function resumeInBackground(host: Host, names: readonly string[]): ExecResult {
+  for (const name of names.length === 0 ? ['%%'] : names) {
+    const job = host.home.jobs.find(name);
+    if (job === undefined) return noSuchJob('bg', name);
+    host.home.jobs.signal(job, 'CONT');
+  }
+  return ended(0);
+}
+
+function noSuchJob(builtin: string, name: string): ExecResult {
+  return failed(`bash: ${builtin}: ${name === '%%' ? 'current' : name}: no such job`);
+}
+
+/** `kill %1`, `kill -9 $!`, `kill -s STOP $!`. Signals every job that exists. @returns undefined if an operand names no job */
+export async function killJobs(host: Host, args: readonly string[]): Promise<ExecResult | undefined> {
+  const { jobs } = host.home;
+  const [first = '', second = ''] = args;
+  const [given, length] = /^-[sn]$/.test(first) ? [second, 2] : /^-[^-]/.test(first) ? [first.slice(1), 1] : ['TERM', 0];
+  const signal = SIGNAL_NAMES[given] ?? given.toUpperCase().replace(/^SIG/, '');
+  if (SIGNALS[signal] === undefined && !/^(?:0|STOP|TSTP|CONT)$/.test(signal))
+    return { ...unsupported('bash: kill', `-${given}`), exitCode: 1 };
+  const names = args.slice(length).filter((arg) => arg !== '--');
+  const found = names.map((name) => jobs.find(name));
+  for (const [at, job] of found.entries()) {
+    if (job === undefined || signal === '0') continue;
+    // Let the job write the output that it has already received.
+    while (job.status === undefined && job.program.waiting() === undefined) await new Promise((resolve) => setTimeout(resolve, 0));
+    jobs.signal(job, signal);
+    // bash also resumes a job that is named by a job specification, so that it can handle these two.
+    if (names[at]?.startsWith('%') && /^(?:TERM|HUP)$/.test(signal)) jobs.signal(job, 'CONT');
+  }
+  return names.length === 0 || found.includes(undefined) ? undefined : ended(0);
+}

@@ -1,0 +1,31 @@
+/** `watch -n 1 COMMAND`: repeats a command in virtual time. The console cannot redraw, so each run is printed below the last. */
+import type { ExecResult } from 'just-bash/browser';
+import { quoteWord } from '../../console/index.ts';
+import type { Context, Host } from '../session/host.ts';
+import { SIGNALS } from '../session/jobs.ts';
+import { parseOptions, unsupported } from '../utilities/options.ts';
+import { ended, failed } from '../system/result.ts';
+
+const MIN_INTERVAL_SECONDS = 0.1;
+
+export async function repeatCommand(host: Host, args: readonly string[], { exec, cwd, env, signal }: Context, ends: string) {
+  const parsed = parseOptions('watch', '+ n,interval= t,no-title x,exec', args);
+  if (!parsed.ok) return parsed.error;
+  const options = new Map(parsed.value.options);
+  const interval = options.get('n') ?? '2';
+  const seconds = Math.max(MIN_INTERVAL_SECONDS, Number(interval));
+  const text = parsed.value.operands.map((word) => (options.has('x') ? quoteWord(word) : word)).join(' ');
+  if (!Number.isFinite(seconds)) return failed(`watch: failed to parse argument: '${interval}'`);
+  if (text === '') return failed('Usage: watch [-n SECONDS] [-t] [-x] COMMAND');
+  if (ends.includes('o')) return unsupported('watch', 'output to a pipe or a file');
+  const title: ExecResult = { ...ended(0), stdout: `Every ${seconds.toFixed(1)}s: ${text}\n\n`, stdoutKind: 'text' };
+  // `timeout` ends the loop by aborting it or by killing the command.
+  while (signal?.aborted !== true) {
+    if (!options.has('t')) host.show(title, ends);
+    const result = (await host.within(ends, async () => await exec?.(text, { cwd, env: Object.fromEntries(env) }))) ?? ended(127);
+    host.show(result, ends);
+    if (result.exitCode === SIGNALS.KILL?.status) break;
+    await host.pass(Math.round(seconds * 1_000_000));
+  }
+  return ended(0);
+}

@@ -1,0 +1,38 @@
+/** What static analysis knows about the shell around a script, and the error that it reports for an unsupported construct. */
+import type { ScriptNode } from 'just-bash';
+import { type Hint, isElsewhere } from '../../console/index.ts';
+import { isNode } from './syntaxTree.ts';
+
+/** The session that a script is analyzed in. */
+export interface Around {
+  /** Whether there is a program, a builtin or a function of that name. */
+  knows(name: string): boolean;
+  /** Undefined if the text does not parse. */
+  read(text: string): ScriptNode | undefined;
+}
+
+/** An unsupported construct or a missing program in a script. */
+export interface Objection {
+  readonly text: string;
+  readonly hint: Hint | undefined;
+  /** From 1. */
+  readonly line: number;
+}
+
+/** Programs that print the names of containers or pods to run a command in. */
+export const NAMES_PLACES = /^(?:kubectl|docker|docker-compose|podman|nerdctl|crictl|oc|minikube)$/;
+
+/** True if no such command exists. A path to the user's own script does not count as missing. */
+export function isMissing(name: string, around: Pick<Around, 'knows'>): boolean {
+  const plain = name.replace(/^\/(?:usr\/)?(?:local\/)?s?bin\//, '');
+  return !around.knows(plain) && (!plain.includes('/') || isElsewhere(plain));
+}
+
+/** Names of the functions that a script defines. */
+export function collectFunctions(node: unknown, names: Set<string>): void {
+  if (Array.isArray(node)) for (const item of node) collectFunctions(item, names);
+  else if (typeof node === 'object' && node !== null) {
+    if (isNode(node) && node.type === 'FunctionDef') names.add(node.name);
+    for (const part of Object.values(node)) collectFunctions(part, names);
+  }
+}

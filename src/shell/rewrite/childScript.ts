@@ -1,0 +1,37 @@
+/** Extracts the script of `bash FILE`, `bash -ec TEXT` or `… | bash`, so that it is preprocessed like the outer script. */
+import { readSource } from './preprocess.ts';
+
+interface Inner {
+  readonly text: string;
+  /** The value of `$0`. */
+  readonly name: string;
+  readonly args: readonly string[];
+}
+
+/** Undefined if the file is missing or there is nothing to run. @param read reads a file as text, or stdin */
+export async function readInner(
+  args: readonly string[],
+  read: (path: string | undefined) => Promise<string | undefined>,
+): Promise<Inner | undefined> {
+  let at = 0;
+  let options = '';
+  for (; /^[-+][a-zA-Z]+$/.test(args[at] ?? ''); at++) {
+    const letters = args[at] ?? '';
+    if (letters.endsWith('o')) options += ` ${letters} ${args[++at] ?? ''}`;
+    else options += ` ${letters}`;
+  }
+  const isText = /c/.test(options.replace(/ \w+(?= |$)/g, ''));
+  const isPiped = / -\w*s/.test(options);
+  const given = isPiped ? undefined : args[at];
+  const rest = args.slice(isPiped ? at : at + 1);
+  if (args.some((arg) => arg.startsWith('--'))) return undefined;
+  const text = isText ? given : await read(given);
+  if (text === undefined) return undefined;
+  const kept = options.replace(/(?<= [-+]\w*)[cslir]/g, '').replace(/ [-+](?= |$)/g, '');
+  const set = kept === '' ? '' : `set${kept}; `;
+  return {
+    text: set + readSource(text.replace(/^#!.*/, '')),
+    name: isText ? (rest[0] ?? 'bash') : (given ?? 'bash'),
+    args: isText ? rest.slice(1) : rest,
+  };
+}

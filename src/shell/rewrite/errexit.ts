@@ -1,0 +1,50 @@
+/**
+ * bash suspends `set -e` inside functions and groups whose status is tested, and in substitutions. just-bash does so only in
+ * conditions, so these are rewritten into conditions.
+ */
+import type { PipelineNode, StatementNode, WordNode } from 'just-bash';
+import { command, isNode, literalOf, pipeline, statement, type TreeNode, wordsOf } from './syntaxTree.ts';
+
+/** Whether a script or its prelude turns on `set -e`. */
+export function isStrict(node: unknown): boolean {
+  if (Array.isArray(node)) return node.some(isStrict);
+  if (typeof node !== 'object' || node === null) return false;
+  if (isNode(node) && node.type === 'SimpleCommand') {
+    const [name, ...args] = wordsOf(node);
+    if (name === 'set' && args.some((arg) => /^-\w*e/.test(arg) || arg === 'errexit')) return true;
+  }
+  return Object.values(node).some(isStrict);
+}
+
+/** @param statements changed in place @param keep the internal command that exits with a given status */
+export function easeTested(statements: readonly StatementNode[], isFunction: (name: string) => boolean, keep: string): void {
+  const visit = (node: unknown): void => {
+    if (Array.isArray(node)) node.forEach(visit);
+    else if (typeof node === 'object' && node !== null) {
+      for (const part of Object.values(node)) visit(part);
+      if (isNode(node)) ease(node);
+    }
+  };
+
+  const ease = (node: TreeNode): void => {
+    if (node.type === 'Statement') {
+      for (const [at, each] of node.pipelines.entries())
+        if ((at < node.pipelines.length - 1 || each.negated) && runsMore(each)) node.pipelines[at] = asCondition(each, keep);
+    } else if (node.type === 'CommandSubstitution' && node.body.statements.length > 1)
+      node.body.statements.unshift(statement(pipeline(command('set', '+e'))));
+  };
+
+  /** A single program has no later command that could be skipped. */
+  const runsMore = ({ commands }: PipelineNode): boolean =>
+    commands.some((each) => each.type !== 'SimpleCommand' || isFunction(literalOf(each.name) ?? ''));
+
+  visit(statements);
+}
+
+/** `if P; then :; else __begin $? && :; fi`. */
+function asCondition(tested: PipelineNode, keep: string): PipelineNode {
+  const status: WordNode = { type: 'Word', parts: [{ type: 'ParameterExpansion', parameter: '?', operation: null }] };
+  const kept = statement([pipeline({ ...command(keep), args: [status] }), pipeline(command(':'))], ['&&']);
+  const clause = { condition: [statement({ ...tested, negated: false })], body: [statement(pipeline(command(':')))] };
+  return { ...pipeline({ type: 'If', clauses: [clause], elseBody: [kept], redirections: [] }), negated: tested.negated };
+}

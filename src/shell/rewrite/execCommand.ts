@@ -1,0 +1,47 @@
+/** Detects `lock NAME CMD` and `watch KEY -- CMD` whose command needs the shell. Available before the shell is loaded. */
+import { commandIn, endlessCommand, plainName, tokenize } from '../../console/index.ts';
+import { isShellName } from '../system/commandNames.ts';
+import { isWatchUtility } from './watchUsage.ts';
+
+export interface Held {
+  readonly kind: 'lock' | 'watch';
+  /** etcdctl's arguments, without the command. */
+  readonly words: readonly string[];
+  readonly command: readonly string[];
+}
+
+/** Programs that the console's etcdctl runs without the shell. */
+const PLAIN = /^(?:\/(?:usr\/)?bin\/)?(?:echo|true|false|sleep|curl|etcdctl)$/;
+/** Syntax that the console's own `sh -c` lacks: pipes, substitutions, files and loops. */
+const NEEDS_SHELL =
+  /`|\$[({]|(?<!\|)\|(?!\|)|<|>(?!&|\s*\/dev\/null)|(?<![&>])&(?![&\d])|(?:^|[;&|\s])(?:for|while|until|if|case|\{|\()(?=\s|$)/;
+
+/** Undefined if there is no command, or etcdctl can run it itself. @param words etcdctl's arguments */
+export function heldIn(words: readonly string[], isKnown: (name: string) => boolean): Held | undefined {
+  const dashes = words.indexOf('--');
+  const before = dashes < 0 ? words : words.slice(0, dashes);
+  let kind = endlessCommand(before);
+  let [own, command] = [before, dashes < 0 ? [] : words.slice(dashes + 1)];
+  // `lock NAME ./job.sh`
+  for (let at = 2; dashes < 0 && at < words.length; at++) {
+    if (endlessCommand(words.slice(0, at)) !== 'lock' || words[at]?.startsWith('-')) continue;
+    [kind, own, command] = ['lock', words.slice(0, at), words.slice(at)];
+    break;
+  }
+  const [name, option, text = ''] = command;
+  if ((kind !== 'lock' && kind !== 'watch') || name === undefined || PLAIN.test(name)) return undefined;
+  const isShell = /^(?:\/(?:usr\/)?bin\/)?(?:ba)?sh$/.test(name);
+  if (isShell ? option === '-c' && !NEEDS_SHELL.test(text) : !isKnown(name)) return undefined;
+  return { kind, words: own, command };
+}
+
+/** Whether a line runs such a command, or watch(1). */
+export function isHeld(line: string, isFunction: (name: string) => boolean): boolean {
+  if (!/\b(?:lock|watch)\b/.test(line)) return false;
+  const tokens = tokenize(line, () => 'x');
+  if (!tokens.ok) return false;
+  const words = tokens.value.words.slice(commandIn(tokens.value.words).first);
+  if (words[0] === 'watch' && isWatchUtility(words.slice(1))) return true;
+  const args = plainName(words[0] ?? '') === 'etcdctl' ? words.slice(1) : words;
+  return heldIn(args, (name) => isShellName(name) || isFunction(name)) !== undefined;
+}

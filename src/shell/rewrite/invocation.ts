@@ -1,0 +1,76 @@
+/** Normalizes how a program is invoked: strips paths, `sudo`, container commands and wrappers such as `nohup`. */
+import type { SimpleCommandNode, WordNode } from 'just-bash';
+import { commandIn, plainName } from '../../console/index.ts';
+import { type Assignment, literalOf, word, wordsOf } from './syntaxTree.ts';
+
+/** Rewrites `sudo … /usr/local/bin/etcdctl`, `nohup etcdctl` and `--endpoints=… get` to a plain `etcdctl` call. */
+export function callPlainly(command: SimpleCommandNode): void {
+  if (command.name === null) return;
+  skipWrappers(command);
+  const words = [command.name, ...command.args];
+  const { first, set } = commandIn(words.map((each) => literalOf(each) ?? beginOf(each)));
+  for (const each of words.slice(first - set, first)) command.assignments.push(toAssignment(each));
+  command.name = words[first] ?? null;
+  command.args = words.slice(first + 1);
+  if (first > 0) skipWrappers(command);
+  if (command.name === null) return;
+  const name = literalOf(command.name) ?? beginOf(command.name);
+  if (plainName(name) !== name) command.name = word(plainName(name));
+  else if (name.startsWith('-')) {
+    command.args.unshift(command.name);
+    command.name = word('etcdctl');
+  }
+  const replaced = replacement(command);
+  if (replaced !== undefined) Object.assign(command, replaced);
+}
+
+/** Wrappers that have no effect in the simulation, with their own arguments. */
+const WRAPPERS =
+  /^(?:nohup|setsid|unbuffer|nice(?: (?:-n ?-?\d+|-\d+|--adjustment=-?\d+))?|ionice(?: -\w ?\d)*|stdbuf(?: -[ioe] ?\w+)+) /;
+
+function skipWrappers(command: SimpleCommandNode): void {
+  const found = WRAPPERS.exec(wordsOf(command).join(' '))?.[0];
+  if (found === undefined) return;
+  const count = found.split(' ').length - 1;
+  [command.name = null, ...command.args] = [command.name, ...command.args].slice(count) as [WordNode, ...WordNode[]]; // one is behind the blank
+}
+
+/** An equivalent for `su`, `man etcdctl` and loading completions. */
+function replacement(command: SimpleCommandNode): Partial<SimpleCommandNode> | undefined {
+  const [name = '', ...args] = wordsOf(command);
+  switch (name) {
+    case 'su': {
+      const at = args.findIndex((arg) => arg === '-c' || arg === '--command');
+      return at < 0 ? { name: word(':') } : { name: word('bash'), args: command.args.slice(at) };
+    }
+    case 'man':
+      return plainName(args[0] ?? '') === 'etcdctl'
+        ? { name: word('etcdctl'), args: [word('help'), ...command.args.slice(1)] }
+        : undefined;
+    case 'source':
+    case '.':
+    case 'eval':
+      // The console has its own completion.
+      return JSON.stringify(command.args).includes('"completion"') ? { name: word(':'), args: [] } : undefined;
+    default:
+      return undefined;
+  }
+}
+
+/** The literal prefix of a word with expansions: `NAME=$X` is still an assignment. */
+function beginOf({ parts: [first] }: WordNode): string {
+  return first?.type === 'Literal' ? first.value : '?';
+}
+
+/** Converts the word `NAME=value` to an assignment node. */
+function toAssignment({ parts }: WordNode): Assignment {
+  const [first, ...others] = parts;
+  const [, name = '', value = ''] = /^([A-Za-z_]\w*)=([\s\S]*)$/.exec(first?.type === 'Literal' ? first.value : '') ?? [];
+  return {
+    type: 'Assignment',
+    name,
+    value: { type: 'Word', parts: [{ type: 'Literal', value }, ...others] },
+    append: false,
+    array: null,
+  };
+}

@@ -1,0 +1,253 @@
+/**
+ * Finds where the output of a missing program would silently become an empty value. Two uses are harmless: output to the terminal,
+ * where the error is visible, and the name of a container, as in `kubectl exec $(kubectl get pod …) -- etcdctl …`, which is dropped
+ * anyway.
+ */
+import type { CommandNode, PipelineNode, ScriptNode, SimpleCommandNode, StatementNode, WordNode } from 'just-bash';
+import { COMMAND_NAMES, type Hint, hintForProgram, sayMissing } from '../../console/index.ts';
+import { type Around, collectFunctions, isMissing, NAMES_PLACES, type Objection } from './analysisContext.ts';
+import { callPlainly } from './invocation.ts';
+import { type Assignment, isNode, lineOf, literalOf, type Redirection, type TreeNode, wordsOf } from './syntaxTree.ts';
+
+/** Why a value is empty. */
+interface Cause {
+  /** The shell's error message for the program. */
+  readonly text: string;
+  /** The variable or file that carried the value from an earlier command. */
+  readonly via: string | undefined;
+  readonly hint: Hint | undefined;
+  /** The program prints container names, which a variable may hold. */
+  readonly namesPlaces: boolean;
+}
+
+/** The variables (as `$NAME`) and files (by path) that were left empty, with the cause. */
+export type Unmade = Map<string, Cause>;
+
+/** A destination of output; it is called if that output is missing. */
+type Goal = (cause: Cause) => void;
+
+/** The terminal, where the user sees the error. */
+const SHOWN: Goal = () => {};
+
+/** Commands that act on their input; all others pass it on. */
+const TAKERS: ReadonlySet<string> = new Set([
+  ...['etcdctl', 'curl', 'xargs', 'bash', 'sh', 'source', '.', 'eval', 'read', 'mapfile', 'readarray'],
+  ...COMMAND_NAMES,
+]);
+const DECLARES = /^(?:export|local|declare|typeset|readonly)$/;
+/** After `||`, these provide no fallback value. */
+const MAKES_NOTHING = /^(?:true|false|:|exit|return|break|continue)$/;
+/** Limits how many function calls are followed, so that recursion ends. */
+const MOST_CALLS = 500;
+
+/** @param unmade from earlier commands; changed in place @returns the first value that would be empty */
+export function findUnmade(script: ScriptNode, around: Around, unmade: Unmade): Objection | undefined {
+  const defined = new Set<string>();
+  collectFunctions(script, defined);
+  const isGone = (name: string) => !defined.has(name) && isMissing(name, around);
+  const functions = new Map<string, CommandNode>();
+  const objections: Objection[] = [];
+  let callsLeft = MOST_CALLS;
+  /** The enclosing command's line, because a substitution numbers its own lines. */
+  let line = 1;
+  let depth = 0;
+
+  const asValue: Goal = ({ via, text, hint }) => {
+    objections.push({ text: via === undefined ? text : `${via}: ${text}`, hint, line });
+  };
+
+  const visit = (node: unknown, goal: Goal): void => {
+    if (Array.isArray(node)) for (const item of node) visit(item, goal);
+    else if (isNode(node)) visitNode(node, goal);
+    else if (typeof node === 'object' && node !== null) visit(Object.values(node), goal);
+  };
+
+  const visitNode = (node: TreeNode, goal: Goal): void => {
+    switch (node.type) {
+      case 'Statement':
+        if (depth === 0) line = lineOf(node);
+        visit(node.pipelines, hasOther(node) ? SHOWN : goal);
+        return;
+      case 'Pipeline':
+        visitPipeline(node, goal);
+        return;
+      case 'SimpleCommand':
+        visitSimple(node, goal);
+        return;
+      case 'FunctionDef':
+        functions.set(node.name, node.body);
+        visit(node.body, SHOWN);
+        return;
+      case 'For':
+        visit(node.words, asValue);
+        unmade.delete(`$${node.variable}`);
+        visit(node.body, outputOf(node.redirections, goal));
+        return;
+      case 'Case':
+        visit(node.word, asValue);
+        visit(node.items, outputOf(node.redirections, goal));
+        return;
+      case 'ConditionalCommand':
+      case 'ArithmeticCommand':
+        visit(node.expression, asValue);
+        return;
+      case 'CommandSubstitution':
+      case 'ProcessSubstitution':
+        depth++;
+        visit(node.body, goal);
+        depth--;
+        return;
+      case 'ParameterExpansion':
+      case 'ArithVariable': {
+        const cause = unmade.get(`$${node.type === 'ArithVariable' ? node.name : node.parameter}`);
+        const operation = node.type === 'ArithVariable' ? null : node.operation;
+        if (cause !== undefined && !hasDefault(operation)) goal(cause);
+        visit(operation, goal);
+        return;
+      }
+      default: {
+        const { redirections = [], ...parts } = node as { readonly redirections?: readonly Redirection[] }; // compound commands have them
+        visit(Object.values(parts), outputOf(redirections, goal));
+      }
+    }
+  };
+
+  const visitPipeline = ({ commands }: PipelineNode, goal: Goal): void => {
+    for (const each of commands) {
+      if (each.type === 'SimpleCommand') callPlainly(each);
+      for (const { operator, target } of each.redirections)
+        if (operator === '>' && target.type === 'Word') unmade.delete(pathOf(target));
+    }
+    const goals = [goal];
+    for (const each of commands.slice(1).reverse()) goals.unshift(readBy(each, goals[0] ?? goal));
+    for (const [at, each] of commands.entries()) {
+      if (each.type !== 'SimpleCommand') visitInput(each.redirections, asValue);
+      visit(each, goals[at] ?? goal);
+    }
+  };
+
+  const visitInput = (redirections: readonly Redirection[], read: Goal): void => {
+    for (const { operator, fd, target } of redirections) {
+      if (!operator.startsWith('<') || (fd ?? 0) !== 0) continue;
+      const cause = operator === '<' && target.type === 'Word' ? fileOf(target) : undefined;
+      if (cause !== undefined) read(cause);
+      visit(target, read);
+    }
+  };
+
+  const visitSimple = (node: SimpleCommandNode, goal: Goal): void => {
+    const output = outputOf(node.redirections, goal);
+    const name = literalOf(node.name) ?? '';
+    visitInput(node.redirections, readBy(node, output));
+    for (const each of node.assignments) visitAssignment(each);
+    const gone = name !== '' && isGone(name);
+    const body = functions.get(name);
+    for (const [at, arg] of node.args.entries()) {
+      const [, variable, added] = /^([A-Za-z_]\w*)(\+?)=/.exec(beginOf(arg)) ?? [];
+      if (variable !== undefined && DECLARES.test(name))
+        visitAssignment({ type: 'Assignment', name: variable, value: arg, append: added === '+', array: null });
+      else if (gone) visit(arg, SHOWN);
+      else if (name === 'echo' || name === 'printf') visit(arg, output);
+      // `eval $(minikube docker-env)` only says where containers run.
+      else if (name === 'eval') visit(arg, (cause) => !cause.namesPlaces && asValue(cause));
+      else if (name === 'etcdctl' && isAddress(node.args, at)) visit(arg, SHOWN);
+      else visit(arg, asValue);
+      const file = TAKERS.has(name) || gone ? undefined : fileOf(arg);
+      if (file !== undefined) output(file);
+    }
+    if (body !== undefined && callsLeft-- > 0) visit(body, output);
+    if (gone) output({ text: said(node), via: undefined, hint: hintFor(node), namesPlaces: NAMES_PLACES.test(name) });
+    else if (isHalf(node)) output({ text: HALF, via: undefined, hint: undefined, namesPlaces: false });
+  };
+
+  const visitAssignment = ({ name, value, array, append }: Assignment): void => {
+    const causes: Cause[] = [];
+    visit([value, array], (cause) => causes.push(cause));
+    const [cause] = causes;
+    if (cause !== undefined && !cause.namesPlaces) asValue(cause);
+    if (cause !== undefined) unmade.set(`$${name}`, { ...cause, via: `$${name}` });
+    else if (!append) unmade.delete(`$${name}`);
+  };
+
+  /** The destination of a command's input. */
+  const readBy = (reader: CommandNode, goal: Goal): Goal => {
+    const name = reader.type === 'SimpleCommand' ? literalOf(reader.name) : undefined;
+    if (reader.type !== 'SimpleCommand' || name === undefined || TAKERS.has(name) || functions.has(name)) return asValue;
+    if (isGone(name)) return SHOWN;
+    const output = outputOf(reader.redirections, goal);
+    if (name !== 'tee') return output;
+    return (cause) => {
+      for (const arg of reader.args) intoFile(arg)(cause);
+      output(cause);
+    };
+  };
+
+  /** The destination of stdout after redirections. */
+  const outputOf = (redirections: readonly Redirection[], goal: Goal): Goal => {
+    let output = goal;
+    for (const { operator, fd, target } of redirections) {
+      if (operator.startsWith('<') || (fd ?? 1) !== 1 || target.type !== 'Word') continue;
+      output = operator === '>&' ? SHOWN : intoFile(target);
+    }
+    return output;
+  };
+
+  const fileOf = (word: WordNode): Cause | undefined => (unmade.size === 0 ? undefined : unmade.get(pathOf(word)));
+
+  const intoFile = (target: WordNode): Goal => {
+    const path = pathOf(target);
+    return path === '/dev/null' ? SHOWN : (cause) => unmade.set(path, { ...cause, via: literalOf(target) ?? 'file' });
+  };
+
+  visit(script, SHOWN);
+  return objections[0];
+}
+
+/** `$(uuidgen || echo none)` has a fallback. */
+function hasOther({ operators, pipelines }: StatementNode): boolean {
+  const [last, ...others] = pipelines.at(-1)?.commands ?? [];
+  if (operators.at(-1) !== '||' || last?.type !== 'SimpleCommand') return false;
+  return others.length > 0 || (!MAKES_NOTHING.test(literalOf(last.name) ?? '') && last.redirections.length === 0);
+}
+
+/** `${POD:-etcd-0}`. */
+function hasDefault(operation: object | null): boolean {
+  return operation !== null && 'type' in operation && /^(?:DefaultValue|AssignDefault|ErrorIfUnset)$/.test(String(operation.type));
+}
+
+/** `--endpoints=http://$IP:2379`: an empty host means the default member. */
+function isAddress(args: readonly WordNode[], at: number): boolean {
+  const arg = args[at];
+  if (arg === undefined || !(beginOf(arg).startsWith('--endpoints=') || literalOf(args[at - 1]) === '--endpoints')) return false;
+  const parts = arg.parts.flatMap((part) => (part.type === 'DoubleQuoted' ? part.parts : [part]));
+  return parts.every((part, place) => {
+    const next = parts[place + 1];
+    return part.type === 'Literal' || (next?.type === 'Literal' && /^:\d/.test(next.value));
+  });
+}
+
+const HALF = 'openssl: only openssl rand -hex N and openssl rand -base64 N are here';
+
+function isHalf({ name, args }: SimpleCommandNode): boolean {
+  return literalOf(name) === 'openssl' && literalOf(args[0]) !== 'rand';
+}
+
+/** The error message without the `bash:` prefix. */
+function said(node: SimpleCommandNode): string {
+  return sayMissing(wordsOf(node)).replace(/^bash: |\n$/g, '');
+}
+
+/** Omits the hint that the members already run, which does not explain an empty value. */
+function hintFor(node: SimpleCommandNode): Hint {
+  const hint = hintForProgram(wordsOf(node));
+  return hint.code === 'notHere' ? { ...hint, shownBy: undefined } : hint;
+}
+
+function beginOf({ parts: [first] }: WordNode): string {
+  return first?.type === 'Literal' ? first.value : '';
+}
+
+/** A path with expansions is identified by its syntax. */
+function pathOf(target: WordNode): string {
+  return literalOf(target) ?? JSON.stringify(target.parts);
+}

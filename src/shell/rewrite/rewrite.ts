@@ -1,0 +1,357 @@
+/**
+ * The main rewriting pass over a script's syntax tree: marks redirections, inserts internal commands and finds unsupported
+ * constructs.
+ */
+import type { CommandNode, PipelineNode, ScriptNode, SimpleCommandNode, StatementNode, WordNode } from 'just-bash';
+import { type Hint, isElsewhere } from '../../console/index.ts';
+import { type Around, collectFunctions, isMissing, NAMES_PLACES, type Objection } from './analysisContext.ts';
+import { callPlainly } from './invocation.ts';
+import { addTo, ENDS, type Ends, linesOfHead, mark, redirected, SHELL, TERMINAL, TRACED } from './streams.ts';
+import { endlessOf, FLOW, flowOf } from './streamingPipelines.ts';
+import { openForLocks } from './flockDescriptors.ts';
+import { rewriteArithmetic } from './arithmetic.ts';
+import { takeOutOfSums } from './hoistSubstitutions.ts';
+import {
+  assign,
+  type BraceItem,
+  command,
+  isNode,
+  lineOf,
+  literalOf,
+  pipeline,
+  type Redirection,
+  statement,
+  type TreeNode,
+  word,
+  wordsOf,
+} from './syntaxTree.ts';
+
+/** The internal commands that a rewritten script calls. */
+export const OWN = {
+  ...FLOW,
+  begin: '__begin',
+  beginFlow: FLOW.begin,
+  end: '__end',
+  missing: '__missing',
+  /** Like `missing`, but exits with 0. */
+  unneeded: '__unneeded',
+  turn: '__turn',
+  clock: '__clock',
+  job: '__job',
+  wait: '__wait',
+  /** `export -f`. */
+  share: '__share',
+  seconds: '__seconds',
+  random: '__random',
+  look: '__look',
+  /** Runs the EXIT traps of subshells that have ended. */
+  left: '__left',
+  /** Reports that descriptors above 2 were closed. */
+  closed: '__closed',
+  /** Rewrites what `eval` and `source` are about to read. */
+  text: '__text',
+  file: '__file',
+} as const;
+
+/** Stands for `$!`. */
+export const LAST_JOB = '__last_job';
+
+type Operation = Extract<WordNode['parts'][number], { readonly type: 'ParameterExpansion' }>['operation'];
+
+/** Builtins that get no stream letters: their output needs no streaming, and they would keep a prefix variable. */
+const SILENT = new Set('local declare typeset export readonly return break continue exit shift unset set let'.split(' '));
+
+/**
+ * @param jobs receives the background statements; `__job N` starts the Nth
+ * @returns the first unsupported construct
+ */
+export function rewrite(script: ScriptNode, around: Around, jobs: StatementNode[] = []): Objection | undefined {
+  const defined = new Set<string>();
+  const objections: Objection[] = [];
+  let subshells = 0;
+  /** Commands that `withOwn` has already wrapped. */
+  const inner = new Set<CommandNode>();
+  /** The current command's line; `outside` is the enclosing command's, because a substitution numbers its own lines. */
+  let line = 1;
+  let outside: number | undefined;
+
+  const visit = (node: unknown, ends: Ends): void => {
+    if (Array.isArray(node)) for (const item of node) visit(item, ends);
+    else if (isNode(node)) visitNode(node, ends);
+    else if (typeof node === 'object' && node !== null) visitParts(node, ends);
+  };
+
+  const visitNode = (node: TreeNode, ends: Ends): void => {
+    switch (node.type) {
+      case 'Statement':
+        if (node.background) startBeside(node, ends);
+        else visitParts(node, ends);
+        return;
+      case 'Pipeline':
+        visitPipeline(node, ends);
+        return;
+      case 'SimpleCommand':
+        visitSimple(node, ends, undefined);
+        return;
+      case 'CommandSubstitution':
+      case 'ProcessSubstitution': {
+        const before = outside;
+        outside ??= line;
+        visitParts(node, { ...ends, output: true });
+        outside = before;
+        return;
+      }
+      case 'Subshell': {
+        visitParts(node, redirected(ends, node.redirections));
+        node.body.unshift(statement(pipeline(assign([addTo(SHELL, `${++subshells}.`)]))));
+        return;
+      }
+      case 'ParameterExpansion':
+        if (node.parameter === '!') node.parameter = LAST_JOB;
+        tellVirtualTime(node);
+        break;
+      case 'ArithmeticExpression':
+        // Otherwise just-bash would parse the text again and ignore the rewritten tree.
+        if (/SECONDS|EPOCH|RANDOM|\$\(|`/.test(node.originalText ?? '')) node.originalText = '';
+        break;
+      case 'ArithVariable':
+        if (CLOCKS.has(node.name)) Object.assign(node, { type: 'ArithCommandSubst', command: CLOCKS.get(node.name)?.join(' ') });
+        else return;
+        break;
+      case 'Assignment':
+        // Assigning to SECONDS restarts the count from that value.
+        if (node.name === 'SECONDS' && node.value !== null)
+          Object.assign(node, { name: '__since', value: substitution(OWN.seconds, [node.value]) });
+        break;
+      case 'BraceExpansion':
+        node.items = node.items.flatMap(splitRange);
+        break;
+      case 'FunctionDef':
+        // A function's streams are its caller's.
+        visit(node.body, { ...TERMINAL, isKnown: false });
+        return;
+      case 'For':
+        // Without a word list, just-bash would split the positional parameters.
+        node.words ??= [{ type: 'Word', parts: [{ type: 'DoubleQuoted', parts: [ALL] }] }];
+        visitLoop(node, ends);
+        return;
+      case 'While':
+      case 'Until':
+        visitLoop(node, ends);
+        return;
+      default:
+    }
+    visitParts(node, 'redirections' in node ? redirected(ends, node.redirections) : ends);
+  };
+
+  const visitLoop = (node: Extract<CommandNode, { readonly type: 'For' | 'While' | 'Until' }>, ends: Ends): void => {
+    visitParts(node, redirected(ends, node.redirections));
+    node.body.unshift(statement(pipeline(command(OWN.turn))));
+  };
+
+  const visitParts = (node: object, ends: Ends): void => {
+    for (const part of Object.values(node)) visit(part, ends);
+  };
+
+  const startBeside = (node: StatementNode, ends: Ends): void => {
+    const { sourceText = '' } = node;
+    visit(node.pipelines, { ...ends, input: true, isFile: false });
+    const number = jobs.push({ ...node, background: false }) - 1;
+    const start = command(OWN.job, String(number), sourceText.replace(/\s*&\s*$/, ''));
+    Object.assign(node, { background: false, operators: [], pipelines: [pipeline(start)] });
+  };
+
+  const visitPipeline = (node: PipelineNode, ends: Ends): void => {
+    for (const each of node.commands) if (each.type === 'SimpleCommand') callPlainly(each);
+    // Drop the later stages: a grep would fail on the empty output.
+    if (outside !== undefined && isUnneeded(node.commands[0])) node.commands.length = 1;
+    const flow = flowOf(node.commands, ends.output, (name) => defined.has(name) || around.knows(name));
+    if (flow !== undefined) Object.assign(node, { commands: [flow], pipeStderr: [] });
+    const { commands, pipeStderr = [] } = node;
+    for (const [at, command] of commands.entries()) {
+      const each = inner.has(command) ? command : withOwn(command);
+      inner.add(command);
+      commands[at] = each;
+      const next = commands[at + 1];
+      const own: Ends = {
+        ...ends,
+        input: ends.input || at > 0,
+        isFile: ends.isFile && at === 0,
+        output: ends.output || next !== undefined,
+        errors: ends.errors || pipeStderr[at] === true,
+      };
+      const traced = each.type === 'SimpleCommand' ? splitTracing(each) : undefined;
+      const sums = each.type === 'ArithmeticCommand' ? takeOutOfSums(each, around.read) : [];
+      if (traced !== undefined) commands[at] = traced;
+      else if (sums.length > 0) {
+        const body = [assign(sums), each].map((one) => statement(pipeline(one)));
+        visit(body, own);
+        commands[at] = { type: 'Group', body, redirections: [] };
+      } else if (each.type === 'SimpleCommand') visitSimple(each, own, linesOfHead(next));
+      else visit(each, own);
+      commands[at] = tellClosed(commands[at] ?? each);
+    }
+    if (node.timed === true) timeIt(node);
+  };
+
+  /** `POD=$(kubectl get pod …)`: the name is not needed here, so the missing program must not trigger `set -e`. */
+  const isUnneeded = (one: CommandNode | undefined): boolean => {
+    const name = one?.type === 'SimpleCommand' ? literalOf(one.name) : undefined;
+    return name !== undefined && NAMES_PLACES.test(name) && !defined.has(name) && isMissing(name, around);
+  };
+
+  const visitSimple = (node: SimpleCommandNode, outer: Ends, head: number | undefined): void => {
+    if (outside === undefined) line = lineOf(node);
+    node.assignments.unshift(...takeOutOfSums(node, around.read));
+    const ends = redirected(outer, node.redirections);
+    visitParts(node, outer);
+    const object = (text: string, hint?: Hint): void => {
+      objections.push({ text, hint, line: outside ?? lineOf(node) });
+    };
+    const name = literalOf(node.name);
+    if (name === 'export' && /^-\w*f/.test(literalOf(node.args[0]) ?? '')) node.name = word(OWN.share);
+    if (name === 'eval') node.args = [substitution(OWN.text, node.args)];
+    if (name === 'source' || name === '.') node.args.splice(0, 1, substitution(OWN.file, node.args.slice(0, 1)));
+    if (ends.isKnown && !ends.input && readsTyped(node))
+      object(`${name} takes its input from a pipe or a file here, not what is typed`);
+    const never = name === 'trap' ? wordsOf(node).find((each, at) => at > 1 && /^(?:DEBUG|RETURN)$/.test(each)) : undefined;
+    if (never !== undefined) object(`trap: ${never} never comes here, EXIT, INT and ERR do`);
+    if (name === 'exec' && node.args.length === 0 && node.redirections.some(({ fd }) => (fd ?? 1) < 3))
+      object('exec does not redirect what follows here: { COMMANDS; } > FILE does');
+    if (name === undefined || SILENT.has(name)) {
+      if (node.name === null || name !== undefined) return;
+      // `$CMD get a`, `"$@"`: after an empty command name, just-bash splits the next word into name and arguments.
+      node.args.unshift(node.name);
+      node.name = { type: 'Word', parts: [{ type: 'ParameterExpansion', parameter: ENDS, operation: NOTHING }] };
+    } else if (/^\.{0,2}\//.test(name) && !/^(?:\/usr)?\/bin\//.test(name) && !isElsewhere(name)) {
+      node.args.unshift(word(name));
+      node.name = word('bash');
+    } else if (name === 'wait') node.name = word(OWN.wait);
+    else if (!defined.has(name) && isMissing(name, around)) {
+      const missing = outside !== undefined && isUnneeded(node) ? OWN.unneeded : OWN.missing;
+      node.args.unshift(word(name));
+      node.name = word(missing);
+    }
+    const endless = outer.output && ends.output && head === undefined ? endlessOf(node) : undefined;
+    if (endless !== undefined)
+      object(`${endless} does not end, and its output is waited for`, { code: 'endless', command: endless });
+    mark(node, ends, head);
+  };
+
+  collectFunctions(script, defined);
+  openForLocks(script);
+  rewriteArithmetic(script, around.read);
+  visit(script, TERMINAL);
+  return objections[0];
+}
+
+/** `$@`. */
+const ALL = { type: 'ParameterExpansion', parameter: '@', operation: null } as const;
+
+/** Variables that are computed on each use, with the command that computes them. */
+const CLOCKS: ReadonlyMap<string, readonly [name: string, ...args: string[]]> = new Map([
+  ['SECONDS', [OWN.seconds]],
+  ['EPOCHSECONDS', ['date', '+%s']],
+  ['EPOCHREALTIME', ['date', '+%s.%6N']],
+  ['RANDOM', [OWN.random]],
+]);
+
+function tellVirtualTime(node: Extract<TreeNode, { readonly type: 'ParameterExpansion' }>): void {
+  const [name, ...args] = CLOCKS.get(node.parameter) ?? [];
+  if (name === undefined || node.operation !== null) return;
+  const body: ScriptNode = { type: 'Script', statements: [statement(pipeline(command(name, ...args)))] };
+  Object.assign(node, { type: 'CommandSubstitution', body, legacy: false });
+}
+
+/** `${X+}`, which is empty whether or not X is set. */
+const NOTHING: Operation = { type: 'UseAlternative', word: { type: 'Word', parts: [] }, checkEmpty: false };
+
+/** `"$(NAME ARGS)"`. */
+function substitution(name: string, args: readonly WordNode[]): WordNode {
+  const call: SimpleCommandNode = { ...command(name), args: [...args] };
+  const body: ScriptNode = { type: 'Script', statements: [statement(pipeline(call))] };
+  return { type: 'Word', parts: [{ type: 'DoubleQuoted', parts: [{ type: 'CommandSubstitution', body, legacy: false }] }] };
+}
+
+/** Adds internal commands around a command that just-bash handles incompletely. */
+function withOwn(one: CommandNode): CommandNode {
+  const name = one.type === 'SimpleCommand' ? literalOf(one.name) : undefined;
+  // Record the subshell's variables once more, for its trap.
+  if (name === 'exit') return group(command(OWN.look), one);
+  // `continue` resets the status to 0.
+  if (name === 'continue') return group(command(':'), one);
+  const hasTrap = one.type === 'Subshell' && JSON.stringify(one.body).includes('"value":"trap"');
+  return hasTrap ? group(one, command(OWN.left)) : one;
+}
+
+function group(...commands: CommandNode[]): CommandNode {
+  return { type: 'Group', body: commands.map((each) => statement(pipeline(each))), redirections: [] };
+}
+
+/** `( flock 200; … ) 200>FILE`: closing the descriptor releases the lock. */
+function tellClosed(around: CommandNode): CommandNode {
+  const isExec = around.type === 'SimpleCommand' && literalOf(around.name) === 'exec' && around.args.length === 0;
+  if (around.type === 'FunctionDef' || (around.type === 'SimpleCommand' && !isExec)) return around;
+  const isClosed = ({ target }: Redirection) => target.type === 'Word' && /^-$/.test(literalOf(target) ?? '') === isExec;
+  const closed = around.redirections.filter((each) => (each.fd ?? 0) > 2 && isClosed(each)).map(({ fd }) => String(fd));
+  if (closed.length === 0) return around;
+  return group(around, command(OWN.closed, ...closed));
+}
+
+/** `time` in virtual time: reads the clock before and after the pipeline. */
+function timeIt(node: PipelineNode): void {
+  const inner: PipelineNode = { ...node, timed: false };
+  const form = node.timePosix === true ? 'posix' : 'bash';
+  const look = (...args: string[]): StatementNode => statement(pipeline(command(OWN.clock, ...args)));
+  const group: CommandNode = { type: 'Group', body: [look(), statement(inner), look(form)], redirections: [] };
+  Object.assign(node, { timed: false, negated: false, commands: [group], pipeStderr: [] });
+}
+
+/**
+ * `set -eux`: we trace commands ourselves, because just-bash would show the internal ones. Undefined if the command is not `set
+ * -x`.
+ */
+function splitTracing(node: SimpleCommandNode): CommandNode | undefined {
+  const [name, ...args] = wordsOf(node);
+  const at = args.findIndex(
+    (arg, place) => /^[-+]\w*x/.test(arg) || (arg === 'xtrace' && /^[-+]\w*o$/.test(args[place - 1] ?? '')),
+  );
+  if (name !== 'set' || at < 0) return undefined;
+  const isLong = args[at] === 'xtrace';
+  const isOn = (isLong ? args[at - 1] : args[at])?.startsWith('-') === true;
+  const others = isLong
+    ? args.flatMap((arg, place) => (place === at ? [] : place === at - 1 ? [arg.slice(0, -1)] : [arg]))
+    : args.map((arg, place) => (place === at ? arg.replace('x', '') : arg));
+  const left = others.filter((arg) => !/^[-+]?$/.test(arg));
+  const assignment: SimpleCommandNode = { ...command(''), name: null };
+  assignment.assignments.push({ type: 'Assignment', name: TRACED, value: word(isOn ? '1' : ''), append: false, array: null });
+  const body = [statement(pipeline(assignment))];
+  if (left.length > 0) body.push(statement(pipeline(command('set', ...left))));
+  return { type: 'Group', body, redirections: [] };
+}
+
+/** just-bash silently truncates a range after 10,000 items. */
+const LONGEST_RANGE = 10_000;
+
+/** `{1..20000}` as `{1..10000}` and `{10001..20000}`. */
+function splitRange(item: BraceItem): BraceItem[] {
+  if (item.type !== 'Range' || typeof item.start !== 'number' || typeof item.end !== 'number') return [item];
+  const { start, end } = item;
+  const step = Math.max(1, Math.abs(item.step ?? 1)) * (end < start ? -1 : 1);
+  const count = Math.floor((end - start) / step) + 1;
+  if (count <= LONGEST_RANGE) return [item];
+  return Array.from({ length: Math.ceil(count / LONGEST_RANGE) }, (_, at): BraceItem => {
+    const first = start + at * LONGEST_RANGE * step;
+    const last = at + 1 < count / LONGEST_RANGE ? first + (LONGEST_RANGE - 1) * step : end;
+    const part: BraceItem = { type: 'Range', start: first, end: last, step };
+    return { type: 'Word', word: { type: 'Word', parts: [{ type: 'BraceExpansion', items: [part] }] } };
+  });
+}
+
+/** Commands that would read from the keyboard: `cat > f`, `read X`. */
+function readsTyped({ name, args }: SimpleCommandNode): boolean {
+  const called = literalOf(name);
+  if (called === 'read' && args.some((arg) => literalOf(arg)?.startsWith('-u'))) return false;
+  if (called === 'cat') return args.every((arg) => literalOf(arg)?.startsWith('-'));
+  return called === 'read' || called === 'tee' || called === 'mapfile' || called === 'readarray';
+}

@@ -1,0 +1,163 @@
+/**
+ * Rewrites pipelines such as `watch k | grep x`. A just-bash pipe passes output on only after its command has exited, so the
+ * rewritten script starts the streaming command and runs the rest of the pipeline for each batch of lines.
+ */
+import type { CommandNode, SimpleCommandNode, StatementNode } from 'just-bash';
+import { endlessCommand } from '../../console/index.ts';
+import { linesOfHead } from './streams.ts';
+import { HAND_ON } from './watchEvents.ts';
+import { heldIn } from './execCommand.ts';
+import { command, pipeline, type Redirection, statement, word, wordsOf } from './syntaxTree.ts';
+import { isWatchUtility } from './watchUsage.ts';
+
+/** The internal commands that the rewritten pipeline calls. */
+export const FLOW = {
+  begin: '__begin_flow',
+  more: '__more',
+  lines: '__lines',
+  /** The downstream loop has read the whole batch. */
+  dry: '__dry',
+  head: '__head',
+  /** Runs the command of a watch for each event that comes. */
+  react: '__react',
+  enough: '__enough',
+} as const;
+
+/** The name of a command that runs until it is interrupted; undefined for any other. */
+export function endlessOf(command: SimpleCommandNode): string | undefined {
+  const all = wordsOf(command);
+  // `$ETCDCTL watch k`
+  const words = (all[0] === '?' ? all.slice(1) : all).map((each) => (each === '?' ? 'x' : each));
+  // The gateway's watch prints a line for each answer.
+  const [name, ...args] = words;
+  if (name === 'curl' && args.some((arg) => /\/v3\/watch$/.test(arg)) && !args.some((arg) => /^(?:-m\d*|--max-time.*)$/.test(arg)))
+    return 'curl';
+  if (name === 'watch' && isWatchUtility(args)) return undefined;
+  return endlessCommand(name === 'etcdctl' ? args : words);
+}
+
+/**
+ * The pipeline as a loop over batches; undefined if it does not stream, or a later stage needs all its input.
+ * @param isAwaited the pipeline's own output is captured
+ * @param isKnown see {@link findExecCommand}
+ */
+export function flowOf(
+  commands: readonly CommandNode[],
+  isAwaited: boolean,
+  isKnown: (name: string) => boolean,
+): CommandNode | undefined {
+  const [first, ...others] = commands;
+  if (first?.type !== 'SimpleCommand' || endlessOf(first) === undefined) return undefined;
+  const intoFile = first.redirections.filter(isOutput);
+  const behind: CommandNode[] = [...others];
+  if (intoFile.length > 0) {
+    if (others.length > 0) return undefined;
+    behind.push({ ...command('cat'), redirections: intoFile });
+  }
+  const last = behind.at(-1);
+  if (last === undefined || !behind.every((each, at) => readsLines(each, at === behind.length - 1))) return undefined;
+  const lines = linesOfHead(last);
+  const isFound = last.type === 'SimpleCommand' && /^grep( .*)? -\w*(?:q|m ?1)\b/.test(wordsOf(last).join(' '));
+  if (isAwaited && lines === undefined && !isFound) return undefined;
+  if (lines !== undefined) behind.splice(-1, 1, command(FLOW.head, String(lines)));
+
+  const emptied = behind.flatMap(appendOnly);
+  const isLoop = last.type === 'While';
+  if (isLoop) asksForMore(last.condition);
+  const words = first.name === null ? first.args : [first.name, ...first.args];
+  const dashes = reactionOf(first, isKnown);
+  const reaction = dashes === undefined ? [] : [{ ...command(FLOW.react), args: words.slice(dashes + 1) }];
+  const batch = pipeline(command(FLOW.lines), ...reaction, ...behind);
+  const source: SimpleCommandNode = {
+    ...first,
+    name: command(FLOW.begin).name,
+    args: dashes === undefined ? words : [...words.slice(0, dashes), ...HAND_ON.map((each) => word(each))],
+    redirections: first.redirections.filter((each) => !isOutput(each)),
+  };
+  const loop: CommandNode = {
+    type: 'While',
+    condition: [statement(pipeline(command(FLOW.more, isLoop ? 'loop' : '')))],
+    body: [isFound ? statement([batch, pipeline(command(FLOW.enough))], ['&&']) : statement(batch)],
+    redirections: [],
+  };
+  return { type: 'Subshell', body: [...emptied, statement(pipeline(source)), statement(pipeline(loop))], redirections: [] };
+}
+
+/** The position of `--` in `watch k -- CMD`, if CMD needs the shell. */
+function reactionOf(command: SimpleCommandNode, isKnown: (name: string) => boolean): number | undefined {
+  const words = wordsOf(command);
+  return heldIn(words[0] === 'etcdctl' ? words.slice(1) : words, isKnown)?.kind === 'watch' ? words.indexOf('--') : undefined;
+}
+
+function isOutput({ operator, fd }: Redirection): boolean {
+  return (operator === '>' || operator === '>>' || operator === '>|') && (fd ?? 1) === 1;
+}
+
+/** Whether a command can process its input in batches of lines. */
+function readsLines(reader: CommandNode, isLast: boolean): boolean {
+  if (reader.type === 'While') return isLast;
+  if (reader.type !== 'SimpleCommand') return false;
+  const [name = '', ...args] = wordsOf(reader);
+  const all = args.join(' ');
+  switch (name) {
+    case 'cat':
+    case 'tee':
+    case 'cut':
+    case 'tr':
+    case 'rev':
+    case 'fold':
+    case 'expand':
+      return true;
+    case 'head':
+      return isLast && linesOfHead(reader) !== undefined;
+    case 'grep':
+    case 'egrep':
+    case 'fgrep':
+      return !/(?:^| )-\w*[cABCLl]|--count/.test(all) && (isLast || !/(?:^| )-\w*[qm]/.test(all));
+    case 'jq':
+      return !/(?:^| )(?:-\w*[sn]|--slurp|--null-input)/.test(all);
+    case 'sed':
+      // An address counts lines from the first.
+      return !/(?:^|[ ;{])(?:\d|\$)/.test(all);
+    case 'awk':
+      return !/\bEND\b|\bNR *[=<>!]/.test(all);
+    case 'xargs':
+      return /(?:^| )-\w*[nIL]/.test(all);
+    default:
+      return false;
+  }
+}
+
+/** Makes a command append to the files that it would overwrite for each batch. @returns statements that truncate them once */
+function appendOnly(writer: CommandNode): StatementNode[] {
+  if (writer.type === 'FunctionDef') return [];
+  const emptied: StatementNode[] = [];
+  const empty = (target: Redirection['target']): void => {
+    const nothing: SimpleCommandNode = {
+      ...command(':'),
+      redirections: [{ type: 'Redirection', fd: null, operator: '>', target }],
+    };
+    emptied.push(statement(pipeline(nothing)));
+  };
+  for (const each of writer.redirections)
+    if (isOutput(each) && each.operator !== '>>') {
+      empty(each.target);
+      each.operator = '>>';
+    }
+  if (writer.type === 'SimpleCommand') {
+    const [name, ...args] = wordsOf(writer);
+    if (name === 'tee' && !args.some((arg) => /^(?:-\w*a|--append)/.test(arg))) {
+      for (const [at, arg] of writer.args.entries()) if (!args[at]?.startsWith('-')) empty(arg);
+      writer.args.unshift(word('-a'));
+    }
+  }
+  return emptied;
+}
+
+/** `while read l` goes on with the next batch; only a `break` ends it. */
+function asksForMore(condition: StatementNode[]): void {
+  const last = condition.at(-1);
+  if (last === undefined) return;
+  last.pipelines.push(pipeline(command(FLOW.dry)));
+  last.operators.push('||');
+}

@@ -1,0 +1,102 @@
+/**
+ * Tracks where each command's stdin, stdout and stderr go. just-bash returns output only when a script ends, so commands stream to
+ * the terminal themselves. A command that is piped, redirected or substituted learns this from a prefix variable, which functions
+ * inherit.
+ */
+import type { CommandNode, SimpleCommandNode, WordNode } from 'just-bash';
+import type { Bytes } from '../../base/index.ts';
+import { release } from '../system/binaryText.ts';
+import { type Assignment, literalOf, type Redirection } from './syntaxTree.ts';
+
+/**
+ * The variable has a letter for each redirected stream: `i` (stdin from a pipe), `f` (from a file), `o` (stdout), `e` (stderr). `s`
+ * means that stdout goes to the terminal's stderr, and `h9,` that a following `head` takes 9 lines.
+ */
+export const ENDS = '__ends';
+
+/** Set while `set -x` is on. */
+export const TRACED = '__traced';
+
+/** Identifies the subshell or job that runs a command, so that `wait` sees only its own jobs. Unset at the prompt. */
+export const SHELL = '__shell';
+
+/** Which of a command's streams are redirected away from the terminal. */
+export interface Ends {
+  readonly input: boolean;
+  /** Input comes from a file, as raw bytes. A pipe carries escaped text. */
+  readonly isFile: boolean;
+  readonly output: boolean;
+  readonly errors: boolean;
+  /** Stdout goes to the terminal's stderr. */
+  readonly isError: boolean;
+  /** False inside a function, where the caller's redirections decide. */
+  readonly isKnown: boolean;
+}
+
+export const TERMINAL: Ends = {
+  input: false,
+  isFile: false,
+  output: false,
+  errors: false,
+  isError: false,
+  isKnown: true,
+};
+
+/** Applies a command's redirections. `2>&1` follows stdout, and `>&2` follows stderr. */
+export function redirected(ends: Ends, redirections: readonly Redirection[]): Ends {
+  let { input, isFile, output, errors, isError } = ends;
+  for (const { operator, fd, target } of redirections) {
+    const to = target.type === 'Word' ? literalOf(target) : undefined;
+    if (operator.startsWith('<')) {
+      if ((fd ?? 0) === 0) [input, isFile] = [true, operator === '<' || operator === '<>'];
+    } else if (operator.startsWith('&>')) [output, errors] = [true, true];
+    else if (operator === '>&' && to !== undefined && /^[\d-]+$/.test(to)) {
+      if (fd === 2) errors = to === '1' ? output : true;
+      else if ((fd ?? 1) === 1) [output, isError] = to === '2' && !errors ? [false, true] : [true, false];
+    } else if (operator === '>&' && fd === null) [output, errors] = [true, true];
+    else if (fd === 2) errors = true;
+    else if ((fd ?? 1) === 1) output = true;
+  }
+  return { ...ends, input, isFile, output, errors, isError };
+}
+
+/** Whether stdin comes from a pipe or a file instead of the keyboard. */
+export function isGiven(marks: string): boolean {
+  return /[if]/.test(marks);
+}
+
+/** Standard input as bytes. @param marks the command's stream letters; the last one about stdin counts */
+export function bytesOf(stdin: unknown, marks: string): Bytes {
+  const given = String(stdin);
+  return marks.lastIndexOf('f') > marks.lastIndexOf('i') ? given : release(given);
+}
+
+/** Adds the prefix variable to a command. @param head the number of lines that a following `head` takes */
+export function mark(command: SimpleCommandNode, ends: Ends, head: number | undefined): void {
+  const { input, isFile, output, errors, isError } = ends;
+  const letters = `${input ? (isFile ? 'f' : 'i') : ''}${output ? 'o' : ''}${errors ? 'e' : ''}${isError && !output ? 's' : ''}`;
+  const marks = letters + (head === undefined ? '' : `h${head},`);
+  if (marks !== '') command.assignments.push(addTo(ENDS, marks));
+}
+
+/** The assignment `NAME=${NAME-}TEXT`. */
+export function addTo(name: string, text: string): Assignment {
+  const parts: WordNode['parts'] = [
+    {
+      type: 'ParameterExpansion',
+      parameter: name,
+      // Empty if unset, also under `set -u`.
+      operation: { type: 'DefaultValue', word: { type: 'Word', parts: [] }, checkEmpty: false },
+    },
+    { type: 'Literal', value: text },
+  ];
+  return { type: 'Assignment', name, value: { type: 'Word', parts }, append: false, array: null };
+}
+
+/** The number of lines that `head` takes; undefined for another command, or a `head` that needs all its input. */
+export function linesOfHead(command: CommandNode | undefined): number | undefined {
+  if (command?.type !== 'SimpleCommand' || literalOf(command.name) !== 'head') return undefined;
+  const args = command.args.map((arg) => literalOf(arg) ?? '?').join(' ');
+  const found = /^(?:-(?:n ?|-lines=)?(\d+))?$/.exec(args);
+  return found === null ? undefined : Number(found[1] ?? 10);
+}

@@ -1,0 +1,360 @@
+/** Runs one script in just-bash, in virtual time, with the console's etcdctl and curl. Handles Ctrl-C, `exit` and traps. */
+import type { ScriptNode, StatementNode } from 'just-bash';
+import { Bash, type ExecResult } from 'just-bash/browser';
+import { type Bytes, utf8Encode } from '../base/index.ts';
+import {
+  type ConsoleTarget,
+  type Hint,
+  type ProgramExit,
+  type ProgramIo,
+  pausable,
+  type RunningProgram,
+  type Script,
+  type Waiting,
+} from '../console/index.ts';
+import { commandsOf } from './commands/registry.ts';
+import { ENDS, SHELL, TRACED } from './rewrite/streams.ts';
+import { HOME } from './system/paths.ts';
+import type { Home } from './session/sessionState.ts';
+import { type Context, type Host, isOfShell, never, variablesIn } from './session/host.ts';
+import type { Job } from './session/jobs.ts';
+import { HOSTNAME } from './utilities/generators.ts';
+import { toBytes } from './system/binaryText.ts';
+import { LAST_JOB, OWN, rewrite } from './rewrite/rewrite.ts';
+import { showResult } from './session/routeOutput.ts';
+import { largestCut } from './system/sizes.ts';
+import { readSource } from './rewrite/preprocess.ts';
+import { followStatuses } from './session/errorHandling.ts';
+import { isDefinition, nameOf, sourcesIn } from './rewrite/syntaxTree.ts';
+
+/** A background job: already rewritten statements of the parent script. */
+interface Part {
+  readonly statements: readonly StatementNode[];
+  readonly jobs: StatementNode[];
+  readonly folder: string;
+}
+/** The placeholder that those statements replace. */
+const PART = '__part';
+
+/** A running script. */
+export class Run implements RunningProgram, Host {
+  readonly home: Home;
+  readonly script: Script;
+  readonly target: ConsoleTarget;
+  readonly io: ProgramIo;
+  readonly shell: string;
+  readonly #part: Part | undefined;
+  readonly #abort = new AbortController();
+  /** The foreground program, or else the current wait. A script waits for one thing at a time. */
+  #program: RunningProgram | undefined;
+  #pause: { readonly asked: () => Waiting | undefined; readonly cancel: () => void } | undefined;
+  readonly #kills: (() => void)[] = [];
+  /** The stream letters of an enclosing command such as `bash -c` or `xargs`. */
+  #around = '';
+  /** The background statements, indexed as `__job N` refers to them. */
+  readonly #jobs: StatementNode[];
+  #functions: readonly StatementNode[] = [];
+  /** The initial variables, and the variables as the most recent command saw them. */
+  #before: ReadonlyMap<string, string> = new Map();
+  #seen: readonly [name: string, value: string][] = [];
+  /** The last line has run, so the shell did not exit early. */
+  #isWhole = false;
+  /** Interrupted: no further command starts. */
+  #isStopped = false;
+  #isOver = false;
+  /** Input typed before any program read it. */
+  #typed: Bytes = '';
+  #isClosed = false;
+
+  constructor(home: Home, script: Script, target: ConsoleTarget, io: ProgramIo, part?: Part) {
+    this.home = home;
+    this.script = script;
+    this.target = target;
+    this.io = io;
+    this.shell = script.options.env[SHELL] ?? '';
+    this.#part = part;
+    this.#jobs = part?.jobs ?? [];
+    this.#start().then(
+      (exit) => this.#end(exit),
+      (error: unknown) => {
+        // Report unexpected exceptions from just-bash as shell errors.
+        this.io.stderr(utf8Encode(`bash: ${error instanceof Error ? error.message : String(error)}\n`));
+        this.#end({ code: 2, signal: undefined });
+      },
+    );
+  }
+
+  waiting(): Waiting | undefined {
+    if (this.#isOver) return undefined;
+    return this.#program === undefined ? this.#pause?.asked() : this.#program.waiting();
+  }
+
+  write(data: Bytes): void {
+    if (this.#program === undefined) this.#typed += data;
+    else this.#program.write(data);
+  }
+
+  closeInput(): void {
+    if (this.#program === undefined) this.#isClosed = true;
+    else this.#program.closeInput();
+  }
+
+  /** If the program catches the signal and exits by itself, the script continues, as in bash. */
+  interrupt(): void {
+    if (this.#program === undefined) this.stop('SIGINT');
+    else this.#program.interrupt();
+  }
+
+  kill(): void {
+    this.stop('SIGKILL');
+  }
+
+  killProgram(): boolean {
+    this.#program?.kill();
+    return this.#program !== undefined;
+  }
+
+  /** The running command may still write its file; after that only a trap's action runs. */
+  stop(signal: 'SIGINT' | 'SIGKILL'): void {
+    if (this.#isOver) return;
+    const exit: ProgramExit = { code: undefined, signal };
+    if (this.#isStopped) {
+      this.#program?.kill();
+      this.#end(exit);
+      return;
+    }
+    this.#isStopped = true;
+    const seen = this.#seen;
+    if (seen.length > 0) this.#keep(seen);
+    const program = this.#program;
+    this.#program = undefined;
+    const trap = signal === 'SIGINT' ? this.home.traps.get('INT') : undefined;
+    if (trap === undefined || trap === '') this.#end(exit);
+    else {
+      this.home.traps.delete('INT');
+      void this.#runTrap(trap, Object.fromEntries(seen)).then(() => {
+        this.home.traps.set('INT', trap);
+        this.#end(exit);
+      });
+    }
+    program?.kill();
+    for (const kill of this.#kills) kill();
+    this.#pause?.cancel();
+    this.#pause = undefined;
+    setTimeout(() => this.#abort.abort(), 0);
+  }
+
+  onStop(kill: () => void): void {
+    this.#kills.push(kill);
+  }
+
+  attend(program: RunningProgram): () => void {
+    const before = this.#program;
+    this.#program = program;
+    return () => {
+      if (this.#program === program) this.#program = before;
+    };
+  }
+
+  async pause(until: Promise<unknown>, asked: () => Waiting | undefined, cancel = () => {}): Promise<void> {
+    if (this.#isStopped) return await never();
+    this.#pause = { asked, cancel };
+    this.io.waiting?.(asked());
+    await until;
+    this.#pause = undefined;
+    this.io.waiting?.(undefined);
+  }
+
+  async pass(duration: number): Promise<void> {
+    const since = this.target.now();
+    const waiting: Waiting = { for: 'sleep', since, until: since + duration };
+    let isPast = false;
+    let cancel = (): void => {};
+    const past = new Promise<void>((resolve) => {
+      const handle = this.target.sleep(duration, () => {
+        isPast = true;
+        resolve();
+      });
+      cancel = () => handle.cancel();
+    });
+    await this.pause(past, () => (isPast ? undefined : waiting), cancel);
+  }
+
+  takeTyped(): { readonly data: Bytes; readonly isClosed: boolean } {
+    const typed = { data: this.#typed, isClosed: this.#isClosed };
+    this.#typed = '';
+    return typed;
+  }
+
+  sources(): ReadonlyMap<string, string> {
+    return sourcesIn(this.#functions);
+  }
+
+  variables(): Record<string, string> {
+    return Object.fromEntries(this.#seen);
+  }
+
+  endsOf(context: Context): string {
+    return this.#around + (context.env.get(ENDS) ?? '');
+  }
+
+  async within<T>(ends: string, work: () => Promise<T>): Promise<T> {
+    const around = this.#around;
+    this.#around = ends;
+    const result = await work();
+    this.#around = around;
+    return result;
+  }
+
+  show(result: ExecResult, ends: string, hint?: Hint): ExecResult {
+    return showResult(this.io, result, ends, hint);
+  }
+
+  finish(arrays: readonly string[]): void {
+    this.#isWhole = true;
+    if (this.#part === undefined) this.home.keepArrays(arrays);
+  }
+
+  startBeside(job: StatementNode, text: string, context: Context): Job {
+    const { beside, options } = this.script;
+    const part: Part = { statements: [...this.#functions, job], jobs: this.#jobs, folder: context.cwd };
+    const script: Script = { ...this.script, text: PART, options: { ...options, env: variablesIn(context) }, status: 0 };
+    const target = pausable(this.target);
+    return this.home.jobs.start(
+      text,
+      context.env.get(SHELL) ?? '',
+      target,
+      (exited, pid) => {
+        const run = new Run(this.home, withVariable(script, SHELL, `j${pid}:`), target, { ...this.io, ...beside, exited }, part);
+        run.closeInput();
+        return run;
+      },
+      (said) => beside.stderr(utf8Encode(said)),
+    );
+  }
+
+  #end(exit: ProgramExit): void {
+    if (this.#isOver) return;
+    this.#isOver = true;
+    if (this.#part !== undefined) this.home.locks.release(this.shell);
+    this.io.exited(exit);
+  }
+
+  async #start(): Promise<ProgramExit> {
+    const { options, status } = this.script;
+    const { home } = this;
+    const text = home.prepare(this.script.text, options.env);
+    const last = home.jobs.lastPid();
+    const before = { HOME, PATH: '/usr/local/bin:/usr/bin:/bin', USER: 'root', HOSTNAME, ...options.env };
+    home.fs.deviceSize = 0;
+    const bash = new Bash({
+      fs: home.fs,
+      cwd: this.#part?.folder ?? home.folder,
+      env: { ...before, ...(last === undefined ? {} : { [LAST_JOB]: String(last) }), ...(home.isTraced ? { [TRACED]: '1' } : {}) },
+      customCommands: commandsOf(this, this.#jobs, (context) => this.#hear(context)),
+      sleep: (ms) => this.pass(ms * 1000),
+      processInfo: { uid: 0, gid: 0 },
+      // just-bash's sandbox would block our own code, which runs between a script's commands.
+      defenseInDepth: false,
+      executionLimits: {
+        maxExecutionTimeMs: Number.POSITIVE_INFINITY,
+        maxCommandCount: 1e9,
+        maxLoopIterations: 1e9,
+        maxBraceExpansionResults: 1e7,
+        maxWorkUnits: 1e12,
+      },
+    });
+    this.#before = new Map([...Object.entries(before), ...Object.entries(bash.getEnv())]);
+    bash.registerTransformPlugin({ name: 'ends', transform: ({ ast, metadata }) => ({ ast: this.#prepare(ast), metadata }) });
+    const lines = [
+      ...home.options.map((option) => `set -o ${option}`),
+      ...home.definitions.values(),
+      home.arrays,
+      ...[...home.integers].map((name) => `declare -i ${name}`),
+      // Restores `$?`. `set -e` looks only at the last command of a list.
+      `${OWN.begin} ${status} && :`,
+      text,
+      `${OWN.end} $? "$(declare -a)" "$(declare -A)"`,
+    ];
+    const whole = readSource(lines.filter((line) => line !== '').join('\n'));
+    const result = await bash.exec(whole, { rawScript: true, signal: this.#abort.signal });
+    if (this.#isStopped) return await never();
+    // The shell's own output; commands have already written theirs.
+    if (result.stdout !== '') this.io.stdout(toBytes(result.stdout), undefined);
+    if (result.stderr !== '') this.io.stderr(toBytes(result.stderr));
+    // just-bash discards the variables of a script that exits early.
+    const env = this.#isWhole ? result.env : { ...result.env, ...this.variables() };
+    if (this.#part === undefined) await this.#leaveBehind(text, env);
+    else await this.#runTraps([...home.allTraps.takeInner(this.shell), home.allTraps.take(this.shell)], env);
+    return { code: result.exitCode, signal: undefined };
+  }
+
+  /** Persists functions, options, variables and the working directory. If the shell exited, runs its EXIT traps. */
+  async #leaveBehind(text: string, env: Readonly<Record<string, string>>): Promise<void> {
+    const { home } = this;
+    home.define(text);
+    home.folder = env.PWD ?? home.folder;
+    home.keepOptions(env.SHELLOPTS ?? '');
+    home.isTraced = env[TRACED] === '1';
+    this.#keep(Object.entries(env));
+    if (this.#isWhole) return;
+    const traps = [...home.allTraps.takeInner(''), home.traps.get('EXIT')];
+    home.leave();
+    await this.#runTraps(traps, env);
+    this.script.leave();
+  }
+
+  /** Rewrites the script, and replaces the placeholder with a job's statements. */
+  #prepare(ast: ScriptNode): ScriptNode {
+    this.home.fs.provide(largestCut(ast.statements.map(({ sourceText }) => sourceText).join('\n')));
+    followStatuses(ast, this.home);
+    rewrite(ast, this.home, this.#jobs);
+    this.#functions = [...this.#functions, ...ast.statements.filter(isDefinition)];
+    const part = this.#part?.statements;
+    return part === undefined
+      ? ast
+      : { ...ast, statements: ast.statements.flatMap((each) => (nameOf(each) === PART ? part : [each])) };
+  }
+
+  /** Records the variables before each command. @returns false if the script has been stopped */
+  #hear(context: Context): boolean {
+    if (this.#isStopped) return false;
+    this.#seen = [...context.env];
+    return true;
+  }
+
+  async #runTraps(traps: readonly (string | undefined)[], env: Readonly<Record<string, string>>): Promise<void> {
+    for (const trap of traps) if (trap !== undefined) await this.#runTrap(trap, env);
+  }
+
+  async #runTrap(text: string, env: Readonly<Record<string, string>>): Promise<void> {
+    const variables = Object.fromEntries(Object.entries(env).filter(([name]) => !isOfShell(name)));
+    const options = { ...this.script.options, env: variables };
+    const part = this.#part === undefined ? undefined : { ...this.#part, statements: this.#partOf(text) };
+    const alone: Script = { ...this.script, text: part === undefined ? text : PART, options, leave: () => {} };
+    const script = this.shell === '' ? alone : withVariable(alone, SHELL, this.shell);
+    await new Promise<void>((resolve) => {
+      this.#program = new Run(this.home, script, this.target, { ...this.io, exited: () => resolve() }, part);
+    });
+    this.#program = undefined;
+  }
+
+  /** Rewrites a trap's action to run in a job, with the job's functions. */
+  #partOf(text: string): readonly StatementNode[] {
+    const ast = this.home.parse(text);
+    rewrite(ast, this.home, this.#jobs);
+    return [...this.#functions, ...ast.statements];
+  }
+
+  /** Passes the user's variables on to the session. */
+  #keep(variables: readonly (readonly [name: string, value: string])[]): void {
+    if (this.#part !== undefined) return;
+    const { options, setEnv } = this.script;
+    const isOwn = (name: string, value: string) => Object.hasOwn(options.env, name) || this.#before.get(name) !== value;
+    setEnv(Object.fromEntries(variables.filter(([name, value]) => !isOfShell(name) && isOwn(name, value))));
+  }
+}
+
+function withVariable(script: Script, name: string, value: string): Script {
+  return { ...script, options: { ...script.options, env: { ...script.options.env, [name]: value } } };
+}

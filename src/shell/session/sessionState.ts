@@ -1,0 +1,284 @@
+/**
+ * The shell state that persists between lines (files, functions, arrays, working directory), and the syntax check of pasted text.
+ */
+import type { ScriptNode, SimpleCommandNode } from 'just-bash';
+import { Bash, getCommandNames } from 'just-bash/browser';
+import type { Bytes } from '../../base/index.ts';
+import { COMMAND_NAMES, type Disk, type PasteJudge, type Verdict } from '../../console/index.ts';
+import { readAliases } from '../rewrite/aliases.ts';
+import { type Around, collectFunctions, type Objection } from '../rewrite/analysisContext.ts';
+import type { Clock } from '../system/clock.ts';
+import { Files, toBuffer } from '../system/fileSystem.ts';
+import { HOME } from '../system/paths.ts';
+import { Jobs } from './jobs.ts';
+import { Locks } from './fileLocks.ts';
+import { SHELL_BUILTINS, SHELL_PROGRAMS } from '../system/commandNames.ts';
+import { printScript } from '../rewrite/printScript.ts';
+import { rewrite } from '../rewrite/rewrite.ts';
+import { largestCut } from '../system/sizes.ts';
+import { readSource } from '../rewrite/preprocess.ts';
+import { TOOLS } from '../utilities/tools.ts';
+import { Traps } from './traps.ts';
+import { literalOf, nameOf } from '../rewrite/syntaxTree.ts';
+import { findUnmade, type Unmade } from '../rewrite/missingPrograms.ts';
+
+/** just-bash's error messages for incomplete input. */
+const OPEN = /Expected (\w+), got EOF|got EOF|looking for matching [`'](.)/;
+/** The closing word for each token that the parser can expect. */
+const ENDINGS: Readonly<Record<string, string>> = { DONE: 'done', FI: 'fi', ESAC: 'esac', RBRACE: '}', RPAREN: ')' };
+/** A sentinel appended to a text. The text is complete if the sentinel parses as a command of its own. */
+const BEHIND = '__behind';
+
+/** Commands that can define functions which are known only at run time. */
+const BRINGS_FUNCTIONS = /(?:^|[\s;&|(])(?:source|\.|eval|alias)\s/;
+
+/** The `set -o` options that persist between lines. */
+const LASTING: ReadonlySet<string> = new Set(['errexit', 'pipefail', 'nounset', 'noglob', 'noclobber']);
+
+/** What lives on between scripts. */
+export class Home {
+  readonly clock: Clock;
+  readonly fs: Files;
+  readonly functions: Set<string>;
+  readonly unmade: Unmade;
+  /** Source text that restores the functions and open descriptors in the next script; `arrays` does so for arrays. */
+  readonly definitions = new Map<string, string>();
+  arrays = '';
+  /** Variables declared with `-i`. */
+  readonly integers = new Set<string>();
+  /** The `set -o` options that are on. */
+  options: readonly string[] = [];
+  /** `set -x` is on. */
+  isTraced = false;
+  /** The virtual time at which `$SECONDS` was 0, in seconds. */
+  since = 0;
+  readonly jobs = new Jobs();
+  readonly locks = new Locks();
+  /** Functions exported to child shells with `export -f`. */
+  readonly shared = new Set<string>();
+  readonly allTraps = new Traps();
+  /** The traps of the prompt's own shell, by signal. */
+  readonly traps = this.allTraps.of('');
+  /** `set -E`: functions and subshells inherit the ERR trap. */
+  sharesErrorTrap = false;
+  folder = HOME;
+  readonly #parser: Bash;
+
+  constructor(functions: Set<string>, unmade: Unmade, clock: Clock) {
+    this.functions = functions;
+    this.unmade = unmade;
+    this.clock = clock;
+    this.fs = new Files(clock);
+    this.#parser = new Bash({ fs: this.fs, cwd: HOME, defenseInDepth: false });
+  }
+
+  /** The file system, with paths relative to `folder`. */
+  diskAt(folder: string): Disk {
+    return {
+      hasFolder: (path) => this.fs.hasFolder(this.fs.resolvePath(folder, path)),
+      save: (path, data) => this.save(this.fs.resolvePath(folder, path), data),
+    };
+  }
+
+  /** @param written the modification time; now by default */
+  save(path: string, data: Bytes, written = this.clock.stamp()): void {
+    const whole = this.fs.resolvePath(this.folder, path);
+    try {
+      this.fs.mkdirSync(whole.slice(0, whole.lastIndexOf('/')) || '/', { recursive: true });
+      this.fs.writeFileSync(whole, toBuffer(data), undefined, { mtime: written });
+    } catch {
+      // The file system is full; the user still gets the file as a download.
+    }
+  }
+
+  hasRules(): boolean {
+    return this.options.length > 0 || this.traps.size > 0 || this.isTraced || this.integers.size > 0;
+  }
+
+  /** Resets options, traps and locks after the shell has exited. */
+  leave(): void {
+    this.options = [];
+    this.isTraced = false;
+    this.traps.clear();
+    this.sharesErrorTrap = false;
+    this.locks.release('');
+  }
+
+  /** @param all the value of `$SHELLOPTS` */
+  keepOptions(all: string): void {
+    this.options = all.split(':').filter((option) => LASTING.has(option));
+  }
+
+  /**
+   * Persists the functions that a script defines in statements of their own. Replaying any other statement would repeat its
+   * effects.
+   */
+  define(text: string): void {
+    const { script } = this.#read(text);
+    if (script !== undefined) findUnmade(script, this, this.unmade);
+    for (const { pipelines, sourceText } of script?.statements ?? []) {
+      const [command, ...others] = pipelines.flatMap(({ commands }) => commands);
+      if (command === undefined || others.length > 0 || sourceText === undefined) continue;
+      if (command.type === 'FunctionDef') {
+        this.functions.add(command.name);
+        this.definitions.set(command.name, sourceText);
+      }
+      if (command.type === 'SimpleCommand' && literalOf(command.name) === 'unset' && literalOf(command.args[0]) === '-f')
+        for (const name of command.args.map(literalOf)) this.#forget(name ?? '');
+      if (command.type === 'SimpleCommand') this.#trackIntegers(command, sourceText);
+      // `exec 3>&1`: the next script reopens the descriptor, and appends if it is a file.
+      if (command.type === 'SimpleCommand' && literalOf(command.name) === 'exec' && command.args.length === 0)
+        for (const { fd } of command.redirections) this.definitions.set(`${fd}>`, sourceText.replace(/(?<![>&])>(?![>&|])/g, '>>'));
+    }
+  }
+
+  /** @param declared what `declare -a` and `declare -A` print */
+  keepArrays(declared: readonly string[]): void {
+    this.arrays = declared.map(defineAgain).join('\n').trim();
+  }
+
+  knows(name: string): boolean {
+    return PROGRAMS.has(name) || name.startsWith('__') || this.functions.has(name);
+  }
+
+  /** Appends a function definition for each alias that the text defines. */
+  prepare(text: string, env: Readonly<Record<string, string>>): string {
+    const aliases = readAliases(text, (name) => env[name]);
+    for (const name of aliases?.removed ?? []) this.#forget(name);
+    return [text, ...(aliases?.functions ?? [])].join('\n');
+  }
+
+  /** See {@link AnalysisContext}. An arrow function, so that it can be passed unbound. */
+  readonly read = (text: string): ScriptNode | undefined => this.#read(text).script;
+
+  /** Throws on a syntax error. */
+  parse(text: string): ScriptNode {
+    return this.#parser.transform(readSource(text)).ast;
+  }
+
+  /** Rewrites the text that `eval` or `source` is about to run. @param jobs see {@link rewrite} */
+  rewriteText(text: string, jobs: ScriptNode['statements']): string {
+    // Plain words need no rewriting.
+    if (!/[|&`<>$]|\(\(|\blet\b|-(?:eq|ne|[lg][te])\b/.test(text)) return text;
+    const { script } = this.#read(text);
+    if (script === undefined) return text;
+    this.fs.provide(largestCut(text));
+    rewrite(script, this, jobs);
+    return printScript(script);
+  }
+
+  /**
+   * Creates the checker for one paste. It tracks the functions that earlier commands define and the values that they leave empty.
+   */
+  judgePaste(env: Readonly<Record<string, string>>): PasteJudge {
+    const defined = new Set<string>();
+    // Skip variables that the user has set since.
+    const unmade: Unmade = new Map([...this.unmade].filter(([name]) => (env[name.replace('$', '')] ?? '') === ''));
+    let knowsAll = false;
+    const around: Around = { read: this.read, knows: (name) => knowsAll || defined.has(name) || this.knows(name) };
+    return (text, isPlain) => {
+      if (isPlain) return unmade.size === 0 ? { is: 'whole' } : this.#judgeValues(text, around, unmade);
+      const verdict = this.#judge(text, around, unmade);
+      if (verdict.is === 'whole') {
+        collectFunctions(this.read(text), defined);
+        knowsAll ||= BRINGS_FUNCTIONS.test(text);
+      }
+      return verdict;
+    };
+  }
+
+  /** Finds a missing program in a child script whose output would be used as a value. */
+  missingIn(text: string, functions: ReadonlySet<string>): Objection | undefined {
+    const script = this.read(text);
+    const knows = (name: string) => BRINGS_FUNCTIONS.test(text) || functions.has(name) || this.knows(name);
+    return script === undefined ? undefined : findUnmade(script, { read: this.read, knows }, new Map());
+  }
+
+  /** Checks a line of plain words, in which only the variables can be at fault. */
+  #judgeValues(text: string, around: Around, unmade: Unmade): Verdict {
+    const script = this.read(text);
+    const objection = script === undefined ? undefined : findUnmade(script, around, unmade);
+    return objection === undefined ? { is: 'whole' } : { is: 'wrong', fault: { code: 'shell', ...objection } };
+  }
+
+  #judge(text: string, around: Around, unmade: Unmade): Verdict {
+    const open: Verdict = {
+      is: 'open',
+      until: undefined,
+      fault: { code: 'shell', text: 'syntax error: unexpected end of file', hint: undefined, line: text.split('\n').length },
+    };
+    const alone = this.#read(text);
+    const behind = this.#read(`${text}\n${BEHIND}\n`);
+    // The sentinel was absorbed, so the text continues on the next line: `a &&`, `a \\`.
+    if (behind.fault === undefined && nameOf(behind.script.statements.at(-1)) !== BEHIND) return open;
+    if (alone.fault !== undefined) {
+      const { message, line } = alone.fault;
+      if (/unexpected token `select'/.test(message)) return wrong('select waits for somebody to choose: use for, or case', line);
+      if (/here-document/.test(message)) return { ...open, until: /<<-?\s*(['"\\]?)([\w.-]+)\1/.exec(text)?.[2] };
+      // A function's body may begin in the next line.
+      const ending = OPEN.exec(message) ?? OPEN.exec(behind.fault?.message ?? '');
+      if (ending !== null || /\(\)\s*$/.test(text)) return { ...open, until: ENDINGS[ending?.[1] ?? ''] ?? ending?.[2] };
+      return wrong(message.replace(/^(?:Parse error at \d+:\d+|line \d+): /, ''), line);
+    }
+    const { script } = alone;
+    const late = script.statements.find((statement) => statement.deferredError !== undefined);
+    if (late?.deferredError !== undefined) return wrong(late.deferredError.message, late.line ?? 1);
+    const objection = findUnmade(script, around, unmade) ?? rewrite(script, around);
+    return objection === undefined ? { is: 'whole' } : { is: 'wrong', fault: { code: 'shell', ...objection } };
+  }
+
+  #trackIntegers({ name }: SimpleCommandNode, sourceText: string): void {
+    const called = literalOf(name);
+    const isDeclared = (called === 'declare' || called === 'typeset') && /^\s*\w+\s+-[gx]*i[gx]*\s/.test(sourceText);
+    for (const variable of sourceText.match(/(?<=\s)[A-Za-z_]\w*(?=[=\s;]|$)/g) ?? [])
+      if (isDeclared) this.integers.add(variable);
+      else if (called === 'unset') this.integers.delete(variable);
+  }
+
+  #forget(name: string): void {
+    this.functions.delete(name);
+    this.definitions.delete(name);
+  }
+
+  #read(text: string): Read {
+    try {
+      return { script: this.parse(text), fault: undefined };
+    } catch (error) {
+      const { message, line = 1 } = error as Error & { readonly line?: number }; // just-bash throws nothing else
+      return { script: undefined, fault: { message, line } };
+    }
+  }
+}
+
+/** Turns the output of `declare -a` into plain assignments, because just-bash splits values that follow `declare`. */
+function defineAgain(declared: string): string {
+  return declared
+    .replace(/^declare -a (?:PIPESTATUS|BASH_\w+|FUNCNAME|DIRSTACK|GROUPS)=.*$/gm, '')
+    .replace(/^declare -a (\w+)=/gm, '$1=')
+    .replace(/^declare -A (\w+)=/gm, 'declare -A $1\n$1=');
+}
+
+type Read =
+  | { readonly script: ScriptNode; readonly fault: undefined }
+  | { readonly script: undefined; readonly fault: { readonly message: string; readonly line: number } };
+
+function wrong(message: string, line: number): Verdict {
+  const text = message.startsWith('syntax error') ? message : `syntax error: ${message}`;
+  return { is: 'wrong', fault: { code: 'shell', text, hint: undefined, line } };
+}
+
+/** The names of all commands that a rewritten script can call. */
+const PROGRAMS: ReadonlySet<string> = new Set([
+  ...SHELL_BUILTINS,
+  ...SHELL_PROGRAMS,
+  ...getCommandNames(),
+  ...COMMAND_NAMES,
+  ...TOOLS.keys(),
+  'etcdctl',
+  'etcdutl',
+  'curl',
+  'dd',
+  'export',
+  'unset',
+  'help',
+]);

@@ -1,0 +1,130 @@
+/**
+ * Wraps just-bash's grep, which keeps only the last `-e`, and whose `-o` fails on patterns that can match the empty string and prefers
+ * the first alternative to the longest. just-bash still selects the lines; the matches within them are extracted here.
+ */
+import type { ExecResult } from 'just-bash/browser';
+import { parseOptions, unsupported } from './options.ts';
+import { ended, failed } from '../system/result.ts';
+
+const OPTIONS =
+  'E,extended-regexp F,fixed-strings P,perl-regexp G,basic-regexp i,ignore-case v,invert-match w,word-regexp x,line-regexp c,count ' +
+  'l,files-with-matches L,files-without-match n,line-number h,no-filename o,only-matching q,quiet,silent r,R,recursive line-buffered ' +
+  'm,max-count= A,after-context= B,before-context= C,context= e,regexp= f,file= include= exclude= exclude-dir=';
+
+/** @param name grep, egrep or fgrep @param run just-bash's utility of that name @param read a file's text */
+export async function runGrep(
+  name: string,
+  args: readonly string[],
+  run: (args: string[]) => Promise<ExecResult>,
+  read: (path: string | undefined) => Promise<string | undefined>,
+): Promise<ExecResult> {
+  if (args[0] === '--help') return await run([...args]);
+  const parsed = parseOptions(name, OPTIONS, args);
+  if (!parsed.ok) return parsed.error;
+  const { options } = parsed.value;
+  const has = (letters: string) => options.some(([option]) => option.length === 1 && letters.includes(option));
+  const valuesOf = (wanted: string) => options.flatMap(([option, value]) => (option === wanted ? [value] : []));
+  const files = [...parsed.value.operands];
+  const patterns = has('ef') ? valuesOf('e') : files.splice(0, 1);
+  for (const path of valuesOf('f')) {
+    const text = await read(path === '-' ? undefined : path);
+    if (text === undefined) return failed(`${name}: ${path}: No such file or directory`, 2);
+    if (text !== '') patterns.push(text.replace(/\n$/, ''));
+  }
+  const syntax = name === 'fgrep' || has('F') ? 'fixed' : has('P') ? 'perl' : name === 'egrep' || has('E') ? 'extended' : 'basic';
+  const invalid = options.find(([option, value]) => /^[mABC]$/.test(option) && !/^\d+$/.test(value));
+  if (invalid !== undefined) return failed(`${name}: ${invalid[1]}: invalid argument of -${invalid[0]}`, 2);
+  if (valuesOf('m').at(-1) === '0') return ended(1);
+  if (files.length === 0 && has('rlL')) files.push(has('r') ? '.' : '-');
+  const flags = options.flatMap(([option, value]) => {
+    if (/^(?:[efoG]|line-buffered)$/.test(option)) return [];
+    return option.length > 1 ? [`--${option}=${value}`] : /[mABC]/.test(option) ? [`-${option}`, value] : [`-${option}`];
+  });
+  const translated = patterns.flatMap((each) => each.split('\n').map((pattern) => translate(pattern, syntax)));
+  // just-bash misreads `\?` and `\<`, so it gets the translation too, without the lookarounds that its engine lacks.
+  const isPosix = syntax === 'basic' || syntax === 'extended';
+  const selecting = isPosix ? ['-E', '-e', translated.join('\n').replace(/\(\?<?=\\w\)/g, '')] : ['-e', patterns.join('\n')];
+  const rest = [...(patterns.length > 0 ? selecting : has('f') ? ['-f', '/dev/null'] : []), '--', ...files];
+  if (!has('o') || has('clLq')) return await run([...flags, ...rest]);
+  if (has('ABC')) return unsupported(name, '-o with context lines');
+
+  const either = translated.join('|');
+  const source = has('x') ? `^(?:${either})$` : has('w') ? `(?<!\\w)(?:${either})(?!\\w)` : either;
+  const result = await run([...flags, '-n', ...rest]);
+  const prefix = (files.length > 1 || has('r')) && !has('h') ? /^(.*?:)(\d+:)(.*)$/s : /^()(\d+:)(.*)$/s;
+  const isCaseless = has('i') || (syntax === 'perl' && patterns[0]?.startsWith('(?i)') === true);
+  const lines = (has('v') ? [] : result.stdout.split('\n').slice(0, -1)).flatMap((selected) => {
+    const [, file = '', number = '', line = ''] = prefix.exec(selected) ?? [];
+    const matches = matchesIn(line, source, isCaseless ? 'is' : 's', syntax !== 'perl' && source.includes('|'));
+    return matches.map((match) => `${file}${has('n') ? number : ''}${match}\n`);
+  });
+  return { ...result, stdout: lines.join('') };
+}
+
+/** The non-empty matches. @param isLongest POSIX takes the longest alternative where JavaScript takes the first */
+function matchesIn(line: string, source: string, flags: string, isLongest: boolean): string[] {
+  const matches: string[] = [];
+  const search = compile(source, `${flags}g`);
+  for (let found = search.exec(line); found !== null; found = search.exec(line)) {
+    let end = search.lastIndex;
+    while (isLongest && end < line.length) {
+      const longer = compile(`(?:${source})(?![^]{${[...line.slice(end)].length}})`, `${flags}y`);
+      longer.lastIndex = found.index;
+      if (!longer.test(line)) break;
+      end = longer.lastIndex;
+    }
+    // `\K` is translated into the group `skipped`.
+    const match = line.slice(found.index + (found.groups?.skipped?.length ?? 0), end);
+    if (match !== '') matches.push(match);
+    search.lastIndex = Math.max(end, found.index + String.fromCodePoint(line.codePointAt(found.index) ?? 0).length);
+  }
+  return matches;
+}
+
+/** Unicode mode keeps surrogate pairs together, but rejects some escapes that grep accepts. */
+function compile(source: string, flags: string): RegExp {
+  try {
+    return new RegExp(source, `${flags}u`);
+  } catch {
+    return new RegExp(source, flags);
+  }
+}
+
+const CLASSES: Readonly<Record<string, string>> = {
+  alnum: 'a-zA-Z0-9',
+  alpha: 'a-zA-Z',
+  blank: ' \\t',
+  cntrl: '\\0-\\x1f\\x7f',
+  digit: '0-9',
+  graph: '!-~',
+  lower: 'a-z',
+  print: ' -~',
+  punct: '!-/:-@\\[-`{-~',
+  space: '\\s',
+  upper: 'A-Z',
+  xdigit: '0-9a-fA-F',
+};
+
+/** A grep pattern in JavaScript's syntax. */
+function translate(pattern: string, syntax: 'fixed' | 'basic' | 'extended' | 'perl'): string {
+  const expandClasses = (text: string) => text.replace(/\[:(\w+):\]/g, (whole, name: string) => CLASSES[name] ?? whole);
+  if (syntax === 'fixed') return pattern.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+  if (syntax === 'perl')
+    return expandClasses(pattern.replace(/^\(\?i\)/, ''))
+      .replaceAll('(?P<', '(?<')
+      .replace(/^(.*)\\K/, '(?<skipped>$1)');
+  return pattern.replace(/\[(\^?)(\]?(?:\[:\w+:\]|[^\]])*)\]|\\?\{,|\\?./gs, (token, negation?: string, set?: string, at = 0) => {
+    if (set !== undefined) return `[${negation}${expandClasses(set.replace(/\\|^\]/g, '\\$&'))}]`;
+    if (token === '\\<' || token === '\\>') return token === '\\<' ? '\\b(?=\\w)' : '\\b(?<=\\w)';
+    const plain = token.replace('{,', '{0,');
+    if (syntax === 'extended') return plain;
+    // Basic syntax swaps the escaped and the plain form of these, and takes `*`, `^` and `$` literally where they cannot be operators.
+    if (/^\\?[+?(){}|]/.test(token)) return token.startsWith('\\') ? plain.slice(1) : `\\${token}`;
+    const [before, after] = [pattern.slice(0, at), pattern.slice(at + 1)];
+    const isLiteral =
+      (token === '*' && /(?:^\^?|\\[(|])$/.test(before)) ||
+      (token === '^' && !/(?:^|\\[(|])$/.test(before)) ||
+      (token === '$' && !/^(?:$|\\[)|])/.test(after));
+    return isLiteral ? `\\${token}` : token;
+  });
+}

@@ -1,0 +1,234 @@
+/**
+ * A host runs one member with its local events (ticks and disk syncs) and emits its trace rows. It runs up to a horizon, merging
+ * deliveries with its local events in the order (time, source, sequence).
+ */
+import { assert, below, chunkDrop, chunkPush, chunkSlice, cloneChunks, createChunks, createPrng } from '../../base/index.ts';
+import {
+  bootMember,
+  cloneMember,
+  type DiskRecord,
+  handleInput,
+  type MemberInfo,
+  type MemberOutput,
+  memberDigest,
+  takeOutputs,
+  tickOf,
+} from '../../engine/server/index.ts';
+import type { SimTime } from '../run/scenario.ts';
+import { makeRow, ROW_KIND } from '../run/trace.ts';
+import { foundingEntries, noteChanges, noteOf, noteStore } from './notes.ts';
+import { tell, tellFacts, tellRestoredLog } from './emitRows.ts';
+import { createEffects, type Delivery, type Effects, type Host, type HostConfig, type HostLine, type HostResult } from './state.ts';
+
+/** Number of server log lines retained per member. */
+const MAX_LINES = 2_000;
+
+/** Boots a member's process at `now` from its disk records. */
+export function bootHost(
+  config: HostConfig,
+  records: readonly DiskRecord[],
+  now: SimTime,
+): { host: Host | undefined; result: HostResult } {
+  const effects = createEffects();
+  let host: Host | undefined;
+  try {
+    const phases = createPrng(config.member.seed, `phase ${config.ordinal} ${config.incarnation}`);
+    const member = bootMember(config.member, records, now);
+    const isJoining = config.member.isJoining && records.length === 0;
+    const readBack = member.raft.storage.hardState.commit; // excludes the bootstrap entries of an initial member
+    host = {
+      config,
+      member,
+      nextTick: now + 1 + below(phases, tickOf(config.member.options)),
+      sync: undefined,
+      nextSync: undefined,
+      sequence: 0,
+      leaderHeardAt: now,
+      added: new Map(),
+      lines: createChunks<HostLine>(),
+      told: {
+        term: 0,
+        role: 'StateFollower',
+        vote: member.config.id,
+        lead: member.config.id,
+        votePlace: 0,
+        leadPlace: 0,
+        commit: 0,
+        applied: 0,
+        last: 0,
+        durable: 0,
+        compacted: 0,
+        snapshot: 0,
+        config: undefined,
+        timerAt: 0,
+        timerFrom: 0,
+        progress: [],
+        votes: [],
+        store: undefined,
+        file: undefined,
+      },
+    };
+    tell(host, effects, makeRow(now, ROW_KIND.boot, { a: config.ordinal, p: readBack, q: isJoining ? 1 : 0 }));
+    tellRestoredLog(host, effects, now);
+    handleOutputs(host, effects, takeOutputs(member), now);
+    tellFacts(host, effects, now);
+    noteStore(host, now, effects.stores);
+    // No leader appends the bootstrap entries, so their notes are added here.
+    if (config.incarnation === 1 && !isJoining) for (const entry of foundingEntries(member.raft)) effects.notes.push(noteOf(entry));
+    return { host, result: resultOf(host, effects, 0, {}) };
+  } catch (error) {
+    return {
+      host: undefined,
+      result: resultOf(undefined, effects, 0, { thrown: describeThrown(error, now) }),
+    };
+  }
+}
+
+/**
+ * Processes the member's local events and the deliveries before `until`.
+ *
+ * @param deliveries in order, all before `until`
+ */
+export function runHost(host: Host, until: SimTime, deliveries: readonly Delivery[]): HostResult {
+  const effects = createEffects();
+  const self = host.config.ordinal;
+  let handled = 0;
+  for (;;) {
+    const delivery = deliveries[handled];
+    if (delivery?.input.type === 'resume') {
+      skipPause(host, delivery.time);
+      handled++;
+      continue;
+    }
+    const local = nextLocalOf(host);
+    const isLocal = delivery === undefined || local < delivery.time || (local === delivery.time && self <= delivery.source);
+    const time = isLocal ? local : delivery.time;
+    if (time >= until) break;
+    try {
+      if (!isLocal) {
+        handled++;
+        const { input } = delivery;
+        handleOutputs(host, effects, handleInput(host.member, input, time), time);
+        if (input.type === 'message' && input.message.from === host.member.raft.lead) host.leaderHeardAt = time;
+      } else if (host.sync !== undefined && host.sync.doneAt === time) {
+        const position = endSync(host, time);
+        effects.outputs.push({ time, sequence: host.sequence++, output: { type: 'safe', position } });
+        handleOutputs(host, effects, handleInput(host.member, { type: 'synced', position }, time), time);
+      } else {
+        host.nextTick += tickOf(host.config.member.options);
+        handleOutputs(host, effects, handleInput(host.member, { type: 'tick' }, time), time);
+      }
+      tellFacts(host, effects, time);
+      noteStore(host, time, effects.stores);
+      if (effects.hasExited) return resultOf(undefined, effects, handled, { exitedAt: time });
+    } catch (error) {
+      return resultOf(undefined, effects, handled, { thrown: describeThrown(error, time) });
+    }
+  }
+  assert(handled === deliveries.length, 'every delivery comes before the horizon', { handled, given: deliveries.length });
+  return resultOf(host, effects, handled, {});
+}
+
+/** Digest of the member's whole state, including its tick and sync schedule. */
+export function hostDigest(host: Host): string {
+  return `${memberDigest(host.member)}.${host.nextTick}.${host.sync?.doneAt ?? 0}.${host.nextSync ?? 0}`;
+}
+
+/** A copy that behaves exactly as the original would. */
+export function cloneHost(host: Host): Host {
+  return { ...host, member: cloneMember(host.member), lines: cloneChunks(host.lines), told: { ...host.told } };
+}
+
+/** The retained server log lines that the member wrote in [from, to). */
+export function hostLines(host: Host, from: SimTime, to: SimTime): HostLine[] {
+  const { lines } = host;
+  return chunkSlice(lines, lines.start, lines.end).filter(({ time }) => time >= from && time < to);
+}
+
+/** Time of the member's next local event. */
+function nextLocalOf(host: Host): SimTime {
+  return host.sync === undefined ? host.nextTick : Math.min(host.sync.doneAt, host.nextTick);
+}
+
+function skipPause(host: Host, now: SimTime): void {
+  const tick = tickOf(host.config.member.options);
+  if (host.nextTick < now) host.nextTick += Math.ceil((now - host.nextTick) / tick) * tick;
+  if (host.sync !== undefined && host.sync.doneAt < now) host.sync = { ...host.sync, doneAt: now };
+}
+
+/** @param host undefined if the process has ended */
+function resultOf(
+  host: Host | undefined,
+  effects: Effects,
+  handled: number,
+  end: Partial<Pick<HostResult, 'thrown' | 'exitedAt'>>,
+): HostResult {
+  const nextLocal = host === undefined ? Number.POSITIVE_INFINITY : nextLocalOf(host);
+  const { thrown, exitedAt } = end;
+  return {
+    outputs: effects.outputs,
+    rows: effects.rows,
+    notes: effects.notes,
+    changes: effects.changes,
+    stores: effects.stores,
+    nextLocal,
+    handled,
+    thrown,
+    exitedAt,
+  };
+}
+
+function handleOutputs(host: Host, effects: Effects, outputs: readonly MemberOutput[], time: SimTime): void {
+  for (const output of outputs) {
+    if (output.type === 'log') {
+      appendLine(host, { time, line: output.line }); // log lines stay in the host until they are queried
+      continue;
+    }
+    if (output.type === 'exit') {
+      effects.hasExited = true;
+      continue;
+    }
+    if (output.type === 'members') recordAddedMembers(host, output.members);
+    if (output.type === 'applied') {
+      effects.steps.push(output);
+      noteChanges(output.index, output.changes, effects.changes);
+      continue;
+    }
+    effects.outputs.push({ time, sequence: host.sequence++, output });
+    if (output.type !== 'write') continue;
+    const { position } = output;
+    if (host.sync !== undefined) {
+      if (output.sync) host.nextSync = position;
+    } else if (output.sync) host.sync = { doneAt: time + host.config.diskSync, position };
+    else effects.outputs.push({ time, sequence: host.sequence++, output: { type: 'safe', position } });
+  }
+}
+
+/** Ends the current sync and starts the next one, if one is queued. Returns the position up to which the disk is durable. */
+function endSync(host: Host, time: SimTime): number {
+  const { sync, nextSync } = host;
+  assert(sync !== undefined, 'only a sync under way can end');
+  host.nextSync = undefined;
+  host.sync = nextSync === undefined ? undefined : { doneAt: time + host.config.diskSync, position: nextSync };
+  // Later writes that need no sync count as durable, as they would have without a sync in progress.
+  return nextSync === undefined ? host.member.disk.position : sync.position;
+}
+
+function appendLine({ lines }: Host, line: HostLine): void {
+  chunkPush(lines, line);
+  if (lines.end - lines.start > MAX_LINES) chunkDrop(lines, lines.start + 1);
+}
+
+/** Records the slots of newly added members, by which rows refer to them. */
+function recordAddedMembers(host: Host, members: readonly MemberInfo[]): void {
+  const { ids, peerUrls } = host.config;
+  const unknown = members.filter(({ id }) => !ids.includes(id) && !host.added.has(id));
+  if (unknown.length === 0) return;
+  const slots = unknown.map(({ id, peerUrls: urls }) => [id, 1 + peerUrls.findIndex((url) => urls.includes(url))] as const);
+  host.added = new Map([...host.added, ...slots]);
+}
+
+function describeThrown(error: unknown, time: SimTime): NonNullable<HostResult['thrown']> {
+  if (error instanceof Error) return { time, message: error.message, stack: error.stack ?? '' };
+  return { time, message: String(error), stack: '' };
+}

@@ -1,0 +1,105 @@
+/** Executes user actions from the journal: crashes, restarts, pauses, election timeouts, link faults and client calls. */
+
+import type { JournalEntry } from '../run/action.ts';
+import type { SimTime } from '../run/scenario.ts';
+import { makeRow, ROW_KIND, type Row } from '../run/trace.ts';
+import { createClient } from '../world/client/state.ts';
+import { beginCall, cancelCall } from '../world/client.ts';
+import { SILENCE } from '../world/linkTable.ts';
+import { cutLink, healLink, linkOf, setLatency } from '../world/network.ts';
+import { carryOut } from './clients.ts';
+import { settleConnections } from './connections.ts';
+import { loseSnapshot } from './messages.ts';
+import { perform } from './performWork.ts';
+import { takePlace } from './memberSlots.ts';
+import { bootWork, loseProcess, pauseProcess, resumeProcess } from './processLifecycle.ts';
+import { addRow } from './releaseRows.ts';
+import { type Kernel, type KernelMember, memberOf, notify, type Queued } from './state.ts';
+import type { Working } from './work.ts';
+
+export function* happen(kernel: Kernel, entry: JournalEntry): Working {
+  const { action, at } = entry;
+  kernel.done++;
+  kernel.released.actions.push(entry);
+  const row = (kind: number, fields: Partial<Row>) => addRow(kernel, 0, kernel.actionSequence++, makeRow(at, kind, fields));
+  row(ROW_KIND.action, { ref: entry.order });
+  switch (action.type) {
+    case 'crash': {
+      const member = memberOf(kernel, action.member);
+      if (!member.isUp) return;
+      loseProcess(kernel, member, at);
+      settleConnections(kernel, at);
+      row(ROW_KIND.stop, { a: member.ordinal });
+      yield [{ type: 'stop', member: member.ordinal }];
+      return;
+    }
+    case 'restart': {
+      const member = memberOf(kernel, action.member);
+      if (member.isUp || !takePlace(kernel, member)) return;
+      yield* perform(kernel, [bootWork(kernel, member, at)]);
+      settleConnections(kernel, at);
+      return;
+    }
+    case 'pause': {
+      const member = memberOf(kernel, action.member);
+      if (member.isUp) pauseProcess(kernel, member, at);
+      return;
+    }
+    case 'resume': {
+      const member = memberOf(kernel, action.member);
+      if (!member.isPaused) return;
+      resumeProcess(kernel, member, at);
+      // Source 0, that of user actions, orders it before everything else at this instant.
+      notify(member, { time: at, source: 0, sequence: kernel.actionSequence++, input: { type: 'resume' } });
+      return;
+    }
+    case 'electionTimeout': {
+      const members = action.members.map((ordinal) => memberOf(kernel, ordinal)).filter((member) => member.isUp);
+      const time = Math.max(at, ...members.map((member) => quietFrom(kernel, member)));
+      for (const member of members) {
+        notify(member, { time, source: 0, sequence: kernel.actionSequence++, input: { type: 'electionTimeout' } });
+      }
+      return;
+    }
+    case 'cut':
+      for (const [from, to] of action.links) {
+        if (!cutLink(linkOf(kernel.network, from, to), action.cause)) continue;
+        row(ROW_KIND.link, { a: from, b: to, p: 1 });
+        const target = memberOf(kernel, to);
+        // A message that has already reached a paused process is no longer on the link.
+        const isLost = (queued: Queued) => queued.from === from && queued.time >= at;
+        for (const lost of target.inbox.filter(isLost)) {
+          row(ROW_KIND.lost, { a: from, b: to, ref: lost.ref });
+          loseSnapshot(kernel, lost, target, at, SILENCE);
+        }
+        target.inbox = target.inbox.filter((queued) => !isLost(queued));
+      }
+      settleConnections(kernel, at);
+      return;
+    case 'heal':
+      for (const [from, to] of action.links) {
+        if (healLink(linkOf(kernel.network, from, to), action.cause)) row(ROW_KIND.link, { a: from, b: to, p: 0 });
+      }
+      settleConnections(kernel, at);
+      return;
+    case 'slow':
+      for (const [from, to] of action.links) setLatency(kernel.network, kernel.scenario, from, to, action.latency);
+      return;
+    case 'call': {
+      const { client: ordinal } = action;
+      const client = kernel.clients.get(ordinal) ?? { client: createClient(kernel.scenario.seed, ordinal), inbox: [], sequence: 0 };
+      kernel.clients.set(ordinal, client);
+      carryOut(kernel, client, at, beginCall(client.client, action));
+      return;
+    }
+    case 'cancel':
+      for (const client of kernel.clients.values()) carryOut(kernel, client, at, cancelCall(client.client, action.call));
+      return;
+  }
+}
+
+/** The time just after the last in-flight message from a stopped member reaches this member; 0 if there is none. */
+function quietFrom(kernel: Kernel, member: KernelMember): SimTime {
+  const last = member.inbox.findLast(({ from }) => from > 0 && !memberOf(kernel, from).isUp);
+  return last === undefined ? 0 : last.time + 1;
+}

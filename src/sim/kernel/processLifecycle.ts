@@ -1,0 +1,107 @@
+/** The lifecycle of a member's process: boot, pause (SIGSTOP), resume and crash. */
+import { ZERO_ID } from '../../base/index.ts';
+import type { HostConfig } from '../host/index.ts';
+import { clusterOf } from '../run/initialCluster.ts';
+import { addressOf, MAX_MEMBERS, type SimTime } from '../run/scenario.ts';
+import { type ClientEvent, callsAt } from '../world/client/state.ts';
+import { LONGEST_SILENCE } from '../world/client.ts';
+import { diskCrash, diskRecords } from '../world/disk.ts';
+import { tellClient } from './clients.ts';
+import { ADDRESS_SOURCE, compareOrder, type Kernel, type KernelMember, type Queued } from './state.ts';
+import type { Work } from './work.ts';
+
+export function bootWork(kernel: Kernel, member: KernelMember, at: SimTime): Work {
+  const { scenario, rules } = kernel;
+  const electionTimeouts = scenario.electionTimeouts?.[member.ordinal];
+  const cluster = clusterOf(scenario);
+  member.isUp = true;
+  member.incarnation++;
+  const config: HostConfig = {
+    ordinal: member.ordinal,
+    incarnation: member.incarnation,
+    ids: Array.from({ length: MAX_MEMBERS }, (_, i) => kernel.members[i]?.id ?? ZERO_ID),
+    peerUrls: Array.from({ length: MAX_MEMBERS }, (_, i) => addressOf(scenario, i + 1).peerUrls[0] ?? ''),
+    diskSync: scenario.diskSync,
+    member: {
+      id: member.id,
+      cluster,
+      boot: scenario.boot,
+      isJoining: cluster.members[member.ordinal - 1]?.id !== member.id,
+      attributes: addressOf(scenario, member.ordinal),
+      snapshotCount: scenario.snapshotCount,
+      catchUpEntries: scenario.catchUpEntries,
+      ...(electionTimeouts === undefined ? {} : { electionTimeouts }),
+      ...(scenario.oneEntry === undefined ? {} : { oneEntry: scenario.oneEntry }),
+      ...(scenario.options === undefined ? {} : { options: scenario.options }),
+      ...(scenario.quotaBytes === undefined ? {} : { quotaBytes: scenario.quotaBytes }),
+      diskStart: member.disk.records.start,
+      seed: (scenario.seed * 64 + member.ordinal) * 1024 + member.incarnation,
+      storageWrites: scenario.storageWrites,
+      preVote: scenario.preVote,
+      checkQuorum: scenario.checkQuorum,
+      epoch: scenario.epoch,
+      raftRules: rules.raft,
+      serverRules: rules.server,
+    },
+  };
+  return { type: 'boot', config, records: diskRecords(member.disk), at };
+}
+
+/** Ends a process, losing its memory, its unsynced writes and its client connections. */
+export function loseProcess(kernel: Kernel, member: KernelMember, time: SimTime): void {
+  unpause(member, time);
+  member.isUp = false;
+  member.nextLocal = Number.POSITIVE_INFINITY;
+  diskCrash(member.disk);
+  const source = ADDRESS_SOURCE + member.ordinal;
+  for (const [ordinal, { client }] of kernel.clients) {
+    for (const { call, attempt } of callsAt(client, member.ordinal)) {
+      const at = time + kernel.scenario.clientLatency;
+      tellClient(kernel, ordinal, at, source, member.addressSequence++, { type: 'lost', call, attempt });
+    }
+  }
+}
+
+/** Pauses a process as SIGSTOP does. Connected clients get no response, and eventually hit their keepalive timeout. */
+export function pauseProcess(kernel: Kernel, member: KernelMember, time: SimTime): void {
+  if (member.isPaused) return;
+  member.isPaused = true;
+  const source = ADDRESS_SOURCE + member.ordinal;
+  for (const [ordinal, { client }] of kernel.clients) {
+    for (const { call, attempt, once } of callsAt(client, member.ordinal)) {
+      if (once) continue;
+      const event: ClientEvent = { type: 'silent', call, attempt, member: member.ordinal };
+      tellClient(kernel, ordinal, time + LONGEST_SILENCE, source, member.addressSequence++, event);
+    }
+  }
+}
+
+/** Resumes a paused process, which then handles the input that arrived during the pause. */
+export function resumeProcess(kernel: Kernel, member: KernelMember, time: SimTime): void {
+  unpause(member, time);
+  for (const client of kernel.clients.values())
+    client.inbox = client.inbox.filter(({ event }) => event.type !== 'silent' || event.member !== member.ordinal);
+  member.inbox = withoutCancelled(member.inbox);
+}
+
+/** Moves the input that arrived during the pause to `time`, when it is handled or refused. */
+function unpause(member: KernelMember, time: SimTime): void {
+  if (!member.isPaused) return;
+  member.isPaused = false;
+  member.nextLocal = Math.max(member.nextLocal, time);
+  member.inbox = member.inbox.map((queued) => (queued.time < time ? { ...queued, time } : queued)).sort(compareOrder);
+}
+
+/** Drops requests that were sent and cancelled during the pause, because their connections were never established. */
+function withoutCancelled(inbox: readonly Queued[]): Queued[] {
+  const requests = new Map<number, Queued>();
+  const dropped = new Set<Queued>();
+  for (const queued of inbox) {
+    if (queued.input.type === 'request') requests.set(queued.ref, queued);
+    const request = queued.input.type === 'cancel' ? requests.get(queued.ref) : undefined;
+    if (request === undefined) continue;
+    requests.delete(queued.ref);
+    dropped.add(request).add(queued);
+  }
+  return inbox.filter((queued) => !dropped.has(queued));
+}

@@ -1,0 +1,92 @@
+/**
+ * Serializes a run in mid-execution as plain data, from which it continues identically elsewhere. It omits what the receiver
+ * already has: the scenario, the journal, and etcd's rules, which are functions.
+ */
+import { assert, isSameData } from '../base/index.ts';
+import type { DiskRecord } from '../engine/server/index.ts';
+import type { Host } from './host/index.ts';
+import type { InlineRun } from './inlineDriver.ts';
+import { ETCD_RULES, type Kernel } from './kernel/index.ts';
+import type { JournalEntry } from './run/action.ts';
+import type { Scenario } from './run/scenario.ts';
+import type { Disk } from './world/disk.ts';
+
+export type StoredKernel = Omit<Kernel, 'scenario' | 'rules' | 'journal'>;
+
+type WithoutRules<T> = Omit<T, 'raftRules' | 'serverRules' | 'rules'>;
+
+export interface StoredHost extends Omit<Host, 'config' | 'member'> {
+  readonly config: Omit<Host['config'], 'member'> & { readonly member: WithoutRules<Host['config']['member']> };
+  readonly member: Omit<Host['member'], 'config' | 'raft'> & { readonly raft: WithoutRules<Host['member']['raft']> };
+}
+
+/** Call only between two advances. The result shares the kernel's state, so pack or post it before the kernel continues. */
+export function storedKernel(kernel: Kernel): StoredKernel {
+  const { scenario: _scenario, rules, journal: _journal, ...stored } = kernel;
+  assert(rules === ETCD_RULES, 'only what goes by the rules of etcd itself can go on elsewhere');
+  const share = sharedSnapshots();
+  return { ...stored, members: stored.members.map((member) => ({ ...member, disk: share(member.disk) })) };
+}
+
+type SnapshotRecord = Extract<DiskRecord, { type: 'snapshot' }>;
+
+/** Deduplicates identical snapshots that members took at the same index, because snapshots are most of what disks hold. */
+function sharedSnapshots(): (disk: Disk) => Disk {
+  const known: SnapshotRecord[] = [];
+  // A chunk may have holes before the disk's first record.
+  const isSnapshot = (record: DiskRecord | undefined): record is SnapshotRecord => record?.type === 'snapshot';
+  const shared = (record: DiskRecord): DiskRecord => {
+    if (!isSnapshot(record)) return record;
+    const same = known.find((other) => other.snapshot.index === record.snapshot.index && isSameData(other, record));
+    if (same === undefined) known.push(record);
+    return same ?? record;
+  };
+  return (disk) => {
+    const chunks = disk.records.chunks.map((chunk) => (chunk.some(isSnapshot) ? chunk.map(shared) : chunk));
+    return { ...disk, records: { ...disk.records, chunks } };
+  };
+}
+
+/** @param journal the whole journal, or only the entries that have not been executed */
+export function kernelOf(stored: StoredKernel, scenario: Scenario, journal: readonly JournalEntry[]): Kernel {
+  // Executed entries that are not given remain holes, so that `order` stays valid.
+  const whole = new Array<JournalEntry>(stored.done);
+  for (const entry of journal) whole[entry.order] = entry;
+  return { ...stored, scenario, rules: ETCD_RULES, journal: whole };
+}
+
+/** The result shares the host's state, as with {@link serializeKernel}. */
+export function storedHost({ config, member, ...host }: Host): StoredHost {
+  const { raftRules: _raft, serverRules: _server, ...memberConfig } = config.member;
+  const { config: _config, raft, ...rest } = member;
+  const { rules: _rules, ...consensus } = raft;
+  return { ...host, config: { ...config, member: memberConfig }, member: { ...rest, raft: consensus } };
+}
+
+export function hostOf({ config, member, ...host }: StoredHost): Host {
+  const memberConfig = { ...config.member, raftRules: ETCD_RULES.raft, serverRules: ETCD_RULES.server };
+  return {
+    ...host,
+    config: { ...config, member: memberConfig },
+    member: { ...member, config: memberConfig, raft: { ...member.raft, rules: ETCD_RULES.raft } },
+  };
+}
+
+/** The kernel and the running hosts, by ordinal. */
+export interface StoredRun {
+  readonly kernel: StoredKernel;
+  readonly hosts: ReadonlyMap<number, StoredHost>;
+}
+
+export function storedRun({ kernel, hosts }: InlineRun): StoredRun {
+  return { kernel: storedKernel(kernel), hosts: new Map([...hosts].map(([ordinal, host]) => [ordinal, storedHost(host)])) };
+}
+
+/** @param journal see {@link deserializeKernel} */
+export function runOf({ kernel, hosts }: StoredRun, scenario: Scenario, journal: readonly JournalEntry[]): InlineRun {
+  return {
+    kernel: kernelOf(kernel, scenario, journal),
+    hosts: new Map([...hosts].map(([ordinal, host]) => [ordinal, hostOf(host)])),
+    pacing: 'horizons',
+  };
+}

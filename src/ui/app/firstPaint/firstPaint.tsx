@@ -1,0 +1,189 @@
+/**
+ * First paint: draws a static cluster while the main bundle is still loading. It is a small separate script that uses the stage's
+ * components without React. `src/ui/app/mount.tsx` replaces it with the app.
+ */
+
+import { startEarly } from '../../../workers/index.ts';
+import app from '../App.module.css';
+import { readAddress } from '../urlParams.ts';
+import { termHue } from '../../core/theme/termHue.ts';
+import { wearSizes, wearTheme } from '../../core/theme/applyTheme.ts';
+import { PHONE } from '../../core/theme/mediaQueries.ts';
+import { createTokens } from '../../core/theme/cssTokens.ts';
+import { givenTo } from '../initialRunSource.ts';
+import phone from '../../regions/phone/PhoneBars.module.css';
+import rail from '../../regions/panels/sidebar/PanelRail.module.css';
+import side from '../../regions/panels/sidebar/Sidebar.module.css';
+import { layoutStage, linkSegment, memberPairs, placeOf, type StageLayout } from '../../regions/stage/geometry/layout.ts';
+import { Body } from '../../regions/stage/members/MemberShape.tsx';
+import { Crown, Name } from '../../regions/stage/members/CrownAndName.tsx';
+import { Line, lengthOf, ontoLink } from '../../regions/stage/members/LinkLine.tsx';
+import link from '../../regions/stage/members/PeerLink.module.css';
+import member from '../../regions/stage/members/MemberNode.module.css';
+import type { MemberView } from '../../regions/stage/members/memberView.ts';
+import stage from '../../regions/stage/Stage.module.css';
+import headline from '../../regions/headline/Headline.module.css';
+import { browserShelf, readKept } from '../../core/stores/settings.ts';
+import timeline from '../../regions/timeline/TimelineBar.module.css';
+import topbar from '../../regions/topbar/TopBar.module.css';
+import { FIRST, OTHER } from './prebuiltMemberViews.ts';
+
+/** A non-breaking space, which gives an empty element the height of one line. */
+const BLANK_LINE = '\u00a0';
+
+/** Skipped if `public/begin.js` has shown an error, and for the presenter notes and the live page. */
+const { notes, isLive } = readAddress(window.location.search);
+if (document.getElementById('root')?.firstChild === null && notes === undefined && !isLive) {
+  try {
+    const shown = predictCluster();
+    const { worker } = document.currentScript?.dataset ?? {};
+    draw(document.documentElement, shown);
+    if (worker !== undefined) startEarly(worker);
+  } catch (error) {
+    // The app still loads without the first paint.
+    console.warn('etcdscope: no first picture', error);
+  }
+}
+
+interface InitialCluster {
+  readonly members: readonly MemberView[];
+  /** Whether this is the default run, opened when the URL asks for no other. */
+  readonly isDefaultRun: boolean;
+}
+
+function predictCluster(): InitialCluster {
+  const { seed, quotaBytes = 0 } = readAddress(window.location.search);
+  // The number of members in a saved or shared run is not known yet.
+  if (givenTo(window.location, seed === undefined) !== undefined) return { members: [], isDefaultRun: false };
+  const isDefaultRun = (seed ?? FIRST.seed) === FIRST.seed && quotaBytes === 0;
+  return { members: (isDefaultRun ? FIRST : OTHER).members, isDefaultRun };
+}
+
+function draw(root: HTMLElement, { members, isDefaultRun }: InitialCluster): void {
+  const { theme = 'system', hall = false, sizes = {} } = readKept(browserShelf());
+  const tokens = createTokens(root);
+  wearTheme(root, { theme, hall }, tokens);
+  wearSizes(root, sizes);
+
+  const placeholder = document.createElement('div');
+  placeholder.id = 'opening';
+  placeholder.ariaHidden = 'true';
+  const container = element(<div className={app.cluster} />);
+  const area = (
+    <section className={app.stage}>
+      <HeadlinePlaceholder hasText={isDefaultRun} />
+      {container}
+      <div className={app.prompt} />
+    </section>
+  );
+  placeholder.append(
+    element(
+      matchMedia(PHONE).matches ? (
+        <PhoneSkeleton>{area}</PhoneSkeleton>
+      ) : (
+        <DesktopSkeleton lanes={members.length}>{area}</DesktopSkeleton>
+      ),
+    ),
+  );
+  document.body.append(placeholder);
+  const box = { width: Math.floor(container.clientWidth), height: Math.floor(container.clientHeight) };
+  const layout = layoutStage(members.length, box, tokens.px('--member') || 56); // positions do not depend on the font
+  container.append(element(<Cluster members={members} layout={layout} />));
+}
+
+/** The casts hold because JSX here returns DOM elements (staticJsxRuntime.ts), which can be used as children again. */
+function element(jsx: React.ReactNode): HTMLElement & React.ReactElement {
+  return jsx as unknown as HTMLElement & React.ReactElement;
+}
+
+interface SkeletonProps {
+  readonly children: React.ReactNode;
+}
+
+/** The desktop regions of `src/ui/app/App.tsx`, empty. */
+function DesktopSkeleton({ lanes, children }: SkeletonProps & { readonly lanes: number }) {
+  const slider = element(<div className={timeline.slider} />);
+  slider.style.setProperty('--lanes', String(lanes));
+  return (
+    <div className={app.desk}>
+      <div className={topbar.bar} />
+      <div className={app.main} data-panels="none">
+        {children}
+        <div className={side.column} />
+        <div className={rail.rail} />
+      </div>
+      <div className={timeline.bar}>{slider}</div>
+    </div>
+  );
+}
+
+function PhoneSkeleton({ children }: SkeletonProps) {
+  return (
+    <div className={app.phone}>
+      <div className={topbar.bar} />
+      <div className={app.holder}>
+        <div className={app.tab}>{children}</div>
+      </div>
+      <div className={phone.transport} />
+      <div className={phone.tabs} />
+    </div>
+  );
+}
+
+/** Reserves the headline's space. Its text appears when the app mounts. */
+function HeadlinePlaceholder({ hasText }: { readonly hasText: boolean }) {
+  const verb = element(<div className={headline.verb} />);
+  verb.style.visibility = 'hidden';
+  return (
+    <div className={headline.say}>
+      <div className={hasText ? headline.text : ''}>
+        <div className={headline.statement}>{BLANK_LINE}</div>
+        <div className={headline.why}>{BLANK_LINE}</div>
+      </div>
+      {hasText ? <div className={headline.verbs}>{verb}</div> : <div className={headline.verbsPlace} />}
+    </div>
+  );
+}
+
+function Cluster({ members, layout }: { readonly members: readonly MemberView[]; readonly layout: StageLayout }) {
+  const { width, height } = layout.box;
+  const leads = (ordinal: number) => members[ordinal - 1]?.role === 'leader';
+  return (
+    <svg className={stage.picture} width={width} height={height} role="presentation">
+      <g>
+        {memberPairs(members.length).map(([a, b]) => {
+          const segment = linkSegment(layout, a, b);
+          return (
+            <g key={`${a}-${b}`} className={link.link} data-leads={leads(a) || leads(b)}>
+              <g transform={ontoLink(segment)}>
+                <Line cut="none" walled={false} length={lengthOf(segment)} offered={false} />
+              </g>
+            </g>
+          );
+        })}
+      </g>
+      <g>
+        {members.map((view) => {
+          const { x, y } = placeOf(layout, view.ordinal);
+          return (
+            <g
+              key={view.ordinal}
+              className={member.member}
+              transform={`translate(${x} ${y})`}
+              data-first-member={view.ordinal}
+              data-hue={termHue(view.term)}
+              data-role={view.role}
+              data-health={view.health}
+              data-crown={view.crown}
+            >
+              <circle className={member.clear} r={layout.small ? layout.radius + 4 : layout.outer + 6} />
+              {leads(view.ordinal) && <Crown view={view} layout={layout} />}
+              <Body view={view} layout={layout} />
+              <Name view={view} layout={layout} />
+            </g>
+          );
+        })}
+      </g>
+    </svg>
+  );
+}

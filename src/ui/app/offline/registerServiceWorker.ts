@@ -1,0 +1,31 @@
+/** Registers the service worker for offline use. An update is offered in a toast and installed only if the user accepts. */
+import type { House } from '../../core/appContext.tsx';
+
+/** Does nothing where service workers are unavailable: outside a secure context, or in some private windows. */
+export async function keepPage(app: House): Promise<void> {
+  const { serviceWorker } = navigator as { readonly serviceWorker?: ServiceWorkerContainer };
+  if (serviceWorker === undefined) return;
+  // Registration fails offline or when forbidden, and some blockers make it resolve to undefined.
+  const registration: ServiceWorkerRegistration | undefined = await serviceWorker
+    .register('./sw.js', { updateViaCache: 'none' })
+    .catch(() => undefined);
+  if (registration === undefined) return;
+  const offer = () => {
+    const { waiting } = registration;
+    if (waiting === null || serviceWorker.controller === null) return;
+    const activate = () => {
+      serviceWorker.addEventListener('controllerchange', () => window.location.reload(), { once: true });
+      waiting.postMessage('begin');
+    };
+    app.toasts.getState().show({
+      say: (messages) => messages.kept.newVersion,
+      undo: activate,
+      button: (messages) => messages.kept.takeVersion,
+      tone: 'done',
+    });
+  };
+  offer();
+  registration.addEventListener('updatefound', () => {
+    registration.installing?.addEventListener('statechange', offer);
+  });
+}

@@ -1,0 +1,76 @@
+/**
+ * The service worker: precaches the app so that it opens offline. A version is cached completely or not at all, and waits until the
+ * previous one is unused or the user accepts the update. The build injects its file list (`scripts/build/offlinePlugin.ts`).
+ */
+
+/** Set by the build. */
+declare const VERSION: string;
+declare const FILES: readonly string[];
+
+/** Minimal service worker types, which TypeScript's DOM library lacks. */
+interface ExtendableEvent {
+  waitUntil(work: Promise<unknown>): void;
+}
+interface FetchEvent extends ExtendableEvent {
+  readonly request: Request;
+  respondWith(response: Promise<Response>): void;
+}
+interface WorkerScope {
+  readonly registration: { readonly scope: string };
+  readonly clients: { claim(): Promise<void> };
+  skipWaiting(): Promise<void>;
+  addEventListener(type: 'install' | 'activate', listener: (event: ExtendableEvent) => void): void;
+  addEventListener(type: 'fetch', listener: (event: FetchEvent) => void): void;
+  addEventListener(type: 'message', listener: (event: MessageEvent<unknown>) => void): void;
+}
+const worker = globalThis as unknown as WorkerScope;
+
+const PREFIX = 'etcdscope ';
+const CACHE_NAME = `${PREFIX}${worker.registration.scope} ${VERSION}`;
+/** A tab that still runs the previous version may request its chunks. */
+const MAX_VERSIONS = 2;
+
+const urlOf = (file: string) => new URL(file, worker.registration.scope).href;
+
+async function precache(): Promise<void> {
+  const cache = await caches.open(CACHE_NAME);
+  await Promise.all(
+    FILES.map(async (file) => {
+      const address = urlOf(file);
+      // A content-hashed file is identical in every version.
+      const known = file.startsWith('assets/') ? await caches.match(address) : undefined;
+      const response = known ?? (await fetch(address, { cache: file.startsWith('assets/') ? 'default' : 'reload' }));
+      if (!response.ok) throw new Error(`${address}: ${response.status}`);
+      await cache.put(address, response);
+    }),
+  );
+}
+
+async function deleteOldCaches(): Promise<void> {
+  const names = (await caches.keys()).filter(
+    (name) => name.startsWith(`${PREFIX}${worker.registration.scope} `) && name !== CACHE_NAME,
+  );
+  for (const name of names.slice(0, -(MAX_VERSIONS - 1))) await caches.delete(name);
+}
+
+/** Serves the page regardless of its query string, and other files from this version's cache or the previous one's. */
+async function response(request: Request): Promise<Response> {
+  const { origin, pathname } = new URL(request.url);
+  const isPage = origin + pathname === worker.registration.scope;
+  const cache = await caches.open(CACHE_NAME);
+  const address = isPage ? urlOf('index.html') : origin + pathname;
+  const cached = (await cache.match(address)) ?? (await caches.match(address));
+  if (cached === undefined) return fetch(request);
+  // Browsers reject a redirected response to a navigation, and many hosts redirect /index.html to ./. A copy is not marked as redirected.
+  return cached.redirected ? new Response(cached.body, cached) : cached;
+}
+
+worker.addEventListener('install', (event) => event.waitUntil(precache()));
+worker.addEventListener('activate', (event) => event.waitUntil(deleteOldCaches().then(() => worker.clients.claim())));
+worker.addEventListener('fetch', (event) => {
+  const { method, url } = event.request;
+  if (method === 'GET' && url.startsWith(worker.registration.scope)) event.respondWith(response(event.request));
+});
+worker.addEventListener('message', ({ data }) => {
+  if (data === 'begin') void worker.skipWaiting();
+});

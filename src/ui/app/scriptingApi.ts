@@ -1,0 +1,43 @@
+/**
+ * The scripting API, `window.etcdscope`: for the developer console, scripted scenes in a lecture, and the browser tests.
+ *
+ *     const run = etcdscope.run();
+ *     await run.advanceTo(run.live() + 5_000_000); // five virtual seconds, then it pauses
+ *     run.frame().members.map((member) => member.role);
+ */
+import { openPlannedRun, type Run, type RunPlan } from '../../workers/index.ts';
+import type { House } from '../core/appContext.tsx';
+
+export interface ScriptingHandle {
+  /** The current run. Reset replaces it. */
+  run(): Run;
+  /** Replaces the current run with one built from a scenario and a journal, and plays it. */
+  open(plan: RunPlan): Run;
+  /** Wakes the frame scheduler, which is idle while the run is paused, so that changes made by a script are drawn. */
+  wake(): void;
+  /** Number of frames painted since the page was opened. It does not grow while the page is idle. */
+  paints(): number;
+}
+
+declare global {
+  interface Window {
+    etcdscope?: ScriptingHandle;
+  }
+}
+
+export function createScriptingHandle({ runs, scheduler }: House): ScriptingHandle {
+  let paints = 0;
+  scheduler.register(() => {
+    paints++;
+  });
+  return {
+    run: () => runs.getState().run,
+    open(plan) {
+      const run = openPlannedRun(plan);
+      runs.getState().replace(run);
+      return run;
+    },
+    wake: () => scheduler.wake(),
+    paints: () => paints,
+  };
+}

@@ -1,0 +1,32 @@
+/** Parses the page's URL parameters. */
+import { type Embed, embedIn } from '../pages/embed/embedParams.ts';
+
+export interface Address {
+  /** `?seed=N` repeats a run. */
+  readonly seed: number | undefined;
+  /** `?quota=BYTES` sets the backend quota of each member, in every cluster of the page. */
+  readonly quotaBytes: number | undefined;
+  /** `?embed=stage,log` shows these parts and nothing else. */
+  readonly embed: Embed | undefined;
+  /** `?notes=NAME` opens the presenter notes of a class. */
+  readonly notes: string | undefined;
+  /** `?live` opens the page for a real etcd cluster. */
+  readonly isLive: boolean;
+}
+
+/** Numeric parameters with any other value are ignored. @param search `location.search` */
+export function readAddress(search: string): Address {
+  const given = new URLSearchParams(search);
+  return {
+    seed: numberIn(search, 'seed'),
+    quotaBytes: numberIn(search, 'quota'),
+    embed: embedIn(given),
+    notes: given.get('notes') ?? undefined,
+    isLive: given.has('live'),
+  };
+}
+
+function numberIn(search: string, name: string): number | undefined {
+  const given = new URLSearchParams(search).get(name);
+  return given !== null && /^\d{1,9}$/.test(given) ? Number(given) : undefined;
+}

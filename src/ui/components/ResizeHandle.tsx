@@ -1,0 +1,108 @@
+/**
+ * A resize handle for a region, moved by dragging or arrow keys; a double click or Enter restores the default size. During a drag
+ * the size is only a CSS property on the root; on release it is saved in the settings.
+ */
+import { type KeyboardEvent, type PointerEvent, useEffect, useRef, useState } from 'react';
+import type { Region } from '../core/stores/settings.ts';
+import { useHouse, useWords } from '../core/appContext.tsx';
+import styles from './ResizeHandle.module.css';
+import { useSettings } from '../core/hooks.ts';
+import { wearSize, wearSizes } from '../core/theme/applyTheme.ts';
+
+/** px per arrow key, without and with Shift. */
+const STEP = 16;
+const LARGE_STEP = 64;
+/** Minimum sizes, px. */
+const MIN_SIZE: Readonly<Record<Region, number>> = { column: 320, panels: 360, console: 120 };
+
+interface EdgeProps {
+  /** The region to resize, which must be the handle's parent. */
+  readonly region: Region;
+  readonly side: 'left' | 'top';
+}
+
+export function Edge({ region, side }: EdgeProps) {
+  const words = useWords().shell;
+  const { settings } = useHouse();
+  const edge = useRef<HTMLHRElement>(null);
+  const [size, setSize] = useState(MIN_SIZE[region]);
+  const grip = useRef<{ readonly at: number; readonly size: number } | undefined>(undefined);
+
+  useEffect(() => {
+    const of = edge.current?.parentElement;
+    if (of == null) return;
+    const observer = new ResizeObserver(() => setSize(Math.round(extent(of, side))));
+    observer.observe(of);
+    return () => observer.disconnect();
+  }, [side]);
+
+  /** Saves a size, clamped to what the layout allows. */
+  const commitSize = (wanted: number | undefined) => {
+    wearSize(document.documentElement, region, wanted);
+    const of = edge.current?.parentElement;
+    const given = wanted === undefined || of == null ? wanted : Math.min(wanted, Math.round(extent(of, side)));
+    settings.getState().resize(region, given === undefined ? undefined : Math.max(MIN_SIZE[region], given));
+  };
+  const sizeAt = (event: PointerEvent) => {
+    const { at, size: from } = grip.current ?? { at: 0, size };
+    return Math.max(MIN_SIZE[region], Math.round(from + at - (side === 'left' ? event.clientX : event.clientY)));
+  };
+  const onKeyDown = (event: KeyboardEvent) => {
+    const step = event.shiftKey ? LARGE_STEP : STEP;
+    const [more, less] = side === 'left' ? ['ArrowLeft', 'ArrowRight'] : ['ArrowUp', 'ArrowDown'];
+    const wanted = { [more]: size + step, [less]: size - step, Home: MIN_SIZE[region], End: Number.MAX_SAFE_INTEGER }[event.key];
+    if (event.key === 'Enter') commitSize(undefined);
+    else if (wanted !== undefined) commitSize(Math.max(MIN_SIZE[region], wanted));
+    else return;
+    event.preventDefault();
+    event.stopPropagation();
+  };
+  return (
+    <hr
+      ref={edge}
+      className={styles.edge}
+      tabIndex={0}
+      data-side={side}
+      data-edge={region}
+      data-arrows="own"
+      aria-orientation={side === 'left' ? 'vertical' : 'horizontal'}
+      aria-label={words.edge[region]}
+      aria-valuenow={size}
+      aria-valuemin={MIN_SIZE[region]}
+      aria-valuemax={Math.max(size, Math.round(side === 'left' ? window.innerWidth / 2 : window.innerHeight * 0.72))}
+      title={words.edgeTitle}
+      onPointerDown={(event) => {
+        if (event.button !== 0) return;
+        event.preventDefault(); // prevents text selection
+        event.currentTarget.focus({ preventScroll: true });
+        event.currentTarget.setPointerCapture(event.pointerId);
+        grip.current = { at: side === 'left' ? event.clientX : event.clientY, size };
+      }}
+      onPointerMove={(event) => {
+        if (grip.current !== undefined) wearSize(document.documentElement, region, sizeAt(event));
+      }}
+      onPointerUp={(event) => {
+        const moved = grip.current !== undefined && sizeAt(event) !== grip.current.size;
+        if (moved) commitSize(sizeAt(event));
+        grip.current = undefined;
+      }}
+      onPointerCancel={() => {
+        grip.current = undefined;
+        wearSize(document.documentElement, region, settings.getState().sizes[region]);
+      }}
+      onDoubleClick={() => commitSize(undefined)}
+      onKeyDown={onKeyDown}
+    />
+  );
+}
+
+/** Applies the saved region sizes to the root element. */
+export function useChosenSizes(): void {
+  const sizes = useSettings((state) => state.sizes);
+  useEffect(() => wearSizes(document.documentElement, sizes), [sizes]);
+}
+
+function extent(element: Element, side: 'left' | 'top'): number {
+  const { width, height } = element.getBoundingClientRect();
+  return side === 'left' ? width : height;
+}

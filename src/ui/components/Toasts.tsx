@@ -1,0 +1,79 @@
+/** Shows the current toast with its Undo button, in the top bar where it covers nothing. */
+import { m } from 'framer-motion';
+import { useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { useHouse, useWords } from '../core/appContext.tsx';
+import { useToasts } from '../core/hooks.ts';
+import { Icon } from './Icon.tsx';
+import styles from './Toasts.module.css';
+
+/** Wall-clock time until a toast is dismissed. Hover or focus suspends the timer. */
+const DISMISS_AFTER_MS = 9_000;
+
+export function Toasts() {
+  const messages = useWords();
+  const { toasts } = useHouse();
+  const toast = useToasts((state) => state.current);
+  const [held, setHeld] = useState(false);
+  const text = useRef<HTMLSpanElement>(null);
+  const message = toast?.say(messages);
+
+  // Text that overflows two lines gets a smaller font and three lines.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: measure again when the text changes
+  useLayoutEffect(() => {
+    const { current } = text;
+    if (current === null) return;
+    delete current.dataset.long;
+    if (current.scrollHeight > current.clientHeight + 1) current.dataset.long = 'true';
+  }, [message]);
+
+  useEffect(() => {
+    if (toast === undefined || held) return;
+    const timer = setTimeout(() => toasts.getState().dismiss(toast.id), DISMISS_AFTER_MS);
+    return () => clearTimeout(timer);
+  }, [toast, held, toasts]);
+
+  function dismiss(): void {
+    if (toast !== undefined) toasts.getState().dismiss(toast.id);
+    setHeld(false);
+  }
+
+  return (
+    <div className={styles.place} role="status" aria-live="polite">
+      {toast !== undefined && (
+        <m.div
+          key={toast.id}
+          className={styles.toast}
+          data-tone={toast.tone}
+          initial={{ opacity: 0.3, y: -6 }}
+          animate={{ opacity: 1, y: 0 }}
+          transition={{ duration: 0.18, ease: 'easeOut' }}
+          onPointerEnter={() => setHeld(true)}
+          onPointerLeave={() => setHeld(false)}
+          onFocus={() => setHeld(true)}
+          onBlur={() => setHeld(false)}
+        >
+          <span ref={text} className={styles.text}>
+            {message}
+          </span>
+          {toast.undo !== undefined && (
+            <button
+              type="button"
+              className={styles.undo}
+              data-action="undo"
+              onClick={() => {
+                const { undo } = toast;
+                dismiss();
+                undo?.();
+              }}
+            >
+              {toast.button?.(messages) ?? messages.shell.undo}
+            </button>
+          )}
+          <button type="button" className={styles.close} aria-label={messages.shell.dismiss} onClick={dismiss}>
+            <Icon name="close" />
+          </button>
+        </m.div>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,377 @@
+/**
+ * The user's actions on the cluster: inject faults, replace the cluster, edit annotations. Each shows a toast and records its
+ * inverse for undo. In the past, or in a read-only run, an action starts a branch and is applied there.
+ */
+
+import type { Words } from '../../../i18n/index.ts';
+import { cutState, isCut } from '../../../view/index.ts';
+import type { Action, Mark, Run } from '../../../workers/index.ts';
+import type { DeskStore } from '../stores/pageState.ts';
+import type { RecentStore } from '../stores/recentRuns.ts';
+import type { Restored, RunStore } from '../stores/runs.ts';
+import type { SettingsStore } from '../stores/settings.ts';
+import type { ToastStore } from '../stores/toasts.ts';
+import type { WallPlan } from '../stores/stageTool.ts';
+import { allLinks, bothWays, cutsAgain, type Links, linksOf, parts, waitingAt } from '../run/linkCuts.ts';
+import { createDeeds, type Deeds } from './undoStack.ts';
+import { createDoing, type Doing } from './dispatcher.ts';
+import { hamperedAt, SLOW_LATENCY, slowAgain } from '../run/pausesAndDelays.ts';
+import { createRequests, type Requests, type Say } from './clusterRequests.ts';
+import type { Scheduler } from '../rendering/frameScheduler.ts';
+import { marksAt } from '../run/annotationNavigation.ts';
+
+interface MemberActs {
+  /** Crashes a member's process, like `kill -9`. */
+  stop(member: number): void;
+  /** Restarts it from its disk. */
+  start(member: number): void;
+  /** Suspends a member's process, like `kill -STOP`. */
+  pause(member: number): void;
+  /** Resumes it with its memory intact. */
+  resume(member: number): void;
+  /** Crashes the members in `stopped`, then fires the election timers of `members` at the same instant. */
+  timeOut(members: readonly number[], stopped?: readonly number[]): void;
+}
+
+interface LinkActs {
+  /** Cuts the link from a to b, and back unless `oneWay`. */
+  cutLink(a: number, b: number, oneWay?: boolean): void;
+  /** Removes every cut from the link between a and b, whatever its cause. */
+  healLink(a: number, b: number): void;
+  /** Raises the latency between a and b; the next method restores it. */
+  slowLink(a: number, b: number): void;
+  quickenLink(a: number, b: number): void;
+  /** Cuts a member from all others. */
+  isolate(member: number): void;
+  rejoin(member: number): void;
+  /** Removes every wall and every cut. */
+  healAll(): void;
+}
+
+interface WallActs {
+  /** Cuts the links that the line crosses. A wall is created only if that partitions the cluster. */
+  buildWall(plan: WallPlan): void;
+  removeWall(wall: number): void;
+  /** Moves an existing wall. */
+  moveWall(wall: number, plan: WallPlan): void;
+}
+
+interface ClusterActs {
+  /** Replaces the cluster with a fresh one. */
+  restart(members: number): void;
+  /** Replaces the cluster with one restored from a snapshot. */
+  restore(members: number, restored: Restored, name: string): void;
+  /** Replaces the current run with a saved or shared one. @param title '' if it has none @param ignored its unknown fields */
+  open(run: Run, title: string, ignored: readonly string[]): void;
+  /** Shows the title and the ignored fields, if any, of the run that the page started with. */
+  tellOpened(title: string, ignored: readonly string[]): void;
+  /** Discards a run that is still replaying to its opening time. @param again recreates it, for Undo */
+  giveUp(again: () => Run): void;
+  /** Swaps the current and the previous run. */
+  goBack(): void;
+  /** Shows a toast with Undo after the run was replaced. @param back a custom undo, which returns false if it is not possible */
+  tellOfChange(text: Say, back?: () => boolean): void;
+}
+
+interface MarkActs {
+  /** Pauses and opens the editor for the annotation at the playhead, or for a new one. */
+  writeMark(): void;
+  /** Replaces the run's annotations. */
+  mark(text: Say, marks: readonly Mark[]): void;
+}
+
+export interface Acts extends Requests, MemberActs, LinkActs, WallActs, ClusterActs, MarkActs {
+  /** Shows why an action is not possible now. */
+  refuse(reason: string): void;
+  /** Shows that a lazy chunk failed to load. */
+  missPart(): void;
+  /** Shows that this browser cannot persist runs. */
+  tellUnkept(): void;
+  /** Undoes the newest action that has not been undone, and says which effects remain. */
+  undo(): void;
+}
+
+interface ActsNeeds {
+  readonly runs: RunStore;
+  readonly recent: RecentStore;
+  readonly toasts: ToastStore;
+  readonly desk: DeskStore;
+  readonly settings: SettingsStore;
+  readonly scheduler: Scheduler;
+  /** Starts a branch at the playhead and calls `act` in it. */
+  readonly goOn: (act: () => void) => void;
+}
+
+/** The actions always apply to the current run. */
+export function createActs({ runs, recent, toasts, desk, settings, scheduler, goOn }: ActsNeeds): Acts {
+  const undoStack = createDeeds(runs);
+  const dispatcher = createDoing({ runs, toasts, settings, scheduler, deeds: undoStack });
+  const isWritable = () => {
+    const { run } = runs.getState();
+    return run.state().atLive && !desk.getState().guide?.keeps(run);
+  };
+  const branching = {
+    ...createRequests({ ...dispatcher, desk, scheduler }),
+    ...memberActions(dispatcher),
+    ...linkActions(dispatcher),
+    ...wallActions(dispatcher),
+  };
+  return {
+    ...wrapActions(branching, (act) => (isWritable() ? act() : goOn(act))),
+    ...clusterActions(dispatcher, runs, recent, undoStack),
+    ...annotationActions(dispatcher, desk, undoStack),
+    refuse: (reason) => dispatcher.deny(() => reason),
+    missPart: () => dispatcher.deny((messages) => messages.panels.missing),
+    tellUnkept: () => dispatcher.deny((messages) => messages.kept.unkept),
+    undo() {
+      if (!undoStack.undo()) dispatcher.deny((messages) => messages.shell.nothingToUndo);
+    },
+  };
+}
+
+type BranchingActions = Requests & MemberActs & LinkActs & WallActs;
+
+/** Wraps every action, so that `perform` decides when it runs. */
+function wrapActions(branching: BranchingActions, perform: (act: () => void) => void): BranchingActions {
+  const wrapped = Object.entries(branching).map(([name, action]: [string, (...given: unknown[]) => void]) => [
+    name,
+    (...given: unknown[]) => perform(() => action(...given)),
+  ]);
+  return Object.fromEntries(wrapped) as BranchingActions; // each wrapper has the signature of its action
+}
+
+function memberActions({ run, name, act }: Doing): MemberActs {
+  return {
+    stop(member) {
+      const leads = run().frame().members[member - 1]?.role === 'leader';
+      const lost = leads ? 'lead' : 'memory';
+      act((messages) => messages.shell.stopped(name(member)), [{ type: 'crash', member }], [{ type: 'restart', member }], lost);
+    },
+    start(member) {
+      act((messages) => messages.shell.started(name(member)), [{ type: 'restart', member }], [{ type: 'crash', member }], 'since');
+    },
+    pause(member) {
+      act(
+        (messages) => messages.shell.paused(name(member)),
+        [{ type: 'pause', member }],
+        [{ type: 'resume', member }],
+        'meanwhile',
+      );
+    },
+    resume(member) {
+      act(
+        (messages) => messages.shell.resumed(name(member)),
+        [{ type: 'resume', member }],
+        [{ type: 'pause', member }],
+        'meanwhile',
+      );
+    },
+    timeOut(members, stopped = []) {
+      act(
+        (messages) => messages.shell.timedOut(members.map(name), stopped.map(name)),
+        [...stopped.map((member): Action => ({ type: 'crash', member })), { type: 'electionTimeout', members }],
+        stopped.map((member): Action => ({ type: 'restart', member })),
+        'term',
+      );
+    },
+  };
+}
+
+function linkActions({ run, name, act, forget, show }: Doing): LinkActs {
+  const cancelPendingAt = (a: number, b: number) => forget(waitingAt(run().state().waiting, a, b));
+
+  const now = () => hamperedAt(run(), run().live());
+
+  /** Removes every cut from these links; Undo restores the cuts with their causes. */
+  function uncut(text: Say, links: Links): void {
+    act(text, [{ type: 'heal', cause: 'all', links }], cutsAgain(run().frame(), links), 'since');
+  }
+
+  return {
+    cutLink(a, b, oneWay = false) {
+      const wasCancelled = cancelPendingAt(a, b);
+      const links: Links = oneWay ? [[a, b]] : bothWays([[a, b]]);
+      const text = (messages: Words) =>
+        oneWay ? messages.shell.cutOneWay(name(a), name(b)) : messages.shell.cutBothWays(name(a), name(b));
+      const cut: Action = { type: 'cut', cause: 'hand', links };
+      const heal: Action = { type: 'heal', cause: 'hand', links: links.filter(([from, to]) => !isCut(run().frame(), from, to)) };
+      // A one-way cut heals the opposite direction.
+      const back: Links = oneWay && isCut(run().frame(), b, a) ? [[b, a]] : [];
+      if (wasCancelled && heal.links.length + back.length === 0)
+        return show((messages) => messages.shell.undone(messages.shell.healedLink(name(a), name(b))), undefined);
+      const open: readonly Action[] = back.length === 0 ? [] : [{ type: 'heal', cause: 'all', links: back }];
+      act(text, [cut, ...open], [...(heal.links.length === 0 ? [] : [heal]), ...cutsAgain(run().frame(), back)], 'messages', 'cut');
+    },
+    healLink(a, b) {
+      const links = bothWays([[a, b]]);
+      if (cancelPendingAt(a, b) && !links.some(([from, to]) => isCut(run().frame(), from, to)))
+        return show((messages) => messages.shell.undone(messages.shell.cutBothWays(name(a), name(b))), undefined);
+      uncut((messages) => messages.shell.healedLink(name(a), name(b)), links);
+    },
+    slowLink(a, b) {
+      const links = bothWays([[a, b]]);
+      const slow: Action = { type: 'slow', links, latency: SLOW_LATENCY };
+      act((messages) => messages.shell.slowed(name(a), name(b)), [slow], slowAgain(now(), links), 'meanwhile');
+    },
+    quickenLink(a, b) {
+      const links = bothWays([[a, b]]);
+      act(
+        (messages) => messages.shell.quickened(name(a), name(b)),
+        [{ type: 'slow', links }],
+        slowAgain(now(), links),
+        'meanwhile',
+      );
+    },
+    isolate(member) {
+      const links = linksOf(run().frame(), member);
+      const cause = `isolate:${member}` as const;
+      act(
+        (messages) => messages.shell.isolated(name(member)),
+        [{ type: 'cut', cause, links }],
+        [{ type: 'heal', cause, links }],
+        'messages',
+      );
+    },
+    rejoin: (member) => uncut((messages) => messages.shell.rejoined(name(member)), linksOf(run().frame(), member)),
+    healAll: () => uncut((messages) => messages.shell.healedAll, allLinks(run().frame())),
+  };
+}
+
+function wallActions({ run, name, act, deny }: Doing): WallActs {
+  let walls = 0;
+  const wallById = (id: number) =>
+    run()
+      .frame()
+      .walls.find((wall) => wall.id === id);
+
+  /** The cause for the next wall. */
+  function nextWall(): `wall:${number}` {
+    const ids = run()
+      .frame()
+      .walls.map((wall) => wall.id);
+    walls = Math.max(walls, ...ids) + 1;
+    return `wall:${walls}`;
+  }
+
+  /** A line that does not partition the cluster cuts the links that it crosses as individual cuts. */
+  function cutAcross(links: Links): void {
+    const frame = run().frame();
+    const open = links.filter(([from, to]) => !isCut(frame, from, to));
+    const [first, ...others] = links.filter(([a, b]) => a < b && cutState(frame, a, b) !== 'both');
+    if (first === undefined) {
+      deny(({ shell }) => shell.nothingCut);
+      return;
+    }
+    const [a, b] = first.map(name);
+    const text = ({ shell }: Words) =>
+      others.length === 0 ? shell.cutBothWays(a ?? '', b ?? '') : shell.cutLinks(others.length + 1);
+    act(text, [{ type: 'cut', cause: 'hand', links: open }], [{ type: 'heal', cause: 'hand', links: open }], 'messages', 'split');
+  }
+
+  return {
+    buildWall({ line, links }) {
+      if (!parts(run().frame(), links)) {
+        cutAcross(links);
+        return;
+      }
+      const cause = nextWall();
+      const cut: Action = { type: 'cut', cause, links, wall: line };
+      act((messages) => messages.shell.split, [cut], [{ type: 'heal', cause, links }], 'messages', 'split');
+    },
+    removeWall(id) {
+      const wall = wallById(id);
+      if (wall === undefined) return;
+      const cause = `wall:${id}` as const;
+      const again: Action = { type: 'cut', cause, links: wall.links, wall: wall.line };
+      act((messages) => messages.shell.healedSplit, [{ type: 'heal', cause, links: wall.links }], [again], 'since');
+    },
+    moveWall(id, { line, links }) {
+      const wall = wallById(id);
+      if (wall === undefined) return;
+      const [before, cause] = [`wall:${id}` as const, nextWall()];
+      act(
+        (messages) => messages.shell.movedWall,
+        // Cut before healing, so that no message slips through on links that both walls cross.
+        [
+          { type: 'cut', cause, links, wall: line },
+          { type: 'heal', cause: before, links: wall.links },
+        ],
+        [
+          { type: 'cut', cause: before, links: wall.links, wall: wall.line },
+          { type: 'heal', cause, links },
+        ],
+        'messages',
+      );
+    },
+  };
+}
+
+function clusterActions({ show }: Doing, runs: RunStore, recent: RecentStore, undoStack: Deeds): ClusterActs {
+  /** Swaps the current and the previous run. Its toast's Undo swaps them again. */
+  function swap(): boolean {
+    runs.getState().goBack();
+    show((messages) => messages.shell.wentBack, swap);
+    return true;
+  }
+
+  /** In a lesson or the tutorial, Undo skips the earlier steps and returns to the run that the first step replaced. */
+  function undoReplacement(): boolean {
+    const { infoOf, actions } = recent.getState();
+    if (!infoOf(runs.getState().run).isGuided) return swap();
+    void actions().then((loaded) => loaded?.returnFromGuide());
+    return true;
+  }
+
+  function tellOfChange(text: Say, undo: () => boolean = undoReplacement): void {
+    const { before } = runs.getState();
+    show(text, before && undoStack.add({ run: before, isSwap: true, actions: [], undo }));
+  }
+
+  return {
+    restart(members) {
+      runs.getState().restart(members);
+      tellOfChange((messages) => messages.shell.fresh(members));
+    },
+    restore(members, restored, file) {
+      runs.getState().restart(members, restored);
+      tellOfChange((messages) => messages.shell.restored(file));
+    },
+    open(run, title, ignored) {
+      runs.getState().open(run);
+      tellOfChange((messages) => messages.kept.opened(title, ignored));
+    },
+    tellOpened(title, ignored) {
+      if (title !== '' || ignored.length > 0) show((messages) => messages.kept.opened(title, ignored), undefined);
+    },
+    giveUp(again) {
+      runs.getState().giveUp();
+      show(
+        (messages) => messages.kept.gaveUp,
+        () => runs.getState().open(again()),
+      );
+    },
+    goBack: () => void swap(),
+    tellOfChange,
+  };
+}
+
+function annotationActions({ run, show }: Doing, desk: DeskStore, undoStack: Deeds): MarkActs {
+  return {
+    writeMark() {
+      run().pause();
+      desk.getState().setTab('stage');
+      desk.getState().write(marksAt(run().state().about.marks, run().playhead()).at(-1) ?? 'new');
+    },
+    mark(text, marks) {
+      const at = run();
+      const { about } = at.state();
+      const undo = () => {
+        at.describe({ ...at.state().about, marks: about.marks });
+        show((messages) => messages.shell.undone(text(messages)), undefined);
+        return true;
+      };
+      at.describe({ ...about, marks });
+      show(text, undoStack.add({ run: at, isSwap: false, actions: [], undo }));
+    },
+  };
+}

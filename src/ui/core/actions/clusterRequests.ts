@@ -1,0 +1,177 @@
+/**
+ * Actions that send etcd requests (put, membership changes, leadership transfer). Where etcdctl has a command for one, it runs in
+ * the console, against a member that can answer.
+ */
+import { formatHex, type Id64 } from '../../../base/index.ts';
+import type { Words } from '../../../i18n/index.ts';
+import { freePlace, otherToAsk, refusedUntil, type Wish } from '../../../view/index.ts';
+import type { Action, Run } from '../../../workers/index.ts';
+import type { DeskStore } from '../stores/pageState.ts';
+import { formatClock } from '../../components/format/formatTime.ts';
+import { nextValue } from './nextPutValue.ts';
+import type { Scheduler } from '../rendering/frameScheduler.ts';
+
+export type Say = (messages: Words) => string;
+
+export interface Requests {
+  /** Puts the followed key with the next value of a short cycle, in the active console session. */
+  putNext(): void;
+  /** Runs a command in the active session, adding `--endpoints` if the session's member cannot answer. */
+  enter(line: string): void;
+  /** `etcdctl member add` for the next free slot. The member's process starts once the change is applied. */
+  addMember(isLearner: boolean): void;
+  /** `etcdctl member promote` */
+  promote(member: number): void;
+  /** `etcdctl member remove` */
+  remove(member: number): void;
+  /** Replaces this voter with a member in the next free slot, by joint consensus. */
+  replace(member: number): void;
+  /** `etcdctl move-leader` to this member. */
+  makeLeader(member: number): void;
+}
+
+interface RequestNeeds {
+  readonly run: () => Run;
+  readonly desk: DeskStore;
+  readonly scheduler: Scheduler;
+  readonly name: (member: number) => string;
+  readonly deny: (text: Say) => void;
+  /** Records a request that cannot be undone because it is in the Raft log. */
+  readonly keep: (text: Say) => void;
+  /** Shows a toast. @param before the actions pending earlier */
+  readonly tell: (before: readonly Action[], text: Say, undo: undefined) => void;
+}
+
+/** Client number for requests that bypass the console, whose sessions count from 1. */
+const LOOK_UP_CLIENT = 90;
+/** µs */
+const LOOK_UP_TIMEOUT = 5_000_000;
+
+export function createRequests({ run, desk, scheduler, name, deny, keep, tell }: RequestNeeds): Requests {
+  /** The console loads after the first paint; commands issued before that are queued here. */
+  let queued: (() => void)[] | undefined = [];
+  const unsubscribe = desk.subscribe(({ prompt }) => {
+    if (prompt === undefined) return;
+    unsubscribe();
+    const lines = queued ?? [];
+    queued = undefined;
+    for (const line of lines) line();
+  });
+
+  /** Runs a command against a member that can answer it. @param onFailed see `PromptHandle.submit` */
+  function enter(line: string, need: Wish, onFailed?: (message: string) => void): void {
+    const { prompt } = desk.getState();
+    if (prompt === undefined) {
+      queued?.push(() => enter(line, need, onFailed));
+      return;
+    }
+    const other = otherToAsk(run().frame(), prompt.takeFree(), need);
+    prompt.submit(other === undefined ? line : `--endpoints=${other.name}:2379 ${line}`, onFailed);
+    scheduler.wake();
+  }
+
+  /** Shows etcd's error, and the time from which the request would be accepted. */
+  function refused(reason: string, need: Wish): void {
+    const until = refusedUntil(run().frame(), need);
+    deny((messages) =>
+      until === undefined ? messages.shell.refused(reason) : messages.shell.refusedUntil(reason, formatClock(until)),
+    );
+  }
+
+  /** Runs a command in the active session and shows a toast, which etcd's error replaces if the command fails. */
+  function submit(line: string, need: Wish, text: Say): void {
+    const before = run().state().waiting;
+    enter(line, need, (message) => refused(message.replace(/^Error: /, ''), need));
+    keep(text);
+    tell(before, text, undefined);
+  }
+
+  /** The endpoint to try first, regardless of the console's endpoint. */
+  function bestFor(need: Wish): readonly string[] {
+    const best = otherToAsk(run().frame(), 0, need);
+    return best === undefined ? [] : [`${best.name}:2379`];
+  }
+
+  /** etcdctl identifies members by their hexadecimal id. */
+  function withId(member: number, then: (id: string) => void): void {
+    withMember(member, (id) => then(formatHex(id)));
+  }
+
+  /** Looks up a member's id with a MemberList request. */
+  function withMember(member: number, then: (id: Id64, endpoints: readonly string[]) => void): void {
+    const at = run();
+    const up = at.frame().members.filter((each) => each.health === 'up' && (each.isVoter || each.isLearner));
+    const endpoints = [...bestFor({ type: 'any' }), ...up.map((each) => `${each.name}:2379`)];
+    at.target(LOOK_UP_CLIENT).request(
+      { endpoints, request: { type: 'memberList', linearizable: true }, timeout: LOOK_UP_TIMEOUT, token: undefined },
+      (outcome) => {
+        if (run() !== at) return;
+        const members = outcome.ok && outcome.response.type === 'memberList' ? outcome.response.members : [];
+        const found = members.find(({ peerUrls }) => peerUrls.includes(`http://${name(member)}:2380`));
+        if (found === undefined) deny((messages) => messages.shell.noAnswer);
+        else then(found.id, endpoints);
+      },
+    );
+    scheduler.wake();
+  }
+
+  return {
+    putNext() {
+      const { followedKey } = desk.getState();
+      const line = `put ${followedKey} ${nextValue(run(), followedKey)}`;
+      enter(line, { type: 'any' });
+      keep(() => line);
+    },
+    enter: (line) => enter(line, { type: 'any' }),
+    addMember(isLearner) {
+      const slot = freePlace(run().frame());
+      if (slot === undefined) {
+        deny((messages) => messages.stage.reason.full);
+        return;
+      }
+      const to = `n${slot}`;
+      submit(`member add ${to} --peer-urls=http://${to}:2380${isLearner ? ' --learner' : ''}`, { type: 'add' }, (messages) =>
+        isLearner ? messages.shell.addedLearner(to) : messages.shell.addedMember(to),
+      );
+    },
+    promote(member) {
+      withId(member, (id) => submit(`member promote ${id}`, { type: 'any' }, (messages) => messages.shell.promoted(name(member))));
+    },
+    remove(member) {
+      withId(member, (id) =>
+        submit(`member remove ${id}`, { type: 'remove', member }, (messages) => messages.shell.removed(name(member))),
+      );
+    },
+    replace(member) {
+      const slot = freePlace(run().frame());
+      if (slot === undefined) {
+        deny((messages) => messages.stage.reason.full);
+        return;
+      }
+      withMember(member, (id, others) => {
+        const need: Wish = { type: 'replace', member };
+        const endpoints = [...bestFor(need), ...others];
+        const before = run().state().waiting;
+        const request = { type: 'memberReplace' as const, id, peerUrls: [`http://n${slot}:2380`] };
+        run()
+          .target(LOOK_UP_CLIENT)
+          .request({ endpoints, request, timeout: LOOK_UP_TIMEOUT, token: undefined }, async (outcome) => {
+            if (outcome.ok) return;
+            // etcd's error texts are in the console's chunk, which is not part of the first view.
+            const reason = await import('../../../console/index.ts').then(
+              ({ describeApiError }) => describeApiError(outcome.error).text,
+              () => outcome.error.code, // the chunk failed to load
+            );
+            refused(reason, need);
+          });
+        const text: Say = (messages) => messages.shell.replaced(name(member), `n${slot}`);
+        keep(text);
+        tell(before, text, undefined);
+      });
+    },
+    makeLeader(member) {
+      // etcdctl looks for the leader among its endpoints, and fails if none of them is the leader.
+      withId(member, (id) => submit(`move-leader ${id}`, { type: 'lead' }, (messages) => messages.shell.movedLeader(name(member))));
+    },
+  };
+}

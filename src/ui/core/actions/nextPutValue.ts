@@ -1,0 +1,14 @@
+/** Chooses the value that the Put button writes. */
+import type { Run } from '../../../workers/index.ts';
+
+const VALUES = ['green', 'blue', 'amber', 'violet', 'red'];
+
+/** The value that follows the key's newest one in {@link VALUES}. */
+export function nextValue(run: Run, key: string): string {
+  let newest = { index: 0, value: run.frame().begun.values.get(key) ?? '' };
+  for (const text of run.frame().texts.values()) {
+    if (text.kind === 'put' && text.key === key && text.index > newest.index) newest = text;
+  }
+  for (const call of run.frame().calls) if (call.kind === 'put' && call.key === key) newest = { index: 0, value: call.value };
+  return VALUES[(VALUES.indexOf(newest.value) + 1) % VALUES.length] as string; // the index is in range
+}

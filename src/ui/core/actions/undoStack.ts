@@ -1,0 +1,45 @@
+/** The undo stack, shared by a toast's Undo button and Ctrl+Z. */
+import type { Action, Run } from '../../../workers/index.ts';
+import type { RunStore } from '../stores/runs.ts';
+
+export interface Deed {
+  /** The run that was acted on, or that was replaced. The entry applies while that run is the current or the previous one. */
+  readonly run: Run;
+  readonly isSwap: boolean;
+  readonly actions: readonly Action[];
+  /** Undoes it and shows a toast. @returns false if that is not possible now; the entry then stays */
+  readonly undo: () => boolean;
+}
+
+export interface Deeds {
+  /** @returns a function that undoes this entry, whatever was done since */
+  add(entry: Deed): () => void;
+  /** Drops the entries of pending actions that were cancelled. */
+  forget(actions: readonly Action[]): void;
+  /** Undoes the newest applicable entry. @returns whether there was one */
+  undo(): boolean;
+}
+
+export function createDeeds(runs: RunStore): Deeds {
+  let entries: readonly Deed[] = [];
+  const undoEntry = (entry: Deed) => {
+    if (entry.undo()) entries = entries.filter((other) => other !== entry);
+  };
+  return {
+    add(entry) {
+      const { run, before } = runs.getState();
+      // Drop the entries of disposed runs, so that those can be garbage collected.
+      entries = [...entries.filter((old) => old.run === run || old.run === before), entry];
+      return () => undoEntry(entry);
+    },
+    forget(actions) {
+      entries = entries.filter((entry) => !entry.actions.some((action) => actions.includes(action)));
+    },
+    undo() {
+      const { run, before } = runs.getState();
+      const newest = entries.findLast((entry) => entry.run === (entry.isSwap ? before : run));
+      if (newest !== undefined) undoEntry(newest);
+      return newest !== undefined;
+    },
+  };
+}

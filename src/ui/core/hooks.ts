@@ -1,0 +1,200 @@
+/** Selector hooks for the run and the stores. A component re-renders only when its selected value changes. */
+import { useCallback, useEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react';
+import type { StoreApi } from 'zustand/vanilla';
+import type { Frame } from '../../view/index.ts';
+import type { Run, RunState } from '../../workers/index.ts';
+import type { Arrivals } from './stores/overlay.ts';
+import type { Branches } from './stores/branches.ts';
+import type { Desk } from './stores/pageState.ts';
+import type { Panels } from './stores/panels.ts';
+import type { Recent } from './stores/recentRuns.ts';
+import type { Restoring } from './stores/snapshotFile.ts';
+import type { Runs } from './stores/runs.ts';
+import type { Selection } from './stores/selection.ts';
+import type { Settings } from './stores/settings.ts';
+import type { Toasts } from './stores/toasts.ts';
+import type { Verbs } from './stores/stageTool.ts';
+import { useHouse } from './appContext.tsx';
+import type { Painter, Turn } from './rendering/frameScheduler.ts';
+
+export { PHONE } from './theme/mediaQueries.ts';
+
+type Equal<T> = (a: T, b: T) => boolean;
+
+/** The current run. */
+export function useRun(): Run {
+  return useRuns((runs) => runs.run);
+}
+
+export function useRuns<T>(select: (runs: Runs) => T, equal?: Equal<T>): T {
+  return useStore(useHouse().runs, select, equal);
+}
+
+export function useRecent<T>(select: (recent: Recent) => T): T {
+  return useStore(useHouse().recent, select);
+}
+
+/** Whether a run has a frame to show. It has none while it replays to its opening time; a failed run still has its past. */
+export function hasPicture(run: Run): boolean {
+  const { phase } = run.state();
+  return phase === 'ready' || (phase === 'starting' ? run.playhead() : run.live()) > 0;
+}
+
+/** Changes when the cluster is replaced, but not when the user switches branches. */
+export function useGeneration(): number {
+  return useRuns((runs) => runs.generation);
+}
+
+/** Selects from the run's discrete state: playing, speed, pending actions, … */
+export function useRunState<T>(select: (state: RunState) => T, equal?: Equal<T>): T {
+  const run = useRun();
+  return useSelected(
+    useCallback((listener: () => void) => run.subscribe(listener), [run]),
+    run.state,
+    select,
+    equal,
+  );
+}
+
+/**
+ * Selects from the frame at the playhead whenever the run publishes its state (`revision` counts discrete changes).
+ * For values that change every animation frame use {@link usePainter}. Pass `equal` (e.g. {@link shallow}) if `select` builds
+ * objects.
+ */
+export function useFrame<T>(select: (frame: Frame) => T, equal?: Equal<T>): T {
+  const run = useRun();
+  return useSelected(
+    useCallback((listener: () => void) => run.subscribe(listener), [run]),
+    run.told,
+    select,
+    equal,
+  );
+}
+
+export function useSettings<T>(select: (settings: Settings) => T, equal?: Equal<T>): T {
+  return useStore(useHouse().settings, select, equal);
+}
+
+export function useSelection<T>(select: (selection: Selection) => T, equal?: Equal<T>): T {
+  return useStore(useHouse().selection, select, equal);
+}
+
+export function useToasts<T>(select: (toasts: Toasts) => T, equal?: Equal<T>): T {
+  return useStore(useHouse().toasts, select, equal);
+}
+
+export function useVerbs<T>(select: (verbs: Verbs) => T, equal?: Equal<T>): T {
+  return useStore(useHouse().verbs, select, equal);
+}
+
+export function useDesk<T>(select: (desk: Desk) => T, equal?: Equal<T>): T {
+  return useStore(useHouse().desk, select, equal);
+}
+
+export function useRestoring<T>(select: (restoring: Restoring) => T, equal?: Equal<T>): T {
+  return useStore(useHouse().restoring, select, equal);
+}
+
+export function useArrivals<T>(select: (arrivals: Arrivals) => T, equal?: Equal<T>): T {
+  return useStore(useHouse().arrivals, select, equal);
+}
+
+export function useBranches<T>(select: (branches: Branches) => T, equal?: Equal<T>): T {
+  return useStore(useHouse().branches, select, equal);
+}
+
+export function usePanels<T>(select: (panels: Panels) => T, equal?: Equal<T>): T {
+  return useStore(useHouse().panels, select, equal);
+}
+
+/**
+ * Registers a callback that draws outside React whenever something may have changed. The latest `painter` is called.
+ *
+ * @param rate how often it is called during playback
+ */
+export function usePainter(painter: Painter, rate: Turn = 'words'): void {
+  const { scheduler } = useHouse();
+  const newest = useRef(painter);
+  useEffect(() => {
+    newest.current = painter;
+    scheduler.renew();
+  }, [painter, scheduler]);
+  useEffect(() => scheduler.register((run, nowMs) => newest.current(run, nowMs), rate), [scheduler, rate]);
+}
+
+/**
+ * The frame for screen readers: throttled to two updates a second during playback, because speech is no faster, and exact while
+ * paused.
+ */
+export function useSpokenFrame(): Frame {
+  const run = useRun();
+  const [frame, setFrame] = useState(() => run.told());
+  const spokenAt = useRef(Number.NEGATIVE_INFINITY);
+  usePainter((shown, nowMs) => {
+    if (shown.state().playing && nowMs - spokenAt.current < SCREEN_READER_INTERVAL_MS) return;
+    spokenAt.current = nowMs;
+    setFrame(shown.frame());
+  });
+  return frame;
+}
+
+const SCREEN_READER_INTERVAL_MS = 500;
+
+/** Selects a number or string from the frame at the playhead that can change with time alone. */
+export function useMoment<T extends number | string | undefined>(select: (frame: Frame) => T): T {
+  const run = useRun();
+  const [, setSeen] = useState<T>();
+  usePainter((shown) => setSeen(select(shown.frame())));
+  return select(run.frame());
+}
+
+/** Shallow equality of objects or arrays. */
+export function shallow<T>(a: T, b: T): boolean {
+  if (Object.is(a, b)) return true;
+  if (Array.isArray(a) && Array.isArray(b)) return a.length === b.length && a.every((item, i) => Object.is(item, b[i]));
+  if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
+  const left = Object.entries(a);
+  const right = new Map(Object.entries(b));
+  return left.length === right.size && left.every(([key, value]) => right.has(key) && Object.is(value, right.get(key)));
+}
+
+/** Subscribes to a media query. */
+export function useMedia(query: string): boolean {
+  const app = useHouse();
+  const media = useMemo(() => app.media(query), [app, query]);
+  return useSyncExternalStore(
+    useCallback(
+      (listener: () => void) => {
+        media.addEventListener('change', listener);
+        return () => media.removeEventListener('change', listener);
+      },
+      [media],
+    ),
+    () => media.matches,
+  );
+}
+
+function useStore<S, T>(store: StoreApi<S>, select: (state: S) => T, equal?: Equal<T>): T {
+  return useSelected(store.subscribe, store.getState, select, equal);
+}
+
+/** @param source returns the same object until the state changes */
+function useSelected<S, T>(
+  subscribe: (listener: () => void) => () => void,
+  source: () => S,
+  select: (state: S) => T,
+  equal: Equal<T> = Object.is,
+): T {
+  // Memoized, because React compares snapshots by identity and reads them several times per change.
+  const last = useRef<{ readonly from: S; readonly by: (state: S) => T; readonly value: T } | undefined>(undefined);
+  const snapshot = () => {
+    const from = source();
+    const known = last.current;
+    if (known !== undefined && known.from === from && known.by === select) return known.value;
+    const found = select(from);
+    const value = known !== undefined && equal(known.value, found) ? known.value : found;
+    last.current = { from, by: select, value };
+    return value;
+  };
+  return useSyncExternalStore(subscribe, snapshot, snapshot); // the third argument is for server rendering
+}

@@ -1,0 +1,165 @@
+/**
+ * The page's only `requestAnimationFrame` loop. Each frame advances the run's clock and, if something may have changed, calls the
+ * painters: callbacks that draw outside React. No frames are requested while the run is paused and nothing is dirty.
+ */
+import type { Run } from '../../../workers/index.ts';
+
+/** Draws the run at its playhead. `nowMs` is the frame's timestamp, for wall-clock easing only. */
+export type Painter = (run: Run, nowMs: number) => void;
+
+export interface Scheduler {
+  /**
+   * Adds a painter, which is first called in the next frame. Returns a function that removes it.
+   *
+   * @param rate how often it is called during playback, unless something was invalidated
+   */
+  register(painter: Painter, rate?: Turn): () => void;
+  /** Repaints in the next frame, after a change other than time (size, theme, pointer). */
+  invalidate(): void;
+  /** A painter's inputs changed. Repaints unless the run is playing, in which case it is called soon anyway. */
+  renew(): void;
+  /** Restarts the loop after something that may have moved the clock (play, step, seek, an action). */
+  wake(): void;
+  /** Switches to another run and paints it in the next frame. Undefined stops the loop. */
+  attach(run: Run | undefined): void;
+}
+
+/**
+ * During playback: every frame, every second frame, or ('words') at the rate at which the run publishes to React. Painters that
+ * write to the DOM use the last, because layout costs more than all canvas drawing. If no painter needs every frame, the loop
+ * sleeps between frames; a worker still draws the messages in flight in all of them.
+ */
+export type Turn = 'frame' | 'second' | 'words';
+
+/** Workers answer steps and seeks asynchronously, so the loop keeps running this long before it goes idle. */
+const LINGER_MS = 800;
+
+/** From the start of one tick to the next. Some browsers run a frame requested this late at once, others at the next refresh. */
+const SLEEP_MS = 30;
+/** The same at speeds so low that little happens in four frames. */
+const LONG_SLEEP_MS = 62;
+const SLOW_SPEED = 1 / 20;
+
+/** The browser's frame and timer APIs, faked in tests. */
+export interface FrameSource {
+  request(callback: (nowMs: number) => void): number;
+  cancel(handle: number): void;
+  /** Calls back after a delay without requesting frames. @param lasts ms from the start of the current frame */
+  rest(callback: () => void, lasts: number): number;
+  endRest(handle: number): void;
+}
+
+/** When the latest frame really began; its timestamp may be that of an earlier frame. */
+let frameStart = 0;
+
+const BROWSER_FRAMES: FrameSource = {
+  request: (callback) =>
+    requestAnimationFrame((nowMs) => {
+      frameStart = performance.now();
+      callback(nowMs);
+    }),
+  cancel: (handle) => cancelAnimationFrame(handle),
+  rest: (callback, lasts) => window.setTimeout(callback, frameStart + lasts - performance.now()),
+  endRest: (handle) => clearTimeout(handle),
+};
+
+/** The loop is idle until a run is attached. */
+export function createScheduler(frames: FrameSource = BROWSER_FRAMES): Scheduler {
+  const painters = new Map<Painter, Turn>();
+  let isSecond = false;
+  /** The last publish tick, and the one that DOM painters have drawn. They run a frame after React, to keep both frames short. */
+  let beat = -1;
+  let written = -1;
+  let run: Run | undefined;
+  let unsubscribe: (() => void) | undefined;
+  let handle: number | undefined;
+  let sleepTimer: number | undefined;
+  let isTicking = false;
+  /** `dirty`: something may have changed. `invalid`: not only time, so every painter must run. */
+  let dirty = false;
+  let invalid = false;
+  let awakeSince: number | undefined; // undefined: set by the next frame
+
+  function tick(nowMs: number): void {
+    handle = undefined;
+    if (run === undefined) return;
+    awakeSince ??= nowMs;
+    isTicking = true;
+    const moved = run.animate(nowMs);
+    isTicking = false;
+    if (moved) awakeSince = nowMs;
+    if (moved || dirty || beat !== written) {
+      const all = invalid || !run.state().playing;
+      dirty = false;
+      invalid = false;
+      isSecond = maySleep() || !isSecond;
+      const isDue = { frame: true, second: isSecond, words: beat !== written };
+      written = all ? run.beats() : beat;
+      beat = run.beats();
+      for (const [paint, rate] of painters) if (all || isDue[rate]) paint(run, nowMs);
+    }
+    if (!dirty && run.state().playing && maySleep()) rest(run.state().factor < SLOW_SPEED ? LONG_SLEEP_MS : SLEEP_MS);
+    else if (dirty || run.state().playing || nowMs - awakeSince < LINGER_MS) requestTick();
+  }
+
+  function maySleep(): boolean {
+    return ![...painters.values()].includes('frame');
+  }
+
+  function requestTick(): void {
+    if (run === undefined) return;
+    cancelSleepTimer();
+    handle ??= frames.request(tick);
+  }
+
+  function rest(lasts: number): void {
+    sleepTimer ??= frames.rest(() => {
+      sleepTimer = undefined;
+      requestTick();
+    }, lasts);
+  }
+
+  function cancelSleepTimer(): void {
+    if (sleepTimer !== undefined) frames.endRest(sleepTimer);
+    sleepTimer = undefined;
+  }
+
+  function wake(): void {
+    awakeSince = undefined;
+    requestTick();
+  }
+
+  function invalidate(): void {
+    dirty = true;
+    invalid = true;
+    requestTick();
+  }
+
+  return {
+    register(painter, rate = 'second') {
+      painters.set(painter, rate);
+      invalidate();
+      return () => painters.delete(painter);
+    },
+    invalidate,
+    renew() {
+      const state = run?.state();
+      if (state?.playing !== true || state.phase !== 'ready') invalidate();
+    },
+    wake,
+    attach(next) {
+      unsubscribe?.();
+      if (handle !== undefined) frames.cancel(handle);
+      handle = undefined;
+      cancelSleepTimer();
+      run = next;
+      unsubscribe = next?.subscribe(() => {
+        dirty = true;
+        if (!isTicking) wake(); // otherwise the running tick paints it
+      });
+      dirty = true;
+      invalid = true;
+      wake();
+    },
+  };
+}

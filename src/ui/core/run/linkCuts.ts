@@ -1,0 +1,58 @@
+/** Helpers for lists of directed links, and the actions that restore their cuts on undo. */
+import { type Frame, isCut, presentOrdinals } from '../../../view/index.ts';
+import type { Action } from '../../../workers/index.ts';
+
+export type Links = readonly (readonly [number, number])[];
+
+/** The actions that recreate the current cuts on these links, with the same causes. */
+export function cutsAgain(frame: Frame, links: Links): readonly Action[] {
+  const again: Action[] = [];
+  const behindWalls = new Set<string>();
+  for (const wall of frame.walls) {
+    const touched = wall.links.filter(([from, to]) => links.some(([a, b]) => a === from && b === to));
+    for (const [from, to] of touched) behindWalls.add(`${from}>${to}`);
+    if (touched.length > 0) again.push({ type: 'cut', cause: `wall:${wall.id}`, links: touched, wall: wall.line });
+  }
+  const byHand = links.filter(([from, to]) => isCut(frame, from, to) && !behindWalls.has(`${from}>${to}`));
+  if (byHand.length > 0) again.push({ type: 'cut', cause: 'hand', links: byHand });
+  return again;
+}
+
+/** Whether cutting these links leaves the ends of one of them with no path between them, not even through other members. */
+export function parts(frame: Frame, links: Links): boolean {
+  const members = presentOrdinals(frame);
+  const isOpen = (from: number, to: number) => !isCut(frame, from, to) && !links.some(([a, b]) => a === from && b === to);
+  return links.some(([from, to]) => {
+    const reached = new Set([from]);
+    for (const member of reached) {
+      for (const other of members) if (isOpen(member, other)) reached.add(other);
+    }
+    return !reached.has(to);
+  });
+}
+
+/** The pending cuts and heals that affect only the link between a and b. */
+export function waitingAt(waiting: readonly Action[], a: number, b: number): readonly Action[] {
+  const isHere = ([from, to]: readonly [number, number]) => (from === a && to === b) || (from === b && to === a);
+  return waiting.filter((action) => (action.type === 'cut' || action.type === 'heal') && action.links.every(isHere));
+}
+
+export function bothWays(links: Links): Links {
+  return links.flatMap(
+    ([a, b]): Links => [
+      [a, b],
+      [b, a],
+    ],
+  );
+}
+
+/** Both directions to every other member, in the order that a run file abbreviates as `3-1,2,4,5`. */
+export function linksOf(frame: Frame, member: number): Links {
+  const others = frame.members.map(({ ordinal }) => ordinal).filter((ordinal) => ordinal !== member);
+  return bothWays(others.map((other) => [member, other]));
+}
+
+export function allLinks(frame: Frame): Links {
+  const ordinals = frame.members.map((member) => member.ordinal);
+  return ordinals.flatMap((from) => ordinals.filter((to) => to !== from).map((to): readonly [number, number] => [from, to]));
+}

@@ -1,0 +1,105 @@
+/** The branch tree of the current run, and the types of the branch manager. One branch is running; the others are serialized. */
+import { createStore, type StoreApi } from 'zustand/vanilla';
+import type { Words } from '../../../i18n/index.ts';
+import type { Examples, KeptRun, Run } from '../../../workers/index.ts';
+import type { ShelvedRun } from './serializedRun.ts';
+
+/** The parts of an action that a branch name needs. */
+export interface Done {
+  readonly is: 'stop' | 'start' | 'pause' | 'resume' | 'timeout' | 'cut' | 'isolate' | 'split' | 'heal' | 'slow' | 'call';
+  /** Ordinals; none: the whole cluster. */
+  readonly members: readonly number[];
+  /** The command line of a call. */
+  readonly text: string;
+  /** Virtual µs. */
+  readonly at: number;
+}
+
+/** The action that distinguishes a branch from another. */
+export interface Difference {
+  readonly done: Done;
+  /** The action was performed in the other branch, and not in this one. */
+  readonly isLeftOut: boolean;
+}
+
+export interface Branch {
+  /** Unique in its tree, counting from 1. */
+  readonly id: number;
+  /** The parent branch; undefined for the root. */
+  readonly from: number | undefined;
+  /** When it forked from its parent, virtual µs. */
+  readonly forkAt: number;
+  /** Its live edge when it was last current, virtual µs. For the current branch, ask the run. */
+  readonly end: number;
+  readonly difference: Difference | undefined;
+  /** Given by the user; '' if it has none. */
+  readonly name: string;
+}
+
+export interface Tree {
+  /** In order of creation. */
+  readonly branches: readonly Branch[];
+  /** Id of the current branch. */
+  readonly present: number;
+}
+
+/** A tree with the serialized runs of its branches. A tab's own tree omits the present branch, which autosave stores. */
+export interface KeptTree {
+  readonly tree: Tree;
+  readonly left: ReadonlyMap<number, ShelvedRun>;
+}
+
+export interface Futures {
+  /** Starts a branch at the playhead. @param act called once the new branch is current */
+  goOn(act?: () => void): void;
+  /** Makes a branch current, paused at its end. */
+  switchTo(id: number): void;
+  /** Shows the current run and this branch side by side. @param names the display names of both */
+  compare(id: number, names: readonly [string, string]): void;
+  /** Shows the current run and a saved run side by side. */
+  compareWith(run: KeptRun, name: string): void;
+  /** Replays the current run's journal with and without PreVote, side by side. */
+  comparePreVote(): void;
+  /** @param name '' restores the generated name */
+  rename(id: number, name: string): void;
+  /** Deletes a branch other than the current one, with Undo. @param name its display name */
+  remove(id: number, name: string): void;
+  /** Serializes a run with all its branches and consoles. Undefined: it has not finished starting and was not reopened from storage. */
+  snapshot(run: Run): KeptTree | undefined;
+  /** Gives a reopened run the branches that were stored with it. */
+  attach(run: Run, kept: KeptTree): void;
+}
+
+/** A branch that becomes current once it has replayed to its opening time. */
+export interface Coming {
+  readonly run: Run;
+  readonly giveUp: () => void;
+}
+
+/** One side of a comparison. */
+export interface Compared {
+  readonly name: (messages: Words) => string;
+  readonly run: KeptRun;
+  readonly examples: Examples;
+}
+
+export interface Branches {
+  /** Undefined: the run has only one branch. */
+  readonly tree: Tree | undefined;
+  readonly coming: Coming | undefined;
+  /** The two runs in the compare dialog. */
+  readonly compared: readonly [Compared, Compared] | undefined;
+  /** Lazy-loads the branch manager. Undefined: its chunk failed to load. */
+  readonly futures: () => Promise<Futures | undefined>;
+}
+
+export type BranchStore = StoreApi<Branches>;
+
+export function createBranches(): BranchStore {
+  return createStore<Branches>()(() => ({
+    tree: undefined,
+    coming: undefined,
+    compared: undefined,
+    futures: async () => undefined,
+  }));
+}

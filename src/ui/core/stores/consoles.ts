@@ -1,0 +1,263 @@
+/**
+ * The store of console sessions, each with its own shell and endpoint. Sessions outlive their components (a phone shows one region
+ * at a time) and end with their run.
+ */
+import { createStore, type StoreApi } from 'zustand/vanilla';
+import {
+  beforeRunning,
+  commandAt,
+  createShell,
+  type HelpKey,
+  isAside,
+  type SessionLine,
+  type SessionState,
+  type ShellOptions,
+  type TypingShell,
+  typeInto,
+} from '../../../console/index.ts';
+import { createScripts } from '../../../shell/index.ts';
+import type { Run } from '../../../workers/index.ts';
+import { stamp } from '../../components/format/formatTimestamp.ts';
+import { keyOf } from './followedKey.ts';
+import { informHint } from './diagnoseHint.ts';
+
+/** One session. Persisted as it is. */
+export interface ConsoleTab {
+  /** The client number that identifies the session in the trace. */
+  readonly client: number;
+  /** Ordinal of the member that it connects to. */
+  readonly member: number;
+  readonly session: SessionState;
+  /** The lines typed so far of a multi-line command, with their newlines; '' if there are none. */
+  readonly begun: string;
+  /** Endpoint changes by line number, so that old prompts keep their member's name. */
+  readonly asked: readonly { readonly fromLine: number; readonly member: number }[];
+  /** Number of the first line that the user has not seen. */
+  readonly seen: number;
+}
+
+export interface Consoles {
+  readonly tabs: readonly ConsoleTab[];
+  /** Client number of the active tab. */
+  readonly active: number;
+  /** Whether the console is expanded. */
+  readonly open: boolean;
+  shell(client: number): TypingShell | undefined;
+  /** Adds and activates a session with the same endpoint as the active one. */
+  add(): void;
+  /** Closes a session and ends its command. The last session cannot be closed. */
+  close(client: number): void;
+  activate(client: number): void;
+  ask(client: number, member: number): void;
+  /** Activates an idle session, preferably the active one, or adds one. With `member`, connects it to that member. */
+  bringFree(member?: number): void;
+  setOpen(open: boolean): void;
+  /** Runs lines as if typed, one after the other. */
+  submit(client: number, text: string): void;
+}
+
+/** The serializable part of the console state. */
+export type Sessions = Pick<Consoles, 'tabs' | 'active' | 'open'>;
+
+export type ConsoleStore = StoreApi<Consoles>;
+
+export interface ConsoleNeeds {
+  /** Called when a typed command puts, gets or deletes a key. */
+  readonly followKey: (key: string) => void;
+  /** Wakes the frame scheduler. */
+  readonly wake: () => void;
+  /** Descriptions for `--help`, in the current language. */
+  readonly helpWords: (key: HelpKey) => string;
+  /** Downloads a file that a command wrote. `data` has one byte per character. */
+  readonly save: (name: string, data: string) => void;
+  /** For `etcdutl`; see {@link ShellOptions}. */
+  readonly readSnapshot?: NonNullable<ShellOptions['readSnapshot']>;
+  readonly offerRestore?: NonNullable<ShellOptions['offerRestore']>;
+  /** Whether commands start a branch even at the live edge. Default: false. */
+  readonly keeps?: (run: Run) => boolean;
+  /** Whether a member is paused now. Default: false. */
+  readonly isPaused?: (run: Run, member: number) => boolean;
+  /** Starts a branch at the playhead and calls `act` with that branch's consoles. */
+  readonly goOn: (act: (consoles: Consoles) => void) => void;
+  /** The first client number for sessions; lower ones belong to the initial journal. */
+  readonly firstClient: number;
+}
+
+/**
+ * Creates two sessions, connected to the first and (if there is one) the second member.
+ *
+ * @param stored sessions to continue instead, with their running commands
+ */
+export function createConsoles(run: Run, options: ConsoleNeeds, kept?: Sessions): ConsoleStore {
+  const shells = new Map<number, TypingShell>();
+  let next = (kept?.tabs ?? []).reduce((after, { client }) => Math.max(after, client + 1), options.firstClient);
+
+  const isWritable = () => run.state().atLive && options.keeps?.(run) !== true;
+
+  const store = createStore<Consoles>()((set, get) => {
+    const change = (client: number, part: Partial<ConsoleTab>) =>
+      set({ tabs: get().tabs.map((tab) => (tab.client === client ? { ...tab, ...part } : tab)) });
+
+    const markSeen = (client: number) => {
+      const tab = get().tabs.find((each) => each.client === client);
+      if (tab !== undefined && tab.seen !== tab.session.nextLine) change(client, { seen: tab.session.nextLine });
+    };
+
+    /** Creates a session without adding its tab. */
+    const begin = (member: number, before?: ConsoleTab): ConsoleTab => {
+      const client = before?.client ?? next++;
+      const alone = createShell(
+        run.target(client),
+        endpointsOf(run, member),
+        {
+          words: options.helpWords,
+          save: options.save,
+          scripts: createScripts(),
+          ...(options.readSnapshot === undefined ? {} : { readSnapshot: options.readSnapshot }),
+          ...(options.offerRestore === undefined ? {} : { offerRestore: options.offerRestore }),
+          timestampOf: (at) => stamp(run.scenario.epoch, at),
+          informed: (hint, own) => informHint(run.frame(), hint, own, client, (member) => options.isPaused?.(run, member) === true),
+          kept: before && { ...beforeRunning(before.session), endpoints: endpointsOf(run, member) },
+        },
+        (session) => {
+          change(client, { session });
+          const tab = get().tabs.find((each) => each.client === client);
+          // An error does not expand a collapsed console: its tab becomes active and keeps its unread marker.
+          if (!get().open && tab !== undefined && unreadError(tab) !== undefined) set({ active: client });
+          else if (get().active === client) markSeen(client);
+        },
+      );
+      const typed = typeInto(alone, {
+        submit: (text) => get().submit(client, text),
+        onBegun: (begun) => change(client, { begun }),
+      });
+      const interrupt = () => {
+        if (isWritable()) typed.interrupt();
+        else if (typed.state().input !== '' || commandAt(typed.state(), run.playhead() + 1) === undefined) typed.edit('');
+        else options.goOn((consoles) => consoles.shell(client)?.interrupt());
+      };
+      const shell = { ...typed, interrupt };
+      shells.set(client, shell);
+      const session = shell.state();
+      const fresh = { client, member, session, begun: '', asked: [{ fromLine: 0, member }], seen: session.nextLine };
+      return before === undefined ? fresh : { ...fresh, asked: before.asked, seen: before.seen };
+    };
+
+    const [first, ...others] = kept?.tabs ?? [];
+    const tabs =
+      first === undefined
+        ? [begin(1), begin(run.scenario.members > 1 ? 2 : 1)]
+        : [first, ...others].map((tab) => begin(tab.member, tab));
+    return {
+      tabs,
+      active: kept?.active ?? options.firstClient,
+      open: kept?.open ?? false,
+      shell: (client) => shells.get(client),
+      add: () => {
+        const { tabs, active } = get();
+        const tab = begin(tabs.find((each) => each.client === active)?.member ?? 1);
+        set({ tabs: [...tabs, tab], active: tab.client });
+      },
+      close: (client) => {
+        const { tabs, active } = get();
+        const at = tabs.findIndex((tab) => tab.client === client);
+        if (at < 0 || tabs.length === 1) return;
+        shells.get(client)?.end();
+        shells.delete(client);
+        const left = tabs.filter((tab) => tab.client !== client);
+        const neighbour = left[Math.min(at, left.length - 1)]?.client ?? active;
+        set({ tabs: left });
+        get().activate(active === client ? neighbour : active);
+        options.wake();
+      },
+      activate: (active) => {
+        set({ active });
+        markSeen(active);
+      },
+      ask: (client, member) => {
+        const tab = get().tabs.find((each) => each.client === client);
+        if (tab === undefined || tab.member === member) return;
+        change(client, { member, asked: [...tab.asked, { fromLine: tab.session.nextLine, member }] });
+        shells.get(client)?.setEndpoints(endpointsOf(run, member));
+      },
+      bringFree: (member) => {
+        const { tabs, active } = get();
+        const free = tabs.filter((tab) => tab.session.running === undefined);
+        const best = free.find((tab) => tab.client === active) ?? free.find((tab) => tab.member === member) ?? free[0];
+        if (best === undefined) get().add();
+        else get().activate(best.client);
+        if (member !== undefined) get().ask(get().active, member);
+      },
+      setOpen: (open) => {
+        set({ open });
+        if (open) markSeen(get().active);
+      },
+      submit: (client, text) => {
+        const key = keyOf(text);
+        if (key !== undefined) options.followKey(key);
+        if (isWritable()) shells.get(client)?.submit(text);
+        else {
+          shells.get(client)?.edit('');
+          options.goOn((consoles) => consoles.submit(client, text));
+        }
+        options.wake();
+      },
+    };
+  });
+  if (kept !== undefined) void run.whenIdle().then(() => resume(run, kept.tabs, store.getState()));
+  return store;
+}
+
+/** Resumes the commands that were running. A script cannot be resumed and is interrupted. */
+function resume(run: Run, kept: readonly ConsoleTab[], { shell }: Consoles): void {
+  for (const { client, session } of kept) {
+    const begun = shell(client);
+    if (begun === undefined || (session.running ?? session.queue[0]) === undefined) continue;
+    const isWhole = run.resume(client, session.running?.calls ?? [], begun.resume);
+    if (!isWhole || begun.isBusy()) begun.interrupt();
+  }
+}
+
+/** Calls `onError` with a command's last line on stderr if it fails. The command may still be queued. */
+export function onceFailed(store: ConsoleStore, client: number, command: number, onError: (error: string) => void): void {
+  const stop = store.subscribe(({ tabs }) => {
+    const session = tabs.find((tab) => tab.client === client)?.session;
+    const end = session?.finished.find((each) => each.command === command);
+    if (session !== undefined && end === undefined) return;
+    stop();
+    if (session === undefined || end === undefined || end.exit.code === 0) return;
+    const error = session.lines.findLast(
+      (line) => line.command === command && line.kind === 'stderr' && line.text !== '' && !isAside(line.text),
+    );
+    if (error?.kind === 'stderr') onError(error.text);
+  });
+}
+
+/** A session has exactly one endpoint. */
+function endpointsOf(run: Run, member: number): readonly string[] {
+  return [`${run.frame().members[member - 1]?.name ?? `n${member}`}:2379`];
+}
+
+/** The latest command's last line on stderr, if the user has not seen it. */
+export function unreadError({ session, seen }: ConsoleTab): string | undefined {
+  const command = session.lines.at(-1)?.command;
+  const error = session.lines.findLast((line) => line.kind === 'stderr' && line.text !== '' && !isAside(line.text));
+  return error?.kind === 'stderr' && error.command === command && error.number >= seen ? error.text : undefined;
+}
+
+/** Ordinal of the member that the session was connected to at a line. */
+export function askedAt(tab: ConsoleTab, line: number): number {
+  return tab.asked.findLast((each) => each.fromLine <= line)?.member ?? tab.member;
+}
+
+/** Numbers of the lines that a command read from stdin, which are shown without a prompt. Blank lines start no command. */
+export function linesReadByCommands(lines: readonly SessionLine[]): ReadonlySet<number> {
+  const begun = new Set<number>();
+  const read = new Set<number>();
+  for (const line of lines) {
+    if (line.kind !== 'echo') continue;
+    if (begun.has(line.command)) read.add(line.number);
+    else if (line.text.trim() !== '') begun.add(line.command);
+  }
+  return read;
+}

@@ -1,0 +1,123 @@
+/**
+ * Enriches a console hint with facts from the frame: the link or member at fault, the fate of a write, whether a key exists now.
+ */
+import { type Hint, memberAt, nowhere, type OpenWrite, type Outcome, type Trouble } from '../../../console/index.ts';
+import {
+  apartFrom,
+  type CallFrame,
+  endOf,
+  type Frame,
+  fateOf,
+  isDoomed,
+  isPresent,
+  type MakeRoom,
+  roomNeeded,
+  troubleOf,
+  wayOf,
+} from '../../../view/index.ts';
+
+/**
+ * @param own the address that localhost resolves to @param client the client that sent the request @param isPaused needed because
+ * the frame does not record pauses
+ */
+export function informHint(
+  frame: Frame,
+  hint: Hint,
+  own: string | undefined,
+  client = 0,
+  isPaused: (member: number) => boolean = () => false,
+): Hint {
+  switch (hint.code) {
+    case 'deadline':
+      return { ...hint, trouble: diagnoseEndpoints(frame, hint.endpoints, own), ...outcomeFor(frame, client, isPaused) };
+    case 'watchWithoutLeader':
+      return { ...hint, trouble: diagnoseEndpoints(frame, hint.endpoints, own) };
+    case 'refused': {
+      const trouble = hint.endpoints === undefined ? undefined : diagnoseEndpoints(frame, hint.endpoints, own);
+      const room = hint.error === 'noSpace' ? spaceRecoveryFor(frame, client) : undefined;
+      return { ...hint, trouble, ...outcomeFor(frame, client, isPaused), ...(room === undefined ? {} : { room }) };
+    }
+    case 'unhealthy': {
+      const [member = 0] = ordinalsOf(frame, hint.endpoints, own);
+      return member === 0 ? hint : { ...hint, apart: apartFrom(frame, member) };
+    }
+    case 'nothingFound':
+      return hint.range.is === 'key' && hint.revision > 0 ? { ...hint, isThereNow: keyExists(frame, hint.range.key) } : hint;
+    default:
+      return hint;
+  }
+}
+
+/** A hint about a write whose outcome was unknown when the hint was printed. */
+export type OpenHint = Extract<Hint, { readonly code: 'deadline' | 'refused' }> & { readonly open: OpenWrite };
+
+export function isOpenHint(hint: Hint): hint is OpenHint {
+  return (hint.code === 'deadline' || hint.code === 'refused') && hint.open !== undefined;
+}
+
+/** The write's log index if it has committed since, 0 if it was lost, undefined if it is still unknown. */
+export function becameOf(frame: Frame, { open }: OpenHint): number | undefined {
+  const entry = frame.entryOfCall.get(open.call);
+  const end = entry === undefined ? undefined : endOf(frame, entry.term, entry.index);
+  return end === 'committed' ? entry?.index : end === 'lost' ? 0 : undefined;
+}
+
+export function withBecame(hint: OpenHint, became: number | undefined): Hint {
+  return { ...hint, open: { ...hint.open, became } };
+}
+
+/** The outcome of this client's latest request, if the frame still has it. */
+function outcomeFor(
+  frame: Frame,
+  client: number,
+  isPaused: (member: number) => boolean,
+): { readonly outcome?: Outcome; readonly open?: OpenWrite } {
+  const call = frame.calls.findLast((each) => each.client === client && each.kind !== 'watch');
+  if (call === undefined) return {};
+  const outcome = outcomeOf(frame, call, isPaused);
+  return outcome === 'open' ? { outcome, open: { call: call.id } } : { outcome };
+}
+
+function outcomeOf(frame: Frame, call: CallFrame, isPaused: (member: number) => boolean): Outcome {
+  if (call.kind === 'get' || call.kind === 'memberList') return 'none';
+  if (call.index === 0) {
+    const asked = frame.members[call.member - 1];
+    const way = asked === undefined ? 'ahead' : wayOf(frame, asked, call);
+    // A paused leader reads the forwarded proposal as soon as it resumes.
+    if (way === 'flies' || (way === 'lost' && isPaused(asked?.leader ?? 0))) return 'open';
+    // A member that never received it wrote nothing; a proposal that waits for a leader is dropped when its client gives up.
+    return asked?.health === 'up' ? 'lost' : 'none';
+  }
+  if (isDoomed(frame, call)) return 'lost';
+  return fateOf(frame, call.term, call.index) === 'committed' ? 'committed' : 'open';
+}
+
+/** The next step needed to free enough space for this client's write. */
+function spaceRecoveryFor(frame: Frame, client: number): MakeRoom | undefined {
+  const call = frame.calls.findLast((each) => each.client === client && each.kind !== 'watch');
+  return roomNeeded(frame, call === undefined ? 0 : call.key.length + call.value.length);
+}
+
+/** Diagnoses the first of the endpoints that cannot answer. */
+function diagnoseEndpoints(frame: Frame, endpoints: readonly string[], own: string | undefined): Trouble | undefined {
+  const ordinals = ordinalsOf(frame, endpoints, own);
+  const asked = ordinals.filter((ordinal) => ordinal > 0);
+  if (asked.length === 0)
+    return nowhere(
+      endpoints,
+      frame.members.filter(isPresent).map(({ name }) => name),
+      own,
+    );
+  const troubles = asked.flatMap((ordinal) => troubleOf(frame, ordinal, asked) ?? []);
+  return troubles.find(({ is }) => is !== 'over') ?? troubles[0];
+}
+
+function ordinalsOf({ members }: Frame, endpoints: readonly string[], own: string | undefined): readonly number[] {
+  const names = members.map(({ name }) => name);
+  return endpoints.map((endpoint) => memberAt(endpoint, names, own));
+}
+
+function keyExists({ changes, begun }: Frame, key: string): boolean {
+  const last = changes.get(key)?.at(-1);
+  return last === undefined ? begun.values.has(key) : last.value !== undefined;
+}

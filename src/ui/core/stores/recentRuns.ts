@@ -1,0 +1,100 @@
+/** Tracks which runs hold the user's work. `features/recentRuns/manager.ts` persists such a run when another one replaces it. */
+import { createStore, type StoreApi } from 'zustand/vanilla';
+import type { Mark, Run } from '../../../workers/index.ts';
+import type { Sessions } from './consoles.ts';
+import type { RunStore } from './runs.ts';
+import type { Sketch } from './thumbnailData.ts';
+
+/** Shared by all branches of a run, and persisted with it. */
+export interface RunInfo {
+  readonly id: string;
+  /** Opened by a lesson or by the tutorial. */
+  readonly isGuided: boolean;
+  /** The user has acted, typed a command, changed a note or started a branch. */
+  readonly isEdited: boolean;
+}
+
+/**
+ * 'own': edited by the user. 'exercise': a run of a lesson or the tutorial, edited by the user. 'untouched': not edited, and kept only so
+ * that leaving a lesson can return to it.
+ */
+export type RecentKind = 'own' | 'exercise' | 'untouched';
+
+/** The summary of a recent run. The run itself is stored under `key`. */
+export interface RecentRun {
+  readonly key: string;
+  /** Its {@link RunInfo.id}. */
+  readonly id: string;
+  readonly kind: RecentKind;
+  /** When it left the page, ms since 1970. */
+  readonly leftAt: number;
+  readonly title: string;
+  readonly members: number;
+  /** Virtual µs. */
+  readonly length: number;
+  /** The last command typed in the active console, or ''. */
+  readonly lastCommand: string;
+  readonly sketch: Sketch | undefined;
+}
+
+export interface RecentActions {
+  /** Puts a recent run on the page, with its branches and consoles, and closes any lesson or tutorial. */
+  open(key: string): Promise<void>;
+  /** Returns to the run that a lesson or the tutorial replaced. An edited run of the user's own stays on the page. */
+  returnFromGuide(): Promise<void>;
+}
+
+export interface Recent {
+  /** Storage keys of the recent runs that left this tab. */
+  readonly keys: readonly string[];
+  /** Key of the run that "Back to my run" opens. */
+  readonly previous: string | undefined;
+  /** Lazy-loads the manager. Undefined: its chunk failed to load, or this page has none (embed mode). */
+  readonly actions: () => Promise<RecentActions | undefined>;
+  infoOf(run: Run): RunInfo;
+  /** Call it once the run has its consoles: later changes to them count as edits. */
+  track(run: Run, info?: Partial<RunInfo>): void;
+}
+
+export type RecentStore = StoreApi<Recent>;
+
+/** Works on plain http, where `crypto.randomUUID` is missing. */
+export function randomId(): string {
+  return crypto.getRandomValues(new Uint32Array(4)).join('-');
+}
+
+interface Tracked {
+  info: RunInfo;
+  /** Notes and number of typed commands that the run came with. */
+  readonly marks: readonly Mark[];
+  readonly commandCount: number;
+}
+
+export function createRecent(runs: RunStore, sessionsOf: (run: Run) => Sessions | undefined): RecentStore {
+  const tracked = new WeakMap<Run, Tracked>();
+  const countCommands = (run: Run) => (sessionsOf(run)?.tabs ?? []).reduce((sum, { session }) => sum + session.history.length, 0);
+
+  function track(run: Run, given?: Partial<RunInfo>): Tracked {
+    const info = { id: randomId(), isGuided: false, isEdited: false, ...given };
+    const entry = { info, marks: run.state().about.marks, commandCount: countCommands(run) };
+    tracked.set(run, entry);
+    return entry;
+  }
+
+  function infoOf(run: Run): RunInfo {
+    const entry = tracked.get(run) ?? track(run);
+    const hasChanged = run.state().about.marks !== entry.marks || countCommands(run) > entry.commandCount;
+    if (!entry.info.isEdited && (hasChanged || run.hasActed() || run.undone().length > 0))
+      entry.info = { ...entry.info, isEdited: true };
+    return entry.info;
+  }
+
+  track(runs.getState().run);
+  runs.subscribe(({ run, generation }, old) => {
+    if (run === old.run) return;
+    // Within one generation the new run is a branch of the old one.
+    if (generation === old.generation) for (const each of [old.run, run]) track(each, { ...infoOf(old.run), isEdited: true });
+    else infoOf(run);
+  });
+  return createStore<Recent>()(() => ({ keys: [], previous: undefined, actions: async () => undefined, infoOf, track }));
+}

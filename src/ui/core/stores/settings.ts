@@ -1,0 +1,131 @@
+/** The user's settings, persisted in localStorage where the browser allows it. */
+import { createStore, type StoreApi } from 'zustand/vanilla';
+import type { Language } from '../../../i18n/index.ts';
+
+/** 'black': the dark theme with a black stage, for projectors in dark rooms. */
+export type ThemeChoice = 'light' | 'dark' | 'black' | 'system';
+/** The hints shown on first use. 'type' is no longer shown, but stored settings may contain it. */
+export type Chip = 'cut' | 'split' | 'type';
+
+/** The log column, the panels and the open console. */
+export const REGIONS = ['column', 'panels', 'console'] as const;
+export type Region = (typeof REGIONS)[number];
+/** px, for the regions that the user has resized. */
+export type Sizes = Readonly<Partial<Record<Region, number>>>;
+
+export interface Settings {
+  readonly theme: ThemeChoice;
+  /** Presentation mode: everything is large enough to read from the back row. */
+  readonly hall: boolean;
+  readonly language: Language;
+  /** This visit's number, counting from 1. */
+  readonly visits: number;
+  /** The hints whose action the user has performed. */
+  readonly chipsDone: readonly Chip[];
+  readonly sizes: Sizes;
+  setTheme(theme: ThemeChoice): void;
+  setHall(hall: boolean): void;
+  setLanguage(language: Language): void;
+  /** Hides a hint permanently. */
+  finishChip(chip: Chip): void;
+  /** @param size px; undefined restores the default */
+  resize(region: Region, size: number | undefined): void;
+}
+
+export type SettingsStore = StoreApi<Settings>;
+
+const KEY = 'etcdscope.settings';
+
+/** Both methods may throw, in private windows or when the disk is full. */
+export type Shelf = Pick<Storage, 'getItem' | 'setItem'>;
+
+/** localStorage, or undefined if it is unavailable. */
+export function browserShelf(): Shelf | undefined {
+  try {
+    return window.localStorage; // Throws where storage is forbidden.
+  } catch {
+    return undefined;
+  }
+}
+
+interface StoredSettings {
+  readonly theme: ThemeChoice;
+  readonly hall: boolean;
+  readonly language: Language;
+  readonly visits: number;
+  readonly chipsDone: readonly Chip[];
+  readonly sizes: Sizes;
+}
+
+/**
+ * Loads the settings, counts this visit, and saves every change. Without `storage` nothing is persisted.
+ * @param fixed overrides the stored settings
+ * @param language the default if the user has never chosen one
+ */
+export function createSettings(
+  storage: Shelf | undefined,
+  fixed: Partial<StoredSettings> = {},
+  language: Language = 'en',
+): SettingsStore {
+  const stored = { language, ...readKept(storage), ...fixed };
+  const store = createStore<Settings>()((set, get) => ({
+    theme: stored.theme ?? 'system',
+    hall: stored.hall ?? false,
+    language: stored.language,
+    visits: (stored.visits ?? 0) + 1,
+    chipsDone: stored.chipsDone ?? [],
+    sizes: stored.sizes ?? {},
+    setTheme: (theme) => set({ theme }),
+    setHall: (hall) => set({ hall }),
+    setLanguage: (language) => set({ language }),
+    finishChip: (chip) => {
+      if (!get().chipsDone.includes(chip)) set({ chipsDone: [...get().chipsDone, chip] });
+    },
+    resize: (region, size) => {
+      const { [region]: _, ...others } = get().sizes;
+      set({ sizes: size === undefined ? others : { ...others, [region]: size } });
+    },
+  }));
+  const save = ({ theme, hall, language, visits, chipsDone, sizes }: Settings) =>
+    writeSettings(storage, { theme, hall, language, visits, chipsDone, sizes });
+  save(store.getState());
+  store.subscribe(save);
+  return store;
+}
+
+/** The stored settings, without invalid fields. */
+export function readKept(storage: Shelf | undefined): Partial<StoredSettings> {
+  try {
+    const value: unknown = JSON.parse(storage?.getItem(KEY) ?? '{}');
+    if (typeof value !== 'object' || value === null) return {};
+    const { theme, hall, language, visits, chipsDone, sizes } = value as Record<string, unknown>; // checked above to be an object
+    return {
+      ...(theme === 'light' || theme === 'dark' || theme === 'black' || theme === 'system' ? { theme } : {}),
+      ...(typeof hall === 'boolean' ? { hall } : {}),
+      ...(language === 'en' || language === 'zh' ? { language } : {}),
+      ...(typeof visits === 'number' && Number.isSafeInteger(visits) && visits >= 0 ? { visits } : {}),
+      ...(Array.isArray(chipsDone) ? { chipsDone: chipsDone.filter(isChip) } : {}),
+      ...(typeof sizes === 'object' && sizes !== null ? { sizes: readSizes(sizes) } : {}),
+    };
+  } catch {
+    return {}; // Unreadable or not JSON: use the defaults.
+  }
+}
+
+function readSizes(stored: object): Sizes {
+  const isSize = ([region, size]: readonly [string, unknown]) =>
+    REGIONS.some((known) => known === region) && Number.isSafeInteger(size) && (size as number) > 0;
+  return Object.fromEntries(Object.entries(stored).filter(isSize));
+}
+
+function isChip(value: unknown): value is Chip {
+  return value === 'cut' || value === 'split' || value === 'type';
+}
+
+function writeSettings(storage: Shelf | undefined, stored: StoredSettings): void {
+  try {
+    storage?.setItem(KEY, JSON.stringify(stored));
+  } catch {
+    // The page works without persisted settings.
+  }
+}

@@ -1,0 +1,35 @@
+/** The active stage tool (cut a link, draw a partition). The stage highlights valid targets and fades the rest; Esc cancels. */
+import { createStore, type StoreApi } from 'zustand/vanilla';
+import type { WallLine } from '../../../workers/index.ts';
+
+/** 'cut' waits for a link. 'split' waits for a line, or for a second press of the button, which takes the suggested wall. */
+export type VerbMode = 'none' | 'cut' | 'split';
+
+/** A wall that has not been built yet. */
+export interface WallPlan {
+  readonly line: WallLine;
+  /** Directed links that it cuts. */
+  readonly links: readonly (readonly [number, number])[];
+}
+
+export interface Verbs {
+  readonly mode: VerbMode;
+  /** Returns a wall that puts the leader in a minority. Undefined while no stage is mounted. */
+  readonly offerSplit: (() => WallPlan | undefined) | undefined;
+  enter(mode: VerbMode): void;
+  leave(): void;
+  /** Called by the stage, because only it knows the members' positions. */
+  setOfferSplit(offer: (() => WallPlan | undefined) | undefined): void;
+}
+
+export type VerbStore = StoreApi<Verbs>;
+
+export function createVerbs(): VerbStore {
+  return createStore<Verbs>()((set) => ({
+    mode: 'none',
+    offerSplit: undefined,
+    enter: (mode) => set({ mode }),
+    leave: () => set({ mode: 'none' }),
+    setOfferSplit: (offerSplit) => set({ offerSplit }),
+  }));
+}

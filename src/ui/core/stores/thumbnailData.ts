@@ -1,0 +1,28 @@
+/** The data for a thumbnail of a cluster. */
+import { type Frame, isCut, isPresent } from '../../../view/index.ts';
+
+export interface Sketch {
+  /** In the order of the stage. */
+  readonly members: readonly SketchedMember[];
+  /** The cut links, as pairs of indexes into `members`. */
+  readonly cut: readonly (readonly [number, number])[];
+}
+
+export interface SketchedMember {
+  readonly term: number;
+  readonly is: 'leader' | 'candidate' | 'follower' | 'stopped';
+}
+
+export function sketchOf(frame: Frame): Sketch {
+  const present = frame.members.filter(isPresent);
+  const cut = present.flatMap((a, i) =>
+    present.flatMap((b, j): [number, number][] =>
+      i < j && (isCut(frame, a.ordinal, b.ordinal) || isCut(frame, b.ordinal, a.ordinal)) ? [[i, j]] : [],
+    ),
+  );
+  return { members: present.map(({ term, role, health }) => ({ term, is: health === 'up' ? lookOf(role) : 'stopped' })), cut };
+}
+
+function lookOf(role: Frame['members'][number]['role']): SketchedMember['is'] {
+  return role === 'preCandidate' ? 'candidate' : role;
+}

@@ -1,0 +1,36 @@
+/** The toast store. It holds one toast at a time: a new one replaces the old one. */
+import { createStore, type StoreApi } from 'zustand/vanilla';
+import type { Words } from '../../../i18n/index.ts';
+
+export interface Toast {
+  /** Unique on this page. */
+  readonly id: number;
+  /** Evaluated on render, so that it follows the language. */
+  readonly say: (messages: Words) => string;
+  /** The button's callback, usually Undo. Undefined: no button. */
+  readonly undo: (() => void) | undefined;
+  /** The button's label, if it is not Undo. */
+  readonly button?: (messages: Words) => string;
+  /** 'refused' marks an error. */
+  readonly tone: 'done' | 'refused';
+}
+
+export interface Toasts {
+  readonly current: Toast | undefined;
+  show(toast: Omit<Toast, 'id'>): void;
+  /** Removes toast `id` if it is still the current one. */
+  dismiss(id: number): void;
+}
+
+export type ToastStore = StoreApi<Toasts>;
+
+export function createToasts(): ToastStore {
+  let last = 0;
+  return createStore<Toasts>()((set, get) => ({
+    current: undefined,
+    show: (toast) => set({ current: { ...toast, id: ++last } }),
+    dismiss: (id) => {
+      if (get().current?.id === id) set({ current: undefined });
+    },
+  }));
+}

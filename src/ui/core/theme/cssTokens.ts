@@ -1,0 +1,87 @@
+/** Reads CSS custom properties (design tokens) for canvas drawing. Cached until the theme, mode or window size changes. */
+import { termHue } from './termHue.ts';
+
+export interface Tokens {
+  /** A token's value, e.g. `text('--ink')`. '' if it is not defined. */
+  text(name: `--${string}`): string;
+  /** A token in px, e.g. `px('--member')`. */
+  px(name: `--${string}`): number;
+  /** Colour of a term's markers and lines. */
+  hue(term: number): string;
+  /** Fill colour of a term's committed entries; text on it is `--onf`. */
+  ground(term: number): string;
+  /** `share` (0 … 1) of colour `a` over colour `b`; both as #rrggbb or #rgb. */
+  mix(a: string, b: string, share: number): string;
+  /** Width of `--font-ui` relative to Inter: 1, or more for a wider font. */
+  letter(): number;
+  /** Increases whenever the tokens may have changed. */
+  version(): number;
+  /** Clears the cache. */
+  refresh(): void;
+}
+
+/** A typical stage label and its width in Inter, px. */
+const SAMPLE = { text: 'pre-candidate cannot commit', font: '600 100px', width: 1431.6 } as const;
+
+/** Reads tokens from `root`'s computed style. */
+export function createTokens(root: HTMLElement): Tokens {
+  const texts = new Map<string, string>();
+  let letter: number | undefined;
+  let version = 0;
+  let style: CSSStyleDeclaration | undefined;
+
+  function text(name: `--${string}`): string {
+    let value = texts.get(name);
+    if (value === undefined) {
+      style ??= getComputedStyle(root);
+      value = style.getPropertyValue(name).trim();
+      texts.set(name, value);
+    }
+    return value;
+  }
+
+  return {
+    text,
+    px: (name) => Number.parseFloat(text(name)) || 0,
+    hue: (term) => (termHue(term) === 0 ? text('--ink-2') : text(`--t${termHue(term)}`)),
+    ground: (term) => (termHue(term) === 0 ? text('--ink-2') : text(`--f${termHue(term)}`)),
+    mix: mixColours,
+    letter() {
+      letter ??= measureWidthFactor(text('--font-ui'));
+      return letter;
+    },
+    version: () => version,
+    refresh() {
+      texts.clear();
+      letter = undefined;
+      style = undefined;
+      version++;
+    },
+  };
+}
+
+/** A font narrower than Inter gets the same space as Inter. */
+function measureWidthFactor(family: string): number {
+  // Skip measuring if possible: the first `measureText` costs as much as rendering a region.
+  if ([...document.fonts].some((face) => face.family.startsWith('Inter'))) return 1;
+  const context = document.createElement('canvas').getContext('2d');
+  if (context === null) return 1;
+  context.font = `${SAMPLE.font} ${family}`;
+  return Math.max(1, context.measureText(SAMPLE.text).width / SAMPLE.width);
+}
+
+/** Mixes `share` of `a` over `b`, both #rrggbb or #rgb (the minifier shortens colours). Any other format returns `a`. */
+export function mixColours(a: string, b: string, share: number): string {
+  const left = parseColour(a);
+  const right = parseColour(b);
+  if (left === undefined || right === undefined) return a;
+  const mixed = left.map((value, i) => Math.round(value * share + (right[i] ?? 0) * (1 - share)));
+  return `#${mixed.map((value) => value.toString(16).padStart(2, '0')).join('')}`;
+}
+
+function parseColour(colour: string): readonly number[] | undefined {
+  const digits = /^#([0-9a-f]{6}|[0-9a-f]{3})$/i.exec(colour)?.[1];
+  if (digits === undefined) return undefined;
+  const long = digits.length === 6 ? digits : digits.replace(/./g, '$&$&');
+  return [0, 2, 4].map((at) => Number.parseInt(long.slice(at, at + 2), 16));
+}

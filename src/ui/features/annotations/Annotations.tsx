@@ -1,0 +1,84 @@
+/** Shows the annotations at the playhead, or their editor, in place of the headline, which continues below in smaller type. */
+import type { ReactNode } from 'react';
+import { marksWords } from '../../../i18n/index.ts';
+import type { Mark } from '../../../workers/index.ts';
+import { useHouse, useWords } from '../../core/appContext.tsx';
+import controls from '../../components/controls.module.css';
+import { useDesk } from '../../core/hooks.ts';
+import { letters } from '../../components/format/estimateTextWidth.ts';
+import { Answers } from './AnswerButtons.tsx';
+import { useLanguage } from './useLanguage.ts';
+import styles from './Annotations.module.css';
+import { sayIn } from './annotationHelpers.ts';
+import { Writer } from './AnnotationEditor.tsx';
+
+/** Longer texts are truncated, because a run file may contain any length. */
+const MAX_TEXT_LENGTH = 4_000;
+
+interface AnnotationsProps {
+  /** Not empty, unless the editor is open. */
+  readonly marks: readonly Mark[];
+  /** The page's own headline. */
+  readonly page: string;
+  /** The action bar. */
+  readonly verbs: ReactNode;
+  /** The regular headline, shown when there is no annotation. */
+  readonly usual: ReactNode;
+}
+
+export function Said({ marks, page, verbs }: AnnotationsProps) {
+  const writing = useDesk((desk) => desk.writing);
+  if (writing !== undefined) return <Writer mark={writing} />;
+  const question = marks.find((mark) => mark.type === 'question');
+  const captions = marks.filter((mark) => mark.type === 'caption');
+  return (
+    <div className={styles.here} data-marked={question === undefined ? 'caption' : 'question'}>
+      <div className={styles.words}>
+        <div className={styles.texts} aria-live="polite">
+          <div className={styles.said}>
+            {captions.map((mark, i) => (
+              // biome-ignore lint/suspicious/noArrayIndexKey: two captions may have the same text
+              <AnnotationText key={i} mark={mark} />
+            ))}
+            {question !== undefined && <AnnotationText mark={question} />}
+          </div>
+          {question === undefined && <p className={styles.page}>{page}</p>}
+        </div>
+        <EditButton />
+      </div>
+      {question === undefined ? verbs : <Answers question={question} />}
+    </div>
+  );
+}
+
+/** Uses the largest font that fits two lines, so that it is legible on a projector. */
+function AnnotationText({ mark }: { readonly mark: Mark }) {
+  const text = sayIn(useLanguage(), mark.text).slice(0, MAX_TEXT_LENGTH);
+  const size = { '--letters': Math.max(1, letters(text)) } as React.CSSProperties; // the type lacks custom properties
+  return (
+    <h2 className={styles.text} style={size}>
+      {text}
+    </h2>
+  );
+}
+
+function EditButton() {
+  const messages = marksWords(useWords());
+  const { acts } = useHouse();
+  return (
+    <button
+      type="button"
+      className={controls.button}
+      data-kind="quiet"
+      data-icon="only"
+      data-action="editMark"
+      aria-label={messages.edit}
+      title={`${messages.edit} (M)`}
+      onClick={acts.writeMark}
+    >
+      <svg viewBox="0 0 16 16" width="16" height="16" aria-hidden="true" focusable="false">
+        <path d="M3 13l.7-3L10.5 3.2l2.3 2.3L6 12.3z" fill="none" stroke="currentColor" strokeWidth={1.5} strokeLinejoin="round" />
+      </svg>
+    </button>
+  );
+}

@@ -1,0 +1,41 @@
+/** Names a branch: by the user's name for it, or by the action that distinguishes it. */
+import { branchWords, type Words } from '../../../i18n/index.ts';
+import type { Branch } from '../../core/stores/branches.ts';
+
+export function nameOf(messages: Words, { name, difference, forkAt }: Pick<Branch, 'name' | 'difference' | 'forkAt'>): string {
+  if (name !== '') return name;
+  const text = branchWords(messages);
+  if (difference === undefined) return text.same(secondsOf(forkAt));
+  const { done, isLeftOut } = difference;
+  const subject =
+    done.is === 'call' ? truncate(done.text) : done.members.map((member) => `n${member}`).join(done.is === 'timeout' ? ', ' : '–');
+  return isLeftOut ? text.leftOut[done.is](subject) : text.at(text.done[done.is](subject), secondsOf(done.at));
+}
+
+/** The names of a tree's branches by id. Duplicate generated names get a number. */
+export function distinctNames(
+  messages: Words,
+  branches: readonly Pick<Branch, 'id' | 'name' | 'difference' | 'forkAt'>[],
+): ReadonlyMap<number, string> {
+  const names = new Map<number, string>();
+  const taken = new Set(branches.map(({ name }) => name));
+  for (const branch of branches) {
+    const plain = nameOf(messages, branch);
+    let name = plain;
+    for (let count = 2; branch.name === '' && taken.has(name); count++) name = `${plain} (${count})`;
+    taken.add(name);
+    names.set(branch.id, name);
+  }
+  return names;
+}
+
+/** Rounded down, like the clock. */
+function secondsOf(time: number): string {
+  return (Math.floor(time / 100_000) / 10).toFixed(1);
+}
+
+const MAX_COMMAND_LENGTH = 32;
+
+function truncate(line: string): string {
+  return line.length > MAX_COMMAND_LENGTH ? `${line.slice(0, MAX_COMMAND_LENGTH - 1)}…` : line;
+}

@@ -1,0 +1,73 @@
+/** Immutable operations on the branch tree. Pure. */
+import type { Branch, Tree } from '../../core/stores/branches.ts';
+
+export function alone(): Tree {
+  const first: Branch = { id: 1, from: undefined, forkAt: 0, end: 0, difference: undefined, name: '' };
+  return { branches: [first], present: first.id };
+}
+
+export function branchOf(tree: Tree, id: number): Branch | undefined {
+  return tree.branches.find((branch) => branch.id === id);
+}
+
+/** @param part the fields to change */
+export function changed(tree: Tree, id: number, part: Partial<Branch>): Tree {
+  return { ...tree, branches: tree.branches.map((branch) => (branch.id === id ? { ...branch, ...part } : branch)) };
+}
+
+/** Makes another branch current. */
+export function switched(tree: Tree, to: number): Tree {
+  return { ...tree, present: to };
+}
+
+/** Adds a branch that forks from the current one, and makes it current. */
+export function forked(tree: Tree, forkAt: number): Tree {
+  const id = 1 + Math.max(...tree.branches.map((branch) => branch.id));
+  let from = branchOf(tree, tree.present);
+  // A fork from before the current branch began belongs to an ancestor.
+  while (from?.from !== undefined && from.forkAt >= forkAt) from = branchOf(tree, from.from);
+  const branch: Branch = { id, from: from?.id, forkAt, end: forkAt, difference: undefined, name: '' };
+  return { branches: [...tree.branches, branch], present: id };
+}
+
+/** Removes a branch other than the current one. Its latest child takes its place and adopts the other children. */
+export function without(tree: Tree, id: number): Tree {
+  const gone = branchOf(tree, id);
+  if (gone === undefined || id === tree.present) return tree;
+  const left = tree.branches.filter((branch) => branch.from === id);
+  const heir = left.reduce<Branch | undefined>(
+    (last, branch) => (last !== undefined && last.forkAt >= branch.forkAt ? last : branch),
+    undefined,
+  );
+  const branches = tree.branches.flatMap((branch): readonly Branch[] => {
+    if (branch === gone) return [];
+    if (branch === heir) return [{ ...branch, from: gone.from, forkAt: gone.forkAt }];
+    return branch.from === id ? [{ ...branch, from: heir?.id }] : [branch];
+  });
+  return { ...tree, branches };
+}
+
+/** When two branches diverge, virtual µs. Undefined: one of them does not exist. */
+export function partingOf(tree: Tree, a: number, b: number): number | undefined {
+  const ancestries = [ancestryOf(tree, a), ancestryOf(tree, b)] as const;
+  for (const [id, until] of ancestries[0]) {
+    const other = ancestries[1].get(id);
+    if (other !== undefined) return Math.min(until, other);
+  }
+  return undefined;
+}
+
+/** The branch and its ancestors, nearest first, each with the time until which it shares their history. */
+function ancestryOf(tree: Tree, id: number): ReadonlyMap<number, number> {
+  const ancestry = new Map<number, number>();
+  let until = Number.POSITIVE_INFINITY;
+  for (
+    let branch = branchOf(tree, id);
+    branch !== undefined;
+    branch = branch.from === undefined ? undefined : branchOf(tree, branch.from)
+  ) {
+    ancestry.set(branch.id, until);
+    until = Math.min(until, branch.forkAt);
+  }
+  return ancestry;
+}

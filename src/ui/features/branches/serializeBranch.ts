@@ -1,0 +1,85 @@
+/** Serializes a run as a branch, either whole or truncated at the playhead. */
+import { commandAt } from '../../../console/index.ts';
+import type { JournalEntry, KeptRun, Run } from '../../../workers/index.ts';
+import { momentOf } from '../../persistence/importExport/exportRun.ts';
+import type { ConsoleTab, Sessions } from '../../core/stores/consoles.ts';
+import type { ShelvedRun } from '../../core/stores/serializedRun.ts';
+
+export function leftNow(run: Run, sessions: Sessions | undefined): ShelvedRun {
+  return {
+    scenario: run.scenario,
+    journal: run.journal().slice(),
+    live: run.live(),
+    playhead: run.playhead(),
+    isPlaying: run.state().playing,
+    undone: run.undone(),
+    examples: { exampleCalls: run.exampleCalls, planned: run.planned() },
+    about: run.state().about,
+    sessions: sessions && { tabs: sessions.tabs, active: sessions.active, open: sessions.open },
+  };
+}
+
+/** Converts a branch to a replayable run, with its pending actions appended to the journal. */
+export function replayOf({ about, scenario, journal, live, undone }: ShelvedRun): KeptRun {
+  const waiting = undone.map((action, i): JournalEntry => ({ at: live, order: journal.length + i, action }));
+  return {
+    ...about,
+    scenario,
+    journal: [...journal, ...waiting],
+    end: live,
+    place: { at: live, isPlaying: false },
+    consoles: { tabs: [], front: 0 },
+    digests: [],
+  };
+}
+
+/** The run truncated at the playhead. */
+export function leftAtPlayhead(run: Run, sessions: Sessions | undefined): ShelvedRun {
+  const { title, marks, journal, end } = momentOf(run, undefined);
+  const calls = new Set(journal.map(({ action }) => (action.type === 'call' ? action.call : 0)));
+  return {
+    ...leftNow(run, undefined),
+    journal,
+    live: end,
+    playhead: end,
+    isPlaying: false,
+    undone: [],
+    examples: { exampleCalls: run.exampleCalls, planned: [] },
+    about: { title, marks },
+    sessions: sessions && { ...sessions, tabs: sessions.tabs.map((tab) => tabAt(tab, end, calls)) },
+  };
+}
+
+/** Copies input that has been typed but not submitted from `since` into the sessions. */
+export function withTyped(sessions: Sessions, since: Sessions | undefined): Sessions {
+  const tabs = sessions.tabs.map((tab) => {
+    const now = since?.tabs.find(({ client }) => client === tab.client);
+    return now === undefined ? tab : { ...tab, begun: now.begun, session: { ...tab.session, input: now.session.input } };
+  });
+  return { ...sessions, tabs };
+}
+
+/** The session as it was at `end`, with the command that was running. Later commands remain in its history. */
+function tabAt(tab: ConsoleTab, end: number, known: ReadonlySet<number>): ConsoleTab {
+  const { session } = tab;
+  const begun = commandAt(session, end);
+  const calls = begun?.calls.filter((call) => known.has(call)) ?? [];
+  const isResumable = begun !== undefined && calls.length > 0;
+  return {
+    ...tab,
+    begun: '',
+    seen: session.nextLine,
+    session: {
+      ...session,
+      lines: session.lines.filter(({ at, command }) => at < end && (isResumable || command !== begun?.command)),
+      finished: session.finished.filter(({ until }) => until < end),
+      running: isResumable
+        ? { command: begun.command, line: begun.line, since: begun.since, waiting: undefined, calls }
+        : undefined,
+      queue: [],
+      input: '',
+      historyAt: undefined,
+      draft: '',
+    },
+  };
+}

@@ -1,0 +1,116 @@
+/**
+ * Classroom mode in the projector window: hides the controls, shows the votes, and offers fallback buttons without a notes window.
+ */
+import { useEffect, useState } from 'react';
+import { useStore } from 'zustand';
+import { classWords } from '../../../i18n/index.ts';
+import type { Mark } from '../../../workers/index.ts';
+import { useHouse, useWords } from '../../core/appContext.tsx';
+import controls from '../../components/controls.module.css';
+import { Bars } from './VoteBars.tsx';
+import { type Classroom, openClassroom } from './classroomController.ts';
+import styles from './ProjectorView.module.css';
+import { HandsField } from './VoteCountField.tsx';
+import { openNotes } from './notesWindow.ts';
+import { plainly } from './presentationPosition.ts';
+import { heldClass } from './storedClass.ts';
+
+type Question = Extract<Mark, { readonly type: 'question' }>;
+
+export function Hall() {
+  const app = useHouse();
+  const [controller, setController] = useState<Classroom>();
+  useEffect(() => {
+    const stored = heldClass();
+    if (stored === undefined) return app.desk.setState({ isClass: false });
+    const opened = openClassroom(app, stored);
+    setController(opened);
+    document.documentElement.dataset.class = '';
+    return () => {
+      delete document.documentElement.dataset.class;
+      opened.leave();
+    };
+  }, [app]);
+  return controller && <Overlays room={controller} />;
+}
+
+function Overlays({ room: controller }: { readonly room: Classroom }) {
+  const messages = classWords(useWords());
+  const { told, hasNotes } = useStore(controller.told);
+  const question = told?.here.find((mark) => mark.type === 'question');
+  const asks = question !== undefined && told?.isAnswered === false;
+  return (
+    <>
+      {told !== undefined && question !== undefined && told.rounds.length > 0 && (
+        <RegionOverlay region="needed">
+          <Bars
+            answers={question.answers.map(({ text }) => plainly(told.language, text))}
+            right={told.isAnswered ? question.answers.findIndex(({ isRight }) => isRight) : undefined}
+            rounds={told.rounds}
+          />
+        </RegionOverlay>
+      )}
+      {!hasNotes && (
+        <RegionOverlay region="prompt">
+          <div className={styles.alone}>
+            <span role="status">{messages.alone}</span>
+            <button
+              type="button"
+              className={controls.button}
+              data-kind="primary"
+              onClick={() => controller.press({ type: told?.isAway ? 'back' : asks ? 'reveal' : 'on' })}
+            >
+              {told?.isAway ? messages.comeBack : asks ? messages.reveal : messages.on[told?.on ?? 'next']}
+            </button>
+            <button type="button" className={controls.button} onClick={() => openNotes(heldClass()?.name ?? '')}>
+              {messages.again}
+            </button>
+            <button type="button" className={controls.button} onClick={() => controller.press({ type: 'end' })}>
+              {messages.end}
+            </button>
+            {asks && <VoteEntry room={controller} question={question} />}
+          </div>
+        </RegionOverlay>
+      )}
+    </>
+  );
+}
+
+/** The vote field for a teacher with only one screen. */
+function VoteEntry({ room: controller, question }: { readonly room: Classroom; readonly question: Question }) {
+  const messages = classWords(useWords());
+  const counted = useStore(controller.told, ({ told }) => told?.rounds.length ?? 0);
+  const round = Math.min(counted, messages.hands.length - 1);
+  return (
+    <HandsField
+      key={`${question.at} ${round}`}
+      label={messages.hands[round] ?? ''}
+      answers={question.answers.length}
+      hands={undefined}
+      onCount={(hands) => controller.press({ type: 'hands', round, hands })}
+    />
+  );
+}
+
+/** Overlays a region that is unused in class: the quorum card while votes are shown, or the console. */
+function RegionOverlay({ region, children }: { readonly region: 'needed' | 'prompt'; readonly children: React.ReactNode }) {
+  const [rect, setRect] = useState<DOMRect>();
+  useEffect(() => {
+    const find = () => document.querySelector(`[data-region="${region}"]`);
+    const measure = () => setRect(find()?.getBoundingClientRect());
+    const observer = new ResizeObserver(measure);
+    observer.observe(find() ?? document.body);
+    window.addEventListener('resize', measure);
+    measure();
+    return () => {
+      observer.disconnect();
+      window.removeEventListener('resize', measure);
+    };
+  }, [region]);
+  const style = rect && { left: rect.left, top: rect.top, width: rect.width, right: 'auto', bottom: 'auto' };
+  return (
+    <section className={styles.over} style={style} data-over={region}>
+      {children}
+    </section>
+  );
+}

@@ -1,0 +1,50 @@
+/** The clock and the remaining class time in the presenter notes. */
+import { useEffect, useState } from 'react';
+import { classWords } from '../../../i18n/index.ts';
+import { useWords } from '../../core/appContext.tsx';
+import styles from './PresenterNotes.module.css';
+import { MOST_MINUTES, minutesOf, readMinutes } from './classDuration.ts';
+import type { Pressed, Told } from './channelProtocol.ts';
+
+interface TimeLeftProps {
+  readonly told: Told;
+  readonly press: (command: Pressed) => void;
+}
+
+/** Enough for a display in minutes. */
+const REFRESH_INTERVAL_MS = 5_000;
+
+export function TimeLeft({ told, press }: TimeLeftProps) {
+  const messages = classWords(useWords());
+  const [now, setNow] = useState(() => Date.now());
+  useEffect(() => {
+    const timer = setInterval(() => setNow(Date.now()), REFRESH_INTERVAL_MS);
+    return () => clearInterval(timer);
+  }, []);
+  const [typed, setTyped] = useState(String(told.minutes));
+  const { gone, left } = minutesOf(told, now);
+  const time = new Date(now).toLocaleTimeString(told.language, { hour: '2-digit', minute: '2-digit', hour12: false });
+  return (
+    <div className={styles.time}>
+      <time>{time}</time>
+      <b data-over={left < 0} title={messages.gone(gone)}>
+        {messages.left(left)}
+      </b>
+      <label>
+        {messages.of}{' '}
+        <input
+          type="number"
+          min={1}
+          max={MOST_MINUTES}
+          value={typed}
+          aria-label={messages.minutes}
+          onChange={({ target }) => {
+            setTyped(target.value);
+            const minutes = readMinutes(target.value);
+            if (minutes !== undefined) press({ type: 'minutes', minutes });
+          }}
+        />
+      </label>
+    </div>
+  );
+}

@@ -1,0 +1,63 @@
+/** One read-only pane of the run comparison: the run's headline, stage and timeline. */
+import { useEffect, useMemo } from 'react';
+import { explain } from '../../../view/index.ts';
+import type { Run } from '../../../workers/index.ts';
+import { createHouse, HouseProvider, useHouse, useWords } from '../../core/appContext.tsx';
+import { withPaused } from '../../core/run/pausesAndDelays.ts';
+import { PHONE, useFrame, useMedia, useRun } from '../../core/hooks.ts';
+import { Stage } from '../../regions/stage/Stage.tsx';
+import { TimelineBar } from '../../regions/timeline/TimelineBar.tsx';
+import styles from './CompareDialog.module.css';
+import type { Together } from './syncedPlayback.ts';
+
+interface ComparePaneProps {
+  readonly name: string;
+  readonly run: Run;
+  readonly together: Together;
+}
+
+export function Half({ name, run, together }: ComparePaneProps) {
+  const page = useHouse();
+  // Each pane has its own stores but shares the page's settings and design tokens.
+  const services = useMemo(
+    () => ({ ...createHouse(document.documentElement, page.settings, run, () => run), tokens: page.tokens }),
+    [page, run],
+  );
+  useEffect(() => {
+    services.scheduler.attach(run);
+    const unsubscribe = together.subscribe(services.scheduler.wake);
+    return () => {
+      unsubscribe();
+      services.scheduler.attach(undefined);
+    };
+  }, [services, run, together]);
+  return (
+    <HouseProvider app={services}>
+      <PaneContent name={name} />
+    </HouseProvider>
+  );
+}
+
+function PaneContent({ name }: { readonly name: string }) {
+  const messages = useWords();
+  const phone = useMedia(PHONE);
+  const run = useRun();
+  const sentence = useFrame((frame) => messages.explain.statement(explain(withPaused(frame, run))));
+  const committed = useFrame((frame) => frame.flag);
+  return (
+    <section className={styles.half} aria-label={name} data-half>
+      <header className={styles.head}>
+        <h3>
+          {name}
+          {/* On a phone the members are too small to show their logs. */}
+          {phone && <span>{messages.log.committedTo(committed)}</span>}
+        </h3>
+        <p>{sentence}</p>
+      </header>
+      <div className={styles.stage} inert>
+        <Stage />
+      </div>
+      {!phone && <TimelineBar />}
+    </section>
+  );
+}

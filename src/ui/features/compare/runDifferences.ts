@@ -1,0 +1,73 @@
+/** Pure functions that find the visible differences between two runs: when they first diverge, and how they differ now. */
+import { type Frame, isCut, logEnd, memberState, type Timeline } from '../../../view/index.ts';
+import type { Run } from '../../../workers/index.ts';
+import { type Hampered, hamperedAt } from '../../core/run/pausesAndDelays.ts';
+
+/** The first time, in µs, at which the runs differ in an action or in a member's role or term. Undefined if they never do. */
+export function firstDifference(a: Timeline, b: Timeline): number | undefined {
+  const eventMismatch = firstMismatch(a.events, b.events, ({ time }) => time);
+  const members = new Set([...a.segments, ...b.segments].map(({ member }) => member));
+  const roleMismatches = [...members].map((member) =>
+    firstMismatch(roleChangesOf(a, member), roleChangesOf(b, member), ({ from }) => from),
+  );
+  const first = Math.min(eventMismatch, ...roleMismatches);
+  return first === Number.POSITIVE_INFINITY ? undefined : first;
+}
+
+/** A member's roles and terms with their start times. End times are omitted because the last one grows as the run advances. */
+function roleChangesOf({ segments }: Timeline, member: number) {
+  return segments.filter((segment) => segment.member === member).map(({ from, term, role }) => ({ from, term, role }));
+}
+
+/** The time of the first item at which the lists differ, or Infinity if they are equal. */
+function firstMismatch<T>(a: readonly T[], b: readonly T[], timeOf: (item: T) => number): number {
+  for (let i = 0; i < Math.max(a.length, b.length); i++) {
+    if (JSON.stringify(a[i]) === JSON.stringify(b[i])) continue;
+    return Math.min(...[a[i], b[i]].map((item) => (item === undefined ? Number.POSITIVE_INFINITY : timeOf(item))));
+  }
+  return Number.POSITIVE_INFINITY;
+}
+
+type ComparedRun = Pick<Run, 'frame' | 'journal'>;
+type FrameWithFaults = Frame & Hampered;
+
+/** The differences between two frames. */
+export interface Differing {
+  /** Names of the members that differ in health, role, term, log or commit index. */
+  readonly members: readonly string[];
+  /** The frames differ in cut links, walls or link latency. */
+  readonly areLinks: boolean;
+  /** The frames differ in their pending client requests. */
+  readonly areCalls: boolean;
+}
+
+/** Compares the runs' frames at their playheads. */
+export function differingNow(left: ComparedRun, right: ComparedRun): Differing {
+  const [a, b] = [frameWithFaults(left), frameWithFaults(right)];
+  const fingerprint = ({ members, paused }: FrameWithFaults, at: number) => {
+    const member = members[at];
+    if (member === undefined) return undefined;
+    const { health, ordinal, term, commitIndex, log } = member;
+    return [memberState(member), health, paused.has(ordinal), term, commitIndex, logEnd(log)].join();
+  };
+  const longer = a.members.length >= b.members.length ? a : b;
+  const members = longer.members.filter((_, i) => fingerprint(a, i) !== fingerprint(b, i)).map(({ name }) => name);
+  const differ = (of: (frame: FrameWithFaults) => unknown) => JSON.stringify(of(a)) !== JSON.stringify(of(b));
+  const ordinals = longer.members.map(({ ordinal }) => ordinal);
+  return {
+    members,
+    areLinks: differ((frame) => [
+      ordinals.flatMap((from) => ordinals.filter((to) => to !== from && isCut(frame, from, to)).map((to) => [from, to])),
+      frame.walls.map(({ line }) => line),
+      [...frame.slow].sort(),
+    ]),
+    areCalls: differ(({ calls }) =>
+      calls.filter(({ state }) => state === 'open').map(({ member, kind, key, value }) => [member, kind, key, value]),
+    ),
+  };
+}
+
+function frameWithFaults(run: ComparedRun): FrameWithFaults {
+  const frame = run.frame();
+  return { ...frame, ...hamperedAt(run, frame.time) };
+}

@@ -1,0 +1,60 @@
+/** Hook that replays two runs to the end of the longer one and puts their shared playhead at the first difference. */
+import { useEffect, useRef, useState } from 'react';
+import { openKeptRun, type Run } from '../../../workers/index.ts';
+import type { Compared } from '../../core/stores/branches.ts';
+import { started } from '../../core/stores/runs.ts';
+import { firstDifference } from './runDifferences.ts';
+import { showTogether, type Together } from './syncedPlayback.ts';
+
+export interface Opened {
+  readonly together: Together;
+  /** Time of the first difference in µs, or undefined if there is none. */
+  readonly first: number | undefined;
+}
+
+/** Returns the progress (0 to 1) while replaying, then the comparison, or undefined if a run cannot be replayed. */
+export function useTogether(
+  pair: readonly [Compared, Compared],
+  captionText: { readonly en: string; readonly zh: string },
+): Opened | number | undefined {
+  const [opened, setOpened] = useState<Opened | number | undefined>(0);
+  const caption = useRef(captionText);
+  useEffect(() => {
+    const end = Math.max(...pair.map(({ run }) => run.end));
+    const runs: Run[] = [];
+    let isCancelled = false;
+    let running: Run | undefined;
+    let stop = () => {};
+    const timer = setInterval(() => setOpened(runs.reduce((sum, run) => sum + run.live() / end / 2, 0)), 100);
+    void (async () => {
+      // Replay one at a time: a phone has the resources for only one cluster besides the page's.
+      for (const { run, examples } of pair) {
+        const next = openKeptRun({ ...run, end, place: { at: end, isPlaying: false } }, examples);
+        runs.push(next);
+        running = next;
+        await started(next);
+        if (isCancelled) return;
+        // The trace is recorded, so the workers are no longer needed.
+        next.dispose();
+        running = undefined;
+      }
+      clearInterval(timer);
+      const [left, right] = runs;
+      if (left === undefined || right === undefined || runs.some((run) => run.state().phase !== 'ready'))
+        return setOpened(undefined);
+      const first = firstDifference(left.timeline(), right.timeline());
+      const marks = first === undefined ? [] : [{ type: 'caption' as const, at: first, text: caption.current }];
+      for (const run of runs) run.describe({ title: '', marks });
+      const together = showTogether([left, right], end, first ?? end);
+      stop = together.pause;
+      setOpened({ together, first });
+    })();
+    return () => {
+      isCancelled = true;
+      clearInterval(timer);
+      stop();
+      running?.dispose();
+    };
+  }, [pair]);
+  return opened;
+}

@@ -1,0 +1,109 @@
+/** Status bar shown while ports are open for external clients: their endpoints, the connection state and waiting requests. */
+import { useRef } from 'react';
+import { outsideBarWords } from '../../../i18n/index.ts';
+import { CopyButton } from '../../components/CopyButton.tsx';
+import { useHouse, useWords } from '../../core/appContext.tsx';
+import controls from '../../components/controls.module.css';
+import { shallow, useDesk, useFrame, useRunState } from '../../core/hooks.ts';
+import { Icon } from '../../components/Icon.tsx';
+import type { Door } from '../../core/stores/pageState.ts';
+import { goOnAfresh } from './restartFromSnapshot.ts';
+import styles from './ExternalClientsBar.module.css';
+
+export function OutsideBar() {
+  const messages = outsideBarWords(useWords());
+  const bridge = useDesk((desk) => desk.outside);
+  if (bridge === undefined) return undefined;
+  return (
+    <section className={styles.bar} aria-label={messages.title} data-region="outside">
+      <b className={styles.title}>{messages.title}</b>
+      {bridge.ports.length > 0 && !bridge.isLost && <EndpointsCommand ports={bridge.ports} />}
+      <p className={styles.state} role="status" data-waiting={bridge.waiting > 0 || bridge.room === 'none' || undefined}>
+        <StatusText bridge={bridge} />
+      </p>
+      {bridge.ports.length > 0 &&
+        !bridge.isLost &&
+        (bridge.room === 'none' ? <RestartButton /> : <SlowPlaybackToggle bridge={bridge} />)}
+      <button
+        type="button"
+        className={controls.button}
+        data-kind="quiet"
+        data-icon="only"
+        aria-label={messages.close}
+        title={messages.close}
+        onClick={bridge.close}
+      >
+        <Icon name="close" />
+      </button>
+    </section>
+  );
+}
+
+function StatusText({ bridge: { ports, isVisited, pace, waiting, room, isLost } }: { readonly bridge: Door }) {
+  const messages = outsideBarWords(useWords());
+  const atLive = useRunState((state) => state.atLive && !state.playing);
+  if (isLost) return messages.lost(`etcdscope --port ${window.location.port}`);
+  if (ports.length === 0) return messages.opening;
+  if (room === 'none') return messages.full;
+  if (room === 'scarce') return messages.nearlyFull;
+  if (waiting > 0) return atLive ? messages.waits(waiting) : messages.waitsForLive(waiting);
+  if (!isVisited) return messages.nobody;
+  return pace === undefined ? messages.connected : pace === 'auto' ? messages.watched : messages.fixed;
+}
+
+function RestartButton() {
+  const messages = outsideBarWords(useWords());
+  const services = useHouse();
+  return (
+    <button
+      type="button"
+      className={`${controls.button} ${styles.watch}`}
+      data-kind="primary"
+      title={messages.goOnNote}
+      onClick={() => void goOnAfresh(services)}
+    >
+      {messages.goOn}
+    </button>
+  );
+}
+
+/** Toggles slow playback, because requests are too fast to see at the speed that clients need. */
+function SlowPlaybackToggle({ bridge: { pace, watch } }: { readonly bridge: Door }) {
+  const messages = outsideBarWords(useWords());
+  const isWatched = pace === 'auto';
+  return (
+    <button
+      type="button"
+      className={`${controls.button} ${styles.watch}`}
+      title={isWatched ? undefined : messages.watchNote}
+      onClick={() => watch(!isWatched)}
+    >
+      {isWatched ? messages.keepUp : messages.watch}
+    </button>
+  );
+}
+
+/** A copyable `export ETCDCTL_ENDPOINTS=…` command with the current voters and learners. */
+function EndpointsCommand({ ports }: { readonly ports: readonly number[] }) {
+  const messages = outsideBarWords(useWords());
+  const field = useRef<HTMLInputElement>(null);
+  const members = useFrame(
+    (frame) => frame.members.filter(({ isVoter, isLearner }) => isVoter || isLearner).map(({ ordinal }) => ordinal),
+    shallow,
+  );
+  const endpoints = members.map((member) => `127.0.0.1:${ports[member - 1]}`);
+  return (
+    <span className={styles.way}>
+      <input
+        ref={field}
+        className={styles.line}
+        aria-label={messages.line}
+        title={messages.line}
+        readOnly
+        value={`export ETCDCTL_ENDPOINTS=${endpoints.join(',')}`}
+        onFocus={(event) => event.currentTarget.select()}
+      />
+      <CopyButton field={field} words={messages} />
+    </span>
+  );
+}

@@ -1,0 +1,223 @@
+/** The help dialog: introduction, first steps, a legend of the stage, available actions, keyboard shortcuts and the glossary. */
+import type { ReactNode } from 'react';
+import { topLeader } from '../../../view/index.ts';
+import { useHouse, useWords } from '../../core/appContext.tsx';
+import controls from '../../components/controls.module.css';
+import { Dialog } from '../../components/Dialog.tsx';
+import { useDesk, useFrame, useRun, useRunState } from '../../core/hooks.ts';
+import { Icon, VerbIcon, type VerbIconName } from '../../components/Icon.tsx';
+import { Glossed } from '../../components/glossary/GlossaryText.tsx';
+import { WordList } from '../../components/glossary/GlossaryList.tsx';
+import styles from './HelpDialog.module.css';
+
+export function Help() {
+  const { help } = useWords();
+  const setOpen = useDesk((desk) => desk.setHelpOpen);
+  return (
+    <Dialog labelledBy="help-title" size="page" onClose={() => setOpen(false)}>
+      <header className={styles.head}>
+        <h2 id="help-title" className={styles.title}>
+          {help.title}
+        </h2>
+        <button
+          type="button"
+          className={controls.button}
+          data-kind="quiet"
+          data-icon="only"
+          aria-label={help.close}
+          onClick={() => setOpen(false)}
+        >
+          <Icon name="close" />
+        </button>
+      </header>
+      <p className={styles.lead}>
+        <Glossed>{help.etcd}</Glossed>
+      </p>
+      <ul className={`${styles.list} ${styles.begin}`}>
+        <FirstStep />
+        <TutorialItem />
+        <HelpItem mark={<ClockIcon />}>{help.slow}</HelpItem>
+        <HelpItem mark={<ActionIcon name="put" tone="ink" />}>{help.example}</HelpItem>
+      </ul>
+      <div className={styles.columns}>
+        <section>
+          <h3 className={styles.heading}>{help.see}</h3>
+          <ul className={styles.list}>
+            <HelpItem mark={<TermColoursIcon />}>{help.colour}</HelpItem>
+            <HelpItem mark={<RoleShapesIcon />}>{help.shape}</HelpItem>
+            <HelpItem mark={<EntryFillsIcon />}>{help.fill}</HelpItem>
+            <HelpItem mark={<CutLinkIcon />}>{help.red}</HelpItem>
+            <HelpItem mark={<ElectionTimerIcon />}>{help.timer}</HelpItem>
+          </ul>
+        </section>
+        <section>
+          <h3 className={styles.heading}>{help.act}</h3>
+          <ul className={styles.list}>
+            <HelpItem mark={<ActionIcon name="cut" />}>{help.link}</HelpItem>
+            <HelpItem mark={<ActionIcon name="split" />}>{help.wall}</HelpItem>
+            <HelpItem mark={<ActionIcon name="stop" />}>{help.member}</HelpItem>
+            <HelpItem mark={<ActionIcon name="put" tone="ink" />}>{help.type}</HelpItem>
+            <HelpItem mark={<PlayheadIcon />}>{help.time}</HelpItem>
+          </ul>
+        </section>
+      </div>
+      <h3 className={styles.heading}>{help.keys}</h3>
+      <dl className={styles.keys}>
+        {help.keyList.map(([keys, description]) => (
+          <div key={description} className={styles.key}>
+            <dt>
+              {keys.split(' ').map((key) => (
+                <kbd key={key}>{key}</kbd>
+              ))}
+            </dt>
+            <dd>{description}</dd>
+          </div>
+        ))}
+      </dl>
+      <details className={styles.words}>
+        <summary className={styles.heading}>{help.words}</summary>
+        <WordList />
+      </details>
+    </Dialog>
+  );
+}
+
+/** Suggests a first action to new users, with a button that stops the leader. */
+function FirstStep() {
+  const { help, shell } = useWords();
+  const { acts, desk, scheduler } = useHouse();
+  const run = useRun();
+  const leader = useFrame((frame) => topLeader(frame)?.ordinal);
+  const mayAct = useRunState((state) => state.phase === 'ready') && leader !== undefined;
+  const stopLeader = () => {
+    desk.getState().setHelpOpen(false);
+    if (run.state().atLive) run.play();
+    if (leader !== undefined) acts.stop(leader);
+    scheduler.wake();
+  };
+  return (
+    <HelpItem mark={<ActionIcon name="stop" />}>
+      <span className={styles.step}>{help.first}</span>
+      {mayAct && (
+        <button type="button" className={controls.button} data-kind="primary" onClick={stopLeader}>
+          {shell.stopLeader}
+        </button>
+      )}
+    </HelpItem>
+  );
+}
+
+/** Opens the tutorial checklist, for users who follow the tutorial in another tab. */
+function TutorialItem() {
+  const { kept } = useWords();
+  const { arrivals, desk } = useHouse();
+  const open = () => {
+    desk.getState().setHelpOpen(false);
+    arrivals.getState().open('tutorial');
+  };
+  return (
+    <HelpItem mark={<Icon name="check" />}>
+      <button type="button" className={controls.button} onClick={open}>
+        {kept.tutorial}
+      </button>
+    </HelpItem>
+  );
+}
+
+function HelpItem({ mark, children }: { readonly mark: ReactNode; readonly children: ReactNode }) {
+  return (
+    <li className={styles.item}>
+      <span className={styles.mark} aria-hidden="true">
+        {mark}
+      </span>
+      <span>{children}</span>
+    </li>
+  );
+}
+
+function ActionIcon({ name, tone = 'fault' }: { readonly name: VerbIconName; readonly tone?: 'fault' | 'ink' }) {
+  return (
+    <span className={styles.verb} data-tone={tone}>
+      <VerbIcon name={name} />
+    </span>
+  );
+}
+
+function TermColoursIcon() {
+  return (
+    <svg aria-hidden="true" viewBox="0 0 36 24" width="36" height="24">
+      {[1, 2, 3, 4].map((hue, i) => (
+        <rect key={hue} data-hue={hue} x={i * 9} y={5} width={7} height={14} rx={2} fill="var(--c)" />
+      ))}
+    </svg>
+  );
+}
+
+function RoleShapesIcon() {
+  return (
+    <svg aria-hidden="true" viewBox="0 0 36 24" width="36" height="24" data-hue="1">
+      <path d="M2.5 8L1.4 2.5L5.2 5L9 0.8L12.8 5L16.6 2.5L15.5 8Z" fill="var(--c)" />
+      <circle cx={9} cy={15.5} r={8} fill="var(--c)" />
+      <circle cx={27.5} cy={15.5} r={6.7} fill="var(--panel)" stroke="var(--c)" strokeWidth={2.4} />
+    </svg>
+  );
+}
+
+function EntryFillsIcon() {
+  return (
+    <svg aria-hidden="true" viewBox="0 0 36 24" width="36" height="24" data-hue="1">
+      <rect x={1} y={2} width={15} height={9} rx={2} fill="none" stroke="var(--c)" strokeWidth={1.5} strokeDasharray="3 2" />
+      <rect
+        x={20}
+        y={2}
+        width={15}
+        height={9}
+        rx={2}
+        fill="color-mix(in srgb, var(--c) 22%, var(--panel))"
+        stroke="var(--c)"
+        strokeWidth={1.5}
+      />
+      <rect x={0.25} y={13.25} width={16.5} height={10.5} rx={2.5} fill="var(--f)" />
+      <rect x={19.25} y={13.25} width={16.5} height={10.5} rx={2.5} fill="var(--f)" />
+      <circle cx={27.5} cy={18.5} r={2} fill="var(--onf)" />
+    </svg>
+  );
+}
+
+function CutLinkIcon() {
+  return (
+    <svg aria-hidden="true" viewBox="0 0 36 24" width="36" height="24">
+      <path d="M0 12H13M23 12H36" stroke="var(--link)" strokeWidth={1.5} strokeDasharray="2 4" />
+      <path d="M14 5V19M22 5V19" stroke="var(--fault)" strokeWidth={2.4} strokeLinecap="round" />
+    </svg>
+  );
+}
+
+function ClockIcon() {
+  return (
+    <svg aria-hidden="true" viewBox="0 0 36 24" width="36" height="24">
+      <circle cx={18} cy={12} r={9.5} fill="none" stroke="var(--ink)" strokeWidth={1.7} />
+      <path d="M18 6.5V12L21.5 14" fill="none" stroke="var(--ink)" strokeWidth={1.7} strokeLinecap="round" strokeLinejoin="round" />
+    </svg>
+  );
+}
+
+function ElectionTimerIcon() {
+  return (
+    <svg aria-hidden="true" viewBox="0 0 36 24" width="36" height="24" data-hue="1">
+      <circle cx={18} cy={12} r={10} fill="none" stroke="var(--rule-2)" strokeWidth={1} />
+      <path d="M18 2A10 10 0 1 1 8 12" fill="none" stroke="var(--c)" strokeWidth={3} />
+      <circle cx={8} cy={12} r={2.6} fill="var(--c)" />
+    </svg>
+  );
+}
+
+function PlayheadIcon() {
+  return (
+    <svg aria-hidden="true" viewBox="0 0 36 24" width="36" height="24" data-hue="1">
+      <path d="M0 10H22M0 17H22" stroke="var(--c)" strokeWidth={2.5} />
+      <path d="M22 4V23" stroke="var(--ink)" strokeWidth={2} />
+      <path d="M17.5 1H26.5V6L22 10.5L17.5 6Z" fill="var(--ink)" />
+    </svg>
+  );
+}

@@ -1,0 +1,32 @@
+/** Shows the annotations at the playhead in an exported image, as a label above the timeline that ends at the playhead. */
+import { useHere } from '../annotations/useCurrentAnnotations.ts';
+import { useLanguage } from '../annotations/useLanguage.ts';
+import { sayIn } from '../annotations/annotationHelpers.ts';
+import { AFTER } from './timelineExcerpt.ts';
+import styles from './ExportLayout.module.css';
+
+/** Maximum characters of the label when the image also shows the full text. */
+const MAX_BRIEF_LENGTH = 48;
+
+export function Remark({ brief }: { readonly brief: boolean }) {
+  const language = useLanguage();
+  const texts = useHere().map(({ text }) => sayIn(language, text));
+  if (texts.length === 0) return undefined;
+  const text = texts.join('\n');
+  return (
+    // The cast is needed because the type lacks custom properties.
+    <p className={styles.remark} style={{ '--after': AFTER } as React.CSSProperties}>
+      {brief ? abbreviate(text) : text}
+    </p>
+  );
+}
+
+/** Shortens a text to its first sentence or its first words. */
+function abbreviate(text: string): string {
+  const line = text.replace(/\s+/g, ' ');
+  if (line.length <= MAX_BRIEF_LENGTH) return line;
+  const sentence = /^.{8,}?([.!?](?= )|[。！？])/u.exec(line)?.[0] ?? line;
+  if (sentence.length <= MAX_BRIEF_LENGTH) return sentence;
+  const end = line.lastIndexOf(' ', MAX_BRIEF_LENGTH);
+  return `${line.slice(0, end > MAX_BRIEF_LENGTH / 2 ? end : MAX_BRIEF_LENGTH / 2).replace(/[\s.,;:–-]+$/, '')} …`;
+}

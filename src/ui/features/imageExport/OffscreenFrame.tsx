@@ -1,0 +1,143 @@
+/**
+ * Renders a frozen run with the page's own components in a hidden iframe, which has the image's size and theme, and captures the
+ * result as a display list. Canvases in the iframe record their drawing calls instead of painting.
+ */
+import { useEffect, useRef, useState } from 'react';
+import { createPortal } from 'react-dom';
+import type { Language } from '../../../i18n/index.ts';
+import type { Run } from '../../../workers/index.ts';
+import { createHouse, type House, HouseProvider } from '../../core/appContext.tsx';
+import { LETTERS } from '../../core/fonts/webFonts.ts';
+import { wearLanguage, wearLetter, wearTheme } from '../../core/theme/applyTheme.ts';
+import { createSettings } from '../../core/stores/settings.ts';
+import { colourOf, type Picture } from './displayList.ts';
+import { createRecorder, type Recorder } from './canvasRecorder.ts';
+import styles from './ExportLayout.module.css';
+import { type PageParts, type PicturePart, Scene, SIZES } from './ExportLayout.tsx';
+import { type Sight, walk } from './captureDom.ts';
+
+export type PictureTheme = 'light' | 'dark' | 'black';
+
+interface OffscreenFrameProps {
+  /** A frozen run (see `freezeRun`). */
+  readonly run: Run;
+  readonly part: PicturePart;
+  readonly theme: PictureTheme;
+  readonly language: Language;
+  readonly parts: PageParts;
+  readonly onTaken: (picture: Picture) => void;
+}
+
+interface PreparedFrame extends Sight {
+  readonly app: House;
+  readonly body: HTMLElement;
+}
+
+/** Animation frames to wait before capturing, so that components can measure their layout and redraw. */
+const SETTLE_FRAMES = 4;
+
+/** Captures one image per mount. Change its React `key` to capture another. */
+export function Room({ run, part, theme, language, parts, onTaken }: OffscreenFrameProps) {
+  const frame = useRef<HTMLIFrameElement>(null);
+  const [prepared, setPrepared] = useState<PreparedFrame>();
+  const onCapture = useRef(onTaken);
+
+  useEffect(() => {
+    if (prepared === undefined) return;
+    let isCurrent = true;
+    void settle().then(() => {
+      if (isCurrent) onCapture.current(capture(prepared));
+    });
+    return () => {
+      isCurrent = false;
+      prepared.app.scheduler.attach(undefined);
+    };
+  }, [prepared]);
+
+  const prepare = async () => {
+    const view = frame.current?.contentWindow as (Window & typeof globalThis) | null | undefined; // same globals as this window
+    if (view == null) return;
+    const root = view.document.documentElement;
+    await copyStyles(view);
+    const settings = createSettings(undefined, { theme, language, visits: 9, chipsDone: ['cut', 'split'] });
+    const app = createHouse(root, settings, run, () => run);
+    wearLanguage(root, language);
+    wearTheme(root, settings.getState(), app.tokens);
+    wearLetter(root, app.tokens);
+    setPrepared({ ...recordCanvases(view), app, body: view.document.body });
+  };
+  return (
+    <>
+      <iframe
+        ref={frame}
+        className={styles.room}
+        {...SIZES[part]}
+        srcDoc="<!doctype html><html><body></body></html>"
+        title="picture"
+        tabIndex={-1}
+        aria-hidden="true"
+        onLoad={() => void prepare()}
+      />
+      {prepared !== undefined &&
+        createPortal(
+          <HouseProvider app={prepared.app}>
+            <Scene part={part} parts={parts} />
+          </HouseProvider>,
+          prepared.body,
+        )}
+    </>
+  );
+}
+
+async function settle(): Promise<void> {
+  for (let i = 0; i < SETTLE_FRAMES; i++) await new Promise((resolve) => requestAnimationFrame(resolve));
+}
+
+function capture({ body, ...context }: PreparedFrame): Picture {
+  const scene = body.firstElementChild;
+  if (scene === null) throw new Error('nothing stands in the room');
+  const { width, height } = scene.getBoundingClientRect();
+  const ground = colourOf(getComputedStyle(scene).backgroundColor) ?? { hex: '#ffffff', alpha: 1 };
+  const title = body.querySelector('h2')?.textContent ?? '';
+  return { width, height, ground, title, parts: walk(scene, context) };
+}
+
+/** Copies the page's style sheets and fonts into the iframe. System fonts are used if a font fails to load. */
+async function copyStyles(view: Window & typeof globalThis): Promise<void> {
+  const frameDocument = view.document;
+  const sheets = [...document.querySelectorAll('link[rel="stylesheet"], style')].map((sheet) => {
+    const copy = frameDocument.importNode(sheet, true);
+    if (!(sheet instanceof HTMLLinkElement)) return frameDocument.head.append(copy);
+    // Use the URL as resolved against the page. The cast holds because `copy` is a clone of a link element.
+    (copy as HTMLLinkElement).href = sheet.href;
+    const loaded = new Promise((resolve) => {
+      copy.addEventListener('load', resolve);
+      copy.addEventListener('error', resolve);
+    });
+    frameDocument.head.append(copy);
+    return loaded;
+  });
+  const fonts = LETTERS.map(async ({ family, address, weight }) => {
+    const face = new view.FontFace(family, `url("${address}")`, { weight });
+    frameDocument.fonts.add(await face.load());
+  });
+  await Promise.allSettled([...sheets, ...fonts]);
+  // Disable transitions, so that the image shows the final state.
+  for (const name of ['ui', 'cut', 'panel', 'wall', 'chip'])
+    frameDocument.documentElement.style.setProperty(`--dur-${name}`, '0ms');
+}
+
+function recordCanvases(view: Window & typeof globalThis): Sight {
+  const recorders = new WeakMap<Element, Recorder>();
+  const { prototype } = view.HTMLCanvasElement;
+  const measure = view.document.createElement('canvas').getContext('2d');
+  if (measure === null) throw new Error('a canvas can measure letters');
+  // Keeps the stage from handing its canvas to a worker, where it could not be recorded.
+  Reflect.deleteProperty(prototype, 'transferControlToOffscreen');
+  prototype.getContext = function getContext(this: HTMLCanvasElement) {
+    const recorder = recorders.get(this) ?? createRecorder(measure);
+    recorders.set(this, recorder);
+    return recorder.pen;
+  } as unknown as typeof prototype.getContext; // the rendered components only request the 2D context
+  return { recorders, measure };
+}

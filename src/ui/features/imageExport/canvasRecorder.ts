@@ -1,0 +1,176 @@
+/** A fake 2D canvas context that records drawing calls as a display list, so that messages and the timeline export as vectors. */
+import { arcPath, boxPath, type Colour, colourOf, type Drawn, type Font, IDENTITY, type Matrix, short, times } from './displayList.ts';
+
+/** The drawing state that `save` and `restore` manage. */
+interface DrawingState {
+  matrix: Matrix;
+  fillStyle: string;
+  strokeStyle: string;
+  lineWidth: number;
+  lineCap: CanvasLineCap;
+  lineJoin: CanvasLineJoin;
+  dash: readonly number[];
+  font: string;
+  textAlign: CanvasTextAlign;
+  textBaseline: CanvasTextBaseline;
+  globalAlpha: number;
+  /** The list that receives new items: the root, or the current clip group. */
+  into: Drawn[];
+}
+
+const INITIAL_STATE: Omit<DrawingState, 'into'> = {
+  matrix: IDENTITY,
+  fillStyle: '#000000',
+  strokeStyle: '#000000',
+  lineWidth: 1,
+  lineCap: 'butt',
+  lineJoin: 'miter',
+  dash: [],
+  font: '10px sans-serif',
+  textAlign: 'start',
+  textBaseline: 'alphabetic',
+  globalAlpha: 1,
+};
+
+const FONT = /^(?:(normal|bold|[1-9]00) )?([\d.]+)px (.*)$/;
+
+/** Parses a canvas font string such as `600 12px Inter, sans-serif`. */
+export function fontOf(css: string): Font {
+  const [, weight = '400', size = '10', family = 'sans-serif'] = FONT.exec(css) ?? [];
+  return { weight, size: Number(size), family, spacing: 0 };
+}
+
+export interface Recorder {
+  /** Implements only the part of the canvas API that the page's painters use. It cannot draw bitmaps. */
+  readonly pen: CanvasRenderingContext2D;
+  /** In canvas pixels. */
+  readonly parts: () => readonly Drawn[];
+}
+
+/** @param measure a real canvas context, used to measure text */
+export function createRecorder(measure: Pick<CanvasRenderingContext2D, 'font' | 'measureText'>): Recorder {
+  let parts: Drawn[] = [];
+  let state: DrawingState = { ...INITIAL_STATE, into: parts };
+  const savedStates: DrawingState[] = [];
+  let d = '';
+
+  const point = (x: number, y: number) => `${short(x)} ${short(y)}`;
+  /** Draws a line to the point, or starts the path there if it is empty. */
+  const lineTo = (x: number, y: number) => {
+    d += `${d === '' ? 'M' : 'L'}${point(x, y)}`;
+  };
+  const colour = (css: string): Colour | undefined => colourOf(css, state.globalAlpha);
+  const stroke = () => {
+    const { lineWidth: width, lineCap: cap, lineJoin: join, dash } = state;
+    const strokeColour = colour(state.strokeStyle);
+    return strokeColour && { colour: strokeColour, width, dash, cap, join };
+  };
+  const draw = (path: string, fill: Colour | undefined, line: ReturnType<typeof stroke>) => {
+    if (path !== '' && (fill ?? line) !== undefined)
+      state.into.push({ type: 'shape', d: path, matrix: state.matrix, fill, stroke: line });
+  };
+  const drawText = (text: string, x: number, y: number, fill: Colour | undefined, line: ReturnType<typeof stroke>) => {
+    if (text.trim() === '') return;
+    const font = fontOf(state.font);
+    const anchor = { left: 'start', start: 'start', center: 'middle', right: 'end', end: 'end' } as const;
+    // Browsers put the middle of the em square about a third of an em above the baseline.
+    const base = state.textBaseline === 'middle' ? font.size * 0.36 : 0;
+    state.into.push({
+      type: 'words',
+      text,
+      x,
+      y: y + base,
+      anchor: anchor[state.textAlign],
+      matrix: state.matrix,
+      font,
+      fill,
+      stroke: line,
+    });
+  };
+
+  const pen = {
+    save: () => savedStates.push({ ...state }),
+    restore: () => {
+      state = savedStates.pop() ?? state;
+    },
+    setTransform: (...matrix: Matrix) => {
+      state.matrix = matrix;
+    },
+    translate: (x: number, y: number) => {
+      state.matrix = times(state.matrix, [1, 0, 0, 1, x, y]);
+    },
+    scale: (x: number, y: number) => {
+      state.matrix = times(state.matrix, [x, 0, 0, y, 0, 0]);
+    },
+    beginPath: () => {
+      d = '';
+    },
+    closePath: () => {
+      d += 'Z';
+    },
+    moveTo: (x: number, y: number) => {
+      d += `M${point(x, y)}`;
+    },
+    lineTo,
+    quadraticCurveTo: (x1: number, y1: number, x: number, y: number) => {
+      d += `Q${point(x1, y1)} ${point(x, y)}`;
+    },
+    bezierCurveTo: (x1: number, y1: number, x2: number, y2: number, x: number, y: number) => {
+      d += `C${point(x1, y1)} ${point(x2, y2)} ${point(x, y)}`;
+    },
+    arc: (x: number, y: number, radius: number, from: number, to: number, counterclockwise = false) => {
+      lineTo(x + radius * Math.cos(from), y + radius * Math.sin(from));
+      d += arcPath(x, y, radius, from, to, counterclockwise);
+    },
+    // Supports right-angled corners only, where the arc starts and ends one radius from the corner.
+    arcTo: (x1: number, y1: number, x2: number, y2: number, radius: number) => {
+      const last = /(-?[\d.]+) (-?[\d.]+)$/.exec(d);
+      const [x0, y0] = [Number(last?.[1] ?? x1), Number(last?.[2] ?? y1)];
+      const back = Math.hypot(x0 - x1, y0 - y1) || 1;
+      const on = Math.hypot(x2 - x1, y2 - y1) || 1;
+      lineTo(x1 + ((x0 - x1) / back) * radius, y1 + ((y0 - y1) / back) * radius);
+      const turnsRight = (x1 - x0) * (y2 - y1) - (y1 - y0) * (x2 - x1) > 0;
+      const end = point(x1 + ((x2 - x1) / on) * radius, y1 + ((y2 - y1) / on) * radius);
+      d += `A${short(radius)} ${short(radius)} 0 0 ${turnsRight ? 1 : 0} ${end}`;
+    },
+    rect: (x: number, y: number, width: number, height: number) => {
+      d += boxPath(x, y, width, height);
+    },
+    roundRect: (x: number, y: number, width: number, height: number, radius: number) => {
+      d += boxPath(x, y, width, height, [radius, radius, radius, radius]);
+    },
+    fill: () => draw(d, colour(state.fillStyle), undefined),
+    stroke: () => draw(d, undefined, stroke()),
+    fillRect: (x: number, y: number, width: number, height: number) =>
+      draw(boxPath(x, y, width, height), colour(state.fillStyle), undefined),
+    clip: () => {
+      const inside: Drawn[] = [];
+      state.into.push({ type: 'clipped', d, matrix: state.matrix, parts: inside });
+      state.into = inside;
+    },
+    // The painters always clear the whole canvas before they redraw it.
+    clearRect: () => {
+      parts = [];
+      state.into = parts;
+    },
+    setLineDash: (dash: readonly number[]) => {
+      state.dash = [...dash];
+    },
+    measureText: (text: string) => {
+      measure.font = state.font;
+      return measure.measureText(text);
+    },
+    fillText: (text: string, x: number, y: number) => drawText(text, x, y, colour(state.fillStyle), undefined),
+    strokeText: (text: string, x: number, y: number) => drawText(text, x, y, undefined, stroke()),
+  };
+  for (const name of Object.keys(INITIAL_STATE) as (keyof typeof INITIAL_STATE)[]) {
+    if (name === 'matrix' || name === 'dash') continue;
+    Object.defineProperty(pen, name, {
+      get: () => state[name],
+      set: (value: never) => {
+        state[name] = value;
+      },
+    });
+  }
+  return { pen: pen as unknown as CanvasRenderingContext2D, parts: () => parts };
+}

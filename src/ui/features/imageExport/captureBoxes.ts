@@ -1,0 +1,147 @@
+/** Converts the CSS backgrounds and borders of an element, and of its `::before` and `::after`, to display list shapes. */
+import { boxPath, colourOf, type Drawn, IDENTITY, type Shape, short } from './displayList.ts';
+
+interface Rect {
+  readonly x: number;
+  readonly y: number;
+  readonly width: number;
+  readonly height: number;
+}
+
+export function boxesOf(element: Element, style: CSSStyleDeclaration, opacity: number): readonly Drawn[] {
+  const box = element.getBoundingClientRect();
+  const drawn = [...backgroundOf(box, style, opacity), ...borderOf(box, style, opacity)];
+  for (const which of ['::before', '::after'] as const) {
+    const pseudoStyle = getComputedStyle(element, which);
+    if (pseudoStyle.content === 'none' || pseudoStyle.content === 'normal' || pseudoStyle.display === 'none') continue;
+    const rect = pseudoElementRect(which, pseudoStyle, box, style, element);
+    drawn.push(...backgroundOf(rect, pseudoStyle, opacity), ...borderOf(rect, pseudoStyle, opacity));
+  }
+  return drawn;
+}
+
+/** Estimates a pseudo-element's position from its size and its parent's layout, because the DOM has no API for it. */
+function pseudoElementRect(
+  which: string,
+  pseudoStyle: CSSStyleDeclaration,
+  box: Rect,
+  parentStyle: CSSStyleDeclaration,
+  parent: Element,
+): Rect {
+  const px = (value: string) => Number.parseFloat(value) || 0;
+  const [width, height] = [px(pseudoStyle.width), px(pseudoStyle.height)];
+  const inner = { x: box.x + px(parentStyle.borderLeftWidth), y: box.y + px(parentStyle.borderTopWidth) };
+  if (pseudoStyle.position === 'absolute')
+    return { x: inner.x + px(pseudoStyle.left), y: inner.y + px(pseudoStyle.top), width, height };
+  const middle = { x: box.x + (box.width - width) / 2, y: box.y + (box.height - height) / 2 };
+  if (parentStyle.display.includes('grid')) return { ...middle, width, height };
+  if (which === '::before')
+    return { x: inner.x + px(pseudoStyle.marginLeft), y: inner.y + px(pseudoStyle.marginTop), width, height };
+  const text = parent.ownerDocument.createRange();
+  text.selectNodeContents(parent);
+  return { x: text.getBoundingClientRect().right + px(pseudoStyle.marginLeft), y: middle.y, width, height };
+}
+
+function backgroundOf(box: Rect, style: CSSStyleDeclaration, opacity: number): readonly Drawn[] {
+  const { x, y, width, height } = box;
+  if (width <= 0 || height <= 0) return [];
+  const corner = style.clipPath.startsWith('polygon') ? polygonOf(style.clipPath, box) : undefined;
+  const shape = (d: string, fill: Shape['fill'], stroke?: Shape['stroke']): Drawn => ({
+    type: 'shape',
+    d,
+    matrix: IDENTITY,
+    fill,
+    stroke,
+  });
+  const stripes = stripesOf(style.backgroundImage, box);
+  const drawn: Drawn[] = [];
+  const background = colourOf(stripes?.ground ?? style.backgroundColor, opacity);
+  if (background !== undefined) drawn.push(shape(corner ?? boxPath(x, y, width, height, radiiOf(style, box)), background));
+  const line = stripes && colourOf(stripes.line, opacity);
+  if (line !== undefined && stripes !== undefined)
+    drawn.push(shape(stripes.d, undefined, { colour: line, width: stripes.width, dash: [], cap: 'butt', join: 'miter' }));
+  return drawn;
+}
+
+function radiiOf(style: CSSStyleDeclaration, { width }: Rect, inset = 0): readonly number[] {
+  const corners = [
+    style.borderTopLeftRadius,
+    style.borderTopRightRadius,
+    style.borderBottomRightRadius,
+    style.borderBottomLeftRadius,
+  ];
+  return corners.map((cssValue) => {
+    const radius = Number.parseFloat(cssValue) || 0;
+    return (cssValue.includes('%') ? (radius / 100) * width : radius) - inset;
+  });
+}
+
+const SIDES = ['Top', 'Right', 'Bottom', 'Left'] as const;
+
+function borderOf(box: Rect, style: CSSStyleDeclaration, opacity: number): readonly Drawn[] {
+  const sides = SIDES.map((side) => ({
+    width: style[`border${side}Style`] === 'none' ? 0 : Number.parseFloat(style[`border${side}Width`]) || 0,
+    colour: colourOf(style[`border${side}Color`], opacity),
+    dashes: style[`border${side}Style`],
+  }));
+  const { x, y, width, height } = box;
+  const [first] = sides;
+  const isUniform = sides.every((side) => side.width === first?.width && side.colour?.hex === first.colour?.hex);
+  const line = (d: string, side: (typeof sides)[number]): readonly Drawn[] => {
+    if (side.width === 0 || side.colour === undefined) return [];
+    const dash =
+      side.dashes === 'dashed' ? [2.4 * side.width, 1.8 * side.width] : side.dashes === 'dotted' ? [0.1, 2 * side.width] : [];
+    const cap = side.dashes === 'dotted' ? 'round' : 'butt';
+    const stroke = { colour: side.colour, width: side.width, dash, cap, join: 'miter' } as const;
+    return [{ type: 'shape', d, matrix: IDENTITY, fill: undefined, stroke }];
+  };
+  if (isUniform && first !== undefined) {
+    const half = first.width / 2;
+    return line(boxPath(x + half, y + half, width - first.width, height - first.width, radiiOf(style, box, half)), first);
+  }
+  return sides.flatMap((side, i) => {
+    const half = side.width / 2;
+    const [left, top, right, bottom] = [x + half, y + half, x + width - half, y + height - half].map(short);
+    const edges = [`M${short(x)} ${top}H${short(x + width)}`, `M${right} ${short(y)}V${short(y + height)}`];
+    edges.push(`M${short(x)} ${bottom}H${short(x + width)}`, `M${left} ${short(y)}V${short(y + height)}`);
+    return line(edges[i] ?? '', side);
+  });
+}
+
+/** Converts a `clip-path` such as `polygon(0px 0px, 100% 0px, …)` to SVG path data. */
+function polygonOf(cssValue: string, { x, y, width, height }: Rect): string {
+  const points = cssValue.slice(cssValue.indexOf('(') + 1, -1).split(',');
+  const at = (value = '0', whole = 0) =>
+    value.endsWith('%') ? (Number.parseFloat(value) / 100) * whole : Number.parseFloat(value);
+  const corners = points.map((point) => {
+    const [across, down] = point.trim().split(' ');
+    return `${short(x + at(across, width))} ${short(y + at(down, height))}`;
+  });
+  return `M${corners.join('L')}Z`;
+}
+
+interface Stripes {
+  readonly ground: string;
+  readonly line: string;
+  readonly width: number;
+  readonly d: string;
+}
+
+/** Converts the page's two gradients to lines: the hatching of compacted entries, and the diagonal of a voter that rejected. */
+function stripesOf(image: string, { x, y, width, height }: Rect): Stripes | undefined {
+  if (!image.includes('linear-gradient')) return undefined;
+  const colours = image.match(/(?:rgba?|color)\([^)]*\)/g) ?? [];
+  const lines: string[] = [];
+  if (!image.startsWith('repeating')) {
+    const line = colours.find((colour) => colourOf(colour) !== undefined) ?? '';
+    return { ground: 'none', line, width: 2, d: `M${short(x)} ${short(y + height)}L${short(x + width)} ${short(y)}` };
+  }
+  // Diagonals from lower left to upper right, clipped to the box.
+  const pitch = 6 * Math.SQRT2;
+  for (let at = pitch; at < width + height; at += pitch) {
+    const from = [Math.max(0, at - height), Math.min(height, at)] as const;
+    const to = [Math.min(width, at), Math.max(0, at - width)] as const;
+    lines.push(`M${short(x + from[0])} ${short(y + from[1])}L${short(x + to[0])} ${short(y + to[1])}`);
+  }
+  return { ground: colours[0] ?? '', line: colours.at(-1) ?? '', width: 1, d: lines.join('') };
+}

@@ -1,0 +1,91 @@
+/** Walks a rendered DOM tree and converts it to a display list. Supports only the CSS that the page uses. */
+import { boxesOf } from './captureBoxes.ts';
+import { boxPath, type Drawn, IDENTITY, times } from './displayList.ts';
+import type { Recorder } from './canvasRecorder.ts';
+import { shapeOf } from './captureSvgShapes.ts';
+import { wordsIn, wordsOfSvg } from './captureText.ts';
+
+export interface Sight {
+  /** The recorded drawing calls of each canvas element. */
+  readonly recorders: WeakMap<Element, Recorder>;
+  /** A real canvas context, used to measure text. */
+  readonly measure: Pick<CanvasRenderingContext2D, 'font' | 'measureText'>;
+}
+
+/** @returns the items in viewport px, back to front */
+export function walk(root: Element, context: Sight): readonly Drawn[] {
+  const items: Drawn[] = [];
+  visit(root, 1, items, context);
+  return items;
+}
+
+/** @param parentOpacity the combined opacity of all ancestors */
+function visit(element: Element, parentOpacity: number, into: Drawn[], context: Sight): void {
+  const style = getComputedStyle(element);
+  const opacity = parentOpacity * Number(style.opacity);
+  // `inset(50%)` marks content that is for screen readers only.
+  if (style.display === 'none' || opacity < 0.01 || style.clipPath.startsWith('inset(50%')) return;
+  const isVisible = style.visibility === 'visible';
+  if (element.namespaceURI === 'http://www.w3.org/2000/svg' && element.localName !== 'svg') {
+    if (element.localName === 'text') into.push(...(isVisible ? wordsOfSvg(element as SVGTextElement, opacity) : []));
+    else {
+      if (isVisible && isGeometry(element)) into.push(...shapeOf(element, style, opacity));
+      for (const child of element.children) visit(child, opacity, into, context);
+    }
+    return;
+  }
+  if (isVisible) into.push(...boxesOf(element, style, opacity));
+  const recorder = context.recorders.get(element);
+  if (recorder !== undefined && isVisible) into.push(...canvasOf(element as HTMLCanvasElement, recorder, opacity));
+  const inside = needsClip(element, style) ? clipTo(element, into) : into;
+  for (const child of childrenInPaintOrder(element)) {
+    if (child.nodeType === Node.TEXT_NODE) {
+      if (isVisible) inside.push(...wordsIn(child as Text, style, opacity, context.measure));
+    } else visit(child as Element, opacity, inside, context);
+  }
+}
+
+function isGeometry(element: Element): element is SVGGeometryElement {
+  return 'getTotalLength' in element;
+}
+
+/** The children in paint order: positioned elements above static ones, then by z-index. */
+function childrenInPaintOrder(element: Element): readonly (Element | ChildNode)[] {
+  const levelOf = (node: ChildNode) => {
+    if (node.nodeType !== Node.ELEMENT_NODE) return 0;
+    const { position, zIndex } = getComputedStyle(node as Element);
+    return position === 'static' ? 0 : 1 + (Number(zIndex) || 0);
+  };
+  const children = [...element.childNodes].filter(({ nodeType }) => nodeType === Node.ELEMENT_NODE || nodeType === Node.TEXT_NODE);
+  return children
+    .map((node) => ({ node, level: levelOf(node) }))
+    .sort((a, b) => a.level - b.level)
+    .map(({ node }) => node);
+}
+
+/** Clips only if the content really overflows, because most programs handle images without clip paths better. */
+function needsClip(element: Element, { overflowX, overflowY }: CSSStyleDeclaration): boolean {
+  if (overflowX === 'visible' && overflowY === 'visible') return false;
+  return element.scrollWidth > element.clientWidth + 1 || element.scrollHeight > element.clientHeight + 1;
+}
+
+function clipTo(element: Element, into: Drawn[]): Drawn[] {
+  const { x, y, width, height } = element.getBoundingClientRect();
+  const parts: Drawn[] = [];
+  into.push({ type: 'clipped', d: boxPath(x, y, width, height), matrix: IDENTITY, parts });
+  return parts;
+}
+
+/** Maps a canvas's recorded items from canvas pixels, which may be denser, to viewport px. */
+function canvasOf(canvas: HTMLCanvasElement, recorder: Recorder, opacity: number): readonly Drawn[] {
+  const { x, y, width, height } = canvas.getBoundingClientRect();
+  const toViewport = [width / canvas.width, 0, 0, height / canvas.height, x, y] as const;
+  const fade = <T extends { readonly alpha: number }>(colour: T): T => ({ ...colour, alpha: colour.alpha * opacity });
+  const place = (item: Drawn): Drawn => {
+    const matrix = times(toViewport, item.matrix);
+    if (item.type === 'clipped') return { ...item, matrix, parts: item.parts.map(place) };
+    const { fill, stroke } = item;
+    return { ...item, matrix, fill: fill && fade(fill), stroke: stroke && { ...stroke, colour: fade(stroke.colour) } };
+  };
+  return recorder.parts().map(place);
+}

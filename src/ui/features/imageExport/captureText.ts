@@ -1,0 +1,122 @@
+/** Converts HTML and SVG text nodes to positioned display list items, one per rendered line. */
+import { type Colour, colourOf, type Drawn, type Font, IDENTITY, type Stroke, type Words } from './displayList.ts';
+import { matrixOf, strokeOf } from './captureSvgShapes.ts';
+
+/** Stroke width of a text halo in px, half of it on each side. */
+const HALO_WIDTH = 5;
+
+/** Emits a halo as a separate item below the text, because not every program supports `paint-order`. */
+function splitHalo(item: Words, isBelow: boolean): readonly Words[] {
+  if (item.stroke === undefined || item.fill === undefined || !isBelow) return [item];
+  return [
+    { ...item, fill: undefined },
+    { ...item, stroke: undefined },
+  ];
+}
+
+function fontOf(style: CSSStyleDeclaration): Font {
+  return {
+    family: style.fontFamily,
+    size: Number.parseFloat(style.fontSize),
+    weight: style.fontWeight,
+    spacing: Number.parseFloat(style.letterSpacing) || 0,
+  };
+}
+
+/** @param element an SVG `text` element, which may contain differently styled `tspan`s */
+export function wordsOfSvg(element: SVGTextElement, opacity: number): readonly Drawn[] {
+  const matrix = matrixOf(element);
+  const texts = element.ownerDocument.createTreeWalker(element, NodeFilter.SHOW_TEXT);
+  const drawn: Drawn[] = [];
+  let at = 0;
+  for (let node = texts.nextNode(); node !== null; node = texts.nextNode()) {
+    const text = node.nodeValue ?? '';
+    const parent = node.parentElement;
+    if (text === '' || parent === null) continue;
+    if (at + text.length > element.getNumberOfChars()) break; // never laid out
+    const [from, to] = [element.getStartPositionOfChar(at), element.getEndPositionOfChar(at + text.length - 1)];
+    at += text.length;
+    const style = getComputedStyle(parent);
+    const isMiddle = style.textAnchor === 'middle';
+    const item: Words = {
+      type: 'words',
+      text,
+      x: isMiddle ? (from.x + to.x) / 2 : from.x,
+      y: from.y,
+      anchor: isMiddle ? 'middle' : 'start',
+      matrix,
+      font: fontOf(style),
+      fill: colourOf(style.fill, opacity * Number(style.fillOpacity)),
+      stroke: strokeOf(style, opacity),
+    };
+    drawn.push(...splitHalo(item, style.paintOrder.startsWith('stroke')));
+    if (style.textDecorationLine === 'underline') drawn.push(underline(item, from.x, to.x, style));
+  }
+  return drawn;
+}
+
+function underline({ matrix, y, fill }: Words, from: number, to: number, style: CSSStyleDeclaration): Drawn {
+  const width = Number.parseFloat(style.textDecorationThickness) || 1;
+  const below = y + (Number.parseFloat(style.textUnderlineOffset) || 1) + width / 2;
+  const colour = fill ?? { hex: '#000000', alpha: 1 };
+  return {
+    type: 'shape',
+    d: `M${from} ${below}L${to} ${below}`,
+    matrix,
+    fill: undefined,
+    stroke: { colour, width, dash: [], cap: 'butt', join: 'miter' },
+  };
+}
+
+/** Converts an HTML text node to one item per line. */
+export function wordsIn(
+  node: Text,
+  style: CSSStyleDeclaration,
+  opacity: number,
+  measure: Pick<CanvasRenderingContext2D, 'font' | 'measureText'>,
+): readonly Drawn[] {
+  const fill = colourOf(style.color, opacity);
+  if (fill === undefined || node.data.trim() === '') return [];
+  const font = fontOf(style);
+  measure.font = `${font.weight} ${font.size}px ${font.family}`;
+  const { fontBoundingBoxAscent: ascent, fontBoundingBoxDescent: descent } = measure.measureText('x');
+  const halo = haloOf(style, opacity);
+  return linesOf(node).flatMap(({ text, box }) =>
+    splitHalo({ ...lineOf(text, box, ascent, descent, font, fill), stroke: halo }, true),
+  );
+}
+
+/** Approximates a text shadow, which separates text from lines behind it, by a stroke in the first shadow's colour. */
+function haloOf({ textShadow }: CSSStyleDeclaration, opacity: number): Stroke | undefined {
+  const colour = colourOf(/^\w+\([^)]*\)/.exec(textShadow)?.[0] ?? '', opacity);
+  return colour && { colour, width: HALO_WIDTH, dash: [], cap: 'round', join: 'round' };
+}
+
+function lineOf(text: string, box: DOMRect, ascent: number, descent: number, font: Font, fill: Colour): Words {
+  const y = box.top + (box.height - ascent - descent) / 2 + ascent;
+  return { type: 'words', text, x: box.left, y, anchor: 'start', matrix: IDENTITY, font, fill, stroke: undefined };
+}
+
+/** Finds the browser's line breaks by measuring a Range per word, and per character within a word that wraps. */
+function linesOf(node: Text): readonly { readonly text: string; readonly box: DOMRect }[] {
+  const range = node.ownerDocument.createRange();
+  const lines: { text: string; box: DOMRect }[] = [];
+  // Exclude surrounding whitespace, which may border on another element.
+  range.setStart(node, node.data.search(/\S/));
+  range.setEnd(node, node.data.trimEnd().length);
+  const whole = range.getClientRects();
+  if (whole.length === 1 && whole[0] !== undefined) return [{ text: node.data.replace(/\s+/g, ' ').trim(), box: whole[0] }];
+  const add = (part: string, index: number, before: string) => {
+    range.setStart(node, index);
+    range.setEnd(node, index + part.length);
+    const boxes = range.getClientRects();
+    const [box] = boxes;
+    const last = lines.at(-1);
+    if (boxes.length > 1 && part.length > 1) {
+      for (const { segment, index: at } of new Intl.Segmenter().segment(part)) add(segment, index + at, at === 0 ? before : '');
+    } else if (last !== undefined && box !== undefined && Math.abs(last.box.top - box.top) < 2) last.text += before + part;
+    else if (box !== undefined) lines.push({ text: part, box });
+  };
+  for (const { 0: word, index } of node.data.matchAll(/\S+/g)) add(word, index, ' ');
+  return lines;
+}

@@ -1,0 +1,91 @@
+/** A lesson question: the user locks in an answer, playback shows the result, and only then is it explained. */
+import { useEffect, useRef } from 'react';
+import { lessonWords } from '../../../i18n/index.ts';
+import type { Mark } from '../../../workers/index.ts';
+import { useWords } from '../../core/appContext.tsx';
+import answers from '../annotations/AnswerButtons.module.css';
+import { Verdict } from '../annotations/AnswerButtons.tsx';
+import { useLanguage } from '../annotations/useLanguage.ts';
+import { letterOf, sayIn } from '../annotations/annotationHelpers.ts';
+import { useVeil } from '../annotations/useHideExplanation.ts';
+import { answerAt, type Led, toExplain } from './lessonState.ts';
+import { Spoken, spokenText } from './InlineMarkup.tsx';
+import styles from './StepContent.module.css';
+import { useLeader } from './useLessonPlayer.ts';
+
+interface QuestionProps {
+  readonly led: Led;
+  readonly question: Extract<Mark, { readonly type: 'question' }>;
+}
+
+export function Ask({ led, question }: QuestionProps) {
+  const messages = lessonWords(useWords());
+  const language = useLanguage();
+  const leader = useLeader();
+  const place = useRef<HTMLDivElement>(null);
+  useVeil(place, 'lesson');
+  useLetterKeys(question.answers.length, leader.choose);
+  return (
+    <div ref={place} className={answers.question}>
+      <fieldset className={answers.answers} aria-label={messages.answers}>
+        {question.answers.map((answer, i) => {
+          const letter = letterOf(i);
+          return (
+            <button
+              key={letter}
+              type="button"
+              className={answers.answer}
+              data-answer={letter}
+              aria-pressed={i === answerAt(led)}
+              onClick={() => leader.choose(i)}
+            >
+              <b className={answers.letter}>{letter}</b>
+              <span>{spokenText(sayIn(language, answer.text))}</span>
+            </button>
+          );
+        })}
+      </fieldset>
+      <p className={answers.why}>{messages.choose}</p>
+    </div>
+  );
+}
+
+/** Explains only the chosen answer and the correct one. */
+export function Explain({ led, question }: QuestionProps) {
+  const messages = lessonWords(useWords());
+  const language = useLanguage();
+  const chosen = answerAt(led);
+  return (
+    <ul className={styles.reasons}>
+      {toExplain(question.answers, chosen).map((i) => {
+        const { text = '', why = '', isRight = false } = question.answers[i] ?? {};
+        return (
+          <li key={i} data-verdict={isRight ? 'right' : 'wrong'}>
+            <b className={answers.letter}>
+              <Verdict isRight={isRight} />
+            </b>
+            <p>
+              {i === chosen && <span className="visually-hidden">{isRight ? messages.right : messages.wrong} </span>}
+              <b>{messages.answer(spokenText(sayIn(language, text)))}</b> <Spoken>{sayIn(language, why)}</Spoken>
+            </p>
+          </li>
+        );
+      })}
+    </ul>
+  );
+}
+
+/** The keys A, B, … choose an answer. */
+function useLetterKeys(count: number, choose: (answer: number) => void): void {
+  useEffect(() => {
+    const press = (event: KeyboardEvent) => {
+      const answer = event.key.length === 1 ? event.key.toUpperCase().charCodeAt(0) - 65 : -1;
+      const isTyped = event.target instanceof Element && event.target.closest('input, textarea, select, dialog') !== null;
+      if (answer < 0 || answer >= count || isTyped || event.ctrlKey || event.metaKey || event.altKey) return;
+      event.preventDefault();
+      choose(answer);
+    };
+    window.addEventListener('keydown', press);
+    return () => window.removeEventListener('keydown', press);
+  }, [count, choose]);
+}

@@ -1,0 +1,354 @@
+/**
+ * The lesson player. Each scene is a run that is simulated only as far as the current step, so the timeline reveals nothing;
+ * earlier steps are in its past. That run is read-only: a user's action starts a branch, from which the user can return to the
+ * lesson.
+ */
+import { readableKey } from '../../../base/index.ts';
+import { type Lesson, loadLesson } from '../../../lessons/index.ts';
+import { type KeptRun, openKeptRun, type Run } from '../../../workers/index.ts';
+import type { House } from '../../core/appContext.tsx';
+import { sessionsOf } from '../../persistence/importExport/importSessions.ts';
+import { sayIn } from '../annotations/annotationHelpers.ts';
+import type { Guide } from '../../core/stores/pageState.ts';
+import type { PanelId } from '../../core/stores/panels.ts';
+import { started } from '../../core/stores/runs.ts';
+import { browserShelf } from '../../core/stores/settings.ts';
+import { watchGoal } from './watchChallenge.ts';
+import { createLed, type Led, type LedStore } from './lessonState.ts';
+import { hurry } from './speedUp.ts';
+import { isPath, openedAt, type Question, questionIn } from './sceneRun.ts';
+import { noteProgress } from './storedProgress.ts';
+import { mixed, stepAfter, stepAt, stepBefore, stepsOf } from './steps.ts';
+import { notePlaceOfTab, type TabPlace } from './storedPosition.ts';
+
+/** The root branch of a scene's run is the lesson itself. */
+const LESSON_BRANCH = 1;
+
+export interface Leader {
+  readonly store: LedStore;
+  /** Opens a lesson at a step, replacing the current run. */
+  open(id: string, step?: number): Promise<void>;
+  /** Resumes a lesson after a reload. */
+  resume(place: TabPlace): Promise<void>;
+  next(): void;
+  back(): void;
+  /** Locks in an answer and plays its result. */
+  choose(answer: number): void;
+  /** Plays a question's result without an answer. */
+  pass(): void;
+  /** Turns automatic advancing on or off. */
+  playThrough(isThrough: boolean): void;
+  /** Returns from a branch or a challenge to the last step. */
+  comeBack(): void;
+  startChallenge(): Promise<void>;
+  /** Closes the lesson and returns to the run that it replaced. */
+  leave(): Promise<void>;
+}
+
+/** @param parts the components shown during a lesson */
+export function createLeader(app: House, parts: Pick<Guide, 'Head'> & { readonly Words: NonNullable<Guide['Words']> }): Leader {
+  const { acts, branches, desk, panels, recent, runs, scheduler, settings } = app;
+  const store = createLed();
+  const storage = browserShelf();
+  /** The panels that were open before the first lesson. */
+  let panelsBefore: readonly PanelId[] = [];
+  let unsubscribe = (): void => {};
+  /** Counts requests to open a run; only the latest one is carried out. */
+  let requestCount = 0;
+  /** The player itself is replacing the run. */
+  let isReplacing = false;
+
+  const led = () => store.getState().led;
+  const currentRun = () => runs.getState().run;
+  const sceneOf = ({ lesson, steps, at }: Led) => lesson.scenes[steps[at]?.scene ?? 0];
+
+  const withoutContent: Guide = { Head: parts.Head, Words: undefined, press, keeps, close };
+  const withContent: Guide = { ...withoutContent, Words: parts.Words };
+
+  function change(part: Partial<Led>): void {
+    const now = led();
+    if (now === undefined) return;
+    const next = { ...now, ...part };
+    store.setState({ led: next });
+    desk.setState({ guide: next.where === 'step' ? withContent : withoutContent });
+    persist(next);
+  }
+
+  function persist({ lesson, steps, at, chosen, where, isMet }: Led): void {
+    const step = where === 'challenge' ? 'challenge' : at;
+    notePlaceOfTab({ id: lesson.id, step, chosen: [...chosen], isAway: where === 'away' });
+    noteProgress(storage, lesson.id, { step: at, isDone: steps[at]?.type === 'end', isMet });
+  }
+
+  function keeps(run: Run): boolean {
+    const now = led();
+    return (now?.where === 'step' || now?.where === 'between') && run === currentRun();
+  }
+
+  /** Updates the current step from the playhead. */
+  function syncStep(): void {
+    const now = led();
+    const run = currentRun();
+    const { phase, playing } = run.state();
+    if (now === undefined || now.where === 'away' || now.where === 'challenge' || phase !== 'ready') return;
+    const found = playing ? undefined : stepAt(now.steps, now.at, run.playhead());
+    const where = found === undefined ? 'between' : 'step';
+    if (where !== now.where || (found ?? now.at) !== now.at) change({ where, at: found ?? now.at });
+  }
+
+  function subscribeToRun(): void {
+    unsubscribe();
+    unsubscribe = currentRun().subscribe(syncStep);
+  }
+
+  runs.subscribe(({ run }, before) => {
+    const now = led();
+    const scene = now && sceneOf(now);
+    if (run === before.run || now === undefined || scene === undefined) return;
+    subscribeToRun();
+    if (now.where === 'challenge' || isReplacing) return;
+    if (!isPath(run, scene)) {
+      if (now.where !== 'away') nameBranch(now);
+      change({ where: 'away', isThrough: false });
+    } else if (now.where === 'away') {
+      change({ where: 'between' });
+      show(now.at);
+    }
+  });
+
+  /** Names the root branch after the lesson. */
+  function nameBranch({ lesson }: Led): void {
+    const { futures, tree } = branches.getState();
+    const name = sayIn(settings.getState().language, lesson.title);
+    if (tree !== undefined) void futures().then((manager) => manager?.rename(LESSON_BRANCH, name));
+  }
+
+  /** Seeks to a step of the current scene. */
+  function show(to: number): void {
+    const step = led()?.steps[to];
+    if (step === undefined) return;
+    const run = currentRun();
+    change({ at: to });
+    if (step.at > run.live()) {
+      run.backToLive();
+      void run.advanceTo(step.at).then(syncStep);
+    } else run.seek(step.at);
+    scheduler.wake();
+    syncStep();
+  }
+
+  /** Waits for a run to start. @returns false, and disposes of the run, if it failed or a later request superseded it */
+  async function waitForStart(run: Run, token: number): Promise<boolean> {
+    currentRun().pause();
+    await started(run);
+    if (token !== requestCount || run.state().phase === 'failed') {
+      run.dispose();
+      return false;
+    }
+    return true;
+  }
+
+  /** Makes one of the lesson's own runs current. */
+  function makeCurrent(run: Run): void {
+    recent.getState().track(run, { isGuided: true });
+    isReplacing = true;
+    runs.getState().open(run);
+    isReplacing = false;
+  }
+
+  async function openScene(now: Led, to: number): Promise<void> {
+    const token = ++requestCount;
+    const step = now.steps[to];
+    const scene = now.lesson.scenes[step?.scene ?? 0];
+    if (step === undefined || scene === undefined) return;
+    const isFirst = now.steps[to - 1]?.scene !== step.scene;
+    const from = isFirst ? Math.min(scene.place.at, step.at) : step.at;
+    const { kept, examples } = openedAt(scene, from);
+    const run = openKeptRun({ ...kept, title: '' }, examples);
+    app.bringSessions({ run, sessions: sessionsOf(kept.consoles) });
+    if (!(await waitForStart(run, token))) return;
+    store.setState({ led: { ...now, at: to, where: 'between' } });
+    followFirstKey(scene);
+    makeCurrent(run);
+    change({});
+    syncStep();
+    if (from < step.at) run.play();
+    scheduler.wake();
+  }
+
+  /** Shows the scene's first written key under the members. */
+  function followFirstKey({ journal }: KeptRun): void {
+    const [key] = journal.flatMap(({ action }) =>
+      action.type === 'call' && action.request.type === 'put' ? [readableKey(action.request.key)] : [],
+    );
+    if (key !== undefined) desk.getState().followKey(key);
+  }
+
+  async function open(id: string, step = 0): Promise<void> {
+    const lesson = await load(id);
+    if (lesson === undefined) return;
+    if (led() === undefined) panelsBefore = panels.getState().open;
+    // Each step opens the panel that it refers to (see PointerLine). Another lesson's panels could cover this one's text.
+    if (led()?.lesson.id !== id) panels.setState({ open: [], entering: undefined });
+    const steps = stepsOf(lesson);
+    const at = Math.max(0, Math.min(step, steps.length - 1));
+    await openScene({ lesson, steps, at, where: 'between', chosen: new Map(), isThrough: false, isMet: false }, at);
+  }
+
+  async function load(id: string): Promise<Lesson | undefined> {
+    try {
+      const lesson = await loadLesson(id);
+      return { ...lesson, scenes: lesson.scenes.map(mixed) };
+    } catch {
+      acts.missPart();
+      return undefined;
+    }
+  }
+
+  async function resume({ id, step, chosen, isAway }: TabPlace): Promise<void> {
+    const lesson = await load(id);
+    if (lesson === undefined || led() !== undefined) return;
+    const steps = stepsOf(lesson);
+    const at = step === 'challenge' ? steps.length - 1 : Math.max(0, Math.min(step, steps.length - 1));
+    const now: Led = { lesson, steps, at, where: 'between', chosen: new Map(chosen), isThrough: false, isMet: false };
+    const scene = sceneOf(now);
+    const isOurs = scene !== undefined && isPath(currentRun(), scene);
+    if (!isOurs && !isAway && step !== 'challenge') return openScene(now, at);
+    const where = isOurs && step !== 'challenge' ? 'between' : step === 'challenge' && !isAway ? 'challenge' : 'away';
+    store.setState({ led: { ...now, where } });
+    change({});
+    subscribeToRun();
+    syncStep();
+  }
+
+  function next(mayPass = false): void {
+    const now = led();
+    if (now === undefined || now.where === 'away' || now.where === 'challenge') return;
+    const run = currentRun();
+    const step = now.steps[now.at];
+    if (now.where === 'step' && step?.type === 'ask' && !now.chosen.has(now.at) && !now.isThrough && !mayPass) {
+      // An unanswered question blocks advancing. In a class, the vote takes the place of the answer buttons.
+      if (!desk.getState().isClass) document.querySelector<HTMLElement>('[data-answer]')?.focus();
+      return;
+    }
+    const to = stepAfter(now.steps, now.at, run.playhead());
+    const goal = now.steps[to];
+    if (goal === undefined) return;
+    if (goal.scene !== step?.scene) void openScene(now, to);
+    else if (goal.at === run.playhead() || run.state().playing) show(to);
+    else {
+      run.play();
+      scheduler.wake();
+    }
+  }
+
+  function back(): void {
+    const now = led();
+    if (now === undefined || now.where === 'away' || now.where === 'challenge') return;
+    const to = stepBefore(now.steps, now.at, currentRun().playhead());
+    change({ isThrough: false });
+    if (now.steps[to]?.scene === now.steps[now.at]?.scene) show(to);
+    else void openScene(now, to);
+  }
+
+  function press(way: 'back' | 'on' | 'play'): boolean {
+    const where = led()?.where;
+    if (where === undefined || where === 'away' || where === 'challenge') return false;
+    if (way === 'back') back();
+    else if (way === 'on' || where === 'step') next();
+    else return false;
+    return true;
+  }
+
+  function comeBack(): void {
+    const now = led();
+    if (now === undefined) return;
+    const { tree } = branches.getState();
+    const isKept = now.where === 'away' && tree?.branches.some(({ id }) => id === LESSON_BRANCH) === true;
+    if (isKept && tree.present !== LESSON_BRANCH)
+      void branches
+        .getState()
+        .futures()
+        .then((futures) => futures?.switchTo(LESSON_BRANCH));
+    else void openScene(now, now.at);
+  }
+
+  async function startChallenge(): Promise<void> {
+    const now = led();
+    if (now === undefined) return;
+    const token = ++requestCount;
+    const run = openKeptRun(now.lesson.challenge.run);
+    if (!(await waitForStart(run, token))) return;
+    change({ where: 'challenge', isThrough: false, missed: undefined });
+    makeCurrent(run);
+    run.play();
+    scheduler.wake();
+  }
+
+  watchGoal(scheduler, {
+    challenge: () => {
+      const now = led();
+      return now?.where === 'challenge' && !now.isMet ? now.lesson.challenge : undefined;
+    },
+    reached: () => change({ isMet: true }),
+    missed: (miss) => miss !== led()?.missed && change({ missed: miss }),
+  });
+
+  /** The current question, as the current run's own object. */
+  function currentQuestion(): Question | undefined {
+    const now = led();
+    const step = now?.steps[now.at];
+    return now?.where === 'step' && step?.type === 'ask' ? questionIn(currentRun(), step.mark) : undefined;
+  }
+
+  // An answer, from the user or from a class vote, is locked in, and playback shows its result.
+  desk.subscribe(({ answered }, before) => {
+    if (answered === before.answered) return;
+    const question = currentQuestion();
+    const answer = question && answered.get(question)?.at(-1);
+    const now = led();
+    if (now === undefined || answer === undefined) return;
+    change({ chosen: new Map(now.chosen).set(now.at, answer) });
+    next();
+  });
+
+  hurry(scheduler, (run) => {
+    const now = led();
+    return now?.where === 'between' ? now.steps[stepAfter(now.steps, now.at, run.playhead())]?.at : undefined;
+  });
+
+  function close(): void {
+    requestCount++;
+    unsubscribe();
+    store.setState({ led: undefined });
+    desk.setState({ guide: undefined });
+    panels.setState({ open: panelsBefore, entering: undefined });
+    panelsBefore = [];
+    notePlaceOfTab(undefined);
+  }
+
+  async function leave(): Promise<void> {
+    close();
+    await (await recent.getState().actions())?.returnFromGuide();
+  }
+
+  return {
+    store,
+    open,
+    resume,
+    next: () => next(),
+    pass: () => next(true),
+    back,
+    choose(answer) {
+      const question = currentQuestion();
+      if (question !== undefined) desk.getState().answer(question, answer);
+    },
+    playThrough(isThrough) {
+      change({ isThrough });
+      if (!isThrough) currentRun().pause();
+    },
+    comeBack,
+    startChallenge,
+    leave,
+  };
+}

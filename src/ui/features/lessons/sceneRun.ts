@@ -1,0 +1,54 @@
+/** Opens a lesson scene at a given time, and recognizes whether a run is still the unmodified scene. Pure. */
+import { isSameData } from '../../../base/index.ts';
+import type { Examples, JournalEntry, KeptRun, Mark, Run } from '../../../workers/index.ts';
+
+/** A scene up to some time. Its later journal entries are scheduled, and run when playback reaches them. */
+export interface Opened {
+  readonly kept: KeptRun;
+  readonly examples: Examples;
+}
+
+/** @param at virtual µs */
+export function openedAt(scene: KeptRun, at: number): Opened {
+  return {
+    kept: {
+      ...scene,
+      journal: scene.journal.filter((entry) => entry.at < at),
+      end: at,
+      place: { at, isPlaying: false },
+      digests: [],
+    },
+    examples: { exampleCalls: 0, planned: scene.journal.filter((entry) => entry.at >= at) },
+  };
+}
+
+/** The parts of a run that are compared with a scene. */
+export type Known = Pick<Run, 'scenario' | 'journal' | 'planned' | 'undone' | 'state'>;
+
+/** Whether a run is this scene or a branch of it. */
+export function isOfScene(run: Pick<Known, 'scenario'>, scene: KeptRun): boolean {
+  return isSameData(run.scenario, scene.scenario);
+}
+
+/** Whether a run has exactly the scene's actions. Compares by value, so it holds after a reload or a branch switch. */
+export function isPath(run: Known, scene: KeptRun): boolean {
+  const done = [...run.journal(), ...run.planned()];
+  return (
+    isOfScene(run, scene) &&
+    run.undone().length === 0 &&
+    run.state().about.marks.length === scene.marks.length &&
+    isSameData(done.map(withoutOrder), scene.journal.map(withoutOrder))
+  );
+}
+
+/** Omits `order`, which depends on when the entry was added. */
+function withoutOrder({ at, action }: JournalEntry): Pick<JournalEntry, 'at' | 'action'> {
+  return { at, action };
+}
+
+export type Question = Extract<Mark, { readonly type: 'question' }>;
+
+/** Finds the run's own copy of a question, which is a different object after a reload. */
+export function questionIn(run: Pick<Run, 'state'>, question: Question): Question | undefined {
+  return run.state().about.marks.find((mark): mark is Question => mark.type === 'question' && isSameData(mark, question));
+}

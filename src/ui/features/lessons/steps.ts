@@ -1,0 +1,77 @@
+/** Flattens a lesson's scenes into steps, and navigates between them. Pure. */
+import { below, createPrng } from '../../../base/index.ts';
+import type { Lesson } from '../../../lessons/index.ts';
+import type { KeptRun, Mark } from '../../../workers/index.ts';
+
+type Question = Extract<Mark, { readonly type: 'question' }>;
+
+export type Step =
+  | { readonly type: 'say'; readonly scene: number; readonly at: number; readonly mark: Mark }
+  | { readonly type: 'ask'; readonly scene: number; readonly at: number; readonly mark: Question }
+  /** Explains the question in `mark` after its result has been played. */
+  | { readonly type: 'explain'; readonly scene: number; readonly at: number; readonly mark: Question }
+  /** Offers the challenge and the next lesson. */
+  | { readonly type: 'end'; readonly scene: number; readonly at: number };
+
+/** A question's explanation is at the time of the next annotation, so that its result plays first. */
+export function stepsOf({ scenes }: Pick<Lesson, 'scenes'>): readonly Step[] {
+  const steps = scenes.flatMap(({ marks }, scene) =>
+    marks.flatMap((mark, i): readonly Step[] => {
+      const { at } = mark;
+      if (mark.type === 'caption') return [{ type: 'say', scene, at, mark }];
+      return [
+        { type: 'ask', scene, at, mark },
+        { type: 'explain', scene, at: marks[i + 1]?.at ?? at, mark },
+      ];
+    }),
+  );
+  const last = steps.at(-1);
+  return last === undefined ? [] : [...steps, { type: 'end', scene: last.scene, at: last.at }];
+}
+
+/** Shuffles the answers by the scene's seed, so that the order is the same for all users, who refer to answers by letter. */
+export function mixed(scene: KeptRun): KeptRun {
+  const { marks, scenario } = scene;
+  return {
+    ...scene,
+    marks: marks.map((mark) =>
+      mark.type === 'caption' ? mark : { ...mark, answers: shuffled(mark.answers, scenario.seed, `answers at ${mark.at}`) },
+    ),
+  };
+}
+
+function shuffled<T>(items: readonly T[], seed: number, stream: string): readonly T[] {
+  const prng = createPrng(seed, stream);
+  const order: T[] = [];
+  for (const item of items) order.splice(below(prng, order.length + 1), 0, item);
+  return order;
+}
+
+/** The step at the playhead in the current scene, if there is one. @param before the current step */
+export function stepAt(steps: readonly Step[], before: number, playhead: number): number | undefined {
+  const { scene, at } = steps[before] ?? {};
+  // If several steps share this time, stay on the current one.
+  if (at === playhead) return before;
+  const found = steps.findIndex((step) => step.scene === scene && step.at === playhead);
+  return found === -1 ? undefined : found;
+}
+
+/** The next step from any playhead position in the scene. */
+export function stepAfter(steps: readonly Step[], before: number, playhead: number): number {
+  const { scene, at } = steps[before] ?? {};
+  if (at === playhead) return Math.min(before + 1, steps.length - 1);
+  const found = steps.findIndex((step) => step.scene === scene && step.at > playhead);
+  // After a scene's last step comes the first of the next scene.
+  return found === -1 ? Math.min(steps.length - 1, steps.findLastIndex((step) => step.scene === scene) + 1) : found;
+}
+
+/** The previous step. Between two steps, the earlier one. */
+export function stepBefore(steps: readonly Step[], before: number, playhead: number): number {
+  const { scene, at } = steps[before] ?? {};
+  if (at === playhead) return Math.max(0, before - 1);
+  const found = steps.findLastIndex((step) => step.scene === scene && step.at < playhead);
+  return Math.max(
+    found,
+    steps.findIndex((step) => step.scene === scene),
+  );
+}

@@ -1,0 +1,48 @@
+/**
+ * Accepts a run or snapshot file dropped anywhere on the page. Otherwise the browser would navigate to the file and the cluster
+ * would be lost.
+ */
+import { useEffect, useState } from 'react';
+import { useHouse, useWords } from '../../core/appContext.tsx';
+import { takeFile } from '../../persistence/importExport/openUserFile.ts';
+import styles from './FileDropTarget.module.css';
+
+export function DropTarget() {
+  const messages = useWords().restore;
+  const app = useHouse();
+  const [over, setOver] = useState(false);
+  useEffect(() => {
+    const move = (event: DragEvent) => {
+      if (!hasFiles(event)) return;
+      event.preventDefault();
+      setOver(true);
+    };
+    const leave = (event: DragEvent) => {
+      if (event.relatedTarget === null) setOver(false);
+    };
+    const drop = (event: DragEvent) => {
+      if (!hasFiles(event)) return;
+      event.preventDefault();
+      setOver(false);
+      const file = event.dataTransfer?.files[0];
+      if (file !== undefined) void takeFile(app, file);
+    };
+    window.addEventListener('dragover', move);
+    window.addEventListener('dragleave', leave);
+    window.addEventListener('drop', drop);
+    return () => {
+      window.removeEventListener('dragover', move);
+      window.removeEventListener('dragleave', leave);
+      window.removeEventListener('drop', drop);
+    };
+  }, [app]);
+  return over ? (
+    <div className={styles.target} data-region="drop">
+      <p>{messages.drop}</p>
+    </div>
+  ) : undefined;
+}
+
+function hasFiles(event: DragEvent): boolean {
+  return event.dataTransfer?.types.includes('Files') === true;
+}

@@ -1,0 +1,51 @@
+/** A progress bar with a cancel button, shown while a stored or shared run replays to its opening time. */
+import { useEffect, useState } from 'react';
+import { sendingWords } from '../../../i18n/index.ts';
+import { useHouse, useWords } from '../../core/appContext.tsx';
+import controls from '../../components/controls.module.css';
+import { useBranches, useRun } from '../../core/hooks.ts';
+import { formatClock } from '../../components/format/formatTime.ts';
+import styles from './ReplayProgress.module.css';
+
+/** Shorter replays show no progress bar, ms. */
+const SHOW_AFTER_MS = 700;
+const POLL_INTERVAL_MS = 100;
+
+export function OnItsWay() {
+  const messages = sendingWords(useWords());
+  const { acts, bringSessions, sessions } = useHouse();
+  const coming = useBranches((branches) => branches.coming);
+  const shown = useRun();
+  const run = coming?.run ?? shown;
+  const again = () => {
+    const arrived = { run: run.again(), sessions: sessions(run) };
+    bringSessions(arrived);
+    return arrived.run;
+  };
+  const [live, setLive] = useState<number>();
+  useEffect(() => {
+    let polls = 0;
+    const timer = setInterval(() => {
+      if (++polls * POLL_INTERVAL_MS >= SHOW_AFTER_MS) setLive(run.live());
+    }, POLL_INTERVAL_MS);
+    return () => clearInterval(timer);
+  }, [run]);
+  // Before the first advance there is no progress to estimate from.
+  if (live === undefined || (live === 0 && coming === undefined) || live >= run.openAt) return undefined;
+  return (
+    <div className={styles.card} data-region="opening">
+      <label htmlFor="on-its-way">{messages.opening}</label>
+      <progress id="on-its-way" max={run.openAt} value={live} />
+      <p>
+        <span className={styles.clock}>{messages.openingAt(formatClock(live), formatClock(run.openAt))}</span>
+        <button
+          type="button"
+          className={controls.button}
+          onClick={() => (coming === undefined ? acts.giveUp(again) : coming.giveUp())}
+        >
+          {messages.giveUp}
+        </button>
+      </p>
+    </div>
+  );
+}

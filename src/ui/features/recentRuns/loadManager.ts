@@ -1,0 +1,33 @@
+/** Lazy-loads the manager of recent runs and hands it every run that is replaced, including those replaced while it loads. */
+import type { Run } from '../../../workers/index.ts';
+import type { House } from '../../core/appContext.tsx';
+import type { RecentManager } from './manager.ts';
+
+const managers = new WeakMap<House, Promise<RecentManager | undefined>>();
+
+/** Undefined: a chunk failed to load, and the user has been told. The next call tries again. */
+export function loadRecent(app: House): Promise<RecentManager | undefined> {
+  const loading =
+    managers.get(app) ??
+    Promise.all([import('./manager.ts').catch(app.acts.missPart), app.branches.getState().futures()]).then(
+      ([module, branchManager]) => {
+        if (module && branchManager) return module.createRecentManager(app, branchManager);
+        managers.delete(app);
+        return undefined;
+      },
+    );
+  managers.set(app, loading);
+  return loading;
+}
+
+export function recordReplacedRuns(app: House): void {
+  const queue: { readonly replaced: Run; readonly next: Run }[] = [];
+  app.recent.setState({ actions: () => loadRecent(app) });
+  app.runs.subscribe(({ run: next, generation }, old) => {
+    if (generation === old.generation) return;
+    queue.push({ replaced: old.run, next });
+    void loadRecent(app).then((manager) => {
+      if (manager !== undefined) for (const each of queue.splice(0)) manager.record(each.replaced, each.next);
+    });
+  });
+}

@@ -1,0 +1,138 @@
+/** Persists every edited run that leaves the page, whatever replaced it, and brings it back with its branches and consoles. */
+import { libraryWords, type Words } from '../../../i18n/index.ts';
+import type { Run } from '../../../workers/index.ts';
+import { onTreeWrite, readTree } from '../../persistence/branchDb.ts';
+import { alone } from '../branches/branchTree.ts';
+import type { House } from '../../core/appContext.tsx';
+import { hasArrived, reopen } from '../../persistence/reopenRun.ts';
+import type { ClosedTab } from '../../persistence/autosaveDb.ts';
+import { ownName } from '../../persistence/tabName.ts';
+import { reportWrite } from '../../persistence/writeStatus.ts';
+import type { Futures, KeptTree } from '../../core/stores/branches.ts';
+import { type RecentActions, type RecentRun, randomId } from '../../core/stores/recentRuns.ts';
+import { sketchOf } from '../../core/stores/thumbnailData.ts';
+import { kindOf, othersOf, overLimit, previousRun, RECENT_LIMIT, runBeforeGuide } from './retentionPolicy.ts';
+import { deleteRecent, historyOf, listRecent, recentKey, writeRecent } from './records.ts';
+
+export interface RecentManager extends RecentActions {
+  /** Persists `replaced` if it holds work. */
+  record(replaced: Run, next: Run): void;
+  /** Adds the last run of a closed tab if it holds work. */
+  recordClosed(closed: ClosedTab): Promise<void>;
+  /** Applies the limit, and tells the user if that deletes a run. */
+  refresh(): void;
+  /** The edited runs of all tabs, newest first, except the one on the page. */
+  list(): Promise<readonly RecentRun[]>;
+}
+
+export function createRecentManager(app: House, branchManager: Futures): RecentManager {
+  const { acts, desk, recent, runs, scheduler, toasts } = app;
+  const { infoOf, track } = recent.getState();
+  const current = () => infoOf(runs.getState().run);
+  /** A page without autosave (`?seed=`) never takes a tab name. */
+  let tab = randomId();
+  void ownName.then((name) => {
+    tab = name;
+  });
+  /** Strictly increasing, so that the order survives a clock that stands still or goes back. */
+  let newestAt = 0;
+  /** Only the latest request to open a run is carried out. */
+  let requestCount = 0;
+
+  const ofTab = (all: readonly RecentRun[]) => all.filter(({ key }) => recent.getState().keys.includes(key));
+
+  /** Applies the limit and updates "Back to my run". */
+  async function refresh(): Promise<void> {
+    const all = await listRecent();
+    newestAt = Math.max(newestAt, ...all.map(({ leftAt }) => leftAt));
+    const dropped = overLimit(all, current());
+    for (const { key } of dropped) deleteRecent(key);
+    if (dropped.some(({ kind }) => kind !== 'untouched')) reportDropped();
+    recent.setState(({ keys }) => ({ keys: keys.filter((key) => !dropped.some((each) => each.key === key)) }));
+    recent.setState({ previous: previousRun(ofTab(all), current())?.key });
+  }
+
+  let refreshing = refresh();
+  const scheduleRefresh = () => {
+    refreshing = refreshing.then(refresh);
+  };
+
+  /** Extends the toast that announced the replacement, which keeps its Undo. */
+  function reportDropped(): void {
+    const shown = toasts.getState().current;
+    const say = (messages: Words) => libraryWords(messages).dropped(shown?.say(messages) ?? '', RECENT_LIMIT);
+    toasts.getState().show({ undo: undefined, tone: 'done', ...shown, say });
+  }
+
+  function record(replaced: Run, next: Run): void {
+    const info = infoOf(replaced);
+    const kind = kindOf(info, infoOf(next).isGuided);
+    const serialized = kind && branchManager.snapshot(replaced);
+    if (kind !== undefined && serialized !== undefined) {
+      const key = recentKey(tab, info.id);
+      newestAt = Math.max(newestAt + 1, Date.now());
+      const sketch = hasArrived(replaced) ? sketchOf(replaced.frame()) : undefined;
+      writeRecent({ key, id: info.id, kind, leftAt: newestAt, sketch }, serialized);
+      recent.setState(({ keys }) => ({ keys: [...keys.filter((other) => other !== key), key] }));
+    }
+    scheduleRefresh();
+  }
+
+  async function recordClosed({ tab: closed, savedAt, shelved }: ClosedTab): Promise<void> {
+    const { tree, left }: KeptTree = (await readTree(closed)) ?? { tree: alone(), left: new Map() };
+    const { id, isGuided, isEdited } = historyOf(closed, shelved, false).info;
+    const kind = kindOf({ id, isGuided, isEdited: isEdited || left.size > 0 }, false);
+    if (kind === undefined) return;
+    const key = recentKey(closed, id);
+    const all = new Map(left).set(tree.present, { ...shelved, checkpoint: undefined });
+    writeRecent({ key, id, kind, leftAt: savedAt, sketch: undefined }, { tree, left: all });
+  }
+
+  /** @returns whether the run is now on the page */
+  async function restore(choose: (all: readonly RecentRun[]) => RecentRun | undefined): Promise<boolean> {
+    const request = ++requestCount;
+    const summary = choose(await listRecent());
+    const serialized = summary && (await readTree(summary.key));
+    const shelved = serialized?.left.get(serialized.tree.present);
+    if (request !== requestCount || summary === undefined || serialized === undefined || shelved === undefined) return false;
+    const { id, key, kind } = summary;
+    desk.getState().guide?.close();
+    desk.setState({ tutorial: undefined });
+    // Another tab's run continues here as a copy: that tab may still write to the record.
+    const isOwn = key === recentKey(tab, id);
+    if (!isOwn) recent.setState(({ keys }) => ({ keys: keys.filter((other) => other !== key) }));
+    const info = { id: isOwn ? id : randomId(), isEdited: kind !== 'untouched' };
+    const { before } = runs.getState();
+    // A run that is still in memory comes back at once, with its undo history.
+    if (isOwn && before !== undefined && infoOf(before).id === id && before.state().phase !== 'failed') {
+      track(before, info);
+      runs.getState().goBack();
+    } else {
+      const opened = reopen(shelved);
+      app.bringSessions(opened);
+      track(opened.run, info);
+      branchManager.attach(opened.run, serialized);
+      runs.getState().open(opened.run);
+    }
+    scheduler.wake();
+    return true;
+  }
+
+  onTreeWrite((failureCount) => reportWrite(app, 'branches', failureCount));
+
+  return {
+    record,
+    recordClosed,
+    refresh: scheduleRefresh,
+    list: async () => othersOf(await listRecent(), current()).filter(({ kind }) => kind !== 'untouched'),
+    async open(key) {
+      const request = requestCount + 1;
+      if (await restore((all) => all.find((each) => each.key === key))) acts.tellOfChange((messages) => messages.kept.returned);
+      else if (request === requestCount) {
+        toasts.getState().show({ say: (messages) => libraryWords(messages).unreadable, undo: undefined, tone: 'refused' });
+        scheduleRefresh();
+      }
+    },
+    returnFromGuide: async () => void (await restore((all) => runBeforeGuide(ofTab(all), current()))),
+  };
+}

@@ -1,0 +1,55 @@
+/** Lists the edited runs that were replaced or whose tab was closed. One click opens one. */
+import { libraryWords } from '../../../i18n/index.ts';
+import { useWords } from '../../core/appContext.tsx';
+import controls from '../../components/controls.module.css';
+import { useSettings } from '../../core/hooks.ts';
+import { Icon } from '../../components/Icon.tsx';
+import { RECENT_LIMIT } from '../recentRuns/retentionPolicy.ts';
+import { formatClock } from '../../components/format/formatTime.ts';
+import styles from './SavedRunsDialog.module.css';
+import { dateOf } from './SavedRunItem.tsx';
+import { Stamp } from './ClusterThumbnail.tsx';
+import type { Library } from './useSavedRuns.ts';
+
+export function RecentRuns({ library }: { readonly library: Library }) {
+  const all = useWords();
+  const messages = libraryWords(all);
+  const language = useSettings((settings) => settings.language);
+  if (library.recent.length === 0) return undefined;
+  return (
+    <section className={styles.recent}>
+      <h3 id="recent-runs">{messages.recent}</h3>
+      <p>{messages.recentLimit(RECENT_LIMIT)}</p>
+      <ul className={styles.list} aria-labelledby="recent-runs">
+        {library.recent.map((run) => {
+          const name = run.title || (run.kind === 'exercise' ? messages.exercise : all.shell.scene(run.members));
+          return (
+            <li key={run.key} className={styles.run}>
+              <button type="button" className={styles.open} onClick={() => void library.openRecent(run)}>
+                <Stamp sketch={run.sketch} members={run.members} />
+                <span className={styles.words}>
+                  <span className={styles.name}>{name}</span>
+                  {run.lastCommand !== '' && <code className={styles.command}>{run.lastCommand}</code>}
+                  <span className={styles.about}>
+                    {dateOf(run.leftAt, language)} · <span>{messages.lasts(formatClock(run.length).replace(/\..*/, ''))}</span>
+                  </span>
+                </span>
+              </button>
+              <button
+                type="button"
+                className={controls.button}
+                data-kind="quiet"
+                data-icon="only"
+                aria-label={messages.exportRecent(name)}
+                title={messages.export}
+                onClick={() => void library.exportRecent(run)}
+              >
+                <Icon name="download" />
+              </button>
+            </li>
+          );
+        })}
+      </ul>
+    </section>
+  );
+}

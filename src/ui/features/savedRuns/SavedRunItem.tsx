@@ -1,0 +1,132 @@
+/** A row in the list of saved runs: a click opens the run, and its menu has the other operations. A deleted row shows Undo. */
+import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
+import { libraryWords } from '../../../i18n/index.ts';
+import { useWords } from '../../core/appContext.tsx';
+import controls from '../../components/controls.module.css';
+import { useSettings } from '../../core/hooks.ts';
+import { Icon } from '../../components/Icon.tsx';
+import { type Choice, Menu } from '../../components/Menu.tsx';
+import { formatClock } from '../../components/format/formatTime.ts';
+import styles from './SavedRunsDialog.module.css';
+import { Stamp } from './ClusterThumbnail.tsx';
+import { MOST_NAME, type SavedNote } from '../../persistence/savedRunSummary.ts';
+import type { Library } from './useSavedRuns.ts';
+
+interface SavedRunProps {
+  readonly note: SavedNote;
+  readonly library: Library;
+}
+
+export function SavedRun({ note, library }: SavedRunProps) {
+  const messages = libraryWords(useWords());
+  const language = useSettings((settings) => settings.language);
+  const [isRenaming, setRenaming] = useState(false);
+  const opener = useRef<HTMLButtonElement>(null);
+  const wantsFocus = useRef(false);
+  // The focused rename field or Undo button has been replaced by the run's button.
+  useEffect(() => {
+    if (!wantsFocus.current || opener.current === null) return;
+    wantsFocus.current = false;
+    opener.current.focus();
+  });
+  const name = note.name === '' ? messages.unnamed : note.name;
+  if (library.deleted.has(note.id)) {
+    const undo = () => {
+      wantsFocus.current = true;
+      void library.undelete(note);
+    };
+    return <Deleted name={name} onUndo={undo} />;
+  }
+  const choices: readonly Choice[] = [
+    { id: 'compare', text: messages.compare, chosen: undefined, choose: () => void library.compare(note) },
+    { id: 'rename', text: messages.rename, chosen: undefined, choose: () => setRenaming(true) },
+    { id: 'export', text: messages.export, chosen: undefined, choose: () => void library.export(note) },
+    { id: 'delete', text: messages.delete, chosen: undefined, choose: () => void library.delete(note) },
+  ];
+  const length = messages.lasts(formatClock(note.length).replace(/\..*/, ''));
+  return (
+    <li className={styles.run} data-saved={note.id}>
+      {isRenaming ? (
+        <Rename
+          note={note}
+          onDone={(typed, byKey) => {
+            wantsFocus.current = byKey;
+            setRenaming(false);
+            if (typed !== undefined) void library.rename(note, typed);
+          }}
+        />
+      ) : (
+        <button ref={opener} type="button" className={styles.open} onClick={() => void library.open(note)}>
+          <Stamp sketch={note.sketch} members={note.members} />
+          <span className={styles.words}>
+            <span className={styles.name}>{name}</span>
+            <span className={styles.about}>
+              {dateOf(note.savedAt, language)} · <span>{length}</span>
+            </span>
+          </span>
+        </button>
+      )}
+      <Menu name="saved" label={messages.more(name)} button={<Icon name="more" />} iconOnly align="end" choices={choices} />
+    </li>
+  );
+}
+
+interface RenameProps {
+  readonly note: SavedNote;
+  /** @param typed undefined: renaming was cancelled */
+  readonly onDone: (typed: string | undefined, byKey: boolean) => void;
+}
+
+/** Enter and blur commit the name; Esc cancels. */
+function Rename({ note, onDone }: RenameProps) {
+  const messages = libraryWords(useWords());
+  const field = useRef<HTMLInputElement>(null);
+  useEffect(() => {
+    // `select()` does not focus the field in every browser.
+    field.current?.focus();
+    field.current?.select();
+  }, []);
+  const press = (event: KeyboardEvent<HTMLInputElement>) => {
+    if (event.nativeEvent.isComposing || (event.key !== 'Enter' && event.key !== 'Escape')) return;
+    // Keep Esc from closing the dialog.
+    event.preventDefault();
+    event.stopPropagation();
+    onDone(event.key === 'Enter' ? event.currentTarget.value : undefined, true);
+  };
+  return (
+    <div className={styles.open}>
+      <Stamp sketch={note.sketch} members={note.members} />
+      <input
+        ref={field}
+        className={styles.field}
+        aria-label={messages.name}
+        autoComplete="off"
+        maxLength={MOST_NAME}
+        defaultValue={note.name}
+        onKeyDown={press}
+        onBlur={(event) => onDone(event.currentTarget.value, false)}
+      />
+    </div>
+  );
+}
+
+function Deleted({ name, onUndo }: { readonly name: string; readonly onUndo: () => void }) {
+  const messages = libraryWords(useWords());
+  const undo = useRef<HTMLButtonElement>(null);
+  // The focused menu button has been removed.
+  useEffect(() => undo.current?.focus(), []);
+  return (
+    <li className={styles.deleted} role="status">
+      <span>{messages.deleted(name)}</span>
+      <button ref={undo} type="button" className={controls.button} onClick={onUndo}>
+        {messages.undo}
+      </button>
+    </li>
+  );
+}
+
+/** Formats a date in the page's language, in the user's regional variant of it. */
+export function dateOf(ms: number, language: string): string {
+  const own = navigator.languages.find((each) => each.startsWith(language)) ?? language;
+  return new Intl.DateTimeFormat(own, { dateStyle: 'medium', timeStyle: 'short' }).format(ms);
+}

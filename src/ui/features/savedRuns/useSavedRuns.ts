@@ -1,0 +1,282 @@
+/** State and operations of the saved runs dialog. A deletion can be undone in the dialog, or from a toast after it closes. */
+import { useCallback, useEffect, useRef, useState } from 'react';
+import type { Bytes } from '../../../base/index.ts';
+import { libraryWords } from '../../../i18n/index.ts';
+import { loadRunFormat, type RunRefusal } from '../../../workers/index.ts';
+import { readTree, savedKey, setTemporary, writeTree } from '../../persistence/branchDb.ts';
+import { type House, useWords } from '../../core/appContext.tsx';
+import { arrive } from '../../persistence/importExport/importRun.ts';
+import { withMeaning } from '../../persistence/importExport/resultDigests.ts';
+import { wholeOf, wholeOfShelved } from '../../persistence/importExport/exportRun.ts';
+import { contentOf, fileNameOf } from '../../persistence/importExport/runFile.ts';
+import { isRun, takeFile } from '../../persistence/importExport/openUserFile.ts';
+import { loadRecent } from '../recentRuns/loadManager.ts';
+import { download } from '../../core/stores/download.ts';
+import type { RecentRun } from '../../core/stores/recentRuns.ts';
+import { bytesOfFile } from '../../core/stores/snapshotFile.ts';
+import { sketchOf } from '../../core/stores/thumbnailData.ts';
+import { type SavedNote, tidyName } from '../../persistence/savedRunSummary.ts';
+import { openSaved, type SavedStore } from '../../persistence/savedRunDb.ts';
+
+/** How long saving waits for the result digests, ms. */
+const DIGEST_TIMEOUT_MS = 2_000;
+
+/** Browsers drop downloads that start in quick succession. */
+const DOWNLOAD_INTERVAL_MS = 200;
+
+/** Why an operation failed. */
+export type Trouble =
+  | { readonly is: 'full' }
+  | { readonly is: 'refused'; readonly refusal: RunRefusal }
+  | { readonly is: 'gone'; readonly name: string };
+
+export interface Library {
+  /** 'none': IndexedDB is unavailable. Undefined: still loading. */
+  readonly notes: readonly SavedNote[] | 'none' | undefined;
+  /** The files of deleted runs by id, held for Undo. */
+  readonly deleted: ReadonlyMap<number, Bytes>;
+  /** Edited runs that were replaced, or whose tab was closed. */
+  readonly recent: readonly RecentRun[];
+  /** The browser has not promised to keep this site's storage. */
+  readonly mayEvict: boolean;
+  readonly trouble: Trouble | undefined;
+  /** Name of the last exported run if it has other branches, which the file omits. */
+  readonly inPart: string | undefined;
+  save(name: string): Promise<void>;
+  /** Exports the current run as a file, for when it cannot be saved. */
+  download(name: string): Promise<void>;
+  open(note: SavedNote): Promise<void>;
+  /** Compares it with the current run side by side. */
+  compare(note: SavedNote): Promise<void>;
+  rename(note: SavedNote, name: string): Promise<void>;
+  export(note: SavedNote): Promise<void>;
+  openRecent(run: RecentRun): Promise<void>;
+  exportRecent(run: RecentRun): Promise<void>;
+  /** Downloads every listed run, one file each. */
+  exportAll(): Promise<void>;
+  delete(note: SavedNote): Promise<void>;
+  undelete(note: SavedNote): Promise<void>;
+  add(files: readonly File[]): Promise<void>;
+  close(): void;
+}
+
+export function useLibrary(app: House): Library {
+  const store = useRef<SavedStore | undefined>(undefined);
+  const [notes, setNotes] = useState<Library['notes']>();
+  const [deleted, setDeleted] = useState<ReadonlyMap<number, Bytes>>(new Map());
+  const [trouble, setTrouble] = useState<Trouble>();
+  const [inPart, setInPart] = useState<string>();
+  const [recent, setRecent] = useState<readonly RecentRun[]>([]);
+  const [mayEvict, setMayEvict] = useState(false);
+  const { acts, arrivals, branches, runs, sessions, toasts } = app;
+  const messages = useWords();
+
+  useEffect(() => {
+    openSaved()
+      .then(async (opened) => {
+        setNotes(await opened.list());
+        store.current = opened;
+      })
+      .catch(() => setNotes('none'));
+  }, []);
+
+  useEffect(() => {
+    void loadRecent(app).then(async (manager) => setRecent((await manager?.list()) ?? []));
+    void isPersistent('persisted').then((isSafe) => setMayEvict(!isSafe));
+  }, [app]);
+
+  const known = Array.isArray(notes) ? (notes as readonly SavedNote[]) : [];
+  const change = (note: SavedNote) => setNotes(known.map((each) => (each.id === note.id ? note : each)));
+
+  /** If the write fails, the dialog offers a download instead. */
+  async function write(note: Omit<SavedNote, 'id'>, file: Bytes): Promise<SavedNote | undefined> {
+    try {
+      const saved = await store.current?.put(note, file);
+      if (saved === undefined) return undefined;
+      setNotes((before) => [saved, ...(Array.isArray(before) ? (before as readonly SavedNote[]) : [])]);
+      setTrouble(undefined);
+      void isPersistent('persist').then((isSafe) => setMayEvict(!isSafe));
+      return saved;
+    } catch {
+      setTrouble({ is: 'full' });
+      return undefined;
+    }
+  }
+
+  /** Encodes the current run under a name. Undefined: the file would be invalid, and the dialog shows why. */
+  async function encodeCurrent(typed: string) {
+    const { run } = runs.getState();
+    const whole = { ...wholeOf(run, sessions(run), messages), title: tidyName(typed) };
+    const sketch = sketchOf(run.frame());
+    const kept = await withMeaning(run, whole, DIGEST_TIMEOUT_MS);
+    const file = await contentOf(kept);
+    if (!file.ok) setTrouble({ is: 'refused', refusal: file.error });
+    return file.ok ? { kept, sketch, file: file.value } : undefined;
+  }
+
+  /** @returns undefined: another tab has deleted it */
+  async function fileOf({ id, name }: SavedNote): Promise<Bytes | undefined> {
+    const file = await store.current?.file(id);
+    if (file === undefined) setTrouble({ is: 'gone', name });
+    return file;
+  }
+
+  /** Adds the thumbnail of an imported run when it is first opened. */
+  async function addThumbnail(note: SavedNote): Promise<void> {
+    const { run } = runs.getState();
+    await run.whenIdle();
+    if (run.state().phase === 'ready') await store.current?.change({ ...note, sketch: sketchOf(run.frame()) });
+  }
+
+  async function exportSaved(note: SavedNote): Promise<void> {
+    const file = await fileOf(note);
+    if (file === undefined) return;
+    const { readRunFile } = await loadRunFormat();
+    const read = readRunFile(file);
+    const about = { title: note.name, end: note.length, scenario: { members: note.members } };
+    // Export the stored bytes, unless the run was renamed. An unreadable file is exported unchanged.
+    const renamed = read.ok && read.value.run.title !== note.name ? await contentOf({ ...read.value.run, title: note.name }) : read;
+    download(fileNameOf(about), renamed.ok && typeof renamed.value === 'string' ? renamed.value : file);
+    setInPart((await readTree(savedKey(note.id))) && note.name);
+  }
+
+  async function exportRecent({ key, title }: RecentRun): Promise<void> {
+    const kept = await readTree(key);
+    const shelved = kept?.left.get(kept.tree.present);
+    if (kept === undefined || shelved === undefined)
+      return setTrouble({ is: 'gone', name: title || libraryWords(messages).unnamed });
+    const whole = wholeOfShelved(shelved, messages);
+    const file = await contentOf(whole);
+    if (!file.ok) return setTrouble({ is: 'refused', refusal: file.error });
+    download(fileNameOf(whole), file.value);
+    setInPart(kept.left.size > 1 ? title : undefined);
+  }
+
+  /** Reports a chunk that failed to load (offline) instead of rejecting. */
+  const orChunkError =
+    <A extends readonly unknown[]>(work: (...given: A) => Promise<void>) =>
+    (...given: A) =>
+      work(...given).catch(() => acts.missPart());
+
+  /** Reports a failed write in the dialog. */
+  const orFull =
+    <A extends readonly unknown[]>(work: (...given: A) => Promise<void>) =>
+    (...given: A) =>
+      work(...given).catch(() => setTrouble({ is: 'full' }));
+
+  const close = useCallback(() => arrivals.getState().open(undefined), [arrivals]);
+
+  return {
+    notes,
+    deleted,
+    recent,
+    mayEvict,
+    trouble,
+    inPart,
+    save: orChunkError(async (typed) => {
+      const { kept, sketch, file } = (await encodeCurrent(typed)) ?? {};
+      if (kept === undefined || file === undefined) return;
+      const { title: name, end: length } = kept;
+      const { run } = runs.getState();
+      run.describe({ ...run.state().about, title: name });
+      const saved = await write({ name, savedAt: Date.now(), length, members: sketch?.members.length ?? 0, sketch }, file);
+      const { tree, futures } = branches.getState();
+      if (saved !== undefined && tree !== undefined) writeTree(savedKey(saved.id), (await futures())?.snapshot(run));
+    }),
+    download: orChunkError(async (typed) => {
+      const { kept, file } = (await encodeCurrent(typed)) ?? {};
+      if (kept === undefined || file === undefined) return;
+      download(fileNameOf(kept), file);
+      setInPart(branches.getState().tree && kept.title);
+    }),
+    open: orChunkError(async (note) => {
+      const file = await fileOf(note);
+      if (file === undefined) return;
+      const read = (await loadRunFormat()).readRunFile(file);
+      const tree = await readTree(savedKey(note.id));
+      const futures = tree && (await branches.getState().futures());
+      close();
+      const run = arrive(
+        app,
+        note.name,
+        read.ok ? { ...read, value: { ...read.value, run: { ...read.value.run, title: note.name } } } : read,
+      );
+      if (run !== undefined && tree !== undefined) futures?.attach(run, tree);
+      if (read.ok && note.sketch === undefined) void addThumbnail(note).catch(() => undefined); // the thumbnail is optional
+    }),
+    compare: orChunkError(async (note) => {
+      const file = await fileOf(note);
+      if (file === undefined) return;
+      const read = (await loadRunFormat()).readRunFile(file);
+      if (!read.ok) return app.arrivals.getState().refuse({ name: note.name, refusal: read.error });
+      close();
+      (await branches.getState().futures())?.compareWith(read.value.run, note.name);
+    }),
+    rename: orFull(async (note, typed) => {
+      const name = tidyName(typed);
+      if (name === '' || name === note.name) return;
+      const renamed = { ...note, name };
+      await store.current?.change(renamed);
+      change(renamed);
+    }),
+    export: orChunkError(exportSaved),
+    openRecent: async ({ key }) => {
+      close();
+      await (await loadRecent(app))?.open(key);
+    },
+    exportRecent: orChunkError(exportRecent),
+    exportAll: orChunkError(async () => {
+      const saved = known.filter(({ id }) => !deleted.has(id));
+      for (const start of [...saved.map((note) => () => exportSaved(note)), ...recent.map((run) => () => exportRecent(run))]) {
+        await start();
+        await new Promise((resolve) => setTimeout(resolve, DOWNLOAD_INTERVAL_MS));
+      }
+    }),
+    delete: orChunkError(async (note) => {
+      const file = await store.current?.file(note.id);
+      await store.current?.delete(note.id);
+      await setTemporary(savedKey(note.id), true);
+      setDeleted((before) => new Map(before).set(note.id, file ?? ''));
+    }),
+    undelete: orFull(async (note) => {
+      await store.current?.put(note, deleted.get(note.id) ?? '');
+      await setTemporary(savedKey(note.id), false);
+      setDeleted((before) => new Map([...before].filter(([id]) => id !== note.id)));
+    }),
+    add: orChunkError(async (files) => {
+      for (const file of files) {
+        if (!(await isRun(file)) || store.current === undefined) {
+          // A snapshot, or no database: open the file as if it were dropped on the page.
+          close();
+          return takeFile(app, file);
+        }
+        const data = await bytesOfFile(file);
+        const read = (await loadRunFormat()).readRunFile(data);
+        if (!read.ok) return arrivals.getState().refuse({ name: file.name, refusal: read.error });
+        const { title, end: length, scenario } = read.value.run;
+        const name = tidyName(title === '' ? file.name.replace(/(\.etcdscope)?\.json$/, '') : title);
+        await write({ name, savedAt: Date.now(), length, members: scenario.members, sketch: undefined }, data);
+      }
+    }),
+    close: () => {
+      close();
+      const gone = known.filter((note) => deleted.has(note.id));
+      if (gone.length === 0) return;
+      const names = gone.map(({ name }) => name).join(', ');
+      const undo = () => {
+        const offerAgain = () =>
+          toasts.getState().show({ say: (messages) => libraryWords(messages).notRestored(names), undo, tone: 'refused' });
+        for (const note of gone) {
+          void store.current?.put(note, deleted.get(note.id) ?? '').catch(offerAgain);
+          void setTemporary(savedKey(note.id), false);
+        }
+      };
+      toasts.getState().show({ say: (messages) => libraryWords(messages).deleted(names), undo, tone: 'done' });
+    },
+  };
+}
+
+/** Checks ('persisted') or requests ('persist') persistent storage. Plain http has no `navigator.storage`. */
+async function isPersistent(method: 'persisted' | 'persist'): Promise<boolean> {
+  return (await navigator.storage?.[method]?.().catch(() => false)) === true;
+}

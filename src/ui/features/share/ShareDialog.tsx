@@ -1,0 +1,188 @@
+/** The share dialog: offers the current state of the run as a link, a QR code and a file. */
+import { useEffect, useMemo, useRef, useState } from 'react';
+import { sayRunRefusal, sendingWords } from '../../../i18n/index.ts';
+import { type KeptRun, loadRunFormat, type RunRefusal } from '../../../workers/index.ts';
+import { CopyButton } from '../../components/CopyButton.tsx';
+import { useHouse, useWords } from '../../core/appContext.tsx';
+import controls from '../../components/controls.module.css';
+import { Dialog } from '../../components/Dialog.tsx';
+import { DialogHead } from '../../components/DialogHeader.tsx';
+import { useBranches, useRun } from '../../core/hooks.ts';
+import { isLocal, linkTo, publishedAt } from '../../persistence/importExport/runLink.ts';
+import { withMeaning } from '../../persistence/importExport/resultDigests.ts';
+import { momentOf, wholeOf } from '../../persistence/importExport/exportRun.ts';
+import { contentOf, fileNameOf } from '../../persistence/importExport/runFile.ts';
+import { download } from '../../core/stores/download.ts';
+import { formatClock } from '../../components/format/formatTime.ts';
+import { fetchNetworkUrls } from './networkUrls.ts';
+import { QrCode } from './QrCode.tsx';
+import styles from './ShareDialog.module.css';
+import { MOST_CODED, MOST_FROM_AFAR, shortLink } from './shareLink.ts';
+
+/** How long the link and the file wait for the run's state digests. */
+const DIGEST_TIMEOUT_MS = { link: 700, file: 5_000 };
+
+export function SendDialog() {
+  const allMessages = useWords();
+  const messages = useShareMessages();
+  const title = allMessages.kept.send;
+  const { acts, arrivals, sessions } = useHouse();
+  const run = useRun();
+  // Captured when the dialog opens, because playback may continue.
+  const [now] = useState(() => momentOf(run, sessions(run), allMessages));
+  const [whole] = useState(() => wholeOf(run, sessions(run), allMessages));
+  const hasBranches = useBranches((branches) => branches.tree !== undefined);
+  const [isWhole, setWhole] = useState(false);
+  const fromStart = useMemo(() => ({ ...whole, place: { at: 0, isPlaying: true } }), [whole]);
+  const moment = isWhole ? fromStart : now;
+  const [link, setLink] = useState<string | 'tooLong'>();
+  const [networkUrls, setNetworkUrls] = useState<readonly string[]>();
+  const [chosenUrl, chooseUrl] = useState<string>();
+  const networkUrl = chosenUrl ?? networkUrls?.[0];
+  useEffect(() => void fetchNetworkUrls().then(setNetworkUrls), []);
+  const close = () => arrivals.getState().open(undefined);
+  useEffect(() => {
+    if (networkUrls === undefined) return;
+    Promise.all([loadRunFormat(), withMeaning(run, moment, DIGEST_TIMEOUT_MS.link)]).then(
+      ([format, withDigests]) => {
+        const linkWith = (address: string) => linkTo(window.location, address, networkUrl ?? publishedAt(document));
+        setLink(shortLink(format, withDigests, linkWith) ?? 'tooLong');
+      },
+      () => {
+        arrivals.getState().open(undefined);
+        acts.missPart();
+      },
+    );
+  }, [run, moment, acts, arrivals, networkUrls, networkUrl]);
+  return (
+    <Dialog labelledBy="send-title" size="room" onClose={close}>
+      <DialogHead id="send-title" title={title} close={messages.close} onClose={close} />
+      {link !== undefined && (
+        <div className={styles.content}>
+          {link === 'tooLong' ? undefined : <LinkQrCode link={link} />}
+          <div className={styles.ways}>
+            <p>
+              {link === 'tooLong' ? messages.tooLong : (isWhole ? messages.sendWhole : messages.sendLead)(formatClock(moment.end))}
+            </p>
+            <label>
+              <input type="checkbox" checked={isWhole} onChange={(event) => setWhole(event.target.checked)} /> {messages.whole}
+            </label>
+            {hasBranches && <p>{messages.oneFuture}</p>}
+            {networkUrl === undefined ? (
+              isLocal(window.location.hostname) && <LocalhostNotice />
+            ) : (
+              <NetworkChoice urls={networkUrls ?? []} chosen={networkUrl} onChoose={chooseUrl} />
+            )}
+            {link !== 'tooLong' && <LinkField link={link} />}
+            <SaveFileButton moment={isWhole ? fromStart : whole} />
+            <button type="button" className={controls.button} onClick={() => arrivals.getState().open('picture')}>
+              {messages.picture}
+            </button>
+          </div>
+        </div>
+      )}
+    </Dialog>
+  );
+}
+
+/** Saves the whole run, also past the playhead. If the file could not be opened again, reports that while the run still exists. */
+function SaveFileButton({ moment }: { readonly moment: KeptRun }) {
+  const allMessages = useWords();
+  const messages = useShareMessages();
+  const { acts } = useHouse();
+  const run = useRun();
+  const [error, setError] = useState<RunRefusal>();
+  const save = async () => {
+    const file = await contentOf(await withMeaning(run, moment, DIGEST_TIMEOUT_MS.file));
+    if (file.ok) download(fileNameOf(moment), file.value);
+    setError(file.ok ? undefined : file.error);
+  };
+  const errorText = error && sayRunRefusal(allMessages, error);
+  return (
+    <>
+      <button type="button" className={controls.button} onClick={() => void save().catch(() => acts.missPart())}>
+        {messages.save}
+      </button>
+      {errorText !== undefined && (
+        <p role="alert">
+          {messages.unsaved} {errorText.why} <code>{errorText.where}</code>
+        </p>
+      )}
+    </>
+  );
+}
+
+function useShareMessages() {
+  return sendingWords(useWords());
+}
+
+/** Notice for a page on a loopback address, which other machines cannot reach. */
+function LocalhostNotice() {
+  const messages = useShareMessages();
+  const published = publishedAt(document);
+  return (
+    <p className={styles.local} data-published={published}>
+      {published === undefined ? messages.local : messages.published(new URL(published).host)}
+    </p>
+  );
+}
+
+interface NetworkChoiceProps {
+  readonly urls: readonly string[];
+  readonly chosen: string;
+  readonly onChoose: (url: string) => void;
+}
+
+/** Names the address in the link, and offers the others where the machine is on several networks. */
+function NetworkChoice({ urls, chosen, onChoose }: NetworkChoiceProps) {
+  const messages = useShareMessages();
+  return (
+    <div className={styles.local}>
+      <p>{messages.network(new URL(chosen).host)}</p>
+      {urls.length > 1 && (
+        <label>
+          {messages.networkAddress}{' '}
+          <select value={chosen} onChange={(event) => onChoose(event.target.value)}>
+            {urls.map((url) => (
+              <option key={url} value={url}>
+                {new URL(url).hostname}
+              </option>
+            ))}
+          </select>
+        </label>
+      )}
+    </div>
+  );
+}
+
+function LinkQrCode({ link }: { readonly link: string }) {
+  const messages = useShareMessages();
+  if (link.length > MOST_CODED) return <p className={styles.note}>{messages.uncoded}</p>;
+  return (
+    <figure className={styles.figure}>
+      <QrCode text={link} label={messages.code} />
+      {link.length > MOST_FROM_AFAR && <figcaption className={styles.note}>{messages.dense}</figcaption>}
+    </figure>
+  );
+}
+
+function LinkField({ link }: { readonly link: string }) {
+  const messages = useShareMessages();
+  const field = useRef<HTMLInputElement>(null);
+  const first = useRef<HTMLButtonElement>(null);
+  // Focus the most likely action. A modal dialog would otherwise focus its first control.
+  useEffect(() => first.current?.focus(), []);
+  return (
+    <>
+      <input
+        ref={field}
+        className={styles.link}
+        aria-label={messages.link}
+        readOnly
+        value={link}
+        onFocus={(event) => event.currentTarget.select()}
+      />
+      <CopyButton ref={first} field={field} words={messages} />
+    </>
+  );
+}

@@ -1,0 +1,80 @@
+/** The banner shown during the tutorial: the current row's task, and buttons for the previous and the next row. */
+import { tutorialWords } from '../../../i18n/index.ts';
+import { useHouse, useWords } from '../../core/appContext.tsx';
+import controls from '../../components/controls.module.css';
+import { useDesk } from '../../core/hooks.ts';
+import { Icon } from '../../components/Icon.tsx';
+import { useLanguage } from '../annotations/useLanguage.ts';
+import { sayIn } from '../annotations/annotationHelpers.ts';
+import { openRow } from './openRow.ts';
+import { ROWS } from './tutorialRows.ts';
+import styles from './TutorialBar.module.css';
+
+export function TutorialBar() {
+  const messages = tutorialWords(useWords());
+  const language = useLanguage();
+  const app = useHouse();
+  const number = useDesk((desk) => desk.tutorial) ?? 0;
+  const row = ROWS[number - 1];
+  if (row === undefined) return undefined;
+  const navButton = (to: number, label: string, icon: React.ReactNode) => (
+    <button
+      type="button"
+      className={controls.button}
+      data-icon="only"
+      data-to={to}
+      aria-label={label}
+      title={label}
+      disabled={to < 1 || to > ROWS.length}
+      onClick={() => void openRow(app, to, messages.run(to))}
+    >
+      {icon}
+    </button>
+  );
+  return (
+    <section className={styles.bar} aria-label={messages.title} data-region="tutorial">
+      <button
+        type="button"
+        className={controls.button}
+        data-kind="quiet"
+        title={messages.list}
+        onClick={() => app.arrivals.getState().open('tutorial')}
+      >
+        {messages.at(number, ROWS.length)}
+      </button>
+      <p className={styles.text} aria-live="polite">
+        <b>{sayIn(language, row.see)}</b> {row.care !== undefined && <span>{sayIn(language, row.care)}</span>}
+      </p>
+      <span className={styles.ways}>
+        {navButton(number - 1, messages.before, <Arrow isBack />)}
+        {navButton(number + 1, messages.next, <Arrow />)}
+        <button
+          type="button"
+          className={controls.button}
+          data-kind="quiet"
+          data-icon="only"
+          aria-label={messages.leave}
+          title={messages.leave}
+          onClick={() => app.desk.setState({ tutorial: undefined })}
+        >
+          <Icon name="close" />
+        </button>
+      </span>
+    </section>
+  );
+}
+
+function Arrow({ isBack = false }: { readonly isBack?: boolean }) {
+  return (
+    <svg viewBox="0 0 16 16" width="16" height="16" aria-hidden="true" focusable="false">
+      <path
+        d={isBack ? 'M10 3.5L5.5 8l4.5 4.5' : 'M6 3.5L10.5 8L6 12.5'}
+        fill="none"
+        stroke="currentColor"
+        strokeWidth={1.8}
+        strokeLinecap="round"
+        strokeLinejoin="round"
+      />
+    </svg>
+  );
+}

@@ -1,0 +1,27 @@
+/** Searches the tutorial's rows: a row matches if it contains every word of the query, in either language. */
+import { ROWS, type Row, SECTIONS } from './tutorialRows.ts';
+
+/** The searchable text of each row, including its command and number. */
+const TEXTS = new Map<Row, string>(
+  SECTIONS.flatMap(({ title, rows }) =>
+    rows.map((row): [Row, string] => {
+      const { says, see, care, opens } = row;
+      const command = opens.type === 'page' ? opens.command : undefined;
+      return [row, normalize([JSON.stringify([title, says, see, care]), command, `#${numberOf(row)}`].join(' '))];
+    }),
+  ),
+);
+
+/** From 1. */
+export function numberOf(row: Row): number {
+  return ROWS.indexOf(row) + 1;
+}
+
+export function isFound(row: Row, search: string): boolean {
+  const terms = normalize(search).split(/\s+/);
+  return terms.every((term) => TEXTS.get(row)?.includes(term));
+}
+
+function normalize(text: string): string {
+  return text.normalize('NFKC').toLowerCase();
+}

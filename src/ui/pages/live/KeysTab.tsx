@@ -1,0 +1,172 @@
+/** The live page's Keys tab: lists keys by prefix and shows the version history of a selected key. */
+import { useEffect, useState } from 'react';
+import { useStore } from 'zustand/react';
+import { type Bytes, utf8Encode } from '../../../base/index.ts';
+import { type KeyValue, keyRange, rangeRequest } from '../../../console/index.ts';
+import { liveWords } from '../../../i18n/index.ts';
+import { useWords } from '../../core/appContext.tsx';
+import controls from '../../components/controls.module.css';
+import { Icon } from '../../components/Icon.tsx';
+import { ask, sayError } from './sendRequest.ts';
+import type { PartProps } from './liveCluster.ts';
+import { type KeyHistory, readHistory } from './keyHistory.ts';
+import styles from './LivePage.module.css';
+import { readValue } from './formatValue.ts';
+
+/** Page sizes: keys per range request, and older versions loaded per click. */
+const MAX_KEYS = 100;
+const VERSIONS_PER_PAGE = 10;
+
+interface KeysProps extends PartProps {
+  readonly onWatch: (key: Bytes) => void;
+}
+
+interface KeyListing {
+  readonly prefix: string;
+  readonly kvs: readonly KeyValue[];
+  readonly count: number;
+  readonly failed: string;
+}
+
+export function Keys({ live, onWatch }: KeysProps) {
+  const messages = liveWords(useWords()).keys;
+  const [prefix, setPrefix] = useState('');
+  const [chosen, choose] = useState<Bytes | undefined>(undefined);
+  const found = useKeyListing(live, prefix);
+  if (chosen !== undefined)
+    return <History key={chosen} live={live} of={chosen} onWatch={onWatch} onClose={() => choose(undefined)} />;
+  return (
+    <>
+      <input
+        className={styles.field}
+        type="search"
+        value={prefix}
+        placeholder={messages.find}
+        aria-label={messages.find}
+        spellCheck={false}
+        autoComplete="off"
+        autoCapitalize="off"
+        onChange={(event) => setPrefix(event.target.value)}
+      />
+      {found?.failed && <p className={styles.trouble}>{found.failed}</p>}
+      {found?.failed === '' && found.count === 0 && (
+        <p className={styles.aside}>{found.prefix === '' ? messages.empty : messages.nothing(found.prefix)}</p>
+      )}
+      {found !== undefined && found.kvs.length > 0 && (
+        <table className={styles.table}>
+          <thead>
+            <tr>
+              <th scope="col">{messages.key}</th>
+              <th scope="col">{messages.value}</th>
+              <th scope="col" data-number>
+                {messages.revision}
+              </th>
+            </tr>
+          </thead>
+          <tbody>
+            {found.kvs.map((kv) => {
+              const key = readValue(kv.key);
+              return (
+                <tr key={kv.key}>
+                  <th scope="row">
+                    <button type="button" title={messages.history(key)} onClick={() => choose(kv.key)}>
+                      {key}
+                    </button>
+                  </th>
+                  <td>{readValue(kv.value)}</td>
+                  <td data-number>{kv.modRevision}</td>
+                </tr>
+              );
+            })}
+          </tbody>
+        </table>
+      )}
+      {found !== undefined && found.count > found.kvs.length && (
+        <p className={styles.aside}>{messages.more(found.kvs.length, found.count)}</p>
+      )}
+    </>
+  );
+}
+
+/** Lists the keys with the prefix, and refetches whenever the store's revision changes. */
+function useKeyListing({ link, known, target }: PartProps['live'], prefix: string): KeyListing | undefined {
+  const revision = useStore(known, ({ cluster }) => cluster?.revision ?? 0);
+  const [found, setFound] = useState<KeyListing | undefined>(undefined);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `revision` triggers the refetch
+  useEffect(() => {
+    let isCurrent = true;
+    const { key, rangeEnd } = keyRange(utf8Encode(prefix), true, false, '');
+    const request = { ...rangeRequest(key, rangeEnd), limit: MAX_KEYS };
+    const endpoints = link.getState().about?.endpoints ?? [];
+    const fetchKeys = async () => {
+      const withValues = await ask(target, endpoints, request);
+      // If the values exceed the maximum response size, fetch the keys only.
+      return !withValues.ok && withValues.error.grpc === 'ResourceExhausted'
+        ? await ask(target, endpoints, { ...request, keysOnly: true })
+        : withValues;
+    };
+    void fetchKeys().then((outcome) => {
+      if (!isCurrent) return;
+      if (outcome.ok) setFound({ prefix, kvs: outcome.response.kvs, count: outcome.response.count, failed: '' });
+      else setFound({ prefix, kvs: [], count: 0, failed: sayError(outcome.error) });
+    });
+    return () => {
+      isCurrent = false;
+    };
+  }, [link, target, prefix, revision]);
+  return found;
+}
+
+interface HistoryProps extends KeysProps {
+  readonly of: Bytes;
+  readonly onClose: () => void;
+}
+
+function History({ live: { link, target }, of, onWatch, onClose }: HistoryProps) {
+  const messages = liveWords(useWords()).keys;
+  const [history, setHistory] = useState<KeyHistory | undefined>(undefined);
+  const key = readValue(of);
+  const read = (before: readonly KeyValue[]) =>
+    readHistory(target, link.getState().about?.endpoints ?? [], of, before, VERSIONS_PER_PAGE).then(setHistory);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: runs once, because each key mounts its own instance
+  useEffect(() => void read([]), []);
+  const last = history?.versions.at(-1);
+  return (
+    <section aria-label={messages.history(key)} className={styles.history}>
+      <header>
+        <h2>{key}</h2>
+        <button type="button" className={controls.button} onClick={() => onWatch(of)}>
+          {messages.watch}
+        </button>
+        <button
+          type="button"
+          className={controls.button}
+          data-kind="quiet"
+          data-icon="only"
+          aria-label={messages.close}
+          // biome-ignore lint/a11y/noAutofocus: the button that opened it is gone
+          autoFocus
+          onClick={onClose}
+        >
+          <Icon name="close" />
+        </button>
+      </header>
+      <ol>
+        {history?.versions.map((kv) => (
+          <li key={kv.modRevision}>
+            <span className={styles.at}>{messages.at(kv.modRevision)}</span>
+            <span className={styles.value}>{readValue(kv.value)}</span>
+          </li>
+        ))}
+      </ol>
+      {history?.end === 'more' && (
+        <button type="button" className={controls.button} onClick={() => void read(history.versions)}>
+          {messages.older}
+        </button>
+      )}
+      {history?.end === 'created' && <p className={styles.aside}>{messages.created(last?.createRevision ?? 0)}</p>}
+      {history?.end === 'compacted' && <p className={styles.aside}>{messages.compacted}</p>}
+      {typeof history?.end === 'object' && <p className={styles.trouble}>{history.end.failed}</p>}
+    </section>
+  );
+}

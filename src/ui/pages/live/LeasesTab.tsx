@@ -1,0 +1,79 @@
+/** The live page's Leases tab: each lease with its remaining TTL and attached keys. */
+import { useEffect, useState } from 'react';
+import { useStore } from 'zustand/react';
+import type { Bytes } from '../../../base/index.ts';
+import { liveWords } from '../../../i18n/index.ts';
+import { useWords } from '../../core/appContext.tsx';
+import { ask, sayError } from './sendRequest.ts';
+import type { PartProps } from './liveCluster.ts';
+import styles from './LivePage.module.css';
+import { readValue } from './formatValue.ts';
+
+/** Limited because each lease needs its own request. */
+const MAX_LEASES = 50;
+
+interface LeaseInfo {
+  readonly id: string;
+  /** In seconds. Negative if the lease has expired. */
+  readonly ttl: number;
+  readonly grantedTtl: number;
+  readonly keys: readonly Bytes[];
+}
+
+interface LeaseListing {
+  readonly leases: readonly LeaseInfo[];
+  readonly count: number;
+  readonly failed: string;
+}
+
+export function Leases({ live }: PartProps) {
+  const messages = liveWords(useWords()).leases;
+  const listing = useLeases(live);
+  if (listing === undefined) return undefined;
+  if (listing.failed !== '') return <p className={styles.trouble}>{listing.failed}</p>;
+  if (listing.count === 0) return <p className={styles.aside}>{messages.empty}</p>;
+  return (
+    <>
+      <ul className={styles.leases}>
+        {listing.leases.map(({ id, ttl, grantedTtl, keys }) => (
+          <li key={id} data-lease={id}>
+            <b>{id.replace(/^0+/, '')}</b>
+            <span>{ttl < 0 ? messages.over : messages.left(ttl, grantedTtl)}</span>
+            <meter min={0} max={grantedTtl} value={Math.max(0, ttl)} aria-hidden="true" />
+            <p>
+              {messages.keys(keys.length)} {keys.map(readValue).join(', ')}
+            </p>
+          </li>
+        ))}
+      </ul>
+      {listing.count > listing.leases.length && (
+        <p className={styles.aside}>{messages.more(listing.leases.length, listing.count)}</p>
+      )}
+    </>
+  );
+}
+
+function useLeases({ link, known, target }: PartProps['live']): LeaseListing | undefined {
+  const pollCount = useStore(known, (state) => state.looks);
+  const [listing, setListing] = useState<LeaseListing | undefined>(undefined);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: refetches after every poll of the cluster
+  useEffect(() => {
+    let isCurrent = true;
+    const endpoints = link.getState().about?.endpoints ?? [];
+    const fetchLeases = async (): Promise<LeaseListing> => {
+      const listed = await ask(target, endpoints, { type: 'leaseLeases' });
+      if (!listed.ok) return { leases: [], count: 0, failed: sayError(listed.error) };
+      const { leases } = listed.response;
+      const requests = leases.slice(0, MAX_LEASES).map((id) => ask(target, endpoints, { type: 'leaseTimeToLive', id, keys: true }));
+      const answers = await Promise.all(requests);
+      return { leases: answers.flatMap((answer) => (answer.ok ? answer.response : [])), count: leases.length, failed: '' };
+    };
+    void fetchLeases().then((next) => {
+      if (isCurrent) setListing(next);
+    });
+    return () => {
+      isCurrent = false;
+    };
+  }, [link, target, pollCount]);
+  return listing;
+}

@@ -1,0 +1,198 @@
+/** The live page's console: one etcdctl session against the real cluster. */
+import { type KeyboardEvent, useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { useStore } from 'zustand/react';
+import { utf8Decode, utf8Encode } from '../../../base/index.ts';
+import {
+  createShell,
+  type HelpKey,
+  type Hint,
+  isAside,
+  type Known,
+  keyRange,
+  NOTHING_KNOWN,
+  rangeRequest,
+  type SessionState,
+  type TypingShell,
+  typeInto,
+} from '../../../console/index.ts';
+import { describeHelp, liveWords, type Words } from '../../../i18n/index.ts';
+import { createScripts } from '../../../shell/index.ts';
+import { InputLine, isInterrupt } from '../../regions/console/InputLine.tsx';
+import lines from '../../regions/console/Scrollback.module.css';
+import { formOf, hangOf, LineText } from '../../regions/console/ScrollbackLine.tsx';
+import { applyCompletion, type Offer, Offers } from '../../regions/console/Completions.tsx';
+import { placeholderOf } from '../../regions/console/placeholder.ts';
+import { useWords } from '../../core/appContext.tsx';
+import { download } from '../../core/stores/download.ts';
+import { ask } from './sendRequest.ts';
+import type { LiveCluster, PartProps } from './liveCluster.ts';
+import styles from './LivePage.module.css';
+import { drawable } from './limitScrollback.ts';
+import { usePhone } from './usePhone.ts';
+
+/** The hints about command syntax. All others explain the simulated cluster and are hidden here. */
+const SYNTAX_HINTS: ReadonlySet<Hint['code']> = new Set<Hint['code']>([
+  'unset',
+  'unknownCommand',
+  'unknownFlag',
+  'dashValue',
+  'usage',
+  'memberId',
+  'unclosedQuote',
+  'trailingBackslash',
+  'unsupportedShell',
+  'endless',
+  'nothingRan',
+  'leftOut',
+  'interrupted',
+  'unread',
+  'oldApi',
+  'lookalike',
+  'powerShell',
+  'dropped',
+  'txnCompare',
+  'txnEmptyLine',
+  'txnOperation',
+  'txnEnd',
+  'placeholder',
+  'noSuchKey',
+]);
+/** Maximum number of keys fetched for Tab completion. */
+const MAX_COMPLETION_KEYS = 100;
+/** The scrollback follows new output while it is scrolled to within this many px of the bottom. */
+const FOLLOW_THRESHOLD_PX = 24;
+
+export function Console({ live }: PartProps) {
+  const allMessages = useWords();
+  const messages = liveWords(allMessages).prompt;
+  const { shell, session, begun } = useShell(live, allMessages);
+  const phone = usePhone();
+  const input = useRef<HTMLInputElement>(null);
+  const log = useRef<HTMLDivElement>(null);
+  const atEnd = useRef(true);
+  const [offer, setOffer] = useState<Offer | undefined>(undefined);
+  const endpoints = useStore(live.link, ({ about }) => about?.endpoints) ?? [];
+  const offered = offer?.text === session.input ? offer : undefined;
+
+  // biome-ignore lint/correctness/useExhaustiveDependencies: scrolls whenever the lines change
+  useLayoutEffect(() => {
+    if (log.current !== null && atEnd.current) log.current.scrollTop = log.current.scrollHeight;
+  }, [session.lines]);
+
+  const pick = ({ text, completion }: Offer, candidate: string) => {
+    const line = applyCompletion({ text, from: completion.to, to: completion.to }, { ...completion, candidates: [candidate] });
+    shell.edit(line.text);
+    input.current?.focus();
+  };
+  const onKeyDown = (event: KeyboardEvent) => {
+    if (!isInterrupt(event) || event.defaultPrevented) return;
+    event.preventDefault();
+    shell.interrupt();
+  };
+  return (
+    <section className={styles.console} aria-label={liveWords(allMessages).parts.console} onKeyDown={onKeyDown}>
+      <div
+        ref={log}
+        className={lines.lines}
+        role="log"
+        aria-label={messages.output}
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reached by the keyboard
+        tabIndex={0}
+        onScroll={({ currentTarget: { scrollTop, scrollHeight, clientHeight } }) => {
+          atEnd.current = scrollHeight - clientHeight - scrollTop < FOLLOW_THRESHOLD_PX;
+        }}
+      >
+        {session.lines.length === 0 && <p className={lines.empty}>{messages.empty}</p>}
+        {drawable(session.lines)
+          .filter((line) => line.kind !== 'hint' || SYNTAX_HINTS.has(line.hint.code))
+          .filter((line) => line.kind !== 'exit' || line.exit.signal !== undefined)
+          .map((line) => (
+            <div
+              key={line.number}
+              className={lines.line}
+              data-kind={line.kind}
+              data-form={formOf(line)}
+              data-aside={line.kind === 'stderr' && isAside(line.text) ? 'whole' : undefined}
+              style={hangOf(line)}
+            >
+              <LineText line={line} prompt="$ " words={allMessages} />
+            </div>
+          ))}
+      </div>
+      {offered !== undefined && (
+        <Offers completion={offered.completion} max={12} onPick={(candidate) => pick(offered, candidate)} />
+      )}
+      <div className={styles.line}>
+        <span aria-hidden="true">{begun !== '' ? '>' : session.running === undefined ? '$' : '·'}</span>
+        <InputLine
+          inputRef={input}
+          tab={{ client: 1, session, begun }}
+          shell={shell}
+          label={messages.label}
+          above={undefined}
+          placeholder={placeholderOf(allMessages, { session, begun }, 'live', 'name', phone ? 'sheet' : 'desk')}
+          onOpen={() => {
+            atEnd.current = true;
+          }}
+          onOffer={setOffer}
+          known={{ ...NOTHING_KNOWN, endpoints }}
+          namesOf={(prefix) => fetchCompletions(live, prefix)}
+        />
+        {session.running !== undefined && (
+          <button
+            type="button"
+            className={styles.stop}
+            aria-label={allMessages.console.stopLabel}
+            onClick={() => shell.interrupt()}
+          >
+            {allMessages.console.stop}
+          </button>
+        )}
+      </div>
+    </section>
+  );
+}
+
+function useShell(live: LiveCluster, messages: Words): { shell: TypingShell; session: SessionState; begun: string } {
+  const latestMessages = useRef(messages);
+  latestMessages.current = messages;
+  const [instance] = useState(() => {
+    let notify: () => void = () => undefined;
+    let begun = '';
+    const baseShell = createShell(
+      live.promptTarget,
+      live.link.getState().about?.endpoints ?? [],
+      {
+        words: (key: HelpKey) => describeHelp(latestMessages.current, key),
+        save: download,
+        scripts: createScripts(),
+        timestampOf: (at) => new Date(at / 1_000).toISOString().replace('Z', `${String(at % 1_000).padStart(3, '0')}Z`),
+        isReal: true,
+      },
+      () => notify(),
+    );
+    const shell = typeInto(baseShell, {
+      onBegun(text) {
+        begun = text;
+        notify();
+      },
+    });
+    const listen = (listener: () => void) => {
+      notify = listener;
+    };
+    return { shell, begun: () => begun, listen };
+  });
+  const [, forceRender] = useState({});
+  useEffect(() => {
+    instance.listen(() => forceRender({}));
+    return () => instance.shell.end();
+  }, [instance]);
+  return { shell: instance.shell, session: instance.shell.state(), begun: instance.begun() };
+}
+
+async function fetchCompletions({ link, target }: LiveCluster, prefix: string): Promise<Omit<Known, 'endpoints' | 'peerUrls'>> {
+  const { key, rangeEnd } = keyRange(utf8Encode(prefix), true, false, '');
+  const request = { ...rangeRequest(key, rangeEnd), keysOnly: true, limit: MAX_COMPLETION_KEYS };
+  const outcome = await ask(target, link.getState().about?.endpoints ?? [], request);
+  return { ...NOTHING_KNOWN, keys: outcome.ok ? outcome.response.kvs.map((kv) => utf8Decode(kv.key)) : [] };
+}

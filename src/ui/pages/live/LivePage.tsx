@@ -1,0 +1,168 @@
+/** Layout of the live page: members and console on the left; keys, watches and leases on the right. Phones show one at a time. */
+import { type KeyboardEvent, useEffect, useId, useState } from 'react';
+import { useStore } from 'zustand/react';
+import type { Bytes } from '../../../base/index.ts';
+import { LANGUAGES, type Language, liveWords, loadWords, type Words } from '../../../i18n/index.ts';
+import { useWords, WordsProvider } from '../../core/appContext.tsx';
+import controls from '../../components/controls.module.css';
+import { wearLanguage } from '../../core/theme/applyTheme.ts';
+import { Console } from './LiveConsole.tsx';
+import type { PartProps } from './liveCluster.ts';
+import { Keys } from './KeysTab.tsx';
+import { Leases } from './LeasesTab.tsx';
+import styles from './LivePage.module.css';
+import { Members } from './MemberCards.tsx';
+import { Sure } from './ConfirmDeleteDialog.tsx';
+import { usePhone } from './usePhone.ts';
+import { useWatches, Watches } from './WatchesTab.tsx';
+
+interface LiveProps extends PartProps {
+  readonly language: Language;
+  readonly first: Words;
+}
+
+export function Live({ live, language: chosen, first }: LiveProps) {
+  const [language, setLanguage] = useState(chosen);
+  const [messages, setMessages] = useState(first);
+  useEffect(() => {
+    wearLanguage(document.documentElement, language);
+    loadWords(language).then(setMessages, () => undefined); // on failure, keep the current messages
+  }, [language]);
+  useEffect(() => {
+    live.speak(messages);
+    document.title = liveWords(messages).title;
+  }, [live, messages]);
+  const state = useStore(live.link, (link) => link.state);
+  const hasCluster = useStore(live.link, (link) => link.about !== undefined);
+  return (
+    <WordsProvider words={messages}>
+      <div className={styles.page} data-link={state}>
+        <Header live={live} language={language} onLanguage={setLanguage} />
+        {hasCluster ? <ClusterView live={live} /> : <NoCluster isConnecting={state === 'reaching'} />}
+        <Sure live={live} />
+      </div>
+    </WordsProvider>
+  );
+}
+
+interface HeaderProps extends PartProps {
+  readonly language: Language;
+  readonly onLanguage: (language: Language) => void;
+}
+
+function Header({ live, language, onLanguage }: HeaderProps) {
+  const messages = liveWords(useWords());
+  const about = useStore(live.link, (link) => link.about);
+  const mayWrite = useStore(live.known, (known) => known.mayWrite);
+  const other = LANGUAGES.find((each) => each.language !== language);
+  const [first = '', ...others] = about?.endpoints ?? [];
+  return (
+    <header className={styles.head}>
+      <h1>{messages.name}</h1>
+      {about !== undefined && (
+        <p className={styles.where} title={about.endpoints.join(', ')}>
+          <b>{first}</b> {others.length > 0 && messages.others(others.length)}
+          {about.user !== undefined && ` · ${messages.as(about.user)}`}
+        </p>
+      )}
+      <span className={styles.right}>
+        {about !== undefined && (
+          <button
+            type="button"
+            role="switch"
+            aria-checked={mayWrite}
+            className={styles.writes}
+            title={messages.writesTitle}
+            onClick={() => live.known.setState({ mayWrite: !mayWrite })}
+          >
+            <i className={styles.track} aria-hidden="true" />
+            {messages.writes}
+          </button>
+        )}
+        {other !== undefined && (
+          <button
+            type="button"
+            className={controls.button}
+            data-kind="quiet"
+            lang={other.language}
+            onClick={() => onLanguage(other.language)}
+          >
+            {other.name}
+          </button>
+        )}
+      </span>
+    </header>
+  );
+}
+
+function NoCluster({ isConnecting }: { readonly isConnecting: boolean }) {
+  const messages = liveWords(useWords());
+  return (
+    <main className={styles.nobody} role="status">
+      <p>{isConnecting ? messages.reaching : messages.none}</p>
+      {!isConnecting && <code>npx etcdscope live --endpoints HOST:PORT</code>}
+    </main>
+  );
+}
+
+const STORE_TABS = ['keys', 'watches', 'leases'] as const;
+const ALL_TABS = ['members', 'console', ...STORE_TABS] as const;
+type Tab = (typeof ALL_TABS)[number];
+
+function ClusterView({ live }: PartProps) {
+  const messages = liveWords(useWords());
+  const phone = usePhone();
+  const id = useId();
+  const [chosen, choose] = useState<Tab>('members');
+  const watches = useWatches(live);
+  const isDisconnected = useStore(live.link, (link) => link.state !== 'there');
+  const parts: readonly Tab[] = phone ? ALL_TABS : STORE_TABS;
+  const part = parts.includes(chosen) ? chosen : (parts[0] ?? 'keys');
+  const moveTabFocus = (event: KeyboardEvent) => {
+    const by = event.key === 'ArrowRight' ? 1 : event.key === 'ArrowLeft' ? -1 : 0;
+    const next = parts[(parts.indexOf(part) + by + parts.length) % parts.length];
+    if (by === 0 || next === undefined) return;
+    event.preventDefault();
+    choose(next);
+    document.getElementById(`${id}-${next}`)?.focus();
+  };
+  const watch = (key: Bytes) => {
+    watches.add(key, false);
+    choose('watches');
+  };
+  return (
+    <main className={styles.parts} data-part={part}>
+      {isDisconnected && (
+        <p className={styles.away} role="alert">
+          {messages.away}
+        </p>
+      )}
+      <div className={styles.left}>
+        <Members live={live} />
+        <Console live={live} />
+      </div>
+      <div className={styles.store}>
+        <div className={styles.tabs} role="tablist" aria-label={messages.partsLabel} onKeyDown={moveTabFocus}>
+          {parts.map((each) => (
+            <button
+              key={each}
+              type="button"
+              role="tab"
+              id={`${id}-${each}`}
+              aria-selected={each === part}
+              tabIndex={each === part ? 0 : -1}
+              onClick={() => choose(each)}
+            >
+              {messages.parts[each]}
+            </button>
+          ))}
+        </div>
+        <div className={styles.panel} role="tabpanel" aria-labelledby={`${id}-${part}`}>
+          {part === 'keys' && <Keys live={live} onWatch={watch} />}
+          {part === 'watches' && <Watches live={live} watches={watches} />}
+          {part === 'leases' && <Leases live={live} />}
+        </div>
+      </div>
+    </main>
+  );
+}

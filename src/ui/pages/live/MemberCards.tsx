@@ -1,0 +1,68 @@
+/** The live page's member cards, built from each member's Status response. Values that the API does not give show as unknown. */
+import { useStore } from 'zustand/react';
+import { liveWords } from '../../../i18n/index.ts';
+import { RoleGlyph } from '../../regions/console/RoleGlyph.tsx';
+import { useWords } from '../../core/appContext.tsx';
+import { formatSize } from '../../components/format/formatSize.ts';
+import type { PartProps } from './liveCluster.ts';
+import styles from './LivePage.module.css';
+import type { SeenMember } from './clusterStatus.ts';
+
+export function Members({ live }: PartProps) {
+  const messages = liveWords(useWords());
+  const members = useStore(live.known, ({ cluster }) => cluster?.members);
+  return (
+    <section className={styles.members} aria-label={messages.parts.members}>
+      {members === undefined ? <p className={styles.aside}>{messages.reaching}</p> : null}
+      {members?.length === 0 && <p className={styles.aside}>{messages.silent}</p>}
+      <ul>
+        {members?.map((member) => (
+          <MemberCard key={member.id} member={member} />
+        ))}
+      </ul>
+      <p className={styles.aside}>{messages.unseen}</p>
+    </section>
+  );
+}
+
+function MemberCard({ member }: { readonly member: SeenMember }) {
+  const messages = liveWords(useWords()).member;
+  const { id, name, status, isLearner, lag, trouble } = member;
+  const leads = status?.leader === id;
+  const hasNoLeader = status !== undefined && /^0*$/.test(status.leader);
+  const role = status === undefined ? 'silent' : hasNoLeader ? 'alone' : leads ? 'leads' : isLearner ? 'learner' : 'follows';
+  const standing = {
+    name,
+    health: status === undefined ? 'stopped' : 'up',
+    role: leads ? 'leader' : 'follower',
+    term: status?.raftTerm ?? 0,
+    crown: leads ? 'solid' : 'none',
+    state: leads ? 'leader' : 'follower',
+  } as const;
+  const facts = [
+    [messages.health, status && (trouble === '' ? messages.good : messages.troubled)],
+    [messages.version, status?.version],
+    [messages.term, status?.raftTerm],
+    [messages.index, status?.raftIndex],
+    [messages.lag, status && messages.behind(lag)],
+    [messages.size, status && formatSize(status.dbSize)],
+  ] as const;
+  return (
+    <li className={styles.member} data-member={name} data-role={role}>
+      <p className={styles.who}>
+        <RoleGlyph standing={standing} />
+        <b>{name}</b>
+        <span>{messages[role]}</span>
+      </p>
+      <dl>
+        {facts.map(([label, value]) => (
+          <div key={label}>
+            <dt>{label}</dt>
+            <dd data-unknown={value === undefined || undefined}>{value ?? messages.unknown}</dd>
+          </div>
+        ))}
+      </dl>
+      {trouble !== '' && <p className={styles.trouble}>{trouble}</p>}
+    </li>
+  );
+}

@@ -1,0 +1,162 @@
+/** The live page's Watches tab: lists each open watch with its events and the periods in which it was disconnected. */
+import { type FormEvent, useEffect, useRef, useState } from 'react';
+import { useStore } from 'zustand/react';
+import { type Bytes, utf8Encode } from '../../../base/index.ts';
+import { keyRange } from '../../../console/index.ts';
+import { liveWords } from '../../../i18n/index.ts';
+import { useWords } from '../../core/appContext.tsx';
+import controls from '../../components/controls.module.css';
+import { Icon } from '../../components/Icon.tsx';
+import type { LiveCluster, PartProps } from './liveCluster.ts';
+import styles from './LivePage.module.css';
+import { readValue } from './formatValue.ts';
+import { beginWatch, type Gap, type SeenChange, type Watching } from './resumingWatch.ts';
+
+interface PanelWatch {
+  readonly number: number;
+  /** The range, written as arguments of `etcdctl watch`. */
+  readonly text: string;
+  readonly watching: Watching;
+}
+
+export interface OwnWatches {
+  readonly all: readonly PanelWatch[];
+  add(key: Bytes, isPrefix: boolean): void;
+  end(number: number): void;
+}
+
+/** Holds the watches outside the tab, so that they keep running while another tab is shown. */
+export function useWatches({ link, target }: LiveCluster): OwnWatches {
+  const [all, setAll] = useState<readonly PanelWatch[]>([]);
+  const open = useRef(new Map<number, () => void>());
+  const next = useRef(1);
+  useEffect(() => {
+    const { current } = open;
+    return () => {
+      for (const end of current.values()) end();
+      current.clear();
+    };
+  }, []);
+  return {
+    all,
+    add(key, isPrefix) {
+      const number = next.current++;
+      const text = `${readValue(key)}${isPrefix ? ' --prefix' : ''}`.trimStart();
+      setAll((before) => [{ number, text, watching: { state: 'opening', why: '', items: [] } }, ...before]);
+      const range = keyRange(key, isPrefix, false, '');
+      const end = beginWatch(target, link.getState().about?.endpoints ?? [], range, Date.now, (watching) =>
+        setAll((before) => before.map((each) => (each.number === number ? { ...each, watching } : each))),
+      );
+      open.current.set(number, end);
+    },
+    end(number) {
+      open.current.get(number)?.();
+      open.current.delete(number);
+      setAll((before) => before.filter((each) => each.number !== number));
+    },
+  };
+}
+
+interface WatchesProps extends PartProps {
+  readonly watches: OwnWatches;
+}
+
+export function Watches({ live, watches }: WatchesProps) {
+  const messages = liveWords(useWords()).watches;
+  const typed = useStore(live.typed);
+  const [key, setKey] = useState('');
+  const [isPrefix, setPrefix] = useState(false);
+  const begin = (event: FormEvent) => {
+    event.preventDefault();
+    if (key === '' && !isPrefix) return;
+    watches.add(utf8Encode(key), isPrefix);
+    setKey('');
+  };
+  return (
+    <>
+      <form className={styles.begin} onSubmit={begin}>
+        <input
+          className={styles.field}
+          value={key}
+          placeholder={messages.key}
+          aria-label={messages.key}
+          spellCheck={false}
+          autoComplete="off"
+          autoCapitalize="off"
+          onChange={(event) => setKey(event.target.value)}
+        />
+        <button type="submit" className={controls.button}>
+          {messages.begin}
+        </button>
+        <label>
+          <input type="checkbox" checked={isPrefix} onChange={(event) => setPrefix(event.target.checked)} />
+          {messages.prefix}
+        </label>
+      </form>
+      {watches.all.length + typed.length === 0 && <p className={styles.aside}>{messages.empty}</p>}
+      {typed.map(({ number, text }) => (
+        <section key={`typed ${number}`} className={styles.watch} aria-label={text}>
+          <header>
+            <h2>{text}</h2>
+            <span>{messages.open}</span>
+          </header>
+          <p className={styles.aside}>{messages.typed}</p>
+        </section>
+      ))}
+      {watches.all.map(({ number, text, watching }) => (
+        <section key={number} className={styles.watch} aria-label={text} data-state={watching.state}>
+          <header>
+            <h2>{text}</h2>
+            <span>{messages[watching.state]}</span>
+            <button
+              type="button"
+              className={controls.button}
+              data-kind="quiet"
+              data-icon="only"
+              aria-label={messages.end(text)}
+              onClick={() => watches.end(number)}
+            >
+              <Icon name="close" />
+            </button>
+          </header>
+          {watching.state === 'over' && <p className={styles.trouble}>{watching.why}</p>}
+          {watching.items.length === 0 && watching.state === 'open' && <p className={styles.aside}>{messages.quiet}</p>}
+          <div role="log" aria-label={text}>
+            <ol>
+              {watching.items.map((item, at) => (
+                // biome-ignore lint/suspicious/noArrayIndexKey: a transaction changes several keys at one revision
+                <WatchItem key={at} item={item} />
+              ))}
+            </ol>
+          </div>
+        </section>
+      ))}
+    </>
+  );
+}
+
+function WatchItem({ item }: { readonly item: SeenChange | Gap }) {
+  const all = useWords();
+  const messages = liveWords(all).watches;
+  if (item.is === 'gap') {
+    const { from, to, missed, compacted } = item;
+    return (
+      <li className={styles.gap} data-missed={missed}>
+        {to === undefined ? messages.lost(formatTime(from)) : messages.missed(formatTime(from), formatTime(to), missed)}
+        {compacted > 0 && ` ${messages.gone(compacted)}`}
+      </li>
+    );
+  }
+  return (
+    <li>
+      <span className={styles.at}>{item.revision}</span>
+      <span className={styles.value}>
+        {item.key} {item.value === undefined ? <i>{messages.deleted}</i> : `= ${item.value}`}
+      </span>
+    </li>
+  );
+}
+
+function formatTime(ms: number): string {
+  return new Date(ms).toTimeString().slice(0, 8);
+}

@@ -1,0 +1,34 @@
+/** Fetches the older versions of a key from a real cluster, by reading it at the revision before each version's mod revision. */
+import type { Bytes } from '../../../base/index.ts';
+import { type ConsoleTarget, type KeyValue, rangeRequest } from '../../../console/index.ts';
+import { ask, sayError } from './sendRequest.ts';
+
+export interface KeyHistory {
+  /** Newest first. */
+  readonly versions: readonly KeyValue[];
+  /** Why the list ends: older versions remain, the key's creation was reached, older ones are compacted, or a request failed. */
+  readonly end: 'more' | 'created' | 'compacted' | { readonly failed: string };
+}
+
+/** @param before the versions already fetched @param count the maximum number of versions to add */
+export async function readHistory(
+  target: ConsoleTarget,
+  endpoints: readonly string[],
+  key: Bytes,
+  before: readonly KeyValue[],
+  count: number,
+): Promise<KeyHistory> {
+  const versions = [...before];
+  while (versions.length < before.length + count) {
+    const last = versions.at(-1);
+    if (last?.version === 1) return { versions, end: 'created' };
+    const revision = last === undefined ? 0 : last.modRevision - 1;
+    const outcome = await ask(target, endpoints, { ...rangeRequest(key, ''), revision });
+    if (!outcome.ok)
+      return { versions, end: outcome.error.code === 'compacted' ? 'compacted' : { failed: sayError(outcome.error) } };
+    const [kv] = outcome.response.kvs;
+    if (kv === undefined) return { versions, end: 'created' };
+    versions.push(kv);
+  }
+  return { versions, end: versions.at(-1)?.version === 1 ? 'created' : 'more' };
+}

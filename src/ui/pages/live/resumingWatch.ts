@@ -1,0 +1,123 @@
+/** A watch on a real cluster that resumes at its next revision after a lost connection, and records each gap. */
+import type { Bytes } from '../../../base/index.ts';
+import { type ConsoleTarget, type StreamEvent, watchOf } from '../../../console/index.ts';
+import { sayError } from './sendRequest.ts';
+import { readValue } from './formatValue.ts';
+
+export interface SeenChange {
+  readonly is: 'change';
+  readonly revision: number;
+  readonly key: string;
+  /** undefined: the key was deleted. */
+  readonly value: string | undefined;
+}
+
+/** A period without a connection. Times are in ms since 1970. */
+export interface Gap {
+  readonly is: 'gap';
+  readonly from: number;
+  /** Undefined while still disconnected. */
+  readonly to: number | undefined;
+  /** The number of events that occurred during the gap and were delivered after it. They follow it in `items`. */
+  readonly missed: number;
+  /** Events below this revision were compacted and are lost. 0 if none were. */
+  readonly compacted: number;
+}
+
+export interface Watching {
+  readonly state: 'opening' | 'open' | 'away' | 'over';
+  /** The reason for the cancellation or the last disconnect, or ''. */
+  readonly why: string;
+  /** Newest last. */
+  readonly items: readonly (SeenChange | Gap)[];
+}
+
+/** Older items are dropped. */
+const MAX_ITEMS = 500;
+/** In µs. */
+const RECONNECT_DELAY = 1_000_000;
+
+/** @param clock returns ms since 1970 @returns a function that cancels the watch */
+export function beginWatch(
+  target: ConsoleTarget,
+  endpoints: readonly string[],
+  range: { readonly key: Bytes; readonly rangeEnd: Bytes },
+  clock: () => number,
+  onChange: (watching: Watching) => void,
+): () => void {
+  let watching: Watching = { state: 'opening', why: '', items: [] };
+  /** The first revision not yet received. 0 starts at the next change. */
+  let nextRevision = 0;
+  /** Events up to this revision occurred while disconnected. */
+  let missedTo = 0;
+  let pending = { cancel() {} };
+  let isEnded = false;
+
+  const update = (patch: Partial<Watching>) => {
+    watching = { ...watching, ...patch };
+    onChange(watching);
+  };
+  /** Updates the most recent gap. */
+  const updateGap = (patch: (gap: Gap) => Partial<Gap>) => {
+    const at = watching.items.findLastIndex((item) => item.is === 'gap');
+    update({ items: watching.items.map((item, i) => (i === at && item.is === 'gap' ? { ...item, ...patch(item) } : item)) });
+  };
+
+  const open = () => {
+    if (isEnded) return;
+    const request = watchOf(range.key, range.rangeEnd, nextRevision);
+    pending = target.openStream({ endpoints, request, requireLeader: true, token: undefined, once: true }, onStreamEvent);
+  };
+
+  const onStreamEvent = (event: StreamEvent) => {
+    if (event.type === 'end') return onDisconnect(event.error === undefined ? '' : sayError(event.error));
+    if (event.response.type !== 'watch') return;
+    const { created, canceled, cancelReason, compactRevision, header, events } = event.response;
+    if (compactRevision > 0) {
+      pending.cancel();
+      nextRevision = compactRevision;
+      updateGap(() => ({ compacted: compactRevision }));
+      return open();
+    }
+    if (canceled) {
+      pending.cancel();
+      return update({ state: 'over', why: cancelReason });
+    }
+    if (created) {
+      if (nextRevision === 0) nextRevision = header.revision + 1;
+      else if (watching.state === 'away') {
+        missedTo = header.revision;
+        updateGap(() => ({ to: clock() }));
+      }
+      update({ state: 'open' });
+    }
+    const changes = events.map(
+      ({ type, kv }): SeenChange => ({
+        is: 'change',
+        revision: kv.modRevision,
+        key: readValue(kv.key),
+        value: type === 'delete' ? undefined : readValue(kv.value),
+      }),
+    );
+    const missed = changes.filter(({ revision }) => revision <= missedTo).length;
+    if (missed > 0) updateGap((gap) => ({ missed: gap.missed + missed }));
+    const last = changes.at(-1);
+    if (last === undefined) return;
+    nextRevision = last.revision + 1;
+    update({ items: [...watching.items, ...changes].slice(-MAX_ITEMS) });
+  };
+
+  const onDisconnect = (why: string) => {
+    if (watching.state === 'open') {
+      const gap: Gap = { is: 'gap', from: clock(), to: undefined, missed: 0, compacted: 0 };
+      update({ state: 'away', why, items: [...watching.items, gap] });
+    }
+    pending = target.sleep(RECONNECT_DELAY, open);
+  };
+
+  open();
+  return () => {
+    isEnded = true;
+    pending.cancel();
+  };
+}

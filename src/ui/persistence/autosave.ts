@@ -1,0 +1,138 @@
+/** Autosave: polls the current run and persists its changes to IndexedDB, with periodic checkpoints. */
+import type { Checkpoint, Run } from '../../workers/index.ts';
+import type { House } from '../core/appContext.tsx';
+import type { Sessions } from '../core/stores/consoles.ts';
+import { started } from '../core/stores/runs.ts';
+import { createMeant } from './digestSampler.ts';
+import { hasArrived } from './reopenRun.ts';
+import type { RunContext, Shelf } from './autosaveDb.ts';
+import { retryDelayMs } from './writeQueue.ts';
+import { reportWrite } from './writeStatus.ts';
+
+const POLL_INTERVAL_MS = 400;
+/** If only time has advanced, it is saved at this interval, because a reload can replay it. */
+const TIME_INTERVAL_MS = 2_000;
+/** A new checkpoint is due after this many trace rows, about half a second of replay. */
+const MAX_REPLAYED_ROWS = 20_000;
+/** After a checkpoint, wait this many times as long as it took. */
+const COOLDOWN_FACTOR = 10;
+
+/** Starts autosave. A failed write is retried with backoff. @param isRestored the run was read from the database */
+export function autosave(app: House, db: Shelf, isRestored: boolean): void {
+  let isStored = isRestored;
+  let before: readonly unknown[] = [];
+  let time: readonly number[] = [];
+  let writtenAt = Number.NEGATIVE_INFINITY;
+  let isWriting = false;
+  let failureCount = 0;
+  let retryAt = 0;
+  let saved = app.runs.getState().run;
+  const checkpoints = createCheckpoints();
+  const sampleDigests = createMeant((run, digests) => {
+    db.mean(run, digests);
+    before = [];
+  });
+
+  /** A run that failed through a simulator bug would fail again on every reload. */
+  function isLost(run: Run): boolean {
+    const { phase, isPartMissing } = run.state();
+    return phase === 'failed' && !isPartMissing;
+  }
+
+  /** The run on the page or, until that has started, the one that it replaced. */
+  function runToSave(): Run {
+    const { run } = app.runs.getState();
+    if (hasArrived(run)) saved = run;
+    return saved;
+  }
+
+  function contextOf(run: Run): RunContext {
+    const { infoOf, keys } = app.recent.getState();
+    return { sessions: app.sessions(run), history: { info: infoOf(run), keys } };
+  }
+
+  function poll(): void {
+    const run = runToSave();
+    const { phase, playing, about } = run.state();
+    const context = contextOf(run);
+    const { sessions, history } = context;
+    if (!playing || performance.now() - writtenAt > TIME_INTERVAL_MS) time = [run.live(), run.playhead()];
+    const now = [run, phase, playing, about, run.journal().length, run.undone(), sessions, history.info, history.keys, ...time];
+    const isSame = now.every((each, i) => each === before[i]) && !checkpoints.hasNew();
+    if (isWriting || !hasArrived(run) || performance.now() < retryAt) return;
+    if (phase === 'ready' && run === app.runs.getState().run) sampleDigests(run);
+    if (isSame) return;
+    before = now;
+    writtenAt = performance.now();
+    isWriting = true;
+    const work = isLost(run) ? db.clear() : db.write(run, context, checkpoints.take(run, sessions));
+    const settle = (failures: number) => {
+      isWriting = false;
+      failureCount = failures;
+      if (failures > 0) {
+        before = [];
+        retryAt = performance.now() + retryDelayMs(failures);
+      }
+      isStored ||= failures === 0;
+      reportWrite(app, 'run', failures, isStored);
+    };
+    work.then(
+      () => settle(0),
+      () => settle(failureCount + 1),
+    );
+  }
+
+  function onUnload(): void {
+    const run = runToSave();
+    if (hasArrived(run) && !isLost(run)) db.leave(run, contextOf(run));
+  }
+
+  setInterval(poll, POLL_INTERVAL_MS);
+  // The branches of a run are written as soon as it has started, and the stored run must match them.
+  app.runs.subscribe(({ run }) => void started(run).then(poll));
+  window.addEventListener('pagehide', onUnload);
+}
+
+interface Checkpoints {
+  hasNew(): boolean;
+  /** Returns the run's new checkpoint, if there is one, and requests the next when it is due. */
+  take(run: Run, sessions: Sessions | undefined): Checkpoint | undefined;
+}
+
+function createCheckpoints(): Checkpoints {
+  let of: Run | undefined;
+  /** Trace rows at the latest checkpoint. */
+  let rows = 0;
+  let made: Checkpoint | undefined;
+  let cooldownUntil = 0;
+
+  async function make(run: Run, calls: readonly number[]): Promise<void> {
+    const begun = performance.now();
+    cooldownUntil = Number.POSITIVE_INFINITY;
+    rows = run.rows();
+    // A missing checkpoint loses nothing; it only makes a reload slower.
+    const checkpoint = await run.checkpointAt(run.live(), calls).catch(() => undefined);
+    if (of === run) made = checkpoint;
+    cooldownUntil = begun + (1 + COOLDOWN_FACTOR) * (performance.now() - begun);
+  }
+
+  return {
+    hasNew: () => made !== undefined,
+    take(run, sessions) {
+      if (of !== run) {
+        made = undefined;
+        rows = 0;
+        of = run;
+      }
+      const isDue = run.rows() - rows > MAX_REPLAYED_ROWS && performance.now() > cooldownUntil;
+      if (isDue)
+        void make(
+          run,
+          (sessions?.tabs ?? []).flatMap(({ session }) => session.running?.calls ?? []),
+        );
+      const taken = made;
+      made = undefined;
+      return taken;
+    },
+  };
+}

@@ -1,0 +1,307 @@
+/**
+ * The IndexedDB database of autosaved runs, one per tab. A run is split across object stores so that writes are incremental, and
+ * each write is one transaction.
+ */
+import { type DBSchema, type IDBPDatabase, type IDBPTransaction, openDB } from 'idb';
+import { type Checkpoint, type JournalEntry, plannedOf, type Run, type Scenario } from '../../workers/index.ts';
+import type { ConsoleTab, Sessions } from '../core/stores/consoles.ts';
+import type { ShelvedRun } from '../core/stores/serializedRun.ts';
+import type { Change, Place, TabHistory } from './autosaveRecords.ts';
+import type { Meant } from './digestSampler.ts';
+import { tabsInUse } from './tabName.ts';
+import { leaveTail, takeTail } from './autosaveUnloadBuffer.ts';
+import { commitAll } from './atomicTransaction.ts';
+
+interface Schema extends DBSchema {
+  readonly places: { key: string; value: Place; indexes: { savedAt: number } };
+  readonly scenarios: { key: string; value: Scenario };
+  /** A run's journal in segments, keyed by the index of their first entry. */
+  readonly journals: { key: [tab: string, first: number]; value: readonly JournalEntry[] };
+  readonly sessions: { key: [tab: string, client: number]; value: ConsoleTab };
+  /** Since version 2: the newest checkpoint of each run. It only makes reopening faster. */
+  readonly checkpoints: { key: string; value: Checkpoint };
+  /** Since version 3: a run's scheduled entries at its first write. Earlier versions stored the remaining ones in `places`. */
+  readonly plans: { key: string; value: readonly JournalEntry[] };
+}
+
+const VERSION = 3;
+const STORES = ['places', 'scenarios', 'journals', 'sessions', 'checkpoints', 'plans'] as const;
+
+export interface TabRun extends ShelvedRun, Pick<Place, 'meant'> {
+  /** Undefined: stored by release 7237d82 or earlier. */
+  readonly history: TabHistory | undefined;
+}
+
+/** A tab that was closed or killed, with its last run. */
+export interface ClosedTab {
+  readonly tab: string;
+  /** ms since 1970. */
+  readonly savedAt: number;
+  readonly shelved: TabRun;
+}
+
+/** The state of the page that is stored with its run. */
+export interface RunContext {
+  readonly sessions: Sessions | undefined;
+  readonly history: TabHistory;
+}
+
+export interface Shelf {
+  /** Undefined: the tab has no stored run. */
+  read(tab: string): Promise<TabRun | undefined>;
+  /** Names of all tabs that have a stored run. */
+  tabs(): Promise<ReadonlySet<string>>;
+  /** The records of closed tabs, oldest first. */
+  closed(): Promise<readonly Place[]>;
+  /** Updates the record of a closed tab, unless the tab has written again since `place` was read. */
+  amend(place: Place, change: Partial<Place>): Promise<void>;
+  /** Deletes the oldest archived runs of closed tabs. */
+  prune(): Promise<void>;
+  /** Declares that `run` continues this tab's stored run, whose journal then need not be written again. */
+  goOn(run: Run): void;
+  /** Sets the digests that are written with this run from now on. */
+  mean(run: Run, meant: Meant): void;
+  /** Writes what has changed since the last time. After a rejection the next call writes it again. @param checkpoint a new one of this run */
+  write(run: Run, context: RunContext, checkpoint?: Checkpoint): Promise<void>;
+  /** Like `write`, but stashes the changes synchronously because the page is unloading. */
+  leave(run: Run, context: RunContext): void;
+  /** Deletes this tab's run. */
+  clear(): Promise<void>;
+}
+
+/** What has been written of a run. */
+interface Written {
+  readonly run: Run;
+  /** Number of journal entries written. Those before `whole` are in segments that will not be merged again. */
+  readonly count: number;
+  readonly whole: number;
+  readonly tabs: ReadonlySet<ConsoleTab>;
+  readonly hasPlan: boolean;
+}
+
+/** Runs of closed tabs that are retained, so that a reopened tab finds its run. */
+const MAX_CLOSED_TABS = 12;
+/** Only the newest closed tabs keep their checkpoints; the others replay from the start. */
+const MAX_CHECKPOINTS = 2;
+/** Larger checkpoints are not stored. */
+const MAX_CHECKPOINT_BYTES = 64_000_000;
+
+async function connect(): Promise<IDBPDatabase<Schema>> {
+  const db = await openDB<Schema>('etcdscope', VERSION, {
+    upgrade(db, before) {
+      if (before < 1) {
+        db.createObjectStore('places', { keyPath: 'tab' }).createIndex('savedAt', 'savedAt');
+        db.createObjectStore('scenarios');
+        db.createObjectStore('journals');
+        db.createObjectStore('sessions');
+      }
+      if (before < 2) db.createObjectStore('checkpoints');
+      if (before < 3) db.createObjectStore('plans');
+    },
+    // Let a newer release in another tab upgrade the database.
+    blocking: () => db.close(),
+  });
+  return db;
+}
+
+/** @param mine this tab's name */
+export async function openShelf(mine: string): Promise<Shelf> {
+  let db = await connect();
+  /** The last write failed, perhaps because the browser closed the connection. */
+  let needsReconnect = false;
+  let written: Written | undefined;
+  /** A write that merges the journal segments since the last checkpoint is in progress. */
+  let isMerging = false;
+  let sampled: { readonly run: Run; readonly meant: Meant } | undefined;
+  /** Journal length of this tab's own run when it was read. */
+  let known: number | undefined;
+
+  async function closed(): Promise<readonly Place[]> {
+    const [places, inUse] = await Promise.all([db.getAllFromIndex('places', 'savedAt'), tabsInUse()]);
+    return places.filter(({ tab }) => tab !== mine && !inUse.has(tab));
+  }
+
+  async function prune(): Promise<void> {
+    const places = await closed();
+    for (const { tab, isArchived } of places.slice(0, -MAX_CLOSED_TABS)) if (isArchived) await drop(tab);
+    for (const { tab } of places.slice(0, -MAX_CHECKPOINTS)) await db.delete('checkpoints', tab);
+  }
+
+  async function amend({ tab, savedAt }: Place, part: Partial<Place>): Promise<void> {
+    const change = db.transaction('places', 'readwrite');
+    const place = await change.store.get(tab);
+    if (place?.savedAt === savedAt) await change.store.put({ ...place, ...part });
+    await change.done;
+  }
+
+  async function drop(tab: string): Promise<void> {
+    const change = db.transaction(STORES, 'readwrite');
+    const places = change.objectStore('places').delete(tab);
+    await Promise.all([places, ...dropParts(change, tab), change.done]);
+  }
+
+  /** @param isWhole merge the segments since the last checkpoint into one; otherwise a long run would have thousands */
+  function deltaOf(run: Run, { sessions, history }: RunContext, isWhole: boolean): Change {
+    const isNew = written?.run !== run;
+    const before = written?.run === run ? written : { count: 0, whole: 0, tabs: new Set<ConsoleTab>(), hasPlan: false };
+    const first = isWhole ? before.whole : before.count;
+    const tabs = sessions?.tabs ?? [];
+    const { exampleCalls } = run;
+    const place: Place = {
+      tab: mine,
+      savedAt: Date.now(),
+      live: run.live(),
+      playhead: run.playhead(),
+      isPlaying: run.state().playing,
+      undone: run.undone(),
+      examples: { exampleCalls, planned: [] },
+      hasActed: run.hasActed(),
+      about: run.state().about,
+      history,
+      meant: sampled?.run === run ? sampled.meant : undefined,
+      sessions: sessions && { clients: tabs.map(({ client }) => client), active: sessions.active, open: sessions.open },
+    };
+    return {
+      place,
+      ...(isNew ? { scenario: run.scenario } : {}),
+      first,
+      news: run.journal().slice(first),
+      tabs: tabs.filter((tab) => !before.tabs.has(tab)),
+      ...(before.hasPlan ? {} : { plan: run.planned() }),
+    };
+  }
+
+  async function put({ place, scenario, first, news, tabs, checkpoint, plan }: Change): Promise<void> {
+    const { tab } = place;
+    const change = db.transaction(STORES, 'readwrite');
+    await commitAll(change, (add) => {
+      add(change.objectStore('places').put(place));
+      if (scenario !== undefined) {
+        add(...dropParts(change, tab));
+        add(change.objectStore('scenarios').put(scenario, tab));
+      }
+      if (news.length > 0) {
+        add(change.objectStore('journals').delete(IDBKeyRange.bound([tab, first], [tab, []])));
+        add(change.objectStore('journals').put(news, [tab, first]));
+      }
+      for (const each of tabs) add(change.objectStore('sessions').put(each, [tab, each.client]));
+      if (checkpoint !== undefined) add(change.objectStore('checkpoints').put(checkpoint, tab));
+      if (plan !== undefined) add(change.objectStore('plans').put(plan, tab));
+    });
+  }
+
+  async function readStored(tab: string): Promise<Stored> {
+    const transaction = db.transaction(STORES);
+    const [place, scenario, parts, tabs, checkpoint, plan] = await Promise.all([
+      transaction.objectStore('places').get(tab),
+      transaction.objectStore('scenarios').get(tab),
+      transaction.objectStore('journals').getAll(allOf(tab)),
+      transaction.objectStore('sessions').getAll(allOf(tab)),
+      transaction.objectStore('checkpoints').get(tab),
+      transaction.objectStore('plans').get(tab),
+    ]);
+    return { place, scenario, journal: parts.flat(), tabs, checkpoint, plan };
+  }
+
+  return {
+    async read(tab) {
+      const tail = takeTail(tab);
+      const stored = await readStored(tab);
+      const isNewer = tail !== undefined && tail.place.savedAt >= (stored.place?.savedAt ?? 0);
+      const serialized = runOf(isNewer ? withDelta(stored, tail) : stored);
+      // If the tail cannot be stored now, the next write stores the whole run.
+      const isStored =
+        !isNewer ||
+        (await put(tail).then(
+          () => true,
+          () => false,
+        ));
+      if (tab === mine && isStored) known = serialized?.journal.length;
+      return serialized;
+    },
+    tabs: async () => new Set(await db.getAllKeys('places')),
+    closed,
+    amend,
+    prune,
+    goOn(run) {
+      if (known !== undefined) written = { run, count: known, whole: known, tabs: new Set(), hasPlan: false };
+    },
+    mean: (run, meant) => {
+      sampled = { run, meant };
+    },
+    async write(run, context, checkpoint) {
+      if (needsReconnect) {
+        db.close();
+        db = await connect();
+      }
+      needsReconnect = true;
+      const isSmall = checkpoint !== undefined && sizeOf(checkpoint) <= MAX_CHECKPOINT_BYTES;
+      const change = { ...deltaOf(run, context, isSmall), ...(isSmall ? { checkpoint } : {}) };
+      const { length } = run.journal();
+      isMerging = isSmall;
+      // If the checkpoint exceeds the quota, the rest may still fit.
+      await put(change).catch((error: unknown) => (isSmall ? put({ ...change, checkpoint: undefined }) : Promise.reject(error)));
+      isMerging = false;
+      needsReconnect = false;
+      const whole = isSmall ? length : written?.run === run ? written.whole : 0;
+      written = { run, count: length, whole, tabs: new Set(context.sessions?.tabs), hasPlan: true };
+    },
+    leave(run, context) {
+      const change = deltaOf(run, context, isMerging);
+      leaveTail(change);
+      // sessionStorage is lost when the tab is closed, so also try the write: the browser may still complete it.
+      put(change).catch(() => undefined);
+    },
+    async clear() {
+      written = undefined;
+      await drop(mine);
+    },
+  };
+}
+
+function dropParts(change: IDBPTransaction<Schema, typeof STORES, 'readwrite'>, tab: string): Promise<void>[] {
+  return [
+    change.objectStore('scenarios').delete(tab),
+    change.objectStore('checkpoints').delete(tab),
+    change.objectStore('plans').delete(tab),
+    change.objectStore('journals').delete(allOf(tab)),
+    change.objectStore('sessions').delete(allOf(tab)),
+  ];
+}
+
+/** The records of one tab. */
+interface Stored {
+  readonly place: Place | undefined;
+  readonly scenario: Scenario | undefined;
+  readonly journal: readonly JournalEntry[];
+  readonly tabs: readonly ConsoleTab[];
+  readonly checkpoint: Checkpoint | undefined;
+  readonly plan: readonly JournalEntry[] | undefined;
+}
+
+/** Applies a change in memory, as `put` does in the database. */
+function withDelta(stored: Stored, { place, scenario, first, news, tabs, plan }: Change): Stored {
+  const base = scenario === undefined ? stored : { scenario, journal: [], tabs: [], checkpoint: undefined, plan: undefined };
+  const journal = news.length > 0 ? [...base.journal.slice(0, first), ...news] : base.journal;
+  return { ...base, place, journal, tabs: [...tabs, ...base.tabs], plan: plan ?? base.plan };
+}
+
+function runOf({ place, scenario, journal, tabs, checkpoint, plan }: Stored): TabRun | undefined {
+  if (place === undefined || scenario === undefined) return undefined;
+  const { sessions, hasActed = false, history, ...rest } = place;
+  const { exampleCalls, planned: noted } = place.examples;
+  const planned = plannedOf({ journal: plan ?? noted, exampleCalls }, place.live, hasActed);
+  const open = (sessions?.clients ?? []).flatMap((client) => tabs.find((tab) => tab.client === client) ?? []);
+  const examples = { exampleCalls, planned };
+  return { ...rest, scenario, journal, examples, sessions: sessions && { ...sessions, tabs: open }, checkpoint, history };
+}
+
+/** Approximate size in bytes, counting one per character of Latin text. */
+function sizeOf({ parts }: Checkpoint): number {
+  return parts.bytes.byteLength + parts.text.length + parts.ends.byteLength;
+}
+
+/** The range of keys that start with this tab's name. */
+function allOf(tab: string): IDBKeyRange {
+  return IDBKeyRange.bound([tab], [tab, []]);
+}

@@ -1,0 +1,50 @@
+/** The records that autosave writes for a tab's run. */
+import type { About, Action, Checkpoint, Examples, JournalEntry, Scenario } from '../../workers/index.ts';
+import type { ConsoleTab } from '../core/stores/consoles.ts';
+import type { RunInfo } from '../core/stores/recentRuns.ts';
+import type { Meant } from './digestSampler.ts';
+
+/** Links a tab's run to the recent runs. */
+export interface TabHistory {
+  readonly info: RunInfo;
+  /** Of the recent runs that left the tab. */
+  readonly keys: readonly string[];
+}
+
+/** The small, frequently changing part of a stored run. */
+export interface Place {
+  readonly tab: string;
+  /** ms since 1970. */
+  readonly savedAt: number;
+  readonly live: number;
+  readonly playhead: number;
+  readonly isPlaying: boolean;
+  readonly undone: readonly Action[];
+  readonly examples: Examples;
+  /** Of {@link Run.hasActed}. */
+  readonly hasActed?: boolean;
+  readonly about: About;
+  /** Missing in records of release 7237d82 and earlier. */
+  readonly history?: TabHistory;
+  /** The tab was found closed and its run was added to the recent runs. The tab's next write clears this. */
+  readonly isArchived?: boolean;
+  /** Missing until the first digests have been computed. */
+  readonly meant?: Meant | undefined;
+  /** Client numbers of the console sessions, in order. Undefined: the console had not loaded yet. */
+  readonly sessions: { readonly clients: readonly number[]; readonly active: number; readonly open: boolean } | undefined;
+}
+
+/** The changes to a tab's run since the last write. */
+export interface Change {
+  readonly place: Place;
+  /** Set for a run's first write, which deletes the records of the tab's previous run. */
+  readonly scenario?: Scenario;
+  /** `news` holds the journal entries from this index on. */
+  readonly first: number;
+  readonly news: readonly JournalEntry[];
+  readonly tabs: readonly ConsoleTab[];
+  /** Omitted: unchanged. */
+  readonly checkpoint?: Checkpoint | undefined;
+  /** Scheduled journal entries, some of which may have run since. Omitted: unchanged. */
+  readonly plan?: readonly JournalEntry[];
+}

@@ -1,0 +1,23 @@
+/**
+ * IndexedDB writes are lost on unload, so autosave's last changes go synchronously to sessionStorage. After a reload they are moved
+ * into the database.
+ */
+import type { Change } from './autosaveRecords.ts';
+
+const KEY = 'etcdscope.tail';
+
+export function leaveTail(change: Change): void {
+  try {
+    window.sessionStorage.setItem(KEY, JSON.stringify(change));
+  } catch {
+    // Storage is full or forbidden.
+  }
+}
+
+/** Removes the stashed changes, and returns them if they belong to `tab`. */
+export function takeTail(tab: string): Change | undefined {
+  const text = window.sessionStorage.getItem(KEY);
+  window.sessionStorage.removeItem(KEY);
+  const tail = text === null ? undefined : (JSON.parse(text) as Change); // only `stashDelta` writes this key
+  return tail?.place.tab === tab ? tail : undefined;
+}

@@ -1,0 +1,36 @@
+/** Periodically computes the current run's result digests for autosave, because a reload may bring a new release of the engine. */
+import { ENGINE_ID, type KeptRun, type Run } from '../../workers/index.ts';
+import { meaningsOf } from './importExport/resultDigests.ts';
+
+export interface Meant {
+  readonly engine: string;
+  readonly digests: KeptRun['digests'];
+}
+
+/** Minimum interval. After a slow computation the wait is `COOLDOWN_FACTOR` times as long as it took. */
+const SAMPLE_INTERVAL_MS = 10_000;
+const COOLDOWN_FACTOR = 20;
+const TIMEOUT_MS = 5_000;
+
+/** Whether the stored run may replay differently now. */
+export function isOtherEngine({ engine }: Meant): boolean {
+  return engine !== ENGINE_ID;
+}
+
+/** @param onSampled gets the new digests @returns a function that samples a run if it has changed and the cooldown is over */
+export function createMeant(onSampled: (run: Run, stored: Meant) => void): (run: Run) => void {
+  let seen: readonly unknown[] = [];
+  let cooldownUntil = performance.now() + SAMPLE_INTERVAL_MS;
+  return (run) => {
+    const { about } = run.state();
+    const now = [run, run.live(), about];
+    if (performance.now() < cooldownUntil || now.every((each, i) => each === seen[i])) return;
+    seen = now;
+    const begun = performance.now();
+    cooldownUntil = Number.POSITIVE_INFINITY;
+    void meaningsOf(run, { end: run.live(), marks: about.marks }, TIMEOUT_MS).then((digests) => {
+      if (digests.length > 0) onSampled(run, { engine: ENGINE_ID, digests });
+      cooldownUntil = performance.now() + Math.max(SAMPLE_INTERVAL_MS, COOLDOWN_FACTOR * (performance.now() - begun));
+    });
+  };
+}

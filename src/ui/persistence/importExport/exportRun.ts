@@ -1,0 +1,118 @@
+/** Converts a run to the format of files and links, either up to the playhead or whole. */
+import { commandAt, type Hint, isAside } from '../../../console/index.ts';
+import { ENGLISH, sayHint, type Words } from '../../../i18n/index.ts';
+import type { KeptRun, KeptTab, Run } from '../../../workers/index.ts';
+import type { ConsoleTab, Sessions } from '../../core/stores/consoles.ts';
+import { becameOf, isOpenHint, withBecame } from '../../core/stores/diagnoseHint.ts';
+import type { ShelvedRun } from '../../core/stores/serializedRun.ts';
+import { keptLines, MOST_CALLS, newestLines } from './consoleLines.ts';
+
+/** Limits of the run format (`src/runs/`). */
+const MAX_TABS = 50;
+const MAX_LINES = 10_000;
+/** Scrollback is limited in lines only, so its text could exceed what a page can read back. */
+const FILE_BUDGET = { lines: MAX_TABS * MAX_LINES, characters: 5_000_000, width: 1_000_000 };
+
+/**
+ * At the live edge this includes pending actions. In the past the run ends at the playhead, so that the recipient can act there.
+ *
+ * @param messages the language in which console hints are stored
+ */
+export function momentOf(run: Run, sessions: Sessions | undefined, messages: Words = ENGLISH): KeptRun {
+  const { atLive } = run.state();
+  // The frame at the playhead includes the events at that instant.
+  const end = atLive ? run.live() : Math.min(run.live(), run.playhead() + 1);
+  return upTo(end, end, dataOf(run), sessions, hintsOf(run, messages));
+}
+
+/** The whole run, which opens at the current playhead. @param messages see {@link exportToPlayhead} */
+export function wholeOf(run: Run, sessions: Sessions | undefined, messages: Words = ENGLISH): KeptRun {
+  return upTo(run.live(), run.playhead(), dataOf(run), sessions, hintsOf(run, messages));
+}
+
+/** Like {@link exportWholeRun}, for a run that is not running. */
+export function wholeOfShelved(shelved: ShelvedRun, messages: Words): KeptRun {
+  const { scenario, journal, undone, live, playhead, isPlaying, about, sessions } = shelved;
+  return upTo(live, playhead, { scenario, journal, undone, live, isPlaying, about }, sessions, (hint) => sayHint(messages, hint));
+}
+
+type RunData = Pick<ShelvedRun, 'scenario' | 'journal' | 'undone' | 'live' | 'isPlaying' | 'about'>;
+
+function dataOf(run: Run): RunData {
+  const { playing, about } = run.state();
+  return { scenario: run.scenario, journal: run.journal(), undone: run.undone(), live: run.live(), isPlaying: playing, about };
+}
+
+/** Formats hints with the outcomes that the run knows by now. */
+function hintsOf(run: Run, messages: Words): (hint: Hint) => string {
+  const frame = run.frame();
+  return (hint) => sayHint(messages, isOpenHint(hint) ? withBecame(hint, becameOf(frame, hint)) : hint);
+}
+
+/** @param at the time at which it opens */
+function upTo(end: number, at: number, run: RunData, sessions: Sessions | undefined, say: (hint: Hint) => string): KeptRun {
+  const happened = run.journal.filter(({ at }) => at < end);
+  const undone = (end >= run.live ? run.undone : []).map((action, i) => ({ at: end, order: happened.length + i, action }));
+  const journal = [...happened, ...undone];
+  const calls = new Set(journal.map(({ action }) => (action.type === 'call' ? action.call : 0)));
+  const tabs = (sessions?.tabs ?? []).slice(-MAX_TABS);
+  const until = end >= run.live ? Number.POSITIVE_INFINITY : end - 1;
+  const kept = tabs.map((tab) => exportTab(tab, { end, until, calls, say }));
+  return {
+    title: run.about.title,
+    scenario: run.scenario,
+    journal,
+    end,
+    place: { at, isPlaying: run.isPlaying },
+    consoles: {
+      tabs: newestLines(kept, FILE_BUDGET),
+      front: Math.max(
+        0,
+        tabs.findIndex(({ client }) => client === sessions?.active),
+      ),
+      ...(sessions?.open === true ? { isOpen: true } : {}),
+    },
+    marks: run.about.marks.filter(({ at }) => at <= end),
+    digests: [],
+  };
+}
+
+/** Command history per console in a link. A file has all of it. */
+const LINES_IN_LINK = 20;
+/** Scrollback in a link: enough for a failed command, its hint and a few lines before it. */
+const LINK_BUDGET = { lines: 12, characters: 1_000, width: 300 };
+
+/** Trims history and scrollback, so that the link fits a QR code that a whole classroom can scan. */
+export function shortened({ consoles, ...run }: KeptRun, budget = LINK_BUDGET): KeptRun {
+  const tabs = consoles.tabs.map((tab) => ({
+    ...tab,
+    history: tab.history.slice(-LINES_IN_LINK),
+    // The client's own log lines are longer than all other output.
+    lines: tab.lines.filter((line) => !('err' in line && isAside(line.err))),
+  }));
+  return { ...run, consoles: { ...consoles, tabs: newestLines(tabs, budget) } };
+}
+
+/** How much of a run is exported. */
+interface Extent {
+  readonly end: number;
+  /** Lines after this time are dropped. */
+  readonly until: number;
+  /** The calls made before `end`. */
+  readonly calls: ReadonlySet<number>;
+  readonly say: (hint: Hint) => string;
+}
+
+function exportTab(tab: ConsoleTab, { end, until, calls: known, say }: Extent): KeptTab {
+  const { client, member, session } = tab;
+  const inProgress = commandAt(session, end);
+  const calls = inProgress?.calls.filter((call) => known.has(call)) ?? [];
+  const again = calls.length === 0 || calls.length > MOST_CALLS ? undefined : inProgress;
+  return {
+    client,
+    member,
+    history: session.history.slice(-MAX_LINES),
+    lines: keptLines(tab, until, again?.command, say),
+    ...(again === undefined ? {} : { running: { line: again.line, calls } }),
+  };
+}

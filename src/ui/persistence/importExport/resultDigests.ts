@@ -1,0 +1,68 @@
+/**
+ * Result digests at a run's annotations and at its end are saved with it, so that a later release can warn if it replays the run
+ * differently.
+ */
+import { sendingWords } from '../../../i18n/index.ts';
+import type { KeptRun, Run } from '../../../workers/index.ts';
+import type { House } from '../../core/appContext.tsx';
+import { formatClock } from '../../components/format/formatTime.ts';
+
+type Digest = KeptRun['digests'][number];
+
+/** @param timeoutMs see {@link computeDigests} */
+export async function withMeaning(run: Pick<Run, 'meaningAt'>, saved: KeptRun, timeoutMs: number): Promise<KeptRun> {
+  return { ...saved, digests: await meaningsOf(run, saved, timeoutMs) };
+}
+
+/** The digests at the annotations and the end, in time order. The end is computed first; those not done in time are omitted. */
+export async function meaningsOf(
+  run: Pick<Run, 'meaningAt'>,
+  { end, marks }: Pick<KeptRun, 'end' | 'marks'>,
+  timeoutMs: number,
+): Promise<readonly Digest[]> {
+  const found: Digest[] = [];
+  let isOver = false;
+  const compute = async () => {
+    for (const at of new Set([end, ...marks.map((mark) => mark.at)])) {
+      const digest = await run.meaningAt(at);
+      if (isOver) return;
+      found.push({ at, digest });
+    }
+  };
+  const timeout = new Promise<void>((resolve) => setTimeout(resolve, timeoutMs));
+  await Promise.race([compute().catch(() => undefined), timeout]); // a failed run is exported without digests
+  isOver = true;
+  return found.toSorted((a, b) => a.at - b.at);
+}
+
+/**
+ * Compares a run's digests with stored ones. Digests of another version are skipped.
+ *
+ * @returns the time of the last match before the first mismatch, 0 if the first digest differs, undefined if none differs
+ */
+export async function departsAfter(run: Pick<Run, 'meaningAt'>, digests: readonly Digest[]): Promise<number | undefined> {
+  let same = 0;
+  for (const { at, digest } of digests) {
+    const now = await run.meaningAt(at);
+    if (versionOf(now) !== versionOf(digest)) continue;
+    if (now !== digest) return same;
+    same = at;
+  }
+  return undefined;
+}
+
+/** The version precedes the colon. */
+function versionOf(digest: string): string {
+  return digest.replace(/:.*/, '');
+}
+
+/** Compares the digests in the background once the run has replayed, and shows a toast if they differ. */
+export async function compareMeaning({ runs, toasts }: House, run: Run, digests: readonly Digest[]): Promise<void> {
+  if (digests.length === 0) return;
+  await run.whenIdle();
+  // A disposed run needs no warning, and a failed run has shown its own error.
+  const time = await departsAfter(run, digests).catch(() => undefined);
+  if (time === undefined || runs.getState().run !== run) return;
+  const clock = time === 0 ? '' : formatClock(time);
+  toasts.getState().show({ say: (messages) => sendingWords(messages).departs(clock), undo: undefined, tone: 'done' });
+}

@@ -1,0 +1,43 @@
+/** Turns a serialized run back into a running one. */
+import { type KeptTab, openKeptRun, type Run } from '../../workers/index.ts';
+import type { ConsoleTab } from '../core/stores/consoles.ts';
+import type { ShelvedRun } from '../core/stores/serializedRun.ts';
+import type { Arrived } from './importExport/importRun.ts';
+
+const sources = new WeakMap<Run, ShelvedRun>();
+
+/** Continues a run where it was left. */
+export function reopen(serialized: ShelvedRun): Arrived {
+  const { scenario, journal, live, playhead, isPlaying, undone, examples, about, sessions, checkpoint } = serialized;
+  const run = openKeptRun(
+    {
+      ...about,
+      scenario,
+      journal: [...journal, ...undone.map((action, i) => ({ at: live, order: journal.length + i, action }))],
+      end: live,
+      place: { at: playhead, isPlaying },
+      consoles: { tabs: (sessions?.tabs ?? []).map(resumableTab), front: 0 },
+      digests: [],
+    },
+    examples,
+    checkpoint,
+  );
+  sources.set(run, { ...serialized, checkpoint: undefined });
+  return { run, sessions };
+}
+
+/** False while a run replays its journal, and if it failed to: its own journal is then incomplete and must not be persisted. */
+export function hasArrived(run: Run): boolean {
+  const { phase } = run.state();
+  return phase === 'ready' || (phase === 'failed' && run.live() > 0);
+}
+
+/** The data that a run was reopened from, if it was. */
+export function sourceOf(run: Run): ShelvedRun | undefined {
+  return sources.get(run);
+}
+
+function resumableTab({ client, member, session }: ConsoleTab): KeptTab {
+  const { history, running } = session;
+  return { client, member, history, lines: [], ...(running === undefined ? {} : { running }) };
+}

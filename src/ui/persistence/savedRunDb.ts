@@ -1,0 +1,76 @@
+/**
+ * The IndexedDB database of saved runs. Each is stored as the bytes of its run file, which every later release can read, with a
+ * summary for the list.
+ */
+import { type DBSchema, openDB } from 'idb';
+import type { Bytes } from '../../base/index.ts';
+import { commitAll } from './atomicTransaction.ts';
+import { readNote, type SavedNote } from './savedRunSummary.ts';
+
+interface Schema extends DBSchema {
+  readonly notes: { key: number; value: SavedNote };
+  readonly files: { key: number; value: Bytes };
+}
+
+const STORES = ['notes', 'files'] as const;
+
+export interface SavedStore {
+  /** The newest first. */
+  list(): Promise<readonly SavedNote[]>;
+  file(id: number): Promise<Bytes | undefined>;
+  /** Writes both atomically. @param note with the `id` of a deleted run to restore it, or without one for a new run */
+  put(note: Omit<SavedNote, 'id'> & { readonly id?: number }, file: Bytes): Promise<SavedNote>;
+  /** Updates a summary, unless another tab has deleted the run. */
+  change(note: SavedNote): Promise<void>;
+  delete(id: number): Promise<void>;
+}
+
+/**
+ * 52 random bits. An id must never be reused, because Undo (in any tab) and the stored branches still refer to a deleted run by it. Counting
+ * on from the highest stored id would reuse it.
+ */
+function newSavedId(): number {
+  const [high = 0, low = 0] = crypto.getRandomValues(new Uint32Array(2));
+  return (high >>> 12) * 2 ** 32 + low;
+}
+
+/** Rejects if IndexedDB is unavailable. */
+export async function openSaved(): Promise<SavedStore> {
+  const db = await openDB<Schema>('etcdscope.saved', 1, {
+    upgrade(db) {
+      db.createObjectStore('notes', { keyPath: 'id' });
+      db.createObjectStore('files');
+    },
+    // Let a newer release in another tab upgrade the database.
+    blocking: () => db.close(),
+  });
+  return {
+    async list() {
+      const notes = (await db.getAll('notes')).flatMap((note) => readNote(note) ?? []);
+      return notes.sort((a, b) => b.savedAt - a.savedAt || b.id - a.id);
+    },
+    file: (id) => db.get('files', id),
+    async put(given, file) {
+      const note: SavedNote = { ...given, id: given.id ?? newSavedId() };
+      const attempt = async () => {
+        const change = db.transaction(STORES, 'readwrite');
+        await commitAll(change, (add) => {
+          add(change.objectStore('files').put(file, note.id));
+          add(change.objectStore('notes').put(note));
+        });
+      };
+      // The user is waiting, so it is retried only once.
+      await attempt().catch(attempt);
+      return note;
+    },
+    async change(note) {
+      const change = db.transaction('notes', 'readwrite');
+      if ((await change.store.getKey(note.id)) !== undefined) await change.store.put(note);
+      await change.done;
+    },
+    async delete(id) {
+      const change = db.transaction(STORES, 'readwrite');
+      await Promise.all([change.objectStore('notes').delete(id), change.objectStore('files').delete(id), change.done]);
+    },
+  };
+}

@@ -1,0 +1,59 @@
+/** The summary of a saved run that the list shows. Another release may have written it, so every field is validated. */
+import type { Sketch, SketchedMember } from '../core/stores/thumbnailData.ts';
+
+export interface SavedNote {
+  readonly id: number;
+  readonly name: string;
+  /** ms since 1970. */
+  readonly savedAt: number;
+  /** Duration, virtual µs. */
+  readonly length: number;
+  readonly members: number;
+  /** The cluster at the run's opening time. Undefined: an imported run that has not been opened yet. */
+  readonly sketch: Sketch | undefined;
+}
+
+const MEMBER_STATES: readonly string[] = ['leader', 'candidate', 'follower', 'stopped'] satisfies SketchedMember['is'][];
+
+/** The run format's limit for a title, in characters. */
+export const MOST_NAME = 200;
+
+/** Collapses whitespace, trims, and truncates to the length of a title. */
+export function tidyName(typed: string): string {
+  const characters = [...typed.replace(/\s+/g, ' ').trim()];
+  return characters.slice(0, MOST_NAME).join('').trim();
+}
+
+/** Undefined if the record has no id, without which its file cannot be found. Other invalid fields get defaults. */
+export function readNote(stored: unknown): SavedNote | undefined {
+  if (!isRecord(stored)) return undefined;
+  const { id, name, savedAt, length, members, sketch } = stored;
+  if (typeof id !== 'number') return undefined;
+  return {
+    id,
+    name: typeof name === 'string' ? name : '',
+    savedAt: isCount(savedAt) ? savedAt : 0,
+    length: isCount(length) ? length : 0,
+    members: isCount(members) ? members : 0,
+    sketch: isSketch(sketch) ? sketch : undefined,
+  };
+}
+
+function isSketch(stored: unknown): stored is Sketch {
+  if (!isRecord(stored) || !Array.isArray(stored.members) || !Array.isArray(stored.cut)) return false;
+  const { length } = stored.members;
+  const isIndex = (index: unknown) => isCount(index) && index < length;
+  return (
+    length <= 9 &&
+    stored.members.every((member) => isRecord(member) && isCount(member.term) && MEMBER_STATES.includes(String(member.is))) &&
+    stored.cut.every((pair) => Array.isArray(pair) && pair.length === 2 && pair.every(isIndex))
+  );
+}
+
+function isRecord(value: unknown): value is Record<string, unknown> {
+  return typeof value === 'object' && value !== null;
+}
+
+function isCount(value: unknown): value is number {
+  return Number.isSafeInteger(value) && Number(value) >= 0;
+}

@@ -1,0 +1,96 @@
+/**
+ * Gives each tab a name of its own, under which its run is persisted. A duplicated tab inherits the name with sessionStorage and must take a
+ * new one. Web Locks detect that; on plain http, which has none, a flag in sessionStorage and a BroadcastChannel do.
+ */
+import { randomId } from '../core/stores/recentRuns.ts';
+
+const KEY = 'etcdscope.tab';
+/** Present while a page uses the name. A reload finds it removed; a duplicate inherits it, even from a tab too busy to answer a ping. */
+const IN_USE_KEY = 'etcdscope.tab.inUse';
+const LOCK_PREFIX = 'etcdscope tab ';
+const CHANNEL = 'etcdscope.tabs';
+const PING = 'ping';
+/** During a reload the previous page may hold the lock for this long. */
+const LOCK_TIMEOUT_MS = 400;
+const PING_TIMEOUT_MS = 200;
+
+/** The name that this tab had before the reload. Undefined: it is a new tab, or sessionStorage is forbidden. */
+export function tabBefore(): string | undefined {
+  return readItem(KEY);
+}
+
+let announce: (name: string) => void;
+/** The name that this page has taken. Never resolves on a page without autosave. */
+export const ownName = new Promise<string>((resolve) => {
+  announce = resolve;
+});
+
+/** Names of the tabs that are open. Without Web Locks a frozen tab is missing from them. */
+export async function tabsInUse(): Promise<ReadonlySet<string>> {
+  const locks = webLocks();
+  if (locks !== undefined) {
+    const { held = [] } = await locks.query();
+    return new Set(held.map(({ name = '' }) => name.replace(LOCK_PREFIX, '')));
+  }
+  const names = new Set<string>();
+  const channel = new BroadcastChannel(CHANNEL);
+  channel.addEventListener('message', ({ data }) => data !== PING && names.add(String(data)));
+  channel.postMessage(PING);
+  await new Promise((resolve) => setTimeout(resolve, PING_TIMEOUT_MS));
+  channel.close();
+  return names;
+}
+
+/** Takes a name for the lifetime of the page: `before`, or a new one if another tab has that. */
+export async function takeTab(before: string | undefined): Promise<string> {
+  const locks = webLocks();
+  const isFree = async (name: string) =>
+    locks === undefined ? readItem(IN_USE_KEY) === undefined && !(await tabsInUse()).has(name) : await lock(locks, name);
+  const name = before !== undefined && (await isFree(before)) ? before : randomId();
+  if (locks === undefined) holdWithoutLocks(name);
+  else if (name !== before) void lock(locks, name);
+  writeItem(KEY, name);
+  announce(name);
+  return name;
+}
+
+/** Undefined outside a secure context, although the type says otherwise. */
+function webLocks(): LockManager | undefined {
+  return navigator.locks ?? undefined;
+}
+
+/** @returns false if another tab holds the lock */
+function lock(locks: LockManager, name: string): Promise<boolean> {
+  return new Promise((resolve) => {
+    const holdForever = () => {
+      resolve(true);
+      return new Promise<void>(() => {});
+    };
+    locks.request(LOCK_PREFIX + name, { signal: AbortSignal.timeout(LOCK_TIMEOUT_MS) }, holdForever).catch(() => resolve(false));
+  });
+}
+
+function holdWithoutLocks(name: string): void {
+  const channel = new BroadcastChannel(CHANNEL);
+  channel.addEventListener('message', ({ data }) => data === PING && channel.postMessage(name));
+  writeItem(IN_USE_KEY, name);
+  window.addEventListener('pagehide', () => writeItem(IN_USE_KEY, undefined));
+  window.addEventListener('pageshow', () => writeItem(IN_USE_KEY, name));
+}
+
+function readItem(key: string): string | undefined {
+  try {
+    return window.sessionStorage.getItem(key) ?? undefined;
+  } catch {
+    return undefined; // forbidden
+  }
+}
+
+function writeItem(key: string, value: string | undefined): void {
+  try {
+    if (value === undefined) window.sessionStorage.removeItem(key);
+    else window.sessionStorage.setItem(key, value);
+  } catch {
+    // Forbidden or full: a reload starts a fresh cluster.
+  }
+}

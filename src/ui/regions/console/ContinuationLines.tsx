@@ -1,0 +1,29 @@
+/** The lines entered so far of an unfinished multi-line command, shown at the end of the scrollback. */
+import styles from './Scrollback.module.css';
+
+interface ContinuationLinesProps {
+  readonly id: string;
+  /** The lines, each ending in a newline. */
+  readonly begun: string;
+  /** The prompt of the first line; the others get `> `. */
+  readonly prompt: string;
+}
+
+export function Begun({ id, begun, prompt }: ContinuationLinesProps) {
+  return (
+    <div id={id}>
+      {begun
+        .slice(0, -1)
+        .split('\n')
+        .map((line, at) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: lines are only appended
+          <div key={at} className={styles.line}>
+            <span className={styles.prompt} aria-hidden="true">
+              {at === 0 ? prompt : '> '}
+            </span>
+            {line}
+          </div>
+        ))}
+    </div>
+  );
+}

@@ -1,0 +1,184 @@
+/** The console's text input, with shell key bindings, history and Tab completion. Enter or a multi-line paste runs the command. */
+import { type ClipboardEvent, type KeyboardEvent, useEffect, useLayoutEffect, useRef } from 'react';
+import {
+  type Completion,
+  complete,
+  inOneLine,
+  type Known,
+  type TypingShell,
+  wantsInput,
+  wantsSecret,
+} from '../../../console/index.ts';
+import type { ConsoleTab } from '../../core/stores/consoles.ts';
+import { editByControl, type Found, findEarlier, insert, type Line, lineOf } from './lineEditing.ts';
+import { applyCompletion, type Offer } from './Completions.tsx';
+import styles from './ConsolePane.module.css';
+
+export function InputLine(props: InputLineProps) {
+  const { inputRef, tab, shell, label, above, placeholder, onOpen, onOffer, known, namesOf } = props;
+  const { session, client, begun } = tab;
+  const isTabbing = useTabbing();
+  /** The caret or selection to restore once React has rendered the text. */
+  const caret = useRef<Pick<Line, 'from' | 'to'> | undefined>(undefined);
+  const found = useRef<Found | undefined>(undefined);
+
+  // biome-ignore lint/correctness/useExhaustiveDependencies: runs after each change of the text
+  useLayoutEffect(() => {
+    const element = inputRef.current;
+    if (element === null || caret.current === undefined) return;
+    element.setSelectionRange(caret.current.from, caret.current.to);
+    element.scrollLeft = element.scrollWidth;
+    caret.current = undefined;
+  }, [session.input]);
+
+  const write = (line: Line) => {
+    caret.current = line;
+    shell?.edit(line.text);
+    inputRef.current?.setSelectionRange(line.from, line.to);
+  };
+
+  const acceptCompletion = (line: Line, completion: Completion): void => {
+    const next = applyCompletion(line, completion);
+    if (next !== line) write(next);
+    onOffer(completion.candidates.length > 1 ? { client, text: next.text, completion: { ...completion, to: next.to } } : undefined);
+  };
+
+  const completeLine = (line: Line, names: Known): Completion => {
+    // After a trailing backslash, the line continues those above it.
+    const above = begun.endsWith('\\\n') ? begun : '';
+    const { from, to, ...completion } = complete(above + line.text, above.length + line.to, names);
+    return { ...completion, from: from - above.length, to: to - above.length };
+  };
+
+  const completeAtCaret = (line: Line): void => {
+    const completion = completeLine(line, known);
+    if (completion.wanted === undefined || completion.candidates.length > 0) {
+      acceptCompletion(line, completion);
+      return;
+    }
+    namesOf(completion.wanted.prefix).then(
+      (names) => {
+        // Discards the result if the line has changed meanwhile.
+        if (shell?.state().input === line.text) acceptCompletion(line, completeLine(line, { ...known, ...names }));
+      },
+      // The lookup failed, so there are no completions.
+      () => onOffer(undefined),
+    );
+  };
+
+  const search = (): void => {
+    const next = wantsInput(session) ? undefined : findEarlier(session.history, session.input, found.current);
+    if (next === undefined) return;
+    found.current = next;
+    // After an empty search the match is selected, so that typing replaces it with a new search term.
+    write({ text: next.text, from: next.wanted === '' ? 0 : next.text.length, to: next.text.length });
+  };
+
+  const onKeyDown = (event: KeyboardEvent<HTMLInputElement>) => {
+    // Opens on the first real key, since a user who arrived by Tab may just be passing through.
+    if (event.key.length === 1 || event.key === 'Enter' || event.key.startsWith('Arrow')) onOpen();
+    if (event.nativeEvent.isComposing) return;
+    const element = event.currentTarget;
+    if (event.ctrlKey && !event.metaKey && !event.altKey) {
+      const edited = editByControl(event.key, lineOf(element));
+      if (edited !== undefined) write(edited);
+      else if (event.key === 'r') search();
+      else if (event.key === 'l') shell?.clear();
+      else if (event.key === 'd' && element.value === '') shell?.endOfInput();
+      else if (isInterrupt(event) && element.selectionStart === element.selectionEnd) shell?.interrupt();
+      else return;
+      event.preventDefault();
+      return;
+    }
+    if (event.metaKey || event.altKey) return;
+    // Tab on an empty line, and Shift-Tab, move the focus as usual.
+    if (event.key === 'Tab') {
+      if (event.shiftKey || element.value === '' || wantsInput(session)) return;
+      event.preventDefault();
+      completeAtCaret(lineOf(element));
+      return;
+    }
+    if (event.key === 'Enter') void shell?.enter(lineOf(element).text);
+    else if (event.key === 'ArrowUp' || event.key === 'ArrowDown') {
+      if (event.key === 'ArrowUp') shell?.historyUp();
+      else shell?.historyDown();
+      const end = shell?.state().input.length ?? 0;
+      caret.current = { from: end, to: end };
+    } else return;
+    event.preventDefault();
+  };
+
+  const onPaste = (event: ClipboardEvent<HTMLInputElement>) => {
+    const pasted = event.clipboardData.getData('text').replace(/\r\n?/g, '\n');
+    if (!pasted.includes('\n')) return;
+    event.preventDefault();
+    void shell?.enter(insert(lineOf(event.currentTarget), pasted).text);
+  };
+
+  return (
+    <input
+      ref={inputRef}
+      className={styles.input}
+      type={wantsSecret(session) ? 'password' : 'text'}
+      value={inOneLine(session.input)}
+      aria-label={label}
+      aria-describedby={above}
+      placeholder={placeholder}
+      autoComplete="off"
+      autoCapitalize="off"
+      autoCorrect="off"
+      spellCheck={false}
+      enterKeyHint="send"
+      data-waiting={session.running !== undefined || undefined}
+      onChange={(event) => {
+        // Typing overrides a pending caret position.
+        caret.current = undefined;
+        shell?.edit(lineOf(event.currentTarget).text);
+      }}
+      onFocus={() => !isTabbing() && onOpen()}
+      onClick={onOpen}
+      onKeyDown={onKeyDown}
+      onPaste={onPaste}
+    />
+  );
+}
+
+/** Whether the Tab key is down, which tells that a focus event came from tabbing. */
+function useTabbing(): () => boolean {
+  const isDown = useRef(false);
+  useEffect(() => {
+    const onKey = (event: globalThis.KeyboardEvent) => {
+      isDown.current = event.type === 'keydown' && event.key === 'Tab';
+    };
+    window.addEventListener('keydown', onKey, true);
+    window.addEventListener('keyup', onKey, true);
+    return () => {
+      window.removeEventListener('keydown', onKey, true);
+      window.removeEventListener('keyup', onKey, true);
+    };
+  }, []);
+  return () => isDown.current;
+}
+
+interface InputLineProps {
+  readonly inputRef: React.RefObject<HTMLInputElement | null>;
+  readonly tab: Pick<ConsoleTab, 'client' | 'session' | 'begun'>;
+  readonly shell: TypingShell | undefined;
+  readonly label: string;
+  /** DOM id of the earlier lines of a multi-line command. */
+  readonly above: string | undefined;
+  readonly placeholder: string;
+  /** Called when the user is about to type. */
+  readonly onOpen: () => void;
+  /** Called with the candidates of an ambiguous completion, or with undefined to hide them. */
+  readonly onOffer: (offer: Offer | undefined) => void;
+  /** Completion data that needs no lookup: the members' addresses. */
+  readonly known: Known;
+  /** Looks up completion data at the session's member, with the keys that start with `prefix`. */
+  readonly namesOf: (prefix: string) => Promise<Omit<Known, 'endpoints' | 'peerUrls'>>;
+}
+
+/** Whether this is Ctrl-C with no text selected to copy. */
+export function isInterrupt(event: KeyboardEvent): boolean {
+  return event.key === 'c' && event.ctrlKey && !event.metaKey && !event.altKey && (getSelection()?.isCollapsed ?? true);
+}

@@ -1,0 +1,55 @@
+/** Buttons beside the console's input: on-screen Ctrl-C and Ctrl-D, back to live, and a switch away from a removed member. */
+import { wantsInput } from '../../../console/index.ts';
+import { useHouse, useWords } from '../../core/appContext.tsx';
+import type { ConsoleStore, ConsoleTab } from '../../core/stores/consoles.ts';
+import styles from './ConsolePane.module.css';
+
+interface LineButtonsProps {
+  readonly tab: ConsoleTab;
+  readonly store: ConsoleStore;
+  readonly open: boolean;
+  readonly atLive: boolean;
+  /** A member to use instead, if the session's member has been removed. */
+  readonly instead: { readonly member: number; readonly name: string } | undefined;
+  /** Returns the focus to the input. */
+  readonly onDone: () => void;
+}
+
+export function LineButtons({ tab, store, open, atLive, instead, onDone }: LineButtonsProps) {
+  const words = useWords().console;
+  const { runs } = useHouse();
+  const shell = store.getState().shell(tab.client);
+  const button = (text: string, act: () => void, label?: string) => (
+    <button
+      type="button"
+      className={styles.small}
+      aria-label={label}
+      onClick={() => {
+        act();
+        onDone();
+      }}
+    >
+      {text}
+    </button>
+  );
+  if (!atLive)
+    return (
+      <button type="button" className={styles.small} onClick={() => runs.getState().run.backToLive()}>
+        {words.backToLive}
+      </button>
+    );
+  if (tab.begun !== '') return button(words.stop, () => shell?.interrupt(), words.dropLabel);
+  if (tab.session.running !== undefined)
+    return (
+      <>
+        {wantsInput(tab.session) && button(words.endInput, () => shell?.endOfInput(), words.endInputLabel)}
+        {button(words.stop, () => shell?.interrupt(), words.stopLabel)}
+      </>
+    );
+  if (instead !== undefined) return button(words.askInstead(instead.name), () => store.getState().ask(tab.client, instead.member));
+  return open ? undefined : (
+    <span className={styles.keyHint} aria-hidden="true">
+      <kbd>/</kbd> {words.toType}
+    </span>
+  );
+}

@@ -1,0 +1,92 @@
+/**
+ * The oldest pending request, with its progress towards a quorum and its elapsed virtual time. The clock is updated outside React.
+ */
+import { useRef } from 'react';
+import { callWords, countedDisks, type Frame, isDoomed, replacedBy } from '../../../view/index.ts';
+import { useHouse, useWords } from '../../core/appContext.tsx';
+import { useFrame, usePainter } from '../../core/hooks.ts';
+import { writeText } from '../../core/rendering/domWrites.ts';
+import { Dots } from '../log/icons.tsx';
+import { same } from '../log/deepEqual.ts';
+import styles from './PendingRequest.module.css';
+
+/** Shorter waits show no clock; virtual µs. */
+const MIN_SHOWN_WAIT = 400_000;
+
+interface Wait {
+  readonly call: number;
+  readonly text: string;
+  readonly have: number;
+  readonly needed: number;
+  /** Its entry has been overwritten, so no response will come. */
+  readonly isLost: boolean;
+  /** Its entry will be overwritten as soon as its holder hears from the leader. */
+  readonly isDoomed: boolean;
+  readonly term: number;
+  readonly begunAt: number;
+  readonly deadline: number;
+}
+
+/** @param client this client's requests are shown in preference to others */
+export function WaitingCall({ client }: { readonly client: number }) {
+  const words = useWords().console;
+  const { selection } = useHouse();
+  const wait = useFrame((frame) => oldestWait(frame, client), same);
+  const clock = useRef<HTMLSpanElement>(null);
+  usePainter((run) => {
+    if (wait !== undefined) writeText(clock.current, sayClock(words, run.playhead(), wait));
+  });
+  if (wait === undefined) return undefined;
+  return (
+    <span
+      className={styles.waiting}
+      data-call={wait.call}
+      data-have={wait.have}
+      data-needed={wait.needed}
+      data-lost={wait.isLost || undefined}
+      onPointerEnter={() => selection.getState().hover({ type: 'call', call: wait.call })}
+      onPointerLeave={() => selection.getState().hover(undefined)}
+    >
+      <span className={styles.command}>{wait.text}</span>
+      <span>{wait.isLost ? words.overwritten : wait.isDoomed ? words.doomed : words.waiting}</span>
+      {wait.needed > 0 && (
+        <Dots small have={wait.have} needed={wait.needed} term={wait.term} label={words.dots(wait.have, wait.needed)} />
+      )}
+      <span ref={clock} className={styles.clock} />
+    </span>
+  );
+}
+
+/** Formats the elapsed time as `1.6 of 5 s`; '' for a short wait. */
+export function sayClock(
+  words: { readonly of: (seconds: string, all: string) => string; readonly since: (seconds: string) => string },
+  now: number,
+  wait: Pick<Wait, 'begunAt' | 'deadline'>,
+): string {
+  const waited = now - wait.begunAt;
+  if (waited < MIN_SHOWN_WAIT) return '';
+  const seconds = (waited / 1_000_000).toFixed(1);
+  return wait.deadline === 0
+    ? words.since(seconds)
+    : words.of(seconds, String(Math.round((wait.deadline - wait.begunAt) / 100_000) / 10));
+}
+
+function oldestWait(frame: Frame, client: number): Wait | undefined {
+  const open = frame.calls.filter((call) => call.state === 'open' && call.kind !== 'watch' && call.answer === undefined);
+  const call = open.find((each) => each.client === client) ?? open[0];
+  if (call === undefined) return undefined;
+  const isLost = replacedBy(frame, call) !== 0;
+  const isGone = isDoomed(frame, call);
+  const isEntry = call.index > 0 && !isGone;
+  return {
+    call: call.id,
+    text: callWords(call, Number.POSITIVE_INFINITY),
+    have: isEntry ? countedDisks(frame, call.term, call.index) : 0,
+    needed: isEntry ? frame.quorum : 0,
+    isLost,
+    isDoomed: isGone,
+    term: call.term,
+    begunAt: call.begunAt,
+    deadline: call.deadline,
+  };
+}

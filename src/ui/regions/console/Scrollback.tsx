@@ -1,0 +1,232 @@
+/** The scrollback of one console session up to the playhead. It follows new output unless the user has scrolled up. */
+import { type KeyboardEvent, useLayoutEffect, useRef, useState } from 'react';
+import { isAside, type SessionLine, type SessionState } from '../../../console/index.ts';
+import { useHouse, useWords } from '../../core/appContext.tsx';
+import { shallow, useFrame, useSelection } from '../../core/hooks.ts';
+import { type Lit, useLit } from '../log/highlight.ts';
+import { askedAt, type ConsoleTab, linesReadByCommands } from '../../core/stores/consoles.ts';
+import { becameOf, isOpenHint, type OpenHint, withBecame } from '../../core/stores/diagnoseHint.ts';
+import { sameThing, type Thing } from '../../core/stores/selection.ts';
+import { Begun } from './ContinuationLines.tsx';
+import styles from './Scrollback.module.css';
+import { formOf, hangOf, LineText } from './ScrollbackLine.tsx';
+
+/** Number of lines rendered at first, and added each time the user asks for earlier ones. */
+const PAGE = 400;
+/** Within this distance of the bottom, the scrollback follows new output; px. */
+const AT_END = 24;
+
+interface ScrollbackProps {
+  readonly tab: ConsoleTab;
+  readonly names: readonly string[];
+  /** Virtual µs up to which lines are shown. */
+  readonly until: number;
+  readonly label: string;
+  /** DOM id for the lines entered so far of a multi-line command. */
+  readonly begunId: string;
+}
+
+export function Lines({ tab, names, until, label, begunId }: ScrollbackProps) {
+  const words = useWords();
+  const { selection } = useHouse();
+  const log = useRef<HTMLDivElement>(null);
+  const [pages, setPages] = useState(1);
+  const atEnd = useRef(true);
+  const lit = useLit();
+  const selected = useSelection((state) => state.selected);
+  /** Number of the line that the arrow keys have reached. */
+  const [cursor, setCursor] = useState<number | undefined>(undefined);
+
+  /** Numbers of the muted stderr lines that the user has expanded. */
+  const [opened, setOpened] = useState<ReadonlySet<number>>(new Set());
+  const toggle = (line: number) =>
+    setOpened(new Set(opened.has(line) ? [...opened].filter((one) => one !== line) : [...opened, line]));
+
+  const known = shownLines(tab.session, until);
+  const shown = known.slice(-pages * PAGE);
+  const newest = shown.at(-1);
+  const inputLines = linesReadByCommands(known);
+  const unknownOutcomes = shown.filter(isUnknownOutcome);
+  const outcomes = useFrame((frame) => unknownOutcomes.map(({ hint }) => becameOf(frame, hint)), shallow);
+
+  const typed = shown.findLast((line) => line.kind === 'echo')?.number;
+  // Entering a command resumes following, wherever the user had scrolled.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: runs after each entered line
+  useLayoutEffect(() => {
+    atEnd.current = true;
+  }, [typed, tab.begun]);
+
+  // biome-ignore lint/correctness/useExhaustiveDependencies: scrolls whenever the content changes
+  useLayoutEffect(() => {
+    const element = log.current;
+    // A hint follows the error that it explains, so it is always scrolled into view.
+    const isHint =
+      newest?.kind === 'hint' && newest.command === tab.session.lines.findLast((line) => line.kind === 'echo')?.command;
+    if (element === null || !(atEnd.current || isHint)) return;
+    const begins = isHint ? undefined : longOutputStart(element, tab.session);
+    // Long output is shown from its start. The next command scrolls to the end again.
+    atEnd.current = begins === undefined;
+    element.scrollTop = begins ?? element.scrollHeight;
+    element.scrollLeft = 0;
+  }, [newest, tab.client, tab.begun]);
+
+  // An earlier hint that grows must not push the newest line out of view.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: runs whenever a write's outcome becomes known
+  useLayoutEffect(() => {
+    const element = log.current;
+    if (element !== null && atEnd.current) element.scrollTop = element.scrollHeight;
+  }, [outcomes]);
+
+  // Completions and a phone's keyboard shrink the scrollback.
+  useLayoutEffect(() => {
+    const element = log.current;
+    if (element === null) return;
+    const observer = new ResizeObserver(() => {
+      if (atEnd.current) element.scrollTop = element.scrollHeight;
+    });
+    observer.observe(element);
+    return () => observer.disconnect();
+  }, []);
+
+  const choose = (target: Thing | undefined) => {
+    const { select } = selection.getState();
+    if (target !== undefined) select(sameThing(selected, target) ? undefined : target);
+  };
+  const onKeyDown = (event: KeyboardEvent) => {
+    if (event.key === 'Enter')
+      choose(
+        targetOf(
+          tab.session,
+          shown.find((line) => line.number === cursor),
+        ),
+      );
+    else if (event.key === 'Escape' && selected !== undefined) {
+      // The first Esc clears the selection; only the next one closes the console.
+      selection.getState().clear();
+      event.stopPropagation();
+    } else if (event.key === 'ArrowUp' || event.key === 'ArrowDown') {
+      const selectable = shown.filter((line) => targetOf(tab.session, line) !== undefined);
+      const at = selectable.findIndex((line) => line.number === cursor);
+      const to = event.key === 'ArrowUp' ? (at < 0 ? selectable.length - 1 : at - 1) : at < 0 ? -1 : at + 1;
+      const line = selectable[to];
+      if (line === undefined) return;
+      setCursor(line.number);
+      selection.getState().hover(targetOf(tab.session, line));
+      log.current?.querySelector(`[data-line="${line.number}"]`)?.scrollIntoView({ block: 'nearest' });
+    } else return;
+    event.preventDefault();
+  };
+  const leave = () => selection.getState().hover(undefined);
+
+  return (
+    <div
+      ref={log}
+      className={styles.lines}
+      role="log"
+      data-arrows="own"
+      aria-live="polite"
+      aria-label={label}
+      // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reached by the keyboard
+      tabIndex={0}
+      onScroll={(event) => {
+        const { scrollTop, scrollHeight, clientHeight } = event.currentTarget;
+        atEnd.current = scrollHeight - clientHeight - scrollTop < AT_END;
+      }}
+      onKeyDown={onKeyDown}
+      onBlur={() => {
+        setCursor(undefined);
+        leave();
+      }}
+      onPointerLeave={leave}
+    >
+      {known.length > shown.length && (
+        <button type="button" className={styles.earlier} onClick={() => setPages(pages + 1)}>
+          {words.console.earlier}
+        </button>
+      )}
+      {shown.length === 0 && until === Number.POSITIVE_INFINITY && <p className={styles.empty}>{words.console.empty}</p>}
+      {shown.map((line) => {
+        const target = targetOf(tab.session, line);
+        const aside = line.kind === 'stderr' && isAside(line.text);
+        return (
+          // biome-ignore lint/a11y/useKeyWithClickEvents: the scrollback handles the arrow keys and Enter for its lines
+          // biome-ignore lint/a11y/noStaticElementInteractions: as above
+          <div
+            key={line.number}
+            className={styles.line}
+            data-kind={line.kind === 'said' ? 'hint' : line.kind}
+            data-aside={aside ? (opened.has(line.number) ? 'whole' : 'begun') : undefined}
+            data-line={line.number}
+            data-form={formOf(line)}
+            style={hangOf(line)}
+            data-revision={target?.type === 'revision' ? target.revision : undefined}
+            data-lit={isLineHighlighted(lit, tab.session, line) || undefined}
+            data-selected={(target !== undefined && sameThing(target, selected)) || undefined}
+            data-walked={line.number === cursor || undefined}
+            onPointerEnter={() => selection.getState().hover(target)}
+            onClick={() => {
+              // A drag that selected text is not a click.
+              if (window.getSelection()?.isCollapsed === false) return;
+              if (aside) toggle(line.number);
+              else choose(target);
+            }}
+          >
+            <LineText
+              line={
+                isUnknownOutcome(line) ? { ...line, hint: withBecame(line.hint, outcomes[unknownOutcomes.indexOf(line)]) } : line
+              }
+              prompt={inputLines.has(line.number) ? '' : `${names[askedAt(tab, line.number) - 1] ?? ''} $ `}
+              words={words}
+            />
+          </div>
+        );
+      })}
+      {tab.begun !== '' && <Begun id={begunId} begun={tab.begun} prompt={`${names[tab.member - 1] ?? ''} $ `} />}
+    </div>
+  );
+}
+
+/**
+ * The scroll offset of the last command, if it printed more at once than fits. Undefined for streamed output, which is followed.
+ */
+function longOutputStart(log: HTMLElement, { lines, running }: SessionState): number | undefined {
+  const typed = lines.findLastIndex((line) => line.kind === 'echo');
+  const [echo, first, ...more] = lines.slice(typed);
+  if (echo === undefined || first === undefined || running?.waiting !== undefined || more.some(({ at }) => at !== first.at))
+    return undefined;
+  const element = log.querySelector(`[data-line="${echo.number}"]`);
+  if (element === null) return undefined;
+  const top = log.scrollTop + element.getBoundingClientRect().top - log.getBoundingClientRect().top;
+  return log.scrollHeight - top > log.clientHeight ? top : undefined;
+}
+
+/** The lines up to `until`. Exit lines are shown only for commands ended by Ctrl-C. */
+function shownLines(session: SessionState, until: number): readonly SessionLine[] {
+  return session.lines.filter((line) => line.at <= until && (line.kind !== 'exit' || line.exit.signal !== undefined));
+}
+
+type HintLine = Extract<SessionLine, { readonly kind: 'hint' }>;
+
+/** Whether the line is a hint about a write whose outcome was unknown. */
+function isUnknownOutcome(line: SessionLine): line is HintLine & { readonly hint: OpenHint } {
+  return line.kind === 'hint' && isOpenHint(line.hint);
+}
+
+/** The item that a line selects: the revision of a watch event, or else its command's call. */
+function targetOf(session: SessionState, line: SessionLine | undefined): Thing | undefined {
+  if (line === undefined) return undefined;
+  if (line.kind === 'stdout' && line.revision !== undefined) return { type: 'revision', revision: line.revision };
+  const call = callOf(session, line.command);
+  return call === 0 ? undefined : { type: 'call', call };
+}
+
+function isLineHighlighted(lit: Lit, session: SessionState, line: SessionLine): boolean {
+  if (line.kind === 'stdout' && line.revision !== undefined && lit.revisions.includes(line.revision)) return true;
+  return lit.calls.includes(callOf(session, line.command)); // no call has the id 0
+}
+
+/** The trace id of a command's latest call; 0 = none. */
+function callOf(session: SessionState, command: number): number {
+  if (session.running?.command === command) return session.running.calls.at(-1) ?? 0;
+  return session.finished.findLast((each) => each.command === command)?.calls.at(-1) ?? 0;
+}

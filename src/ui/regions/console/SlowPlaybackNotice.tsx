@@ -1,0 +1,36 @@
+/** When a script takes long, a notice that playback is slower than real time and where to change the speed. */
+import { useEffect, useState } from 'react';
+import type { SessionState } from '../../../console/index.ts';
+import { useWords } from '../../core/appContext.tsx';
+import { useRunState } from '../../core/hooks.ts';
+import styles from './SlowPlaybackNotice.module.css';
+
+/** Real time that a script may run before the notice appears. */
+const NOTICE_DELAY_MS = 5000;
+
+export function Slow({ session }: { readonly session: SessionState }) {
+  const words = useWords();
+  const isSlow = useRunState(({ pace, playing, atLive }) => playing && atLive && (pace === 'auto' || pace < 1));
+  const isAuto = useRunState(({ pace }) => pace === 'auto');
+  const isSlowScript = isSlow && isScript(session);
+  const [isLong, setLong] = useState(false);
+  useEffect(() => {
+    if (!isSlowScript) return;
+    const timer = setTimeout(() => setLong(true), NOTICE_DELAY_MS);
+    return () => {
+      clearTimeout(timer);
+      setLong(false);
+    };
+  }, [isSlowScript]);
+  return isLong ? (
+    <p className={styles.slow} role="status">
+      {words.console.slow(words.shell.pace, isAuto ? words.shell.auto : words.shell.fixed)}
+    </p>
+  ) : undefined;
+}
+
+/** Whether several commands are running or queued, and the current one is waiting neither for input nor on a stream. */
+function isScript({ running, queue }: SessionState): boolean {
+  if (running === undefined || running.waiting?.for === 'input' || running.waiting?.for === 'stream') return false;
+  return queue.length > 0 || /[\n;|&]/.test(running.line);
+}

@@ -1,0 +1,35 @@
+/** Chooses the placeholder of the console's input: an example command, or the status of the running one. */
+import { openQuoteIn, wantsInput, wantsSecret } from '../../../console/index.ts';
+import type { Words } from '../../../i18n/index.ts';
+import type { ConsoleTab } from '../../core/stores/consoles.ts';
+import { plainLine } from './SessionTabs.tsx';
+
+/** @param room the available space: a phone's 'sheet' needs short texts, and its closed 'line' has no prompt sign either */
+export function placeholderOf(
+  words: Words,
+  { session, begun }: Pick<ConsoleTab, 'session' | 'begun'>,
+  time: 'live' | 'stands' | 'past',
+  followedKey: string,
+  room: 'desk' | 'sheet' | 'line',
+): string {
+  const { console } = words;
+  if (time === 'past') return console.past;
+  if (begun !== '') {
+    const quote = openQuoteIn(begun);
+    return quote === undefined ? console.goesOn : console.openQuote(quote);
+  }
+  const { running, queue } = session;
+  if (running === undefined) return session.lines.length === 0 ? console.example(followedKey) : room === 'line' ? 'etcdctl …' : '';
+  if (wantsSecret(session)) return console.secret;
+  if (wantsInput(session)) return console.reads;
+  const line = plainLine(running.line);
+  const isStream = running.waiting?.for === 'stream';
+  if (time === 'stands' && !isStream) {
+    // Omits queued input for a command, which is not a command itself and may be a password.
+    const next = queue.filter((entry) => entry.is !== 'input').map(({ text }) => plainLine(text));
+    return console.standsWith([line, ...next]);
+  }
+  if (queue.length > 0) return console.queued(queue.length);
+  if (isStream) return (room === 'desk' ? console.watches : console.watchesShort)(line);
+  return (room === 'desk' ? console.waits : console.waitsShort)(line);
+}

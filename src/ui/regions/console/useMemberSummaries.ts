@@ -1,0 +1,31 @@
+/** The roles and addresses of all members, for role icons and Tab completion. */
+import { type Known, NOTHING_KNOWN } from '../../../console/index.ts';
+import { crownOf, memberState } from '../../../view/index.ts';
+import { useFrame } from '../../core/hooks.ts';
+import { same } from '../log/deepEqual.ts';
+import type { Standing } from './RoleGlyph.tsx';
+
+export function useStandings(): readonly Standing[] {
+  return useFrame(
+    (frame) =>
+      frame.members.map((member) => ({
+        name: member.name,
+        health: member.health,
+        role: member.role,
+        term: member.term,
+        crown: crownOf(frame, member),
+        state: memberState(member),
+      })),
+    same,
+  );
+}
+
+/** The members' client and peer addresses, plus the peer URL of the next member to be added. */
+export function addressesOf(statuses: readonly Standing[]): Known {
+  const names = statuses.map(({ name }) => name);
+  return {
+    ...NOTHING_KNOWN,
+    endpoints: names.map((name) => `${name}:2379`),
+    peerUrls: [...names, `n${names.length + 1}`].map((name) => `http://${name}:2380`),
+  };
+}

@@ -1,0 +1,69 @@
+/**
+ * Alerts for internal errors (a member that threw, a failed run, a replay that diverged), with recovery buttons and stack traces.
+ */
+import { useHouse, useWords } from '../../core/appContext.tsx';
+import controls from '../../components/controls.module.css';
+import { shallow, useFrame, useRun, useRunState, useRuns } from '../../core/hooks.ts';
+import styles from './Headline.module.css';
+
+export function Failures() {
+  const words = useWords();
+  const thrown = useRunState((state) => state.thrown);
+  const failure = useRunState((state) => state.failure);
+  const differs = useRunState((state) => state.proof === 'differs');
+  const names = useFrame((frame) => frame.members.map((member) => member.name), shallow);
+  if (thrown.length === 0 && failure === '' && !differs) return undefined;
+  return (
+    <div className={styles.failures} role="alert">
+      {failure !== '' && <RunFailure failure={failure} />}
+      {differs && (
+        <p className={styles.failure} data-failure="proof">
+          {words.shell.differs}
+        </p>
+      )}
+      {thrown.map(({ member, message, stack }) => (
+        <details key={`${member} ${message}`} className={styles.failure} data-failure="member" data-member={member}>
+          <summary>{words.shell.memberThrew(names[member - 1] ?? `n${member}`, message)}</summary>
+          <pre className={styles.stack}>{stack}</pre>
+        </details>
+      ))}
+    </div>
+  );
+}
+
+/** The current run cannot continue. Offers a reload or reset, and a return to the previous run if there is one. */
+function RunFailure({ failure }: { readonly failure: string }) {
+  const { shell } = useWords();
+  const { acts } = useHouse();
+  const run = useRun();
+  const isPartMissing = useRunState((state) => state.isPartMissing);
+  const hasPreviousRun = useRuns((runs) => runs.before !== undefined);
+  return (
+    <div className={styles.failure} data-failure="run" data-missing={isPartMissing}>
+      <h2 className={styles.statement}>{isPartMissing ? shell.partMissing : shell.runFailed}</h2>
+      <p>
+        {isPartMissing ? shell.partMissingWhy : shell.runFailedWhy} {run.live() > 0 && shell.pastStays}
+      </p>
+      <div className={styles.recovery}>
+        {isPartMissing ? (
+          <button type="button" className={controls.button} data-kind="primary" onClick={() => window.location.reload()}>
+            {shell.reload}
+          </button>
+        ) : (
+          <button type="button" className={controls.button} data-kind="primary" onClick={() => acts.restart(run.scenario.members)}>
+            {shell.reset}
+          </button>
+        )}
+        {hasPreviousRun && (
+          <button type="button" className={controls.button} onClick={acts.goBack}>
+            {shell.wentBack}
+          </button>
+        )}
+      </div>
+      <details>
+        <summary>{shell.failureDetails}</summary>
+        <pre className={styles.stack}>{failure}</pre>
+      </details>
+    </div>
+  );
+}

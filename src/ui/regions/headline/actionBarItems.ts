@@ -1,0 +1,45 @@
+/** Chooses and orders the buttons of the action bar, as a pure function of the frame. Buttons that undo a fault come first. */
+import { cutPairs, type Frame, isPresent, type MemberFrame, presentOrdinals } from '../../../view/index.ts';
+
+export type Verb =
+  | { readonly type: 'heal'; readonly what: 'split' | 'link' | 'links' }
+  | { readonly type: 'start'; readonly member: number; readonly name: string }
+  /** `named`: there are two leaders, so the label must name one. `member` is 0 if there is no leader. */
+  | { readonly type: 'stop'; readonly member: number; readonly name: string; readonly named: boolean }
+  | { readonly type: 'cut' }
+  | { readonly type: 'split' }
+  | { readonly type: 'put' };
+
+/** Of several crashed members, the start button targets the most recent one. */
+export function verbsFor(frame: Frame): readonly Verb[] {
+  const count = presentOrdinals(frame).length;
+  const items: Verb[] = [];
+  const pairs = cutPairs(frame);
+  const stopped = lastStopped(frame.members);
+  const wallSince = Math.max(-1, ...frame.walls.map((wall) => wall.since));
+  const start: Verb[] = stopped === undefined ? [] : [{ type: 'start', member: stopped.ordinal, name: stopped.name }];
+  const heal: Verb[] =
+    frame.walls.length > 0
+      ? [{ type: 'heal', what: 'split' }]
+      : pairs > 0
+        ? [{ type: 'heal', what: pairs === 1 ? 'link' : 'links' }]
+        : [];
+  // The button for the newer fault comes first. The frame has no time for a cut link, so healing that always comes first.
+  if (stopped !== undefined && frame.walls.length > 0 && stopped.since > wallSince) items.push(...start, ...heal);
+  else items.push(...heal, ...start);
+  const leaders = frame.members.filter((member) => member.health === 'up' && member.role === 'leader');
+  const leader = leaders.sort((a, b) => b.term - a.term)[0];
+  items.push({ type: 'stop', member: leader?.ordinal ?? 0, name: leader?.name ?? '', named: leaders.length > 1 });
+  if (count > 1) items.push({ type: 'cut' });
+  if (count > 2 && frame.walls.length === 0) items.push({ type: 'split' });
+  items.push({ type: 'put' });
+  return items;
+}
+
+export function isWayBack(item: Verb): boolean {
+  return item.type === 'heal' || item.type === 'start';
+}
+
+function lastStopped(members: readonly MemberFrame[]): MemberFrame | undefined {
+  return members.filter((member) => member.health !== 'up' && isPresent(member)).sort((a, b) => b.since - a.since)[0];
+}

@@ -1,0 +1,67 @@
+/** Shrinks text that is too long for its line, so that the layout below it does not shift. */
+import { type RefObject, useLayoutEffect, useRef } from 'react';
+import { letters } from '../../components/format/estimateTextWidth.ts';
+
+/** Text whose estimated width is below this fraction of the line is assumed to fit. */
+const SAFE_FRACTION = 0.8;
+
+/** The last measurement, px. */
+interface Measurement {
+  readonly width: number;
+  /** Average width of a character. */
+  readonly letter: number;
+}
+
+/**
+ * Sets `--fit`, the scale at which the text fits one line. If that would be below `minScale`, sets `data-lines="2"` for two
+ * half-height lines instead. Measuring forces a layout and the text changes ten times a second during playback, so clearly short
+ * text is not measured.
+ *
+ * @param text '' while the element is not rendered
+ */
+export function useFit(ref: RefObject<HTMLElement | null>, text: string, minScale: number): void {
+  const line = useRef<Measurement | undefined>(undefined);
+  useLayoutEffect(() => {
+    const element = ref.current;
+    if (element === null) return;
+    const { current } = line;
+    if (current !== undefined && letters(text) * current.letter < current.width * SAFE_FRACTION) write(element, '1', false);
+    else line.current = fitIn(element, minScale);
+  }, [ref, text, minScale]);
+  const isRendered = text !== '';
+  useLayoutEffect(() => {
+    const parent = ref.current?.parentElement;
+    if (!isRendered || parent == null) return;
+    const refit = () => {
+      if (ref.current !== null) line.current = fitIn(ref.current, minScale);
+    };
+    const observer = new ResizeObserver(refit);
+    observer.observe(parent);
+    document.fonts.addEventListener('loadingdone', refit);
+    return () => {
+      observer.disconnect();
+      document.fonts.removeEventListener('loadingdone', refit);
+    };
+  }, [ref, isRendered, minScale]);
+}
+
+function fitIn(element: HTMLElement, minScale: number): Measurement {
+  write(element, '1', false);
+  element.style.whiteSpace = 'nowrap';
+  const width = element.clientWidth;
+  const scale = width / Math.max(1, element.scrollWidth);
+  // scrollWidth is never below clientWidth, so a Range measures text that is shorter than its line.
+  const text = document.createRange();
+  text.selectNodeContents(element);
+  const letter = text.getBoundingClientRect().width / Math.max(1, letters(element.textContent ?? ''));
+  element.style.whiteSpace = '';
+  if (scale < minScale) write(element, '1', true);
+  else write(element, Math.min(1, scale * 0.995).toFixed(3), false);
+  return { width, letter };
+}
+
+function write(element: HTMLElement, scale: string, isTwoLines: boolean): void {
+  if (element.style.getPropertyValue('--fit') !== scale) element.style.setProperty('--fit', scale);
+  if (isTwoLines) element.dataset.lines = '2';
+  else delete element.dataset.lines;
+}

@@ -1,0 +1,44 @@
+/** Keyboard navigation in the log's grid: which cell is the tab stop, and where each key moves it. */
+import type { LogGrid, LogRow } from '../../../view/index.ts';
+
+export interface Place {
+  /** Ordinal. */
+  readonly member: number;
+  readonly index: number;
+}
+
+/** The tab stop: the last active cell, or else the first row at the commit line. Clamped to the visible columns. */
+export function activePlace(active: Place | undefined, rows: readonly LogRow[], grid: LogGrid): Place | undefined {
+  const first = rows[0];
+  if (first === undefined) return undefined;
+  const member = active !== undefined && rows.some((row) => row.member === active.member) ? active.member : first.member;
+  const index = Math.max(grid.first, Math.min(grid.last, active?.index ?? grid.flag));
+  return { member, index };
+}
+
+/** The cell that a key moves to, possibly outside the visible columns. Undefined for other keys. */
+export function movePlace(key: string, from: Place, rows: readonly LogRow[], end: number, columns: number): Place | undefined {
+  const at = rows.findIndex((row) => row.member === from.member);
+  const inRow = (by: number) => rows[Math.max(0, Math.min(rows.length - 1, at + by))]?.member ?? from.member;
+  const inLog = (index: number) => ({ ...from, index: Math.max(1, Math.min(end, index)) });
+  switch (key) {
+    case 'ArrowLeft':
+      return inLog(from.index - 1);
+    case 'ArrowRight':
+      return inLog(from.index + 1);
+    case 'ArrowUp':
+      return { ...from, member: inRow(-1) };
+    case 'ArrowDown':
+      return { ...from, member: inRow(1) };
+    case 'PageUp':
+      return inLog(from.index - columns);
+    case 'PageDown':
+      return inLog(from.index + columns);
+    case 'Home':
+      return inLog(1);
+    case 'End':
+      return inLog(end);
+    default:
+      return undefined;
+  }
+}

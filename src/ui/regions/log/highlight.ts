@@ -1,0 +1,90 @@
+/**
+ * Linked highlighting. Hovering or selecting a command, its log entry, the revision it created or a watch on its key highlights the
+ * related items wherever they are shown.
+ */
+import { entryOfRevision, entryText, type Frame, logTerm, revisionOfEntry } from '../../../view/index.ts';
+import { useFrame, useSelection } from '../../core/hooks.ts';
+import type { Thing } from '../../core/stores/selection.ts';
+import { same } from './deepEqual.ts';
+
+export interface Lit {
+  /** As `term/index`. */
+  readonly entries: readonly string[];
+  /** Ids of the calls that proposed the entries. */
+  readonly calls: readonly number[];
+  /** Revisions that the entries created. */
+  readonly revisions: readonly number[];
+  /** Keys that the entries changed. */
+  readonly keys: readonly string[];
+  /** Ordinal; 0 = none. */
+  readonly member: number;
+}
+
+const NO_HIGHLIGHT: Lit = { entries: [], calls: [], revisions: [], keys: [], member: 0 };
+/** Of a message with more entries than this, only the last ones are highlighted. */
+const MAX_ENTRIES = 64;
+
+/** The highlight for the hovered item, or else for the selected one. */
+export function useLit(): Lit {
+  const target = useSelection((state) => state.hovered ?? state.selected);
+  return useFrame((frame) => litBy(frame, target), same);
+}
+
+export function litBy(frame: Frame, target: Thing | undefined): Lit {
+  switch (target?.type) {
+    case 'entry':
+      return highlightEntries(frame, [target]);
+    case 'call': {
+      const entry = frame.entryOfCall.get(target.call);
+      const highlight = highlightEntries(frame, entry === undefined ? [] : [entry]);
+      return { ...highlight, calls: [target.call] };
+    }
+    case 'revision': {
+      const entry = entryOfRevision(frame, target.revision);
+      const highlight = highlightEntries(frame, entry === undefined ? [] : [entry]);
+      return { ...highlight, revisions: [target.revision] };
+    }
+    case 'flight':
+      return highlightEntries(frame, entriesOf(frame, target.flight));
+    case 'member':
+      return { ...NO_HIGHLIGHT, member: target.member };
+    default:
+      return NO_HIGHLIGHT;
+  }
+}
+
+export function isLit(highlight: Lit, cell: { readonly term: number; readonly index: number; readonly call: number }): boolean {
+  if (cell.term === 0) return false;
+  return highlight.calls.includes(cell.call) || highlight.entries.includes(`${cell.term}/${cell.index}`);
+}
+
+interface EntryId {
+  readonly term: number;
+  readonly index: number;
+}
+
+function highlightEntries(frame: Frame, ids: readonly EntryId[]): Lit {
+  const texts = ids.map(({ term, index }) => entryText(frame.texts, term, index));
+  return {
+    entries: ids.map(({ term, index }) => `${term}/${index}`),
+    calls: texts.flatMap((text) => (text === undefined || text.call === 0 ? [] : [text.call])),
+    revisions: ids.map(({ term, index }) => revisionOfEntry(frame, term, index)).filter((revision) => revision > 0),
+    keys: texts.flatMap((text) => (text?.kind === 'put' || text?.kind === 'delete' ? [text.key] : [])),
+    member: 0,
+  };
+}
+
+/** The entries that a MsgApp carries, or the one that an acknowledgement confirms, as in the sender's log. */
+function entriesOf(frame: Frame, id: number): readonly EntryId[] {
+  const flight = frame.flights.find((each) => each.id === id);
+  const sender = frame.members[(flight?.from ?? 0) - 1];
+  if (flight === undefined || sender === undefined) return [];
+  if (flight.kind !== 'append' && flight.kind !== 'ack') return [];
+  const count = flight.kind === 'ack' ? 1 : Math.min(flight.count, MAX_ENTRIES);
+  const ids: EntryId[] = [];
+  for (let index = Math.max(1, flight.index - count + 1); index <= flight.index; index++) {
+    const term = logTerm(sender.log, index);
+    if (term !== 0) ids.push({ term, index });
+  }
+  return ids;
+}

@@ -1,0 +1,83 @@
+/** Small icons of the log: entry kinds, crown, snapshot, learner and the dots that count towards a quorum. */
+
+import type { Crown, EntryKind } from '../../../view/index.ts';
+import { termHue } from '../../core/theme/termHue.ts';
+import styles from './icons.module.css';
+
+/** 12 px, stroke only. */
+const KIND_PATHS: Readonly<Record<EntryKind, string>> = {
+  noop: 'M10 6a4 4 0 1 1-8 0a4 4 0 0 1 8 0M3 9.2L9.2 2.8',
+  put: 'M2 4.2h8M2 7.8h8',
+  delete: 'M2.2 6h7.6',
+  txn: 'M4.4 1.6C2.6 1.6 3.8 6 2 6c1.8 0 .6 4.4 2.4 4.4M7.6 1.6C9.4 1.6 8.2 6 10 6c-1.8 0-.6 4.4-2.4 4.4',
+  lease: 'M3 1.6h6M3 10.4h6M3.6 1.8c0 3 4.8 5.4 4.8 8.4M8.4 1.8c0 3-4.8 5.4-4.8 8.4',
+  conf: 'M7.6 6a3 3 0 1 1-6 0a3 3 0 0 1 6 0M9.8 3.6v4.8M7.8 6h4',
+  compact: 'M10 2v8M7.4 6h-6M4 3.4L1.4 6 4 8.6',
+  other: 'M6 5.6v.8',
+};
+
+export function KindGlyph({ kind }: { readonly kind: EntryKind }) {
+  return (
+    <svg className={styles.kind} viewBox="0 0 12 12" aria-hidden="true">
+      <path d={KIND_PATHS[kind]} />
+    </svg>
+  );
+}
+
+/** A leader's crown beside its name. */
+export function CrownMark({ crown, term }: { readonly crown: Crown; readonly term: number }) {
+  if (crown === 'none') return undefined;
+  return (
+    <svg className={styles.crown} data-crown={crown} data-hue={termHue(term)} viewBox="-7 -9 14 10" aria-hidden="true">
+      <path d="M-4.9 0L-6 -5.4L-2.6 -2.7L0 -7.4L2.6 -2.7L6 -5.4L4.9 0Z" />
+    </svg>
+  );
+}
+
+/** Marks the boundary between the snapshot and the entries after it. */
+export function SnapshotMark() {
+  return (
+    <svg className={styles.snapshot} viewBox="-12 -12 24 24" aria-hidden="true">
+      <path d="M0 -10.5L9.1 -5.25V5.25L0 10.5L-9.1 5.25V-5.25Z" />
+    </svg>
+  );
+}
+
+/** The dotted ring beside a learner's name. */
+export function LearnerMark() {
+  return (
+    <svg className={styles.learner} viewBox="-6 -6 12 12" aria-hidden="true">
+      <circle r={4.4} pathLength={10} />
+    </svg>
+  );
+}
+
+/** Progress towards a quorum: `needed` dots, of which `have` are filled. */
+export function Dots({ have, needed, term, label, small = false }: QuorumDotsProps) {
+  const filled = Math.min(have, needed);
+  return (
+    <span
+      className={styles.dots}
+      data-hue={termHue(term)}
+      data-size={small ? 'small' : 'large'}
+      data-have={filled}
+      data-needed={needed}
+      role="img"
+      aria-label={label}
+    >
+      {Array.from({ length: needed }, (_, at) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: dots have no identity other than their position
+        <i key={at} data-filled={at < filled} />
+      ))}
+    </span>
+  );
+}
+
+interface QuorumDotsProps {
+  readonly have: number;
+  readonly needed: number;
+  /** The term that gives the dots their hue; 0 = the text colour. */
+  readonly term: number;
+  readonly label: string;
+  readonly small?: boolean;
+}

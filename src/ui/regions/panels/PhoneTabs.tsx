@@ -1,0 +1,38 @@
+/** The panels on a phone: the keys panel has its own tab, and the others share the Inspect tab. */
+import { useHouse, useWords } from '../../core/appContext.tsx';
+import { usePanels } from '../../core/hooks.ts';
+import { PANELS } from '../../core/stores/panels.ts';
+import { LazyPanel } from './LazyPanel.tsx';
+import styles from './PhoneTabs.module.css';
+
+export function KeysTab() {
+  return <LazyPanel panel="keys" />;
+}
+
+const INSPECTED = PANELS.filter((panel) => panel !== 'keys');
+
+export function InspectTab() {
+  const words = useWords().panels;
+  const { panels } = useHouse();
+  const inspected = usePanels((state) => state.inspected);
+  return (
+    <div className={styles.inspect}>
+      {INSPECTED.length > 1 && (
+        <fieldset className={styles.choice} aria-label={words.inspect}>
+          {INSPECTED.map((panel) => (
+            <button
+              key={panel}
+              type="button"
+              className={styles.chip}
+              aria-pressed={panel === inspected}
+              onClick={() => panels.getState().inspect(panel)}
+            >
+              {words.names[panel]}
+            </button>
+          ))}
+        </fieldset>
+      )}
+      <LazyPanel key={inspected} panel={inspected} />
+    </div>
+  );
+}

@@ -1,0 +1,141 @@
+/** The keys panel: the version history of every key in one member's store, and the store's contents at any revision. */
+import { useDeferredValue, useState } from 'react';
+import { keyRows, oldestReadable, type PastLease, type PastStore } from '../../../../view/index.ts';
+import { useHouse, useWords } from '../../../core/appContext.tsx';
+import controls from '../../../components/controls.module.css';
+import { useDesk, useFrame, useRunState } from '../../../core/hooks.ts';
+import shared from '../parts/List.module.css';
+import { MemberChoice, usePanelMember } from '../parts/MemberSelect.tsx';
+import { Empty, Panel } from '../parts/Panel.tsx';
+import { useInquiry } from '../parts/useHistoryQuery.ts';
+import styles from './Keys.module.css';
+import { KeyTable } from './KeyTable.tsx';
+import { Ribbons } from './VersionChart.tsx';
+
+/** With more keys than this, a prefix filter is shown. */
+const FILTER_THRESHOLD = 8;
+
+const NO_LEASES: readonly PastLease[] = [];
+
+export function KeysPanel() {
+  const words = useWords().panels;
+  const member = usePanelMember();
+  const [prefix, setPrefix] = useState('');
+  const deferredPrefix = useDeferredValue(prefix);
+  // A member's store changes only when it crashes, restarts or applies an entry.
+  const state = useFrame((frame) => {
+    const of = frame.members[member - 1];
+    return of === undefined ? '' : `${of.health} ${of.since} ${of.appliedIndex}`;
+  });
+  const result = useInquiry(`${member} ${state} ${deferredPrefix}`, async (run, time) => ({
+    member,
+    prefix: deferredPrefix,
+    store: await run.storeAt(member, time, deferredPrefix),
+  }));
+  const store = result?.store;
+  // Lease renewals create no log entry, so leases are queried on every state change, but only if a key has one.
+  const revision = useRunState((state) => state.revision);
+  const hasLeases = store?.keys.some((key) => (key.versions.at(-1)?.lease ?? '') !== '') === true;
+  const leases = useInquiry(hasLeases ? `${revision}` : '', async (run, time) =>
+    hasLeases ? (await run.leasesAt(time)).leases : [],
+  );
+  const showsFilter = prefix !== '' || (store?.keyCount ?? 0) > FILTER_THRESHOLD;
+  return (
+    <Panel
+      panel="keys"
+      tools={<MemberChoice member={member} />}
+      note={
+        store?.isUp === true && (
+          <span data-revision={store.revision} data-of={result?.member}>
+            {words.keys.at(store.revision)}
+          </span>
+        )
+      }
+    >
+      {showsFilter && (
+        <input
+          className={styles.find}
+          type="search"
+          value={prefix}
+          placeholder={words.keys.findShort}
+          aria-label={words.keys.find}
+          spellCheck={false}
+          autoComplete="off"
+          onChange={(event) => setPrefix(event.target.value)}
+        />
+      )}
+      {result === undefined ? <p className={shared.aside}>{words.asking}</p> : <Body {...result} leases={leases ?? NO_LEASES} />}
+    </Panel>
+  );
+}
+
+interface BodyProps {
+  readonly member: number;
+  readonly prefix: string;
+  readonly store: PastStore;
+  readonly leases: readonly PastLease[];
+}
+
+function Body({ member, prefix, store, leases }: BodyProps) {
+  const words = useWords().panels;
+  const { acts, panels, desk } = useHouse();
+  /** The revision at which the store is shown; undefined follows the latest. */
+  const [pinned, setPinned] = useState<number | undefined>(undefined);
+  const followed = useDesk((state) => state.followedKey);
+  const name = useFrame((frame) => frame.members[member - 1]?.name ?? `n${member}`);
+  const hasStarted = useFrame((frame) => frame.members[member - 1]?.hasStarted ?? true);
+  const other = useFrame((frame) => frame.members.find((each) => each.health === 'up' && each.ordinal !== member));
+
+  if (!store.isUp) {
+    return (
+      <Empty
+        title={hasStarted ? words.stopped(name) : words.joining(name)}
+        why={hasStarted ? words.stoppedWhy(name) : words.joiningWhy}
+        act={
+          other !== undefined && (
+            <button type="button" className={controls.button} onClick={() => panels.getState().showMember(other.ordinal)}>
+              {words.showOther(other.name)}
+            </button>
+          )
+        }
+      />
+    );
+  }
+  if (store.keys.length === 0 && prefix !== '') return <p className={shared.aside}>{words.keys.nothing(prefix)}</p>;
+  if (store.keys.length === 0) {
+    return (
+      <Empty
+        title={words.keys.emptyTitle}
+        why={words.keys.emptyWhy}
+        act={
+          <button type="button" className={controls.button} onClick={() => acts.putNext()}>
+            {words.keys.emptyAct}
+          </button>
+        }
+      />
+    );
+  }
+  const oldest = Math.min(store.revision, oldestReadable(store));
+  const revision = Math.max(oldest, Math.min(store.revision, pinned ?? store.revision));
+  const follow = (key: string) => desk.getState().followKey(key);
+  return (
+    <>
+      <Ribbons
+        store={store}
+        leases={leases}
+        oldest={oldest}
+        revision={revision}
+        followed={followed}
+        onRevision={(to) => setPinned(to >= store.revision ? undefined : Math.max(oldest, to))}
+      />
+      <KeyTable
+        rows={keyRows(store, revision)}
+        revision={revision}
+        isNewest={revision === store.revision}
+        followed={followed}
+        onFollow={follow}
+      />
+      {store.keyCount > store.keys.length && <p className={shared.aside}>{words.keys.more(store.keys.length, store.keyCount)}</p>}
+    </>
+  );
+}

@@ -1,0 +1,110 @@
+/**
+ * The leases panel: each lease's remaining TTL by the leader's clock, and its attached keys. Countdowns are updated outside React.
+ */
+import { useRef } from 'react';
+import { leaseClock, type PastLease } from '../../../../view/index.ts';
+import { useHouse, useWords } from '../../../core/appContext.tsx';
+import controls from '../../../components/controls.module.css';
+import { useDesk, useFrame, usePainter, useRun, useRunState } from '../../../core/hooks.ts';
+import { writeAttribute, writeText } from '../../../core/rendering/domWrites.ts';
+import shared from '../parts/List.module.css';
+import { Empty, Panel } from '../parts/Panel.tsx';
+import { useInquiry } from '../parts/useHistoryQuery.ts';
+import { LeaseRing } from './LeaseRing.tsx';
+import styles from './Leases.module.css';
+
+export function LeasesPanel() {
+  const words = useWords().panels;
+  const { acts } = useHouse();
+  const revision = useRunState((state) => state.revision);
+  const leases = useInquiry(`${revision}`, (run, time) => run.leasesAt(time));
+  const clockOf = useFrame((frame) => frame.members[(leases?.clock ?? 0) - 1]?.name ?? '');
+  if (leases === undefined) {
+    return (
+      <Panel panel="leases">
+        <p className={shared.aside}>{words.asking}</p>
+      </Panel>
+    );
+  }
+  return (
+    <Panel panel="leases" note={<span data-leases={leases.leases.length}>{words.leases.note(leases.leases.length)}</span>}>
+      <div className={shared.body}>
+        {leases.leases.length === 0 && (
+          <Empty
+            title={words.leases.emptyTitle}
+            why={words.leases.emptyWhy}
+            act={
+              <button type="button" className={controls.button} onClick={() => acts.enter('lease grant 60')}>
+                {words.leases.emptyAct}
+              </button>
+            }
+          />
+        )}
+        <ul>
+          {leases.leases.map((lease) => (
+            <Lease key={lease.id} lease={lease} clockOf={clockOf} />
+          ))}
+        </ul>
+      </div>
+    </Panel>
+  );
+}
+
+function Lease({ lease, clockOf }: { readonly lease: PastLease; readonly clockOf: string }) {
+  const words = useWords().panels.leases;
+  const { desk } = useHouse();
+  const run = useRun();
+  const followed = useDesk((state) => state.followedKey);
+  const item = useRef<HTMLLIElement>(null);
+  const left = useRef<HTMLElement>(null);
+  const why = useRef<HTMLSpanElement>(null);
+  const describeAt = (now: number): readonly [string, string] => {
+    const clock = leaseClock(lease, now);
+    if (clock.type === 'running') {
+      const seconds = String(clock.seconds);
+      // An extended lease may exceed its granted TTL, and "11 of 10 s" would look like a bug.
+      if (lease.isExtended) return [words.leftAnew(seconds), words.leftAnewWhy(clockOf)];
+      return [words.left(seconds, String(lease.ttl)), words.leftWhy(clockOf)];
+    }
+    return clock.type === 'paused' ? [words.paused, words.pausedWhy] : [words.expired, words.expiredWhy];
+  };
+  usePainter((shown) => {
+    const [title, note] = describeAt(shown.playhead());
+    writeAttribute(item.current, 'data-clock', leaseClock(lease, shown.playhead()).type);
+    writeText(left.current, title);
+    writeText(why.current, note);
+  });
+  const [title, note] = describeAt(run.playhead());
+  return (
+    <li ref={item} className={shared.item} data-lease={lease.id} data-clock={leaseClock(lease, run.playhead()).type}>
+      <LeaseRing lease={lease} />
+      <div className={shared.words}>
+        <p className={shared.first}>
+          <b className={shared.name}>{lease.id}</b>
+          <span className={shared.note}>{words.keys(lease.keyCount)}</span>
+        </p>
+        <p>
+          <b ref={left}>{title}</b>{' '}
+          <span ref={why} className={shared.why}>
+            {note}
+          </span>
+        </p>
+        {lease.keys.length > 0 && (
+          <p className={styles.keys}>
+            {lease.keys.map((key) => (
+              <button
+                key={key}
+                type="button"
+                className={styles.key}
+                aria-pressed={key === followed}
+                onClick={() => desk.getState().followKey(key)}
+              >
+                {key}
+              </button>
+            ))}
+          </p>
+        )}
+      </div>
+    </li>
+  );
+}

@@ -1,0 +1,87 @@
+/** The frame of every panel: title, tools and close button. Takes the focus on opening and restores it on closing. */
+import { type ReactNode, useId, useLayoutEffect, useRef } from 'react';
+import { useHouse, useWords } from '../../../core/appContext.tsx';
+import controls from '../../../components/controls.module.css';
+import { PHONE, useMedia } from '../../../core/hooks.ts';
+import { Icon } from '../../../components/Icon.tsx';
+import type { PanelId } from '../../../core/stores/panels.ts';
+import styles from './Panel.module.css';
+
+export interface PanelProps {
+  readonly panel: PanelId;
+  /** Controls beside the title, such as the member selector. */
+  readonly tools?: ReactNode;
+  /** Text at the right end of the header. */
+  readonly note?: ReactNode;
+  readonly children: ReactNode;
+}
+
+export function Panel({ panel, tools, note, children }: PanelProps) {
+  const words = useWords().panels;
+  const { panels } = useHouse();
+  const phone = useMedia(PHONE);
+  const titleId = useId();
+  const root = useRef<HTMLElement>(null);
+
+  useLayoutEffect(() => {
+    const element = root.current;
+    const opener = document.activeElement;
+    if (panels.getState().entering === panel) {
+      panels.getState().settle();
+      element?.focus({ preventScroll: true });
+    }
+    return () => {
+      const isInside = element?.contains(document.activeElement) === true;
+      if (isInside && opener instanceof HTMLElement && opener.isConnected) opener.focus({ preventScroll: true });
+    };
+  }, [panel, panels]);
+
+  return (
+    <section
+      ref={root}
+      className={styles.panel}
+      aria-labelledby={titleId}
+      tabIndex={-1}
+      data-region="panel"
+      data-phone={phone || undefined}
+      data-panel={panel}
+      onKeyDown={(event) => {
+        if (event.key !== 'Escape' || phone || event.defaultPrevented) return;
+        event.preventDefault(); // suppresses the global Esc shortcut
+        panels.getState().close(panel);
+      }}
+    >
+      <header className={styles.header}>
+        <h2 id={titleId} className={styles.title}>
+          {words.names[panel]}
+        </h2>
+        {tools}
+        <span className={styles.note}>{note}</span>
+        {!phone && (
+          <button
+            type="button"
+            className={`${controls.button} ${styles.close}`}
+            data-kind="quiet"
+            data-icon="only"
+            aria-label={words.close(words.names[panel])}
+            onClick={() => panels.getState().close(panel)}
+          >
+            <Icon name="close" />
+          </button>
+        )}
+      </header>
+      {children}
+    </section>
+  );
+}
+
+/** An empty state, with an optional explanation and button. */
+export function Empty({ title, why, act }: { readonly title: string; readonly why?: string; readonly act?: ReactNode }) {
+  return (
+    <div className={styles.empty} data-empty>
+      <b>{title}</b>
+      {why !== undefined && <p>{why}</p>}
+      {act}
+    </div>
+  );
+}

@@ -1,0 +1,38 @@
+/** A revision number as a button. Hovering or selecting it highlights the related items across the page. */
+import { useHouse, useWords } from '../../../core/appContext.tsx';
+import { termHue } from '../../../core/theme/termHue.ts';
+import styles from './RevisionButton.module.css';
+
+interface RevisionButtonProps {
+  readonly revision: number;
+  /** Term of the entry that created it; 0 = unknown. */
+  readonly term: number;
+  readonly selected: boolean;
+}
+
+export function Revision({ revision, term, selected }: RevisionButtonProps) {
+  const words = useWords().panels.keys;
+  const { selection } = useHouse();
+  const target = { type: 'revision' as const, revision };
+  return (
+    <button
+      type="button"
+      className={styles.revision}
+      data-revision={revision}
+      data-hue={termHue(term)}
+      aria-label={words.select(revision)}
+      aria-pressed={selected}
+      onClick={() => selection.getState().select(selected ? undefined : target)}
+      onPointerOver={(event) => {
+        event.stopPropagation(); // hovers the revision instead of the enclosing row
+        selection.getState().hover(target);
+      }}
+      onFocus={(event) => {
+        if (event.currentTarget.matches(':focus-visible')) selection.getState().hover(target);
+      }}
+      onBlur={() => selection.getState().hover(undefined)}
+    >
+      {revision}
+    </button>
+  );
+}

@@ -1,0 +1,88 @@
+/** Queries the historian at the playhead, throttled and with one request in flight at a time. */
+import { useEffect, useRef, useState } from 'react';
+import type { Run } from '../../../../workers/index.ts';
+import { useRun, useRunState } from '../../../core/hooks.ts';
+import { same } from '../../log/deepEqual.ts';
+
+/** Minimum real time between two queries of one panel. */
+const THROTTLE_MS = 200;
+
+/**
+ * Repeats the query whenever `key` changes, at most five times a second. A result that equals the previous one keeps its identity.
+ *
+ * @param key the query's parameters, and the frame state on which its result depends
+ * @param query is passed the time just after the playhead, so that the result includes events at the playhead
+ * @returns undefined until the first result
+ */
+export function useInquiry<T>(key: string, query: (run: Run, time: number) => Promise<T>): T | undefined {
+  const run = useRun();
+  const phase = useRunState((state) => state.phase);
+  const [result, setResult] = useState<T | undefined>(undefined);
+  const latestQuery = useRef(query);
+  latestQuery.current = query;
+  const throttle = useRef<Inquirer | undefined>(undefined);
+
+  useEffect(() => {
+    const created = createInquirer(async () => {
+      const next = await latestQuery.current(run, run.playhead() + 1);
+      return () => setResult((before) => (same(before, next) ? before : next));
+    });
+    throttle.current = created;
+    return () => {
+      throttle.current = undefined;
+      created.end();
+    };
+  }, [run]);
+
+  // biome-ignore lint/correctness/useExhaustiveDependencies: queries again for each key, and for each run's new throttle
+  useEffect(() => {
+    if (phase === 'ready') throttle.current?.want();
+  }, [key, phase, run]);
+  return result;
+}
+
+export interface Inquirer {
+  /** Runs the query now, or as soon as the throttle allows. */
+  want(): void;
+  /** Stops querying and discards a pending result. */
+  end(): void;
+}
+
+/** @param query resolves to a callback that applies the result, which is skipped if the throttle has been disposed meanwhile */
+export function createInquirer(query: () => Promise<() => void>): Inquirer {
+  let isRequested = false;
+  let isBusy = false;
+  let isDisposed = false;
+  let timer: ReturnType<typeof setTimeout> | undefined;
+
+  function runQuery(): void {
+    timer = undefined;
+    if (!isRequested || isBusy || isDisposed) return;
+    isRequested = false;
+    isBusy = true;
+    query().then(
+      (apply) => settle(apply),
+      // The run has ended, or has failed and reports that itself.
+      () => settle(undefined),
+    );
+    timer = setTimeout(runQuery, THROTTLE_MS);
+  }
+
+  function settle(apply: (() => void) | undefined): void {
+    isBusy = false;
+    if (isDisposed) return;
+    apply?.();
+    if (timer === undefined) runQuery();
+  }
+
+  return {
+    want() {
+      isRequested = true;
+      if (timer === undefined) runQuery();
+    },
+    end() {
+      isDisposed = true;
+      clearTimeout(timer);
+    },
+  };
+}

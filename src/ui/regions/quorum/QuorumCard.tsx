@@ -1,0 +1,42 @@
+/** The layout shared by all quorum cards: a title with quorum dots, a diagram, and a bold sentence with its explanation. */
+import { Children, type ReactNode, useId } from 'react';
+import { Glossed } from '../../components/glossary/GlossaryText.tsx';
+import styles from './QuorumCard.module.css';
+
+export function Card({
+  title,
+  dots,
+  note,
+  children,
+}: {
+  readonly title: string;
+  readonly dots?: ReactNode;
+  readonly note?: string;
+  readonly children: ReactNode;
+}) {
+  const id = useId();
+  return (
+    <div className={styles.card}>
+      <div className={styles.head}>
+        <h2 id={id} className={styles.title}>
+          {title}
+        </h2>
+        {dots}
+        {note !== undefined && <small className={styles.note}>{note}</small>}
+      </div>
+      {children}
+    </div>
+  );
+}
+
+/** A bold conclusion followed by its explanation, with glossary terms linked. */
+export function Say({ bold, children }: { readonly bold: string; readonly children: ReactNode }) {
+  return (
+    <p className={styles.text}>
+      <b>
+        <Glossed>{bold}</Glossed>
+      </b>{' '}
+      {Children.map(children, (part) => (typeof part === 'string' ? <Glossed>{part}</Glossed> : part))}
+    </p>
+  );
+}

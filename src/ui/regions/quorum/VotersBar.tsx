@@ -1,0 +1,61 @@
+/** A row of voters, those that count first, with a line at the quorum size and each voter's state below it. */
+import { useHouse } from '../../core/appContext.tsx';
+import { termHue } from '../../core/theme/termHue.ts';
+import styles from './VotersBar.module.css';
+
+export interface BarVoter {
+  readonly member: number;
+  readonly name: string;
+  readonly state: string;
+  readonly words: string;
+  /** Only 'full' and 'dotted' are drawn filled. */
+  readonly look: 'full' | 'dotted' | 'tint' | 'dashed' | 'open' | 'crossed' | 'off';
+}
+
+interface VotersBarProps {
+  readonly voters: readonly BarVoter[];
+  /** Drawn dotted after the voters; they do not count towards the quorum. */
+  readonly learners?: readonly BarVoter[];
+  /** The term that gives the bar its hue. */
+  readonly term: number;
+  /** The quorum line is drawn after this many voters; undefined = no line. */
+  readonly needed?: number;
+  readonly mark?: string;
+  /** Outlines instead of fills, for PreVote. */
+  readonly hollow?: boolean;
+  /** One of the two bars of a joint configuration, which hide their text when space is short. */
+  readonly half?: boolean;
+}
+
+export function VotersBar({ voters, learners = [], term, needed, mark, hollow = false, half = false }: VotersBarProps) {
+  const { selection } = useHouse();
+  const count = voters.length + learners.length;
+  return (
+    <ol
+      className={styles.bar}
+      data-hue={termHue(term)}
+      data-hollow={hollow || undefined}
+      data-half={half || undefined}
+      data-many={count > 7 || undefined}
+      data-crowded={count > 5 || undefined}
+    >
+      {[...voters, ...learners].map((voter, at) => (
+        <li
+          key={voter.member}
+          className={styles.voter}
+          data-member={voter.member}
+          data-state={voter.state}
+          data-look={voter.look}
+          data-learner={at >= voters.length || undefined}
+          title={`${voter.name}: ${voter.words}`}
+          onPointerEnter={() => selection.getState().hover({ type: 'member', member: voter.member })}
+          onPointerLeave={() => selection.getState().hover(undefined)}
+        >
+          <span className={styles.box}>{voter.name}</span>
+          <span className={styles.words}>{voter.words}</span>
+          {at + 1 === needed && at < voters.length && <i className={styles.mark} role="img" aria-label={mark} />}
+        </li>
+      ))}
+    </ol>
+  );
+}

@@ -1,0 +1,217 @@
+/** The cluster diagram at the playhead: composes members, links, in-flight messages, walls and islands. See README.md. */
+import { memo, type ReactNode, useEffect, useMemo, useRef } from 'react';
+import { cutState, type Frame, followedKey as followedKeyOf } from '../../../view/index.ts';
+import { useHouse, useWords } from '../../core/appContext.tsx';
+import { hamperedAt } from '../../core/run/pausesAndDelays.ts';
+import { useDesk, useFrame, useRun, useRunState, useSelection, useSpokenFrame, useVerbs } from '../../core/hooks.ts';
+import { onDemand } from '../../core/lazy/lazyComponent.tsx';
+import { CallNote } from './canvas/CallLabel.tsx';
+import { Flights } from './canvas/StageCanvas.tsx';
+import { FlightTip, useFlightTip } from './canvas/FlightTooltip.tsx';
+import { chipOnLine, chipOnLink } from './geometry/hintPositions.ts';
+import type { StageLayout } from './geometry/layout.ts';
+import type { Box, Segment } from './geometry/primitives.ts';
+import { useBox, useLayout } from './geometry/useLayout.ts';
+import { defaultWall, wallSegment } from './geometry/wallPosition.ts';
+import { FirstRunChip, useChip } from './members/FirstRunHint.tsx';
+import { LinkLayer } from './members/LinkLayer.tsx';
+import { MemberLayer } from './members/MemberLayer.tsx';
+import { type Menus, useMenus } from './members/useMenus.ts';
+import styles from './Stage.module.css';
+import { Twin } from './StageA11y.tsx';
+import { DraftWall, IslandGrounds, IslandNames, Walls } from './walls/Walls.tsx';
+import { useWallDrag } from './walls/useWallDrag.ts';
+import { useGround } from './walls/usePartitionViews.ts';
+
+const NoMenus = () => undefined;
+const StageMenus = onDemand(() => import('./members/StageMenus.tsx').then((module) => module.StageMenus), NoMenus);
+
+/** Fills its container. Draws nothing until the container has been measured. */
+export function Stage() {
+  const element = useRef<HTMLElement>(null);
+  const box = useBox(element);
+  return (
+    <section ref={element} className={styles.stage} data-region="stage" aria-label={useWords().stage.title}>
+      {box !== undefined && box.width > 40 && box.height > 40 && <Cluster box={box} />}
+    </section>
+  );
+}
+
+/**
+ * Subscribes only to state that rarely changes: membership, walls and menus. Each layer subscribes to per-message state itself, so
+ * that ten updates a second do not re-render the whole stage.
+ */
+function Cluster({ box }: { readonly box: Box }) {
+  const { acts, verbs } = useHouse();
+  const words = useWords().stage;
+  const atLive = useRunState((state) => state.atLive);
+  const isReady = useRunState((state) => state.phase !== 'starting');
+  const mode = useVerbs((state) => state.mode);
+  const selected = useSelection((state) => state.selected);
+  const isOverLink = useSelection((state) => state.hovered?.type === 'link');
+  const layout = useLayout(box);
+  const partitions = useGround(layout);
+  const followedKey = useFollowedKey();
+  const menus = useMenus(layout);
+  const wall = useWallDrag(layout, partitions.walls);
+  const tip = useFlightTip(layout);
+  const offered = useSuggestedWall(layout, wall.draft !== undefined);
+  const draft = wall.draft ?? offered;
+  const showsTooltip = tip.flight !== undefined || tip.clicked !== undefined;
+  const lit = tip.flight ?? (selected?.type === 'flight' ? selected.flight : 0);
+  return (
+    // biome-ignore lint/a11y/useKeyWithClickEvents: a click on the background closes menus, as Esc does
+    // biome-ignore lint/a11y/noStaticElementInteractions: a drag draws a wall; the Split button and the arrow keys do the same
+    <div
+      className={styles.cluster}
+      data-mode={mode}
+      data-past={!atLive}
+      data-drawing={wall.draft !== undefined}
+      title={atLive ? undefined : words.past}
+      onPointerDown={(event) => {
+        wall.start(event);
+        tip.press(event);
+      }}
+      onPointerMove={(event) => {
+        wall.move(event);
+        tip.hover(event);
+      }}
+      onPointerLeave={tip.leave}
+      onPointerUp={(event) => wall.end(event)}
+      onPointerCancel={wall.cancel}
+      onClickCapture={(event) => {
+        // While a tool is active, a click targets the link and not a message on it.
+        if (!wall.swallowClick(event) && mode === 'none' && tip.click()) event.stopPropagation();
+      }}
+      onClick={(event) => {
+        if (event.target instanceof Element && event.target.closest('[role=button],button,[role=menu],[role=toolbar]') === null) {
+          menus.close(false);
+          // Cut mode stays active, because the user may just have missed a link.
+          if (mode === 'split') verbs.getState().leave();
+        }
+      }}
+    >
+      <svg
+        className={styles.picture}
+        width={box.width}
+        height={box.height}
+        viewBox={`0 0 ${box.width} ${box.height}`}
+        role="presentation"
+      >
+        <IslandGrounds islands={partitions.islands} />
+        <LinkLayer
+          className={styles.links}
+          layout={layout}
+          menus={menus}
+          draft={draft}
+          isDrawing={wall.draft !== undefined}
+          sunk={partitions.sunkMembers}
+        />
+        {draft !== undefined && <DraftWall segment={draft} is={wall.draft === undefined ? 'offered' : 'drawn'} />}
+        <PendingWalls box={box} />
+        <Walls walls={partitions.walls} onRemove={acts.removeWall} onKey={wall.press} onBlur={wall.leave} />
+        <MemberLayer
+          className={styles.members}
+          layout={layout}
+          menus={menus}
+          followedKey={followedKey}
+          sunk={partitions.sunkMembers}
+        />
+      </svg>
+      <Flights className={styles.canvas} layout={layout} sunk={partitions.sunk} lit={lit} />
+      <IslandNames islands={partitions.islands} narrow={layout.narrow} />
+      {mode === 'none' && !isOverLink && (
+        <WithFrame>
+          {(now) => <CallNote frame={now} layout={layout} captions={partitions.captions} walls={partitions.walls} />}
+        </WithFrame>
+      )}
+      {showsTooltip && wall.draft === undefined && (
+        <WithFrame>{(now) => <FlightTip tip={tip} frame={now} layout={layout} />}</WithFrame>
+      )}
+      <StageHint layout={layout} menus={menus} drawn={wall.draft} offered={offered} />
+      {isReady && <StageMenus layout={layout} menus={menus} followedKey={followedKey} />}
+      <A11yDescription past={!atLive} followedKey={followedKey} />
+    </div>
+  );
+}
+
+/** Re-renders only its children on every new frame, so that the rest of the stage need not subscribe. */
+function WithFrame({ children }: { readonly children: (frame: Frame) => ReactNode }) {
+  return children(useFrame((current) => current));
+}
+
+const A11yDescription = memo(function A11yDescription({
+  past,
+  followedKey,
+}: {
+  readonly past: boolean;
+  readonly followedKey: string;
+}) {
+  const frame = useSpokenFrame();
+  return <Twin frame={frame} hampered={hamperedAt(useRun(), frame.time)} past={past} followedKey={followedKey} />;
+});
+
+/** The key whose value is shown beside every member: that of the newest put. The "Put a key" button writes it too. */
+function useFollowedKey(): string {
+  const { desk } = useHouse();
+  const atLive = useRunState((state) => state.atLive);
+  const storedKey = useDesk((state) => state.followedKey);
+  const key = useFrame(followedKeyOf) ?? storedKey;
+  useEffect(() => {
+    if (atLive && key !== desk.getState().followedKey) desk.getState().followKey(key);
+  }, [atLive, key, desk]);
+  return key;
+}
+
+/** The wall that the Split button would build. Also registers the callback that plans it, since only the stage has the layout. */
+function useSuggestedWall(layout: StageLayout, isDrawing: boolean): Segment | undefined {
+  const { verbs } = useHouse();
+  const run = useRun();
+  const mode = useVerbs((state) => state.mode);
+  useEffect(() => {
+    verbs.getState().setOfferSplit(() => {
+      const offer = defaultWall(run.frame(), layout);
+      return offer === undefined ? undefined : { line: offer.line, links: offer.links };
+    });
+    return () => verbs.getState().setOfferSplit(undefined);
+  }, [verbs, run, layout]);
+  const frame = useFrame((current) => (mode === 'split' && !isDrawing ? current : undefined));
+  return useMemo(() => {
+    const offer = frame === undefined ? undefined : defaultWall(frame, layout);
+    return offer === undefined ? undefined : wallSegment(offer.line, layout.box);
+  }, [frame, layout]);
+}
+
+/** Walls built while playback is paused, which take effect on play. */
+function PendingWalls({ box }: { readonly box: Box }) {
+  const waiting = useRunState((state) => state.waiting);
+  return waiting.map((action) => {
+    if (action.type !== 'cut' || action.wall === undefined) return undefined;
+    const segment = wallSegment(action.wall, box);
+    return <DraftWall key={`${segment.from.x} ${segment.from.y}`} segment={segment} is="coming" />;
+  });
+}
+
+interface StageHintProps {
+  readonly layout: StageLayout;
+  readonly menus: Menus;
+  readonly drawn: Segment | undefined;
+  readonly offered: Segment | undefined;
+}
+
+/** On first visits, a hint that explains how to cut the hovered link or draw a wall. */
+function StageHint({ layout, menus, drawn, offered }: StageHintProps) {
+  const atLive = useRunState((state) => state.atLive);
+  const hovered = useSelection((state) => state.hovered);
+  const over = hovered?.type === 'link' && drawn === undefined && menus.link === undefined ? hovered : undefined;
+  const isOpen = useFrame((frame) => over !== undefined && cutState(frame, over.a, over.b) === 'none');
+  const chip = useChip(!atLive ? undefined : offered !== undefined ? 'split' : isOpen ? 'cut' : undefined);
+  const line = drawn ?? offered;
+  const at =
+    chip === 'cut' && over !== undefined
+      ? chipOnLink(layout, over.a, over.b)
+      : line === undefined
+        ? layout.prompt
+        : chipOnLine(line, layout);
+  return <FirstRunChip chip={chip} at={at} />;
+}

@@ -1,0 +1,144 @@
+/** Hit testing and tooltip for the hovered or clicked in-flight message: its kind, sender, receiver and term. */
+import { type PointerEvent, useRef, useState } from 'react';
+import { type Flight, type Frame, refusalIn, refusalsOf } from '../../../../view/index.ts';
+import { useHouse, useWords } from '../../../core/appContext.tsx';
+import { useRun, useSelection } from '../../../core/hooks.ts';
+import { type FlightPlace, flightPlace, standingWalls } from '../geometry/flightPosition.ts';
+import { linkSegment, type StageLayout } from '../geometry/layout.ts';
+import { along } from '../geometry/primitives.ts';
+import styles from './FlightTooltip.module.css';
+
+/** A message and its position at the time of the hit test. */
+interface FlightHit {
+  readonly flight: Flight;
+  readonly at: FlightPlace;
+}
+
+interface FlightTooltipState {
+  /** Id of the hovered message. Updated on pointer moves only, since messages move in every frame. */
+  readonly flight: number | undefined;
+  /** The last clicked message. It may arrive before the user has read the tooltip, so the tooltip stays where the click was. */
+  readonly clicked: FlightHit | undefined;
+  readonly hover: (event: PointerEvent) => void;
+  readonly leave: () => void;
+  /** Hit-tests on pointer down, because the message will have moved by pointer up. */
+  readonly press: (event: PointerEvent) => void;
+  /** Handles the click that follows a press. @returns whether it selected a message, which consumes the click */
+  readonly click: () => boolean;
+}
+
+export function useFlightTip(layout: StageLayout): FlightTooltipState {
+  const run = useRun();
+  const { selection } = useHouse();
+  const [flight, setFlight] = useState<number | undefined>(undefined);
+  const [clicked, setClicked] = useState<FlightHit | undefined>(undefined);
+  const pressed = useRef<FlightHit | undefined>(undefined);
+  const isSelected = useSelection(({ selected }) => selected?.type === 'flight' && selected.flight === clicked?.flight.id);
+  const under = (event: PointerEvent): FlightHit | undefined => {
+    const rect = event.currentTarget.getBoundingClientRect();
+    const reach = event.pointerType === 'touch' ? Math.max(TOUCH_RADIUS, layout.glyph) : layout.glyph * 0.6;
+    return hitTest(run.frame(), run.playhead(), layout, event.clientX - rect.left, event.clientY - rect.top, reach);
+  };
+  /** During playback the scissors in the middle of a link take priority, since the user cannot avoid passing messages. */
+  const isOnScissors = (event: PointerEvent): boolean => {
+    const { hovered } = selection.getState();
+    if (hovered?.type !== 'link' || !run.state().playing) return false;
+    const rect = event.currentTarget.getBoundingClientRect();
+    const middle = along(linkSegment(layout, hovered.a, hovered.b), 0.5);
+    return Math.hypot(event.clientX - rect.left - middle.x, event.clientY - rect.top - middle.y) <= SCISSORS_RADIUS;
+  };
+  return {
+    flight,
+    clicked: isSelected ? clicked : undefined,
+    hover(event) {
+      if (event.pointerType !== 'touch') setFlight(under(event)?.flight.id);
+    },
+    leave: () => setFlight(undefined),
+    press(event) {
+      // Members and controls take priority over messages.
+      const isOnControl = event.target instanceof Element && event.target.closest(CONTROLS_SELECTOR) !== null;
+      pressed.current = isOnControl || isOnScissors(event) ? undefined : under(event);
+    },
+    click() {
+      const hit = pressed.current;
+      pressed.current = undefined;
+      setClicked(hit);
+      if (hit === undefined) return false;
+      selection.getState().select({ type: 'flight', flight: hit.flight.id });
+      return true;
+    },
+  };
+}
+
+/** Hit radius of a message for touch input, px. */
+const TOUCH_RADIUS = 18;
+/** Hit radius of the scissors in the middle of a link, px. */
+const SCISSORS_RADIUS = 16;
+const CONTROLS_SELECTOR = '[data-stage-member], [data-wall], [data-offer], button, [role="menu"], [role="toolbar"]';
+
+/** The nearest message within `reach` px of the point. */
+function hitTest(frame: Frame, time: number, layout: StageLayout, x: number, y: number, reach: number): FlightHit | undefined {
+  const walls = standingWalls(frame.walls, layout);
+  let best: FlightHit | undefined;
+  let bestDistance = reach;
+  for (const flight of frame.flights) {
+    const at = flightPlace(flight, time, layout, walls, false);
+    const distance = at === undefined ? Number.POSITIVE_INFINITY : Math.hypot(at.x - x, at.y - y);
+    if (at === undefined || distance >= bestDistance) continue;
+    best = { flight, at };
+    bestDistance = distance;
+  }
+  return best;
+}
+
+interface FlightTooltipProps {
+  readonly tip: Pick<FlightTooltipState, 'flight' | 'clicked'>;
+  readonly frame: Frame;
+  readonly layout: StageLayout;
+}
+
+export function FlightTip({ tip, frame, layout }: FlightTooltipProps) {
+  const { stage: words, explain } = useWords();
+  const run = useRun();
+  const flight = frame.flights.find((flying) => flying.id === tip.flight);
+  const place = flight && flightPlace(flight, run.playhead(), layout, standingWalls(frame.walls, layout), false);
+  const hit = flight === undefined || place === undefined ? tip.clicked : { flight, at: place };
+  // The user may have rewound to before the message was sent.
+  if (hit === undefined || frame.time < hit.flight.sentAt) return undefined;
+  const { at } = hit;
+  const { from, to, term } = hit.flight;
+  const name = (member: number) => frame.members[member - 1]?.name ?? '';
+  const refused = refusalOn(frame, hit.flight);
+  const left = at.x > layout.box.width - 240;
+  return (
+    <p className={styles.tip} data-left={left} role="tooltip" style={{ left: at.x, top: at.y - layout.glyph }}>
+      <b>{describeFlight(hit.flight, words.flight)}</b>
+      <span>{words.flightWay(name(from), name(to), term)}</span>
+      {refused !== undefined && <span>{explain.refused(refused)}</span>}
+      {at.fate === 'dead' && <span>{words.lost}</span>}
+    </p>
+  );
+}
+
+/** The reason for the rejection, if this message rejects a vote or pre-vote. */
+function refusalOn(frame: Frame, { kind, from, to }: Flight): ReturnType<typeof refusalIn> | undefined {
+  const candidate = frame.members[to - 1];
+  if (candidate === undefined || (kind !== 'voteRefused' && kind !== 'preVoteRefused')) return undefined;
+  const refusal = refusalsOf(frame, candidate).find(({ voter }) => voter === from);
+  return refusal === undefined ? undefined : refusalIn(frame, candidate, refusal);
+}
+
+function describeFlight(flight: Flight, words: ReturnType<typeof useWords>['stage']['flight']): string {
+  switch (flight.kind) {
+    case 'append':
+      return words.append(flight.count, flight.index);
+    case 'ack':
+      return words.ack(flight.index);
+    case 'reject':
+      return words.reject(flight.index);
+    case 'heartbeat':
+      return flight.carriesRead ? words.readHeartbeat : words.heartbeat;
+    default:
+      return words[flight.kind];
+  }
+}

@@ -1,0 +1,131 @@
+/**
+ * The canvas over the stage, for in-flight messages and timer rings. Sends updates to the painter; `StageA11y` is its text version.
+ */
+import { type RefObject, useEffect, useLayoutEffect, useRef, useState } from 'react';
+import type { Frame } from '../../../../view/index.ts';
+import type { Run } from '../../../../workers/index.ts';
+import { behindPicture } from '../../../core/lazy/afterFirstPaint.ts';
+import { useHouse } from '../../../core/appContext.tsx';
+import { hamperedAt } from '../../../core/run/pausesAndDelays.ts';
+import { shallow, useFrame, usePainter, useRun, useRunState } from '../../../core/hooks.ts';
+import type { Tokens } from '../../../core/theme/cssTokens.ts';
+import type { StageLayout } from '../geometry/layout.ts';
+import type { Point } from '../geometry/primitives.ts';
+import { farHand, type Hand, nearHand } from './painterClient.ts';
+import { pictureSince, type StageColours, type StageLook } from './canvasState.ts';
+
+interface StageCanvasProps {
+  readonly className: string | undefined;
+  readonly layout: StageLayout;
+  /** Areas of the islands without a quorum, which are shaded. */
+  readonly sunk: readonly (readonly Point[])[];
+  /** Id of the highlighted message; 0 = none. */
+  readonly lit: number;
+}
+
+/** The painter, and the state last sent to it. */
+interface SentState {
+  readonly client: Hand;
+  look?: StageLook;
+  colours?: { readonly version: number; readonly colours: StageColours };
+  frame?: Frame;
+}
+
+export function Flights({ className, layout, sunk, lit }: StageCanvasProps) {
+  const { tokens, scheduler } = useHouse();
+  const canvas = useRef<HTMLCanvasElement>(null);
+  const sent = useRef<SentState | undefined>(undefined);
+  const worker = usePaintingWorker(canvas);
+  const shown = useRun();
+  const paused = useFrame((frame) => [...hamperedAt(shown, frame.time).paused], shallow);
+  useLayoutEffect(() => {
+    const element = canvas.current;
+    if (element === null) return;
+    sent.current = { client: worker === undefined ? nearHand(element) : farHand(worker, element) };
+    scheduler.invalidate();
+  }, [worker, scheduler]);
+
+  function sendUpdate(run: Run): void {
+    const { current } = sent;
+    if (current === undefined) return;
+    const { client, look: before, frame: last } = current;
+    const version = tokens.version();
+    if (current.colours?.version !== version) current.colours = { version, colours: readColours(tokens) };
+    const { colours } = current.colours;
+    const look: StageLook = { layout, colours, sunk, lit, paused, scale: devicePixelRatio };
+    const isUnchanged = shallow(look, before);
+    const frame = run.frame();
+    const picture = pictureSince(last, frame);
+    current.look = look;
+    current.frame = frame;
+    client.tell({
+      ...(isUnchanged ? {} : { look }),
+      ...(picture === undefined ? {} : { picture }),
+      time: run.playhead(),
+      moves: run.state().playing,
+    });
+  }
+  usePainter(sendUpdate, worker === undefined ? 'frame' : 'second');
+  // Repaints at once when members move, to stay aligned with the SVG.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the scheduler handles all other changes
+  useLayoutEffect(() => sendUpdate(shown), [layout]);
+
+  // Sized like the SVG, whose layout lags the container by a moment.
+  const { width, height } = layout.box;
+  // transferControlToOffscreen cannot be undone, so `key` replaces the element when the painter changes.
+  return (
+    // biome-ignore lint/a11y/noAriaHiddenOnFocusable: nothing on it takes focus
+    <canvas
+      key={worker === undefined ? 'near' : 'far'}
+      ref={canvas}
+      className={className}
+      style={{ width, height }}
+      aria-hidden="true"
+    />
+  );
+}
+
+/** Starts the painter worker once the run is ready. Undefined until then, and where OffscreenCanvas is unsupported. */
+function usePaintingWorker(canvas: RefObject<HTMLCanvasElement | null>): Worker | undefined {
+  const [worker, setWorker] = useState<Worker | undefined>(undefined);
+  const isReady = useRunState((state) => state.phase === 'ready');
+  const wanted = useRef(false);
+  wanted.current ||= isReady && typeof Worker !== 'undefined';
+  const isWanted = wanted.current; // the worker outlives a failed or restarted run
+  useEffect(() => {
+    if (!isWanted || canvas.current === null || !('transferControlToOffscreen' in canvas.current)) return;
+    let end: (() => void) | undefined;
+    let isDisposed = false;
+    const loaded = behindPicture().then(() => import('./startPainter.ts'));
+    loaded.then(
+      ({ startPainter }) => {
+        if (!isDisposed) end = startPainter(setWorker);
+      },
+      () => undefined, // the main thread keeps drawing
+    );
+    return () => {
+      isDisposed = true;
+      end?.();
+    };
+  }, [isWanted, canvas]);
+  return worker;
+}
+
+const HUES = 8;
+
+function readColours(tokens: Tokens): StageColours {
+  return {
+    hues: Array.from({ length: HUES + 1 }, (_, hue) => tokens.hue(hue)),
+    ink: tokens.text('--ink'),
+    ink2: tokens.text('--ink-2'),
+    on: tokens.text('--on'),
+    paper: tokens.text('--paper'),
+    stage: tokens.text('--stage'),
+    sunk: tokens.text('--sunk'),
+    fault: tokens.text('--fault'),
+    rule: tokens.text('--rule'),
+    rule2: tokens.text('--rule-2'),
+    ui: tokens.text('--font-ui'),
+    mono: tokens.text('--font-mono'),
+  };
+}

@@ -1,0 +1,116 @@
+/**
+ * The state of the stage's canvas as plain data, and the deltas that are posted to the painter worker. It holds only what is drawn,
+ * so large request values are never copied to the worker.
+ */
+import { type CallFrame, type Flight, type Frame, type MemberFrame, standingOf, voteMarks, votersOf } from '../../../../view/index.ts';
+import type { StageLayout } from '../geometry/layout.ts';
+import type { Point } from '../geometry/primitives.ts';
+
+/** The fields of a call that are needed to draw it. */
+export type FlyingCall = Pick<CallFrame, 'kind' | 'member' | 'sentAt' | 'arrivesAt' | 'answer' | 'state' | 'endedAt'>;
+
+/** The ring around a member. A leader's shows which voters it has recently heard from; any other shows the election timer. */
+export interface Ring extends Pick<MemberFrame, 'ordinal' | 'term' | 'health' | 'timerFrom' | 'timerAt' | 'heardAt'> {
+  readonly leads: boolean;
+  /** Ordinals of all voters. */
+  readonly voters: readonly number[];
+}
+
+/** The cluster state that the canvas draws. */
+export interface StagePicture extends Pick<Frame, 'flights' | 'walls' | 'cut'> {
+  readonly calls: readonly FlyingCall[];
+  /** By ordinal - 1. */
+  readonly members: readonly Pick<MemberFrame, 'health'>[];
+  readonly rings: readonly Ring[];
+}
+
+/** Paint options, which change with the window, the theme and the pointer. */
+export interface StageLook {
+  readonly layout: StageLayout;
+  readonly colours: StageColours;
+  /** Areas of the islands without a quorum, which are shaded. */
+  readonly sunk: readonly (readonly Point[])[];
+  /** Id of the highlighted message; 0 = none. */
+  readonly lit: number;
+  /** Ordinals of paused members, which get no ring. */
+  readonly paused: readonly number[];
+  /** Device pixels per px. */
+  readonly scale: number;
+}
+
+export interface StageColours {
+  /** Indexed by a term's hue (src/ui/core/theme/termHue.ts). */
+  readonly hues: readonly string[];
+  readonly ink: string;
+  readonly ink2: string;
+  readonly on: string;
+  readonly paper: string;
+  readonly stage: string;
+  readonly sunk: string;
+  readonly fault: string;
+  readonly rule: string;
+  readonly rule2: string;
+  readonly ui: string;
+  readonly mono: string;
+}
+
+/** The changed parts of a `CanvasState`. Messages are diffed individually, since only a few of hundreds change at a time. */
+export interface PictureNews extends Partial<Omit<StagePicture, 'flights'>> {
+  readonly flights?: {
+    /** Added or changed messages; each replaces the one with the same id. */
+    readonly come: readonly Flight[];
+    readonly gone: readonly number[];
+  };
+}
+
+/** The delta from `before` to `frame`; undefined if nothing that is drawn has changed. */
+export function pictureSince(before: Frame | undefined, frame: Frame): PictureNews | undefined {
+  const delta: { -readonly [K in keyof PictureNews]?: PictureNews[K] } = {};
+  if (frame.flights !== before?.flights) delta.flights = diffFlights(before?.flights ?? [], frame.flights);
+  if (frame.walls !== before?.walls) delta.walls = frame.walls;
+  if (frame.cut !== before?.cut) delta.cut = frame.cut;
+  if (frame.calls !== before?.calls) delta.calls = frame.calls.map(flyingCall);
+  if (frame.members !== before?.members) {
+    delta.members = frame.members.map(({ health }) => ({ health }));
+    delta.rings = ringsOf(frame);
+  }
+  return Object.keys(delta).length === 0 ? undefined : delta;
+}
+
+function diffFlights(before: readonly Flight[], flights: readonly Flight[]): NonNullable<PictureNews['flights']> {
+  const known = new Set(before);
+  const ids = new Set(flights.map((flight) => flight.id));
+  return {
+    come: flights.filter((flight) => !known.has(flight)),
+    gone: before.filter((flight) => !ids.has(flight.id)).map((flight) => flight.id),
+  };
+}
+
+export function withNews(picture: StagePicture, { flights: delta, ...rest }: PictureNews): StagePicture {
+  if (delta === undefined) return { ...picture, ...rest };
+  const flights = new Map(picture.flights.map((flight) => [flight.id, flight]));
+  for (const id of delta.gone) flights.delete(id);
+  for (const flight of delta.come) flights.set(flight.id, flight);
+  return { ...picture, ...rest, flights: [...flights.values()] };
+}
+
+function flyingCall({ kind, member, sentAt, arrivesAt, answer, state, endedAt }: CallFrame): FlyingCall {
+  return { kind, member, sentAt, arrivesAt, answer, state, endedAt };
+}
+
+/** Rings of the running voters. Candidates get none, because they show their votes instead. */
+function ringsOf(frame: Frame): readonly Ring[] {
+  const voters = votersOf(frame).map((voter) => voter.ordinal);
+  return frame.members
+    .filter((member) => member.health === 'up' && standingOf(member) === 'voter' && voteMarks(frame, member).length < 2)
+    .map(({ ordinal, term, health, timerFrom, timerAt, heardAt, role }) => ({
+      ordinal,
+      term,
+      health,
+      timerFrom,
+      timerAt,
+      heardAt,
+      leads: role === 'leader',
+      voters,
+    }));
+}

@@ -1,0 +1,362 @@
+/**
+ * Paints in-flight messages, client calls and timer rings on the stage's canvas, as a pure function of frame, playhead and layout.
+ */
+import { type Flight, isCut } from '../../../../view/index.ts';
+import { type FlightPlace, flightPlace, standingWalls } from '../geometry/flightPosition.ts';
+import { hasPlace, linkSegment, placeOf, type StageLayout } from '../geometry/layout.ts';
+import { along, type Curve, curveUpTo, onCurve, type Point } from '../geometry/primitives.ts';
+import { drawOnGround, type GlyphStore, glyphSide } from './glyphCache.ts';
+import { drawGlyph, drawHalo, drawSlash, type GlyphKind, glyphExtent, glyphKind, type Ink } from './glyphs.ts';
+import type { FlyingCall, StagePicture } from './canvasState.ts';
+import { paintRings } from './rings.ts';
+import type { Pen } from './shapes.ts';
+
+/** The 2D context of the stage's canvas. `drawImage` is optional because a context that records vector shapes has none. */
+export type StagePen = Pen &
+  Pick<CanvasRenderingContext2D, 'strokeText' | 'setTransform' | 'clearRect'> &
+  Partial<Pick<CanvasRenderingContext2D, 'drawImage'>>;
+
+export interface StageInk {
+  /** Colour of a term. */
+  hue(term: number): string;
+  readonly ink: string;
+  readonly ink2: string;
+  readonly on: string;
+  readonly paper: string;
+  readonly stage: string;
+  readonly fault: string;
+  readonly rule: string;
+  readonly rule2: string;
+  readonly ui: string;
+  readonly mono: string;
+}
+
+export interface StageScene {
+  readonly picture: StagePicture;
+  readonly time: number;
+  readonly layout: StageLayout;
+  readonly ink: StageInk;
+  readonly glyphs: GlyphStore;
+  /** Device pixels per px. */
+  readonly scale: number;
+  /** Id of the highlighted message; 0 = none. */
+  readonly lit: number;
+  /** Background colour at a point: the stage's, or the shading of an island without a quorum. */
+  ground(point: Point): string;
+}
+
+/** Above this many messages of one lane (sender, receiver, kind and term), they become dots and a pill shows their count. */
+export const BUNDLE_OVER = 6;
+/** Above this many messages in total, all are drawn as dots. */
+export const DOTS_OVER = 300;
+/** Length of a trail, px. */
+const TRAIL = 28;
+
+export function paintStage(pen: StagePen, scene: StageScene): void {
+  paintRings(pen, scene.picture.rings, scene.time, scene.layout, scene.ink);
+  paintFlights(pen, scene);
+  paintCalls(pen, scene);
+}
+
+/** Paints the messages between members. */
+function paintFlights(pen: StagePen, scene: StageScene): void {
+  const { picture, layout } = scene;
+  const walls = standingWalls(picture.walls, layout);
+  const placed: { readonly flight: Flight; readonly at: FlightPlace }[] = [];
+  for (const flight of picture.flights) {
+    const at = flightPlace(flight, scene.time, layout, walls, isLossExplained(picture, flight));
+    if (at !== undefined) placed.push({ flight, at });
+  }
+  if (placed.length > DOTS_OVER) {
+    for (const { flight, at } of placed) paintDot(pen, scene, flight, at, 5);
+    return;
+  }
+  const lanes = countByLane(placed.map(({ flight }) => flight));
+  const pills = new Map<string, Pill[]>();
+  const shown = new Set<string>();
+  for (const { flight, at } of placed) {
+    const lane = laneOf(flight);
+    const count = lanes.get(lane) ?? 0;
+    if (count <= BUNDLE_OVER || at.fate === 'dead') {
+      paintFlight(pen, scene, flight, at);
+      continue;
+    }
+    paintDot(pen, scene, flight, at, 0);
+    if (shown.has(lane)) continue;
+    shown.add(lane);
+    const link = flight.from < flight.to ? `${flight.from}-${flight.to}` : `${flight.to}-${flight.from}`;
+    pills.set(link, [...(pills.get(link) ?? []), { flight, count, lane }]);
+  }
+  for (const list of pills.values()) {
+    // Pills are sorted by lane, so that a pill does not move when another message is sent.
+    const first = list[0];
+    if (first === undefined) continue;
+    const { from, to } = linkSegment(layout, first.flight.from, first.flight.to);
+    const maxPills = Math.max(1, Math.floor(Math.hypot(to.x - from.x, to.y - from.y) / (72 * layout.scale)));
+    const visible = list.sort((a, b) => b.count - a.count).slice(0, maxPills);
+    visible.sort((a, b) => (a.lane < b.lane ? -1 : 1));
+    visible.forEach((pill, i) => {
+      paintPill(pen, scene, pill, (i + 1) / (visible.length + 1));
+    });
+  }
+}
+
+interface Pill {
+  readonly flight: Flight;
+  readonly count: number;
+  readonly lane: string;
+}
+
+/** Counts the messages in each lane. */
+function countByLane(flights: readonly Flight[]): ReadonlyMap<string, number> {
+  const lanes = new Map<string, number>();
+  for (const flight of flights) lanes.set(laneOf(flight), (lanes.get(laneOf(flight)) ?? 0) + 1);
+  return lanes;
+}
+
+function laneOf(flight: Flight): string {
+  return `${flight.from}>${flight.to}|${flight.kind}|${flight.term}`;
+}
+
+/** Whether a cut link or a crashed receiver already shows why the message will be lost. */
+function isLossExplained(picture: StagePicture, flight: Flight): boolean {
+  return isCut(picture, flight.from, flight.to) || picture.members[flight.to - 1]?.health !== 'up';
+}
+
+function inkAt(scene: StageScene, colour: string, at: Point): Ink {
+  return { colour, on: scene.ink.on, ground: scene.ground(at), text: scene.ink.ink, mono: scene.ink.mono };
+}
+
+function paintFlight(pen: StagePen, scene: StageScene, flight: Flight, at: FlightPlace): void {
+  const kind = glyphKind(flight);
+  const ink = inkAt(scene, scene.ink.hue(flight.term), at);
+  pen.save();
+  pen.translate(at.x, at.y);
+  pen.globalAlpha = at.strength;
+  const k = scene.layout.glyph / 24;
+  if (at.fate !== 'dead') paintTrail(pen, at, (glyphExtent(kind) + 2) * k, ink.colour, k);
+  if (kind === 'snapshot') drawGlyph(pen, kind, scene.layout.glyph * 1.25, percentSent(flight, scene.time), ink);
+  else paintGlyph(pen, scene, kind, scene.layout.glyph, flight.count, ink);
+  if (at.fate === 'doomed') drawHalo(pen, kind, scene.layout.glyph, scene.ink.fault);
+  if (at.fate === 'dead') drawSlash(pen, kind, scene.layout.glyph, scene.ink.fault, ink.ground);
+  if (scene.lit === flight.id) {
+    pen.beginPath();
+    pen.arc(0, 0, scene.layout.glyph * 0.68, 0, 2 * Math.PI);
+    pen.strokeStyle = scene.ink.ink;
+    pen.lineWidth = 2;
+    pen.stroke();
+  }
+  pen.restore();
+}
+
+/** Percentage of a snapshot that has been sent. Its flight lasts as long as the transfer. */
+export function percentSent(flight: Flight, time: number): number {
+  const share = (time - flight.sentAt) / Math.max(1, flight.arrivesAt - flight.sentAt);
+  return Math.round(Math.max(0, Math.min(1, share)) * 100);
+}
+
+/** The trail is limited to the distance travelled, so that it never reaches into the sender's ring. */
+function paintTrail(pen: StagePen, at: FlightPlace, start: number, colour: string, k: number): void {
+  const end = Math.min(start + TRAIL, at.flown);
+  if (end <= start + 1) return;
+  pen.beginPath();
+  pen.moveTo(-at.dx * start, -at.dy * start);
+  pen.lineTo(-at.dx * end, -at.dy * end);
+  pen.strokeStyle = colour;
+  pen.lineWidth = Math.max(2.5, 2.6 * k);
+  pen.lineCap = 'round';
+  pen.stroke();
+}
+
+function paintGlyph(pen: StagePen, scene: StageScene, kind: GlyphKind, size: number, count: number, ink: Ink): void {
+  const bitmap = pen.drawImage && scene.glyphs.bitmap(kind, size, count, ink, scene.scale);
+  if (bitmap === undefined) drawOnGround(pen, kind, size, count, ink);
+  else {
+    const side = glyphSide(size);
+    pen.drawImage?.(bitmap, -side / 2, -side / 2, side, side);
+  }
+}
+
+/** @param aside offset to the right of the direction of travel, px, which separates the two directions */
+function paintDot(pen: StagePen, scene: StageScene, flight: Flight, at: FlightPlace, aside: number): void {
+  pen.globalAlpha = at.strength;
+  pen.fillStyle = at.fate === 'dead' ? scene.ink.fault : scene.ink.hue(flight.term);
+  pen.beginPath();
+  pen.arc(at.x - at.dy * aside, at.y + at.dx * aside, 2.6, 0, 2 * Math.PI);
+  pen.fill();
+  pen.globalAlpha = 1;
+}
+
+/** Paints a lane's count at a fixed point of its link, `fraction` of the way from the member with the lower ordinal. */
+function paintPill(pen: StagePen, scene: StageScene, { flight, count }: Pill, fraction: number): void {
+  const { from, to } = flight;
+  const at = along(linkSegment(scene.layout, Math.min(from, to), Math.max(from, to)), fraction);
+  const colour = scene.ink.hue(flight.term);
+  const ink = inkAt(scene, colour, at);
+  const text = `×${count}`;
+  const size = 20 * scene.layout.scale;
+  const textWidth = text.length * 7.4 * scene.layout.scale;
+  const width = size + textWidth + 14;
+  const height = size + 6;
+  pen.save();
+  pen.translate(at.x, at.y);
+  pen.beginPath();
+  capsule(pen, width, height);
+  pen.fillStyle = ink.ground;
+  pen.fill();
+  pen.strokeStyle = colour;
+  pen.lineWidth = 1.5;
+  pen.stroke();
+  pen.fillStyle = scene.ink.ink;
+  pen.font = `600 ${12 * scene.layout.scale}px ${scene.ink.mono}`;
+  pen.textAlign = 'left';
+  pen.textBaseline = 'alphabetic';
+  pen.fillText(text, -width / 2 + size + 8, 4.3 * scene.layout.scale);
+  pen.translate(-width / 2 + size / 2 + 4, 0);
+  paintGlyph(pen, scene, glyphKind(flight), size, 1, ink);
+  pen.restore();
+}
+
+function capsule(pen: Pen, width: number, height: number): void {
+  const r = height / 2;
+  const x = width / 2 - r;
+  pen.moveTo(-x, -r);
+  pen.lineTo(x, -r);
+  pen.arc(x, 0, r, -Math.PI / 2, Math.PI / 2);
+  pen.lineTo(-x, r);
+  pen.arc(-x, 0, r, Math.PI / 2, (Math.PI * 3) / 2);
+  pen.closePath();
+}
+
+/** Position and kind of a call's glyph. */
+export interface CallPlace {
+  readonly kind: GlyphKind;
+  readonly x: number;
+  readonly y: number;
+  /** Fraction of the path between the prompt and the glyph, 0 … 1. */
+  readonly gone: number;
+  /** The request waits at its member. */
+  readonly waits: boolean;
+}
+
+/** The path of client calls from the prompt to a member's ring. */
+export function callPath(layout: StageLayout, member: number): Curve {
+  const path = layout.callPaths[layout.members.indexOf(placeOf(layout, member))];
+  if (path === undefined) throw new Error(`no way to member ${member}`);
+  return path;
+}
+
+/**
+ * Position of a call at `time`: travelling to the member, waiting there, or returning as a response. Undefined if nothing is
+ * visible. An open watch is an eye glyph at its member, and each of its events is an eye that travels to the prompt.
+ *
+ * @param rank position among the calls that wait side by side at the same member: 0, 1, …
+ */
+export function callPlace(call: FlyingCall, time: number, layout: StageLayout, rank: number): CallPlace | undefined {
+  if (!hasPlace(layout, call.member)) return undefined;
+  const path = callPath(layout, call.member);
+  if (time < call.sentAt) return undefined;
+  const { answer } = call;
+  if (answer !== undefined && time >= answer.sentAt && time <= answer.arrivesAt) {
+    const back = (time - answer.sentAt) / Math.max(1, answer.arrivesAt - answer.sentAt);
+    const kind = call.kind === 'watch' ? 'watch' : answer.ok ? 'answer' : 'error';
+    return { kind, ...onCurve(path, 1 - back), gone: 1 - back, waits: false };
+  }
+  if (time < call.arrivesAt) {
+    const out = (time - call.sentAt) / Math.max(1, call.arrivesAt - call.sentAt);
+    return { kind: 'request', ...onCurve(path, out), gone: out, waits: false };
+  }
+  const over = call.state !== 'open' && time >= call.endedAt;
+  if (over || (answer !== undefined && call.kind !== 'watch' && time > answer.arrivesAt)) return undefined;
+  const aside = rank * layout.glyph * 1.1;
+  const { control, to } = path;
+  const length = Math.max(1, Math.hypot(to.x - control.x, to.y - control.y));
+  return {
+    kind: call.kind === 'watch' ? 'watch' : 'request',
+    x: to.x + ((to.y - control.y) / length) * -aside,
+    y: to.y + ((to.x - control.x) / length) * aside,
+    gone: 1,
+    waits: true,
+  };
+}
+
+/**
+ * Above the first limit, in-flight calls are drawn as dots. Above the second, calls waiting at a member share one bubble with a
+ * count.
+ */
+const MAX_CALL_BUBBLES = 8;
+const MAX_WAITING_BUBBLES = 2;
+
+/** Paints client requests and responses, with a dotted path back to the prompt. */
+function paintCalls(pen: StagePen, scene: StageScene): void {
+  const { picture, layout, ink } = scene;
+  const size = Math.round(layout.glyph * 1.06);
+  const flying: CallPlace[] = [];
+  const waiting = new Map<string, FlyingCall[]>();
+  const paths = new Map<number, CallPlace>();
+  for (const call of picture.calls) {
+    const at = callPlace(call, scene.time, layout, 0);
+    if (at === undefined) continue;
+    if (at.waits) {
+      const group = `${call.member}${at.kind}`;
+      waiting.set(group, [...(waiting.get(group) ?? []), call]);
+    } else flying.push(at);
+    // An open watch may last for hours, so it gets no path. All other calls to a member share one.
+    if (at.waits && call.kind === 'watch') continue;
+    const known = paths.get(call.member);
+    if (known === undefined || at.waits) paths.set(call.member, at);
+  }
+  for (const [member, at] of paths) paintPath(pen, callPath(layout, member), at, layout.glyph * 0.7, ink);
+  const ranks = new Map<number, number>();
+  for (const calls of waiting.values()) {
+    const shown = calls.length > MAX_WAITING_BUBBLES ? calls.slice(0, 1) : calls;
+    for (const call of shown) {
+      const rank = ranks.get(call.member) ?? 0;
+      ranks.set(call.member, rank + 1);
+      const at = callPlace(call, scene.time, layout, rank);
+      if (at === undefined) continue;
+      paintBubble(pen, scene, at, call.kind === 'watch' ? Math.round(size * 0.8) : size);
+      if (calls.length > MAX_WAITING_BUBBLES) paintCount(pen, scene, at, size, calls.length);
+    }
+  }
+  for (const at of flying) {
+    if (flying.length <= MAX_CALL_BUBBLES) paintBubble(pen, scene, at, size);
+    else {
+      pen.beginPath();
+      pen.arc(at.x, at.y, 3, 0, 2 * Math.PI);
+      pen.fillStyle = ink.ink;
+      pen.fill();
+    }
+  }
+}
+
+function paintBubble(pen: StagePen, scene: StageScene, at: CallPlace, size: number): void {
+  pen.save();
+  pen.translate(at.x, at.y);
+  paintGlyph(pen, scene, at.kind, size, 0, { ...inkAt(scene, scene.ink.ink, at), on: scene.ink.paper });
+  pen.restore();
+}
+
+function paintCount(pen: StagePen, scene: StageScene, at: Point, size: number, count: number): void {
+  pen.fillStyle = scene.ink.ink;
+  pen.font = `600 ${12 * scene.layout.scale}px ${scene.ink.mono}`;
+  pen.textAlign = 'left';
+  pen.textBaseline = 'middle';
+  pen.fillText(`×${count}`, at.x + size * 0.6, at.y);
+}
+
+function paintPath(pen: StagePen, path: Curve, at: CallPlace, clearance: number, ink: StageInk): void {
+  const length = Math.max(1, Math.hypot(path.to.x - path.from.x, path.to.y - path.from.y));
+  const end = at.gone - clearance / length;
+  if (end <= 0) return;
+  const part = curveUpTo(path, end);
+  pen.beginPath();
+  pen.moveTo(part.from.x, part.from.y);
+  pen.quadraticCurveTo(part.control.x, part.control.y, part.to.x, part.to.y);
+  pen.strokeStyle = ink.ink;
+  pen.lineWidth = 2;
+  pen.lineCap = 'round';
+  pen.setLineDash([0.1, 7]);
+  pen.stroke();
+  pen.setLineDash([]);
+}

@@ -1,0 +1,81 @@
+/**
+ * Worker entry that paints the stage's OffscreenCanvas in every animation frame during playback, however busy the main thread is.
+ */
+import { type Letters, loadFaces } from '../../../core/fonts/loadFontFaces.ts';
+import { createGlide } from './playheadInterpolator.ts';
+import { createPainter, type Paintable, type Painter } from './painter.ts';
+import type { PictureNews, StageLook } from './canvasState.ts';
+
+/** A message from the main thread. The first one transfers the canvas. */
+export interface PainterNews {
+  readonly canvas?: OffscreenCanvas;
+  readonly look?: StageLook;
+  readonly picture?: PictureNews;
+  readonly time?: number;
+  /** Whether playback is running. */
+  readonly moves?: boolean;
+  /** Fonts that the page has loaded. A worker has its own font set and must load them again. */
+  readonly letters?: readonly Letters[];
+}
+
+/** A message to the main thread: 'ready' once, then the number of `PaintOptions` updates that have been painted. */
+export type PainterSays = 'ready' | number;
+
+/** The part of the worker's global scope that is used here. */
+interface PainterScope {
+  readonly fonts?: { add(face: FontFace): void };
+  postMessage(message: PainterSays): void;
+  addEventListener(type: 'message', listener: (event: MessageEvent<PainterNews>) => void): void;
+}
+
+const scope = self as unknown as PainterScope; // the DOM library types `self` as a window
+const interpolator = createGlide();
+let painter: Painter | undefined;
+let isScheduled = false;
+/** The virtual time last painted; undefined after an update that needs a repaint. */
+let paintedTime: number | undefined;
+/** Numbers of `PaintOptions` updates received, and acknowledged as painted. */
+let optionsReceived = 0;
+let optionsAcknowledged = 0;
+
+scope.addEventListener('message', ({ data }) => {
+  if (data.canvas !== undefined) painter = createPainter(data.canvas as unknown as Paintable); // its 2D context implements StagePen
+  if (data.look !== undefined) {
+    painter?.look(data.look);
+    optionsReceived++;
+  }
+  if (data.picture !== undefined) painter?.show(data.picture);
+  if (data.letters !== undefined) void loadWorkerFonts(data.letters);
+  if (data.time !== undefined) interpolator.hear(data.time, performance.now(), data.moves ?? false);
+  if (data.look !== undefined || data.picture !== undefined) paintedTime = undefined;
+  scheduleDraw();
+});
+scope.postMessage('ready');
+
+/** Coalesces updates into one animation frame. */
+function scheduleDraw(): void {
+  if (isScheduled) return;
+  isScheduled = true;
+  requestAnimationFrame(draw);
+}
+
+function draw(): void {
+  isScheduled = false;
+  const now = performance.now();
+  const time = interpolator.at(now);
+  if (time !== paintedTime) painter?.paint(time);
+  paintedTime = time;
+  if (optionsAcknowledged !== optionsReceived) {
+    const painted = optionsReceived;
+    optionsAcknowledged = optionsReceived;
+    // What was just painted is on screen by the next animation frame.
+    requestAnimationFrame(() => scope.postMessage(painted));
+  }
+  if (interpolator.moves(now)) scheduleDraw();
+}
+
+async function loadWorkerFonts(letters: readonly Letters[]): Promise<void> {
+  for (const face of await loadFaces(letters)) scope.fonts?.add(face);
+  paintedTime = undefined;
+  scheduleDraw();
+}

@@ -1,0 +1,46 @@
+/** Hooks that measure the stage and compute its layout. */
+import { useLayoutEffect, useMemo, useState } from 'react';
+import { presentOrdinals } from '../../../../view/index.ts';
+import { useHouse } from '../../../core/appContext.tsx';
+import { useFrame } from '../../../core/hooks.ts';
+import { layoutStage, type StageLayout } from './layout.ts';
+import type { Box } from './primitives.ts';
+import { useReflow } from './useLayoutTransition.ts';
+
+/** Tracks the size of an element; undefined until it has been measured. */
+export function useBox(element: { readonly current: HTMLElement | null }): Box | undefined {
+  const [box, setBox] = useState(firstPaintBox);
+  // A layout effect, so that the first paint already shows the cluster.
+  useLayoutEffect(() => {
+    const { current } = element;
+    if (current === null) return;
+    const measure = () => {
+      const width = Math.floor(current.clientWidth);
+      const height = Math.floor(current.clientHeight);
+      setBox((old) => (old?.width === width && old.height === height ? old : { width, height }));
+    };
+    measure();
+    const observer = new ResizeObserver(measure);
+    observer.observe(current);
+    return () => observer.disconnect();
+  }, [element]);
+  return box;
+}
+
+/** Takes the initial size from the first-paint placeholder, which saves a render just for measuring. */
+function firstPaintBox(): Box | undefined {
+  const picture = document.querySelector<SVGSVGElement>('#opening svg');
+  return picture === null ? undefined : { width: picture.width.baseVal.value, height: picture.height.baseVal.value };
+}
+
+export function useLayout(box: Box): StageLayout {
+  const { tokens } = useHouse();
+  const ordinalsKey = useFrame((frame) => presentOrdinals(frame).join(' '));
+  const tokenVersion = tokens.version();
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `tokenVersion` changes when the token values do
+  const target = useMemo(
+    () => layoutStage(ordinalsKey.split(' ').map(Number), box, tokens.px('--member') || 56, tokens.letter()),
+    [ordinalsKey, box, tokens, tokenVersion],
+  );
+  return useReflow(target);
+}

@@ -1,0 +1,46 @@
+/** Animates members to their new positions when one is added or removed. */
+import { useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { useHouse } from '../../../core/appContext.tsx';
+import { layoutBetween, type StageLayout } from './layout.ts';
+
+/** The layout in transition to `target`, so that everything positioned by it moves together. A resize applies without animation. */
+export function useReflow(target: StageLayout): StageLayout {
+  const { tokens, scheduler } = useHouse();
+  const [transition, setTransition] = useState<Transition | undefined>(undefined);
+  const shown = useRef(target);
+  const layout = useMemo(
+    () => (transition?.to === target ? layoutBetween(transition.from, target, transition.share) : target),
+    [transition, target],
+  );
+  useLayoutEffect(() => {
+    const from = shown.current;
+    const duration = tokens.px('--dur-wall');
+    const same = from.members.map((place) => place.ordinal).join() === target.members.map((place) => place.ordinal).join();
+    if (from.box !== target.box || same || duration === 0) return;
+    let since: number | undefined;
+    setTransition({ from, to: target, share: 0 });
+    const stop = scheduler.register((_, nowMs) => {
+      since ??= nowMs;
+      const left = Math.max(0, 1 - (nowMs - since) / duration);
+      if (left === 0) {
+        stop();
+        setTransition(undefined);
+      } else {
+        setTransition({ from, to: target, share: 1 - left ** 3 });
+        scheduler.invalidate();
+      }
+    }, 'frame');
+    return () => void stop();
+  }, [target, tokens, scheduler]);
+  useLayoutEffect(() => {
+    shown.current = layout;
+  }, [layout]);
+  return layout;
+}
+
+interface Transition {
+  readonly from: StageLayout;
+  readonly to: StageLayout;
+  /** Progress, 0 … 1. */
+  readonly share: number;
+}

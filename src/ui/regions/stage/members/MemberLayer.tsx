@@ -1,0 +1,79 @@
+/** The SVG layer of all members at the playhead. */
+import { useCallback } from 'react';
+import { isPresent, newestWindow } from '../../../../view/index.ts';
+import { useHouse, useWords } from '../../../core/appContext.tsx';
+import { hamperedAt } from '../../../core/run/pausesAndDelays.ts';
+import { useFrame, useRun, useRunState, useSelection } from '../../../core/hooks.ts';
+import { MINI_LOG } from '../geometry/memberBounds.ts';
+import { hasPlace, placeOf, type StageLayout } from '../geometry/layout.ts';
+import { MemberMark } from './MemberNode.tsx';
+import { type MemberView, memberView, sameView, sayRole, sayWaiting, stateOf } from './memberView.ts';
+import type { Menus } from './useMenus.ts';
+
+interface MemberLayerProps {
+  readonly className: string | undefined;
+  readonly layout: StageLayout;
+  readonly menus: Menus;
+  /** The key whose value is shown beside every member. */
+  readonly followedKey: string;
+  /** Members in islands without a quorum, whose background is shaded. */
+  readonly sunk: ReadonlySet<number>;
+}
+
+export function MemberLayer({ className, layout, menus, followedKey, sunk }: MemberLayerProps) {
+  const { selection } = useHouse();
+  const words = useWords().stage;
+  const run = useRun();
+  const waiting = useRunState((state) => state.waiting);
+  const hovered = useSelection((state) => state.hovered);
+  const views = useFrame((frame) => {
+    const window = newestWindow(frame, MINI_LOG.cells);
+    const { paused } = hamperedAt(run, frame.time);
+    return frame.members.filter(isPresent).map((member) => {
+      const isPaused = paused.has(member.ordinal);
+      return memberView(frame, member, {
+        key: followedKey,
+        window,
+        sunk: sunk.has(member.ordinal),
+        isPaused,
+        word: (word) => sayWaiting(waiting, member.ordinal, words) ?? (isPaused ? words.paused : sayRole(word, words)),
+      });
+    });
+  }, sameViews);
+  const onHover = useCallback(
+    (member: number | undefined) => selection.getState().hover(member === undefined ? undefined : { type: 'member', member }),
+    [selection],
+  );
+  const { members: roving, chosen, openMember } = menus;
+  const onMove = useCallback((member: number, pressed: string) => roving.move(String(member), pressed), [roving.move]);
+  return (
+    // biome-ignore lint/a11y/useSemanticElements: SVG has no fieldset
+    // biome-ignore lint/a11y/noInteractiveElementToNoninteractiveRole: a <g> is not interactive
+    <g role="group" aria-label={words.members} className={className}>
+      {views
+        .filter((view) => hasPlace(layout, view.ordinal))
+        .map((view) => (
+          <MemberMark
+            key={view.ordinal}
+            view={view}
+            place={placeOf(layout, view.ordinal)}
+            layout={layout}
+            selected={chosen === view.ordinal}
+            hovered={hovered?.type === 'member' && hovered.member === view.ordinal}
+            tabbable={roving.tabbable === String(view.ordinal)}
+            label={[view.name, stateOf(view, words), ...(view.isPaused ? [words.paused] : []), words.term(view.term)].join(
+              words.comma,
+            )}
+            buttonRef={roving.keep(String(view.ordinal))}
+            onSelect={openMember}
+            onHover={onHover}
+            onMove={onMove}
+          />
+        ))}
+    </g>
+  );
+}
+
+function sameViews(a: readonly MemberView[], b: readonly MemberView[]): boolean {
+  return a.length === b.length && a.every((view, i) => sameView(view, b[i] as MemberView)); // the lengths are equal
+}

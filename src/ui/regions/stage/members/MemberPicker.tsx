@@ -1,0 +1,63 @@
+/** A card for choosing the members that an action applies to. Its note and button describe the effect on the current selection. */
+import { useEffect, useRef, useState } from 'react';
+import controls from '../../../components/controls.module.css';
+import { Icon } from '../../../components/Icon.tsx';
+import styles from './MenuPopover.module.css';
+
+export interface Choice {
+  readonly title: string;
+  /** All are selected initially. */
+  readonly members: readonly { readonly ordinal: number; readonly name: string }[];
+  /** The button text, note and action for a selection. `act` is undefined if the selection allows none. */
+  readonly offer: (selected: readonly number[]) => {
+    readonly text: string;
+    readonly note: string;
+    readonly act: (() => void) | undefined;
+  };
+}
+
+export function ChoiceCard({ choice }: { readonly choice: Choice }) {
+  const [deselected, setDeselected] = useState<readonly number[]>([]);
+  const confirmButton = useRef<HTMLButtonElement>(null);
+  useEffect(() => confirmButton.current?.focus(), []); // the menu item that had the focus is gone
+  const selected = choice.members.map(({ ordinal }) => ordinal).filter((ordinal) => !deselected.includes(ordinal));
+  const { text, note, act } = choice.offer(selected);
+  return (
+    <div className={styles.choice}>
+      <p className={styles.title}>{choice.title}</p>
+      {/* biome-ignore lint/a11y/useSemanticElements: a fieldset brings a border and a legend of its own */}
+      <div role="group" aria-label={choice.title} className={styles.marks}>
+        {choice.members.map(({ ordinal, name }) => (
+          <button
+            key={ordinal}
+            type="button"
+            className={`${controls.button} ${styles.mark}`}
+            aria-pressed={!deselected.includes(ordinal)}
+            onClick={() =>
+              setDeselected(
+                deselected.includes(ordinal) ? deselected.filter((other) => other !== ordinal) : [...deselected, ordinal],
+              )
+            }
+          >
+            <span className={styles.tick}>{!deselected.includes(ordinal) && <Icon name="check" />}</span>
+            {name}
+          </button>
+        ))}
+      </div>
+      <p className={styles.note} role="status">
+        {note}
+      </p>
+      <button
+        ref={confirmButton}
+        type="button"
+        className={controls.button}
+        data-kind="primary"
+        data-verb="together"
+        aria-disabled={act === undefined}
+        onClick={act}
+      >
+        {text}
+      </button>
+    </div>
+  );
+}

@@ -1,0 +1,82 @@
+/**
+ * Draws a member's role as a shape: a disc (leader), a ring (follower), a split ring (candidate), dots (learner) or dashes (down).
+ */
+import type { StageLayout } from '../geometry/layout.ts';
+import { arcPath, round } from '../geometry/svgPaths.ts';
+import { polar } from '../geometry/primitives.ts';
+import styles from './MemberShape.module.css';
+import type { MemberView } from './memberView.ts';
+
+/** The fields that decide a member's shape. */
+export type Shape = Pick<MemberView, 'name' | 'health' | 'standing' | 'role' | 'votes'>;
+
+export function Body({ view, layout }: { readonly view: Shape; readonly layout: StageLayout }) {
+  const { radius, small } = layout;
+  const ring = small ? 3 : Math.max(3, radius * 0.107);
+  if (view.health !== 'up') {
+    return (
+      <>
+        <circle className={styles.ghost} r={radius - 1} strokeWidth={Math.max(1.25, radius / 28)} />
+        {view.health === 'threw' && <path className={styles.threw} d={`M${radius * 0.5} ${radius * 0.5}l12 12m0 -12l-12 12`} />}
+      </>
+    );
+  }
+  if (view.standing === 'removed')
+    return <circle className={styles.ghost} r={radius - 1} strokeWidth={Math.max(1.25, radius / 28)} />;
+  if (view.role === 'leader') return <circle className={styles.disc} r={radius} />;
+  if (view.votes.length > 1) return <SplitRing view={view} radius={radius} ring={ring} small={small} />;
+  const middle = round(radius - ring / 2);
+  if (view.standing !== 'learner') return <circle className={styles.ring} r={middle} strokeWidth={ring} />;
+  // A learner's ring is dotted: it receives the log but does not vote.
+  const step = round((2 * Math.PI * middle) / (small ? 16 : 30));
+  return <circle className={styles.dotted} r={middle} strokeWidth={small ? 2.6 : ring} strokeDasharray={`0 ${step}`} />;
+}
+
+/** A candidate's ring: one arc per voter, clockwise by name. */
+function SplitRing({
+  view,
+  radius,
+  ring,
+  small,
+}: {
+  readonly view: Shape;
+  readonly radius: number;
+  readonly ring: number;
+  readonly small: boolean;
+}) {
+  const count = view.votes.length;
+  const gap = small ? 16 : 10;
+  const span = 360 / count - gap;
+  const thick = small ? 5 : Math.max(5, radius * 0.2);
+  const thin = small ? 1.5 : Math.max(1.5, radius * 0.045);
+  const middle = radius - ring / 2;
+  return (
+    <>
+      <circle className={styles.inside} r={round(radius - thick / 2)} />
+      {view.votes.map((vote, i) => {
+        const from = (i * 360) / count + gap / 2 - 180 / count;
+        const path = arcPath(middle, from, from + span);
+        const [x, y] = polar(middle, from + span / 2);
+        const mark = Math.max(0.85, radius / 45);
+        return (
+          <g key={view.name + String(i)} className={styles.vote} data-vote={vote}>
+            <path d={path} strokeWidth={vote === 'granted' ? thick : thin} />
+            {vote === 'granted' && view.role === 'preCandidate' && (
+              <path
+                className={styles.hollow}
+                d={arcPath(middle, from + 2, from + span - 2)}
+                strokeWidth={thick - Math.max(3, radius * 0.08)}
+              />
+            )}
+            {vote === 'refused' && (
+              <g transform={`translate(${round(x)} ${round(y)})`}>
+                <circle className={styles.clear} r={round(Math.max(7, radius * 0.2))} />
+                <path className={styles.cross} d="M-5 -5L5 5M-5 5L5 -5" transform={`scale(${round(mark * 10) / 10})`} />
+              </g>
+            )}
+          </g>
+        );
+      })}
+    </>
+  );
+}

@@ -1,0 +1,215 @@
+/** One interactive link between two members. A click cuts or heals it; the arrow beside the scissors opens its menu. */
+import { type KeyboardEvent, type MouseEvent, memo, type PointerEvent, type Ref, useRef } from 'react';
+import { useWords } from '../../../core/appContext.tsx';
+import { linkSegment, nearestLink, type StageLayout } from '../geometry/layout.ts';
+import { round } from '../geometry/svgPaths.ts';
+import { along, type Point, type Segment } from '../geometry/primitives.ts';
+import { slowPlace } from '../geometry/latencyLabel.ts';
+import { Line, lengthOf, ontoLink } from './LinkLine.tsx';
+import styles from './PeerLink.module.css';
+import type { LinkView } from './linkView.ts';
+
+interface PeerLinkProps {
+  readonly view: LinkView;
+  readonly layout: StageLayout;
+  readonly tabbable: boolean;
+  readonly label: string;
+  readonly buttonRef: Ref<SVGGElement>;
+  readonly onPress: (a: number, b: number) => void;
+  readonly onMenu: (a: number, b: number, x: number, y: number) => void;
+  readonly onHover: (link: { readonly a: number; readonly b: number } | undefined) => void;
+  readonly onMove: (a: number, b: number, key: string) => void;
+}
+
+/** A touch held this long opens the menu. */
+const LONG_PRESS_MS = 500;
+
+export const LinkMark = memo(function LinkMark(props: PeerLinkProps) {
+  const { view, layout, tabbable, label, buttonRef, onPress, onMenu, onHover, onMove } = props;
+  const { a, b, cut } = view;
+  const { stage } = useWords();
+  const longPressTimer = useRef<ReturnType<typeof setTimeout> | undefined>(undefined);
+  const opened = useRef(false);
+  const segment = linkSegment(layout, a, b);
+  const length = lengthOf(segment);
+  const middle = along(segment, 0.5);
+  const latencyAt = latencyTextPosition(view, segment, layout);
+  /** The hit areas of links overlap, so the target is the link nearest to the pointer. */
+  const targetLink = ({ currentTarget, clientX, clientY }: MouseEvent<SVGGElement>) => {
+    const box = currentTarget.ownerSVGElement?.getBoundingClientRect();
+    return (box === undefined ? undefined : nearestLink(layout, { x: clientX - box.x, y: clientY - box.y })) ?? ([a, b] as const);
+  };
+  const cancelLongPress = () => {
+    if (longPressTimer.current !== undefined) clearTimeout(longPressTimer.current);
+    longPressTimer.current = undefined;
+  };
+  const onKeyDown = (event: KeyboardEvent) => {
+    if (event.key === 'Enter' || event.key === ' ') {
+      event.preventDefault();
+      onPress(a, b);
+    } else if (event.key === 'm' || event.key === 'M') {
+      event.preventDefault();
+      onMenu(a, b, middle.x, middle.y);
+    } else if (event.key.startsWith('Arrow') || event.key === 'Home' || event.key === 'End') {
+      event.preventDefault();
+      onMove(a, b, event.key);
+    }
+  };
+  const openMenu = (link: readonly [number, number]) => {
+    opened.current = true;
+    const { x, y } = along(linkSegment(layout, ...link), 0.5);
+    onMenu(...link, x, y);
+  };
+  const onPointerDown = (event: PointerEvent<SVGGElement>) => {
+    opened.current = false;
+    if (event.pointerType !== 'touch') return;
+    const link = targetLink(event);
+    longPressTimer.current = setTimeout(() => openMenu(link), LONG_PRESS_MS);
+  };
+  const onContextMenu = (event: MouseEvent<SVGGElement>) => {
+    event.preventDefault();
+    cancelLongPress();
+    openMenu(targetLink(event));
+  };
+  return (
+    // biome-ignore lint/a11y/useSemanticElements: SVG has no button element
+    <g
+      ref={buttonRef}
+      className={styles.link}
+      role="button"
+      tabIndex={tabbable ? 0 : -1}
+      aria-label={label}
+      aria-describedby="stage-link-help"
+      data-link={`${a}-${b}`}
+      data-cut={cut}
+      data-leads={view.leads}
+      data-offered={view.offered}
+      data-threatened={view.threatened}
+      data-waiting={view.waiting}
+      data-sunk={view.sunk}
+      onClick={(event) => {
+        cancelLongPress();
+        if (!opened.current) onPress(...(event.detail === 0 ? ([a, b] as const) : targetLink(event)));
+      }}
+      onKeyDown={onKeyDown}
+      onContextMenu={onContextMenu}
+      onPointerDown={onPointerDown}
+      onPointerMove={(event) => {
+        if (Math.abs(event.movementX) + Math.abs(event.movementY) > 6) cancelLongPress();
+        const [from, to] = targetLink(event);
+        onHover({ a: from, b: to });
+      }}
+      onPointerUp={cancelLongPress}
+      onPointerCancel={cancelLongPress}
+      onPointerLeave={() => {
+        cancelLongPress();
+        onHover(undefined);
+      }}
+      onFocus={() => onHover({ a, b })}
+      onBlur={() => onHover(undefined)}
+    >
+      <g transform={ontoLink(segment)}>
+        {view.offered && <path className={styles.under} d={`M0 0H${round(length)}`} />}
+        <Line cut={cut} walled={view.walled} length={length} offered={view.offered} />
+        {view.waiting === 'cut' && cut === 'none' && (
+          <path className={styles.pendingCut} d={`M${round(length / 2 - 8)} -8V8m16 -16V8`} />
+        )}
+        <path className={styles.focus} d={`M-4 -15H${round(length + 4)}V15H-4Z`} />
+        <path className={styles.hit} d={`M0 0H${round(length)}`} />
+      </g>
+      {view.slowness !== undefined && (
+        <text
+          className={styles.slowness}
+          x={round(latencyAt.x)}
+          y={round(latencyAt.y + 4 * layout.scale)}
+          fontSize={12 * layout.scale}
+        >
+          {stage.takes(view.slowness / 1_000)}
+        </text>
+      )}
+    </g>
+  );
+}, sameProps);
+
+function sameProps(a: PeerLinkProps, b: PeerLinkProps): boolean {
+  return (
+    (Object.keys(a.view) as (keyof LinkView)[]).every((key) => a.view[key] === b.view[key]) && // a LinkView has no other keys
+    a.layout === b.layout &&
+    a.tabbable === b.tabbable &&
+    a.label === b.label &&
+    a.onPress === b.onPress &&
+    a.onMenu === b.onMenu &&
+    a.onHover === b.onHover &&
+    a.onMove === b.onMove
+  );
+}
+
+/** The latency label lies beside the middle of the link, or below the hover controls while they are shown. */
+function latencyTextPosition({ cut, offered }: LinkView, segment: Segment, layout: StageLayout): Point {
+  if (!offered) return slowPlace(segment, layout, cut !== 'none');
+  const { x, y } = along(segment, 0.5);
+  return { x, y: y + 26 * layout.scale };
+}
+
+interface LinkControlsProps {
+  readonly view: LinkView;
+  readonly layout: StageLayout;
+  readonly onPress: (a: number, b: number) => void;
+  readonly onMenu: (a: number, b: number, x: number, y: number) => void;
+  readonly onHover: (link: { readonly a: number; readonly b: number } | undefined) => void;
+}
+
+/** A hovered link's cut or heal icon and menu button. Drawn above all links, so that no other link takes the pointer first. */
+export function LinkOffer({ view, layout, onPress, onMenu, onHover }: LinkControlsProps) {
+  const { linkMore } = useWords().stage;
+  const { a, b, cut } = view;
+  const middle = along(linkSegment(layout, a, b), 0.5);
+  return (
+    // biome-ignore lint/a11y/noStaticElementInteractions: the link itself takes Enter for the toggle and M for the menu
+    <g
+      transform={`translate(${round(middle.x)} ${round(middle.y)})`}
+      className={styles.offer}
+      data-offer={`${a}-${b}`}
+      data-heals={cut !== 'none'}
+      onClick={(event) => {
+        event.stopPropagation();
+        if (event.target instanceof Element && event.target.closest('[data-more]') !== null) onMenu(a, b, middle.x, middle.y);
+        else onPress(a, b);
+      }}
+      // Keeps the focus on the link, whose blur would unmount these controls before the click fires.
+      onMouseDown={(event) => event.preventDefault()}
+      onPointerEnter={() => onHover({ a, b })}
+      // With touch, pointerleave fires before the click.
+      onPointerLeave={(event) => event.pointerType !== 'touch' && onHover(undefined)}
+    >
+      <path className={styles.knob} d="M0 -14H24A14 14 0 0 1 24 14H0A14 14 0 0 1 0 -14Z" />
+      {cut === 'none' ? <Scissors /> : <Rejoin />}
+      <path className={styles.arrow} d="M14.5 -8V8M20 -2L24.5 2.5L29 -2" />
+      {/* Clicks in the very middle fall through to the link. */}
+      <rect className={styles.part} x={4} y={-14} width={11} height={28} />
+      <rect className={styles.part} data-more={`${a}-${b}`} x={15} y={-14} width={23} height={28}>
+        <title>{linkMore}</title>
+      </rect>
+    </g>
+  );
+}
+
+function Scissors() {
+  return (
+    <g transform="scale(1.08) translate(-8 -8)" className={styles.scissors}>
+      <circle cx={3} cy={4.8} r={1.9} />
+      <circle cx={3} cy={11.2} r={1.9} />
+      <path d="M4.4 5.9L14 12.4M4.4 10.1L14 3.6" />
+    </g>
+  );
+}
+
+function Rejoin() {
+  return (
+    <g transform="translate(-9 -9)" className={styles.rejoin}>
+      <path d="M5.5 9H12.5" />
+      <circle cx={3.4} cy={9} r={2.1} />
+      <circle cx={14.6} cy={9} r={2.1} />
+    </g>
+  );
+}

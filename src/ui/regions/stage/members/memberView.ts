@@ -1,0 +1,114 @@
+/** The view model of a member, and the texts for its role, state and pending action. */
+import {
+  catchUp,
+  crownOf,
+  type Frame,
+  type Health,
+  keptValue,
+  type MemberFrame,
+  type MiniCell,
+  miniCells,
+  type Role,
+  type RoleWord,
+  roleWord,
+  type Standing,
+  standingOf,
+  type VoteMark,
+  voteMarks,
+} from '../../../../view/index.ts';
+import type { Action } from '../../../../workers/index.ts';
+import type { StageWords } from './menuItems.ts';
+
+/** Everything that React draws of a member. It re-renders only when one of these fields changes. */
+export interface MemberView {
+  readonly ordinal: number;
+  readonly name: string;
+  readonly health: Health;
+  /** The process is suspended, and retains its role and memory. */
+  readonly isPaused: boolean;
+  readonly role: Role;
+  readonly term: number;
+  readonly crown: 'none' | 'solid' | 'hollow';
+  /** The translated role name; '' = none. */
+  readonly word: string;
+  readonly votes: readonly VoteMark[];
+  readonly needed: number;
+  readonly cells: readonly MiniCell[];
+  readonly followedKey: string;
+  readonly value: string | undefined;
+  /** Index of the entry that last changed the value. */
+  readonly valueIndex: number;
+  /** It is in an island without a quorum, whose background is shaded. */
+  readonly sunk: boolean;
+  readonly standing: Standing;
+  /** How the member is catching up, if it is far behind. */
+  readonly catchingUp: 'snapshot' | 'log' | undefined;
+}
+
+interface MemberViewOptions {
+  readonly key: string;
+  readonly window: readonly number[];
+  readonly sunk: boolean;
+  /** Defaults to false. */
+  readonly isPaused?: boolean;
+  readonly word: (word: RoleWord | undefined) => string;
+}
+
+export function memberView(frame: Frame, member: MemberFrame, options: MemberViewOptions): MemberView {
+  const stored = keptValue(frame, member, options.key);
+  const { isPaused = false } = options;
+  return {
+    ordinal: member.ordinal,
+    name: member.name,
+    health: member.health,
+    isPaused: isPaused && member.health === 'up',
+    role: member.role,
+    term: member.term,
+    crown: crownOf(frame, member),
+    word: options.word(roleWord(frame, member)),
+    votes: member.health === 'up' ? voteMarks(frame, member) : [],
+    needed: frame.quorum,
+    standing: standingOf(member),
+    catchingUp: catchUp(frame, member),
+    cells: miniCells(member, options.window),
+    followedKey: options.key,
+    value: stored.value,
+    valueIndex: stored.index,
+    sunk: options.sunk,
+  };
+}
+
+export function sameView(a: MemberView, b: MemberView): boolean {
+  const { votes, cells, ...rest } = a;
+  return (
+    (Object.keys(rest) as (keyof typeof rest)[]).every((key) => a[key] === b[key]) && // `rest` has no other keys
+    votes.length === b.votes.length &&
+    votes.every((vote, i) => vote === b.votes[i]) &&
+    cells.every((cell, i) => {
+      const other = b.cells[i];
+      return other !== undefined && cell.index === other.index && cell.term === other.term && cell.fill === other.fill;
+    })
+  );
+}
+
+export function sayRole(word: RoleWord | undefined, words: StageWords): string {
+  if (word === undefined) return '';
+  return 'name' in word ? words[word.type](word.name) : words[word.type];
+}
+
+/** A member's role, health or membership status, in one word. */
+export function stateOf(view: MemberView, words: StageWords): string {
+  if (view.standing !== 'voter') return words[view.standing];
+  return view.health === 'up' ? words.role[view.role] : words[view.health];
+}
+
+/** Describes the action queued for a member while playback is paused; undefined if there is none. */
+export function sayWaiting(waiting: readonly Action[], member: number, words: StageWords): string | undefined {
+  for (const action of waiting) {
+    if (action.type === 'crash' && action.member === member) return words.willStop;
+    if (action.type === 'restart' && action.member === member) return words.willStart;
+    if (action.type === 'pause' && action.member === member) return words.willPause;
+    if (action.type === 'resume' && action.member === member) return words.willResume;
+  }
+  return undefined;
+}

@@ -1,0 +1,86 @@
+/** Tracks which member or link menu is open on the stage, and restores the focus when it closes. */
+import { useCallback, useMemo, useState } from 'react';
+import { useHouse } from '../../../core/appContext.tsx';
+import { useSelection } from '../../../core/hooks.ts';
+import { hasPlace, memberPairs, type StageLayout } from '../geometry/layout.ts';
+import type { Point } from '../geometry/primitives.ts';
+import { useWalk, type Walk } from './useRovingFocus.ts';
+
+interface LinkMenu {
+  readonly a: number;
+  readonly b: number;
+  readonly at: Point;
+}
+
+export interface Menus {
+  readonly members: Walk;
+  readonly links: Walk;
+  /** The link whose menu is open. */
+  readonly link: LinkMenu | undefined;
+  /** Ordinal of the selected member. */
+  readonly chosen: number | undefined;
+  /** The selected member's menu is open. */
+  readonly verbsOpen: boolean;
+  /** That menu was opened by keyboard. */
+  readonly byKeyboard: boolean;
+  readonly openMember: (member: number, byKeyboard: boolean) => void;
+  readonly openLink: (a: number, b: number, x: number, y: number) => void;
+  readonly leaveLink: (a: number, b: number) => void;
+  /** @param restoreFocus moves the focus back to the member or link */
+  readonly close: (restoreFocus: boolean) => void;
+}
+
+export function useMenus(layout: StageLayout): Menus {
+  const { selection } = useHouse();
+  const selected = useSelection((state) => state.selected);
+  const [link, setLink] = useState<LinkMenu | undefined>(undefined);
+  const [byKeyboard, setByKeyboard] = useState(false);
+  const [verbsOpen, setVerbsOpen] = useState(false);
+  const ordinals = layout.members.map((place) => place.ordinal);
+  const members = useWalk(ordinals.join(' '));
+  const links = useWalk(
+    memberPairs(ordinals)
+      .map((pair) => pair.join('-'))
+      .join(' '),
+  );
+  const openMember = useCallback(
+    (member: number, keyboard: boolean) => {
+      setLink(undefined);
+      members.stay(String(member));
+      setByKeyboard(keyboard);
+      setVerbsOpen(true);
+      selection.getState().select({ type: 'member', member });
+    },
+    [selection, members.stay],
+  );
+  const openLink = useCallback(
+    (a: number, b: number, x: number, y: number) => {
+      selection.getState().select(undefined);
+      setLink({ a, b, at: { x, y } });
+    },
+    [selection],
+  );
+  const leaveLink = useCallback(
+    (a: number, b: number) => {
+      links.stay(`${a}-${b}`);
+      setLink(undefined);
+    },
+    [links.stay],
+  );
+  const close = useCallback(
+    (restoreFocus: boolean) => {
+      setLink(undefined);
+      setVerbsOpen(false);
+      if (link === undefined) selection.getState().select(undefined);
+      if (!restoreFocus) return;
+      if (link === undefined) members.focus(members.tabbable);
+      else links.focus(`${link.a}-${link.b}`);
+    },
+    [link, selection, members.focus, members.tabbable, links.focus],
+  );
+  const chosen = selected?.type === 'member' && hasPlace(layout, selected.member) ? selected.member : undefined;
+  return useMemo(
+    () => ({ members, links, link, chosen, verbsOpen, byKeyboard, openMember, openLink, leaveLink, close }),
+    [members, links, link, chosen, verbsOpen, byKeyboard, openMember, openLink, leaveLink, close],
+  );
+}

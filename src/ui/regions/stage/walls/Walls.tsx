@@ -1,0 +1,151 @@
+/** Draws partitions: the shading and labels of islands, and walls with their remove buttons. */
+import { AnimatePresence, m } from 'framer-motion';
+import type { IslandPower } from '../../../../view/index.ts';
+import { useHouse, useWords } from '../../../core/appContext.tsx';
+import { termHue } from '../../../core/theme/termHue.ts';
+import { polygonPath, round, roundedPath } from '../geometry/svgPaths.ts';
+import type { Rect, Segment } from '../geometry/primitives.ts';
+import type { IslandGround } from './islandLayout.ts';
+import styles from './Walls.module.css';
+
+export interface IslandView {
+  readonly label: string;
+  readonly members: readonly number[];
+  readonly needed: number;
+  /** Number of voters in the island that can decide together. */
+  readonly reached: number;
+  readonly hasQuorum: boolean;
+  readonly power: IslandPower;
+  /** The highest term in the island, which gives its dots their hue. */
+  readonly term: number;
+  readonly ground: IslandGround;
+}
+
+/** Shades the islands that have no quorum. */
+export function IslandGrounds({ islands }: { readonly islands: readonly IslandView[] }) {
+  const { tokens } = useHouse();
+  return (
+    <AnimatePresence>
+      {islands
+        .filter((island) => !island.hasQuorum)
+        .map((island) => (
+          <m.path
+            key={island.members.join()}
+            className={styles.ground}
+            d={island.ground.walled ? roundedPath(island.ground.polygon, 14) : roundedPath(island.ground.polygon, 40)}
+            initial={{ opacity: 0 }}
+            animate={{ opacity: 1 }}
+            exit={{ opacity: 0 }}
+            transition={{ duration: tokens.px('--dur-wall') / 1000 }}
+          />
+        ))}
+    </AnimatePresence>
+  );
+}
+
+/** Labels each island with its letter, its quorum dots and whether it can commit. */
+export function IslandNames({ islands, narrow }: { readonly islands: readonly IslandView[]; readonly narrow: boolean }) {
+  const words = useWords().stage;
+  return islands.map((island) => (
+    <div
+      key={island.label}
+      className={styles.island}
+      data-hue={termHue(island.term)}
+      data-quorum={island.hasQuorum}
+      data-narrow={narrow}
+      data-form={island.ground.form}
+      style={{ left: island.ground.name.x, top: island.ground.name.y, width: island.ground.name.width }}
+      aria-hidden="true"
+    >
+      <b>{island.label}</b>
+      {island.ground.form !== 'plain' && island.ground.form !== 'folded' && (
+        <span className={styles.dots}>
+          {Array.from({ length: island.needed }, (_, i) => (
+            // biome-ignore lint/suspicious/noArrayIndexKey: dots have no identity other than their position
+            <i key={i} data-filled={i < island.reached} />
+          ))}
+        </span>
+      )}{' '}
+      {island.ground.form !== 'brief' && <b className={styles.can}>{words.power[island.power]}</b>}
+    </div>
+  ));
+}
+
+export interface WallView {
+  readonly id: number;
+  readonly segment: Segment;
+  /** The islands that it separates, as `A | B`; '' if none. */
+  readonly sides: string;
+  readonly label: Rect;
+  readonly scale: number;
+}
+
+export function Walls({
+  walls,
+  onRemove,
+  onKey,
+  onBlur,
+}: {
+  readonly walls: readonly WallView[];
+  readonly onRemove: (id: number) => void;
+  /** Handles a key press on a wall's label. @returns whether the key was used to move the wall */
+  readonly onKey: (id: number, key: string) => boolean;
+  readonly onBlur: () => void;
+}) {
+  const words = useWords().stage;
+  const { tokens } = useHouse();
+  const duration = tokens.px('--dur-wall') / 1000;
+  return (
+    <AnimatePresence>
+      {walls.map((wall) => {
+        const text = wall.sides === '' ? words.wall : words.split(wall.sides);
+        const { x, y, width, height } = wall.label;
+        const middle = { x: x + width / 2, y: y + height / 2 };
+        const k = wall.scale;
+        const { from, to } = wall.segment;
+        return (
+          <m.g key={wall.id} data-wall={wall.id} exit={{ opacity: 1 }} transition={{ duration }}>
+            <m.path
+              className={styles.wall}
+              d={`M${round(from.x)} ${round(from.y)}L${round(to.x)} ${round(to.y)}`}
+              initial={{ pathLength: 0 }}
+              animate={{ pathLength: 1 }}
+              exit={{ pathLength: 0 }}
+              transition={{ duration, ease: 'easeOut' }}
+            />
+            <m.g
+              className={styles.label}
+              role="button"
+              tabIndex={0}
+              aria-keyshortcuts="ArrowLeft ArrowRight ArrowUp ArrowDown"
+              aria-label={words.removeWall(wall.sides)}
+              initial={{ opacity: 0 }}
+              animate={{ opacity: 1 }}
+              exit={{ opacity: 0 }}
+              transition={{ duration }}
+              onClick={() => onRemove(wall.id)}
+              onBlur={onBlur}
+              onKeyDown={(event) => {
+                const isMoved = onKey(wall.id, event.key);
+                if (!isMoved && event.key !== 'Enter' && event.key !== ' ' && event.key !== 'Delete') return;
+                event.preventDefault();
+                if (!isMoved) onRemove(wall.id);
+              }}
+            >
+              <rect x={round(x)} y={round(y)} width={round(width)} height={height} rx={4} />
+              <text x={round(middle.x - 9 * k)} y={round(middle.y + 4.8 * k)}>
+                {text}
+              </text>
+              <path transform={`translate(${round(x + width - 17 * k)} ${round(middle.y)}) scale(${k})`} d="M-4 -4L4 4M-4 4L4 -4" />
+            </m.g>
+          </m.g>
+        );
+      })}
+    </AnimatePresence>
+  );
+}
+
+/** A wall that is not in effect yet: being drawn, suggested by the Split button, or queued until play. */
+export function DraftWall({ segment, is }: { readonly segment: Segment; readonly is: 'drawn' | 'offered' | 'coming' }) {
+  return <path className={styles.draft} data-is={is} d={polygonPath([segment.from, segment.to]).replace('Z', '')} />;
+}

@@ -1,0 +1,129 @@
+/** The row of annotations above the timeline's lanes. A click seeks to an annotation, and a drag moves it in time. */
+import { type PointerEvent, type RefObject, useEffect, useRef } from 'react';
+import { marksWords } from '../../../i18n/index.ts';
+import type { Mark } from '../../../workers/index.ts';
+import { useHouse, useWords } from '../../core/appContext.tsx';
+import { useRun, useRunState } from '../../core/hooks.ts';
+import { goTo } from '../../core/run/annotationNavigation.ts';
+import { useHere } from '../../features/annotations/useCurrentAnnotations.ts';
+import { useLanguage } from '../../features/annotations/useLanguage.ts';
+import { sayIn, withMark } from '../../features/annotations/annotationHelpers.ts';
+import { formatClock } from '../../components/format/formatTime.ts';
+import { type Plot, timeOf, xOf } from './geometry.ts';
+import styles from './AnnotationRow.module.css';
+
+interface AnnotationRowProps {
+  /** Receives the callback that the timeline calls whenever its plot changes. */
+  readonly onPlot: RefObject<((plot: Plot) => void) | undefined>;
+}
+
+/** A pointer that moves no more than this is a click, px. */
+const CLICK_TOLERANCE = 4;
+/** The gap between two annotations, and their minimum width, px. */
+const GAP = 4;
+const MIN_WIDTH = 24;
+/** Longer texts are truncated, since they never fit. */
+const MAX_TEXT_LENGTH = 200;
+
+interface Drag {
+  readonly from: number;
+  /** The target time, µs; undefined while the gesture is still a click. */
+  to: number | undefined;
+}
+
+export function MarkRow({ onPlot }: AnnotationRowProps) {
+  const words = marksWords(useWords());
+  const language = useLanguage();
+  const { acts, desk, scheduler } = useHouse();
+  const run = useRun();
+  const marks = useRunState((state) => state.about.marks);
+  const here = useHere();
+  const row = useRef<HTMLElement>(null);
+  const plot = useRef<Plot>(undefined);
+  const drag = useRef<Drag>(undefined);
+
+  useEffect(() => {
+    onPlot.current = (next) => {
+      plot.current = next;
+      if (row.current !== null) place(row.current, next, marks);
+    };
+    scheduler.invalidate();
+    return () => {
+      onPlot.current = undefined;
+    };
+  }, [onPlot, scheduler, marks]);
+
+  const seek = (time: number) => {
+    desk.getState().setTab('stage');
+    goTo(run, time);
+    scheduler.wake();
+  };
+  const onDrag = (event: PointerEvent<HTMLButtonElement>) => {
+    const { current } = drag;
+    if (current === undefined || plot.current === undefined || row.current === null) return;
+    if (current.to === undefined && Math.abs(event.clientX - current.from) <= CLICK_TOLERANCE) return;
+    const pointerTime = Math.round(timeOf(plot.current, event.clientX - row.current.getBoundingClientRect().left));
+    current.to = Math.max(0, Math.min(run.live(), pointerTime));
+    // Previews the target time during the drag.
+    run.seek(current.to);
+    event.currentTarget.style.translate = `${xOf(plot.current, current.to)}px`;
+    scheduler.wake();
+  };
+  const drop = (mark: Mark) => {
+    const to = drag.current?.to;
+    if (to === undefined) return;
+    const [before, after] = [formatClock(mark.at), formatClock(to)];
+    acts.mark((messages) => marksWords(messages).moved(before, after), withMark(marks, { ...mark, at: to }, mark));
+  };
+
+  return (
+    <nav ref={row} className={styles.row} aria-label={words.row}>
+      {marks.map((mark, i) => {
+        const text = sayIn(language, mark.text).slice(0, MAX_TEXT_LENGTH);
+        return (
+          <button
+            // biome-ignore lint/suspicious/noArrayIndexKey: annotations are sorted by time and have no unique field
+            key={i}
+            type="button"
+            className={styles.mark}
+            data-mark={mark.type}
+            data-time={mark.at}
+            aria-current={here.includes(mark) ? 'step' : undefined}
+            aria-label={words.goTo(formatClock(mark.at), text)}
+            title={words.goTitle}
+            onPointerDown={(event) => {
+              if (event.button !== 0) return;
+              event.currentTarget.setPointerCapture(event.pointerId);
+              drag.current = { from: event.clientX, to: undefined };
+            }}
+            onPointerMove={onDrag}
+            onPointerUp={() => drop(mark)}
+            onClick={() => {
+              if (drag.current?.to === undefined) seek(mark.at);
+              drag.current = undefined;
+            }}
+          >
+            {mark.type === 'question' && <b>?</b>}
+            <span className={styles.text}>{text}</span>
+          </button>
+        );
+      })}
+    </nav>
+  );
+}
+
+/** Positions the annotations directly in the DOM, since this may run in every frame. Each may extend up to the next. */
+function place(row: HTMLElement, plot: Plot, marks: readonly Mark[]): void {
+  const places = marks.map(({ at }) => xOf(plot, at));
+  marks.forEach((_, i) => {
+    const element = row.children[i];
+    const x = places[i] ?? 0;
+    if (!(element instanceof HTMLElement)) return;
+    const isVisible = x >= plot.left - 1 && x <= plot.right;
+    element.hidden = !isVisible;
+    if (!isVisible) return;
+    const next = Math.min(plot.right, places[i + 1] ?? plot.right);
+    element.style.translate = `${x.toFixed(1)}px`;
+    element.style.maxWidth = `${Math.max(MIN_WIDTH, next - x - GAP).toFixed(0)}px`;
+  });
+}

@@ -1,0 +1,383 @@
+/** The timeline of the run: a canvas that acts as a slider for seeking and zooming, with a text version for screen readers. */
+import { type KeyboardEvent, type PointerEvent, useEffect, useMemo, useRef } from 'react';
+import type { Words } from '../../../i18n/index.ts';
+import { memberState, type TimelineEvent } from '../../../view/index.ts';
+import type { Run } from '../../../workers/index.ts';
+import type { OnScale } from '../../features/branches/BranchTracks.tsx';
+import { useHouse, useWords } from '../../core/appContext.tsx';
+import controls from '../../components/controls.module.css';
+import { shallow, useBranches, useDesk, useFrame, usePainter, useRun, useRunState } from '../../core/hooks.ts';
+import { Icon } from '../../components/Icon.tsx';
+import { onDemand } from '../../core/lazy/lazyComponent.tsx';
+import { formatClock } from '../../components/format/formatTime.ts';
+import { type LeadUp, type Plot, SHORTEST, type Span, spanFor, type Target, targetAt, timeOf, xOf } from './geometry.ts';
+import { paintTimeline, type TimelineWords, WORDS_HEIGHT } from './paint.ts';
+import styles from './TimelineBar.module.css';
+
+/** Lazy-loaded with the first annotation. */
+const LazyAnnotationRow = onDemand(
+  () => import('./AnnotationRow.tsx').then((module) => module.MarkRow),
+  () => undefined,
+);
+/** Lazy-loaded with the second branch. */
+const Tracks = onDemand(
+  () => import('../../features/branches/BranchTracks.tsx').then((module) => module.Tracks),
+  () => undefined,
+);
+
+/** Width of the column of member names, px. Must match the stylesheet. */
+const NAMES_WIDTH = 36;
+const SECOND = 1_000_000;
+/** Smaller movements do not trigger a repaint, px. */
+const MIN_REPAINT_PX = 0.5;
+/** Hit radius of a marker for mouse and touch, px. The first is also how far the pointer may move during a click. */
+const MOUSE_RADIUS = 4;
+const TOUCH_RADIUS = 12;
+
+interface TimelineBarProps {
+  readonly tall?: boolean;
+  /** Shows only this excerpt of the run. */
+  readonly lead?: LeadUp;
+}
+
+export function TimelineBar({ tall = false, lead }: TimelineBarProps) {
+  const words = useWords();
+  const run = useRun();
+  const { acts, scheduler, tokens } = useHouse();
+  // A lesson presents its annotations step by step, so the timeline must not reveal them.
+  const isInLesson = useDesk((desk) => desk.guide !== undefined);
+  const hasAnnotations = useRunState((state) => state.about.marks.length > 0) && !isInLesson;
+  const placeAnnotations = useRef<(plot: Plot) => void>(undefined);
+  const names = useFrame((frame) => frame.members.map((member) => member.name), shallow);
+  const missing = useRunState((state) => state.missing);
+  const slider = useRef<HTMLDivElement>(null);
+  const canvas = useRef<HTMLCanvasElement>(null);
+  const size = useRef({ width: 0, height: 0 });
+  const span = useRef<Span | undefined>(undefined);
+  const zoom = useRef<number | undefined>(undefined);
+  const plot = useRef<Plot>({ from: 0, to: 1, left: 0, right: 1 });
+  const widths = useRef(new Map<string, number>());
+  const last = useRef<PaintState | undefined>(undefined);
+  const targets = useRef<readonly Target[]>([]);
+  /** The x of a press on a marker, while the gesture is still a click. */
+  const pressedAt = useRef<number | undefined>(undefined);
+  const hasBranches = useBranches((branches) => branches.tree !== undefined);
+  const onScale = useRef<OnScale>(undefined);
+  const labels = useMemo(() => timelineLabels(words, names), [words, names]);
+
+  useEffect(() => {
+    const element = canvas.current;
+    if (element === null) return;
+    const observer = new ResizeObserver(([entry]) => {
+      if (entry === undefined) return;
+      const { width, height } = entry.contentRect;
+      size.current = { width, height };
+      const ratio = window.devicePixelRatio;
+      element.width = Math.round(width * ratio);
+      element.height = Math.round(height * ratio);
+      scheduler.invalidate();
+    });
+    observer.observe(element);
+    return () => observer.disconnect();
+  }, [scheduler]);
+
+  // Repaints with every UI update, and in between whenever playback is fast enough to move the playhead visibly.
+  usePainter((shown) => draw(shown, 0));
+  usePainter((shown) => draw(shown, MIN_REPAINT_PX), 'second');
+
+  function draw(shown: Run, minMovement: number): void {
+    const element = canvas.current;
+    const ctx = element?.getContext('2d');
+    const { width, height } = size.current;
+    if (element == null || ctx == null || width === 0) return;
+    const playhead = shown.playhead();
+    const timeline = shown.timeline();
+    span.current = lead?.span ?? spanFor(playhead, timeline.live, zoom.current, span.current);
+    plot.current = { ...span.current, left: NAMES_WIDTH, right: width };
+    const paintState: PaintState = { playhead, span: span.current };
+    if (last.current !== undefined && movementPx(last.current, paintState, plot.current) < minMovement) return;
+    last.current = paintState;
+    const ratio = window.devicePixelRatio;
+    ctx.setTransform(ratio, 0, 0, ratio, 0, 0);
+    targets.current = paintTimeline(
+      ctx,
+      {
+        timeline,
+        names,
+        playhead,
+        missing,
+        request: lead?.request,
+        plot: plot.current,
+        width,
+        height,
+        words: labels,
+        widths: widths.current,
+      },
+      tokens,
+    );
+    placeAnnotations.current?.(plot.current);
+    if (minMovement === 0) onScale.current?.({ ...plot.current, xOf: (time) => xOf(plot.current, time) }, timeline.live);
+    updateAriaValues(slider.current, playhead, timeline.live);
+  }
+
+  function seek(time: number): void {
+    if (time >= run.live()) run.backToLive();
+    else run.seek(time);
+    scheduler.wake();
+    scheduler.invalidate();
+  }
+
+  /** Seeks to just before an event, so that play shows it again. */
+  function seekBefore(time: number): void {
+    seek(Math.max(0, time - 1));
+  }
+
+  /** The pointer's position relative to the canvas, px. */
+  function pointerPosition({ clientX, clientY, currentTarget }: PointerEvent<HTMLDivElement>): {
+    readonly x: number;
+    readonly y: number;
+  } {
+    const { left, top } = (canvas.current ?? currentTarget).getBoundingClientRect();
+    return { x: clientX - left, y: clientY - top };
+  }
+
+  function seekTo(event: PointerEvent<HTMLDivElement>): void {
+    seek(timeOf(plot.current, pointerPosition(event).x));
+  }
+
+  function targetUnder(event: PointerEvent<HTMLDivElement>): Target | undefined {
+    const { x, y } = pointerPosition(event);
+    const reach = event.pointerType === 'touch' ? TOUCH_RADIUS : MOUSE_RADIUS;
+    return targetAt(targets.current, x, y < WORDS_HEIGHT, reach);
+  }
+
+  function onKeyDown(event: KeyboardEvent): void {
+    const to = {
+      PageUp: run.playhead() - SECOND,
+      PageDown: run.playhead() + SECOND,
+      Home: 0,
+      End: run.live(),
+    }[event.key];
+    if (to === undefined) return;
+    event.preventDefault();
+    seek(to);
+  }
+
+  // React's wheel listener is passive and cannot prevent the page from zooming.
+  useEffect(() => {
+    const element = slider.current;
+    if (element === null) return;
+    const onWheel = (event: WheelEvent) => {
+      event.preventDefault();
+      const length = plot.current.to - plot.current.from;
+      const longest = Math.max(12 * SECOND, run.live() * 1.1);
+      zoom.current = Math.min(longest, Math.max(SHORTEST, length * Math.exp(event.deltaY * 0.0015)));
+      if (zoom.current === longest) zoom.current = undefined;
+      scheduler.invalidate();
+    };
+    element.addEventListener('wheel', onWheel, { passive: false });
+    return () => element.removeEventListener('wheel', onWheel);
+  }, [run, scheduler]);
+
+  const rows = { '--lanes': names.length } as React.CSSProperties; // the type omits custom properties
+  return (
+    <footer className={styles.bar} data-region="timeline" data-tall={tall} data-many={names.length > 5 || undefined} style={rows}>
+      {hasBranches && <Tracks onScale={onScale} tall={tall} />}
+      {!tall && (
+        <button
+          type="button"
+          className={`${controls.button} ${styles.annotate}`}
+          data-kind="quiet"
+          data-icon="only"
+          data-action="mark"
+          aria-label={words.kept.mark}
+          title={`${words.kept.mark} (M)`}
+          onClick={() => {
+            acts.writeMark();
+            scheduler.wake();
+          }}
+        >
+          <Icon name="mark" />
+        </button>
+      )}
+      {hasAnnotations && <LazyAnnotationRow onPlot={placeAnnotations} />}
+      <div
+        ref={slider}
+        className={styles.slider}
+        role="slider"
+        tabIndex={0}
+        aria-label={words.shell.timeline}
+        aria-orientation="horizontal"
+        aria-valuemin={0}
+        aria-valuenow={0}
+        onKeyDown={onKeyDown}
+        onDoubleClick={() => {
+          zoom.current = undefined;
+          scheduler.invalidate();
+        }}
+        onPointerDown={(event) => {
+          if (event.button !== 0) return;
+          event.currentTarget.setPointerCapture(event.pointerId);
+          const target = targetUnder(event);
+          pressedAt.current = target && event.clientX;
+          if (target === undefined) seekTo(event);
+          else seekBefore(target.time);
+        }}
+        onPointerMove={(event) => {
+          const element = event.currentTarget;
+          if (!element.hasPointerCapture(event.pointerId)) {
+            element.dataset.over = targetUnder(event) === undefined ? 'time' : 'mark';
+            return;
+          }
+          if (pressedAt.current !== undefined && Math.abs(event.clientX - pressedAt.current) <= MOUSE_RADIUS) return;
+          pressedAt.current = undefined;
+          seekTo(event);
+        }}
+      >
+        <canvas ref={canvas} className={styles.canvas} />
+      </div>
+      <TimelineA11y seek={tall ? seekBefore : undefined} />
+    </footer>
+  );
+
+  /** Writes the slider's ARIA values directly to the DOM, and only when they may have changed. */
+  function updateAriaValues(element: HTMLElement | null, playhead: number, live: number): void {
+    if (element === null) return;
+    const { revision, playing } = run.state();
+    const stamp = `${revision} ${missing?.percent} ${playing ? '' : playhead} ${words.shell.timeline}`;
+    if (element.dataset.stamp === stamp) return;
+    element.dataset.stamp = stamp;
+    const band = run.timeline().bands.findLast((candidate) => candidate.from <= playhead);
+    const text = band === undefined ? '' : words.shell.band(band.term, names[band.leader - 1] ?? '');
+    element.setAttribute('aria-valuemin', String(Math.round((missing?.until ?? 0) / 1000)));
+    element.setAttribute('aria-valuemax', String(Math.round(live / 1000)));
+    element.setAttribute('aria-valuenow', String(Math.round(playhead / 1000)));
+    element.setAttribute('aria-valuetext', words.shell.timelineValue(formatClock(playhead), text));
+  }
+}
+
+/**
+ * The text version of the canvas: member roles at the playhead and recent events. With `seek`, the events are a visible list of
+ * buttons.
+ */
+function TimelineA11y({ seek }: { readonly seek: ((time: number) => void) | undefined }) {
+  const words = useWords();
+  const run = useRun();
+  const lanes = useFrame((frame) => frame.members.map((member) => `${member.name} ${memberState(member)} ${member.term}`), shallow);
+  const names = useFrame((frame) => frame.members.map((member) => member.name), shallow);
+  const count = useRunState(() => run.timeline().events.length);
+  const events = run.timeline().events.slice(Math.max(0, count - MAX_LISTED_EVENTS), count);
+  const labels = timelineLabels(words, names);
+  const hiddenText = (
+    <div className="visually-hidden">
+      <ul data-twin="lanes" aria-label={words.shell.timeline}>
+        {lanes.map((lane) => {
+          const [name = '', role = '', term = '0'] = lane.split(' ');
+          const text = words.shell.roles[role as keyof typeof words.shell.roles]; // `lanes` was built from memberState above
+          return (
+            <li key={name} data-member={name} data-role={role} data-term={term}>
+              {words.shell.lane(name, text, Number(term))}
+            </li>
+          );
+        })}
+      </ul>
+      {seek === undefined && (
+        <ol data-twin="events" aria-label={words.shell.events}>
+          {events.map((event) => (
+            <li key={keyOf(event)} data-kind={event.kind} data-fault={event.fault} data-time={event.time}>
+              {`${formatClock(event.time)} ${labels.event(event)[0] ?? ''}`}
+            </li>
+          ))}
+        </ol>
+      )}
+    </div>
+  );
+  if (seek === undefined) return hiddenText;
+  return (
+    <>
+      {hiddenText}
+      <h2 className={styles.heading}>{words.shell.events}</h2>
+      <ol className={styles.events} data-twin="events">
+        {[...events].reverse().map((event) => (
+          <li key={keyOf(event)} data-kind={event.kind} data-fault={event.fault} data-time={event.time}>
+            <button type="button" className={styles.event} onClick={() => seek(event.time)}>
+              <span className={styles.at}>{formatClock(event.time)}</span>
+              {labels.event(event)[0]}
+            </button>
+          </li>
+        ))}
+      </ol>
+    </>
+  );
+}
+
+const MAX_LISTED_EVENTS = 40;
+
+function keyOf(event: TimelineEvent): string {
+  return `${event.time} ${event.kind} ${event.members.join()} ${event.text}`;
+}
+
+function timelineLabels({ shell, kept }: Words, names: readonly string[]): TimelineWords {
+  const name = (ordinal: number) => names[ordinal - 1] ?? '';
+  return {
+    missing: kept.past,
+    band: (term, leader) => [shell.band(term, name(leader)), shell.bandShort(term), String(term)],
+    event: (event) => eventTexts(event),
+  };
+
+  function eventTexts(event: TimelineEvent): readonly string[] {
+    const [first = 0, second = 0] = event.members;
+    switch (event.kind) {
+      case 'crash':
+        return [shell.eventStop(name(first)), name(first)];
+      case 'restart':
+        return [shell.eventStart(name(first)), name(first)];
+      case 'pause':
+        return [shell.eventPause(name(first)), name(first)];
+      case 'resume':
+        return [shell.eventResume(name(first)), name(first)];
+      case 'timeout':
+        return event.members.length === 1 ? [shell.eventTimeout(name(first)), name(first)] : [shell.eventTimeouts];
+      case 'cut':
+        return event.members.length === 2 ? [shell.eventCut(name(first), name(second)), shell.eventCuts] : [shell.eventCuts];
+      case 'heal':
+        return [shell.eventHeal];
+      case 'wall':
+        return [shell.eventWall];
+      case 'unwall':
+        return [shell.eventUnwall, shell.eventHeal];
+      case 'slow':
+        return [shell.eventSlow];
+      case 'call':
+        return shortened(event.text);
+      case 'threw':
+        return [shell.eventThrew(name(first)), name(first)];
+      case 'reset':
+        return [shell.eventReset];
+    }
+  }
+}
+
+/** Labels for a command, from longest to shortest: the whole line, its first two words, its first word. */
+function shortened(text: string): readonly string[] {
+  const words = text.split(' ');
+  const whole = text.length > 28 ? `${text.slice(0, 27)}…` : text;
+  const two = words.slice(0, 2).join(' ');
+  return [whole, two.length > 16 ? `${two.slice(0, 15)}…` : two, words[0] ?? ''];
+}
+
+/** The playhead and visible span of a paint. */
+interface PaintState {
+  readonly playhead: number;
+  readonly span: Span;
+}
+
+/** The largest movement of the playhead or either end of the span between two paints, px. */
+function movementPx(a: PaintState, b: PaintState, { from, to, left, right }: Plot): number {
+  const movement = Math.max(
+    Math.abs(a.playhead - b.playhead),
+    Math.abs(a.span.from - b.span.from),
+    Math.abs(a.span.to - b.span.to),
+  );
+  return (movement / (to - from)) * (right - left);
+}

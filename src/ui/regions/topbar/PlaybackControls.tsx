@@ -1,0 +1,152 @@
+/** The playback controls: step, play, clock, speed and live. Clock and speed change every frame and are written outside React. */
+import { type MouseEvent, useRef } from 'react';
+import type { Pace as PaceChoice } from '../../../workers/index.ts';
+import { useHouse, useWords } from '../../core/appContext.tsx';
+import controls from '../../components/controls.module.css';
+import { usePainter, useRun, useRunState } from '../../core/hooks.ts';
+import { Icon } from '../../components/Icon.tsx';
+import { Menu } from '../../components/Menu.tsx';
+import { writeText } from '../../core/rendering/domWrites.ts';
+import { formatClock, formatFactor } from '../../components/format/formatTime.ts';
+import styles from './TopBar.module.css';
+
+const SPEEDS: readonly PaceChoice[] = ['auto', 1 / 1000, 1 / 200, 1 / 50, 1 / 10, 1, 10];
+
+export function Transport() {
+  const messages = useWords();
+  const run = useRun();
+  const { desk, scheduler } = useHouse();
+  const playing = useRunState((state) => state.playing);
+  const atLive = useRunState((state) => state.atLive);
+  const playLabel = playing ? messages.shell.pause : atLive ? messages.shell.play : messages.shell.showAgain;
+  /** Lets an open lesson handle the button in its own steps. */
+  const isHandledByLesson = (way: 'back' | 'on' | 'play') => desk.getState().guide?.press(way) === true;
+  const press = (act: (event: MouseEvent) => void) => (event: MouseEvent) => {
+    act(event);
+    scheduler.wake();
+  };
+  return (
+    <fieldset className={controls.group} aria-label={messages.shell.transport}>
+      <button
+        type="button"
+        className={controls.button}
+        data-icon="only"
+        data-action="stepBack"
+        aria-label={messages.shell.stepBack}
+        title={`${messages.shell.stepBack} (←)`}
+        onClick={press(() => isHandledByLesson('back') || run.stepBack())}
+      >
+        <Icon name="back" />
+      </button>
+      <button
+        type="button"
+        className={`${controls.button} ${styles.play}`}
+        data-kind="primary"
+        data-action="play"
+        data-playing={playing}
+        title={`${playLabel} (${messages.shell.space})`}
+        onClick={press(() => (playing ? run.pause() : isHandledByLesson('play') || run.play()))}
+      >
+        <Icon name={playing ? 'pause' : 'play'} />
+        <span className={styles.playWord}>{playLabel}</span>
+      </button>
+      <button
+        type="button"
+        className={controls.button}
+        data-icon="only"
+        data-action="step"
+        aria-label={messages.shell.step}
+        title={messages.shell.stepTitle}
+        onClick={press(({ shiftKey }) => (!shiftKey && isHandledByLesson('on')) || run.step(shiftKey ? 'row' : 'decision'))}
+      >
+        <Icon name="step" />
+      </button>
+    </fieldset>
+  );
+}
+
+export function Clock() {
+  const messages = useWords();
+  const run = useRun();
+  const digits = useRef<HTMLSpanElement>(null);
+  usePainter((shown) => writeText(digits.current, formatClock(shown.playhead())));
+  return (
+    <time className={styles.clock} title={messages.shell.clock} data-clock>
+      <span className={styles.digits} ref={digits} suppressHydrationWarning>
+        {formatClock(run.playhead())}
+      </span>
+    </time>
+  );
+}
+
+/** Shows the automatic or fixed speed. On a phone the same button also shows the clock. */
+export function Pace({ withClock = false }: { readonly withClock?: boolean }) {
+  const messages = useWords();
+  const run = useRun();
+  const { scheduler } = useHouse();
+  const pace = useRunState((state) => state.pace);
+  const factor = useRef<HTMLSpanElement>(null);
+  usePainter((shown) => writeText(factor.current, formatFactor(shown.state().factor)));
+  const choices = SPEEDS.map((choice) => ({
+    id: choice === 'auto' ? 'auto' : formatFactor(choice),
+    text: choice === 'auto' ? messages.shell.autoLong : messages.shell.speed(formatFactor(choice)),
+    chosen: choice === pace,
+    choose: () => {
+      run.setPace(choice);
+      scheduler.wake();
+    },
+  }));
+  return (
+    <Menu
+      name="pace"
+      label={messages.shell.pace}
+      kind={withClock ? 'quiet' : 'plain'}
+      button={
+        <span className={styles.paceHolder}>
+          {withClock && <Clock />}
+          <span className={styles.pace} data-pace={pace === 'auto' ? 'auto' : 'fixed'}>
+            <b>{pace === 'auto' ? messages.shell.auto : messages.shell.fixed}</b>
+            <span className={styles.factor} ref={factor} data-factor>
+              {formatFactor(run.state().factor)}
+            </span>
+            {!withClock && <Icon name="down" />}
+          </span>
+        </span>
+      }
+      choices={choices}
+    />
+  );
+}
+
+export function Live({ brief = false }: { readonly brief?: boolean }) {
+  const messages = useWords();
+  const run = useRun();
+  const { scheduler } = useHouse();
+  const atLive = useRunState((state) => state.atLive);
+  const playing = useRunState((state) => state.playing);
+  return (
+    <div className={styles.live} data-live={atLive}>
+      {atLive ? (
+        <span className={styles.now} data-runs={playing} title={playing ? undefined : messages.shell.stands}>
+          <i className={styles.dot} />
+          {messages.shell.live}
+        </span>
+      ) : (
+        <button
+          type="button"
+          className={controls.button}
+          data-action="live"
+          aria-label={messages.shell.backToLive}
+          title={`${messages.shell.backToLive} (L)`}
+          onClick={() => {
+            run.backToLive();
+            scheduler.wake();
+          }}
+        >
+          <Icon name="live" />
+          {brief ? messages.shell.live : messages.shell.backToLive}
+        </button>
+      )}
+    </div>
+  );
+}

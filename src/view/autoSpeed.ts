@@ -1,0 +1,86 @@
+/** Chooses the automatic playback speed, and the size of a step, from the cluster's activity. */
+import type { Flight, Frame, MemberFrame } from './frame/frame.ts';
+import { isCut } from './frame/links.ts';
+import { isAnybodyRefused } from './frame/recentVoteRefusals.ts';
+import { neededNow } from './quorumStatus/index.ts';
+
+/**
+ * 'decide': slow motion while a decision is in progress; 'calm': all members hear a leader; 'wait': real time, waiting for
+ * timeouts.
+ */
+export type Gear = 'decide' | 'calm' | 'wait';
+
+/** Virtual seconds per real second. */
+export const GEAR_FACTOR: Readonly<Record<Gear, number>> = { decide: 1 / 50, calm: 1 / 10, wait: 1 };
+
+export function gearOf(frame: Frame): Gear {
+  if (isDeciding(frame)) return 'decide';
+  return frame.members.every((member) => hearsLeader(frame, member)) && hasNoPendingCall(frame) ? 'calm' : 'wait';
+}
+
+/** Whether its leader's heartbeats can reach it. A member that is not running counts as true. */
+function hearsLeader(frame: Frame, member: MemberFrame): boolean {
+  if (member.health !== 'up') return true;
+  const leader = frame.members[member.leader - 1];
+  if (leader === undefined || leader.health !== 'up' || leader.role !== 'leader') return false;
+  return leader === member || !isCut(frame, leader.ordinal, member.ordinal);
+}
+
+/** No client is waiting for a response; watches do not count. */
+function hasNoPendingCall(frame: Frame): boolean {
+  return frame.calls.every((call) => call.state !== 'open' || call.kind === 'watch');
+}
+
+/** A step ends at the next row that matches `stop`, and no later than `until` (virtual µs). */
+export interface Stride {
+  readonly stop: 'decision' | 'heartbeat';
+  readonly until: number;
+}
+
+/**
+ * The limit of the next step. In an idle cluster the next decision may be minutes away, so steps alternate between the sending of
+ * the heartbeats and their arrival.
+ */
+export function strideOf(frame: Frame): Stride {
+  const isIdle = hasNoPendingCall(frame) && (gearOf(frame) === 'calm' || neededNow(frame).type === 'calm');
+  if (!isIdle) return { stop: 'decision', until: Number.POSITIVE_INFINITY };
+  const heartbeats = frame.flights.filter((flight) => flight.kind === 'heartbeat' && flight.lostAt === undefined);
+  const heardAt = Math.max(0, ...heartbeats.map((flight) => flight.arrivesAt));
+  return heardAt > frame.time ? { stop: 'decision', until: heardAt } : { stop: 'heartbeat', until: Number.POSITIVE_INFINITY };
+}
+
+/** The earliest time at which an election timer expires unless it is reset; Infinity if no timer is running. */
+export function earliestDeadline(frame: Frame): number {
+  let earliest = Number.POSITIVE_INFINITY;
+  for (const member of frame.members) if (member.timerAt > 0) earliest = Math.min(earliest, member.timerAt);
+  return earliest;
+}
+
+function isDeciding(frame: Frame): boolean {
+  for (const flight of frame.flights) if (isDecisive(flight) && arrives(frame, flight)) return true;
+  for (const call of frame.calls) {
+    if (frame.time < call.arrivesAt) return true;
+    if (call.answer !== undefined && frame.time < call.answer.arrivesAt) return true;
+  }
+  if (isAnybodyRefused(frame)) return true;
+  return frame.members.some((member) => member.health === 'up' && member.durableIndex < member.log.end - 1);
+}
+
+function isDecisive(flight: Flight): boolean {
+  switch (flight.kind) {
+    case 'heartbeat':
+    case 'heartbeatAck':
+      return flight.carriesRead;
+    case 'commit':
+    case 'timeoutNow':
+    case 'other':
+      return false;
+    default:
+      return true;
+  }
+}
+
+/** A message that is lost, or addressed to a member that is down, decides nothing. */
+function arrives(frame: Frame, flight: Flight): boolean {
+  return flight.lostAt === undefined && frame.members[flight.to - 1]?.health === 'up';
+}

@@ -1,0 +1,54 @@
+/**
+ * Predicts the effect of triggering election timeouts by hand: whether one alone is ignored, and how many split the vote. Raft
+ * §5.2.
+ */
+import type { Action } from '../sim/index.ts';
+import type { Frame, MemberFrame } from './frame/frame.ts';
+import { topLeader } from './frame/lookup.ts';
+import { hears, isAhead, reaches } from './frame/reachability.ts';
+
+/** Running voters that reach each other. */
+export interface Rivals {
+  /** The leaders among them. While they lead, the others follow instead of campaigning. */
+  readonly leaders: readonly MemberFrame[];
+  /** The others, which have election timers. */
+  readonly timers: readonly MemberFrame[];
+  /**
+   * This many simultaneous timeouts always split the vote: they form a quorum, so they grant each other's pre-votes whatever the
+   * others have heard, and they leave too few votes for any of them to win.
+   */
+  readonly needed: number;
+}
+
+/** The members that could campaign together with this one; undefined if too few are left to split a vote. */
+export function rivalsOf(frame: Frame, member: MemberFrame): Rivals | undefined {
+  const voters = frame.members.filter((other) => other.isVoter && reaches(frame, member, other));
+  const timers = voters.filter(({ role }) => role !== 'leader');
+  const needed = Math.max(frame.quorum, timers.length + 2 - frame.quorum);
+  if (timers.length < needed) return undefined;
+  return { leaders: voters.filter(({ role }) => role === 'leader'), timers, needed };
+}
+
+/** A member whose log is newest and newer than some other's, which would vote for it. Undefined if all are equal. Raft §5.4.1. */
+export function newestOf(members: readonly MemberFrame[]): MemberFrame | undefined {
+  return members.find((one) => members.some((other) => isAhead(one, other)) && !members.some((other) => isAhead(other, one)));
+}
+
+/** The leader that all other voters hear. With CheckQuorum they ignore any candidate in the meantime. Thesis §4.2.3. */
+export function heardByOthers(frame: Frame, member: MemberFrame): MemberFrame | undefined {
+  const others = frame.members.filter((other) => other.isVoter && other !== member && reaches(frame, member, other));
+  const leader = topLeader(frame);
+  if (leader === undefined || leader === member || others.length === 0) return undefined;
+  const followsLeader = (other: MemberFrame) =>
+    other === leader || (other.leader === leader.ordinal && hears(frame, other, leader));
+  return others.every(followsLeader) ? leader : undefined;
+}
+
+/** The frame with pending `electionTimeout` actions applied, so that predictions see those timers expire first. */
+export function withTimersDue(frame: Frame, waiting: readonly Action[]): Frame {
+  const due = waiting.flatMap((action) => (action.type === 'electionTimeout' ? action.members : []));
+  if (due.length === 0) return frame;
+  const expire = (member: MemberFrame) =>
+    member.timerAt > 0 && due.includes(member.ordinal) ? { ...member, timerAt: frame.time } : member;
+  return { ...frame, members: frame.members.map(expire) };
+}

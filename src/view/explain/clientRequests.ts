@@ -1,0 +1,97 @@
+/** Explains the progress of the latest client request, and of a new leader's no-op entry. */
+import { chunkAt } from '../../base/index.ts';
+import { fateOf, wayOf } from '../frame/entryFate.ts';
+import type { CallFrame, Frame, MemberFrame } from '../frame/frame.ts';
+import { votersOf } from '../frame/membership.ts';
+import { hears, reaches } from '../frame/reachability.ts';
+import type { Finding, Note, Why, Work } from './explanation.ts';
+import { standing } from './faultTolerance.ts';
+
+export function explainWork(frame: Frame, leader: MemberFrame): Finding | undefined {
+  const call = frame.calls.findLast((candidate) => operationOf(candidate) !== undefined && isInProgress(candidate, frame.time));
+  const work = call === undefined ? undefined : operationOf(call);
+  if (call === undefined || work === undefined) return undefined;
+  const needed = frame.quorum;
+  const asked = frame.members[call.member - 1];
+  const name = asked?.name ?? '';
+  if (call.state === 'ok' || call.answer !== undefined) {
+    const isCommitted = call.index > 0 && fateOf(frame, call.term, call.index) === 'committed';
+    const why: Why = isCommitted ? onMajority(frame, leader, call) : standing(frame, leader);
+    return { note: { type: 'answered', work }, why };
+  }
+  if (frame.time < call.arrivesAt) return { note: { type: 'asked', work }, why: { type: 'sent', member: name } };
+  if (call.index > 0 && call.index <= leader.commitIndex && fateOf(frame, call.term, call.index) === 'committed') {
+    return { note: { type: 'committed', work }, why: onMajority(frame, leader, call) };
+  }
+  if (call.index > 0 && chunkAt(leader.log, call.index) === call.term) {
+    const counted = countedAt(frame, leader, call.index);
+    const why: Why = { type: 'counting', leader: leader.name, counted, needed, spare: votersOf(frame).length - needed };
+    return { note: { type: 'copied', work }, why };
+  }
+  if (asked === undefined || asked.health !== 'up')
+    return { note: { type: 'waits', work }, why: { type: 'notRunning', member: name } };
+  if (call.index > 0) {
+    // A leader that has since been deposed appended the entry, and no member forwards the request again.
+    return {
+      note: { type: 'waits', work },
+      why: { type: 'neverCommitted', leader: leader.name, index: call.index, term: call.term },
+    };
+  }
+  const isLost = call.kind !== 'get' && wayOf(frame, asked, call) === 'lost';
+  if (isLost && (asked.leader !== leader.ordinal || reaches(frame, asked, leader)))
+    return { note: { type: 'waits', work }, why: { type: 'lostOnWay', member: name } };
+  if (asked.leader === 0) return { note: { type: 'waits', work }, why: { type: 'knowsNoLeader', member: name } };
+  if (!reaches(frame, asked, leader)) {
+    return { note: { type: 'waits', work }, why: { type: 'cannotPass', member: name, leader: leader.name } };
+  }
+  if (work === 'read') return { note: { type: 'checked' }, why: { type: 'readChecks', leader: leader.name } };
+  if (asked !== leader) return { note: { type: 'asked', work }, why: { type: 'passedOn', member: name, leader: leader.name } };
+  return { note: { type: 'waits', work }, why: standing(frame, leader) };
+}
+
+function onMajority(frame: Frame, leader: MemberFrame, { index, member: ordinal }: CallFrame): Why {
+  const asked = frame.members[ordinal - 1];
+  const spreads = frame.members.some((member) => member.commitIndex < index && reaches(frame, leader, member));
+  const name = asked?.health === 'up' ? asked.name : undefined;
+  const isDeaf = asked !== undefined && asked.commitIndex < index && !hears(frame, asked, leader);
+  return { type: 'onMajority', asked: name, follows: asked !== leader, isDeaf, index, needed: frame.quorum, spreads };
+}
+
+/** A leader commits no entry of an older term until one of its own term is committed. Raft §5.4.2. */
+export function explainFirstEntry(frame: Frame, leader: MemberFrame): Finding | undefined {
+  const last = leader.log.end - 1;
+  if (last < 1 || leader.commitIndex >= last || chunkAt(leader.log, leader.commitIndex) === leader.term) return undefined;
+  const counted = countedAt(frame, leader, last);
+  return { note: { type: 'firstEntry' }, why: { type: 'firstEntry', leader: leader.name, counted, needed: frame.quorum } };
+}
+
+/** Describes the latest open call, for when no leader can serve it. */
+export function waiting(frame: Frame): Note | undefined {
+  const call = frame.calls.findLast((candidate) => candidate.state === 'open' && operationOf(candidate) !== undefined);
+  const work = call === undefined ? undefined : operationOf(call);
+  return work === undefined ? undefined : { type: 'waits', work };
+}
+
+function operationOf(call: CallFrame): Work | undefined {
+  switch (call.kind) {
+    case 'put':
+    case 'delete':
+      return call.kind;
+    case 'get':
+      return 'read';
+    default:
+      return undefined;
+  }
+}
+
+/** The call is open, or its response is still in flight. */
+function isInProgress(call: CallFrame, time: number): boolean {
+  return call.state === 'open' || (call.answer !== undefined && time <= call.answer.arrivesAt);
+}
+
+/** Voters that the leader counts for `index`: itself once synced, and those whose acknowledgement has arrived. Raft §5.3. */
+function countedAt(frame: Frame, leader: MemberFrame, index: number): number {
+  return votersOf(frame).filter((voter) =>
+    voter.ordinal === leader.ordinal ? leader.durableIndex >= index : (leader.progress[voter.ordinal - 1]?.match ?? 0) >= index,
+  ).length;
+}

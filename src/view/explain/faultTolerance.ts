@@ -1,0 +1,17 @@
+/** Explains how many more failures a cluster with a leader can tolerate; the default when nothing else is happening. */
+import type { Frame, MemberFrame } from '../frame/frame.ts';
+import { votersOf } from '../frame/membership.ts';
+import { hears, toleranceOf } from '../frame/reachability.ts';
+import type { Why } from './explanation.ts';
+
+export function standing(frame: Frame, leader: MemberFrame): Why {
+  const voters = votersOf(frame);
+  if (voters.length === 1) return { type: 'alone' };
+  const { running, spare, vital } = toleranceOf(frame);
+  const learners = frame.members.filter((member) => member.isLearner);
+  const followers = [...voters, ...learners].filter((member) => member !== leader);
+  const counts = { members: voters.length, learners: learners.length, spare };
+  return spare > 0 && running === voters.length && followers.every((member) => hears(frame, member, leader))
+    ? { type: 'calm', ...counts }
+    : { type: 'spare', ...counts, running, needed: frame.quorum, vital };
+}

@@ -1,0 +1,72 @@
+/** Explains why a candidate's vote request was rejected or ignored, with the names and numbers that decided it. */
+import type { Frame, MemberFrame, Refusal } from '../frame/frame.ts';
+import { refusalsOf } from '../frame/recentVoteRefusals.ts';
+import type { Finding, Refused } from './explanation.ts';
+
+/** Most informative first: a newer log or a cast vote explains more than a voter that still hears a leader. */
+const PRIORITY: readonly Refusal['type'][] = ['newerLog', 'voted', 'laterTerm', 'hearsLeader'];
+
+/** The most informative reason why voters did not vote for the candidate; undefined if none refused. */
+export function refusedBy(frame: Frame, candidate: MemberFrame): Refused | undefined {
+  const refusals = [...refusalsOf(frame, candidate)].sort(
+    (a, b) => PRIORITY.indexOf(a.type) - PRIORITY.indexOf(b.type) || a.voter - b.voter,
+  );
+  const [first] = refusals;
+  if (first === undefined) return undefined;
+  if (first.type !== 'hearsLeader') return refusalIn(frame, candidate, first);
+  // Group the voters that hear the same leader, leaving out the leader itself.
+  const alike = refusals.filter((other) => other.type === 'hearsLeader' && other.leader === first.leader);
+  const followers = alike.filter((other) => other.voter !== first.leader);
+  if (followers.length === 0) return refusalIn(frame, candidate, first);
+  return {
+    type: 'hearsLeader',
+    voters: followers.map((other) => nameOf(frame, other.voter)),
+    leader: nameOf(frame, first.leader),
+    candidate: candidate.name,
+    ago: Math.max(...followers.map((other) => (other.type === 'hearsLeader' ? other.ago : 0))),
+    isAnswered: first.isAnswered,
+  };
+}
+
+/**
+ * A member that campaigned during this leader's reign and is a follower again. Candidates that this leader defeated are skipped.
+ */
+export function explainVain(frame: Frame, leader: MemberFrame): Finding | undefined {
+  for (const member of frame.members) {
+    const isCurrent = member.refusals.some(({ at }) => at >= leader.changedAt);
+    const refused = isCurrent && member.health === 'up' && member.role === 'follower' ? refusedBy(frame, member) : undefined;
+    if (refused !== undefined) return { note: { type: 'notElected', candidate: member.name }, why: { type: 'refused', refused } };
+  }
+  return undefined;
+}
+
+/** Converts one voter's refusal, replacing ordinals with names. */
+export function refusalIn(frame: Frame, candidate: MemberFrame, refusal: Refusal): Refused {
+  const voter = nameOf(frame, refusal.voter);
+  switch (refusal.type) {
+    case 'newerLog': {
+      const { term, index, candidateTerm, candidateIndex } = refusal;
+      return { type: 'newerLog', voter, term, index, candidate: candidate.name, candidateTerm, candidateIndex };
+    }
+    case 'voted':
+      return { type: 'voted', voter, term: refusal.term, vote: nameOf(frame, refusal.vote), candidate: candidate.name };
+    case 'laterTerm':
+      return { type: 'laterTerm', voter, term: refusal.term, candidate: candidate.name, asked: refusal.asked };
+    case 'hearsLeader': {
+      if (refusal.leader === refusal.voter) return { type: 'leads', voter, candidate: candidate.name };
+      const { ago, isAnswered } = refusal;
+      return {
+        type: 'hearsLeader',
+        voters: [voter],
+        leader: nameOf(frame, refusal.leader),
+        candidate: candidate.name,
+        ago,
+        isAnswered,
+      };
+    }
+  }
+}
+
+function nameOf(frame: Frame, ordinal: number): string {
+  return frame.members[ordinal - 1]?.name ?? '';
+}

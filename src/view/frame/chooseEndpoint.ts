@@ -1,0 +1,84 @@
+/** Chooses the member to which the UI sends a request, and predicts when etcd will accept a membership change. */
+import { isLinked, pairIndex, SILENCE } from '../../sim/index.ts';
+import type { Frame, MemberFrame } from './frame.ts';
+import { topLeader } from './lookup.ts';
+import { canLead, decidingLeader, reaches } from './reachability.ts';
+
+/** The kind of request. 'any' needs a member that reaches a leader; membership changes also need long-lived peer connections. */
+export type Wish =
+  | { readonly type: 'any' }
+  /** Only the leader serves it. */
+  | { readonly type: 'lead' }
+  | { readonly type: 'add' }
+  /** `member`: ordinal of the member that leaves. */
+  | { readonly type: 'remove' | 'replace'; readonly member: number };
+
+/**
+ * How long members must have been connected before etcd accepts a membership change (HealthInterval, strict-reconfig-check), plus
+ * the round trip that establishes a connection; virtual µs.
+ */
+const MIN_CONNECTED_TIME = 5_050_000;
+
+/**
+ * A better endpoint than the member with ordinal `member`; undefined if there is none. A running voter is only replaced by one that
+ * reaches a leader when it does not, or that accepts the request earlier. Learners serve none of these requests.
+ */
+export function otherToAsk(frame: Frame, member: number, need: Wish = { type: 'any' }): MemberFrame | undefined {
+  const current = frame.members[member - 1];
+  const leader = decidingLeader(frame);
+  if (need.type === 'lead') {
+    const leads = leader ?? topLeader(frame);
+    return leads === current ? undefined : leads;
+  }
+  const running = frame.members.filter((one) => one.isVoter && one.health === 'up');
+  const serving = running.filter((one) => (leader === undefined ? canLead(frame, one) : reaches(frame, one, leader)));
+  const acceptsAt = (one: MemberFrame) => Math.max(frame.time, changeOpensAt(frame, one, need) ?? Number.POSITIVE_INFINITY);
+  const best = [...(serving.length > 0 ? serving : running)].sort(
+    (a, b) => acceptsAt(a) - acceptsAt(b) || Number(b === leader) - Number(a === leader),
+  )[0];
+  if (best === undefined || best === current) return undefined;
+  const isUsable = current !== undefined && (leader === undefined ? running : serving).includes(current);
+  return isUsable && acceptsAt(current) <= acceptsAt(best) ? undefined : best;
+}
+
+/** The earliest time at which any serving member accepts a membership change, virtual µs; undefined if now, or unknown. */
+export function refusedUntil(frame: Frame, need: Wish): number | undefined {
+  const leader = decidingLeader(frame);
+  if (leader === undefined) return undefined;
+  const serving = frame.members.filter((one) => one.isVoter && reaches(frame, one, leader));
+  const opens = Math.min(...serving.map((one) => changeOpensAt(frame, one, need) ?? Number.POSITIVE_INFINITY));
+  return opens > frame.time && Number.isFinite(opens) ? opens : undefined;
+}
+
+/** When this member starts to accept a membership change: once enough voters have been connected to it for long enough. */
+export function changeOpensAt(frame: Frame, asked: MemberFrame, need: Wish): number | undefined {
+  const { voters } = frame.config;
+  const all = voters.length + frame.config.unplacedVoters;
+  const majority = (of: number) => Math.floor(of / 2) + 1;
+  const among = need.type === 'replace' ? voters.filter((one) => one !== need.member) : voters;
+  let needed = 0;
+  if (need.type === 'replace') needed = majority(all);
+  else if (need.type === 'add') needed = all === 1 ? 0 : majority(all + 1);
+  else if (need.type === 'remove') {
+    const leaving = frame.members[need.member - 1];
+    // Removing a learner or a disconnected member cannot cost the quorum.
+    const isConnected = leaving === asked || (leaving !== undefined && connectedSince(frame, asked, leaving) !== undefined);
+    needed = leaving?.isVoter === true && isConnected ? majority(all - 1) + 1 : 0;
+  }
+  if (needed === 0) return 0;
+  const since = among
+    .flatMap((one) => (one === asked.ordinal ? 0 : (connectedSince(frame, asked, frame.members[one - 1]) ?? [])))
+    .sort((a, b) => a - b)[needed - 1];
+  return since === undefined ? undefined : since + MIN_CONNECTED_TIME;
+}
+
+/** When two members became connected, ignoring the handshake's round trip; undefined if they are not connected. */
+function connectedSince(frame: Frame, one: MemberFrame, other: MemberFrame | undefined): number | undefined {
+  if (other === undefined || one.health !== 'up' || other.health !== 'up') return undefined;
+  const pair = pairIndex(one.ordinal, other.ordinal);
+  const since = Math.max(one.since, other.since, frame.rejoinedAt[pair] ?? 0);
+  if (isLinked(frame.cut, one.ordinal, other.ordinal)) return since;
+  // The link is cut, but the members only notice after a timeout.
+  const partedAt = frame.partedAt[pair] ?? 0;
+  return since <= partedAt && frame.time - partedAt < SILENCE ? since : undefined;
+}

@@ -1,0 +1,100 @@
+/**
+ * Diagnoses why a member does not respond, naming the links and members at fault. `ask` suggests an untried member that would
+ * respond.
+ */
+import type { Frame, MemberFrame } from './frame.ts';
+import { isCut, isWalled } from './links.ts';
+import { standingOf } from './membership.ts';
+import { quorumOf } from './quorum.ts';
+import { canLead, decidingLeader, isHeardByQuorum, reaches, reachesQuorum, votersReached } from './reachability.ts';
+
+export type Trouble =
+  /** It has been removed from the cluster. */
+  | { readonly is: 'removed'; readonly name: string; readonly ask: string | undefined }
+  /** Its process is not running. */
+  | { readonly is: 'stopped'; readonly name: string; readonly ask: string | undefined }
+  /** The leader has a quorum, but messages to it are lost (`to`), or only those from it (`from`). */
+  | {
+      readonly is: 'link';
+      readonly name: string;
+      readonly leader: string;
+      readonly lost: 'to' | 'from';
+      /** A partition cuts the link, so healing the partition helps. */
+      readonly isSplit: boolean;
+      readonly ask: string | undefined;
+    }
+  /** It reaches too few voters, counting itself. Of the others, `stopped` are not running and `cut` are behind cut links. */
+  | {
+      readonly is: 'quorum';
+      readonly name: string;
+      readonly reached: number;
+      /** Its messages arrive at a quorum; only the responses are lost. */
+      readonly isHeard: boolean;
+      readonly voters: number;
+      readonly needed: number;
+      readonly stopped: readonly string[];
+      readonly cut: readonly string[];
+      /** A partition cuts some of those links, and without cuts there would be a quorum. */
+      readonly isSplit: boolean;
+      readonly ask: string | undefined;
+    }
+  /** It reaches a quorum, but there is no leader yet. */
+  | { readonly is: 'election'; readonly name: string }
+  /** Nothing is wrong any more. */
+  | { readonly is: 'over'; readonly name: string };
+
+/**
+ * @param member ordinal of the member to diagnose
+ * @param tried ordinals of all members that the client has tried
+ */
+export function troubleOf(frame: Frame, member: number, tried: readonly number[] = [member]): Trouble | undefined {
+  const target = frame.members[member - 1];
+  if (target === undefined) return undefined;
+  const { name } = target;
+  const leader = decidingLeader(frame);
+  const answering = frame.members.filter(
+    (one) => one.isVoter && one.health === 'up' && (leader === undefined ? canLead(frame, one) : reaches(frame, one, leader)),
+  );
+  const others = answering.filter((one) => !tried.includes(one.ordinal));
+  const ask = (others.find((one) => one !== leader) ?? others[0])?.name;
+  if (standingOf(target) === 'removed') return { is: 'removed', name, ask };
+  if (target.health !== 'up') return { is: 'stopped', name, ask };
+  if (leader !== undefined && reaches(frame, target, leader)) return { is: 'over', name };
+  if (leader !== undefined && (target.role !== 'leader' || reachesQuorum(frame, target)))
+    return {
+      is: 'link',
+      name,
+      leader: leader.name,
+      lost: isCut(frame, member, leader.ordinal) ? 'to' : 'from',
+      isSplit: isWalled(frame, member, leader.ordinal),
+      ask,
+    };
+  if (reachesQuorum(frame, target)) return { is: 'election', name };
+  const voters = frame.members.filter((one) => one.isVoter);
+  const { config } = frame;
+  const [reached, needed] = [votersReached(frame, target), quorumOf(config)];
+  const unreachable = apartFrom(frame, member);
+  const isPartitioned = voters.some((one) => unreachable.cut.includes(one.name) && isWalled(frame, member, one.ordinal));
+  return {
+    is: 'quorum',
+    name,
+    reached,
+    isHeard: isHeardByQuorum(frame, target),
+    voters: voters.length + config.unplacedVoters,
+    needed,
+    ...unreachable,
+    isSplit: isPartitioned && reached + unreachable.cut.length >= needed,
+    ask,
+  };
+}
+
+/** The other voters that a member does not reach: they are not running, or a link is cut in at least one direction. */
+export function apartFrom(frame: Frame, member: number): { readonly stopped: readonly string[]; readonly cut: readonly string[] } {
+  const target = frame.members[member - 1];
+  const others = frame.members.filter((one) => one.isVoter && one !== target);
+  const named = (some: readonly MemberFrame[]) => some.map(({ name }) => name);
+  return {
+    stopped: named(others.filter((one) => one.health !== 'up')),
+    cut: named(others.filter((one) => one.health === 'up' && target !== undefined && !reaches(frame, target, one))),
+  };
+}

@@ -1,0 +1,87 @@
+/**
+ * Decides whether an entry is, can still be, or can never be committed. The log grid, the headline and the console all use it. Raft
+ * §5.3, §5.4.
+ */
+import { type Chunks, chunkPush } from '../../base/index.ts';
+import type { CallFrame, Flight, Frame, MemberFrame } from './frame.ts';
+import { logEnd, logTerm } from './lookup.ts';
+import { votersOf } from './membership.ts';
+import { hasQuorum } from './quorum.ts';
+import { decidingLeader, isAhead } from './reachability.ts';
+
+export type Fate =
+  /** Final. */
+  | 'committed'
+  /** Another entry is committed at its index. */
+  | 'replaced'
+  /** The leader that can commit has it. */
+  | 'leads'
+  /** The leader that can commit does not have it, and will overwrite it on every member that it reaches. */
+  | 'yields'
+  /** No leader can commit now, no member that holds it can be elected (Raft §5.4.1), and it is not in flight to another member. */
+  | 'lost'
+  /** The next leader decides. */
+  | 'open';
+
+/** Term of the committed entry at `index`; 0 if it is not committed yet, or was compacted before the trace reported it. */
+export function committedTerm(frame: Frame, index: number): number {
+  return logTerm(frame.committed, index);
+}
+
+/** The fate of the entry with this term and index. */
+export function fateOf(frame: Frame, term: number, index: number): Fate {
+  const committed = committedTerm(frame, index);
+  if (committed !== 0) return committed === term ? 'committed' : 'replaced';
+  const leader = decidingLeader(frame);
+  if (leader !== undefined) return logTerm(leader.log, index) === term ? 'leads' : 'yields';
+  const isHeld = frame.members.some((member) => logTerm(member.log, index) === term && canStillWin(frame, member));
+  return isHeld || frame.flights.some((flight) => mayCarry(flight, term, index)) ? 'open' : 'lost';
+}
+
+/** Whether an append in flight may carry the entry. Its sender may have stopped, but its recipient could still be elected. */
+function mayCarry({ kind, lostAt, index: last, count, term: sent }: Flight, term: number, index: number): boolean {
+  return kind === 'append' && lostAt === undefined && sent >= term && last - count < index && index <= last;
+}
+
+/**
+ * The final fate of an entry; undefined while it is open. Once a newer term has committed an entry, no later entry of an older term
+ * can be committed, because terms never decrease along a log. Raft §5.4.3.
+ */
+export function endOf(frame: Frame, term: number, index: number): 'committed' | 'lost' | undefined {
+  const committed = committedTerm(frame, index);
+  if (committed !== 0) return committed === term ? 'committed' : 'lost';
+  const last = logEnd(frame.committed);
+  return index > last && committedTerm(frame, last) > term ? 'lost' : undefined;
+}
+
+/** Whether a call's entry can no longer be committed. */
+export function isDoomed(frame: Frame, { term, index }: Pick<CallFrame, 'term' | 'index'>): boolean {
+  return index > 0 && ['replaced', 'lost'].includes(fateOf(frame, term, index));
+}
+
+/**
+ * The state of a write that no leader has received: not forwarded yet ('ahead'), in flight, or lost, after which it is never
+ * resent. Valid only for the latest request that the member received.
+ */
+export function wayOf({ flights, time }: Frame, { passed }: MemberFrame, { arrivesAt }: CallFrame): 'ahead' | 'flies' | 'lost' {
+  if (passed === undefined || passed.sentAt < arrivesAt) return 'ahead';
+  const flight = flights.find(({ id }) => id === passed.id);
+  const isLost = flight === undefined ? time > passed.arrivesAt : flight.lostAt !== undefined;
+  return isLost ? 'lost' : 'flies';
+}
+
+/** Whether a quorum would vote for it, judging by the logs. Unsynced entries are ignored, because a crash can lose them. */
+function canStillWin(frame: Frame, member: MemberFrame): boolean {
+  if (!member.isVoter) return false;
+  const voters = votersOf(frame).filter((voter) => voter === member || !isAhead(voter, member, voter.durableIndex));
+  return hasQuorum(
+    frame.config,
+    voters.map((voter) => voter.ordinal),
+  );
+}
+
+/** Extends the terms of the committed entries, as far as a member's commit index and log reach. */
+export function extendCommitted(committed: Chunks<number>, log: Chunks<number>, commitIndex: number): void {
+  const last = Math.min(commitIndex, logEnd(log));
+  while (committed.end <= last) chunkPush(committed, logTerm(log, committed.end));
+}

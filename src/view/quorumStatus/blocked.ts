@@ -1,0 +1,76 @@
+/** Quorum status when progress is blocked: no quorum, no leader, a leader that cannot hear, or a call that cannot complete. */
+import { committedTerm, fateOf, isDoomed } from '../frame/entryFate.ts';
+import type { CallFrame, Frame } from '../frame/frame.ts';
+import { logTerm, topLeader } from '../frame/lookup.ts';
+import { firstTimer, votersOf } from '../frame/membership.ts';
+import { canLead, decidingLeader, votersReached } from '../frame/reachability.ts';
+import { troubleOf } from '../frame/diagnoseMember.ts';
+import type { Needed, StuckCall } from './types.ts';
+
+export function noQuorum(frame: Frame): Needed | undefined {
+  const voters = votersOf(frame);
+  const running = voters.filter((member) => member.health === 'up');
+  if (voters.length === 0 || frame.members.some((member) => canLead(frame, member))) return undefined;
+  const call = frame.calls.find(
+    (each) => each.state === 'open' && each.answer === undefined && each.kind !== 'watch' && each.member > 0,
+  );
+  const split = running.length >= frame.quorum;
+  return {
+    type: 'noQuorum',
+    needed: frame.quorum,
+    have: split ? Math.max(0, ...running.map((member) => votersReached(frame, member))) : running.length,
+    stopped: voters.filter((member) => member.health !== 'up').map((member) => member.name),
+    split,
+    call: call === undefined ? undefined : stuckCall(call),
+    asked: frame.members[(call?.member ?? 0) - 1]?.name ?? '',
+  };
+}
+
+/** A call at a member that is stopped, or that cannot reach the leader or a quorum. */
+export function stuck(frame: Frame): Needed | undefined {
+  for (const call of frame.calls) {
+    if (call.state !== 'open' || call.answer !== undefined || call.kind === 'watch' || frame.time < call.arrivesAt) continue;
+    const trouble = troubleOf(frame, call.member);
+    if (trouble?.is !== 'quorum' && trouble?.is !== 'link' && trouble?.is !== 'stopped') continue;
+    const isCommitted = call.index > 0 && fateOf(frame, call.term, call.index) === 'committed';
+    // A member that knows of the commit responds after applying it, regardless of its links.
+    if (isCommitted && (frame.members[call.member - 1]?.commitIndex ?? 0) >= call.index) continue;
+    const committed = isCommitted ? call.index : 0;
+    return { type: 'stuck', call: stuckCall(call), trouble, isDoomed: isDoomed(frame, call), committed };
+  }
+  return undefined;
+}
+
+export function overwritten(frame: Frame): Needed | undefined {
+  for (const call of frame.calls) {
+    const by = call.state === 'open' && call.answer === undefined ? replacedBy(frame, call) : 0;
+    if (by !== 0) return { type: 'overwritten', call: stuckCall(call), index: call.index, term: call.term, by };
+  }
+  return undefined;
+}
+
+/**
+ * Term of the committed entry that has overwritten a call's entry; 0 if there is none, or while a running member still holds the
+ * call's entry.
+ */
+export function replacedBy(frame: Frame, call: Pick<CallFrame, 'index' | 'term'>): number {
+  if (call.index === 0 || fateOf(frame, call.term, call.index) !== 'replaced') return 0;
+  const held = frame.members.some((member) => member.health === 'up' && logTerm(member.log, call.index) === call.term);
+  return held ? 0 : committedTerm(frame, call.index);
+}
+
+export function stuckCall({ id, kind, key, value, deadline }: CallFrame): StuckCall {
+  return { id, kind, key, value, deadline };
+}
+
+export function silence(frame: Frame): Needed | undefined {
+  const first = firstTimer(frame);
+  if (first === undefined || decidingLeader(frame) !== undefined) return undefined;
+  return { type: 'silence', first: first.name, needed: frame.quorum, stale: topLeader(frame)?.name ?? '' };
+}
+
+/** The followers hear the leader and wait, but it does not hear a quorum of them. */
+export function deaf(frame: Frame): Needed | undefined {
+  const leader = topLeader(frame);
+  return leader === undefined || decidingLeader(frame) !== undefined ? undefined : { type: 'deaf', leader: leader.name };
+}

@@ -1,0 +1,52 @@
+/** Quorum status after a commit: the commit index propagating to the followers, and finally a healthy idle cluster. */
+import type { Frame, MemberFrame } from '../frame/frame.ts';
+import { logTerm } from '../frame/lookup.ts';
+import { idleState, isPresent, votersOf } from '../frame/membership.ts';
+import { reaches, toleranceOf } from '../frame/reachability.ts';
+import type { Needed, SpreadState } from './types.ts';
+import { nameEntry, sortVoters } from './voterLists.ts';
+
+const SPREAD_ORDER: readonly SpreadState[] = ['applied', 'committed', 'behind', 'unreachable', 'stopped', 'joining'];
+
+export function spread(frame: Frame, leader: MemberFrame): Needed | undefined {
+  const index = leader.commitIndex;
+  if (index === 0) return undefined;
+  const voters = frame.members.filter(isPresent).map((member) => ({
+    member: member.ordinal,
+    name: member.name,
+    state: spreadState(frame, leader, member, index),
+  }));
+  if (!voters.some(({ state }) => state === 'behind' || state === 'committed')) return undefined;
+  return {
+    type: 'spread',
+    leader: leader.name,
+    term: leader.term,
+    entry: nameEntry(frame, logTerm(leader.log, index), index),
+    voters: sortVoters(voters, SPREAD_ORDER),
+    needed: frame.quorum,
+  };
+}
+
+function spreadState(frame: Frame, leader: MemberFrame, member: MemberFrame, index: number): SpreadState {
+  if (member.health !== 'up') return idleState(member);
+  if (member.appliedIndex >= index) return 'applied';
+  if (member.commitIndex >= index) return 'committed';
+  return reaches(frame, leader, member) ? 'behind' : 'unreachable';
+}
+
+export function calm(frame: Frame, leader: MemberFrame): Needed {
+  const voters = votersOf(frame);
+  const { spare, vital } = toleranceOf(frame);
+  const index = leader.commitIndex;
+  return {
+    type: 'calm',
+    leader: leader.name,
+    term: leader.term,
+    index,
+    agree: voters.filter((member) => member.health === 'up' && member.appliedIndex >= index).length,
+    members: voters.length,
+    learners: frame.members.filter((member) => member.isLearner).length,
+    spare: Math.max(0, spare),
+    vital,
+  };
+}

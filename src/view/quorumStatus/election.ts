@@ -1,0 +1,78 @@
+/** Quorum status during an election: which votes a candidate is waiting for, or a split vote. */
+import { refusedBy } from '../explain/voteRejections.ts';
+import { type BallotState, ballotState, canSucceed, frontRunner, isStanding, splitVote } from '../frame/election.ts';
+import type { Frame } from '../frame/frame.ts';
+import { idleState, votersOf } from '../frame/membership.ts';
+import { canLead, decidingLeader } from '../frame/reachability.ts';
+import { shortest } from './nextCommit.ts';
+import type { Needed } from './types.ts';
+import { halvesOf } from './voterLists.ts';
+
+const BALLOT_ORDER: readonly BallotState[] = [
+  'itself',
+  'granted',
+  'grantSent',
+  'writing',
+  'asked',
+  'unasked',
+  'waiting',
+  'refusalSent',
+  'refused',
+  'ignored',
+  'unreachable',
+  'stopped',
+  'joining',
+];
+
+export function votes(frame: Frame): Needed | undefined {
+  const campaigning = frame.members.filter(isStanding);
+  // Skip candidates that cannot reach a quorum or oppose a leader that can commit: they campaign forever without effect.
+  const leader = decidingLeader(frame);
+  const viable = campaigning.filter((member) => canLead(frame, member) && (leader === undefined || leader.term < member.term));
+  const candidate = frontRunner(frame, viable);
+  if (candidate === undefined) return undefined;
+  const isPreVote = candidate.role === 'preCandidate';
+  const halves = halvesOf(
+    frame,
+    (member) => ballotState(frame, candidate, member),
+    (state) => state === 'itself' || state === 'granted',
+    BALLOT_ORDER,
+  );
+  const { needed, have, voters } = shortest(halves);
+  const possible = canSucceed(frame, candidate);
+  return {
+    type: 'votes',
+    candidate: candidate.name,
+    term: isPreVote ? candidate.term + 1 : candidate.term,
+    rehearsal: isPreVote,
+    needed,
+    have,
+    voters,
+    joint: halves.length > 1 ? halves : [],
+    possible,
+    refused: possible ? undefined : refusedBy(frame, candidate),
+    rivals: campaigning
+      .filter((member) => member !== candidate && member.role === candidate.role && member.term === candidate.term)
+      .map((member) => member.name),
+  };
+}
+
+/** Several candidates share a term, and none is ahead or none can win. */
+export function tie(frame: Frame): Needed | undefined {
+  const split = splitVote(frame);
+  if (split === undefined) return undefined;
+  const { term, isOver, candidates } = split;
+  return {
+    type: 'tie',
+    term,
+    isOver,
+    needed: frame.quorum,
+    best: Math.max(...candidates.map(({ votes }) => votes)),
+    voters: votersOf(frame).map((voter) => {
+      const vote = voter.term === term ? frame.members[voter.vote - 1] : undefined;
+      const state = vote === undefined ? (voter.health === 'up' ? 'none' : idleState(voter)) : vote === voter ? 'itself' : 'other';
+      return { member: voter.ordinal, name: voter.name, state, vote: vote?.name ?? '' };
+    }),
+    next: split.next?.name ?? '',
+  };
+}

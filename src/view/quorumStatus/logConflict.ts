@@ -1,0 +1,89 @@
+/** Quorum status of a log conflict: members hold entries of different terms at the same index. */
+import { fateOf } from '../frame/entryFate.ts';
+import type { Fill, Frame, MemberFrame } from '../frame/frame.ts';
+import { islandOf } from '../frame/islands.ts';
+import { fillAt } from '../frame/logGrid.ts';
+import { logEnd, logTerm } from '../frame/lookup.ts';
+import { canDecide, isPresent } from '../frame/membership.ts';
+import { decidingLeader, reaches } from '../frame/reachability.ts';
+import type { Claim, Needed } from './types.ts';
+import { nameEntry } from './voterLists.ts';
+
+/** @param running consider only running members, because a stale entry on a stopped member's disk is less urgent */
+export function twice(frame: Frame, running: boolean): Needed | undefined {
+  const index = contestedIndex(frame, running);
+  if (index === 0) return undefined;
+  const leader = decidingLeader(frame);
+  const claims: Claim[] = [];
+  const terms = new Set<number>();
+  for (const member of frame.members.filter(isPresent)) {
+    const term = fillAt(member, index) === undefined ? 0 : logTerm(member.log, index);
+    if (term !== 0) terms.add(term);
+  }
+  for (const term of [...terms].sort((a, b) => a - b)) {
+    const holders = frame.members.filter(
+      (member) => isPresent(member) && fillAt(member, index) !== undefined && logTerm(member.log, index) === term,
+    );
+    claims.push({
+      entry: nameEntry(frame, term, index),
+      fill: bestFill(holders, index),
+      holders: holders.map((member) => member.name),
+      onDisk: holders.filter((member) => member.isVoter && member.durableIndex >= index).length,
+      fate: fateOf(frame, term, index),
+      isSafe:
+        term === leader?.term &&
+        canDecide(
+          frame,
+          holders.filter((member) => member.durableIndex >= index).map((member) => member.ordinal),
+        ),
+      asleep: holders.every((member) => member.health !== 'up'),
+      apart: leader === undefined || !holders.some((member) => reaches(frame, leader, member)),
+      island: minorityIsland(frame, holders),
+    });
+  }
+  return { type: 'twice', index, needed: frame.quorum, claims, leader: leader?.name ?? '' };
+}
+
+/** The label of the island that contains all running holders, if that island has no quorum. */
+function minorityIsland(frame: Frame, holders: readonly MemberFrame[]): string {
+  const islands = new Set(holders.flatMap((member) => islandOf(frame, member.ordinal) ?? []));
+  const [island] = islands;
+  return islands.size === 1 && island !== undefined && !island.hasQuorum ? island.label : '';
+}
+
+const FILLS: readonly Fill[] = ['memory', 'disk', 'committed', 'applied'];
+
+function bestFill(holders: readonly MemberFrame[], index: number): Fill {
+  let best = 0;
+  for (const member of holders) best = Math.max(best, FILLS.indexOf(fillAt(member, index) ?? 'memory'));
+  return FILLS[best] ?? 'memory';
+}
+
+/** The lowest index at which two members hold different entries; logs that agree at an index agree below it. Raft §5.3. */
+function contestedIndex(frame: Frame, running: boolean): number {
+  const members = frame.members.filter((member) => isPresent(member) && (!running || member.health === 'up'));
+  let lowest = 0;
+  for (const [at, a] of members.entries()) {
+    for (const b of members.slice(at + 1)) {
+      const index = firstDifference(a, b);
+      if (index !== 0 && (lowest === 0 || index < lowest)) lowest = index;
+    }
+  }
+  return lowest;
+}
+
+function firstDifference(a: MemberFrame, b: MemberFrame): number {
+  const end = Math.min(logEnd(a.log), logEnd(b.log));
+  // Entries that either has compacted were committed, so they are equal. Raft §7.
+  const first = Math.max(a.firstIndex, b.firstIndex);
+  if (end < first || logTerm(a.log, end) === logTerm(b.log, end)) return 0;
+  // By the log matching property the logs agree up to some index and differ from there on.
+  let low = first;
+  let high = end;
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (logTerm(a.log, middle) !== logTerm(b.log, middle)) high = middle;
+    else low = middle + 1;
+  }
+  return low;
+}

@@ -1,0 +1,52 @@
+/** Quorum status during catch-up, leadership transfer and joint consensus. */
+import type { Frame, MemberFrame } from '../frame/frame.ts';
+import { alikeUpTo } from '../frame/lookup.ts';
+import { idleState, snapshotIndex, transferOf } from '../frame/membership.ts';
+import { reaches } from '../frame/reachability.ts';
+import type { Needed, ReachState } from './types.ts';
+import { halvesOf } from './voterLists.ts';
+
+/** Of the reachable members that lack committed entries, describes the one that is furthest behind. */
+export function catching(frame: Frame, leader: MemberFrame): Needed | undefined {
+  const has = (member: MemberFrame) => alikeUpTo(member.log, leader.log);
+  const lagging = frame.members
+    .filter((member) => member !== leader && (member.isVoter || member.isLearner) && reaches(frame, leader, member))
+    .filter((member) => has(member) < leader.commitIndex)
+    .sort((a, b) => has(a) - has(b));
+  const slowest = lagging[0];
+  const progress = slowest === undefined ? undefined : leader.progress[slowest.ordinal - 1];
+  if (slowest === undefined || progress === undefined) return undefined;
+  return {
+    type: 'catching',
+    leader: leader.name,
+    member: slowest.name,
+    has: has(slowest),
+    target: leader.commitIndex,
+    state: progress.state,
+    others: lagging.length - 1,
+    isLearner: slowest.isLearner,
+    snapshot: snapshotIndex(leader, slowest),
+    begins: leader.firstIndex,
+  };
+}
+
+/** A leadership transfer, while its MsgTimeoutNow is in flight. */
+export function transfer(frame: Frame): Needed | undefined {
+  const pending = transferOf(frame);
+  const leader = pending === undefined ? undefined : frame.members[pending.from - 1];
+  const to = pending === undefined ? undefined : frame.members[pending.to - 1];
+  return leader === undefined || to === undefined
+    ? undefined
+    : { type: 'transfer', leader: leader.name, to: to.name, term: leader.term };
+}
+
+const REACH_ORDER: readonly ReachState[] = ['reached', 'unreachable', 'stopped', 'joining'];
+
+export function joint(frame: Frame, leader: MemberFrame): Needed | undefined {
+  const reach = (member: MemberFrame): ReachState => {
+    if (member.health !== 'up') return idleState(member);
+    return reaches(frame, leader, member) ? 'reached' : 'unreachable';
+  };
+  const halves = halvesOf(frame, reach, (state) => state === 'reached', REACH_ORDER);
+  return halves.length < 2 ? undefined : { type: 'joint', term: leader.term, joint: halves };
+}

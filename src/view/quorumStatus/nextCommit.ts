@@ -1,0 +1,142 @@
+/** Quorum status of the next commit: which voters have persisted and acknowledged the entry. */
+import type { Flight, Frame, MemberFrame } from '../frame/frame.ts';
+import { logEnd, logTerm } from '../frame/lookup.ts';
+import { canDecide, idleState, votersOf } from '../frame/membership.ts';
+import { reaches } from '../frame/reachability.ts';
+import type { DiskState, Half, Needed } from './types.ts';
+import { halvesOf, nameEntry } from './voterLists.ts';
+
+const DISK_ORDER: readonly DiskState[] = [
+  'ownDisk',
+  'counted',
+  'landsNext',
+  'ackSent',
+  'onDisk',
+  'ackLost',
+  'inMemory',
+  'appendSent',
+  'waiting',
+  'unreachable',
+  'stopped',
+  'joining',
+];
+
+/** States from which no acknowledgement can come. */
+const OUT_OF_REACH: readonly DiskState[] = ['unreachable', 'stopped', 'joining'];
+
+export function nextCommit(frame: Frame, leader: MemberFrame): Needed | undefined {
+  const end = logEnd(leader.log);
+  if (end <= leader.commitIndex) return undefined;
+  // Only an entry of the leader's own term commits by counting replicas; older ones commit with it. Raft §5.4.2.
+  let index = leader.commitIndex + 1;
+  while (index < end && logTerm(leader.log, index) < leader.term) index++;
+  const states = frame.members.map((member) => diskState(frame, leader, member, index));
+  const nextAck = firstAck(
+    frame,
+    leader,
+    index,
+    states
+      .map((state, at) => (state === 'ackSent' && frame.members[at]?.isVoter === true ? at + 1 : 0))
+      .filter((member) => member > 0),
+  );
+  if (nextAck !== 0) states[nextAck - 1] = 'landsNext';
+  const stateOf = (member: MemberFrame) => states[member.ordinal - 1] as DiskState; // one state per member
+  const halves = halvesOf(frame, stateOf, counts, DISK_ORDER);
+  const { needed, have, voters } = shortest(halves);
+  const reachable = frame.members.filter((member) => !OUT_OF_REACH.includes(stateOf(member)));
+  return {
+    type: 'commit',
+    leader: leader.name,
+    term: leader.term,
+    entry: nameEntry(frame, logTerm(leader.log, index), index),
+    needed,
+    have,
+    voters,
+    learners: frame.members
+      .filter((member) => member.isLearner)
+      .map((member) => ({ member: member.ordinal, name: member.name, state: stateOf(member) })),
+    joint: halves.length > 1 ? halves : [],
+    behind: end - index,
+    carries: index - leader.commitIndex - 1,
+    asked: respondingMember(frame, logTerm(leader.log, index), index),
+    possible: canDecide(
+      frame,
+      reachable.map((member) => member.ordinal),
+    ),
+  };
+}
+
+function respondingMember({ calls, members }: Frame, term: number, index: number): string {
+  const call = calls.find((each) => each.index === index && each.term === term && each.state === 'open');
+  const asked = call === undefined ? undefined : members[call.member - 1];
+  return asked?.health === 'up' ? asked.name : '';
+}
+
+/** The half of the configuration that is further from its majority. */
+export function shortest<State>(halves: readonly Half<State>[]): Half<State> {
+  const [first, second] = halves;
+  if (first === undefined) return { side: 'new', needed: 1, have: 0, voters: [] };
+  return second !== undefined && second.needed - second.have >= first.needed - first.have ? second : first;
+}
+
+export function counts(state: DiskState): boolean {
+  return state === 'ownDisk' || state === 'counted';
+}
+
+function diskState(frame: Frame, leader: MemberFrame, member: MemberFrame, index: number): DiskState {
+  if (member === leader) return member.durableIndex >= index ? 'ownDisk' : 'inMemory';
+  if ((leader.progress[member.ordinal - 1]?.match ?? 0) >= index) return 'counted';
+  const acks = frame.flights.filter(
+    (flight) =>
+      flight.kind === 'ack' &&
+      flight.from === member.ordinal &&
+      flight.to === leader.ordinal &&
+      flight.term === leader.term &&
+      flight.index >= index,
+  );
+  if (acks.some((flight) => flight.lostAt === undefined)) return 'ackSent'; // even if the member has stopped since
+  if (member.health !== 'up') return idleState(member);
+  const linked = reaches(frame, leader, member);
+  if (logTerm(member.log, index) === logTerm(leader.log, index)) {
+    if (!linked && acks.length === 0) return member.durableIndex >= index ? 'onDisk' : 'unreachable';
+    if (acks.length > 0) return 'ackLost';
+    return member.durableIndex >= index ? 'onDisk' : 'inMemory';
+  }
+  if (!linked) return 'unreachable';
+  return frame.flights.some((flight) => carries(flight, leader, member, index)) ? 'appendSent' : 'waiting';
+}
+
+export function carries(flight: Flight, leader: MemberFrame, member: MemberFrame, index: number): boolean {
+  return (
+    flight.kind === 'append' &&
+    flight.from === leader.ordinal &&
+    flight.to === member.ordinal &&
+    flight.lostAt === undefined &&
+    flight.index >= index &&
+    flight.index - flight.count < index
+  );
+}
+
+/** Of these members, the one whose acknowledgement arrives first; 0 = none is in flight. */
+function firstAck(frame: Frame, leader: MemberFrame, index: number, members: readonly number[]): number {
+  let first: Flight | undefined;
+  for (const flight of frame.flights) {
+    if (flight.kind !== 'ack' || flight.to !== leader.ordinal || flight.index < index || flight.lostAt !== undefined) continue;
+    if (!members.includes(flight.from)) continue;
+    if (first === undefined || flight.arrivesAt < first.arrivesAt) first = flight;
+  }
+  return first?.from ?? 0;
+}
+
+/**
+ * Number of durable replicas of an entry: those that its leader counts (its own, and those acknowledged), or if no leader holds the
+ * entry, the running voters that have it on disk.
+ */
+export function countedDisks(frame: Frame, term: number, index: number): number {
+  const holders = frame.members.filter((member) => member.health === 'up' && logTerm(member.log, index) === term);
+  const leaders = holders.filter((member) => member.role === 'leader');
+  if (leaders.length === 0) return holders.filter((member) => member.isVoter && member.durableIndex >= index).length;
+  const isCounted = (leader: MemberFrame, voter: MemberFrame) =>
+    voter === leader ? leader.durableIndex >= index : (leader.progress[voter.ordinal - 1]?.match ?? 0) >= index;
+  return Math.max(...leaders.map((leader) => votersOf(frame).filter((voter) => isCounted(leader, voter)).length));
+}

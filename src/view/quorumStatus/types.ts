@@ -1,0 +1,237 @@
+/** The data types of the quorum status: the one thing that the cluster is waiting for in a frame. */
+import type { Refused } from '../explain/explanation.ts';
+import type { BallotState } from '../frame/election.ts';
+import type { Fate } from '../frame/entryFate.ts';
+import type { CallFrame, EntryKind, Fill } from '../frame/frame.ts';
+import type { QuorumHalf } from '../frame/membership.ts';
+import type { Trouble } from '../frame/diagnoseMember.ts';
+
+/** A voter's progress towards the next commit, from most to least advanced. */
+export type DiskState =
+  /** On the leader's own disk; counts towards the quorum. */
+  | 'ownDisk'
+  /** Its acknowledgement has reached the leader; counts towards the quorum. */
+  | 'counted'
+  /** Its acknowledgement is the next to arrive. */
+  | 'landsNext'
+  | 'ackSent'
+  /** On its disk, with no acknowledgement in flight. */
+  | 'onDisk'
+  /** The acknowledgement was lost. */
+  | 'ackLost'
+  /** In its memory only; the disk write is in progress. */
+  | 'inMemory'
+  | 'appendSent'
+  | 'waiting'
+  | 'unreachable'
+  | 'stopped'
+  /** It has never run. */
+  | 'joining';
+
+/** How far a commit has propagated to one member. */
+export type SpreadState = 'applied' | 'committed' | 'behind' | 'unreachable' | 'stopped' | 'joining';
+
+/** Whether a leader reaches a voter. */
+export type ReachState = 'reached' | 'unreachable' | 'stopped' | 'joining';
+
+export interface Voter<State> {
+  readonly member: number;
+  readonly name: string;
+  readonly state: State;
+}
+
+/** The progress of one majority; a joint configuration has two. Raft §6. */
+export interface Half<State> {
+  readonly side: QuorumHalf['side'];
+  readonly needed: number;
+  readonly have: number;
+  /** Most advanced first. */
+  readonly voters: readonly Voter<State>[];
+}
+
+/** The fields with which text refers to an entry. */
+export interface EntryName {
+  readonly index: number;
+  readonly term: number;
+  readonly kind: EntryKind;
+  readonly key: string;
+  readonly value: string;
+  /** The call that proposed it; 0 = none, or not known (yet). */
+  readonly call: number;
+}
+
+/** One of several conflicting entries at the same index. */
+export interface Claim {
+  readonly entry: EntryName;
+  readonly fill: Fill;
+  readonly holders: readonly string[];
+  /** Number of voters that have it on disk. */
+  readonly onDisk: number;
+  readonly fate: Fate;
+  /**
+   * A majority has it on disk, in the term of the leader that appended it, so it will commit even if no member knows yet. Raft
+   * §5.4.2.
+   */
+  readonly isSafe: boolean;
+  /** All of its holders are stopped. */
+  readonly asleep: boolean;
+  /** The leader that can commit reaches none of them. */
+  readonly apart: boolean;
+  /** The island that contains all of its running holders, if that island has no quorum; '' otherwise. */
+  readonly island: string;
+}
+
+export type Needed =
+  | {
+      readonly type: 'commit';
+      readonly leader: string;
+      readonly term: number;
+      readonly entry: EntryName;
+      readonly needed: number;
+      readonly have: number;
+      /** Most advanced first. In a joint configuration, the voters of the half that is further from its majority. */
+      readonly voters: readonly Voter<DiskState>[];
+      /** They receive the entry too, but do not count. */
+      readonly learners: readonly Voter<DiskState>[];
+      /** Both halves of a joint configuration; empty otherwise. */
+      readonly joint: readonly Half<DiskState>[];
+      /** Number of entries after it in the leader's log. */
+      readonly behind: number;
+      /** Number of older-term entries that can only commit together with this one. Raft §5.4.2. */
+      readonly carries: number;
+      /** The member that will respond to the client after applying it; '' = no client is waiting, or the member has stopped. */
+      readonly asked: string;
+      /** A quorum can still be reached by this leader. */
+      readonly possible: boolean;
+    }
+  | {
+      readonly type: 'votes';
+      readonly candidate: string;
+      readonly term: number;
+      /** PreVote: no term changes yet. Thesis §9.6. */
+      readonly rehearsal: boolean;
+      readonly needed: number;
+      readonly have: number;
+      readonly voters: readonly Voter<BallotState>[];
+      /** Both halves of a joint configuration; empty otherwise. */
+      readonly joint: readonly Half<BallotState>[];
+      readonly possible: boolean;
+      /** The main reason for refusals, if the candidate cannot win. */
+      readonly refused: Refused | undefined;
+      /** Names of the other current candidates. */
+      readonly rivals: readonly string[];
+    }
+  /** A split vote: no candidate is ahead, or (`isOver`) none can win. `next`: whose timer expires first; '' = unknown. */
+  | {
+      readonly type: 'tie';
+      readonly term: number;
+      readonly isOver: boolean;
+      readonly needed: number;
+      /** The highest vote count of any candidate. */
+      readonly best: number;
+      /** `vote`: the candidate that each voted for; '' = none. */
+      readonly voters: readonly (Voter<'itself' | 'other' | 'none' | 'stopped' | 'joining'> & { readonly vote: string })[];
+      readonly next: string;
+    }
+  /** No leader and no candidate yet; `first` will time out first. `stale`: a leader without a quorum; '' = none. */
+  | { readonly type: 'silence'; readonly first: string; readonly needed: number; readonly stale: string }
+  /** The followers hear this leader, so their timers do not expire, but it does not hear a quorum. Thesis §6.2. */
+  | { readonly type: 'deaf'; readonly leader: string }
+  /** No set of members can commit anything. */
+  | {
+      readonly type: 'noQuorum';
+      readonly needed: number;
+      /** Number of running voters; if cut links are the cause, the most voters that any one of them reaches. */
+      readonly have: number;
+      readonly stopped: readonly string[];
+      /** True if cut links are the cause. */
+      readonly split: boolean;
+      /** The oldest call that is blocked. */
+      readonly call: StuckCall | undefined;
+      /** The member that the call was sent to, which it waits for even if others recover. '' = no call. */
+      readonly asked: string;
+    }
+  | {
+      readonly type: 'twice';
+      readonly index: number;
+      readonly needed: number;
+      readonly claims: readonly Claim[];
+      /** The leader that can commit; '' = there is none. */
+      readonly leader: string;
+    }
+  | {
+      readonly type: 'stuck';
+      readonly call: StuckCall;
+      /** The diagnosis of the member that the call was sent to. */
+      readonly trouble: Extract<Trouble, { readonly is: 'quorum' | 'link' | 'stopped' }>;
+      /** Its entry can no longer be committed. */
+      readonly isDoomed: boolean;
+      /** Index of its entry if that is already committed without the member knowing; 0 otherwise. */
+      readonly committed: number;
+    }
+  /**
+   * A linearizable read (ReadIndex): the member asks the leader for its commit index, the leader confirms its leadership with a
+   * quorum, and the index is returned. Thesis §6.4.
+   */
+  | {
+      readonly type: 'read';
+      readonly call: StuckCall;
+      readonly leader: string;
+      readonly member: string;
+      readonly phase: 'asks' | 'confirms' | 'answers';
+      /** Members that must confirm the leader, itself not counted. */
+      readonly others: number;
+    }
+  /** An open call's entry has been overwritten by a committed one, so the call will get no response. Raft §5.3. */
+  | { readonly type: 'overwritten'; readonly call: StuckCall; readonly index: number; readonly term: number; readonly by: number }
+  | {
+      readonly type: 'catching';
+      readonly leader: string;
+      readonly member: string;
+      /** Its log matches the leader's up to this index, though the leader may not know yet. */
+      readonly has: number;
+      readonly target: number;
+      readonly state: 'probe' | 'replicate' | 'snapshot';
+      readonly others: number;
+      readonly isLearner: boolean;
+      /** Index of the snapshot that is sent; 0 = none. */
+      readonly snapshot: number;
+      /** First index that the leader still holds. */
+      readonly begins: number;
+    }
+  /** A leadership transfer whose MsgTimeoutNow is in flight. Thesis §3.10. */
+  | { readonly type: 'transfer'; readonly leader: string; readonly to: string; readonly term: number }
+  /** Joint consensus: both majorities must agree. Raft §6. */
+  | { readonly type: 'joint'; readonly term: number; readonly joint: readonly Half<ReachState>[] }
+  | {
+      readonly type: 'spread';
+      readonly leader: string;
+      readonly term: number;
+      readonly entry: EntryName;
+      readonly voters: readonly Voter<SpreadState>[];
+      readonly needed: number;
+    }
+  | {
+      readonly type: 'calm';
+      readonly leader: string;
+      readonly term: number;
+      readonly index: number;
+      /** Number of voters that have applied everything up to `index`. */
+      readonly agree: number;
+      readonly members: number;
+      readonly learners: number;
+      /** Any this many voters may fail and another can still lead. */
+      readonly spare: number;
+      /** If `spare` is 0, the members whose loss would prevent any leader. */
+      readonly vital: readonly string[];
+    }
+  | { readonly type: 'starting' };
+
+export interface StuckCall {
+  readonly id: number;
+  readonly kind: CallFrame['kind'];
+  readonly key: string;
+  readonly value: string;
+  /** Virtual µs; 0 = no deadline. */
+  readonly deadline: number;
+}

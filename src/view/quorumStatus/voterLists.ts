@@ -1,0 +1,30 @@
+/** Helpers for building a quorum status: voter lists per majority, and entry descriptions. */
+import type { Frame, MemberFrame } from '../frame/frame.ts';
+import { quorumHalves } from '../frame/membership.ts';
+import { entryText } from '../frame/entryTexts.ts';
+import type { EntryName, Half, Voter } from './types.ts';
+
+export function nameEntry(frame: Frame, term: number, index: number): EntryName {
+  const text = entryText(frame.texts, term, index);
+  return { index, term, kind: text?.kind ?? 'other', key: text?.key ?? '', value: text?.value ?? '', call: text?.call ?? 0 };
+}
+
+/** The majorities that a decision needs, with each voter's state. */
+export function halvesOf<State>(
+  frame: Frame,
+  stateOf: (member: MemberFrame) => State,
+  counts: (state: State) => boolean,
+  order: readonly State[],
+): readonly Half<State>[] {
+  return quorumHalves(frame).map(({ side, voters, needed }) => {
+    const states = frame.members
+      .filter((member) => voters.includes(member.ordinal))
+      .map((member) => ({ member: member.ordinal, name: member.name, state: stateOf(member) }));
+    return { side, needed, have: states.filter(({ state }) => counts(state)).length, voters: sortVoters(states, order) };
+  });
+}
+
+/** Sorts by state, then by ordinal. */
+export function sortVoters<State>(voters: readonly Voter<State>[], order: readonly State[]): readonly Voter<State>[] {
+  return [...voters].sort((a, b) => order.indexOf(a.state) - order.indexOf(b.state) || a.member - b.member);
+}

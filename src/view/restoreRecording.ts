@@ -1,0 +1,85 @@
+/** Restores a recording from a view checkpoint, and later backfills the rows before it. */
+import { assert, chunkAt, chunkSlice } from '../base/index.ts';
+import { type JournalEntry, type RowBatch, rowAt } from '../sim/index.ts';
+import { type Chronicle, recallChronicle } from './timelineBuilder.ts';
+import { createFold, type Fold } from './fold/state.ts';
+import { foldRow, settleFold } from './fold.ts';
+import { type Picture, turnsOf } from './viewCheckpoint.ts';
+import { beginAt, keepKeyframe, type Projector, SETTLE_EVERY } from './projector.ts';
+import { record } from './recording.ts';
+
+const NO_ROWS = { count: 0 } as RowBatch; // no column is read when `count` is 0
+
+/**
+ * Loads a view checkpoint into a new projector, its recording and a new timeline.
+ *
+ * @param past the journal entries before `live`
+ */
+export function recall(
+  projector: Projector,
+  timeline: Chronicle,
+  checkpoint: Picture,
+  past: readonly JournalEntry[],
+  live: number,
+): void {
+  const { recording } = projector;
+  const { fold, entries, changes, stores, revisions } = checkpoint;
+  recording.first = recording.count = fold.position;
+  record(
+    recording,
+    {
+      rows: NO_ROWS,
+      actions: past,
+      entries: chunkSlice(entries, entries.start, entries.end),
+      changes: chunkSlice(changes, changes.start, changes.end),
+      stores: chunkSlice(stores, stores.start, stores.end),
+    },
+    live,
+  );
+  for (let revision = revisions.start; revision < revisions.end; revision++) {
+    const index = chunkAt(revisions, revision) ?? 0;
+    if (index === 0) continue;
+    recording.revisions.set(revision, index);
+    recording.revisionAt.set(index, revision);
+  }
+  recallChronicle(timeline, turnsOf(checkpoint, past), recording);
+  beginAt(projector, fold);
+}
+
+/** The rows before the checkpoint, collected as they are replayed. */
+export interface Retraced {
+  readonly batches: RowBatch[];
+  readonly keyframes: Fold[];
+  readonly fold: Fold;
+}
+
+export function createRetraced(members: number): Retraced {
+  return { batches: [], keyframes: [createFold(members)], fold: createFold(members) };
+}
+
+/** Appends the next batch of replayed rows. */
+export function retrace({ batches, keyframes, fold }: Retraced, rows: RowBatch, { recording }: Projector): void {
+  batches.push(rows);
+  for (let i = 0; i < rows.count; i++) {
+    const row = rowAt(rows, i);
+    if (fold.position % SETTLE_EVERY === 0) settleFold(fold, row.time);
+    foldRow(fold, row, recording);
+    keepKeyframe(keyframes, fold);
+  }
+}
+
+/** Prepends the completed backfill, after which the recording covers the whole run. */
+export function complete({ recording, keyframes }: Projector, backfill: Retraced): void {
+  const { fold, batches } = backfill;
+  assert(fold.position === recording.first, 'what was missing is there', { count: fold.position, missing: recording.first });
+  const starts: number[] = [];
+  let count = 0;
+  for (const batch of batches) {
+    starts.push(count);
+    count += batch.count;
+  }
+  recording.batches.unshift(...batches);
+  recording.starts.unshift(...starts);
+  recording.first = 0;
+  keyframes.unshift(...backfill.keyframes);
+}

@@ -1,0 +1,238 @@
+/**
+ * Pure selectors for the stage: a member's label, votes, latest log cells, applied value, election timer and available membership
+ * actions.
+ */
+import { isPastRequest } from './frame/election.ts';
+import type { CallFrame, Fill, Frame, MemberFrame } from './frame/frame.ts';
+import { crownOf, fillAt, isCompacted, newestIndex } from './frame/logGrid.ts';
+import { logEnd, logTerm, topLeader } from './frame/lookup.ts';
+import { catchUp, freePlace, standingOf, votersOf } from './frame/membership.ts';
+import { reaches } from './frame/reachability.ts';
+import { refusalsOf } from './frame/recentVoteRefusals.ts';
+import { entryText } from './frame/entryTexts.ts';
+
+/** etcd's default election timeout, µs: a voter heard within it still counts for its leader. Raft §5.2, thesis §6.2. */
+export const ELECTION_TIMEOUT = 1_000_000;
+
+/** The label next to a member, as a message key. An ordinary follower has none. */
+export type RoleWord =
+  | {
+      readonly type:
+        | 'leader'
+        | 'oldLeader'
+        | 'candidate'
+        | 'preCandidate'
+        | 'stopped'
+        | 'threw'
+        | 'learner'
+        | 'removed'
+        | 'catchingUp';
+    }
+  /** How it responded to the current candidate. */
+  | { readonly type: 'voted' | 'refused' | 'ignored'; readonly name: string };
+
+export function roleWord(frame: Frame, member: MemberFrame): RoleWord | undefined {
+  if (member.health === 'threw') return { type: 'threw' };
+  if (member.health === 'stopped') return undefined;
+  if (standingOf(member) === 'removed') return { type: 'removed' };
+  if (member.isLearner) return { type: 'learner' };
+  switch (member.role) {
+    case 'leader':
+      return { type: crownOf(frame, member) === 'hollow' ? 'oldLeader' : 'leader' };
+    case 'candidate':
+      return { type: 'candidate' };
+    case 'preCandidate':
+      return { type: 'preCandidate' };
+    case 'follower': {
+      const voted =
+        member.leader === 0 && member.vote !== 0 && member.vote !== member.ordinal ? frame.members[member.vote - 1] : undefined;
+      if (voted !== undefined) return { type: 'voted', name: voted.name };
+      const refused = refusalLabel(frame, member);
+      if (refused !== undefined) return refused;
+      return catchUp(frame, member) === undefined ? undefined : { type: 'catchingUp' };
+    }
+  }
+}
+
+/** The candidate that this member did not vote for, and whether it rejected or ignored the request. */
+function refusalLabel(frame: Frame, member: MemberFrame): RoleWord | undefined {
+  const { ordinal, leader, changedAt } = member;
+  for (const candidate of frame.members) {
+    const refusal = candidate.health === 'up' ? refusalsOf(frame, candidate).find(({ voter }) => voter === ordinal) : undefined;
+    // A member that has found a leader since the refusal is done with that election.
+    if (refusal !== undefined && (leader === 0 || refusal.at >= changedAt) && !isPastRequest(frame, member, candidate))
+      return { type: refusal.isAnswered ? 'refused' : 'ignored', name: candidate.name };
+  }
+  return undefined;
+}
+
+/** The state of one voter's vote, from a candidate's point of view. */
+export type VoteMark = 'granted' | 'refused' | 'waiting' | 'unreachable';
+
+/**
+ * One mark per voter in order of ordinals, including both halves of a joint configuration. Empty unless the member is a
+ * (pre-)candidate.
+ */
+export function voteMarks(frame: Frame, member: MemberFrame): readonly VoteMark[] {
+  if (member.role !== 'candidate' && member.role !== 'preCandidate') return [];
+  return votersOf(frame).map((voter) => {
+    const vote = member.votes[voter.ordinal - 1] ?? 'waiting';
+    if (vote !== 'waiting' || voter.ordinal === member.ordinal) return vote;
+    return reaches(frame, member, voter) ? 'waiting' : 'unreachable';
+  });
+}
+
+/** The last `cells` log indexes, the same for every member. They end at the highest index of any member. */
+export function newestWindow(frame: Frame, cells: number): readonly number[] {
+  const newest = Math.max(cells, newestIndex(frame));
+  return Array.from({ length: cells }, (_, i) => newest - cells + 1 + i);
+}
+
+export interface MiniCell {
+  readonly index: number;
+  /** 0 = this member has no entry there. */
+  readonly term: number;
+  readonly fill: Fill | 'none' | 'compacted';
+}
+
+/** This member's entry at each index, with its state as far as the member itself knows. */
+export function miniCells(member: MemberFrame, window: readonly number[]): readonly MiniCell[] {
+  return window.map((index) => {
+    if (isCompacted(member, index)) return { index, term: 0, fill: 'compacted' };
+    const fill = fillAt(member, index);
+    return { index, term: fill === undefined ? 0 : logTerm(member.log, index), fill: fill ?? 'none' };
+  });
+}
+
+/** Number of entries searched for the latest put. */
+const LOOK_BACK = 4_000;
+
+/**
+ * The key whose value is shown under every member: that of the latest put in the most up-to-date log (Raft §5.4.1), applied or not,
+ * so that a write is followed from the moment any member has it. Undefined if there is no put and the initial store is empty.
+ */
+export function followedKey(frame: Frame): string | undefined {
+  let first: MemberFrame | undefined;
+  let rank: readonly [number, number] = [-1, -1];
+  for (const member of frame.members) {
+    const end = logEnd(member.log);
+    const term = logTerm(member.log, end);
+    if (term > rank[0] || (term === rank[0] && end > rank[1])) {
+      first = member;
+      rank = [term, end];
+    }
+  }
+  if (first === undefined) return undefined;
+  for (let index = rank[1]; index >= Math.max(1, rank[1] - LOOK_BACK); index--) {
+    const text = entryText(frame.texts, logTerm(first.log, index), index);
+    if (text?.kind === 'put') return text.key;
+  }
+  return [...frame.begun.values.keys()].at(-1);
+}
+
+export interface KeptValue {
+  /** undefined = the member has no such key. */
+  readonly value: string | undefined;
+  /** Entry that last changed it; 0 = none did. */
+  readonly index: number;
+}
+
+/** A key's value at a member: its last change up to the member's applied index. Applied entries never change (Raft §5.4.3). */
+export function keptValue({ changes, begun }: Frame, { appliedIndex }: MemberFrame, key: string): KeptValue {
+  const ofKey = changes.get(key) ?? [];
+  let low = 0;
+  let high = ofKey.length;
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if ((ofKey[middle] as KeptValue).index <= appliedIndex)
+      low = middle + 1; // middle < length
+    else high = middle;
+  }
+  const last = ofKey[low - 1];
+  if (last !== undefined) return { value: last.value, index: last.index };
+  // A member that joined later lacks the initial store until it has caught up.
+  return { value: appliedIndex >= begun.index ? begun.values.get(key) : undefined, index: 0 };
+}
+
+/** The remaining fraction of the election timer at `time`, 1 … 0; undefined if no timer is running. Raft §5.2. */
+export function timerLeft(member: Pick<MemberFrame, 'health' | 'timerFrom' | 'timerAt'>, time: number): number | undefined {
+  if (member.health !== 'up' || member.timerAt <= member.timerFrom) return undefined;
+  return Math.max(0, Math.min(1, (member.timerAt - time) / (member.timerAt - member.timerFrom)));
+}
+
+/** For each other voter, in ascending order: whether this leader has heard from it within an election timeout. */
+export function heardOfLate(
+  member: Pick<MemberFrame, 'ordinal' | 'heardAt'>,
+  voters: readonly number[],
+  time: number,
+): readonly boolean[] {
+  return voters
+    .filter((voter) => voter !== member.ordinal)
+    .map((voter) => {
+      const at = member.heardAt[voter - 1] ?? 0;
+      return at > 0 && time - at < ELECTION_TIMEOUT;
+    });
+}
+
+/** The call that is labelled on the stage: the latest open or just ended call, other than a watch. */
+export function spokenCall(frame: Frame): CallFrame | undefined {
+  for (let i = frame.calls.length - 1; i >= 0; i--) {
+    const call = frame.calls[i];
+    if (call !== undefined && call.kind !== 'watch') return call;
+  }
+  return undefined;
+}
+
+/** Why an action is unavailable, as a message key. */
+export type Reason =
+  | { readonly type: 'noLeader' | 'lastVoter' | 'full' }
+  | { readonly type: 'notRunning' | 'behind'; readonly name: string }
+  | { readonly type: 'unreachable'; readonly leader: string; readonly name: string };
+
+/** A membership action on a member. `against` says why it is unavailable now, if it is. */
+export interface MembershipVerb {
+  readonly id: 'makeLeader' | 'promote' | 'replace' | 'remove';
+  readonly against: Reason | undefined;
+}
+
+/** A learner must have this fraction of the leader's log to be promoted. etcd: readyPercentThreshold. */
+const PROMOTION_THRESHOLD = 0.9;
+
+export function membershipVerbs(frame: Frame, member: MemberFrame): readonly MembershipVerb[] {
+  if (standingOf(member) === 'removed') return [];
+  const leader = topLeader(frame);
+  const actions: MembershipVerb[] = [];
+  if (member.isLearner) actions.push({ id: 'promote', against: whyNotPromotable(member, leader) });
+  // Compare ordinals, because `member` may come from an earlier frame.
+  else if (member.ordinal !== leader?.ordinal)
+    actions.push({ id: 'makeLeader', against: whyNotTransferable(frame, member, leader) });
+  const voters = votersOf(frame);
+  if (member.isVoter && voters.length > 1) {
+    const full = freePlace(frame) === undefined;
+    actions.push({ id: 'replace', against: leader === undefined ? { type: 'noLeader' } : full ? { type: 'full' } : undefined });
+  }
+  const against: Reason | undefined =
+    leader === undefined ? { type: 'noLeader' } : member.isVoter && voters.length === 1 ? { type: 'lastVoter' } : undefined;
+  actions.push({ id: 'remove', against });
+  return actions;
+}
+
+function whyNotTransferable(frame: Frame, member: MemberFrame, leader: MemberFrame | undefined): Reason | undefined {
+  if (leader === undefined) return { type: 'noLeader' };
+  if (member.health !== 'up') return { type: 'notRunning', name: member.name };
+  if (!reaches(frame, leader, member)) return { type: 'unreachable', leader: leader.name, name: member.name };
+  return undefined;
+}
+
+function whyNotPromotable(member: MemberFrame, leader: MemberFrame | undefined): Reason | undefined {
+  if (leader === undefined) return { type: 'noLeader' };
+  if (member.health !== 'up') return { type: 'notRunning', name: member.name };
+  const match = leader.progress[member.ordinal - 1]?.match ?? 0;
+  return match < PROMOTION_THRESHOLD * logEnd(leader.log) ? { type: 'behind', name: member.name } : undefined;
+}
+
+/** Whether the member with this ordinal is running and considers itself leader. */
+export function leadsNow(frame: Frame, member: number): boolean {
+  const { role, health } = frame.members[member - 1] ?? { role: 'follower', health: 'stopped' };
+  return role === 'leader' && health === 'up';
+}

@@ -1,0 +1,96 @@
+/**
+ * The view's part of a checkpoint: the folded state, plus what is needed to show the whole timeline, entry texts and key changes
+ * without the earlier rows. It is updated as the run proceeds, and clones share their structure.
+ */
+import { type Chunks, chunkPush, chunkSlice, cloneChunks, createChunks } from '../base/index.ts';
+import type { Action, ChangeNote, EntryRecord, Released, StoreNote } from '../sim/index.ts';
+import { makeRow, ROW_KIND, type Row, type SimTime } from '../sim/index.ts';
+import { cloneFold, createFold, type Fold } from './fold/state.ts';
+import { foldRow, settleFold } from './fold.ts';
+import type { EntryText } from './frame/frame.ts';
+import { keepTexts } from './frame/entryTexts.ts';
+import { SETTLE_EVERY } from './projector.ts';
+
+export interface Picture {
+  readonly fold: Fold;
+  /** The boot, stop and role rows. With the user actions, they make up the timeline. */
+  readonly turns: Chunks<Row>;
+  readonly entries: Chunks<EntryRecord>;
+  readonly changes: Chunks<ChangeNote>;
+  readonly stores: Chunks<StoreNote>;
+  /** Index of the entry that created each revision, by revision; 0 = unknown. */
+  revisions: Chunks<number>;
+}
+
+/** Lookup tables for updating a view checkpoint, shared by all of its clones. */
+export interface PictureContext {
+  readonly actions: { get(order: number): Action | undefined };
+  readonly texts: Map<string, EntryText>;
+}
+
+export function createPictureContext({ entries }: Picture, actionAt: (order: number) => Action | undefined): PictureContext {
+  const texts = new Map<string, EntryText>();
+  keepTexts(texts, chunkSlice(entries, entries.start, entries.end));
+  return { actions: { get: actionAt }, texts };
+}
+
+/** The view checkpoint at time 0. */
+export function createPicture(members: number): Picture {
+  return {
+    fold: createFold(members),
+    turns: createChunks(),
+    entries: createChunks(),
+    changes: createChunks(),
+    stores: createChunks(),
+    revisions: createChunks(),
+  };
+}
+
+export function clonePicture({ fold, turns, entries, changes, stores, revisions }: Picture): Picture {
+  return {
+    fold: cloneFold(fold),
+    turns: cloneChunks(turns),
+    entries: cloneChunks(entries),
+    changes: cloneChunks(changes),
+    stores: cloneChunks(stores),
+    revisions: cloneChunks(revisions),
+  };
+}
+
+/** Applies newly released output. */
+export function growPicture(
+  checkpoint: Picture,
+  { rows, entries, changes, stores }: Pick<Released, 'rows' | 'entries' | 'changes' | 'stores'>,
+  context: PictureContext,
+): void {
+  const { fold } = checkpoint;
+  keepTexts(context.texts, entries);
+  for (const entry of entries) chunkPush(checkpoint.entries, entry);
+  for (const change of changes) chunkPush(checkpoint.changes, change);
+  for (const store of stores) chunkPush(checkpoint.stores, store);
+  for (const row of rows) {
+    if (fold.position % SETTLE_EVERY === 0) settleFold(fold, row.time);
+    foldRow(fold, row, context);
+    if (row.kind === ROW_KIND.apply) recordRevisions(checkpoint, row);
+    else if (row.kind === ROW_KIND.boot || row.kind === ROW_KIND.stop || row.kind === ROW_KIND.role)
+      chunkPush(checkpoint.turns, row);
+  }
+}
+
+/** Every member reports each revision; the first report is kept. */
+function recordRevisions(checkpoint: Picture, { p, q, index }: Row): void {
+  const first = p - q + 1;
+  if (checkpoint.revisions.end === 0) checkpoint.revisions = createChunks(first);
+  const { revisions } = checkpoint;
+  while (revisions.end <= p) chunkPush(revisions, revisions.end < first ? 0 : index - (p - revisions.end));
+}
+
+/**
+ * The rows from which the timeline is built, in time order.
+ *
+ * @param actions the executed journal entries
+ */
+export function turnsOf({ turns }: Picture, actions: readonly { readonly at: SimTime; readonly order: number }[]): readonly Row[] {
+  const rows = actions.map(({ at, order }) => makeRow(at, ROW_KIND.action, { ref: order }));
+  return rows.concat(chunkSlice(turns, turns.start, turns.end)).sort((a, b) => a.time - b.time);
+}

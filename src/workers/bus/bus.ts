@@ -1,0 +1,133 @@
+/** The bus worker: runs the simulation kernel and drives one worker per member. It serves requests one at a time, in order. */
+import { expose } from 'comlink';
+import { unpack } from '../../base/index.ts';
+import {
+  act,
+  advance,
+  batchBuffers,
+  createKernel,
+  foundingStore,
+  hostOf,
+  type JournalEntry,
+  type Kernel,
+  kernelOf,
+  loadJournal,
+  MAX_MEMBERS,
+  memberCount,
+  type Pacing,
+  packRows,
+  type Scenario,
+  type SimTime,
+  type StopAt,
+  type StoredHost,
+  type StoredKernel,
+  takeReleased,
+  traceDigest,
+  withdrawCalls,
+} from '../../sim/index.ts';
+import { readCheckpoint } from '../shared/checkpoint.ts';
+import { failureOf } from '../shared/workerFailure.ts';
+import { FIRST_BEGUN } from '../prebuilt/prebuiltBusState.ts';
+import { createFleet } from './memberPool.ts';
+import {
+  type AdvanceRequest,
+  type Batch,
+  type Beginning,
+  type BusControl,
+  FIRST_TOLD,
+  type Greeting,
+  type WorkerRole,
+} from '../shared/protocol.ts';
+import { refuseAction, refuseAdvance } from '../shared/validateMessages.ts';
+
+/** Delay from the first batch to the start of the member workers, ms. Loading their code earlier would slow the page's startup. */
+const MEMBER_WORKER_DELAY_MS = 1_000;
+
+/**
+ * @param startWorker starts another worker from the same entry
+ * @returns the handler of the init message
+ */
+export function startBus(startWorker: (role: WorkerRole) => Worker): (greeting: Greeting) => void {
+  const pool = createFleet((member) => startWorker(`member:${member}`));
+  let kernel: Kernel | undefined;
+  let pacing: Pacing = 'horizons';
+  let hasSentBatch = false;
+  let markStarted = () => {};
+  /** Tail of the task queue. A new task waits for it, and the first one waits for `start`. */
+  let queue: Promise<unknown> = new Promise<void>((resolve) => {
+    markStarted = resolve;
+  });
+
+  /** @param from the state to resume from */
+  async function startKernel(scenario: Scenario, journal: readonly JournalEntry[], from: Beginning | undefined): Promise<Kernel> {
+    if (from === undefined) {
+      const fresh = createKernel(scenario);
+      loadJournal(fresh, journal);
+      return fresh;
+    }
+    if (from === FIRST_TOLD) {
+      const read = unpack(FIRST_BEGUN);
+      for (let member = 1; member <= scenario.members; member++) pool.take(hostOf(read(member) as StoredHost));
+      return kernelOf(read(0) as StoredKernel, scenario, journal);
+    }
+    const members = from.members.map((member) => pool.goOn(member, from));
+    const read = async () => readCheckpoint(from).kernel();
+    const [stored] = await Promise.all([read(), ...members]);
+    return kernelOf(stored, scenario, journal);
+  }
+
+  function enqueue<T>(task: (kernel: Kernel) => T | Promise<T>): Promise<T> {
+    const result = queue.then(() => {
+      if (kernel === undefined) throw new Error('a bus that was started has a run');
+      return task(kernel);
+    });
+    queue = result.catch(() => undefined);
+    return result;
+  }
+
+  async function advanceKernel(kernel: Kernel, until: SimTime, stop?: StopAt): Promise<void> {
+    const steps = advance(kernel, until, pacing, stop);
+    let step = steps.next();
+    while (step.done !== true) step = steps.next(await Promise.all(step.value.map((work) => pool.carryOut(work))));
+  }
+
+  async function handleAdvance(kernel: Kernel, request: AdvanceRequest): Promise<Batch> {
+    const problem = refuseAdvance(request, kernel.now);
+    if (problem !== undefined) throw new Error(problem);
+    await advanceKernel(kernel, request.until, request.stop);
+    const { rows: released, ...rest } = takeReleased(kernel);
+    return { now: kernel.now, rows: packRows(released), hash: traceDigest(kernel.hash), ...rest };
+  }
+
+  const control: BusControl = {
+    async start(scenario, journal, chosen, from) {
+      pacing = chosen;
+      kernel = await startKernel(scenario, journal, from);
+      markStarted();
+      return foundingStore(scenario);
+    },
+    act: (action) =>
+      enqueue((kernel) => {
+        const problem = refuseAction(action, MAX_MEMBERS);
+        if (problem !== undefined) throw new Error(problem);
+        return act(kernel, action);
+      }),
+    withdrawCalls: (upTo) => enqueue((kernel) => withdrawCalls(kernel, upTo)),
+    digests: () => enqueue((kernel) => Promise.all(Array.from({ length: memberCount(kernel) }, (_, i) => pool.digest(i + 1)))),
+  };
+
+  return ({ rows, control: port }) => {
+    if (rows === undefined) throw new Error('a bus is greeted with a port for its rows');
+    rows.onmessage = (event: MessageEvent<AdvanceRequest>) => {
+      enqueue((kernel) => handleAdvance(kernel, event.data)).then(
+        (batch) => {
+          rows.postMessage(batch, batchBuffers(batch.rows));
+          if (!hasSentBatch) setTimeout(() => pool.land(), MEMBER_WORKER_DELAY_MS);
+          hasSentBatch = true;
+        },
+        (error: unknown) => rows.postMessage(failureOf(error)),
+      );
+    };
+    expose(control, port);
+  };
+}

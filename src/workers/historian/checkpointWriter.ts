@@ -1,0 +1,121 @@
+/**
+ * Writes a checkpoint for any moment of a run. Next to the simulation's history it tracks the state that a page needs to resume:
+ * the folded view state, client notifications and member exceptions.
+ */
+import { type Chunks, chunkPush, chunkSlice, cloneChunks, createChunks } from '../../base/index.ts';
+import {
+  type ClientNews,
+  completeHistory,
+  copyAt,
+  createHistory,
+  type History,
+  historyFrom,
+  type InlineRun,
+  type Released,
+  runOf,
+  type Scenario,
+  type SimTime,
+  type Thrown,
+  type Witness,
+} from '../../sim/index.ts';
+import { clonePicture, createPicture, createPictureContext, growPicture, type Picture } from '../../view/index.ts';
+import { type Checkpoint, readCheckpoint, type ToldPart, writeCheckpoint } from '../shared/checkpoint.ts';
+
+export interface Annals {
+  readonly history: History;
+  /** Copies of the page state, one for each of the history's own checkpoints. */
+  readonly copies: Map<SimTime, PageState>;
+  /**
+   * The whole run just before `time`.
+   *
+   * @param calls the calls whose console commands will be resumed
+   */
+  checkpointAt(time: SimTime, calls: readonly number[]): Checkpoint;
+}
+
+interface PageState {
+  readonly picture: Picture;
+  readonly news: Chunks<ClientNews>;
+  readonly thrown: Chunks<Thrown>;
+}
+
+/**
+ * @param from the checkpoint to start from; omitted: the start of the run
+ * @param onRelease receives all output that the kernel releases
+ */
+export function openAnnals(scenario: Scenario, from?: Checkpoint, onRelease?: (released: Released) => void): Annals {
+  const parts = from && readCheckpoint(from);
+  const pageState = pageStateOf(parts?.told() ?? { picture: createPicture(scenario.members), news: [], thrown: [] });
+  const context = createPictureContext(pageState.picture, (order) => history.run.kernel.journal[order]?.action);
+  const copies = new Map<SimTime, PageState>();
+  const observer: Witness = {
+    take(released) {
+      applyReleased(pageState, released);
+      onRelease?.(released);
+    },
+    mark: (at) => void copies.set(at, clonePageState(pageState)),
+  };
+  const history = startHistory();
+
+  function startHistory(): History {
+    if (from === undefined || parts === undefined) return createHistory(scenario, observer);
+    const hosts = new Map(from.members.map((member) => [member, parts.host(member)]));
+    const { watchCalls, endedWatches } = parts.history();
+    const run = runOf({ kernel: parts.kernel(), hosts }, scenario, []);
+    return historyFrom({ run, watchCalls, endedWatches: [...endedWatches] }, observer);
+  }
+
+  function applyReleased({ picture, news, thrown }: PageState, released: Released): void {
+    growPicture(picture, released, context);
+    for (const each of released.news) chunkPush(news, each);
+    for (const each of released.thrown) chunkPush(thrown, each);
+  }
+
+  function write(run: InlineRun, { picture, news, thrown }: PageState, calls: readonly number[]): Checkpoint {
+    const { watchCalls, endedWatches } = history;
+    return writeCheckpoint(
+      run,
+      {
+        picture,
+        news: chunkSlice(news, news.start, news.end).filter(({ call }) => calls.includes(call)),
+        thrown: chunkSlice(thrown, thrown.start, thrown.end),
+      },
+      { watchCalls, endedWatches: endedWatches.filter(({ time }) => time < run.kernel.now) },
+    );
+  }
+
+  return {
+    history,
+    copies,
+    checkpointAt(time, calls) {
+      if (time === history.run.kernel.now) return write(history.run, pageState, calls);
+      const { run, checkpoint, since } = copyAt(history, time);
+      const copy = copies.get(checkpoint);
+      if (copy === undefined) throw new Error('the page state is copied with each checkpoint');
+      const stateAtTime = clonePageState(copy);
+      applyReleased(stateAtTime, since);
+      return write(run, stateAtTime, calls);
+    },
+  };
+}
+
+/**
+ * Prepends the history before the checkpoint that `writer` started from.
+ *
+ * @param earlier a writer that has replayed up to that checkpoint
+ */
+export function completeAnnals(writer: Annals, earlier: Annals): void {
+  completeHistory(writer.history, earlier.history);
+  for (const [at, pageState] of earlier.copies) writer.copies.set(at, pageState);
+}
+
+function pageStateOf({ picture, news, thrown }: ToldPart): PageState {
+  const pageState = { picture, news: createChunks<ClientNews>(), thrown: createChunks<Thrown>() };
+  for (const each of news) chunkPush(pageState.news, each);
+  for (const each of thrown) chunkPush(pageState.thrown, each);
+  return pageState;
+}
+
+function clonePageState({ picture, news, thrown }: PageState): PageState {
+  return { picture: clonePicture(picture), news: cloneChunks(news), thrown: cloneChunks(thrown) };
+}

@@ -1,0 +1,75 @@
+/** Sends user actions to the bus: immediately during playback, and on the next play or step while paused. */
+import type { Action, JournalEntry } from '../../sim/index.ts';
+import type { BusLine } from './busClient.ts';
+import { brake, type Clock } from './playbackClock.ts';
+import { createDeeds } from './pendingActions.ts';
+import type { Teller } from './statePublisher.ts';
+
+interface Dependencies {
+  readonly clock: Clock;
+  readonly publisher: Teller;
+  readonly bus: BusLine;
+  /** Defers a callback until the run has opened; before that the bus has no cluster. */
+  readonly afterOpening: (act: () => void) => void;
+}
+
+export interface Hands {
+  /** Returns false, and does nothing, while the playhead is in the past or after the run has failed. */
+  perform(action: Action): boolean;
+  /** Sends the actions that were held while paused. */
+  release(): void;
+  /** Removes held actions. Returns false if any of them has already been sent. */
+  takeBack(actions: readonly Action[]): boolean;
+  happened(entries: readonly JournalEntry[]): void;
+  waiting(): readonly Action[];
+  undone(): readonly Action[];
+  /** Whether an action has been sent, which cancels the remaining example puts. */
+  hasActed(): boolean;
+}
+
+export function createHands({ clock, publisher, bus, afterOpening }: Dependencies): Hands {
+  const { state, update } = publisher;
+  const pending = createDeeds();
+  let hasActed = false;
+
+  function send(action: Action): void {
+    hasActed = true;
+    if (state().phase === 'starting') afterOpening(() => bus.act(action));
+    else bus.act(action);
+  }
+
+  function takeBack(actions: readonly Action[]): boolean {
+    const isRemoved = pending.takeBack(actions);
+    if (isRemoved) update({ waiting: pending.waiting() });
+    return isRemoved;
+  }
+
+  return {
+    perform(action) {
+      const { atLive, phase, playing } = state();
+      if (!atLive || phase === 'failed') return false;
+      brake(clock);
+      if (playing) {
+        pending.pass(action);
+        send(action);
+        return true;
+      }
+      // A call that is cancelled while still held is dropped, together with its cancellation.
+      const heldCalls = pending
+        .waiting()
+        .filter((other) => action.type === 'cancel' && other.type === 'call' && other.call === action.call);
+      if (heldCalls.length > 0 && takeBack(heldCalls)) return true;
+      pending.hold(action);
+      update({ waiting: pending.waiting() });
+      return true;
+    },
+    release() {
+      for (const action of pending.release()) send(action);
+    },
+    takeBack,
+    happened: pending.happened,
+    waiting: pending.waiting,
+    undone: pending.undone,
+    hasActed: () => hasActed,
+  };
+}

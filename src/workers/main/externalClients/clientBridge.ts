@@ -1,0 +1,218 @@
+/**
+ * Connects external clients to the run in the page, through ports that the local server opens for the members
+ * (`src/cli/serve/tab.ts`). Each connection becomes a simulated client, like a console: its requests are journaled and drawn.
+ */
+import {
+  type Channel,
+  type MemberState,
+  serveTarget,
+  TAB,
+  type TabGreeting,
+  type TabNews,
+  type TabPorts,
+  VISITOR,
+} from '../../../channel/index.ts';
+import { openRoom, type Room } from './requestBudget.ts';
+import { openOutsideTime } from './realTimeDriver.ts';
+import type { Pace, Run } from '../run.ts';
+import { openVisitor, type Visitor } from './clientProxy.ts';
+
+/** Client numbers below this are left to the consoles, which count from 1. */
+const FIRST_CLIENT = 100;
+
+export interface OutsideState {
+  /** By ordinal - 1, including members that have yet to join. Empty while the ports are being opened. */
+  readonly ports: readonly number[];
+  /** Whether any client is connected. The number of programs is unknown: etcdctl alone opens two connections to each member. */
+  readonly isVisited: boolean;
+  /** The speed that the user chose for external clients (`auto` to watch their requests); undefined = real time. */
+  readonly pace: Pace | undefined;
+  /** Number of requests that are waiting for playback to resume. */
+  readonly waiting: number;
+  /** How much of the run's request budget is left. At `none`, requests wait until the page shows another run. */
+  readonly room: Room;
+  /** The connection to the local server was lost unexpectedly. */
+  readonly isLost: boolean;
+}
+
+export interface Outside {
+  /** Switches to another run and disconnects the clients of the previous one. */
+  serve(run: Run): void;
+  /** Call when the result of `isOpen` may have changed. */
+  look(): void;
+  /** Turns automatic speed on or off; it slows time enough to watch requests in flight. */
+  watch(isWatched: boolean): void;
+  /** Closes the ports. */
+  close(): void;
+}
+
+export interface OutsideNeeds {
+  /** The members' ports before the page was reloaded; empty = any free ports. */
+  readonly ports: readonly number[];
+  /** The `pace` of the state before the page was reloaded. */
+  readonly pace: Pace | undefined;
+  /** Whether the run accepts actions now, which it does not while the playhead is in the past. */
+  readonly isOpen: (run: Run) => boolean;
+  /** Restarts the page's animation loop. */
+  readonly wake: () => void;
+  readonly tell: (state: OutsideState) => void;
+}
+
+export function openOutside(
+  channel: Channel,
+  first: Run,
+  { ports: previousPorts, pace, isOpen, wake, tell: onChange }: OutsideNeeds,
+): Outside {
+  const proxies = new Map<number, Visitor>();
+  let state: OutsideState = { ports: [], isVisited: false, pace, waiting: 0, room: 'ample', isLost: false };
+  let run = first;
+  let memberStates = trackMemberStates(run);
+  let budget = openRoom(run.journal);
+  let cluster = memberStates();
+  let time = openOutsideTime(run, wake, pace);
+  /** Open calls whose clients have disconnected; undefined until they have been looked up. */
+  let orphanedCalls: number[] | undefined;
+  let unsubscribe = run.subscribe(refresh);
+  let isClosed = false;
+
+  const line = channel.open(TAB, { ports: previousPorts, cluster } satisfies TabGreeting, {
+    take: (message) => update({ ports: (message as TabPorts).ports }), // the server sends nothing else on this line
+    ended: () => {
+      proxies.clear();
+      update({ isLost: true, isVisited: false, waiting: 0 });
+      end();
+    },
+  });
+  const send = (news: TabNews) => line.send(news);
+
+  channel.offer(VISITOR, (_greeting, connection) => {
+    const servedRun = run;
+    const client = freeClient();
+    const proxy = openVisitor(
+      servedRun.target(client),
+      servedRun.scenario,
+      state.ports,
+      () => isOpen(servedRun) && budget() !== 'none',
+      changed,
+    );
+    const { take, ended } = serveTarget(proxy.target, connection);
+    proxies.set(client, proxy);
+    changed();
+    return {
+      take,
+      ended(why) {
+        if (proxies.get(client) === proxy) proxies.delete(client);
+        // A run that is no longer shown is paused. Its open calls are cancelled when it is shown again.
+        if (servedRun === run) ended(why);
+        changed();
+      },
+    };
+  });
+
+  /** Client numbers are reused, because every client is drawn on the stage. */
+  function freeClient(): number {
+    let client = FIRST_CLIENT;
+    while (proxies.has(client)) client++;
+    return client;
+  }
+
+  function update(changes: Partial<OutsideState>): void {
+    const next = { ...state, ...changes };
+    if (Object.entries(next).every(([key, value]) => state[key as keyof OutsideState] === value)) return;
+    state = next;
+    onChange(next);
+  }
+
+  function changed(): void {
+    if (isClosed) return;
+    const left = budget();
+    // Pause when the budget runs out, so that nothing changes (no lease expires) until the user decides how to continue.
+    if (left === 'none' && state.room !== 'none') run.pause();
+    const isBlocked = !run.state().playing || !isOpen(run) || left === 'none';
+    const pending = [...proxies.values()].reduce((sum, proxy) => sum + proxy.asked(), 0);
+    time.heed(proxies.size > 0, pending > 0);
+    update({ isVisited: proxies.size > 0, pace: time.chosen(), waiting: isBlocked ? pending : 0, room: left });
+  }
+
+  function refresh(): void {
+    if (isClosed || run.state().phase !== 'ready') return;
+    if (run.state().atLive) sendMemberStates();
+    if (isOpen(run)) {
+      cancelOrphanedCalls();
+      for (const proxy of proxies.values()) proxy.goOn();
+    }
+    changed();
+  }
+
+  function sendMemberStates(): void {
+    const now = memberStates();
+    for (const [i, member] of now.entries()) if (member !== cluster[i]) send({ member: i + 1, state: member });
+    cluster = now;
+  }
+
+  /** Cancels the calls that were open when the user left the page or this run, because their clients are gone. */
+  function cancelOrphanedCalls(): void {
+    orphanedCalls ??= run
+      .frame()
+      .calls.filter(({ client, state }) => client >= FIRST_CLIENT && state === 'open')
+      .map(({ id }) => id);
+    if (!run.state().playing) return;
+    for (const call of orphanedCalls.splice(0)) run.act({ type: 'cancel', call });
+  }
+
+  function detachRun(): void {
+    unsubscribe();
+    time.end();
+  }
+
+  function end(): void {
+    isClosed = true;
+    detachRun();
+  }
+
+  return {
+    serve(next) {
+      const isWatched = time.chosen() === 'auto';
+      detachRun();
+      run = next;
+      orphanedCalls = undefined;
+      proxies.clear();
+      memberStates = trackMemberStates(run);
+      budget = openRoom(run.journal);
+      cluster = memberStates();
+      time = openOutsideTime(run, wake, isWatched ? 'auto' : undefined);
+      unsubscribe = run.subscribe(refresh);
+      send({ cluster });
+      refresh();
+    },
+    look: refresh,
+    watch(isWatched) {
+      time.watch(isWatched);
+      changed();
+    },
+    close() {
+      end();
+      line.end();
+    },
+  };
+}
+
+/** Returns a getter for the members' states at live. While the run is still opening, members count as up and respond later. */
+function trackMemberStates(run: Run): () => readonly MemberState[] {
+  const paused = new Set<number>();
+  /** Number of journal entries processed. */
+  let read = 0;
+  return () => {
+    const journal = run.journal();
+    for (; read < journal.length; read++) {
+      const action = journal[read]?.action;
+      if (action?.type === 'pause') paused.add(action.member);
+      else if (action?.type === 'resume' || action?.type === 'crash') paused.delete(action.member);
+    }
+    const isReady = run.state().phase === 'ready';
+    return run.frame().members.map(({ health, ordinal }) => {
+      if (isReady && health !== 'up') return 'down';
+      return paused.has(ordinal) ? 'paused' : 'up';
+    });
+  };
+}

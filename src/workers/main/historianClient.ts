@@ -1,0 +1,193 @@
+/**
+ * Main-thread RPC client of the historian worker. It forwards the journal for replay, compares the two trace digests to verify
+ * determinism, and sends queries about past states.
+ */
+import { type Remote, releaseProxy, wrap } from 'comlink';
+import type { JournalEntry, RowBatch, Scenario, SimTime } from '../../sim/index.ts';
+import type { Checkpoint } from '../shared/checkpoint.ts';
+import { failureOf, failureOfEvent } from '../shared/workerFailure.ts';
+import type { Batch, Greeting, HistorianControl, WorkerFailure } from '../shared/protocol.ts';
+import type { Run, RunState } from './run.ts';
+
+/** Real time between two syncs with the historian, ms. */
+const SYNC_INTERVAL_MS = 500;
+
+type Queries = Pick<
+  Run,
+  'checkpointAt' | 'memberAt' | 'storeAt' | 'watchesAt' | 'leasesAt' | 'namesAt' | 'linesAt' | 'digestsAt' | 'meaningAt'
+>;
+
+export interface Past {
+  /** Makes the historian start from a checkpoint. Call before any other method. */
+  goOnFrom(checkpoint: Checkpoint): void;
+  /** Resolves when the part before the checkpoint has been replayed; immediately if there is no checkpoint. */
+  whenWhole(): Promise<void>;
+  /** Queues a batch's journal entries for the next sync. */
+  note(batch: Batch): void;
+  /** Has the historian replay everything queued so far. */
+  visitNow(): Promise<void>;
+  /**
+   * Syncs, throttled to once per `SYNC_INTERVAL_MS`.
+   *
+   * @param nowMs a browser timestamp
+   */
+  visitSometimes(nowMs: number): void;
+  /** Replays the next slice of the run before the checkpoint. Slices must be requested in order. */
+  retrace(entries: readonly JournalEntry[], until: SimTime): Promise<RowBatch>;
+  /** Each query syncs first, so it also covers the latest events. */
+  readonly questions: Queries;
+  end(): void;
+}
+
+interface Connection {
+  readonly worker: Worker;
+  readonly control: Remote<HistorianControl>;
+  readonly started: Promise<void>;
+}
+
+interface Listener {
+  /** Called with the result of comparing the bus's trace digest with the historian's. */
+  onCompared(proof: Exclude<RunState['proof'], 'pending'>): void;
+  onFailure(failure: WorkerFailure): void;
+}
+
+/** @param startWorker starts the historian; called lazily, so that the members' workers load first */
+export function openPast(scenario: Scenario, startWorker: () => Worker, { onCompared, onFailure }: Listener): Past {
+  /** The historian's starting checkpoint, if any. The run counts as verified only after the part before it has been replayed. */
+  let from: Checkpoint | undefined;
+  let isVerified = true;
+  let wasSame = true;
+  let backfilled: Promise<void> = Promise.resolve();
+  let markBackfilled = (): void => {};
+  const pendingRejects = new Set<(error: Error) => void>();
+  let workerError: Error | undefined;
+  let opened: Connection | undefined;
+
+  function fail(failure: WorkerFailure): void {
+    onFailure(failure);
+    workerError = new Error(failure.failure);
+    for (const reject of pendingRejects) reject(workerError);
+  }
+
+  function open(): Connection {
+    const channel = new MessageChannel();
+    const worker = startWorker();
+    worker.onerror = (event) => fail(failureOfEvent('historian', event));
+    worker.onmessage = (event: MessageEvent<WorkerFailure>) => fail(event.data); // everything but failures arrives on the channel
+    worker.postMessage({ control: channel.port2 } satisfies Greeting, [channel.port2]);
+    const control: Remote<HistorianControl> = wrap<HistorianControl>(channel.port1);
+    const started = unlessFailed(control.start(scenario, from));
+    started.catch(() => undefined); // the failure is reported elsewhere
+    return { worker, control, started };
+  }
+
+  function historian(): Connection {
+    if (hasEnded) throw new Error('a run that has ended has no historian');
+    opened ??= open();
+    return opened;
+  }
+
+  let entries: JournalEntry[] = [];
+  let newest: { readonly now: number; readonly hash: string } | undefined;
+  let followed = 0;
+  let syncing: Promise<void> | undefined;
+  let lastSyncMs: number | undefined;
+  let hasEnded = false;
+
+  /** Rejects if the worker fails first. `Promise.race` against one shared promise would retain every response forever. */
+  function unlessFailed<T>(response: Promise<T>): Promise<T> {
+    return new Promise((resolve, reject) => {
+      if (workerError !== undefined) return reject(workerError);
+      pendingRejects.add(reject);
+      response.then(resolve, reject).finally(() => pendingRejects.delete(reject));
+    });
+  }
+
+  /** Replays the events since the last sync and compares the two digests. */
+  async function follow(): Promise<void> {
+    const goal = newest;
+    if (goal === undefined || goal.now <= followed) return;
+    const replayed = entries;
+    entries = [];
+    const { control, started } = historian();
+    await started;
+    const hash = await unlessFailed(control.follow(replayed, goal.now));
+    followed = goal.now;
+    if (!hasEnded) reportProof(hash === goal.hash);
+  }
+
+  function reportProof(isSame: boolean): void {
+    wasSame = isSame;
+    if (!isSame) onCompared('differs');
+    else if (isVerified) onCompared('same');
+  }
+
+  function sync(): Promise<void> {
+    syncing = (syncing ?? Promise.resolve()).then(follow).catch((error: unknown) => onFailure(failureOf(error)));
+    return syncing;
+  }
+
+  /** Syncs, then runs a query at `time`, clamped to the time that the historian has reached. */
+  async function query<T>(time: number, send: (control: Remote<HistorianControl>, time: number) => Promise<T>): Promise<T> {
+    await sync();
+    if (from !== undefined && time < from.at) await backfilled;
+    return unlessFailed(send(historian().control, Math.min(time, followed)));
+  }
+
+  return {
+    goOnFrom(checkpoint) {
+      from = checkpoint;
+      followed = from.at;
+      isVerified = false;
+      backfilled = new Promise((resolve) => {
+        markBackfilled = resolve;
+      });
+    },
+    async retrace(replayed, until) {
+      const { control, started } = historian();
+      await started;
+      const { rows, hash } = await unlessFailed(control.retrace(replayed, until));
+      if (until === from?.at) {
+        isVerified = true;
+        reportProof(wasSame && hash === from.hash);
+        markBackfilled();
+      }
+      return rows;
+    },
+    whenWhole: () => backfilled,
+    note(batch) {
+      entries.push(...batch.actions);
+      newest = { now: batch.now, hash: batch.hash };
+    },
+    visitNow: sync,
+    visitSometimes(nowMs) {
+      lastSyncMs ??= nowMs; // skip the first interval, while the page is starting
+      if (nowMs - lastSyncMs < SYNC_INTERVAL_MS) return;
+      lastSyncMs = nowMs;
+      void sync();
+    },
+    questions: {
+      checkpointAt: (time, calls = []) => query(time, (control, at) => control.checkpointAt(at, calls)),
+      memberAt: (member, time) => query(time, (control, at) => control.memberAt(member, at)),
+      storeAt: (member, time, prefix) => query(time, (control, at) => control.storeAt(member, at, prefix)),
+      watchesAt: (time) => query(time, (control, at) => control.watchesAt(at)),
+      leasesAt: (time) => query(time, (control, at) => control.leasesAt(at)),
+      namesAt: (member, time, prefix) => query(time, (control, at) => control.namesAt(member, at, prefix)),
+      async linesAt(member, time, filter) {
+        // Debug lines need a separate replay from the start of the run.
+        if (filter.level === 'debug') await backfilled;
+        return query(time, (control, at) => control.linesAt(member, at, filter));
+      },
+      digestsAt: (time) => query(time, (control, at) => control.digestsAt(at)),
+      async meaningAt(time) {
+        await backfilled; // the digest covers all client responses since the start
+        return query(time, (control, at) => control.meaningAt(at));
+      },
+    },
+    end() {
+      hasEnded = true;
+      opened?.control[releaseProxy]();
+      opened?.worker.terminate();
+    },
+  };
+}

@@ -1,0 +1,31 @@
+/**
+ * Prestarts the bus worker of the page's first run. The first-paint script calls it, so that the worker loads its code in parallel
+ * with the main bundle; `openRun` then takes the worker over.
+ */
+import { trustOwnWorkers } from '../shared/trustedTypes.ts';
+
+declare global {
+  interface Window {
+    /** Cleared when the worker is taken or fails. */
+    etcdscopeBus?: Worker | undefined;
+  }
+}
+
+/** @param address URL of the worker entry */
+export function startEarly(address: string): void {
+  trustOwnWorkers();
+  const worker = new Worker(address, { type: 'module', name: 'bus' });
+  const forget = () => {
+    window.etcdscopeBus = undefined;
+  };
+  // The only unsolicited message is a startup failure. The page then starts another worker, which reports the cause.
+  worker.onerror = forget;
+  worker.onmessage = forget;
+  window.etcdscopeBus = worker;
+}
+
+export function takeEarly(): Worker | undefined {
+  const worker = window.etcdscopeBus;
+  window.etcdscopeBus = undefined;
+  return worker;
+}

@@ -1,0 +1,110 @@
+/** Validates and summarizes a file written by `snapshot save`, before a cluster is restored from it. */
+import { type Bytes, fail, ok, type Result, readText, utf8Decode } from '../../base/index.ts';
+import { countKeys, decodeSnapshotFile, type SnapshotFileError, type StateSnapshot } from '../../engine/server/index.ts';
+import { clusterToken } from '../../sim/index.ts';
+
+export { snapshotStatus } from '../../engine/server/index.ts';
+
+export interface SavedStore {
+  /** The file's original bytes, without any changes made by an editor. */
+  readonly file: Bytes;
+  readonly revision: number;
+  /** -1: never compacted. */
+  readonly compactRevision: number;
+  /** Number of keys at the latest revision. */
+  readonly keyCount: number;
+  readonly leaseCount: number;
+  /** Authentication is enabled, so clients must log in. */
+  readonly hasAuth: boolean;
+  /** The --initial-cluster-token of a cluster restored from this file. */
+  readonly token: string;
+}
+
+/** Why a file cannot be restored. */
+export type SnapshotRefusal =
+  | SnapshotFileError
+  /** The file exceeds `most` bytes, the limit for a page. */
+  | { readonly code: 'large'; readonly size: number; readonly most: number }
+  /** A text editor has changed the file irreversibly. */
+  | { readonly code: 'edited'; readonly as: EditedAs };
+
+/** The evidence of editing: UTF-16, a byte-order mark, changed line endings, or binary bytes re-encoded as text. */
+export type EditedAs = 'utf16' | 'mark' | 'lines' | 'text';
+
+/** File size limit. Each member, the bus and the historian hold their own store: 1.4 GB in total for five members. */
+export const MOST_BYTES = 32_000_000;
+
+/** Number of bytes from each end of a file that {@link precheckSnapshot} needs. */
+export const END_SIZE = 64;
+
+/** The most bytes that a reversible edit adds: a byte-order mark, and line endings in the few bytes outside the JSON. */
+const MAX_ADDED_BYTES = 64;
+
+/**
+ * Rejects a file from its first and last bytes and its size, because a dropped file may be huge, even with a valid header. Returns
+ * undefined if the file is worth reading in full.
+ */
+export function refuseByEnds(head: Bytes, tail: Bytes, size: number): SnapshotRefusal | undefined {
+  const raw = decodeSnapshotFile(head);
+  const read = !raw.ok && raw.error.code === 'foreign' ? decodeSnapshotFile(revertEditorChanges(head)) : raw;
+  if (raw.ok || read.ok) return undefined; // the head is the whole file
+  const { error } = read;
+  if (error.code === 'foreign') return diagnose(raw.error, head, tail);
+  if (error.code !== 'size') return undefined;
+  if (size < error.said || size > error.said + MAX_ADDED_BYTES) return diagnose({ ...error, size }, head, tail);
+  return size > MOST_BYTES ? { code: 'large', size, most: MOST_BYTES } : undefined;
+}
+
+/** Parses a snapshot file. Bytes added by an editor are removed if the hash then matches. */
+export function readSnapshot(given: Bytes): Result<SavedStore, SnapshotRefusal> {
+  const asGiven = decodeSnapshotFile(given);
+  if (asGiven.ok) return ok(summarize(given, asGiven.value));
+  const file = revertEditorChanges(given);
+  const reverted = decodeSnapshotFile(file);
+  return reverted.ok ? ok(summarize(file, reverted.value)) : fail(diagnose(asGiven.error, given, given.slice(-END_SIZE)));
+}
+
+function summarize(file: Bytes, { kv, leases, auth }: StateSnapshot): SavedStore {
+  const { revision, compactRevision } = kv;
+  return {
+    file,
+    revision,
+    compactRevision,
+    keyCount: countKeys(kv),
+    leaseCount: leases.length,
+    hasAuth: auth.isEnabled,
+    token: clusterToken({ naming: 'explorer', snapshot: file }),
+  };
+}
+
+/** Removes the byte-order mark, CRs and trailing newlines that an editor adds. The embedded JSON contains no newline. */
+function revertEditorChanges(file: Bytes): Bytes {
+  const plain = file.replace(/^\xef\xbb\xbf/, '').replaceAll('\r\n', '\n');
+  const read = decodeSnapshotFile(plain);
+  const isLonger = !read.ok && read.error.code === 'size' && read.error.said < plain.length;
+  return isLonger && /^\n+$/.test(plain.slice(read.error.said)) ? plain.slice(0, read.error.said) : plain;
+}
+
+/** Attributes a decoding error to a text editor if there is evidence for that. */
+function diagnose(error: SnapshotFileError, head: Bytes, tail: Bytes): SnapshotRefusal {
+  if (isUtf16(head)) return { code: 'edited', as: 'utf16' };
+  if (/^\xef\xbb\xbfetcdscope snapshot/.test(head)) return { code: 'edited', as: 'mark' };
+  if (/^etcdscope snapshot \d+\r/.test(head)) return { code: 'edited', as: 'lines' };
+  const hasGrown = error.code === 'hash' || (error.code === 'size' && error.size > error.said);
+  return hasGrown && isText(tail) ? { code: 'edited', as: 'text' } : error;
+}
+
+/** Whether the snapshot header has been re-encoded as UTF-16. */
+function isUtf16(head: Bytes): boolean {
+  const text = readText(head.slice(0, 40)); // detects UTF-16 of ASCII text even without a byte-order mark
+  return text.ok && text.value.startsWith('etcdscope snapshot') && head.slice(0, 4).includes('\0');
+}
+
+/** A hash is almost never valid UTF-8. An editor that treats it as text turns each byte above 0x7f into two or three bytes. */
+function isText(tail: Bytes): boolean {
+  const end = tail
+    .slice(-24)
+    .replace(/^[\x80-\xbf]+/, '')
+    .replaceAll('\xef\xbf\xbd', '\xc3\xbf');
+  return /[^\0-\x7f]/.test(end) && !utf8Decode(end).includes('\ufffd');
+}

@@ -1,0 +1,90 @@
+/**
+ * Resumes a run from a checkpoint: shows that moment immediately, then backfills the earlier trace while the historian replays it.
+ * Lazy-loaded, because most runs begin at time 0.
+ */
+import type { JournalEntry } from '../../sim/index.ts';
+import { type Chronicle, complete, createRetraced, type Projector, recall, retrace } from '../../view/index.ts';
+import type { BusLine } from './busClient.ts';
+import { type Checkpoint, readCheckpoint, type ToldPart } from '../shared/checkpoint.ts';
+import { ENGINE_ID } from '../shared/engineId.ts';
+import type { Opening } from '../shared/runSetup.ts';
+import type { Past } from './historianClient.ts';
+
+/** Virtual time replayed per request, µs: the initial value and the maximum. */
+const INITIAL_STRIDE = 1_000_000;
+const MAX_STRIDE = 10_000_000;
+/** Rows that the main thread can process at once without dropping a frame. */
+const ROWS_PER_REQUEST = 2_000;
+
+/** The parts of a run that has not started yet. */
+interface RunParts {
+  readonly setup: Opening;
+  readonly bus: BusLine;
+  readonly historian: Past;
+  readonly projector: Projector;
+  readonly history: Chronicle;
+}
+
+export interface Resumed extends Pick<ToldPart, 'news' | 'thrown'> {
+  readonly from: Checkpoint;
+  /** The journal entries executed before the checkpoint. */
+  readonly happened: readonly JournalEntry[];
+  /**
+   * Backfills the trace before the checkpoint, leaving the historian idle half of the time. Resolves to true when the recording
+   * covers the whole run, and to false if cancelled.
+   *
+   * @param onProgress receives the progress and returns false to cancel
+   */
+  bringBack(onProgress: (percent: number) => boolean): Promise<boolean>;
+}
+
+/** Whether this engine build wrote the checkpoint, at a point of this journal no later than `openAt`. */
+export function fits(from: Checkpoint, engine: string, { journal, openAt }: Pick<Opening, 'journal' | 'openAt'>): boolean {
+  if (from.engine === '' || from.engine !== engine || from.at > openAt || from.done > journal.length) return false;
+  const last = journal[from.done - 1];
+  const next = journal[from.done];
+  return (last === undefined || last.at < from.at) && (next === undefined || next.at >= from.at);
+}
+
+/**
+ * Starts the run at the checkpoint. Returns undefined if it does not match this run. Rejects, with nothing started, if it is
+ * unreadable.
+ */
+export async function resume(
+  from: Checkpoint,
+  { setup, bus, historian, projector, history }: RunParts,
+): Promise<Resumed | undefined> {
+  if (!fits(from, ENGINE_ID, setup)) return undefined;
+  const { scenario, journal, pacing } = setup;
+  const executed = journal.slice(0, from.done);
+  const read = async () => readCheckpoint(from).told();
+  const [initialStore, page] = await Promise.all([bus.start(scenario, journal.slice(from.done), pacing, from), read()]);
+  projector.recording.begun = initialStore;
+  recall(projector, history, page.picture, executed, from.at);
+  historian.goOnFrom(from);
+
+  async function backfill(onProgress: (percent: number) => boolean): Promise<boolean> {
+    const retraced = createRetraced(projector.recording.members);
+    let now = 0;
+    let replayedCount = 0;
+    for (let stride = INITIAL_STRIDE; now < from.at; ) {
+      if (!onProgress(Math.floor((100 * now) / from.at))) return false;
+      const until = Math.min(from.at, now + stride);
+      let next = replayedCount;
+      while (next < executed.length && (executed[next] as JournalEntry).at < until) next++; // next < length
+      const startedAt = performance.now();
+      const rows = await historian.retrace(executed.slice(replayedCount, next), until);
+      retrace(retraced, rows, projector);
+      replayedCount = next;
+      now = until;
+      if (rows.count > ROWS_PER_REQUEST) stride = Math.max(INITIAL_STRIDE / 10, stride / 2);
+      else if (rows.count < ROWS_PER_REQUEST / 2) stride = Math.min(MAX_STRIDE, stride * 2);
+      const tookMs = performance.now() - startedAt;
+      await new Promise((resolve) => setTimeout(resolve, tookMs));
+    }
+    complete(projector, retraced);
+    return true;
+  }
+
+  return { from, happened: executed, news: page.news, thrown: page.thrown, bringBack: backfill };
+}

@@ -1,0 +1,168 @@
+/** All messages between the main thread, the bus, the members and the historian. They must survive structured cloning. */
+import type { Packed } from '../../base/index.ts';
+import type { Known } from '../../console/index.ts';
+import type { DiskRecord } from '../../engine/server/index.ts';
+import type {
+  Action,
+  ChangeNote,
+  ClientNews,
+  Delivery,
+  EntryRecord,
+  FoundingStore,
+  HostConfig,
+  HostResult,
+  JournalEntry,
+  Pacing,
+  RowBatch,
+  Scenario,
+  SimTime,
+  StopAt,
+  StoreNote,
+  Thrown,
+} from '../../sim/index.ts';
+import type { LineFilter, PastLeases, PastLines, PastStore, PastWatches } from '../../view/index.ts';
+import type { Checkpoint } from './checkpoint.ts';
+
+/** A worker's role, passed as its name. */
+export type WorkerRole = 'bus' | 'historian' | `member:${number}`;
+
+/** The first message to the bus and to the historian; it transfers their ports. */
+export interface Greeting {
+  /** The port for comlink RPC. */
+  readonly control: MessagePort;
+  /** The raw port for advances and batches; bus only. */
+  readonly rows?: MessagePort;
+}
+
+/** Tells the bus to resume from the prebuilt state of the default run. */
+export const FIRST_TOLD = 'first told';
+
+/** The state that a bus resumes from, if it does not start at time 0. */
+export type Beginning = Checkpoint | typeof FIRST_TOLD;
+
+/** Page → bus, on the raw port: one at a time, each answered by one {@link Batch}. */
+export interface AdvanceRequest {
+  readonly until: SimTime;
+  readonly stop: StopAt | undefined;
+}
+
+/** Bus → page: everything that an advance released. The row columns are transferred, not copied. */
+export interface Batch {
+  /** Every event before this time has happened. */
+  readonly now: SimTime;
+  readonly rows: RowBatch;
+  readonly actions: readonly JournalEntry[];
+  readonly entries: readonly EntryRecord[];
+  readonly changes: readonly ChangeNote[];
+  readonly stores: readonly StoreNote[];
+  readonly news: readonly ClientNews[];
+  readonly thrown: readonly Thrown[];
+  /** Digest of the whole trace up to `now`. */
+  readonly hash: string;
+}
+
+/** Page → bus, by comlink. */
+export interface BusControl {
+  /**
+   * Must be called first. If it rejects with `from`, it can be called again without.
+   *
+   * @param from the state to resume from; `journal` then holds only the later entries
+   * @returns the members' initial store
+   */
+  start(scenario: Scenario, journal: readonly JournalEntry[], pacing: Pacing, from?: Beginning): Promise<FoundingStore>;
+  /** Submits an action as soon as the current advance, if any, has ended. Returns its journal entry. */
+  act(action: Action): Promise<JournalEntry>;
+  /** Withdraws the calls up to this number that have not started yet. */
+  withdrawCalls(upTo: number): Promise<void>;
+  /** Each running member's digest, by ordinal - 1; '' for a stopped one. */
+  digests(): Promise<readonly string[]>;
+}
+
+/** Page → historian, by comlink. */
+export interface HistorianControl {
+  /** @param from the checkpoint to start from; {@link backfill} replays the part before it */
+  start(scenario: Scenario, from?: Checkpoint): void;
+  /**
+   * Replays the run up to `until`.
+   *
+   * @param entries the journal entries since the previous call
+   * @returns the trace digest up to `until`, which equals the bus's unless determinism is broken
+   */
+  follow(entries: readonly JournalEntry[], until: SimTime): string;
+  /** Like {@link follow}, but replays the next slice of the part before the starting checkpoint. */
+  retrace(entries: readonly JournalEntry[], until: SimTime): { readonly rows: RowBatch; readonly hash: string };
+  /**
+   * The whole run just before `time`.
+   *
+   * @param calls the calls whose console commands will be resumed
+   */
+  checkpointAt(time: SimTime, calls: readonly number[]): Checkpoint;
+  /** A member's state at any time that has been replayed. */
+  memberAt(member: number, time: SimTime): PastMember;
+  /** A member's keys that start with `prefix`, with their uncompacted versions, just before `time`. */
+  storeAt(member: number, time: SimTime, prefix: string): PastStore;
+  /** The watches of all members just before `time`, and those that had ended. */
+  watchesAt(time: SimTime): PastWatches;
+  /** The leases just before `time`. */
+  leasesAt(time: SimTime): PastLeases;
+  /** The keys that start with `prefix`, leases, members, users and roles that a member knows just before `time`. */
+  namesAt(member: number, time: SimTime, prefix: string): PastNames;
+  /** The latest lines of a member's server log that pass the filter, just before `time`. */
+  linesAt(member: number, time: SimTime, filter: LineFilter): PastLines;
+  /** Each member's digest just before `time`, by ordinal - 1; '' for a stopped one. */
+  digestsAt(time: SimTime): readonly string[];
+  /** The run's state digest just before `time`, as `runs` defines it. */
+  meaningAt(time: SimTime): string;
+}
+
+/** The names that existed at a past moment, each list sorted; ids are formatted as etcdctl prints them. */
+export type PastNames = Omit<Known, 'endpoints' | 'peerUrls'>;
+
+/** A member's store at a past moment. */
+export interface PastMember {
+  readonly isUp: boolean;
+  readonly revision: number;
+  /** In byte order of the key; keys and values are decoded as UTF-8. */
+  readonly pairs: readonly {
+    readonly key: string;
+    readonly value: string;
+    readonly modRevision: number;
+    readonly version: number;
+  }[];
+  readonly digest: string;
+}
+
+/** A host's config without its rules, which are functions and cannot be cloned. A worker always uses etcd's rules. */
+export type SentHostConfig = Omit<HostConfig, 'member'> & {
+  readonly member: Omit<HostConfig['member'], 'raftRules' | 'serverRules'>;
+};
+
+/** Bus → member; each is answered by one {@link MemberResponse} with the same number. */
+export type MemberOrder =
+  | {
+      readonly type: 'boot';
+      readonly number: number;
+      readonly config: SentHostConfig;
+      readonly records: readonly DiskRecord[];
+      readonly at: SimTime;
+    }
+  | { readonly type: 'run'; readonly number: number; readonly until: SimTime; readonly deliveries: readonly Delivery[] }
+  /** Resumes from the member's state in a checkpoint. */
+  | { readonly type: 'goOn'; readonly number: number; readonly member: number; readonly from: Checkpoint }
+  /** Takes over a member that ran inline in the bus; `host` is packed as a single part. */
+  | { readonly type: 'takeOver'; readonly number: number; readonly host: Packed }
+  | { readonly type: 'digest'; readonly number: number };
+
+export type MemberAnswer =
+  | { readonly type: 'result'; readonly number: number; readonly result: HostResult }
+  | { readonly type: 'digest'; readonly number: number; readonly digest: string }
+  | { readonly type: 'ready'; readonly number: number }
+  /** The request was malformed. This is a bug, and is shown as that member's exception. */
+  | { readonly type: 'refused'; readonly number: number; readonly reason: string };
+
+/** Bus → page on the raw port, instead of a batch. Also the last message of any failed worker to its parent. */
+export interface WorkerFailure {
+  readonly failure: string;
+  /** A code chunk could not be loaded. Otherwise the failure is a bug. */
+  readonly isMissing: boolean;
+}

@@ -1,0 +1,157 @@
+/**
+ * Builds the `RunSetup` from which a run is opened: fresh, restored from a snapshot, or saved. A fresh run opens with an elected
+ * leader, two keys written and one more example put about to start.
+ */
+import { type Bytes, utf8Encode, ZERO_ID } from '../../base/index.ts';
+import type { RestoreOptions } from '../../engine/server/index.ts';
+import type { KeptRun, Place } from '../../runs/index.ts';
+import {
+  type Action,
+  freshScenario,
+  type JournalEntry,
+  MILLISECOND,
+  type Pacing,
+  type Scenario,
+  SECOND,
+  type SimTime,
+} from '../../sim/index.ts';
+import type { Checkpoint } from './checkpoint.ts';
+import type { Batch } from './protocol.ts';
+
+export interface Opening {
+  readonly scenario: Scenario;
+  readonly journal: readonly JournalEntry[];
+  /** Virtual time at which the page opens. */
+  readonly openAt: SimTime;
+  /** The first unused call number. */
+  readonly nextCall: number;
+  /** Calls up to this number write example data. */
+  readonly exampleCalls: number;
+  /** How the bus schedules work. It does not affect the result. */
+  readonly pacing: Pacing;
+  /** Title and annotations of a saved run. */
+  readonly about?: About;
+  /** Playback position of a saved run. Omitted: at its end, playing. */
+  readonly place?: Place;
+  /** Actions that were pending when the run was saved. */
+  readonly undone?: readonly Action[];
+  /** Calls whose console commands will be resumed. */
+  readonly resumed?: readonly number[];
+  /** A checkpoint of the same run to resume from. If it does not match, the run is replayed from the start. */
+  readonly from?: Checkpoint | undefined;
+  /** The prebuilt batch up to `openAt`, if there is one. It is shown while the bus starts. */
+  readonly told?: Batch | undefined;
+}
+
+/** The run shown when the URL selects no other. */
+export const FIRST_RUN = { members: 5, seed: 1 } as const;
+
+/** The example puts. The last one starts just after the page opens. */
+const EXAMPLE_PUTS: readonly { readonly at: SimTime; readonly key: string; readonly value: string }[] = [
+  { at: 3_000 * MILLISECOND, key: 'name', value: 'etcd' },
+  { at: 3_400 * MILLISECOND, key: 'color', value: 'red' },
+  { at: 4_150 * MILLISECOND, key: 'color', value: 'green' },
+];
+const OPEN_AT = 4_100 * MILLISECOND;
+
+/** @param members 1 … 9 @param quotaBytes of each member's store; 0 = etcd's default */
+export function openingOf(members: number, seed: number, quotaBytes = 0): Opening {
+  const journal = EXAMPLE_PUTS.map(
+    ({ at, key, value }, i): JournalEntry => ({
+      at,
+      order: i,
+      action: {
+        type: 'call',
+        client: 1,
+        call: i + 1,
+        endpoints: [1],
+        request: {
+          type: 'put',
+          key: utf8Encode(key),
+          value: utf8Encode(value),
+          lease: ZERO_ID,
+          prevKv: false,
+          ignoreValue: false,
+          ignoreLease: false,
+        },
+        timeout: 5 * SECOND,
+        requireLeader: false,
+        text: `put ${key} ${value}`,
+      },
+    }),
+  );
+  return {
+    scenario: { ...freshScenario(members, seed), boot: 'etcd', quotaBytes },
+    journal,
+    openAt: OPEN_AT,
+    nextCall: EXAMPLE_PUTS.length + 1,
+    exampleCalls: EXAMPLE_PUTS.length,
+    pacing: 'horizons',
+  };
+}
+
+/**
+ * Opens just after the members have started, so that their initial state is visible.
+ *
+ * @param snapshot a valid snapshot file
+ */
+export function restoredOpening(
+  members: number,
+  seed: number,
+  snapshot: Bytes,
+  restoreOptions: RestoreOptions,
+  quotaBytes = 0,
+): Opening {
+  const scenario: Scenario = { ...freshScenario(members, seed), boot: 'etcd', snapshot, restoreOptions, quotaBytes };
+  return { scenario, journal: [], openAt: 1, nextCall: 1, exampleCalls: 0, pacing: 'horizons' };
+}
+
+/** A run's title and annotations. They do not affect the simulation. */
+export type About = Pick<KeptRun, 'title' | 'marks'>;
+
+/** The example puts that the page itself added to a run. */
+export interface Examples {
+  readonly exampleCalls: number;
+  /** Those that have not been executed yet. */
+  readonly planned: readonly JournalEntry[];
+}
+
+/**
+ * The setup's journal entries at or after `now`.
+ *
+ * @param hasActed the user has acted, which cancels the remaining example puts
+ */
+export function plannedOf(
+  { journal, exampleCalls }: Pick<Opening, 'journal' | 'exampleCalls'>,
+  now: SimTime,
+  hasActed: boolean,
+): readonly JournalEntry[] {
+  const isWithdrawn = (action: Action) => hasActed && action.type === 'call' && action.call <= exampleCalls;
+  return journal.filter(({ at, action }) => at >= now && !isWithdrawn(action));
+}
+
+/**
+ * The setup that reopens a saved run by replaying its journal.
+ *
+ * @param from see {@link RunSetup.from}
+ */
+export function keptOpening(
+  { title, marks, scenario, journal, end, place, consoles }: KeptRun,
+  { exampleCalls, planned }: Examples = { exampleCalls: 0, planned: [] },
+  from?: Checkpoint,
+): Opening {
+  const calls = journal.map(({ action }) => (action.type === 'call' ? action.call : 0));
+  return {
+    scenario,
+    journal: [...journal.filter(({ at }) => at < end), ...planned].map((entry, order) => ({ ...entry, order })),
+    openAt: end,
+    nextCall: 1 + calls.reduce((last, call) => Math.max(last, call), exampleCalls),
+    exampleCalls,
+    pacing: 'horizons',
+    about: { title, marks },
+    place,
+    from,
+    undone: journal.filter(({ at }) => at >= end).map(({ action }) => action),
+    resumed: consoles.tabs.flatMap(({ running }) => running?.calls ?? []),
+  };
+}

@@ -1,0 +1,44 @@
+/** Every language has help text for every etcdctl command and flag, and none for commands or flags that do not exist. */
+import { describe, expect, test } from 'vitest';
+import { type HelpKey, helpKeys } from '../../src/console/index.ts';
+import { etcdctl as english } from '../../src/i18n/en/etcdctlHelp.ts';
+import { LANGUAGES, loadWords } from '../../src/i18n/index.ts';
+
+/** The message keys under which a description may be found, most specific first. */
+function placesOf(
+  key: HelpKey,
+): readonly (readonly [area: 'commands' | 'descriptions' | 'examples' | 'flags' | 'remarks', name: string])[] {
+  switch (key.kind) {
+    case 'command':
+      return [['commands', key.command]];
+    case 'description':
+      return [['descriptions', key.command]];
+    case 'examples':
+      return [['examples', key.command]];
+    case 'remark':
+      return [['remarks', key.command]];
+    case 'flag':
+      return [
+        ['flags', `${key.command} --${key.flag}`],
+        ['flags', `--${key.flag}`],
+      ];
+  }
+}
+
+describe.each(LANGUAGES)('$name', ({ language }) => {
+  test('describes every command and flag', async () => {
+    const { etcdctl = english } = await loadWords(language);
+    const needed = helpKeys().filter(({ kind }) => kind !== 'remark' || language !== 'en'); // in English they are etcdctl's own
+    const gaps = needed.filter((key) => !placesOf(key).some(([area, name]) => (etcdctl[area][name] ?? '') !== ''));
+    expect(gaps).toEqual([]);
+  });
+
+  test('has no unused descriptions', async () => {
+    const { etcdctl = english } = await loadWords(language);
+    const used = new Set(helpKeys().flatMap((key) => placesOf(key).map(([area, name]) => `${area} ${name}`)));
+    const there = (['commands', 'descriptions', 'examples', 'flags', 'remarks'] as const).flatMap((area) =>
+      Object.keys(etcdctl[area]).map((name) => `${area} ${name}`),
+    );
+    expect(there.filter((name) => !used.has(name))).toEqual([]);
+  });
+});

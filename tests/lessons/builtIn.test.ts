@@ -1,0 +1,82 @@
+/**
+ * The compiled built-in lessons and scenes match their sources and meet their expectations, also with slightly slower links. Each run
+ * replays to its digests from its journal alone, and again from each of its questions.
+ *
+ * @module-tag long
+ */
+import { readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { rehearse } from '../../src/cli/lesson/compile.ts';
+import { compiledFiles, compiledPath, compileLesson, compileScene, LESSON_IDS, SCENE_IDS } from '../../src/cli/lesson/builtIn.ts';
+import type { ReportEntry } from '../../src/cli/lesson/report.ts';
+import type { SceneSource } from '../../src/cli/lesson/source.ts';
+import { LESSONS, loadLesson, loadScene, SCENES } from '../../src/lessons/index.ts';
+import { type Answers, type KeptRun, meaningOf, noteAnswers } from '../../src/runs/index.ts';
+import { advanceInline, cloneInlineRun, createInlineRun, type InlineRun, MILLISECOND } from '../../src/sim/index.ts';
+
+/** Memoizes compilation across tests. */
+function once<T>(make: (id: string) => T): (id: string) => T {
+  const made = new Map<string, T>();
+  return (id) => {
+    const known = made.get(id) ?? make(id);
+    made.set(id, known);
+    return known;
+  };
+}
+const lessonOf = once(compileLesson);
+const sceneOf = once(compileScene);
+const failuresOf = (report: readonly ReportEntry[]) => report.filter(({ isFailure }) => isFailure);
+
+/** No expectation may depend on a few milliseconds of latency. */
+async function expectTolerant(scenes: readonly SceneSource[]): Promise<void> {
+  for (const slower of [1, 2, 3, 5]) expect([slower, await rehearse(scenes, slower * MILLISECOND)]).toEqual([slower, []]);
+}
+
+/** Plays to each of the digests, then again from each question on. */
+function playWithStepsBack({ scenario, journal, digests, marks, end }: KeptRun): void {
+  expect(digests.at(-1)?.at).toBe(end);
+  const questions = marks.filter(({ type }) => type === 'question').map(({ at }) => at);
+  const playOn = (run: InlineRun, answers: Answers, isFirst: boolean) => {
+    for (const [i, { at, digest }] of digests.entries()) {
+      if (at <= run.kernel.now) continue;
+      noteAnswers(answers, advanceInline(run, at).news);
+      expect([i, meaningOf(run, answers)]).toEqual([i, digest]);
+      if (!isFirst || !questions.includes(at)) continue;
+      const known = [...answers].map(([call, hash]) => [call, { ...hash }] as const);
+      playOn(cloneInlineRun(run), new Map(known), false);
+    }
+  };
+  playOn(createInlineRun(scenario, { journal }), new Map(), true);
+}
+
+it('the compiled files are up to date: npm run lesson -- --ours', async () => {
+  const files = compiledFiles(await Promise.all(LESSON_IDS.map(lessonOf)), await Promise.all(SCENE_IDS.map(sceneOf)));
+  for (const [name, text] of files) expect(readFileSync(compiledPath(name), 'utf8'), name).toBe(text);
+  expect(LESSONS.map(({ id }) => id)).toEqual(LESSON_IDS);
+  expect(SCENES.map(({ id }) => id)).toEqual(SCENE_IDS);
+});
+
+describe.each(LESSON_IDS)('%s', (id) => {
+  it('meets its expectations', async () => {
+    const { source, compiled } = await lessonOf(id);
+    expect(failuresOf(compiled.report)).toEqual([]);
+    // Every goal has a solution, a temptation and feedback.
+    const { goal, solution = [], temptation = [], missed = [] } = source.challenge ?? {};
+    expect([solution, temptation, missed].map((steps) => steps.length > 0)).toEqual(Array(3).fill(goal !== undefined));
+    await expectTolerant(source.scenes);
+  });
+  it('plays to its digests, also after a step back', async () => {
+    const { scenes: runs, challenge } = await loadLesson(id);
+    for (const run of [...runs, challenge.run]) playWithStepsBack(run);
+  });
+});
+
+describe.each(SCENE_IDS)('%s', (id) => {
+  it('meets its expectations', async () => {
+    const { source, report } = await sceneOf(id);
+    expect(failuresOf(report)).toEqual([]);
+    expect(source.goal && source.solution.length).toBeGreaterThan(0);
+    await expectTolerant([source.opening]);
+  });
+  it('plays to its digest', async () => playWithStepsBack(await loadScene(id)));
+});

@@ -1,0 +1,33 @@
+// The supported browser and Node versions in package.json match the README and the unsupported-browser notice, whose script must
+// itself run in old browsers.
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import project from '../../../package.json' with { type: 'json' };
+
+const { browserslist, engines } = project;
+const read = (file: string) => readFileSync(file, 'utf8');
+const NAMES = { chrome: 'Chrome', edge: 'Edge', firefox: 'Firefox', safari: 'Safari' } as const;
+
+test('the README and the unsupported-browser notice name the versions in package.json', () => {
+  for (const [name, shown] of Object.entries(NAMES)) {
+    const version = browserslist.find((browser) => browser.startsWith(`${name} >= `))?.slice(name.length + 4);
+    expect(version).toMatch(/^\d/);
+    expect(read('README.md')).toContain(`${shown} ${version}`);
+    expect(read('public/begin.js').split(`${shown} ${version}`)).toHaveLength(3); // English and 中文
+  }
+  expect(browserslist).toContain(
+    `ios_saf ${browserslist.find((browser) => browser.startsWith('safari'))?.slice('safari '.length)}`,
+  );
+});
+
+test('the README names the Node versions in package.json', () => {
+  const [older, newer] = [...engines.node.matchAll(/\d+\.\d+/g)].map(String);
+  expect(read('README.md')).toContain(`Node ${older}, or ${newer} and newer`);
+});
+
+test('the script of the unsupported-browser notice uses only ES5 syntax', () => {
+  const code = read('public/begin.js')
+    .replaceAll(/\/\*[\s\S]*?\*\/|\/\/.*/g, '')
+    .replaceAll(/'[^']*'/g, "''");
+  expect(code).not.toMatch(/=>|\b(?:let|const|class|async|of)\b|`|\?\.|\?\?|\.\.\.|,\s*[)\]}]/);
+});

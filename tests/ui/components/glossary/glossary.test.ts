@@ -1,0 +1,71 @@
+/** The page's glossary has the rows of GLOSSARY.md in both languages, and finds their terms in the page's sentences. */
+import { readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { bound, createFinder, sectionsIn } from '../../../../src/ui/components/glossary/glossary.ts';
+
+const found = (language: 'en' | 'zh', text: string) =>
+  createFinder(language)(text).flatMap(({ text, term }) => (term === undefined ? [] : [[text, term.title]]));
+
+test('has a name and a definition for every row except those for contributors', () => {
+  const [met = ''] = readFileSync('GLOSSARY.md', 'utf8').split('## In the code');
+  const rows = met.match(/^\| (?!English|---)/gm) ?? [];
+  expect(rows.length).toBeGreaterThan(90);
+  for (const language of ['en', 'zh'] as const) {
+    const terms = sectionsIn(language).flatMap((section) => section.terms);
+    expect(terms.length).toBe(rows.length);
+    expect(
+      terms.filter((term) => term.names.length === 0 || term.meaning === '' || /[◊`*|⌊]/.test(term.title + term.meaning)),
+    ).toEqual([]);
+  }
+});
+
+describe('terms in a sentence', () => {
+  test.each([
+    ['n4 leads term 2.', [['term', 'term']]],
+    ['Terms end, and a term begins', [['Terms', 'term']]],
+    ['Nobody is determined to leave a catalog', []],
+    [
+      'a pre-candidate waits for its election timeout',
+      [
+        ['pre-candidate', 'pre-candidate'],
+        ['election timeout', 'election timeout'],
+      ],
+    ],
+    [
+      'a snapshot of the log',
+      [
+        ['snapshot', 'snapshot (Raft)'],
+        ['log', 'log'],
+      ],
+    ],
+    ['in place of the host', []], // the explorer's own words
+  ])('%s', (text, expected) => {
+    expect(found('en', text)).toEqual(expected);
+    expect(
+      createFinder('en')(text)
+        .map((piece) => piece.text)
+        .join(''),
+    ).toBe(text);
+  });
+
+  test('中文: matches aliases in brackets, longest first', () => {
+    expect(found('zh', 'Leader 收到多数派的预投票')).toEqual([
+      ['Leader', 'Leader（领导者）'],
+      ['多数派', '多数派（法定人数）'],
+      ['预投票', '预投票（PreVote）'],
+    ]);
+  });
+});
+
+test('attaches adjacent punctuation to a term exactly once', () => {
+  const find = createFinder('en');
+  for (const text of ['A quorum.', 'It resigns (CheckQuorum), then: leader/follower.', '(quorum)', 'No word at all (here).']) {
+    const pieces = bound(find(text));
+    expect(pieces.map(({ before, text, after }) => `${before}${text}${after}`).join('')).toBe(text);
+    for (const [i, { term }] of pieces.entries())
+      if (term !== undefined) {
+        expect(pieces[i - 1]?.text ?? '').not.toMatch(/\($/);
+        expect(pieces[i + 1]?.text ?? '').not.toMatch(/^[).,:]/);
+      }
+  }
+});

@@ -1,0 +1,523 @@
+// @vitest-environment happy-dom
+/**
+ * The app's core services: the frame scheduler, settings, actions with undo, replacing the run, keyboard shortcuts, the action
+ * bar's order and colour mixing.
+ */
+import { describe, expect, it, vi } from 'vitest';
+import { ENGLISH } from '../../../src/i18n/index.ts';
+import { createActs } from '../../../src/ui/core/actions/appActions.ts';
+import { createHouse } from '../../../src/ui/core/appContext.tsx';
+import { pressPageKey } from '../../../src/ui/core/keyboardShortcuts.ts';
+import { createScheduler, type FrameSource } from '../../../src/ui/core/rendering/frameScheduler.ts';
+import { mixColours } from '../../../src/ui/core/theme/cssTokens.ts';
+import { verbsFor } from '../../../src/ui/regions/headline/actionBarItems.ts';
+import { createRuns } from '../../../src/ui/core/stores/runs.ts';
+import { createSettings } from '../../../src/ui/core/stores/settings.ts';
+import type { Action, Run } from '../../../src/workers/index.ts';
+import { createFakeRun, type Scene } from '../../scenes/fakeRun.ts';
+
+/** Animation frames driven by the test. A sleep ends after the next frame. */
+function manualFrames(): FrameSource & { run(count: number): number; rests(): number } {
+  let pending: ((nowMs: number) => void) | undefined;
+  let now = 0;
+  let rests = 0;
+  return {
+    request: (callback) => {
+      pending = callback;
+      return 1;
+    },
+    cancel: () => {
+      pending = undefined;
+    },
+    rest: (callback) => {
+      pending = () => {
+        rests++;
+        callback();
+      };
+      return 2;
+    },
+    endRest: () => {
+      pending = undefined;
+    },
+    rests: () => rests,
+    run(count) {
+      let done = 0;
+      for (; done < count && pending !== undefined; done++) {
+        const callback = pending;
+        pending = undefined;
+        now += 16;
+        callback(now);
+      }
+      return done;
+    },
+  };
+}
+
+function houseOf(scene: Scene, playing = true) {
+  const run = createFakeRun(scene, 1);
+  if (playing) run.play();
+  const acted: Action[] = [];
+  const watched: Run = { ...run, act: (action) => run.act(action) && acted.push(action) > 0 };
+  const app = createHouse(document.documentElement, createSettings(undefined), watched, () => createFakeRun('open', 2));
+  return { app, run: watched, acted };
+}
+
+describe('scheduler', () => {
+  it('requests no frame while the run is paused and nothing is dirty', () => {
+    const frames = manualFrames();
+    const scheduler = createScheduler(frames);
+    const paint = vi.fn();
+    scheduler.register(paint);
+    scheduler.attach(createFakeRun('open', 1));
+    expect(frames.run(1000)).toBeLessThan(100); // lingers for less than a second, then goes idle
+    expect(paint).toHaveBeenCalledTimes(1);
+    scheduler.invalidate();
+    frames.run(1000);
+    expect(paint).toHaveBeenCalledTimes(2);
+  });
+
+  it('paints each frame while the run plays, and stops with it', () => {
+    const frames = manualFrames();
+    const scheduler = createScheduler(frames);
+    const run = createFakeRun('open', 1);
+    scheduler.attach(run);
+    const paint = vi.fn();
+    const stop = scheduler.register(paint, 'frame');
+    run.play();
+    expect(frames.run(60)).toBe(60);
+    expect(paint.mock.calls.length).toBeGreaterThanOrEqual(59);
+    stop();
+    const before = paint.mock.calls.length;
+    frames.run(10);
+    expect(paint).toHaveBeenCalledTimes(before);
+  });
+});
+
+describe('paint rates', () => {
+  it('let the loop sleep every second frame, unless a painter needs every frame or something was invalidated', () => {
+    const frames = manualFrames();
+    const scheduler = createScheduler(frames);
+    const run = createFakeRun('open', 1);
+    scheduler.attach(run);
+    const paint = vi.fn();
+    scheduler.register(paint, 'second');
+    run.play();
+    frames.run(2);
+    const before = { rests: frames.rests(), painted: paint.mock.calls.length };
+    frames.run(60);
+    expect(frames.rests() - before.rests).toBe(30);
+    expect(paint.mock.calls.length - before.painted).toBe(30);
+    const rested = frames.rests();
+    scheduler.invalidate();
+    frames.run(1);
+    expect(frames.rests()).toBe(rested);
+    scheduler.register(() => undefined, 'frame');
+    frames.run(60);
+    expect(frames.rests() - rested).toBeLessThan(2);
+  });
+
+  it('call painters every second frame or a frame after each publish tick, and all of them when invalidated or paused', () => {
+    const frames = manualFrames();
+    const scheduler = createScheduler(frames);
+    const run = createFakeRun('open', 1);
+    scheduler.attach(run);
+    let painted: string[] = [];
+    scheduler.register(() => undefined, 'frame');
+    scheduler.register(() => painted.push('second'), 'second');
+    scheduler.register(() => painted.push('words'), 'words');
+    run.play();
+    frames.run(1);
+    let beats = run.beats();
+    const turns = Array.from({ length: 60 }, () => {
+      painted = [];
+      frames.run(1);
+      const isBeat = run.beats() !== beats;
+      beats = run.beats();
+      return { painted, isBeat };
+    });
+    expect(turns.filter(({ painted }) => painted.includes('second'))).toHaveLength(30);
+    expect(turns.filter(({ isBeat }) => isBeat).length).toBeGreaterThan(5);
+    for (const [at, { isBeat }] of turns.slice(0, -1).entries()) expect(turns[at + 1]?.painted.includes('words')).toBe(isBeat);
+    for (const owed of [() => scheduler.invalidate(), () => scheduler.invalidate(), () => run.pause()]) {
+      painted = [];
+      owed();
+      frames.run(1);
+      expect(painted).toEqual(['second', 'words']);
+    }
+  });
+});
+
+describe('settings', () => {
+  it('are persisted, and count the visits', () => {
+    const shelf = new Map<string, string>();
+    const store = {
+      getItem: (key: string) => shelf.get(key) ?? null,
+      setItem: (key: string, value: string) => void shelf.set(key, value),
+    };
+    const first = createSettings(store).getState();
+    first.setTheme('black');
+    first.setHall(true);
+    first.resize('column', 500);
+    first.resize('console', 300);
+    first.resize('console', undefined);
+    const again = createSettings(store).getState();
+    expect([again.theme, again.hall, again.visits, again.sizes]).toEqual(['black', true, 2, { column: 500 }]);
+  });
+
+  it('tolerate storage that throws or holds invalid data', () => {
+    const broken = {
+      getItem: () => {
+        throw new Error('forbidden');
+      },
+      setItem: () => {
+        throw new Error('full');
+      },
+    };
+    const store = createSettings(broken);
+    store.getState().setLanguage('zh');
+    expect(store.getState().language).toBe('zh');
+    const nonsense = {
+      getItem: () => '{"theme":7,"hall":1,"visits":-1,"chipsDone":["x","cut"],"sizes":{"column":"wide","stage":9,"console":400}}',
+      setItem: () => undefined,
+    };
+    expect(createSettings(nonsense).getState()).toMatchObject({
+      theme: 'system',
+      hall: false,
+      visits: 1,
+      chipsDone: ['cut'],
+      sizes: { console: 400 },
+    });
+  });
+});
+
+describe('actions', () => {
+  it('offer their inverse as Undo', () => {
+    const { app, acted } = houseOf('open');
+    app.acts.stop(1);
+    app.toasts.getState().current?.undo?.();
+    app.acts.cutLink(2, 3);
+    app.toasts.getState().current?.undo?.();
+    expect(acted.map((action) => action.type)).toEqual(['crash', 'restart', 'cut', 'heal']);
+    expect(acted[2]).toMatchObject({
+      cause: 'hand',
+      links: [
+        [2, 3],
+        [3, 2],
+      ],
+    });
+  });
+
+  it('pause and resume a member', () => {
+    const { app, acted } = houseOf('open');
+    app.acts.pause(3);
+    expect(app.toasts.getState().current?.say(ENGLISH)).toBe('n3 paused');
+    app.toasts.getState().current?.undo?.();
+    expect(app.toasts.getState().current?.say(ENGLISH)).toBe('Undone: n3 paused. What happened meanwhile stays.');
+    app.acts.resume(3);
+    app.acts.undo();
+    expect(acted.map((action) => action.type)).toEqual(['pause', 'resume', 'resume', 'pause']);
+  });
+
+  it('slow a link in both directions, and restore it', () => {
+    const { app, acted } = houseOf('open');
+    const links = [
+      [2, 3],
+      [3, 2],
+    ];
+    app.acts.slowLink(2, 3);
+    expect(app.toasts.getState().current?.say(ENGLISH)).toBe('Slowed n2 – n3');
+    app.toasts.getState().current?.undo?.();
+    expect(acted).toEqual([
+      { type: 'slow', links, latency: 200_000 },
+      { type: 'slow', links },
+    ]);
+  });
+
+  it('are undone one by one, each once, except requests in the log', () => {
+    const { app, run, acted } = houseOf('open');
+    const said = () => app.toasts.getState().current?.say(ENGLISH);
+    app.acts.stop(1);
+    app.acts.cutLink(2, 3);
+    app.acts.stop(4);
+    app.toasts.getState().current?.undo?.();
+    app.acts.undo();
+    expect(said()).toBe('Undone: Cut n2 – n3. Lost messages stay lost.');
+    app.acts.undo();
+    expect(acted.map((action) => action.type)).toEqual(['crash', 'cut', 'crash', 'restart', 'heal', 'restart']);
+    app.desk.getState().setPrompt({ focus: () => undefined, takeFree: () => 1, submit: () => undefined });
+    app.acts.putNext();
+    app.acts.undo();
+    expect(said()).toBe('Cannot be undone: put color blue. The log keeps it.');
+    app.acts.undo();
+    expect(said()).toBe('There is nothing to undo');
+    // Another cluster's actions can be undone only when it is current again.
+    app.acts.stop(5);
+    app.acts.restart(3);
+    app.acts.undo();
+    expect(app.runs.getState().run).toBe(run);
+    app.acts.undo();
+    expect(acted.at(-1)).toEqual({ type: 'restart', member: 5 });
+  });
+
+  it('cancel a pending change to a link while paused', () => {
+    const { app, run } = houseOf('open', false);
+    const waiting = () => run.state().waiting.map((action) => action.type === 'cut' && action.links);
+    app.acts.cutLink(2, 3);
+    app.acts.cutLink(2, 3, true);
+    expect(waiting()).toEqual([[[2, 3]]]);
+    app.acts.healLink(2, 3);
+    expect(waiting()).toEqual([]);
+    app.acts.undo();
+    expect(app.toasts.getState().current?.say(ENGLISH)).toBe('There is nothing to undo');
+  });
+
+  it('heal a wall, and build the same wall again', () => {
+    const { app, run, acted } = houseOf('partition');
+    const [wall] = run.frame().walls;
+    app.acts.healAll();
+    app.toasts.getState().current?.undo?.();
+    expect(acted[1]).toMatchObject({ type: 'cut', cause: 'wall:1', wall: wall?.line });
+    expect(run.frame().walls).toHaveLength(1);
+    expect(run.frame().islands).toHaveLength(2);
+  });
+
+  it('announce a pending action as pending until it has run', () => {
+    const { app, run } = houseOf('open', false);
+    const said = () => app.toasts.getState().current?.say(ENGLISH);
+    app.acts.cutLink(2, 3);
+    expect(said()).toBe('On play: Cut n2 – n3');
+    app.acts.stop(1);
+    expect(said()).toBe('On play: n1 stopped');
+    run.play();
+    expect(said()).toBe('n1 stopped');
+    expect(app.toasts.getState().current?.undo).toBeDefined();
+    // A dismissed toast does not come back.
+    run.pause();
+    app.acts.start(1);
+    app.toasts.getState().dismiss(app.toasts.getState().current?.id ?? 0);
+    run.play();
+    expect(said()).toBeUndefined();
+  });
+
+  it('report what a line has cut: only a partition creates a wall', () => {
+    const { app, acted } = houseOf('open');
+    const said = () => app.toasts.getState().current?.say(ENGLISH);
+    const line = { x1: 0.3, y1: 0, x2: 0.4, y2: 1 };
+    const across = (...pairs: readonly (readonly [number, number])[]) =>
+      app.acts.buildWall({ line, links: pairs.flatMap(([a, b]) => [[a, b] as const, [b, a] as const]) });
+    across([1, 3]);
+    expect(said()).toBe('Cut n1 – n3');
+    expect(acted.at(-1)).toMatchObject({ type: 'cut', cause: 'hand' });
+    across([1, 3]);
+    expect(said()).toBe('Nothing was cut: the line crosses no open link');
+    across([1, 3], [1, 2], [1, 4]);
+    expect(said()).toBe('Cut two links');
+    expect(acted).toHaveLength(2);
+    // The last link to the other members.
+    across([1, 5]);
+    expect(said()).toBe('Split in two');
+    expect(acted.at(-1)).toMatchObject({ type: 'cut', cause: 'wall:1', wall: line });
+  });
+
+  it('move a wall without letting anything through, and back', () => {
+    const { app, run, acted } = houseOf('partition');
+    const [wall] = run.frame().walls;
+    if (wall === undefined) throw new Error('there is a wall');
+    const plan = { line: { x1: 0.1, y1: 0, x2: 0.2, y2: 1 }, links: wall.links.slice(2) };
+    app.acts.moveWall(wall.id, plan);
+    const cause = `wall:${wall.id + 1}`;
+    expect(acted).toMatchObject([
+      { type: 'cut', cause, links: plan.links, wall: plan.line },
+      { type: 'heal', cause: `wall:${wall.id}`, links: wall.links },
+    ]);
+    app.toasts.getState().current?.undo?.();
+    expect(acted.slice(2)).toMatchObject([
+      { type: 'cut', cause: `wall:${wall.id}`, links: wall.links, wall: wall.line },
+      { type: 'heal', cause, links: plan.links },
+    ]);
+  });
+
+  it('start a branch when performed in the past', () => {
+    const { app, run, acted } = houseOf('past', false);
+    const asked: (() => void)[] = [];
+    const acts = createActs({ ...app, goOn: (act) => asked.push(act) });
+    acts.stop(1);
+    expect([acted, asked.length]).toEqual([[], 1]);
+    run.backToLive();
+    asked[0]?.();
+    expect(acted).toEqual([{ type: 'crash', member: 1 }]);
+  });
+
+  it('put a value that the key does not have', () => {
+    const { app } = houseOf('open');
+    const lines: string[] = [];
+    app.desk.getState().setPrompt({ focus: () => undefined, takeFree: () => 1, submit: (line) => lines.push(line) });
+    app.acts.putNext();
+    expect(lines).toEqual(['put color blue']); // green is in flight
+  });
+
+  it('go to a member that can answer, named by --endpoints', () => {
+    const { app, run } = houseOf('open');
+    const lines: string[] = [];
+    app.desk.getState().setPrompt({ focus: () => undefined, takeFree: () => 2, submit: (line) => lines.push(line) });
+    const leader = run.frame().members.find((member) => member.role === 'leader')?.name;
+    app.acts.stop(2);
+    app.acts.putNext();
+    app.acts.enter('lease grant 60');
+    app.acts.start(2);
+    app.acts.enter('lease grant 60');
+    expect(lines).toEqual([
+      `--endpoints=${leader}:2379 put color blue`,
+      `--endpoints=${leader}:2379 lease grant 60`,
+      'lease grant 60',
+    ]);
+  });
+});
+
+describe('replacing the cluster', () => {
+  it('keeps the previous run for going back, and disposes of older ones', () => {
+    const { app, run } = houseOf('open');
+    const started: { run: Run; members: number; snapshot: string | undefined }[] = [];
+    const ended: Run[] = [];
+    const runs = createRuns({ ...run, dispose: () => ended.push(run) }, (members, restored) => {
+      const fresh = createFakeRun('open', 2);
+      const next = { ...fresh, dispose: () => void ended.push(fresh) };
+      started.push({ run: fresh, members, snapshot: restored?.snapshot });
+      return next;
+    });
+    const now = () => runs.getState();
+    const first = now().run;
+    now().restart(3);
+    expect(now()).toMatchObject({ generation: 2, before: first });
+    expect(first.state().playing).toBe(false);
+    now().goBack();
+    expect(now().run).toBe(first);
+    expect(first.state().playing).toBe(true);
+    expect(ended).toEqual([]);
+    // Swapping is repeatable; a third cluster disposes of the previous run.
+    now().goBack();
+    now().restart(5, { snapshot: 'file', options: { bumpRevision: 0, markCompacted: false } });
+    expect(started.map(({ members, snapshot }) => [members, snapshot])).toEqual([
+      [3, undefined],
+      [5, 'file'],
+    ]);
+    expect(ended).toEqual([run]);
+    app.runs.getState().goBack(); // there is none
+    expect(app.runs.getState().generation).toBe(1);
+  });
+
+  it('offers Undo in a toast, and clears the selection', () => {
+    const { app, run } = houseOf('open');
+    app.selection.getState().select({ type: 'member', member: 2 });
+    app.verbs.getState().enter('cut');
+    app.panels.getState().showMember(4);
+    app.acts.restart(3);
+    expect(app.runs.getState().run).not.toBe(run);
+    expect(app.selection.getState().selected).toBeUndefined();
+    expect(app.verbs.getState().mode).toBe('none');
+    expect(app.panels.getState().member).toBe(0);
+    app.toasts.getState().current?.undo?.();
+    expect(app.runs.getState().run).toBe(run);
+  });
+});
+
+describe('keyboard shortcuts', () => {
+  const key = (name: string, target: Element = document.body) => ({
+    key: name,
+    target,
+    shiftKey: false,
+    ctrlKey: false,
+    metaKey: false,
+    altKey: false,
+  });
+
+  it('play, step, go back and return', () => {
+    const { app, run } = houseOf('open', false);
+    expect(pressPageKey(app, key(' '))).toBe(true);
+    expect(run.state().playing).toBe(true);
+    pressPageKey(app, key('ArrowLeft'));
+    expect(run.state()).toMatchObject({ playing: false, atLive: false });
+    pressPageKey(app, key('l'));
+    expect(run.state().atLive).toBe(true);
+  });
+
+  it('undo, but not in a field where something is typed', () => {
+    const { app, run } = houseOf('open', false);
+    app.acts.stop(1);
+    const input = document.body.appendChild(document.createElement('input'));
+    input.value = 'put';
+    expect(pressPageKey(app, { ...key('z', input), ctrlKey: true })).toBe(false);
+    expect(run.state().waiting).toHaveLength(1);
+    input.value = '';
+    expect(pressPageKey(app, { ...key('z', input), ctrlKey: true })).toBe(true);
+    expect(run.state().waiting).toEqual([]);
+    input.remove();
+  });
+
+  it('cancel the stage tool first, then the selection', () => {
+    const { app } = houseOf('open', false);
+    app.selection.getState().select({ type: 'member', member: 2 });
+    app.verbs.getState().enter('cut');
+    pressPageKey(app, key('Escape'));
+    expect(app.verbs.getState().mode).toBe('none');
+    expect(app.selection.getState().selected).toBeDefined();
+    pressPageKey(app, key('Escape'));
+    expect(app.selection.getState().selected).toBeUndefined();
+  });
+
+  it('return to live: at once from the timeline, otherwise after closing the panels', () => {
+    const { app, run } = houseOf('open', false);
+    const timeline = document.body.appendChild(document.createElement('footer'));
+    timeline.dataset.region = 'timeline';
+    run.seek(run.live() - 1_000);
+    app.panels.getState().toggle('keys');
+    pressPageKey(app, key('Escape', timeline));
+    expect([run.state().atLive, app.panels.getState().open.length]).toEqual([true, 1]);
+    run.seek(run.live() - 1_000);
+    pressPageKey(app, key('Escape'));
+    expect([run.state().atLive, app.panels.getState().open.length]).toEqual([false, 0]);
+    pressPageKey(app, key('Escape'));
+    expect(run.state().atLive).toBe(true);
+    timeline.remove();
+  });
+
+  it('close the help while its chunk is still loading', () => {
+    const { app } = houseOf('open', false);
+    pressPageKey(app, key('?'));
+    expect(app.desk.getState().helpOpen).toBe(true);
+    pressPageKey(app, key('Escape'));
+    expect(app.desk.getState().helpOpen).toBe(false);
+  });
+
+  it('belong to a field that has the focus', () => {
+    const { app, run } = houseOf('open', false);
+    const input = document.body.appendChild(document.createElement('input'));
+    expect([' ', 'l', '/', '?', 'ArrowLeft'].map((name) => pressPageKey(app, key(name, input)))).toEqual(Array(5).fill(false));
+    expect(run.state().playing).toBe(false);
+    input.remove();
+  });
+});
+
+describe('action bar items', () => {
+  const typesIn = (scene: Scene) => verbsFor(createFakeRun(scene, 1).frame()).map((verb) => verb.type);
+
+  it('are in a fixed order, with those that undo a fault first', () => {
+    expect(typesIn('open')).toEqual(['stop', 'cut', 'split', 'put']);
+    expect(typesIn('partition')).toEqual(['heal', 'stop', 'cut', 'put']);
+    expect(typesIn('stopped')).toEqual(['start', 'stop', 'cut', 'split', 'put']);
+    expect(typesIn('single')).toEqual(['stop', 'put']);
+  });
+
+  it('restart the member that crashed last, and name the leader when there are two', () => {
+    expect(verbsFor(createFakeRun('noquorum', 1).frame())[0]).toMatchObject({ type: 'start', name: 'n1' });
+    expect(verbsFor(createFakeRun('partition', 1).frame())[1]).toMatchObject({ type: 'stop', name: 'n4', named: true });
+  });
+});
+
+describe('tokens', () => {
+  it('mix colours as CSS does', () => {
+    expect(mixColours('#ff0000', '#ffffff', 0.5)).toBe('#ff8080');
+    expect(mixColours('#3355c4', '#ffffff', 0)).toBe('#ffffff');
+    expect(mixColours('#f00', '#fff', 0.5)).toBe('#ff8080'); // the minifier shortens colours
+  });
+});

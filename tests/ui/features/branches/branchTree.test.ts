@@ -1,0 +1,62 @@
+/** Checks the branch tree against a naive model that stores each branch's full history, under random forks and deletions. */
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { rowsOf } from '../../../../src/ui/features/branches/trackLayout.ts';
+import { alone, branchOf, forked, partingOf, switched, without } from '../../../../src/ui/features/branches/branchTree.ts';
+
+/** For each second of a branch's history, the branch that created it. */
+type Story = readonly number[];
+
+const LENGTH = 30;
+
+const step = fc.record({
+  is: fc.constantFrom('fork', 'switch', 'delete'),
+  which: fc.nat(20),
+  at: fc.integer({ min: 1, max: LENGTH - 1 }),
+});
+
+test('branches diverge where their histories do, even after others were deleted', () => {
+  fc.assert(
+    fc.property(fc.array(step, { maxLength: 25 }), (steps) => {
+      let tree = alone();
+      const stories = new Map<number, Story>([[1, Array.from({ length: LENGTH }, () => 1)]]);
+      for (const { is, which, at } of steps) {
+        const { id = 0 } = tree.branches[which % tree.branches.length] ?? {};
+        if (is === 'switch') tree = switched(tree, id);
+        else if (is === 'delete') tree = without(tree, id);
+        else {
+          const before = stories.get(tree.present) ?? [];
+          tree = forked(tree, at);
+          stories.set(tree.present, [...before.slice(0, at), ...Array.from({ length: LENGTH - at }, () => tree.present)]);
+        }
+      }
+      for (const a of tree.branches)
+        for (const b of tree.branches) {
+          if (a === b) continue;
+          const [one, other] = [stories.get(a.id) ?? [], stories.get(b.id) ?? []];
+          expect(partingOf(tree, a.id, b.id)).toBe(one.findIndex((writer, second) => writer !== other[second]));
+        }
+      expect(branchOf(tree, tree.present)).toBeDefined();
+    }),
+    { seed: 14, numRuns: 300 },
+  );
+});
+
+test('no fork runs through another branch', () => {
+  fc.assert(
+    fc.property(fc.array(step, { maxLength: 12 }), (steps) => {
+      let tree = alone();
+      for (const { is, which, at } of steps) {
+        const { id = 0 } = tree.branches[which % tree.branches.length] ?? {};
+        tree = is === 'fork' ? forked(tree, at) : is === 'switch' ? switched(tree, id) : without(tree, id);
+      }
+      const rows = rowsOf(tree);
+      expect(rows.map(({ branch }) => branch.id).sort((a, b) => a - b)).toEqual(tree.branches.map(({ id }) => id));
+      rows.forEach(({ branch, up }, at) => {
+        expect(rows[at - up]?.branch.id).toBe(branch.from ?? branch.id);
+        for (const { branch: crossed } of rows.slice(at - up + 1, at)) expect(crossed.forkAt).toBeGreaterThanOrEqual(branch.forkAt);
+      });
+    }),
+    { seed: 14, numRuns: 300 },
+  );
+});

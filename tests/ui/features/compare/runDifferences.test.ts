@@ -1,0 +1,97 @@
+/**
+ * Checks the first difference of two runs against a brute-force comparison at every millisecond: their states and actions are equal
+ * before it and differ at it.
+ *
+ * @module-tag long
+ */
+import { expect, test } from 'vitest';
+import { FAULT_KINDS, planRun } from '../../../../src/cli/sim/plan.ts';
+import {
+  type Action,
+  advanceInline,
+  createInlineRun,
+  type JournalEntry,
+  MILLISECOND,
+  packRows,
+  type Scenario,
+  SECOND,
+} from '../../../../src/sim/index.ts';
+import { differingNow, firstDifference } from '../../../../src/ui/features/compare/runDifferences.ts';
+import { chronicle, createChronicle, createProjector, createRecording, project, record } from '../../../../src/view/index.ts';
+import { openingOf } from '../../../../src/workers/shared/runSetup.ts';
+
+const NAMES = ['n1', 'n2', 'n3', 'n4', 'n5'];
+const LENGTH = 5 * SECOND;
+const SAME = { members: [], areLinks: false, areCalls: false };
+
+function play(scenario: Scenario, journal: readonly JournalEntry[]) {
+  const run = createInlineRun(scenario, { journal });
+  const released = advanceInline(run, LENGTH);
+  const recording = createRecording(5);
+  record(recording, { ...released, rows: packRows(released.rows) }, LENGTH);
+  const history = createChronicle(5);
+  chronicle(history, recording);
+  const projector = createProjector(recording, NAMES);
+  return { timeline: history.timeline, projector, frame: () => projector.frame, journal: () => journal };
+}
+
+test.each([1, 2, 3, 4, 5, 6])('seed %i', (seed) => {
+  const plan = planRun({ members: 5, duration: LENGTH, clients: 2, rate: 5, seed, faults: new Set(FAULT_KINDS) });
+  const fork = (seed * LENGTH) / 8;
+  const journal = plan.journal.filter(({ at }) => at < fork);
+  const one = play(plan.scenario, plan.journal);
+  const other = play(plan.scenario, [
+    ...journal,
+    { at: fork, order: journal.length, action: { type: 'crash', member: 1 + (seed % 5) } },
+  ]);
+  const first = firstDifference(one.timeline, other.timeline) ?? LENGTH;
+  const lives = ({ projector }: typeof one) => projector.frame.members.map(({ health, role, term }) => [health, role, term]);
+  for (let time = 0; time < first; time += MILLISECOND) {
+    project(one.projector, time);
+    project(other.projector, time);
+    if (JSON.stringify(lives(one)) !== JSON.stringify(lives(other))) expect([time, lives(one)]).toEqual([time, lives(other)]);
+  }
+  const acts = ({ timeline }: typeof one) => timeline.events.filter(({ time }) => time <= first);
+  project(one.projector, first);
+  project(other.projector, first);
+  expect([acts(one), lives(one)]).not.toEqual([acts(other), lives(other)]);
+  expect(acts(one).filter(({ time }) => time < first)).toEqual(acts(other).filter(({ time }) => time < first));
+  project(one.projector, fork - 1);
+  project(other.projector, fork - 1);
+  expect(differingNow(one, other)).toEqual(SAME);
+});
+
+test('a run does not differ from itself', () => {
+  const { scenario, journal } = planRun({
+    members: 5,
+    duration: LENGTH,
+    clients: 2,
+    rate: 5,
+    seed: 9,
+    faults: new Set(FAULT_KINDS),
+  });
+  expect(firstDifference(play(scenario, journal).timeline, play(scenario, journal).timeline)).toBeUndefined();
+});
+
+test('two frames differ right after an action, before any member has noticed it', () => {
+  const at = 2 * SECOND;
+  const scenario: Scenario = { ...openingOf(5, 1).scenario };
+  const after = (...actions: readonly Action[]) => {
+    const run = play(
+      scenario,
+      actions.map((action, order) => ({ at, order, action })),
+    );
+    project(run.projector, at);
+    return run;
+  };
+  const put = openingOf(5, 1).journal[0]?.action as Action;
+  const line = { x1: 0, y1: 0, x2: 1, y2: 1 };
+  const cut: Action = { type: 'cut', cause: 'wall:1', links: [[1, 2]], wall: line };
+  expect(differingNow(after(), after())).toEqual(SAME);
+  expect(differingNow(after(), after(cut))).toEqual({ ...SAME, areLinks: true });
+  expect(differingNow(after(cut), after({ ...cut, wall: { ...line, x2: 0.5 } }))).toEqual({ ...SAME, areLinks: true });
+  expect(differingNow(after(), after(put))).toEqual({ ...SAME, areCalls: true });
+  expect(differingNow(after(), after({ type: 'crash', member: 3 }))).toEqual({ ...SAME, members: ['n3'] });
+  expect(differingNow(after(), after({ type: 'pause', member: 3 }))).toEqual({ ...SAME, members: ['n3'] });
+  expect(differingNow(after(), after({ type: 'slow', links: [[1, 2]], latency: 50_000 }))).toEqual({ ...SAME, areLinks: true });
+});

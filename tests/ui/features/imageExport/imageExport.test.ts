@@ -1,0 +1,159 @@
+/** Image export: canvas calls are recorded as a display list, any text gives a well-formed SVG, and the timeline is cropped. */
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { arcPath, boxPath, colourOf, type Drawn, IDENTITY, type Picture } from '../../../../src/ui/features/imageExport/displayList.ts';
+import { leadUp, timelineUntil } from '../../../../src/ui/features/imageExport/timelineExcerpt.ts';
+import { createRecorder } from '../../../../src/ui/features/imageExport/canvasRecorder.ts';
+import { toSvg } from '../../../../src/ui/features/imageExport/svg.ts';
+import { createPainter, type Paintable } from '../../../../src/ui/regions/stage/canvas/painter.ts';
+import { layoutStage, linkSegment } from '../../../../src/ui/regions/stage/geometry/layout.ts';
+import type { FlightKind, Timeline, TimelineEvent } from '../../../../src/view/index.ts';
+import { flightOf, quietFrame } from '../../../view/buildFrame.ts';
+
+const INK = { hex: '#1b2126', alpha: 1 };
+const FACE = { family: '"Inter Variable", Inter, "Noto Sans CJK SC"', size: 12, weight: '600', spacing: 0 };
+const say = (text: string): Drawn => ({
+  type: 'words',
+  text,
+  x: 1,
+  y: 2,
+  anchor: 'start',
+  matrix: IDENTITY,
+  font: FACE,
+  fill: INK,
+  stroke: undefined,
+});
+const pictureOf = (parts: readonly Drawn[], title = ''): Picture => ({ width: 1280, height: 720, ground: INK, parts, title });
+
+describe('the recording canvas', () => {
+  const layout = layoutStage(5, { width: 832, height: 424 });
+  const colours = {
+    hues: Array.from({ length: 9 }, (_, hue) => `#00000${hue}`),
+    ...{ ink: '#111111', ink2: '#222222', on: '#ffffff', paper: '#fafafa', stage: '#fbfbfb', sunk: '#eeeeee' },
+    ...{ fault: '#ff0000', rule: '#333333', rule2: '#444444', ui: 'Inter', mono: 'JetBrains Mono' },
+  };
+  /** Records the stage painter's output at a device pixel ratio of 2. */
+  const drawn = (kinds: readonly FlightKind[], lostAt?: number): readonly Drawn[] => {
+    const recorder = createRecorder({ font: '', measureText: () => ({ width: 1 }) as TextMetrics });
+    const painter = createPainter({ width: 0, height: 0, getContext: () => recorder.pen } satisfies Paintable);
+    painter.look({ layout, colours, sunk: [], lit: 0, paused: [], scale: 2 });
+    const flights = kinds.map((kind, id) => flightOf({ id: id + 1, kind, term: 3, count: 7, lostAt }));
+    painter.show({ flights: { come: flights, gone: [] }, members: quietFrame(5, 1).members });
+    painter.paint(1_000);
+    painter.paint(6_000);
+    return recorder.parts();
+  };
+
+  it('records each message at its position, in the colour of its term, with its number as text', () => {
+    const parts = drawn(['append']);
+    const { from, to } = linkSegment(layout, 1, 3);
+    const words = parts.filter((part) => part.type === 'words');
+    expect(words.map(({ text, fill }) => [text, fill?.hex])).toEqual([['7', '#ffffff']]);
+    const [, , , , x, y] = words[0]?.matrix ?? IDENTITY;
+    expect(x / 2).toBeCloseTo((from.x + to.x) / 2);
+    expect(y / 2).toBeCloseTo((from.y + to.y) / 2);
+    expect(parts.some((part) => part.type === 'shape' && part.fill?.hex === '#000003')).toBe(true);
+  });
+
+  it('records a shape for every kind of message', () => {
+    const kinds: readonly FlightKind[] = [
+      ...(['append', 'commit', 'ack', 'reject', 'heartbeat', 'heartbeatAck', 'preVote', 'vote', 'preVoteGranted'] as const),
+      ...(['preVoteRefused', 'voteGranted', 'voteRefused', 'snapshot', 'timeoutNow', 'forward', 'readIndex'] as const),
+      ...(['readIndexAnswer', 'other'] as const),
+    ];
+    for (const kind of kinds) {
+      const parts = drawn([kind], 9_000);
+      expect(parts.length, kind).toBeGreaterThan(1);
+      for (const part of parts)
+        if (part.type !== 'words') expect(part.d, kind).toMatch(/^M-?[\d.]+ -?[\d.]+([MLHVQCAZ]|[-\d. ])+$/);
+    }
+  });
+});
+
+describe('paths and colours', () => {
+  it('a full circle ends where it starts', () => {
+    expect(arcPath(0, 0, 5, 0, 2 * Math.PI)).toBe('A5 5 0 0 1 -5 0A5 5 0 0 1 5 0');
+    expect(arcPath(0, 0, 5, 0, Math.PI, true)).toBe('A5 5 0 0 0 0 -5A5 5 0 0 0 -5 0');
+    expect(boxPath(0, 0, 4, 2, [9, 9, 9, 9])).toBe('M1 0H3A1 1 0 0 1 4 1V1A1 1 0 0 1 3 2H1A1 1 0 0 1 0 1V1A1 1 0 0 1 1 0Z');
+  });
+
+  it('parses the colour notations that browsers return', () => {
+    const blue = { hex: '#3355c4', alpha: 1 };
+    for (const said of ['#3355c4', 'rgb(51, 85, 196)', 'color(srgb 0.2 0.33333 0.76863)']) expect(colourOf(said)).toEqual(blue);
+    expect(colourOf('rgba(51, 85, 196, 0.5)', 0.5)).toEqual({ ...blue, alpha: 0.25 });
+    expect(colourOf('#fff')).toEqual({ hex: '#ffffff', alpha: 1 });
+    for (const said of ['none', 'transparent', '', 'rgba(0, 0, 0, 0)']) expect(colourOf(said)).toBeUndefined();
+  });
+});
+
+describe('the SVG file', () => {
+  it('is well-formed for any text', { tags: 'long' }, () => {
+    const anyText = fc.oneof(
+      fc.string({ unit: 'binary', maxLength: 40 }),
+      fc.constantFrom('</text><script>', '&amp;', '"\'<!--', ']]>'),
+    );
+    fc.assert(
+      fc.property(anyText, anyText, (text, title) => {
+        const svg = toSvg(pictureOf([say(text)], title), [], 1920);
+        const outside = svg.replace(/<\/?[a-zA-Z][^<>]*>/g, '');
+        expect(outside).not.toMatch(/[<>]|&(?!(amp|lt|gt|quot);)|\p{Cs}/u);
+        const said = /<text[^>]*>([^<]*)<\/text>/.exec(svg)?.[1] ?? '';
+        const read = said.replaceAll('&lt;', '<').replaceAll('&gt;', '>').replaceAll('&quot;', '"').replaceAll('&amp;', '&');
+        expect(read).toBe(
+          [...text].filter((letter) => !/[^\t\n\r -\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/u.test(letter)).join(''),
+        );
+      }),
+      { seed: 4, numRuns: 100 },
+    );
+  });
+
+  it('embeds the fonts that it uses, under their installed names', () => {
+    const letters = [
+      { family: 'Inter Variable', weight: '100 900', data: 'AAAA' },
+      { family: 'JetBrains Mono Variable', weight: '100 800', data: 'BBBB' },
+    ];
+    const svg = toSvg(pictureOf([say('n1')]), letters, 2560);
+    expect(svg).toContain('width="2560" height="1440" viewBox="0 0 1280 720"');
+    expect(svg).toContain('@font-face{font-family:"Inter";font-weight:100 900;src:url(data:font/woff2;base64,AAAA)');
+    expect(svg).toContain(`font-family="Inter, 'Noto Sans CJK SC'"`);
+    expect(svg).not.toContain('BBBB');
+  });
+});
+
+describe('the timeline excerpt', () => {
+  const event = (seconds: number, kind: TimelineEvent['kind'], text = ''): TimelineEvent => ({
+    time: seconds * 1_000_000,
+    kind,
+    fault: kind === 'cut' || kind === 'crash',
+    members: [1, 3],
+    text,
+  });
+  const run: Timeline = {
+    live: 100_000_000,
+    segments: [{ member: 1, from: 0, to: 100_000_000, term: 2, role: 'leader' }],
+    bands: [
+      { from: 0, to: 60_000_000, term: 2, leader: 1 },
+      { from: 60_000_000, to: 100_000_000, term: 3, leader: 2 },
+    ],
+    events: [event(1, 'crash'), event(2, 'restart'), event(18, 'call', 'put a 1'), event(18.02, 'cut'), event(30, 'heal')],
+  };
+
+  it('ends at the playhead and starts before the latest action and request', () => {
+    const then = timelineUntil(run, 23_000_000);
+    expect([then.live, then.segments[0]?.to, then.bands.map(({ to }) => to)]).toEqual([23_000_000, 23_000_000, [23_000_000]]);
+    expect(then.events.map(({ kind }) => kind)).toEqual(['crash', 'restart', 'call', 'cut']);
+    const { span, request } = leadUp(then);
+    expect(request?.text).toBe('put a 1');
+    expect(span.from).toBeLessThan(18_000_000);
+    // Only a small margin follows the playhead.
+    expect((23_000_000 - span.from) / (span.to - span.from)).toBeCloseTo(0.92);
+  });
+
+  it('includes recent events but not much older ones', () => {
+    const from = (seconds: number) => leadUp(timelineUntil(run, seconds * 1_000_000)).span.from / 1_000_000;
+    expect(from(95)).toBeLessThan(18);
+    expect(from(19)).toBeGreaterThan(10);
+    expect(from(19)).toBeLessThan(18);
+    expect(leadUp({ live: 0, segments: [], bands: [], events: [] }).span.to).toBeGreaterThan(0);
+  });
+});

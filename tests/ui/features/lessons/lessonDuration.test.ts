@@ -1,0 +1,40 @@
+// Estimates how long lessons take in class: reading aloud, a vote on each question, and playback between steps.
+import { expect, it } from 'vitest';
+import { LANGUAGES, type Language, lessonWords, loadWords } from '../../../../src/i18n/index.ts';
+import { LESSONS, loadLesson } from '../../../../src/lessons/index.ts';
+import { LONGEST_WAY } from '../../../../src/ui/features/lessons/speedUp.ts';
+import { readingTime } from '../../../../src/ui/features/lessons/readingTime.ts';
+import { stepsOf } from '../../../../src/ui/features/lessons/steps.ts';
+import { textOf } from '../../../../src/ui/features/lessons/stepPlainText.ts';
+
+/** To think, to raise hands and to count them, ms. */
+const VOTE = 30_000;
+const MINUTE = 60_000;
+
+async function timeFor(id: string, language: Language): Promise<number> {
+  const lesson = await loadLesson(id);
+  const words = lessonWords(await loadWords(language));
+  const steps = stepsOf(lesson);
+  // Assume a wrong answer, which takes longest to explain.
+  const chosen = new Map(
+    steps.flatMap((step, i) => (step.type === 'ask' ? [[i, step.mark.answers.findIndex(({ isRight }) => !isRight)] as const] : [])),
+  );
+  return steps.reduce((sum, step, at) => {
+    const way = step.at === steps[at - 1]?.at ? 0 : LONGEST_WAY;
+    const text = textOf({ lesson, steps, at, chosen }, words, language);
+    return sum + way + readingTime(text) + (step.type === 'ask' ? VOTE : 0);
+  }, 0);
+}
+
+it.each(LANGUAGES.map(({ language }) => language))(
+  '%s: each lesson has the minutes that it needs, and eight have 45',
+  async (language) => {
+    const times = await Promise.all(LESSONS.map(({ id }) => timeFor(id, language)));
+    const late = LESSONS.filter(({ minutes }, i) => (times[i] ?? 0) > minutes * MINUTE);
+    expect(
+      late.map(({ id }) => id),
+      times.map((time) => (time / MINUTE).toFixed(1)).join(' '),
+    ).toEqual([]);
+    expect(times.slice(0, 8).reduce((sum, time) => sum + time, 0)).toBeLessThan(45 * MINUTE);
+  },
+);

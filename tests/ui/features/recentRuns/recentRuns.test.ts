@@ -1,0 +1,152 @@
+// @vitest-environment happy-dom
+/** Recent runs over scripted clusters: what counts as work, the limits, the way back, and the records of release 7237d82. Without IndexedDB, all records stay in the write queue. */
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { ENGLISH } from '../../../../src/i18n/index.ts';
+import { createFutures } from '../../../../src/ui/features/branches/branchManager.ts';
+import { readTree, writeTree } from '../../../../src/ui/persistence/branchDb.ts';
+import { leaveUnwritten, takeUnwritten } from '../../../../src/ui/persistence/branchUnloadBuffer.ts';
+import { createHouse, type House } from '../../../../src/ui/core/appContext.tsx';
+import { sessionsOf } from '../../../../src/ui/persistence/importExport/importSessions.ts';
+import { loadRecent, recordReplacedRuns } from '../../../../src/ui/features/recentRuns/loadManager.ts';
+import { RECENT_LIMIT } from '../../../../src/ui/features/recentRuns/retentionPolicy.ts';
+import { deleteRecent, historyOf, listRecent } from '../../../../src/ui/features/recentRuns/records.ts';
+import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
+import type { Run } from '../../../../src/workers/index.ts';
+import { createFakeRun } from '../../../scenes/fakeRun.ts';
+
+/** A run with no actions of its own. */
+const fresh = (): Run => ({ ...createFakeRun('single', 1), journal: () => [] });
+
+async function openPage() {
+  const app = createHouse(document.documentElement, createSettings(undefined), fresh(), fresh);
+  const futures = createFutures(app);
+  app.branches.setState({ futures: async () => futures });
+  recordReplacedRuns(app);
+  await loadRecent(app);
+  const run = () => app.runs.getState().run;
+  return {
+    app,
+    futures,
+    run,
+    work(title: string) {
+      run().describe({ ...run().state().about, title });
+      run().act({ type: 'crash', member: 1 });
+    },
+    async replace(isGuided = false) {
+      const next = fresh();
+      app.recent.getState().track(next, { isGuided });
+      app.acts.open(next, '', []);
+      await settle();
+    },
+  };
+}
+
+const settle = () => vi.advanceTimersByTimeAsync(0);
+const titles = async () => (await listRecent()).map(({ title }) => title).sort();
+const previousTitle = async ({ recent }: House) =>
+  (await listRecent()).find(({ key }) => key === recent.getState().previous)?.title;
+const toast = ({ toasts }: House) => toasts.getState().current?.say(ENGLISH);
+
+beforeEach(() => void vi.useFakeTimers());
+afterEach(async () => {
+  for (const { key } of await listRecent()) deleteRecent(key);
+  vi.useRealTimers();
+});
+
+describe('a replaced run', { tags: 'long' }, () => {
+  const typed = sessionsOf({ tabs: [{ client: 1, member: 1, history: ['echo hi'], lines: [] }], front: 0 });
+  const edits: Readonly<Record<string, (app: House, run: Run) => unknown>> = {
+    'an action': (_, run) => run.act({ type: 'crash', member: 1 }),
+    'a note': (_, run) => run.describe({ title: '', marks: [{ type: 'caption', at: 1, text: 'look' }] }),
+    'a command that asks no member': (app, run) => app.bringSessions({ run, sessions: typed }),
+  };
+  it.each(Object.entries(edits))('is kept after %s, and untouched runs are not', async (_, edit) => {
+    const { app, run, replace } = await openPage();
+    await replace();
+    edit(app, run());
+    for (let i = 0; i < 3; i++) await replace();
+    expect(await listRecent()).toMatchObject([{ kind: 'own', key: app.recent.getState().previous }]);
+  });
+
+  it('is listed once, however often the user returns to it', async () => {
+    const { app, work, replace } = await openPage();
+    work('a');
+    await replace();
+    work('b');
+    for (const expected of ['b', 'a', 'b']) {
+      app.acts.goBack();
+      await settle();
+      expect(await previousTitle(app)).toBe(expected);
+    }
+    expect(await titles()).toEqual(['a', 'b']);
+  });
+
+  it('is deleted only beyond the limit, oldest first, with a message that keeps its Undo', async () => {
+    const { app, work, replace } = await openPage();
+    const names = Array.from({ length: RECENT_LIMIT + 1 }, (_, i) => `run ${i}`);
+    for (const name of names) {
+      expect(toast(app) ?? '').not.toContain('deleted');
+      work(name);
+      await replace();
+    }
+    expect(await titles()).toEqual(names.slice(1).sort());
+    expect(toast(app)).toBe(`Opened a run. Oldest recent run deleted (limit: ${RECENT_LIMIT})`);
+    expect(app.toasts.getState().current?.undo).toBeDefined();
+  });
+
+  it('stays the way back through any number of exercises', async () => {
+    const { app, work, replace } = await openPage();
+    work('mine');
+    for (let i = 0; i < RECENT_LIMIT + 3; i++) {
+      await replace(true);
+      work('exercise');
+    }
+    expect(await previousTitle(app)).toBe('mine');
+    expect(await titles()).toHaveLength(RECENT_LIMIT + 1);
+  });
+
+  it('comes back on leaving a lesson even if untouched, unless the user has begun another run', async () => {
+    const { app, run, work, replace } = await openPage();
+    const leave = async () => (await loadRecent(app))?.returnFromGuide();
+    const first = run();
+    await replace(true);
+    await leave();
+    expect(run()).toBe(first);
+    await replace(true);
+    await replace();
+    work('new');
+    await leave();
+    expect(run().state().about.title).toBe('new');
+  });
+});
+
+describe('records of release 7237d82', { tags: 'long' }, () => {
+  it.each([
+    ['own', true],
+    ['untouched', false],
+  ])('a run stored before a lesson becomes an %s recent run of its tab', async (kind, isEdited) => {
+    const { futures, run, work } = await openPage();
+    if (isEdited) work('old');
+    const kept = futures.snapshot(run());
+    const shelved = kept?.left.get(1);
+    if (shelved === undefined) throw new Error('no snapshot');
+    writeTree('before the lesson 1-2-3-4', kept, true);
+    const { keys } = historyOf('1-2-3-4', { ...shelved, history: undefined }, true);
+    expect(await listRecent()).toMatchObject([{ kind, key: keys[0] }]);
+    expect(await readTree(keys[0] ?? '')).toEqual(kept);
+    expect(await readTree('before the lesson 1-2-3-4')).toBeUndefined();
+  });
+
+  it('pending branch writes survive an unload, in the old format and in the new one', async () => {
+    const { futures, run } = await openPage();
+    const kept = futures.snapshot(run());
+    sessionStorage.setItem(
+      'etcdscope.branches.tail',
+      JSON.stringify({ tab: 't', tree: kept?.tree, left: [...(kept?.left ?? [])] }),
+    );
+    const pending = new Map(takeUnwritten()).set('deleted', undefined);
+    expect(pending.get('t')).toEqual({ ...kept, savedAt: Date.now() });
+    leaveUnwritten(pending);
+    expect(takeUnwritten()).toEqual(pending);
+  });
+});

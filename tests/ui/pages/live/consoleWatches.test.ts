@@ -1,0 +1,25 @@
+// A watch opened in the live console is listed until it ends, whether the client or the server ends it.
+import { expect, test } from 'vitest';
+import { createStore } from 'zustand/vanilla';
+import { type ConsoleTarget, type StreamEvent, watchOf } from '../../../../src/console/index.ts';
+import { noteWatches, type TypedWatch } from '../../../../src/ui/pages/live/consoleWatches.ts';
+
+test('a console watch is listed while it is open', () => {
+  const tellers: ((event: StreamEvent) => void)[] = [];
+  const target = {
+    openStream(_: unknown, tell: (event: StreamEvent) => void) {
+      tellers.push(tell);
+      return { id: undefined, cancel() {} };
+    },
+  } as unknown as ConsoleTarget; // it is asked for nothing else
+  const open = createStore<readonly TypedWatch[]>()(() => []);
+  const noted = noteWatches(target, open);
+  const watch = (key: string, rangeEnd: string) =>
+    noted.openStream({ endpoints: [], request: watchOf(key, rangeEnd, 0), requireLeader: true, token: undefined }, () => undefined);
+  const [first] = [watch('a', ''), watch('a', 'b'), watch('a', '\0'), watch('a', 'c'), watch('\0', '\0')];
+  const listed = () => open.getState().map(({ text }) => text);
+  expect(listed()).toEqual(['a', 'a --prefix', 'a --from-key', 'a c', '--prefix']);
+  first.cancel();
+  for (const tell of tellers.slice(2)) tell({ type: 'end', error: undefined });
+  expect(listed()).toEqual(['a --prefix']);
+});

@@ -1,0 +1,104 @@
+// The live page's watch, against a scripted cluster: it resumes at its next revision and reports missed and compacted events.
+import { expect, test } from 'vitest';
+import type { ConsoleTarget, StreamEvent, TargetStream } from '../../../../src/console/index.ts';
+import { beginWatch, type Watching } from '../../../../src/ui/pages/live/resumingWatch.ts';
+
+const HEADER = { clusterId: '1', memberId: '1', raftTerm: 2 } as const;
+
+/** A fake cluster whose responses the test scripts. */
+function scripted() {
+  const streams: { stream: TargetStream; tell: (event: StreamEvent) => void }[] = [];
+  const sleepers: (() => void)[] = [];
+  const target = {
+    openStream(stream: TargetStream, tell: (event: StreamEvent) => void) {
+      const mine = { stream, tell };
+      streams.push(mine);
+      const cancel = () => {
+        mine.tell = () => undefined;
+      };
+      return { id: streams.length, cancel };
+    },
+    sleep(_duration: number, wake: () => void) {
+      sleepers.push(wake);
+      return { id: undefined, cancel: () => void sleepers.splice(sleepers.indexOf(wake), 1) };
+    },
+  } as unknown as ConsoleTarget; // it is asked for nothing else
+  return { target, streams, sleepers };
+}
+
+function message(revision: number, part: object, ...changed: readonly number[]): StreamEvent {
+  const events = changed.map((modRevision) => ({
+    type: 'put',
+    kv: { key: 'a', value: `v${modRevision}`, modRevision, createRevision: 2, version: 1, lease: '' },
+    prevKv: undefined,
+  }));
+  const said = { type: 'watch', created: false, canceled: false, cancelReason: '', compactRevision: 0 };
+  return { type: 'message', response: { ...said, header: { ...HEADER, revision }, events, ...part } } as unknown as StreamEvent; // as etcd has them
+}
+
+test('a watch resumes at its next revision and lists the missed events after the gap', () => {
+  const { target, streams, sleepers } = scripted();
+  let now = 1_000;
+  let seen: Watching | undefined;
+  const end = beginWatch(
+    target,
+    ['m1:2379'],
+    { key: 'a', rangeEnd: '' },
+    () => now,
+    (watching) => {
+      seen = watching;
+    },
+  );
+  const tell = (event: StreamEvent) => streams.at(-1)?.tell(event);
+  tell(message(7, { created: true }));
+  tell(message(8, {}, 8));
+  tell({ type: 'end', error: { code: 'connectionLost' } });
+  expect(seen).toMatchObject({ state: 'away', items: [{ revision: 8 }, { is: 'gap', from: 1_000, to: undefined }] });
+  now = 5_000;
+  sleepers.shift()?.();
+  expect(streams.at(-1)?.stream.request).toMatchObject({ startRevision: 9 });
+  // One more attempt fails before the watch reconnects.
+  tell({ type: 'end', error: { code: 'connectionRefused' } });
+  sleepers.shift()?.();
+  tell(message(12, { created: true }));
+  tell(message(12, {}, 10, 12));
+  tell(message(13, {}, 13));
+  expect(seen?.state).toBe('open');
+  expect(seen?.items).toMatchObject([
+    { revision: 8 },
+    { is: 'gap', from: 1_000, to: 5_000, missed: 2, compacted: 0 },
+    { revision: 10 },
+    { revision: 12 },
+    { revision: 13 },
+  ]);
+  end();
+  const asked = streams.length;
+  tell({ type: 'end', error: undefined });
+  expect([streams.length, sleepers.length]).toEqual([asked, 0]);
+});
+
+test('events compacted during a gap are reported as lost', () => {
+  const { target, streams, sleepers } = scripted();
+  let seen: Watching | undefined;
+  beginWatch(
+    target,
+    ['m1:2379'],
+    { key: 'a', rangeEnd: '' },
+    () => 0,
+    (watching) => {
+      seen = watching;
+    },
+  );
+  const tell = (event: StreamEvent) => streams.at(-1)?.tell(event);
+  tell(message(7, { created: true }));
+  tell({ type: 'end', error: { code: 'connectionLost' } });
+  sleepers.shift()?.();
+  tell(message(40, { created: true }));
+  tell(message(40, { canceled: true, compactRevision: 30 }));
+  expect(streams.at(-1)?.stream.request).toMatchObject({ startRevision: 30 });
+  tell(message(40, { created: true }));
+  tell(message(40, {}, 35));
+  expect(seen).toMatchObject({ state: 'open', items: [{ is: 'gap', missed: 1, compacted: 30 }, { revision: 35 }] });
+  tell(message(41, { canceled: true, cancelReason: 'etcdserver: permission denied' }));
+  expect(seen).toMatchObject({ state: 'over', why: 'etcdserver: permission denied' });
+});

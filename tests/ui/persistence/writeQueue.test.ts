@@ -1,0 +1,48 @@
+/** The write queue retries failed batches until the store matches the latest writes, and the status messages follow what happened. */
+import fc from 'fast-check';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { ENGLISH } from '../../../src/i18n/index.ts';
+import { createWriteQueue } from '../../../src/ui/persistence/writeQueue.ts';
+import { reportWrite } from '../../../src/ui/persistence/writeStatus.ts';
+import { createToasts } from '../../../src/ui/core/stores/toasts.ts';
+
+beforeEach(() => void vi.useFakeTimers());
+afterEach(() => void vi.useRealTimers());
+
+it('commits the latest value of every key, whichever attempts fail', { tags: 'long' }, async () => {
+  const write = fc.record({ key: fc.constantFrom('a', 'b'), value: fc.option(fc.nat(), { nil: undefined }), waitMs: fc.nat(500) });
+  const property = fc.asyncProperty(fc.array(write), fc.array(fc.boolean()), async (writes, failures) => {
+    const [stored, expected] = [new Map<string, number | undefined>(), new Map<string, number | undefined>()];
+    const attempts = failures.values();
+    const queue = createWriteQueue<number>(
+      async (batch) => {
+        await new Promise((resolve) => setTimeout(resolve, 200));
+        if (attempts.next().value) throw new Error('disk full');
+        for (const [key, value] of batch) stored.set(key, value);
+      },
+      () => undefined,
+    );
+    for (const { key, value, waitMs } of writes) {
+      queue.write(key, value);
+      expected.set(key, value);
+      await vi.advanceTimersByTimeAsync(waitMs);
+    }
+    await vi.runAllTimersAsync();
+    expect(stored).toEqual(expected);
+    expect(queue.pending.size).toBe(0);
+  });
+  await fc.assert(property, { seed: 1, numRuns: 40 });
+});
+
+it('reports repeated failures once, and recovery only when every store works again', () => {
+  const toasts = createToasts();
+  const said: string[] = [];
+  toasts.subscribe(({ current }) => said.push(current?.say(ENGLISH) ?? ''));
+  for (const count of [1, 0]) reportWrite({ toasts }, 'run', count);
+  expect(said).toEqual([]);
+  for (const source of ['run', 'branches'] as const) for (const count of [1, 2, 3]) reportWrite({ toasts }, source, count);
+  reportWrite({ toasts }, 'run', 0);
+  expect(said).toEqual([expect.stringContaining('Autosave failed')]);
+  reportWrite({ toasts }, 'branches', 0);
+  expect(said.slice(1)).toEqual(['Autosave works again']);
+});

@@ -1,0 +1,190 @@
+// @vitest-environment happy-dom
+/** The console rendered in a DOM and driven by role and label: focus, running commands, tabs, rewinding and completion. */
+import { act } from 'react';
+import { createRoot, type Root } from 'react-dom/client';
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { Prompt } from '../../../../src/ui/regions/console/ConsolePane.tsx';
+import { createHouse, type House, HouseProvider } from '../../../../src/ui/core/appContext.tsx';
+import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
+import type { Run } from '../../../../src/workers/index.ts';
+import { createFakeRun } from '../../../scenes/fakeRun.ts';
+
+let app: House;
+let run: Run;
+let root: Root;
+let page: HTMLElement;
+
+beforeEach(async () => {
+  Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
+  page = document.createElement('div');
+  document.body.append(page);
+  run = createFakeRun('open', 1);
+  app = createHouse(document.documentElement, createSettings(undefined), run, (members) => createFakeRun('open', 2, members));
+  root = createRoot(page);
+  await act(async () =>
+    root.render(
+      <HouseProvider app={app}>
+        <Prompt />
+      </HouseProvider>,
+    ),
+  );
+});
+
+afterEach(async () => {
+  await act(async () => root.unmount());
+  run.dispose();
+  page.remove();
+});
+
+const input = () => page.querySelector<HTMLInputElement>('input') as HTMLInputElement; // the console always has one
+const press = (key: string, more: KeyboardEventInit = {}, target: EventTarget = input()) =>
+  act(async () => target.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true, ...more })));
+const type = (text: string) =>
+  act(async () => {
+    // React notices a new value only if it is set through the native setter.
+    Object.getOwnPropertyDescriptor(HTMLInputElement.prototype, 'value')?.set?.call(input(), text);
+    input().dispatchEvent(new Event('input', { bubbles: true }));
+  });
+const output = () => [...page.querySelectorAll('[role="log"] > [data-kind]')].map((line) => line.textContent);
+
+it('is not focused at first; / focuses and opens it', { tags: 'long' }, async () => {
+  expect(document.activeElement).not.toBe(input());
+  expect(page.querySelector('[role="log"]')).toBeNull();
+  await press('/', {}, document.body);
+  expect(document.activeElement).toBe(input());
+  expect(input().getAttribute('aria-label')).toBe('etcdctl, n1');
+  expect(page.querySelector('[role="log"]')?.getAttribute('aria-label')).toBe('Console output n1');
+});
+
+it('runs an entered command, follows its key, and supports Ctrl-C and history', { tags: 'long' }, async () => {
+  await act(async () => input().focus());
+  await type('put name raft');
+  await press('Enter');
+  expect(app.desk.getState().followedKey).toBe('name');
+  expect(output()).toEqual(['n1 $ put name raft']);
+  expect(input().value).toBe('');
+  expect(input().dataset.waiting).toBe('true');
+  await press('c', { ctrlKey: true });
+  expect(output()).toEqual(['n1 $ put name raft', '^C']);
+  expect(input().dataset.waiting).toBeUndefined();
+  await press('ArrowUp');
+  expect(input().value).toBe('put name raft');
+  await press('u', { ctrlKey: true });
+  expect(input().value).toBe('');
+  await press('l', { ctrlKey: true });
+  expect(output()).toEqual([]);
+});
+
+it('lists the commands that will run on play while paused', async () => {
+  await act(async () => input().focus());
+  const shown: string[] = [];
+  for (const line of ['put color blue', 'etcdctl put size 3', 'get size', 'get color']) {
+    await type(line);
+    await press('Enter');
+    shown.push(input().placeholder);
+  }
+  expect(shown).toEqual([
+    'On play: put color blue',
+    'On play: put color blue, then put size 3',
+    'On play: put color blue, then put size 3 and 1 more',
+    'On play: put color blue, then put size 3 and 2 more',
+  ]);
+});
+
+it('runs a multi-line paste, starting the first line at once', async () => {
+  await act(async () => input().focus());
+  const paste = new Event('paste', { bubbles: true, cancelable: true });
+  Object.assign(paste, { clipboardData: { getData: () => 'version\nversion\n' } });
+  await act(async () => input().dispatchEvent(paste));
+  expect(output().filter((line) => line === 'n1 $ version')).toHaveLength(2);
+});
+
+it('explains what a command does in the past, and hides later output', { tags: 'long' }, async () => {
+  await act(async () => input().focus());
+  await type('version');
+  await press('Enter');
+  expect(output().length).toBeGreaterThan(1);
+  await act(async () => run.seek(1_000_000));
+  expect(input().placeholder).toBe('A command goes on from this moment.');
+  expect(output()).toEqual([]);
+  await act(async () => run.backToLive());
+  expect(output().length).toBeGreaterThan(1);
+});
+
+it('marks unread output on a background tab, but only at live time', async () => {
+  const shelf = app.consoles(() => {
+    throw new Error('the prompt has made it');
+  });
+  const tab = () => page.querySelector<HTMLElement>('[role="tab"][data-client="2"]');
+  expect(tab()?.textContent).toBe('n2');
+  await act(async () => shelf.of(run).getState().submit(2, 'version'));
+  expect(tab()?.textContent).toBe('n2new lines');
+  await act(async () => run.seek(1_000_000));
+  expect(tab()?.textContent).toBe('n2');
+  await act(async () => run.backToLive());
+  await act(async () => tab()?.click());
+  expect(tab()?.textContent).toBe('n2');
+});
+
+it('Tab completes a unique match and lists ambiguous ones', { tags: 'long' }, async () => {
+  await act(async () => input().focus());
+  await type('ge');
+  await press('Tab');
+  expect(input().value).toBe('get ');
+  await type('get name --pr');
+  await press('Tab');
+  expect(input().value).toBe('get name --pr');
+  const offers = () => [...page.querySelectorAll('[role="status"] button')].map((button) => button.textContent);
+  expect(offers()).toEqual(['--prefix', '--print-value-only']);
+  await act(async () => page.querySelector<HTMLButtonElement>('[role="status"] button')?.click());
+  expect(input().value).toBe('get name --prefix ');
+  expect(offers()).toEqual([]);
+});
+
+it('Tab completes names from the member, and addresses without a lookup', async () => {
+  const asked: string[] = [];
+  run.namesAt = (member, _time, prefix) => {
+    asked.push(`${member} ${prefix}`);
+    return Promise.resolve({ keys: ['color'], leases: ['694d77aa9e38260f'], members: [], users: ['alice'], roles: [] });
+  };
+  await act(async () => input().focus());
+  const tab = async (text: string) => {
+    await type(text);
+    await press('Tab');
+    return input().value;
+  };
+  expect(await tab('get col')).toBe('get color ');
+  expect(await tab('lease revoke ')).toBe('lease revoke 694d77aa9e38260f ');
+  expect(await tab('user get a')).toBe('user get alice ');
+  expect(asked).toEqual(['1 col', '1 ', '1 a']);
+  expect(await tab('make-mirror n2')).toBe('make-mirror n2:2379 ');
+  expect(await tab('curl n3')).toBe('curl n3:2379/');
+  expect(asked).toHaveLength(3);
+});
+
+it('Tab on an empty line and Shift-Tab move the focus', async () => {
+  await act(async () => input().focus());
+  const tab = async (more: KeyboardEventInit = {}) => {
+    const event = new KeyboardEvent('keydown', { key: 'Tab', bubbles: true, cancelable: true, ...more });
+    await act(async () => input().dispatchEvent(event));
+    return event.defaultPrevented;
+  };
+  expect(await tab()).toBe(false);
+  await type('ge');
+  expect(await tab({ shiftKey: true })).toBe(false);
+  expect(input().value).toBe('ge');
+  expect(await tab()).toBe(true);
+});
+
+it('does not move the caret during typing, even after a key that changed nothing', async () => {
+  await act(async () => input().focus());
+  await press('u', { ctrlKey: true });
+  await type('e');
+  expect(input().selectionStart).toBe(1);
+  await press('ArrowDown');
+  await type('et');
+  await press('a', { ctrlKey: true });
+  expect(input().selectionStart).toBe(0);
+  await type('xet');
+  expect(input().selectionStart).not.toBe(0);
+});

@@ -1,0 +1,50 @@
+// @vitest-environment happy-dom
+/** A hint in the scrollback gains a write's outcome once it is known at the playhead, and loses it on rewinding. */
+import { act } from 'react';
+import { createRoot } from 'react-dom/client';
+import { expect, it } from 'vitest';
+import { createSession } from '../../../../src/console/index.ts';
+import { Lines } from '../../../../src/ui/regions/console/Scrollback.tsx';
+import { createHouse, HouseProvider } from '../../../../src/ui/core/appContext.tsx';
+import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
+import type { Frame } from '../../../../src/view/index.ts';
+import { createFakeRun } from '../../../scenes/fakeRun.ts';
+import { frameOf, memberOf } from '../../../view/buildFrame.ts';
+
+it('shows the outcome of a write as of the playhead', { tags: 'long' }, async () => {
+  Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
+  const entryOfCall = new Map([[7, { term: 1, index: 2, kind: 'put', key: 'color', value: 'red', call: 7 } as const]]);
+  const withCommit = (index: number) => frameOf([memberOf(1, '1 1', index)], { entryOfCall });
+  let frame: Frame = withCommit(1);
+  const listeners = new Set<() => void>();
+  const subscribe = (listener: () => void) => {
+    listeners.add(listener);
+    return () => listeners.delete(listener);
+  };
+  const run = { ...createFakeRun('open', 1), told: () => frame, subscribe };
+  const app = createHouse(document.documentElement, createSettings(undefined), run, () => run);
+  const hint = { code: 'refused', error: 'timeout', outcome: 'open', open: { call: 7 } } as const;
+  const session = { ...createSession([]), lines: [{ number: 0, command: 0, at: 0, kind: 'hint', hint } as const] };
+  const tab = { client: 1, member: 1, session, begun: '', asked: [], seen: 0 };
+  const page = document.createElement('div');
+  const root = createRoot(page);
+  await act(async () =>
+    root.render(
+      <HouseProvider app={app}>
+        <Lines tab={tab} names={['n1']} until={1} label="" begunId="" />
+      </HouseProvider>,
+    ),
+  );
+  const look = async (at: Frame) => {
+    frame = at;
+    await act(async () => {
+      for (const listener of listeners) listener();
+    });
+    return page.querySelector('[data-kind="hint"]')?.textContent;
+  };
+  expect(await look(withCommit(1))).toMatch(/still open\.$/);
+  expect(await look(withCommit(2))).toMatch(/still open\. Since then it was committed: entry 2\.$/);
+  expect(await look(withCommit(1))).toMatch(/still open\.$/);
+  await act(async () => root.unmount());
+  run.dispose();
+});

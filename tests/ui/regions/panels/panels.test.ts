@@ -1,0 +1,109 @@
+// @vitest-environment happy-dom
+/** The revision ruler's scale, the throttle of history queries, and opening and closing panels by keyboard. */
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { createHouse } from '../../../../src/ui/core/appContext.tsx';
+import { pressPageKey } from '../../../../src/ui/core/keyboardShortcuts.ts';
+import { revisionAt, revisionScale, rulerMarks, slotAt } from '../../../../src/ui/regions/panels/keys/revisionScale.ts';
+import { createInquirer } from '../../../../src/ui/regions/panels/parts/useHistoryQuery.ts';
+import { createPanels, PANELS } from '../../../../src/ui/core/stores/panels.ts';
+import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
+import { createFakeRun } from '../../../scenes/fakeRun.ts';
+
+describe('revision scale', () => {
+  it('shows all revisions if they fit, otherwise the newest', () => {
+    expect(revisionScale(340, 2, 11, undefined, 11)).toMatchObject({ first: 2, last: 11, slot: 34 });
+    expect(revisionScale(340, 2, 3, undefined, 3).slot).toBe(96);
+    expect(revisionScale(340, 2, 500, undefined, 500)).toMatchObject({ first: 480, last: 500 });
+  });
+
+  it('keeps the handle inside the window, and finds the revision under the pointer', () => {
+    const scale = revisionScale(340, 2, 500, undefined, 100);
+    expect(scale.first).toBe(100);
+    for (const revision of [100, 107, 120]) expect(revisionAt(scale, slotAt(scale, revision) + 1)).toBe(revision);
+    expect(revisionAt(scale, -500)).toBe(99); // a drag past the edge scrolls by one
+    expect(revisionAt(scale, 5000)).toBe(121);
+  });
+
+  it('labels round revisions without overlap', () => {
+    const scale = revisionScale(340, 2, 5000, undefined, 5000);
+    const marks = rulerMarks(scale);
+    expect(marks.length).toBeGreaterThan(2);
+    for (let i = 1; i < marks.length; i++)
+      expect(slotAt(scale, marks[i] ?? 0) - slotAt(scale, marks[i - 1] ?? 0)).toBeGreaterThan(35);
+  });
+});
+
+describe('query throttle', () => {
+  // Animation frames are not faked: a page opened by another test keeps requesting them.
+  beforeEach(() => void vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'Date', 'performance'] }));
+  afterEach(() => void vi.useRealTimers());
+
+  it('queries at most five times a second, one at a time, and always with the latest parameters', async () => {
+    let reason = 0;
+    const asked: number[] = [];
+    const used: number[] = [];
+    const inquirer = createInquirer(async () => {
+      const now = reason;
+      asked.push(now);
+      await new Promise((resolve) => setTimeout(resolve, 30));
+      return () => used.push(now);
+    });
+    for (let at = 0; at < 1000; at += 10) {
+      reason = at;
+      inquirer.want();
+      await vi.advanceTimersByTimeAsync(10);
+    }
+    await vi.advanceTimersByTimeAsync(1000);
+    expect(asked.length).toBeLessThanOrEqual(6);
+    expect(used).toEqual(asked);
+    expect(asked.at(-1)).toBe(990);
+    expect(vi.getTimerCount()).toBe(0); // no timer runs while idle
+  });
+
+  it('discards a result that arrives after disposal', async () => {
+    const use = vi.fn();
+    const inquirer = createInquirer(async () => {
+      await new Promise((resolve) => setTimeout(resolve, 30));
+      return use;
+    });
+    inquirer.want();
+    inquirer.end();
+    await vi.advanceTimersByTimeAsync(500);
+    expect(use).not.toHaveBeenCalled();
+  });
+});
+
+describe('panels', () => {
+  it('open by number key and close by Esc, newest first, after any selection is cleared', () => {
+    const run = createFakeRun('open', 1);
+    const app = createHouse(document.documentElement, createSettings(undefined), run, () => createFakeRun('open', 2));
+    const press = (key: string) =>
+      pressPageKey(app, { key, shiftKey: false, ctrlKey: false, metaKey: false, altKey: false, target: document.body });
+    expect(app.panels.getState().open).toEqual([]);
+    expect(press('1')).toBe(true);
+    expect(press('2')).toBe(true);
+    expect(press('9')).toBe(false);
+    expect(app.panels.getState().open).toEqual(PANELS.slice(0, 2));
+    app.selection.getState().select({ type: 'member', member: 1 });
+    press('Escape');
+    expect(app.panels.getState().open).toHaveLength(2);
+    press('Escape');
+    expect(app.panels.getState().open).toEqual(PANELS.slice(0, 1));
+    press('1');
+    expect(app.panels.getState().open).toEqual([]);
+    run.dispose();
+  });
+
+  it('are limited to two, or one in a narrow window', () => {
+    const panels = createPanels();
+    for (const panel of ['keys', 'watches', 'leases'] as const) panels.getState().toggle(panel);
+    expect(panels.getState().open).toEqual(['watches', 'leases']);
+    expect(panels.getState().entering).toBe('leases');
+    // A narrow window shows one. Toggling the hidden panel brings it to the front instead of closing it.
+    panels.getState().setWide(false);
+    panels.getState().toggle('watches');
+    expect(panels.getState().open).toEqual(['watches']);
+    panels.getState().toggle('watches');
+    expect(panels.getState().open).toEqual([]);
+  });
+});

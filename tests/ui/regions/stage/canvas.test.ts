@@ -1,0 +1,106 @@
+/** The deltas sent to the painter worker, its interpolation of the playhead, and the rings around members. */
+import { describe, expect, test } from 'vitest';
+import { createGlide, REACH } from '../../../../src/ui/regions/stage/canvas/playheadInterpolator.ts';
+import { pictureSince, withNews } from '../../../../src/ui/regions/stage/canvas/canvasState.ts';
+import { paintRings } from '../../../../src/ui/regions/stage/canvas/rings.ts';
+import type { Pen } from '../../../../src/ui/regions/stage/canvas/shapes.ts';
+import { layoutStage } from '../../../../src/ui/regions/stage/geometry/layout.ts';
+import { flightOf, quietFrame } from '../../../view/buildFrame.ts';
+
+describe('playhead interpolation', () => {
+  /** Sends an update every 33 ms, at a thousandth of real time. */
+  const steady = (words: number) => {
+    const glide = createGlide();
+    for (let word = 0; word <= words; word++) glide.hear(33 * word, 33 * word, true);
+    return glide;
+  };
+
+  test('advances evenly and never passes the last update', () => {
+    const glide = createGlide();
+    const shown: number[] = [];
+    for (let ms = 0; ms < 660; ms++) {
+      if (ms % 33 === 0) glide.hear(ms, ms, true);
+      shown.push(glide.at(ms));
+      expect(glide.at(ms)).toBeLessThanOrEqual(ms - (ms % 33) + 0.001);
+    }
+    for (let ms = 100; ms < 660; ms++) expect((shown[ms] ?? 0) - (shown[ms - 1] ?? 0)).toBeCloseTo(1, 5);
+  });
+
+  test('advances in every frame, almost evenly, when updates are irregular', () => {
+    const glide = createGlide();
+    const words = Array.from({ length: 200 }, (_, i) => 33 * i + ([0, 7, -5, 12, 3, -8][i % 6] ?? 0));
+    const shown: number[] = [];
+    for (let frame = 0, word = 0; frame < 300; frame++) {
+      const now = frame * 16.7;
+      for (; (words[word] ?? Number.POSITIVE_INFINITY) <= now; word++) glide.hear(words[word] ?? 0, words[word] ?? 0, true);
+      shown.push(glide.at(now));
+    }
+    const steps = shown.slice(1).map((time, i) => time - (shown[i] ?? 0));
+    for (const step of steps.slice(20)) expect(Math.abs(step - 16.7)).toBeLessThan(4);
+  });
+
+  test('extrapolates at the last speed while updates are late, up to a limit', () => {
+    const glide = steady(10);
+    expect(glide.at(330 + 133)).toBeCloseTo(330 + 100, 5);
+    expect(glide.at(330 + 5_000)).toBe(glide.at(330 + REACH));
+    expect([glide.moves(330 + 133), glide.moves(330 + REACH)]).toEqual([true, false]);
+  });
+
+  test('shows the exact time after a pause or a seek', () => {
+    const glide = steady(10);
+    glide.hear(335, 340, false);
+    expect([glide.at(400), glide.moves(341)]).toEqual([335, false]);
+    glide.hear(50, 500, true);
+    expect(glide.at(550)).toBe(50);
+  });
+});
+
+test('a delta holds only what changed, and only the drawn fields of a call', () => {
+  const first = quietFrame(3, 1);
+  const all = pictureSince(undefined, first);
+  expect(Object.keys(all ?? {}).sort()).toEqual(['calls', 'cut', 'flights', 'members', 'rings', 'walls']);
+  expect(pictureSince(first, { ...first, time: first.time + 1 })).toBeUndefined();
+});
+
+test('applying deltas of added, changed and removed messages reproduces the messages in flight', () => {
+  const flight = (id: number, more = {}) => flightOf({ id, kind: 'append', from: 1, to: 2, ...more });
+  const [a, b, c, d] = [flight(1), flight(2), flight(3), flight(4)] as const;
+  const lost = { ...b, lostAt: 5 };
+  const frames = [[], [a, b, c], [b, c], [lost, c, d], [d], []].map((flights) => ({ ...quietFrame(3, 1), flights }));
+  let picture = withNews({ flights: [], calls: [], walls: [], cut: [], members: [], rings: [] }, {});
+  const sent: unknown[] = [];
+  for (const [i, frame] of frames.entries()) {
+    const news = pictureSince(frames[i - 1], frame) ?? {};
+    sent.push(news.flights);
+    picture = withNews(picture, news);
+    expect(picture.flights).toEqual(frame.flights);
+  }
+  expect(sent[3]).toEqual({ come: [lost, d], gone: [] });
+  expect(sent[4]).toEqual({ come: [], gone: [2, 3] });
+});
+
+describe('rings around members', () => {
+  const layout = layoutStage(3, { width: 832, height: 424 });
+  const ink = { hue: (term: number) => `hue${term}`, rule: 'rule', rule2: 'rule2' };
+  const drawn = (time: number, at: { readonly leads: boolean; readonly heardAt: readonly number[] }) => {
+    const strokes: string[] = [];
+    const arcs: number[] = [];
+    const pen: Record<string, unknown> = {};
+    for (const name of ['save', 'restore', 'translate', 'beginPath', 'fill', 'setLineDash']) pen[name] = () => undefined;
+    pen.arc = (_x: number, _y: number, _r: number, from: number, to: number) => arcs.push(((to - from) * 180) / Math.PI);
+    pen.stroke = () => strokes.push(String(pen.strokeStyle));
+    const ring = { ordinal: 1, term: 4, health: 'up' as const, timerFrom: 0, timerAt: 1_000_000, voters: [1, 2, 3], ...at };
+    paintRings(pen as unknown as Pen, [ring], time, layout, ink);
+    return { strokes, arcs };
+  };
+
+  test('the election timer runs down', () => {
+    const { strokes, arcs } = drawn(750_000, { leads: false, heardAt: [] });
+    expect(strokes).toEqual(['rule', 'hue4']);
+    expect(arcs[1]).toBeCloseTo(90, 0);
+  });
+
+  test('a leader has an arc for each other voter, coloured if it has recently heard from it', () => {
+    expect(drawn(2_000_000, { leads: true, heardAt: [0, 1_900_000, 100_000] }).strokes).toEqual(['hue4', 'rule2']);
+  });
+});

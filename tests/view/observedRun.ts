@@ -1,0 +1,127 @@
+/** A run together with the page's frame of the same instant, for comparing the page's text with the real state. */
+import {
+  type Action,
+  actInline,
+  advanceInline,
+  createInlineRun,
+  type InlineRun,
+  MAX_MEMBERS,
+  MESSAGE_CODE,
+  MILLISECOND,
+  packRows,
+  ROW_KIND,
+  SECOND,
+} from '../../src/sim/index.ts';
+import { createProjector, createRecording, type Frame, project, record } from '../../src/view/index.ts';
+import { openingOf } from '../../src/workers/shared/runSetup.ts';
+import { newLife, remember, type Truth, truthOf } from './groundTruth.ts';
+
+export interface Moment {
+  /** The page's view. */
+  readonly frame: Frame;
+  /** The real state. */
+  readonly truth: Truth;
+}
+
+/** Returns a function that advances to a virtual time and returns the moment just before it. */
+export function observe(run: InlineRun, members: number): (until: number) => Moment {
+  const recording = createRecording(members);
+  const projector = createProjector(
+    recording,
+    Array.from({ length: MAX_MEMBERS }, (_, i) => `n${i + 1}`),
+  );
+  const life = newLife();
+  return (until) => {
+    const released = advanceInline(run, until);
+    record(recording, { ...released, rows: packRows(released.rows) }, run.kernel.now);
+    const frame = project(projector, run.kernel.now - 1);
+    for (const { action } of released.actions) {
+      if (action.type === 'call')
+        life.calls.set(action.call, {
+          words: wordsOf(action.request),
+          at: action.endpoints[0] ?? 0,
+          endedAt: undefined,
+          entry: undefined,
+        });
+    }
+    for (const { call, term, index } of released.entries) {
+      const asked = life.calls.get(call);
+      if (asked !== undefined) life.calls.set(call, { ...asked, entry: { term, index } });
+    }
+    for (const item of released.news) {
+      const call = life.calls.get(item.call);
+      if (item.type === 'end' && call !== undefined) life.calls.set(item.call, { ...call, endedAt: item.time });
+    }
+    for (const row of released.rows) {
+      if (row.kind === ROW_KIND.boot) life.ran.add(row.a);
+      if (row.kind === ROW_KIND.send && (row.p === MESSAGE_CODE.vote || row.p === MESSAGE_CODE.preVote))
+        life.asked.set(row.a, row.time);
+      if (row.kind !== ROW_KIND.role || row.r !== row.a || life.won.has(row.term)) continue;
+      life.led.set(row.term, row.time);
+      life.won.set(row.term, row.a);
+    }
+    const truth = truthOf(run, life);
+    remember(truth);
+    return { frame, truth };
+  };
+}
+
+/** A user action and its time. */
+export type Deed = readonly [at: number, ...actions: Action[]];
+
+/** The page's default five-member run with user actions, sampled at intervals. Times are virtual ms. */
+export function actAndLook(
+  {
+    seed,
+    deeds,
+    until,
+    stride = 3,
+  }: { readonly seed: number; readonly deeds: readonly Deed[]; readonly until: number; readonly stride?: number },
+  look: (moment: Moment) => void,
+): void {
+  const { scenario, journal, openAt } = openingOf(5, seed);
+  const run = createInlineRun(scenario, { journal });
+  const advance = observe(run, 5);
+  const waiting = [...deeds];
+  advance(openAt);
+  for (let at = openAt; at < until * MILLISECOND; at += stride * MILLISECOND) {
+    while (waiting[0] !== undefined && waiting[0][0] * MILLISECOND <= at) {
+      const [, ...actions] = waiting.shift() ?? [0];
+      for (const action of actions) actInline(run, action);
+    }
+    look(advance(at + stride * MILLISECOND));
+  }
+}
+
+/** A put at one member, as the page sends it. */
+export function putAt(member: number, call: number, key: string, value: string): Action {
+  const request = {
+    type: 'put',
+    key,
+    value,
+    lease: '0000000000000000' as never,
+    prevKv: false,
+    ignoreValue: false,
+    ignoreLease: false,
+  } as const;
+  return askAt(member, call, request);
+}
+
+/** Any other request to one member. */
+export function askAt(member: number, call: number, request: Extract<Action, { type: 'call' }>['request']): Action {
+  return {
+    type: 'call',
+    client: 1,
+    call,
+    endpoints: [member],
+    request,
+    timeout: 5 * SECOND,
+    requireLeader: false,
+    text: wordsOf(request),
+  };
+}
+
+function wordsOf(request: Extract<Action, { type: 'call' }>['request']): string {
+  if (request.type === 'put') return `put ${request.key} ${request.value}`;
+  return request.type === 'range' ? `get ${request.key}` : 'a call';
+}

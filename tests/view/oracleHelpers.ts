@@ -1,0 +1,44 @@
+/** Helpers shared by the oracle's rules: parsing numbers and names from text, and queries of the ground truth. */
+import { allVoters, type Being, being, company, isMajority, leaders, mayFail, type Truth } from './groundTruth.ts';
+
+export type Rule = readonly [sentence: RegExp, holds: (truth: Truth, ...words: string[]) => boolean];
+
+const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
+export const count = (word: string) => (word === 'none' || word === 'None' ? 0 : NUMBERS.indexOf(word.toLowerCase()));
+export const members = (words: string) => (words.match(/n\d/g) ?? []).map((name) => Number(name.slice(1)));
+export const member = (truth: Truth, name: string): Being => being(truth, Number(name.slice(1)));
+
+export const ranked = (truth: Truth) => allVoters(truth).filter((voter) => being(truth, voter).isUp);
+/** The most voters that any member reaches directly. */
+export const best = (truth: Truth) =>
+  Math.max(0, ...ranked(truth).map((voter) => company(truth, voter).filter((other) => allVoters(truth).includes(other)).length));
+export const majority = ({ voters, outgoing }: Truth) => Math.floor(Math.max(voters.length, outgoing.length) / 2) + 1;
+export const canCommit = (truth: Truth, ordinal: number) => isMajority(truth, company(truth, ordinal));
+export const nobodyCan = (truth: Truth) =>
+  !ranked(truth).some((voter) => canCommit(truth, voter)) && !leaders(truth).some(({ ordinal }) => canCommit(truth, ordinal));
+export const everybody = (truth: Truth) => [...allVoters(truth), ...truth.learners];
+export const top = (truth: Truth) => leaders(truth)[0];
+/** Checks a stated number of voters, which must exclude learners. */
+export const isAll = (truth: Truth, words: string) =>
+  count(words.replace(/^the | voters$/g, '')) === allVoters(truth).length && words.startsWith('the ') === truth.learners.length > 0;
+export const tolerates = (truth: Truth, spare: string) => mayFail(truth) === count(spare);
+
+/** The writes and reads that wait at this member without a log entry, in order. */
+export const pending = ({ life }: Truth, name: string) =>
+  [...life.calls].flatMap(([call, { words, at, endedAt, entry }]) =>
+    /^(?:put|get) /.test(words) && `n${at}` === name && endedAt === undefined && entry === undefined ? [call] : [],
+  );
+export const isPending = (truth: Truth, name: string) => pending(truth, name).length > 0;
+
+/** Records a claim that something never happens, to be checked later. */
+export function deny({ life }: Truth, sentence: string, hasHappened: (life: Truth['life']) => boolean): boolean {
+  if (!hasHappened(life)) life.denied.set(sentence, hasHappened);
+  return !hasHappened(life);
+}
+
+export const N = '(n\\d)';
+export const L = '(n\\d(?:(?:, n\\d)*(?: and | or |, )n\\d)?)';
+export const C = '(\\w+)';
+export const V = '(\\w+|the \\w+ voters)';
+export const I = '(\\d+)';
+export const rule = (text: string, holds: Rule[1]): Rule => [new RegExp(`^${text}$`), holds];

@@ -1,0 +1,181 @@
+/** The oracle's rules for text about one member: its label, its accessibility tree entry, its menu and its log row. */
+import { canCommit, I, majority, member, members, N, type Rule, rule, top } from './oracleHelpers.ts';
+import { allVoters, type Being, being, company, isNewer, leaders, meet, type Truth } from './groundTruth.ts';
+
+const standing = (truth: Truth, { ordinal }: Being) =>
+  allVoters(truth).includes(ordinal) ? undefined : truth.learners.includes(ordinal) ? 'learner' : 'removed';
+
+/** The leader reaches it, and it lacks committed entries. */
+function catchesUp(truth: Truth, { ordinal, last }: Being): boolean {
+  const leader = top(truth);
+  if (leader === undefined || ordinal === leader.ordinal || !meet(truth, ordinal, leader.ordinal)) return false;
+  return Math.min(last, leader.matches.get(ordinal) ?? 0) < leader.committed;
+}
+
+const TREE: readonly Rule[] = [
+  rule(
+    `${N}, (leader|candidate|pre-candidate|follower), term ${I}, log to ${I}, committed ${I}(?:, (learner|removed))?(, catching up)?(?:, ${I} of ${I} votes needed)?(?:, (.*))?`,
+    (truth, name, role, term, last, commit, place, late, votes, needed, value) => {
+      const one = member(truth, name);
+      const granted = one.granted.filter((voter) => allVoters(truth).includes(voter)).length;
+      return (
+        [one.role, one.term, one.last, one.committed, standing(truth, one)].join() === [role, term, last, commit, place].join() &&
+        (late === undefined || catchesUp(truth, one)) &&
+        (votes === undefined || (granted === Number(votes) && majority(truth) === Number(needed))) &&
+        (value === undefined || hasValue(one, value))
+      );
+    },
+  ),
+  rule(
+    `${N}, (stopped|not started), log to ${I} on its disk(?:, (?:learner|removed))?`,
+    (truth, name, state, last) =>
+      !member(truth, name).isUp &&
+      member(truth, name).last === Number(last) &&
+      truth.life.ran.has(member(truth, name).ordinal) === (state === 'stopped'),
+  ),
+  rule(`Link ${N}–${N}, cut`, (truth, a, b) => isLost(truth, a, b) && isLost(truth, b, a)),
+  rule(
+    `Link ${N}–${N}: ${N} does not reach ${N}`,
+    (truth, _a, _b, from, to) => isLost(truth, from, to) && !isLost(truth, to, from),
+  ),
+  rule(
+    `Island \\w: ((?:n\\d(?:, )?)+); ${I} of the ${I} voters needed, (can commit|can elect a leader|cannot commit)`,
+    (truth, some, reached, needed, can) => {
+      const votes = members(some).map((one) => company(truth, one).filter((other) => allVoters(truth).includes(other)).length);
+      const isAble = members(some).some(
+        (one) => (allVoters(truth).includes(one) || being(truth, one).role === 'leader') && canCommit(truth, one),
+      );
+      const most = Math.min(Math.max(...votes), majority(truth));
+      const leader = top(truth)?.ordinal ?? 0;
+      const power = !isAble
+        ? 'cannot commit'
+        : members(some).includes(leader) && canCommit(truth, leader)
+          ? 'can commit'
+          : 'can elect a leader';
+      return [most, majority(truth), power].join() === [reached, needed, can].join();
+    },
+  ),
+];
+
+const isLost = (truth: Truth, from: string, to: string) => truth.isCut(member(truth, from).ordinal, member(truth, to).ordinal);
+
+function hasValue(one: Being, said: string): boolean {
+  const [key = '', value] = said.split(' is ');
+  return one.valueOf(key.replace('no ', '')) === value;
+}
+
+const isStanding = ({ isUp, role }: Being) => isUp && (role === 'candidate' || role === 'pre-candidate');
+
+/** The label next to a member. */
+const WORDS: readonly Rule[] = [
+  rule(
+    `${N}: (leader|candidate|pre-candidate)`,
+    (truth, name, role) => member(truth, name).role === role && member(truth, name).isUp,
+  ),
+  rule(
+    `${N}: old leader`,
+    (truth, name) => member(truth, name).role === 'leader' && member(truth, name).term < (top(truth)?.term ?? 0),
+  ),
+  rule(`${N}: (learner|removed)`, (truth, name, place) => standing(truth, member(truth, name)) === place),
+  rule(`${N}: catching up`, (truth, name) => catchesUp(truth, member(truth, name))),
+  rule(`${N}: voted ${N}`, (truth, name, other) => member(truth, name).vote === member(truth, other).ordinal),
+  rule(`${N}: (?:refused|ignored) ${N}`, (truth, name, other) => {
+    const { role, granted } = member(truth, other);
+    const { leader, term } = member(truth, name);
+    // A member that follows a leader elected since then is done with that vote.
+    if (leader !== 0 && (truth.life.led.get(term) ?? 0) > (truth.life.asked.get(member(truth, other).ordinal) ?? 0)) return false;
+    // So is one that has since voted for another candidate, or heard of a newer term.
+    const isOver = truth.beings.some(
+      (one) =>
+        one.ordinal !== member(truth, other).ordinal &&
+        isStanding(one) &&
+        (one.granted.includes(member(truth, name).ordinal) ||
+          // A member that has adopted a candidate's term has heard from it.
+          (one.role === 'candidate' && one.term > member(truth, other).term && member(truth, name).term === one.term)),
+    );
+    if (isOver) return false;
+    return role === 'follower' || !granted.includes(member(truth, name).ordinal); // its response may still be in flight
+  }),
+];
+
+/** A member accepts a membership change once this many voters, including itself, have been connected to it for five seconds. */
+function takesChange(truth: Truth, { ordinal, connected }: Being, verb: string, changed: number, at: number): boolean {
+  const { voters, now } = truth;
+  // A new connection takes a round trip. If a process ended behind a cut, only its own side knows of the new connection.
+  const since = (voter: number) => {
+    const [here, there] = [connected.get(voter), being(truth, voter).connected.get(ordinal)];
+    if (!being(truth, voter).isUp) return at; // the others are about to hear of it
+    const isComing = meet(truth, ordinal, voter);
+    return here === undefined ? (isComing ? now : at) : isComing ? Math.max(here, there ?? now) : here;
+  };
+  const staying = verb.startsWith('Replace') ? voters.filter((voter) => voter !== changed) : voters;
+  const healthy = staying.filter((voter) => voter === ordinal || since(voter) + 5_000_000 <= at).length;
+  if (verb.startsWith('Replace')) return 2 * healthy > voters.length;
+  if (verb.startsWith('Add')) return 2 * healthy > voters.length + 1;
+  return 2 * (healthy - 1) > voters.length - 1;
+}
+
+/** Text about its menu actions. */
+const MENU: readonly Rule[] = [
+  rule(
+    `${N}, (Add|Remove|Replace).*: etcd takes it from (\\d+):([\\d.]+) on: 5 s after the members connected`,
+    (truth, name, verb, minutes, seconds) => {
+      const at = (60 * Number(minutes) + Number(seconds)) * 1e6;
+      const takes = (time: number) =>
+        company(truth, top(truth)?.ordinal ?? 1).some((one) =>
+          takesChange(truth, being(truth, one), verb, member(truth, name).ordinal, time),
+        );
+      return at > truth.now && !takes(truth.now - 50_000) && takes(at + 50_000);
+    },
+  ),
+  rule(`${N}, Pause n\\d: It stands still, as by kill -STOP`, (truth, name) => member(truth, name).isUp),
+  rule(`${N}, .*: Nobody leads now`, (truth) => leaders(truth).length === 0),
+  rule(`${N}, .*: ${N} does not run`, (truth, _name, other) => !member(truth, other).isUp),
+  rule(
+    `${N}, .*: ${N} does not reach ${N}`,
+    (truth, _name, from, to) => !meet(truth, member(truth, from).ordinal, member(truth, to).ordinal),
+  ),
+  rule(`${N}, .*: ${N} is still catching up`, (truth, _name, late) => {
+    const leader = top(truth);
+    return leader !== undefined && (leader.matches.get(member(truth, late).ordinal) ?? 0) < 0.9 * leader.last;
+  }),
+  rule(`${N}, (?:Replace it|Add a learner|Add a voter).*: All nine places are taken`, ({ beings }) => beings.length === 9),
+  rule(`${N}, .*: It is the only voter`, (truth) => allVoters(truth).length === 1),
+  rule(`${N}, Let its timer run out: The others hear ${N} and will ignore it`, (truth, name, leader) => {
+    const [one, heard] = [member(truth, name), member(truth, leader)];
+    const others = allVoters(truth).filter((other) => other !== one.ordinal && meet(truth, one.ordinal, other));
+    return others.every((other) => being(truth, other).leader === heard.ordinal && !truth.isCut(heard.ordinal, other));
+  }),
+  rule(
+    `${N}, Split the vote …: Each votes for itself: nobody gets ${I} votes\\.`,
+    (truth, _name, needed) => majority(truth) === Number(needed),
+  ),
+  rule(`${N}, Split the vote …: The log of ${N} is newer, so it may win\\.`, (truth, _name, newest) =>
+    truth.beings.some((other) => other.isUp && isNewer(member(truth, newest), other)),
+  ),
+];
+
+/** The cells of its row in the log. */
+const CELLS: readonly Rule[] = [
+  rule(
+    `.+ · term ${I} · index ${I} · ${N} (has it in memory only|has it on disk|knows that it is committed|has applied it)(?: · revision \\d+| · no key changed)?(?: · the committed entry of term ${I} will replace it)?`,
+    ({ beings, life }, term, at, name, fill, by) => {
+      const index = Number(at);
+      const one = beings[Number(name.slice(1)) - 1];
+      if (one === undefined || one.termAt(index) !== Number(term)) return false;
+      const decided = life.decided.get(index);
+      const isReplaced = decided !== undefined && decided !== Number(term);
+      if (isReplaced ? decided !== Number(by) : by !== undefined) return false;
+      if (fill === 'has applied it') return one.applied >= index;
+      if (fill === 'knows that it is committed') return one.committed >= index && one.applied < index;
+      return one.committed < index && (fill === 'has it on disk') === one.onDisk >= index;
+    },
+  ),
+  rule(`${N} has no entry ${I} yet`, (truth, name, index) => member(truth, name).last < Number(index)),
+  rule(
+    `${N} has compacted its log up to ${I}: a snapshot stands in for entry ${I}`,
+    (truth, name, to, index) => Number(index) <= Number(to) && member(truth, name).last >= Number(to),
+  ),
+];
+
+export const ABOUT_MEMBERS: readonly Rule[] = [...TREE, ...WORDS, ...MENU, ...CELLS];

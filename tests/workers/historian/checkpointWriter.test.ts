@@ -1,0 +1,60 @@
+/**
+ * A checkpoint writer that starts from a checkpoint reports the same members, watches, leases and later checkpoints as one that
+ * replayed the whole run. Once the earlier history is prepended, it covers that as well.
+ *
+ * @module-tag long
+ */
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { FAULT_KINDS, planRun } from '../../../src/cli/sim/plan.ts';
+import { digestsAt, followRun, leasesAt, SECOND, watchesAt } from '../../../src/sim/index.ts';
+import { type Annals, completeAnnals, openAnnals } from '../../../src/workers/historian/checkpointWriter.ts';
+import { type Checkpoint, readCheckpoint } from '../../../src/workers/shared/checkpoint.ts';
+
+const END = 15 * SECOND;
+
+/** A checkpoint's content, independent of its packing. */
+function contentOf(checkpoint: Checkpoint): unknown {
+  const { parts: _parts, ...rest } = checkpoint;
+  const { picture, news, thrown } = readCheckpoint(checkpoint).told();
+  const { fold, entries, changes, turns } = picture;
+  return { ...rest, news, thrown, position: fold.position, calls: fold.calls, counts: [entries.end, changes.end, turns.end] };
+}
+
+test('a history from a checkpoint matches that of the whole run', () => {
+  fc.assert(
+    fc.property(fc.nat(1_000), fc.integer({ min: 1, max: END }), fc.integer({ min: 1, max: END }), (seed, a, b) => {
+      const [at, later] = [Math.min(a, b), Math.max(a, b)];
+      const options = { members: 3, duration: 12 * SECOND, clients: 3, rate: 6 };
+      const { scenario, journal } = planRun({ ...options, seed, faults: new Set(FAULT_KINDS) });
+      const whole = openAnnals(scenario);
+      const hash = followRun(whole.history, journal, END);
+      const calls = [1, 2, 5];
+      const begun = openAnnals(scenario, structuredClone(whole.checkpointAt(at, calls)));
+      expect(followRun(begun.history, journal.slice(begun.history.run.kernel.done), END)).toBe(hash);
+      const say = ({ history }: Annals, time: number) => [
+        digestsAt(history, time),
+        watchesAt(history, time),
+        leasesAt(history, time),
+      ];
+      for (const time of [at, later, END]) expect(say(begun, time)).toEqual(say(whole, time));
+      const next = begun.checkpointAt(later, calls);
+      expect(contentOf(next)).toEqual(contentOf(whole.checkpointAt(later, calls)));
+      const again = openAnnals(scenario, next);
+      expect(followRun(again.history, journal.slice(next.done), END)).toBe(hash);
+      expect(say(again, END)).toEqual(say(whole, END));
+
+      const earlier = openAnnals(scenario);
+      followRun(
+        earlier.history,
+        journal.filter((entry) => entry.at < at),
+        at,
+      );
+      completeAnnals(begun, earlier);
+      for (const time of [0, Math.floor(at / 2), at]) expect(say(begun, time)).toEqual(say(whole, time));
+      expect(contentOf(begun.checkpointAt(Math.floor(at / 3), []))).toEqual(contentOf(whole.checkpointAt(Math.floor(at / 3), [])));
+      expect(begun.history.run.kernel.journal).toEqual(journal);
+    }),
+    { numRuns: 3, seed: 14 },
+  );
+});

@@ -1,0 +1,53 @@
+/** A bus that resumes from the prebuilt state behaves exactly like one that simulated the opening sequence. */
+import { wrap } from 'comlink';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { startBus } from '../../../src/workers/bus/bus.ts';
+import { FIRST_OPENING } from '../../../src/workers/prebuilt/prebuiltBatch.ts';
+import { FIRST_RUN, openingOf } from '../../../src/workers/shared/runSetup.ts';
+import { type AdvanceRequest, type Batch, type Beginning, type BusControl, FIRST_TOLD } from '../../../src/workers/shared/protocol.ts';
+
+const FIRST = openingOf(FIRST_RUN.members, FIRST_RUN.seed);
+const ports: MessagePort[] = [];
+
+// Members get workers of their own a second later.
+beforeEach(() => void vi.useFakeTimers({ toFake: ['setTimeout'] }));
+afterEach(() => {
+  vi.useRealTimers();
+  for (const port of ports.splice(0)) port.close();
+});
+
+function noWorker(): never {
+  throw new Error('an opening is played in the bus itself');
+}
+
+/** Returns each advance's batch, and the members' final digests. */
+async function play(from: Beginning | undefined, goals: readonly number[]) {
+  const [control, rows] = [new MessageChannel(), new MessageChannel()];
+  ports.push(control.port1, rows.port1);
+  startBus(noWorker)({ control: control.port2, rows: rows.port2 });
+  const bus = wrap<BusControl>(control.port1);
+  const { scenario, journal, pacing } = FIRST;
+  // Requested before the bus has started, as the page does.
+  const first = advance(goals[0] ?? 0);
+  await bus.start(scenario, journal, pacing, from);
+  const batches = [await first];
+  for (const goal of goals.slice(1)) batches.push(await advance(goal));
+  return { batches, digests: await bus.digests() };
+
+  function advance(until: number): Promise<Batch> {
+    return new Promise((resolve) => {
+      rows.port1.onmessage = (event: MessageEvent<Batch>) => resolve(event.data);
+      rows.port1.postMessage({ until, stop: undefined } satisfies AdvanceRequest);
+    });
+  }
+}
+
+it('it sends exactly the same batches', async () => {
+  const later = [FIRST.openAt + 30_000, FIRST.openAt + 200_000, FIRST.openAt + 3_000_000];
+  const played = await play(undefined, [FIRST.openAt, ...later]);
+  const goneOn = await play(FIRST_TOLD, later);
+  expect(played.batches[0]).toEqual(FIRST_OPENING);
+  expect(goneOn.batches).toEqual(played.batches.slice(1));
+  expect(goneOn.batches.every((batch) => batch.rows.count > 0)).toBe(true);
+  expect(goneOn.digests).toEqual(played.digests);
+});
