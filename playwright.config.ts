@@ -1,6 +1,6 @@
 import { defineConfig } from '@playwright/test';
 import { CHROMIUM_ARGS, obtainChromium } from './scripts/test/findChromium.ts';
-import { fontsOfTests } from './scripts/test/fontConfig.ts';
+import { writeTestFontConfig } from './scripts/test/fontConfig.ts';
 
 const chromium = obtainChromium();
 if (process.env.CHROME !== chromium.path) console.error(`Chromium: ${chromium.path} (${chromium.source})`);
@@ -11,7 +11,7 @@ const launchOptions = {
   executablePath: chromium.path,
   args: [...CHROMIUM_ARGS],
   // Outside `outputDir`, which Playwright empties at startup.
-  env: { ...withoutUndefined(process.env), ...fontsOfTests('test-results/fonts') },
+  env: { ...withoutUndefined(process.env), ...writeTestFontConfig('test-results/fonts') },
 };
 
 function withoutUndefined(env: NodeJS.ProcessEnv): Record<string, string> {

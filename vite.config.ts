@@ -4,9 +4,9 @@ import react from '@vitejs/plugin-react';
 import { build, defineConfig, type InlineConfig, type Plugin, runnerImport } from 'vite';
 import project from './package.json' with { type: 'json' };
 import { engineIdOfSources } from './scripts/build/engineId.ts';
+import { firstViewChunk } from './scripts/build/firstViewChunkPlugin.ts';
 import { thirdPartyNotices } from './scripts/build/noticesPlugin.ts';
 import { offline } from './scripts/build/offlinePlugin.ts';
-import { oneScript } from './scripts/build/firstViewChunkPlugin.ts';
 
 /**
  * What the built page may load: its own files and nothing else. No inline script, no eval, no other origin.
@@ -64,7 +64,11 @@ function engineId(): Plugin {
 }
 
 /** Modules that are evaluated at build time. They hold the data that the page shows before any worker has started. */
-const PRECOMPUTED = ['src/workers/prebuilt/prebuiltBatch.ts', 'src/workers/prebuilt/prebuiltBusState.ts', 'src/ui/app/firstPaint/prebuiltMemberViews.ts'].map(pathOf);
+const PRECOMPUTED = [
+  'src/workers/prebuilt/prebuiltBatch.ts',
+  'src/workers/prebuilt/prebuiltBusState.ts',
+  'src/ui/app/firstPaint/prebuiltMemberViews.ts',
+].map(pathOf);
 
 /** Replaces each of these modules by its exported values, which keeps the engine out of the page's bundle. */
 function precompute(): Plugin {
@@ -165,7 +169,7 @@ export default defineConfig({
   base: './',
   plugins: [
     sharedConfig().plugins,
-    oneScript(sharedConfig),
+    firstViewChunk(sharedConfig),
     contentSecurityPolicy(),
     publishedAddress(),
     notices.collect(),

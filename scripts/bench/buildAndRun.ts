@@ -8,7 +8,7 @@ import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { build } from 'vite';
-import { ROOMY } from '../../src/cli/bench/subprocess.ts';
+import { BENCH_NODE_FLAGS } from '../../src/cli/bench/subprocess.ts';
 
 const [module, ...options] = process.argv.slice(2);
 if (module === undefined) throw new Error('usage: buildAndRun.ts MODULE [NODE OPTION...]');
@@ -18,7 +18,7 @@ try {
   await build({ configFile: false, publicDir: false, logLevel: 'error', build: { ssr: module, outDir: folder, target: 'es2022' } });
   const [file] = readdirSync(folder).filter((name) => name.endsWith('.js') || name.endsWith('.mjs'));
   if (file === undefined) throw new Error(`building ${module} produced no script`);
-  const node = [...ROOMY, ...options, join(folder, file)];
+  const node = [...BENCH_NODE_FLAGS, ...options, join(folder, file)];
   process.exitCode = spawnSync(process.execPath, node, { stdio: 'inherit' }).status ?? 1;
 } finally {
   rmSync(folder, { recursive: true, force: true });

@@ -11,11 +11,11 @@ import { join } from 'node:path';
 import { type Browser, type CDPSession, chromium, type Page } from 'playwright';
 import { build } from 'vite';
 import { serve } from '../../src/cli/page/serve.ts';
-import { type Scope, watchDrawings } from './drawTimes.ts';
 import { CHROMIUM_ARGS, obtainChromium } from '../test/findChromium.ts';
+import { type DrawTimesScope, recordDrawTimes } from './drawTimes.ts';
 import { median } from './median.ts';
-import { putSteadily } from './putWorkload.ts';
-import { ETCDSCOPE, measureStarts } from './startup.ts';
+import { startPutWorkload } from './putWorkload.ts';
+import { ETCDSCOPE, measureStartup } from './startup.ts';
 
 const SECONDS = 8;
 const ROUNDS = 3;
@@ -84,7 +84,10 @@ async function main(folder: string): Promise<void> {
         );
       }
     }
-    for (const [name, { content, alive }] of await measureStarts([ETCDSCOPE, { name: 'raftscope', root: folder, since: LOADED }])) {
+    for (const [name, { content, alive }] of await measureStartup([
+      ETCDSCOPE,
+      { name: 'raftscope', root: folder, aliveSince: LOADED },
+    ])) {
       figures.push({ id: `ui/beside/first-content/${name}`, value: content, unit: 'ms' });
       figures.push({ id: `ui/beside/alive/${name}`, value: alive, unit: 'ms' });
     }
@@ -116,11 +119,11 @@ async function measure(browser: Browser, peer: Peer, { requestsPerSecond, slower
   await page.waitForTimeout(requestsPerSecond > 0 ? 10_000 : 1_500);
   const scope = await peer.watch(page);
   await scope.evaluate(() => {
-    (globalThis as unknown as Scope).drawn.length = 0;
+    (globalThis as unknown as DrawTimesScope).drawn.length = 0;
   });
   const before = await taskTime(session);
   await page.waitForTimeout(SECONDS * 1_000);
-  const stamps = await scope.evaluate(() => (globalThis as unknown as Scope).drawn);
+  const stamps = await scope.evaluate(() => (globalThis as unknown as DrawTimesScope).drawn);
   const work = (await taskTime(session)) - before;
   await page.context().close();
   const passed = (stamps.at(-1) ?? 0) - (stamps[0] ?? 0);
@@ -185,7 +188,7 @@ function raftscope(url: string): Peer {
     async watch(page) {
       await page.evaluate(() => {
         const drawn: number[] = [];
-        (globalThis as unknown as Scope).drawn = drawn;
+        (globalThis as unknown as DrawTimesScope).drawn = drawn;
         requestAnimationFrame(function look(stamp) {
           drawn.push(stamp);
           requestAnimationFrame(look);
@@ -209,8 +212,8 @@ function etcdscope(url: string): Peer {
       }
       await page.evaluate(`window.etcdscope.run().setPace(${PACE})`);
     },
-    load: putSteadily,
-    watch: watchDrawings,
+    load: startPutWorkload,
+    watch: recordDrawTimes,
   };
 }
 

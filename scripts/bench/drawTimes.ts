@@ -1,13 +1,13 @@
 /** Records when the stage is redrawn, by intercepting the `clearRect` with which the painter worker starts each drawing. */
 import type { Page, Worker } from 'playwright';
 
-export interface Scope {
+export interface DrawTimesScope {
   /** Frame timestamps, ms. */
   drawn: number[];
 }
 
 /** Starts recording into the worker's `globalThis.drawn`, and returns the worker. */
-export async function watchDrawings(page: Page): Promise<Pick<Page, 'evaluate'>> {
+export async function recordDrawTimes(page: Page): Promise<Pick<Page, 'evaluate'>> {
   const isPainter = (worker: Worker) => worker.url().includes('painterWorker');
   const painter = page.workers().find(isPainter) ?? (await page.waitForEvent('worker', isPainter));
   await painter.evaluate(`(() => {

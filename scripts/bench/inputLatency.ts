@@ -4,7 +4,7 @@
  */
 import type { Browser, Page } from 'playwright';
 import { median } from './median.ts';
-import { putSteadily } from './putWorkload.ts';
+import { startPutWorkload } from './putWorkload.ts';
 
 const CPU_SLOWDOWN = 4;
 const PUTS_PER_SECOND = 10;
@@ -16,7 +16,7 @@ const SETTLE_MS = 700;
 const PRESS_MS = 80;
 
 /** Returns the median latency of each interaction, in ms. */
-export async function measureAnswers(browser: Browser, url: string): Promise<ReadonlyMap<string, number>> {
+export async function measureInputLatency(browser: Browser, url: string): Promise<ReadonlyMap<string, number>> {
   const context = await browser.newContext({ viewport: { width: 1280, height: 800 }, locale: 'en-GB', bypassCSP: true });
   const page = await context.newPage();
   await page.addInitScript(OBSERVE_LATENCY);
@@ -24,7 +24,7 @@ export async function measureAnswers(browser: Browser, url: string): Promise<Rea
   await page.waitForFunction("window.etcdscope?.run().state().phase === 'ready'");
   await page.waitForSelector(CONSOLE_INPUT);
   await page.evaluate(`window.etcdscope.run().setPace(${PACE})`);
-  await putSteadily(page, PUTS_PER_SECOND);
+  await startPutWorkload(page, PUTS_PER_SECOND);
   const session = await context.newCDPSession(page);
   await session.send('Emulation.setCPUThrottlingRate', { rate: CPU_SLOWDOWN });
   const samples = new Map<string, number[]>();

@@ -2,7 +2,7 @@
 import type { Page } from 'playwright';
 
 /** Starts sending puts at a constant rate, round-robin over ten keys. */
-export async function putSteadily(page: Page, perSecond: number): Promise<void> {
+export async function startPutWorkload(page: Page, perSecond: number): Promise<void> {
   await page.evaluate(`(() => {
     let call = 900_000;
     const run = window.etcdscope.run();

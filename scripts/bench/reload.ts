@@ -7,8 +7,8 @@
 import { chromium, type Page } from 'playwright';
 import { utf8Encode, ZERO_ID } from '../../src/base/index.ts';
 import { serve } from '../../src/cli/page/serve.ts';
-import { followRun, freshScenario, type JournalEntry, SECOND } from '../../src/sim/index.ts';
-import { openAnnals } from '../../src/workers/historian/checkpointWriter.ts';
+import { freshScenario, type JournalEntry, replayHistory, SECOND } from '../../src/sim/index.ts';
+import { createCheckpointWriter } from '../../src/workers/historian/checkpointWriter.ts';
 import type { Checkpoint } from '../../src/workers/shared/checkpoint.ts';
 import { engineIdOfSources } from '../build/engineId.ts';
 import { CHROMIUM_ARGS, obtainChromium } from '../test/findChromium.ts';
@@ -58,12 +58,12 @@ function putAt(i: number): JournalEntry {
 }
 
 function makeCheckpoint(): Checkpoint {
-  const { history, checkpointAt } = openAnnals(scenario);
+  const { history, checkpointAt } = createCheckpointWriter(scenario);
   let given = 0;
   for (let until = STRIDE; until <= end; until += STRIDE) {
     const next = journal.findIndex(({ at }) => at >= until);
     const count = next < 0 ? journal.length : next;
-    followRun(history, journal.slice(given, count), until);
+    replayHistory(history, journal.slice(given, count), until);
     given = count;
   }
   return checkpointAt(end, []);

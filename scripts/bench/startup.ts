@@ -13,25 +13,25 @@ import { type PreviewServer, preview } from 'vite';
 import { CHROMIUM_ARGS, obtainChromium } from '../test/findChromium.ts';
 import { median } from './median.ts';
 
-export interface Start {
+export interface StartupTimes {
   /** ms from navigation. */
   readonly content: number;
   readonly alive: number;
 }
 
-export interface Started {
+export interface StartupTarget {
   readonly name: string;
   /** Folder of the built page. */
   readonly root: string;
   /** An expression, evaluated every frame: the ms since navigation at which the page came alive, or a falsy value before that. */
-  readonly since: string;
+  readonly aliveSince: string;
 }
 
 /** etcdscope is alive once virtual time advances, which needs a leader and running workers. */
-export const ETCDSCOPE: Started = {
+export const ETCDSCOPE: StartupTarget = {
   name: 'etcdscope',
   root: 'dist',
-  since: '((run) => run && run.live() > run.openAt && performance.now())(window.etcdscope?.run())',
+  aliveSince: '((run) => run && run.live() > run.openAt && performance.now())(window.etcdscope?.run())',
 };
 
 const ROUNDS = 14;
@@ -40,26 +40,26 @@ const WARM_UP_MS = 1_500;
 const TIMEOUT_MS = 30_000;
 
 /** Starts the pages alternately. @returns the medians, by page name */
-export async function measureStarts(pages: readonly Started[]): Promise<ReadonlyMap<string, Start>> {
-  const starts = new Map(pages.map(({ name }): [string, Start[]] => [name, []]));
+export async function measureStartup(pages: readonly StartupTarget[]): Promise<ReadonlyMap<string, StartupTimes>> {
+  const starts = new Map(pages.map(({ name }): [string, StartupTimes[]] => [name, []]));
   for (let round = 0; round < ROUNDS; round++) {
     // Alternates the order, because each start affects the next.
     const turns = round % 2 === 0 ? pages : [...pages].reverse();
     for (const page of turns) starts.get(page.name)?.push(await start(page));
   }
-  const medianOf = (times: readonly Start[], of: keyof Start) => median(times.map((one) => one[of]));
+  const medianOf = (times: readonly StartupTimes[], of: keyof StartupTimes) => median(times.map((one) => one[of]));
   return new Map(
     [...starts].map(([name, times]) => [name, { content: medianOf(times, 'content'), alive: medianOf(times, 'alive') }]),
   );
 }
 
-async function start({ root, since, name }: Started): Promise<Start> {
-  let onTimes: (times: Start) => void = () => undefined;
-  const reported = new Promise<Start>((resolve, reject) => {
+async function start({ root, aliveSince, name }: StartupTarget): Promise<StartupTimes> {
+  let onTimes: (times: StartupTimes) => void = () => undefined;
+  const reported = new Promise<StartupTimes>((resolve, reject) => {
     onTimes = resolve;
     setTimeout(() => reject(new Error(`${name} did not start`)), TIMEOUT_MS).unref();
   });
-  const server = await serveInstrumented(root, since, (times) => onTimes(times));
+  const server = await serveInstrumented(root, aliveSince, (times) => onTimes(times));
   const folder = mkdtempSync(join(tmpdir(), 'etcdscope-start-'));
   const first = join(folder, 'first.html');
   writeFileSync(first, `<script>setTimeout(() => location.replace('${server.resolvedUrls?.local[0]}'), ${WARM_UP_MS})</script>`);
@@ -80,14 +80,14 @@ async function start({ root, since, name }: Started): Promise<Start> {
 }
 
 /** Serves the page with an injected script that reports its timings. */
-function serveInstrumented(root: string, since: string, onTimes: (times: Start) => void): Promise<PreviewServer> {
+function serveInstrumented(root: string, since: string, onTimes: (times: StartupTimes) => void): Promise<PreviewServer> {
   // The page's CSP would block the inline script.
   const page = readFileSync(join(root, 'index.html'), 'utf8').replace(/<meta[^>]*Content-Security-Policy[^>]*>/, '');
   const instrumented = page.replace('<head>', () => `<head><script>${timingScript(since)}</script>`);
   const configurePreviewServer = ({ middlewares }: PreviewServer) => {
     middlewares.use((request: IncomingMessage, response, next) => {
       if (request.method === 'POST')
-        void text(request).then((times) => onTimes(JSON.parse(times) as Start)); // sent by `timingScript`
+        void text(request).then((times) => onTimes(JSON.parse(times) as StartupTimes)); // sent by `timingScript`
       else if (request.url !== '/') return next();
       response.setHeader('Content-Type', 'text/html');
       response.end(request.method === 'POST' ? '' : instrumented);

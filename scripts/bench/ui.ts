@@ -8,11 +8,11 @@ import { loadavg } from 'node:os';
 import { type Browser, type CDPSession, chromium, type Page } from 'playwright';
 import { build } from 'vite';
 import { serve } from '../../src/cli/page/serve.ts';
-import { measureAnswers } from './inputLatency.ts';
-import { weigh } from '../checks/checkSize.ts';
-import { type Scope, watchDrawings } from './drawTimes.ts';
+import { measureBundle } from '../checks/checkSize.ts';
 import { CHROMIUM_ARGS, obtainChromium } from '../test/findChromium.ts';
-import { ETCDSCOPE, measureStarts } from './startup.ts';
+import { type DrawTimesScope, recordDrawTimes } from './drawTimes.ts';
+import { measureInputLatency } from './inputLatency.ts';
+import { ETCDSCOPE, measureStartup } from './startup.ts';
 
 interface Figure {
   readonly id: string;
@@ -71,7 +71,11 @@ async function main(): Promise<void> {
     const figures = [
       ...firstView(),
       ...(await alive()),
-      ...[...(await measureAnswers(browser, server.url))].map(([name, value]) => ({ id: `ui/answer/${name}`, value, unit: 'ms' })),
+      ...[...(await measureInputLatency(browser, server.url))].map(([name, value]) => ({
+        id: `ui/answer/${name}`,
+        value,
+        unit: 'ms',
+      })),
       ...(await frames(browser, server.url)),
       ...(await tenMinutes(browser, server.url)),
     ];
@@ -85,14 +89,14 @@ async function main(): Promise<void> {
 
 /** Size of the files needed for the first view, gzip -9. */
 function firstView(): Figure[] {
-  const { firstView: files } = weigh('dist');
+  const { firstView: files } = measureBundle('dist');
   const bytes = [...files.values()].reduce((sum, size) => sum + size, 0);
   return [{ id: 'ui/first-view', value: bytes / 1_000, unit: 'kB' }];
 }
 
 /** Startup times with a cold cache. */
 async function alive(): Promise<Figure[]> {
-  const starts = await measureStarts([ETCDSCOPE]);
+  const starts = await measureStartup([ETCDSCOPE]);
   return [...starts.values()].flatMap(({ content, alive }) => [
     { id: 'ui/members=5/first-content', value: content, unit: 'ms' },
     { id: 'ui/members=5/alive', value: alive, unit: 'ms' },
@@ -127,7 +131,7 @@ async function frames(browser: Browser, url: string): Promise<Figure[]> {
       const lasts = (pace === 1 ? 30 : 2) * SECOND;
       await openPlannedRun(page, { latency: 200_000 }, workload(from, from + 3 * SECOND + lasts, 100), from + 3 * SECOND);
       await browser.startTracing(page, { categories: ['toplevel', 'devtools.timeline', '__metadata'] });
-      const painter = await watchDrawings(page);
+      const painter = await recordDrawTimes(page);
       const inFlight = await page.evaluate(
         async ({ pace, lasts }) => {
           const run = (window as unknown as { etcdscope: ScriptingApi }).etcdscope.run();
@@ -147,7 +151,7 @@ async function frames(browser: Browser, url: string): Promise<Figure[]> {
       );
       // Drops the first half second, while playback starts, and the last redraws, which belong to the pause.
       const works = workPerFrame((await browser.stopTracing()).toString()).slice(15);
-      const stamps = (await painter.evaluate(() => (globalThis as unknown as Scope).drawn)).slice(30, -3);
+      const stamps = (await painter.evaluate(() => (globalThis as unknown as DrawTimesScope).drawn)).slice(30, -3);
       const intervals = stamps.slice(1).map((stamp, i) => stamp - (stamps[i] ?? stamp));
       of.interval50.push(quantile(intervals, 0.5));
       of.interval99.push(quantile(intervals, 0.99));

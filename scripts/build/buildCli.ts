@@ -9,7 +9,7 @@ import { thirdPartyNotices } from './noticesPlugin.ts';
 
 const input = { etcdscope: 'src/cli/etcdscope.ts', raft: 'src/cli/bench/measured/raft.ts', kv: 'src/cli/bench/measured/kv.ts' };
 
-export async function buildProgram(): Promise<void> {
+export async function buildCli(): Promise<void> {
   const notices = thirdPartyNotices();
   await build({
     configFile: false,
@@ -27,4 +27,4 @@ export async function buildProgram(): Promise<void> {
   });
 }
 
-if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) await buildProgram();
+if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) await buildCli();

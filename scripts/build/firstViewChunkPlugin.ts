@@ -5,7 +5,7 @@
 import { build, type InlineConfig, type Plugin } from 'vite';
 
 /** @param shared creates the configuration that both builds have in common */
-export function oneScript(shared: () => InlineConfig): Plugin {
+export function firstViewChunk(shared: () => InlineConfig): Plugin {
   return {
     name: 'first-view-chunk',
     apply: 'build',

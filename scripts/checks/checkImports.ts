@@ -8,25 +8,25 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, posix, relative, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { findCircles } from './cycles.ts';
 import { checkCitations } from './citedPaths.ts';
+import { findCycles } from './cycles.ts';
 import { LAYERS, type Layer } from './layers.ts';
 import { isNode, type Node, parse, type Reference, referenceOf, textOf, walk } from './syntaxTree.ts';
 
 /** One broken rule. `file` is relative to the root of the tree, with forward slashes; `line` counts from 1. */
-export interface Offence {
+export interface Violation {
   readonly file: string;
   readonly line: number;
   readonly why: string;
 }
 
 /** Checks `<root>/src`. Returns the number of files and their violations, sorted by file and line. */
-export function checkTree(root: string): { readonly files: number; readonly violations: readonly Offence[] } {
+export function checkTree(root: string): { readonly files: number; readonly violations: readonly Violation[] } {
   const sources = listSources(join(root, 'src')).map((path) => readSource(root, path));
   const violations = [
     ...missingReadmes(root),
     ...sources.flatMap((source) => checkSource(root, source)),
-    ...findCircles(sources),
+    ...findCycles(sources),
     ...checkCitations(root),
   ];
   violations.sort((a, b) => (a.file === b.file ? a.line - b.line : a.file < b.file ? -1 : 1));
@@ -44,7 +44,7 @@ export interface Source {
   /** Relative to the root, with forward slashes. */
   readonly file: string;
   readonly imports: readonly Import[];
-  readonly misuses: readonly Offence[];
+  readonly misuses: readonly Violation[];
 }
 
 /** A longer file must justify its length in its header comment, with the words `400 lines`. */
@@ -105,7 +105,7 @@ function readSource(root: string, path: string): Source {
   const { program, errors } = parse(file, text);
   const lineAt = (offset: number) => text.slice(0, offset).split('\n').length;
   const imports: Import[] = [];
-  const misuses: Offence[] = errors.map(({ at, message }) => ({ file, line: lineAt(at), why: `does not parse: ${message}` }));
+  const misuses: Violation[] = errors.map(({ at, message }) => ({ file, line: lineAt(at), why: `does not parse: ${message}` }));
   const deterministic = layerOf(file)?.deterministic ?? false;
   walk(program, (node, parent, field) => {
     const reference = referenceOf(node);
@@ -172,7 +172,7 @@ function layerOf(file: string): Layer | undefined {
   return LAYERS.find((layer) => file.startsWith(`src/${layer.folder}/`));
 }
 
-function missingReadmes(root: string): Offence[] {
+function missingReadmes(root: string): Violation[] {
   return LAYERS.filter(
     ({ folder }) => existsSync(join(root, 'src', folder)) && !existsSync(join(root, 'src', folder, 'README.md')),
   ).map(({ folder }) => ({
@@ -182,7 +182,7 @@ function missingReadmes(root: string): Offence[] {
   }));
 }
 
-function checkSource(root: string, source: Source): Offence[] {
+function checkSource(root: string, source: Source): Violation[] {
   const layer = layerOf(source.file);
   if (layer === undefined) return [{ file: source.file, line: 1, why: 'is in no layer of scripts/checks/layers.ts' }];
   const violations = [...source.misuses];

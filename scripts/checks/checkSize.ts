@@ -16,17 +16,17 @@ export const FIRST_VIEW_BUDGET = 250_000;
 /** Bytes on disk: WOFF2 is already compressed. */
 export const FONT_BUDGET = 100_000;
 
-export interface Weight {
+export interface BundleSize {
   /** Gzipped bytes of each file of the first view, in discovery order. */
   readonly firstView: ReadonlyMap<string, number>;
   /** The same for lazy-loaded files. */
-  readonly later: ReadonlyMap<string, number>;
+  readonly lazy: ReadonlyMap<string, number>;
   /** Bytes of each font that the scripts reference. */
   readonly fonts: ReadonlyMap<string, number>;
 }
 
 /** Measures the build in `folder`. Throws if a referenced file is missing. */
-export function weigh(folder: string): Weight {
+export function measureBundle(folder: string): BundleSize {
   const firstView = new Map<string, number>();
   const later = new Map<string, number>();
   const fonts = new Map<string, number>();
@@ -44,7 +44,7 @@ export function weigh(folder: string): Weight {
   };
   add('index.html', firstView);
   for (let file = lazyQueue.shift(); file !== undefined; file = lazyQueue.shift()) add(file, later);
-  return { firstView, later, fonts };
+  return { firstView, lazy: later, fonts };
 }
 
 /** Total size in bytes. */
@@ -71,10 +71,10 @@ function referencesOf(file: string, text: string): Reference[] {
 
 function main(): void {
   if (!existsSync('dist/index.html')) throw new Error('There is no dist/index.html: run `npm run build` first.');
-  const { firstView, later, fonts } = weigh('dist');
+  const { firstView, lazy, fonts } = measureBundle('dist');
   for (const [file, bytes] of firstView) console.log(`${kB(bytes).padStart(8)} kB  ${file}`);
   const total = sum(firstView);
-  console.log(`${kB(total).padStart(8)} kB  first view, of ${kB(FIRST_VIEW_BUDGET)} kB; ${kB(sum(later))} kB more on demand`);
+  console.log(`${kB(total).padStart(8)} kB  first view, of ${kB(FIRST_VIEW_BUDGET)} kB; ${kB(sum(lazy))} kB more on demand`);
   console.log(`${kB(sum(fonts)).padStart(8)} kB  fonts, of ${kB(FONT_BUDGET)} kB: ${[...fonts.keys()].join(', ')}`);
   if (total > FIRST_VIEW_BUDGET || sum(fonts) > FONT_BUDGET) process.exitCode = 1;
 }

@@ -5,7 +5,7 @@
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
-import type { Offence } from './checkImports.ts';
+import type { Violation } from './checkImports.ts';
 import { parse } from './syntaxTree.ts';
 
 /** Folders to scan: the comments of source files, and the whole text of Markdown files. */
@@ -17,7 +17,7 @@ const SKIPPED_FOLDERS = new Set(['node_modules', 'dist', 'test-results', 'record
 const PATH =
   /(?<![\w@:./~$*{}-])(?:(?:[\w.-]+\/)*[\w.-]+\.(?:tsx?|css|mjs|md|html)|(?:src|tests|scripts|docs)(?:\/[\w.-]*\w)+)(?![\w/*{}]|\.\w)/g;
 
-export function checkCitations(root: string): readonly Offence[] {
+export function checkCitations(root: string): readonly Violation[] {
   const names = new Set<string>();
   const files = ROOTS.filter((folder) => existsSync(join(root, folder))).flatMap((folder) => list(root, folder, names));
   return files.flatMap((file) =>

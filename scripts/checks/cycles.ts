@@ -1,6 +1,6 @@
 /** Finds import cycles among files, and among folders (a folder counts only the files directly in it). */
 import { posix } from 'node:path';
-import type { Offence, Source } from './checkImports.ts';
+import type { Source, Violation } from './checkImports.ts';
 
 /** An edge of the import graph, with the location of its import. */
 interface Edge {
@@ -10,7 +10,7 @@ interface Edge {
 }
 
 /** Returns a violation for each import that closes a cycle of files or of folders. */
-export function findCircles(sources: readonly Source[]): readonly Offence[] {
+export function findCycles(sources: readonly Source[]): readonly Violation[] {
   const files = new Map<string, readonly Edge[]>();
   const folders = new Map<string, Edge[]>();
   for (const { file, imports } of sources) {
@@ -32,8 +32,8 @@ export function findCircles(sources: readonly Source[]): readonly Offence[] {
 }
 
 /** Depth-first search that reports every back edge with its cycle. */
-function backEdges(edges: ReadonlyMap<string, readonly Edge[]>, label: string): Offence[] {
-  const violations: Offence[] = [];
+function backEdges(edges: ReadonlyMap<string, readonly Edge[]>, label: string): Violation[] {
+  const violations: Violation[] = [];
   const done = new Set<string>();
   const path: string[] = [];
   const visit = (node: string): void => {

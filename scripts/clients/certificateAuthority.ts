@@ -11,7 +11,7 @@ export interface Certificate {
 
 export interface Authority extends Certificate {
   /** Issues a certificate for 127.0.0.1, valid for both server and client. @param name its common name */
-  vouchFor(name: string): Certificate;
+  issue(name: string): Certificate;
 }
 
 const FRESH_KEY = ['-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:prime256v1', '-nodes'] as const;
@@ -23,7 +23,7 @@ export function createAuthority(folder: string, name: string): Authority {
   openssl(['req', '-x509', ...FRESH_KEY, '-days', '2', '-subj', `/CN=${name}`, '-keyout', own.key, '-out', own.cert]);
   return {
     ...own,
-    vouchFor(subject) {
+    issue(subject) {
       const { cert, key } = filesOf(`${name}-${subject}`);
       const [request, extensions] = [`${cert}.request`, `${cert}.more`];
       writeFileSync(extensions, 'subjectAltName=IP:127.0.0.1\n');

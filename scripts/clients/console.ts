@@ -4,8 +4,8 @@
  *     REACH=HOST:PORT,… etcdctl …      connects only to these addresses, whatever the arguments or environment say
  */
 
+import { createGrpcConnection, type GrpcConnection } from '../../src/cli/live/grpcConnection.ts';
 import { createRealTarget } from '../../src/cli/live/target.ts';
-import { createWire, type Wire } from '../../src/cli/live/grpcConnection.ts';
 import { etcdctl, runProgram } from '../../src/console/index.ts';
 
 const allowed = (process.env.REACH ?? '').split(',').filter((endpoint) => endpoint !== '');
@@ -13,11 +13,11 @@ if (allowed.length === 0) {
   console.error('set REACH to the allowed endpoints');
   process.exit(2);
 }
-const connections = new Map<string, Wire>();
+const connections = new Map<string, GrpcConnection>();
 const target = createRealTarget((endpoint) => {
   const bare = endpoint.replace(/^http:\/\//, '').replace('localhost', '127.0.0.1');
   if (!allowed.includes(bare)) return undefined;
-  const connection = connections.get(bare) ?? createWire(bare, undefined);
+  const connection = connections.get(bare) ?? createGrpcConnection(bare, undefined);
   connections.set(bare, connection);
   return connection;
 });

@@ -11,10 +11,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { utf8Decode } from '../../src/base/index.ts';
-import { ACCESS_OPTIONS, readAccess } from '../../src/cli/live/connectionConfig.ts';
 import { openCluster, type RealCluster } from '../../src/cli/live/cluster.ts';
-import { greet } from '../../src/cli/live/preflight.ts';
-import { parseWords } from '../../src/cli/shared/options.ts';
+import { CONNECTION_OPTIONS, readConnectionConfig } from '../../src/cli/live/connectionConfig.ts';
+import { preflight } from '../../src/cli/live/preflight.ts';
+import { parseCommandLine } from '../../src/cli/shared/options.ts';
 import { type ConsoleTarget, collectRun, etcdctl } from '../../src/console/index.ts';
 import { createAuthority } from './certificateAuthority.ts';
 import { freePorts } from './freePorts.ts';
@@ -28,8 +28,8 @@ const TIMEOUT_MS = 30_000;
 
 const folder = mkdtempSync(join(tmpdir(), 'etcdscope-guarded-'));
 const [ours, others] = [createAuthority(folder, 'ours'), createAuthority(folder, 'others')];
-const server = ours.vouchFor('member');
-const root = ours.vouchFor('root');
+const server = ours.issue('member');
+const root = ours.issue('root');
 const first = await freePorts(2);
 const endpoint = `127.0.0.1:${first}`;
 const open: RealCluster[] = [];
@@ -64,10 +64,10 @@ async function stop(): Promise<void> {
 
 /** Connects as `etcdscope live` does with these arguments. `message` is the preflight's complaint; '' if there is none. */
 async function connect(args: readonly string[]): Promise<{ readonly message: string; readonly target: ConsoleTarget }> {
-  const access = await readAccess(parseWords(args, ACCESS_OPTIONS), {});
+  const access = await readConnectionConfig(parseCommandLine(args, CONNECTION_OPTIONS), {});
   const cluster = openCluster(access);
   open.push(cluster);
-  const message = await greet(cluster, access).then(
+  const message = await preflight(cluster, access).then(
     (faults) => faults.join('\n'),
     (error: Error) => error.message,
   );
@@ -146,7 +146,7 @@ async function all(): Promise<void> {
   await start('--client-cert-auth', '--trusted-ca-file', ours.cert);
   await connectWhenReady([...AS_ROOT, `--cert=${root.cert}`, `--key=${root.key}`]);
   await refuses('no client certificate', AS_ROOT, /--cert FILE --key FILE/);
-  const { cert, key } = others.vouchFor('root');
+  const { cert, key } = others.issue('root');
   await refuses('an untrusted client certificate', [...AS_ROOT, `--cert=${cert}`, `--key=${key}`], /--cert FILE --key FILE/);
   const certified = await connectWhenReady([...TLS, `--cert=${root.cert}`, `--key=${root.key}`]);
   expect('a user by certificate alone', await runEtcdctl(certified, 'get name'), 'name\nback\n');

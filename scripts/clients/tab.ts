@@ -5,16 +5,16 @@
 import { chromium } from 'playwright';
 import { TAB } from '../../src/channel/index.ts';
 import { serve } from '../../src/cli/page/serve.ts';
-import { type Answer, openControl } from '../../src/cli/serve/controlPort.ts';
-import type { Scene } from '../../src/cli/serve/controlContext.ts';
+import type { ControlContext } from '../../src/cli/serve/controlContext.ts';
+import { parseControlLine } from '../../src/cli/serve/controlLines.ts';
+import { type ControlResponse, openControl } from '../../src/cli/serve/controlPort.ts';
 import type { Server } from '../../src/cli/serve/server.ts';
 import { tabPorts } from '../../src/cli/serve/tab.ts';
-import { readOrder } from '../../src/cli/serve/controlLines.ts';
 import { MAX_MEMBERS } from '../../src/sim/index.ts';
 import { CHROMIUM_ARGS, obtainChromium } from '../test/findChromium.ts';
 
 /** Accepts every member number: only the page knows which members exist. */
-const PERMISSIVE_CONTEXT: Scene = {
+const PERMISSIVE_CONTEXT: ControlContext = {
   members: Array.from({ length: MAX_MEMBERS }, (_, i) => i + 1),
   leader: 0,
   isCut: () => true,
@@ -32,8 +32,8 @@ export async function startTab(plan?: object): Promise<Pick<Server, 'endpoints' 
   await page.getByRole('menuitemcheckbox', { name: /Let programs in/ }).click();
   const line = await page.getByRole('region', { name: 'Programs outside' }).getByRole('textbox').inputValue();
 
-  async function execute(line: string): Promise<Answer> {
-    const command = readOrder(line, PERMISSIVE_CONTEXT);
+  async function execute(line: string): Promise<ControlResponse> {
+    const command = parseControlLine(line, PERMISSIVE_CONTEXT);
     if (!command.ok) return { ok: false, error: command.error };
     const { value } = command;
     if (value.type === 'act')

@@ -2,10 +2,10 @@
  * Mutants that etcd-io/raft's data-driven test files detect; their ids start with 9.1. Only engine bugs, not bugs of the file
  * runner.
  */
-import { edit, type Mistake, mistake } from './mutant.ts';
+import { edit, type Mutant, mutant } from './mutant.ts';
 
-export const DETECTED: readonly Mistake[] = [
-  mistake(
+export const DETECTED: readonly Mutant[] = [
+  mutant(
     '9.1/1a',
     'a leader counts its own acknowledgement at once',
     'replication.ts',
@@ -19,30 +19,30 @@ export const DETECTED: readonly Mistake[] = [
   maybeCommit(raft);
 `,
   ),
-  mistake(
+  mutant(
     '9.1/1b',
     'a candidate counts its own vote at once',
     'election.ts',
     '      send(raft, own);\n',
     '      own.from = id;\n      handleVoteResponse(raft, own);\n',
   ),
-  mistake(
+  mutant(
     '9.1/2',
     'rejections leave before the disk is synced',
     'send.ts',
     'raft.rules.waitsForDisk(type))',
     '(raft.rules.waitsForDisk(type) && !message.reject))',
   ),
-  mistake(
+  mutant(
     '9.1/3a',
     'mustSync for a change of the commit index',
     'rules.ts',
     '|| now.term !== before.term,',
     '|| now.term !== before.term || now.commit !== before.commit,',
   ),
-  mistake('9.1/3b', 'mustSync for a snapshot', 'ready.ts', 'const mustSync = ', 'const mustSync = snapshot !== undefined || '),
-  mistake('9.1/4a', 'Vote printed at 0', 'describe.ts', "hardState.vote === ZERO_ID ? '' : ", ''),
-  mistake(
+  mutant('9.1/3b', 'mustSync for a snapshot', 'ready.ts', 'const mustSync = ', 'const mustSync = snapshot !== undefined || '),
+  mutant('9.1/4a', 'Vote printed at 0', 'describe.ts', "hardState.vote === ZERO_ID ? '' : ", ''),
+  mutant(
     '9.1/4b',
     'Commit left out at 0',
     'describe.ts',
@@ -51,7 +51,7 @@ export const DETECTED: readonly Mistake[] = [
     // biome-ignore lint/suspicious/noTemplateCurlyInString: the engine's source
     "Term:${hardState.term}${vote}${hardState.commit === 0 ? '' : ` Commit:${hardState.commit}`}`",
   ),
-  mistake(
+  mutant(
     '9.1/5',
     'commit broadcasts are coalesced',
     'send.ts',
@@ -61,95 +61,95 @@ export const DETECTED: readonly Mistake[] = [
     }
     raft.messages.push(message);`,
   ),
-  mistake('9.1/6a', 'an append after every acknowledgement', 'leader.ts', ' && canBumpCommit(peer, raft.log.committed)) {', ') {'),
-  mistake(
+  mutant('9.1/6a', 'an append after every acknowledgement', 'leader.ts', ' && canBumpCommit(peer, raft.log.committed)) {', ') {'),
+  mutant(
     '9.1/6b',
     'never an append for the commit index alone',
     'leader.ts',
     ' && canBumpCommit(peer, raft.log.committed)) {',
     ' && false) {',
   ),
-  mistake('9.1/7', 'sentCommit not set with a snapshot', 'progress.ts', '  progress.sentCommit = index;\n', ''),
-  mistake(
+  mutant('9.1/7', 'sentCommit not set with a snapshot', 'progress.ts', '  progress.sentCommit = index;\n', ''),
+  mutant(
     '9.1/8a',
     'appends are broadcast in descending order',
     'replication.ts',
     '  const peers = raft.tracker.progress;\n',
     '  const peers = raft.tracker.progress.toReversed();\n',
   ),
-  mistake(
+  mutant(
     '9.1/8b',
     'heartbeats are broadcast in descending order',
     'replication.ts',
     '  for (const peer of raft.tracker.progress) {\n    if (peer.id === raft.id) continue;',
     '  for (const peer of raft.tracker.progress.toReversed()) {\n    if (peer.id === raft.id) continue;',
   ),
-  mistake(
+  mutant(
     '9.1/8c',
     'votes are asked for in descending order',
     'election.ts',
     'of allVoters(raft.tracker.config)) {',
     'of allVoters(raft.tracker.config).toReversed()) {',
   ),
-  mistake(
+  mutant(
     '9.1/9a',
     'a pre-candidate keeps its leader',
     'roles.ts',
     "  raft.lead = ZERO_ID;\n  raft.role = 'StatePreCandidate';",
     "  raft.role = 'StatePreCandidate';",
   ),
-  mistake(
+  mutant(
     '9.1/9b',
     'a granted pre-vote is recorded as a vote',
     'election.ts',
     '  if (isGranted && !isPreVote) {',
     '  if (isGranted) raft.vote = message.from;\n  if (isGranted && !isPreVote) {',
   ),
-  mistake(
+  mutant(
     '9.1/9c',
     'a pre-vote for a later term is refused when the vote is taken',
     'election.ts',
     'isPreVote && message.term > raft.term)',
     'false)',
   ),
-  mistake(
+  mutant(
     '9.1/10a',
     'a pre-vote request carries the present term',
     'election.ts',
     'const term = isPreVote ? raft.term + 1 : raft.term;',
     'const term = Math.max(1, raft.term);',
   ),
-  mistake(
+  mutant(
     '9.1/10b',
     'a granted pre-vote carries the own term',
     'election.ts',
     'answer.term = isGranted ? message.term : raft.term;',
     'answer.term = Math.max(1, raft.term);',
   ),
-  mistake(
+  mutant(
     '9.1/10c',
     'a rejection carries the term asked for',
     'election.ts',
     'answer.term = isGranted ? message.term : raft.term;',
     'answer.term = message.term;',
   ),
-  mistake(
+  mutant(
     '9.1/10d',
     'a granted pre-vote raises the term',
     'step.ts',
     "if (type === 'MsgPreVote' || (type === 'MsgPreVoteResp' && !message.reject)) return true;",
     "if (type === 'MsgPreVote') return true;",
   ),
-  mistake(
+  mutant(
     '9.1/10e',
     'a pre-vote request raises the term',
     'step.ts',
     "if (type === 'MsgPreVote' || (type === 'MsgPreVoteResp' && !message.reject)) return true;",
     "if (type === 'MsgPreVoteResp' && !message.reject) return true;",
   ),
-  mistake('9.1/10f', 'log lines print the term asked for', 'election.ts', 'type, id, raft.term]', 'type, id, term]'),
-  mistake('9.1/11a', 'a lease without a leader', 'rules.ts', '    checkQuorum && lead !== ZERO_ID && ', '    checkQuorum && '),
-  mistake(
+  mutant('9.1/10f', 'log lines print the term asked for', 'election.ts', 'type, id, raft.term]', 'type, id, term]'),
+  mutant('9.1/11a', 'a lease without a leader', 'rules.ts', '    checkQuorum && lead !== ZERO_ID && ', '    checkQuorum && '),
+  mutant(
     '9.1/11b',
     'a request that meets a lease is answered',
     'step.ts',
@@ -161,35 +161,35 @@ export const DETECTED: readonly Mistake[] = [
       send(raft, refusal);
 `,
   ),
-  mistake(
+  mutant(
     '9.1/11c',
     'a leader does not hold its own lease',
     'step.ts',
     'if (raft.rules.isLeaseHeld(',
     "if (raft.role !== 'StateLeader' && raft.rules.isLeaseHeld(",
   ),
-  mistake(
+  mutant(
     '9.1/12a',
     'a lower-term append or heartbeat is not answered',
     'step.ts',
     "    send(raft, createMessage('MsgAppResp', message.from));\n",
     '',
   ),
-  mistake(
+  mutant(
     '9.1/12b',
     'the answer to a lower-term append has an index',
     'step.ts',
     "    send(raft, createMessage('MsgAppResp', message.from));\n",
     "    const late = createMessage('MsgAppResp', message.from);\n    late.index = raft.log.committed;\n    send(raft, late);\n",
   ),
-  mistake(
+  mutant(
     '9.1/12c',
     'a lower-term append is logged as well as answered',
     'step.ts',
     "    send(raft, createMessage('MsgAppResp', message.from));\n",
     "    writeLine(raft.lines, INFO, 'lowerTerm', [raft.id, raft.term, type, message.from, message.term]);\n    send(raft, createMessage('MsgAppResp', message.from));\n",
   ),
-  mistake(
+  mutant(
     '9.1/13a',
     'a heartbeat tick beats before it checks the quorum',
     'raft.ts',
@@ -201,42 +201,42 @@ export const DETECTED: readonly Mistake[] = [
   }
 `,
   ),
-  mistake(
+  mutant(
     '9.1/13b',
     'a passed check leaves the activity flags',
     'leader.ts',
     '  for (const peer of raft.tracker.progress) if (peer.id !== raft.id) peer.recentActive = false;',
     "  if (raft.role !== 'StateLeader') for (const peer of raft.tracker.progress) if (peer.id !== raft.id) peer.recentActive = false;",
   ),
-  mistake(
+  mutant(
     '9.1/14a',
     'an acknowledgement of the match index does not end the probing',
     'leader.ts',
     "maybeUpdate(peer, message.index) || (peer.matchIndex === message.index && peer.state === 'StateProbe');",
     'maybeUpdate(peer, message.index);',
   ),
-  mistake(
+  mutant(
     '9.1/14b',
     'no append to a probing peer that is caught up after its heartbeat response',
     'leader.ts',
     " || peer.state === 'StateProbe') sendAppend",
     ') sendAppend',
   ),
-  mistake(
+  mutant(
     '9.1/14c',
     'an append after every heartbeat response',
     'leader.ts',
     "if (peer.matchIndex < lastIndex(raft.log) || peer.state === 'StateProbe') sendAppend",
     'sendAppend',
   ),
-  mistake(
+  mutant(
     '9.1/15a',
     'the send that fills the window does not pause',
     'progress.ts',
     'progress.msgAppFlowPaused = inflightsFull(progress.inflights);',
     'progress.msgAppFlowPaused = false;',
   ),
-  mistake(
+  mutant(
     '9.1/15b',
     'entries go into a full window',
     'replication.ts',
@@ -245,114 +245,114 @@ export const DETECTED: readonly Mistake[] = [
     edit('inflights.ts', "  if (inflightsFull(inflights)) throw new RaftPanic('cannot add into a Full inflights');\n", ''),
     edit('inflights.ts', 'const capacity = Math.min(inflights.size, ', 'const capacity = Math.max(0, '),
   ),
-  mistake(
+  mutant(
     '9.1/15c',
     'a heartbeat response does not end the pause',
     'leader.ts',
     '  peer.recentActive = true;\n  peer.msgAppFlowPaused = false;\n',
     '  peer.recentActive = true;\n',
   ),
-  mistake(
+  mutant(
     '9.1/15d',
     'acknowledgements do not free the window',
     'leader.ts',
     '  else freeInflightsTo(peer.inflights, message.index);\n',
     '',
   ),
-  mistake(
+  mutant(
     '9.1/16',
     'a heartbeat carries the whole commit index',
     'rules.ts',
     'heartbeatCommit: (matchIndex, committed) => Math.min(matchIndex, committed)',
     'heartbeatCommit: (_matchIndex, committed) => committed',
   ),
-  mistake(
+  mutant(
     '9.1/17a',
     'recovery from a snapshot is measured by the pending index',
     'leader.ts',
     'if (peer.matchIndex + 1 < firstIndex(raft.log)) return;',
     'if (peer.matchIndex < peer.pendingSnapshot) return;',
   ),
-  mistake(
+  mutant(
     '9.1/17b',
     'becoming Replicate leaves the next index',
     'progress.ts',
     "  enterState(progress, 'StateReplicate');\n  progress.nextIndex = progress.matchIndex + 1;\n",
     "  enterState(progress, 'StateReplicate');\n",
   ),
-  mistake(
+  mutant(
     '9.1/18a',
     '"recovered" shows the new state',
     'leader.ts',
-    "  if (wants(raft.lines, DEBUG)) writeLine(raft.lines, DEBUG, 'snapshotRecovered', [raft.id, peer.id, describeProgress(peer)]);\n  becomeProbe(peer);\n",
-    "  becomeProbe(peer);\n  if (wants(raft.lines, DEBUG)) writeLine(raft.lines, DEBUG, 'snapshotRecovered', [raft.id, peer.id, describeProgress(peer)]);\n",
+    "  if (isEnabled(raft.lines, DEBUG)) writeLine(raft.lines, DEBUG, 'snapshotRecovered', [raft.id, peer.id, describeProgress(peer)]);\n  becomeProbe(peer);\n",
+    "  becomeProbe(peer);\n  if (isEnabled(raft.lines, DEBUG)) writeLine(raft.lines, DEBUG, 'snapshotRecovered', [raft.id, peer.id, describeProgress(peer)]);\n",
   ),
-  mistake(
+  mutant(
     '9.1/18b',
     '"paused sending" shows the old state',
     'replication.ts',
-    "  becomeSnapshot(peer, snapshot.index);\n  if (wants(lines, DEBUG)) writeLine(lines, DEBUG, 'pausedReplication', [raft.id, peer.id, describeProgress(peer)]);\n",
-    "  if (wants(lines, DEBUG)) writeLine(lines, DEBUG, 'pausedReplication', [raft.id, peer.id, describeProgress(peer)]);\n  becomeSnapshot(peer, snapshot.index);\n",
+    "  becomeSnapshot(peer, snapshot.index);\n  if (isEnabled(lines, DEBUG)) writeLine(lines, DEBUG, 'pausedReplication', [raft.id, peer.id, describeProgress(peer)]);\n",
+    "  if (isEnabled(lines, DEBUG)) writeLine(lines, DEBUG, 'pausedReplication', [raft.id, peer.id, describeProgress(peer)]);\n  becomeSnapshot(peer, snapshot.index);\n",
   ),
-  mistake(
+  mutant(
     '9.1/19a',
     'a new peer is probed after the last index',
     'confChange.ts',
     'Math.max(context.lastIndex, 1)',
     'context.lastIndex + 1',
   ),
-  mistake('9.1/19b', 'a new peer counts as silent', 'progress.ts', '    recentActive: true,', '    recentActive: false,'),
-  mistake(
+  mutant('9.1/19b', 'a new peer counts as silent', 'progress.ts', '    recentActive: true,', '    recentActive: false,'),
+  mutant(
     '9.1/19c',
     'after an election everybody counts as active',
     'progress.ts',
     '  progress.recentActive = false;',
     '  progress.recentActive = true;',
   ),
-  mistake(
+  mutant(
     '9.1/20a',
     'the leader does not backtrack by terms',
     'leader.ts',
     'if (message.logTerm > 0) hint =',
     'if (message.logTerm < 0) hint =',
   ),
-  mistake(
+  mutant(
     '9.1/20b',
     'the follower does not backtrack by terms',
     'follower.ts',
     'const hint = findConflictByTerm(log, Math.min(message.index, lastIndex(log)), message.logTerm);',
     'const guess = Math.min(message.index, lastIndex(log));\n    const hint = { index: guess, term: termAt(log, guess) ?? 0 };',
   ),
-  mistake(
+  mutant(
     '9.1/20c',
     'the follower backtracks from beyond its log',
     'follower.ts',
     'Math.min(message.index, lastIndex(log)), message.logTerm',
     'message.index, message.logTerm',
   ),
-  mistake(
+  mutant(
     '9.1/21a',
     'a rejection names the guess as its index',
     'follower.ts',
     '    answer.index = message.index;\n',
     '    answer.index = hint.index;\n',
   ),
-  mistake(
+  mutant(
     '9.1/21b',
     'a rejection guesses the last index',
     'follower.ts',
     'answer.rejectHint = hint.index;',
     'answer.rejectHint = lastIndex(log);',
   ),
-  mistake('9.1/21c', 'a rejection does not tell the term of the guess', 'follower.ts', '    answer.logTerm = hint.term;\n', ''),
-  mistake(
+  mutant('9.1/21c', 'a rejection does not tell the term of the guess', 'follower.ts', '    answer.logTerm = hint.term;\n', ''),
+  mutant(
     '9.1/22',
     'nothing follows an accepted acknowledgement',
     'leader.ts',
     '  if (peer.id !== raft.id) while (sendAppend(raft, peer, false));\n',
     '',
   ),
-  mistake(
+  mutant(
     '9.1/23a',
     'a refused conf change leaves no entry',
     'proposals.ts',
@@ -364,21 +364,21 @@ export const DETECTED: readonly Mistake[] = [
       "  const admitted = admitConfChanges(raft, message.entries);\n  if (admitted.length === 0) return undefined;\n  if (!appendEntries(raft, admitted)) return 'proposalDropped';",
     ),
   ),
-  mistake(
+  mutant(
     '9.1/23b',
     'a refused conf change reports an error',
     'proposals.ts',
     "  if (!appendEntries(raft, admitConfChanges(raft, message.entries))) return 'proposalDropped';\n",
     "  const admitted = admitConfChanges(raft, message.entries);\n  if (!appendEntries(raft, admitted) || admitted !== message.entries) return 'proposalDropped';\n",
   ),
-  mistake(
+  mutant(
     '9.1/24a',
     'new peers are not probed',
-    'configuration.ts',
+    'applyConfChange.ts',
     '  else for (const peer of raft.tracker.progress) probe(raft, peer);\n',
     '',
   ),
-  mistake(
+  mutant(
     '9.1/24b',
     'a conf change acts when it is proposed',
     'proposals.ts',
@@ -390,123 +390,123 @@ export const DETECTED: readonly Mistake[] = [
       "import { applyConfChange } from './configuration.ts';\nimport { makeEntry } from './entry.ts';",
     ),
   ),
-  mistake(
+  mutant(
     '9.1/25a',
     'a removed leader counts in the quorum',
-    'configuration.ts',
+    'applyConfChange.ts',
     '  installConfig(raft.tracker, membership.config, [...membership.progress]);\n',
     `  const own = findProgress(raft.tracker, raft.id);
   installConfig(raft.tracker, membership.config, [...membership.progress]);
   if (raft.role === 'StateLeader' && own && !findProgress(raft.tracker, raft.id)) raft.tracker.incoming.push(own);
 `,
   ),
-  mistake(
+  mutant(
     '9.1/25b',
     'a removed leader sends no heartbeats',
     'raft.ts',
     "  if (raft.role !== 'StateLeader' || raft.heartbeatElapsed",
     "  if (findProgress(raft.tracker, raft.id) === undefined) return;\n  if (raft.role !== 'StateLeader' || raft.heartbeatElapsed",
   ),
-  mistake(
+  mutant(
     '9.1/25c',
     'a removed leader takes proposals',
     'proposals.ts',
     "  if (findProgress(raft.tracker, raft.id) === undefined) return 'proposalDropped';\n",
     '',
   ),
-  mistake(
+  mutant(
     '9.1/25d',
     'a removed leader logs that it refuses',
     'proposals.ts',
     "  if (findProgress(raft.tracker, raft.id) === undefined) return 'proposalDropped';\n",
     "  if (findProgress(raft.tracker, raft.id) === undefined) {\n    writeLine(raft.lines, INFO, 'noLeaderForProposal', [raft.id, raft.term]);\n    return 'proposalDropped';\n  }\n",
   ),
-  mistake(
+  mutant(
     '9.1/25e',
     'a leader that steps down on removal follows itself',
-    'configuration.ts',
+    'applyConfChange.ts',
     'becomeFollower(raft, raft.term, ZERO_ID);',
     'becomeFollower(raft, raft.term, raft.id);',
   ),
-  mistake(
+  mutant(
     '9.1/25f',
     'a leader that steps down on removal raises its term',
-    'configuration.ts',
+    'applyConfChange.ts',
     'becomeFollower(raft, raft.term, ZERO_ID);',
     'becomeFollower(raft, raft.term + 1, ZERO_ID);',
   ),
-  mistake(
+  mutant(
     '9.1/26a',
     'commits ignore the outgoing half',
     'tracker.ts',
     'return tracker.outgoing.length === 0 ? incoming : Math.min(incoming, halfIndex(rules, tracker.outgoing));',
     'return incoming;',
   ),
-  mistake(
+  mutant(
     '9.1/26b',
     'votes are asked of the incoming half only',
     'tracker.ts',
     '  return [...new Set([...config.voters, ...config.votersOutgoing])].sort(byText);',
     '  return config.voters;',
   ),
-  mistake(
+  mutant(
     '9.1/27',
     'answers from strangers are no error',
     'raft.ts',
     "findProgress(raft.tracker, message.from) === undefined) return 'peerNotFound';",
     'findProgress(raft.tracker, message.from) === undefined) return undefined;',
   ),
-  mistake('9.1/28', 'learners do not vote', 'election.ts', 'const isFree = ', 'const isFree = !raft.isLearner && '),
-  mistake(
+  mutant('9.1/28', 'learners do not vote', 'election.ts', 'const isFree = ', 'const isFree = !raft.isLearner && '),
+  mutant(
     '9.1/29',
     'forwarded proposals carry a term',
     'send.ts',
     "if (type !== 'MsgProp' && type !== 'MsgReadIndex') message.term",
     "if (type !== 'MsgReadIndex') message.term",
   ),
-  mistake(
+  mutant(
     '9.1/30',
     'a transfer to a peer with the whole log waits',
     'leader.ts',
     '  if (peer.matchIndex === lastIndex(raft.log)) {\n    sendTimeoutNow(raft, peer.id);\n    writeLine(lines',
     '  if (peer.matchIndex > lastIndex(raft.log)) {\n    sendTimeoutNow(raft, peer.id);\n    writeLine(lines',
   ),
-  mistake(
+  mutant(
     '9.1/31a',
     'forgetting the leader restarts the election timer',
     'follower.ts',
     '    raft.lead = ZERO_ID;\n  }',
     '    raft.lead = ZERO_ID;\n    raft.electionElapsed = 0;\n  }',
   ),
-  mistake(
+  mutant(
     '9.1/31b',
     'the leader is forgotten under lease reads as well',
     'follower.ts',
     "if (raft.config.readOnlyOption === 'leaseBased') {",
     'if (raft.config.readOnlyOption === undefined) {',
   ),
-  mistake(
+  mutant(
     '9.1/31c',
     'a leader that is to forget the leader steps down',
     'leader.ts',
     "    case 'MsgForgetLeader':\n      return undefined;",
     "    case 'MsgForgetLeader':\n      becomeFollower(raft, raft.term, ZERO_ID);\n      return undefined;",
   ),
-  mistake(
+  mutant(
     '9.1/31d',
     'a candidate that is to forget the leader becomes a follower',
     'follower.ts',
     "    case 'MsgTimeoutNow':\n      writeLine(raft.lines, DEBUG, 'ignoredTimeoutNow'",
     "    case 'MsgForgetLeader':\n      becomeFollower(raft, raft.term, ZERO_ID);\n      break;\n    case 'MsgTimeoutNow':\n      writeLine(raft.lines, DEBUG, 'ignoredTimeoutNow'",
   ),
-  mistake(
+  mutant(
     '9.1/32a',
     'the storage answers only writes of new entries',
     'ready.ts',
     'if (unstableCount(raft.log.unstable) > 0 || snapshot !== undefined) return [',
     'if (hasNextUnstableEntries(raft.log.unstable) || snapshot !== undefined) return [',
   ),
-  mistake(
+  mutant(
     '9.1/32b',
     'a storage write carries a hard state that has not changed',
     'ready.ts',
@@ -519,91 +519,91 @@ export const DETECTED: readonly Mistake[] = [
     append.snapshot = snapshot;
 `,
   ),
-  mistake(
+  mutant(
     '9.1/33a',
     'an answer of an older term trims the unstable log',
     'step.ts',
     "    if (message.index !== 0) writeLine(raft.lines, INFO, 'lowerTermStorageAppend', [raft.id, raft.term, message.term]);\n",
     '    if (message.index !== 0) stableTo(raft.lines, raft.log.unstable, message.logTerm, message.index);\n',
   ),
-  mistake(
+  mutant(
     '9.1/33b',
     'an answer of another term’s entry trims the unstable log',
     'unstable.ts',
     '  if (known !== term) {',
     '  if (known < 0) {',
   ),
-  mistake(
+  mutant(
     '9.1/34',
     'replaced entries count as written',
     'unstable.ts',
     '    unstable.offset = first;\n    unstable.offsetInProgress = first;\n',
     '    unstable.offset = first;\n    unstable.offsetInProgress = Math.min(unstable.offsetInProgress, first + entries.length - from);\n',
   ),
-  mistake(
+  mutant(
     '9.1/35a',
     'entries are handed out before a pending snapshot',
     'log.ts',
     'if (log.applyingPaused || log.unstable.snapshot !== undefined) return false;',
     'if (log.applyingPaused) return false;',
   ),
-  mistake(
+  mutant(
     '9.1/35b',
     'the term of a pending snapshot is not known',
     'unstable.ts',
     '  return unstable.snapshot?.index === index ? unstable.snapshot.term : undefined;',
     '  return undefined;',
   ),
-  mistake(
+  mutant(
     '9.1/36',
     'the printed log shows what is not stored',
     'src/cli/conformance/commands.ts',
     '  write(environment.output, describeEntries(entries.value));',
     '  const { unstable } = node.raft.log;\n  write(environment.output, describeEntries([...entries.value, ...unstable.entries.slice(unstable.head)]));',
   ),
-  mistake(
+  mutant(
     '9.1/37a',
     'operations take effect in descending order',
     'confChange.ts',
     'for (const { type, nodeId } of operations) {\n    if',
     'for (const { type, nodeId } of operations.toReversed()) {\n    if',
   ),
-  mistake(
+  mutant(
     '9.1/37b',
     'a demotion forgets the progress',
     'confChange.ts',
     '  // Still a voter of the outgoing half',
     '  progress.matchIndex = 0;\n  progress.nextIndex = 1;\n  // Still a voter of the outgoing half',
   ),
-  mistake(
+  mutant(
     '9.1/37c',
     'an outgoing voter becomes a learner at once',
     'confChange.ts',
     '  if (draft.outgoing.includes(id)) insert(draft.learnersNext, id);\n  else {',
     '  {',
   ),
-  mistake(
+  mutant(
     '9.1/38a',
     'no voters commit nothing',
     'quorum.ts',
     'if (count === 0) return Number.POSITIVE_INFINITY;',
     'if (count === 0) return 0;',
   ),
-  mistake(
+  mutant(
     '9.1/38b',
     'no voters win nothing',
     'quorum.ts',
     "if (voters.length === 0) return 'VoteWon';",
     "if (voters.length === 0) return 'VotePending';",
   ),
-  mistake(
+  mutant(
     '9.1/38c',
     'who has not answered counts as infinite',
     'tracker.ts',
     '(voters[i] as MemberId) ?? 0;',
     '(voters[i] as MemberId) ?? Number.POSITIVE_INFINITY;',
   ),
-  mistake(
+  mutant(
     '9.1/39',
     'an error hides the log lines',
     'src/cli/conformance/commands.ts',

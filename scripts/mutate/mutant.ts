@@ -9,18 +9,18 @@ export interface Edit {
 }
 
 /** A deliberate bug, made of one or more edits. */
-export interface Mistake {
+export interface Mutant {
   /** A group and a number, such as `9.1/3a` or `drawn/17`. */
   readonly id: string;
-  readonly about: string;
+  readonly description: string;
   readonly edits: readonly Edit[];
 }
 
 const ENGINE = 'src/engine/raft';
 
 /** Defines a mutant with one edit in an engine file; create further edits with {@link edit}. */
-export function mistake(id: string, about: string, file: string, find: string, replace: string, ...more: readonly Edit[]): Mistake {
-  return { id, about, edits: [edit(file, find, replace), ...more] };
+export function mutant(id: string, about: string, file: string, find: string, replace: string, ...more: readonly Edit[]): Mutant {
+  return { id, description: about, edits: [edit(file, find, replace), ...more] };
 }
 
 export function edit(file: string, find: string, replace: string): Edit {

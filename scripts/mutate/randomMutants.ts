@@ -1,5 +1,5 @@
 /** Generates random mutants that change one operator, constant or statement. Text matching suffices, as the source is formatted. */
-import type { Edit, Mistake } from './mutant.ts';
+import type { Edit, Mutant } from './mutant.ts';
 
 /** A possible mutation: a range of a file and its replacement. */
 interface Site {
@@ -47,18 +47,18 @@ const DECLARATION = /^\s*(?:import|export \*|export type|type|interface|\||reado
  * @param sources text by file
  * @param draw returns a random integer below its argument
  */
-export function drawMutants(
+export function randomMutants(
   sources: ReadonlyMap<string, string>,
   count: number,
   draw: (below: number) => number,
-): readonly Mistake[] {
+): readonly Mutant[] {
   const sites = [...sources].flatMap(([file, text]) => sitesOf(file, text));
-  const mutants: Mistake[] = [];
+  const mutants: Mutant[] = [];
   while (mutants.length < count && sites.length > 0) {
     const [site] = sites.splice(draw(sites.length), 1);
     if (site === undefined) break;
     const text = sources.get(site.file) ?? '';
-    mutants.push({ id: `drawn/${mutants.length + 1}`, about: describe(text, site), edits: [editOf(text, site)] });
+    mutants.push({ id: `drawn/${mutants.length + 1}`, description: describe(text, site), edits: [editOf(text, site)] });
   }
   return mutants;
 }

@@ -12,8 +12,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { DETECTED } from './detected.ts';
-import { applyEdit, type Mistake } from './mutant.ts';
-import { drawMutants } from './randomMutants.ts';
+import { applyEdit, type Mutant } from './mutant.ts';
+import { randomMutants } from './randomMutants.ts';
 import { UNDETECTED } from './undetected.ts';
 
 const ENGINE = 'src/engine/raft';
@@ -51,11 +51,11 @@ const { values: options, positionals: wanted } = parseArgs({
 /** The sources as of startup, in case the checkout changes during the run. */
 const originals = new Map<string, string>();
 const mutants = collect();
-if (options.list) for (const { id, about } of mutants) console.info(`${id.padEnd(10)} ${about}`);
+if (options.list) for (const { id, description } of mutants) console.info(`${id.padEnd(10)} ${description}`);
 else process.exitCode = await run();
 
-function collect(): readonly Mistake[] {
-  const drawn = drawMutants(engineSources(), Number(options.drawn), generator(Number(options.seed)));
+function collect(): readonly Mutant[] {
+  const drawn = randomMutants(engineSources(), Number(options.drawn), generator(Number(options.seed)));
   const all = [...DETECTED, ...UNDETECTED, ...drawn];
   // Validates every mutant, selected or not: one that no longer matches the source tests nothing.
   for (const one of all) mutate(one);
@@ -75,7 +75,7 @@ async function run(): Promise<number> {
       for (let one = queue.shift(); one !== undefined; one = queue.shift()) {
         const verdict = await testMutant(tree, one, limitMs);
         verdicts.set(one.id, verdict);
-        console.info(`${verdict.padEnd(16)} ${one.id.padEnd(10)} ${one.about}`);
+        console.info(`${verdict.padEnd(16)} ${one.id.padEnd(10)} ${one.description}`);
       }
     } finally {
       rmSync(tree, { recursive: true, force: true });
@@ -90,7 +90,7 @@ async function run(): Promise<number> {
   return count('9', 'survived') === 0 ? 0 : 1;
 }
 
-async function testMutant(tree: string, one: Mistake, limitMs: number): Promise<Verdict> {
+async function testMutant(tree: string, one: Mutant, limitMs: number): Promise<Verdict> {
   const mutated = mutate(one);
   for (const [file, text] of mutated) writeFileSync(join(tree, file), text);
   try {
@@ -107,7 +107,7 @@ function original(file: string): string {
 }
 
 /** @returns the mutated text of each changed file */
-function mutate({ id, edits }: Mistake): ReadonlyMap<string, string> {
+function mutate({ id, edits }: Mutant): ReadonlyMap<string, string> {
   const texts = new Map<string, string>();
   for (const one of edits) {
     try {

@@ -2,610 +2,610 @@
  * Mutants that none of etcd-io/raft's data-driven test files detects; their ids start with 9.2. Number 26 (the order in which
  * `advance` steps its messages) is omitted, because it only affects speed.
  */
-import { edit, type Mistake, mistake } from './mutant.ts';
+import { edit, type Mutant, mutant } from './mutant.ts';
 
-export const UNDETECTED: readonly Mistake[] = [
-  mistake(
+export const UNDETECTED: readonly Mutant[] = [
+  mutant(
     '9.2/1',
     'old-term entries are committed by count',
     'rules.ts',
     'quorumIndex > committed && termAtIndex === term && term !== 0',
     'quorumIndex > committed && termAtIndex !== undefined && term !== 0',
   ),
-  mistake(
+  mutant(
     '9.2/2',
     'a shrunk quorum commits nothing',
-    'configuration.ts',
+    'applyConfChange.ts',
     '  if (maybeCommit(raft)) broadcastAppend(raft);\n  else for',
     '  for',
   ),
-  mistake(
+  mutant(
     '9.2/3a',
     'elections ignore the outgoing half',
     'tracker.ts',
     'jointVoteResult(rules, voters, votersOutgoing, tracker.votes)',
     'jointVoteResult(rules, voters, [], tracker.votes)',
   ),
-  mistake(
+  mutant(
     '9.2/3b',
     'CheckQuorum ignores the outgoing half',
     'tracker.ts',
     'tracker.config.voters, tracker.config.votersOutgoing, active)',
     'tracker.config.voters, [], active)',
   ),
-  mistake(
+  mutant(
     '9.2/4',
     'a shorter or repeated append truncates',
     'rules.ts',
     'appendFrom: (_entries, conflict) => conflict,',
     'appendFrom: (entries, conflict) => (conflict === 0 && entries.length > 0 ? (entries[entries.length - 1] as Entry).index : conflict),',
   ),
-  mistake(
+  mutant(
     '9.2/5',
     'an append that starts below the commit index is rejected',
     'follower.ts',
     '    answer.index = log.committed;\n  } else if (raft.rules',
     '    answer.index = message.index;\n    answer.reject = true;\n    answer.rejectHint = log.committed;\n  } else if (raft.rules',
   ),
-  mistake(
+  mutant(
     '9.2/6',
     'a lease lasts the randomized timeout',
     'step.ts',
     'raft.rules.isLeaseHeld(checkQuorum, raft.lead, raft.electionElapsed, electionTicks)',
     'raft.rules.isLeaseHeld(checkQuorum, raft.lead, raft.electionElapsed, raft.randomizedElectionTimeout)',
   ),
-  mistake(
+  mutant(
     '9.2/7a',
     'a transfer does not pass leases',
     'step.ts',
     'if (isRequest && message.context !== TRANSFER_CONTEXT) {',
     'if (isRequest) {',
   ),
-  mistake(
+  mutant(
     '9.2/7b',
     'a transfer never times out',
     'raft.ts',
     "    if (raft.role === 'StateLeader' && raft.leadTransferee !== ZERO_ID) abortTransfer(raft);\n",
     '',
   ),
-  mistake(
+  mutant(
     '9.2/8',
     'a transfer asks for pre-votes',
     'follower.ts',
     "standForElection(raft, 'transfer');",
     "standForElection(raft, raft.config.preVote ? 'preElection' : 'transfer');",
   ),
-  mistake(
+  mutant(
     '9.2/9',
     'a free vote is given though a leader is known',
     'rules.ts',
     '(vote === ZERO_ID && lead === ZERO_ID)',
     'vote === ZERO_ID',
   ),
-  mistake(
+  mutant(
     '9.2/10a',
     'a pre-candidate restarts its timer',
     'roles.ts',
     "  raft.role = 'StatePreCandidate';\n",
     "  raft.role = 'StatePreCandidate';\n  raft.electionElapsed = 0;\n",
   ),
-  mistake(
+  mutant(
     '9.2/10b',
     'a pre-candidate draws a new timeout',
     'roles.ts',
     "  raft.role = 'StatePreCandidate';\n",
     "  raft.role = 'StatePreCandidate';\n  drawElectionTimeout(raft);\n",
   ),
-  mistake(
+  mutant(
     '9.2/10c',
     'a granted pre-vote restarts the timer',
     'election.ts',
     '  if (isGranted && !isPreVote) {\n',
     '  if (isGranted) raft.electionElapsed = 0;\n  if (isGranted && !isPreVote) {\n',
   ),
-  mistake(
+  mutant(
     '9.2/10d',
     'a granted vote does not restart the timer',
     'election.ts',
     '    raft.electionElapsed = 0;\n    raft.vote = message.from;',
     '    raft.vote = message.from;',
   ),
-  mistake(
+  mutant(
     '9.2/11',
     'a candidate that has lost stays one',
     'election.ts',
     "    case 'VoteLost':\n      becomeFollower(raft, raft.term, ZERO_ID);\n",
     "    case 'VoteLost':\n",
   ),
-  mistake(
+  mutant(
     '9.2/12a',
     'a lower-term pre-vote is not answered',
     'step.ts',
     "  } else if (type === 'MsgPreVote') {\n",
     "  } else if (type === 'MsgPreVote' && message.term < 0) {\n",
   ),
-  mistake(
+  mutant(
     '9.2/12b',
     'a pre-vote rejection of a higher term is ignored',
     'step.ts',
     "(type === 'MsgPreVoteResp' && !message.reject)) return true;",
     "type === 'MsgPreVoteResp') return true;",
   ),
-  mistake(
+  mutant(
     '9.2/13',
     'a member stands with conf changes not applied',
     'election.ts',
     '  if (hasUnappliedConfChange(raft)) {\n',
     '  if (raft.term < 0 && hasUnappliedConfChange(raft)) {\n',
   ),
-  mistake('9.2/14', 'a member stands with a snapshot pending', 'state.ts', ' && raft.log.unstable.snapshot === undefined;', ';'),
-  mistake(
+  mutant('9.2/14', 'a member stands with a snapshot pending', 'state.ts', ' && raft.log.unstable.snapshot === undefined;', ';'),
+  mutant(
     '9.2/15a',
     'a new leader knows of no pending conf change',
     'roles.ts',
     '  raft.pendingConfIndex = lastIndex(raft.log);\n',
     '',
   ),
-  mistake(
+  mutant(
     '9.2/15b',
     'without validation no conf change is remembered',
     'proposals.ts',
     '    } else raft.pendingConfIndex =',
     '    } else if (!raft.config.disableConfChangeValidation) raft.pendingConfIndex =',
   ),
-  mistake('9.2/16', 'leaving is proposed again with every batch', 'proposals.ts', ' || applied < raft.pendingConfIndex ||', ' ||'),
-  mistake(
+  mutant('9.2/16', 'leaving is proposed again with every batch', 'proposals.ts', ' || applied < raft.pendingConfIndex ||', ' ||'),
+  mutant(
     '9.2/17a',
     'applied moves when a snapshot comes',
     'log.ts',
     '  log.committed = snapshot.index;\n  restoreUnstable',
     '  log.committed = snapshot.index;\n  log.applied = snapshot.index;\n  log.applying = snapshot.index;\n  restoreUnstable',
   ),
-  mistake(
+  mutant(
     '9.2/17b',
     'a snapshot of what the log holds replaces it',
     'follower.ts',
     '  if (termAt(log, snapshot.index) === snapshot.term) {',
     '  if (termAt(log, snapshot.index) === -1) {',
   ),
-  mistake(
+  mutant(
     '9.2/18',
     'a silent peer gets a snapshot',
     'replication.ts',
     '  if (!peer.recentActive) {',
     '  if (peer.matchIndex < 0) {',
   ),
-  mistake(
+  mutant(
     '9.2/19',
     'storing a snapshot clears another one',
     'unstable.ts',
     '  if (unstable.snapshot?.index !== index) return;\n',
     '  if (unstable.snapshot === undefined || index < 0) return;\n',
   ),
-  mistake(
+  mutant(
     '9.2/20a',
     'bytes handed out are not counted',
     'log.ts',
     '  log.applyingSize += size;\n',
     '  log.applyingSize += size * 0;\n',
   ),
-  mistake(
+  mutant(
     '9.2/20b',
     'applying is never paused',
     'log.ts',
     '  log.applyingPaused = log.applyingSize >= log.maxApplyingSize || index < appliableIndex(log, allowUnstable);',
     '  log.applyingPaused = index < 0 && allowUnstable;',
   ),
-  mistake(
+  mutant(
     '9.2/20c',
     'with asynchronous writes unstable entries are applied',
     'ready.ts',
     '  return !raft.config.asyncStorageWrites;',
     '  return raft.term >= 0;',
   ),
-  mistake(
+  mutant(
     '9.2/21',
     'what was cut off in the middle counts as written',
     'unstable.ts',
     '    unstable.offsetInProgress = Math.min(unstable.offsetInProgress, first);\n',
     '',
   ),
-  mistake(
+  mutant(
     '9.2/22a',
     'an acknowledgement lets one append follow',
     'leader.ts',
     'while (sendAppend(raft, peer, false));',
     'sendAppend(raft, peer, false);',
   ),
-  mistake(
+  mutant(
     '9.2/22b',
     'messages have no size limit',
     'replication.ts',
     'entriesFrom(log, peer.nextIndex, raft.config.maxSizePerMsg)',
     'entriesFrom(log, peer.nextIndex, Number.POSITIVE_INFINITY)',
   ),
-  mistake(
+  mutant(
     '9.2/22c',
     'the window is not bounded in bytes',
     'inflights.ts',
     'inflights.count === inflights.size || inflights.bytes >= inflights.maxBytes',
     'inflights.count === inflights.size',
   ),
-  mistake(
+  mutant(
     '9.2/23a',
     'an empty append pauses a probing peer',
     'progress.ts',
     'if (count > 0) progress.msgAppFlowPaused = true;',
     'progress.msgAppFlowPaused = true;',
   ),
-  mistake(
+  mutant(
     '9.2/23b',
     'becoming Probe does not clip sentCommit',
     'progress.ts',
     '  progress.nextIndex = Math.max(progress.matchIndex + 1, afterSnapshot);\n  clipSentCommit(progress);\n',
     '  progress.nextIndex = Math.max(progress.matchIndex + 1, afterSnapshot);\n',
   ),
-  mistake(
+  mutant(
     '9.2/23c',
     'a refusal does not clip sentCommit of a probing peer',
     'progress.ts',
     '  clipSentCommit(progress);\n  progress.msgAppFlowPaused = false;\n',
     '  progress.msgAppFlowPaused = false;\n',
   ),
-  mistake('9.2/23d', 'heartbeats do not lower sentCommit', 'replication.ts', '    peer.sentCommit = commit;\n', ''),
-  mistake(
+  mutant('9.2/23d', 'heartbeats do not lower sentCommit', 'replication.ts', '    peer.sentCommit = commit;\n', ''),
+  mutant(
     '9.2/23e',
     '"decreased progress" shows the new state',
     'leader.ts',
-    "  if (wants(raft.lines, DEBUG)) writeLine(raft.lines, DEBUG, 'decreasedProgress', [raft.id, peer.id, describeProgress(peer)]);\n  if (peer.state === 'StateReplicate') becomeProbe(peer);\n",
-    "  if (peer.state === 'StateReplicate') becomeProbe(peer);\n  if (wants(raft.lines, DEBUG)) writeLine(raft.lines, DEBUG, 'decreasedProgress', [raft.id, peer.id, describeProgress(peer)]);\n",
+    "  if (isEnabled(raft.lines, DEBUG)) writeLine(raft.lines, DEBUG, 'decreasedProgress', [raft.id, peer.id, describeProgress(peer)]);\n  if (peer.state === 'StateReplicate') becomeProbe(peer);\n",
+    "  if (peer.state === 'StateReplicate') becomeProbe(peer);\n  if (isEnabled(raft.lines, DEBUG)) writeLine(raft.lines, DEBUG, 'decreasedProgress', [raft.id, peer.id, describeProgress(peer)]);\n",
   ),
   // Group 24: reads, the quota, snapshot reports, bootstrap, and the proposal forwarding switch.
-  mistake(
+  mutant(
     '9.2/24a',
     'safe reads ask nobody',
     'rules.ts',
     "option === 'safe' && !isSingleVoter",
     "option !== 'safe' && option !== 'leaseBased' && isSingleVoter",
   ),
-  mistake(
+  mutant(
     '9.2/24b',
     'lease reads ask a quorum',
     'rules.ts',
     "option === 'safe' && !isSingleVoter",
     'option !== undefined && !isSingleVoter',
   ),
-  mistake(
+  mutant(
     '9.2/24c',
     'a new leader takes reads before its first commit',
     'rules.ts',
     'mayTakeReads: (termAtCommitted, term) => termAtCommitted === term',
     'mayTakeReads: (termAtCommitted, term) => termAtCommitted !== term || term > 0',
   ),
-  mistake('9.2/24d', 'postponed reads are never served', 'leader.ts', '    releasePostponedReads(raft);\n', ''),
-  mistake(
+  mutant('9.2/24d', 'postponed reads are never served', 'leader.ts', '    releasePostponedReads(raft);\n', ''),
+  mutant(
     '9.2/24e',
     'a read is answered with the last index',
     'readOnly.ts',
     '  const index = raft.log.committed;\n',
     '  const index = raft.log.unstable.offset + raft.log.unstable.entries.length - raft.log.unstable.head - 1;\n',
   ),
-  mistake(
+  mutant(
     '9.2/24f',
     'a read is answered with the commit index of its confirmation',
     'readOnly.ts',
     'of answered) answerRead(raft, request, index);',
     'of answered) answerRead(raft, request, Math.max(index, raft.log.committed));',
   ),
-  mistake(
+  mutant(
     '9.2/24g',
     'any answer to a heartbeat confirms all reads',
     'readOnly.ts',
     'decodePosition(context)));',
     'decodePosition(context), reads.confirmed + reads.unconfirmed.length));',
   ),
-  mistake(
+  mutant(
     '9.2/24h',
     'an older answer takes a confirmation back',
     'readOnly.ts',
     'Math.max(reads.acks.get(from) ?? 0, decodePosition(context))',
     'decodePosition(context)',
   ),
-  mistake(
+  mutant(
     '9.2/24i',
     'the leader does not confirm its own reads',
     'readOnly.ts',
     '  reads.acks.set(raft.id, reads.confirmed + reads.unconfirmed.length);\n',
     '',
   ),
-  mistake('9.2/24j', 'a read sends no heartbeats', 'readOnly.ts', '  broadcastHeartbeat(raft);\n', ''),
-  mistake('9.2/24k', 'a heartbeat does not carry reads', 'replication.ts', '    message.context = context;\n', ''),
-  mistake('9.2/24l', 'a follower does not give the context back', 'follower.ts', '  answer.context = message.context;\n', ''),
-  mistake(
+  mutant('9.2/24j', 'a read sends no heartbeats', 'readOnly.ts', '  broadcastHeartbeat(raft);\n', ''),
+  mutant('9.2/24k', 'a heartbeat does not carry reads', 'replication.ts', '    message.context = context;\n', ''),
+  mutant('9.2/24l', 'a follower does not give the context back', 'follower.ts', '  answer.context = message.context;\n', ''),
+  mutant(
     '9.2/24m',
     'a follower does not forward reads',
     'follower.ts',
     "'noLeaderForRead', [raft.id, raft.term]);\n      else send(raft, readdress(message, raft.lead));",
     "'noLeaderForRead', [raft.id, raft.term]);",
   ),
-  mistake(
+  mutant(
     '9.2/24n',
     'a follower ignores the answer to its read',
     'follower.ts',
     "} else raft.readStates.push({ index: message.index, context: entry.data ?? '' });",
     '}',
   ),
-  mistake('9.2/24o', 'reads outlive the leader’s term', 'roles.ts', '  raft.reads = createReadTracker();\n', ''),
-  mistake(
+  mutant('9.2/24o', 'reads outlive the leader’s term', 'roles.ts', '  raft.reads = createReadTracker();\n', ''),
+  mutant(
     '9.2/24p',
     'reads confirmed by both halves need only the incoming one',
     'tracker.ts',
     'Math.min(halfAcks(rules, config.voters, acknowledged), halfAcks(rules, config.votersOutgoing, acknowledged))',
     'halfAcks(rules, config.voters, acknowledged)',
   ),
-  mistake(
+  mutant(
     '9.2/24q',
     'the uncommitted tail has no quota',
     'replication.ts',
     ' && raft.uncommittedSize + size > raft.config.maxUncommittedEntriesSize) return false;',
     ' && size < 0) return false;',
   ),
-  mistake(
+  mutant(
     '9.2/24r',
     'a proposal over the quota is refused by an empty tail',
     'replication.ts',
     'if (raft.uncommittedSize > 0 && size > 0 &&',
     'if (size > 0 &&',
   ),
-  mistake(
+  mutant(
     '9.2/24s',
     'an empty entry is refused by a full tail',
     'replication.ts',
     'if (raft.uncommittedSize > 0 && size > 0 &&',
     'if (raft.uncommittedSize > 0 &&',
   ),
-  mistake('9.2/24t', 'applied entries go on counting', 'step.ts', '        shrinkUncommitted(raft, message.entries);\n', ''),
-  mistake(
+  mutant('9.2/24t', 'applied entries go on counting', 'step.ts', '        shrinkUncommitted(raft, message.entries);\n', ''),
+  mutant(
     '9.2/24u',
     'the quota counts encoded bytes',
     'replication.ts',
     'growUncommitted(raft, payloadSize(stamped))',
     'growUncommitted(raft, stamped.reduce((sum, one) => sum + one.encodedSize, 0))',
   ),
-  mistake('9.2/24v', 'a failed snapshot stays pending', 'leader.ts', '  if (failed) peer.pendingSnapshot = 0;\n', ''),
-  mistake('9.2/24w', 'after a snapshot’s report the peer is not paused', 'leader.ts', '  peer.msgAppFlowPaused = true;\n', ''),
-  mistake(
+  mutant('9.2/24v', 'a failed snapshot stays pending', 'leader.ts', '  if (failed) peer.pendingSnapshot = 0;\n', ''),
+  mutant('9.2/24w', 'after a snapshot’s report the peer is not paused', 'leader.ts', '  peer.msgAppFlowPaused = true;\n', ''),
+  mutant(
     '9.2/24x',
     'a report of a snapshot that is not under way acts',
     'leader.ts',
     "  if (peer.state !== 'StateSnapshot') return;\n",
     '',
   ),
-  mistake(
+  mutant(
     '9.2/24y',
     'a snapshot that has arrived is probed for',
     'progress.ts',
     "progress.state === 'StateSnapshot' ? progress.pendingSnapshot + 1 : 0",
     '0',
   ),
-  mistake(
+  mutant(
     '9.2/24z',
     'founding commits nothing',
     'raft.ts',
     '  raft.log.committed = changes.length;\n',
     '  raft.log.committed = 0;\n',
   ),
-  mistake(
+  mutant(
     '9.2/24aa',
     'founding does not put the peers into force',
     'raft.ts',
     '  for (const change of changes) applyConfChange(raft, change);\n',
     '',
   ),
-  mistake(
+  mutant(
     '9.2/24ab',
     'founding starts at term 0',
     'raft.ts',
     '  becomeFollower(raft, 1, ZERO_ID);\n',
     '  becomeFollower(raft, 0, ZERO_ID);\n',
   ),
-  mistake(
+  mutant(
     '9.2/24ac',
     'founding over a log that is there',
     'raft.ts',
     "  if (storageLastIndex(raft.log.storage) !== 0) return 'nonemptyStorage';\n",
     '',
   ),
-  mistake(
+  mutant(
     '9.2/24ad',
     'a follower forwards though it is told not to',
     'follower.ts',
     'if (raft.config.disableProposalForwarding) {',
     'if (raft.config.disableProposalForwarding && raft.term < 0) {',
   ),
-  mistake(
+  mutant(
     '9.2/25a',
     'log lines print ids in decimal',
     'logLines.ts',
     '      return formatHex(argument as MemberId);',
     '      return formatDecimal(argument as MemberId);',
   ),
-  mistake(
+  mutant(
     '9.2/25b',
     'newRaft prints its peers in decimal',
     'logLines.ts',
     '(argument as readonly MemberId[]).map(formatHex)',
     '(argument as readonly MemberId[]).map(formatDecimal)',
   ),
-  mistake(
+  mutant(
     '9.2/25c',
     'configurations print ids in decimal',
     'logLines.ts',
     "dialect === 'v3.7' ? formatHex : formatDecimal",
     'formatDecimal',
   ),
-  mistake(
+  mutant(
     '9.2/25d',
     'targets are printed in decimal',
     'describe.ts',
     '      return formatHex(id);',
     '      return formatDecimal(id);',
   ),
-  mistake(
+  mutant(
     '9.2/25e',
     'HardState prints ids in hexadecimal',
     'describe.ts',
     'formatDecimal(hardState.vote)',
     'formatHex(hardState.vote)',
   ),
-  mistake(
+  mutant(
     '9.2/25f',
     'SoftState prints ids in hexadecimal',
     'describe.ts',
     'formatDecimal(softState.lead)',
     'formatHex(softState.lead)',
   ),
-  mistake(
+  mutant(
     '9.2/25g',
     'ConfState prints ids in hexadecimal',
     'describe.ts',
     '`[${ids.map(formatDecimal).join',
     '`[${ids.map(formatHex).join',
   ),
-  mistake(
+  mutant(
     '9.2/25h',
     'operations print ids in hexadecimal',
     'describe.ts',
     'OPERATION_LETTERS[type] + formatDecimal(nodeId)',
     'OPERATION_LETTERS[type] + formatHex(nodeId)',
   ),
-  mistake(
+  mutant(
     '9.2/27a',
     'proposals are taken while a transfer is pending',
     'proposals.ts',
     "    writeLine(raft.lines, DEBUG, 'transferBlocksProposal', [raft.id, raft.term, raft.leadTransferee]);\n    return 'proposalDropped';\n",
     "    writeLine(raft.lines, DEBUG, 'transferBlocksProposal', [raft.id, raft.term, raft.leadTransferee]);\n",
   ),
-  mistake(
+  mutant(
     '9.2/27b',
     'MsgTimeoutNow to a peer that lacks entries',
     'leader.ts',
     '  if (peer.matchIndex === lastIndex(raft.log)) {\n    sendTimeoutNow',
     '  if (peer.matchIndex <= lastIndex(raft.log)) {\n    sendTimeoutNow',
   ),
-  mistake(
+  mutant(
     '9.2/27c',
     'no MsgTimeoutNow when the target has caught up',
     'leader.ts',
     '    sendTimeoutNow(raft, peer.id);\n  }\n}\n',
     '  }\n}\n',
   ),
-  mistake(
+  mutant(
     '9.2/27d',
     'MsgTimeoutNow after any acknowledgement of the target',
     'leader.ts',
     'peer.id === raft.leadTransferee && peer.matchIndex === lastIndex(raft.log)',
     'peer.id === raft.leadTransferee',
   ),
-  mistake(
+  mutant(
     '9.2/27e',
     'a transfer has only what is left of the timeout',
     'leader.ts',
     '  raft.electionElapsed = 0;\n  raft.leadTransferee',
     '  raft.leadTransferee',
   ),
-  mistake(
+  mutant(
     '9.2/27f',
     'every tick aborts a transfer',
     'raft.ts',
     '  raft.electionElapsed++;\n  if (raft.electionElapsed >= raft.config.electionTicks) {',
     '  raft.electionElapsed++;\n  if (raft.leadTransferee !== ZERO_ID) abortTransfer(raft);\n  if (raft.electionElapsed >= raft.config.electionTicks) {',
   ),
-  mistake(
+  mutant(
     '9.2/28a',
     'a request that names the leader leaves the pending transfer',
     'leader.ts',
     '  if (raft.leadTransferee !== ZERO_ID) {\n    if',
     '  if (raft.leadTransferee !== ZERO_ID && peer.id !== raft.id) {\n    if',
   ),
-  mistake(
+  mutant(
     '9.2/28b',
     'a repeated request extends the deadline',
     'leader.ts',
     '    if (raft.leadTransferee === peer.id) {\n',
     '    if (raft.leadTransferee === peer.id) {\n      raft.electionElapsed = 0;\n',
   ),
-  mistake(
+  mutant(
     '9.2/28c',
     'a transfer to a removed member goes on',
-    'configuration.ts',
+    'applyConfChange.ts',
     '  if (raft.leadTransferee !== ZERO_ID && !isVoter(config, raft.leadTransferee)) abortTransfer(raft);\n',
     '',
   ),
-  mistake(
+  mutant(
     '9.2/29',
     'a learner stands for election',
     'state.ts',
     'self !== undefined && !self.isLearner &&',
     'self !== undefined &&',
   ),
-  mistake(
+  mutant(
     '9.2/30',
     'a snapshot at the commit index is restored',
     'follower.ts',
     'if (snapshot.index <= log.committed) return false;',
     'if (snapshot.index < log.committed) return false;',
   ),
-  mistake(
+  mutant(
     '9.2/31',
     'a member outside the configuration restores',
     'follower.ts',
     '  if (!isMember) {',
     '  if (!isMember && raft.term < 0) {',
   ),
-  mistake(
+  mutant(
     '9.2/32a',
     'lower-term appends are answered with both options off',
     'step.ts',
     'if ((raft.config.checkQuorum || raft.config.preVote) && (',
     'if ((',
   ),
-  mistake(
+  mutant(
     '9.2/32b',
     'lower-term appends are not answered with PreVote alone',
     'step.ts',
     '(raft.config.checkQuorum || raft.config.preVote)',
     'raft.config.checkQuorum',
   ),
-  mistake(
+  mutant(
     '9.2/32c',
     'lower-term snapshots are answered',
     'step.ts',
     "(type === 'MsgHeartbeat' || type === 'MsgApp')) {",
     "(type === 'MsgHeartbeat' || type === 'MsgApp' || type === 'MsgSnap')) {",
   ),
-  mistake(
+  mutant(
     '9.2/33',
     'an append does not restart the election timer',
     'follower.ts',
     '      raft.electionElapsed = 0;\n',
     "      if (message.type !== 'MsgApp') raft.electionElapsed = 0;\n",
   ),
-  mistake(
+  mutant(
     '9.2/34a',
     'any refusal acts on a probing peer',
     'progress.ts',
     '  if (progress.nextIndex - 1 !== rejected) return false;\n',
     '',
   ),
-  mistake(
+  mutant(
     '9.2/34b',
     'an old refusal acts on a replicating peer',
     'progress.ts',
     '    if (rejected <= progress.matchIndex) return false;\n',
     '',
   ),
-  mistake(
+  mutant(
     '9.2/34c',
     'probing goes below what matches',
     'progress.ts',
@@ -613,71 +613,65 @@ export const UNDETECTED: readonly Mistake[] = [
     'Math.max(Math.min(rejected, hint + 1), 1)',
     edit('invariants.ts', "    if (!(peer.matchIndex < peer.nextIndex)) failInvariant(raft, 'matchIndex trails nextIndex');\n", ''),
   ),
-  mistake(
+  mutant(
     '9.2/35',
     'an unreachable peer that waits for a snapshot is probed',
     'leader.ts',
-    "      if (peer.state === 'StateReplicate') becomeProbe(peer);\n      if (wants",
-    "      if (peer.state !== 'StateProbe') becomeProbe(peer);\n      if (wants",
+    "      if (peer.state === 'StateReplicate') becomeProbe(peer);\n      if (isEnabled",
+    "      if (peer.state !== 'StateProbe') becomeProbe(peer);\n      if (isEnabled",
   ),
-  mistake(
+  mutant(
     '9.2/36',
     'only an append with entries sees that the window is full',
     'progress.ts',
     '      progress.msgAppFlowPaused = inflightsFull(progress.inflights);\n',
     '      if (count > 0) progress.msgAppFlowPaused = inflightsFull(progress.inflights);\n',
   ),
-  mistake('9.2/37a', 'the encoding never has the type', 'entry.ts', '    (writesType ? 2 : 0) +\n', '    (writesType ? 0 : 0) +\n'),
-  mistake(
-    '9.2/37b',
-    'the encoding always has the type',
-    'entry.ts',
-    '    (writesType ? 2 : 0) +\n',
-    '    (writesType ? 2 : 2) +\n',
-  ),
-  mistake(
+  mutant('9.2/37a', 'the encoding never has the type', 'entry.ts', '    (writesType ? 2 : 0) +\n', '    (writesType ? 0 : 0) +\n'),
+  mutant('9.2/37b', 'the encoding always has the type', 'entry.ts', '    (writesType ? 2 : 0) +\n', '    (writesType ? 2 : 2) +\n'),
+  mutant(
     '9.2/37c',
     'a refused change’s entry has no type in its encoding',
     'replication.ts',
     "entry.type !== 'EntryNormal' || entry === REFUSED_CHANGE",
     "entry.type !== 'EntryNormal'",
   ),
-  mistake(
+  mutant(
     '9.2/37d',
     'a conf change’s zero fields are left out',
     'confCodec.ts',
     '    data += numberField(2, TYPES.indexOf(change.type)) + field(3, change.nodeId);',
     "    if (change.type !== 'ConfChangeAddNode') data += numberField(2, TYPES.indexOf(change.type));\n    data += field(3, change.nodeId);",
   ),
-  mistake(
+  mutant(
     '9.2/37e',
     'a general change’s automatic transition is left out',
     'confCodec.ts',
     '  let data = numberField(1, TRANSITIONS.indexOf(change.transition));',
     "  let data = change.transition === 'ConfChangeTransitionAuto' ? '' : numberField(1, TRANSITIONS.indexOf(change.transition));",
   ),
-  mistake(
+  mutant(
     '9.2/38a',
     'any acknowledgement forgets all that is handed out',
     'log.ts',
     'log.applyingSize = Math.max(0, log.applyingSize - size);',
     'log.applyingSize = Math.min(0, size);',
   ),
-  mistake(
+  mutant(
     '9.2/38b',
     'a batch cut by the budget does not pause',
     'log.ts',
     'log.applyingSize >= log.maxApplyingSize || index < appliableIndex(log, allowUnstable);',
     'log.applyingSize >= log.maxApplyingSize || (allowUnstable && index < 0);',
   ),
-  mistake(
+  mutant(
     '9.2/39a',
     'canBumpCommit ignores the next index',
     'progress.ts',
     'committed > progress.sentCommit && progress.sentCommit < progress.nextIndex - 1',
     'committed > progress.sentCommit',
   ),
-  mistake(
+  mutant(
     '9.2/39b',
     'a refusal does not clip sentCommit of a replicating peer',
     'progress.ts',
@@ -689,42 +683,42 @@ export const UNDETECTED: readonly Mistake[] = [
       '  progress.nextIndex = Math.max(progress.matchIndex + 1, afterSnapshot);\n',
     ),
   ),
-  mistake(
+  mutant(
     '9.2/40',
     'an append commits further than it covers',
     'follower.ts',
     'commitTo(log, Math.min(message.commit, lastNew));',
     'commitTo(log, Math.min(message.commit, lastIndex(log)));',
   ),
-  mistake(
+  mutant(
     '9.2/41',
     'CheckQuorum counts learners',
     'tracker.ts',
     'jointVoteResult(rules, tracker.config.voters, tracker.config.votersOutgoing, active)',
     'jointVoteResult(rules, [...tracker.config.voters, ...tracker.config.learners], tracker.config.votersOutgoing, active)',
   ),
-  mistake(
+  mutant(
     '9.2/42a',
     'a pending change is compared with what is handed out',
     'proposals.ts',
     '  const { applied } = raft.log;\n',
     '  const applied = raft.log.applying;\n',
   ),
-  mistake(
+  mutant(
     '9.2/42b',
     'an explicit change without operations does not leave',
     'proposals.ts',
     'toConfChangeV2(change).changes.length === 0;',
     "toConfChangeV2(change).changes.length === 0 && toConfChangeV2(change).transition === 'ConfChangeTransitionAuto';",
   ),
-  mistake(
+  mutant(
     '9.2/43a',
     'the storage’s answer names the end of the write',
     'ready.ts',
     '  if (unstableCount(raft.log.unstable) > 0) {\n    // The end',
     '  if (hasNextUnstableEntries(raft.log.unstable)) {\n    // The end',
   ),
-  mistake(
+  mutant(
     '9.2/43b',
     'the snapshot part of a lower-term answer is dropped',
     'step.ts',

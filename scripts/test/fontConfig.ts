@@ -10,7 +10,7 @@ import { dirname, join, resolve } from 'node:path';
 const DEJAVU = join(dirname(createRequire(import.meta.url).resolve('dejavu-fonts-ttf/package.json')), 'ttf');
 
 /** @returns the environment variable that makes a browser use the configuration written to `folder` */
-export function fontsOfTests(folder: string): { readonly FONTCONFIG_FILE: string } {
+export function writeTestFontConfig(folder: string): { readonly FONTCONFIG_FILE: string } {
   mkdirSync(folder, { recursive: true });
   const file = resolve(folder, 'fonts.conf');
   writeFileSync(file, configuration([DEJAVU], resolve(folder, 'cache')));

@@ -1,6 +1,6 @@
 import { build } from 'vite';
 import { serve } from '../../src/cli/page/serve.ts';
-import { buildProgram } from '../build/buildCli.ts';
+import { buildCli } from '../build/buildCli.ts';
 
 /**
  * Builds the page and the CLI (unless `npm test` just did), serves the page on a free port, and sets ETCDSCOPE_URL for the tests.
@@ -9,7 +9,7 @@ import { buildProgram } from '../build/buildCli.ts';
 export default async function globalSetup(): Promise<() => Promise<void>> {
   if (process.env.ETCDSCOPE_BUILT !== '1') {
     await build({ logLevel: 'warn' });
-    await buildProgram();
+    await buildCli();
   }
   const server = await serve({ root: 'dist' });
   process.env.ETCDSCOPE_URL = server.url;

@@ -38,7 +38,11 @@ const STEPS: readonly Step[] = [
   {
     name: 'build',
     run: () =>
-      check(['node_modules/vite/bin/vite.js', 'build'], [...TSX, 'scripts/checks/checkSize.ts'], [...TSX, 'scripts/build/buildCli.ts']),
+      check(
+        ['node_modules/vite/bin/vite.js', 'build'],
+        [...TSX, 'scripts/checks/checkSize.ts'],
+        [...TSX, 'scripts/build/buildCli.ts'],
+      ),
   },
   { name: 'browser', run: (done) => browser(done.get('build')?.failed === 0) },
 ];

@@ -151,12 +151,12 @@ function isAscii(text: string): boolean {
 }
 
 /** Replaces control characters with dots, so that text displays on one line with nothing hidden. */
-export function visible(text: string): string {
+export function replaceControlChars(text: string): string {
   // In V8 `replace` returns a rope of about 30 bytes for each match, and callers retain the result; `join` returns a flat string.
   return text.split(/\p{Cc}/u).join('·');
 }
 
 /** Formats a key for display. The smallest key is shown as `""`, because etcdctl sends a zero byte to mean "from the start". */
 export function readableKey(key: Bytes): string {
-  return key === '' || key === '\0' ? '""' : visible(utf8Decode(key));
+  return key === '' || key === '\0' ? '""' : replaceControlChars(utf8Decode(key));
 }

@@ -3,7 +3,7 @@ import { type Bytes, decodeRune, utf8Decode } from './bytes.ts';
 import { fail, ok, type Result } from './result.ts';
 
 /** A decoding error: the detected encoding and the position of the first invalid byte. `line` and `byte` count from 1. */
-export interface TextFlaw {
+export interface TextDecodeError {
   readonly encoding: 'UTF-8' | 'UTF-16' | 'UTF-32';
   readonly line: number;
   readonly byte: number;
@@ -13,7 +13,7 @@ export interface TextFlaw {
  * Decodes a file and normalizes its line endings to `\n`. A byte-order mark selects the encoding and is removed. Without one, a NUL
  * in the first two bytes means UTF-16, and anything else is UTF-8. Other code pages are not guessed, and fail.
  */
-export function readText(file: Bytes): Result<string, TextFlaw> {
+export function readText(file: Bytes): Result<string, TextDecodeError> {
   if (file.startsWith('\xff\xfe\0\0') || file.startsWith('\0\0\xfe\xff')) return fail({ encoding: 'UTF-32', line: 1, byte: 1 });
   if (file.startsWith('\xff\xfe')) return readUtf16(file, 2, 'little');
   if (file.startsWith('\xfe\xff')) return readUtf16(file, 2, 'big');
@@ -37,7 +37,7 @@ function withLineFeeds(text: string): string {
   return text.includes('\n') ? text.replaceAll('\r\n', '\n') : text.replaceAll('\r', '\n');
 }
 
-function readUtf16(file: Bytes, start: number, order: 'little' | 'big'): Result<string, TextFlaw> {
+function readUtf16(file: Bytes, start: number, order: 'little' | 'big'): Result<string, TextDecodeError> {
   const parts: string[] = [];
   for (let at = start; at + 1 < file.length; at += 2) {
     const [first, second] = [file.charCodeAt(at), file.charCodeAt(at + 1)];

@@ -24,31 +24,31 @@ export interface Channel {
   /** Registers a service, to which the other end may open subchannels. */
   offer(name: string, service: Service): void;
   /** Opens a subchannel to a service of the other end. @param greeting the initial message */
-  open(service: string, greeting: unknown, handler: Hearing): Line;
+  open(service: string, greeting: unknown, handler: SubchannelHandler): Subchannel;
   /** Closes the socket and ends all subchannels. */
   close(): void;
 }
 
 /** Handles one subchannel. The other end is the same release, so both agree on the message types. */
-export type Service = (greeting: unknown, id: Line) => Hearing;
+export type Service = (greeting: unknown, id: Subchannel) => SubchannelHandler;
 
-export interface Line {
+export interface Subchannel {
   /** Does nothing after the subchannel has ended. @returns false on backpressure: wait for `onDrain` before sending more */
   send(message: unknown): boolean;
   /** @param reason a string that the other end understands; omitted: a normal end */
   end(reason?: string): void;
 }
 
-export interface Hearing {
-  take(message: unknown): void;
+export interface SubchannelHandler {
+  onMessage(message: unknown): void;
   /** The backpressure has ended. */
-  caughtUp?(): void;
+  onDrain?(): void;
   /**
    * The other end has ended the subchannel or disconnected; not called if this end ended it. No message follows.
    *
    * @param reason {@link LOST}, {@link UNKNOWN}, or a service's own string; undefined: a normal end
    */
-  ended(reason: string | undefined): void;
+  onEnd(reason: string | undefined): void;
 }
 
 /** The socket has closed: the page was left, or the server has stopped. */
@@ -66,7 +66,7 @@ export interface ChannelEnd extends Channel {
   /** Handles a received text message. A malformed one closes the channel. */
   receive(text: string): void;
   /** The socket has closed. */
-  lose(): void;
+  onSocketClose(): void;
 }
 
 /** The wire format. `line` is the subchannel's id, odd if the page opened it. */
@@ -84,7 +84,7 @@ const MAX_UNACKED = 4_000_000;
 const ACK_AFTER = 500_000;
 
 interface SubchannelState {
-  handler: Hearing;
+  handler: SubchannelHandler;
   /** Characters sent and not yet acknowledged. */
   unacked: number;
   hasBackpressure: boolean;
@@ -107,13 +107,13 @@ export function createChannel(end: 'page' | 'server', socket: { send(text: strin
     return text.length;
   };
 
-  const register = (id: number, handler: Hearing): SubchannelState => {
+  const register = (id: number, handler: SubchannelHandler): SubchannelState => {
     const open = { handler, unacked: 0, hasBackpressure: false, taken: 0 };
     subchannels.set(id, open);
     return open;
   };
 
-  const subchannelOf = (id: number): Line => ({
+  const subchannelOf = (id: number): Subchannel => ({
     send(message) {
       const open = subchannels.get(id);
       if (open === undefined) return true;
@@ -133,14 +133,14 @@ export function createChannel(end: 'page' | 'server', socket: { send(text: strin
       return;
     }
     // The service may send, or end the subchannel, before it returns its handler.
-    const open = register(id, { take() {}, ended() {} });
+    const open = register(id, { onMessage() {}, onEnd() {} });
     open.handler = service(greeting, subchannelOf(id));
   }
 
   function deliver(id: number, message: unknown, length: number): void {
     const open = subchannels.get(id);
     if (open === undefined) return; // it was in flight when this end closed the subchannel
-    open.handler.take(message);
+    open.handler.onMessage(message);
     open.taken += length;
     if (open.taken < ACK_AFTER || !subchannels.has(id)) return;
     send({ line: id, taken: open.taken });
@@ -153,7 +153,7 @@ export function createChannel(end: 'page' | 'server', socket: { send(text: strin
     open.unacked -= taken;
     if (!open.hasBackpressure || open.unacked > MAX_UNACKED / 2) return;
     open.hasBackpressure = false;
-    open.handler.caughtUp?.();
+    open.handler.onDrain?.();
   }
 
   function lose(): void {
@@ -161,7 +161,7 @@ export function createChannel(end: 'page' | 'server', socket: { send(text: strin
     isLost = true;
     const left = [...subchannels.values()];
     subchannels.clear();
-    for (const { handler } of left) handler.ended(LOST);
+    for (const { handler } of left) handler.onEnd(LOST);
   }
 
   function close(): void {
@@ -174,7 +174,7 @@ export function createChannel(end: 'page' | 'server', socket: { send(text: strin
     open(service, greeting, handler) {
       const id = next;
       next += 2;
-      if (isLost) handler.ended(LOST);
+      if (isLost) handler.onEnd(LOST);
       else register(id, handler);
       send({ line: id, open: service, greeting });
       return subchannelOf(id);
@@ -189,11 +189,11 @@ export function createChannel(end: 'page' | 'server', socket: { send(text: strin
       else if ('end' in frame) {
         const open = subchannels.get(id);
         subchannels.delete(id);
-        open?.handler.ended(frame.end ?? undefined);
+        open?.handler.onEnd(frame.end ?? undefined);
       } else if ('taken' in frame) acknowledge(id, frame.taken);
       else deliver(id, frame.message, text.length);
     },
-    lose,
+    onSocketClose: lose,
   };
 }
 

@@ -3,11 +3,11 @@ export {
   type Channel,
   type ChannelEnd,
   createChannel,
-  type Hearing,
-  type Line,
   LOST,
   type Service,
+  type Subchannel,
+  type SubchannelHandler,
   UNKNOWN,
 } from './channel.ts';
-export { type MemberState, TAB, type TabGreeting, type TabNews, type TabPorts, VISITOR } from './tab.ts';
-export { type OpenTarget, openTarget, serveTarget } from './target.ts';
+export { EXTERNAL_CLIENT, type MemberState, TAB, type TabGreeting, type TabPorts, type TabUpdate } from './tab.ts';
+export { openRemoteTarget, type RemoteTarget, serveTarget } from './target.ts';

@@ -4,7 +4,7 @@
  * client of its run (`target.ts`).
  */
 export const TAB = 'tab';
-export const VISITOR = 'visitor';
+export const EXTERNAL_CLIENT = 'visitor';
 
 /** `up`: serves requests; `paused`: accepts connections but reads nothing; `down`: the port is closed. */
 export type MemberState = 'up' | 'paused' | 'down';
@@ -17,7 +17,7 @@ export interface TabGreeting {
 }
 
 /** Later messages from the page. */
-export type TabNews =
+export type TabUpdate =
   /** Either a new cluster (states by ordinal - 1), which drops all connections, or one member's new state. */
   { readonly cluster: readonly MemberState[] } | { readonly member: number; readonly state: MemberState };
 

@@ -3,7 +3,7 @@
  * the cluster in a tab this way, and the live page reaches a real etcd.
  */
 import type { ConsoleTarget, FailedAttempt, StreamEvent, TargetCall, TargetHandle, TargetStream } from '../console/index.ts';
-import type { Channel, Hearing, Line } from './channel.ts';
+import type { Channel, Subchannel, SubchannelHandler } from './channel.ts';
 
 type Outcome = Parameters<Parameters<ConsoleTarget['request']>[1]>[0];
 
@@ -27,7 +27,7 @@ const CONNECTION_LOST = { code: 'connectionLost' } as const;
 const CONNECTION_REFUSED = { code: 'connectionRefused' } as const;
 
 /** Serves a subchannel with a target. Open calls are paused on backpressure, and cancelled when the subchannel ends. */
-export function serveTarget(target: ConsoleTarget, subchannel: Line): Hearing {
+export function serveTarget(target: ConsoleTarget, subchannel: Subchannel): SubchannelHandler {
   const open = new Map<number, TargetHandle>();
   let isBehind = false;
 
@@ -50,7 +50,7 @@ export function serveTarget(target: ConsoleTarget, subchannel: Line): Hearing {
   }
 
   return {
-    take(message) {
+    onMessage(message) {
       const request = message as ProxyRequest; // openRemoteTarget sends nothing else
       const { id } = request;
       switch (request.ask) {
@@ -77,8 +77,8 @@ export function serveTarget(target: ConsoleTarget, subchannel: Line): Hearing {
           open.delete(id);
       }
     },
-    caughtUp: () => hold(false),
-    ended() {
+    onDrain: () => hold(false),
+    onEnd() {
       for (const handle of open.values()) handle.cancel();
       open.clear();
     },
@@ -99,7 +99,7 @@ interface PendingCall {
   lose(): void;
 }
 
-export interface OpenTarget {
+export interface RemoteTarget {
   readonly target: ConsoleTarget;
   /** Ends the subchannel, which cancels its open calls. */
   end(): void;
@@ -109,13 +109,13 @@ export interface OpenTarget {
  * Returns a proxy for the target that the other end serves. Once that end is gone, open calls fail with `connectionLost`, and new
  * ones with `connectionRefused`.
  */
-export function openTarget(channel: Channel, service: string, greeting: unknown): OpenTarget {
+export function openRemoteTarget(channel: Channel, service: string, greeting: unknown): RemoteTarget {
   const pending = new Map<number, PendingCall>();
   let ids = 0;
   let now = 0;
   let isGone = false;
   const subchannel = channel.open(service, greeting, {
-    take(message) {
+    onMessage(message) {
       const response = message as ProxyResponse; // serveTarget sends nothing else
       now = response.now;
       const pendingCall = pending.get(response.id);
@@ -123,7 +123,7 @@ export function openTarget(channel: Channel, service: string, greeting: unknown)
       if (isLast) pending.delete(response.id);
       pendingCall?.take(response);
     },
-    ended() {
+    onEnd() {
       isGone = true;
       const left = [...pending.values()];
       pending.clear();

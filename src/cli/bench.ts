@@ -3,12 +3,12 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Figure } from './bench/figure.ts';
 import { measureServe } from './bench/serve.ts';
+import { runScript } from './bench/subprocess.ts';
 import { SUITES, type Suite } from './bench/suites.ts';
-import { runTool } from './bench/subprocess.ts';
-import { parseWords, UsageError } from './shared/options.ts';
-import { callOf } from './shared/program.ts';
+import { parseCommandLine, UsageError } from './shared/options.ts';
+import { invocationOf } from './shared/program.ts';
 
-const HELP = `usage: ${callOf('bench')} [--json] [--etcd PATH] [--raftscope FOLDER] [NAME...]
+const HELP = `usage: ${invocationOf('bench')} [--json] [--etcd PATH] [--raftscope FOLDER] [NAME...]
 
 Runs the named benchmark suites, or all of them, and prints one line per figure.
 
@@ -34,7 +34,7 @@ async function main(argv: readonly string[]): Promise<number> {
   let suites: readonly Suite[];
   let isJson: boolean;
   try {
-    const args = parseWords(argv, { flags: ['json'], values: ['raftscope', 'etcd'] });
+    const args = parseCommandLine(argv, { flags: ['json'], values: ['raftscope', 'etcd'] });
     isJson = args.flags.has('json');
     suites = args.operands.length === 0 ? SUITES : args.operands.map(suiteOf);
     const etcd = args.values.get('etcd');
@@ -44,7 +44,7 @@ async function main(argv: readonly string[]): Promise<number> {
     if (peer !== undefined) suites = [raftscopeSuite(peer, args.operands)];
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    process.stderr.write(`bench: ${error.message}\nTry: ${callOf('bench', true)} --help\n`);
+    process.stderr.write(`bench: ${error.message}\nTry: ${invocationOf('bench', true)} --help\n`);
     return 2;
   }
   const figures: Figure[] = [];
@@ -69,7 +69,11 @@ function raftscopeSuite(folder: string, names: readonly string[]): Suite {
     (path) => !existsSync(join(folder, path)),
   );
   if (missing !== undefined) throw new UsageError(`--raftscope: ${join(folder, missing)} does not exist`);
-  return { name: 'ui', about: 'comparison with RaftScope', run: (log) => runTool(['scripts/bench/compareRaftscope.ts', folder], log) };
+  return {
+    name: 'ui',
+    about: 'comparison with RaftScope',
+    run: (log) => runScript(['scripts/bench/compareRaftscope.ts', folder], log),
+  };
 }
 
 function suiteOf(name: string): Suite {

@@ -1,11 +1,11 @@
 /** `etcdscope conformance`: runs the data-driven test files of etcd-io/raft against our Raft engine. */
 import { existsSync, writeFileSync } from 'node:fs';
 import { FormatError } from './conformance/directives.ts';
-import { checkDataFile, type Difference, listDataFiles, MemberStopped, rewriteDataFile } from './conformance/files.ts';
+import { checkDataFile, type Difference, listDataFiles, MemberPanic, rewriteDataFile } from './conformance/files.ts';
 import { UsageError } from './shared/options.ts';
-import { callOf } from './shared/program.ts';
+import { invocationOf } from './shared/program.ts';
 
-const HELP = `usage: ${callOf('conformance')} [--rewrite] [--help] FILE|DIR...
+const HELP = `usage: ${invocationOf('conformance')} [--rewrite] [--help] FILE|DIR...
 
 Runs data-driven test files in the format of etcd-io/raft (*.txt, folders recursively) and compares the output.
 A folder named quorum or confchange holds files of that kind; all others are interaction files.
@@ -56,7 +56,7 @@ function runFiles(files: readonly string[], rewrite: boolean): number {
         malformed++;
         process.stdout.write(`FAIL ${file}\n`);
         process.stderr.write(`${error.message}\n`); // it names the file
-      } else if (error instanceof MemberStopped) {
+      } else if (error instanceof MemberPanic) {
         process.stdout.write(`FAIL ${file}:${error.directive.line}: ${error.directive.command}\n  panic: ${error.message}\n`);
       } else throw error;
     }

@@ -1,11 +1,11 @@
 /** The CLI's entry point (`npx etcdscope`, `npm start`): serves the page, or dispatches to a subcommand. */
 import { existsSync, readFileSync } from 'node:fs';
 import { type Channel, TAB } from '../channel/index.ts';
-import { openBrowser } from './page/openBrowser.ts';
 import { isWildcard } from './page/networkAddresses.ts';
-import { LOOPBACK, type Server, serve, serveNear } from './page/serve.ts';
-import { integerOption, type ParsedWords, runCommand, tellMistake, UsageError } from './shared/options.ts';
-import { callOf, homeFolder, PROGRAM } from './shared/program.ts';
+import { openBrowser } from './page/openBrowser.ts';
+import { LOOPBACK, type Server, serve, serveWithFallbackPort } from './page/serve.ts';
+import { integerOption, type ParsedArgs, reportUsageError, runCommand, UsageError } from './shared/options.ts';
+import { invocationOf, PROGRAM, packageRoot } from './shared/program.ts';
 
 /**
  * A fixed default port, because browser storage is per origin: at another port the saved runs would be missing. It is 2 followed by
@@ -24,7 +24,7 @@ const COMMANDS: Readonly<Record<string, { readonly about: string; readonly load:
   bench: { about: 'run the benchmarks', load: () => import('./bench.ts') },
 };
 
-const HELP = `usage: ${callOf(PROGRAM)} [--port N] [--host ADDRESS] [--base PATH] [--no-open]
+const HELP = `usage: ${invocationOf(PROGRAM)} [--port N] [--host ADDRESS] [--base PATH] [--no-open]
        etcdscope COMMAND [OPTIONS]
 
 A TypeScript reimplementation of etcd 3.6 that runs in a browser tab.
@@ -49,7 +49,7 @@ const FIRST_PORT = 2379;
 
 const known = { flags: ['no-open', 'version'], values: ['port', 'host', 'base'] };
 
-const packageFolder = homeFolder();
+const packageFolder = packageRoot();
 
 // `help sim` is an alias for `sim --help`.
 if (process.argv[2] === 'help') process.argv.splice(2, 2, ...process.argv.slice(3, 4), '--help');
@@ -61,7 +61,7 @@ else {
   await command.load();
 }
 
-function servePage(args: ParsedWords): number {
+function servePage(args: ParsedArgs): number {
   if (args.flags.has('version')) {
     const { version } = JSON.parse(readFileSync(`${packageFolder}package.json`, 'utf8')) as { readonly version: string }; // our own
     process.stdout.write(`${version}\n`);
@@ -77,11 +77,11 @@ function servePage(args: ParsedWords): number {
   if (!existsSync(`${root}/index.html`)) throw new UsageError('the page is not built: npm run build');
   const shouldOpen = !args.flags.has('no-open') && process.stdout.isTTY === true;
   const page = { root, host, base, onPage: offer };
-  const served = args.values.has('port') ? serve({ ...page, port }) : serveNear(port, page);
+  const served = args.values.has('port') ? serve({ ...page, port }) : serveWithFallbackPort(port, page);
   served.then(
     (server) => announce(server, host, base, shouldOpen),
     (error: NodeJS.ErrnoException) => {
-      process.exitCode = tellMistake(PROGRAM, new UsageError(describeListenError(error, port, host)));
+      process.exitCode = reportUsageError(PROGRAM, new UsageError(describeListenError(error, port, host)));
     },
   );
   return 0;

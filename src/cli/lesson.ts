@@ -2,15 +2,15 @@
 import { writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { writeRunFile } from '../runs/index.ts';
-import { compile } from './lesson/compile.ts';
 import { compiledFiles, compiledPath, compileLesson, compileScene, LESSON_IDS, SCENE_IDS } from './lesson/builtIn.ts';
+import { compile } from './lesson/compile.ts';
 import { formatReport } from './lesson/report.ts';
 import { readSource } from './lesson/source.ts';
-import { readTextFile, runCommand, tellMistake, UsageError } from './shared/options.ts';
-import { callOf } from './shared/program.ts';
+import { readTextFile, reportUsageError, runCommand, UsageError } from './shared/options.ts';
+import { invocationOf } from './shared/program.ts';
 
-const HELP = `usage: ${callOf('lesson')} [--help] FILE…
-       ${callOf('lesson')} --ours
+const HELP = `usage: ${invocationOf('lesson')} [--help] FILE…
+       ${invocationOf('lesson')} --ours
 
 Checks and plays each lesson (docs/lessons.md), prints what happened at each step, and writes NAME.etcdscope.json next to the
 file, one for each scene. The page opens these files.
@@ -30,7 +30,7 @@ process.exitCode = runCommand({ name: 'lesson', help: HELP, known }, process.arg
       process.exitCode = hasFailure ? 1 : 0;
     },
     (error: unknown) => {
-      process.exitCode = tellMistake('lesson', error);
+      process.exitCode = reportUsageError('lesson', error);
     },
   );
   return 0;

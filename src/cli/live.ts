@@ -1,12 +1,12 @@
 /** `etcdscope live`: serves the page connected to a real etcd cluster. */
 import { existsSync } from 'node:fs';
-import { ACCESS_OPTIONS, readAccess } from './live/connectionConfig.ts';
+import { CONNECTION_OPTIONS, readConnectionConfig } from './live/connectionConfig.ts';
 import { startLive } from './live/server.ts';
 import { openBrowser } from './page/openBrowser.ts';
-import { integerOption, type ParsedWords, runCommand, tellMistake, UsageError } from './shared/options.ts';
-import { callOf, homeFolder } from './shared/program.ts';
+import { integerOption, type ParsedArgs, reportUsageError, runCommand, UsageError } from './shared/options.ts';
+import { invocationOf, packageRoot } from './shared/program.ts';
 
-const HELP = `usage: ${callOf('live')} --endpoints HOST:PORT,… [OPTIONS]
+const HELP = `usage: ${invocationOf('live')} --endpoints HOST:PORT,… [OPTIONS]
 
 Connects the page to a real etcd, 3.4 or later: console, keys, watches, leases and members. The page is read-only until you
 enable writes. Prints its URL, which only this machine can open. The connection options and their environment variables
@@ -22,21 +22,21 @@ enable writes. Prints its URL, which only this machine can open. The connection 
   --help                       print this help
 `;
 
-const known = { ...ACCESS_OPTIONS, flags: ['no-open'], values: [...ACCESS_OPTIONS.values, 'port'] };
+const known = { ...CONNECTION_OPTIONS, flags: ['no-open'], values: [...CONNECTION_OPTIONS.values, 'port'] };
 
 process.exitCode = runCommand({ name: 'live', help: HELP, known }, process.argv.slice(2), (args) => {
   const [operand] = args.operands;
   if (operand !== undefined) throw new UsageError(`unexpected ${operand}`);
   const port = integerOption(args, 'port', 0, 0, 65_535);
   start(args, port).catch((error: unknown) => {
-    process.exitCode = tellMistake('live', error);
+    process.exitCode = reportUsageError('live', error);
   });
   return 0;
 });
 
-async function start(args: ParsedWords, port: number): Promise<void> {
-  const config = await readAccess(args, process.env);
-  const root = `${homeFolder()}dist`;
+async function start(args: ParsedArgs, port: number): Promise<void> {
+  const config = await readConnectionConfig(args, process.env);
+  const root = `${packageRoot()}dist`;
   if (!existsSync(`${root}/index.html`)) throw new UsageError('the page is not built: npm run build');
   const { address, faults } = await startLive(config, { root, port });
   for (const fault of faults) process.stderr.write(`${fault}\n`);

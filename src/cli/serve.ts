@@ -1,14 +1,15 @@
 /** `etcdscope serve`: runs an etcd-compatible cluster for real clients. */
+
+import { CONTROL_HELP } from './serve/controlLines.ts';
 import { ETCD_OPTIONS, translateEtcdFlags } from './serve/etcdFlags.ts';
 import { checkWritable, FileError, isSameFile } from './serve/files.ts';
 import { clusterSettingsOf, FLAGS, memberOptionsOf } from './serve/flags.ts';
 import { report, runUntilExit } from './serve/lifecycle.ts';
 import { type ServerOptions, startServer } from './serve/server.ts';
-import { WORDS } from './serve/controlLines.ts';
-import { integerOption, type ParsedWords, runCommand, tellMistake, UsageError } from './shared/options.ts';
-import { callOf } from './shared/program.ts';
+import { integerOption, type ParsedArgs, reportUsageError, runCommand, UsageError } from './shared/options.ts';
+import { invocationOf } from './shared/program.ts';
 
-const HELP = `usage: ${callOf('serve')} [OPTIONS]
+const HELP = `usage: ${invocationOf('serve')} [OPTIONS]
 
 Runs a cluster of this TypeScript reimplementation of etcd in one process, for programs and tests. Each member serves gRPC and
 JSON on its own port of 127.0.0.1. Prints the addresses as shell variables, and runs until it is interrupted or the pipe on
@@ -34,7 +35,7 @@ its standard input closes. See docs/clients.md for use in tests.
 
 Control commands are read from standard input and from HTTP POSTs to ETCDSCOPE_CONTROL. Each gets one line of JSON in reply:
 
-${WORDS.replace(/^/gm, '  ').trimEnd()}
+${CONTROL_HELP.replace(/^/gm, '  ').trimEnd()}
 `;
 
 const known = {
@@ -44,7 +45,7 @@ const known = {
 
 process.exitCode = runCommand({ name: 'serve', help: HELP, known }, process.argv.slice(2), main);
 
-function main(typed: ParsedWords): number {
+function main(typed: ParsedArgs): number {
   const args = translateEtcdFlags(typed, report);
   const [operand] = args.operands;
   if (operand !== undefined) throw new UsageError(`unexpected ${operand}`);
@@ -71,7 +72,7 @@ function main(typed: ParsedWords): number {
     (server) => runUntilExit(server, save),
     (error: unknown) => {
       if (error instanceof FileError) report(error.message);
-      process.exitCode = error instanceof FileError ? 2 : tellMistake('serve', error);
+      process.exitCode = error instanceof FileError ? 2 : reportUsageError('serve', error);
     },
   );
   return 0;

@@ -1,14 +1,14 @@
 /** `etcdscope shell`: runs the page's console in a terminal. */
 import { buffer } from 'node:stream/consumers';
 import { utf8Decode } from '../base/index.ts';
-import { ENGLISH, sayHint } from '../i18n/index.ts';
+import { ENGLISH, formatHint } from '../i18n/index.ts';
 import { SECOND } from '../sim/index.ts';
-import { converse } from './shell/repl.ts';
-import { type Done, Terminal } from './shell/terminal.ts';
-import { integerOption, quotaOption, runCommand, tellMistake, textOf, UsageError } from './shared/options.ts';
-import { callOf } from './shared/program.ts';
+import { decodeText, integerOption, quotaOption, reportUsageError, runCommand, UsageError } from './shared/options.ts';
+import { invocationOf } from './shared/program.ts';
+import { runRepl } from './shell/repl.ts';
+import { type CommandResult, Terminal } from './shell/terminal.ts';
 
-const HELP = `usage: ${callOf('shell')} [--help] [--members N] [--quota BYTES] [--json] [--wait SECONDS]
+const HELP = `usage: ${invocationOf('shell')} [--help] [--members N] [--quota BYTES] [--json] [--wait SECONDS]
 
 Runs the page's console against a fresh cluster in virtual time. In a terminal it is interactive; exit or Ctrl-D ends it.
 Otherwise standard input is entered as one paste, and a command that keeps running is interrupted after --wait.
@@ -30,7 +30,7 @@ process.exitCode = runCommand({ name: 'shell', help: HELP, known }, process.argv
   if (extra !== undefined) throw new UsageError(`${extra} is not an option: commands are read from standard input`);
   const members = integerOption(args, 'members', 1, 1, 9);
   const timeout = integerOption(args, 'wait', 2, 1, 86_400) * SECOND;
-  const formatHint = (hint: Done['hints'][number]) => sayHint(ENGLISH, hint);
+  const hintText = (hint: CommandResult['hints'][number]) => formatHint(ENGLISH, hint);
   const isJson = args.flags.has('json');
   const terminal = new Terminal({
     members,
@@ -39,15 +39,15 @@ process.exitCode = runCommand({ name: 'shell', help: HELP, known }, process.argv
       if (!isJson) process[to].write(Buffer.from(data, 'latin1'));
     },
     onHint: (hint) => {
-      if (!isJson) process.stderr.write(`${formatHint(hint)}\n`);
+      if (!isJson) process.stderr.write(`${hintText(hint)}\n`);
     },
     onDone: ({ line, stdout, stderr, hints, exit }) => {
       process.exitCode = exit;
       const decoded = { stdout: utf8Decode(stdout), stderr: utf8Decode(stderr) };
-      if (isJson) process.stdout.write(`${JSON.stringify({ line, ...decoded, hints: hints.map(formatHint), exit })}\n`);
+      if (isJson) process.stdout.write(`${JSON.stringify({ line, ...decoded, hints: hints.map(hintText), exit })}\n`);
     },
   });
-  if (process.stdin.isTTY) void converse(terminal);
+  if (process.stdin.isTTY) void runRepl(terminal);
   else void enterInput(terminal, timeout);
   return 0;
 });
@@ -55,8 +55,8 @@ process.exitCode = runCommand({ name: 'shell', help: HELP, known }, process.argv
 async function enterInput(terminal: Terminal, timeout: number): Promise<void> {
   const paste = await buffer(process.stdin);
   try {
-    await terminal.enter(textOf(paste.toString('latin1'), 'standard input'), timeout);
+    await terminal.enter(decodeText(paste.toString('latin1'), 'standard input'), timeout);
   } catch (error) {
-    process.exitCode = tellMistake('shell', error);
+    process.exitCode = reportUsageError('shell', error);
   }
 }

@@ -1,15 +1,15 @@
 /** `etcdscope sim`: runs seeded random workloads under random faults, and checks all invariants. */
 import { SECOND, type SimTime } from '../sim/index.ts';
-import { runExperiment } from './sim/experiment.ts';
-import { foundersOf, runLife } from './sim/membershipChurn.ts';
+import { type ParsedArgs, runCommand } from './shared/options.ts';
+import { invocationOf } from './shared/program.ts';
 import type { Report } from './sim/checkedRun.ts';
-import { type Order, readOrder, SIM_OPTIONS } from './sim/config.ts';
-import { planRun } from './sim/plan.ts';
+import { readSimConfig, SIM_OPTIONS, type SimConfig } from './sim/config.ts';
 import { describeViolation } from './sim/describeViolation.ts';
-import { type ParsedWords, runCommand } from './shared/options.ts';
-import { callOf } from './shared/program.ts';
+import { runExperiment } from './sim/experiment.ts';
+import { initialSizeOf, runChurn } from './sim/membershipChurn.ts';
+import { planRun } from './sim/plan.ts';
 
-const HELP = `usage: ${callOf('sim')} [OPTIONS]
+const HELP = `usage: ${invocationOf('sim')} [OPTIONS]
 
 Runs a cluster in virtual time with a random workload and random faults, then heals it and reads every acknowledged write
 back from every member. Runs are deterministic: the same options give exactly the same run.
@@ -66,8 +66,8 @@ interface RunResult {
 
 process.exitCode = runCommand({ name: 'sim', help: HELP, known: SIM_OPTIONS }, process.argv.slice(2), main);
 
-function main(args: ParsedWords): number {
-  const config = readOrder(args);
+function main(args: ParsedArgs): number {
+  const config = readSimConfig(args);
   const { first, last } = config.seeds;
   const isMany = last - first >= MAX_LISTED_RUNS;
   const results: RunResult[] = [];
@@ -93,7 +93,7 @@ function main(args: ParsedWords): number {
   return broken > 0 ? 1 : 0;
 }
 
-function runOne(config: Order, seed: number, onProgress: (now: SimTime) => void): RunResult {
+function runOne(config: SimConfig, seed: number, onProgress: (now: SimTime) => void): RunResult {
   if (config.type === 'plans') {
     const options = { ...config.common, seed };
     const report = runExperiment(planRun(options), { onProgress });
@@ -102,8 +102,8 @@ function runOne(config: Order, seed: number, onProgress: (now: SimTime) => void)
     const work = `--faults ${kinds} --clients ${clients} --rate ${rate} --storage ${storage}${quotaBytes === undefined ? '' : ` --quota ${quotaBytes}`}`;
     return { report, counts: { ...report.counts }, again: `--seed ${seed} --members ${members} ${durationFlag(duration)} ${work}` };
   }
-  const members = config.members ?? foundersOf(seed);
-  const { report, counts } = runLife({ seed, members, duration: config.duration, onProgress });
+  const members = config.members ?? initialSizeOf(seed);
+  const { report, counts } = runChurn({ seed, members, duration: config.duration, onProgress });
   const again = `--lives --seed ${seed} --members ${members} ${durationFlag(config.duration)}`;
   return { report, counts: { ...report.counts, ...counts }, again };
 }
@@ -113,7 +113,7 @@ function durationFlag(duration: SimTime): string {
 }
 
 /** A single run's fields are at the top level; several runs are listed in `runs`. */
-function toJson(results: readonly RunResult[], config: Order): Record<string, unknown> {
+function toJson(results: readonly RunResult[], config: SimConfig): Record<string, unknown> {
   const runs = results.map(({ report: { ran, ...report }, counts }) => ({ ...report, counts, ranMicroseconds: ran }));
   const [only] = runs;
   const settings =

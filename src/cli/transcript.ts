@@ -1,11 +1,11 @@
 /** Plays a session file of etcdctl commands and faults on a fresh cluster in virtual time: `npm run transcript -- FILE`. */
 
+import { runCommand, UsageError } from './shared/options.ts';
+import { invocationOf } from './shared/program.ts';
 import { playSession } from './transcript/player.ts';
 import { readSession } from './transcript/session.ts';
-import { runCommand, UsageError } from './shared/options.ts';
-import { callOf } from './shared/program.ts';
 
-const HELP = `usage: ${callOf('transcript')} [--help] FILE
+const HELP = `usage: ${invocationOf('transcript')} [--help] FILE
 
 Replays a session file (format: tests/recorded/etcdctl/README.md; only members and steps are required) on a fresh cluster
 in virtual time and prints {head: {endpoints, members}, records} as JSON.

@@ -1,16 +1,19 @@
 /** Formats the diagnosis of an unresponsive member (stopped, cut off, no quorum, …) and its remedy as translated text. */
-import type { Trouble } from '../console/index.ts';
-import type { Words } from './en/messages.ts';
+import type { Diagnosis } from '../console/index.ts';
+import type { Messages } from './en/messages.ts';
 
 /** Present tense, for a fault that still lasts. */
-export function sayTroubleNow({ hints }: Words, trouble: Extract<Trouble, { readonly is: 'quorum' | 'link' | 'stopped' }>): string {
-  return sayTrouble({ ...hints, trouble: { ...hints.trouble, ...hints.now } }, trouble) ?? '';
+export function formatCurrentDiagnosis(
+  { hints }: Messages,
+  trouble: Extract<Diagnosis, { readonly is: 'quorum' | 'link' | 'stopped' }>,
+): string {
+  return formatDiagnosis({ ...hints, trouble: { ...hints.trouble, ...hints.now } }, trouble) ?? '';
 }
 
 /** Past tense, for the scrollback. Returns undefined if the cause is unknown or already over. */
-export function sayTrouble(
-  { trouble: texts, gap }: Pick<Words['hints'], 'trouble' | 'gap'>,
-  trouble: Trouble | undefined,
+export function formatDiagnosis(
+  { trouble: texts, gap }: Pick<Messages['hints'], 'trouble' | 'gap'>,
+  trouble: Diagnosis | undefined,
 ): string | undefined {
   switch (trouble?.is) {
     case 'nowhere':

@@ -1,14 +1,14 @@
 /** Formats the console's structured hints (`Hint`) as translated sentences. */
-import type { Hint, OpenWrite, Outcome } from '../console/index.ts';
+import type { Hint, OpenWrite, WriteOutcome } from '../console/index.ts';
 import { advice as english } from './en/consoleHints.ts';
-import type { LateWords, Words } from './en/messages.ts';
-import { sayTrouble } from './formatDiagnosis.ts';
+import type { LazyMessages, Messages } from './en/messages.ts';
+import { formatDiagnosis } from './formatDiagnosis.ts';
 
 /** The console's lazy-loaded advice, merged with the member diagnoses that the rest of the page also uses. */
-type Hints = LateWords['advice'] & Words['hints'];
+type Hints = LazyMessages['advice'] & Messages['hints'];
 
 /** Returns the one or two sentences shown beside an error or an empty result. */
-export function sayHint(messages: Words, hint: Hint): string {
+export function formatHint(messages: Messages, hint: Hint): string {
   const hints: Hints = { ...(messages.advice ?? english), ...messages.hints };
   switch (hint.code) {
     case 'noTls':
@@ -102,10 +102,10 @@ export function sayHint(messages: Words, hint: Hint): string {
     case 'futureRevision':
       return hints.futureRevision;
     case 'watchWithoutLeader':
-      return sayTrouble(hints, hint.trouble) ?? hints.watchWithoutLeader(memberNames(hint.endpoints));
+      return formatDiagnosis(hints, hint.trouble) ?? hints.watchWithoutLeader(memberNames(hint.endpoints));
     case 'refused': {
       if (hint.outcome === 'committed' && INDETERMINATE_ERRORS.has(hint.error)) return hints.outcome.committed;
-      const trouble = sayTrouble(hints, hint.trouble);
+      const trouble = formatDiagnosis(hints, hint.trouble);
       const outcome = INDETERMINATE_ERRORS.has(hint.error) ? formatOutcome(hints, hint.outcome ?? 'open', hint.open) : '';
       const text = trouble ?? formatRequestError(hints, hint);
       return outcome === '' ? text : text + hints.gap + outcome;
@@ -128,7 +128,7 @@ function formatDeadline(hints: Hints, hint: Extract<Hint, { readonly code: 'dead
     ? hints.trouble.short(trouble.name, String(seconds))
     : trouble?.is === 'over'
       ? hints.trouble.over(trouble.name)
-      : sayTrouble(hints, trouble);
+      : formatDiagnosis(hints, trouble);
   // The request never reached a member, so nothing was written or read.
   const isUnreached = trouble?.is === 'nowhere' || trouble?.is === 'stopped' || trouble?.is === 'removed';
   const tail =
@@ -143,7 +143,7 @@ function formatDeadline(hints: Hints, hint: Extract<Hint, { readonly code: 'dead
 }
 
 /** Describes a write's outcome at the time of the error and, once known, whether it was later committed or lost. */
-function formatOutcome({ outcome: text, since, gap }: Hints, outcome: Outcome, open: OpenWrite | undefined): string {
+function formatOutcome({ outcome: text, since, gap }: Hints, outcome: WriteOutcome, open: OpenWrite | undefined): string {
   const became = open?.became;
   if (became === undefined) return text[outcome];
   return text[outcome] + gap + (became > 0 ? since.committed(became) : since.lost);

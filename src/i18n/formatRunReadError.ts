@@ -1,16 +1,16 @@
 /** Formats the parse and validation errors of a run file or link as translated text. */
 import { unreachable } from '../base/index.ts';
-import type { Problem, RunRefusal } from '../runs/index.ts';
+import type { Problem, RunReadError } from '../runs/index.ts';
+import type { LazyMessages, Messages } from './en/messages.ts';
 import { runs as english } from './en/runReadErrors.ts';
-import type { LateWords, Words } from './en/messages.ts';
 
-export interface SaidRefusal {
+export interface FormattedRunReadError {
   readonly why: string;
   /** For example `Line 12, journal[3].at`. Empty if the error has no location. */
   readonly where: string;
 }
 
-export function sayRunRefusal({ runs = english }: Words, refusal: RunRefusal): SaidRefusal {
+export function formatRunReadError({ runs = english }: Messages, refusal: RunReadError): FormattedRunReadError {
   switch (refusal.code) {
     case 'encoding': {
       const { encoding, line, byte } = refusal.flaw;
@@ -36,7 +36,7 @@ export function sayRunRefusal({ runs = english }: Words, refusal: RunRefusal): S
   }
 }
 
-function formatProblem(runs: LateWords['runs'], problem: Problem): string {
+function formatProblem(runs: LazyMessages['runs'], problem: Problem): string {
   switch (problem.code) {
     case 'unknown':
       return problem.suggestion === undefined ? runs.unknown : runs.misspelled(problem.suggestion);

@@ -1,29 +1,29 @@
 /** Typed translations. English is in the main bundle; every other language is a lazy-loaded chunk. */
 import { en } from './en/index.ts';
-import type { Words } from './en/messages.ts';
+import type { Messages } from './en/messages.ts';
 
 export type Language = 'en' | 'zh';
-export { besideWords } from './compare.ts';
-export { branchWords } from './branches.ts';
-export { classWords } from './classroom.ts';
+export { annotationMessages } from './annotations.ts';
+export { branchMessages } from './branches.ts';
+export { classroomMessages } from './classroom.ts';
+export { compareMessages } from './compare.ts';
 export { describeHelp } from './describeHelp.ts';
-export { goCodeWords } from './goCode.ts';
-export { lessonWords } from './lessons.ts';
-export { libraryWords } from './savedRuns.ts';
-export { liveWords } from './live.ts';
-export { marksWords } from './annotations.ts';
-export { outsideWords } from './externalClients.ts';
-export { outsideBarWords } from './externalClientsBar.ts';
-export { pictureWords } from './imageExport.ts';
-export { sayHint } from './formatHint.ts';
-export { type SaidRefusal, sayRunRefusal } from './formatRunReadError.ts';
-export { sayTroubleNow } from './formatDiagnosis.ts';
-export { sendingWords } from './share.ts';
-export { tutorialWords } from './tutorial.ts';
-export type { Words };
+export { externalClientsMessages } from './externalClients.ts';
+export { externalClientsBarMessages } from './externalClientsBar.ts';
+export { formatCurrentDiagnosis } from './formatDiagnosis.ts';
+export { formatHint } from './formatHint.ts';
+export { type FormattedRunReadError, formatRunReadError } from './formatRunReadError.ts';
+export { goCodeMessages } from './goCode.ts';
+export { imageExportMessages } from './imageExport.ts';
+export { lessonMessages } from './lessons.ts';
+export { liveMessages } from './live.ts';
+export { savedRunsMessages } from './savedRuns.ts';
+export { shareMessages } from './share.ts';
+export { tutorialMessages } from './tutorial.ts';
+export type { Messages };
 
 /** Available synchronously. */
-export const ENGLISH: Words = en;
+export const ENGLISH: Messages = en;
 
 /** The supported languages with their native names. */
 export const LANGUAGES: readonly { readonly language: Language; readonly name: string }[] = [
@@ -32,6 +32,6 @@ export const LANGUAGES: readonly { readonly language: Language; readonly name: s
 ];
 
 /** Loads a language's messages. Rejects if its chunk fails to load. */
-export async function loadWords(language: Language): Promise<Words> {
+export async function loadMessages(language: Language): Promise<Messages> {
   return language === 'en' ? en : (await import('./zh/index.ts')).zh;
 }

@@ -1,7 +1,8 @@
 /** Accessor for the messages of the saved runs dialog, with the English ones as the fallback. */
-import { library as english } from './en/savedRuns.ts';
-import type { LateWords, Words } from './en/messages.ts';
 
-export function libraryWords(messages: Words): LateWords['library'] {
+import type { LazyMessages, Messages } from './en/messages.ts';
+import { library as english } from './en/savedRuns.ts';
+
+export function savedRunsMessages(messages: Messages): LazyMessages['library'] {
   return messages.library ?? english;
 }

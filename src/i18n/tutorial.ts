@@ -1,7 +1,8 @@
 /** Accessor for the tutorial messages, with the English ones as the fallback. */
-import { tutorial as english } from './en/tutorial.ts';
-import type { LateWords, Words } from './en/messages.ts';
 
-export function tutorialWords(messages: Words): LateWords['tutorial'] {
+import type { LazyMessages, Messages } from './en/messages.ts';
+import { tutorial as english } from './en/tutorial.ts';
+
+export function tutorialMessages(messages: Messages): LazyMessages['tutorial'] {
   return messages.tutorial ?? english;
 }

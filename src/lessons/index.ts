@@ -1,13 +1,13 @@
 /** The built-in lessons and scenes (lazy-loaded), and the condition language. */
-import type { KeptRun } from '../runs/index.ts';
+import type { SavedRun } from '../runs/index.ts';
 import heads from './compiled/heads.json';
 import type { Lesson, LessonHead, SceneHead } from './lesson.ts';
 
 export { compileCondition, describeUnknown, type Scope, type Signature } from './conditions/check.ts';
 export { actualValue, type Expression, holds, type Value, type Vocabulary } from './conditions/evaluate.ts';
-export { CLUSTER_FUNCTIONS, factsOf, type Seen } from './conditions/facts.ts';
+export { CLUSTER_FUNCTIONS, factsOf, type RunMoment } from './conditions/facts.ts';
 export { isReached } from './conditions/goal.ts';
-export type { Both, Challenge, Lesson, LessonHead, Miss, SceneHead } from './lesson.ts';
+export type { BilingualText, Challenge, Lesson, LessonHead, Miss, SceneHead } from './lesson.ts';
 export type { CompiledLesson } from './load.ts';
 
 /** The lessons of the 45-minute class in order, then Figure 8. */
@@ -26,6 +26,6 @@ export async function loadLesson(id: string): Promise<Lesson> {
 }
 
 /** Loads the scene's chunk. Rejects if `id` is not in {@link SCENES}. */
-export async function loadScene(id: string): Promise<KeptRun> {
+export async function loadScene(id: string): Promise<SavedRun> {
   return (await import('./load.ts')).loadScene(id);
 }

@@ -1,11 +1,11 @@
 /** Lazy-loads the compiled lessons and scenes, one chunk each. */
 import { assert } from '../base/index.ts';
-import { type Json, type KeptRun, readRun } from '../runs/index.ts';
-import type { Both, Challenge, Lesson, LessonHead } from './lesson.ts';
+import { type Json, readRun, type SavedRun } from '../runs/index.ts';
+import type { BilingualText, Challenge, Lesson, LessonHead } from './lesson.ts';
 
 /** A lesson in `compiled/`, with its runs in the run file format. */
 export interface CompiledLesson extends LessonHead {
-  readonly look?: Both;
+  readonly look?: BilingualText;
   readonly scenes: readonly Json[];
   readonly challenge: Omit<Challenge, 'run'> & { readonly run: Json };
 }
@@ -37,7 +37,7 @@ export async function loadLesson(id: string): Promise<Lesson> {
   return readLesson((await chunk()).default as CompiledLesson); // written by `npm run lesson`
 }
 
-export async function loadScene(id: string): Promise<KeptRun> {
+export async function loadScene(id: string): Promise<SavedRun> {
   const chunk = SCENE_CHUNKS[id];
   assert(chunk !== undefined, 'a scene is one of the list', { id });
   return runOf((await chunk()).default as Json); // as above
@@ -48,7 +48,7 @@ export function readLesson({ scenes, challenge, ...head }: CompiledLesson): Less
   return { ...head, scenes: scenes.map(runOf), challenge: { ...challenge, run: runOf(challenge.run) } };
 }
 
-function runOf(json: Json): KeptRun {
+function runOf(json: Json): SavedRun {
   const read = readRun(json);
   assert(read.ok, 'a compiled run can be read', read.ok ? {} : { why: JSON.stringify(read.error) });
   return read.value.run;

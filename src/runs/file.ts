@@ -1,19 +1,19 @@
 /** Reads and writes run files (`*.etcdscope.json`), and reports errors with their line. */
 import { type Bytes, fail, ok, type Result, readText, utf8Encode } from '../base/index.ts';
 import { readRun, writeRun } from './format/run.ts';
-import type { KeptRun } from './model/savedRun.ts';
-import { MOST_FILE_BYTES, MOST_THINGS } from './model/limits.ts';
-import type { RunRefusal } from './model/errors.ts';
+import type { RunReadError } from './model/errors.ts';
+import { MAX_FILE_BYTES, MAX_JSON_VALUES } from './model/limits.ts';
+import type { SavedRun } from './model/savedRun.ts';
 import { findInJson, parseJson } from './shape/parse.ts';
 import { print } from './shape/print.ts';
-import { type Flaw, keysOf, pathOf } from './shape/shape.ts';
+import { keysOf, pathOf, type ShapeError } from './shape/shape.ts';
 
 export interface ReadRun {
-  readonly run: KeptRun;
+  readonly run: SavedRun;
   /** Unknown fields that were ignored, for display: `consoles.colour`, or `jornal (journal?)` for a likely misspelling. */
   readonly ignored: readonly string[];
   /** The first ignored field that is a likely misspelling, as an error for callers that reject such a file. */
-  readonly misspelling?: RunRefusal;
+  readonly misspelling?: RunReadError;
 }
 
 /**
@@ -21,7 +21,7 @@ export interface ReadRun {
  *
  * @param schema see {@link writeRunFile}
  */
-export function toRunFile(run: KeptRun, schema?: string): Result<Bytes, RunRefusal> {
+export function toRunFile(run: SavedRun, schema?: string): Result<Bytes, RunReadError> {
   const file = writeRunFile(run, schema);
   const read = readRunFile(file);
   if (read.ok) return ok(file);
@@ -35,23 +35,23 @@ export function toRunFile(run: KeptRun, schema?: string): Result<Bytes, RunRefus
  * @param run must be within `model/limits.ts`, or the file cannot be read back
  * @param schema URL of `public/run-1.schema.json`, for editors
  */
-export function writeRunFile(run: KeptRun, schema?: string): Bytes {
+export function writeRunFile(run: SavedRun, schema?: string): Bytes {
   return utf8Encode(`${print(writeRun(run, schema))}\n`);
 }
 
 /** Decodes and parses a run file. */
-export function readRunFile(file: Bytes): Result<ReadRun, RunRefusal> {
-  if (file.length > MOST_FILE_BYTES) return fail({ code: 'long', unit: 'bytes', count: file.length, most: MOST_FILE_BYTES });
+export function readRunFile(file: Bytes): Result<ReadRun, RunReadError> {
+  if (file.length > MAX_FILE_BYTES) return fail({ code: 'long', unit: 'bytes', count: file.length, most: MAX_FILE_BYTES });
   const text = readText(file);
   return text.ok ? readRunText(text.value) : fail({ code: 'encoding', flaw: text.error });
 }
 
-export function readRunText(text: string): Result<ReadRun, RunRefusal> {
-  const json = parseJson(text, MOST_THINGS);
+export function readRunText(text: string): Result<ReadRun, RunReadError> {
+  const json = parseJson(text, MAX_JSON_VALUES);
   if (!json.ok) {
     const { code, at } = json.error;
     const line = lineOf(text, at);
-    if (code === 'many') return fail({ code: 'long', unit: 'things', count: MOST_THINGS + 1, most: MOST_THINGS });
+    if (code === 'many') return fail({ code: 'long', unit: 'things', count: MAX_JSON_VALUES + 1, most: MAX_JSON_VALUES });
     const name = text.slice(at + 1, text.indexOf('"', at + 1));
     if (code === 'twice') return fail({ code: 'content', path: name, line, problem: { code: 'twice', value: name } });
     const column = at - text.slice(0, at).lastIndexOf('\n');
@@ -67,11 +67,11 @@ export function readRunText(text: string): Result<ReadRun, RunRefusal> {
   return ok({ run: run.value.run, ignored, ...(misspelled && { misspelling: locate(misspelled, text) }) });
 }
 
-function suggestionOf({ problem }: Flaw): string | undefined {
+function suggestionOf({ problem }: ShapeError): string | undefined {
   return problem.code === 'unknown' ? problem.suggestion : undefined;
 }
 
-function locate({ trail, problem }: Flaw, text: string): RunRefusal {
+function locate({ trail, problem }: ShapeError, text: string): RunReadError {
   return { code: 'content', path: pathOf(trail), line: lineOf(text, findInJson(text, keysOf(trail))), problem };
 }
 

@@ -1,10 +1,10 @@
-export { fromAddress, toAddress } from './link.ts';
 export { type ReadRun, readRunFile, toRunFile, writeRunFile } from './file.ts';
 export { type Links, linksIn } from './format/links.ts';
 export { readRun, writeRun } from './format/run.ts';
-export * from './model/savedRun.ts';
-export * from './model/limits.ts';
+export { decodeRunLink, encodeRunLink } from './link.ts';
 export type * from './model/errors.ts';
-export { type Answers, meaningOf, noteAnswers } from './resultDigest.ts';
+export * from './model/limits.ts';
+export * from './model/savedRun.ts';
+export { hashResponses, type ResponseHashes, resultDigest } from './resultDigest.ts';
 export { runSchema } from './schema.ts';
 export { type Json, type JsonObject, keysOf, pathOf } from './shape/shape.ts';

@@ -15,27 +15,28 @@ import {
   utf8Decode,
   utf8Encode,
 } from '../base/index.ts';
+import { compress, decompress } from './compression/arithmeticCoder.ts';
+import { primedModel } from './compression/sample.ts';
 import { type ReadRun, readRunText } from './file.ts';
 import { writeRun } from './format/run.ts';
-import { FORMAT_VERSION, type KeptRun } from './model/savedRun.ts';
-import { MOST_ADDRESS_CHARACTERS, MOST_PACKED_BYTES } from './model/limits.ts';
-import type { RunRefusal } from './model/errors.ts';
-import { runOdds } from './compression/sample.ts';
-import { squeeze, unsqueeze } from './compression/arithmeticCoder.ts';
+import type { RunReadError } from './model/errors.ts';
+import { MAX_LINK_CHARACTERS, MAX_LINK_JSON_BYTES } from './model/limits.ts';
+import { FORMAT_VERSION, type SavedRun } from './model/savedRun.ts';
 
 /** Fails if the run is too long for a link. */
-export function toAddress(run: KeptRun): Result<string, Extract<RunRefusal, { code: 'long' }>> {
+export function encodeRunLink(run: SavedRun): Result<string, Extract<RunReadError, { code: 'long' }>> {
   const text = utf8Encode(JSON.stringify(writeRun(run)));
-  if (text.length > MOST_PACKED_BYTES) return fail({ code: 'long', unit: 'bytes', count: text.length, most: MOST_PACKED_BYTES });
-  const payload = `${FORMAT_VERSION}${toBase64Url(squeeze(text, runOdds()))}`;
+  if (text.length > MAX_LINK_JSON_BYTES)
+    return fail({ code: 'long', unit: 'bytes', count: text.length, most: MAX_LINK_JSON_BYTES });
+  const payload = `${FORMAT_VERSION}${toBase64Url(compress(text, primedModel()))}`;
   const address = payload + checksum(payload);
-  const [count, most] = [address.length, MOST_ADDRESS_CHARACTERS];
+  const [count, most] = [address.length, MAX_LINK_CHARACTERS];
   return count > most ? fail({ code: 'long', unit: 'characters', count, most }) : ok(address);
 }
 
 /** Decodes the value of `#run=`. Ignores white space and trailing punctuation. */
-export function fromAddress(text: string): Result<ReadRun, RunRefusal> {
-  const [count, most] = [text.length, MOST_ADDRESS_CHARACTERS];
+export function decodeRunLink(text: string): Result<ReadRun, RunReadError> {
+  const [count, most] = [text.length, MAX_LINK_CHARACTERS];
   if (count > most) return fail({ code: 'long', unit: 'characters', count, most });
   const address = text.replace(/\s/g, '').replace(/[^\w]+$/, '');
   const version = Number(/^[1-9]/.exec(address)?.[0] ?? 0);
@@ -44,8 +45,8 @@ export function fromAddress(text: string): Result<ReadRun, RunRefusal> {
   const compressed =
     payload === '' || checksum(payload) !== address.slice(-CHECKSUM_LENGTH) ? undefined : fromBase64Url(payload.slice(1));
   if (version === 0 || compressed === undefined) return fail({ code: 'damaged' });
-  const packed = unsqueeze(compressed, runOdds(), MOST_PACKED_BYTES);
-  if (packed === undefined) return fail({ code: 'long', unit: 'bytes', count: MOST_PACKED_BYTES + 1, most: MOST_PACKED_BYTES });
+  const packed = decompress(compressed, primedModel(), MAX_LINK_JSON_BYTES);
+  if (packed === undefined) return fail({ code: 'long', unit: 'bytes', count: MAX_LINK_JSON_BYTES + 1, most: MAX_LINK_JSON_BYTES });
   const read = readRunText(utf8Decode(packed));
   // A link has no line numbers.
   return read.ok || read.error.code !== 'content' ? read : fail({ ...read.error, line: 0 });

@@ -3,19 +3,19 @@
  * with every new kind of row; this one changes only if the run behaves differently.
  */
 import { assert, createHash, type Hash, hashDigest, hashNumber, hashValue } from '../base/index.ts';
-import { currentRevision, PLAIN_RANGE, range } from '../engine/kv/index.ts';
+import { currentRevision, DEFAULT_RANGE_OPTIONS, range } from '../engine/kv/index.ts';
 import { raftFirstIndex, raftLastIndex, raftTermAt } from '../engine/raft/index.ts';
 import type { ApiResponse } from '../engine/server/index.ts';
-import type { ClientNews, Host, InlineRun } from '../sim/index.ts';
+import type { ClientNotification, Host, InlineRun } from '../sim/index.ts';
 
 /** Version of the hashed content. Digests of different versions are not comparable. */
 const VERSION = 1;
 
 /** Running hash of the responses to each call. */
-export type Answers = Map<number, Hash>;
+export type ResponseHashes = Map<number, Hash>;
 
-/** Hashes `Released.news` in order, without its timing. */
-export function noteAnswers(answers: Answers, news: readonly ClientNews[]): void {
+/** Hashes `ReleasedOutput.news` in order, without its timing. */
+export function hashResponses(answers: ResponseHashes, news: readonly ClientNotification[]): void {
   for (const item of news) {
     if (item.type === 'failed') continue; // the client retries
     const hash = answers.get(item.call) ?? createHash();
@@ -27,7 +27,7 @@ export function noteAnswers(answers: Answers, news: readonly ClientNews[]): void
 }
 
 /** The digest at the run's current time. @param answers all responses so far */
-export function meaningOf({ hosts }: Pick<InlineRun, 'hosts'>, answers: Answers): string {
+export function resultDigest({ hosts }: Pick<InlineRun, 'hosts'>, answers: ResponseHashes): string {
   const hash = createHash();
   for (const [call, callHash] of [...answers].sort(([a], [b]) => a - b)) hashValue(hash, [call, hashDigest(callHash)]);
   for (const [ordinal, host] of [...hosts].sort(([a], [b]) => a - b)) {
@@ -41,7 +41,7 @@ export function meaningOf({ hosts }: Pick<InlineRun, 'hosts'>, answers: Answers)
 function hashMember(hash: Hash, { member: { raft, kv } }: Host): void {
   hashValue(hash, [raft.term, raft.log.committed, raftFirstIndex(raft), raftLastIndex(raft)]);
   for (let index = raftFirstIndex(raft); index <= raftLastIndex(raft); index++) hashNumber(hash, raftTermAt(raft, index) ?? 0);
-  const everything = range(kv, { ...PLAIN_RANGE, key: '\0', rangeEnd: '\0' });
+  const everything = range(kv, { ...DEFAULT_RANGE_OPTIONS, key: '\0', rangeEnd: '\0' });
   assert(everything.ok, 'the current revision can always be read');
   hashNumber(hash, currentRevision(kv));
   for (const { key, value, createRevision, modRevision, version } of everything.value.kvs)

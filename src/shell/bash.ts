@@ -1,11 +1,11 @@
 /** Entry point of the lazy-loaded part of the shell. */
 import type { Bytes } from '../base/index.ts';
 import type { ScriptShell, Scripts } from '../console/index.ts';
+import type { MissingValues } from './rewrite/missingPrograms.ts';
+import { ScriptRun } from './scriptRun.ts';
+import { SessionState } from './session/sessionState.ts';
 import type { Clock } from './system/clock.ts';
 import { readBytes } from './system/fileSystem.ts';
-import { Home } from './session/sessionState.ts';
-import { Run } from './scriptRun.ts';
-import type { Unmade } from './rewrite/missingPrograms.ts';
 
 /**
  * @param functions names of the functions defined so far; the shell adds to it
@@ -14,19 +14,19 @@ import type { Unmade } from './rewrite/missingPrograms.ts';
  */
 export function createBash(
   functions: Set<string>,
-  unmade: Unmade,
+  unmade: MissingValues,
   files: readonly (readonly [path: string, data: Bytes, written: Date])[],
   clock: Clock,
 ): ScriptShell & Pick<Scripts, 'save' | 'read' | 'hasFolder'> {
-  const home = new Home(functions, unmade, clock);
+  const home = new SessionState(functions, unmade, clock);
   for (const [path, data, written] of files) home.save(path, data, written);
   return {
-    judgePaste: (env) => home.judgePaste(env),
-    hasRules: () => home.hasRules(),
+    createPasteChecker: (env) => home.judgePaste(env),
+    hasOptionsOrTraps: () => home.hasRules(),
     hasJobs: () => home.jobs.running().length > 0,
     isBusy: () => home.jobs.running().some(({ program }) => program.waiting() === undefined),
     endJobs: () => home.jobs.end(),
-    run: (script, target, io) => new Run(home, script, target, io),
+    run: (script, target, io) => new ScriptRun(home, script, target, io),
     save: (path, data) => home.save(path, data),
     hasFolder: (path) => home.diskAt(home.folder).hasFolder(path),
     read: (path) => readBytes(home.fs, home.folder, path),

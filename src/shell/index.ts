@@ -1,10 +1,10 @@
 /** The shell of one console session. just-bash is lazy-loaded when a line first needs it. */
 import type { ScriptShell, Scripts } from '../console/index.ts';
+import { execNeedsShell } from './rewrite/execCommand.ts';
+import type { MissingValues } from './rewrite/missingPrograms.ts';
 import { Clock } from './system/clock.ts';
-import { FOLDERS, foldersOf, HOME, wholePath } from './system/paths.ts';
-import { isHeld } from './rewrite/execCommand.ts';
 import { isShellName } from './system/commandNames.ts';
-import type { Unmade } from './rewrite/missingPrograms.ts';
+import { absolutePath, FOLDERS, foldersOf, HOME } from './system/paths.ts';
 
 /** Files, functions and the working directory last as long as the returned object. */
 export function createScripts(): Scripts {
@@ -13,7 +13,7 @@ export function createScripts(): Scripts {
   let source = (): number => 0;
   const clock = new Clock(() => source());
   const functions = new Set<string>();
-  const unmade: Unmade = new Map();
+  const unmade: MissingValues = new Map();
   let shell: (ScriptShell & Pick<Scripts, 'save' | 'read' | 'hasFolder'>) | undefined;
   return {
     startClock: (now) => {
@@ -23,7 +23,7 @@ export function createScripts(): Scripts {
     takes: (line, env) => {
       const isEmpty = (name: string) => name.startsWith('$') && (env[name.slice(1)] ?? '') === '';
       const uses = (name: string) => new RegExp(`\\$\\{?${name.slice(1)}\\b`).test(line);
-      return isHeld(line, (name) => functions.has(name)) || [...unmade.keys()].some((name) => isEmpty(name) && uses(name));
+      return execNeedsShell(line, (name) => functions.has(name)) || [...unmade.keys()].some((name) => isEmpty(name) && uses(name));
     },
     loaded: () => shell,
     load: async () => {
@@ -33,17 +33,17 @@ export function createScripts(): Scripts {
       return shell;
     },
     save: (path, data) => {
-      if (shell === undefined) files.push([wholePath(HOME, path), data, clock.stamp()]);
+      if (shell === undefined) files.push([absolutePath(HOME, path), data, clock.stamp()]);
       else shell.save(path, data);
     },
     hasFolder: (path) => {
       if (shell !== undefined) return shell.hasFolder(path);
-      const folder = wholePath(HOME, path);
+      const folder = absolutePath(HOME, path);
       return FOLDERS.includes(folder) || files.some(([saved]) => foldersOf(saved).includes(folder));
     },
     read: async (path) => {
       if (shell !== undefined) return await shell.read(path);
-      return files.findLast(([saved]) => saved === wholePath(HOME, path))?.[1];
+      return files.findLast(([saved]) => saved === absolutePath(HOME, path))?.[1];
     },
   };
 }

@@ -13,19 +13,19 @@ import {
   type Waiting,
 } from '../console/index.ts';
 import { commandsOf } from './commands/registry.ts';
-import { ENDS, SHELL, TRACED } from './rewrite/streams.ts';
-import { HOME } from './system/paths.ts';
-import type { Home } from './session/sessionState.ts';
+import { preprocessSource } from './rewrite/preprocess.ts';
+import { INTERNAL_COMMANDS, LAST_JOB, rewrite } from './rewrite/rewrite.ts';
+import { SHELL, STREAMS_VARIABLE, TRACED } from './rewrite/streams.ts';
+import { isDefinition, nameOf, sourcesIn } from './rewrite/syntaxTree.ts';
+import { rewriteErrorHandling } from './session/errorHandling.ts';
 import { type Context, type Host, isOfShell, never, variablesIn } from './session/host.ts';
 import type { Job } from './session/jobs.ts';
-import { HOSTNAME } from './utilities/generators.ts';
-import { toBytes } from './system/binaryText.ts';
-import { LAST_JOB, OWN, rewrite } from './rewrite/rewrite.ts';
 import { showResult } from './session/routeOutput.ts';
+import type { SessionState } from './session/sessionState.ts';
+import { toBytes } from './system/binaryText.ts';
+import { HOME } from './system/paths.ts';
 import { largestCut } from './system/sizes.ts';
-import { readSource } from './rewrite/preprocess.ts';
-import { followStatuses } from './session/errorHandling.ts';
-import { isDefinition, nameOf, sourcesIn } from './rewrite/syntaxTree.ts';
+import { HOSTNAME } from './utilities/generators.ts';
 
 /** A background job: already rewritten statements of the parent script. */
 interface Part {
@@ -37,8 +37,8 @@ interface Part {
 const PART = '__part';
 
 /** A running script. */
-export class Run implements RunningProgram, Host {
-  readonly home: Home;
+export class ScriptRun implements RunningProgram, Host {
+  readonly session: SessionState;
   readonly script: Script;
   readonly target: ConsoleTarget;
   readonly io: ProgramIo;
@@ -66,8 +66,8 @@ export class Run implements RunningProgram, Host {
   #typed: Bytes = '';
   #isClosed = false;
 
-  constructor(home: Home, script: Script, target: ConsoleTarget, io: ProgramIo, part?: Part) {
-    this.home = home;
+  constructor(home: SessionState, script: Script, target: ConsoleTarget, io: ProgramIo, part?: Part) {
+    this.session = home;
     this.script = script;
     this.target = target;
     this.io = io;
@@ -128,12 +128,12 @@ export class Run implements RunningProgram, Host {
     if (seen.length > 0) this.#keep(seen);
     const program = this.#program;
     this.#program = undefined;
-    const trap = signal === 'SIGINT' ? this.home.traps.get('INT') : undefined;
+    const trap = signal === 'SIGINT' ? this.session.traps.get('INT') : undefined;
     if (trap === undefined || trap === '') this.#end(exit);
     else {
-      this.home.traps.delete('INT');
+      this.session.traps.delete('INT');
       void this.#runTrap(trap, Object.fromEntries(seen)).then(() => {
-        this.home.traps.set('INT', trap);
+        this.session.traps.set('INT', trap);
         this.#end(exit);
       });
     }
@@ -148,7 +148,7 @@ export class Run implements RunningProgram, Host {
     this.#kills.push(kill);
   }
 
-  attend(program: RunningProgram): () => void {
+  attachForeground(program: RunningProgram): () => void {
     const before = this.#program;
     this.#program = program;
     return () => {
@@ -156,7 +156,7 @@ export class Run implements RunningProgram, Host {
     };
   }
 
-  async pause(until: Promise<unknown>, asked: () => Waiting | undefined, cancel = () => {}): Promise<void> {
+  async waitFor(until: Promise<unknown>, asked: () => Waiting | undefined, cancel = () => {}): Promise<void> {
     if (this.#isStopped) return await never();
     this.#pause = { asked, cancel };
     this.io.waiting?.(asked());
@@ -165,7 +165,7 @@ export class Run implements RunningProgram, Host {
     this.io.waiting?.(undefined);
   }
 
-  async pass(duration: number): Promise<void> {
+  async sleep(duration: number): Promise<void> {
     const since = this.target.now();
     const waiting: Waiting = { for: 'sleep', since, until: since + duration };
     let isPast = false;
@@ -177,7 +177,7 @@ export class Run implements RunningProgram, Host {
       });
       cancel = () => handle.cancel();
     });
-    await this.pause(past, () => (isPast ? undefined : waiting), cancel);
+    await this.waitFor(past, () => (isPast ? undefined : waiting), cancel);
   }
 
   takeTyped(): { readonly data: Bytes; readonly isClosed: boolean } {
@@ -194,11 +194,11 @@ export class Run implements RunningProgram, Host {
     return Object.fromEntries(this.#seen);
   }
 
-  endsOf(context: Context): string {
-    return this.#around + (context.env.get(ENDS) ?? '');
+  streamsOf(context: Context): string {
+    return this.#around + (context.env.get(STREAMS_VARIABLE) ?? '');
   }
 
-  async within<T>(ends: string, work: () => Promise<T>): Promise<T> {
+  async withStreams<T>(ends: string, work: () => Promise<T>): Promise<T> {
     const around = this.#around;
     this.#around = ends;
     const result = await work();
@@ -212,47 +212,57 @@ export class Run implements RunningProgram, Host {
 
   finish(arrays: readonly string[]): void {
     this.#isWhole = true;
-    if (this.#part === undefined) this.home.keepArrays(arrays);
+    if (this.#part === undefined) this.session.keepArrays(arrays);
   }
 
-  startBeside(job: StatementNode, text: string, context: Context): Job {
-    const { beside, options } = this.script;
+  startJob(job: StatementNode, text: string, context: Context): Job {
+    const { backgroundIo, options } = this.script;
     const part: Part = { statements: [...this.#functions, job], jobs: this.#jobs, folder: context.cwd };
     const script: Script = { ...this.script, text: PART, options: { ...options, env: variablesIn(context) }, status: 0 };
     const target = pausable(this.target);
-    return this.home.jobs.start(
+    return this.session.jobs.start(
       text,
       context.env.get(SHELL) ?? '',
       target,
       (exited, pid) => {
-        const run = new Run(this.home, withVariable(script, SHELL, `j${pid}:`), target, { ...this.io, ...beside, exited }, part);
+        const run = new ScriptRun(
+          this.session,
+          withVariable(script, SHELL, `j${pid}:`),
+          target,
+          { ...this.io, ...backgroundIo, exited },
+          part,
+        );
         run.closeInput();
         return run;
       },
-      (said) => beside.stderr(utf8Encode(said)),
+      (said) => backgroundIo.stderr(utf8Encode(said)),
     );
   }
 
   #end(exit: ProgramExit): void {
     if (this.#isOver) return;
     this.#isOver = true;
-    if (this.#part !== undefined) this.home.locks.release(this.shell);
+    if (this.#part !== undefined) this.session.locks.release(this.shell);
     this.io.exited(exit);
   }
 
   async #start(): Promise<ProgramExit> {
     const { options, status } = this.script;
-    const { home } = this;
-    const text = home.prepare(this.script.text, options.env);
-    const last = home.jobs.lastPid();
+    const { session } = this;
+    const text = session.prepare(this.script.text, options.env);
+    const last = session.jobs.lastPid();
     const before = { HOME, PATH: '/usr/local/bin:/usr/bin:/bin', USER: 'root', HOSTNAME, ...options.env };
-    home.fs.deviceSize = 0;
+    session.fs.deviceSize = 0;
     const bash = new Bash({
-      fs: home.fs,
-      cwd: this.#part?.folder ?? home.folder,
-      env: { ...before, ...(last === undefined ? {} : { [LAST_JOB]: String(last) }), ...(home.isTraced ? { [TRACED]: '1' } : {}) },
+      fs: session.fs,
+      cwd: this.#part?.folder ?? session.folder,
+      env: {
+        ...before,
+        ...(last === undefined ? {} : { [LAST_JOB]: String(last) }),
+        ...(session.isTraced ? { [TRACED]: '1' } : {}),
+      },
       customCommands: commandsOf(this, this.#jobs, (context) => this.#hear(context)),
-      sleep: (ms) => this.pass(ms * 1000),
+      sleep: (ms) => this.sleep(ms * 1000),
       processInfo: { uid: 0, gid: 0 },
       // just-bash's sandbox would block our own code, which runs between a script's commands.
       defenseInDepth: false,
@@ -267,16 +277,16 @@ export class Run implements RunningProgram, Host {
     this.#before = new Map([...Object.entries(before), ...Object.entries(bash.getEnv())]);
     bash.registerTransformPlugin({ name: 'ends', transform: ({ ast, metadata }) => ({ ast: this.#prepare(ast), metadata }) });
     const lines = [
-      ...home.options.map((option) => `set -o ${option}`),
-      ...home.definitions.values(),
-      home.arrays,
-      ...[...home.integers].map((name) => `declare -i ${name}`),
+      ...session.options.map((option) => `set -o ${option}`),
+      ...session.definitions.values(),
+      session.arrays,
+      ...[...session.integers].map((name) => `declare -i ${name}`),
       // Restores `$?`. `set -e` looks only at the last command of a list.
-      `${OWN.begin} ${status} && :`,
+      `${INTERNAL_COMMANDS.begin} ${status} && :`,
       text,
-      `${OWN.end} $? "$(declare -a)" "$(declare -A)"`,
+      `${INTERNAL_COMMANDS.end} $? "$(declare -a)" "$(declare -A)"`,
     ];
-    const whole = readSource(lines.filter((line) => line !== '').join('\n'));
+    const whole = preprocessSource(lines.filter((line) => line !== '').join('\n'));
     const result = await bash.exec(whole, { rawScript: true, signal: this.#abort.signal });
     if (this.#isStopped) return await never();
     // The shell's own output; commands have already written theirs.
@@ -285,30 +295,30 @@ export class Run implements RunningProgram, Host {
     // just-bash discards the variables of a script that exits early.
     const env = this.#isWhole ? result.env : { ...result.env, ...this.variables() };
     if (this.#part === undefined) await this.#leaveBehind(text, env);
-    else await this.#runTraps([...home.allTraps.takeInner(this.shell), home.allTraps.take(this.shell)], env);
+    else await this.#runTraps([...session.allTraps.takeInner(this.shell), session.allTraps.take(this.shell)], env);
     return { code: result.exitCode, signal: undefined };
   }
 
   /** Persists functions, options, variables and the working directory. If the shell exited, runs its EXIT traps. */
   async #leaveBehind(text: string, env: Readonly<Record<string, string>>): Promise<void> {
-    const { home } = this;
-    home.define(text);
-    home.folder = env.PWD ?? home.folder;
-    home.keepOptions(env.SHELLOPTS ?? '');
-    home.isTraced = env[TRACED] === '1';
+    const { session } = this;
+    session.define(text);
+    session.folder = env.PWD ?? session.folder;
+    session.keepOptions(env.SHELLOPTS ?? '');
+    session.isTraced = env[TRACED] === '1';
     this.#keep(Object.entries(env));
     if (this.#isWhole) return;
-    const traps = [...home.allTraps.takeInner(''), home.traps.get('EXIT')];
-    home.leave();
+    const traps = [...session.allTraps.takeInner(''), session.traps.get('EXIT')];
+    session.resetAfterExit();
     await this.#runTraps(traps, env);
-    this.script.leave();
+    this.script.onShellExit();
   }
 
   /** Rewrites the script, and replaces the placeholder with a job's statements. */
   #prepare(ast: ScriptNode): ScriptNode {
-    this.home.fs.provide(largestCut(ast.statements.map(({ sourceText }) => sourceText).join('\n')));
-    followStatuses(ast, this.home);
-    rewrite(ast, this.home, this.#jobs);
+    this.session.fs.provide(largestCut(ast.statements.map(({ sourceText }) => sourceText).join('\n')));
+    rewriteErrorHandling(ast, this.session);
+    rewrite(ast, this.session, this.#jobs);
     this.#functions = [...this.#functions, ...ast.statements.filter(isDefinition)];
     const part = this.#part?.statements;
     return part === undefined
@@ -331,18 +341,18 @@ export class Run implements RunningProgram, Host {
     const variables = Object.fromEntries(Object.entries(env).filter(([name]) => !isOfShell(name)));
     const options = { ...this.script.options, env: variables };
     const part = this.#part === undefined ? undefined : { ...this.#part, statements: this.#partOf(text) };
-    const alone: Script = { ...this.script, text: part === undefined ? text : PART, options, leave: () => {} };
+    const alone: Script = { ...this.script, text: part === undefined ? text : PART, options, onShellExit: () => {} };
     const script = this.shell === '' ? alone : withVariable(alone, SHELL, this.shell);
     await new Promise<void>((resolve) => {
-      this.#program = new Run(this.home, script, this.target, { ...this.io, exited: () => resolve() }, part);
+      this.#program = new ScriptRun(this.session, script, this.target, { ...this.io, exited: () => resolve() }, part);
     });
     this.#program = undefined;
   }
 
   /** Rewrites a trap's action to run in a job, with the job's functions. */
   #partOf(text: string): readonly StatementNode[] {
-    const ast = this.home.parse(text);
-    rewrite(ast, this.home, this.#jobs);
+    const ast = this.session.parse(text);
+    rewrite(ast, this.session, this.#jobs);
     return [...this.#functions, ...ast.statements];
   }
 

@@ -12,9 +12,9 @@ import type {
   StreamResponse,
   UnaryRequest,
 } from '../engine/server/index.ts';
-import type { ClientNews } from './kernel/index.ts';
-import { callText } from './run/callText.ts';
+import type { ClientNotification } from './kernel/index.ts';
 import type { Action } from './run/action.ts';
+import { callText } from './run/callText.ts';
 import type { SimTime } from './run/scenario.ts';
 import type { FailedAttempt } from './world/client/state.ts';
 
@@ -37,7 +37,7 @@ interface FailedAt {
 }
 
 /** A client notification other than a failed attempt. */
-type Delivered = Exclude<ClientNews, { type: 'failed' }>;
+type Delivered = Exclude<ClientNotification, { type: 'failed' }>;
 
 type StreamEvent =
   | { readonly type: 'message'; readonly response: StreamResponse }
@@ -96,7 +96,7 @@ export interface Callers {
   /** The earliest time later than `after` at which a `sleep` ends; Infinity if there is none. */
   nextWake(after: SimTime): SimTime;
   /** Delivers notifications to their calls' callbacks, then ends the sleeps that are due. */
-  take(news: readonly ClientNews[], now: SimTime): void;
+  dispatch(news: readonly ClientNotification[], now: SimTime): void;
   /**
    * Resumes a command that was running when its run was saved. Its first requests are matched, in order, to the calls that it had
    * already made. These are not sent again; their notifications are replayed, each at its original time.
@@ -110,7 +110,7 @@ export interface Callers {
 
 /** One instance serves all clients of a run. */
 export function createCallers({ live, act, ordinalOf, firstCall, resumed = [], memberAdded }: Dependencies): Callers {
-  const open = new Map<number, (news: ClientNews) => void>();
+  const open = new Map<number, (news: ClientNotification) => void>();
   const sleepers = new Set<{ readonly at: SimTime; readonly wake: () => void }>();
   const callers = new Map<number, Caller>();
   let nextCall = firstCall;
@@ -119,7 +119,7 @@ export function createCallers({ live, act, ordinalOf, firstCall, resumed = [], m
   const now = () => instant ?? live();
   /** Calls of commands that have not been resumed yet, and their buffered notifications. */
   const unclaimed = new Set(resumed);
-  let buffered: ClientNews[] = [];
+  let buffered: ClientNotification[] = [];
   /** During `resume`, the earlier calls that the command has not repeated yet. */
   let resuming: { readonly client: number; readonly calls: number[] } | undefined;
 
@@ -204,7 +204,7 @@ export function createCallers({ live, act, ordinalOf, firstCall, resumed = [], m
       for (const { at } of sleepers) if (at > after) next = Math.min(next, at);
       return next;
     },
-    take(news, until) {
+    dispatch(news, until) {
       for (const item of news) deliver(item);
       wake(until);
       instant = undefined;
@@ -231,7 +231,7 @@ export function createCallers({ live, act, ordinalOf, firstCall, resumed = [], m
     },
   };
 
-  function deliver(item: ClientNews): void {
+  function deliver(item: ClientNotification): void {
     if (unclaimed.has(item.call)) {
       buffered.push(item);
       return;

@@ -7,11 +7,11 @@ import { assert, type Bytes, byText, type Id64 } from '../base/index.ts';
 import {
   compactRevision,
   currentRevision,
+  DEFAULT_RANGE_OPTIONS,
   getWatcher,
   type KeyHistory,
   keyHistories,
   missedChanges,
-  PLAIN_RANGE,
   range,
   type WatcherState,
 } from '../engine/kv/index.ts';
@@ -19,7 +19,7 @@ import { formatLogLine } from '../engine/raft/index.ts';
 import { describeApiError, type KeyValue, type ServerLine, type WatchRequest } from '../engine/server/index.ts';
 import { type Host, type HostLine, hostDigest, hostLines } from './host/index.ts';
 import { advanceInline, cloneInlineRun, createInlineRun, digestsInline, type InlineRun } from './inlineDriver.ts';
-import { type ClientNews, loadJournal, type Released } from './kernel/index.ts';
+import { type ClientNotification, loadJournal, type ReleasedOutput } from './kernel/index.ts';
 import type { JournalEntry } from './run/action.ts';
 import { addressOf, type Scenario, SECOND, type SimTime } from './run/scenario.ts';
 import { traceDigest } from './run/trace.ts';
@@ -36,14 +36,14 @@ export interface History {
   readonly watchCalls: Map<number, WatchCall>;
   /** Ended watches, in the order in which their clients were notified. */
   readonly endedWatches: EndedWatch[];
-  readonly witness: Witness | undefined;
+  readonly observer: HistoryObserver | undefined;
 }
 
 /** Maintains additional state alongside a history, and can copy it at the same checkpoints. */
-export interface Witness {
-  take(released: Released): void;
+export interface HistoryObserver {
+  onRelease(released: ReleasedOutput): void;
   /** Called when the history takes a checkpoint. */
-  mark(at: SimTime): void;
+  onCheckpoint(at: SimTime): void;
 }
 
 interface WatchCall {
@@ -53,12 +53,12 @@ interface WatchCall {
 }
 
 /** A watch's request and the client that sent it. */
-export interface WatchAsked extends WatchCall {
+export interface WatchOrigin extends WatchCall {
   readonly call: number;
 }
 
 /** An open watch as its member holds it. */
-export interface WatchThen extends WatchAsked {
+export interface HistoricWatch extends WatchOrigin {
   /** Ordinal. */
   readonly member: number;
   /** The current revision of that member's store. */
@@ -71,12 +71,12 @@ export interface WatchThen extends WatchAsked {
 }
 
 /** A watch that no member holds, because its client is connecting. */
-export interface WatchAway extends WatchAsked {
+export interface HistoricDetachedWatch extends WatchOrigin {
   /** The revision from which it will resume; 0 = not created yet. */
   readonly nextRevision: number;
 }
 
-export interface EndedWatch extends WatchAsked {
+export interface EndedWatch extends WatchOrigin {
   readonly time: SimTime;
   /** If > 0, the start revision was compacted, and this is the oldest readable one. */
   readonly compactRevision: number;
@@ -85,7 +85,7 @@ export interface EndedWatch extends WatchAsked {
 }
 
 /** A member's store with its uncompacted versions. */
-export interface StoreThen {
+export interface HistoricStore {
   readonly isUp: boolean;
   readonly revision: number;
   /** -1: never compacted. */
@@ -96,7 +96,7 @@ export interface StoreThen {
 }
 
 /** A lease as its member knows it. */
-export interface LeaseThen {
+export interface HistoricLease {
   readonly id: Id64;
   /** Seconds, as granted. */
   readonly ttl: number;
@@ -109,7 +109,7 @@ export interface LeaseThen {
 }
 
 /** A formatted line of a member's server log. */
-export interface LineThen extends ServerLine {
+export interface HistoricLine extends ServerLine {
   /** Line number within its process. */
   readonly number: number;
   readonly time: SimTime;
@@ -121,7 +121,7 @@ const MAX_ENDED_WATCHES = 256;
 const MAX_MISSED = 1000;
 
 /** A member's state at a past time. */
-export interface MemberThen {
+export interface HistoricMember {
   readonly isUp: boolean;
   /** The store's revision; 0 if the member was down. */
   readonly revision: number;
@@ -130,7 +130,7 @@ export interface MemberThen {
 }
 
 /** The names that a member knew at a past time, each list sorted. */
-export interface NamesThen {
+export interface HistoricNames {
   readonly keys: readonly Bytes[];
   readonly leases: readonly Id64[];
   readonly members: readonly Id64[];
@@ -139,17 +139,17 @@ export interface NamesThen {
 }
 
 /** The history of a run at time 0. */
-export function createHistory(scenario: Scenario, witness?: Witness): History {
+export function createHistory(scenario: Scenario, witness?: HistoryObserver): History {
   return historyFrom({ run: createInlineRun(scenario), watchCalls: new Map(), endedWatches: [] }, witness);
 }
 
 /** A history that starts in the middle of a run. It takes ownership of its arguments. */
 export function historyFrom(
   { run, watchCalls, endedWatches }: Pick<History, 'run' | 'watchCalls' | 'endedWatches'>,
-  witness?: Witness,
+  witness?: HistoryObserver,
 ): History {
-  witness?.mark(run.kernel.now);
-  return { run, checkpoints: [cloneInlineRun(run)], watchCalls, endedWatches, witness };
+  witness?.onCheckpoint(run.kernel.now);
+  return { run, checkpoints: [cloneInlineRun(run)], watchCalls, endedWatches, observer: witness };
 }
 
 /**
@@ -157,7 +157,7 @@ export function historyFrom(
  *
  * @param earlier a history that has been replayed up to that start
  */
-export function completeHistory({ run, checkpoints }: History, earlier: History): void {
+export function prependHistory({ run, checkpoints }: History, earlier: History): void {
   const { now, done, journal } = earlier.run.kernel;
   assert(checkpoints[0]?.kernel.now === now, 'the past ends where a history begins', { end: now });
   checkpoints.unshift(...earlier.checkpoints);
@@ -170,7 +170,7 @@ export function completeHistory({ run, checkpoints }: History, earlier: History)
  * @param entries the journal entries since the previous call
  * @returns the digest of the trace so far
  */
-export function followRun(history: History, entries: readonly JournalEntry[], until: SimTime): string {
+export function replayHistory(history: History, entries: readonly JournalEntry[], until: SimTime): string {
   const { run, checkpoints } = history;
   loadJournal(run.kernel, entries);
   for (const { action } of entries) {
@@ -182,20 +182,20 @@ export function followRun(history: History, entries: readonly JournalEntry[], un
     const last = checkpoints.at(-1)?.kernel.now ?? 0;
     const released = advanceInline(run, Math.min(until, last + CHECKPOINT_INTERVAL));
     for (const item of released.news) recordWatchEnd(history, item);
-    history.witness?.take(released);
+    history.observer?.onRelease(released);
     if (run.kernel.now < last + CHECKPOINT_INTERVAL) continue;
     checkpoints.push(cloneInlineRun(run));
-    history.witness?.mark(run.kernel.now);
+    history.observer?.onCheckpoint(run.kernel.now);
   }
   return traceDigest(run.kernel.hash);
 }
 
 /** A member's state just before `time`. */
-export function memberAt(history: History, member: number, time: SimTime): MemberThen {
+export function memberAt(history: History, member: number, time: SimTime): HistoricMember {
   const host = runAt(history, time).hosts.get(member);
   if (host === undefined) return { isUp: false, revision: 0, pairs: [], digest: '' };
   const { kv } = host.member;
-  const everything = range(kv, { ...PLAIN_RANGE, key: '\0', rangeEnd: '\0' });
+  const everything = range(kv, { ...DEFAULT_RANGE_OPTIONS, key: '\0', rangeEnd: '\0' });
   assert(everything.ok, 'the current revision can always be read');
   return { isUp: true, revision: currentRevision(kv), pairs: everything.value.kvs, digest: hostDigest(host) };
 }
@@ -211,7 +211,7 @@ export function storeAt(
   member: number,
   time: SimTime,
   { prefix, maxKeys, maxVersions }: { readonly prefix: Bytes; readonly maxKeys: number; readonly maxVersions: number },
-): StoreThen {
+): HistoricStore {
   const kv = runAt(history, time).hosts.get(member)?.member.kv;
   if (kv === undefined) return { isUp: false, revision: 0, compactRevision: -1, histories: [], keyCount: 0 };
   const keys = { key: prefix === '' ? '\0' : prefix, rangeEnd: prefixEnd(prefix) };
@@ -223,8 +223,12 @@ export function storeAt(
 export function watchesAt(
   history: History,
   time: SimTime,
-): { readonly open: readonly WatchThen[]; readonly away: readonly WatchAway[]; readonly ended: readonly EndedWatch[] } {
-  const open: WatchThen[] = [];
+): {
+  readonly open: readonly HistoricWatch[];
+  readonly away: readonly HistoricDetachedWatch[];
+  readonly ended: readonly EndedWatch[];
+} {
+  const open: HistoricWatch[] = [];
   const run = runAt(history, time);
   for (const [member, host] of [...run.hosts].sort(([a], [b]) => a - b)) {
     const { kv, calls } = host.member;
@@ -239,7 +243,7 @@ export function watchesAt(
   }
   const ended = history.endedWatches.filter((watch) => watch.time < time);
   const accounted = new Set([...open, ...ended].map(({ call }) => call));
-  const away: WatchAway[] = [];
+  const away: HistoricDetachedWatch[] = [];
   for (const { client } of run.kernel.clients.values())
     for (const { call, nextRevision } of watchesOf(client)) {
       const origin = history.watchCalls.get(call);
@@ -252,7 +256,7 @@ export function watchesAt(
  * The leases just before `time`, sorted by id. They come from the leader, whose clock expires them, or without a leader from the
  * running member with the highest applied index.
  */
-export function leasesAt(history: History, time: SimTime): { readonly clock: number; readonly leases: readonly LeaseThen[] } {
+export function leasesAt(history: History, time: SimTime): { readonly clock: number; readonly leases: readonly HistoricLease[] } {
   let best: Host | undefined;
   for (const [, host] of [...runAt(history, time).hosts].sort(([a], [b]) => a - b)) {
     if (best === undefined || knowsLeasesBetter(host, best)) best = host;
@@ -278,17 +282,17 @@ export function leasesAt(history: History, time: SimTime): { readonly clock: num
  * @param prefix filters the keys
  * @param maxKeys limit on the keys returned
  */
-export function namesAt(history: History, member: number, time: SimTime, prefix: Bytes, maxKeys: number): NamesThen {
+export function namesAt(history: History, member: number, time: SimTime, prefix: Bytes, maxKeys: number): HistoricNames {
   return namesOf(runAt(history, time).hosts.get(member), prefix, maxKeys);
 }
 
 /** Like {@link namesAt}, for a host's current state. All lists are empty if the member is down. */
-export function namesOf(host: Host | undefined, prefix: Bytes, maxKeys: number): NamesThen {
+export function namesOf(host: Host | undefined, prefix: Bytes, maxKeys: number): HistoricNames {
   const found = host?.member;
   if (found === undefined) return { keys: [], leases: [], members: [], users: [], roles: [] };
   const { kv, leases, auth, membership } = found;
   const keys = { key: prefix === '' ? '\0' : prefix, rangeEnd: prefixEnd(prefix) };
-  const everything = range(kv, { ...PLAIN_RANGE, ...keys, limit: maxKeys, keysOnly: true });
+  const everything = range(kv, { ...DEFAULT_RANGE_OPTIONS, ...keys, limit: maxKeys, keysOnly: true });
   assert(everything.ok, 'the current revision can always be read');
   return {
     keys: everything.value.kvs.map(({ key }) => key),
@@ -306,7 +310,7 @@ export function memberNames({ run }: History): ReadonlyMap<Id64, string> {
 }
 
 /** The retained log lines that a member's process wrote before `time`, formatted as in etcd 3.6. */
-export function linesAt(history: History, member: number, time: SimTime): readonly LineThen[] {
+export function linesAt(history: History, member: number, time: SimTime): readonly HistoricLine[] {
   const host = runAt(history, time).hosts.get(member);
   if (host === undefined) return [];
   const { start } = host.lines;
@@ -319,11 +323,11 @@ export function linesAt(history: History, member: number, time: SimTime): readon
  *
  * @param before the previous result, which is continued
  */
-export function detailedHistory({ run: { kernel } }: History, before: History | undefined): History {
+export function debugLevelHistory({ run: { kernel } }: History, before: History | undefined): History {
   const { scenario, journal, now } = kernel;
   const detailed = before ?? createHistory({ ...scenario, options: { ...scenario.options, logLevel: 'debug' } });
   const known = detailed.run.kernel.journal.length;
-  followRun(detailed, journal.slice(known), now);
+  replayHistory(detailed, journal.slice(known), now);
   return detailed;
 }
 
@@ -346,7 +350,7 @@ function toServerLine(line: HostLine['line']): ServerLine {
 /** Raft logs FATAL when it aborts on an impossible state; etcd's own lines have no such level. */
 const RAFT_LEVELS = { DEBUG: 'debug', INFO: 'info', WARN: 'warn', ERROR: 'error', FATAL: 'error', NONE: 'error' } as const;
 
-function recordWatchEnd(history: History, news: ClientNews): void {
+function recordWatchEnd(history: History, news: ClientNotification): void {
   const origin = history.watchCalls.get(news.call);
   if (origin === undefined) return;
   const { time, call } = news;
@@ -380,7 +384,10 @@ function runAt(history: History, time: SimTime): InlineRun {
 }
 
 /** A copy of the run at `time`, with the output released since the preceding checkpoint. */
-export function copyAt({ run, checkpoints }: History, time: SimTime): { run: InlineRun; checkpoint: SimTime; since: Released } {
+export function copyAt(
+  { run, checkpoints }: History,
+  time: SimTime,
+): { run: InlineRun; checkpoint: SimTime; since: ReleasedOutput } {
   assert(time <= run.kernel.now, 'only what has been followed is past', { time, now: run.kernel.now });
   const before = checkpoints.findLast((checkpoint) => checkpoint.kernel.now <= time);
   assert(before !== undefined, 'there is a checkpoint of where a history begins', { time });

@@ -2,29 +2,29 @@
 export { type Caller, type Callers, createCallers } from './callers.ts';
 export * from './checkers/index.ts';
 export {
-  completeHistory,
   copyAt,
   createHistory,
-  detailedHistory,
+  debugLevelHistory,
   digestsAt,
   type EndedWatch,
-  followRun,
+  type HistoricLease,
+  type HistoricLine,
+  type HistoricMember,
+  type HistoricNames,
+  type HistoricStore,
+  type HistoricWatch,
   type History,
+  type HistoryObserver,
   historyFrom,
-  type LeaseThen,
-  type LineThen,
   leasesAt,
   linesAt,
-  type MemberThen,
   memberAt,
   memberNames,
-  type NamesThen,
   namesAt,
   namesOf,
-  type StoreThen,
+  prependHistory,
+  replayHistory,
   storeAt,
-  type WatchThen,
-  type Witness,
   watchesAt,
 } from './history.ts';
 export {
@@ -54,29 +54,38 @@ export {
 export {
   act,
   advance,
-  type ClientNews,
+  type ClientNotification,
   createKernel,
   type EntryRecord,
   ETCD_RULES,
-  forgetJournal,
   type Kernel,
   type KernelRules,
   loadJournal,
+  type MemberException,
   memberCount,
   nextEvent,
   type Pacing,
-  type Released,
-  type Thrown,
+  type ReleasedOutput,
   takeReleased,
+  trimJournal,
   type Work,
   withdrawCalls,
 } from './kernel/index.ts';
-export { callText } from './run/callText.ts';
 export type * from './run/action.ts';
+export { callText } from './run/callText.ts';
 export * from './run/initialCluster.ts';
 export * from './run/scenario.ts';
 export * from './run/trace.ts';
-export { hostOf, kernelOf, runOf, type StoredHost, type StoredKernel, type StoredRun, storedHost, storedRun } from './serializeCluster.ts';
+export {
+  deserializeCluster,
+  deserializeHost,
+  deserializeKernel,
+  type SerializedCluster,
+  type SerializedHost,
+  type SerializedKernel,
+  serializeCluster,
+  serializeHost,
+} from './serializeCluster.ts';
 export {
   type CallEnd,
   type CallSpec,
@@ -86,5 +95,5 @@ export {
   createClient,
   type FailedAttempt,
 } from './world/client/state.ts';
-export { beginCall, cancelCall, clientEvent } from './world/client.ts';
-export { connectedParts, isCut, isLinked, linkIndex, linkTable, pairIndex, SILENCE } from './world/linkTable.ts';
+export { beginCall, cancelCall, handleClientEvent } from './world/client.ts';
+export { connectedComponents, isCut, isLinked, linkIndex, linkTable, PEER_TIMEOUT, pairIndex } from './world/linkTable.ts';

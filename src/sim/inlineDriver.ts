@@ -11,7 +11,7 @@ import {
   loadJournal,
   memberCount,
   type Pacing,
-  type Released,
+  type ReleasedOutput,
   takeReleased,
   type Work,
 } from './kernel/index.ts';
@@ -40,7 +40,7 @@ export function createInlineRun(
 }
 
 /** Simulates every event before `until`, or ends just after the first row that matches `stop`. Returns the released output. */
-export function advanceInline(run: InlineRun, until: SimTime, stop?: StopAt): Released {
+export function advanceInline(run: InlineRun, until: SimTime, stop?: StopAt): ReleasedOutput {
   const steps = advance(run.kernel, until, run.pacing, stop);
   let step = steps.next();
   while (step.done !== true) step = steps.next(step.value.map((work) => execute(run, work)));

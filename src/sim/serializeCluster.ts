@@ -11,17 +11,17 @@ import type { JournalEntry } from './run/action.ts';
 import type { Scenario } from './run/scenario.ts';
 import type { Disk } from './world/disk.ts';
 
-export type StoredKernel = Omit<Kernel, 'scenario' | 'rules' | 'journal'>;
+export type SerializedKernel = Omit<Kernel, 'scenario' | 'rules' | 'journal'>;
 
 type WithoutRules<T> = Omit<T, 'raftRules' | 'serverRules' | 'rules'>;
 
-export interface StoredHost extends Omit<Host, 'config' | 'member'> {
+export interface SerializedHost extends Omit<Host, 'config' | 'member'> {
   readonly config: Omit<Host['config'], 'member'> & { readonly member: WithoutRules<Host['config']['member']> };
   readonly member: Omit<Host['member'], 'config' | 'raft'> & { readonly raft: WithoutRules<Host['member']['raft']> };
 }
 
 /** Call only between two advances. The result shares the kernel's state, so pack or post it before the kernel continues. */
-export function storedKernel(kernel: Kernel): StoredKernel {
+export function serializeKernel(kernel: Kernel): SerializedKernel {
   const { scenario: _scenario, rules, journal: _journal, ...stored } = kernel;
   assert(rules === ETCD_RULES, 'only what goes by the rules of etcd itself can go on elsewhere');
   const share = sharedSnapshots();
@@ -48,7 +48,7 @@ function sharedSnapshots(): (disk: Disk) => Disk {
 }
 
 /** @param journal the whole journal, or only the entries that have not been executed */
-export function kernelOf(stored: StoredKernel, scenario: Scenario, journal: readonly JournalEntry[]): Kernel {
+export function deserializeKernel(stored: SerializedKernel, scenario: Scenario, journal: readonly JournalEntry[]): Kernel {
   // Executed entries that are not given remain holes, so that `order` stays valid.
   const whole = new Array<JournalEntry>(stored.done);
   for (const entry of journal) whole[entry.order] = entry;
@@ -56,14 +56,14 @@ export function kernelOf(stored: StoredKernel, scenario: Scenario, journal: read
 }
 
 /** The result shares the host's state, as with {@link serializeKernel}. */
-export function storedHost({ config, member, ...host }: Host): StoredHost {
+export function serializeHost({ config, member, ...host }: Host): SerializedHost {
   const { raftRules: _raft, serverRules: _server, ...memberConfig } = config.member;
   const { config: _config, raft, ...rest } = member;
   const { rules: _rules, ...consensus } = raft;
   return { ...host, config: { ...config, member: memberConfig }, member: { ...rest, raft: consensus } };
 }
 
-export function hostOf({ config, member, ...host }: StoredHost): Host {
+export function deserializeHost({ config, member, ...host }: SerializedHost): Host {
   const memberConfig = { ...config.member, raftRules: ETCD_RULES.raft, serverRules: ETCD_RULES.server };
   return {
     ...host,
@@ -73,20 +73,24 @@ export function hostOf({ config, member, ...host }: StoredHost): Host {
 }
 
 /** The kernel and the running hosts, by ordinal. */
-export interface StoredRun {
-  readonly kernel: StoredKernel;
-  readonly hosts: ReadonlyMap<number, StoredHost>;
+export interface SerializedCluster {
+  readonly kernel: SerializedKernel;
+  readonly hosts: ReadonlyMap<number, SerializedHost>;
 }
 
-export function storedRun({ kernel, hosts }: InlineRun): StoredRun {
-  return { kernel: storedKernel(kernel), hosts: new Map([...hosts].map(([ordinal, host]) => [ordinal, storedHost(host)])) };
+export function serializeCluster({ kernel, hosts }: InlineRun): SerializedCluster {
+  return { kernel: serializeKernel(kernel), hosts: new Map([...hosts].map(([ordinal, host]) => [ordinal, serializeHost(host)])) };
 }
 
 /** @param journal see {@link deserializeKernel} */
-export function runOf({ kernel, hosts }: StoredRun, scenario: Scenario, journal: readonly JournalEntry[]): InlineRun {
+export function deserializeCluster(
+  { kernel, hosts }: SerializedCluster,
+  scenario: Scenario,
+  journal: readonly JournalEntry[],
+): InlineRun {
   return {
-    kernel: kernelOf(kernel, scenario, journal),
-    hosts: new Map([...hosts].map(([ordinal, host]) => [ordinal, hostOf(host)])),
+    kernel: deserializeKernel(kernel, scenario, journal),
+    hosts: new Map([...hosts].map(([ordinal, host]) => [ordinal, deserializeHost(host)])),
     pacing: 'horizons',
   };
 }

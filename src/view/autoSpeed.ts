@@ -1,8 +1,8 @@
 /** Chooses the automatic playback speed, and the size of a step, from the cluster's activity. */
 import type { Flight, Frame, MemberFrame } from './frame/frame.ts';
 import { isCut } from './frame/links.ts';
-import { isAnybodyRefused } from './frame/recentVoteRefusals.ts';
-import { neededNow } from './quorumStatus/index.ts';
+import { hasRecentRefusal } from './frame/recentVoteRefusals.ts';
+import { quorumStatusOf } from './quorumStatus/index.ts';
 
 /**
  * 'decide': slow motion while a decision is in progress; 'calm': all members hear a leader; 'wait': real time, waiting for
@@ -32,7 +32,7 @@ function hasNoPendingCall(frame: Frame): boolean {
 }
 
 /** A step ends at the next row that matches `stop`, and no later than `until` (virtual µs). */
-export interface Stride {
+export interface StepLimit {
   readonly stop: 'decision' | 'heartbeat';
   readonly until: number;
 }
@@ -41,8 +41,8 @@ export interface Stride {
  * The limit of the next step. In an idle cluster the next decision may be minutes away, so steps alternate between the sending of
  * the heartbeats and their arrival.
  */
-export function strideOf(frame: Frame): Stride {
-  const isIdle = hasNoPendingCall(frame) && (gearOf(frame) === 'calm' || neededNow(frame).type === 'calm');
+export function stepLimitOf(frame: Frame): StepLimit {
+  const isIdle = hasNoPendingCall(frame) && (gearOf(frame) === 'calm' || quorumStatusOf(frame).type === 'calm');
   if (!isIdle) return { stop: 'decision', until: Number.POSITIVE_INFINITY };
   const heartbeats = frame.flights.filter((flight) => flight.kind === 'heartbeat' && flight.lostAt === undefined);
   const heardAt = Math.max(0, ...heartbeats.map((flight) => flight.arrivesAt));
@@ -62,7 +62,7 @@ function isDeciding(frame: Frame): boolean {
     if (frame.time < call.arrivesAt) return true;
     if (call.answer !== undefined && frame.time < call.answer.arrivesAt) return true;
   }
-  if (isAnybodyRefused(frame)) return true;
+  if (hasRecentRefusal(frame)) return true;
   return frame.members.some((member) => member.health === 'up' && member.durableIndex < member.log.end - 1);
 }
 

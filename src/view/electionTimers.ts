@@ -5,10 +5,10 @@
 import type { Action } from '../sim/index.ts';
 import type { Frame, MemberFrame } from './frame/frame.ts';
 import { topLeader } from './frame/lookup.ts';
-import { hears, isAhead, reaches } from './frame/reachability.ts';
+import { hasNewerLog, hears, reaches } from './frame/reachability.ts';
 
 /** Running voters that reach each other. */
-export interface Rivals {
+export interface SplitVoteCandidates {
   /** The leaders among them. While they lead, the others follow instead of campaigning. */
   readonly leaders: readonly MemberFrame[];
   /** The others, which have election timers. */
@@ -21,7 +21,7 @@ export interface Rivals {
 }
 
 /** The members that could campaign together with this one; undefined if too few are left to split a vote. */
-export function rivalsOf(frame: Frame, member: MemberFrame): Rivals | undefined {
+export function splitVoteCandidates(frame: Frame, member: MemberFrame): SplitVoteCandidates | undefined {
   const voters = frame.members.filter((other) => other.isVoter && reaches(frame, member, other));
   const timers = voters.filter(({ role }) => role !== 'leader');
   const needed = Math.max(frame.quorum, timers.length + 2 - frame.quorum);
@@ -30,12 +30,14 @@ export function rivalsOf(frame: Frame, member: MemberFrame): Rivals | undefined 
 }
 
 /** A member whose log is newest and newer than some other's, which would vote for it. Undefined if all are equal. Raft §5.4.1. */
-export function newestOf(members: readonly MemberFrame[]): MemberFrame | undefined {
-  return members.find((one) => members.some((other) => isAhead(one, other)) && !members.some((other) => isAhead(other, one)));
+export function memberWithNewestLog(members: readonly MemberFrame[]): MemberFrame | undefined {
+  return members.find(
+    (one) => members.some((other) => hasNewerLog(one, other)) && !members.some((other) => hasNewerLog(other, one)),
+  );
 }
 
 /** The leader that all other voters hear. With CheckQuorum they ignore any candidate in the meantime. Thesis §4.2.3. */
-export function heardByOthers(frame: Frame, member: MemberFrame): MemberFrame | undefined {
+export function leaderHeardByOthers(frame: Frame, member: MemberFrame): MemberFrame | undefined {
   const others = frame.members.filter((other) => other.isVoter && other !== member && reaches(frame, member, other));
   const leader = topLeader(frame);
   if (leader === undefined || leader === member || others.length === 0) return undefined;

@@ -1,8 +1,8 @@
 /** Folds (reduces) trace rows into the view state, one row at a time and forward only. */
-import { isLinked, linkIndex, MESSAGE_CODE, pairIndex, ROW_KIND, type Row, SILENCE } from '../sim/index.ts';
+import { isLinked, linkIndex, MESSAGE_CODE, PEER_TIMEOUT, pairIndex, ROW_KIND, type Row } from '../sim/index.ts';
 import { beginCall, callState, settleCalls, updateCall } from './fold/calls.ts';
 import { foldSend, settleFlights } from './fold/flights.ts';
-import { askAgain, foldMember, foldRefusal } from './fold/members.ts';
+import { foldMember, foldRefusal, resetVote } from './fold/members.ts';
 import type { Fold, FoldContext } from './fold/state.ts';
 import type { WallFrame } from './frame/frame.ts';
 
@@ -19,7 +19,7 @@ export function foldRow(fold: Fold, row: Row, context: FoldContext): void {
       break;
     case ROW_KIND.send:
       foldSend(fold, row);
-      if (row.p === MESSAGE_CODE.preVote || row.p === MESSAGE_CODE.vote) askAgain(fold, row.a, row.b);
+      if (row.p === MESSAGE_CODE.preVote || row.p === MESSAGE_CODE.vote) resetVote(fold, row.a, row.b);
       return;
     case ROW_KIND.lost: {
       const flight = fold.flights.get(row.ref);
@@ -63,7 +63,7 @@ function foldLink(fold: Fold, { a, b, p, time }: Row): void {
   else if (!wasLinked && isWhole) {
     const partedAt = fold.partedAt[pair] ?? 0;
     // The connection was lost if the cut outlasted the transport's timeout, or if either process has restarted since.
-    const wasDisconnected = time - partedAt >= SILENCE || [a, b].some((one) => (fold.members[one - 1]?.since ?? 0) > partedAt);
+    const wasDisconnected = time - partedAt >= PEER_TIMEOUT || [a, b].some((one) => (fold.members[one - 1]?.since ?? 0) > partedAt);
     if (wasDisconnected) fold.rejoinedAt[pair] = time;
   }
 }

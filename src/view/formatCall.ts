@@ -6,7 +6,7 @@ import type { CallFrame } from './frame/frame.ts';
  *
  * @param maxLength a longer key or value is truncated with an ellipsis
  */
-export function callWords(call: CallFrame, maxLength = 18): string {
+export function formatCallFrame(call: CallFrame, maxLength = 18): string {
   const truncate = (text: string) => (text.length > maxLength ? `${text.slice(0, maxLength - 1)}…` : text);
   switch (call.kind) {
     case 'put':

@@ -1,12 +1,22 @@
 /** Public API of `view`. */
-export { callWords } from './formatCall.ts';
-export { type Chronicle, chronicle, createChronicle } from './timelineBuilder.ts';
-export { refusalIn, refusedBy } from './explain/voteRejections.ts';
-export type { Explanation, Note, Refused, Said, Why, Work } from './explain.ts';
+
+export { earliestDeadline, GEAR_FACTOR, type Gear, gearOf, type StepLimit, stepLimitOf } from './autoSpeed.ts';
+export {
+  leaderHeardByOthers,
+  memberWithNewestLog,
+  type SplitVoteCandidates,
+  splitVoteCandidates,
+  withTimersDue,
+} from './electionTimers.ts';
+export { mainVoteRejection, toVoteRejection } from './explain/voteRejections.ts';
+export type { ClientOperation, ClusterActivity, Explanation, LeaderStatus, Rationale, VoteRejection } from './explain.ts';
 export { explain } from './explain.ts';
-export * from './stageSelectors.ts';
-export { otherToAsk, refusedUntil, type Wish } from './frame/chooseEndpoint.ts';
-export { committedTerm, endOf, type Fate, fateOf, isDoomed, wayOf } from './frame/entryFate.ts';
+export { formatCallFrame } from './formatCall.ts';
+export { type Alarm, alarmAt, nextSpaceRecoveryStep, type SpaceRecoveryStep } from './frame/alarms.ts';
+export { betterEndpoint, type RequestNeed, reconfigAllowedAt } from './frame/chooseEndpoint.ts';
+export { diagnoseMember, type MemberDiagnosis, unreachableVoters } from './frame/diagnoseMember.ts';
+export { committedTerm, type EntryFate, fateOf, finalFateOf, forwardingStateOf, isDoomed } from './frame/entryFate.ts';
+export { entryText } from './frame/entryTexts.ts';
 export type * from './frame/frame.ts';
 export { type IslandPower, islandOf, islandPower } from './frame/islands.ts';
 export { type CutState, cutPairs, cutState, isCut, isLinked, isWalled } from './frame/links.ts';
@@ -24,41 +34,42 @@ export { logEnd, logTerm, topLeader } from './frame/lookup.ts';
 export {
   canDecide,
   catchUp,
-  freePlace,
+  freeSlot,
   idleState,
   isPresent,
   type MemberState,
+  type MembershipStatus,
   memberState,
+  membershipStatusOf,
   presentOrdinals,
   quorumHalves,
-  type Standing,
-  standingOf,
   transferOf,
   votersOf,
 } from './frame/membership.ts';
-export { foundersConfig, hasQuorum } from './frame/quorum.ts';
+export { hasQuorum, initialConfig } from './frame/quorum.ts';
 export { hears, reaches, reachesQuorum, votersReached } from './frame/reachability.ts';
 export { refusalsOf } from './frame/recentVoteRefusals.ts';
-export { type Alarm, alarmAt, type MakeRoom, roomNeeded } from './frame/alarms.ts';
-export { entryText } from './frame/entryTexts.ts';
-export { apartFrom, type Trouble, troubleOf } from './frame/diagnoseMember.ts';
 export {
+  defaultStoreMember,
   entryOfRevision,
   type KeyRibbon,
   type KeyRow,
   keyRibbon,
   keyRows,
-  type MadeBy,
   oldestReadable,
   type PastKey,
   type PastStore,
   type PastVersion,
+  type RevisionOrigin,
   type RibbonBar,
   revisionOfEntry,
-  storeMember,
   versionAt,
 } from './keys.ts';
 export { type LeaseClock, leaseClock, type PastLease, type PastLeases } from './leases.ts';
+export { createProjector, type Projector, project, projectorRevision } from './projector.ts';
+export * from './quorumStatus/index.ts';
+export { createRecording, type Increment, type Recording, record, recordedRow, rowsUpTo } from './recording.ts';
+export { appendBackfill, type Backfill, createBackfill, finishBackfill, restoreRecording } from './restoreRecording.ts';
 export {
   jsonLine,
   LINE_LEVELS,
@@ -71,20 +82,23 @@ export {
   passesFilter,
   prettyField,
 } from './serverLog.ts';
-export * from './quorumStatus/index.ts';
-export { earliestDeadline, GEAR_FACTOR, type Gear, gearOf, type Stride, strideOf } from './autoSpeed.ts';
-export { clonePicture, createPicture, createPictureContext, growPicture, type Picture, type PictureContext } from './viewCheckpoint.ts';
-export { createProjector, type Projector, project, projectorRevision } from './projector.ts';
-export { complete, createRetraced, type Retraced, recall, retrace } from './restoreRecording.ts';
-export { createRecording, type Increment, type Recording, record, recordedRow, rowsUpTo } from './recording.ts';
-export { heardByOthers, newestOf, type Rivals, rivalsOf, withTimersDue } from './electionTimers.ts';
+export * from './stageSelectors.ts';
+export { createTimelineBuilder, type TimelineBuilder, updateTimeline } from './timelineBuilder.ts';
 export {
-  type AwayWatch,
+  cloneViewCheckpoint,
+  createViewCheckpoint,
+  createViewCheckpointContext,
+  updateViewCheckpoint,
+  type ViewCheckpoint,
+  type ViewCheckpointContext,
+} from './viewCheckpoint.ts';
+export {
+  type DetachedWatch,
   type OpenWatch,
   type PastEndedWatch,
   type PastWatch,
   type PastWatches,
   type WatchPosition,
-  watchConcerns,
+  watchCoversKey,
   watchPosition,
 } from './watches.ts';

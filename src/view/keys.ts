@@ -3,9 +3,9 @@
  */
 
 import { committedTerm } from './frame/entryFate.ts';
+import { entryText } from './frame/entryTexts.ts';
 import type { Frame } from './frame/frame.ts';
 import { topLeader } from './frame/lookup.ts';
-import { entryText } from './frame/entryTexts.ts';
 
 /** One change of a key. A deletion has version 0. */
 export interface PastVersion {
@@ -39,7 +39,7 @@ export interface PastStore {
 }
 
 /** The log entry and call that created a revision. */
-export interface MadeBy {
+export interface RevisionOrigin {
   readonly term: number;
   readonly index: number;
   /** 0 = none is known. */
@@ -70,7 +70,7 @@ export interface KeyRow {
 }
 
 /** Ordinal of the member whose store is shown by default: the leader, or else the running member that has applied most. */
-export function storeMember(frame: Frame): number {
+export function defaultStoreMember(frame: Frame): number {
   const leader = topLeader(frame);
   if (leader !== undefined) return leader.ordinal;
   let best = frame.members[0];
@@ -117,7 +117,7 @@ export function keyRows(store: PastStore, revision: number): readonly KeyRow[] {
 }
 
 /** The entry that created a revision; undefined if the trace does not contain it. */
-export function entryOfRevision(frame: Frame, revision: number): MadeBy | undefined {
+export function entryOfRevision(frame: Frame, revision: number): RevisionOrigin | undefined {
   const index = frame.revisions.get(revision);
   if (index === undefined) return undefined;
   const term = committedTerm(frame, index);

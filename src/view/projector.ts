@@ -4,13 +4,13 @@ import { cloneFold, createFold, type Fold, type FoldedMember } from './fold/stat
 import { foldRow, settleFold } from './fold.ts';
 import type { ConfigFrame, Frame, Island, MemberFrame } from './frame/frame.ts';
 import { islandsOf } from './frame/islands.ts';
-import { foundersConfig, quorumOf } from './frame/quorum.ts';
+import { initialConfig, quorumOf } from './frame/quorum.ts';
 import { type Recording, recordedRow, recordedTime } from './recording.ts';
 
 /** Rows between two keyframes. */
 const KEYFRAME_INTERVAL = 2_048;
 /** During a long fold, messages that have arrived are cleared after this many rows. */
-export const SETTLE_EVERY = 256;
+export const SETTLE_INTERVAL = 256;
 
 export interface Projector {
   readonly recording: Recording;
@@ -51,7 +51,7 @@ export function createProjector(recording: Recording, names: readonly string[]):
       lastLeader: 0,
       lastLedTerm: 0,
       islands: [],
-      quorum: quorumOf(foundersConfig(recording.members)),
+      quorum: quorumOf(initialConfig(recording.members)),
       config: fold.config,
       texts: recording.texts,
       revisions: recording.revisions,
@@ -76,9 +76,9 @@ export function project(projector: Projector, time: number): Frame {
   while (fold.position < recording.count && recordedTime(recording, fold.position) <= time) {
     const row = recordedRow(recording, fold.position);
     // Messages that arrived before this row must be processed before it.
-    if (fold.position % SETTLE_EVERY === 0) settleFold(fold, row.time);
+    if (fold.position % SETTLE_INTERVAL === 0) settleFold(fold, row.time);
     foldRow(fold, row, recording);
-    keepKeyframe(projector.keyframes, fold);
+    addKeyframeIfDue(projector.keyframes, fold);
   }
   settleFold(fold, time);
   projector.time = time;
@@ -87,13 +87,13 @@ export function project(projector: Projector, time: number): Frame {
 }
 
 /** Restarts from a checkpoint's fold, which stands for the rows that the recording lacks. */
-export function beginAt(projector: Projector, fold: Fold): void {
+export function resetProjector(projector: Projector, fold: Fold): void {
   projector.keyframes.splice(0, projector.keyframes.length, fold);
   loadKeyframe(projector, fold);
 }
 
 /** Stores a copy of the fold the first time that it reaches a keyframe position. */
-export function keepKeyframe(keyframes: Fold[], fold: Fold): void {
+export function addKeyframeIfDue(keyframes: Fold[], fold: Fold): void {
   const last = keyframes.at(-1)?.position ?? -1;
   if (fold.position % KEYFRAME_INTERVAL === 0 && fold.position > last) keyframes.push(cloneFold(fold));
 }

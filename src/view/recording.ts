@@ -1,8 +1,8 @@
 /** The main thread's append-only store of the trace: all row batches, user actions, entry texts and key changes. */
-import type { Action, ChangeNote, EntryRecord, FoundingStore, JournalEntry, Row, RowBatch, StoreNote } from '../sim/index.ts';
+import type { Action, ChangeNote, EntryRecord, InitialStore, JournalEntry, Row, RowBatch, StoreNote } from '../sim/index.ts';
 import { ROW_KIND, rowAt } from '../sim/index.ts';
+import { addEntryTexts } from './frame/entryTexts.ts';
 import type { EntryText } from './frame/frame.ts';
-import { keepTexts } from './frame/entryTexts.ts';
 
 /** The output of one advance. */
 export interface Increment {
@@ -16,7 +16,7 @@ export interface Increment {
 export interface Recording {
   readonly members: number;
   /** The members' initial store; set before the first row. */
-  begun: FoundingStore;
+  begun: InitialStore;
   readonly batches: RowBatch[];
   /** starts[i] = rows before batch i. */
   readonly starts: number[];
@@ -63,7 +63,7 @@ export function createRecording(members: number): Recording {
 /** Appends the output of an advance that ended at `live`. */
 export function record(recording: Recording, increment: Increment, live: number): void {
   for (const entry of increment.actions) recording.actions.set(entry.order, entry.action);
-  keepTexts(recording.texts, increment.entries);
+  addEntryTexts(recording.texts, increment.entries);
   for (const entry of increment.entries) if (entry.call > 0) recording.entryOfCall.set(entry.call, entry);
   for (const change of increment.changes) {
     const ofKey = recording.changes.get(change.key);

@@ -1,12 +1,12 @@
 /** Restores a recording from a view checkpoint, and later backfills the rows before it. */
 import { assert, chunkAt, chunkSlice } from '../base/index.ts';
 import { type JournalEntry, type RowBatch, rowAt } from '../sim/index.ts';
-import { type Chronicle, recallChronicle } from './timelineBuilder.ts';
 import { createFold, type Fold } from './fold/state.ts';
 import { foldRow, settleFold } from './fold.ts';
-import { type Picture, turnsOf } from './viewCheckpoint.ts';
-import { beginAt, keepKeyframe, type Projector, SETTLE_EVERY } from './projector.ts';
+import { addKeyframeIfDue, type Projector, resetProjector, SETTLE_INTERVAL } from './projector.ts';
 import { record } from './recording.ts';
+import { restoreTimeline, type TimelineBuilder } from './timelineBuilder.ts';
+import { timelineRows, type ViewCheckpoint } from './viewCheckpoint.ts';
 
 const NO_ROWS = { count: 0 } as RowBatch; // no column is read when `count` is 0
 
@@ -15,10 +15,10 @@ const NO_ROWS = { count: 0 } as RowBatch; // no column is read when `count` is 0
  *
  * @param past the journal entries before `live`
  */
-export function recall(
+export function restoreRecording(
   projector: Projector,
-  timeline: Chronicle,
-  checkpoint: Picture,
+  timeline: TimelineBuilder,
+  checkpoint: ViewCheckpoint,
   past: readonly JournalEntry[],
   live: number,
 ): void {
@@ -42,34 +42,34 @@ export function recall(
     recording.revisions.set(revision, index);
     recording.revisionAt.set(index, revision);
   }
-  recallChronicle(timeline, turnsOf(checkpoint, past), recording);
-  beginAt(projector, fold);
+  restoreTimeline(timeline, timelineRows(checkpoint, past), recording);
+  resetProjector(projector, fold);
 }
 
 /** The rows before the checkpoint, collected as they are replayed. */
-export interface Retraced {
+export interface Backfill {
   readonly batches: RowBatch[];
   readonly keyframes: Fold[];
   readonly fold: Fold;
 }
 
-export function createRetraced(members: number): Retraced {
+export function createBackfill(members: number): Backfill {
   return { batches: [], keyframes: [createFold(members)], fold: createFold(members) };
 }
 
 /** Appends the next batch of replayed rows. */
-export function retrace({ batches, keyframes, fold }: Retraced, rows: RowBatch, { recording }: Projector): void {
+export function appendBackfill({ batches, keyframes, fold }: Backfill, rows: RowBatch, { recording }: Projector): void {
   batches.push(rows);
   for (let i = 0; i < rows.count; i++) {
     const row = rowAt(rows, i);
-    if (fold.position % SETTLE_EVERY === 0) settleFold(fold, row.time);
+    if (fold.position % SETTLE_INTERVAL === 0) settleFold(fold, row.time);
     foldRow(fold, row, recording);
-    keepKeyframe(keyframes, fold);
+    addKeyframeIfDue(keyframes, fold);
   }
 }
 
 /** Prepends the completed backfill, after which the recording covers the whole run. */
-export function complete({ recording, keyframes }: Projector, backfill: Retraced): void {
+export function finishBackfill({ recording, keyframes }: Projector, backfill: Backfill): void {
   const { fold, batches } = backfill;
   assert(fold.position === recording.first, 'what was missing is there', { count: fold.position, missing: recording.first });
   const starts: number[] = [];

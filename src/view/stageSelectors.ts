@@ -2,20 +2,20 @@
  * Pure selectors for the stage: a member's label, votes, latest log cells, applied value, election timer and available membership
  * actions.
  */
-import { isPastRequest } from './frame/election.ts';
+import { isResponseObsolete } from './frame/election.ts';
+import { entryText } from './frame/entryTexts.ts';
 import type { CallFrame, Fill, Frame, MemberFrame } from './frame/frame.ts';
 import { crownOf, fillAt, isCompacted, newestIndex } from './frame/logGrid.ts';
 import { logEnd, logTerm, topLeader } from './frame/lookup.ts';
-import { catchUp, freePlace, standingOf, votersOf } from './frame/membership.ts';
+import { catchUp, freeSlot, membershipStatusOf, votersOf } from './frame/membership.ts';
 import { reaches } from './frame/reachability.ts';
 import { refusalsOf } from './frame/recentVoteRefusals.ts';
-import { entryText } from './frame/entryTexts.ts';
 
 /** etcd's default election timeout, µs: a voter heard within it still counts for its leader. Raft §5.2, thesis §6.2. */
 export const ELECTION_TIMEOUT = 1_000_000;
 
 /** The label next to a member, as a message key. An ordinary follower has none. */
-export type RoleWord =
+export type RoleLabel =
   | {
       readonly type:
         | 'leader'
@@ -31,10 +31,10 @@ export type RoleWord =
   /** How it responded to the current candidate. */
   | { readonly type: 'voted' | 'refused' | 'ignored'; readonly name: string };
 
-export function roleWord(frame: Frame, member: MemberFrame): RoleWord | undefined {
+export function roleLabelOf(frame: Frame, member: MemberFrame): RoleLabel | undefined {
   if (member.health === 'threw') return { type: 'threw' };
   if (member.health === 'stopped') return undefined;
-  if (standingOf(member) === 'removed') return { type: 'removed' };
+  if (membershipStatusOf(member) === 'removed') return { type: 'removed' };
   if (member.isLearner) return { type: 'learner' };
   switch (member.role) {
     case 'leader':
@@ -55,12 +55,12 @@ export function roleWord(frame: Frame, member: MemberFrame): RoleWord | undefine
 }
 
 /** The candidate that this member did not vote for, and whether it rejected or ignored the request. */
-function refusalLabel(frame: Frame, member: MemberFrame): RoleWord | undefined {
+function refusalLabel(frame: Frame, member: MemberFrame): RoleLabel | undefined {
   const { ordinal, leader, changedAt } = member;
   for (const candidate of frame.members) {
     const refusal = candidate.health === 'up' ? refusalsOf(frame, candidate).find(({ voter }) => voter === ordinal) : undefined;
     // A member that has found a leader since the refusal is done with that election.
-    if (refusal !== undefined && (leader === 0 || refusal.at >= changedAt) && !isPastRequest(frame, member, candidate))
+    if (refusal !== undefined && (leader === 0 || refusal.at >= changedAt) && !isResponseObsolete(frame, member, candidate))
       return { type: refusal.isAnswered ? 'refused' : 'ignored', name: candidate.name };
   }
   return undefined;
@@ -130,7 +130,7 @@ export function followedKey(frame: Frame): string | undefined {
   return [...frame.begun.values.keys()].at(-1);
 }
 
-export interface KeptValue {
+export interface AppliedValue {
   /** undefined = the member has no such key. */
   readonly value: string | undefined;
   /** Entry that last changed it; 0 = none did. */
@@ -138,13 +138,13 @@ export interface KeptValue {
 }
 
 /** A key's value at a member: its last change up to the member's applied index. Applied entries never change (Raft §5.4.3). */
-export function keptValue({ changes, begun }: Frame, { appliedIndex }: MemberFrame, key: string): KeptValue {
+export function appliedValue({ changes, begun }: Frame, { appliedIndex }: MemberFrame, key: string): AppliedValue {
   const ofKey = changes.get(key) ?? [];
   let low = 0;
   let high = ofKey.length;
   while (low < high) {
     const middle = (low + high) >>> 1;
-    if ((ofKey[middle] as KeptValue).index <= appliedIndex)
+    if ((ofKey[middle] as AppliedValue).index <= appliedIndex)
       low = middle + 1; // middle < length
     else high = middle;
   }
@@ -161,7 +161,7 @@ export function timerLeft(member: Pick<MemberFrame, 'health' | 'timerFrom' | 'ti
 }
 
 /** For each other voter, in ascending order: whether this leader has heard from it within an election timeout. */
-export function heardOfLate(
+export function recentlyHeard(
   member: Pick<MemberFrame, 'ordinal' | 'heardAt'>,
   voters: readonly number[],
   time: number,
@@ -175,7 +175,7 @@ export function heardOfLate(
 }
 
 /** The call that is labelled on the stage: the latest open or just ended call, other than a watch. */
-export function spokenCall(frame: Frame): CallFrame | undefined {
+export function labelledCall(frame: Frame): CallFrame | undefined {
   for (let i = frame.calls.length - 1; i >= 0; i--) {
     const call = frame.calls[i];
     if (call !== undefined && call.kind !== 'watch') return call;
@@ -184,47 +184,47 @@ export function spokenCall(frame: Frame): CallFrame | undefined {
 }
 
 /** Why an action is unavailable, as a message key. */
-export type Reason =
+export type UnavailableReason =
   | { readonly type: 'noLeader' | 'lastVoter' | 'full' }
   | { readonly type: 'notRunning' | 'behind'; readonly name: string }
   | { readonly type: 'unreachable'; readonly leader: string; readonly name: string };
 
 /** A membership action on a member. `against` says why it is unavailable now, if it is. */
-export interface MembershipVerb {
+export interface MembershipOption {
   readonly id: 'makeLeader' | 'promote' | 'replace' | 'remove';
-  readonly against: Reason | undefined;
+  readonly against: UnavailableReason | undefined;
 }
 
 /** A learner must have this fraction of the leader's log to be promoted. etcd: readyPercentThreshold. */
 const PROMOTION_THRESHOLD = 0.9;
 
-export function membershipVerbs(frame: Frame, member: MemberFrame): readonly MembershipVerb[] {
-  if (standingOf(member) === 'removed') return [];
+export function membershipOptions(frame: Frame, member: MemberFrame): readonly MembershipOption[] {
+  if (membershipStatusOf(member) === 'removed') return [];
   const leader = topLeader(frame);
-  const actions: MembershipVerb[] = [];
+  const actions: MembershipOption[] = [];
   if (member.isLearner) actions.push({ id: 'promote', against: whyNotPromotable(member, leader) });
   // Compare ordinals, because `member` may come from an earlier frame.
   else if (member.ordinal !== leader?.ordinal)
     actions.push({ id: 'makeLeader', against: whyNotTransferable(frame, member, leader) });
   const voters = votersOf(frame);
   if (member.isVoter && voters.length > 1) {
-    const full = freePlace(frame) === undefined;
+    const full = freeSlot(frame) === undefined;
     actions.push({ id: 'replace', against: leader === undefined ? { type: 'noLeader' } : full ? { type: 'full' } : undefined });
   }
-  const against: Reason | undefined =
+  const against: UnavailableReason | undefined =
     leader === undefined ? { type: 'noLeader' } : member.isVoter && voters.length === 1 ? { type: 'lastVoter' } : undefined;
   actions.push({ id: 'remove', against });
   return actions;
 }
 
-function whyNotTransferable(frame: Frame, member: MemberFrame, leader: MemberFrame | undefined): Reason | undefined {
+function whyNotTransferable(frame: Frame, member: MemberFrame, leader: MemberFrame | undefined): UnavailableReason | undefined {
   if (leader === undefined) return { type: 'noLeader' };
   if (member.health !== 'up') return { type: 'notRunning', name: member.name };
   if (!reaches(frame, leader, member)) return { type: 'unreachable', leader: leader.name, name: member.name };
   return undefined;
 }
 
-function whyNotPromotable(member: MemberFrame, leader: MemberFrame | undefined): Reason | undefined {
+function whyNotPromotable(member: MemberFrame, leader: MemberFrame | undefined): UnavailableReason | undefined {
   if (leader === undefined) return { type: 'noLeader' };
   if (member.health !== 'up') return { type: 'notRunning', name: member.name };
   const match = leader.progress[member.ordinal - 1]?.match ?? 0;
@@ -232,7 +232,7 @@ function whyNotPromotable(member: MemberFrame, leader: MemberFrame | undefined):
 }
 
 /** Whether the member with this ordinal is running and considers itself leader. */
-export function leadsNow(frame: Frame, member: number): boolean {
+export function isLeaderNow(frame: Frame, member: number): boolean {
   const { role, health } = frame.members[member - 1] ?? { role: 'follower', health: 'stopped' };
   return role === 'leader' && health === 'up';
 }

@@ -3,7 +3,7 @@ import { type Action, ROW_KIND, type Row } from '../sim/index.ts';
 import type { LaneSegment, Role, TermBand, Timeline, TimelineEvent } from './frame/frame.ts';
 import { type Recording, recordedRow } from './recording.ts';
 
-export interface Chronicle {
+export interface TimelineBuilder {
   position: number;
   readonly segments: LaneSegment[];
   /** Index in `segments` of each member's current segment, by ordinal - 1; -1 = none yet. */
@@ -13,7 +13,7 @@ export interface Chronicle {
   timeline: Timeline;
 }
 
-export function createChronicle(members: number): Chronicle {
+export function createTimelineBuilder(members: number): TimelineBuilder {
   return {
     position: 0,
     segments: [],
@@ -25,7 +25,7 @@ export function createChronicle(members: number): Chronicle {
 }
 
 /** Processes the rows recorded since the last call. Returns the timeline up to live. */
-export function chronicle(state: Chronicle, recording: Recording): Timeline {
+export function updateTimeline(state: TimelineBuilder, recording: Recording): Timeline {
   const { live } = recording;
   if (state.position === recording.count && state.timeline.live === live) return state.timeline;
   for (; state.position < recording.count; state.position++) addRow(state, recordedRow(recording, state.position), recording);
@@ -43,14 +43,14 @@ export function chronicle(state: Chronicle, recording: Recording): Timeline {
  *
  * @param rows the result of `timelineRows`
  */
-export function recallChronicle(state: Chronicle, rows: readonly Row[], recording: Recording): void {
+export function restoreTimeline(state: TimelineBuilder, rows: readonly Row[], recording: Recording): void {
   for (const row of rows) addRow(state, row, recording);
   state.position = recording.first;
 }
 
 const ROLES: readonly Role[] = ['follower', 'preCandidate', 'candidate', 'leader'];
 
-function addRow(state: Chronicle, row: Row, recording: Recording): void {
+function addRow(state: TimelineBuilder, row: Row, recording: Recording): void {
   switch (row.kind) {
     case ROW_KIND.action: {
       const action = recording.actions.get(row.ref);
@@ -77,7 +77,7 @@ function addRow(state: Chronicle, row: Row, recording: Recording): void {
   }
 }
 
-function beginSegment(state: Chronicle, member: number, time: number, term: number, role: LaneSegment['role']): void {
+function beginSegment(state: TimelineBuilder, member: number, time: number, term: number, role: LaneSegment['role']): void {
   const at = state.current[member - 1] ?? -1;
   const before = state.segments[at];
   if (before !== undefined) {
@@ -91,7 +91,7 @@ function beginSegment(state: Chronicle, member: number, time: number, term: numb
   state.segments.push({ member, from: time, to: Number.POSITIVE_INFINITY, term, role });
 }
 
-function updateTermBands(state: Chronicle, row: Row): void {
+function updateTermBands(state: TimelineBuilder, row: Row): void {
   const last = state.bands.at(-1);
   if (row.term > (last?.term ?? 0)) {
     if (last !== undefined) state.bands[state.bands.length - 1] = { ...last, to: row.time };

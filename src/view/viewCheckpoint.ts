@@ -3,15 +3,15 @@
  * without the earlier rows. It is updated as the run proceeds, and clones share their structure.
  */
 import { type Chunks, chunkPush, chunkSlice, cloneChunks, createChunks } from '../base/index.ts';
-import type { Action, ChangeNote, EntryRecord, Released, StoreNote } from '../sim/index.ts';
+import type { Action, ChangeNote, EntryRecord, ReleasedOutput, StoreNote } from '../sim/index.ts';
 import { makeRow, ROW_KIND, type Row, type SimTime } from '../sim/index.ts';
 import { cloneFold, createFold, type Fold } from './fold/state.ts';
 import { foldRow, settleFold } from './fold.ts';
+import { addEntryTexts } from './frame/entryTexts.ts';
 import type { EntryText } from './frame/frame.ts';
-import { keepTexts } from './frame/entryTexts.ts';
-import { SETTLE_EVERY } from './projector.ts';
+import { SETTLE_INTERVAL } from './projector.ts';
 
-export interface Picture {
+export interface ViewCheckpoint {
   readonly fold: Fold;
   /** The boot, stop and role rows. With the user actions, they make up the timeline. */
   readonly turns: Chunks<Row>;
@@ -23,19 +23,22 @@ export interface Picture {
 }
 
 /** Lookup tables for updating a view checkpoint, shared by all of its clones. */
-export interface PictureContext {
+export interface ViewCheckpointContext {
   readonly actions: { get(order: number): Action | undefined };
   readonly texts: Map<string, EntryText>;
 }
 
-export function createPictureContext({ entries }: Picture, actionAt: (order: number) => Action | undefined): PictureContext {
+export function createViewCheckpointContext(
+  { entries }: ViewCheckpoint,
+  actionAt: (order: number) => Action | undefined,
+): ViewCheckpointContext {
   const texts = new Map<string, EntryText>();
-  keepTexts(texts, chunkSlice(entries, entries.start, entries.end));
+  addEntryTexts(texts, chunkSlice(entries, entries.start, entries.end));
   return { actions: { get: actionAt }, texts };
 }
 
 /** The view checkpoint at time 0. */
-export function createPicture(members: number): Picture {
+export function createViewCheckpoint(members: number): ViewCheckpoint {
   return {
     fold: createFold(members),
     turns: createChunks(),
@@ -46,7 +49,7 @@ export function createPicture(members: number): Picture {
   };
 }
 
-export function clonePicture({ fold, turns, entries, changes, stores, revisions }: Picture): Picture {
+export function cloneViewCheckpoint({ fold, turns, entries, changes, stores, revisions }: ViewCheckpoint): ViewCheckpoint {
   return {
     fold: cloneFold(fold),
     turns: cloneChunks(turns),
@@ -58,18 +61,18 @@ export function clonePicture({ fold, turns, entries, changes, stores, revisions 
 }
 
 /** Applies newly released output. */
-export function growPicture(
-  checkpoint: Picture,
-  { rows, entries, changes, stores }: Pick<Released, 'rows' | 'entries' | 'changes' | 'stores'>,
-  context: PictureContext,
+export function updateViewCheckpoint(
+  checkpoint: ViewCheckpoint,
+  { rows, entries, changes, stores }: Pick<ReleasedOutput, 'rows' | 'entries' | 'changes' | 'stores'>,
+  context: ViewCheckpointContext,
 ): void {
   const { fold } = checkpoint;
-  keepTexts(context.texts, entries);
+  addEntryTexts(context.texts, entries);
   for (const entry of entries) chunkPush(checkpoint.entries, entry);
   for (const change of changes) chunkPush(checkpoint.changes, change);
   for (const store of stores) chunkPush(checkpoint.stores, store);
   for (const row of rows) {
-    if (fold.position % SETTLE_EVERY === 0) settleFold(fold, row.time);
+    if (fold.position % SETTLE_INTERVAL === 0) settleFold(fold, row.time);
     foldRow(fold, row, context);
     if (row.kind === ROW_KIND.apply) recordRevisions(checkpoint, row);
     else if (row.kind === ROW_KIND.boot || row.kind === ROW_KIND.stop || row.kind === ROW_KIND.role)
@@ -78,7 +81,7 @@ export function growPicture(
 }
 
 /** Every member reports each revision; the first report is kept. */
-function recordRevisions(checkpoint: Picture, { p, q, index }: Row): void {
+function recordRevisions(checkpoint: ViewCheckpoint, { p, q, index }: Row): void {
   const first = p - q + 1;
   if (checkpoint.revisions.end === 0) checkpoint.revisions = createChunks(first);
   const { revisions } = checkpoint;
@@ -90,7 +93,10 @@ function recordRevisions(checkpoint: Picture, { p, q, index }: Row): void {
  *
  * @param actions the executed journal entries
  */
-export function turnsOf({ turns }: Picture, actions: readonly { readonly at: SimTime; readonly order: number }[]): readonly Row[] {
+export function timelineRows(
+  { turns }: ViewCheckpoint,
+  actions: readonly { readonly at: SimTime; readonly order: number }[],
+): readonly Row[] {
   const rows = actions.map(({ at, order }) => makeRow(at, ROW_KIND.action, { ref: order }));
   return rows.concat(chunkSlice(turns, turns.start, turns.end)).sort((a, b) => a.time - b.time);
 }

@@ -32,7 +32,7 @@ export interface OpenWatch extends PastWatch {
 }
 
 /** A watch that no member holds, because its client is connecting. */
-export interface AwayWatch extends PastWatch {
+export interface DetachedWatch extends PastWatch {
   /** The revision from which it will resume; 0 = not created yet. */
   readonly nextRevision: number;
 }
@@ -48,7 +48,7 @@ export interface PastEndedWatch extends PastWatch {
 export interface PastWatches {
   /** By member, then in the order of their calls. */
   readonly open: readonly OpenWatch[];
-  readonly away: readonly AwayWatch[];
+  readonly away: readonly DetachedWatch[];
   /** The newest last. */
   readonly ended: readonly PastEndedWatch[];
 }
@@ -72,7 +72,7 @@ export function watchPosition({ state, revision, minRevision, startRevision, mis
 }
 
 /** Whether the key `changed` is within the watch's range. */
-export function watchConcerns({ key, range, rangeEnd }: PastWatch, changed: string): boolean {
+export function watchCoversKey({ key, range, rangeEnd }: PastWatch, changed: string): boolean {
   switch (range) {
     case 'key':
       return changed === key;

@@ -2,8 +2,8 @@
  * The entry point of the bus, member and historian workers. The worker's name selects its role, whose code is imported on demand,
  * so that all workers share the same chunks. Messages that arrive before the role has loaded are buffered.
  */
-import type { Greeting, WorkerFailure, WorkerRole } from './shared/protocol.ts';
-import { trustOwnWorkers } from './shared/trustedTypes.ts';
+import type { WorkerFailure, WorkerInit, WorkerRole } from './shared/protocol.ts';
+import { installTrustedTypesPolicy } from './shared/trustedTypes.ts';
 
 const scope = self as unknown as DedicatedWorkerScope; // the DOM library types `self` as a window
 
@@ -21,7 +21,7 @@ const buffer = (event: MessageEvent<unknown>) => void buffered.push(event);
 scope.addEventListener('message', buffer);
 
 scope.addEventListener('unhandledrejection', ({ reason }) => reportFailure(reason, false));
-trustOwnWorkers();
+installTrustedTypesPolicy();
 void start(scope.name as WorkerRole); // workers are only ever named by a role
 
 /** Posts the error to the parent, which gets no event for an unhandled rejection inside a worker. */
@@ -46,11 +46,11 @@ async function loadRole(role: WorkerRole): Promise<(message: unknown) => void> {
   if (role === 'bus') {
     const { startBus } = await import('./bus/bus.ts');
     const init = startBus(startWorker);
-    return (message) => init(message as Greeting); // the page sends the init message first
+    return (message) => init(message as WorkerInit); // the page sends the init message first
   }
   if (role === 'historian') {
     const { startHistorian } = await import('./historian/historian.ts');
-    return (message) => startHistorian(message as Greeting); // the page sends the init message first
+    return (message) => startHistorian(message as WorkerInit); // the page sends the init message first
   }
   const { startMember } = await import('./member/member.ts');
   return startMember((message) => scope.postMessage(message));

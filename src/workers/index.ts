@@ -1,19 +1,27 @@
 /** Public API of `workers` for the main thread. */
 export type { RestoreOptions } from '../engine/server/index.ts';
 export { readRestoreOptions } from '../engine/server/index.ts';
-export type { ConsoleLine as KeptLine, ConsoleTab as KeptTab, KeptRun, Mark, ReadRun, RunRefusal, Saying } from '../runs/index.ts';
-export { MOST_ANSWERS } from '../runs/index.ts';
+export type {
+  ConsoleLine as KeptLine,
+  ConsoleTab as KeptTab,
+  Mark,
+  MarkText,
+  ReadRun,
+  RunReadError,
+  SavedRun,
+} from '../runs/index.ts';
+export { MAX_ANSWERS } from '../runs/index.ts';
 export type { Action, CutCause, JournalEntry, Scenario, WallLine } from '../sim/index.ts';
-export type { Checkpoint } from './shared/checkpoint.ts';
-export { startEarly } from './main/prestartBus.ts';
-export { ENGINE_ID } from './shared/engineId.ts';
-export { FIRST_OPENING } from './prebuilt/prebuiltBatch.ts';
-export { type About, type Examples, FIRST_RUN, plannedOf } from './shared/runSetup.ts';
-export { openKeptRun, openPlannedRun, openRestoredRun, openRun, type RunPlan } from './openRun.ts';
-export type { OutsideState } from './main/externalClients/clientBridge.ts';
-export type { PastMember } from './shared/protocol.ts';
+export type { ClientBridgeState } from './main/externalClients/clientBridge.ts';
+export { prestartBus } from './main/prestartBus.ts';
+export type { EditedAs, SnapshotReadError, SnapshotSummary } from './main/readSnapshot.ts';
 export type { Pace, Run, RunState } from './main/run.ts';
-export type { EditedAs, SavedStore, SnapshotRefusal } from './main/readSnapshot.ts';
+export { openPlannedRun, openRestoredRun, openRun, openSavedRun, type RunPlan } from './openRun.ts';
+export { PREBUILT_BATCH } from './prebuilt/prebuiltBatch.ts';
+export type { Checkpoint } from './shared/checkpoint.ts';
+export { ENGINE_ID } from './shared/engineId.ts';
+export type { PastMember } from './shared/protocol.ts';
+export { DEFAULT_RUN, type ExampleCalls, plannedEntries, type RunAnnotations } from './shared/runSetup.ts';
 
 /** Lazy-loads the reader for files written by `snapshot save`. */
 export const loadSnapshotReader = () => import('./main/readSnapshot.ts');
@@ -22,7 +30,7 @@ export const loadSnapshotReader = () => import('./main/readSnapshot.ts');
 export const loadRunFormat = () => import('../runs/index.ts');
 
 /** Lazy-loads the connection to the local server that served the page, if there is one. */
-export const loadLocal = () => import('./main/localServer.ts');
+export const loadLocalServer = () => import('./main/localServer.ts');
 
 /** Lazy-loads the bridge that connects external clients to a run. */
-export const loadOutside = () => import('./main/externalClients/clientBridge.ts');
+export const loadExternalClients = () => import('./main/externalClients/clientBridge.ts');

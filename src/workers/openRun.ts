@@ -1,16 +1,16 @@
 /** The main thread's entry points for opening a run: fresh, restored from a snapshot, saved, or scripted. */
 import type { Bytes } from '../base/index.ts';
 import type { RestoreOptions } from '../engine/server/index.ts';
-import type { KeptRun } from '../runs/index.ts';
+import type { SavedRun } from '../runs/index.ts';
 import { assertScenario, freshScenario, type JournalEntry, type Pacing, type Scenario } from '../sim/index.ts';
-import type { Checkpoint } from './shared/checkpoint.ts';
-import { takeEarly } from './main/prestartBus.ts';
-import { FIRST_OPENING } from './prebuilt/prebuiltBatch.ts';
-import { type Examples, FIRST_RUN, keptOpening, openingOf, restoredOpening } from './shared/runSetup.ts';
 import { openPageRun } from './main/pageRun.ts';
-import type { WorkerRole } from './shared/protocol.ts';
+import { takePrestartedBus } from './main/prestartBus.ts';
 import type { Run } from './main/run.ts';
-import { trustOwnWorkers } from './shared/trustedTypes.ts';
+import { PREBUILT_BATCH } from './prebuilt/prebuiltBatch.ts';
+import type { Checkpoint } from './shared/checkpoint.ts';
+import type { WorkerRole } from './shared/protocol.ts';
+import { DEFAULT_RUN, type ExampleCalls, freshRunSetup, restoredRunSetup, savedRunSetup } from './shared/runSetup.ts';
+import { installTrustedTypesPolicy } from './shared/trustedTypes.ts';
 
 /** Describes a scripted run. */
 export interface RunPlan {
@@ -31,8 +31,11 @@ export interface RunPlan {
  * @param quotaBytes of each member's store; 0 = etcd's default
  */
 export function openRun(members: number, seed: number, quotaBytes = 0): Run {
-  const isDefault = members === FIRST_RUN.members && seed === FIRST_RUN.seed && quotaBytes === 0;
-  return openPageRun({ ...openingOf(members, seed, quotaBytes), told: isDefault ? FIRST_OPENING : undefined }, startWorker);
+  const isDefault = members === DEFAULT_RUN.members && seed === DEFAULT_RUN.seed && quotaBytes === 0;
+  return openPageRun(
+    { ...freshRunSetup(members, seed, quotaBytes), prebuiltBatch: isDefault ? PREBUILT_BATCH : undefined },
+    startWorker,
+  );
 }
 
 /**
@@ -41,7 +44,7 @@ export function openRun(members: number, seed: number, quotaBytes = 0): Run {
  * @param snapshot a file that `readSnapshot` has accepted
  */
 export function openRestoredRun(members: number, seed: number, snapshot: Bytes, options: RestoreOptions, quotaBytes = 0): Run {
-  return openPageRun(restoredOpening(members, seed, snapshot, options, quotaBytes), startWorker);
+  return openPageRun(restoredRunSetup(members, seed, snapshot, options, quotaBytes), startWorker);
 }
 
 /**
@@ -50,8 +53,8 @@ export function openRestoredRun(members: number, seed: number, snapshot: Bytes, 
  * @param examples omitted if the run has no example puts
  * @param from a checkpoint of the same run to resume from
  */
-export function openKeptRun(saved: KeptRun, examples?: Examples, from?: Checkpoint): Run {
-  return openPageRun(keptOpening(saved, examples, from), startWorker);
+export function openSavedRun(saved: SavedRun, examples?: ExampleCalls, from?: Checkpoint): Run {
+  return openPageRun(savedRunSetup(saved, examples, from), startWorker);
 }
 
 /** Opens a scripted run in its own workers. Throws if the scenario is invalid. */
@@ -63,8 +66,8 @@ export function openPlannedRun({ scenario: overrides = {}, journal = [], openAt 
 }
 
 function startWorker(role: WorkerRole): Worker {
-  const prestarted = role === 'bus' ? takeEarly() : undefined;
+  const prestarted = role === 'bus' ? takePrestartedBus() : undefined;
   if (prestarted !== undefined) return prestarted;
-  trustOwnWorkers();
+  installTrustedTypesPolicy();
   return new Worker(new URL('./entry.ts', import.meta.url), { type: 'module', name: role });
 }

@@ -8,9 +8,9 @@ import {
   byText,
   decodeRune,
   readableKey,
+  replaceControlChars,
   utf8Decode,
   utf8Encode,
-  visible,
 } from '../../src/base/index.ts';
 
 /** Any sequence of UTF-16 code units: lone surrogates too. */
@@ -107,8 +107,13 @@ describe('UTF-8', () => {
 
 describe('text for display', () => {
   it('has no control characters', () => {
-    expect(visible('a\tb\n\u0085c 键')).toBe('a·b··c 键');
-    fc.assert(fc.property(anyText, (text) => visible(text).length === text.length && !/\p{Cc}/u.test(visible(text))));
+    expect(replaceControlChars('a\tb\n\u0085c 键')).toBe('a·b··c 键');
+    fc.assert(
+      fc.property(
+        anyText,
+        (text) => replaceControlChars(text).length === text.length && !/\p{Cc}/u.test(replaceControlChars(text)),
+      ),
+    );
   });
 
   it('shows the smallest key as ""', () => {

@@ -6,7 +6,7 @@ export function connectEnds(): readonly [Channel, Channel] {
   const ends: ChannelEnd[] = [];
   const socketTo = (other: number) => ({
     send: (text: string) => queueMicrotask(() => ends[other]?.receive(text)),
-    close: () => queueMicrotask(() => ends[other]?.lose()),
+    close: () => queueMicrotask(() => ends[other]?.onSocketClose()),
   });
   const [page, server] = [createChannel('page', socketTo(1)), createChannel('server', socketTo(0))];
   ends.push(page, server);

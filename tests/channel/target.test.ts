@@ -1,6 +1,6 @@
 // The target proxy: calls execute at the other end, watch ids are translated, and open calls end with the subchannel.
 import { expect, it } from 'vitest';
-import { openTarget, serveTarget } from '../../src/channel/index.ts';
+import { openRemoteTarget, serveTarget } from '../../src/channel/index.ts';
 import type { ConsoleTarget, TargetCall } from '../../src/console/index.ts';
 import { connectEnds } from './pair.ts';
 
@@ -34,7 +34,7 @@ function setUp() {
   const cluster = createCluster();
   const [page, server] = connectEnds();
   page.offer('cluster', (_greeting, subchannel) => serveTarget(cluster.target, subchannel));
-  return { ...cluster, page, ...openTarget(server, 'cluster', undefined) };
+  return { ...cluster, page, ...openRemoteTarget(server, 'cluster', undefined) };
 }
 
 it('forwards requests and responses, and translates watch ids', async () => {

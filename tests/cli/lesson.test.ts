@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { COMMAND_FUNCTIONS } from '../../src/cli/lesson/commands.ts';
 import { readSource } from '../../src/cli/lesson/source.ts';
-import { textOf, UsageError } from '../../src/cli/shared/options.ts';
+import { decodeText, UsageError } from '../../src/cli/shared/options.ts';
 import { CLUSTER_FUNCTIONS } from '../../src/lessons/index.ts';
 
 /** The first step is on line 3. */
@@ -174,5 +174,5 @@ it.each<[string, (text: string) => Buffer]>([
   ['CR', (text) => Buffer.from(text.replaceAll('\n', '\r'))],
 ])('counts lines in a file saved with %s', (_, save) => {
   const file = save(lessonOf('- say: 多数派\n- do: |\n    wait 1s\n    stop n8'));
-  expect(errorOf(textOf(file.toString('latin1'), 'FILE'))).toContain('FILE:6: do: unknown member n8');
+  expect(errorOf(decodeText(file.toString('latin1'), 'FILE'))).toContain('FILE:6: do: unknown member n8');
 });

@@ -7,8 +7,8 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { readText } from '../../src/base/index.ts';
 import { checkDataFile, rewriteDataFile } from '../../src/cli/conformance/files.ts';
-import { readSession } from '../../src/cli/transcript/session.ts';
 import { UsageError } from '../../src/cli/shared/options.ts';
+import { readSession } from '../../src/cli/transcript/session.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'saved-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));

@@ -1,14 +1,14 @@
 /** Generates arbitrary etcd messages from their descriptors in `src/engine/server/codec/messages.ts`. */
 import fc from 'fast-check';
 import { toId64, utf8Encode } from '../../src/base/index.ts';
-import { type Message, messageOf, type PlacedField } from '../../src/engine/server/codec/descriptor.ts';
+import { type Message, messageOf, type ResolvedField } from '../../src/engine/server/codec/descriptor.ts';
 
 /** @param depth the nesting depth of messages */
 export function anyMessage<T>(type: Message<T>, depth: number): fc.Arbitrary<T> {
   const fields = type.fields.filter(({ kind }) => depth > 0 || kind !== 'message');
   const drawn = fc.record(Object.fromEntries(fields.map((field) => [field.property, fc.option(anyField(field, depth))])));
   return drawn.map((record) => {
-    const held: Record<string, unknown> = { ...type.blank };
+    const held: Record<string, unknown> = { ...type.defaults };
     const taken = new Set<string>();
     for (const { property, oneof } of fields) {
       const value = record[property] ?? undefined;
@@ -20,13 +20,13 @@ export function anyMessage<T>(type: Message<T>, depth: number): fc.Arbitrary<T> 
   });
 }
 
-function anyField(field: PlacedField, depth: number): fc.Arbitrary<unknown> {
+function anyField(field: ResolvedField, depth: number): fc.Arbitrary<unknown> {
   const value = anyValue(field, depth);
   const isThere = (item: unknown) => item !== undefined; // one of several messages, but none of them
   return field.isList ? fc.array(value, { maxLength: 3 }).map((items) => items.filter(isThere)) : value;
 }
 
-function anyValue({ kind, words, message }: PlacedField, depth: number): fc.Arbitrary<unknown> {
+function anyValue({ kind, words, message }: ResolvedField, depth: number): fc.Arbitrary<unknown> {
   switch (kind) {
     case 'message':
       return anyMessage(message(), depth - 1);

@@ -1,9 +1,9 @@
 /** Tests Tab completion by example. A bar marks the cursor. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { commonPrefix, complete, type Known, NOTHING_KNOWN, tokenize } from '../../src/console/index.ts';
+import { type CompletionData, commonPrefix, complete, EMPTY_COMPLETION_DATA, tokenize } from '../../src/console/index.ts';
 
-const KNOWN: Known = {
+const KNOWN: CompletionData = {
   keys: ['app/a', 'app/b', 'name', 'it is', "o'clock", '键'],
   leases: ['694d77aa9e38260f', '694d77aa9e382611'],
   members: ['8211f1d0f64f3269', '91bc3c398fb3c146'],
@@ -123,12 +123,12 @@ describe('other names', () => {
       expect(offer(line), line).toEqual([]);
   });
   test('reports which cluster data it needs', () => {
-    expect(complete('put k v --lease=69', 18, NOTHING_KNOWN)).toMatchObject({
+    expect(complete('put k v --lease=69', 18, EMPTY_COMPLETION_DATA)).toMatchObject({
       candidates: [],
       wanted: { kind: 'leases', prefix: '69' },
     });
-    expect(complete('get app/', 8, NOTHING_KNOWN).wanted).toEqual({ kind: 'keys', prefix: 'app/' });
-    expect(complete('get --ord', 9, NOTHING_KNOWN).wanted).toBeUndefined();
+    expect(complete('get app/', 8, EMPTY_COMPLETION_DATA).wanted).toEqual({ kind: 'keys', prefix: 'app/' });
+    expect(complete('get --ord', 9, EMPTY_COMPLETION_DATA).wanted).toBeUndefined();
   });
 });
 

@@ -2,8 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import { goSize, utf8Decode, utf8Encode } from '../../src/base/index.ts';
 import { splitWords, trimBlanks } from '../../src/console/commands/txnParser.ts';
-import { renderTable } from '../../src/console/print/printTable.ts';
 import { formatGoDuration, parseGoUint, readGoQuoted } from '../../src/console/parse/goText.ts';
+import { renderTable } from '../../src/console/print/printTable.ts';
 
 test('durations', () => {
   const shown = [0, 0.5, 850, 3640.22, 159_171.047, 1_000_352.408, 5_000_000, 60_500_000, 3_600_000_000, -1500].map((micros) =>

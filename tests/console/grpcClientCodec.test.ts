@@ -5,10 +5,10 @@ import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { hexEncode, ZERO_ID } from '../../src/base/index.ts';
-import { type AskedOnce, askedOf } from '../../src/console/gateway/requests.ts';
+import { toApiRequest, type UnaryWireRequest } from '../../src/console/gateway/requests.ts';
 import { errorOfStatus, grpcStatusOf } from '../../src/console/gateway/responses.ts';
-import { grpcQuestion, readAnswer } from '../../src/console/grpc/clientCodec.ts';
-import { encodeAnswer } from '../../src/console/grpc/call.ts';
+import { encodeGrpcResponse } from '../../src/console/grpc/call.ts';
+import { decodeGrpcResponse, encodeGrpcRequest } from '../../src/console/grpc/clientCodec.ts';
 import { GRPC_UNARY } from '../../src/console/grpc/methods.ts';
 import { describeApiError } from '../../src/console/index.ts';
 import { decode } from '../../src/engine/server/codec/decode.ts';
@@ -20,14 +20,14 @@ import { anyRequest } from '../runs/anyRequest.ts';
 const OTHERS = ['snapshot', 'leaseKeepAlive', 'watchProgress', 'memberReplace', 'inspect', 'health'];
 
 function heard(request: ApiRequest): unknown {
-  const { path = '', message = '' } = grpcQuestion(request) ?? {};
+  const { path = '', message = '' } = encodeGrpcRequest(request) ?? {};
   if (request.type === 'watch') {
     const said = decode(WatchRequest, message);
     return said.ok && said.value.create;
   }
   const type = GRPC_UNARY.get(path);
-  const read = type && decode<AskedOnce>(REQUESTS[type], message);
-  return read?.ok && askedOf(read.value);
+  const read = type && decode<UnaryWireRequest>(REQUESTS[type], message);
+  return read?.ok && toApiRequest(read.value);
 }
 
 test('every encoded request decodes to the same request', () => {
@@ -50,8 +50,8 @@ test('responses from a real etcd decode completely', () => {
   for (const { args = [], hex = '' } of golden) {
     const type = types[args[0] as keyof typeof types]; // undefined for all others
     if (type === undefined || hex === '') continue;
-    const read = readAnswer(type, Buffer.from(hex, 'hex').toString('latin1'));
-    expect(hexEncode(read.ok ? encodeAnswer(read.value) : '')).toBe(hex);
+    const read = decodeGrpcResponse(type, Buffer.from(hex, 'hex').toString('latin1'));
+    expect(hexEncode(read.ok ? encodeGrpcResponse(read.value) : '')).toBe(hex);
     count++;
   }
   expect(count).toBeGreaterThan(8);

@@ -4,8 +4,8 @@
  */
 import { describe, expect, it } from 'vitest';
 import { compileLine, keyOfLine, type Reply } from '../../src/console/index.ts';
-import type { FlagSpec } from '../../src/console/parse/flags.ts';
 import { DEL, GET, GLOBAL, GLOBAL_FLAGS, PUT } from '../../src/console/parse/commandTable.ts';
+import type { FlagSpec } from '../../src/console/parse/flags.ts';
 import type { UnaryRequest } from '../../src/engine/server/index.ts';
 
 const COMMANDS = [

@@ -1,7 +1,7 @@
 /** Tests the timing and endpoint choice of lease keep-alives, by stepping the keeper manually with a fake clock. */
 import { expect, test } from 'vitest';
 import { toId64 } from '../../src/base/index.ts';
-import { createKeeper, type News, nextNews } from '../../src/console/program/leaseKeeper.ts';
+import { createLeaseKeeper, type KeeperEvent, nextKeeperEvent } from '../../src/console/program/leaseKeeper.ts';
 import type { Reply } from '../../src/console/program/program.ts';
 import type { ApiError } from '../../src/engine/server/api/errors.ts';
 
@@ -19,14 +19,14 @@ interface Answer {
 
 /** Returns the keep-alives sent up to a time, as `tenths of a second, endpoint`, and the events reported. */
 function drive(endpoints: readonly string[], answers: readonly Answer[], until: number) {
-  const keeper = createKeeper({ endpoints, token: undefined }, LEASE, 9 * SECOND, 0);
+  const keeper = createLeaseKeeper({ endpoints, token: undefined }, LEASE, 9 * SECOND, 0);
   const asked: string[] = [];
   const calls: number[] = [];
-  const heard: News['type'][] = [];
+  const heard: KeeperEvent['type'][] = [];
   const left = [...answers];
   let time = 0;
   while (time < until) {
-    const steps = nextNews(keeper);
+    const steps = nextKeeperEvent(keeper);
     let step = steps.next({ type: 'done' });
     while (step.done !== true) {
       const effect = step.value;

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { utf8Decode } from '../../src/base/index.ts';
 import { Terminal } from '../../src/cli/shell/terminal.ts';
-import { ENGLISH, sayHint } from '../../src/i18n/index.ts';
+import { ENGLISH, formatHint } from '../../src/i18n/index.ts';
 import { SECOND } from '../../src/sim/index.ts';
 
 /** Returns the output and hints of the last paste, run against one member. */
@@ -16,7 +16,7 @@ async function enter(
       said = {
         out: said.out + utf8Decode(stdout),
         err: said.err + utf8Decode(stderr),
-        hints: [...said.hints, ...hints.map((hint) => sayHint(ENGLISH, hint))],
+        hints: [...said.hints, ...hints.map((hint) => formatHint(ENGLISH, hint))],
       };
     },
   });

@@ -4,13 +4,13 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { hexEncode, toId64, ZERO_ID } from '../../src/base/index.ts';
 import { decode } from '../../src/engine/server/codec/decode.ts';
-import { encode, sizeOf } from '../../src/engine/server/codec/encode.ts';
 import type { Message } from '../../src/engine/server/codec/descriptor.ts';
-import type { Answer } from '../../src/engine/server/codec/messages.ts';
+import { encode, sizeOf } from '../../src/engine/server/codec/encode.ts';
+import type { RpcResponse } from '../../src/engine/server/codec/messages.ts';
 import { REQUESTS, RESPONSES, WatchRequest } from '../../src/engine/server/codec/messages.ts';
 import { anyMessage } from './anyMessage.ts';
 
-const TYPES: Readonly<Record<string, Message<Answer>>> = {
+const TYPES: Readonly<Record<string, Message<RpcResponse>>> = {
   put: RESPONSES.put,
   get: RESPONSES.range,
   del: RESPONSES.deleteRange,

@@ -15,7 +15,7 @@ import { expect, test } from 'vitest';
 import {
   type ConsoleTarget,
   createShell,
-  isAside,
+  isLogOrProgressLine,
   type SessionLine,
   type Shell,
   type Waiting,
@@ -170,7 +170,7 @@ function faultOf(
     if (broken !== undefined) return `no JSON: ${broken.text}`;
   }
   if (!Number.isInteger(exit.code) || exit.code < 0 || exit.code > 255) return `its exit code is ${exit.code}`;
-  const said = texts.filter((one) => one.kind === 'stderr' && one.text !== '' && !isAside(one.text));
+  const said = texts.filter((one) => one.kind === 'stderr' && one.text !== '' && !isLogOrProgressLine(one.text));
   const [first] = said;
   if (first !== undefined && !FORMS.some((form) => form.test(first.text))) return `it says ${JSON.stringify(first.text)}`;
   // Programs other than etcdctl may fail silently.

@@ -5,12 +5,12 @@
 import { describe, expect, test } from 'vitest';
 import { toId64, ZERO_ID } from '../../src/base/index.ts';
 import {
-  beforeRunning,
   type ConsoleTarget,
   collectRun,
   createShell,
   etcdctl,
   type Hint,
+  requeueRunningCommand,
   type StreamEvent,
   wantsSecret,
 } from '../../src/console/index.ts';
@@ -144,7 +144,7 @@ describe('a session', () => {
     const shell = createShell(target, ['n1:2379'], {}, () => {});
     shell.submit('version\nwatch a\nput b 2');
     const kept = shell.state();
-    const again = createShell(target, ['n1:2379'], { kept: beforeRunning(kept) }, () => {});
+    const again = createShell(target, ['n1:2379'], { initialState: requeueRunningCommand(kept) }, () => {});
     expect(texts(again)).toEqual(texts(shell).slice(0, -1));
     again.resume();
     again.resume(); // it runs already
@@ -280,7 +280,7 @@ describe('a session', () => {
       owns.push(own);
       return hint.code === 'deadline' ? { ...hint, trouble } : hint;
     };
-    const shell = createShell(target, ['n1:2379'], { informed }, () => {});
+    const shell = createShell(target, ['n1:2379'], { enrichHint: informed }, () => {});
     shell.submit('put a 1');
     calls[0]?.answer({ ok: false, error: { code: 'deadlineExceeded' } });
     shell.setEndpoints(['n2:2379']);

@@ -1,11 +1,11 @@
 /** Runs console lines against a simulated cluster in virtual time. */
 import { utf8Decode, utf8Encode } from '../../src/base/index.ts';
-import { createStage, type Stage } from '../../src/cli/transcript/inlineDriver.ts';
-import { atHome, type CollectedRun, collectRun, compileLine, type Hint, memberAt } from '../../src/console/index.ts';
+import { createInlineDriver, type InlineDriver } from '../../src/cli/transcript/inlineDriver.ts';
+import { type CollectedRun, collectRun, compileLine, type Hint, memberAt, withLocalhostAs } from '../../src/console/index.ts';
 import { advanceInline, createInlineRun, freshScenario, type Scenario, SECOND } from '../../src/sim/index.ts';
 
 export interface Terminal {
-  readonly stage: Stage;
+  readonly stage: InlineDriver;
   /** Starts a line. @param stdin what is typed after it; left out: standard input is closed */
   start(line: string, stdin?: string): CollectedRun;
   /** Runs a line to its end, or for `seconds`. @param stdin all that it can read */
@@ -28,10 +28,10 @@ const NAMES = Array.from({ length: 9 }, (_, i) => `n${i + 1}`);
 export function openTerminal(members: number, changes: Partial<Scenario> = {}): Terminal {
   const run = createInlineRun({ ...freshScenario(members, 1), ...changes });
   advanceInline(run, 4 * SECOND);
-  const stage = createStage(run, (endpoint) => memberAt(endpoint, NAMES));
+  const stage = createInlineDriver(run, (endpoint) => memberAt(endpoint, NAMES));
   const begin = (line: string, stdin: string, isOpen: boolean) => {
     const { program } = compileLine(line, { env: {}, endpoints: ['n1:2379'] });
-    return collectRun(program, atHome(stage.createTarget(), 'n1:2379'), utf8Encode(stdin), isOpen);
+    return collectRun(program, withLocalhostAs(stage.createTarget(), 'n1:2379'), utf8Encode(stdin), isOpen);
   };
   return {
     stage,

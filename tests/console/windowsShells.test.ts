@@ -1,7 +1,7 @@
 /** Tests text pasted from Windows shells and from HTML source: it either keeps its original meaning or none of it runs. */
 import { expect, test } from 'vitest';
 import { Terminal } from '../../src/cli/shell/terminal.ts';
-import { ENGLISH, sayHint } from '../../src/i18n/index.ts';
+import { ENGLISH, formatHint } from '../../src/i18n/index.ts';
 import { SECOND } from '../../src/sim/index.ts';
 import { openPrompt } from '../shell/support.ts';
 
@@ -76,7 +76,7 @@ async function refused(text: string): Promise<string> {
   const said: string[] = [];
   const terminal = new Terminal({
     members: 1,
-    onDone: ({ hints }) => said.push(...hints.map((hint) => sayHint(ENGLISH, hint))),
+    onDone: ({ hints }) => said.push(...hints.map((hint) => formatHint(ENGLISH, hint))),
   });
   await terminal.enter(`etcdctl put before 1\n${text}`, 2 * SECOND);
   const [hint = '', ...others] = said;

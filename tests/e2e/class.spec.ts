@@ -4,13 +4,13 @@
  */
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
-import { readRunFile, toAddress } from '../../src/runs/index.ts';
+import { encodeRunLink, readRunFile } from '../../src/runs/index.ts';
 import { inPage, openPlainly } from './page.ts';
 
 test('a teacher leads from the notes, and the hall sees no controls', async ({ page }) => {
   const run = readRunFile(readFileSync(new URL('../recorded/runs/marks.etcdscope.json', import.meta.url), 'latin1'));
   if (!run.ok) throw new Error('the recorded run is one');
-  const link = toAddress(run.value.run);
+  const link = encodeRunLink(run.value.run);
   if (!link.ok) throw new Error('it has room in a link');
   await openPlainly(page, `./#run=${link.value}`);
   await expect(page.getByRole('heading', { name: 'n3 is stopped. Does a write work?' })).toBeVisible();

@@ -4,7 +4,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { expect, type Page, test } from '@playwright/test';
-import { readRunFile, toAddress } from '../../src/runs/index.ts';
+import { encodeRunLink, readRunFile } from '../../src/runs/index.ts';
 import {
   advanceBy,
   advanceUntil,
@@ -26,7 +26,7 @@ import {
 function prepared(): string {
   const run = { format: 'etcdscope run 1', scenario: { members: 3 }, journal: [{ at: 5, stop: 2 }], place: { at: 6 } };
   const read = readRunFile(JSON.stringify(run));
-  const address = read.ok ? toAddress(read.value.run) : read;
+  const address = read.ok ? encodeRunLink(read.value.run) : read;
   if (!address.ok) throw new Error(JSON.stringify(address.error));
   return `./#run=${address.value}`;
 }

@@ -6,7 +6,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, type Page, test } from '@playwright/test';
 import { below, createPrng } from '../../src/base/index.ts';
-import { readRunFile, toAddress } from '../../src/runs/index.ts';
+import { encodeRunLink, readRunFile } from '../../src/runs/index.ts';
 import { closeToast, consoleLines, drop, inPage, keysOf, openPlainly, prompt, ready, runLine, standing } from './page.ts';
 
 const SMALL_RUN = JSON.stringify({ format: 'etcdscope run 1', scenario: { members: 1 }, place: { at: 3 } });
@@ -16,7 +16,7 @@ const recentRuns = (page: Page) => page.getByRole('list', { name: 'Recent runs' 
 
 function smallLink(): string {
   const read = readRunFile(SMALL_RUN);
-  const address = read.ok ? toAddress(read.value.run) : read;
+  const address = read.ok ? encodeRunLink(read.value.run) : read;
   if (!address.ok) throw new Error(JSON.stringify(address.error));
   return `#run=${address.value}`;
 }

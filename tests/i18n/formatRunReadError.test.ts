@@ -1,13 +1,13 @@
 /** Errors in a run file or link are reported in both languages, with their location. */
 import { expect, it } from 'vitest';
 import { utf8Encode } from '../../src/base/index.ts';
-import { ENGLISH, loadWords, sayRunRefusal } from '../../src/i18n/index.ts';
-import { fromAddress, readRunFile } from '../../src/runs/index.ts';
+import { ENGLISH, formatRunReadError, loadMessages } from '../../src/i18n/index.ts';
+import { decodeRunLink, readRunFile } from '../../src/runs/index.ts';
 
 const file = (text: string) => readRunFile(utf8Encode(`{\n"format": "etcdscope run 1",\n${text}\n}`));
 
 it('reports the cause and location of an error', async () => {
-  const chinese = await loadWords('zh');
+  const chinese = await loadMessages('zh');
   const cases = [
     [
       file('"journal": [{ "at": 1, "stop": 12 }]'),
@@ -16,13 +16,13 @@ it('reports the cause and location of an error', async () => {
       '应在 1 和 9 之间。',
     ],
     [file('"end": ,'), 'Line 3, column 8', 'This is no JSON: “,” cannot stand here.', '这不是 JSON：这里不能出现“,”。'],
-    [fromAddress('1abc'), '', /Copy all of it/, /复制完整的链接/],
-    [fromAddress('2abc'), '', /newer/, /格式 2/],
+    [decodeRunLink('1abc'), '', /Copy all of it/, /复制完整的链接/],
+    [decodeRunLink('2abc'), '', /newer/, /格式 2/],
   ] as const;
   for (const [read, where, english, translated] of cases) {
     if (read.ok) throw new Error('it was read');
-    expect(sayRunRefusal(ENGLISH, read.error).where).toBe(where);
-    expect(sayRunRefusal(ENGLISH, read.error).why).toMatch(english);
-    expect(sayRunRefusal(chinese, read.error).why).toMatch(translated);
+    expect(formatRunReadError(ENGLISH, read.error).where).toBe(where);
+    expect(formatRunReadError(ENGLISH, read.error).why).toMatch(english);
+    expect(formatRunReadError(chinese, read.error).why).toMatch(translated);
   }
 });

@@ -6,12 +6,12 @@
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { rehearse } from '../../src/cli/lesson/compile.ts';
 import { compiledFiles, compiledPath, compileLesson, compileScene, LESSON_IDS, SCENE_IDS } from '../../src/cli/lesson/builtIn.ts';
+import { rehearse } from '../../src/cli/lesson/compile.ts';
 import type { ReportEntry } from '../../src/cli/lesson/report.ts';
 import type { SceneSource } from '../../src/cli/lesson/source.ts';
 import { LESSONS, loadLesson, loadScene, SCENES } from '../../src/lessons/index.ts';
-import { type Answers, type KeptRun, meaningOf, noteAnswers } from '../../src/runs/index.ts';
+import { hashResponses, type ResponseHashes, resultDigest, type SavedRun } from '../../src/runs/index.ts';
 import { advanceInline, cloneInlineRun, createInlineRun, type InlineRun, MILLISECOND } from '../../src/sim/index.ts';
 
 /** Memoizes compilation across tests. */
@@ -33,14 +33,14 @@ async function expectTolerant(scenes: readonly SceneSource[]): Promise<void> {
 }
 
 /** Plays to each of the digests, then again from each question on. */
-function playWithStepsBack({ scenario, journal, digests, marks, end }: KeptRun): void {
+function playWithStepsBack({ scenario, journal, digests, marks, end }: SavedRun): void {
   expect(digests.at(-1)?.at).toBe(end);
   const questions = marks.filter(({ type }) => type === 'question').map(({ at }) => at);
-  const playOn = (run: InlineRun, answers: Answers, isFirst: boolean) => {
+  const playOn = (run: InlineRun, answers: ResponseHashes, isFirst: boolean) => {
     for (const [i, { at, digest }] of digests.entries()) {
       if (at <= run.kernel.now) continue;
-      noteAnswers(answers, advanceInline(run, at).news);
-      expect([i, meaningOf(run, answers)]).toEqual([i, digest]);
+      hashResponses(answers, advanceInline(run, at).news);
+      expect([i, resultDigest(run, answers)]).toEqual([i, digest]);
       if (!isFirst || !questions.includes(at)) continue;
       const known = [...answers].map(([call, hash]) => [call, { ...hash }] as const);
       playOn(cloneInlineRun(run), new Map(known), false);

@@ -1,15 +1,15 @@
 /** Every text of the built-in lessons and scenes exists in both languages, and the correct answer does not stand out. */
 import { describe, expect, it } from 'vitest';
-import { type Both, LESSONS, loadLesson, SCENES } from '../../src/lessons/index.ts';
-import type { Mark, Saying } from '../../src/runs/index.ts';
+import { type BilingualText, LESSONS, loadLesson, SCENES } from '../../src/lessons/index.ts';
+import type { Mark, MarkText } from '../../src/runs/index.ts';
 
 const CHINESE = /\p{Script=Han}/u;
 /** Commands are identical in both languages. */
 const commandsIn = (text: string) => [...text.matchAll(/`([^`]+)`/g)].map(([, command]) => command);
 
-function expectBoth(saying: Saying | Both): void {
+function expectBoth(saying: MarkText | BilingualText): void {
   expect(saying).toEqual({ en: expect.any(String), zh: expect.any(String) });
-  const { en, zh } = saying as Both; // as was just seen
+  const { en, zh } = saying as BilingualText; // as was just seen
   expect(en).not.toMatch(CHINESE);
   expect(en.trim()).toBe(en);
   expect(zh.trim()).toBe(zh);

@@ -1,6 +1,6 @@
 /** Arbitrary valid runs, with times in microseconds. */
 import fc from 'fast-check';
-import { type ConsoleLine, type KeptRun, type Mark, type Saying, TOPICS } from '../../src/runs/index.ts';
+import { type ConsoleLine, type Mark, type MarkText, type SavedRun, TOPICS } from '../../src/runs/index.ts';
 import {
   type Action,
   areLogsPossible,
@@ -132,7 +132,7 @@ const anyScenario = fc
     return logs !== undefined && areLogsPossible({ ...rest, logs }) ? { ...rest, logs } : rest;
   });
 
-const anySaying: fc.Arbitrary<Saying> = fc.oneof(anyText, fc.record({ en: anyText, zh: anyText }));
+const anySaying: fc.Arbitrary<MarkText> = fc.oneof(anyText, fc.record({ en: anyText, zh: anyText }));
 const of = fc.constantFrom(...TOPICS);
 const anyMark: fc.Arbitrary<Mark> = fc.oneof(
   fc.record({ type: fc.constant('caption' as const), at: moment, text: anySaying, of }, { requiredKeys: ['type', 'at', 'text'] }),
@@ -180,7 +180,7 @@ const anyTab = fc.record(
 const inOrder = <T extends { readonly at: number }>(each: fc.Arbitrary<T>) =>
   fc.array(each, { maxLength: 3 }).map((moments) => moments.sort((a, b) => a.at - b.at));
 
-export const anyRun: fc.Arbitrary<KeptRun> = fc
+export const anyRun: fc.Arbitrary<SavedRun> = fc
   .record({
     title: anyText,
     scenario: anyScenario,
@@ -191,7 +191,7 @@ export const anyRun: fc.Arbitrary<KeptRun> = fc
     marks: inOrder(anyMark),
     digests: inOrder(fc.record({ at: moment, digest: fc.constant('1:0123456789abcdef') })),
   })
-  .map(({ isPlaying, stands: [after, back], tabs, ...rest }): KeptRun => {
+  .map(({ isPlaying, stands: [after, back], tabs, ...rest }): SavedRun => {
     const end = (rest.journal.at(-1)?.at ?? 0) + after;
     const consoles = { tabs, front: Math.max(0, tabs.length - 1), ...(isPlaying ? { isOpen: true } : {}) };
     return { ...rest, end, place: { at: Math.max(0, end - back), isPlaying }, consoles };

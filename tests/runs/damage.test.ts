@@ -4,17 +4,17 @@
  */
 import { describe, expect, it } from 'vitest';
 import { below, createPrng, fail, type Prng, type Result } from '../../src/base/index.ts';
-import { fromAddress, type ReadRun, type RunRefusal, readRunFile, toAddress, writeRunFile } from '../../src/runs/index.ts';
-import { runOdds } from '../../src/runs/compression/sample.ts';
-import { squeeze, unsqueeze } from '../../src/runs/compression/arithmeticCoder.ts';
+import { compress, decompress } from '../../src/runs/compression/arithmeticCoder.ts';
+import { primedModel } from '../../src/runs/compression/sample.ts';
+import { decodeRunLink, encodeRunLink, type ReadRun, type RunReadError, readRunFile, writeRunFile } from '../../src/runs/index.ts';
 import { assertScenario, createInlineRun } from '../../src/sim/index.ts';
 import { longDemo, preparedState } from './lectures.ts';
 
-type Read = Result<ReadRun, RunRefusal>;
+type Read = Result<ReadRun, RunReadError>;
 const RUNS = [preparedState(1), longDemo(2, 12)];
 const FILES = RUNS.map((run) => writeRunFile(run));
 const LINKS = RUNS.map((run) => {
-  const address = toAddress(run);
+  const address = encodeRunLink(run);
   return address.ok ? address.value : '';
 });
 
@@ -64,7 +64,7 @@ const IN_LINKS = 'ABCxyz019-_.% ';
 describe('a damaged link', () => {
   /** White space and trailing punctuation are harmless and must yield the same run. */
   const readLink = (text: string): Read => {
-    const read = fromAddress(text);
+    const read = decodeRunLink(text);
     if (read.ok) expect(RUNS).toContainEqual(read.value.run);
     return read;
   };
@@ -77,24 +77,24 @@ describe('a damaged link', () => {
   it('is refused at each length', () => {
     const link = LINKS[0] ?? '';
     for (let length = 0; length < link.length; length++) {
-      expect(fromAddress(link.slice(0, length))).toEqual({ ok: false, error: { code: 'damaged' } });
+      expect(decodeRunLink(link.slice(0, length))).toEqual({ ok: false, error: { code: 'damaged' } });
     }
   });
 });
 
 describe('a crafted link', () => {
   it('is decoded only up to the size limit', { tags: 'long' }, () => {
-    const endless = squeeze(' '.repeat(5_000), runOdds());
+    const endless = compress(' '.repeat(5_000), primedModel());
     expect(endless.length).toBeLessThan(100);
-    expect(unsqueeze(endless, runOdds(), 5_000)).toHaveLength(5_000);
-    expect(unsqueeze(endless, runOdds(), 4_999)).toBeUndefined();
+    expect(decompress(endless, primedModel(), 5_000)).toHaveLength(5_000);
+    expect(decompress(endless, primedModel(), 4_999)).toBeUndefined();
   });
   it('is rejected or read as a run, whatever its bytes', { tags: 'long' }, () => {
     const prng = createPrng(1, 'bytes');
     const counts = new Map<string, number>();
     for (let i = 0; i < 300; i++) {
       const bytes = Array.from({ length: below(prng, 60) }, () => String.fromCharCode(below(prng, 256))).join('');
-      const text = unsqueeze(bytes, runOdds(), 2_000);
+      const text = decompress(bytes, primedModel(), 2_000);
       judge(text === undefined ? fail({ code: 'damaged' }) : readRunFile(text), counts);
     }
     expect(counts.get('run') ?? 0).toBe(0);

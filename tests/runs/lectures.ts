@@ -1,11 +1,11 @@
 /** Seeded generators of typical classroom runs, for measuring link sizes. Actions fall on arbitrary microseconds. */
 import { below, createPrng, type Prng, utf8Encode, ZERO_ID } from '../../src/base/index.ts';
 import type { ApiRequest } from '../../src/engine/server/index.ts';
-import type { ConsoleTab, KeptRun } from '../../src/runs/index.ts';
+import type { ConsoleTab, SavedRun } from '../../src/runs/index.ts';
 import { type Action, callText, freshScenario, type JournalEntry, SECOND } from '../../src/sim/index.ts';
 
 /** A state prepared for a lecture: three puts, a partition and a crashed member. */
-export function preparedState(seed: number): KeptRun {
+export function preparedState(seed: number): SavedRun {
   const lecture = createLecture(seed);
   lecture.type(0, putOf('name', 'etcd'));
   lecture.type(0, putOf('stock', '5'));
@@ -16,7 +16,7 @@ export function preparedState(seed: number): KeptRun {
 }
 
 /** Ten minutes of typed commands, with an occasional fault and repair. */
-export function longDemo(seed: number, acts: number): KeptRun {
+export function longDemo(seed: number, acts: number): SavedRun {
   const lecture = createLecture(seed);
   const { prng } = lecture;
   const keys = ['/app/db', '/app/cache', 'counter', 'lock', 'users/alice', 'users/bob', 'flag'];
@@ -44,7 +44,7 @@ interface Lecture {
   /** In one of the two consoles. */
   type(tab: number, request: ApiRequest): void;
   act(action: Action): void;
-  keep(title: string): KeptRun;
+  keep(title: string): SavedRun;
 }
 
 /** The page's initial state: the example keys are written, and the consoles are clients 2 and 3. */

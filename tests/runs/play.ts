@@ -1,15 +1,15 @@
 /** Replays a saved run inline. */
-import { type Answers, type KeptRun, meaningOf, noteAnswers } from '../../src/runs/index.ts';
+import { hashResponses, type ResponseHashes, resultDigest, type SavedRun } from '../../src/runs/index.ts';
 import { advanceInline, createInlineRun, type SimTime, traceDigest } from '../../src/sim/index.ts';
 
 /** @param stride time per advance; the result must not depend on it */
 export function play(
-  { scenario, journal }: KeptRun,
+  { scenario, journal }: SavedRun,
   until: SimTime,
   stride = until,
 ): { readonly trace: string; readonly meaning: string } {
   const run = createInlineRun(scenario, { journal: journal.filter(({ at }) => at < until) });
-  const answers: Answers = new Map();
-  while (run.kernel.now < until) noteAnswers(answers, advanceInline(run, Math.min(until, run.kernel.now + stride)).news);
-  return { trace: traceDigest(run.kernel.hash), meaning: meaningOf(run, answers) };
+  const answers: ResponseHashes = new Map();
+  while (run.kernel.now < until) hashResponses(answers, advanceInline(run, Math.min(until, run.kernel.now + stride)).news);
+  return { trace: traceDigest(run.kernel.hash), meaning: resultDigest(run, answers) };
 }

@@ -1,7 +1,7 @@
 /** Files and links from earlier releases still open and produce the same digests (tests/recorded/runs/README.md). */
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { fromAddress, type KeptRun, readRunFile } from '../../src/runs/index.ts';
+import { decodeRunLink, readRunFile, type SavedRun } from '../../src/runs/index.ts';
 import { play } from './play.ts';
 
 const FOLDER = new URL('../recorded/runs/', import.meta.url);
@@ -11,7 +11,7 @@ const NAMES = readdirSync(FOLDER).flatMap((file) => /^(.*)\.etcdscope\.json$/.ex
 /** Digests that have changed since, by name and time (µs), each with the correction that caused it. */
 const CORRECTED: Readonly<Record<string, { readonly digest: string; readonly why: string }>> = {};
 
-function open(name: string): KeptRun {
+function open(name: string): SavedRun {
   const read = readRunFile(readFileSync(new URL(`${name}.etcdscope.json`, FOLDER), 'latin1'));
   if (!read.ok) throw new Error(JSON.stringify(read.error));
   return read.value.run;
@@ -42,7 +42,7 @@ it('keeps the defaults of version 1', () => {
 
 describe.each(NAMES)('%s', (name) => {
   it('opens from its file and from its link', () => {
-    expect(fromAddress(LINKS[name] ?? '')).toEqual({ ok: true, value: { run: open(name), ignored: [] } });
+    expect(decodeRunLink(LINKS[name] ?? '')).toEqual({ ok: true, value: { run: open(name), ignored: [] } });
   });
   it('produces the recorded digests', { tags: 'long' }, () => {
     const run = open(name);

@@ -1,17 +1,17 @@
 /** The result digest is independent of how a run is stepped, and changes with any response or stored value. */
 import { expect, it } from 'vitest';
 import { utf8Encode } from '../../src/base/index.ts';
-import type { KeptRun } from '../../src/runs/index.ts';
+import type { SavedRun } from '../../src/runs/index.ts';
 import { type Action, SECOND } from '../../src/sim/index.ts';
 import { preparedState } from './lectures.ts';
 import { play } from './play.ts';
 
 const UNTIL = 20 * SECOND;
 const run = preparedState(3);
-const meaningOf = (other: KeptRun, stride?: number) => play(other, UNTIL, stride).meaning;
+const meaningOf = (other: SavedRun, stride?: number) => play(other, UNTIL, stride).meaning;
 
 /** Replaces one journal entry. */
-function instead(at: number, change: (action: Action) => Action): KeptRun {
+function instead(at: number, change: (action: Action) => Action): SavedRun {
   return { ...run, journal: run.journal.map((entry, i) => (i === at ? { ...entry, action: change(entry.action) } : entry)) };
 }
 

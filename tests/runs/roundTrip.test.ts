@@ -2,17 +2,17 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { encodeSnapshotFile } from '../../src/engine/server/index.ts';
-import { fromAddress, type KeptRun, readRunFile, toAddress, writeRunFile } from '../../src/runs/index.ts';
+import { decodeRunLink, encodeRunLink, readRunFile, type SavedRun, writeRunFile } from '../../src/runs/index.ts';
 import { type Scenario, SECOND } from '../../src/sim/index.ts';
 import { anyRun } from './anyRun.ts';
 import { preparedState } from './lectures.ts';
 import { play } from './play.ts';
 
 /** Round-trips through both forms. */
-function sendOn(run: KeptRun): KeptRun {
-  const address = toAddress(run);
+function sendOn(run: SavedRun): SavedRun {
+  const address = encodeRunLink(run);
   expect(address.ok && address.value).toMatch(/^1[\w-]*[A-Za-z0-9]$/);
-  const opened = fromAddress(address.ok ? address.value : '');
+  const opened = decodeRunLink(address.ok ? address.value : '');
   expect(opened).toMatchObject({ ok: true, value: { ignored: [] } });
   const file = readRunFile(writeRunFile(opened.ok ? opened.value.run : run));
   expect(file).toMatchObject({ ok: true, value: { ignored: [] } });
@@ -38,7 +38,7 @@ describe('a run that begins with a snapshot', () => {
   const membership = { members: [], removed: [], clusterVersion: '3.6.0' };
   const auth = { isEnabled: false, revision: 1, users: [], roles: [] };
   const snapshot = encodeSnapshotFile({ kv, membership, leases: [], auth, alarms: [], downgrade: '' });
-  const from = (options: Partial<Scenario>): KeptRun => {
+  const from = (options: Partial<Scenario>): SavedRun => {
     const run = preparedState(1);
     return { ...run, scenario: { ...run.scenario, ...options } };
   };

@@ -12,7 +12,7 @@ import {
   type Flight,
   type FlightKind,
   type Frame,
-  foundersConfig,
+  initialConfig,
   type LaneSegment,
   type MemberFrame,
   type PeerProgress,
@@ -572,7 +572,7 @@ export function createWorld(count: number, seed: number, latency = 10 * MS): Wor
     const flying = flights.filter(
       (flight) => flight.sentAt <= time && time < (flight.lostAt === undefined ? flight.arrivesAt : flight.lostAt + FADE),
     );
-    const config = foundersConfig(count);
+    const config = initialConfig(count);
     const cut = linkTable((from, to) => isCut(from, to, time));
     return {
       time,

@@ -88,7 +88,7 @@ const TRAP = /['"`]trap, ([^:]+): /g;
 const PARTS = ['tests/engine/kv', 'tests/engine/raft'];
 const files = readdirSync('tests', { recursive: true, encoding: 'utf8' })
   .map((path) => `tests/${path.replaceAll('\\', '/')}`)
-  .filter((path) => path.endsWith('.test.ts') && !path.startsWith('tests/tooling/'));
+  .filter((path) => path.endsWith('.test.ts') && !path.startsWith('tests/scripts/'));
 const elsewhere = files.filter((path) => !PARTS.some((part) => path.startsWith(`${part}/`)));
 
 function citedIn(paths: readonly string[], form: RegExp): ReadonlySet<string> {

@@ -2,12 +2,12 @@
 import { expect, test } from 'vitest';
 import { utf8Decode } from '../../src/base/index.ts';
 import { Terminal } from '../../src/cli/shell/terminal.ts';
-import { type Hint, isElsewhere } from '../../src/console/index.ts';
+import { type Hint, isHostProgram } from '../../src/console/index.ts';
 import { ROOT } from '../../src/console/parse/commandTable.ts';
-import { ENGLISH, loadWords, sayHint } from '../../src/i18n/index.ts';
+import { ENGLISH, formatHint, loadMessages } from '../../src/i18n/index.ts';
 import { SECOND } from '../../src/sim/index.ts';
 
-const CHINESE = await loadWords('zh');
+const CHINESE = await loadMessages('zh');
 
 function openPrompt(members = 1) {
   let said = { out: '', err: '', hints: [] as readonly Hint[] };
@@ -21,8 +21,8 @@ function openPrompt(members = 1) {
     said = { out: '', err: '', hints: [] };
     await terminal.enter(text, 2 * SECOND);
     // Every hint has words in both languages.
-    for (const hint of said.hints) expect(sayHint(CHINESE, hint)).toMatch(/[\u4e00-\u9fff]/);
-    return { ...said, hint: said.hints.map((hint) => sayHint(ENGLISH, hint)).join(' | ') };
+    for (const hint of said.hints) expect(formatHint(CHINESE, hint)).toMatch(/[\u4e00-\u9fff]/);
+    return { ...said, hint: said.hints.map((hint) => formatHint(ENGLISH, hint)).join(' | ') };
   };
 }
 
@@ -257,13 +257,13 @@ test('placeholders are named, and nothing runs', async () => {
 });
 
 test('a full store lists the recovery steps in order', () => {
-  expect(sayHint(ENGLISH, { code: 'refused', error: 'noSpace' })).toMatch(/compaction .*, defrag .*, alarm disarm/);
-  expect(sayHint(CHINESE, { code: 'refused', error: 'noSpace' })).toMatch(/compaction .*defrag .*alarm disarm/);
+  expect(formatHint(ENGLISH, { code: 'refused', error: 'noSpace' })).toMatch(/compaction .*, defrag .*, alarm disarm/);
+  expect(formatHint(CHINESE, { code: 'refused', error: 'noSpace' })).toMatch(/compaction .*defrag .*alarm disarm/);
 });
 
 test('no abbreviation of an etcdctl command is taken for a missing program', () => {
   const beginnings = ROOT.children.flatMap(({ name }) => Array.from(name, (_, at) => name.slice(0, at + 1)));
-  expect(beginnings.filter(isElsewhere)).toEqual([]);
+  expect(beginnings.filter(isHostProgram)).toEqual([]);
 });
 
 test('Tab replaces a member name with its id', async () => {

@@ -1,14 +1,14 @@
 /** Line-by-line input: incomplete commands are buffered, and become one history entry. */
 import { describe, expect, test } from 'vitest';
 import { completeLine, historyOf } from '../../src/cli/shell/repl.ts';
-import { inLines, typeInto } from '../../src/console/index.ts';
-import { mayGoOn, openQuoteIn } from '../../src/console/parse/continuation.ts';
+import { decodeNewlines, withMultilineInput } from '../../src/console/index.ts';
+import { mayBeIncomplete, unclosedQuoteIn } from '../../src/console/parse/continuation.ts';
 import { SECOND } from '../../src/sim/index.ts';
 import { openPrompt } from './support.ts';
 
 function openTyping() {
   const { terminal, store } = openPrompt();
-  const shell = typeInto(terminal.shell);
+  const shell = withMultilineInput(terminal.shell);
   const enter = async (...lines: readonly string[]) => {
     for (const line of lines) await shell.enter(line);
     await terminal.pass(SECOND);
@@ -32,11 +32,11 @@ describe('a command over several lines', () => {
     const typing = openTyping();
     for (const [at, line] of lines.slice(0, lines[0] === 'save()' ? -2 : -1).entries()) {
       await typing.enter(line);
-      expect(typing.shell.begun()).toBe(`${lines.slice(0, at + 1).join('\n')}\n`);
+      expect(typing.shell.pendingLines()).toBe(`${lines.slice(0, at + 1).join('\n')}\n`);
       expect(typing.shell.state().lines).toEqual([]);
     }
     await typing.enter(...lines.slice(lines[0] === 'save()' ? -2 : -1));
-    expect(typing.shell.begun()).toBe('');
+    expect(typing.shell.pendingLines()).toBe('');
     expect(await typing.store()).toEqual(store);
   });
 
@@ -49,7 +49,7 @@ describe('a command over several lines', () => {
     await enter('for i in 1 2; do', 'put k$i 1');
     shell.edit('pu');
     shell.interrupt();
-    expect([shell.begun(), shell.state().input]).toEqual(['', '']);
+    expect([shell.pendingLines(), shell.state().input]).toEqual(['', '']);
     await enter('put after 1');
     expect(await store()).toEqual({ k: 'a\nb', after: '1' });
   });
@@ -76,7 +76,7 @@ describe('a command over several lines', () => {
   test('lines that a command reads go to that command', async () => {
     const { shell, enter, store } = openTyping();
     await enter('put k', "it's", 'for');
-    expect(shell.begun()).toBe('');
+    expect(shell.pendingLines()).toBe('');
     shell.endOfInput();
     await enter('');
     expect(await store()).toEqual({ k: "it's\nfor\n" });
@@ -85,7 +85,7 @@ describe('a command over several lines', () => {
   test('an incomplete paste continues too', async () => {
     const { shell, enter, store } = openTyping();
     await enter('put a 1\nfor i in 1 2; do\n  put k$i 1\n');
-    expect(shell.begun()).not.toBe('');
+    expect(shell.pendingLines()).not.toBe('');
     await enter('done');
     expect(await store()).toEqual({ a: '1', k1: '1', k2: '1' });
   });
@@ -99,7 +99,7 @@ test('finds the unclosed quote of a text', () => {
     ['put \\\n', undefined],
     ["put it\\'s `date\n", '`'],
   ] as const)
-    expect(openQuoteIn(text), text).toBe(quote);
+    expect(unclosedQuoteIn(text), text).toBe(quote);
 });
 
 test('Tab completes the same in a terminal as in the page', async () => {
@@ -122,7 +122,7 @@ test('the up arrow recalls whole entries, without the input of commands', async 
   await paste('for i in 1 2; do\nput k$i $i\ndone\nuser add bob\nsecret\nsecret\nget k1');
   const kept = historyOf(terminal.shell);
   expect(kept).toEqual(['get k1', 'user add bob', 'for i in 1 2; do⏎put k$i $i⏎done']);
-  expect(inLines(kept.at(-1) ?? '')).toBe('for i in 1 2; do\nput k$i $i\ndone');
+  expect(decodeNewlines(kept.at(-1) ?? '')).toBe('for i in 1 2; do\nput k$i $i\ndone');
 });
 
 test('every incomplete construct prompts for another line', async () => {
@@ -156,9 +156,9 @@ test('every incomplete construct prompts for another line', async () => {
   for (const first of parts)
     for (const second of parts) {
       const text = `${first}\n${second}`;
-      if (!(await shell.goesOn(text))) continue;
+      if (!(await shell.isIncomplete(text))) continue;
       open++;
-      expect(mayGoOn(text), text).toBe(true);
+      expect(mayBeIncomplete(text), text).toBe(true);
     }
   expect(open).toBeGreaterThan(100);
   // What is plainly whole is not: it runs at once.
@@ -169,5 +169,5 @@ test('every incomplete construct prompts for another line', async () => {
     'put a "for"',
     'if true; then put a 1; fi && get a',
   ])
-    expect(mayGoOn(line), line).toBe(false);
+    expect(mayBeIncomplete(line), line).toBe(false);
 });

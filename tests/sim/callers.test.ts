@@ -1,7 +1,7 @@
 /** The consoles' callback API: requests become actions, and each notification reaches its caller at its own virtual time. */
 import { describe, expect, it } from 'vitest';
 import type { ConsoleTarget } from '../../src/console/index.ts';
-import { type Action, type ClientNews, createCallers } from '../../src/sim/index.ts';
+import { type Action, type ClientNotification, createCallers } from '../../src/sim/index.ts';
 
 const HEADER = { clusterId: '0', memberId: '0', revision: 1, raftTerm: 1 } as never;
 const PUT = { type: 'put', key: 'color', value: 'red', lease: '0', prevKv: false, ignoreValue: false, ignoreLease: false } as never;
@@ -22,7 +22,7 @@ function openRun(live: number, accepts = true) {
   return { callers, target, acts, added };
 }
 
-const end = (time: number, call: number, outcome: Extract<ClientNews, { type: 'end' }>['outcome']): ClientNews => ({
+const end = (time: number, call: number, outcome: Extract<ClientNotification, { type: 'end' }>['outcome']): ClientNotification => ({
   type: 'end',
   time,
   client: 3,
@@ -38,7 +38,7 @@ describe('a caller', () => {
     expect(handle.id).toBe(7);
     expect(acts).toMatchObject([{ type: 'call', client: 3, call: 7, endpoints: [2, 1], text: 'put color red', timeout: 5 }]);
     expect([target.now(), callers.isWaiting()]).toEqual([100, true]);
-    callers.take([end(90, 7, { type: 'ok', response: { type: 'put', header: HEADER, prevKv: undefined } })], 100);
+    callers.dispatch([end(90, 7, { type: 'ok', response: { type: 'put', header: HEADER, prevKv: undefined } })], 100);
     expect(heard).toEqual([[90, true]]);
     expect([target.now(), callers.isWaiting()]).toEqual([100, false]);
   });
@@ -55,7 +55,7 @@ describe('a caller', () => {
     }
     const failed = { type: 'failed', time: 1, client: 3, call: 7, error: { code: 'connectionLost' } } as const;
     const timeouts = [end(5, 7, { type: 'timeout' }), end(5, 8, { type: 'canceled' })];
-    callers.take([{ ...failed, attempt: 0, peer: 1 }, { ...failed, attempt: 1, peer: 0 }, ...timeouts], 5);
+    callers.dispatch([{ ...failed, attempt: 0, peer: 1 }, { ...failed, attempt: 1, peer: 0 }, ...timeouts], 5);
     const [late, canceled] = ['deadlineExceeded', 'canceled'].map((code) => ({ ok: false, error: { code } }));
     expect(heard).toEqual(['n1:2379', undefined, late, canceled]);
   });
@@ -65,7 +65,7 @@ describe('a caller', () => {
     const handle = target.request({ ...ASKED, request: PUT, timeout: undefined }, () => expect.unreachable());
     handle.cancel();
     handle.cancel();
-    callers.take([end(1, 7, { type: 'canceled' })], 1);
+    callers.dispatch([end(1, 7, { type: 'canceled' })], 1);
     expect(acts.slice(1)).toEqual([{ type: 'cancel', call: 7 }]);
   });
 
@@ -86,7 +86,7 @@ describe('a caller', () => {
     const { callers, target, added } = openRun(0);
     target.request({ ...ASKED, request: { type: 'memberAdd' } as never, timeout: undefined }, () => added.push('answered'));
     const member = { id: '1', name: 'n4', peerUrls: [], clientUrls: [], isLearner: false } as never;
-    callers.take([end(1, 7, { type: 'ok', response: { type: 'memberAdd', header: HEADER, member, members: [] } })], 1);
+    callers.dispatch([end(1, 7, { type: 'ok', response: { type: 'memberAdd', header: HEADER, member, members: [] } })], 1);
     expect(added).toEqual(['n4', 'answered']);
   });
 });
@@ -101,7 +101,7 @@ it('sleeps end in time order, after the notifications, each at its own time', ()
   sleep(50, 'later');
   target.request({ ...ASKED, request: PUT, timeout: 5 }, () => heard.push(`answer ${target.now()}`));
   expect([callers.nextWake(0), callers.nextWake(120), callers.nextWake(150)]).toEqual([120, 130, Number.POSITIVE_INFINITY]);
-  callers.take([end(125, 7, { type: 'timeout' })], 130);
+  callers.dispatch([end(125, 7, { type: 'timeout' })], 130);
   expect(heard).toEqual(['answer 125', 'first 120', 'second 130']);
 });
 
@@ -116,7 +116,7 @@ describe('a resumed command', () => {
       firstCall: 7,
       resumed: [4, 5],
     });
-    callers.take([end(40, 4, { type: 'timeout' })], 100);
+    callers.dispatch([end(40, 4, { type: 'timeout' })], 100);
     return { callers, target: callers.of(3), acts };
   }
   const ask = (target: ConsoleTarget, onReply: () => void) => target.request({ ...ASKED, request: PUT, timeout: 5 }, onReply);
@@ -136,7 +136,7 @@ describe('a resumed command', () => {
       });
     });
     expect([isWhole, target.now(), acts]).toEqual([true, 100, []]);
-    callers.take([end(130, 5, { type: 'timeout' })], 140);
+    callers.dispatch([end(130, 5, { type: 'timeout' })], 140);
     expect(heard).toEqual(['begins 30', 'first 40', 'slept 60', 'second 130']);
     expect(ask(target, () => {}).id).toBe(7);
   });

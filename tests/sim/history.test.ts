@@ -11,8 +11,8 @@ import {
   createInlineRun,
   digestsAt,
   digestsInline,
-  followRun,
   memberAt,
+  replayHistory,
   SECOND,
   type SimTime,
   traceDigest,
@@ -42,7 +42,7 @@ test('matches the live run at every time', () => {
     seen.set(moment, digestsInline(live));
     const entries = plan.journal.filter(({ at }) => at < moment).slice(followed);
     followed += entries.length;
-    expect(followRun(history, entries, moment)).toBe(traceDigest(live.kernel.hash));
+    expect(replayHistory(history, entries, moment)).toBe(traceDigest(live.kernel.hash));
   }
   for (const moment of [...moments].reverse()) expect(digestsAt(history, moment)).toEqual(seen.get(moment));
   // Queries have no side effects.
@@ -52,7 +52,7 @@ test('matches the live run at every time', () => {
 
 test('reports a member’s state before its crash', () => {
   const history = createHistory(plan.scenario);
-  followRun(history, plan.journal, END);
+  replayHistory(history, plan.journal, END);
   const crash = plan.journal.find(({ action, at }) => action.type === 'crash' && at > 8 * SECOND);
   if (crash?.action.type !== 'crash') throw new Error('the plan has a crash');
   const { member } = crash.action;

@@ -8,12 +8,12 @@ import { expect, test } from 'vitest';
 import { toId64 } from '../../src/base/index.ts';
 import {
   createHistory,
-  detailedHistory,
+  debugLevelHistory,
   digestsAt,
-  followRun,
   leasesAt,
   linesAt,
   packRows,
+  replayHistory,
   SECOND,
   storeAt,
   traceDigest,
@@ -74,7 +74,7 @@ test('reports stores and watches at a past time, and how watches ended', () => {
   pass(cluster, SECOND);
   const { now, journal, scenario } = cluster.run.kernel;
   const history = createHistory(scenario);
-  followRun(history, journal, now);
+  replayHistory(history, journal, now);
 
   const values = (time: number) => storeAt(history, leader, time, limits).histories.map((key) => key.versions.map((v) => v.value));
   expect(values(now)).toEqual([['red', 'blue']]);
@@ -111,7 +111,7 @@ test('a watch whose member is gone is reported from its client, with the revisio
   pass(cluster, SECOND);
   const { now, journal, scenario } = cluster.run.kernel;
   const history = createHistory(scenario);
-  followRun(history, journal, now);
+  replayHistory(history, journal, now);
 
   expect(watchesAt(history, heard)).toMatchObject({ open: [{ call, member: follower }], away: [] });
   expect(watchesAt(history, alone)).toMatchObject({ open: [], away: [{ call, client: 2, nextRevision: 3 }], ended: [] });
@@ -133,7 +133,7 @@ test('a new leader extends leases to their full TTL, until they are renewed', ()
   pass(cluster, SECOND);
   const { now, journal, scenario } = cluster.run.kernel;
   const history = createHistory(scenario);
-  followRun(history, journal, now);
+  replayHistory(history, journal, now);
 
   const leaseAt = (time: number) => leasesAt(history, time).leases[0];
   expect(leaseAt(late)).toMatchObject({ isExtended: false });
@@ -162,7 +162,7 @@ test('leases follow the leader’s clock, and log lines come from the process th
   pass(cluster, 3 * SECOND);
   const { now, journal, scenario } = cluster.run.kernel;
   const history = createHistory(scenario);
-  followRun(history, journal, now);
+  replayHistory(history, journal, now);
 
   const before = leasesAt(history, led);
   expect(before).toMatchObject({ clock: leader, leases: [{ id: toId64(7), ttl: 60, keys: ['lock'] }] });
@@ -190,14 +190,14 @@ test('lines of level debug come from the same run, with the others around them',
   pass(cluster, SECOND);
   const { journal, scenario, now: half } = cluster.run.kernel;
   const history = createHistory(scenario);
-  followRun(history, journal, half);
-  let detailed = detailedHistory(history, undefined);
+  replayHistory(history, journal, half);
+  let detailed = debugLevelHistory(history, undefined);
   const known = journal.length;
   act(cluster, { type: 'restart', member: follower });
   pass(cluster, 2 * SECOND);
   const { now } = cluster.run.kernel;
-  const digest = followRun(history, journal.slice(known), now);
-  detailed = detailedHistory(history, detailed);
+  const digest = replayHistory(history, journal.slice(known), now);
+  detailed = debugLevelHistory(history, detailed);
   expect(traceDigest(detailed.run.kernel.hash)).toBe(digest);
   expect(digestsAt(detailed, now)).toEqual(digestsAt(history, now));
 

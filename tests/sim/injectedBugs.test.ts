@@ -8,7 +8,7 @@ import { runExperiment } from '../../src/cli/sim/experiment.ts';
 import { planRun } from '../../src/cli/sim/plan.ts';
 import { etcdRules, type RaftRules } from '../../src/engine/raft/index.ts';
 import { etcdServerRules, type ServerRules } from '../../src/engine/server/index.ts';
-import { type CheckedRule, type KernelRules, SECOND } from '../../src/sim/index.ts';
+import { type CheckedInvariant, type KernelRules, SECOND } from '../../src/sim/index.ts';
 
 function bent(raft: Partial<RaftRules>, server: Partial<ServerRules> = {}): KernelRules {
   return { raft: { ...etcdRules, ...raft }, server: { ...etcdServerRules, ...server } };
@@ -17,10 +17,10 @@ function bent(raft: Partial<RaftRules>, server: Partial<ServerRules> = {}): Kern
 /** The invariants violated in the first seeds of a broken cluster. Stops at the first seed that violates `wanted`. */
 function brokenBy(
   rules: KernelRules,
-  wanted: CheckedRule,
+  wanted: CheckedInvariant,
   { storage = 'sync' as 'sync' | 'async', rate = 10, seconds = 20 } = {},
-): CheckedRule[] {
-  const broken = new Set<CheckedRule>();
+): CheckedInvariant[] {
+  const broken = new Set<CheckedInvariant>();
   for (let seed = 1; seed <= 40 && !broken.has(wanted); seed++) {
     const members = seed % 2 === 0 ? 3 : 5;
     const faults = new Set(['crash', 'cut', 'partition'] as const);
@@ -31,7 +31,7 @@ function brokenBy(
 }
 
 describe('an engine that breaks a rule is caught', () => {
-  test.each<[string, KernelRules, CheckedRule]>([
+  test.each<[string, KernelRules, CheckedInvariant]>([
     ['answers before the commit: not there afterwards', bent({}, { mayAnswerWrite: () => true }), 'readBack'],
     ['answers before the commit: no order explains it', bent({}, { mayAnswerWrite: () => true }), 'linearizability'],
     ['answers before the commit: revisions twice', bent({}, { mayAnswerWrite: () => true }), 'revisionOrder'],

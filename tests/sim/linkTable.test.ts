@@ -1,7 +1,7 @@
 /** Link tables and connected components, checked against a naive transitive closure. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { connectedParts, isCut, isLinked, linkIndex, linkTable, MAX_MEMBERS } from '../../src/sim/index.ts';
+import { connectedComponents, isCut, isLinked, linkIndex, linkTable, MAX_MEMBERS } from '../../src/sim/index.ts';
 
 const PLACES = Array.from({ length: MAX_MEMBERS }, (_, i) => i + 1);
 
@@ -30,7 +30,7 @@ describe('links', () => {
             for (const b of members)
               for (const c of members) if (reaches.has(`${a} ${b}`) && isLinked(cut, b, c)) reaches.add(`${a} ${c}`);
         }
-        const parts = connectedParts(cut, members);
+        const parts = connectedComponents(cut, members);
         expect(parts.flat().sort((a, b) => a - b)).toEqual(members);
         for (const part of parts) {
           for (const a of part) expect(members.filter((b) => reaches.has(`${a} ${b}`))).toEqual(part);

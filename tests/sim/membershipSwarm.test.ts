@@ -7,16 +7,16 @@
  */
 import { describe, expect, it } from 'vitest';
 import { ZERO_ID } from '../../src/base/index.ts';
-import { foundersOf, type LifeCounts, MENDED_RULES, runLife } from '../../src/cli/sim/membershipChurn.ts';
 import type { Counts } from '../../src/cli/sim/checkedRun.ts';
 import { describeViolation } from '../../src/cli/sim/describeViolation.ts';
+import { type ChurnCounts, initialSizeOf, PATCHED_RULES, runChurn } from '../../src/cli/sim/membershipChurn.ts';
 import {
   advanceInline,
   createHistory,
   createInlineRun,
   digestsInline,
   ETCD_RULES,
-  followRun,
+  replayHistory,
   SECOND,
   traceDigest,
 } from '../../src/sim/index.ts';
@@ -25,7 +25,7 @@ import { act, ask, createLedCluster, endOf, followersOf, get, leaderOf, pass, pu
 const SEEDS = 40;
 
 function lifeOf(seed: number) {
-  return { seed, members: foundersOf(seed), duration: 30 * SECOND };
+  return { seed, members: initialSizeOf(seed), duration: 30 * SECOND };
 }
 
 describe('clusters that change their members', () => {
@@ -33,7 +33,7 @@ describe('clusters that change their members', () => {
     const total: Record<string, number> = {};
     const complaints: string[] = [];
     for (let seed = 1; seed <= SEEDS; seed++) {
-      const { report, counts } = runLife(lifeOf(seed));
+      const { report, counts } = runChurn(lifeOf(seed));
       for (const [what, count] of Object.entries({ ...report.counts, ...counts })) total[what] = (total[what] ?? 0) + count;
       for (const violation of report.violations) {
         complaints.push(`${describeViolation(violation)}\n  again: npm run sim -- --lives --seed ${seed}`);
@@ -41,7 +41,7 @@ describe('clusters that change their members', () => {
     }
     console.info(`${SEEDS} lives:`, JSON.stringify(total));
     expect(complaints).toEqual([]);
-    const common: (keyof Counts | keyof LifeCounts)[] = [
+    const common: (keyof Counts | keyof ChurnCounts)[] = [
       'changes',
       'joints',
       'transfers',
@@ -59,7 +59,7 @@ describe('clusters that change their members', () => {
 
   it.each([
     ["etcd's rule lets it", ETCD_RULES, 'old'],
-    ['the mended rule does not let it', MENDED_RULES, undefined],
+    ['the mended rule does not let it', PATCHED_RULES, undefined],
   ])('regression: a removed leader that leaves one voter behind answers reads from an old store; %s', (_, rules, wanted) => {
     const cluster = createLedCluster(2, { rules });
     pass(cluster, 5 * SECOND); // members must have been connected for this long
@@ -89,14 +89,14 @@ describe('clusters that change their members', () => {
   it('are the same run by horizons, one by one, and in the historian', () => {
     for (let seed = 1; seed <= 6; seed++) {
       const life = lifeOf(seed);
-      const { run } = runLife({ ...life, rules: ETCD_RULES }); // as a worker, which cannot be sent rules
+      const { run } = runChurn({ ...life, rules: ETCD_RULES }); // as a worker, which cannot be sent rules
       const { scenario, journal, now } = run.kernel;
       const again = createInlineRun(scenario, { journal, pacing: 'oneByOne' });
       advanceInline(again, now);
       expect(traceDigest(again.kernel.hash), `seed ${seed}`).toBe(traceDigest(run.kernel.hash));
       expect(digestsInline(again), `seed ${seed}`).toEqual(digestsInline(run));
       const history = createHistory(scenario);
-      expect(followRun(history, journal, now), `seed ${seed}`).toBe(traceDigest(run.kernel.hash));
+      expect(replayHistory(history, journal, now), `seed ${seed}`).toBe(traceDigest(run.kernel.hash));
       expect(digestsInline(history.run), `seed ${seed}`).toEqual(digestsInline(run));
     }
   });

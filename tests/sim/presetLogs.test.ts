@@ -3,7 +3,7 @@
  * accept the preset state and still detect violations against it.
  */
 import { describe, expect, it } from 'vitest';
-import { conclude, letPass, observe } from '../../src/cli/sim/checkedRun.ts';
+import { advanceAndCheck, conclude, observe } from '../../src/cli/sim/checkedRun.ts';
 import { raftLastIndex, raftTermAt } from '../../src/engine/raft/index.ts';
 import {
   type Action,
@@ -40,7 +40,7 @@ const figure7: Scenario = {
 it('Figure 7: one leader makes all logs like its own', { tags: 'long' }, () => {
   const run = createInlineRun(figure7);
   const observed = observe(run);
-  letPass(observed, 6 * SECOND);
+  advanceAndCheck(observed, 6 * SECOND);
   expect(termsOf(run)).toEqual(FIGURE_7.map(() => '11144556668'));
   expect(conclude(observed, 1, [1, 2, 3, 4, 5, 6, 7])).toMatchObject({ violations: [], thrown: [] });
 });
@@ -76,9 +76,9 @@ describe('Figure 8', () => {
   const tell = (mayCommit = ETCD_RULES.raft.mayCommit) => {
     const run = createInlineRun(scenario, { journal, rules: { ...ETCD_RULES, raft: { ...ETCD_RULES.raft, mayCommit } } });
     const observed = observe(run);
-    letPass(observed, 2_012 * MILLISECOND + 1);
+    advanceAndCheck(observed, 2_012 * MILLISECOND + 1);
     const onMajority = termsOf(run);
-    letPass(observed, 14 * SECOND);
+    advanceAndCheck(observed, 14 * SECOND);
     return { onMajority, broken: observed.safety.violations.map(({ rule }) => rule), after: termsOf(run) };
   };
 

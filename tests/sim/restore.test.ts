@@ -13,9 +13,9 @@ import {
   createInlineRun,
   digestsAt,
   digestsInline,
-  followRun,
   freshScenario,
   hostLines,
+  replayHistory,
   type Scenario,
   SECOND,
   storeAt,
@@ -167,7 +167,7 @@ test('a restored run is the same run with every driver, and in the past', { tags
   expect(traceDigest(oneByOne.kernel.hash)).toBe(traceDigest(hash));
   expect(digestsInline(oneByOne)).toEqual(digestsInline(live.run));
   const history = createHistory(scenario);
-  expect(followRun(history, journal, now)).toBe(traceDigest(hash));
+  expect(replayHistory(history, journal, now)).toBe(traceDigest(hash));
   expect(digestsAt(history, now)).toEqual(digestsInline(live.run));
   // Including the store, which this run has not written.
   const { histories, revision } = storeAt(history, 1, 1, { prefix: '', maxKeys: 9, maxVersions: 9 });
@@ -316,7 +316,7 @@ describe('TestRestoreCompactionRevBump', () => {
     advanceInline(oneByOne, now);
     expect(traceDigest(oneByOne.kernel.hash)).toBe(traceDigest(hash));
     const history = createHistory(scenario);
-    expect(followRun(history, journal, now)).toBe(traceDigest(hash));
+    expect(replayHistory(history, journal, now)).toBe(traceDigest(hash));
     expect(digestsAt(history, now)).toEqual(digestsInline(live.run));
     const { histories, revision } = storeAt(history, 1, 1, { prefix: '', maxKeys: 9, maxVersions: 9 });
     expect(revision).toBe(1006);

@@ -7,17 +7,17 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { pack, unpack } from '../../src/base/index.ts';
-import { foundersOf, runLife } from '../../src/cli/sim/membershipChurn.ts';
+import { initialSizeOf, runChurn } from '../../src/cli/sim/membershipChurn.ts';
 import {
   advanceInline,
   createInlineRun,
+  deserializeCluster,
   digestsInline,
   ETCD_RULES,
   type InlineRun,
-  runOf,
   SECOND,
-  type StoredRun,
-  storedRun,
+  type SerializedCluster,
+  serializeCluster,
   traceDigest,
 } from '../../src/sim/index.ts';
 
@@ -28,8 +28,8 @@ import {
  */
 function sent(run: InlineRun, isWhole: boolean): InlineRun {
   const { scenario, journal, done } = run.kernel;
-  const read = unpack(structuredClone(pack([storedRun(run)])));
-  return runOf(read(0) as StoredRun, scenario, isWhole ? journal : journal.slice(done));
+  const read = unpack(structuredClone(pack([serializeCluster(run)])));
+  return deserializeCluster(read(0) as SerializedCluster, scenario, isWhole ? journal : journal.slice(done));
 }
 
 test('continues as if it had never stopped', () => {
@@ -38,7 +38,7 @@ test('continues as if it had never stopped', () => {
       fc.nat(10_000),
       fc.array(fc.double({ min: 0, max: 1, noNaN: true }), { minLength: 1, maxLength: 4 }),
       (seed, stops) => {
-        const { run: whole } = runLife({ seed, members: foundersOf(seed), duration: 6 * SECOND, rules: ETCD_RULES });
+        const { run: whole } = runChurn({ seed, members: initialSizeOf(seed), duration: 6 * SECOND, rules: ETCD_RULES });
         const { scenario, journal, now: end } = whole.kernel;
         let run = createInlineRun(scenario, { journal });
         for (const [i, stop] of [...stops].sort((a, b) => a - b).entries()) {

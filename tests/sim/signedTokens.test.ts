@@ -12,8 +12,8 @@ import {
   createInlineRun,
   digestsAt,
   digestsInline,
-  followRun,
   hostLines,
+  replayHistory,
   SECOND,
   traceDigest,
 } from '../../src/sim/index.ts';
@@ -163,7 +163,7 @@ test('such a run is the same run one delivery after the other, and in the past',
   expect(traceDigest(oneByOne.kernel.hash)).toBe(traceDigest(hash));
   expect(digestsInline(oneByOne)).toEqual(digestsInline(cluster.run));
   const history = createHistory(scenario);
-  expect(followRun(history, journal, now)).toBe(traceDigest(hash));
+  expect(replayHistory(history, journal, now)).toBe(traceDigest(hash));
   expect(digestsAt(history, now)).toEqual(digestsInline(cluster.run));
 });
 

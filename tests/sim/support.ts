@@ -6,7 +6,7 @@ import {
   actInline,
   advanceInline,
   type ChangeNote,
-  type ClientNews,
+  type ClientNotification,
   type CutCause,
   createInlineRun,
   type EntryRecord,
@@ -25,7 +25,7 @@ import {
 export interface Cluster {
   readonly run: InlineRun;
   readonly rows: Row[];
-  readonly news: ClientNews[];
+  readonly news: ClientNotification[];
   readonly entries: EntryRecord[];
   readonly changes: ChangeNote[];
   readonly thrown: number[];
@@ -99,7 +99,7 @@ export function ask(
 }
 
 /** How a call ended, and when; undefined while it is open. */
-export function endOf(cluster: Cluster, call: number): Extract<ClientNews, { type: 'end' }> | undefined {
+export function endOf(cluster: Cluster, call: number): Extract<ClientNotification, { type: 'end' }> | undefined {
   for (const item of cluster.news) if (item.type === 'end' && item.call === call) return item;
   return undefined;
 }

@@ -7,10 +7,10 @@
  */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { runExperiment } from '../../src/cli/sim/experiment.ts';
 import type { Counts, Report } from '../../src/cli/sim/checkedRun.ts';
-import { type FaultKind, type PlanOptions, planRun } from '../../src/cli/sim/plan.ts';
 import { describeViolation } from '../../src/cli/sim/describeViolation.ts';
+import { runExperiment } from '../../src/cli/sim/experiment.ts';
+import { type FaultKind, type PlanOptions, planRun } from '../../src/cli/sim/plan.ts';
 import { SECOND } from '../../src/sim/index.ts';
 
 const SEEDS = 70;

@@ -5,7 +5,16 @@
 import { expect, test } from 'vitest';
 import { ENGLISH } from '../../src/i18n/index.ts';
 import { MESSAGE_CODE, MILLISECOND, packRows, REFUSAL_CODE, ROW_KIND, SECOND } from '../../src/sim/index.ts';
-import { createProjector, createRecording, explain, type Frame, gearOf, project, record, roleWord } from '../../src/view/index.ts';
+import {
+  createProjector,
+  createRecording,
+  explain,
+  type Frame,
+  gearOf,
+  project,
+  record,
+  roleLabelOf,
+} from '../../src/view/index.ts';
 import { act, ask, type Cluster, createLedCluster, followersOf, healAll, isolate, leaderOf, pass, put } from './support.ts';
 
 /** The current frame. */
@@ -81,7 +90,7 @@ test('a failed vote request stays visible, even if the leader is heard again imm
   while (!hasAsked() || !isLed()) pass(cluster, MILLISECOND);
   const frame = frameOf(cluster);
   expect(why(cluster)).toMatch(/ignored n/);
-  expect(roleWord(frame, frame.members[other - 1] as Frame['members'][number])).toEqual({ type: 'ignored', name: `n${eager}` });
+  expect(roleLabelOf(frame, frame.members[other - 1] as Frame['members'][number])).toEqual({ type: 'ignored', name: `n${eager}` });
   expect(gearOf(frame)).toBe('decide');
   pass(cluster, 100 * MILLISECOND);
   expect(why(cluster)).not.toMatch(/ignored n/);

@@ -7,8 +7,8 @@ import {
   type EntryText,
   type Flight,
   type Frame,
-  foundersConfig,
   type Island,
+  initialConfig,
   type MemberFrame,
 } from '../../src/view/index.ts';
 
@@ -77,7 +77,7 @@ export function frameOf(members: readonly MemberFrame[], more: Partial<Frame> = 
       ),
     ],
     quorum,
-    config: foundersConfig(count),
+    config: initialConfig(count),
     texts: new Map(),
     revisions: new Map(),
     revisionAt: new Map(),

@@ -16,16 +16,16 @@ import {
   packRows,
   SECOND,
 } from '../../src/sim/index.ts';
-import { changeOpensAt } from '../../src/view/frame/chooseEndpoint.ts';
+import { memberAcceptsReconfigAt } from '../../src/view/frame/chooseEndpoint.ts';
 import {
+  betterEndpoint,
   createProjector,
   createRecording,
   type Frame,
   type MemberFrame,
-  otherToAsk,
   project,
+  type RequestNeed,
   record,
-  type Wish,
 } from '../../src/view/index.ts';
 import { cutBetween, frameOf, memberOf } from './buildFrame.ts';
 
@@ -40,35 +40,35 @@ function ledByFive(change: Readonly<Record<number, Partial<MemberFrame>>> = {}, 
 }
 
 it('keeps the current member while it can respond', () => {
-  expect(otherToAsk(ledByFive(), 1)).toBeUndefined();
-  expect(otherToAsk(ledByFive(), 5)).toBeUndefined();
+  expect(betterEndpoint(ledByFive(), 1)).toBeUndefined();
+  expect(betterEndpoint(ledByFive(), 5)).toBeUndefined();
 });
 
 it('goes to the leader from a member that is stopped, removed, a learner, or cut off from it', () => {
   const down = { health: 'stopped', leader: 0 } as const;
-  expect(otherToAsk(ledByFive({ 1: down }), 1)?.name).toBe('n5');
-  expect(otherToAsk(ledByFive({ 1: { isVoter: false } }), 1)?.name).toBe('n5');
-  expect(otherToAsk(ledByFive({ 1: { isVoter: false, isLearner: true } }), 1)?.name).toBe('n5');
-  expect(otherToAsk(ledByFive({}, { cut: cutBetween([1, 2], [3, 4, 5]) }), 1)?.name).toBe('n5');
+  expect(betterEndpoint(ledByFive({ 1: down }), 1)?.name).toBe('n5');
+  expect(betterEndpoint(ledByFive({ 1: { isVoter: false } }), 1)?.name).toBe('n5');
+  expect(betterEndpoint(ledByFive({ 1: { isVoter: false, isLearner: true } }), 1)?.name).toBe('n5');
+  expect(betterEndpoint(ledByFive({}, { cut: cutBetween([1, 2], [3, 4, 5]) }), 1)?.name).toBe('n5');
 });
 
 it('goes to a running voter if there is no leader, and stays with one that is running', () => {
   const nobody = { role: 'follower', leader: 0 } as const;
   const frame = ledByFive({ 1: { health: 'stopped' }, 5: nobody });
-  expect(otherToAsk(frame, 1)?.health).toBe('up');
-  expect(otherToAsk(frame, 2)).toBeUndefined();
+  expect(betterEndpoint(frame, 1)?.health).toBe('up');
+  expect(betterEndpoint(frame, 2)).toBeUndefined();
   const most = { health: 'stopped' } as const;
   const lost = ledByFive({ 1: most, 2: most, 5: most });
-  expect(otherToAsk(lost, 1)?.name).toBe('n3');
-  expect(otherToAsk(lost, 3)).toBeUndefined();
+  expect(betterEndpoint(lost, 1)?.name).toBe('n3');
+  expect(betterEndpoint(lost, 3)).toBeUndefined();
 });
 
 it('sends a transfer to the leader only, and an addition to a member that has been connected long enough', () => {
-  expect(otherToAsk(ledByFive(), 1, { type: 'lead' })?.name).toBe('n5');
-  expect(otherToAsk(ledByFive(), 5, { type: 'lead' })).toBeUndefined();
+  expect(betterEndpoint(ledByFive(), 1, { type: 'lead' })?.name).toBe('n5');
+  expect(betterEndpoint(ledByFive(), 5, { type: 'lead' })).toBeUndefined();
   const back = ledByFive({ 1: { since: 58 * SECOND } });
-  expect(otherToAsk(back, 1, { type: 'add' })?.name).toBe('n5');
-  expect(otherToAsk(back, 1)).toBeUndefined();
+  expect(betterEndpoint(back, 1, { type: 'add' })?.name).toBe('n5');
+  expect(betterEndpoint(back, 1)).toBeUndefined();
 });
 
 it('predicts when each member accepts a membership change', { tags: 'long' }, () => {
@@ -99,7 +99,7 @@ it('predicts when each member accepts a membership change', { tags: 'long' }, ()
       const asked = frame.members[member - 1];
       if (asked === undefined || asked.health !== 'up') continue;
       for (const wish of [{ type: 'add' }, { type: 'remove', member: 5 }] as const) {
-        const opens = changeOpensAt(frame, asked, wish) ?? Number.POSITIVE_INFINITY;
+        const opens = memberAcceptsReconfigAt(frame, asked, wish) ?? Number.POSITIVE_INFINITY;
         if (Math.abs(opens - frame.time) < 100 * MILLISECOND) continue;
         // An isolated member has not noticed yet; it is not asked.
         const isCutOff = (at > 15 && at < 17 && member === 2) || (at > 24 && at < 31);
@@ -119,7 +119,7 @@ it('predicts when each member accepts a membership change', { tags: 'long' }, ()
 });
 
 /** Whether etcd finds the cluster unhealthy. Asked in a copy, so that the run is unaffected. */
-function isRefused(run: InlineRun, member: number, wish: Wish): boolean {
+function isRefused(run: InlineRun, member: number, wish: RequestNeed): boolean {
   const copy = cloneInlineRun(run);
   const fifth = run.kernel.roster.members.find(({ name }) => name === 'n5' || name === 'm5');
   if (fifth === undefined) throw new Error('there are five');

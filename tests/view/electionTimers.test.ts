@@ -6,11 +6,11 @@ import { describe, expect, test } from 'vitest';
 import {
   explain,
   type Frame,
-  heardByOthers,
+  leaderHeardByOthers,
   type MemberFrame,
-  neededNow,
-  newestOf,
-  rivalsOf,
+  memberWithNewestLog,
+  quorumStatusOf,
+  splitVoteCandidates,
   withTimersDue,
 } from '../../src/view/index.ts';
 import { frameOf, memberOf, quietFrame } from './buildFrame.ts';
@@ -18,7 +18,7 @@ import { frameOf, memberOf, quietFrame } from './buildFrame.ts';
 const member = (frame: Frame, ordinal: number) => frame.members[ordinal - 1] as MemberFrame; // the frame has this member
 
 describe('a vote can be split', () => {
-  const neededOf = (frame: Frame) => rivalsOf(frame, member(frame, 2))?.needed;
+  const neededOf = (frame: Frame) => splitVoteCandidates(frame, member(frame, 2))?.needed;
 
   test('by a quorum once the leader is stopped, where one is left', () => {
     expect([2, 3, 4, 5, 6, 7, 8, 9].map((count) => neededOf(quietFrame(count, 1)))).toEqual([undefined, 2, 3, 3, 4, 4, 5, 5]);
@@ -30,15 +30,15 @@ describe('a vote can be split', () => {
 
   test('unless one log is newer: its member may win', () => {
     const [old, newer, newest] = [memberOf(1, '1 1 1', 1), memberOf(2, '1 1 2', 1), memberOf(3, '1 1 2 2', 1)];
-    expect(newestOf([old, old, old])).toBeUndefined();
-    expect(newestOf([old, newer])).toBe(newer);
-    expect(newestOf([newer, newest, old])).toBe(newest);
+    expect(memberWithNewestLog([old, old, old])).toBeUndefined();
+    expect(memberWithNewestLog([old, newer])).toBe(newer);
+    expect(memberWithNewestLog([newer, newest, old])).toBe(newest);
   });
 
   test('by voters only, and not by the leader', () => {
     const members = [1, 2, 3, 4].map((ordinal) => memberOf(ordinal, '1', 1, ordinal === 1 ? { role: 'leader' } : {}));
     const frame = frameOf([...members, memberOf(5, '1', 1, { isVoter: false, isLearner: true })], { quorum: 3 });
-    const rivals = rivalsOf(frame, member(frame, 3));
+    const rivals = splitVoteCandidates(frame, member(frame, 3));
     expect(rivals?.leaders.map(({ ordinal }) => ordinal)).toEqual([1]);
     expect(rivals?.timers.map(({ ordinal }) => ordinal)).toEqual([2, 3, 4]);
   });
@@ -47,21 +47,21 @@ describe('a vote can be split', () => {
 describe('a lone candidate is ignored', () => {
   test('while all others hear the leader', () => {
     const frame = quietFrame(5, 1);
-    expect(heardByOthers(frame, member(frame, 2))?.name).toBe('n1');
+    expect(leaderHeardByOthers(frame, member(frame, 2))?.name).toBe('n1');
   });
 
   test('not for certain if one of them does not, or there is no leader', () => {
     const members = quietFrame(5, 1).members.map((each) => (each.ordinal === 4 ? { ...each, leader: 0 } : each));
     const frame = frameOf(members);
-    expect(heardByOthers(frame, member(frame, 2))).toBeUndefined();
-    expect(heardByOthers(quietFrame(5, 0), memberOf(2, '1', 1))).toBeUndefined();
+    expect(leaderHeardByOthers(frame, member(frame, 2))).toBeUndefined();
+    expect(leaderHeardByOthers(quietFrame(5, 0), memberOf(2, '1', 1))).toBeUndefined();
   });
 });
 
 test('a timer with a pending timeout action expires first', () => {
   const members = [1, 2, 3].map((ordinal) => memberOf(ordinal, '1', 1, { leader: 0, timerAt: 900_000 + ordinal }));
   const frame = frameOf(members, { time: 500_000 });
-  const said = (shown: Frame) => [explain(shown).why, neededNow(shown)];
+  const said = (shown: Frame) => [explain(shown).why, quorumStatusOf(shown)];
   expect(said(frame)).toMatchObject([
     { type: 'firstTimer', member: 'n1' },
     { type: 'silence', first: 'n1' },

@@ -1,8 +1,8 @@
 /** A full store: the page reports it for as long as writes are rejected, and names the next recovery step. */
 import { expect, it } from 'vitest';
-import { ENGLISH, sayHint } from '../../src/i18n/index.ts';
+import { ENGLISH, formatHint } from '../../src/i18n/index.ts';
 import { type Action, actInline, createInlineRun, freshScenario, MILLISECOND, SECOND } from '../../src/sim/index.ts';
-import { informHint } from '../../src/ui/core/stores/diagnoseHint.ts';
+import { diagnoseHint } from '../../src/ui/core/stores/diagnoseHint.ts';
 import { explain, type Frame } from '../../src/view/index.ts';
 import { askAt, observe, putAt } from './observedRun.ts';
 import { isSo } from './oracle.ts';
@@ -40,7 +40,7 @@ function openRun() {
 
 const statementOf = (frame: Frame) => ENGLISH.explain.statement(explain(frame));
 /** The hint next to a put that was rejected for lack of space. */
-const hintIn = (frame: Frame) => sayHint(ENGLISH, informHint(frame, { code: 'refused', error: 'noSpace' }, undefined, 1));
+const hintIn = (frame: Frame) => formatHint(ENGLISH, diagnoseHint(frame, { code: 'refused', error: 'noSpace' }, undefined, 1));
 
 it('the headline reports rejected puts until the alarm clears, and the hint names the next step', () => {
   const { run, pass, ask, put } = openRun();

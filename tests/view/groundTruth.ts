@@ -2,7 +2,7 @@
  * The ground truth, read from the real members: their logs, terms and votes, the disks of stopped ones, and the links. It computes
  * everything by brute force, independently of the view's code.
  */
-import { PLAIN_RANGE, range } from '../../src/engine/kv/index.ts';
+import { DEFAULT_RANGE_OPTIONS, range } from '../../src/engine/kv/index.ts';
 import { raftLastIndex, raftTermAt } from '../../src/engine/raft/index.ts';
 import { type InlineRun, TICK } from '../../src/sim/index.ts';
 
@@ -150,7 +150,7 @@ export function truthOf({ kernel, hosts }: InlineRun, life: Life): Truth {
       committed: raft.log.committed,
       applied: host.member.appliedIndex,
       valueOf: (key) => {
-        const found = range(host.member.kv, { ...PLAIN_RANGE, key, rangeEnd: '' });
+        const found = range(host.member.kv, { ...DEFAULT_RANGE_OPTIONS, key, rangeEnd: '' });
         return found.ok ? found.value.kvs[0]?.value : undefined;
       },
       isFull: host.member.alarms.some(({ alarm }) => alarm === 'nospace'),

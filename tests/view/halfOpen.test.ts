@@ -1,15 +1,15 @@
 /** A leader whose messages arrive while the responses are lost is not described as unable to reach the others. */
 import { expect, it } from 'vitest';
-import { ENGLISH, sayTroubleNow } from '../../src/i18n/index.ts';
-import { explain, type Frame, troubleOf } from '../../src/view/index.ts';
+import { ENGLISH, formatCurrentDiagnosis } from '../../src/i18n/index.ts';
+import { diagnoseMember, explain, type Frame } from '../../src/view/index.ts';
 import { cutBetween, cutLinks, quietFrame } from './buildFrame.ts';
 
 const whyOf = (frame: Frame) => ENGLISH.explain.why(explain(frame).why);
 
 /** The hint for a call that waits at this member. */
 function troubleAt(frame: Frame, member: number): string {
-  const trouble = troubleOf(frame, member);
-  return trouble?.is === 'quorum' ? sayTroubleNow(ENGLISH, trouble) : '';
+  const trouble = diagnoseMember(frame, member);
+  return trouble?.is === 'quorum' ? formatCurrentDiagnosis(ENGLISH, trouble) : '';
 }
 
 it('distinguishes lost responses from messages that do not arrive', () => {

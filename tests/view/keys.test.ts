@@ -4,6 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import {
+  defaultStoreMember,
   type EntryText,
   entryOfRevision,
   jsonLine,
@@ -18,8 +19,7 @@ import {
   type PastStore,
   passesFilter,
   revisionOfEntry,
-  storeMember,
-  watchConcerns,
+  watchCoversKey,
   watchPosition,
 } from '../../src/view/index.ts';
 import { frameOf, memberOf } from './buildFrame.ts';
@@ -68,10 +68,10 @@ describe('keys', () => {
 
   it('is the leader’s store; without a leader that of the running member that has applied most', () => {
     const members = [memberOf(1, '1 1', 2), memberOf(2, '1 1', 1, { role: 'leader' }), memberOf(3, '1 1', 2)];
-    expect(storeMember(frameOf(members))).toBe(2);
+    expect(defaultStoreMember(frameOf(members))).toBe(2);
     const leaderless = members.map((member) => ({ ...member, role: 'follower' as const }));
-    expect(storeMember(frameOf(leaderless))).toBe(1);
-    expect(storeMember(frameOf(leaderless.map((m, i) => (i === 0 ? { ...m, health: 'stopped' as const } : m))))).toBe(3);
+    expect(defaultStoreMember(frameOf(leaderless))).toBe(1);
+    expect(defaultStoreMember(frameOf(leaderless.map((m, i) => (i === 0 ? { ...m, health: 'stopped' as const } : m))))).toBe(3);
   });
 
   it('leads from a revision to its committed entry and back', () => {
@@ -117,7 +117,7 @@ describe('watches', () => {
   });
 
   it('covers the keys of its range', () => {
-    const concerned = (change: Partial<OpenWatch>) => ['/', '/a', '/a/b', '/b'].filter((key) => watchConcerns(watch(change), key));
+    const concerned = (change: Partial<OpenWatch>) => ['/', '/a', '/a/b', '/b'].filter((key) => watchCoversKey(watch(change), key));
     expect(concerned({})).toEqual(['/a']);
     expect(concerned({ range: 'prefix' })).toEqual(['/a', '/a/b']);
     expect(concerned({ range: 'from' })).toEqual(['/a', '/a/b', '/b']);

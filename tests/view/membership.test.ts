@@ -8,12 +8,12 @@ import {
   crownOf,
   explain,
   type Frame,
-  freePlace,
+  freeSlot,
   logGrid,
   memberState,
-  neededNow,
+  membershipStatusOf,
   presentOrdinals,
-  standingOf,
+  quorumStatusOf,
 } from '../../src/view/index.ts';
 import { frameOf, islandOf, memberOf } from './buildFrame.ts';
 
@@ -40,11 +40,11 @@ it('counts only voters: a learner that has the entry does not count', () => {
     ],
     { config: config([1, 2, 3], { learners: [4] }), quorum: 2, islands: [islandOf('A', [1, 2, 3, 4], 3, 1)] },
   );
-  const fact = neededNow(frame);
+  const fact = quorumStatusOf(frame);
   expect(fact).toMatchObject({ type: 'commit', needed: 2, have: 1, learners: [{ member: 4, state: 'counted' }], joint: [] });
   // The learner's failure is irrelevant; one of the three voters may fail.
   const calm = { ...frame, members: frame.members.map((member) => ({ ...member, log: memberOf(1, '1 1', 2).log })) };
-  expect(neededNow(calm)).toMatchObject({ type: 'calm', members: 3, learners: 1, agree: 3, spare: 1 });
+  expect(quorumStatusOf(calm)).toMatchObject({ type: 'calm', members: 3, learners: 1, agree: 3, spare: 1 });
   expect(fact.type === 'commit' && fact.voters.map((voter) => voter.member)).toEqual([1, 2, 3]);
 });
 
@@ -60,7 +60,7 @@ it('checks both halves of a joint configuration, and names the one that lacks mo
     ],
     { config: config([1, 4, 5], { votersOutgoing: [1, 2, 3] }), quorum: 2 },
   );
-  const fact = neededNow(frame);
+  const fact = quorumStatusOf(frame);
   expect(fact).toMatchObject({
     type: 'commit',
     have: 1,
@@ -70,7 +70,7 @@ it('checks both halves of a joint configuration, and names the one that lacks mo
     ],
   });
   const quiet = { ...frame, members: frame.members.map((member) => ({ ...member, log: memberOf(1, '1 1', 2).log })) };
-  expect(neededNow(quiet)).toMatchObject({ type: 'joint' });
+  expect(quorumStatusOf(quiet)).toMatchObject({ type: 'joint' });
   expect(explain(quiet)).toMatchObject({ note: { type: 'joint' }, why: { old: 2, new: 2 } });
 });
 
@@ -84,18 +84,18 @@ it('marks compacted entries, with the snapshot at their end, and does not treat 
   expect(row?.cells.map((cell) => cell.compacted)).toEqual(['yes', 'yes', 'yes', 'last', 'no', 'no']);
   expect(row?.cells.map((cell) => cell.fill)).toEqual([undefined, undefined, undefined, undefined, 'applied', 'applied']);
   expect(catchUp(frame, late)).toBe('snapshot');
-  expect(neededNow(frame).type).not.toBe('twice');
+  expect(quorumStatusOf(frame).type).not.toBe('twice');
   expect(explain(frame)).toMatchObject({ note: { type: 'catchesUp', member: 'n2' }, why: { type: 'snapshot', index: 4 } });
 });
 
 it('hides a removed member once it has exited, and gives the next one the lowest free slot', () => {
   const gone = memberOf(2, '1', 1, { isVoter: false, health: 'stopped' });
   const frame = frameOf([memberOf(1, '1', 1), gone, memberOf(3, '1', 1, { ...learning, hasStarted: false, health: 'stopped' })]);
-  expect(frame.members.map(standingOf)).toEqual(['voter', 'removed', 'joining']);
+  expect(frame.members.map(membershipStatusOf)).toEqual(['voter', 'removed', 'joining']);
   expect(presentOrdinals(frame)).toEqual([1, 3]);
-  expect(freePlace(frame)).toBe(4);
+  expect(freeSlot(frame)).toBe(4);
   const nine = frameOf(Array.from({ length: 9 }, (_, i) => (i === 1 ? gone : memberOf(i + 1, '1', 1))));
-  expect(freePlace(nine)).toBe(2);
+  expect(freeSlot(nine)).toBe(2);
 });
 
 it('labels members in menus as on the stage: one that never ran is not stopped, and a learner is not a follower', () => {

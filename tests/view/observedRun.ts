@@ -13,7 +13,7 @@ import {
   SECOND,
 } from '../../src/sim/index.ts';
 import { createProjector, createRecording, type Frame, project, record } from '../../src/view/index.ts';
-import { openingOf } from '../../src/workers/shared/runSetup.ts';
+import { freshRunSetup } from '../../src/workers/shared/runSetup.ts';
 import { newLife, remember, type Truth, truthOf } from './groundTruth.ts';
 
 export interface Moment {
@@ -79,7 +79,7 @@ export function actAndLook(
   }: { readonly seed: number; readonly deeds: readonly Deed[]; readonly until: number; readonly stride?: number },
   look: (moment: Moment) => void,
 ): void {
-  const { scenario, journal, openAt } = openingOf(5, seed);
+  const { scenario, journal, openAt } = freshRunSetup(5, seed);
   const run = createInlineRun(scenario, { journal });
   const advance = observe(run, 5);
   const waiting = [...deeds];

@@ -1,6 +1,6 @@
 /** The oracle: decides for each sentence that the page can show whether it is true. An unknown sentence is rejected. */
-import { ABOUT_MEMBERS } from './oracleMemberRules.ts';
-import { ABOUT_WORK } from './oracleRequestRules.ts';
+
+import { allVoters, being, company, goesOnWithout, isMajority, leaders, mayFail, meet, type Truth } from './groundTruth.ts';
 import {
   best,
   C,
@@ -25,7 +25,8 @@ import {
   top,
   V,
 } from './oracleHelpers.ts';
-import { allVoters, being, company, goesOnWithout, isMajority, leaders, mayFail, meet, type Truth } from './groundTruth.ts';
+import { ABOUT_MEMBERS } from './oracleMemberRules.ts';
+import { ABOUT_WORK } from './oracleRequestRules.ts';
 
 /** Its messages arrive at a majority. */
 const isHeard = (truth: Truth, name: string) => {

@@ -1,6 +1,7 @@
 /** The oracle's rules for text about one member: its label, its accessibility tree entry, its menu and its log row. */
-import { canCommit, I, majority, member, members, N, type Rule, rule, top } from './oracleHelpers.ts';
+
 import { allVoters, type Being, being, company, isNewer, leaders, meet, type Truth } from './groundTruth.ts';
+import { canCommit, I, majority, member, members, N, type Rule, rule, top } from './oracleHelpers.ts';
 
 const standing = (truth: Truth, { ordinal }: Being) =>
   allVoters(truth).includes(ordinal) ? undefined : truth.learners.includes(ordinal) ? 'learner' : 'removed';

@@ -1,6 +1,7 @@
 /** The oracle's rules for text about entries, votes in flight and client requests. */
-import { C, canCommit, count, deny, I, L, majority, member, members, N, type Rule, ranked, rule, top } from './oracleHelpers.ts';
+
 import { allVoters, type Being, being, isMajority, leaders, meet, type Truth } from './groundTruth.ts';
+import { C, canCommit, count, deny, I, L, majority, member, members, N, type Rule, ranked, rule, top } from './oracleHelpers.ts';
 
 const isCommitted = ({ life }: Truth, index: number, term: number) => life.decided.get(index) === term;
 

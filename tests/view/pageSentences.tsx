@@ -3,33 +3,33 @@
  * with its islands, member labels and menus, vote refusals, log cells and console hints.
  */
 import { renderToStaticMarkup } from 'react-dom/server';
-import { ENGLISH, sayHint } from '../../src/i18n/index.ts';
-import { type House, HouseProvider } from '../../src/ui/core/appContext.tsx';
-import { describeCell } from '../../src/ui/regions/log/LogCell.tsx';
-import { FactView } from '../../src/ui/regions/quorum/QuorumStatus.tsx';
-import { memberView, sayRole } from '../../src/ui/regions/stage/members/memberView.ts';
-import { type MemberVerbNeeds, memberVerbs } from '../../src/ui/regions/stage/members/menuItems.ts';
-import { Twin } from '../../src/ui/regions/stage/StageA11y.tsx';
-import { becameOf, informHint, type OpenHint, withBecame } from '../../src/ui/core/stores/diagnoseHint.ts';
+import { ENGLISH, formatHint } from '../../src/i18n/index.ts';
+import { AppProvider, type AppServices } from '../../src/ui/core/appContext.tsx';
+import { diagnoseHint, type OpenHint, settledIndexOf, withSettledIndex } from '../../src/ui/core/stores/diagnoseHint.ts';
 import { createSelection } from '../../src/ui/core/stores/selection.ts';
 import { createSettings } from '../../src/ui/core/stores/settings.ts';
+import { describeCell } from '../../src/ui/regions/log/LogCell.tsx';
+import { FactCard } from '../../src/ui/regions/quorum/QuorumStatus.tsx';
+import { memberView, roleLabel } from '../../src/ui/regions/stage/members/memberView.ts';
+import { type MemberMenuContext, memberMenuItems } from '../../src/ui/regions/stage/members/menuItems.ts';
+import { StageA11y } from '../../src/ui/regions/stage/StageA11y.tsx';
 import {
   type CallFrame,
-  callWords,
   type EntryText,
   explain,
   type Frame,
   followedKey,
+  formatCallFrame,
   isPresent,
   logGrid,
   type MemberFrame,
-  neededNow,
-  refusalIn,
+  quorumStatusOf,
   refusalsOf,
+  toVoteRejection,
 } from '../../src/view/index.ts';
 
 /** The only members that these components read. */
-const app = { selection: createSelection(), settings: createSettings(undefined) } as unknown as House;
+const app = { selection: createSelection(), settings: createSettings(undefined) } as unknown as AppServices;
 
 /** No member is paused, and no link is slow. */
 const NOTHING = { paused: new Set<number>(), slow: new Map<string, number>() };
@@ -41,7 +41,7 @@ const PLACES = {
     return sentencesOf(`${ENGLISH.explain.statement(explanation)} ${ENGLISH.explain.why(explanation.why)}`);
   },
   needed(frame: Frame) {
-    const fact = neededNow(frame);
+    const fact = quorumStatusOf(frame);
     const key = JSON.stringify(fact);
     const said = NEEDED.get(key) ?? neededIn(renderToStaticMarkup(<Needed fact={fact} />));
     NEEDED.set(key, said);
@@ -51,7 +51,7 @@ const PLACES = {
   menu: (frame: Frame) => frame.members.filter(isPresent).flatMap((member) => menuOf(frame, member)),
   refusal: (frame: Frame) =>
     frame.members.flatMap((candidate) =>
-      refusalsOf(frame, candidate).map((refusal) => ENGLISH.explain.refused(refusalIn(frame, candidate, refusal))),
+      refusalsOf(frame, candidate).map((refusal) => ENGLISH.explain.refused(toVoteRejection(frame, candidate, refusal))),
     ),
   log: (frame: Frame) =>
     logGrid(frame, { columns: 2, older: 0, last: undefined }).groups.flatMap(({ rows }) =>
@@ -73,23 +73,23 @@ export function pageSentences(frame: Frame, places: readonly Place[] = ALL): rea
 /** Caches the sentences of each status, because most last for many moments and rendering dominates the test's time. */
 const NEEDED = new Map<string, readonly string[]>();
 
-function Needed({ fact }: { readonly fact: ReturnType<typeof neededNow> }) {
+function Needed({ fact }: { readonly fact: ReturnType<typeof quorumStatusOf> }) {
   return (
-    <HouseProvider app={app}>
-      <FactView fact={fact} words={ENGLISH.log.needed} />
-    </HouseProvider>
+    <AppProvider app={app}>
+      <FactCard fact={fact} messages={ENGLISH.log.needed} />
+    </AppProvider>
   );
 }
 
 function StageInWords({ frame }: { readonly frame: Frame }) {
   const key = followedKey(frame) ?? '';
-  const word = (of: Parameters<typeof sayRole>[0]) => sayRole(of, ENGLISH.stage);
+  const word = (of: Parameters<typeof roleLabel>[0]) => roleLabel(of, ENGLISH.stage);
   const members = frame.members
     .filter(isPresent)
     .map((member) => memberView(frame, member, { key, window: [], sunk: false, word }));
   return (
     <>
-      <Twin frame={frame} hampered={NOTHING} past={false} followedKey={key} />
+      <StageA11y frame={frame} hampered={NOTHING} past={false} followedKey={key} />
       <ul>
         {members
           .filter((member) => member.word !== '')
@@ -106,28 +106,28 @@ function StageInWords({ frame }: { readonly frame: Frame }) {
 /** The hints in a member's menu: what an action will do, or why it is unavailable. */
 function menuOf(frame: Frame, member: MemberFrame): readonly string[] {
   const run = { scenario: { checkQuorum: true } };
-  const needs = { frame, words: ENGLISH.stage, hampered: NOTHING, run } as unknown as MemberVerbNeeds; // nothing is pressed
-  return memberVerbs(member, needs)
+  const needs = { frame, messages: ENGLISH.stage, hampered: NOTHING, run } as unknown as MemberMenuContext; // nothing is pressed
+  return memberMenuItems(member, needs)
     .flat()
-    .flatMap(({ text, note, against, choice }) => {
+    .flatMap(({ text, note, disabledReason, choice }) => {
       const offered = choice?.offer(choice.members.map(({ ordinal }) => ordinal)).note;
-      return [note, against, offered].flatMap((said) => (said === undefined ? [] : `${member.name}, ${text}: ${said}`));
+      return [note, disabledReason, offered].flatMap((said) => (said === undefined ? [] : `${member.name}, ${text}: ${said}`));
     });
 }
 
 /** The hint for a write whose client times out now. */
 function outcomeOf(frame: Frame, call: CallFrame): readonly string[] {
   const refused = { code: 'refused', error: 'timeout' } as const;
-  const said = sayHint(ENGLISH, informHint({ ...frame, calls: [call] }, refused, undefined, call.client));
+  const said = formatHint(ENGLISH, diagnoseHint({ ...frame, calls: [call] }, refused, undefined, call.client));
   return sentencesOf(said)
     .filter((sentence) => /^The write|^Whether/.test(sentence))
-    .map((sentence) => `${callWords(call)}: ${sentence}`);
+    .map((sentence) => `${formatCallFrame(call)}: ${sentence}`);
 }
 
 /** The current hint for a write that was open earlier. */
 function sinceOf(frame: Frame, { call, index, term }: EntryText): readonly string[] {
   const hint: OpenHint = { code: 'refused', error: 'timeout', outcome: 'open', open: { call } };
-  return sentencesOf(sayHint(ENGLISH, withBecame(hint, becameOf(frame, hint))))
+  return sentencesOf(formatHint(ENGLISH, withSettledIndex(hint, settledIndexOf(frame, hint))))
     .filter((sentence) => sentence.startsWith('Since'))
     .map((sentence) => `Entry ${index} of term ${term}: ${sentence}`);
 }
@@ -135,8 +135,8 @@ function sinceOf(frame: Frame, { call, index, term }: EntryText): readonly strin
 /** The hint for a put to this member that got no response in five seconds. */
 function hintsAt(frame: Frame, name: string): readonly string[] {
   const endpoints = [`${name}:2379`];
-  const late = informHint(frame, { code: 'deadline', request: 'put', endpoints, timeout: 5_000_000 }, undefined);
-  return sentencesOf(sayHint(ENGLISH, late));
+  const late = diagnoseHint(frame, { code: 'deadline', request: 'put', endpoints, timeout: 5_000_000 }, undefined);
+  return sentencesOf(formatHint(ENGLISH, late));
 }
 
 /** In a log conflict, each entry's text stays in one piece, prefixed with the index. */

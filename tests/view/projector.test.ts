@@ -7,16 +7,16 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { utf8Encode, ZERO_ID } from '../../src/base/index.ts';
 import { type Action, actInline, advanceInline, createInlineRun, freshScenario, packRows, SECOND } from '../../src/sim/index.ts';
 import {
-  chronicle,
-  createChronicle,
   createProjector,
   createRecording,
+  createTimelineBuilder,
   earliestDeadline,
   type Frame,
   gearOf,
   project,
   type Recording,
   record,
+  updateTimeline,
 } from '../../src/view/index.ts';
 
 const MEMBERS = 5;
@@ -182,7 +182,7 @@ describe('the frame at a playhead', () => {
 describe('the timeline', () => {
   it('has a lane without gaps for each member, a band for each term, and the user’s actions', { tags: 'long' }, () => {
     const { recording, leader } = makeRecording();
-    const { segments, bands, events, live } = chronicle(createChronicle(MEMBERS), recording);
+    const { segments, bands, events, live } = updateTimeline(createTimelineBuilder(MEMBERS), recording);
     expect(live).toBe(END);
     for (let member = 1; member <= MEMBERS; member++) {
       const lane = segments.filter((segment) => segment.member === member);

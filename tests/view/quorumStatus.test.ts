@@ -1,6 +1,6 @@
 /** The quorum status, one case at a time, from hand-built frames. */
 import { describe, expect, it } from 'vitest';
-import { countedDisks, explain, type Flight, type MemberFrame, neededNow, replacedBy } from '../../src/view/index.ts';
+import { countedDisks, explain, type Flight, type MemberFrame, quorumStatusOf, replacedBy } from '../../src/view/index.ts';
 import { callOf as call, cutBetween, cutLinks, frameOf, islandOf, memberOf, quietFrame } from './buildFrame.ts';
 
 const follower = (match: number) => ({ match, next: match + 1, state: 'replicate' as const });
@@ -54,7 +54,7 @@ describe('the next commit', () => {
       ],
       { flights: [flight('ack', 2, 1, 4, 900), flight('ack', 4, 1, 4, 700)] },
     );
-    const fact = neededNow(frame);
+    const fact = quorumStatusOf(frame);
     expect(fact).toMatchObject({ type: 'commit', needed: 3, have: 2, possible: true, entry: { index: 4, term: 2 } });
     if (fact.type !== 'commit') throw new Error('unreachable');
     expect(fact.voters.map((voter) => `${voter.name} ${voter.state}`)).toEqual([
@@ -77,7 +77,7 @@ describe('the next commit', () => {
       ],
       { cut: cutBetween([1], [4]), flights: [flight('append', 1, 2, 4, 500), flight('ack', 3, 1, 4, 500, { lostAt: 300 })] },
     );
-    const fact = neededNow(frame);
+    const fact = quorumStatusOf(frame);
     if (fact.type !== 'commit') throw new Error(`a commit is needed, not ${fact.type}`);
     expect(fact.have).toBe(0);
     expect(fact.voters.map((voter) => `${voter.name} ${voter.state}`)).toEqual([
@@ -92,7 +92,7 @@ describe('the next commit', () => {
   it('is the first entry of the own term: older ones go with it (Raft §5.4.2)', () => {
     const old = '1 1 1 1 2';
     const frame = frameOf([leaderOf(3, old, 2, [4, 4]), memberOf(2, '1 1 1 1', 2), memberOf(3, '1 1 1 1', 2)]);
-    expect(neededNow(frame)).toMatchObject({ type: 'commit', entry: { index: 5, term: 2 }, carries: 2, have: 1 });
+    expect(quorumStatusOf(frame)).toMatchObject({ type: 'commit', entry: { index: 5, term: 2 }, carries: 2, have: 1 });
   });
 });
 
@@ -107,7 +107,7 @@ describe('votes', () => {
 
   it('show each voter’s response, sent or about to be sent', () => {
     const frame = frameOf(split({}), { flights: [flight('voteGranted', 3, 2, 0, 800), flight('vote', 2, 5, 0, 900)] });
-    const fact = neededNow(frame);
+    const fact = quorumStatusOf(frame);
     if (fact.type !== 'votes') throw new Error(`votes are needed, not ${fact.type}`);
     expect([fact.candidate, fact.term, fact.rehearsal, fact.have, fact.needed, fact.possible]).toEqual([
       'n2',
@@ -130,7 +130,7 @@ describe('votes', () => {
     const members = split({ votes: ['waiting', 'waiting', 'waiting', 'waiting', 'waiting'] }).map((member) =>
       member.ordinal === 3 ? { ...member, vote: 2 } : member,
     );
-    const fact = neededNow(frameOf(members));
+    const fact = quorumStatusOf(frameOf(members));
     if (fact.type !== 'votes') throw new Error(`votes are needed, not ${fact.type}`);
     expect([fact.have, ...fact.voters.map((voter) => `${voter.name} ${voter.state}`)]).toEqual([
       0,
@@ -144,13 +144,13 @@ describe('votes', () => {
 
   it('of a PreVote name the next term', () => {
     const frame = frameOf(split({ role: 'preCandidate', term: 1 }));
-    expect(neededNow(frame)).toMatchObject({ type: 'votes', rehearsal: true, term: 2 });
+    expect(quorumStatusOf(frame)).toMatchObject({ type: 'votes', rehearsal: true, term: 2 });
   });
 
   it('without a quorum beside the candidate decide nothing', () => {
     const members = split({}).map((member) => (member.ordinal > 3 ? { ...member, health: 'stopped' as const } : member));
     const frame = frameOf(members, { islands: [islandOf('A', [2, 3], 5, 0)], calls: [call(2)] });
-    expect(neededNow(frame)).toMatchObject({
+    expect(quorumStatusOf(frame)).toMatchObject({
       type: 'noQuorum',
       have: 2,
       needed: 3,
@@ -179,7 +179,7 @@ describe('conflicting entries at one index', () => {
   );
 
   it('are distinguished by fate, and take precedence over a waiting call', () => {
-    const fact = neededNow(frame);
+    const fact = quorumStatusOf(frame);
     if (fact.type !== 'twice') throw new Error(`two entries stand at 2, not ${fact.type}`);
     expect(fact.index).toBe(2);
     expect(fact.claims.map((claim) => [claim.entry.term, claim.onDisk, claim.fate, claim.island, claim.fill])).toEqual([
@@ -191,7 +191,7 @@ describe('conflicting entries at one index', () => {
   it('on the disk of a stopped member have the lowest priority', () => {
     const members = frame.members.map((member) => (member.ordinal < 3 ? { ...member, health: 'stopped' as const } : member));
     const later = { ...frame, members, islands: [islandOf('A', [3, 4, 5], 5, 4)], cut: [], calls: [] };
-    expect(neededNow(later)).toMatchObject({ type: 'twice', index: 2 });
+    expect(quorumStatusOf(later)).toMatchObject({ type: 'twice', index: 2 });
   });
 });
 
@@ -204,7 +204,7 @@ describe('otherwise', () => {
       cut: cutBetween([1], [2, 3]),
       calls: [call(1)],
     });
-    expect(neededNow(frame)).toMatchObject({
+    expect(quorumStatusOf(frame)).toMatchObject({
       type: 'stuck',
       trouble: { is: 'link', name: 'n1', leader: 'n2', ask: 'n3' },
       committed: 0,
@@ -217,25 +217,25 @@ describe('otherwise', () => {
         cut: cutBetween([1], [2, 3]),
         calls: [call(1, { index: 2, term: 2 })],
       });
-    expect(neededNow(cutOff(1))).toMatchObject({ type: 'stuck', committed: 2 });
+    expect(quorumStatusOf(cutOff(1))).toMatchObject({ type: 'stuck', committed: 2 });
     expect(explain(cutOff(1)).why).toMatchObject({ type: 'onMajority', asked: 'n1', isDeaf: true });
-    expect(neededNow(cutOff(2))).toMatchObject({ type: 'calm' });
+    expect(quorumStatusOf(cutOff(2))).toMatchObject({ type: 'calm' });
     expect(explain(cutOff(2)).why).toMatchObject({ type: 'onMajority', asked: 'n1', isDeaf: false });
   });
 
   it('a call is overwritten once its entry is replaced everywhere, but not while a running member still holds it', () => {
     const doomed = call(1, { index: 2, term: 1 });
     const replaced = [memberOf(1, '1 2', 2), leaderOf2(), memberOf(3, '1 2', 2)];
-    expect(neededNow(frameOf(replaced, { calls: [doomed] }))).toMatchObject({ type: 'overwritten', index: 2, term: 1, by: 2 });
+    expect(quorumStatusOf(frameOf(replaced, { calls: [doomed] }))).toMatchObject({ type: 'overwritten', index: 2, term: 1, by: 2 });
     const held = [memberOf(1, '1 1', 1), leaderOf2(), memberOf(3, '1 2', 2)];
-    expect(neededNow(frameOf(held, { calls: [doomed] }))).toMatchObject({ type: 'twice', index: 2 });
+    expect(quorumStatusOf(frameOf(held, { calls: [doomed] }))).toMatchObject({ type: 'twice', index: 2 });
     expect(replacedBy(frameOf(held), doomed)).toBe(0);
   });
 
   it('a read asks, has its leader confirmed, and is answered; lost messages do none of it', () => {
     const members = [leaderOf(3, '1', 1, [1, 1]), memberOf(2, '1', 1), memberOf(3, '1', 1)];
     const calls = [call(2, { kind: 'get' })];
-    const needs = (flights: readonly Flight[]) => neededNow(frameOf(members, { calls, flights }));
+    const needs = (flights: readonly Flight[]) => quorumStatusOf(frameOf(members, { calls, flights }));
     const ask = flight('readIndex', 2, 1, 0, 900);
     expect(needs([ask])).toMatchObject({ type: 'read', phase: 'asks', leader: 'n1', member: 'n2', others: 1 });
     expect(needs([flight('heartbeat', 1, 3, 0, 900, { carriesRead: true })])).toMatchObject({ type: 'read', phase: 'confirms' });
@@ -250,25 +250,25 @@ describe('otherwise', () => {
       memberOf(2, '1', 1, { timerAt: 700 }),
       memberOf(3, '1', 1, { timerAt: 800 }),
     ]);
-    expect(neededNow(frame)).toMatchObject({ type: 'silence', first: 'n2' });
+    expect(quorumStatusOf(frame)).toMatchObject({ type: 'silence', first: 'n2' });
   });
 
   it('a leader that is heard but hears no one: no timer expires before it steps down', () => {
     const frame = quietFrame(3, 1, { cut: cutLinks([2, 1], [3, 1]) });
-    expect(neededNow(frame)).toEqual({ type: 'deaf', leader: 'n1' });
+    expect(quorumStatusOf(frame)).toEqual({ type: 'deaf', leader: 'n1' });
   });
 
   it('a lagging member catches up, then all learn of the commit, then the cluster is calm', () => {
     const members = [leaderOf(3, '1 1 1', 3, [1, 3]), memberOf(2, '1', 1), memberOf(3, '1 1 1', 3)];
-    expect(neededNow(frameOf(members))).toMatchObject({ type: 'catching', member: 'n2', has: 1, target: 3 });
+    expect(quorumStatusOf(frameOf(members))).toMatchObject({ type: 'catching', member: 'n2', has: 1, target: 3 });
     // Entries that have arrived count, even if the leader does not know yet.
     members[1] = memberOf(2, '1 1', 1);
-    expect(neededNow(frameOf(members))).toMatchObject({ type: 'catching', member: 'n2', has: 2, target: 3 });
+    expect(quorumStatusOf(frameOf(members))).toMatchObject({ type: 'catching', member: 'n2', has: 2, target: 3 });
     members[0] = leaderOf(3, '1 1 1', 3, [3, 3]);
     members[1] = memberOf(2, '1 1 1', 2);
-    expect(neededNow(frameOf(members))).toMatchObject({ type: 'spread', entry: { index: 3 } });
+    expect(quorumStatusOf(frameOf(members))).toMatchObject({ type: 'spread', entry: { index: 3 } });
     members[1] = memberOf(2, '1 1 1', 3);
-    expect(neededNow(frameOf(members))).toMatchObject({ type: 'calm', leader: 'n1', spare: 1, index: 3 });
+    expect(quorumStatusOf(frameOf(members))).toMatchObject({ type: 'calm', leader: 'n1', spare: 1, index: 3 });
   });
 });
 

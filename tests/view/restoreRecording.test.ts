@@ -10,22 +10,22 @@ import { pack, unpack } from '../../src/base/index.ts';
 import { FAULT_KINDS, planRun } from '../../src/cli/sim/plan.ts';
 import { advanceInline, createInlineRun, packRows, SECOND } from '../../src/sim/index.ts';
 import {
-  chronicle,
-  complete,
-  createChronicle,
-  createPicture,
-  createPictureContext,
+  appendBackfill,
+  createBackfill,
   createProjector,
   createRecording,
-  createRetraced,
+  createTimelineBuilder,
+  createViewCheckpoint,
+  createViewCheckpointContext,
   type Frame,
-  growPicture,
+  finishBackfill,
   type Increment,
-  type Picture,
   project,
-  recall,
   record,
-  retrace,
+  restoreRecording,
+  updateTimeline,
+  updateViewCheckpoint,
+  type ViewCheckpoint,
 } from '../../src/view/index.ts';
 
 const NAMES = ['n1', 'n2', 'n3', 'n4', 'n5'];
@@ -33,7 +33,7 @@ const STRIDE = SECOND / 4;
 
 function begin() {
   const recording = createRecording(5);
-  return { recording, projector: createProjector(recording, NAMES), timeline: createChronicle(5) };
+  return { recording, projector: createProjector(recording, NAMES), timeline: createTimelineBuilder(5) };
 }
 
 /** A frame's content without its change counters. */
@@ -48,20 +48,20 @@ test('a view checkpoint replaces all rows before it', () => {
       const plan = planRun({ ...options, seed, faults: new Set(FAULT_KINDS) });
       const run = createInlineRun(plan.scenario, { journal: plan.journal });
       const whole = begin();
-      const grown = createPicture(5);
-      const context = createPictureContext(grown, (order) => plan.journal[order]?.action);
+      const grown = createViewCheckpoint(5);
+      const context = createViewCheckpointContext(grown, (order) => plan.journal[order]?.action);
       const increments: (Increment & { now: number })[] = [];
       const later = begin();
       for (let i = 0; i < 44; i++) {
         if (i === stop) {
-          const picture = unpack(pack([grown]))(0) as Picture;
+          const picture = unpack(pack([grown]))(0) as ViewCheckpoint;
           const { now } = run.kernel;
-          recall(later.projector, later.timeline, picture, plan.journal.slice(0, run.kernel.done), now);
-          expect(chronicle(later.timeline, later.recording)).toEqual(chronicle(whole.timeline, whole.recording));
+          restoreRecording(later.projector, later.timeline, picture, plan.journal.slice(0, run.kernel.done), now);
+          expect(updateTimeline(later.timeline, later.recording)).toEqual(updateTimeline(whole.timeline, whole.recording));
           expect(said(project(later.projector, now))).toEqual(said(project(whole.projector, now)));
         }
         const released = advanceInline(run, run.kernel.now + STRIDE);
-        growPicture(grown, released, context);
+        updateViewCheckpoint(grown, released, context);
         const increment = { ...released, rows: packRows(released.rows), now: run.kernel.now };
         increments.push(increment);
         for (const { recording } of i < stop ? [whole] : [whole, later]) record(recording, increment, run.kernel.now);
@@ -71,10 +71,10 @@ test('a view checkpoint replaces all rows before it', () => {
       for (const at of moments.filter((at) => at >= stop * STRIDE)) {
         expect(said(project(later.projector, at))).toEqual(said(project(whole.projector, at)));
       }
-      expect(chronicle(later.timeline, later.recording)).toEqual(chronicle(whole.timeline, whole.recording));
-      const missing = createRetraced(5);
-      for (const { rows } of increments.slice(0, stop)) retrace(missing, rows, later.projector);
-      complete(later.projector, missing);
+      expect(updateTimeline(later.timeline, later.recording)).toEqual(updateTimeline(whole.timeline, whole.recording));
+      const missing = createBackfill(5);
+      for (const { rows } of increments.slice(0, stop)) appendBackfill(missing, rows, later.projector);
+      finishBackfill(later.projector, missing);
       expect(later.projector.keyframes.length).toBeGreaterThan(stop > 0 ? 1 : 0);
       for (const at of [0, end / 2, end / 3, end, stop * STRIDE]) {
         expect(said(project(later.projector, at))).toEqual(said(project(whole.projector, at)));

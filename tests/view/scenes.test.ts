@@ -5,10 +5,10 @@
  * @module-tag long
  */
 import { expect, it } from 'vitest';
+import { broken } from './groundTruth.ts';
 import { actAndLook, askAt, type Deed, putAt } from './observedRun.ts';
 import { isSo } from './oracle.ts';
 import { pageSentences } from './pageSentences.tsx';
-import { broken } from './groundTruth.ts';
 
 /** Partitions n2 and n3 from the others. */
 const WALL = {

@@ -6,10 +6,10 @@
  */
 import { expect, it } from 'vitest';
 import type { Frame, MemberFrame } from '../../src/view/index.ts';
-import { liveAndLook } from './randomRun.ts';
+import { broken } from './groundTruth.ts';
 import { isSo } from './oracle.ts';
 import { type Place, pageSentences } from './pageSentences.tsx';
-import { broken } from './groundTruth.ts';
+import { liveAndLook } from './randomRun.ts';
 
 it('every sentence on the page is true', () => {
   const complaints = new Set<string>();

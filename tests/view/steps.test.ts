@@ -15,7 +15,7 @@ import {
   packRows,
   SECOND,
 } from '../../src/sim/index.ts';
-import { createProjector, createRecording, type Frame, project, record, strideOf } from '../../src/view/index.ts';
+import { createProjector, createRecording, type Frame, project, record, stepLimitOf } from '../../src/view/index.ts';
 
 /** The visible differences between frames. Messages count by kind only, because acknowledgements repeat. */
 function look(frame: Frame): string {
@@ -61,7 +61,7 @@ it('of a put at a follower: forwarded, appended, persisted by the leader, then b
     const seen: string[] = [];
     const steps: string[] = [];
     for (let step = 0; step < 24; step++) {
-      const { stop, until } = step === 0 ? { stop: 'decision' as const, until: Number.POSITIVE_INFINITY } : strideOf(frame);
+      const { stop, until } = step === 0 ? { stop: 'decision' as const, until: Number.POSITIVE_INFINITY } : stepLimitOf(frame);
       frame = goOn(Math.min(until + 1, run.kernel.now + 10 * SECOND), stop);
       expect(look(frame), `seed ${seed}, step ${step}`).not.toBe(seen.at(-1));
       seen.push(look(frame));

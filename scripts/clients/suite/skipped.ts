@@ -10,7 +10,7 @@ const SERVER = "calls a member's internal functions";
 const DATABASE = "writes into a member's database file";
 const ADDED = 'needs a member that is added but not started; serve starts it at once';
 
-export const LEFT_OUT: Readonly<Record<string, string>> = {
+export const SKIPPED_TESTS: Readonly<Record<string, string>> = {
   TestBalancerUnderServerStopInflightSerializableGetOnRestart: NOT_READY,
   TestDetectKvOrderViolation: NOT_READY,
   TestDetectTxnOrderViolation: NOT_READY,
@@ -31,7 +31,7 @@ export const LEFT_OUT: Readonly<Record<string, string>> = {
 };
 
 /** These files access members' internals: servers, files, logs and certificates. */
-export const FILES_LEFT_OUT: readonly string[] = [
+export const SKIPPED_FILES: readonly string[] = [
   'corrupt_test.go',
   'grpc_test.go',
   'hashkv_test.go',

@@ -8,7 +8,7 @@ import { copyFileSync, cpSync, mkdirSync, readdirSync, readFileSync, rmSync, wri
 import { join, resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { build } from 'vite';
-import { FILES_LEFT_OUT, LEFT_OUT } from './skipped.ts';
+import { SKIPPED_FILES, SKIPPED_TESTS } from './skipped.ts';
 
 const MODULE = 'go.etcd.io/etcd/tests/v3';
 /** The parts of the module that the packages below need. */
@@ -56,7 +56,7 @@ export async function runSuite(folder: string, wanted: readonly string[]): Promi
     const tally: Tally = { passed: 0, failed: 0, leftOut: 0 };
     const runQueue = async () => {
       for (let test = waiting.shift(); test !== undefined; test = waiting.shift()) {
-        const reason = LEFT_OUT[test];
+        const reason = SKIPPED_TESTS[test];
         const { end, why } =
           reason === undefined ? await runTest(program, test, cwd, folder) : { end: 'leftOut' as const, why: reason };
         tally[end]++;
@@ -117,7 +117,7 @@ function copyTests(folder: string): string {
   const tests = join(folder, 'tests');
   for (const part of PARTS) cpSync(join(Dir, part), join(tests, part), { recursive: true });
   run('chmod', ['-R', 'u+w', tests], folder); // Go's cache is read-only
-  for (const file of FILES_LEFT_OUT) rmSync(join(tests, file));
+  for (const file of SKIPPED_FILES) rmSync(join(tests, file));
   copyFileSync('scripts/clients/suite/cluster.go', join(tests, 'framework/integration/cluster.go'));
   for (const file of readdirSync(tests, { recursive: true, encoding: 'utf8' })) {
     if (!file.endsWith('.go')) continue;

@@ -10,7 +10,7 @@ import { isInstalled } from '../shared/program.ts';
 
 const MEMBERS = 3;
 
-export interface Peer {
+export interface ClusterProcess {
   readonly name: string;
   readonly endpoints: readonly string[];
   /** Process id of the first member. */
@@ -19,7 +19,7 @@ export interface Peer {
 }
 
 /** @param options additional command-line arguments */
-export async function startServed(options: readonly string[] = []): Promise<Peer> {
+export async function startServed(options: readonly string[] = []): Promise<ClusterProcess> {
   const own = process.argv[1] ?? '';
   const program = isInstalled ? [own, 'serve'] : [...process.execArgv, join(dirname(own), 'serve.ts')];
   const server = spawn(process.execPath, [...program, '--port', '0', '--members', `${MEMBERS}`, ...options], {
@@ -33,7 +33,7 @@ export async function startServed(options: readonly string[] = []): Promise<Peer
 }
 
 /** Starts a real etcd cluster on free ports. */
-export async function startEtcd(program: string): Promise<Peer> {
+export async function startEtcd(program: string): Promise<ClusterProcess> {
   const folder = mkdtempSync(join(tmpdir(), 'etcdscope-bench-'));
   const ports = await freePorts(2 * MEMBERS);
   const url = (i: number) => `http://127.0.0.1:${ports[i]}`;

@@ -3,10 +3,10 @@ import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { type ClientHttp2Session, type ClientHttp2Stream, connect } from 'node:http2';
 import { bytesField } from '../../base/index.ts';
-import { frame } from '../serve/frames.ts';
+import { encodeFrame } from '../serve/frames.ts';
 import { UsageError } from '../shared/options.ts';
-import type { Figure } from './figure.ts';
 import { startEtcd, startServed } from './clusterProcesses.ts';
+import type { Figure } from './figure.ts';
 
 /** Concurrent callers, and their total number of requests. */
 const LOADS = [
@@ -80,7 +80,7 @@ export async function measureServeMemory(log: (line: string) => void): Promise<r
 async function watchDelay([first = '', second = '']: readonly string[]): Promise<number> {
   const [writer, watcher] = [connect(`http://${first}`), connect(`http://${second}`)];
   const stream = open(watcher, '/etcdserverpb.Watch/Watch');
-  stream.write(frame(bytesField(1, bytesField(1, 'watched'))));
+  stream.write(encodeFrame(bytesField(1, bytesField(1, 'watched'))));
   const nextMessage = () => new Promise((fulfil) => stream.once('data', fulfil));
   await nextMessage(); // the watch is created
   const delays: number[] = [];
@@ -132,7 +132,7 @@ function call(session: ClientHttp2Session, path: string, message: string): Promi
     stream.on('error', reject);
     stream.on('close', () => (status === '0' ? fulfil() : reject(new Error(`${path}: status ${status}`))));
     stream.resume();
-    stream.end(frame(message));
+    stream.end(encodeFrame(message));
   });
 }
 

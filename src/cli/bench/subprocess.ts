@@ -3,10 +3,10 @@ import { spawn } from 'node:child_process';
 import type { Figure } from './figure.ts';
 
 /** An 8 GB heap, and `gc()` exposed. */
-export const ROOMY: readonly string[] = ['--expose-gc', '--max-old-space-size=8192'];
+export const BENCH_NODE_FLAGS: readonly string[] = ['--expose-gc', '--max-old-space-size=8192'];
 
 /** Runs a TypeScript file of the checkout with {@link runNode}. */
-export function runTool(args: readonly string[], log: (line: string) => void): Promise<readonly Figure[]> {
+export function runScript(args: readonly string[], log: (line: string) => void): Promise<readonly Figure[]> {
   return runNode(['node_modules/tsx/dist/cli.mjs', ...args], log);
 }
 

@@ -2,8 +2,8 @@
 import type { Result } from '../../base/index.ts';
 import { formatDecimal } from '../../base/index.ts';
 import {
+  applySimpleChange,
   type ChangeContext,
-  changeSimply,
   describeConfig,
   describeProgress,
   EMPTY_CONFIG,
@@ -37,7 +37,7 @@ function change(context: ChangeContext, from: Membership, directive: Directive):
   const args = new CommandArguments(directive);
   switch (directive.command) {
     case 'simple':
-      return changeSimply(context, from, operations.value);
+      return applySimpleChange(context, from, operations.value);
     case 'enter-joint':
       return enterJoint(context, from, args.boolean('autoleave') ?? false, operations.value);
     case 'leave-joint':

@@ -15,7 +15,7 @@ export interface Difference {
 }
 
 /** A member panicked, as the Go library would; the rest of the file cannot run. */
-export class MemberStopped extends Error {
+export class MemberPanic extends Error {
   readonly directive: Directive;
 
   constructor(directive: Directive, text: string) {
@@ -72,7 +72,7 @@ function answerOrPanic(play: (directive: Directive) => string, directive: Direct
   try {
     return answer(play, directive);
   } catch (error) {
-    if (error instanceof MemberStopped) return `panic: ${error.message}\n`;
+    if (error instanceof MemberPanic) return `panic: ${error.message}\n`;
     throw error;
   }
 }
@@ -82,7 +82,7 @@ function answer(play: (directive: Directive) => string, directive: Directive): s
     const text = play(directive);
     return text === '' || text.endsWith('\n') ? text : `${text}\n`;
   } catch (error) {
-    if (error instanceof RaftPanic) throw new MemberStopped(directive, error.message);
+    if (error instanceof RaftPanic) throw new MemberPanic(directive, error.message);
     throw error;
   }
 }

@@ -1,6 +1,6 @@
 /** Compiles the built-in lessons and scenes from `src/lessons/sources/` into the files of `src/lessons/compiled/`. */
 import { join } from 'node:path';
-import type { Both, Challenge, CompiledLesson, LessonHead, SceneHead } from '../../lessons/index.ts';
+import type { BilingualText, Challenge, CompiledLesson, LessonHead, SceneHead } from '../../lessons/index.ts';
 import { writeRun } from '../../runs/index.ts';
 import { readTextFile } from '../shared/options.ts';
 import { type Compiled, compile, compileChallenge } from './compile.ts';
@@ -22,7 +22,7 @@ export interface BuiltInLesson {
 
 export interface BuiltInScene {
   readonly id: string;
-  readonly title: Both;
+  readonly title: BilingualText;
   readonly source: ChallengeSource;
   readonly compiled: Challenge;
   readonly report: readonly ReportEntry[];

@@ -6,7 +6,7 @@ import { setImmediate } from 'node:timers/promises';
 import { type Bytes, utf8Decode } from '../../base/index.ts';
 import { createSession, createShell, type Hint, type SessionAction, type Shell } from '../../console/index.ts';
 import { snapshotStatus } from '../../engine/server/index.ts';
-import { describeHelp, ENGLISH, sayHint } from '../../i18n/index.ts';
+import { describeHelp, ENGLISH, formatHint } from '../../i18n/index.ts';
 import type { Signature, Value } from '../../lessons/index.ts';
 import { createScripts } from '../../shell/index.ts';
 import { type Callers, MILLISECOND, type SimTime } from '../../sim/index.ts';
@@ -77,9 +77,9 @@ export class CommandRunner {
       target,
       endpoints,
       {
-        kept: createSession(endpoints, env),
+        initialState: createSession(endpoints, env),
         scripts: this.#scripts,
-        words: (key) => describeHelp(ENGLISH, key),
+        helpTexts: (key) => describeHelp(ENGLISH, key),
         readSnapshot: async (file) => snapshotStatus(file),
         timestampOf: (at) => this.#timestampOf(at),
         listen: (action) => this.#record(command, action),
@@ -177,7 +177,7 @@ export class CommandRunner {
   #whyUnrunnable(command: Command): string | undefined {
     const { line, shell, mistake, exit, hasSentRequest } = command;
     const errors = linesOf(command.stderr);
-    if (mistake !== undefined) return [errors[0], sayHint(ENGLISH, mistake)].filter(Boolean).join('; ');
+    if (mistake !== undefined) return [errors[0], formatHint(ENGLISH, mistake)].filter(Boolean).join('; ');
     if (shell.state().running?.waiting?.for === 'input')
       return 'it waits for typed input; pass an argument, a pipe or a here-document';
     // For `lease` or `lease grnat`, etcdctl prints its help and exits with 0.

@@ -1,8 +1,8 @@
 /** Compiles a lesson into runs: plays each scene, places its marks in time, checks its expectations and reports each step. */
 import { assert, unreachable } from '../../base/index.ts';
 import { ENGLISH } from '../../i18n/index.ts';
-import type { Both, Challenge } from '../../lessons/index.ts';
-import { type Answers, type KeptRun, type Mark, meaningOf, noteAnswers } from '../../runs/index.ts';
+import type { BilingualText, Challenge } from '../../lessons/index.ts';
+import { hashResponses, type Mark, type ResponseHashes, resultDigest, type SavedRun } from '../../runs/index.ts';
 import { advanceInline, createInlineRun, MILLISECOND, SECOND, type SimTime, traceDigest } from '../../sim/index.ts';
 import { explain } from '../../view/index.ts';
 import { describeViolation } from '../sim/describeViolation.ts';
@@ -12,7 +12,7 @@ import { type ChallengeSource, type LessonSource, runTitle, type SceneSource } f
 import type { Condition, Step } from './steps.ts';
 
 export interface Compiled {
-  readonly scenes: readonly KeptRun[];
+  readonly scenes: readonly SavedRun[];
   readonly challenge: Challenge | undefined;
   readonly report: readonly ReportEntry[];
 }
@@ -20,7 +20,7 @@ export interface Compiled {
 /** Rejects with a `UsageError` if a command cannot run. */
 export async function compile({ title, scenes, challenge }: LessonSource): Promise<Compiled> {
   const report: ReportEntry[] = [];
-  const runs: KeptRun[] = [];
+  const runs: SavedRun[] = [];
   for (const scene of scenes) {
     const { player, opensAt, marks } = await playScene(scene, report);
     runs.push(toRun(player, title, opensAt, marks));
@@ -30,7 +30,7 @@ export async function compile({ title, scenes, challenge }: LessonSource): Promi
 }
 
 /** The challenge opens where its steps end. Its solution and its temptation are played against the goal. */
-export async function compileChallenge(title: Both, source: ChallengeSource, report: ReportEntry[]): Promise<Challenge> {
+export async function compileChallenge(title: BilingualText, source: ChallengeSource, report: ReportEntry[]): Promise<Challenge> {
   const { text, why, opening, goal, solution, temptation, missed } = source;
   const { player } = await playScene(opening, report);
   const { at } = player;
@@ -102,9 +102,9 @@ async function playScene({ node, scenario, steps }: SceneSource, report: ReportE
   return { player, opensAt, marks };
 }
 
-function toRun(player: ScenePlayer, title: Both, opensAt: SimTime, marks: readonly Mark[]): KeptRun {
+function toRun(player: ScenePlayer, title: BilingualText, opensAt: SimTime, marks: readonly Mark[]): SavedRun {
   const { scenario, journal, hash } = player.run.kernel;
-  const run: KeptRun = {
+  const run: SavedRun = {
     title: runTitle(title),
     scenario,
     journal: [...journal],
@@ -163,13 +163,13 @@ async function playSteps(player: ScenePlayer, steps: readonly Step[], report: Re
 }
 
 /** Replays the journal to compute the digests at each mark and at the end. @param trace digest that the replay must reproduce */
-function digestsOf({ scenario, journal, marks, end }: KeptRun, trace: string): KeptRun['digests'] {
+function digestsOf({ scenario, journal, marks, end }: SavedRun, trace: string): SavedRun['digests'] {
   const run = createInlineRun(scenario, { journal });
-  const answers: Answers = new Map();
+  const answers: ResponseHashes = new Map();
   const moments = [...new Set([...marks.map(({ at }) => at), end])];
   const digests = moments.map((at) => {
-    noteAnswers(answers, advanceInline(run, at).news);
-    return { at, digest: meaningOf(run, answers) };
+    hashResponses(answers, advanceInline(run, at).news);
+    return { at, digest: resultDigest(run, answers) };
   });
   assert(traceDigest(run.kernel.hash) === trace, 'a journal repeats what was played', { end });
   return digests;

@@ -1,18 +1,18 @@
 /** Validates the parts of a lesson that use the run file format (scenario, marks, journal), and reports errors at their YAML line. */
 import { assert } from '../../base/index.ts';
-import { ENGLISH, sayRunRefusal } from '../../i18n/index.ts';
-import { type JsonObject, type KeptRun, keysOf, readRun } from '../../runs/index.ts';
+import { ENGLISH, formatRunReadError } from '../../i18n/index.ts';
+import { type JsonObject, keysOf, readRun, type SavedRun } from '../../runs/index.ts';
 import type { YamlNode } from './yaml.ts';
 
 /**
  * @param depth number of path segments from the run's root to `node`: 1 for `scenario`, 2 for `marks[0]`
  * @returns a run that contains only this part
  */
-export function readRunPart(node: YamlNode, part: JsonObject, depth: number): KeptRun {
+export function readRunPart(node: YamlNode, part: JsonObject, depth: number): SavedRun {
   const read = readRun({ format: 'etcdscope run 1', ...part });
   if (read.ok) return read.value.run;
   assert(read.error.code === 'content', 'the format field is valid');
   const { trail, problem } = read.error;
-  const { why } = sayRunRefusal(ENGLISH, { code: 'content', path: '', line: 0, problem });
+  const { why } = formatRunReadError(ENGLISH, { code: 'content', path: '', line: 0, problem });
   return node.refuseAt(keysOf(trail).slice(depth), why);
 }

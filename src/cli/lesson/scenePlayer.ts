@@ -4,7 +4,7 @@
  */
 import { formatHex } from '../../base/index.ts';
 import { memberAt } from '../../console/index.ts';
-import { actualValue, factsOf, holds, type Seen, type Vocabulary } from '../../lessons/index.ts';
+import { actualValue, factsOf, holds, type RunMoment, type Vocabulary } from '../../lessons/index.ts';
 import {
   actInline,
   advanceInline,
@@ -70,7 +70,7 @@ export class ScenePlayer {
     this.commands = new CommandRunner(this.#callers, scenario.epoch);
   }
 
-  seen(): Seen {
+  seen(): RunMoment {
     return this.#seenAt(this.at);
   }
 
@@ -145,7 +145,7 @@ export class ScenePlayer {
     return { ...facts, call: (name, args) => this.commands.call(name, String(args[0]), this.at) ?? facts.call(name, args) };
   }
 
-  #seenAt(time: SimTime): Seen {
+  #seenAt(time: SimTime): RunMoment {
     const { journal, done } = this.run.kernel;
     return { frame: project(this.#projector, time), journal: journal.slice(0, done) };
   }
@@ -162,7 +162,7 @@ export class ScenePlayer {
     for (const { member, time } of released.thrown) this.#exceptions.push(makeViolation('threw', time, { members: [member] }));
     if (this.#goal !== undefined && !this.isReached)
       this.isReached = holds(this.#goal.expression, factsOf(this.#seenAt(kernel.now - 1)));
-    this.#callers.take(released.news, kernel.now);
+    this.#callers.dispatch(released.news, kernel.now);
     await this.commands.settle();
   }
 }

@@ -1,5 +1,5 @@
 /** Reads a lesson file (docs/lessons.md) and validates all of it before anything plays. */
-import { type Both, CLUSTER_FUNCTIONS } from '../../lessons/index.ts';
+import { type BilingualText, CLUSTER_FUNCTIONS } from '../../lessons/index.ts';
 import type { JsonObject } from '../../runs/index.ts';
 import type { Scenario } from '../../sim/index.ts';
 import { readRunPart } from './runPart.ts';
@@ -8,10 +8,10 @@ import { readYaml, type YamlNode } from './yaml.ts';
 
 export interface LessonSource {
   readonly node: YamlNode;
-  readonly title: Both;
+  readonly title: BilingualText;
   /** 0 if not given. */
   readonly minutes: number;
-  readonly look: Both | undefined;
+  readonly look: BilingualText | undefined;
   readonly scenes: readonly SceneSource[];
   readonly challenge: ChallengeSource | undefined;
 }
@@ -24,9 +24,9 @@ export interface SceneSource {
 
 /** A prepared cluster with a task for the user: a lesson's challenge, or a scene of the menu. */
 export interface ChallengeSource {
-  readonly text: Both;
+  readonly text: BilingualText;
   /** Shown when the goal is reached. */
-  readonly why: Both | undefined;
+  readonly why: BilingualText | undefined;
   readonly opening: SceneSource;
   readonly goal: Condition | undefined;
   /** Steps that must reach the goal. */
@@ -34,7 +34,7 @@ export interface ChallengeSource {
   /** Plausible steps that must not reach it. */
   readonly temptation: readonly Step[];
   /** Feedback for attempts that miss the goal. */
-  readonly missed: readonly { readonly when: Condition; readonly text: Both }[];
+  readonly missed: readonly { readonly when: Condition; readonly text: BilingualText }[];
 }
 
 const LESSON_KEYS = ['title', 'minutes', 'look', 'scenario', 'steps', 'challenge'] as const;
@@ -62,7 +62,7 @@ export function readSource(text: string, file: string): LessonSource {
   return source;
 }
 
-export function readMenuScene(text: string, file: string): { readonly title: Both; readonly challenge: ChallengeSource } {
+export function readMenuScene(text: string, file: string): { readonly title: BilingualText; readonly challenge: ChallengeSource } {
   const node = readYaml(text, file, ALL_KEYS);
   const { title, ...fields } = node.fields('title', ...CHALLENGE_KEYS);
   return {
@@ -72,7 +72,7 @@ export function readMenuScene(text: string, file: string): { readonly title: Bot
 }
 
 /** A run has one title for both languages. */
-export function runTitle({ en, zh }: Both): string {
+export function runTitle({ en, zh }: BilingualText): string {
   return en === zh ? en : `${en} · ${zh}`;
 }
 
@@ -157,7 +157,7 @@ function checkScenarioMembers(scenario: YamlNode | undefined, members: ReadonlyS
   }
 }
 
-function readTitle(node: YamlNode): Both {
+function readTitle(node: YamlNode): BilingualText {
   const title = readBoth(node);
   readRunPart(node, { title: runTitle(title) }, 1);
   return title;
@@ -168,7 +168,7 @@ function readMinutes(node: YamlNode): number {
   return Number.isInteger(minutes) && minutes > 0 ? minutes : node.refuseSyntax('expected a whole number of minutes');
 }
 
-function readBoth(node: YamlNode): Both {
+function readBoth(node: YamlNode): BilingualText {
   const saying = readSaying(node);
   return typeof saying === 'string' ? { en: saying, zh: saying } : saying;
 }

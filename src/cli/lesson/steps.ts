@@ -1,6 +1,6 @@
 /** Reads and validates the steps of a scene in order, tracking which members and command names exist at each step. */
 import { CLUSTER_FUNCTIONS, compileCondition, describeUnknown, type Expression, type Scope } from '../../lessons/index.ts';
-import type { Json, JsonObject, Mark, Saying } from '../../runs/index.ts';
+import type { Json, JsonObject, Mark, MarkText } from '../../runs/index.ts';
 import { MAX_MEMBERS, SECOND, type SimTime } from '../../sim/index.ts';
 import { type ActionLine, actionsOf, membersIn, readActionLines, readDuration } from './actions.ts';
 import { COMMAND_FUNCTIONS } from './commands.ts';
@@ -135,7 +135,7 @@ export function readCondition(node: YamlNode, scope: Scope): Condition {
 }
 
 /** One text, or a mapping with `en` and `zh`. If only one language is given, it is shown in both. */
-export function readSaying(node: YamlNode): Saying {
+export function readSaying(node: YamlNode): MarkText {
   if (!node.isMapping()) return node.prose();
   const { en, zh } = node.fields('en', 'zh');
   if (en !== undefined && zh !== undefined) return { en: en.prose(), zh: zh.prose() };

@@ -2,9 +2,9 @@
 import { createPrivateKey, type KeyObject, X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { UsageError } from '../shared/options.ts';
-import type { Security } from './grpcConnection.ts';
+import type { TlsConfig } from './grpcConnection.ts';
 
-type Files = Pick<Security, 'ca' | 'cert' | 'key'>;
+type Files = Pick<TlsConfig, 'ca' | 'cert' | 'key'>;
 
 /** Throws {@link UsageError}. @param pathOf returns an option's value; undefined or '' if it was not given */
 export function readCertificates(pathOf: (option: 'cacert' | 'cert' | 'key') => string | undefined): Files {

@@ -5,9 +5,9 @@ import type { Bytes } from '../../base/index.ts';
 import type { ConsoleTarget, FailedAttempt, StreamEvent, TargetHandle } from '../../console/index.ts';
 import type { CallOutcome } from '../../engine/server/index.ts';
 import { SECOND } from '../../sim/index.ts';
-import type { Access } from './connectionConfig.ts';
+import type { ConnectionConfig } from './connectionConfig.ts';
+import { createGrpcConnection, type GrpcConnection } from './grpcConnection.ts';
 import { createRealTarget } from './target.ts';
-import { createWire, type Wire } from './grpcConnection.ts';
 
 const LOGIN_TIMEOUT = 5 * SECOND;
 /** In bytes. A tab holds several copies of a snapshot in memory until it is saved. */
@@ -19,20 +19,20 @@ export interface RealCluster {
   /** Sets the auth token of `--user`. It is renewed when it expires. */
   setToken(token: Bytes | undefined): void;
   /** The last connection error of an endpoint; undefined if it connected or was never dialed. */
-  refusal(endpoint: string): NodeJS.ErrnoException | undefined;
+  connectError(endpoint: string): NodeJS.ErrnoException | undefined;
   close(): void;
 }
 
-export function openCluster({ endpoints, security, login }: Access): RealCluster {
-  const connections = new Map<string, Wire>();
+export function openCluster({ endpoints, security, login }: ConnectionConfig): RealCluster {
+  const connections = new Map<string, GrpcConnection>();
   /** The endpoints that a page may reach: those of `--endpoints`, and the client URLs in member lists. */
   const allowed = new Set(endpoints);
   let token: Bytes | undefined;
 
-  function connectionTo(endpoint: string): Wire | undefined {
+  function connectionTo(endpoint: string): GrpcConnection | undefined {
     const bare = bareUrl(endpoint);
     if (!allowed.has(bare)) return undefined;
-    const connection = connections.get(bare) ?? createWire(bare, security);
+    const connection = connections.get(bare) ?? createGrpcConnection(bare, security);
     connections.set(bare, connection);
     return connection;
   }
@@ -148,7 +148,7 @@ export function openCluster({ endpoints, security, login }: Access): RealCluster
     setToken(next) {
       token = next;
     },
-    refusal: (endpoint) => connections.get(endpoint)?.refusal(),
+    connectError: (endpoint) => connections.get(endpoint)?.connectError(),
     close() {
       for (const connection of connections.values()) connection.close();
     },

@@ -1,12 +1,12 @@
 /** Turns a socket or TLS error into a message that names the cause and the flag that fixes it. */
-import type { Security } from './grpcConnection.ts';
+import type { TlsConfig } from './grpcConnection.ts';
 
 /** Node's and OpenSSL's error codes for an untrusted certificate. */
 const UNTRUSTED = /SELF_SIGNED|UNABLE_TO_(GET_ISSUER|VERIFY)|CERT_UNTRUSTED|CERT_SIGNATURE/;
 /** The TLS alerts with which a member demands a client certificate after the handshake. */
 const WANTS_CERTIFICATE = /CERTIFICATE_REQUIRED|BAD_CERTIFICATE|HANDSHAKE_FAILURE|ALERT_UNKNOWN_CA|ALERT_CERTIFICATE/;
 
-export function explainRefusal(endpoint: string, error: NodeJS.ErrnoException, security: Security | undefined): string {
+export function explainConnectError(endpoint: string, error: NodeJS.ErrnoException, security: TlsConfig | undefined): string {
   const { code = '', message } = error;
   switch (code) {
     case 'ECONNREFUSED':

@@ -2,27 +2,28 @@
 import { createInterface } from 'node:readline/promises';
 import { Writable } from 'node:stream';
 import { type Bytes, utf8Encode } from '../../base/index.ts';
-import { type ParsedWords, UsageError } from '../shared/options.ts';
+import { type ParsedArgs, UsageError } from '../shared/options.ts';
 import { readCertificates } from './certificates.ts';
-import type { Security } from './grpcConnection.ts';
+import type { TlsConfig } from './grpcConnection.ts';
 
-export interface Access {
+export interface ConnectionConfig {
   /** `host:port`, in the order in which they are tried. */
   readonly endpoints: readonly string[];
   /** undefined: no TLS. */
-  readonly security: Security | undefined;
+  readonly security: TlsConfig | undefined;
   readonly login: { readonly name: Bytes; readonly password: Bytes } | undefined;
 }
 
-export const ACCESS_OPTIONS = {
+export const CONNECTION_OPTIONS = {
   flags: [],
   booleans: ['insecure-skip-tls-verify'],
   values: ['endpoints', 'user', 'password', 'cacert', 'cert', 'key'],
 } as const;
 
 /** Prompts for the password if a user is given without one. Throws {@link UsageError}. */
-export async function readAccess(args: ParsedWords, env: NodeJS.ProcessEnv): Promise<Access> {
-  const option = (name: (typeof ACCESS_OPTIONS.values)[number]) => args.values.get(name) ?? env[`ETCDCTL_${name.toUpperCase()}`];
+export async function readConnectionConfig(args: ParsedArgs, env: NodeJS.ProcessEnv): Promise<ConnectionConfig> {
+  const option = (name: (typeof CONNECTION_OPTIONS.values)[number]) =>
+    args.values.get(name) ?? env[`ETCDCTL_${name.toUpperCase()}`];
   const typed = (option('endpoints') ?? '').split(',').map((endpoint) => endpoint.trim());
   // Unlike etcdctl there is no default endpoint: exposing a cluster to a page must be explicit.
   if (typed.every((endpoint) => endpoint === '')) throw new UsageError('--endpoints HOST:PORT,… is required');
@@ -33,7 +34,7 @@ export async function readAccess(args: ParsedWords, env: NodeJS.ProcessEnv): Pro
     isUnchecked || files.ca !== undefined || files.cert !== undefined || typed.some((each) => each.startsWith('https://'));
   return {
     endpoints,
-    security: hasTls ? { ...files, isUnchecked } : undefined,
+    security: hasTls ? { ...files, skipVerify: isUnchecked } : undefined,
     login: await loginOf(option('user'), option('password')),
   };
 }
@@ -47,7 +48,7 @@ export function bareAddress(endpoint: string): string {
   return bare;
 }
 
-async function loginOf(user: string | undefined, password: string | undefined): Promise<Access['login']> {
+async function loginOf(user: string | undefined, password: string | undefined): Promise<ConnectionConfig['login']> {
   if (user === undefined || user === '') return undefined;
   // As in etcdctl, `user:password` is split at the first colon, unless the password is given separately.
   const colon = password === undefined ? user.indexOf(':') : -1;

@@ -3,30 +3,30 @@ import { type ClientHttp2Session, type ClientHttp2Stream, connect, constants, ty
 import { connect as connectTcp, isIP, type Socket } from 'node:net';
 import { connect as connectTls } from 'node:tls';
 import { type Bytes, utf8Encode } from '../../base/index.ts';
-import type { GrpcQuestion, GrpcStatus } from '../../console/index.ts';
-import { frame, readFrames } from '../serve/frames.ts';
+import type { GrpcRequest, GrpcStatus } from '../../console/index.ts';
+import { encodeFrame, readFrames } from '../serve/frames.ts';
 
-export interface Security {
+export interface TlsConfig {
   /** PEM; omitted: Node's default trusted CAs. */
   readonly ca?: Buffer | undefined;
   readonly cert?: Buffer | undefined;
   readonly key?: Buffer | undefined;
   /** Skips verification of the server's certificate. */
-  readonly isUnchecked: boolean;
+  readonly skipVerify: boolean;
 }
 
 /** The events of one call; `onEnd`, `onConnectError` and `onLost` are final. */
-export interface Hearing {
+export interface CallListener {
   /** The connection is up and the request is being sent. */
-  asked(): void;
-  message(bytes: Bytes): void;
-  ended(status: GrpcStatus): void;
-  refused(): void;
+  onSent(): void;
+  onMessage(bytes: Bytes): void;
+  onEnd(status: GrpcStatus): void;
+  onConnectError(): void;
   /** The connection was lost. @param isSilent because a keepalive ping timed out */
-  lost(isSilent: boolean): void;
+  onLost(isSilent: boolean): void;
 }
 
-export interface WireCall {
+export interface GrpcClientCall {
   send(message: Bytes): void;
   /** Pauses or resumes reading, which applies backpressure to the member. */
   hold(isHeld: boolean): void;
@@ -34,11 +34,16 @@ export interface WireCall {
   cancel(): void;
 }
 
-export interface Wire {
+export interface GrpcConnection {
   /** @param keepsSending leaves the request stream open for further messages */
-  open(question: GrpcQuestion, headers: Readonly<Record<string, string>>, keepsSending: boolean, listener: Hearing): WireCall;
+  open(
+    question: GrpcRequest,
+    headers: Readonly<Record<string, string>>,
+    keepsSending: boolean,
+    listener: CallListener,
+  ): GrpcClientCall;
   /** The error of the last connection attempt; undefined if it succeeded. */
-  refusal(): NodeJS.ErrnoException | undefined;
+  connectError(): NodeJS.ErrnoException | undefined;
   close(): void;
 }
 
@@ -57,7 +62,7 @@ const TOO_LARGE: GrpcStatus = {
 };
 
 /** @param endpoint `host:port` @param security undefined: no TLS */
-export function createWire(endpoint: string, tlsConfig: Security | undefined): Wire {
+export function createGrpcConnection(endpoint: string, tlsConfig: TlsConfig | undefined): GrpcConnection {
   let opening: Promise<ClientHttp2Session> | undefined;
   let current: ClientHttp2Session | undefined;
   let refusal: NodeJS.ErrnoException | undefined;
@@ -120,8 +125,8 @@ export function createWire(endpoint: string, tlsConfig: Security | undefined): W
       const startCall = (session: ClientHttp2Session) => {
         refusal = undefined;
         if (isOver) return;
-        if (session.destroyed || session.closed) return end(() => listener.lost(false));
-        listener.asked();
+        if (session.destroyed || session.closed) return end(() => listener.onLost(false));
+        listener.onSent();
         const request = session.request({
           ':method': 'POST',
           ':path': question.path,
@@ -141,32 +146,32 @@ export function createWire(endpoint: string, tlsConfig: Security | undefined): W
         request.on('close', () => {
           openStreams.delete(request);
           const status = statusOf(received);
-          end(() => (status === undefined ? listener.lost(silent.has(session)) : listener.ended(status)));
+          end(() => (status === undefined ? listener.onLost(silent.has(session)) : listener.onEnd(status)));
         });
         readFrames(request, {
-          most: MAX_MESSAGE,
+          maxSize: MAX_MESSAGE,
           isOver: () => isOver,
-          take: (message) => listener.message(message),
-          refuse: (status) => {
-            end(() => listener.ended(status.code === RESOURCE_EXHAUSTED ? TOO_LARGE : status));
+          onMessage: (message) => listener.onMessage(message),
+          onError: (status) => {
+            end(() => listener.onEnd(status.code === RESOURCE_EXHAUSTED ? TOO_LARGE : status));
             request.close(constants.NGHTTP2_CANCEL);
           },
         });
         // A server may end a watch or keep-alive without resetting the stream, which then stays open until this side ends too.
         request.on('end', () => request.end());
         if (isHeld) request.pause();
-        request.write(frame(question.message));
+        request.write(encodeFrame(question.message));
         if (!keepsSending) request.end();
       };
       dial()
         .then(startCall, (error: NodeJS.ErrnoException) => {
           refusal = error;
-          end(listener.refused);
+          end(listener.onConnectError);
         })
         // Node throws on a header that it cannot send, such as a malformed token.
-        .catch((error: unknown) => end(() => listener.ended({ code: UNKNOWN, message: utf8Encode(String(error)) })));
+        .catch((error: unknown) => end(() => listener.onEnd({ code: UNKNOWN, message: utf8Encode(String(error)) })));
       return {
-        send: (message) => void stream?.write(frame(message)),
+        send: (message) => void stream?.write(encodeFrame(message)),
         hold(next) {
           isHeld = next;
           if (next) stream?.pause();
@@ -178,18 +183,18 @@ export function createWire(endpoint: string, tlsConfig: Security | undefined): W
         },
       };
     },
-    refusal: () => refusal,
+    connectError: () => refusal,
     close: () => current?.destroy(),
   };
 }
 
-function openSocket(endpoint: string, tlsConfig: Security | undefined): Socket {
+function openSocket(endpoint: string, tlsConfig: TlsConfig | undefined): Socket {
   const { hostname, port } = new URL(`http://${endpoint}`);
   const host = hostname.replace(/^\[|\]$/g, '');
   const address = { host, port: port === '' ? 80 : Number(port) };
   if (tlsConfig === undefined) return connectTcp(address);
-  const { ca, cert, key, isUnchecked } = tlsConfig;
-  const tlsOptions = { ca, cert, key, rejectUnauthorized: !isUnchecked };
+  const { ca, cert, key, skipVerify } = tlsConfig;
+  const tlsOptions = { ca, cert, key, rejectUnauthorized: !skipVerify };
   return connectTls({ ...address, ...tlsOptions, ALPNProtocols: ['h2'], servername: isIP(host) === 0 ? host : '' });
 }
 

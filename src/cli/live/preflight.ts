@@ -4,9 +4,9 @@ import { type ConsoleTarget, describeApiError, rangeRequest } from '../../consol
 import type { CallOutcome, UnaryRequest } from '../../engine/server/index.ts';
 import { SECOND } from '../../sim/index.ts';
 import { UsageError } from '../shared/options.ts';
-import type { Access } from './connectionConfig.ts';
 import type { RealCluster } from './cluster.ts';
-import { explainRefusal } from './connectErrors.ts';
+import { explainConnectError } from './connectErrors.ts';
+import type { ConnectionConfig } from './connectionConfig.ts';
 
 const TIMEOUT = 5 * SECOND;
 /** The oldest etcd that has all the calls the page makes. */
@@ -19,7 +19,10 @@ const ENDPOINT_ERRORS: readonly string[] = ['foreign', 'connectionLost', 'connec
  *
  * @returns a warning for each endpoint that does not work
  */
-export async function greet(cluster: RealCluster, { endpoints, security, login }: Access): Promise<readonly string[]> {
+export async function preflight(
+  cluster: RealCluster,
+  { endpoints, security, login }: ConnectionConfig,
+): Promise<readonly string[]> {
   const target = cluster.connect();
   const outcomes = await Promise.all(endpoints.map((endpoint) => call(target, [endpoint], { type: 'status' })));
   const problems = outcomes.flatMap((status, i): readonly string[] => {
@@ -28,8 +31,8 @@ export async function greet(cluster: RealCluster, { endpoints, security, login }
     const { code } = status.error;
     if (code === 'deadlineExceeded' || code === 'connectionPending')
       return [`${endpoint} accepts the connection but does not respond: the member hangs, or it is not etcd; check --endpoints`];
-    const connectError = cluster.refusal(endpoint);
-    if (connectError !== undefined) return [explainRefusal(endpoint, connectError, security)];
+    const connectError = cluster.connectError(endpoint);
+    if (connectError !== undefined) return [explainConnectError(endpoint, connectError, security)];
     // Any other error comes from a member, so the endpoint works.
     return ENDPOINT_ERRORS.includes(code) ? [`${endpoint}: ${describeApiError(status.error).text}`] : [];
   });

@@ -2,9 +2,9 @@
 import { utf8Decode } from '../../base/index.ts';
 import { type Channel, serveTarget } from '../../channel/index.ts';
 import { type ServeOptions, serve } from '../page/serve.ts';
-import type { Access } from './connectionConfig.ts';
 import { openCluster, type RealCluster } from './cluster.ts';
-import { greet } from './preflight.ts';
+import type { ConnectionConfig } from './connectionConfig.ts';
+import { preflight } from './preflight.ts';
 
 export interface LiveServer {
   /** The page's URL. */
@@ -15,10 +15,10 @@ export interface LiveServer {
 }
 
 /** Throws `UsageError` if no endpoint works or authentication fails. */
-export async function startLive(config: Access, where: Pick<ServeOptions, 'root' | 'port'>): Promise<LiveServer> {
+export async function startLive(config: ConnectionConfig, where: Pick<ServeOptions, 'root' | 'port'>): Promise<LiveServer> {
   const cluster = openCluster(config);
   try {
-    const faults = await greet(cluster, config);
+    const faults = await preflight(cluster, config);
     const server = await serve({ ...where, onPage: (page) => offerCluster(page, cluster, config) });
     return {
       address: `${server.url}?live`,
@@ -35,10 +35,10 @@ export async function startLive(config: Access, where: Pick<ServeOptions, 'root'
 }
 
 /** Offers two services: `cluster` sends the endpoints and user and stays open as a liveness signal; `live` carries the calls. */
-function offerCluster(page: Channel, cluster: RealCluster, { endpoints, login }: Access): void {
+function offerCluster(page: Channel, cluster: RealCluster, { endpoints, login }: ConnectionConfig): void {
   page.offer('cluster', (_, subchannel) => {
     subchannel.send({ endpoints, user: login && utf8Decode(login.name) });
-    return { take: () => undefined, ended: () => undefined };
+    return { onMessage: () => undefined, onEnd: () => undefined };
   });
   page.offer('live', (_, subchannel) => serveTarget(cluster.connect(), subchannel));
 }

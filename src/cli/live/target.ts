@@ -5,12 +5,12 @@
 import { ZERO_ID } from '../../base/index.ts';
 import {
   type ConsoleTarget,
+  decodeGrpcResponse,
+  encodeGrpcRequest,
   errorOfStatus,
   type FailedAttempt,
-  type GrpcQuestion,
-  grpcQuestion,
-  PROGRESS_QUESTION,
-  readAnswer,
+  type GrpcRequest,
+  PROGRESS_REQUEST,
   type TargetHandle,
 } from '../../console/index.ts';
 import type { ApiError, ApiRequest, StreamResponse, UnaryResponse } from '../../engine/server/index.ts';
@@ -20,10 +20,10 @@ import {
   type ClientEffect,
   type ClientEvent,
   cancelCall,
-  clientEvent,
   createClient,
+  handleClientEvent,
 } from '../../sim/index.ts';
-import type { Wire, WireCall } from './grpcConnection.ts';
+import type { GrpcClientCall, GrpcConnection } from './grpcConnection.ts';
 
 /** An endpoint that has not completed its handshake after this many ms is skipped. */
 const HANDSHAKE_TIMEOUT_MS = 1_000;
@@ -39,12 +39,12 @@ const NO_HEADER = { clusterId: ZERO_ID, memberId: ZERO_ID, revision: 0, raftTerm
 type CallUpdate = Extract<ClientEffect, { readonly type: 'failed' | 'deliver' | 'end' }>;
 
 /** @param connectionTo returns the same connection for an endpoint each time; undefined: the endpoint is not allowed */
-export function createRealTarget(connectionTo: (endpoint: string) => Wire | undefined): ConsoleTarget {
+export function createRealTarget(connectionTo: (endpoint: string) => GrpcConnection | undefined): ConsoleTarget {
   const client = createClient(Date.now() % 2 ** 32, 1);
   /** The endpoints used so far; the client sees each as the member with ordinal index + 1. */
   const knownEndpoints: string[] = [];
   const listeners = new Map<number, (update: CallUpdate) => void>();
-  const calls = new Map<number, WireCall>();
+  const calls = new Map<number, GrpcClientCall>();
   const timers = new Map<number, Set<NodeJS.Timeout>>();
   /** By call: the endpoints that have refused it because they are learners. */
   const learners = new Map<number, Set<number>>();
@@ -80,7 +80,7 @@ export function createRealTarget(connectionTo: (endpoint: string) => Wire | unde
   }
 
   function dispatch(event: ClientEvent): void {
-    applyEffects(clientEvent(client, event));
+    applyEffects(handleClientEvent(client, event));
   }
 
   function applyEffects(effects: readonly ClientEffect[]): void {
@@ -147,7 +147,7 @@ export function createRealTarget(connectionTo: (endpoint: string) => Wire | unde
     hasChoice,
   }: Extract<ClientEffect, { type: 'send' }>): void {
     if (request.type === 'watchProgress') {
-      for (const watch of request.watches) calls.get(watch)?.send(PROGRESS_QUESTION);
+      for (const watch of request.watches) calls.get(watch)?.send(PROGRESS_REQUEST);
       const response = { type: 'watchProgress', header: NO_HEADER } as const;
       wait(call, 0, () => dispatch({ type: 'answer', call, attempt, response }));
       return;
@@ -156,9 +156,9 @@ export function createRealTarget(connectionTo: (endpoint: string) => Wire | unde
       if (error.code === 'learnerNotSupported' && skipsLearner(call, member)) dispatch({ type: 'unreachable', call, attempt });
       else dispatch({ type: 'refuse', call, attempt, error });
     };
-    let question: GrpcQuestion | undefined;
+    let question: GrpcRequest | undefined;
     try {
-      question = grpcQuestion(request);
+      question = encodeGrpcRequest(request);
     } catch (error) {
       // The request comes from a page, unchecked, and this may run from a timer.
       wait(call, 0, () => refuse({ code: 'foreign', grpc: 'InvalidArgument', text: `malformed request: ${String(error)}` }));
@@ -178,13 +178,13 @@ export function createRealTarget(connectionTo: (endpoint: string) => Wire | unde
       lost: () => dispatch({ type: 'lost', call, attempt }),
     });
     const grpcCall = connection.open(question, headers, request.type === 'watch' || request.type === 'leaseKeepAlive', {
-      asked() {
+      onSent() {
         isSent = true;
       },
-      message: reader.message,
-      ended: reader.ended,
-      refused: () => dispatch({ type: 'unreachable', call, attempt }),
-      lost: (isSilent) => dispatch(isSilent ? { type: 'silent', call, attempt, member } : { type: 'lost', call, attempt }),
+      onMessage: reader.message,
+      onEnd: reader.ended,
+      onConnectError: () => dispatch({ type: 'unreachable', call, attempt }),
+      onLost: (isSilent) => dispatch(isSilent ? { type: 'silent', call, attempt, member } : { type: 'lost', call, attempt }),
     });
     calls.get(call)?.cancel();
     calls.set(call, grpcCall);
@@ -237,7 +237,7 @@ function readerOf(
   let last: UnaryResponse | StreamResponse | undefined;
   return {
     message(bytes) {
-      const read = readAnswer(request.type as Parameters<typeof readAnswer>[0], bytes); // only gRPC methods were sent
+      const read = decodeGrpcResponse(request.type as Parameters<typeof decodeGrpcResponse>[0], bytes); // only gRPC methods were sent
       if (!read.ok) return refuse(errorOfStatus({ code: INTERNAL, message: read.error }));
       const { value } = read;
       if (value.type === 'leaseKeepAlive') answer(value);

@@ -16,7 +16,7 @@ const POLICY_VIOLATION = 1008;
 
 export interface Channels {
   /** Responds with the channel key if the request comes from the server's own page. @returns false for any other URL or method */
-  answer(request: IncomingMessage, response: ServerResponse): boolean;
+  handleKeyRequest(request: IncomingMessage, response: ServerResponse): boolean;
   close(): void;
 }
 
@@ -37,7 +37,7 @@ export function openChannels(server: Server, base: string, onPage: OnPage): Chan
     else sockets.handleUpgrade(request, socket, head, (page) => void acceptPage(page, onPage));
   });
   return {
-    answer(request, response) {
+    handleKeyRequest(request, response) {
       if (request.method !== 'POST' || request.url !== path) return false;
       const isOwn = isOwnPage(request);
       response.writeHead(isOwn ? 200 : 403, { 'Content-Type': 'application/json', 'Cache-Control': 'no-store' });
@@ -84,7 +84,7 @@ function channelOver(page: WebSocket): Channel {
       fail(page, channel, error); // a service throws on a message of the wrong shape
     }
   });
-  page.on('close', channel.lose);
+  page.on('close', channel.onSocketClose);
   page.on('error', () => undefined); // `close` follows
   return channel;
 }

@@ -54,7 +54,7 @@ export function serve({ root, port = 0, host = LOOPBACK, base = '/', onPage }: S
   const server = createServer((request, response) => {
     // The share dialog in the teacher's own tab asks for this (`src/ui/features/share/networkUrls.ts`).
     if (request.url === `${base}network-addresses.txt`) sendText(response, 200, networkUrls().join('\n'));
-    else if (channels?.answer(request, response) !== true) serveStatic(folder, base, request, response);
+    else if (channels?.handleKeyRequest(request, response) !== true) serveStatic(folder, base, request, response);
   });
   if (onPage !== undefined) channels = openChannels(server, base, onPage);
   return new Promise((fulfil, reject) => {
@@ -78,7 +78,7 @@ export function serve({ root, port = 0, host = LOOPBACK, base = '/', onPage }: S
 }
 
 /** Like {@link serve}, but falls back to a free port if this one is unavailable. */
-export async function serveNear(port: number, options: Omit<ServeOptions, 'port'>): Promise<Server> {
+export async function serveWithFallbackPort(port: number, options: Omit<ServeOptions, 'port'>): Promise<Server> {
   try {
     return await serve({ ...options, port });
   } catch (error) {

@@ -11,11 +11,11 @@ import {
   type InlineRun,
   memberCount,
   nextEvent,
-  type Released,
+  type ReleasedOutput,
   SECOND,
   type SimTime,
 } from '../../sim/index.ts';
-import type { MemberSource, Visitor } from './memberSource.ts';
+import type { ClientSession, MemberSource } from './memberSource.ts';
 
 /** Client numbers, for which the page has colours and positions. Further connections share them. */
 const MAX_CLIENTS = 100;
@@ -43,7 +43,7 @@ export interface LiveOptions {
   /** The ordinal of a member that was added to the cluster; 0: it has none. */
   readonly placeOf: (member: MemberInfo) => number;
   /** Called after every advance, before its responses go to clients. Returning false withholds them and stops the cluster. */
-  readonly onReleased?: (released: Released) => boolean;
+  readonly onReleased?: (released: ReleasedOutput) => boolean;
   readonly firstCall?: number;
 }
 
@@ -130,7 +130,7 @@ export function startCluster(run: InlineRun, { ordinalOf, placeOf, onReleased, f
         return;
       }
       for (const item of released.news) if (item.type === 'end') awaited.delete(item.call);
-      callers.take(released.news, kernel.now);
+      callers.dispatch(released.news, kernel.now);
     }
   }
 
@@ -168,7 +168,7 @@ export function startCluster(run: InlineRun, { ordinalOf, placeOf, onReleased, f
     }
   }
 
-  function connect(): Visitor {
+  function connect(): ClientSession {
     const isShared = free.length === 0 && clients >= MAX_CLIENTS;
     const client = isShared ? (shared++ % MAX_CLIENTS) + 1 : (free.pop() ?? ++clients);
     return {
@@ -180,7 +180,7 @@ export function startCluster(run: InlineRun, { ordinalOf, placeOf, onReleased, f
         else leaderlessListeners.set(listener, ordinal);
         return () => leaderlessListeners.delete(listener);
       },
-      leave() {
+      close() {
         if (!isShared) free.push(client);
       },
     };

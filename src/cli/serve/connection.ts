@@ -1,16 +1,16 @@
 /** Confines an exception to the connection whose request caused it: that connection is closed, and the server goes on. */
 import type { ConsoleTarget } from '../../console/index.ts';
 import { maxMessageBytes } from '../../engine/server/index.ts';
-import type { Visitor } from './memberSource.ts';
+import type { ClientSession } from './memberSource.ts';
 
 /** A client session whose target calls back through {@link guard}. */
-export interface Connection extends Visitor {
+export interface Connection extends ClientSession {
   readonly maxMessage: number;
   /** Wraps a callback that handles this connection's input. */
   guard<A extends unknown[]>(callback: (...args: A) => void): (...args: A) => void;
 }
 
-export function guardConnection(session: Visitor, onError: (error: unknown) => void): Connection {
+export function guardConnection(session: ClientSession, onError: (error: unknown) => void): Connection {
   const guard: Connection['guard'] =
     (callback) =>
     (...args) => {

@@ -3,7 +3,7 @@ import { type InlineRun, type Kernel, leaderInline } from '../../sim/index.ts';
 
 type Link = Kernel['network']['links'][number];
 
-export interface Scene {
+export interface ControlContext {
   /** Ordinals of the cluster's members, running or not. */
   readonly members: readonly number[];
   /** 0: there is no leader. */
@@ -13,7 +13,7 @@ export interface Scene {
   isSlowed(from: number, to: number): boolean;
 }
 
-export function sceneOf(run: InlineRun): Scene {
+export function controlContextOf(run: InlineRun): ControlContext {
   const { roster, places, network, scenario } = run.kernel;
   const linkOf = (from: number, to: number) => network.links.find((link) => link.from === from && link.to === to);
   return {

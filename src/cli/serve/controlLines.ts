@@ -2,9 +2,9 @@
 import { fail, ok, type Result } from '../../base/index.ts';
 import { type Links, linksIn } from '../../runs/index.ts';
 import { type Action, MILLISECOND, SECOND, type SimTime } from '../../sim/index.ts';
-import type { Scene } from './controlContext.ts';
+import type { ControlContext } from './controlContext.ts';
 
-export type Order =
+export type ControlCommand =
   | { readonly type: 'act'; readonly actions: readonly Action[] }
   /** Virtual seconds per second; 0 freezes time. */
   | { readonly type: 'time'; readonly pace: number }
@@ -13,7 +13,7 @@ export type Order =
   | { readonly type: 'status' };
 
 /** The help text, from which the list of command names is also extracted. */
-export const WORDS = `stop 2, start 2          crash a member; restart it from its disk
+export const CONTROL_HELP = `stop 2, start 2          crash a member; restart it from its disk
 pause 2, resume 2        freeze a member's process; resume it
 cut 1-3                  drop all messages on a link; 1>3: one direction; 2: all links of a member
 split 1,2|3,4,5          partition the network into these groups
@@ -27,14 +27,14 @@ status                   show the member states and the leader
 In place of a member's number, leader means the current leader: stop leader, slow leader 200ms
 `;
 
-const NAMES = [...WORDS.matchAll(/(?:^|, )([a-z]+)(?=[ ,])(?=.* {2})/gm)].map(([, name]) => name);
+const NAMES = [...CONTROL_HELP.matchAll(/(?:^|, )([a-z]+)(?=[ ,])(?=.* {2})/gm)].map(([, name]) => name);
 const UNITS: Readonly<Record<string, SimTime>> = { us: 1, ms: MILLISECOND, s: SECOND };
 const MAX_PACE = 100;
 const MAX_SEED = 2 ** 32 - 1;
 const MAX_LATENCY: SimTime = 60 * SECOND;
 
 /** Parses one line. Fails with a message if it is malformed or names a member that does not exist. */
-export function readOrder(line: string, context: Scene): Result<Order, string> {
+export function parseControlLine(line: string, context: ControlContext): Result<ControlCommand, string> {
   const [command = '', ...rest] = line.trim().split(/\s+/);
   const argument = rest.join(' ');
   switch (command) {
@@ -88,19 +88,19 @@ export function readOrder(line: string, context: Scene): Result<Order, string> {
 }
 
 /** Drops actions that affect no link. */
-function act(actions: readonly Action[]): Result<Order, string> {
+function act(actions: readonly Action[]): Result<ControlCommand, string> {
   return ok({ type: 'act', actions: actions.filter((action) => !('links' in action) || action.links.length > 0) });
 }
 
 /** Replaces `leader` and `n2` by plain ordinals. Fails if a member does not exist. */
-function resolveMembers(argument: string, { members, leader }: Scene): Result<string, string> {
+function resolveMembers(argument: string, { members, leader }: ControlContext): Result<string, string> {
   if (/\bleader\b/.test(argument) && leader === 0) return fail('there is no leader now');
   const named = argument.replace(/\bleader\b/g, `${leader}`).replace(/\bn(?=\d)/g, '');
   const unknown = named.match(/\d+/g)?.find((member) => !members.includes(Number(member)));
   return unknown === undefined ? ok(named) : fail(`there is no n${unknown}`);
 }
 
-function ofMember(argument: string, context: Scene, action: (member: number) => Action): Result<Order, string> {
+function ofMember(argument: string, context: ControlContext, action: (member: number) => Action): Result<ControlCommand, string> {
   const named = resolveMembers(argument, context);
   if (!named.ok) return named;
   return /^\d$/.test(named.value)
@@ -108,7 +108,11 @@ function ofMember(argument: string, context: Scene, action: (member: number) => 
     : fail(`a member is ${context.members.join(', ')} or leader, not "${argument}"`);
 }
 
-function ofLinks(argument: string, context: Scene, actions: (links: Links) => readonly Action[]): Result<Order, string> {
+function ofLinks(
+  argument: string,
+  context: ControlContext,
+  actions: (links: Links) => readonly Action[],
+): Result<ControlCommand, string> {
   const named = resolveMembers(argument, context);
   if (!named.ok) return named;
   const { value } = named;

@@ -4,7 +4,9 @@ import type { AddressInfo } from 'node:net';
 import { isKey, newKey } from '../page/originCheck.ts';
 
 /** The JSON response to one control line. */
-export type Answer = { readonly ok: true; readonly [field: string]: unknown } | { readonly ok: false; readonly error: string };
+export type ControlResponse =
+  | { readonly ok: true; readonly [field: string]: unknown }
+  | { readonly ok: false; readonly error: string };
 
 export interface Control {
   /** Includes the secret key. */
@@ -15,7 +17,7 @@ export interface Control {
 const MAX_BODY_LENGTH = 100_000;
 
 /** @param execute runs one control line @param save returns the run so far as a file, or the reason why there is none */
-export function openControl(execute: (line: string) => Promise<Answer>, save: () => Buffer | string): Promise<Control> {
+export function openControl(execute: (line: string) => Promise<ControlResponse>, save: () => Buffer | string): Promise<Control> {
   const key = `/${newKey()}`;
   const server = createServer((request, response) => {
     route(request, response).catch((error: unknown) => {
@@ -50,7 +52,7 @@ export function openControl(execute: (line: string) => Promise<Answer>, save: ()
 async function executeLines(
   request: IncomingMessage,
   response: ServerResponse,
-  execute: (line: string) => Promise<Answer>,
+  execute: (line: string) => Promise<ControlResponse>,
 ): Promise<void> {
   let body = '';
   try {
@@ -60,7 +62,7 @@ async function executeLines(
     return; // the client has disconnected
   }
   if (body.length > MAX_BODY_LENGTH) return sendError(response, 413, `at most ${MAX_BODY_LENGTH} characters`);
-  const results: Answer[] = [];
+  const results: ControlResponse[] = [];
   for (const line of body.split('\n')) if (line.trim() !== '') results.push(await execute(line));
   response.writeHead(results.every(({ ok }) => ok) ? 200 : 400, { 'Content-Type': 'application/json' });
   response.end(results.map((result) => `${JSON.stringify(result)}\n`).join(''));
@@ -73,5 +75,5 @@ function sendRun(response: ServerResponse, run: Buffer | string): void {
 
 function sendError(response: ServerResponse, status: number, error: string): void {
   response.writeHead(status, { 'Content-Type': 'application/json' });
-  response.end(`${JSON.stringify({ ok: false, error } satisfies Answer)}\n`);
+  response.end(`${JSON.stringify({ ok: false, error } satisfies ControlResponse)}\n`);
 }

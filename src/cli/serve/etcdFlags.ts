@@ -4,7 +4,7 @@
  */
 import { existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { type KnownOptions, type ParsedWords, UsageError } from '../shared/options.ts';
+import { type KnownOptions, type ParsedArgs, UsageError } from '../shared/options.ts';
 import { BOOLEAN_FLAGS, FLAGS } from './flags.ts';
 
 const names = (list: string): readonly string[] => list.split(/\s+/);
@@ -77,7 +77,7 @@ export const ETCD_OPTIONS: Required<KnownOptions> = {
 };
 
 /** Replaces etcd's flags by ours, and creates the `--data-dir`. Throws {@link UsageError}. @param warn takes a line for standard error */
-export function translateEtcdFlags(words: ParsedWords, warn: (line: string) => void): ParsedWords {
+export function translateEtcdFlags(words: ParsedArgs, warn: (line: string) => void): ParsedArgs {
   const values = new Map<string, string>();
   const ignored: string[] = [];
   for (const [typed, value] of words.values) {

@@ -11,7 +11,7 @@ import { FileError } from './files.ts';
 type StartTime = (pid: number) => string | undefined;
 
 /** Throws {@link FileError} if another process holds the lock, or the lock file cannot be created. @returns releases the lock */
-export function claimFile(path: string, self = process.pid, startTimeOf: StartTime = processStartTime): () => void {
+export function acquireFileLock(path: string, self = process.pid, startTimeOf: StartTime = processStartTime): () => void {
   const folder = dirname(path);
   const nameOf = (pid: number, startTime: string) => `${basename(path)}.${pid}-${startTime}.lock`;
   const own = nameOf(self, startTimeOf(self) ?? '');

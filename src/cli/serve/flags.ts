@@ -2,7 +2,7 @@
 import { parseGoDuration } from '../../base/index.ts';
 import { type FeatureGate, type ServerOptions as MemberOptions, optionsError } from '../../engine/server/index.ts';
 import { MILLISECOND, type Scenario } from '../../sim/index.ts';
-import { integerOption, type ParsedWords, toBoolean, UsageError } from '../shared/options.ts';
+import { integerOption, type ParsedArgs, toBoolean, UsageError } from '../shared/options.ts';
 import { autoCompactionOf } from './compaction.ts';
 
 export const FLAGS = [
@@ -31,7 +31,7 @@ export const BOOLEAN_FLAGS: readonly string[] = ['pre-vote', 'strict-reconfig-ch
 export type ClusterSettings = Partial<Pick<Scenario, 'preVote' | 'quotaBytes' | 'catchUpEntries' | 'snapshotCount'>>;
 
 /** Throws {@link UsageError}. */
-export function clusterSettingsOf(words: ParsedWords): ClusterSettings {
+export function clusterSettingsOf(words: ParsedArgs): ClusterSettings {
   const has = (flag: (typeof FLAGS)[number]) => words.values.has(flag);
   const integer = (flag: (typeof FLAGS)[number], min: number) => integerOption(words, flag, 0, min, Number.MAX_SAFE_INTEGER);
   return {
@@ -44,7 +44,7 @@ export function clusterSettingsOf(words: ParsedWords): ClusterSettings {
 }
 
 /** Throws {@link UsageError}. */
-export function memberOptionsOf(words: ParsedWords): MemberOptions {
+export function memberOptionsOf(words: ParsedArgs): MemberOptions {
   const autoCompaction = autoCompactionOf(words.values.get('auto-compaction-mode'), words.values.get('auto-compaction-retention'));
   const has = (flag: (typeof FLAGS)[number]) => words.values.has(flag);
   const options: MemberOptions = {
@@ -90,7 +90,7 @@ function featureGatesOf(list: string): readonly FeatureGate[] {
 }
 
 /** µs. */
-function timeOf({ values }: ParsedWords, name: string): number {
+function timeOf({ values }: ParsedArgs, name: string): number {
   const value = values.get(name) ?? '';
   const time = parseGoDuration(value);
   if (!time.ok || time.value < 1 || !Number.isSafeInteger(time.value))

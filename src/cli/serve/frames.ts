@@ -8,21 +8,21 @@ const PREFIX = 5;
 const INTERNAL = 13;
 const RESOURCE_EXHAUSTED = 8;
 
-export interface Reader {
+export interface FrameReader {
   /** The size limit of one message, in bytes. */
-  readonly most: number;
+  readonly maxSize: number;
   /** Whether the stream's `grpc-encoding` is gzip. */
   readonly isGzip?: boolean;
   /** Once this returns true, further data is discarded. */
   readonly isOver: () => boolean;
-  readonly take: (message: Bytes) => void;
+  readonly onMessage: (message: Bytes) => void;
   /** Called for a malformed or oversized message. */
-  readonly refuse: (status: GrpcStatus) => void;
+  readonly onError: (status: GrpcStatus) => void;
   /** The stream has ended. @param isTruncated in the middle of a message */
-  readonly end?: (isTruncated: boolean) => void;
+  readonly onEnd?: (isTruncated: boolean) => void;
 }
 
-export function readFrames(stream: Readable, { most, isGzip = false, isOver, take, refuse, end }: Reader): void {
+export function readFrames(stream: Readable, { maxSize, isGzip = false, isOver, onMessage, onError, onEnd }: FrameReader): void {
   let parts: Buffer[] = [];
   let length = 0;
   let wanted = PREFIX;
@@ -34,21 +34,21 @@ export function readFrames(stream: Readable, { most, isGzip = false, isOver, tak
       const [first] = parts;
       const whole = parts.length === 1 && first !== undefined ? first : Buffer.concat(parts);
       const size = whole.readUInt32BE(1);
-      if (size > most)
-        return refuse({ code: RESOURCE_EXHAUSTED, message: `grpc: received message larger than max (${size} vs. ${most})` });
+      if (size > maxSize)
+        return onError({ code: RESOURCE_EXHAUSTED, message: `grpc: received message larger than max (${size} vs. ${maxSize})` });
       parts = [whole];
       wanted = PREFIX + size;
       if (length < wanted) return;
-      const message = unpack(whole.readUInt8(0), isGzip, whole.subarray(PREFIX, wanted), most);
+      const message = unpack(whole.readUInt8(0), isGzip, whole.subarray(PREFIX, wanted), maxSize);
       parts = [whole.subarray(wanted)];
       length -= wanted;
       wanted = PREFIX;
-      if (typeof message !== 'string') return refuse(message);
-      take(message);
+      if (typeof message !== 'string') return onError(message);
+      onMessage(message);
     }
   });
   stream.on('end', () => {
-    if (!isOver()) end?.(length > 0);
+    if (!isOver()) onEnd?.(length > 0);
   });
 }
 
@@ -67,7 +67,7 @@ function unpack(format: number, isGzip: boolean, bytes: Buffer, most: number): B
   }
 }
 
-export function frame(message: Bytes): Buffer {
+export function encodeFrame(message: Bytes): Buffer {
   const bytes = Buffer.allocUnsafe(PREFIX + message.length);
   bytes[0] = 0;
   bytes.writeUInt32BE(message.length, 1);

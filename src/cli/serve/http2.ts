@@ -3,7 +3,7 @@ import { constants, type IncomingHttpHeaders, type OutgoingHttpHeaders, type Ser
 import type { Bytes } from '../../base/index.ts';
 import { beginGrpc, type GrpcStatus } from '../../console/index.ts';
 import type { Connection } from './connection.ts';
-import { frame, readFrames } from './frames.ts';
+import { encodeFrame, readFrames } from './frames.ts';
 
 /** Buffered bytes at which a slow client gets backpressure: one and a half times the largest message. */
 const MAX_BUFFERED_BYTES = 3 * 1024 * 1024;
@@ -61,7 +61,7 @@ export function serveGrpc(stream: ServerHttp2Stream, headers: IncomingHttpHeader
         stream.respond(HEAD, { waitForTrailers: true });
         stream.on('wantTrailers', () => stream.sendTrailers(trailersOf(status)));
       }
-      stream.write(frame(message));
+      stream.write(encodeFrame(message));
       return stream.writableLength < MAX_BUFFERED_BYTES;
     },
     end: (finalStatus = OK) => end(finalStatus),
@@ -76,12 +76,12 @@ export function serveGrpc(stream: ServerHttp2Stream, headers: IncomingHttpHeader
     guard(() => handler.drained()),
   );
   readFrames(stream, {
-    most: maxMessage,
+    maxSize: maxMessage,
     isGzip: headers['grpc-encoding'] === 'gzip',
     isOver: () => isOver,
-    take: guard((message) => handler.message(message)),
-    refuse,
-    end: guard((isTruncated) => (isTruncated ? refuse({ code: INTERNAL, message: 'unexpected EOF' }) : handler.halfClose())),
+    onMessage: guard((message) => handler.message(message)),
+    onError: refuse,
+    onEnd: guard((isTruncated) => (isTruncated ? refuse({ code: INTERNAL, message: 'unexpected EOF' }) : handler.halfClose())),
   });
   const cancel = guard(() => {
     if (!isOver) handler.cancel();

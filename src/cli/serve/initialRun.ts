@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs';
 import { type Bytes, chunkPush, chunkSlice, chunkTruncate } from '../../base/index.ts';
 import { createKv, snapshotKv } from '../../engine/kv/index.ts';
 import { encodeSnapshotFile, type ServerOptions as MemberOptions, type StateSnapshot } from '../../engine/server/index.ts';
-import { ENGLISH, sayRunRefusal } from '../../i18n/index.ts';
-import { type KeptRun, type RunRefusal, readRunFile } from '../../runs/index.ts';
+import { ENGLISH, formatRunReadError } from '../../i18n/index.ts';
+import { type RunReadError, readRunFile, type SavedRun } from '../../runs/index.ts';
 import {
   advanceInline,
   createInlineRun,
@@ -25,7 +25,7 @@ const HEAD_START = 10 * SECOND;
 /** Latencies of loopback and a fast disk, in µs: a response takes about as long as its computation. */
 const QUICK = { latency: 50, jitter: 10, clientLatency: 1, diskSync: 50 } as const;
 
-export interface Founding {
+export interface ServedRunOptions {
   readonly settings?: ClusterSettings | undefined;
   readonly members: number;
   readonly seed: number;
@@ -37,7 +37,7 @@ export interface Founding {
   readonly snapshot: StateSnapshot | undefined;
 }
 
-export function foundRun({ members, seed, clientPorts, options = {}, settings, snapshot }: Founding): InlineRun {
+export function createServedRun({ members, seed, clientPorts, options = {}, settings, snapshot }: ServedRunOptions): InlineRun {
   const epoch = Date.now() - HEAD_START / 1_000;
   const scenario: Scenario = { ...freshScenario(members, seed), ...QUICK, ...settings, options, boot: 'etcd', epoch, clientPorts };
   if (snapshot === undefined) {
@@ -69,10 +69,10 @@ function createRestoredRun(scenario: Scenario, state: StateSnapshot): InlineRun 
 }
 
 /** Reads a run file. Throws {@link UsageError} if it is invalid. */
-export function readRun(path: string): KeptRun {
+export function readRun(path: string): SavedRun {
   const read = readRunFile(readBytes(path));
-  const refuse = (refusal: RunRefusal): never => {
-    const { why, where } = sayRunRefusal(ENGLISH, refusal);
+  const refuse = (refusal: RunReadError): never => {
+    const { why, where } = formatRunReadError(ENGLISH, refusal);
     throw new UsageError([path, where, why].filter((part) => part !== '').join(': '));
   };
   if (!read.ok) return refuse(read.error);
@@ -83,7 +83,7 @@ export function readRun(path: string): KeptRun {
 }
 
 /** Replays a run up to the moment at which it opens. */
-export function repeatRun({ scenario, journal, place }: KeptRun, clientPorts: readonly number[]): InlineRun {
+export function replayRun({ scenario, journal, place }: SavedRun, clientPorts: readonly number[]): InlineRun {
   const run = createInlineRun({ ...scenario, clientPorts }, { journal: journal.filter(({ at }) => at <= place.at) });
   advanceInline(run, place.at + 1);
   return run;

@@ -3,8 +3,8 @@
  * found only where it breaks the structure: the JSON, the sequence of indexes and terms, an entry's size or its encoding.
  */
 import { decodeConfChange, type Entry, makeEntry } from '../../engine/raft/index.ts';
-import { type DiskRecord, decodeClusterCommand, decodeCommand, findFlaw } from '../../engine/server/index.ts';
-import { assertScenario, foundingRecords, type Scenario } from '../../sim/index.ts';
+import { type DiskRecord, decodeClusterCommand, decodeCommand, findInvalidPath } from '../../engine/server/index.ts';
+import { assertScenario, initialDiskRecords, type Scenario } from '../../sim/index.ts';
 import type { KeepParser } from './keepFormat.ts';
 import type { SnapshotRecord } from './replay.ts';
 
@@ -54,7 +54,7 @@ function parseHeader(header: string): { readonly scenario: Scenario; readonly fo
   try {
     const { scenario }: { scenario: Scenario } = JSON.parse(header); // the next two lines throw unless it is one
     assertScenario(scenario);
-    return { scenario, founding: foundingRecords(scenario)[0]?.find((record) => record.type === 'snapshot') };
+    return { scenario, founding: initialDiskRecords(scenario)[0]?.find((record) => record.type === 'snapshot') };
   } catch {
     throw new Error('the header is malformed');
   }
@@ -62,7 +62,7 @@ function parseHeader(header: string): { readonly scenario: Scenario; readonly fo
 
 function checkSnapshot(record: SnapshotRecord): SnapshotRecord {
   const hasPosition = Number.isSafeInteger(record.snapshot?.index) && Number.isSafeInteger(record.snapshot.term);
-  const flaw = hasPosition ? findFlaw(record.state) : 'its index';
+  const flaw = hasPosition ? findInvalidPath(record.state) : 'its index';
   if (flaw !== undefined) throw new Error(`the snapshot is malformed at ${flaw === '' ? 'its state' : flaw}`);
   return record;
 }

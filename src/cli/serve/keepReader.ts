@@ -1,6 +1,6 @@
 /** Reads a keep file of any version as a stream of lines, and tells an interrupted append from damage. Never changes the file. */
 import { closeSync, existsSync, openSync, readSync } from 'node:fs';
-import { findFlaw, type StateSnapshot } from '../../engine/server/index.ts';
+import { findInvalidPath, type StateSnapshot } from '../../engine/server/index.ts';
 import { attempt, FileError, messageOf } from './files.ts';
 import { createParser, type KeepParser } from './keepFormat.ts';
 import { createVersion1Parser } from './keepFormat1.ts';
@@ -23,7 +23,7 @@ interface Line {
  * @param warn called if the end of the file is missing
  * @returns undefined if the file is empty or does not exist
  */
-export function readKept(path: string, warn: (message: string) => void): StateSnapshot | undefined {
+export function readKeepFile(path: string, warn: (message: string) => void): StateSnapshot | undefined {
   if (!existsSync(path)) return undefined;
   let file: number | undefined;
   try {
@@ -90,7 +90,7 @@ function parse(
 function restore(path: string, lastLine: number, log: ReturnType<KeepParser['finish']>): StateSnapshot {
   try {
     const state = replay(log);
-    if (findFlaw(state) === undefined) return state;
+    if (findInvalidPath(state) === undefined) return state;
   } catch {
     // Only damage in a file without checksums gets here.
   }

@@ -5,7 +5,7 @@
 import { closeSync, fsyncSync, ftruncateSync, openSync, writeSync } from 'node:fs';
 import { assert } from '../../base/index.ts';
 import { confStateOf, type Entry, raftEntryAt, raftTermAt } from '../../engine/raft/index.ts';
-import { type Member, takeState } from '../../engine/server/index.ts';
+import { captureState, type Member } from '../../engine/server/index.ts';
 import type { InlineRun } from '../../sim/index.ts';
 import { attempt, FileError, followLinks, messageOf, replaceFile } from './files.ts';
 import { encodeHeader, encodeLine, entryRecord, type KeepRecord, snapshotRecords, snapshotSize } from './keepFormat.ts';
@@ -20,9 +20,9 @@ const REWRITE_SHARE = 0.75;
 const WRITE_BYTES = 1024 * 1024;
 
 /** Both methods throw {@link FileError}. After a failure the keeper is closed, and the file holds all that was persisted before. */
-export interface Keeper {
+export interface KeepWriter {
   /** Persists what the member has applied since the last call. The first call replaces the file. */
-  keep(member: Member): void;
+  persist(member: Member): void;
   close(): void;
 }
 
@@ -40,7 +40,7 @@ export function newestMember({ hosts }: InlineRun): Member | undefined {
   return newest;
 }
 
-export function createKeeper(path: string): Keeper {
+export function createKeepWriter(path: string): KeepWriter {
   const target = followLinks(path);
   let file: number | undefined;
   let tail: Tail = { size: 0, lines: 0, crc: 0 };
@@ -74,7 +74,7 @@ export function createKeeper(path: string): Keeper {
   }
 
   function measure(member: Member): void {
-    limit = { bytes: 2 * snapshotSize(takeState(member)) + SLACK_BYTES, compaction: member.kv.finishedCompactRevision };
+    limit = { bytes: 2 * snapshotSize(captureState(member)) + SLACK_BYTES, compaction: member.kv.finishedCompactRevision };
   }
 
   function rewrite(member: Member): void {
@@ -82,7 +82,7 @@ export function createKeeper(path: string): Keeper {
     const term = raftTermAt(raft, index);
     assert(term !== undefined, 'the term of the last applied entry is known', { index });
     const snapshot = { index, term, confState: confStateOf(raft), data: '' };
-    const records = snapshotRecords({ type: 'snapshot', snapshot, state: takeState(member) }, member.config.options ?? {});
+    const records = snapshotRecords({ type: 'snapshot', snapshot, state: captureState(member) }, member.config.options ?? {});
     release(); // Windows cannot rename over an open file
     replaceFile(target, `${target}.next`, (next) => {
       tail = writeRecords(next, { size: encodeHeader(0).length, lines: 1, crc: 0 }, records);
@@ -109,7 +109,7 @@ export function createKeeper(path: string): Keeper {
   }
 
   return {
-    keep: (member) => guarded(() => keep(member)),
+    persist: (member) => guarded(() => keep(member)),
     close: () =>
       guarded(() => {
         if (file !== undefined) fsyncSync(file);

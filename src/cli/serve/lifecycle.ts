@@ -75,7 +75,7 @@ export function runUntilExit(server: Server, savePath: string | undefined): void
   input.on('line', (line) => {
     if (line.trim() === '') return;
     queue = queue.then(async () => {
-      process.stdout.write(`${JSON.stringify(await server.obey(line))}\n`);
+      process.stdout.write(`${JSON.stringify(await server.execute(line))}\n`);
     });
   });
   input.on('error', () => void end());

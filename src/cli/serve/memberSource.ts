@@ -3,7 +3,7 @@ import type { MemberState } from '../../channel/index.ts';
 import type { ConsoleTarget } from '../../console/index.ts';
 
 /** The cluster's client for one external connection. */
-export interface Visitor {
+export interface ClientSession {
   readonly target: ConsoleTarget;
   /** The size limit of a gRPC message, in bytes; omitted: etcd's default. */
   readonly maxMessage?: number;
@@ -15,12 +15,12 @@ export interface Visitor {
    */
   whenLeaderless?(endpoint: string, listener: () => void): () => unknown;
   /** Called when the connection has closed. */
-  leave(): void;
+  close(): void;
 }
 
 /** A cluster for real clients. Its targets address a member by the endpoint of its port. */
 export interface MemberSource {
-  connect(): Visitor;
+  connect(): ClientSession;
   /** Subscribes to member state changes; first reports the current states. */
   onMember(listener: (ordinal: number, state: MemberState) => void): void;
 }

@@ -7,7 +7,7 @@ import { type AddressInfo, createServer, type Socket } from 'node:net';
 import { type Connection, guardConnection } from './connection.ts';
 import { serveJson } from './http1.ts';
 import { serveGrpc } from './http2.ts';
-import type { Visitor } from './memberSource.ts';
+import type { ClientSession } from './memberSource.ts';
 import { GatewayRequest, serveWebSocket } from './webSocket.ts';
 
 export interface MemberPort {
@@ -41,7 +41,7 @@ const CONNECTION_WINDOW = 2 ** 23;
 export function openPort(
   port: number,
   endpointOf: (port: number) => string,
-  connect: () => Visitor | undefined,
+  connect: () => ClientSession | undefined,
 ): Promise<MemberPort> {
   const sockets = new Map<Socket, Connection>();
   const sessions = new WeakMap<Http2Session, Connection>();
@@ -87,7 +87,7 @@ export function openPort(
     socket.on('error', () => undefined); // a client that leaves is no error
     socket.on('close', () => {
       sockets.delete(socket);
-      client.leave();
+      client.close();
     });
     let received = Buffer.alloc(0);
     socket.on('data', function detectProtocol(part: Buffer) {

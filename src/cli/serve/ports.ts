@@ -1,9 +1,9 @@
 /** Opens, pauses and closes the ports of all members to follow their process states. */
 import type { MemberState } from '../../channel/index.ts';
-import { type MemberPort, openPort } from './port.ts';
 import type { MemberSource } from './memberSource.ts';
+import { type MemberPort, openPort } from './port.ts';
 
-export const LAST_PORT = 65_535;
+export const MAX_PORT = 65_535;
 
 export interface Ports {
   /** By ordinal - 1, including the ports reserved for future members. */
@@ -21,7 +21,7 @@ export function endpointAt(port: number): string {
 
 /** `count` consecutive ports from `first`. @param first 0: any free ports */
 export function portsFrom(first: number, count: number): readonly number[] {
-  return Array.from({ length: count }, (_, i) => (first === 0 || first + i > LAST_PORT ? 0 : first + i));
+  return Array.from({ length: count }, (_, i) => (first === 0 || first + i > MAX_PORT ? 0 : first + i));
 }
 
 /**
@@ -52,7 +52,7 @@ export async function openPorts(
     numbers.push(port.port);
   }
   // These are not opened yet: whether they are free shows when a member joins.
-  for (let next = Math.max(...numbers) + 1; numbers.length < slots; next = (next % LAST_PORT) + 1)
+  for (let next = Math.max(...numbers) + 1; numbers.length < slots; next = (next % MAX_PORT) + 1)
     numbers.push(wanted[numbers.length] ?? next);
 
   async function settle(i: number, state: MemberState): Promise<void> {

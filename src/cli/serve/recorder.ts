@@ -2,18 +2,18 @@
  * Records the actions of a served run for `--save`, in bounded memory. The journal is split into segments, each with the store that it
  * started from, and only the last two stay. A recording that lacks the first segment starts from a new cluster with that store.
  */
-import { type Member, type StateSnapshot, takeState } from '../../engine/server/index.ts';
+import { captureState, type Member, type StateSnapshot } from '../../engine/server/index.ts';
 import {
   type Action,
-  forgetJournal,
   type InlineRun,
   type JournalEntry,
   type Scenario,
   SECOND,
   type SimTime,
+  trimJournal,
 } from '../../sim/index.ts';
-import { newestMember } from './keepWriter.ts';
 import { isSlowedLink } from './controlContext.ts';
+import { newestMember } from './keepWriter.ts';
 
 /** A segment ends at this many actions, or when its requests carry this many bytes. */
 const MAX_SEGMENT_ACTIONS = 25_000;
@@ -41,7 +41,7 @@ export interface Recording {
 
 export interface Recorder {
   /** Call after every advance, with the actions that it carried out. */
-  note(actions: readonly JournalEntry[]): void;
+  record(actions: readonly JournalEntry[]): void;
   /** The time from which the run can be replayed; 0: from its start. */
   since(): SimTime;
   /** The run from {@link since} on. */
@@ -56,13 +56,13 @@ export function createRecorder(run: InlineRun, initialState?: StateSnapshot): Re
   let segments: readonly [Segment, ...Segment[]] = [
     { from: 0, state: initialState, faults: [], actions: kernel.journal.slice(0, kernel.done) },
   ];
-  let forgotten = forgetJournal(kernel, 0);
+  let forgotten = trimJournal(kernel, 0);
   let segmentBytes = 0;
   /** Stays referenced after it has crashed, so that the store is known while all members are down. */
   let newest: Member | undefined = newestMember(run);
 
   function segmentFromNow(): Segment | undefined {
-    return newest && { from: kernel.now, state: takeState(newest), faults: faultsOf(run), actions: [] };
+    return newest && { from: kernel.now, state: captureState(newest), faults: faultsOf(run), actions: [] };
   }
 
   function recordingOf({ from, state, faults }: Segment, actions: readonly JournalEntry[]): Recording {
@@ -73,7 +73,7 @@ export function createRecorder(run: InlineRun, initialState?: StateSnapshot): Re
   }
 
   return {
-    note(actions) {
+    record(actions) {
       const running = newestMember(run);
       if (running !== undefined && running.appliedIndex >= (newest?.appliedIndex ?? 0)) newest = running;
       const segment = segments.at(-1);
@@ -82,7 +82,7 @@ export function createRecorder(run: InlineRun, initialState?: StateSnapshot): Re
         segment.actions.push(entry);
         if (entry.action.type === 'call') segmentBytes += payloadSize(entry.action.request);
       }
-      forgotten = forgetJournal(kernel, forgotten);
+      forgotten = trimJournal(kernel, forgotten);
       const isFull = segment.actions.length >= MAX_SEGMENT_ACTIONS || segmentBytes >= MAX_SEGMENT_BYTES;
       const next = isFull ? segmentFromNow() : undefined;
       if (next === undefined) return;

@@ -1,7 +1,7 @@
 /** Rebuilds a store from a snapshot and the committed entries after it, by booting a member that is in no cluster. */
 import { assert, toId64, ZERO_ID } from '../../base/index.ts';
 import { type Entry, etcdRules } from '../../engine/raft/index.ts';
-import { bootMember, type DiskRecord, etcdServerRules, type StateSnapshot, takeState } from '../../engine/server/index.ts';
+import { bootMember, captureState, type DiskRecord, etcdServerRules, type StateSnapshot } from '../../engine/server/index.ts';
 import { clusterOf, type Scenario } from '../../sim/index.ts';
 
 const OUTSIDER_ID = toId64(1);
@@ -46,5 +46,5 @@ export function replay({ scenario, base, entries }: CommittedLog): StateSnapshot
     0,
   );
   assert(member.appliedIndex === index, 'a member applies its committed entries at boot', { applied: member.appliedIndex, index });
-  return takeState(member);
+  return captureState(member);
 }

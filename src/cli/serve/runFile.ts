@@ -2,19 +2,19 @@
 import { isUtf8 } from 'node:buffer';
 import { compact, compactStep, restoreKv, snapshotKv } from '../../engine/kv/index.ts';
 import { encodeSnapshotFile, type StateSnapshot } from '../../engine/server/index.ts';
-import { ENGLISH, sayRunRefusal } from '../../i18n/index.ts';
-import { MOST_FILE_BYTES, toRunFile } from '../../runs/index.ts';
+import { ENGLISH, formatRunReadError } from '../../i18n/index.ts';
+import { MAX_FILE_BYTES, toRunFile } from '../../runs/index.ts';
 import type { Recorder, Recording } from './recorder.ts';
 
 const TITLE = 'etcdscope serve';
 /** A larger store is saved without its history: encoding takes seconds, and a supervisor kills a process that is slow to exit. */
 const MAX_HISTORY_BYTES = 10_000_000;
 const BASE64_RATIO = 4 / 3;
-const TOO_LARGE = `a run file has at most ${MOST_FILE_BYTES.toLocaleString('en')} bytes`;
+const TOO_LARGE = `a run file has at most ${MAX_FILE_BYTES.toLocaleString('en')} bytes`;
 
 /** Whether the store alone exceeds a run file. Its JSON may then also exceed V8's longest string. */
 export function exceedsRunFile(state: StateSnapshot): boolean {
-  return storeExceeds(state, MOST_FILE_BYTES);
+  return storeExceeds(state, MAX_FILE_BYTES);
 }
 
 /**
@@ -36,7 +36,7 @@ export function encodeRun(recorder: Recorder, warn: (message: string) => void): 
 
 function encodeRecording({ state, scenario, journal, end }: Recording): Buffer | string {
   // An estimate from below saves the seconds that it takes to encode a file that is then refused.
-  const room = MOST_FILE_BYTES - stringsSize(journal.map(({ action }) => (action.type === 'call' ? action.request : undefined)));
+  const room = MAX_FILE_BYTES - stringsSize(journal.map(({ action }) => (action.type === 'call' ? action.request : undefined)));
   if (room < 0 || (state !== undefined && storeExceeds(state, room))) return TOO_LARGE;
   // Preset logs and a revision bump describe the original start, not a later store.
   const { logs: _logs, restoreOptions: _restoreOptions, ...restartable } = scenario;
@@ -51,7 +51,7 @@ function encodeRecording({ state, scenario, journal, end }: Recording): Buffer |
     digests: [],
   });
   if (file.ok) return Buffer.from(file.value, 'latin1');
-  const { why, where } = sayRunRefusal(ENGLISH, file.error);
+  const { why, where } = formatRunReadError(ENGLISH, file.error);
   return [where, why].filter((part) => part !== '').join(': ');
 }
 

@@ -2,18 +2,18 @@
 import type { ServerOptions as MemberOptions, StateSnapshot } from '../../engine/server/index.ts';
 import { type InlineRun, MAX_MEMBERS, SECOND } from '../../sim/index.ts';
 import { UsageError } from '../shared/options.ts';
-import { type Founding, foundRun, readRun, repeatRun } from './initialRun.ts';
-import { claimFile } from './fileLock.ts';
 import { type LiveCluster, startCluster } from './cluster.ts';
-import { type Answer, openControl } from './controlPort.ts';
+import { controlContextOf } from './controlContext.ts';
+import { parseControlLine } from './controlLines.ts';
+import { type ControlResponse, openControl } from './controlPort.ts';
+import { acquireFileLock } from './fileLock.ts';
 import { checkWritable, FileError, followLinks, isRegularOrMissing, messageOf } from './files.ts';
-import { createKeeper, type Keeper, newestMember } from './keepWriter.ts';
-import { readKept } from './keepReader.ts';
+import { createServedRun, readRun, replayRun, type ServedRunOptions } from './initialRun.ts';
+import { readKeepFile } from './keepReader.ts';
+import { createKeepWriter, type KeepWriter, newestMember } from './keepWriter.ts';
 import { endpointAt, openPorts, portsFrom } from './ports.ts';
 import { createRecorder, type Recorder } from './recorder.ts';
 import { encodeRun, exceedsRunFile } from './runFile.ts';
-import { sceneOf } from './controlContext.ts';
-import { readOrder } from './controlLines.ts';
 
 export interface ServerOptions {
   readonly members: number;
@@ -21,7 +21,7 @@ export interface ServerOptions {
   readonly port: number;
   /** Fails if that port is taken; omitted: another one is used. */
   readonly isPortRequired?: boolean;
-  readonly settings?: Founding['settings'];
+  readonly settings?: ServedRunOptions['settings'];
   readonly seed: number;
   /** Server flags of all members; omitted: etcd's defaults. */
   readonly options?: MemberOptions;
@@ -39,7 +39,7 @@ export interface Server {
   /** The URL of the control port, including its secret key. */
   readonly control: string;
   /** Carries out one control line. */
-  obey(line: string): Promise<Answer>;
+  execute(line: string): Promise<ControlResponse>;
   /** The run so far as a run file, or the reason why there is none. @param warn called if the run had to be shortened */
   save(warn?: (message: string) => void): Buffer | string;
   /** Resolves with the error if the keep file cannot be written. The cluster has then stopped, and acknowledges nothing more. */
@@ -51,7 +51,7 @@ export interface Server {
 interface Instance {
   readonly cluster: LiveCluster;
   readonly recorder: Recorder;
-  readonly keeper: Keeper | undefined;
+  readonly keeper: KeepWriter | undefined;
 }
 
 /** Throws {@link UsageError} if a file is invalid, cannot be written, or is locked by another process. */
@@ -75,13 +75,13 @@ export async function startServer(options: ServerOptions): Promise<Server> {
 function lockKeepFile(path: string): () => void {
   checkWritable(path);
   if (!isRegularOrMissing(path)) throw new FileError(`${path} is not a regular file`);
-  return claimFile(followLinks(path));
+  return acquireFileLock(followLinks(path));
 }
 
 async function openServer(options: ServerOptions): Promise<Server> {
   const { members: wanted, port, seed: firstSeed, options: memberOptions = {}, keep, run: path } = options;
   const print = (message: string) => void process.stderr.write(`${message}\n`);
-  const restoredState = keep === undefined ? undefined : readKept(keep, options.warn ?? print);
+  const restoredState = keep === undefined ? undefined : readKeepFile(keep, options.warn ?? print);
   if (restoredState !== undefined && path !== undefined)
     throw new UsageError(`${keep} already holds a store: --run needs a new --keep file`);
   const savedRun = path === undefined ? undefined : readRun(path);
@@ -94,14 +94,14 @@ async function openServer(options: ServerOptions): Promise<Server> {
   const endpoints = ports.numbers.map(endpointAt);
   let seed = savedRun?.scenario.seed ?? firstSeed;
   const createRun = (snapshot?: StateSnapshot) =>
-    foundRun({ members, seed, clientPorts: ports.numbers, options: memberOptions, settings: options.settings, snapshot });
+    createServedRun({ members, seed, clientPorts: ports.numbers, options: memberOptions, settings: options.settings, snapshot });
   let fail: (error: unknown) => void;
   const failure = new Promise<unknown>((resolve) => {
     fail = resolve;
   });
   let instance: Instance;
   try {
-    instance = begin(savedRun === undefined ? createRun(restoredState) : repeatRun(savedRun, ports.numbers), restoredState);
+    instance = begin(savedRun === undefined ? createRun(restoredState) : replayRun(savedRun, ports.numbers), restoredState);
   } catch (error) {
     await ports.close();
     throw error;
@@ -111,10 +111,10 @@ async function openServer(options: ServerOptions): Promise<Server> {
   function begin(run: InlineRun, restored?: StateSnapshot): Instance {
     const lastCall = run.kernel.journal.reduce((last, { action }) => Math.max(last, action.type === 'call' ? action.call : 0), 0);
     const recorder = createRecorder(run, restored !== undefined && exceedsRunFile(restored) ? restored : undefined);
-    const keeper = keep === undefined ? undefined : createKeeper(keep);
+    const keeper = keep === undefined ? undefined : createKeepWriter(keep);
     const persist = () => {
       const member = keeper && newestMember(run);
-      if (member !== undefined) keeper?.keep(member);
+      if (member !== undefined) keeper?.persist(member);
     };
     persist();
     const cluster = startCluster(run, {
@@ -122,7 +122,7 @@ async function openServer(options: ServerOptions): Promise<Server> {
       placeOf: ({ id }) => run.kernel.places.get(id) ?? 0,
       firstCall: lastCall + 1,
       onReleased({ actions }) {
-        recorder.note(actions);
+        recorder.record(actions);
         try {
           persist();
           return true;
@@ -141,8 +141,8 @@ async function openServer(options: ServerOptions): Promise<Server> {
     keeper?.close();
   }
 
-  async function obey(line: string): Promise<Answer> {
-    const command = readOrder(line, sceneOf(instance.cluster.run));
+  async function obey(line: string): Promise<ControlResponse> {
+    const command = parseControlLine(line, controlContextOf(instance.cluster.run));
     if (!command.ok) return { ok: false, error: command.error };
     const { value } = command;
     switch (value.type) {
@@ -172,7 +172,7 @@ async function openServer(options: ServerOptions): Promise<Server> {
     return now();
   }
 
-  function now(): Answer & { readonly ok: true } {
+  function now(): ControlResponse & { readonly ok: true } {
     return { ok: true, at: instance.cluster.run.kernel.now / SECOND };
   }
 
@@ -184,7 +184,7 @@ async function openServer(options: ServerOptions): Promise<Server> {
   return {
     endpoints: endpoints.slice(0, members),
     control: control.url,
-    obey,
+    execute: obey,
     save,
     failure,
     async close() {
@@ -199,7 +199,7 @@ async function openServer(options: ServerOptions): Promise<Server> {
 
 function statusOf({ cluster, recorder }: Instance, endpoints: readonly string[]) {
   const { run } = cluster;
-  const { leader, members: places } = sceneOf(run);
+  const { leader, members: places } = controlContextOf(run);
   // The kernel also has slots for ordinals that an action only mentioned.
   const current = run.kernel.members.filter(({ ordinal }) => places.includes(ordinal));
   const members = current.map(({ ordinal, isUp, isPaused }) => ({

@@ -4,23 +4,23 @@
  */
 import {
   type Channel,
+  EXTERNAL_CLIENT,
   type MemberState,
-  openTarget,
+  openRemoteTarget,
   type Service,
   type TabGreeting,
-  type TabNews,
   type TabPorts,
-  VISITOR,
+  type TabUpdate,
 } from '../../channel/index.ts';
 import { MAX_MEMBERS } from '../../sim/index.ts';
-import { LAST_PORT, openPorts, portsFrom } from './ports.ts';
 import type { MemberSource } from './memberSource.ts';
+import { MAX_PORT, openPorts, portsFrom } from './ports.ts';
 
 /** @param page the channel to the tab @param first the first member's port, unless the page had ports before; 0: any */
 export function tabPorts(page: Channel, first: number): Service {
   return (greeting, subchannel) => {
     const { ports: previousPorts, cluster } = greeting as TabGreeting; // checked below
-    if (!isCluster(cluster) || !previousPorts.every((port) => Number.isInteger(port) && port >= 0 && port <= LAST_PORT))
+    if (!isCluster(cluster) || !previousPorts.every((port) => Number.isInteger(port) && port >= 0 && port <= MAX_PORT))
       throw new TypeError('malformed list of members or ports');
     const wanted = previousPorts.length > 0 ? previousPorts : portsFrom(first, cluster.length);
     let source = openSource(page, cluster);
@@ -33,8 +33,8 @@ export function tabPorts(page: Channel, first: number): Service {
       (error: Error) => subchannel.end(error.message), // a socket throws nothing else
     );
     return {
-      take(message) {
-        const update = message as TabNews; // checked below
+      onMessage(message) {
+        const update = message as TabUpdate; // checked below
         if ('state' in update ? !isMember(update.member) || !STATES.includes(update.state) : !isCluster(update.cluster))
           throw new TypeError('malformed member state');
         if ('state' in update) return source.setState(update.member, update.state);
@@ -42,7 +42,7 @@ export function tabPorts(page: Channel, first: number): Service {
         const next = source;
         void opened.then((ports) => ports.serve(next)).catch(() => undefined); // the subchannel has ended with the reason
       },
-      ended: () => void opened.then((ports) => ports.close()).catch(() => undefined), // there are none to close
+      onEnd: () => void opened.then((ports) => ports.close()).catch(() => undefined), // there are none to close
     };
   };
 }
@@ -66,8 +66,8 @@ function openSource(page: Channel, cluster: readonly MemberState[]): TabSource {
   let listener: ((ordinal: number, state: MemberState) => void) | undefined;
   return {
     connect() {
-      const { target, end } = openTarget(page, VISITOR, undefined);
-      return { target, leave: end };
+      const { target, end } = openRemoteTarget(page, EXTERNAL_CLIENT, undefined);
+      return { target, close: end };
     },
     onMember(callback) {
       listener = callback;

@@ -2,13 +2,13 @@
 import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { type Bytes, readText } from '../../base/index.ts';
-import { callOf } from './program.ts';
+import { invocationOf } from './program.ts';
 
 /** An error in the user's input, not a bug. It is reported in one line, without a stack trace. */
 export class UsageError extends Error {}
 
 /** A parsed command line. */
-export interface ParsedWords {
+export interface ParsedArgs {
   /** Flags that were given, without dashes. */
   readonly flags: ReadonlySet<string>;
   /** Options with their values; the last occurrence wins. */
@@ -31,7 +31,7 @@ const TRUE = /^(1|t|T|true|True|TRUE)$/;
 const FALSE = /^(0|f|F|false|False|FALSE)$/;
 
 /** Parses `--name value`, `--name=value`, `--flag` and operands; everything after `--` is an operand. Throws {@link UsageError}. */
-export function parseWords(argv: readonly string[], known: KnownOptions): ParsedWords {
+export function parseCommandLine(argv: readonly string[], known: KnownOptions): ParsedArgs {
   const { booleans = [], singleDash = [] } = known;
   const typedName = (arg: string) => arg.replace(/=.*/s, '');
   const args = argv.map((arg) => (arg.startsWith('-') && singleDash.includes(typedName(arg).slice(1)) ? `-${arg}` : arg));
@@ -69,14 +69,14 @@ export function toBoolean(text: string, what: string): boolean {
 }
 
 /** An option that is an integer in [min, max]. Throws {@link UsageError}. */
-export function integerOption(args: ParsedWords, name: string, fallback: number, min: number, max: number): number {
+export function integerOption(args: ParsedArgs, name: string, fallback: number, min: number, max: number): number {
   const text = args.values.get(name);
   if (text === undefined) return fallback;
   return toInteger(text, `--${name}`, min, max);
 }
 
 /** `--quota BYTES`, like etcd's `--quota-backend-bytes`; undefined if it was not given. Throws {@link UsageError}. */
-export function quotaOption(args: ParsedWords): number | undefined {
+export function quotaOption(args: ParsedArgs): number | undefined {
   return args.values.has('quota') ? integerOption(args, 'quota', 0, -1, Number.MAX_SAFE_INTEGER) : undefined;
 }
 
@@ -99,11 +99,11 @@ export function readTextFile(path: string): string {
     const why = code === 'ENOENT' ? 'no such file' : code === 'EISDIR' ? 'is a folder' : (error as Error).message;
     throw new UsageError(`${path}: ${why}`);
   }
-  return textOf(file, path);
+  return decodeText(file, path);
 }
 
 /** Decodes user-supplied bytes as text. Throws {@link UsageError}, which calls the input `name`. */
-export function textOf(file: Bytes, name: string): string {
+export function decodeText(file: Bytes, name: string): string {
   const text = readText(file);
   if (text.ok) return text.value;
   const { encoding, line, byte } = text.error;
@@ -155,22 +155,22 @@ function isJsonPrefix(text: string): boolean {
 export function runCommand(
   command: { readonly name: string; readonly help: string; readonly known: KnownOptions },
   argv: readonly string[],
-  body: (args: ParsedWords) => number,
+  body: (args: ParsedArgs) => number,
 ): number {
   if (argv.includes('--help') || argv.includes('-h')) {
     process.stdout.write(command.help);
     return 0;
   }
   try {
-    return body(parseWords(argv, command.known));
+    return body(parseCommandLine(argv, command.known));
   } catch (error) {
-    return tellMistake(command.name, error);
+    return reportUsageError(command.name, error);
   }
 }
 
 /** Prints a {@link UsageError} and rethrows anything else. @returns the exit code */
-export function tellMistake(name: string, error: unknown): number {
+export function reportUsageError(name: string, error: unknown): number {
   if (!(error instanceof UsageError)) throw error;
-  process.stderr.write(`${name}: ${error.message}\nTry: ${callOf(name, true)} --help\n`);
+  process.stderr.write(`${name}: ${error.message}\nTry: ${invocationOf(name, true)} --help\n`);
   return 2;
 }

@@ -11,13 +11,13 @@ export const PROGRAM = 'etcdscope';
 /**
  * How the user invokes a command: `npm run -s sim --` or `etcdscope sim`. @param isForHelp omits `-s`, as npm's banner does no harm
  */
-export function callOf(command: string, isForHelp = false): string {
+export function invocationOf(command: string, isForHelp = false): string {
   if (command === PROGRAM) return isInstalled ? PROGRAM : 'npm start --';
   return isInstalled ? `${PROGRAM} ${command}` : `npm run ${isForHelp ? '' : '-s '}${command} --`;
 }
 
 /** The root of the checkout or installed package, with a trailing slash. */
-export function homeFolder(): string {
+export function packageRoot(): string {
   let folder = dirname(fileURLToPath(import.meta.url));
   while (!existsSync(join(folder, 'package.json')) && dirname(folder) !== folder) folder = dirname(folder);
   return join(folder, '/');

@@ -1,7 +1,7 @@
 /** The interactive mode of `etcdscope shell`: a readline loop in which virtual time follows real time. */
 import { createInterface, type Interface } from 'node:readline';
 import { setTimeout } from 'node:timers/promises';
-import { complete, inLines, inOneLine, type Shell, typeInto } from '../../console/index.ts';
+import { complete, decodeNewlines, encodeNewlines, type Shell, withMultilineInput } from '../../console/index.ts';
 import { MILLISECOND } from '../../sim/index.ts';
 import type { Terminal } from './terminal.ts';
 
@@ -13,8 +13,8 @@ const CONTINUATION_PROMPT = '> ';
 const EXIT = /^\s*(?:exit|logout)(?:\s+(\d{1,3}))?\s*$/;
 
 /** Runs until `exit`, or Ctrl-D at the prompt. */
-export async function converse(terminal: Terminal): Promise<void> {
-  const shell = typeInto(terminal.shell);
+export async function runRepl(terminal: Terminal): Promise<void> {
+  const shell = withMultilineInput(terminal.shell);
   const isRunning = () => shell.state().running !== undefined;
   /** Lines that arrive within one frame are entered as one paste; undefined: Ctrl-D. */
   let entered: (string | undefined)[] = [];
@@ -30,7 +30,7 @@ export async function converse(terminal: Terminal): Promise<void> {
       history,
       completer: (line: string) => completeLine(line, terminal),
     });
-    lines.on('line', (line) => entered.push(inLines(line)));
+    lines.on('line', (line) => entered.push(decodeNewlines(line)));
     lines.on('close', () => entered.push(undefined));
     lines.on('SIGINT', () => {
       process.stdout.write('^C\n');
@@ -48,7 +48,7 @@ export async function converse(terminal: Terminal): Promise<void> {
     const end = entered.indexOf(undefined);
     const typed = entered.splice(0, end < 0 ? entered.length : end);
     const exit = EXIT.exec(typed.join('\n'));
-    if (exit !== null && !isRunning() && shell.begun() === '') {
+    if (exit !== null && !isRunning() && shell.pendingLines() === '') {
       if (exit[1] !== undefined) process.exitCode = Number(exit[1]);
       lines.close();
       return;
@@ -59,7 +59,7 @@ export async function converse(terminal: Terminal): Promise<void> {
     }
     await terminal.pass(FRAME_MS * MILLISECOND);
     if (end >= 0) {
-      if (!isRunning() && shell.begun() === '') return;
+      if (!isRunning() && shell.pendingLines() === '') return;
       // Ctrl-D was meant for the running command, but has also closed readline.
       entered.shift();
       shell.endOfInput();
@@ -68,8 +68,8 @@ export async function converse(terminal: Terminal): Promise<void> {
     if (needsPrompt && !isRunning()) {
       needsPrompt = false;
       // Uses the shell's history: a multi-line command is one entry, and input that a command read is none.
-      if (shell.begun() === '') history.splice(0, history.length, ...historyOf(shell));
-      lines.setPrompt(shell.begun() === '' ? PROMPT : CONTINUATION_PROMPT);
+      if (shell.pendingLines() === '') history.splice(0, history.length, ...historyOf(shell));
+      lines.setPrompt(shell.pendingLines() === '' ? PROMPT : CONTINUATION_PROMPT);
       lines.prompt();
     }
   }
@@ -77,7 +77,7 @@ export async function converse(terminal: Terminal): Promise<void> {
 
 /** The history for readline, newest first, with each entry on one line. */
 export function historyOf(shell: Pick<Shell, 'state'>): string[] {
-  return shell.state().history.map(inOneLine).reverse();
+  return shell.state().history.map(encodeNewlines).reverse();
 }
 
 /** Tab completion as on the page, in readline's format: the candidates, and the text that they replace. */

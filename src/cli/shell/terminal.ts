@@ -2,13 +2,13 @@
 import { setImmediate } from 'node:timers/promises';
 import { type Bytes, formatHex, utf8Decode, utf8Encode } from '../../base/index.ts';
 import {
+  type CompletionData,
   countCommands,
   createShell,
+  diagnoseUnknownAddress,
   type Hint,
-  isKnownHint,
-  type Known,
+  isRepeatedHint,
   memberAt,
-  nowhere,
   type SessionState,
   type Shell,
 } from '../../console/index.ts';
@@ -16,10 +16,10 @@ import { snapshotStatus } from '../../engine/server/index.ts';
 import { describeHelp, ENGLISH } from '../../i18n/index.ts';
 import { createScripts } from '../../shell/index.ts';
 import { advanceInline, createInlineRun, freshScenario, type InlineRun, MILLISECOND, namesOf, SECOND } from '../../sim/index.ts';
-import { createStage, type Stage } from '../transcript/inlineDriver.ts';
+import { createInlineDriver, type InlineDriver } from '../transcript/inlineDriver.ts';
 
 /** The result of one complete input; a whole loop is one input. */
-export interface Done {
+export interface CommandResult {
   readonly line: string;
   readonly stdout: Bytes;
   readonly stderr: Bytes;
@@ -35,7 +35,7 @@ export interface TerminalOptions {
   /** Receives output as it is written. */
   readonly onOutput?: (to: 'stdout' | 'stderr', data: Bytes) => void;
   readonly onHint?: (hint: Hint) => void;
-  readonly onDone?: (done: Done) => void;
+  readonly onDone?: (done: CommandResult) => void;
 }
 
 const NAMES = Array.from({ length: 9 }, (_, i) => `n${i + 1}`);
@@ -51,7 +51,7 @@ const MAX_SLEEP = 3600 * SECOND;
 export class Terminal {
   readonly shell: Shell;
   readonly #run: InlineRun;
-  readonly #stage: Stage;
+  readonly #stage: InlineDriver;
   /** Reports what background jobs have printed since the last command ended. */
   readonly #flushJobOutput: () => void;
   readonly #giveHint: (hint: Hint) => void;
@@ -61,7 +61,7 @@ export class Terminal {
     this.#run = createInlineRun({ ...freshScenario(members, 1), quotaBytes });
     this.#names = NAMES.slice(0, members);
     advanceInline(this.#run, SETTLE);
-    this.#stage = createStage(this.#run, (endpoint) => memberAt(endpoint, NAMES));
+    this.#stage = createInlineDriver(this.#run, (endpoint) => memberAt(endpoint, NAMES));
     const { epoch } = this.#run.kernel.scenario;
     let output = { stdout: '', stderr: '', hints: [] as Hint[] };
     let lastExit = 0;
@@ -78,17 +78,17 @@ export class Terminal {
       ['n1:2379'],
       {
         scripts: createScripts(),
-        words: (key) => describeHelp(ENGLISH, key),
+        helpTexts: (key) => describeHelp(ENGLISH, key),
         readSnapshot: async (file) => snapshotStatus(file),
-        informed: (hint, own) =>
-          hint.code === 'deadline' ? { ...hint, trouble: nowhere(hint.endpoints, this.#names, own) } : hint,
+        enrichHint: (hint, own) =>
+          hint.code === 'deadline' ? { ...hint, trouble: diagnoseUnknownAddress(hint.endpoints, this.#names, own) } : hint,
         timestampOf: (at) =>
           `${new Date(epoch + Math.floor(at / MILLISECOND)).toISOString().slice(0, -1)}${String(at % MILLISECOND).padStart(3, '0')}Z`,
         listen: (action) => {
           if (action.type === 'output') {
             output[action.to] += action.data;
             onOutput(action.to, action.data);
-          } else if (action.type === 'hint' && !isKnownHint(this.#state(), action.hint)) this.#giveHint(action.hint);
+          } else if (action.type === 'hint' && !isRepeatedHint(this.#state(), action.hint)) this.#giveHint(action.hint);
           else if (action.type === 'exited') {
             const { code, signal } = action.exit;
             lastExit = code ?? (signal === 'SIGINT' ? 130 : 137);
@@ -166,7 +166,7 @@ export class Terminal {
   }
 
   /** The names at the first member, for tab completion. @param prefix filters the keys */
-  known(prefix: string): Known {
+  known(prefix: string): CompletionData {
     const { keys, leases, members, users, roles } = namesOf(this.#run.hosts.get(1), utf8Encode(prefix), MAX_KEYS);
     return {
       keys: keys.map(utf8Decode),

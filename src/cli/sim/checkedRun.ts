@@ -17,8 +17,8 @@ import {
   digestsInline,
   type InlineRun,
   makeViolation,
-  noteClients,
   type Row,
+  recordClientCalls,
   type SafetyChecker,
   SECOND,
   type SimTime,
@@ -59,7 +59,7 @@ export interface Report {
   readonly thrown: readonly string[];
 }
 
-export interface Observed {
+export interface CheckedRun {
   readonly run: InlineRun;
   readonly safety: SafetyChecker;
   readonly history: ClientHistory;
@@ -74,19 +74,22 @@ export interface Observed {
 const STRIDE = 1 * SECOND;
 
 /** Attaches the checkers. Call it before the run advances. */
-export function observe(run: InlineRun, onProgress?: Observed['onProgress'], onRows?: Observed['onRows']): Observed {
+export function observe(run: InlineRun, onProgress?: CheckedRun['onProgress'], onRows?: CheckedRun['onRows']): CheckedRun {
   const { members, logs } = run.kernel.scenario;
   const safety = createSafetyChecker(members, logs);
   return { run, safety, history: createClientHistory(logs), violations: [], thrown: [], onProgress, onRows };
 }
 
 /** Advances the run to `until`, checking each trace row. */
-export function letPass({ run, safety, history, violations, thrown, onProgress, onRows }: Observed, until: SimTime): void {
+export function advanceAndCheck(
+  { run, safety, history, violations, thrown, onProgress, onRows }: CheckedRun,
+  until: SimTime,
+): void {
   while (run.kernel.now < until) {
     const released = advanceInline(run, Math.min(until, run.kernel.now + STRIDE));
     checkRows(safety, released.rows);
     onRows?.(released.rows);
-    noteClients(history, released.actions, released.news);
+    recordClientCalls(history, released.actions, released.news);
     for (const { member, time, stack } of released.thrown) {
       violations.push(makeViolation('threw', time, { members: [member] }));
       thrown.push(stack);
@@ -101,12 +104,12 @@ export function letPass({ run, safety, history, violations, thrown, onProgress, 
  * @param nextCall the first unused call number
  * @param ordinals the members that are read and must agree; empty if the quorum is lost for good
  */
-export function conclude(checked: Observed, nextCall: number, ordinals: readonly number[]): Report {
+export function conclude(checked: CheckedRun, nextCall: number, ordinals: readonly number[]): Report {
   const { run, safety, history, violations, thrown } = checked;
   const { kernel } = run;
   violations.push(...checkLogs(membersOf(run), kernel.now), ...checkStores(membersOf(run), kernel.now));
   const expected = sendReadBacks(run, ordinals, [...history.calls.values()], nextCall);
-  letPass(checked, kernel.now + 6 * SECOND);
+  advanceAndCheck(checked, kernel.now + 6 * SECOND);
   if (ordinals.length > 0) {
     const compared = new Map([...membersOf(run)].filter(([ordinal]) => ordinals.includes(ordinal)));
     violations.push(...checkAgreement(compared, ordinals.length, kernel.now));

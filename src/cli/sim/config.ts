@@ -1,9 +1,9 @@
 /** Parses and validates the arguments of `etcdscope sim`. */
 import { SECOND, type SimTime } from '../../sim/index.ts';
-import { integerOption, type KnownOptions, type ParsedWords, quotaOption, toInteger, UsageError } from '../shared/options.ts';
+import { integerOption, type KnownOptions, type ParsedArgs, quotaOption, toInteger, UsageError } from '../shared/options.ts';
 import { FAULT_KINDS, type FaultKind, type PlanOptions } from './plan.ts';
 
-export type Order = {
+export type SimConfig = {
   /** Both included. */
   readonly seeds: { readonly first: number; readonly last: number };
   readonly isJson: boolean;
@@ -21,7 +21,7 @@ const MAX_SEED = 2 ** 32 - 1;
 const MAX_DURATION = 3_600 * SECOND;
 
 /** Throws {@link UsageError}. */
-export function readOrder(args: ParsedWords): Order {
+export function readSimConfig(args: ParsedArgs): SimConfig {
   const [extra] = args.operands;
   if (extra !== undefined) throw new UsageError(`unexpected word ${extra}`);
   const shared = { seeds: seedsOf(args), isJson: args.flags.has('json') };
@@ -46,7 +46,7 @@ export function readOrder(args: ParsedWords): Order {
   };
 }
 
-function seedsOf(args: ParsedWords): { readonly first: number; readonly last: number } {
+function seedsOf(args: ParsedArgs): { readonly first: number; readonly last: number } {
   const range = args.values.get('seeds');
   if (range === undefined) {
     const seed = integerOption(args, 'seed', 1, 0, MAX_SEED);

@@ -1,5 +1,5 @@
 /** Formats an invariant violation as one line of `etcdscope sim` output. */
-import { type CheckedRule, SECOND, type Violation } from '../../sim/index.ts';
+import { type CheckedInvariant, SECOND, type Violation } from '../../sim/index.ts';
 
 export function describeViolation(violation: Violation): string {
   const { rule, time, members, term, index, key, call } = violation;
@@ -13,7 +13,7 @@ export function describeViolation(violation: Violation): string {
   return `${RULE_DESCRIPTIONS[rule]} (${rule}) at ${(time / SECOND).toFixed(6)} s: ${parts.join(', ')}`;
 }
 
-const RULE_DESCRIPTIONS: Readonly<Record<CheckedRule, string>> = {
+const RULE_DESCRIPTIONS: Readonly<Record<CheckedInvariant, string>> = {
   electionSafety: 'two leaders in one term',
   oneVote: 'two votes in one term',
   leaderAppendOnly: 'a leader cut its own log',

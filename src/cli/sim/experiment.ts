@@ -1,7 +1,7 @@
 /** Executes a planned run under all invariant checkers, then reads back every acknowledged write. */
 import { createInlineRun, type KernelRules, type Pacing, SECOND, type SimTime } from '../../sim/index.ts';
-import { conclude, letPass, observe, type Report } from './checkedRun.ts';
-import { type Plan, placesOf } from './plan.ts';
+import { advanceAndCheck, conclude, observe, type Report } from './checkedRun.ts';
+import { ordinalsUpTo, type Plan } from './plan.ts';
 
 export interface ExperimentOptions {
   readonly rules?: KernelRules;
@@ -23,6 +23,6 @@ export function runExperiment(plan: Plan, options: ExperimentOptions = {}): Repo
     ...(pacing === undefined ? {} : { pacing }),
   });
   const observed = observe(run, onProgress);
-  letPass(observed, healedAt + QUIET);
-  return conclude(observed, plan.nextCall, placesOf(scenario.members));
+  advanceAndCheck(observed, healedAt + QUIET);
+  return conclude(observed, plan.nextCall, ordinalsUpTo(scenario.members));
 }

@@ -22,10 +22,10 @@ import {
   SECOND,
   type SimTime,
 } from '../../sim/index.ts';
-import { conclude, letPass, type Observed, observe, type Report } from './checkedRun.ts';
+import { advanceAndCheck, type CheckedRun, conclude, observe, type Report } from './checkedRun.ts';
 import { drawLinks, drawPartition, drawRequest, healAll, restoreAll } from './plan.ts';
 
-export interface LifeOptions {
+export interface ChurnOptions {
   readonly seed: number;
   /** Initial cluster size. */
   readonly members: number;
@@ -39,7 +39,7 @@ export interface LifeOptions {
 }
 
 /** Membership counts, in addition to those of the report. */
-export interface LifeCounts {
+export interface ChurnCounts {
   /** Configuration changes. */
   readonly changes: number;
   readonly transfers: number;
@@ -54,18 +54,18 @@ export interface LifeCounts {
 }
 
 /** The default initial cluster size for a seed: 3, 5 or 7. */
-export function foundersOf(seed: number): number {
+export function initialSizeOf(seed: number): number {
   return 3 + 2 * (seed % 3);
 }
 
-export interface Life {
+export interface ChurnResult {
   readonly report: Report;
-  readonly counts: LifeCounts;
+  readonly counts: ChurnCounts;
   readonly run: InlineRun;
 }
 
 /** etcd's rules with one fix: in etcd, a removed leader that leaves a single voter behind can serve stale reads. */
-export const MENDED_RULES: KernelRules = {
+export const PATCHED_RULES: KernelRules = {
   ...ETCD_RULES,
   raft: {
     ...ETCD_RULES.raft,
@@ -76,21 +76,21 @@ const BEGIN = 8 * SECOND;
 const CALL_TIMEOUT = 5 * SECOND;
 
 /** Deterministic: the same options give the same report. */
-export function runLife({ seed, members, duration, rules = MENDED_RULES, pacing, onProgress }: LifeOptions): Life {
+export function runChurn({ seed, members, duration, rules = PATCHED_RULES, pacing, onProgress }: ChurnOptions): ChurnResult {
   const run = createInlineRun(scenarioOf(seed, members), { rules, ...(pacing === undefined ? {} : { pacing }) });
   const rows: Row[] = [];
   const checked = observe(run, onProgress, (some) => rows.push(...some));
   const prng = createPrng(seed, 'life');
   const calls = { next: 1 };
-  letPass(checked, BEGIN);
+  advanceAndCheck(checked, BEGIN);
   while (run.kernel.now < BEGIN + duration) {
     takeRandomAction(run, calls, prng);
-    letPass(checked, run.kernel.now + 1 + below(prng, SECOND));
+    advanceAndCheck(checked, run.kernel.now + 1 + below(prng, SECOND));
   }
   // Two rounds: a member that was added while others were down can join only after they are back.
   for (const rest of [3 * SECOND, 14 * SECOND]) {
     for (const { action } of restoreAll(MAX_MEMBERS, run.kernel.now)) actInline(run, action);
-    letPass(checked, run.kernel.now + rest);
+    advanceAndCheck(checked, run.kernel.now + rest);
   }
   const report = conclude(checked, calls.next, voterOrdinals(run));
   return { report, counts: countsOf(checked, rows), run };
@@ -184,7 +184,7 @@ function takeRandomAction(run: InlineRun, calls: { next: number }, prng: Prng): 
   }
 }
 
-function countsOf({ history }: Observed, rows: readonly Row[]): LifeCounts {
+function countsOf({ history }: CheckedRun, rows: readonly Row[]): ChurnCounts {
   const configs = new Set(rows.filter(({ kind }) => kind === ROW_KIND.config).map(({ index, p, r }) => `${index} ${p} ${r}`));
   const moved = [...history.calls.values()].filter(
     ({ outcome }) => outcome?.type === 'ok' && outcome.response.type === 'moveLeader',

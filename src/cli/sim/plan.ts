@@ -1,6 +1,6 @@
 /** Generates a random run in advance from its seed: a scenario, and a journal with all faults and calls. */
 import { below, between, chance, createPrng, type Prng, pick, ZERO_ID } from '../../base/index.ts';
-import { PLAIN_RANGE } from '../../engine/kv/index.ts';
+import { DEFAULT_RANGE_OPTIONS } from '../../engine/kv/index.ts';
 import type { UnaryRequest } from '../../engine/server/index.ts';
 import {
   type Action,
@@ -110,14 +110,14 @@ function drawFaults({ seed, members, faults }: PlanOptions, end: SimTime): { at:
 /** Usually one member; otherwise any number up to all. */
 function drawMembers(prng: Prng, members: number): number[] {
   const count = chance(prng, 3, 4) ? 1 : 1 + below(prng, members);
-  return shuffled(prng, placesOf(members)).slice(0, count);
+  return shuffled(prng, ordinalsUpTo(members)).slice(0, count);
 }
 
 /** One direction of a link, or both, of up to three pairs. */
 export function drawLinks(prng: Prng, members: number): (readonly [number, number])[] {
   const links = new Map<string, readonly [number, number]>();
   for (let i = below(prng, 3); i >= 0 && members > 1; i--) {
-    const [a = 1, b = 2] = shuffled(prng, placesOf(members));
+    const [a = 1, b = 2] = shuffled(prng, ordinalsUpTo(members));
     links.set(`${a} ${b}`, [a, b]);
     if (chance(prng, 1, 2)) links.set(`${b} ${a}`, [b, a]);
   }
@@ -126,17 +126,19 @@ export function drawLinks(prng: Prng, members: number): (readonly [number, numbe
 
 /** The links between two random groups. */
 export function drawPartition(prng: Prng, members: number): (readonly [number, number])[] {
-  const order = shuffled(prng, placesOf(members));
+  const order = shuffled(prng, ordinalsUpTo(members));
   const size = members < 2 ? 0 : between(prng, 1, members - 1);
   const island = new Set(order.slice(0, size));
-  return placesOf(members).flatMap((from) =>
-    placesOf(members).flatMap((to) => (island.has(from) === island.has(to) ? [] : [[from, to] as const])),
+  return ordinalsUpTo(members).flatMap((from) =>
+    ordinalsUpTo(members).flatMap((to) => (island.has(from) === island.has(to) ? [] : [[from, to] as const])),
   );
 }
 
 /** The action that heals every link. */
 export function healAll(members: number): Action {
-  const links = placesOf(members).flatMap((from) => placesOf(members).flatMap((to) => (from === to ? [] : [[from, to] as const])));
+  const links = ordinalsUpTo(members).flatMap((from) =>
+    ordinalsUpTo(members).flatMap((to) => (from === to ? [] : [[from, to] as const])),
+  );
   return { type: 'heal', cause: 'all', links };
 }
 
@@ -144,7 +146,7 @@ export function healAll(members: number): Action {
 export function restoreAll(members: number, at: SimTime): { at: SimTime; action: Action }[] {
   return [
     { at, action: healAll(members) },
-    ...placesOf(members).flatMap((member) => [
+    ...ordinalsUpTo(members).flatMap((member) => [
       { at, action: { type: 'resume', member } as const },
       { at, action: { type: 'restart', member } as const },
     ]),
@@ -166,7 +168,7 @@ function drawCalls({ seed, members, clients, rate }: PlanOptions, end: SimTime):
           type: 'call',
           client,
           call,
-          endpoints: shuffled(prng, placesOf(members)).slice(0, chance(prng, 2, 3) ? 1 : members),
+          endpoints: shuffled(prng, ordinalsUpTo(members)).slice(0, chance(prng, 2, 3) ? 1 : members),
           request: drawRequest(prng, call),
           timeout: CALL_TIMEOUT,
           requireLeader: false,
@@ -191,11 +193,11 @@ export function drawRequest(prng: Prng, call: number): UnaryRequest {
 
 /** A read of one key. @param revision 0 = the current one */
 export function readOf(key: string, revision: number, serializable: boolean): UnaryRequest {
-  return { ...PLAIN_RANGE, type: 'range', key, rangeEnd: '', revision, serializable };
+  return { ...DEFAULT_RANGE_OPTIONS, type: 'range', key, rangeEnd: '', revision, serializable };
 }
 
 /** 1 … members */
-export function placesOf(members: number): number[] {
+export function ordinalsUpTo(members: number): number[] {
   return Array.from({ length: members }, (_, i) => i + 1);
 }
 

@@ -1,7 +1,7 @@
 /** Drives an inline run and the console programs that wait on it, in shared virtual time. */
 import { actInline, advanceInline, type Caller, createCallers, type InlineRun, type SimTime } from '../../sim/index.ts';
 
-export interface Stage {
+export interface InlineDriver {
   readonly run: InlineRun;
   /** Creates a separate client for each process. */
   createTarget(): Caller;
@@ -10,7 +10,7 @@ export interface Stage {
 }
 
 /** @param ordinalOf the member that listens at an address, 0 for none */
-export function createStage(run: InlineRun, ordinalOf: (endpoint: string) => number): Stage {
+export function createInlineDriver(run: InlineRun, ordinalOf: (endpoint: string) => number): InlineDriver {
   const live = () => run.kernel.now;
   const act = (action: Parameters<typeof actInline>[1]) => {
     actInline(run, action);
@@ -27,7 +27,7 @@ export function createStage(run: InlineRun, ordinalOf: (endpoint: string) => num
         const next = Math.min(until, Math.max(live(), callers.nextWake(Number.NEGATIVE_INFINITY)));
         // Stopping at each trace row lets a waiting program continue in the microsecond after its response.
         const { news } = advanceInline(run, next, callers.isWaiting() ? 'row' : undefined);
-        callers.take(news, live());
+        callers.dispatch(news, live());
       }
     },
   };

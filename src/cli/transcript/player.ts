@@ -23,8 +23,8 @@ import {
   SECOND,
 } from '../../sim/index.ts';
 import { UsageError } from '../shared/options.ts';
+import { createInlineDriver, type InlineDriver } from './inlineDriver.ts';
 import type { Capture, EndpointChoice, FaultVerb, Session, Step } from './session.ts';
-import { createStage, type Stage } from './inlineDriver.ts';
 
 /** The result of one step. */
 export interface StepRecord {
@@ -97,7 +97,7 @@ class Player {
   readonly records: StepRecord[] = [];
   readonly #session: Session;
   readonly #run: InlineRun;
-  readonly #stage: Stage;
+  readonly #stage: InlineDriver;
   readonly #background = new Map<string, Background>();
   readonly #variables = new Map<string, string>();
 
@@ -107,7 +107,7 @@ class Player {
     const { members } = clusterOf(run.kernel.scenario);
     const endpoints = members.map((member) => addressOf(member.clientUrls[0] ?? ''));
     this.head = { endpoints, members: members.map((member) => shortHex(member.id)) };
-    this.#stage = createStage(run, (endpoint) => endpoints.indexOf(addressOf(endpoint)) + 1);
+    this.#stage = createInlineDriver(run, (endpoint) => endpoints.indexOf(addressOf(endpoint)) + 1);
     endpoints.forEach((endpoint, i) => void this.#variables.set(`ep${i}`, endpoint));
     this.head.members.forEach((id, i) => void this.#variables.set(`m${i}`, id));
     this.#variables.set('epAll', endpoints.join(','));

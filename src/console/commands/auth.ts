@@ -1,11 +1,11 @@
 /** The `auth`, `user` and `role` commands. */
 import { type Bytes, fail, ok, type Result } from '../../base/index.ts';
 import type { AuthRequest, AuthResponse, Permission } from '../../engine/server/api/index.ts';
+import { ROLE_PERMISSION, USER_ADD, USER_GET, USER_PASSWD } from '../parse/commandTable.ts';
+import { boolFlag, textFlag } from '../parse/flags.ts';
 import { describeRole } from '../print/print.ts';
 import { keyRange } from '../program/keyRange.ts';
 import { callWithin, type ExitCode, print, type ResponseTo, readLine, type Steps } from '../program/program.ts';
-import { boolFlag, textFlag } from '../parse/flags.ts';
-import { ROLE_PERMISSION, USER_ADD, USER_GET, USER_PASSWD } from '../parse/commandTable.ts';
 import {
   askPassword,
   type CommandContext,

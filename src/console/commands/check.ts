@@ -2,15 +2,18 @@
 import { type Bytes, utf8Encode, ZERO_ID } from '../../base/index.ts';
 import { type ApiError, describeApiError } from '../../engine/server/api/errors.ts';
 import type { PutRequest, UnaryRequest } from '../../engine/server/api/index.ts';
+import { CHECK, CHECK_DATASCALE, CHECK_PERF } from '../parse/commandTable.ts';
+import { boolFlag, textFlag } from '../parse/flags.ts';
+import { goQuote } from '../parse/goText.ts';
 import { renderBar } from '../print/progressBar.ts';
+import { defaultPut, rangeRequest } from '../program/defaultRequests.ts';
 import { keyRange } from '../program/keyRange.ts';
-import { putOf, rangeRequest } from '../program/defaultRequests.ts';
 import {
   type Connection,
   call,
   callOrInterrupt,
   type ExitCode,
-  giveHint,
+  emitHint,
   INTERRUPTED,
   now,
   type OutcomeOf,
@@ -18,9 +21,6 @@ import {
   printError,
   type Steps,
 } from '../program/program.ts';
-import { boolFlag, textFlag } from '../parse/flags.ts';
-import { goQuote } from '../parse/goText.ts';
-import { CHECK, CHECK_DATASCALE, CHECK_PERF } from '../parse/commandTable.ts';
 import {
   type Client,
   type CommandContext,
@@ -159,7 +159,7 @@ export function* checkDatascale(context: CommandContext): Steps<ExitCode> {
     return EXIT.error;
   }
   yield* print(`PASS: Approximate system memory used : ${((after - before) / (1024 * 1024)).toFixed(2)} MB.\n`);
-  yield* giveHint({ code: 'storeAsMemory' });
+  yield* emitHint({ code: 'storeAsMemory' });
   return EXIT.success;
 }
 
@@ -316,5 +316,5 @@ function count(errors: Map<Bytes, number>, error: ApiError): void {
 /** Builds the nth put. Keys are sequential here; etcdctl generates random ones. */
 function pairOf({ prefix, keySize, valueSize }: Pairs, number: number): PutRequest {
   const key = prefix + String(number).padStart(keySize, '0');
-  return putOf(key, '\0'.repeat(valueSize), ZERO_ID);
+  return defaultPut(key, '\0'.repeat(valueSize), ZERO_ID);
 }

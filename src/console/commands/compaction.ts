@@ -1,8 +1,9 @@
 /** The `compaction` command. */
-import { type ExitCode, print, type Steps } from '../program/program.ts';
+
+import { COMPACTION } from '../parse/commandTable.ts';
 import { boolFlag } from '../parse/flags.ts';
 import { goQuote, parseGoInt } from '../parse/goText.ts';
-import { COMPACTION } from '../parse/commandTable.ts';
+import { type ExitCode, print, type Steps } from '../program/program.ts';
 import { type CommandContext, callOrExit, commandTimeout, EXIT, exitWithUsage, openClient } from './context.ts';
 
 /** `compaction [--physical] REVISION`. The output is the same for every writer. */

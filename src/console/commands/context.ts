@@ -2,25 +2,7 @@
 import { type Bytes, byText, fail, ok, type Result, utf8Decode, utf8Encode } from '../../base/index.ts';
 import { type ApiError, describeApiError } from '../../engine/server/api/errors.ts';
 import type { UnaryRequest } from '../../engine/server/api/index.ts';
-import { type PrintOptions, printResponse, type Writer } from '../print/print.ts';
-import type { PrintedResponse } from '../print/printable.ts';
-import { dialed } from '../program/address.ts';
-import { NO_TIME } from '../program/clientLog.ts';
-import { type HintContext, hintFor } from '../program/hints.ts';
-import {
-  type Connection,
-  call,
-  callWithin,
-  type ExitCode,
-  giveHint,
-  type Login,
-  now,
-  print,
-  printError,
-  type ResponseTo,
-  readLine,
-  type Steps,
-} from '../program/program.ts';
+import { GLOBAL, GLOBAL_FLAGS } from '../parse/commandTable.ts';
 import {
   boolFlag,
   durationFlag,
@@ -30,11 +12,29 @@ import {
   showFlag,
   splitList,
   textFlag,
-  valueFault,
+  validateFlagValue,
   variableOf,
 } from '../parse/flags.ts';
-import type { HelpWords } from '../parse/help.ts';
-import { GLOBAL, GLOBAL_FLAGS } from '../parse/commandTable.ts';
+import type { HelpTexts } from '../parse/help.ts';
+import { type PrintOptions, printResponse, type Writer } from '../print/print.ts';
+import type { PrintedResponse } from '../print/printable.ts';
+import { dialEndpoints } from '../program/address.ts';
+import { NO_TIME } from '../program/clientLog.ts';
+import { type HintContext, hintFor } from '../program/hints.ts';
+import {
+  type Connection,
+  call,
+  callWithin,
+  type ExitCode,
+  emitHint,
+  type Login,
+  now,
+  print,
+  printError,
+  type ResponseTo,
+  readLine,
+  type Steps,
+} from '../program/program.ts';
 import type { RunEtcdctl } from './exec.ts';
 
 /** Exit codes of etcdctl. etcd-io/etcd:pkg/cobrautl/error.go */
@@ -54,7 +54,7 @@ export interface CommandOptions {
   readonly env: Readonly<Record<string, string>>;
   /** The default endpoints, in place of 127.0.0.1:2379. A flag or variable overrides them. */
   readonly endpoints: readonly string[];
-  readonly words?: HelpWords | undefined;
+  readonly helpTexts?: HelpTexts | undefined;
   /** Formats a virtual time (µs) as RFC 3339 with microseconds, for etcdctl's own log lines. */
   readonly timestampOf?: ((at: number) => string) | undefined;
   /** Standard input is a file or pipe: passwords cannot be hidden, and an interrupt reaches only etcdctl, not its child. */
@@ -95,14 +95,14 @@ export function* exitWithError(code: ExitCode, text: Bytes): Steps<ExitCode> {
 /** Prints an error with a usage hint. The exit code defaults to 128. */
 export function* exitWithUsage(context: Pick<CommandContext, 'name'>, text: Bytes, code: ExitCode = EXIT.badArgs): Steps<ExitCode> {
   const exit = yield* exitWithError(code, text);
-  yield* giveHint({ code: 'usage', command: context.name });
+  yield* emitHint({ code: 'usage', command: context.name });
   return exit;
 }
 
 /** Prints the error for an argument that is not a member ID, with a hint. */
 export function* exitWithoutId(typed: Bytes, text: Bytes): Steps<ExitCode> {
   const exit = yield* exitWithError(EXIT.badArgs, text);
-  yield* giveHint({ code: 'memberId', typed: utf8Decode(typed) });
+  yield* emitHint({ code: 'memberId', typed: utf8Decode(typed) });
   return exit;
 }
 
@@ -168,11 +168,11 @@ export function* configureClient(
   const writer = textFlag(flags, GLOBAL.writeOut);
   if (writer !== 'simple' && writer !== 'json' && writer !== 'fields' && writer !== 'table' && writer !== 'protobuf')
     return fail(yield* exitWithError(EXIT.badFeature, 'unsupported output format'));
-  const tls = yield* secure(flags, endpoints, GLOBAL);
+  const tls = yield* resolveTls(flags, endpoints, GLOBAL);
   if (!tls.ok) return tls;
   if (endpoints.length === 0) {
     const exit = yield* exitWithError(EXIT.badConnection, 'etcdclient: no available endpoints');
-    yield* giveHint({ code: 'noEndpoints', endpoints: context.options.endpoints });
+    yield* emitHint({ code: 'noEndpoints', endpoints: context.options.endpoints });
     return fail(exit);
   }
   const maxSent = positive(intFlag(flags, GLOBAL.maxRequestBytes));
@@ -211,7 +211,7 @@ const CERTIFICATE = /\.(?:crt|pem|key|cert?)$/i;
  * Decides the connection's TLS mode. Members do not support TLS and no files are read: a command with plausible certificate options
  * is served unchecked, and any other file name fails as a missing file does in etcdctl.
  */
-export function* secure(
+export function* resolveTls(
   flags: ParsedFlags,
   endpoints: readonly string[],
   specs: Readonly<Record<'cert' | 'key' | 'cacert' | 'insecureTransport', FlagSpec>> & { readonly insecureSkipVerify?: FlagSpec },
@@ -227,13 +227,13 @@ export function* secure(
         ? undefined
         : `open ${file}: no such file or directory`;
   if (fault === undefined && isTrusting) {
-    yield* giveHint({ code: 'uncheckedTls' });
+    yield* emitHint({ code: 'uncheckedTls' });
     return ok('unchecked');
   }
   const tls = !boolFlag(flags, specs.insecureTransport) || skips;
   if (fault === undefined && !tls) return ok(false);
   const exit = fault === undefined ? undefined : yield* exitWithError(EXIT.badArgs, fault);
-  yield* giveHint({ code: 'noTls' });
+  yield* emitHint({ code: 'noTls' });
   return exit === undefined ? ok(true) : fail(exit);
 }
 
@@ -243,7 +243,7 @@ function* failDiscovery(domain: Bytes, name: Bytes): Steps<ExitCode> {
   const lookup = (service: string) => `lookup _${service}${suffix}._tcp.${domain}: no such host`;
   const text = `dns lookup errors: ${lookup('etcd-client-ssl')} and ${lookup('etcd-client')}`;
   const exit = yield* exitWithError(EXIT.error, text);
-  yield* giveHint({ code: 'noDns' });
+  yield* emitHint({ code: 'noDns' });
   return exit;
 }
 
@@ -274,7 +274,7 @@ export function* askPassword({ options }: CommandContext, prompt: Bytes): Steps<
   const sttyError = options.isPiped ? "stty: 'standard input': Inappropriate ioctl for device\n" : '';
   yield* print(prompt);
   yield* printError(sttyError);
-  const password = yield* readLine({ lastWord: sttyError });
+  const password = yield* readLine({ interruptMessage: sttyError });
   yield* printError(sttyError);
   yield* print('\n');
   return (password ?? '').trim();
@@ -317,19 +317,19 @@ export function* exitForError(
   } = {},
 ): Steps<ExitCode> {
   const exit = yield* exitWithError(code, wrap(describeApiError(error).text));
-  yield* hintAt(client, request, error, timeout, details);
+  yield* emitErrorHint(client, request, error, timeout, details);
   return exit;
 }
 
 /** Emits the hint for an error, except on a TLS connection, which has already produced its own hint. */
-export function* hintAt(
+export function* emitErrorHint(
   { endpoints, tls }: Connection,
   request: string,
   error: ApiError,
   timeout: number | undefined,
   details: RequestDetails = {},
 ): Steps<void> {
-  if (tls !== true) yield* giveHint(hintFor(error, { request, endpoints: dialed({ endpoints, tls }), timeout, ...details }));
+  if (tls !== true) yield* emitHint(hintFor(error, { request, endpoints: dialEndpoints({ endpoints, tls }), timeout, ...details }));
 }
 
 /** Prints a response, or an error if the writer does not support it. @param simple overrides the `simple` writer's output */
@@ -369,7 +369,7 @@ function* applyEnvironment(context: CommandContext): Steps<Result<ParsedFlags, E
     if (value === '' || shadowed.has(name)) continue;
     used.add(name);
     // An unparsable value is not reported, and the flag keeps the zero value that Go's parser returns.
-    if (valueFault(spec.kind, value) !== undefined) unparsable.add(spec.name);
+    if (validateFlagValue(spec.kind, value) !== undefined) unparsable.add(spec.name);
     values.set(spec.name, unparsable.has(spec.name) ? (ZERO_VALUES[spec.kind] ?? value) : value);
     const elements = spec.kind === 'list' ? splitList(value) : undefined;
     if (elements?.ok) lists.set(spec.name, elements.value);

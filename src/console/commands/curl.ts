@@ -1,11 +1,11 @@
 /** Emulates curl 7.88 for HTTP requests to members' client ports, with curl's messages and exit codes. */
 import { type Bytes, utf8Decode } from '../../base/index.ts';
 import { headerOf } from '../gateway/http.ts';
-import { type ExitCode, giveHint, now, type Program, print, printError, readInput, type Steps } from '../program/program.ts';
+import { type ExitCode, emitHint, now, type Program, print, printError, readInput, type Steps } from '../program/program.ts';
 import { exchange, type Transfer } from './curl/exchange.ts';
+import { type CurlOptions, help, parseCurlOptions } from './curl/options.ts';
 import { writeOut } from './curl/output.ts';
-import { type Fault, readUrl } from './curl/url.ts';
-import { help, readWords, type Wish } from './curl/options.ts';
+import { type CurlError, parseCurlUrl } from './curl/url.ts';
 
 const EXIT_USAGE = 2;
 /** The shell's exit code for a program killed by SIGINT. */
@@ -24,7 +24,7 @@ export function* curl(args: readonly Bytes[]): Program {
     yield* print(help());
     return 0;
   }
-  const options = readWords(args);
+  const options = parseCurlOptions(args);
   if (!options.ok) {
     yield* printError(`${options.error}${TRY_HELP}`);
     return EXIT_USAGE;
@@ -45,7 +45,7 @@ export function* curl(args: readonly Bytes[]): Program {
   return exit;
 }
 
-function* readBody(options: Wish): Steps<Bytes | undefined> {
+function* readBody(options: CurlOptions): Steps<Bytes | undefined> {
   if (options.data === undefined) return undefined;
   const parts: Bytes[] = [];
   for (const { text, kind } of options.data) {
@@ -65,13 +65,13 @@ function* readFile(path: Bytes): Steps<Bytes | undefined> {
   return reply.type === 'file' ? reply.data : undefined;
 }
 
-function* fetchOne(options: Wish, text: Bytes, body: Bytes | undefined): Steps<ExitCode> {
-  const url = readUrl(text, options.keepsPath);
+function* fetchOne(options: CurlOptions, text: Bytes, body: Bytes | undefined): Steps<ExitCode> {
+  const url = parseCurlUrl(text, options.keepsPath);
   if (!url.ok) return yield* reportError(options, url.error);
   const since = yield* now();
   let { target } = url.value;
   for (let redirects = 0; ; redirects++) {
-    const transfer: Transfer = { head: undefined, received: 0, kept: [] };
+    const transfer: Transfer = { head: undefined, received: 0, bodyParts: [] };
     const error = yield* exchange(options, { ...url.value, target }, body, since, transfer);
     if (error === 'interrupted') return EXIT_INTERRUPTED;
     const status = transfer.head?.status ?? 0;
@@ -84,7 +84,7 @@ function* fetchOne(options: Wish, text: Bytes, body: Bytes | undefined): Steps<E
     }
     if (options.output !== undefined && options.output !== '/dev/null' && transfer.head !== undefined) {
       if (!(yield* hasParentFolder(options.output))) return yield* reportWriteError(options, options.output);
-      yield { type: 'save', path: options.output, data: transfer.kept.join('') };
+      yield { type: 'save', path: options.output, data: transfer.bodyParts.join('') };
     }
     yield* print(writeOut(options.writeOut, status, transfer.received));
     if (error !== undefined) return yield* reportError(options, error);
@@ -102,13 +102,13 @@ function* hasParentFolder(path: Bytes): Steps<boolean> {
   return found.type !== 'folder' || found.isThere !== false;
 }
 
-function* reportWriteError(options: Wish, path: Bytes): Steps<ExitCode> {
+function* reportWriteError(options: CurlOptions, path: Bytes): Steps<ExitCode> {
   if (!options.isSilent) yield* printError(`Warning: Failed to open the file ${path}: No such file or directory\n`);
   return yield* reportError(options, { code: 23, text: 'Failure writing output to destination' });
 }
 
-function* reportError(options: Wish, error: Fault): Steps<ExitCode> {
+function* reportError(options: CurlOptions, error: CurlError): Steps<ExitCode> {
   if (!options.isSilent || options.showsErrors) yield* printError(`curl: (${error.code}) ${error.text}\n`);
-  yield* giveHint(error.hint);
+  yield* emitHint(error.hint);
   return error.code;
 }

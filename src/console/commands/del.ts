@@ -1,11 +1,11 @@
 /** The `del` command. */
 import { fail, ok, type Result } from '../../base/index.ts';
 import type { DeleteRangeRequest } from '../../engine/server/api/index.ts';
-import { keyRange } from '../program/keyRange.ts';
-import { type ExitCode, printError, type Steps } from '../program/program.ts';
+import { DEL } from '../parse/commandTable.ts';
 import { boolFlag } from '../parse/flags.ts';
 import { goQuote } from '../parse/goText.ts';
-import { DEL } from '../parse/commandTable.ts';
+import { keyRange } from '../program/keyRange.ts';
+import { type ExitCode, printError, type Steps } from '../program/program.ts';
 import { type CommandContext, callOrExit, commandTimeout, display, exitWithUsage, openClient } from './context.ts';
 
 /** The delay (µs) during which the user can cancel a range deletion. */

@@ -1,13 +1,13 @@
 /** Builds the hint that explains why `get` printed nothing. */
 import { type Bytes, utf8Decode } from '../../base/index.ts';
 import type { RangeRequest, RangeResponse } from '../../engine/server/api/index.ts';
-import type { AskedRange, Hint } from '../program/hints.ts';
+import type { Hint, RequestedRange } from '../program/hints.ts';
 
 /** The revision of a store that has never been written to. */
 const FIRST_REVISION = 1;
 
 /** @param args the positional arguments of `get` */
-export function hintForNothing(
+export function hintForEmptyResult(
   request: RangeRequest,
   { count, header }: RangeResponse,
   args: readonly Bytes[],
@@ -27,7 +27,7 @@ export function hintForNothing(
   };
 }
 
-function requestedRange([key = '', end]: readonly string[], isPrefix: boolean, isFromKey: boolean): AskedRange {
+function requestedRange([key = '', end]: readonly string[], isPrefix: boolean, isFromKey: boolean): RequestedRange {
   if (key === '' && (isPrefix || isFromKey)) return { is: 'all' };
   if (isPrefix) return { is: 'prefix', prefix: key };
   if (isFromKey || end === '\0') return { is: 'from', key };

@@ -2,12 +2,12 @@
 import { type Bytes, fail, ok, type Result, utf8Encode, ZERO_ID } from '../../base/index.ts';
 import { type ApiError, describeApiError } from '../../engine/server/api/errors.ts';
 import type { HashKvRequest, HashKvResponse, StatusRequest, StatusResponse } from '../../engine/server/api/index.ts';
-import { printEndpoints, printHealth } from '../print/print.ts';
-import type { EndpointAnswer, EndpointHealth } from '../print/printable.ts';
-import { rangeRequest } from '../program/defaultRequests.ts';
-import { callWithin, type ExitCode, now, print, printError, type Steps, together } from '../program/program.ts';
-import { boolFlag, type FlagSpec, intFlag } from '../parse/flags.ts';
 import { ENDPOINT, GLOBAL, HASHKV } from '../parse/commandTable.ts';
+import { boolFlag, type FlagSpec, intFlag } from '../parse/flags.ts';
+import { printEndpoints, printHealth } from '../print/print.ts';
+import type { EndpointHealth, EndpointResponse } from '../print/printable.ts';
+import { rangeRequest } from '../program/defaultRequests.ts';
+import { callWithin, type ExitCode, now, print, printError, runConcurrently, type Steps } from '../program/program.ts';
 import {
   type Client,
   type CommandContext,
@@ -15,8 +15,8 @@ import {
   configureClient,
   displayText,
   EXIT,
+  emitErrorHint,
   exitWithError,
-  hintAt,
   logIn,
   openClient,
 } from './context.ts';
@@ -38,7 +38,7 @@ export function* endpointHealth(context: CommandContext): Steps<ExitCode> {
     if (!token.ok) return { endpoint: name, took: undefined, error: describeApiError(token.error).text };
     return yield* checkHealth({ ...client, endpoints: [endpoint], token: token.value, login, logger: 'client' }, name, timeout);
   };
-  const healths = yield* together(listed.value.map(check));
+  const healths = yield* runConcurrently(listed.value.map(check));
   const { writer } = client;
   const text = printHealth(healths, writer);
   if (text === undefined) return yield* displayText(undefined, writer);
@@ -82,7 +82,7 @@ export function* endpointsOf(
   if (outcome.ok) return ok(outcome.response.members.flatMap(({ clientUrls }) => clientUrls));
   const text = `failed to fetch endpoints from etcd cluster member list: ${describeApiError(outcome.error).text}`;
   const exit = yield* exitWithError(EXIT.error, text);
-  yield* hintAt(client, 'memberList', outcome.error, timeout);
+  yield* emitErrorHint(client, 'memberList', outcome.error, timeout);
   return fail(exit);
 }
 
@@ -108,7 +108,7 @@ function* callEachEndpoint<R extends StatusRequest | HashKvRequest>(
   Result<
     {
       readonly client: Client;
-      readonly answers: readonly EndpointAnswer<R extends StatusRequest ? StatusResponse : HashKvResponse>[];
+      readonly answers: readonly EndpointResponse<R extends StatusRequest ? StatusResponse : HashKvResponse>[];
       /** The last error, if any. */
       readonly error: ApiError | undefined;
     },
@@ -121,7 +121,7 @@ function* callEachEndpoint<R extends StatusRequest | HashKvRequest>(
   const client = opened.value;
   const endpoints = yield* endpointsOf(context, ENDPOINT.cluster, client);
   if (!endpoints.ok) return endpoints;
-  const answers: EndpointAnswer<R extends StatusRequest ? StatusResponse : HashKvResponse>[] = [];
+  const answers: EndpointResponse<R extends StatusRequest ? StatusResponse : HashKvResponse>[] = [];
   let error: ApiError | undefined;
   for (const endpoint of endpoints.value) {
     const outcome = yield* callWithin({ ...client, endpoints: [endpoint] }, request, timeout);
@@ -129,7 +129,7 @@ function* callEachEndpoint<R extends StatusRequest | HashKvRequest>(
     else {
       error = outcome.error;
       yield* printError(`Failed to get the ${what} of endpoint ${utf8Encode(endpoint)} (${describeApiError(error).text})\n`);
-      yield* hintAt({ ...client, endpoints: [endpoint] }, request.type, error, timeout);
+      yield* emitErrorHint({ ...client, endpoints: [endpoint] }, request.type, error, timeout);
     }
   }
   return ok({ client, answers, error });

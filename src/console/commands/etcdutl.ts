@@ -1,11 +1,11 @@
 /** Emulates `etcdutl snapshot status|restore` 3.6.14 on files from `snapshot save` (etcd-io/etcd:etcdutl/etcdutl). */
 import { type Bytes, goSize, utf8Decode, utf8Encode } from '../../base/index.ts';
-import { renderTable } from '../print/printTable.ts';
-import { type ExitCode, giveHint, type OpenedSnapshot, type Program, print, printError, type Steps } from '../program/program.ts';
+import { HELP_FLAG } from '../parse/commandTable.ts';
 import { bool, boolFlag, type ParsedFlags, parseFlags, text, textFlag, uint } from '../parse/flags.ts';
 import { goQuote } from '../parse/goText.ts';
 import { API_VERSION, ETCDCTL_VERSION } from '../parse/help.ts';
-import { HELP_FLAG } from '../parse/commandTable.ts';
+import { renderTable } from '../print/printTable.ts';
+import { type ExitCode, emitHint, type OpenedSnapshot, type Program, print, printError, type Steps } from '../program/program.ts';
 import { type CommandOptions, EXIT, exitWithError, timestamp } from './context.ts';
 
 const WRITE_OUT = text('write-out', 'simple', 'w');
@@ -64,7 +64,7 @@ export function* etcdutl(args: readonly Bytes[], options: CommandOptions): Progr
       EXIT.error,
       `stat ${textFlag(flags.value, FLAGS.dataDir)}/member/snap/db: no such file or directory`,
     );
-    if (group !== 'migrate') yield* giveHint({ code: 'online', command: ONLINE[group] });
+    if (group !== 'migrate') yield* emitHint({ code: 'online', command: ONLINE[group] });
     return exit;
   }
   if (group !== undefined && group !== 'snapshot') {
@@ -145,7 +145,7 @@ function* restore(files: readonly Bytes[], flags: ParsedFlags, options: CommandO
   for (const [path, data] of Object.entries(outputFiles)) yield { type: 'keep', path: utf8Decode(path), data };
   yield* log('snapshot/v3_snapshot.go:333', 'restored snapshot', logFields);
   yield { type: 'offerRestore', path: utf8Decode(file) };
-  yield* giveHint({ code: 'restoreHere' });
+  yield* emitHint({ code: 'restoreHere' });
   return EXIT.success;
 }
 
@@ -155,6 +155,6 @@ function* openSnapshot(file: Bytes, missing: (path: Bytes) => Bytes): Steps<Open
   const found = reply.type === 'snapshot' ? reply.found : undefined;
   if (found !== undefined && found !== 'strange') return found;
   const exit = yield* exitWithError(EXIT.error, found === undefined ? missing(file) : 'invalid database');
-  yield* giveHint({ code: 'noSnapshot' });
+  yield* emitHint({ code: 'noSnapshot' });
   return exit;
 }

@@ -4,10 +4,10 @@
  */
 
 import { type Bytes, utf8Decode, utf8Encode } from '../../base/index.ts';
-import { type ExitCode, giveHint, now, type Program, print, printError, type Steps } from '../program/program.ts';
 import { goQuote, parseGoInt } from '../parse/goText.ts';
 import { type ScriptCommand, splitScript } from '../parse/splitScript.ts';
 import { type TokenizeError, tokenize, type Variables } from '../parse/tokenize.ts';
+import { type ExitCode, emitHint, now, type Program, print, printError, type Steps } from '../program/program.ts';
 import { curl } from './curl.ts';
 
 /** Environment variables by name. */
@@ -50,7 +50,7 @@ export function* execute(words: readonly Bytes[], env: Environment, etcdctl: Run
     case '':
       return { code: -1, error: 'exec: no command' };
     default: {
-      yield* giveHint({ code: 'noProgram', name: utf8Decode(name) });
+      yield* emitHint({ code: 'noProgram', name: utf8Decode(name) });
       if (name.includes('/')) return { code: -1, error: `fork/exec ${name}: no such file or directory` };
       return { code: -1, error: `exec: ${goQuote(name)}: executable file not found in $PATH` };
     }
@@ -98,7 +98,7 @@ export function* refuseLine(error: TokenizeError, who = 'Error', line?: number):
         ? `syntax error: the line ends in a backslash ${where}`
         : `${error.construct} ${where} is not supported in this console`;
   yield* printError(utf8Encode(`${who}: ${text}\n`));
-  yield* giveHint(error);
+  yield* emitHint(error);
   return 2;
 }
 

@@ -1,11 +1,11 @@
 /** The `get` command. */
 import { fail, ok, type Result } from '../../base/index.ts';
 import type { RangeRequest, SortOrder, SortTarget } from '../../engine/server/api/index.ts';
-import { keyRange } from '../program/keyRange.ts';
-import { type ExitCode, giveHint, type Steps } from '../program/program.ts';
+import { GET } from '../parse/commandTable.ts';
 import { bigFlag, boolFlag, intFlag, textFlag } from '../parse/flags.ts';
 import { goQuote } from '../parse/goText.ts';
-import { GET } from '../parse/commandTable.ts';
+import { keyRange } from '../program/keyRange.ts';
+import { type ExitCode, emitHint, type Steps } from '../program/program.ts';
 import {
   type CommandContext,
   callOrExit,
@@ -16,7 +16,7 @@ import {
   exitWithUsage,
   openClient,
 } from './context.ts';
-import { hintForNothing } from './emptyResultHint.ts';
+import { hintForEmptyResult } from './emptyResultHint.ts';
 
 const ORDERS: Readonly<Record<string, SortOrder>> = { '': 'none', ASCEND: 'ascend', DESCEND: 'descend' };
 const TARGETS: Readonly<Record<string, SortTarget>> = {
@@ -45,8 +45,8 @@ export function* get(context: CommandContext): Steps<ExitCode> {
     return yield* exitWithError(EXIT.badArgs, 'print-value-only is only for `--write-out=simple`');
   const exit = yield* display(response.value, { ...client.value, valueOnly });
   if (response.value.kvs.length === 0 && writer === 'simple' && exit === EXIT.success)
-    yield* giveHint(
-      hintForNothing(
+    yield* emitHint(
+      hintForEmptyResult(
         request.value,
         response.value,
         context.args,

@@ -1,7 +1,7 @@
 /** Builds the hint for extra arguments that etcdctl silently ignores. */
 import { type Bytes, utf8Decode } from '../../base/index.ts';
-import type { Hint } from '../program/hints.ts';
 import { quoteWord } from '../parse/tokenize.ts';
+import type { Hint } from '../program/hints.ts';
 
 /** The number of arguments that each of these commands uses. Other commands reject extra arguments. */
 const USED_ARGUMENTS: Readonly<Record<string, number>> = {
@@ -17,7 +17,7 @@ const USED_ARGUMENTS: Readonly<Record<string, number>> = {
 };
 
 /** @param command e.g. `member list` */
-export function hintForDropped(command: string, args: readonly Bytes[]): Hint | undefined {
+export function hintForIgnoredArguments(command: string, args: readonly Bytes[]): Hint | undefined {
   const used = Object.hasOwn(USED_ARGUMENTS, command) ? USED_ARGUMENTS[command] : undefined;
   if (used === undefined || args.length <= used) return undefined;
   const typed = args.map(utf8Decode);

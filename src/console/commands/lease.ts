@@ -2,11 +2,11 @@
 import { type Bytes, fail, formatDecimal, type Id64, ok, type Result, toId64, ZERO_ID } from '../../base/index.ts';
 import type { ApiError } from '../../engine/server/api/errors.ts';
 import type { LeaseTimeToLiveResponse, ResponseHeader, UnaryRequest } from '../../engine/server/api/index.ts';
-import { createKeeper, nextNews } from '../program/leaseKeeper.ts';
-import { callWithin, type ExitCode, now, print, type Steps } from '../program/program.ts';
+import { GLOBAL, LEASE_KEEP_ALIVE, LEASE_TIMETOLIVE } from '../parse/commandTable.ts';
 import { boolFlag, durationFlag } from '../parse/flags.ts';
 import { goQuote, parseGoInt, signedHex } from '../parse/goText.ts';
-import { GLOBAL, LEASE_KEEP_ALIVE, LEASE_TIMETOLIVE } from '../parse/commandTable.ts';
+import { createLeaseKeeper, nextKeeperEvent } from '../program/leaseKeeper.ts';
+import { callWithin, type ExitCode, now, print, type Steps } from '../program/program.ts';
 import {
   type Client,
   type CommandContext,
@@ -93,9 +93,9 @@ export function* leaseKeepAlive(context: CommandContext): Steps<ExitCode> {
     if (outcome.response.ttl > 0) return yield* display(outcome.response, client);
     return yield* exitForLeaseError(client, 'leaseKeepAlive', { code: 'leaseNotFound' });
   }
-  const keeper = createKeeper(client, lease.value, durationFlag(client.flags, GLOBAL.dialTimeout), yield* now());
+  const keeper = createLeaseKeeper(client, lease.value, durationFlag(client.flags, GLOBAL.dialTimeout), yield* now());
   for (;;) {
-    const event = yield* nextNews(keeper);
+    const event = yield* nextKeeperEvent(keeper);
     if (event.type === 'kept') {
       const exit = yield* display(event.response, client);
       if (exit !== EXIT.success) return exit;

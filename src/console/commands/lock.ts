@@ -7,9 +7,19 @@
 import { assert, type Bytes, fail, formatHex, ok, type Result, utf8Decode, ZERO_ID } from '../../base/index.ts';
 import { type ApiError, describeApiError } from '../../engine/server/api/errors.ts';
 import type { KeyValue, RangeRequest, RangeResponse, ResponseHeader, TxnRequest } from '../../engine/server/api/index.ts';
-import { callKeeping, createKeeper, eventKeeping, guestKeeping, type Keeper, nextNews, openKeeping } from '../program/leaseKeeper.ts';
+import { ELECT, GLOBAL, LOCK } from '../parse/commandTable.ts';
+import { boolFlag, durationFlag, intFlag } from '../parse/flags.ts';
+import { defaultDelete, defaultPut, defaultWatch, rangeRequest } from '../program/defaultRequests.ts';
 import { keyRange } from '../program/keyRange.ts';
-import { deletionOf, putOf, rangeRequest, watchOf } from '../program/defaultRequests.ts';
+import {
+  callWithKeepAlive,
+  createLeaseKeeper,
+  type LeaseKeeper,
+  nextKeeperEvent,
+  nextStreamEvent,
+  openKeeperStream,
+  runChildProgram,
+} from '../program/leaseKeeper.ts';
 import {
   call,
   type ExitCode,
@@ -20,8 +30,6 @@ import {
   printError,
   type Steps,
 } from '../program/program.ts';
-import { boolFlag, durationFlag, intFlag } from '../parse/flags.ts';
-import { ELECT, GLOBAL, LOCK } from '../parse/commandTable.ts';
 import {
   type Client,
   type CommandContext,
@@ -102,7 +110,7 @@ function* logInvalidTtl(context: CommandContext): Steps<void> {
 function* openSession(
   context: CommandContext,
   ttl: number,
-): Steps<Result<{ readonly client: Client; readonly keeper: Keeper }, ExitCode>> {
+): Steps<Result<{ readonly client: Client; readonly keeper: LeaseKeeper }, ExitCode>> {
   const client = yield* openClient(context);
   if (!client.ok) return client;
   if (ttl <= 0) yield* logInvalidTtl(context);
@@ -111,11 +119,11 @@ function* openSession(
   if (!granted.ok) return fail(yield* exitForError(client.value, 'leaseGrant', granted.error, undefined));
   yield { type: 'catchInterrupt' };
   const dialTimeout = durationFlag(client.value.flags, GLOBAL.dialTimeout);
-  return ok({ client: client.value, keeper: createKeeper(client.value, granted.response.id, dialTimeout, yield* now()) });
+  return ok({ client: client.value, keeper: createLeaseKeeper(client.value, granted.response.id, dialTimeout, yield* now()) });
 }
 
 /** Puts the candidate's key and waits until it is the oldest. */
-function* acquire(keeper: Keeper, prefix: Bytes): Steps<Result<Candidate, AcquireFailure>> {
+function* acquire(keeper: LeaseKeeper, prefix: Bytes): Steps<Result<Candidate, AcquireFailure>> {
   const key = prefix + formatHex(keeper.lease);
   const owner = rangeOf(prefix, { sortTarget: 'create', sortOrder: 'ascend', limit: 1 });
   const entered = yield* putCandidateKey(keeper, key, '', [owner]);
@@ -127,7 +135,7 @@ function* acquire(keeper: Keeper, prefix: Bytes): Steps<Result<Candidate, Acquir
   if (isOwner) return ok(candidate);
   const waited = yield* waitForOthers(keeper, prefix, candidate.revision - 1);
   if (!waited.ok) return yield* withdraw(keeper, key, waited.error);
-  const still = yield* callKeeping(keeper, readKey(key));
+  const still = yield* callWithKeepAlive(keeper, readKey(key));
   if (still === INTERRUPTED) return yield* withdraw(keeper, key, INTERRUPTED);
   if (!still.ok) return yield* withdraw(keeper, key, still.error);
   // The lease expired during the wait, which deleted the key.
@@ -135,7 +143,7 @@ function* acquire(keeper: Keeper, prefix: Bytes): Steps<Result<Candidate, Acquir
   return ok({ ...candidate, header: still.response.header });
 }
 
-function* campaign(keeper: Keeper, prefix: Bytes, proposal: Bytes): Steps<Result<Candidate, AcquireFailure>> {
+function* campaign(keeper: LeaseKeeper, prefix: Bytes, proposal: Bytes): Steps<Result<Candidate, AcquireFailure>> {
   const key = prefix + formatHex(keeper.lease);
   const entered = yield* putCandidateKey(keeper, key, proposal, []);
   if (!entered.ok) return entered;
@@ -146,14 +154,14 @@ function* campaign(keeper: Keeper, prefix: Bytes, proposal: Bytes): Steps<Result
 }
 
 /** Creates the candidate's key with the session's lease, or reads it if it already exists. */
-function* putCandidateKey(keeper: Keeper, key: Bytes, value: Bytes, more: readonly RangeRequest[]) {
+function* putCandidateKey(keeper: LeaseKeeper, key: Bytes, value: Bytes, more: readonly RangeRequest[]) {
   const request: TxnRequest = {
     type: 'txn',
     compare: [{ key, rangeEnd: '', result: 'equal', target: 'create', createRevision: 0 }],
-    success: [putOf(key, value, keeper.lease), ...more],
+    success: [defaultPut(key, value, keeper.lease), ...more],
     failure: [readKey(key), ...more],
   };
-  const outcome = yield* callKeeping(keeper, request);
+  const outcome = yield* callWithKeepAlive(keeper, request);
   if (outcome === INTERRUPTED) return fail<AcquireFailure>(INTERRUPTED);
   if (!outcome.ok) return fail<AcquireFailure>(outcome.error);
   const { response } = outcome;
@@ -164,10 +172,10 @@ function* putCandidateKey(keeper: Keeper, key: Bytes, value: Bytes, more: readon
 }
 
 /** Waits until all older keys under the prefix are deleted, watching the newest of them each time. */
-function* waitForOthers(keeper: Keeper, prefix: Bytes, maxCreateRevision: number): Steps<Result<undefined, AcquireFailure>> {
+function* waitForOthers(keeper: LeaseKeeper, prefix: Bytes, maxCreateRevision: number): Steps<Result<undefined, AcquireFailure>> {
   for (;;) {
     const newest = rangeOf(prefix, { sortTarget: 'create', sortOrder: 'descend', limit: 1, maxCreateRevision });
-    const found = yield* callKeeping(keeper, newest);
+    const found = yield* callWithKeepAlive(keeper, newest);
     if (found === INTERRUPTED) return fail(INTERRUPTED);
     if (!found.ok) return fail(found.error);
     const [before] = found.response.kvs;
@@ -177,10 +185,10 @@ function* waitForOthers(keeper: Keeper, prefix: Bytes, maxCreateRevision: number
   }
 }
 
-function* waitForDelete(keeper: Keeper, key: Bytes, startRevision: number): Steps<AcquireFailure | undefined> {
-  const stream = yield* openKeeping(keeper, watchOf(key, '', startRevision));
+function* waitForDelete(keeper: LeaseKeeper, key: Bytes, startRevision: number): Steps<AcquireFailure | undefined> {
+  const stream = yield* openKeeperStream(keeper, defaultWatch(key, '', startRevision));
   for (;;) {
-    const event = yield* eventKeeping(keeper, stream);
+    const event = yield* nextStreamEvent(keeper, stream);
     const ended = endOf(event);
     const isGone =
       event !== INTERRUPTED &&
@@ -194,13 +202,13 @@ function* waitForDelete(keeper: Keeper, key: Bytes, startRevision: number): Step
 }
 
 /** Deletes the key of a candidate that gives up. */
-function* withdraw(keeper: Keeper, key: Bytes, reason: AcquireFailure): Steps<Result<never, AcquireFailure>> {
-  yield* callKeeping(keeper, deletionOf(key));
+function* withdraw(keeper: LeaseKeeper, key: Bytes, reason: AcquireFailure): Steps<Result<never, AcquireFailure>> {
+  yield* callWithKeepAlive(keeper, defaultDelete(key));
   return fail(reason);
 }
 
 /** Runs a command while the lock is held. */
-function* runHolding(context: CommandContext, keeper: Keeper, held: Candidate, command: readonly Bytes[]): Steps<ExitCode> {
+function* runHolding(context: CommandContext, keeper: LeaseKeeper, held: Candidate, command: readonly Bytes[]): Steps<ExitCode> {
   const own = { ETCD_LOCK_KEY: utf8Decode(held.key), ETCD_LOCK_REV: String(held.header.revision) };
   const result: { error: Bytes | undefined; code: ExitCode } = { error: 'signal: interrupt', code: -1 };
   function* child(): Program {
@@ -210,8 +218,8 @@ function* runHolding(context: CommandContext, keeper: Keeper, held: Candidate, c
     return ran.code;
   }
   // On a terminal an interrupt reaches both processes. Otherwise only etcdctl gets it, and waits for the command.
-  yield* guestKeeping(keeper, child(), context.options.isPiped);
-  const unlocked = yield* callKeeping(keeper, deletionOf(held.key));
+  yield* runChildProgram(keeper, child(), context.options.isPiped);
+  const unlocked = yield* callWithKeepAlive(keeper, defaultDelete(held.key));
   if (result.error !== undefined) {
     // A program that was never started has no exit code of its own; one that died of a signal has -1.
     const wasRun = !result.error.startsWith('exec: ') && !result.error.startsWith('fork/exec ');
@@ -223,8 +231,8 @@ function* runHolding(context: CommandContext, keeper: Keeper, held: Candidate, c
 }
 
 /** Prints the candidate's key. Returns an exit code only on failure. */
-function* showKey(client: Client, keeper: Keeper, key: Bytes, lost: string | undefined): Steps<ExitCode | undefined> {
-  const shown = yield* callKeeping(keeper, readKey(key));
+function* showKey(client: Client, keeper: LeaseKeeper, key: Bytes, lost: string | undefined): Steps<ExitCode | undefined> {
+  const shown = yield* callWithKeepAlive(keeper, readKey(key));
   if (shown === INTERRUPTED) return yield* exitForFailure(client, INTERRUPTED);
   if (!shown.ok) return yield* exitForFailure(client, shown.error);
   if (shown.response.kvs.length === 0 && lost !== undefined) return yield* exitWithError(EXIT.error, lost);
@@ -233,22 +241,22 @@ function* showKey(client: Client, keeper: Keeper, key: Bytes, lost: string | und
 }
 
 /** Holds until an interrupt (true) or until the lease is gone (false). */
-function* hold(keeper: Keeper): Steps<boolean> {
+function* hold(keeper: LeaseKeeper): Steps<boolean> {
   if (keeper.tick === undefined) return false;
   for (;;) {
-    const event = yield* nextNews(keeper);
+    const event = yield* nextKeeperEvent(keeper);
     if (event.type === 'interrupted') return true;
     if (event.type === 'expired') return false;
   }
 }
 
 /** Deletes the candidate's key. @param revision if given, deletes the key only if this is its create revision */
-function* release(client: Client, keeper: Keeper, key: Bytes, revision?: number): Steps<ExitCode> {
-  const gone = deletionOf(key);
+function* release(client: Client, keeper: LeaseKeeper, key: Bytes, revision?: number): Steps<ExitCode> {
+  const gone = defaultDelete(key);
   const outcome =
     revision === undefined
-      ? yield* callKeeping(keeper, gone)
-      : yield* callKeeping(keeper, {
+      ? yield* callWithKeepAlive(keeper, gone)
+      : yield* callWithKeepAlive(keeper, {
           type: 'txn',
           compare: [{ key, rangeEnd: '', result: 'equal', target: 'create', createRevision: revision }],
           success: [gone],
@@ -259,10 +267,10 @@ function* release(client: Client, keeper: Keeper, key: Bytes, revision?: number)
 }
 
 /** Prints each leader and each of its proclamations until interrupted. */
-function* observe(client: Client, keeper: Keeper, prefix: Bytes): Steps<ExitCode> {
+function* observe(client: Client, keeper: LeaseKeeper, prefix: Bytes): Steps<ExitCode> {
   const lost = () => exitWithError(EXIT.error, 'elect: observer lost');
   for (;;) {
-    const found = yield* callKeeping(keeper, rangeOf(prefix, { sortTarget: 'create', sortOrder: 'ascend', limit: 1 }));
+    const found = yield* callWithKeepAlive(keeper, rangeOf(prefix, { sortTarget: 'create', sortOrder: 'ascend', limit: 1 }));
     if (found === INTERRUPTED) return EXIT.success;
     if (!found.ok) return yield* lost();
     let { header } = found.response;
@@ -275,9 +283,9 @@ function* observe(client: Client, keeper: Keeper, prefix: Bytes): Steps<ExitCode
       header = { ...first.header, revision: leader.modRevision };
     }
     yield* display(observed(header, leader), client);
-    const stream = yield* openKeeping(keeper, watchOf(leader.key, '', header.revision + 1));
+    const stream = yield* openKeeperStream(keeper, defaultWatch(leader.key, '', header.revision + 1));
     for (let isGone = false; !isGone; ) {
-      const event = yield* eventKeeping(keeper, stream);
+      const event = yield* nextStreamEvent(keeper, stream);
       if (event === INTERRUPTED) return EXIT.success;
       if (endOf(event) !== undefined) return yield* lost();
       if (event.type !== 'message' || event.response.type !== 'watch') continue;
@@ -294,14 +302,14 @@ function* observe(client: Client, keeper: Keeper, prefix: Bytes): Steps<ExitCode
 }
 
 function* firstPut(
-  keeper: Keeper,
+  keeper: LeaseKeeper,
   prefix: Bytes,
   startRevision: number,
 ): Steps<{ readonly kv: KeyValue; readonly header: ResponseHeader } | Interrupted | undefined> {
   const { key, rangeEnd } = keyRange(prefix, true, false, '');
-  const stream = yield* openKeeping(keeper, watchOf(key, rangeEnd, startRevision));
+  const stream = yield* openKeeperStream(keeper, defaultWatch(key, rangeEnd, startRevision));
   for (;;) {
-    const event = yield* eventKeeping(keeper, stream);
+    const event = yield* nextStreamEvent(keeper, stream);
     if (event === INTERRUPTED) return INTERRUPTED;
     if (endOf(event) !== undefined) return undefined;
     if (event.type !== 'message' || event.response.type !== 'watch') continue;

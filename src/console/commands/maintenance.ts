@@ -2,12 +2,12 @@
 import { type Bytes, formatHex, goJsonString, goSize, toId64, utf8Decode, utf8Encode, ZERO_ID } from '../../base/index.ts';
 import { describeApiError } from '../../engine/server/api/errors.ts';
 import type { AlarmMember } from '../../engine/server/api/index.ts';
-import { wireError } from '../program/clientLog.ts';
-import { callWithin, type ExitCode, giveHint, now, print, printError, type Steps } from '../program/program.ts';
+import { DEFRAG, GLOBAL } from '../parse/commandTable.ts';
 import { durationFlag } from '../parse/flags.ts';
 import { formatGoDuration, goQuote, parseGoUint } from '../parse/goText.ts';
-import { DEFRAG, GLOBAL } from '../parse/commandTable.ts';
 import { quoteWord } from '../parse/tokenize.ts';
+import { wireError } from '../program/clientLog.ts';
+import { callWithin, type ExitCode, emitHint, now, print, printError, type Steps } from '../program/program.ts';
 import {
   type CommandContext,
   callOrExit,
@@ -15,11 +15,11 @@ import {
   configureClient,
   display,
   EXIT,
+  emitErrorHint,
   exitForError,
   exitWithError,
   exitWithoutId,
   exitWithUsage,
-  hintAt,
   logInOrExit,
   openClient,
   timestamp,
@@ -78,7 +78,7 @@ export function* defrag(context: CommandContext): Steps<ExitCode> {
     else {
       exit = EXIT.error;
       yield* printError(`Failed to defragment ${member}. (${describeApiError(outcome.error).text})\n`);
-      yield* hintAt({ ...client.value, endpoints: [endpoint] }, 'defragment', outcome.error, timeout);
+      yield* emitErrorHint({ ...client.value, endpoints: [endpoint] }, 'defragment', outcome.error, timeout);
     }
   }
   return exit;
@@ -124,7 +124,8 @@ export function* snapshotSave(context: CommandContext): Steps<ExitCode> {
   const { client: unauthenticated, login, dialTimeout } = configured.value;
   // A snapshot can be slow, so there is no deadline unless the flag or a valid environment variable sets one.
   const isTimed =
-    unauthenticated.flags.values.has(GLOBAL.commandTimeout.name) && !unauthenticated.flags.unread.has(GLOBAL.commandTimeout.name);
+    unauthenticated.flags.values.has(GLOBAL.commandTimeout.name) &&
+    !unauthenticated.flags.unparsable.has(GLOBAL.commandTimeout.name);
   const timeout = isTimed ? durationFlag(unauthenticated.flags, GLOBAL.commandTimeout) : undefined;
   const [endpoint, ...others] = unauthenticated.endpoints;
   if (endpoint === undefined || others.length > 0) {
@@ -141,7 +142,7 @@ export function* snapshotSave(context: CommandContext): Steps<ExitCode> {
   const isThere = found?.type === 'folder' ? found.isThere : undefined;
   if (isThere === false || (isThere === undefined && !isWritable(path))) {
     const exit = yield* exitWithError(EXIT.interrupted, `could not open ${part} (open ${part}: no such file or directory)`);
-    if (isThere === false) yield* giveHint({ code: 'noFolder', folder: quoteWord(utf8Decode(folder ?? '')) });
+    if (isThere === false) yield* emitHint({ code: 'noFolder', folder: quoteWord(utf8Decode(folder ?? '')) });
     return exit;
   }
   const log = function* (caller: string, msg: string, fields = '', logger = '', level = 'info'): Steps<void> {
@@ -204,7 +205,7 @@ export function* snapshotSave(context: CommandContext): Steps<ExitCode> {
   yield* log('snapshot/v3_snapshot.go:121', 'saved', `,"path":${goJsonString(path)}`);
   yield* print(`Snapshot saved at ${path}\n`);
   if (version !== '') yield* print(`Server version ${utf8Encode(version)}\n`);
-  yield* giveHint({ code: 'restoreHere' });
+  yield* emitHint({ code: 'restoreHere' });
   return EXIT.success;
 }
 

@@ -7,20 +7,20 @@
 import { assert, type Bytes, fail, ok, type Result, utf8Decode, ZERO_ID } from '../../base/index.ts';
 import type { ApiError } from '../../engine/server/api/errors.ts';
 import type { TxnOperation, UnaryRequest, WatchResponse } from '../../engine/server/api/index.ts';
+import { MAKE_MIRROR } from '../parse/commandTable.ts';
+import { boolFlag, intFlag, textFlag } from '../parse/flags.ts';
+import { defaultDelete, defaultPut, defaultWatch, rangeRequest } from '../program/defaultRequests.ts';
 import { keyRange } from '../program/keyRange.ts';
-import { deletionOf, putOf, rangeRequest, watchOf } from '../program/defaultRequests.ts';
 import {
   type Connection,
   type ExitCode,
-  giveHint,
+  emitHint,
   now,
   type OutcomeOf,
   print,
   type Reply,
   type Steps,
 } from '../program/program.ts';
-import { boolFlag, intFlag, textFlag } from '../parse/flags.ts';
-import { MAKE_MIRROR } from '../parse/commandTable.ts';
 import {
   type Client,
   type CommandContext,
@@ -32,7 +32,7 @@ import {
   logInOrExit,
   openClient,
   readLogin,
-  secure,
+  resolveTls,
 } from './context.ts';
 
 /** Keys per page of the initial copy. */
@@ -75,7 +75,7 @@ export function* makeMirror(context: CommandContext): Steps<ExitCode> {
   const from = Math.max(0, intFlag(flags, MAKE_MIRROR.rev) - 1);
   // As in etcdctl, the destination prefix defaults to the source prefix only when there is an initial copy.
   const destPrefix = from === 0 && !hasNone && wanted === '' ? prefix : wanted;
-  if (destPrefix.startsWith(prefix)) yield* giveHint({ code: 'mirrorsItself' });
+  if (destPrefix.startsWith(prefix)) yield* emitHint({ code: 'mirrorsItself' });
   const mirror: Mirror = {
     source: source.value,
     destination: destination.value,
@@ -98,7 +98,7 @@ function* openDestination(context: CommandContext, endpoint: string): Steps<Resu
   const user = textFlag(flags, MAKE_MIRROR.destUser);
   const login = yield* readLogin(context, user, textFlag(flags, MAKE_MIRROR.destPassword), 'Destination Password: ');
   const { destCert: cert, destKey: key, destCacert: cacert, destInsecureTransport: insecureTransport } = MAKE_MIRROR;
-  const tls = yield* secure(flags, [endpoint], { cert, key, cacert, insecureTransport });
+  const tls = yield* resolveTls(flags, [endpoint], { cert, key, cacert, insecureTransport });
   if (!tls.ok) return tls;
   const connection = { endpoints: [endpoint], token: undefined, tls: tls.value };
   return yield* logInOrExit(connection, login, dialTimeoutOf(flags));
@@ -116,7 +116,7 @@ function* copyBase(mirror: Mirror): Steps<Result<number, ApiError>> {
     if (!page.ok) return fail(page.error);
     const { kvs, more } = page.response;
     for (const kv of kvs) {
-      const copied = yield* callWithReports(mirror, mirror.destination, putOf(copyOf(mirror, kv.key), kv.value, ZERO_ID));
+      const copied = yield* callWithReports(mirror, mirror.destination, defaultPut(copyOf(mirror, kv.key), kv.value, ZERO_ID));
       if (!copied.ok) return fail(copied.error);
       mirror.total++;
     }
@@ -130,7 +130,7 @@ function* copyBase(mirror: Mirror): Steps<Result<number, ApiError>> {
 function* copyChanges(mirror: Mirror, after: number): Steps<ExitCode> {
   const { source, destination } = mirror;
   const { key, rangeEnd } = keyRange(mirror.prefix, true, false, '');
-  const request = watchOf(key, rangeEnd, after + 1);
+  const request = defaultWatch(key, rangeEnd, after + 1);
   yield { type: 'open', stream: 1, connection: source, request, requireLeader: false };
   for (;;) {
     const { event } = yield* nextEvent(mirror);
@@ -158,7 +158,7 @@ function transactionsOf(mirror: Mirror, { events }: WatchResponse): TxnOperation
     }
     last = kv.modRevision;
     const copy = copyOf(mirror, kv.key);
-    operations.push(type === 'put' ? putOf(copy, kv.value, ZERO_ID) : deletionOf(copy));
+    operations.push(type === 'put' ? defaultPut(copy, kv.value, ZERO_ID) : defaultDelete(copy));
     mirror.total++;
   }
   return operations.length === 0 ? transactions : [...transactions, operations];

@@ -1,10 +1,10 @@
 /** The `member` commands. */
 import { type Bytes, fail, formatHex, type Id64, ok, type Result, toId64, utf8Decode, utf8Encode } from '../../base/index.ts';
 import type { MemberInfo, UnaryRequest } from '../../engine/server/api/index.ts';
-import { type ExitCode, print, type ResponseTo, type Steps } from '../program/program.ts';
+import { GET, MEMBER_ADD, MEMBER_LIST, MEMBER_UPDATE } from '../parse/commandTable.ts';
 import { boolFlag, textFlag } from '../parse/flags.ts';
 import { goQuote, parseGoUint } from '../parse/goText.ts';
-import { GET, MEMBER_ADD, MEMBER_LIST, MEMBER_UPDATE } from '../parse/commandTable.ts';
+import { type ExitCode, print, type ResponseTo, type Steps } from '../program/program.ts';
 import {
   type CommandContext,
   callOrExit,

@@ -1,10 +1,10 @@
 /** The `put` command. */
 import { type Bytes, fail, ok, type Result, toId64 } from '../../base/index.ts';
 import type { PutRequest } from '../../engine/server/api/index.ts';
-import { type ExitCode, readInput, type Steps } from '../program/program.ts';
+import { PUT } from '../parse/commandTable.ts';
 import { boolFlag, textFlag } from '../parse/flags.ts';
 import { goQuote, parseGoInt } from '../parse/goText.ts';
-import { PUT } from '../parse/commandTable.ts';
+import { type ExitCode, readInput, type Steps } from '../program/program.ts';
 import { type CommandContext, callOrExit, commandTimeout, display, exitWithUsage, openClient } from './context.ts';
 
 const NEEDS_ARGUMENTS = 'put command needs 1 argument and input from stdin or 2 arguments';

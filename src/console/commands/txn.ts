@@ -1,20 +1,20 @@
 /** The `txn` command: reads comparisons and operations from standard input and sends them as one transaction. */
 import { type Bytes, fail, ok, type Result, utf8Decode, utf8Encode } from '../../base/index.ts';
 import type { Compare, TxnOperation } from '../../engine/server/api/index.ts';
-import type { Hint } from '../program/hints.ts';
-import { type ExitCode, giveHint, print, printError, type Steps } from '../program/program.ts';
+import { type CommandSpec, HELP_FLAG, ROOT, TXN } from '../parse/commandTable.ts';
+import { commandName, findCommandBelow, visibleFlags } from '../parse/findCommand.ts';
 import { boolFlag, parseFlags } from '../parse/flags.ts';
 import { goBackquote } from '../parse/goText.ts';
-import { type HelpWords, plainWords, renderUsage, renderUsageHelp } from '../parse/help.ts';
+import { fallbackHelpTexts, type HelpTexts, renderUsage, renderUsageHelp } from '../parse/help.ts';
 import { lookalikeIn } from '../parse/lookalikes.ts';
-import { commandName, findCommandBelow, visibleFlags } from '../parse/findCommand.ts';
-import { type CommandSpec, HELP_FLAG, ROOT, TXN } from '../parse/commandTable.ts';
+import type { Hint } from '../program/hints.ts';
+import { type ExitCode, emitHint, print, printError, type Steps } from '../program/program.ts';
 import { type CommandContext, callOrExit, display, EXIT, exitWithError, exitWithUsage, openClient } from './context.ts';
 import { delRequest } from './del.ts';
-import { hintForDropped } from './ignoredArguments.ts';
 import { getRequest } from './get.ts';
+import { hintForIgnoredArguments } from './ignoredArguments.ts';
 import { putRequest } from './put.ts';
-import { hintForCompare, hintForOperation, lookalikeHint, meantCompare } from './txnHints.ts';
+import { hintForCompare, hintForOperation, lookalikeHint, suggestCompare } from './txnHints.ts';
 import { parseCompare, splitWords, trimBlanks } from './txnParser.ts';
 
 /** The commands allowed in a transaction block. Each line is resolved like a separate command line. */
@@ -54,7 +54,7 @@ function* readBlock<T>(read: (line: Bytes) => Steps<Result<T, ExitCode>>): Steps
     const reply = yield { type: 'receive', input: true };
     if (reply.type !== 'line') {
       const exit = yield* exitWithError(EXIT.invalidInput, 'EOF');
-      yield* giveHint({ code: 'txnEnd' });
+      yield* emitHint({ code: 'txnEnd' });
       return fail(exit);
     }
     const line = trimBlanks(reply.line);
@@ -71,18 +71,18 @@ function* readCompare(line: Bytes): Steps<Result<Compare, ExitCode>> {
   const { text, isPanic } = compare.error;
   const typed = utf8Decode(line);
   if (isPanic) {
-    const instead = meantCompare(typed);
+    const instead = suggestCompare(typed);
     return fail(yield* panic(text, instead === undefined ? undefined : { code: 'txnCompare', instead }));
   }
   const exit = yield* exitWithError(EXIT.invalidInput, text);
-  yield* giveHint(hintForCompare(typed));
+  yield* emitHint(hintForCompare(typed));
   return fail(exit);
 }
 
 /** Emulates a panic in etcdctl: prints the start of Go's trace and returns its exit code. */
 export function* panic(text: Bytes, hint: Hint = { code: 'etcdctlPanics' }): Steps<ExitCode> {
   yield* printError(`panic: ${text}\n\ngoroutine 1 [running]:\n`);
-  yield* giveHint(hint);
+  yield* emitHint(hint);
   return EXIT.badConnection;
 }
 
@@ -91,7 +91,7 @@ function* readOperation(context: CommandContext, line: Bytes, isLast: boolean): 
   const words = splitWords(line);
   const rejectOperation = function* (text: Bytes): Steps<Result<TxnOperation, ExitCode>> {
     const exit = yield* exitWithError(EXIT.invalidInput, text);
-    yield* giveHint(hintForOperation(utf8Decode(line), isLast));
+    yield* emitHint(hintForOperation(utf8Decode(line), isLast));
     return fail(exit);
   };
   if (words === undefined) return yield* rejectOperation('invalid syntax');
@@ -100,7 +100,7 @@ function* readOperation(context: CommandContext, line: Bytes, isLast: boolean): 
   const found = findCommandBelow(OPERATIONS, words);
   if (!found.ok) return yield* invalid();
   const { path, words: rest } = found.value;
-  const help = context.options.words ?? plainWords;
+  const help = context.options.helpTexts ?? fallbackHelpTexts;
   const flags = parseFlags([...visibleFlags(path), HELP_FLAG], rest);
   if (!flags.ok) {
     yield* printError(utf8Encode(`${renderUsage(path, help)}\n`));
@@ -112,14 +112,14 @@ function* readOperation(context: CommandContext, line: Bytes, isLast: boolean): 
   const name = commandName(path);
   const operation = { name, flags: flags.value, args: flags.value.args };
   const lookalike = lookalikeIn(utf8Decode(line));
-  yield* giveHint(lookalike === undefined ? hintForDropped(name, operation.args) : lookalikeHint(lookalike));
+  yield* emitHint(lookalike === undefined ? hintForIgnoredArguments(name, operation.args) : lookalikeHint(lookalike));
   if (name === 'get') return yield* getRequest(operation);
   if (name === 'del') return yield* delRequest(operation);
   return yield* putRequest(operation, noValue);
 }
 
 /** Handles `help NAME` in place of an operation. */
-function* printHelpTopic(topic: readonly Bytes[], help: HelpWords): Steps<void> {
+function* printHelpTopic(topic: readonly Bytes[], help: HelpTexts): Steps<void> {
   const found = findCommandBelow(OPERATIONS, topic);
   if (found.ok) return yield* print(utf8Encode(renderUsageHelp(found.value.path, help)));
   const unknown = `Unknown help topic [${topic.map(goBackquote).join(' ')}]\n`;

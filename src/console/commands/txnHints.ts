@@ -1,8 +1,8 @@
 /** Suggests corrections for lines that `txn` rejects. */
 import { utf8Encode } from '../../base/index.ts';
-import type { Hint } from '../program/hints.ts';
-import { type Lookalike, lookalikeIn } from '../parse/lookalikes.ts';
 import { callsEtcdctl, isCommandLine } from '../parse/classifyLine.ts';
+import { type Lookalike, lookalikeIn } from '../parse/lookalikes.ts';
+import type { Hint } from '../program/hints.ts';
 import { parseCompare } from './txnParser.ts';
 
 /** Comparison targets by their common spellings, in lower case. */
@@ -54,11 +54,11 @@ const EXAMPLE = 'mod("key") > "0"';
 /** @param line a line that is not a valid comparison */
 export function hintForCompare(line: string): Hint {
   if (operationOf(line) !== undefined || callsEtcdctl(line)) return { code: 'txnEmptyLine', before: line };
-  return { code: 'txnCompare', instead: meantCompare(line) ?? EXAMPLE };
+  return { code: 'txnCompare', instead: suggestCompare(line) ?? EXAMPLE };
 }
 
 /** Returns the comparison that the line probably intends, or undefined if there is no good guess. */
-export function meantCompare(line: string): string | undefined {
+export function suggestCompare(line: string): string | undefined {
   const [, target = '', key = '', operator = '', value = ''] = COMPARE.exec(toAscii(line)) ?? [];
   const [known, sign] = [lookUp(TARGETS, target.toLowerCase()), lookUp(OPERATORS, operator)];
   if (known === undefined || sign === undefined) return undefined;
@@ -78,7 +78,7 @@ export function hintForOperation(line: string, isLast: boolean): Hint {
 /** Whether a line was meant to run after the transaction. Some users also prefix operations inside it with `etcdctl`. */
 function isNextCommand(line: string, isLast: boolean): boolean {
   if (operationOf(line) !== undefined) return isLast && callsEtcdctl(line);
-  return isCommandLine(line) && meantCompare(line) === undefined;
+  return isCommandLine(line) && suggestCompare(line) === undefined;
 }
 
 export function lookalikeHint(lookalike: Lookalike): Hint {

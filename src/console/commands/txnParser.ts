@@ -4,7 +4,7 @@ import type { Compare, CompareResult } from '../../engine/server/api/index.ts';
 import { goQuote, parseGoInt, readGoQuoted } from '../parse/goText.ts';
 
 /** An invalid comparison. etcdctl prints `text` as an error, or as a panic message if `isPanic` is set. */
-export interface CompareFault {
+export interface CompareError {
   readonly text: Bytes;
   readonly isPanic: boolean;
 }
@@ -19,9 +19,9 @@ const OPERATOR = new RegExp(`^\\)${BLANK}+((?:(?!${BLANK})[^])+)`);
 const RESULTS: Readonly<Record<string, CompareResult>> = { '=': 'equal', '!=': 'notEqual', '>': 'greater', '<': 'less' };
 
 /** Parses a comparison such as `mod("name") > "0"`. @param line a trimmed line */
-export function parseCompare(line: Bytes): Result<Compare, CompareFault> {
-  const invalid = (text: Bytes): Result<Compare, CompareFault> => fail({ text, isPanic: false });
-  const panic = (text: Bytes): Result<Compare, CompareFault> => fail({ text, isPanic: true });
+export function parseCompare(line: Bytes): Result<Compare, CompareError> {
+  const invalid = (text: Bytes): Result<Compare, CompareError> => fail({ text, isPanic: false });
+  const panic = (text: Bytes): Result<Compare, CompareError> => fail({ text, isPanic: true });
   const open = line.indexOf('(');
   if (open < 0) return invalid(`malformed comparison: ${line}`);
   const target = line.slice(0, open);

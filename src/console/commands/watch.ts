@@ -2,11 +2,14 @@
 import { assert, type Bytes, fail, ok, type Result, utf8Decode, utf8Encode, ZERO_ID } from '../../base/index.ts';
 import { type ApiError, describeApiError } from '../../engine/server/api/errors.ts';
 import type { WatchRequest, WatchResponse } from '../../engine/server/api/index.ts';
-import { createIdleKeeper, guestKeeping, type Keeper, nextNews } from '../program/leaseKeeper.ts';
+import { WATCH } from '../parse/commandTable.ts';
+import { boolFlag, intFlag, type ParsedFlags, parseFlags } from '../parse/flags.ts';
+import { goQuote } from '../parse/goText.ts';
 import { keyRange } from '../program/keyRange.ts';
+import { createIdleKeeper, type LeaseKeeper, nextKeeperEvent, runChildProgram } from '../program/leaseKeeper.ts';
 import {
   type ExitCode,
-  giveHint,
+  emitHint,
   type Program,
   print,
   printError,
@@ -14,10 +17,16 @@ import {
   type StreamEvent,
   type StreamNumber,
 } from '../program/program.ts';
-import { boolFlag, intFlag, type ParsedFlags, parseFlags } from '../parse/flags.ts';
-import { goQuote } from '../parse/goText.ts';
-import { WATCH } from '../parse/commandTable.ts';
-import { type Client, type CommandContext, display, EXIT, exitWithError, exitWithUsage, hintAt, openClient } from './context.ts';
+import {
+  type Client,
+  type CommandContext,
+  display,
+  EXIT,
+  emitErrorHint,
+  exitWithError,
+  exitWithUsage,
+  openClient,
+} from './context.ts';
 import { execute } from './exec.ts';
 import { splitWords } from './txnParser.ts';
 
@@ -65,7 +74,7 @@ export function* watch(context: CommandContext): Steps<ExitCode> {
   const keeper = createIdleKeeper(client.value);
   yield* openWatch(client.value, 1, open.request);
   for (;;) {
-    const reply = yield* nextNews(keeper);
+    const reply = yield* nextKeeperEvent(keeper);
     assert(reply.type === 'event', 'a watch receives from its stream', { reply: reply.type });
     const shown = yield* handleEvent(context, client.value, keeper, open, reply.event);
     if (shown === 'goesOn') continue;
@@ -84,7 +93,7 @@ function* watchInteractively(context: CommandContext, variables: KeyVariables): 
   const keeper = createIdleKeeper(client);
   const watches = new Map<StreamNumber, OpenWatch>();
   for (;;) {
-    const reply = yield* nextNews(keeper, true);
+    const reply = yield* nextKeeperEvent(keeper, true);
     if (reply.type === 'event') {
       const open = watches.get(reply.stream);
       assert(open !== undefined, 'a stream is a watch', { stream: reply.stream });
@@ -134,7 +143,7 @@ function* openWatch(client: Client, stream: StreamNumber, request: WatchRequest)
 function* handleEvent(
   context: CommandContext,
   client: Client,
-  keeper: Keeper,
+  keeper: LeaseKeeper,
   open: OpenWatch,
   event: StreamEvent,
 ): Steps<ExitCode | 'goesOn' | 'canceled'> {
@@ -174,7 +183,7 @@ function* showEvents(response: WatchResponse, client: Client): Steps<ExitCode> {
 /** Runs the program for one event to completion. Returns an exit code only on failure. */
 function* runForEvent(
   context: CommandContext,
-  keeper: Keeper,
+  keeper: LeaseKeeper,
   exec: readonly Bytes[],
   env: Readonly<Record<string, string>>,
 ): Steps<ExitCode | undefined> {
@@ -184,7 +193,7 @@ function* runForEvent(
     error = result.error;
     return result.code;
   }
-  yield* guestKeeping(keeper, child());
+  yield* runChildProgram(keeper, child());
   if (error === undefined) return undefined;
   yield* printError(`command [${exec.map(goQuote).join(' ')}] error (${error})\n`);
   return EXIT.error;
@@ -254,9 +263,9 @@ function watchRequest({ args, flags }: WatchArgs): Result<WatchRequest, Bytes> {
 
 function* hintAtEnd(client: Client, { startRevision }: WatchRequest, event: StreamEvent): Steps<void> {
   const error: ApiError | undefined = event.type === 'end' ? event.error : undefined;
-  if (error !== undefined) yield* hintAt(client, 'watch', error, undefined, { revision: startRevision });
+  if (error !== undefined) yield* emitErrorHint(client, 'watch', error, undefined, { revision: startRevision });
   else if (toResponse(event).compactRevision > 0 || startRevision < 0)
-    yield* giveHint({ code: 'compacted', revision: startRevision });
+    yield* emitHint({ code: 'compacted', revision: startRevision });
 }
 
 /** Returns the client library's message for a cancelled watch. Without a reason, it reports a compacted or future revision. */

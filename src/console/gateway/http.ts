@@ -94,7 +94,7 @@ export function headerOf(headers: readonly HttpHeader[], name: string): Bytes | 
 }
 
 /** A complete, non-streamed response. */
-export interface Page {
+export interface HttpResponse {
   readonly status: number;
   /** Headers in addition to the CORS headers. */
   readonly headers: readonly HttpHeader[];
@@ -102,7 +102,7 @@ export interface Page {
 }
 
 /** As Go's http.Error writes it. */
-export function plainError(status: number, text: Bytes, more: readonly HttpHeader[] = []): Page {
+export function plainError(status: number, text: Bytes, more: readonly HttpHeader[] = []): HttpResponse {
   return { status, headers: [...more, TEXT_TYPE, ['X-Content-Type-Options', 'nosniff']], body: `${text}\n` };
 }
 
@@ -110,7 +110,7 @@ export const NOT_FOUND = plainError(404, '404 page not found');
 export const NOT_ALLOWED = plainError(405, 'Method Not Allowed', [['Allow', 'GET']]);
 
 /** Sends a complete response, without the body for HEAD. */
-export function* sendPage(sink: HttpSink, method: string, response: Page): Steps<HttpEnd> {
+export function* sendResponse(sink: HttpSink, method: string, response: HttpResponse): Steps<HttpEnd> {
   const { status, headers, body } = response;
   yield* sink.head({ status, headers: [...CORS, ...headers, ['Content-Length', String(body.length)]] });
   if (method !== 'HEAD' && body !== '') yield* sink.body(body);

@@ -5,12 +5,12 @@ import { bytes, int64, lease, maybe, message, one } from '../../engine/server/co
 import { header, KeyValue as KeyValueMessage } from '../../engine/server/codec/messages.ts';
 
 /** A request for a lock or for leadership. If it has no lease, the server grants one. */
-export interface Claim {
+export interface AcquireRequest {
   readonly name: Bytes;
   readonly lease: Id64;
 }
 /** Proves leadership of an election. */
-export interface LeaderKey extends Claim {
+export interface LeaderKey extends AcquireRequest {
   readonly key: Bytes;
   readonly rev: number;
 }
@@ -20,9 +20,13 @@ const name = bytes('name');
 const LeaderKey = message<LeaderKey>({ name, key: bytes('key'), rev: int64('rev'), lease: lease('lease') });
 const leader = maybe('leader', LeaderKey);
 
-export const LockRequest = message<Claim>({ name, lease: lease('lease') });
+export const LockRequest = message<AcquireRequest>({ name, lease: lease('lease') });
 export const UnlockRequest = message<{ readonly key: Bytes }>({ key: bytes('key') });
-export const CampaignRequest = message<Claim & { readonly value: Bytes }>({ name, lease: lease('lease'), value: bytes('value') });
+export const CampaignRequest = message<AcquireRequest & { readonly value: Bytes }>({
+  name,
+  lease: lease('lease'),
+  value: bytes('value'),
+});
 export const LeaderRequest = message<{ readonly name: Bytes }>({ name });
 export const ResignRequest = message<{ readonly leader: LeaderKey | undefined }>({ leader });
 export const ProclaimRequest = message<{ readonly leader: LeaderKey | undefined; readonly value: Bytes }>({

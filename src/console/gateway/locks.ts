@@ -16,14 +16,14 @@ import type {
   WatchResponse,
 } from '../../engine/server/api/index.ts';
 import type { Message } from '../../engine/server/codec/descriptor.ts';
+import { defaultDelete, defaultPut, defaultWatch, rangeRequest } from '../program/defaultRequests.ts';
 import { keyRange } from '../program/keyRange.ts';
-import { deletionOf, putOf, rangeRequest, watchOf } from '../program/defaultRequests.ts';
 import { type Connection, callOrInterrupt, INTERRUPTED, type ResponseTo, type Steps } from '../program/program.ts';
 import { connectionEnd, type HttpEnd } from './http.ts';
 import {
+  type AcquireRequest,
   CampaignRequest,
   CampaignResponse,
-  type Claim,
   HeaderResponse,
   type LeaderKey,
   LeaderRequest,
@@ -38,19 +38,19 @@ import { type GrpcStatus, grpcStatusOf, UNKNOWN } from './responses.ts';
 import { STREAM_DONE, type StreamEnd } from './streams.ts';
 
 /** The result of a call. These services return client library errors, which gRPC reports with the code Unknown. */
-export type ConcurrencyAnswer =
+export type ConcurrencyResult =
   | { readonly type: 'ok'; readonly message: Message; readonly value: unknown }
   | { readonly type: 'error'; readonly status: GrpcStatus }
   | { readonly type: 'end'; readonly end: HttpEnd };
-type Failure = Exclude<ConcurrencyAnswer, { readonly type: 'ok' }>;
+type Failure = Exclude<ConcurrencyResult, { readonly type: 'ok' }>;
 
 export interface ConcurrencyMethod {
   readonly message: Message;
-  readonly answer: (connection: Connection, args: unknown) => Steps<ConcurrencyAnswer>;
+  readonly handle: (connection: Connection, args: unknown) => Steps<ConcurrencyResult>;
 }
 
-function method<T>(message: Message<T>, answer: (connection: Connection, args: T) => Steps<ConcurrencyAnswer>): ConcurrencyMethod {
-  return { message, answer: (connection, args) => answer(connection, args as T) }; // decoded with this message type
+function method<T>(message: Message<T>, answer: (connection: Connection, args: T) => Steps<ConcurrencyResult>): ConcurrencyMethod {
+  return { message, handle: (connection, args) => answer(connection, args as T) }; // decoded with this message type
 }
 
 /** Keyed by the path after `/v3`. */
@@ -66,7 +66,7 @@ export const CONCURRENCY_METHODS: ReadonlyMap<string, ConcurrencyMethod> = new M
 /** The TTL in seconds of the lease granted to a client that supplies none. */
 const SESSION_TTL = 60;
 
-function* lock(connection: Connection, request: Claim): Steps<ConcurrencyAnswer> {
+function* lock(connection: Connection, request: AcquireRequest): Steps<ConcurrencyResult> {
   const lease = yield* session(connection, request.lease);
   if (!lease.ok) return lease.error;
   const prefix = `${request.name}/`;
@@ -80,7 +80,7 @@ function* lock(connection: Connection, request: Claim): Steps<ConcurrencyAnswer>
   if (isFree) return okResult(LockResponse, { header: entered.value.header, key });
   const waited = yield* waitForOthers(connection, prefix, revision - 1);
   if (!waited.ok) {
-    yield* callMember(connection, deletionOf(key));
+    yield* callMember(connection, defaultDelete(key));
     return waited.error;
   }
   const still = yield* callMember(connection, rangeRequest(key, ''));
@@ -89,12 +89,12 @@ function* lock(connection: Connection, request: Claim): Steps<ConcurrencyAnswer>
   return okResult(LockResponse, { header: still.value.header, key });
 }
 
-function* unlock(connection: Connection, { key }: { readonly key: Bytes }): Steps<ConcurrencyAnswer> {
-  const gone = yield* callMember(connection, deletionOf(key));
+function* unlock(connection: Connection, { key }: { readonly key: Bytes }): Steps<ConcurrencyResult> {
+  const gone = yield* callMember(connection, defaultDelete(key));
   return gone.ok ? okResult(HeaderResponse, { header: gone.value.header }) : gone.error;
 }
 
-function* campaign(connection: Connection, request: Claim & { readonly value: Bytes }): Steps<ConcurrencyAnswer> {
+function* campaign(connection: Connection, request: AcquireRequest & { readonly value: Bytes }): Steps<ConcurrencyResult> {
   const { name, value } = request;
   const lease = yield* session(connection, request.lease);
   if (!lease.ok) return lease.error;
@@ -112,7 +112,7 @@ function* campaign(connection: Connection, request: Claim & { readonly value: By
   const waited = yield* waitForOthers(connection, `${name}/`, revision - 1);
   if (!waited.ok) {
     if (waited.error.type === 'end' && waited.error.end === 'interrupted')
-      yield* callMember(connection, ifCreated(key, revision, [deletionOf(key)], []));
+      yield* callMember(connection, ifCreated(key, revision, [defaultDelete(key)], []));
     return waited.error;
   }
   return okResult(CampaignResponse, { header, leader: { name, key, rev: revision, lease: lease.value } });
@@ -125,7 +125,7 @@ interface LeaderArgument {
 function* proclaim(
   connection: Connection,
   { leader: own, value }: LeaderArgument & { readonly value: Bytes },
-): Steps<ConcurrencyAnswer> {
+): Steps<ConcurrencyResult> {
   if (own === undefined) return unknownError('"leader" field must be provided');
   const lease = yield* session(connection, own.lease);
   if (!lease.ok) return lease.error;
@@ -133,18 +133,18 @@ function* proclaim(
   return updated.ok ? okResult(HeaderResponse, { header: updated.value }) : updated.error;
 }
 
-function* leader(connection: Connection, { name }: { readonly name: Bytes }): Steps<ConcurrencyAnswer> {
+function* leader(connection: Connection, { name }: { readonly name: Bytes }): Steps<ConcurrencyResult> {
   const found = yield* callMember(connection, leaderOf(`${name}/`));
   if (!found.ok) return found.error;
   const { header, kvs } = found.value;
   return kvs[0] === undefined ? unknownError('election: no leader') : okResult(LeaderResponse, { header, kv: kvs[0] });
 }
 
-function* resign(connection: Connection, { leader: own }: LeaderArgument): Steps<ConcurrencyAnswer> {
+function* resign(connection: Connection, { leader: own }: LeaderArgument): Steps<ConcurrencyResult> {
   if (own === undefined) return unknownError('"leader" field must be provided');
   const lease = yield* session(connection, own.lease);
   if (!lease.ok) return lease.error;
-  const done = yield* callMember(connection, ifCreated(own.key, own.rev, [deletionOf(own.key)], []));
+  const done = yield* callMember(connection, ifCreated(own.key, own.rev, [defaultDelete(own.key)], []));
   return done.ok ? okResult(HeaderResponse, { header: done.value.header }) : done.error;
 }
 
@@ -203,7 +203,7 @@ function* updateLeaderValue(
   value: Bytes,
   lease: Id64,
 ): Steps<Result<ResponseHeader, Failure>> {
-  const updated = yield* callMember(connection, ifCreated(key, revision, [putOf(key, value, lease)], []));
+  const updated = yield* callMember(connection, ifCreated(key, revision, [defaultPut(key, value, lease)], []));
   if (!updated.ok) return updated;
   return updated.value.succeeded ? ok(updated.value.header) : { ok: false, error: unknownError('election: not leader') };
 }
@@ -248,7 +248,7 @@ function* firstOf(
 }
 
 function* openWatch(connection: Connection, stream: number, { key, rangeEnd, startRevision }: WatchRange): Steps<void> {
-  yield { type: 'open', stream, connection, request: watchOf(key, rangeEnd, startRevision), requireLeader: false };
+  yield { type: 'open', stream, connection, request: defaultWatch(key, rangeEnd, startRevision), requireLeader: false };
 }
 
 function* nextMessage(stream: number): Steps<Result<WatchResponse, Failure>> {
@@ -287,7 +287,7 @@ function unknownError(message: Bytes): Failure & { readonly type: 'error' } {
   return { type: 'error', status: { code: UNKNOWN, message } };
 }
 
-function okResult<T>(message: Message<T>, value: NoInfer<T>): ConcurrencyAnswer {
+function okResult<T>(message: Message<T>, value: NoInfer<T>): ConcurrencyResult {
   return { type: 'ok', message, value };
 }
 
@@ -301,7 +301,7 @@ function rangeUnder(prefix: Bytes, options: Partial<RangeRequest>): RangeRequest
 
 /** Creates a candidate's key, or reads it if it already exists. */
 function putCandidateKey(key: Bytes, value: Bytes, lease: Id64, more: readonly TxnOperation[]): TxnRequest {
-  return ifCreated(key, 0, [putOf(key, value, lease), ...more], [rangeRequest(key, ''), ...more]);
+  return ifCreated(key, 0, [defaultPut(key, value, lease), ...more], [rangeRequest(key, ''), ...more]);
 }
 
 function ifCreated(

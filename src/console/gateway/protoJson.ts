@@ -15,17 +15,17 @@ import {
   utf8Encode,
 } from '../../base/index.ts';
 import {
+  clampToSafeInteger,
+  enumValueName,
+  formatScalar,
   type Kind,
   type Message,
   messageOf,
-  type PlacedField,
-  plainText,
-  put,
-  toSafe,
-  wordName,
+  type ResolvedField,
+  setDecodedField,
 } from '../../engine/server/codec/descriptor.ts';
-import { messageJson } from '../print/messageJson.ts';
 import { goQuote } from '../parse/goText.ts';
+import { messageJson } from '../print/messageJson.ts';
 
 /** The maximum message nesting. protojson allows 10,000, which could overflow the JavaScript stack. */
 const MAX_DEPTH = 1_000;
@@ -34,7 +34,7 @@ export function encodeProtoJson<T>(message: Message<T>, value: NoInfer<T>): Byte
   return messageJson(message, value, encodeValue);
 }
 
-function encodeValue({ kind, message }: PlacedField, value: unknown): Bytes {
+function encodeValue({ kind, message }: ResolvedField, value: unknown): Bytes {
   switch (kind) {
     case 'message':
       return encodeProtoJson(message(), value);
@@ -45,12 +45,12 @@ function encodeValue({ kind, message }: PlacedField, value: unknown): Bytes {
     case 'text':
       return protoJsonString(utf8Encode(value as string));
     case 'enum':
-      return typeof value === 'string' ? `"${wordName(value)}"` : String(value);
+      return typeof value === 'string' ? `"${enumValueName(value)}"` : String(value);
     case 'bool':
     case 'uint32':
       return String(value);
     default:
-      return `"${plainText(kind, value)}"`;
+      return `"${formatScalar(kind, value)}"`;
   }
 }
 
@@ -110,7 +110,7 @@ class Reader {
     if (depth >= MAX_DEPTH) throw new DecodeError('exceeded max recursion depth');
     const open = this.#read();
     if (open.kind !== '{') throw this.#unexpected(open);
-    const held: Record<string, unknown> = { ...type.blank };
+    const held: Record<string, unknown> = { ...type.defaults };
     const seen = new Set<string>();
     for (;;) {
       const name = this.#read();
@@ -133,23 +133,23 @@ class Reader {
         seen.add(field.oneof);
       }
       if (field.isList) this.#list(held, field, depth);
-      else put(held, field, this.#value(field, depth));
+      else setDecodedField(held, field, this.#value(field, depth));
     }
   }
 
-  #list(held: Record<string, unknown>, field: PlacedField, depth: number): void {
+  #list(held: Record<string, unknown>, field: ResolvedField, depth: number): void {
     const open = this.#read();
     if (open.kind !== '[') throw this.#unexpected(open);
-    while (this.#peek().kind !== ']') put(held, field, this.#value(field, depth));
+    while (this.#peek().kind !== ']') setDecodedField(held, field, this.#value(field, depth));
     this.#read();
   }
 
   /** Returns undefined for an unknown enum name. */
-  #value(field: PlacedField, depth: number): unknown {
+  #value(field: ResolvedField, depth: number): unknown {
     const { kind, name, words } = field;
     if (kind === 'message') return this.message(field.message(), depth + 1);
     const token = this.#read();
-    if (kind === 'enum' && token.kind === 'string') return words.find((word) => wordName(word) === token.text);
+    if (kind === 'enum' && token.kind === 'string') return words.find((word) => enumValueName(word) === token.text);
     const value = scalar(field, token);
     if (value !== undefined) return value;
     throw this.#fault(token.at, `invalid value for ${PROTO_TYPES[kind] ?? kind} field ${jsonName(name)}: ${token.raw}`);
@@ -261,7 +261,7 @@ function jsonName(field: string): string {
 /** The proto type names of kinds that have a different representation here. */
 const PROTO_TYPES: { readonly [K in Kind]?: string } = { text: 'string', lease: 'int64', id: 'uint64' };
 
-function scalar({ kind, words }: PlacedField, token: Token): unknown {
+function scalar({ kind, words }: ResolvedField, token: Token): unknown {
   switch (kind) {
     case 'bool':
       return token.kind === 'bool' ? token.raw === 'true' : undefined;
@@ -287,7 +287,7 @@ function scalar({ kind, words }: PlacedField, token: Token): unknown {
 /** Converts an integer to its internal representation. */
 function held(kind: Kind, value: bigint | undefined): unknown {
   if (value === undefined) return undefined;
-  return kind === 'lease' || kind === 'id' ? toId64(BigInt.asUintN(64, value)) : toSafe(Number(value));
+  return kind === 'lease' || kind === 'id' ? toId64(BigInt.asUintN(64, value)) : clampToSafeInteger(Number(value));
 }
 
 function digitsOf(token: Token): Bytes {

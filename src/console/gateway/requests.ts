@@ -1,15 +1,15 @@
 /** Maps gateway paths to request types, and validates decoded requests that the API types cannot represent. */
 import type { ApiError, ApiErrorCode } from '../../engine/server/api/errors.ts';
 import type { RangeRequest, TxnRequest, UnaryRequest } from '../../engine/server/api/index.ts';
-import { sizeOf } from '../../engine/server/codec/encode.ts';
 import type { Message } from '../../engine/server/codec/descriptor.ts';
-import type { Asked } from '../../engine/server/codec/messages.ts';
+import { sizeOf } from '../../engine/server/codec/encode.ts';
+import type { RpcRequest } from '../../engine/server/codec/messages.ts';
 
 /** A decoded request of a unary method. */
-export type AskedOnce = Exclude<Asked, { readonly type: 'snapshot' | 'leaseKeepAlive' }>;
+export type UnaryWireRequest = Exclude<RpcRequest, { readonly type: 'snapshot' | 'leaseKeepAlive' }>;
 
 /** Keyed by the path after `/v3` (etcd-io/etcd:api/etcdserverpb/rpc.proto). */
-export const UNARY_METHODS: ReadonlyMap<string, AskedOnce['type']> = new Map([
+export const UNARY_METHODS: ReadonlyMap<string, UnaryWireRequest['type']> = new Map([
   ['/kv/range', 'range'],
   ['/kv/put', 'put'],
   ['/kv/deleterange', 'deleteRange'],
@@ -54,7 +54,7 @@ export const UNARY_METHODS: ReadonlyMap<string, AskedOnce['type']> = new Map([
 ]);
 
 /** Returns the API request for a decoded message, or the error code with which the member would reject it. */
-export function askedOf(request: AskedOnce): UnaryRequest | ApiErrorCode {
+export function toApiRequest(request: UnaryWireRequest): UnaryRequest | ApiErrorCode {
   switch (request.type) {
     case 'range':
       return request.key === '' ? 'emptyKey' : (validateRange(request) ?? request);
@@ -91,7 +91,7 @@ function validateTxn({ success, failure }: TxnRequest): ApiErrorCode | undefined
 }
 
 /** Returns an error if a message's protobuf size exceeds the member's gRPC limit, whatever encoding it arrived in. */
-export function sizeRefusal<T>(message: Message<T>, value: NoInfer<T>, limit: number): ApiError | undefined {
+export function checkMessageSize<T>(message: Message<T>, value: NoInfer<T>, limit: number): ApiError | undefined {
   const size = sizeOf(message, value);
   return size > limit ? { code: 'receivedTooLarge', size, limit } : undefined;
 }

@@ -1,17 +1,23 @@
 /** Encodes API responses and errors as the gateway's JSON, and maps errors to gRPC and HTTP status codes. */
 import type { Bytes } from '../../base/index.ts';
-import { type ApiError, describeApiError, type GrpcCode, onWire, readApiError } from '../../engine/server/api/errors.ts';
+import {
+  type ApiError,
+  describeApiError,
+  type GrpcCode,
+  parseApiError,
+  stripStatusPrefix,
+} from '../../engine/server/api/errors.ts';
 import { message, string, uint32 } from '../../engine/server/codec/descriptor.ts';
-import { type Answer, RESPONSES } from '../../engine/server/codec/messages.ts';
+import { RESPONSES, type RpcResponse } from '../../engine/server/codec/messages.ts';
 import { encodeProtoJson } from './protoJson.ts';
 
 /** Encodes the body of a unary response. */
-export function encodeResponse(response: Answer): Bytes {
-  return encodeProtoJson<Answer>(RESPONSES[response.type], response);
+export function encodeResponse(response: RpcResponse): Bytes {
+  return encodeProtoJson<RpcResponse>(RESPONSES[response.type], response);
 }
 
 /** A message of a stream, with its newline. */
-export function encodeStreamed(response: Answer): Bytes {
+export function encodeStreamed(response: RpcResponse): Bytes {
   return `{"result":${encodeResponse(response)}}\n`;
 }
 
@@ -66,13 +72,13 @@ export function httpStatusOf({ code }: GrpcStatus): number {
 
 export function grpcStatusOf(error: ApiError): GrpcStatus {
   const { grpc, text } = describeApiError(error);
-  return { code: CODES[grpc], message: onWire(text) };
+  return { code: CODES[grpc], message: stripStatusPrefix(text) };
 }
 
 /** Converts a member's gRPC status back to an API error. */
 export function errorOfStatus({ code, message }: GrpcStatus): ApiError {
   const found = Object.entries(CODES).find(([, number]) => number === code);
-  return readApiError((found?.[0] ?? 'Unknown') as GrpcCode, message); // a key of the table
+  return parseApiError((found?.[0] ?? 'Unknown') as GrpcCode, message); // a key of the table
 }
 
 /** google.rpc.Status. */

@@ -5,7 +5,7 @@
 import { type Bytes, ok, type Result } from '../../base/index.ts';
 import type { Message } from '../../engine/server/codec/descriptor.ts';
 import { MAX_MESSAGE_SIZE } from '../../engine/server/codec/messageSize.ts';
-import { type Answer, REQUESTS } from '../../engine/server/codec/messages.ts';
+import { REQUESTS, type RpcResponse } from '../../engine/server/codec/messages.ts';
 import { call, callWithin, type Steps } from '../program/program.ts';
 import { JsonBody } from './body.ts';
 import {
@@ -14,24 +14,24 @@ import {
   type HttpHeader,
   type HttpHost,
   type HttpRequest,
+  type HttpResponse,
   type HttpSink,
   headerOf,
   JSON_TYPE,
   maxBodySize,
   NOT_FOUND,
-  type Page,
   plainError,
-  sendPage,
+  sendResponse,
 } from './http.ts';
 import { LeaderRequest } from './lockMessages.ts';
-import { CONCURRENCY_METHODS, type ConcurrencyAnswer, type ConcurrencyMethod, observeElection } from './locks.ts';
-import { PAGES } from './statusEndpoints.ts';
+import { CONCURRENCY_METHODS, type ConcurrencyMethod, type ConcurrencyResult, observeElection } from './locks.ts';
 import { decodeProtoJson, encodeProtoJson } from './protoJson.ts';
-import { type AskedOnce, askedOf, sizeRefusal, UNARY_METHODS } from './requests.ts';
+import { checkMessageSize, toApiRequest, UNARY_METHODS, type UnaryWireRequest } from './requests.ts';
 import { encodeResponse, encodeStatus, type GrpcStatus, grpcStatusOf, httpStatusOf, INVALID_ARGUMENT } from './responses.ts';
-import { beginStream, type Exchange, endOfStream, keepAlive, takeSnapshot, within } from './streams.ts';
+import { STATUS_ENDPOINTS } from './statusEndpoints.ts';
+import { beginStream, type Exchange, endOfStream, keepAlive, takeSnapshot, withTimeout } from './streams.ts';
 import { serveWatch } from './watch.ts';
-import { isUpgrade, serveWebSocket, textFrame, upgradeRefusal } from './webSocket.ts';
+import { isUpgrade, rejectInvalidUpgrade, serveWebSocket, textFrame } from './webSocket.ts';
 
 /**
  * Serves one request. It runs until the response is complete, or for a stream, until the client disconnects.
@@ -56,13 +56,13 @@ export function* serveHttp(request: HttpRequest, endpoint: string, sink: HttpSin
   const inner = decoded.startsWith('/v3beta/') ? decoded.replace('/v3beta/', '/v3/') : decoded;
   const clean = cleanPath(inner);
   if (clean !== inner) return yield* sendStatic(exchange, redirect(request.method, clean, query));
-  const page = PAGES.get(inner);
+  const page = STATUS_ENDPOINTS.get(inner);
   if (page !== undefined)
     return yield* page({ connection, sink, method: request.method, query: parseQuery(query), processMetrics });
   if (!inner.startsWith('/v3/')) return yield* sendStatic(exchange, NOT_FOUND);
   const method = inner.slice('/v3'.length);
   if (!isUpgrade(request)) return yield* serveGateway(exchange, method, headerOf(request.headers, 'Grpc-Timeout') ?? '');
-  const rejection = upgradeRefusal(request);
+  const rejection = rejectInvalidUpgrade(request);
   if (rejection !== undefined) return yield* sendStatic(exchange, rejection);
   return yield* serveWebSocket(exchange, request, isMethod(method) ? undefined : textFrame(encodeStatus(UNKNOWN_METHOD)));
 }
@@ -106,31 +106,32 @@ function* serveGateway(exchange: Exchange, path: string, timeoutHeader: Bytes): 
     return yield* sendStatic(exchange, errorResponse(grpcStatusOf({ code: 'deadlineExceeded' })));
   if (stream !== undefined) return yield* stream(timed);
   if (unary !== undefined)
-    return yield* withMessage<AskedOnce>(timed, REQUESTS[unary], (decodedRequest) => serveUnary(timed, decodedRequest));
+    return yield* withMessage<UnaryWireRequest>(timed, REQUESTS[unary], (decodedRequest) => serveUnary(timed, decodedRequest));
   if (concurrency === undefined) return 'done';
   return yield* withMessage(timed, concurrency.message, (decodedRequest) => serveConcurrency(timed, concurrency, decodedRequest));
 }
 
-function* serveUnary(exchange: Exchange, decodedRequest: AskedOnce): Steps<HttpEnd> {
-  const request = askedOf(decodedRequest);
+function* serveUnary(exchange: Exchange, decodedRequest: UnaryWireRequest): Steps<HttpEnd> {
+  const request = toApiRequest(decodedRequest);
   if (typeof request === 'string') return yield* sendStatic(exchange, errorResponse(grpcStatusOf({ code: request })));
   const outcome = yield* callWithin(exchange.connection, request, exchange.timeout);
-  if (outcome.ok) return yield* sendPage(exchange.sink, exchange.method, okResponse(encodeResponse(outcome.response as Answer))); // never `inspect`
+  if (outcome.ok)
+    return yield* sendResponse(exchange.sink, exchange.method, okResponse(encodeResponse(outcome.response as RpcResponse))); // never `inspect`
   const end = connectionEnd(outcome.error.code);
   if (end !== undefined) return end;
-  return yield* sendPage(exchange.sink, exchange.method, errorResponse(grpcStatusOf(outcome.error)));
+  return yield* sendResponse(exchange.sink, exchange.method, errorResponse(grpcStatusOf(outcome.error)));
 }
 
 function* serveConcurrency(exchange: Exchange, method: ConcurrencyMethod, decodedRequest: unknown): Steps<HttpEnd> {
-  const late: ConcurrencyAnswer = { type: 'error', status: grpcStatusOf({ code: 'deadlineExceeded' }) };
-  const result = yield* within(exchange.timeout, method.answer(exchange.connection, decodedRequest), late);
+  const late: ConcurrencyResult = { type: 'error', status: grpcStatusOf({ code: 'deadlineExceeded' }) };
+  const result = yield* withTimeout(exchange.timeout, method.handle(exchange.connection, decodedRequest), late);
   if (result.type === 'end') return result.end;
   const page = result.type === 'ok' ? okResponse(encodeProtoJson(result.message, result.value)) : errorResponse(result.status);
-  return yield* sendPage(exchange.sink, exchange.method, page);
+  return yield* sendResponse(exchange.sink, exchange.method, page);
 }
 
 function* serveObserve(exchange: Exchange, decodedRequest: { readonly name: Bytes }): Steps<HttpEnd> {
-  const rejection = sizeRefusal(LeaderRequest, decodedRequest, exchange.maxMessage);
+  const rejection = checkMessageSize(LeaderRequest, decodedRequest, exchange.maxMessage);
   return yield* beginStream(exchange, function* (sink) {
     return rejection === undefined
       ? yield* observeElection(exchange.connection, decodedRequest.name)(sink)
@@ -141,7 +142,7 @@ function* serveObserve(exchange: Exchange, decodedRequest: { readonly name: Byte
 /** Like {@link withBody}, but rejects a message that exceeds the member's size limit. */
 function* withMessage<T>(exchange: Exchange, type: Message<T>, handle: (decodedRequest: T) => Steps<HttpEnd>): Steps<HttpEnd> {
   return yield* withBody(exchange, type, function* (decodedRequest) {
-    const rejection = sizeRefusal(type, decodedRequest, exchange.maxMessage);
+    const rejection = checkMessageSize(type, decodedRequest, exchange.maxMessage);
     return rejection === undefined
       ? yield* handle(decodedRequest)
       : yield* sendStatic(exchange, errorResponse(grpcStatusOf(rejection)));
@@ -163,26 +164,26 @@ function* readFirst<T>(type: Message<T>, body: JsonBody): Steps<Result<T, Bytes>
 }
 
 /** Sends a fixed response after checking that the member is reachable. */
-function* sendStatic(exchange: Exchange, page: Page): Steps<HttpEnd> {
+function* sendStatic(exchange: Exchange, page: HttpResponse): Steps<HttpEnd> {
   const outcome = yield* call({ ...exchange.connection, token: undefined }, { type: 'inspect' }, undefined);
   const end = outcome.ok ? undefined : connectionEnd(outcome.error.code);
-  return end ?? (yield* sendPage(exchange.sink, exchange.method, page));
+  return end ?? (yield* sendResponse(exchange.sink, exchange.method, page));
 }
 
 const GRPC: HttpHeader = ['Grpc-Metadata-Content-Type', 'application/grpc'];
 
-function okResponse(body: Bytes): Page {
+function okResponse(body: Bytes): HttpResponse {
   return { status: 200, headers: [JSON_TYPE, GRPC], body };
 }
 
-function errorResponse(status: GrpcStatus): Page {
+function errorResponse(status: GrpcStatus): HttpResponse {
   const http = httpStatusOf(status);
   const headers: readonly HttpHeader[] = http === 401 ? [JSON_TYPE, ['Www-Authenticate', status.message]] : [JSON_TYPE];
   return { status: http, headers, body: encodeStatus(status) };
 }
 
 /** Redirects to the canonical path, as Go's ServeMux does. */
-function redirect(method: string, path: Bytes, query: Bytes): Page {
+function redirect(method: string, path: Bytes, query: Bytes): HttpResponse {
   const location = encodePath(path) + (query === '' ? '' : `?${query}`);
   const headers: HttpHeader[] = [['Location', location]];
   if (method !== 'GET' && method !== 'HEAD') return { status: 307, headers, body: '' };

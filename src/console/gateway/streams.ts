@@ -71,7 +71,7 @@ export const STREAM_DONE: StreamEnd = { type: 'end', end: 'done' };
 /** Runs a streaming handler under the request's timeout. @param parts sends each chunk, and returns how the stream ended */
 export function* beginStream(exchange: Exchange, parts: (send: StreamSink) => Steps<StreamEnd>): Steps<HttpEnd> {
   const stream = new StreamSink(exchange.sink);
-  return yield* stream.finish(yield* within(exchange.timeout, parts(stream), endOfStream({ code: 'deadlineExceeded' })));
+  return yield* stream.finish(yield* withTimeout(exchange.timeout, parts(stream), endOfStream({ code: 'deadlineExceeded' })));
 }
 
 /**
@@ -80,7 +80,7 @@ export function* beginStream(exchange: Exchange, parts: (send: StreamSink) => St
  *
  * @param timeout µs; undefined = none
  */
-export function* within<T>(timeout: number | undefined, steps: Steps<T>, late: T): Steps<T> {
+export function* withTimeout<T>(timeout: number | undefined, steps: Steps<T>, late: T): Steps<T> {
   if (timeout === undefined) return yield* steps;
   if (timeout <= 0) return late;
   const until = (yield* now()) + timeout;
@@ -114,7 +114,7 @@ export function* keepAlive(exchange: Exchange): Steps<HttpEnd> {
   return yield* beginStream(exchange, function* (stream) {
     for (let isFirst = true; ; isFirst = false) {
       const request = yield* exchange.body.read(REQUESTS.leaseKeepAlive);
-      if (!request.ok || request.value === undefined) return isFirst ? yield* knock(exchange.connection) : STREAM_DONE;
+      if (!request.ok || request.value === undefined) return isFirst ? yield* probeMember(exchange.connection) : STREAM_DONE;
       const outcome = yield* call(exchange.connection, request.value, undefined);
       if (!outcome.ok) return endOfStream(outcome.error);
       yield* stream.send(encodeStreamed(outcome.response));
@@ -123,7 +123,7 @@ export function* keepAlive(exchange: Exchange): Steps<HttpEnd> {
 }
 
 /** Checks that the member is reachable, and returns `done` if so. */
-export function* knock(connection: Connection): Steps<StreamEnd> {
+export function* probeMember(connection: Connection): Steps<StreamEnd> {
   const outcome = yield* call({ ...connection, token: undefined }, { type: 'inspect' }, undefined);
   return outcome.ok ? STREAM_DONE : endOfStream(outcome.error);
 }

@@ -5,12 +5,12 @@
  */
 import { assert, type Id64, toId64, ZERO_ID } from '../../base/index.ts';
 import type { ResponseHeader, WatchResponse } from '../../engine/server/api/index.ts';
-import { type WatchCreation, WatchRequest, type WatchWords } from '../../engine/server/codec/messages.ts';
+import { type WatchCreation, WatchRequest, type WatchStreamRequest } from '../../engine/server/codec/messages.ts';
 import { now, type Reply, type Steps, type StreamNumber } from '../program/program.ts';
 import type { HttpEnd } from './http.ts';
-import { sizeRefusal } from './requests.ts';
+import { checkMessageSize } from './requests.ts';
 import { encodeStreamed } from './responses.ts';
-import { beginStream, type Exchange, endOfStream, knock, type StreamEnd, type StreamSink } from './streams.ts';
+import { beginStream, type Exchange, endOfStream, probeMember, type StreamEnd, type StreamSink } from './streams.ts';
 
 /** Watch ID -1, used for a rejected watch and for responses that apply to all watches. */
 export const NO_WATCH: Id64 = toId64(2n ** 64n - 1n);
@@ -34,7 +34,7 @@ interface WatchStream {
  */
 export function* serveWatch(exchange: Exchange): Steps<HttpEnd> {
   return yield* beginStream(exchange, function* (sink) {
-    const probe = yield* knock(exchange.connection);
+    const probe = yield* probeMember(exchange.connection);
     if (probe.type === 'error' || probe.end !== 'done') return probe;
     const watch: WatchStream = { exchange, sink, ids: new Map(), streams: 0, nextId: 0, header: undefined };
     for (;;) {
@@ -45,8 +45,8 @@ export function* serveWatch(exchange: Exchange): Steps<HttpEnd> {
   });
 }
 
-function* handleRequest(watch: WatchStream, message: WatchWords): Steps<StreamEnd | undefined> {
-  const sizeError = sizeRefusal(WatchRequest, message, watch.exchange.maxMessage);
+function* handleRequest(watch: WatchStream, message: WatchStreamRequest): Steps<StreamEnd | undefined> {
+  const sizeError = checkMessageSize(WatchRequest, message, watch.exchange.maxMessage);
   if (sizeError !== undefined) return endOfStream(sizeError);
   const { create, cancel, progress } = message;
   if (create !== undefined) return yield* open(watch, create);

@@ -7,8 +7,8 @@
  */
 import { base64Encode, sha1 } from '../../base/index.ts';
 import type { Steps } from '../program/program.ts';
-import { type HttpEnd, type HttpHeader, type HttpRequest, headerOf, type Page, reasonOf, TEXT_TYPE } from './http.ts';
-import { type Exchange, knock } from './streams.ts';
+import { type HttpEnd, type HttpHeader, type HttpRequest, type HttpResponse, headerOf, reasonOf, TEXT_TYPE } from './http.ts';
+import { type Exchange, probeMember } from './streams.ts';
 
 /** RFC 6455 4.2.2. */
 const KEY_SUFFIX = '258EAFA5-E914-47DA-95CA-C5AB0DC85B11';
@@ -25,7 +25,7 @@ export function isUpgrade({ headers }: HttpRequest): boolean {
  */
 export function proxiedRequest(request: HttpRequest): HttpRequest | undefined {
   const { target, headers } = request;
-  if (!/^\/v3(beta)?\//.test(target) || !isUpgrade(request) || upgradeRefusal(request) !== undefined) return undefined;
+  if (!/^\/v3(beta)?\//.test(target) || !isUpgrade(request) || rejectInvalidUpgrade(request) !== undefined) return undefined;
   const cookie = /(?:^|;) *token="?([^;"]*)/.exec(headerOf(headers, 'Cookie') ?? '')?.[1];
   const token = cookie ?? /Bearer, *(.*)/.exec(headerOf(headers, 'Sec-WebSocket-Protocol') ?? '')?.[1];
   const passed: HttpHeader[] = token === undefined ? [] : [['Authorization', `Bearer ${token}`]];
@@ -33,7 +33,7 @@ export function proxiedRequest(request: HttpRequest): HttpRequest | undefined {
 }
 
 /** Returns the error response for an invalid handshake, or undefined if it is valid. */
-export function upgradeRefusal({ method, headers }: HttpRequest): Page | undefined {
+export function rejectInvalidUpgrade({ method, headers }: HttpRequest): HttpResponse | undefined {
   if (method !== 'GET') return handshakeError(405);
   if (!hasToken(headers, 'Sec-WebSocket-Version', '13')) return handshakeError(400);
   return (headerOf(headers, 'Sec-WebSocket-Key') ?? '') === '' ? handshakeError(400) : undefined;
@@ -45,7 +45,7 @@ export function upgradeRefusal({ method, headers }: HttpRequest): Page | undefin
  * @param frame a frame to send at once; if undefined, waits for the client
  */
 export function* serveWebSocket(exchange: Exchange, { headers, body }: HttpRequest, frame: string | undefined): Steps<HttpEnd> {
-  const probe = yield* knock(exchange.connection);
+  const probe = yield* probeMember(exchange.connection);
   if (probe.type === 'end' && probe.end !== 'done') return probe.end;
   // A client that sends data before the handshake completes is disconnected.
   if (body !== '') return 'lost';
@@ -72,7 +72,7 @@ export function textFrame(text: string): string {
   return `\x81${String.fromCharCode(text.length)}${text}`;
 }
 
-function handshakeError(status: number): Page {
+function handshakeError(status: number): HttpResponse {
   const headers: HttpHeader[] = [TEXT_TYPE, ['Sec-Websocket-Version', '13'], ['X-Content-Type-Options', 'nosniff']];
   return { status, headers, body: `${reasonOf(status)}\n` };
 }

@@ -5,9 +5,9 @@
 import type { Bytes } from '../../base/index.ts';
 import type { ApiError } from '../../engine/server/api/errors.ts';
 import { decode } from '../../engine/server/codec/decode.ts';
-import { encode } from '../../engine/server/codec/encode.ts';
 import type { Message } from '../../engine/server/codec/descriptor.ts';
-import { type Answer, RESPONSES } from '../../engine/server/codec/messages.ts';
+import { encode } from '../../engine/server/codec/encode.ts';
+import { RESPONSES, type RpcResponse } from '../../engine/server/codec/messages.ts';
 import { connectionEnd } from '../gateway/http.ts';
 import { type GrpcStatus, grpcStatusOf } from '../gateway/responses.ts';
 import type { ConsoleTarget } from '../program/target.ts';
@@ -48,7 +48,7 @@ export interface GrpcHandler {
 }
 
 /** Ends a call with the error's status, or drops the connection for a connection error. */
-export function refuse(call: GrpcCall, error: ApiError): undefined {
+export function failCall(call: GrpcCall, error: ApiError): undefined {
   if (connectionEnd(error.code) === undefined) call.end(grpcStatusOf(error));
   else call.drop();
 }
@@ -62,6 +62,6 @@ export function readMessage<T>(call: GrpcCall, type: Message<T>, bytes: Bytes, i
   return undefined;
 }
 
-export function encodeAnswer(response: Answer): Bytes {
-  return encode<Answer>(RESPONSES[response.type], response);
+export function encodeGrpcResponse(response: RpcResponse): Bytes {
+  return encode<RpcResponse>(RESPONSES[response.type], response);
 }

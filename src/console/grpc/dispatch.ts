@@ -1,19 +1,19 @@
 /** Dispatches gRPC calls to their handlers by method path. etcd-io/etcd:server/etcdserver/api/v3rpc */
 import { type Bytes, messageField } from '../../base/index.ts';
 import type { UnaryRequest } from '../../engine/server/api/index.ts';
-import { encode } from '../../engine/server/codec/encode.ts';
 import { type Message, message, string } from '../../engine/server/codec/descriptor.ts';
-import { type Answer, REQUESTS } from '../../engine/server/codec/messages.ts';
+import { encode } from '../../engine/server/codec/encode.ts';
+import { REQUESTS, type RpcResponse } from '../../engine/server/codec/messages.ts';
 import { LeaderRequest } from '../gateway/lockMessages.ts';
-import { type ConcurrencyAnswer, type MessageSink, observeElection } from '../gateway/locks.ts';
-import { type AskedOnce, askedOf } from '../gateway/requests.ts';
+import { type ConcurrencyResult, type MessageSink, observeElection } from '../gateway/locks.ts';
+import { toApiRequest, type UnaryWireRequest } from '../gateway/requests.ts';
 import { UNKNOWN } from '../gateway/responses.ts';
 import { NO_HEADER, type StreamEnd } from '../gateway/streams.ts';
 import type { Connection, Steps } from '../program/program.ts';
 import { runProgram } from '../program/run.ts';
 import type { TargetHandle } from '../program/target.ts';
-import { encodeAnswer, type GrpcCall, type GrpcHandler, readMessage, refuse } from './call.ts';
-import { GRPC_CONCURRENCY, GRPC_UNARY, sayUnknown } from './methods.ts';
+import { encodeGrpcResponse, failCall, type GrpcCall, type GrpcHandler, readMessage } from './call.ts';
+import { describeUnknownMethod, GRPC_CONCURRENCY, GRPC_UNARY } from './methods.ts';
 import { beginWatches } from './watch.ts';
 
 const UNIMPLEMENTED = 12;
@@ -30,18 +30,18 @@ export function beginGrpc(call: GrpcCall): GrpcHandler {
   const { path } = call;
   const unary = GRPC_UNARY.get(path);
   if (unary !== undefined) {
-    return singleRequest<AskedOnce>(call, REQUESTS[unary], (args) => {
-      const request = askedOf(args);
-      if (typeof request === 'string') return refuse(call, { code: request });
+    return singleRequest<UnaryWireRequest>(call, REQUESTS[unary], (args) => {
+      const request = toApiRequest(args);
+      if (typeof request === 'string') return failCall(call, { code: request });
       return sendRequest(call, request, (response) => {
-        call.send(encodeAnswer(response));
+        call.send(encodeGrpcResponse(response));
         call.end();
       });
     });
   }
   const concurrency = GRPC_CONCURRENCY.get(path);
   if (concurrency !== undefined) {
-    return singleRequest(call, concurrency.message, (args) => run(call, concurrency.answer(connectionOf(call), args), sendResult));
+    return singleRequest(call, concurrency.message, (args) => run(call, concurrency.handle(connectionOf(call), args), sendResult));
   }
   switch (path) {
     case '/etcdserverpb.Watch/Watch':
@@ -68,7 +68,7 @@ export function beginGrpc(call: GrpcCall): GrpcHandler {
         call.end();
       });
     default:
-      call.end({ code: UNIMPLEMENTED, message: sayUnknown(path) });
+      call.end({ code: UNIMPLEMENTED, message: describeUnknownMethod(path) });
       return { message() {}, halfClose() {}, cancel() {}, drained() {} };
   }
 }
@@ -110,12 +110,12 @@ function connectionOf({ endpoint, token }: GrpcCall): Connection {
  *
  * @param onResponse gets a wire response, unless the request is an internal one such as `inspect`
  */
-function sendRequest(call: GrpcCall, request: UnaryRequest, onResponse: (response: Answer) => void): TargetHandle {
+function sendRequest(call: GrpcCall, request: UnaryRequest, onResponse: (response: RpcResponse) => void): TargetHandle {
   const { endpoint, token, requireLeader, target } = call;
   const args = { endpoints: [endpoint], token, once: true, requireLeader, request, timeout: undefined };
   return target.request(args, (outcome) => {
-    if (outcome.ok) onResponse(outcome.response as Answer);
-    else refuse(call, outcome.error);
+    if (outcome.ok) onResponse(outcome.response as RpcResponse);
+    else failCall(call, outcome.error);
   });
 }
 
@@ -129,7 +129,7 @@ function run<T>(call: GrpcCall, steps: Steps<T>, respond: (call: GrpcCall, resul
   return { cancel: () => running.interrupt() };
 }
 
-function sendResult(call: GrpcCall, answer: ConcurrencyAnswer): void {
+function sendResult(call: GrpcCall, answer: ConcurrencyResult): void {
   if (answer.type === 'ok') {
     call.send(encode(answer.message, answer.value));
     call.end();
@@ -161,9 +161,9 @@ function takeSnapshot(call: GrpcCall): TargetHandle {
     requireLeader: false,
   } as const;
   return target.openStream(args, (event) => {
-    if (event.type === 'message') call.send(encodeAnswer({ ...event.response, header: NO_HEADER }));
+    if (event.type === 'message') call.send(encodeGrpcResponse({ ...event.response, header: NO_HEADER }));
     else if (event.error === undefined) call.end();
-    else refuse(call, event.error);
+    else failCall(call, event.error);
   });
 }
 
@@ -172,7 +172,7 @@ function withLeader(call: GrpcCall, handler: GrpcHandler): GrpcHandler {
   if (call.requireLeader) {
     call.whenLeaderless?.(() => {
       handler.cancel();
-      refuse(call, { code: 'noLeader' });
+      failCall(call, { code: 'noLeader' });
     });
   }
   return handler;
@@ -203,9 +203,9 @@ function keepAlive(call: GrpcCall): GrpcHandler {
         if (handle !== undefined) open.delete(handle);
         if (!outcome.ok) {
           cancel();
-          return refuse(call, outcome.error);
+          return failCall(call, outcome.error);
         }
-        slot.bytes = encodeAnswer(outcome.response as Answer); // a keep-alive has a wire response
+        slot.bytes = encodeGrpcResponse(outcome.response as RpcResponse); // a keep-alive has a wire response
         for (let first = responses[0]; first?.bytes !== undefined; first = responses[0]) {
           call.send(first.bytes);
           responses.shift();

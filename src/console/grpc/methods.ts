@@ -1,11 +1,11 @@
 /** Maps gRPC method paths to the gateway's handlers (etcd-io/etcd:api/etcdserverpb/rpc.proto, v3lock.proto, v3election.proto). */
-import { METHODS } from '../../engine/server/api/index.ts';
+import { GRPC_METHODS } from '../../engine/server/api/index.ts';
 import { CONCURRENCY_METHODS, type ConcurrencyMethod } from '../gateway/locks.ts';
-import { type AskedOnce, UNARY_METHODS } from '../gateway/requests.ts';
+import { UNARY_METHODS, type UnaryWireRequest } from '../gateway/requests.ts';
 
 /** By gRPC's path: `/etcdserverpb.KV/Put`. */
-export const GRPC_UNARY: ReadonlyMap<string, AskedOnce['type']> = new Map(
-  [...UNARY_METHODS.values()].map((type) => [`/etcdserverpb.${METHODS[type]}`, type]),
+export const GRPC_UNARY: ReadonlyMap<string, UnaryWireRequest['type']> = new Map(
+  [...UNARY_METHODS.values()].map((type) => [`/etcdserverpb.${GRPC_METHODS[type]}`, type]),
 );
 /** Derived from the gateway's paths: `/lock/unlock` becomes `/v3lockpb.Lock/Unlock`. */
 export const GRPC_CONCURRENCY: ReadonlyMap<string, ConcurrencyMethod> = new Map(
@@ -27,7 +27,7 @@ function capitalize(word: string): string {
 }
 
 /** Returns grpc-go's error message for an unknown method path. */
-export function sayUnknown(path: string): string {
+export function describeUnknownMethod(path: string): string {
   const [, service = '', method = ''] = /^\/(.*)\/([^/]*)$/.exec(path) ?? [];
   if (service === '') return `malformed method name: "${path}"`;
   return SERVICES.has(service) ? `unknown method ${method} for service ${service}` : `unknown service ${service}`;

@@ -10,7 +10,7 @@ import { type WatchCreation, WatchRequest as WatchMessage } from '../../engine/s
 import { NO_WATCH } from '../gateway/watch.ts';
 import type { StreamEvent } from '../program/program.ts';
 import type { TargetHandle } from '../program/target.ts';
-import { encodeAnswer, type GrpcCall, type GrpcHandler, readMessage, refuse } from './call.ts';
+import { encodeGrpcResponse, failCall, type GrpcCall, type GrpcHandler, readMessage } from './call.ts';
 
 const DUPLICATE = 'mvcc: duplicate watch ID provided on the WatchStream';
 
@@ -109,7 +109,7 @@ class WatchStream implements GrpcHandler {
       this.#watches.delete(watch);
       if (event.error === undefined || event.error.code === 'canceled' || this.#isOver) return;
       this.cancel();
-      refuse(this.#call, event.error);
+      failCall(this.#call, event.error);
       return;
     }
     if (event.response.type !== 'watch') return;
@@ -192,7 +192,7 @@ class WatchStream implements GrpcHandler {
 
   #send(response: WatchResponse, id: Id64): void {
     this.#header = response.header;
-    if (this.#call.send(encodeAnswer({ ...response, watchId: id })) || this.#isBehind) return;
+    if (this.#call.send(encodeGrpcResponse({ ...response, watchId: id })) || this.#isBehind) return;
     this.#isBehind = true;
     for (const watch of this.#watches) {
       if (!watch.isCreated) continue;

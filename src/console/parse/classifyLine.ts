@@ -1,10 +1,10 @@
 /** Classifies a pasted line without running it: an etcdctl call, another command, or input for a program. */
 import { utf8Encode } from '../../base/index.ts';
-import { calledPlainly, isEtcdctl, plainName } from './invocation.ts';
-import { isElsewhere } from './hostPrograms.ts';
-import { type ParsedFlags, parseFlags } from './flags.ts';
-import { commandName, findCommand, visibleFlags } from './findCommand.ts';
 import { COMMAND_NAMES, type CommandSpec, HELP_FLAG } from './commandTable.ts';
+import { commandName, findCommand, visibleFlags } from './findCommand.ts';
+import { type ParsedFlags, parseFlags } from './flags.ts';
+import { isHostProgram } from './hostPrograms.ts';
+import { canonicalProgramName, isEtcdctl, stripWrappers } from './invocation.ts';
 import { tokenize, type Variables } from './tokenize.ts';
 
 /** A parsed etcdctl command line. */
@@ -16,10 +16,10 @@ export interface EtcdctlLine {
 }
 
 /** Returns undefined if the line calls another program or etcdctl could not parse it. @param variables as in {@link tokenize} */
-export function readEtcdctl(line: string, variables?: Variables): EtcdctlLine | undefined {
+export function parseEtcdctlLine(line: string, variables?: Variables): EtcdctlLine | undefined {
   const tokens = tokenize(line, variables);
   if (!tokens.ok) return undefined;
-  const { words } = calledPlainly(tokens.value);
+  const { words } = stripWrappers(tokens.value);
   const found = findCommand((words[0] === 'etcdctl' ? words.slice(1) : words).map(utf8Encode));
   if (words.length === 0 || !found.ok) return undefined;
   const { path } = found.value;
@@ -50,7 +50,7 @@ export function isCommandLine(line: string): boolean {
   const text = line.trim();
   if (/^(?:#|[A-Za-z_]\w*=)/.test(text)) return true;
   const [first = '', ...others] = text.split(/\s+/);
-  const name = plainName(first);
+  const name = canonicalProgramName(first);
   if (STANDALONE_WORDS.test(name)) return true;
-  return others.length > 0 && (SCRIPT_WORDS.has(name) || COMMAND_NAMES.includes(name) || isElsewhere(name));
+  return others.length > 0 && (SCRIPT_WORDS.has(name) || COMMAND_NAMES.includes(name) || isHostProgram(name));
 }

@@ -11,13 +11,13 @@ const PAIRS = [
 const CLOSED = /\\[\s\S]|'[^']*'|"(?:[^"\\]|\\[\s\S])*"|`(?:[^`\\]|\\[\s\S])*`|(?<=^|\s)#.*/gm;
 
 /** Returns true for every incomplete text, and for some complete ones that only the shell can decide. */
-export function mayGoOn(text: string): boolean {
+export function mayBeIncomplete(text: string): boolean {
   const plain = text.replace(CLOSED, (found) => (found === '\\\n' || found.startsWith('#') ? ' ' : '_'));
   return /["'`\\]|<<|(?:\||&&|\(\))\s*$/.test(plain) || count(plain, /\(/g) > count(plain, /\)/g) || hasUnclosedBlock(plain);
 }
 
 /** Returns the quote that is still open at the end of a text, e.g. after an apostrophe in `it's`. */
-export function openQuoteIn(text: string): string | undefined {
+export function unclosedQuoteIn(text: string): string | undefined {
   return /["'`]/.exec(text.replace(CLOSED, '_'))?.[0];
 }
 

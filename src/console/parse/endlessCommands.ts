@@ -1,8 +1,8 @@
 /** Detects etcdctl commands that run until they are interrupted. */
 import { utf8Encode } from '../../base/index.ts';
-import { boolFlag, parseFlags } from './flags.ts';
-import { commandName, findCommand, visibleFlags } from './findCommand.ts';
 import { HELP_FLAG, LEASE_KEEP_ALIVE } from './commandTable.ts';
+import { commandName, findCommand, visibleFlags } from './findCommand.ts';
+import { boolFlag, parseFlags } from './flags.ts';
 
 /** Returns the command's name, or undefined if it exits by itself. @param words the arguments after `etcdctl` */
 export function endlessCommand(words: readonly string[]): string | undefined {

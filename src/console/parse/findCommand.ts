@@ -1,7 +1,7 @@
 /** Resolves arguments to a command in the table, as github.com/spf13/cobra does with prefix matching enabled. */
 import { type Bytes, editDistance, fail, ok, type Result } from '../../base/index.ts';
-import type { FlagSpec } from './flags.ts';
 import { type CommandSpec, ROOT } from './commandTable.ts';
+import type { FlagSpec } from './flags.ts';
 
 /** A command with its groups: `path[0]` is the root. */
 export interface FoundCommand {

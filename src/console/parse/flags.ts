@@ -18,7 +18,7 @@ export interface ParsedFlags {
   readonly values: ReadonlyMap<string, Bytes>;
   readonly lists: ReadonlyMap<string, readonly Bytes[]>;
   /** Flags whose environment variable could not be parsed. They have a value but count as not set. */
-  readonly unread: ReadonlySet<string>;
+  readonly unparsable: ReadonlySet<string>;
   /** The positional arguments. */
   readonly args: readonly Bytes[];
 }
@@ -97,7 +97,7 @@ export function parseFlags(specs: readonly FlagSpec[], words: readonly Bytes[]):
       letters = rest;
     }
   }
-  return ok({ values, lists, unread: new Set(), args });
+  return ok({ values, lists, unparsable: new Set(), args });
 }
 
 /** A bool flag's value. */
@@ -149,7 +149,7 @@ export function showFlag(flags: ParsedFlags, spec: FlagSpec): Bytes {
 }
 
 /** Returns the error of strconv, time or encoding/csv for an invalid value; undefined if the value is valid. */
-export function valueFault(kind: FlagKind, value: Bytes): Bytes | undefined {
+export function validateFlagValue(kind: FlagKind, value: Bytes): Bytes | undefined {
   switch (kind) {
     case 'string':
       return undefined;
@@ -211,7 +211,7 @@ function setFlag(
   values: Map<string, Bytes>,
   lists: Map<string, readonly Bytes[]>,
 ): Bytes | undefined {
-  const error = valueFault(spec.kind, value);
+  const error = validateFlagValue(spec.kind, value);
   if (error !== undefined) {
     const name = spec.shorthand === undefined ? `--${spec.name}` : `-${spec.shorthand}, --${spec.name}`;
     return `invalid argument ${goQuote(value)} for ${goQuote(name)} flag: ${error}`;

@@ -32,14 +32,14 @@ export function goBackquote(text: Bytes): Bytes {
 }
 
 /** The error messages of strconv. */
-export type NumberFault = 'invalid syntax' | 'value out of range';
+export type NumberError = 'invalid syntax' | 'value out of range';
 
 /**
  * A signed 64-bit integer as strconv.ParseInt reads it.
  *
  * @param base 10, 16, or 0: decimal, 0x…, 0o…, 0b…, 0…, with underscores between digits
  */
-export function parseGoInt(text: Bytes, base: 0 | 10 | 16): Result<bigint, NumberFault> {
+export function parseGoInt(text: Bytes, base: 0 | 10 | 16): Result<bigint, NumberError> {
   const digits = readDigits(/^[+-]/.test(text) ? text.slice(1) : text, base);
   if (digits === undefined) return fail('invalid syntax');
   const value = text.startsWith('-') ? -BigInt(digits) : BigInt(digits);
@@ -47,7 +47,7 @@ export function parseGoInt(text: Bytes, base: 0 | 10 | 16): Result<bigint, Numbe
 }
 
 /** An unsigned 64-bit integer as strconv.ParseUint reads it: no sign. @param base as in {@link parseGoInt} */
-export function parseGoUint(text: Bytes, base: 0 | 10 | 16): Result<bigint, NumberFault> {
+export function parseGoUint(text: Bytes, base: 0 | 10 | 16): Result<bigint, NumberError> {
   const digits = readDigits(text, base);
   if (digits === undefined) return fail('invalid syntax');
   const value = BigInt(digits);

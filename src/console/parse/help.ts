@@ -1,8 +1,8 @@
 /** Renders help in etcdctl 3.6's layout. Names, flags and defaults come from the command table; descriptions are injected. */
 import { byText } from '../../base/index.ts';
-import type { FlagSpec } from './flags.ts';
-import { commandName } from './findCommand.ts';
 import { type CommandSpec, GLOBAL_FLAGS, HELP_FLAG, ROOT } from './commandTable.ts';
+import { commandName } from './findCommand.ts';
+import type { FlagSpec } from './flags.ts';
 
 /** The etcdctl version that the console emulates. */
 export const ETCDCTL_VERSION = '3.6.14';
@@ -16,10 +16,10 @@ export type HelpKey =
   | { readonly kind: 'remark'; readonly command: string; readonly text: string };
 
 /** Looks up a help text. Those for `description` and `examples` may have several lines. */
-export type HelpWords = (key: HelpKey) => string;
+export type HelpTexts = (key: HelpKey) => string;
 
 /** Used when no help texts are injected: returns the name of the command or flag, or etcdctl's original note. */
-export const plainWords: HelpWords = (key) => {
+export const fallbackHelpTexts: HelpTexts = (key) => {
   if (key.kind === 'remark') return key.text;
   return key.kind === 'flag' ? key.flag : key.command === '' ? 'etcdctl' : key.command;
 };
@@ -44,7 +44,7 @@ export function helpKeys(): HelpKey[] {
 }
 
 /** @param showsHelpFlag false for help on an unknown topic, where etcdctl has not added its `--help` flag yet */
-export function renderHelp(path: readonly CommandSpec[], texts: HelpWords, showsHelpFlag = true): string {
+export function renderHelp(path: readonly CommandSpec[], texts: HelpTexts, showsHelpFlag = true): string {
   const spec = path.at(-1) ?? ROOT; // a path is never empty
   const command = commandName(path);
   const isRoot = spec === ROOT;
@@ -82,7 +82,7 @@ export function renderHelp(path: readonly CommandSpec[], texts: HelpWords, shows
  * Renders cobra's default usage layout, which etcdctl uses for the operations of `txn`. The unnamed root command lists its
  * subcommands.
  */
-export function renderUsage(path: readonly CommandSpec[], texts: HelpWords): string {
+export function renderUsage(path: readonly CommandSpec[], texts: HelpTexts): string {
   const spec = path.at(-1) ?? ROOT; // a path is never empty
   const command = commandName(path);
   const rows = [...spec.flags, HELP_FLAG]
@@ -104,14 +104,14 @@ export function renderUsage(path: readonly CommandSpec[], texts: HelpWords): str
 }
 
 /** Like {@link renderUsage}, preceded by the command's description. */
-export function renderUsageHelp(path: readonly CommandSpec[], texts: HelpWords): string {
+export function renderUsageHelp(path: readonly CommandSpec[], texts: HelpTexts): string {
   const spec = path.at(-1) ?? ROOT; // a path is never empty
   if (spec.children.length > 0) return renderUsage(path, texts);
   const description = texts({ kind: spec.hasDescription ? 'description' : 'command', command: commandName(path) });
   return `${description}\n\n${renderUsage(path, texts)}`;
 }
 
-function usageOf({ use, remark }: CommandSpec, command: string, texts: HelpWords): string {
+function usageOf({ use, remark }: CommandSpec, command: string, texts: HelpTexts): string {
   return remark === '' ? use : `${use} ${texts({ kind: 'remark', command, text: remark })}`;
 }
 
@@ -132,7 +132,7 @@ function leavesBelow(path: readonly CommandSpec[]): (readonly CommandSpec[])[] {
 
 function flagBlock(
   flags: readonly { readonly flag: FlagSpec; readonly command: string | undefined }[],
-  texts: HelpWords,
+  texts: HelpTexts,
 ): string[] {
   const sorted = [...flags].sort((a, b) => byText(a.flag.name, b.flag.name));
   return alignBlock(sorted.map(({ flag, command }) => [describeFlag(flag), texts({ kind: 'flag', command, flag: flag.name })]));

@@ -1,10 +1,10 @@
 /** Recognizes programs and files that exist only on a real host, and builds hints that point to the page's equivalent. */
-import type { Hint, ShownBy } from '../program/hints.ts';
+import type { Hint, HostFeature } from '../program/hints.ts';
 import { isEtcdctl } from './invocation.ts';
-import { todaysCommand } from './legacyCommands.ts';
+import { replacementCommand } from './legacyCommands.ts';
 import { quoteWord } from './tokenize.ts';
 
-const PROGRAMS_BY_FEATURE: Readonly<Record<ShownBy, string>> = {
+const PROGRAMS_BY_FEATURE: Readonly<Record<HostFeature, string>> = {
   start:
     'etcd goreman docker docker-compose podman nerdctl kubectl helm systemctl service nohup supervisorctl minikube kind kubeadm',
   install: 'wget tar unzip apt apt-get yum dnf brew apk pacman dpkg rpm pip git go npm useradd groupadd chown install',
@@ -18,9 +18,9 @@ const PROGRAMS_BY_FEATURE: Readonly<Record<ShownBy, string>> = {
   load: 'benchmark ab hey wrk',
 };
 
-const PROGRAMS: ReadonlyMap<string, ShownBy> = new Map(
+const PROGRAMS: ReadonlyMap<string, HostFeature> = new Map(
   Object.entries(PROGRAMS_BY_FEATURE).flatMap(([shownBy, names]) =>
-    names.split(' ').map((name) => [name, shownBy as ShownBy] as const),
+    names.split(' ').map((name) => [name, shownBy as HostFeature] as const),
   ), // Object.entries widens the keys
 );
 
@@ -30,7 +30,7 @@ const STOP_SUBCOMMANDS = /^(?:stop|kill|rm|restart|pause|down|delete|scale)$/;
 const STATUS_SUBCOMMANDS = /^(?:status|logs?|describe)$/;
 
 /** Paths of typical files on an etcd host. */
-const FILES: readonly (readonly [RegExp, ShownBy])[] = [
+const FILES: readonly (readonly [RegExp, HostFeature])[] = [
   [/(?:^|\/)nohup\.out$|\.log(?:\.\d+)?$|^\/var\/log\b/, 'log'],
   [
     /(?:^|\/)(?:etcd[\w.-]*|(?:docker-)?compose)\.(?:ya?ml|conf|service|env)$|^\/etc\/(?:etcd|default|sysconfig|systemd|kubernetes)\b|(?:^|\/)Procfile$/,
@@ -40,17 +40,17 @@ const FILES: readonly (readonly [RegExp, ShownBy])[] = [
 ];
 
 /** Whether a name or path is a program that exists only on a real host. */
-export function isElsewhere(name: string): boolean {
+export function isHostProgram(name: string): boolean {
   return PROGRAMS.has(baseName(name));
 }
 
 /** Whether a line must not go to the shell: a host program such as `./etcd`, or the v2 command `set KEY VALUE`. */
-export function isNoShells([name = '', ...args]: readonly string[]): boolean {
-  return isElsewhere(name) || (name === 'set' && args.length > 1 && !/^[-+]/.test(args[0] ?? ''));
+export function bypassesShell([name = '', ...args]: readonly string[]): boolean {
+  return isHostProgram(name) || (name === 'set' && args.length > 1 && !/^[-+]/.test(args[0] ?? ''));
 }
 
 /** Returns bash's error message for a host program, given all words of the command. */
-export function sayMissing([name = '', ...args]: readonly string[]): string {
+export function formatMissingProgram([name = '', ...args]: readonly string[]): string {
   // `kill` is a builtin, so the error is that the process does not exist.
   if (name === 'kill') return `bash: kill: (${args.at(-1) ?? ''}) - No such process\n`;
   return `bash: ${name}: ${name.includes('/') ? 'No such file or directory' : 'command not found'}\n`;
@@ -75,7 +75,7 @@ export function hintForProgram([name = '', ...args]: readonly string[]): Hint {
  * Returns the hint for a shell program that found nothing. The user may have meant a file of a real host, or a key: the v2 etcdctl
  * also had commands named `ls`, `rm` and `rmdir`.
  */
-export function hintForFailed(
+export function hintForFailedProgram(
   name: string,
   args: readonly string[],
   { stdout, stderr, exitCode }: { readonly stdout: string; readonly stderr: string; readonly exitCode: number },
@@ -87,7 +87,7 @@ export function hintForFailed(
     // diff and grep also fail when the file exists, so check the message.
     if (shownBy !== undefined && (isEmptyList || /No such file/.test(stderr))) return { code: 'noFile', shownBy };
   }
-  const today = /^(?:ls|rm|rmdir)$/.test(name) ? todaysCommand([name, ...args]) : undefined;
+  const today = /^(?:ls|rm|rmdir)$/.test(name) ? replacementCommand([name, ...args]) : undefined;
   return today === undefined ? undefined : { code: 'keysInstead', today };
 }
 

@@ -10,24 +10,24 @@ const RUN_SUBCOMMANDS = /^(?:exec|run|rsh)$/;
 const SHELL = /^(?:[^=\s]*\/)?(?:ba|da|a|k|z)?sh$/;
 
 /** Removes sudo and container wrappers from a command, and the directory from `etcdctl`. */
-export function calledPlainly({ assignments, words }: TokenizedLine): TokenizedLine {
-  const { first, set } = commandIn(words);
+export function stripWrappers({ assignments, words }: TokenizedLine): TokenizedLine {
+  const { first, set } = locateCommand(words);
   const [name = '', ...args] = words.slice(first);
   return {
     assignments: first === 0 ? assignments : [...assignments, ...words.slice(first - set, first).map(toAssignment)],
-    words: words.length === first ? [] : [plainName(name), ...args],
+    words: words.length === first ? [] : [canonicalProgramName(name), ...args],
   };
 }
 
 /** Maps any path of etcdctl or etcdutl to its bare name, and ash or ksh to `sh`. Other names are unchanged. */
-export function plainName(name: string): string {
+export function canonicalProgramName(name: string): string {
   const tool = /^(?:[^=]*\/)?(etcdctl|etcdutl)(?:\.exe)?$/.exec(name)?.[1];
   return tool ?? (/^(?:\/(?:usr\/)?bin\/)?[ak]sh$/.test(name) ? 'sh' : name);
 }
 
 /** Whether a name is `etcdctl`, with or without a path. */
 export function isEtcdctl(name: string): boolean {
-  return plainName(name) === 'etcdctl';
+  return canonicalProgramName(name) === 'etcdctl';
 }
 
 /**
@@ -36,7 +36,7 @@ export function isEtcdctl(name: string): boolean {
  *
  * @returns the index of the command, and the number of variable assignments directly before it
  */
-export function commandIn(words: readonly string[]): { readonly first: number; readonly set: number } {
+export function locateCommand(words: readonly string[]): { readonly first: number; readonly set: number } {
   let first = 0;
   if (words[0] === 'sudo') {
     first = 1;
@@ -54,7 +54,7 @@ export function commandIn(words: readonly string[]): { readonly first: number; r
 }
 
 function isWrappedCommand(word: string, next = ''): boolean {
-  return /^etcd[cu]tl$/.test(plainName(word)) || (SHELL.test(word) && /^-\w*c$/.test(next));
+  return /^etcd[cu]tl$/.test(canonicalProgramName(word)) || (SHELL.test(word) && /^-\w*c$/.test(next));
 }
 
 function toAssignment(word: string): readonly [name: string, value: string] {

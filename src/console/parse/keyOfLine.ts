@@ -1,12 +1,12 @@
 /** Extracts the key from a command line without running it. */
 import { utf8Decode } from '../../base/index.ts';
-import { boolFlag } from './flags.ts';
+import { parseEtcdctlLine } from './classifyLine.ts';
 import { GET, HELP_FLAG } from './commandTable.ts';
-import { readEtcdctl } from './classifyLine.ts';
+import { boolFlag } from './flags.ts';
 
 /** Returns the single key of a `put`, `get` or `del`; undefined for ranges, other commands, and lines that etcdctl cannot parse. */
 export function keyOfLine(line: string): string | undefined {
-  const command = readEtcdctl(line);
+  const command = parseEtcdctlLine(line);
   if (command === undefined || boolFlag(command.flags, HELP_FLAG)) return undefined;
   const { name, flags } = command;
   const [key = '', end] = flags.args;

@@ -3,7 +3,7 @@ import { GLOBAL } from './commandTable.ts';
 import { quoteWord } from './tokenize.ts';
 
 /** Returns the current equivalent of a legacy command: '' if there is none, undefined if the command is not a legacy one. */
-export function todaysCommand(words: readonly string[]): string | undefined {
+export function replacementCommand(words: readonly string[]): string | undefined {
   const [name = '', ...rest] = words;
   const args = rest.filter((arg) => !/^-./.test(arg)).map(quoteWord);
   const [key = 'KEY', value = 'VALUE'] = args;
@@ -70,7 +70,7 @@ const FLAGS: Readonly<Record<string, string>> = {
 };
 
 /** Returns the current equivalent of a legacy flag, with the conventions of {@link replacementCommand}. */
-export function todaysFlag(typed: string): string | undefined {
+export function replacementFlag(typed: string): string | undefined {
   const name = typed.replace(/=[\s\S]*$/, '');
   return Object.hasOwn(FLAGS, name) ? FLAGS[name] : undefined;
 }
@@ -80,7 +80,7 @@ export function todaysFlag(typed: string): string | undefined {
  *
  * @param words the arguments after `etcdctl`, including `snapshot`
  */
-export function forEtcdutl(words: readonly string[]): { readonly command: string; readonly today: string } | undefined {
+export function toEtcdutlCommand(words: readonly string[]): { readonly command: string; readonly today: string } | undefined {
   const kept: string[] = [];
   for (let at = 0; at < words.length; at++) {
     const word = words[at] ?? '';

@@ -1,5 +1,5 @@
 /** Detects characters that resemble shell syntax, such as curly quotes and dashes from editors, web pages and input methods. */
-import { withoutQuotes } from './expansions.ts';
+import { maskQuoted } from './expansions.ts';
 
 export interface Lookalike {
   /** The character as typed, or its code point (`U+00A0`) if it is invisible. */
@@ -25,7 +25,7 @@ const CJK = /[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Hang
 
 /** Returns the first character outside quotes that was probably meant to be its ASCII lookalike. */
 export function lookalikeIn(line: string): Lookalike | undefined {
-  const plain = withoutQuotes(line);
+  const plain = maskQuoted(line);
   const quote = QUOTE.exec(plain);
   const mark = quote?.[1] ?? quote?.[2];
   if (mark !== undefined) return { found: mark, meant: DOUBLE.includes(mark) ? '"' : "'" };
@@ -53,7 +53,7 @@ const ENTITIES: Readonly<Record<string, string>> = {
 
 /** Returns the first HTML entity outside quotes and before any here-document, with its 1-based line number. */
 export function entityIn(text: string): (Lookalike & { readonly line: number }) | undefined {
-  const plain = withoutQuotes(text).replace(/(<<.*\n)[\s\S]*/, '$1');
+  const plain = maskQuoted(text).replace(/(<<.*\n)[\s\S]*/, '$1');
   const found = /&(?:amp|lt|gt|quot|apos|#39);/.exec(plain);
   const meant = ENTITIES[found?.[0] ?? ''];
   if (found === null || meant === undefined) return undefined;

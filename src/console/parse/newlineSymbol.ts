@@ -3,11 +3,11 @@
 /** The symbol that replaces a newline. */
 const NEWLINE = '⏎';
 
-export function inOneLine(text: string): string {
+export function encodeNewlines(text: string): string {
   return text.replaceAll('\n', NEWLINE);
 }
 
 /** The inverse of {@link encodeNewlines}. */
-export function inLines(text: string): string {
+export function decodeNewlines(text: string): string {
   return text.replaceAll(NEWLINE, '\n');
 }

@@ -1,12 +1,13 @@
 /**
  * Decides which pasted lines below a command are its standard input: `txn` blocks, `put` values, `watch -i` lines and passwords.
  */
-import { boolFlag, textFlag } from './flags.ts';
+
+import { callsEtcdctl, isCommandLine, parseEtcdctlLine } from './classifyLine.ts';
 import { GLOBAL, HELP_FLAG, PUT, USER_ADD, USER_PASSWD, WATCH } from './commandTable.ts';
-import { callsEtcdctl, isCommandLine, readEtcdctl } from './classifyLine.ts';
+import { boolFlag, textFlag } from './flags.ts';
 
 /** The pasted lines that a command reads. */
-export interface Reading {
+export interface PastedInput {
   /** The number of lines consumed, which are not commands. */
   readonly count: number;
   /** The input for the command: the consumed lines without copied prompts. */
@@ -14,19 +15,19 @@ export interface Reading {
   /** The lines are passwords and must not be echoed. */
   readonly isSecret: boolean;
   /** In a copied session, these lines can be distinguished from output. */
-  readonly isTold: boolean;
+  readonly isDistinguishable: boolean;
   /** The command expects more input, but the next line is a command and must not be consumed. */
   readonly isShort?: boolean;
 }
 
-const NOTHING: Reading = { count: 0, lines: [], isSecret: false, isTold: false };
+const NOTHING: PastedInput = { count: 0, lines: [], isSecret: false, isDistinguishable: false };
 
 /** What `txn -i` prints in front of each block. */
 const HEADING = /^(?:compares|(?:success|failure) requests \([^)]*\)):\s*$/;
 
 /** @param line a complete command @param linesBelow returns the lines pasted after it */
-export function readingOf(line: string, linesBelow: () => readonly string[]): Reading {
-  const command = readEtcdctl(line, () => 'x');
+export function pastedInputOf(line: string, linesBelow: () => readonly string[]): PastedInput {
+  const command = parseEtcdctlLine(line, () => 'x');
   if (command === undefined || boolFlag(command.flags, HELP_FLAG)) return NOTHING;
   const { name, path, flags } = command;
   const { args } = flags;
@@ -54,7 +55,7 @@ export function readingOf(line: string, linesBelow: () => readonly string[]): Re
 }
 
 /** Reads up to the third empty line. Headings mean that the text was copied from a terminal; empty lines may precede the first. */
-function readBlocks(below: readonly string[]): Reading {
+function readBlocks(below: readonly string[]): PastedInput {
   const heading = below.findIndex((line) => HEADING.test(line));
   const isCopied = heading >= 0 && below.slice(0, heading).every((line) => line.trim() === '');
   const lines: string[] = [];
@@ -65,23 +66,23 @@ function readBlocks(below: readonly string[]): Reading {
     lines.push(line);
     if (line.trim() === '') blocks++;
   }
-  return { count, lines, isSecret: false, isTold: true };
+  return { count, lines, isSecret: false, isDistinguishable: true };
 }
 
-function readAll(lines: readonly string[]): Reading {
-  return { count: lines.length, lines, isSecret: false, isTold: false };
+function readAll(lines: readonly string[]): PastedInput {
+  return { count: lines.length, lines, isSecret: false, isDistinguishable: false };
 }
 
 /** Reads up to the next etcdctl command, which would otherwise be silently consumed as a value. */
-function upToCommand(lines: readonly string[]): Reading {
+function upToCommand(lines: readonly string[]): PastedInput {
   const end = lines.findIndex(callsEtcdctl);
   return end < 0 ? readAll(lines) : { ...readAll(lines.slice(0, end)), isShort: true };
 }
 
-function readPasswords(linesBelow: () => readonly string[], count: number): Reading {
+function readPasswords(linesBelow: () => readonly string[], count: number): PastedInput {
   if (count === 0) return NOTHING;
   const below = linesBelow();
   const end = below.findIndex((line) => line.trim() === '' || isCommandLine(line));
   const lines = below.slice(0, end < 0 ? count : Math.min(count, end));
-  return { count: lines.length, lines, isSecret: true, isTold: false, isShort: lines.length < count };
+  return { count: lines.length, lines, isSecret: true, isDistinguishable: false, isShort: lines.length < count };
 }

@@ -1,8 +1,8 @@
 /** Recognizes the output of etcdctl, etcdutl and members when it is pasted below a command without prompts to separate the two. */
 import { utf8Decode } from '../../base/index.ts';
-import { boolFlag, type ParsedFlags } from './flags.ts';
+import { isCommandLine, parseEtcdctlLine } from './classifyLine.ts';
 import { GET } from './commandTable.ts';
-import { isCommandLine, readEtcdctl } from './classifyLine.ts';
+import { boolFlag, type ParsedFlags } from './flags.ts';
 
 /** Patterns of output lines. None of them is a valid etcdctl or shell command. */
 const OUTPUT_PATTERNS = [
@@ -27,8 +27,8 @@ const OUTPUT_PATTERNS = [
 ];
 
 /** Counts the lines below a command that are its pasted output. @param below the lines pasted after the command */
-export function answerLength(command: string, below: readonly string[]): number {
-  const parsed = readEtcdctl(command, () => 'x');
+export function countOutputLines(command: string, below: readonly string[]): number {
+  const parsed = parseEtcdctlLine(command, () => 'x');
   const isOutput = (line: string) => OUTPUT_PATTERNS.some((pattern) => pattern.test(line));
   let length = 0;
   for (let at = 0; at < below.length; ) {

@@ -5,12 +5,12 @@
 import { callsEtcdctl } from './classifyLine.ts';
 
 /** The text typed at one prompt. */
-export interface ScreenLine {
+export interface PromptedLine {
   readonly text: string;
   /** The 1-based line number in the paste. */
   readonly line: number;
   /** The prompt is that of cmd or PowerShell. */
-  readonly isOfWindows: boolean;
+  readonly isWindowsPrompt: boolean;
   /** The lines up to the next prompt: output, or continuation lines of `text`. */
   readonly below: readonly string[];
 }
@@ -34,24 +34,24 @@ const AMBIGUOUS_PROMPTS = [/^#(?: +|$)/, /^>(?: +|$)/];
 const CONTINUATION_PROMPT = /^(?:(?:[db]?quote|heredoc|pipe|for|while|until|if|then|else|case|function|cmdand|cmdor|subsh) ?)*> ?/;
 
 /** Returns the typed lines, or undefined if the text has no prompts. */
-export function readScreen(lines: readonly string[]): ScreenLine[] | undefined {
+export function parsePastedSession(lines: readonly string[]): PromptedLine[] | undefined {
   // Text copied from a web page may be indented.
   const margin = /^[ \t]*/.exec(lines.find((line) => line.trim() !== '') ?? '')?.[0] ?? '';
   const screen = lines.map((line) => (line.startsWith(margin) ? line.slice(margin.length) : line));
   const prompt = promptOf(screen);
   if (prompt === undefined) return undefined;
-  const typed: (ScreenLine & { readonly below: string[] })[] = [];
+  const typed: (PromptedLine & { readonly below: string[] })[] = [];
   for (const [at, line] of screen.entries()) {
     const sign = prompt(line);
     if (sign !== undefined)
-      typed.push({ text: line.slice(sign), line: at + 1, isOfWindows: WINDOWS.test(line.slice(0, sign)), below: [] });
+      typed.push({ text: line.slice(sign), line: at + 1, isWindowsPrompt: WINDOWS.test(line.slice(0, sign)), below: [] });
     else typed.at(-1)?.below.push(line);
   }
   return typed;
 }
 
 /** Removes the continuation prompt from a line. */
-export function withoutSign(line: string): string {
+export function stripContinuationPrompt(line: string): string {
   return line.replace(CONTINUATION_PROMPT, '');
 }
 

@@ -1,5 +1,5 @@
 /** Translates simple cmd and PowerShell lines (paths, variables, quotes) to bash, and detects PowerShell syntax that it cannot. */
-import { withoutQuotes } from './expansions.ts';
+import { maskQuoted } from './expansions.ts';
 
 /** A path to etcdctl or etcdutl with backslashes: `.\etcdctl.exe`, `& C:\etcd\etcdctl`. */
 const CALL = /^\s*(?:& )?(?:[A-Za-z]:|\.{1,2})?(?:\\[^\\\s"']+)*\\etcd[cu]tl(?:\.exe)?(?=\s|$)/;
@@ -26,7 +26,7 @@ const POWER_SHELL = [
 ];
 
 /** Whether a line was written for a Windows shell. The lines after it are then assumed to be as well. */
-export function isOfWindows(line: string): boolean {
+export function isWindowsLine(line: string): boolean {
   const isSet = assignmentIn(line) !== undefined || CMD_ASSIGNMENT.test(line);
   return CALL.test(line) || isSet || /\$env:[A-Za-z_]/i.test(line.replace(/'[^']*'/g, ''));
 }
@@ -42,7 +42,7 @@ function expandOrKeep(_: string, name: string): string {
 }
 
 /** Returns the name of a cmd variable that cannot be translated: its value has spaces or quotes, or comes from `set /a` or `/p`. */
-export function unclearIn(line: string): string | undefined {
+export function ambiguousCmdVariableIn(line: string): string | undefined {
   const [all, , , name, , value = ''] = CMD_ASSIGNMENT.exec(line) ?? [];
   if (all === undefined) return /^\s*set\s+\/[ap]\s+"?([A-Za-z_]\w*)=/i.exec(line)?.[1];
   return /[\s"]/.test(value) ? name : undefined;
@@ -71,18 +71,18 @@ export function powerShellIn(line: string, isWindows: boolean): string | undefin
   if (assignment !== undefined) return powerShellIn(assignment.rest, true);
   // PowerShell pipes a bare string or variable as text. In bash a variable there may be a program name.
   const [, text] = /^\s*("[^"]*"|'[^']*'|\$[\w:]+)\s*\|(?!\|)/.exec(line) ?? [];
-  const plain = withoutQuotes(line).replace(/(?<!\S)#.*/g, '');
+  const plain = maskQuoted(line).replace(/(?<!\S)#.*/g, '');
   if (text !== undefined && (isWindows || !text.startsWith('$'))) return text;
   return POWER_SHELL.map((pattern) => pattern.exec(plain)?.[1]).find((found) => found !== undefined);
 }
 
 /** Whether a line ends in PowerShell's continuation character, a backquote. */
-export function goesOnInPowerShell(line: string): boolean {
-  return /\s`\s*$/.test(line) && !/["'`]/.test(withoutQuotes(line).replace(/`\s*$/, ''));
+export function hasPowerShellContinuation(line: string): boolean {
+  return /\s`\s*$/.test(line) && !/["'`]/.test(maskQuoted(line).replace(/`\s*$/, ''));
 }
 
 /** Whether a line ends in cmd's continuation character, a caret. */
-export function goesOnInCmd(line: string): boolean {
+export function hasCmdContinuation(line: string): boolean {
   return /\s\^\s*$/.test(line);
 }
 

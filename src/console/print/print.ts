@@ -9,9 +9,9 @@ import type {
   StatusResponse,
   WatchEvent,
 } from '../../engine/server/api/index.ts';
-import { prefixEnd } from '../program/keyRange.ts';
 import { hexBytes, signedHex } from '../parse/goText.ts';
-import { type EndpointAnswer, type EndpointHealth, type PrintedResponse, tookText } from './printable.ts';
+import { prefixEnd } from '../program/keyRange.ts';
+import { type EndpointHealth, type EndpointResponse, formatTook, type PrintedResponse } from './printable.ts';
 import { fieldsEndpoints, fieldsHealth, printFields } from './printFields.ts';
 import { jsonEndpoints, jsonHealth, printJson } from './printJson.ts';
 import { printProtobuf } from './printProtobuf.ts';
@@ -60,7 +60,7 @@ export function printHealth(
       const unhealthy = healths.filter(({ error }) => error !== undefined);
       return {
         stdout: healthy
-          .map((one) => `${one.endpoint} is healthy: successfully committed proposal: took = ${tookText(one)}\n`)
+          .map((one) => `${one.endpoint} is healthy: successfully committed proposal: took = ${formatTook(one)}\n`)
           .join(''),
         stderr: unhealthy.map((one) => `${one.endpoint} is unhealthy: failed to commit proposal: ${one.error}\n`).join(''),
       };
@@ -73,7 +73,7 @@ export function printHealth(
       const rows = healths.map((health) => [
         health.endpoint,
         String(health.error === undefined),
-        tookText(health),
+        formatTook(health),
         health.error ?? '',
       ]);
       return { stdout: renderTable(HEALTH_HEADINGS, rows), stderr: '' };
@@ -88,7 +88,7 @@ export function printHealth(
 /** `endpoint status` and `endpoint hashkv`, one row for each endpoint that answered. */
 export function printEndpoints<R extends StatusResponse | HashKvResponse>(
   type: R['type'],
-  responses: readonly EndpointAnswer<R>[],
+  responses: readonly EndpointResponse<R>[],
   { writer, isHex }: Pick<PrintOptions, 'writer' | 'isHex'>,
 ): Bytes | undefined {
   const rows = responses.map(({ endpoint, response }) =>

@@ -9,7 +9,7 @@ import type {
   WatchEvent,
 } from '../../engine/server/api/index.ts';
 import { goQuote } from '../parse/goText.ts';
-import { type EndpointAnswer, type EndpointHealth, type PrintedResponse, tookText } from './printable.ts';
+import { type EndpointHealth, type EndpointResponse, formatTook, type PrintedResponse } from './printable.ts';
 
 /** Returns undefined if etcdctl has no `fields` output for this response. */
 export function printFields(response: PrintedResponse, isHex: boolean): Bytes | undefined {
@@ -78,13 +78,13 @@ export function fieldsHealth(healths: readonly EndpointHealth[]): Bytes {
   return healths
     .map(
       (one) =>
-        `"Endpoint" : ${goQuote(one.endpoint)}\n"Health" : ${one.error === undefined}\n"Took" : ${tookText(one)}\n"Error" : ${one.error ?? ''}\n\n`,
+        `"Endpoint" : ${goQuote(one.endpoint)}\n"Health" : ${one.error === undefined}\n"Took" : ${formatTook(one)}\n"Error" : ${one.error ?? ''}\n\n`,
     )
     .join('');
 }
 
 /** `endpoint status` and `endpoint hashkv`. */
-export function fieldsEndpoints(responses: readonly EndpointAnswer<StatusResponse | HashKvResponse>[], isHex: boolean): Bytes {
+export function fieldsEndpoints(responses: readonly EndpointResponse<StatusResponse | HashKvResponse>[], isHex: boolean): Bytes {
   return responses
     .map(({ endpoint, response }) => {
       const header = fieldsHeader(response.header, isHex);

@@ -7,10 +7,10 @@ import type {
   StatusResponse,
   WatchResponse,
 } from '../../engine/server/api/index.ts';
-import { type Message, type PlacedField, plainText } from '../../engine/server/codec/descriptor.ts';
-import { type Answer, Event, ResponseHeader as Header, RESPONSES } from '../../engine/server/codec/messages.ts';
+import { formatScalar, type Message, type ResolvedField } from '../../engine/server/codec/descriptor.ts';
+import { Event, ResponseHeader as Header, RESPONSES, type RpcResponse } from '../../engine/server/codec/messages.ts';
 import { messageJson } from './messageJson.ts';
-import { type EndpointAnswer, type EndpointHealth, type PrintedResponse, tookText } from './printable.ts';
+import { type EndpointHealth, type EndpointResponse, formatTook, type PrintedResponse } from './printable.ts';
 
 /** One line without its newline. */
 export function printJson(response: PrintedResponse, isHex: boolean): Bytes {
@@ -38,7 +38,7 @@ export function printJson(response: PrintedResponse, isHex: boolean): Bytes {
       return flattened(response.header, [`"leases":[${leases.join(',')}]`]);
     }
     default:
-      return goJson<Answer>(RESPONSES[response.type], response);
+      return goJson<RpcResponse>(RESPONSES[response.type], response);
   }
 }
 
@@ -46,18 +46,18 @@ export function printJson(response: PrintedResponse, isHex: boolean): Bytes {
 export function jsonHealth(healths: readonly EndpointHealth[]): Bytes {
   const rows = healths.map((one) => {
     const { endpoint, error } = one;
-    const health = `"health":${error === undefined},"took":"${tookText(one)}"`;
+    const health = `"health":${error === undefined},"took":"${formatTook(one)}"`;
     return `{"endpoint":${goJsonString(endpoint)},${health}${error === undefined ? '' : `,"error":${goJsonString(error)}`}}`;
   });
   return jsonRows(rows);
 }
 
 /** `endpoint status` and `endpoint hashkv`. */
-export function jsonEndpoints(responses: readonly EndpointAnswer<StatusResponse | HashKvResponse>[]): Bytes {
+export function jsonEndpoints(responses: readonly EndpointResponse<StatusResponse | HashKvResponse>[]): Bytes {
   return jsonRows(
     responses.map(({ endpoint, response }) => {
       const name = response.type === 'status' ? 'Status' : 'HashKV';
-      return `{"Endpoint":${goJsonString(endpoint)},"${name}":${goJson<Answer>(RESPONSES[response.type], response)}}`;
+      return `{"Endpoint":${goJsonString(endpoint)},"${name}":${goJson<RpcResponse>(RESPONSES[response.type], response)}}`;
     }),
   );
 }
@@ -72,7 +72,7 @@ function goJson<T>(message: Message<T>, value: NoInfer<T>): Bytes {
   return messageJson(message, value, jsonValue);
 }
 
-function jsonValue({ kind, words, message }: PlacedField, value: unknown): Bytes {
+function jsonValue({ kind, words, message }: ResolvedField, value: unknown): Bytes {
   switch (kind) {
     case 'message': {
       const inner = goJson(message(), value);
@@ -88,7 +88,7 @@ function jsonValue({ kind, words, message }: PlacedField, value: unknown): Bytes
     case 'enum':
       return String(typeof value === 'string' ? words.indexOf(value) : value);
     default:
-      return plainText(kind, value);
+      return formatScalar(kind, value);
   }
 }
 

@@ -1,7 +1,7 @@
 /** The `protobuf` writer: raw bytes of etcd's messages, without a newline. */
 import type { Bytes } from '../../base/index.ts';
 import { encode } from '../../engine/server/codec/encode.ts';
-import { type Answer, RESPONSES, ResponseHeader } from '../../engine/server/codec/messages.ts';
+import { RESPONSES, ResponseHeader, type RpcResponse } from '../../engine/server/codec/messages.ts';
 import type { PrintedResponse } from './printable.ts';
 
 export function printProtobuf(response: PrintedResponse): Bytes {
@@ -16,6 +16,6 @@ export function printProtobuf(response: PrintedResponse): Bytes {
     case 'watch':
       return encode(RESPONSES.watch, { ...response, cancelReason: '', fragment: false });
     default:
-      return encode<Answer>(RESPONSES[response.type], response);
+      return encode<RpcResponse>(RESPONSES[response.type], response);
   }
 }

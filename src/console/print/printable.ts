@@ -1,11 +1,11 @@
 /** The types that the output writers format: API responses and per-endpoint results. */
 import type { Bytes } from '../../base/index.ts';
-import type { Answer } from '../../engine/server/codec/messages.ts';
+import type { RpcResponse } from '../../engine/server/codec/messages.ts';
 import { formatGoDuration } from '../parse/goText.ts';
 
 /** The responses that go through a writer. Commands format the others themselves. */
 export type PrintedResponse = Exclude<
-  Answer,
+  RpcResponse,
   {
     type:
       | 'status'
@@ -30,12 +30,12 @@ export interface EndpointHealth {
   readonly error: Bytes | undefined;
 }
 
-export function tookText({ took }: EndpointHealth): Bytes {
+export function formatTook({ took }: EndpointHealth): Bytes {
   return took === undefined ? '' : formatGoDuration(took);
 }
 
 /** The response from one endpoint. */
-export interface EndpointAnswer<R> {
+export interface EndpointResponse<R> {
   readonly endpoint: Bytes;
   readonly response: R;
 }

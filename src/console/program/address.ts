@@ -1,7 +1,8 @@
 /** Parses endpoint addresses and resolves them to members. Shared by etcdctl, curl and the targets that serve them. */
+
+import type { Diagnosis } from './diagnosis.ts';
 import type { Connection } from './program.ts';
 import type { ConsoleTarget } from './target.ts';
-import type { Trouble } from './diagnosis.ts';
 
 /** The client port of every member. */
 const PORT = 2379;
@@ -35,7 +36,11 @@ export function memberAt(endpoint: string, names: readonly string[], own?: strin
 }
 
 /** Returns a diagnosis if none of the endpoints belongs to a member. See {@link memberAt} for `names` and `own`. */
-export function nowhere(endpoints: readonly string[], names: readonly string[], own?: string): Trouble | undefined {
+export function diagnoseUnknownAddress(
+  endpoints: readonly string[],
+  names: readonly string[],
+  own?: string,
+): Diagnosis | undefined {
   if (endpoints.some((endpoint) => memberAt(endpoint, names, own) > 0)) return undefined;
   return { is: 'nowhere', address: endpoints.join(','), members: names.map((name) => `${name}:${PORT}`) };
 }
@@ -47,7 +52,7 @@ function resolveLoopback(endpoint: string, own: string): string {
 }
 
 /** Wraps a target so that localhost resolves to the member at `own`. Failed attempts report the endpoint as it was typed. */
-export function atHome(target: ConsoleTarget, own: string | undefined): ConsoleTarget {
+export function withLocalhostAs(target: ConsoleTarget, own: string | undefined): ConsoleTarget {
   if (own === undefined) return target;
   const resolve = <T extends { readonly endpoints: readonly string[] }>(request: T): T => ({
     ...request,
@@ -68,7 +73,7 @@ export function atHome(target: ConsoleTarget, own: string | undefined): ConsoleT
 }
 
 /** Returns the endpoints to pass to the target. No member listens on `https://`, so those endpoints are unreachable. */
-export function dialed({ endpoints, tls }: Pick<Connection, 'endpoints' | 'tls'>): readonly string[] {
+export function dialEndpoints({ endpoints, tls }: Pick<Connection, 'endpoints' | 'tls'>): readonly string[] {
   if (tls === 'unchecked') return endpoints.map((endpoint) => endpoint.replace(/^https:/i, 'http:'));
   return tls === true ? endpoints.map((endpoint) => `https://${endpoint.replace(/^https?:\/\//, '')}`) : endpoints;
 }

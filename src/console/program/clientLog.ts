@@ -1,7 +1,7 @@
 /** Formats the retry warnings that etcd's client library logs to standard error. */
 import { type Bytes, goJsonString, utf8Encode } from '../../base/index.ts';
 import { type ApiError, describeApiError } from '../../engine/server/api/errors.ts';
-import { type ApiRequest, METHODS } from '../../engine/server/api/index.ts';
+import { type ApiRequest, GRPC_METHODS } from '../../engine/server/api/index.ts';
 
 /** The logger name in a log line. The per-endpoint clients of `endpoint health` use `client`. */
 export type Logger = 'etcd-client' | 'client';
@@ -41,7 +41,7 @@ const RENEWAL_TRACE = ['stacktrace', 'go.etcd.io/etcd/client/v3.(*Client).stream
  *
  * @param ts RFC 3339 with microseconds
  */
-export function attemptLine(call: LoggedCall, failed: FailedAttempt, ts: string): Bytes {
+export function formatAttemptLog(call: LoggedCall, failed: FailedAttempt, ts: string): Bytes {
   const isStream = call.request === 'watch' || call.request === 'snapshot';
   const method = methodOf(failed.of === undefined ? call.request : 'authenticate');
   if (method === undefined) return '';
@@ -103,5 +103,5 @@ function bareAddress(endpoint: string): string {
 /** Returns the gRPC method of a request; undefined for streams and stream messages. */
 function methodOf(type: ApiRequest['type']): string | undefined {
   if (type === 'watch' || type === 'snapshot' || type === 'leaseKeepAlive' || type === 'watchProgress') return undefined;
-  return METHODS[type] === '' ? undefined : `/etcdserverpb.${METHODS[type]}`;
+  return GRPC_METHODS[type] === '' ? undefined : `/etcdserverpb.${GRPC_METHODS[type]}`;
 }

@@ -22,16 +22,16 @@ export function rangeRequest(key: Bytes, rangeEnd: Bytes): RangeRequest {
   };
 }
 
-export function putOf(key: Bytes, value: Bytes, lease: Id64): PutRequest {
+export function defaultPut(key: Bytes, value: Bytes, lease: Id64): PutRequest {
   return { type: 'put', key, value, lease, prevKv: false, ignoreValue: false, ignoreLease: false };
 }
 
 /** Deletes a single key. */
-export function deletionOf(key: Bytes): DeleteRangeRequest {
+export function defaultDelete(key: Bytes): DeleteRangeRequest {
   return { type: 'deleteRange', key, rangeEnd: '', prevKv: false };
 }
 
 /** Watches all events on a key or range, starting at a revision. */
-export function watchOf(key: Bytes, rangeEnd: Bytes, startRevision: number): WatchRequest {
+export function defaultWatch(key: Bytes, rangeEnd: Bytes, startRevision: number): WatchRequest {
   return { type: 'watch', key, rangeEnd, startRevision, prevKv: false, progressNotify: false, noPut: false, noDelete: false };
 }

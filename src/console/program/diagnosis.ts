@@ -3,7 +3,7 @@
  */
 
 /** Members are identified by name. `ask` suggests another member that would respond. */
-export type Trouble =
+export type Diagnosis =
   /** No member listens at the address. `members` lists the valid addresses. */
   | { readonly is: 'nowhere'; readonly address: string; readonly members: readonly string[] }
   /** The member has been removed from the cluster. */
@@ -44,7 +44,7 @@ export type Trouble =
   | { readonly is: 'over'; readonly name: string };
 
 /** The state of a write when its client stopped waiting; `none` if the request was not a write. */
-export type Outcome = 'committed' | 'lost' | 'open' | 'none';
+export type WriteOutcome = 'committed' | 'lost' | 'open' | 'none';
 
 /** A write whose outcome was unknown when its client gave up, and its eventual outcome if that is known by now. */
 export interface OpenWrite {
@@ -55,7 +55,7 @@ export interface OpenWrite {
 }
 
 /** The voters that a member cannot reach, because they are down or a link is cut. */
-export interface Apart {
+export interface UnreachableVoters {
   readonly stopped: readonly string[];
   readonly cut: readonly string[];
 }

@@ -1,6 +1,6 @@
 /** Hints that explain a command's error or empty result to a student. They are plain data; src/i18n has their texts. */
 import type { ApiError, ApiErrorCode } from '../../engine/server/api/errors.ts';
-import type { Apart, OpenWrite, Outcome, Trouble } from './diagnosis.ts';
+import type { Diagnosis, OpenWrite, UnreachableVoters, WriteOutcome } from './diagnosis.ts';
 
 /** Discriminated by `code`. Hints are stored in run files, so codes and field names must not change. */
 export type Hint =
@@ -51,11 +51,11 @@ export type Hint =
   /** The line was pasted as input for a command that exited before reading it. */
   | { readonly code: 'unread' }
   /** A program that exists only on a real host. `shownBy` names the equivalent feature of the page. */
-  | { readonly code: 'notHere'; readonly name: string; readonly shownBy: ShownBy | undefined }
+  | { readonly code: 'notHere'; readonly name: string; readonly shownBy: HostFeature | undefined }
   /** A host program such as ssh wraps a command that can be run directly here. */
   | { readonly code: 'without'; readonly name: string; readonly command: string }
   /** A file that exists only on a real host. */
-  | { readonly code: 'noFile'; readonly shownBy: ShownBy }
+  | { readonly code: 'noFile'; readonly shownBy: HostFeature }
   /** A host name that would need DNS to resolve. */
   | { readonly code: 'noInternet'; readonly host: string }
   /** A command or flag that etcdctl no longer has. `today` is its current equivalent, if any. */
@@ -97,7 +97,7 @@ export type Hint =
   /** `get` printed nothing because no key matched. */
   | {
       readonly code: 'nothingFound';
-      readonly range: AskedRange;
+      readonly range: RequestedRange;
       /** The requested revision; 0 = latest. */
       readonly revision: number;
       /** Keys exist in the range, but the revision filters exclude all of them. */
@@ -116,8 +116,8 @@ export type Hint =
       /** The request was a serializable read, which needs no quorum. */
       readonly isOwnStore?: boolean | undefined;
       /** The diagnosis at the time of the deadline; undefined if unknown. */
-      readonly trouble?: Trouble | undefined;
-      readonly outcome?: Outcome | undefined;
+      readonly trouble?: Diagnosis | undefined;
+      readonly outcome?: WriteOutcome | undefined;
       readonly open?: OpenWrite | undefined;
     }
   /** etcd changes membership only if enough members have been connected for five seconds. */
@@ -126,33 +126,33 @@ export type Hint =
       readonly request: 'memberAdd' | 'memberRemove';
       readonly endpoints: readonly string[];
       /** As seen from the first endpoint; undefined if unknown. */
-      readonly apart?: Apart | undefined;
+      readonly apart?: UnreachableVoters | undefined;
     }
   /** The requested revision has been compacted. */
   | { readonly code: 'compacted'; readonly revision: number | undefined }
   /** The requested revision does not exist yet. */
   | { readonly code: 'futureRevision'; readonly revision: number | undefined }
   /** The watch ended because its member has had no leader for too long. */
-  | { readonly code: 'watchWithoutLeader'; readonly endpoints: readonly string[]; readonly trouble?: Trouble | undefined }
+  | { readonly code: 'watchWithoutLeader'; readonly endpoints: readonly string[]; readonly trouble?: Diagnosis | undefined }
   /** Any other error from the server. */
   | {
       readonly code: 'refused';
       readonly error: ApiErrorCode;
       /** Set for errors caused by a missing leader or quorum. */
       readonly endpoints?: readonly string[] | undefined;
-      readonly trouble?: Trouble | undefined;
+      readonly trouble?: Diagnosis | undefined;
       /** As in `deadline`. */
-      readonly outcome?: Outcome | undefined;
+      readonly outcome?: WriteOutcome | undefined;
       readonly open?: OpenWrite | undefined;
       /** For a full store: the next recovery step (compact, then defragment, then disarm); undefined if unknown. */
       readonly room?: 'compaction' | 'defrag' | 'disarm' | undefined;
     };
 
 /** The feature of the page that replaces a program or file of a real host. */
-export type ShownBy = 'start' | 'install' | 'log' | 'options' | 'stop' | 'network' | 'processes' | 'size' | 'load';
+export type HostFeature = 'start' | 'install' | 'log' | 'options' | 'stop' | 'network' | 'processes' | 'size' | 'load';
 
 /** The requested keys, in terms of the command line. */
-export type AskedRange =
+export type RequestedRange =
   | { readonly is: 'all' }
   | { readonly is: 'key'; readonly key: string }
   | { readonly is: 'prefix'; readonly prefix: string }

@@ -33,7 +33,7 @@ const DEFAULT_TTL = 5_000_000;
 const CHILD_NUMBER_OFFSET = 1_000_000;
 
 /** Keep-alive state of one lease, and the program's call and stream counters. Mutated by the functions below. */
-export interface Keeper {
+export interface LeaseKeeper {
   readonly connection: Connection;
   readonly lease: Id64;
   /** Time of the next poll; undefined once the lease is abandoned. */
@@ -45,24 +45,24 @@ export interface Keeper {
   /** Keep-alives in flight. Another is sent at each tick until one is answered. */
   readonly pending: Set<CallNumber>;
   /** Responses to earlier calls are ignored: they belong to a previous stream or an abandoned lease. */
-  firstThatCounts: CallNumber;
+  firstValidCall: CallNumber;
   /** Index of the endpoint that currently holds the stream. */
-  turn: number;
+  endpointIndex: number;
   calls: number;
   streams: number;
   /** Events that arrived for the parent while a child program was running, in order. */
-  readonly stash: News[];
+  readonly stash: KeeperEvent[];
 }
 
 /** The result of {@link nextKeeperEvent}. */
-export type News =
+export type KeeperEvent =
   | Exclude<Reply, { type: 'done' | 'time' | 'outcome' | 'input' }>
   | { readonly type: 'kept'; readonly response: LeaseKeepAliveResponse }
   /** Reported once: the lease is gone, or no response arrived within its TTL. */
   | { readonly type: 'expired' };
 
 /** @param dialTimeout µs; 0 = none. @param at virtual µs: the first keep-alive is sent at once */
-export function createKeeper(connection: Connection, lease: Id64, dialTimeout: number, at: number): Keeper {
+export function createLeaseKeeper(connection: Connection, lease: Id64, dialTimeout: number, at: number): LeaseKeeper {
   const deadline = at + (dialTimeout === 0 ? DEFAULT_TTL : dialTimeout + FIRST_RESPONSE_MARGIN);
   return {
     connection,
@@ -71,8 +71,8 @@ export function createKeeper(connection: Connection, lease: Id64, dialTimeout: n
     due: at,
     deadline,
     pending: new Set(),
-    firstThatCounts: 1,
-    turn: 0,
+    firstValidCall: 1,
+    endpointIndex: 0,
     calls: 0,
     streams: 0,
     stash: [],
@@ -80,12 +80,12 @@ export function createKeeper(connection: Connection, lease: Id64, dialTimeout: n
 }
 
 /** Creates a keeper without a lease, for programs that only need to run child programs. */
-export function createIdleKeeper(connection: Connection): Keeper {
-  return { ...createKeeper(connection, ZERO_ID, 0, 0), tick: undefined };
+export function createIdleKeeper(connection: Connection): LeaseKeeper {
+  return { ...createLeaseKeeper(connection, ZERO_ID, 0, 0), tick: undefined };
 }
 
 /** Waits for the next event while keeping the lease alive. @param until the virtual time (µs) at which it returns `late` */
-export function* nextNews(keeper: Keeper, input = false, until = Number.POSITIVE_INFINITY): Steps<News> {
+export function* nextKeeperEvent(keeper: LeaseKeeper, input = false, until = Number.POSITIVE_INFINITY): Steps<KeeperEvent> {
   const stashed = keeper.stash.shift();
   if (stashed !== undefined) return stashed;
   for (;;) {
@@ -98,7 +98,7 @@ export function* nextNews(keeper: Keeper, input = false, until = Number.POSITIVE
       continue;
     }
     if (reply.type === 'answer' && keeper.pending.delete(reply.call)) {
-      if (reply.call < keeper.firstThatCounts) continue;
+      if (reply.call < keeper.firstValidCall) continue;
       if (!reply.outcome.ok) {
         yield* reopenStream(keeper);
         continue;
@@ -125,11 +125,11 @@ export function* nextNews(keeper: Keeper, input = false, until = Number.POSITIVE
 }
 
 /** Makes a unary call while keeping the lease alive. Requires `catchInterrupt`. */
-export function* callKeeping<R extends UnaryRequest>(keeper: Keeper, request: R): Steps<OutcomeOf<R> | Interrupted> {
+export function* callWithKeepAlive<R extends UnaryRequest>(keeper: LeaseKeeper, request: R): Steps<OutcomeOf<R> | Interrupted> {
   const call = ++keeper.calls;
   yield { type: 'begin', call, connection: keeper.connection, request, timeout: undefined };
   for (;;) {
-    const event = yield* nextNews(keeper);
+    const event = yield* nextKeeperEvent(keeper);
     if (event.type === 'interrupted') return INTERRUPTED;
     if (event.type !== 'answer' || event.call !== call) continue;
     const { outcome } = event;
@@ -139,16 +139,16 @@ export function* callKeeping<R extends UnaryRequest>(keeper: Keeper, request: R)
 }
 
 /** Opens a stream. @returns its number */
-export function* openKeeping(keeper: Keeper, request: StreamRequest): Steps<StreamNumber> {
+export function* openKeeperStream(keeper: LeaseKeeper, request: StreamRequest): Steps<StreamNumber> {
   const stream = ++keeper.streams;
   yield { type: 'open', stream, connection: keeper.connection, request, requireLeader: false };
   return stream;
 }
 
 /** Waits for the next event of a stream while keeping the lease alive. */
-export function* eventKeeping(keeper: Keeper, stream: StreamNumber): Steps<StreamEvent | Interrupted> {
+export function* nextStreamEvent(keeper: LeaseKeeper, stream: StreamNumber): Steps<StreamEvent | Interrupted> {
   for (;;) {
-    const event = yield* nextNews(keeper);
+    const event = yield* nextKeeperEvent(keeper);
     if (event.type === 'interrupted') return INTERRUPTED;
     if (event.type === 'event' && event.stream === stream) return event.event;
   }
@@ -161,7 +161,7 @@ export function* eventKeeping(keeper: Keeper, stream: StreamNumber): Steps<Strea
  * @param ignoresInterrupts interrupts are not delivered to the child while it waits in `receive`
  * @returns the child's exit code, or undefined if an interrupt ended it
  */
-export function* guestKeeping(keeper: Keeper, child: Program, ignoresInterrupts = false): Steps<number | undefined> {
+export function* runChildProgram(keeper: LeaseKeeper, child: Program, ignoresInterrupts = false): Steps<number | undefined> {
   const [calls, streams] = [keeper.calls + CHILD_NUMBER_OFFSET, keeper.streams + CHILD_NUMBER_OFFSET];
   const open = new Set<StreamNumber>();
   let catches = false;
@@ -205,10 +205,16 @@ export function* guestKeeping(keeper: Keeper, child: Program, ignoresInterrupts 
 }
 
 /** Waits for the child's next event and maps it back to the child's numbering. Events for the parent are stashed. */
-function* nextForChild(keeper: Keeper, input: boolean, until: number | undefined, calls: number, streams: number): Steps<Reply> {
+function* nextForChild(
+  keeper: LeaseKeeper,
+  input: boolean,
+  until: number | undefined,
+  calls: number,
+  streams: number,
+): Steps<Reply> {
   const before = keeper.stash.splice(0);
   for (;;) {
-    const event = yield* nextNews(keeper, input, until);
+    const event = yield* nextKeeperEvent(keeper, input, until);
     const isForParent =
       event.type === 'kept' ||
       event.type === 'expired' ||
@@ -225,14 +231,14 @@ function* nextForChild(keeper: Keeper, input: boolean, until: number | undefined
 }
 
 /** After any error, switches to the next endpoint and resends the unanswered keep-alive after a delay. */
-function* reopenStream(keeper: Keeper): Steps<void> {
+function* reopenStream(keeper: LeaseKeeper): Steps<void> {
   const at = yield* now();
-  keeper.firstThatCounts = keeper.calls + 1;
-  keeper.turn = (keeper.turn + 1) % keeper.connection.endpoints.length;
+  keeper.firstValidCall = keeper.calls + 1;
+  keeper.endpointIndex = (keeper.endpointIndex + 1) % keeper.connection.endpoints.length;
   if (keeper.tick !== undefined) keeper.tick = at + STREAM_WAIT;
 }
 
-function* tick(keeper: Keeper): Steps<News | undefined> {
+function* tick(keeper: LeaseKeeper): Steps<KeeperEvent | undefined> {
   const at = yield* now();
   if (at >= keeper.deadline) return giveUp(keeper);
   keeper.tick = at + TICK;
@@ -240,7 +246,7 @@ function* tick(keeper: Keeper): Steps<News | undefined> {
   const call = ++keeper.calls;
   keeper.pending.add(call);
   const { endpoints } = keeper.connection;
-  const rotated = [...endpoints.slice(keeper.turn), ...endpoints.slice(0, keeper.turn)];
+  const rotated = [...endpoints.slice(keeper.endpointIndex), ...endpoints.slice(0, keeper.endpointIndex)];
   yield {
     type: 'begin',
     call,
@@ -251,8 +257,8 @@ function* tick(keeper: Keeper): Steps<News | undefined> {
   return undefined;
 }
 
-function giveUp(keeper: Keeper): News {
+function giveUp(keeper: LeaseKeeper): KeeperEvent {
   keeper.tick = undefined;
-  keeper.firstThatCounts = keeper.calls + 1;
+  keeper.firstValidCall = keeper.calls + 1;
   return { type: 'expired' };
 }

@@ -53,8 +53,8 @@ export interface Connection {
 }
 
 /** Input that is not echoed. On an interrupt, the program prints `interruptMessage` and exits by itself. */
-export interface Secret {
-  readonly lastWord: Bytes;
+export interface HiddenInput {
+  readonly interruptMessage: Bytes;
 }
 
 /** A request from a program to its runner. Times are virtual microseconds. */
@@ -106,7 +106,7 @@ export type Effect =
    * Waits for the first of: an event on an open stream, the outcome of a call started with `begin`, a line of standard input (with
    * `input`), or the virtual time `until`. With `secret`, the input is not echoed.
    */
-  | { readonly type: 'receive'; readonly input: boolean; readonly until?: number; readonly secret?: Secret | undefined }
+  | { readonly type: 'receive'; readonly input: boolean; readonly until?: number; readonly secret?: HiddenInput | undefined }
   | { readonly type: 'sleep'; readonly duration: number }
   /** Reads standard input to its end. */
   | { readonly type: 'readInput' }
@@ -207,7 +207,7 @@ export function* printError(data: Bytes): Steps<void> {
   if (data !== '') yield { type: 'write', to: 'stderr', data };
 }
 
-export function* giveHint(hint: Hint | undefined): Steps<void> {
+export function* emitHint(hint: Hint | undefined): Steps<void> {
   if (hint !== undefined) yield { type: 'hint', hint };
 }
 
@@ -285,7 +285,7 @@ export function* readInput(): Steps<Bytes> {
  *
  * @param secret if set, the input is not echoed
  */
-export function* readLine(secret?: Secret): Steps<Bytes | undefined> {
+export function* readLine(secret?: HiddenInput): Steps<Bytes | undefined> {
   const reply = yield { type: 'receive', input: true, secret };
   if (reply.type === 'endOfInput') return reply.rest === '' ? undefined : reply.rest;
   assert(reply.type === 'line', 'without streams only a line can be received', { reply: reply.type });
@@ -298,7 +298,7 @@ export function* readLine(secret?: Secret): Steps<Bytes | undefined> {
  * @param parts may only write, emit hints, make calls and read the time
  * @returns their results in order of completion
  */
-export function* together<T>(parts: readonly Steps<T>[]): Steps<T[]> {
+export function* runConcurrently<T>(parts: readonly Steps<T>[]): Steps<T[]> {
   const results: T[] = [];
   const waiting = new Map<CallNumber, Steps<T>>();
   let calls = 0;

@@ -1,8 +1,8 @@
 /** Interprets a program's effects against a target: calls, streams, timers, standard input, files and interrupts. */
 import { assert, type Bytes, unreachable } from '../../base/index.ts';
 import type { ApiRequest, CallOutcome } from '../../engine/server/api/index.ts';
-import { dialed } from './address.ts';
-import { attemptLine, type FailedAttempt, NO_TIME } from './clientLog.ts';
+import { dialEndpoints } from './address.ts';
+import { type FailedAttempt, formatAttemptLog, NO_TIME } from './clientLog.ts';
 import type { ProgramExit, ProgramIo, RunningProgram, Waiting } from './io.ts';
 import type { CallNumber, Connection, Effect, ExitCode, Program, Reply, StreamNumber } from './program.ts';
 import type { ConsoleTarget, TargetHandle } from './target.ts';
@@ -81,8 +81,8 @@ class Runner implements RunningProgram {
       this.#interrupts = 'given';
       this.#deliverInterrupt();
     } else if (this.#parked?.type === 'receive' && this.#parked.secret !== undefined) {
-      const { lastWord } = this.#parked.secret;
-      if (lastWord !== '') this.#io.stderr(lastWord);
+      const { interruptMessage } = this.#parked.secret;
+      if (interruptMessage !== '') this.#io.stderr(interruptMessage);
       this.#end({ code: PASSWORD_INTERRUPT_EXIT, signal: undefined });
     } else this.kill('SIGINT');
   }
@@ -231,7 +231,7 @@ class Runner implements RunningProgram {
       case 'open': {
         const { stream, connection, request, requireLeader } = effect;
         const { token, login, once } = connection;
-        const endpoints = dialed(connection);
+        const endpoints = dialEndpoints(connection);
         assert(!this.#streams.has(stream), 'a stream number is used once', { stream });
         const handle = this.#target.openStream(
           { endpoints, request, requireLeader, token, login, once },
@@ -273,7 +273,7 @@ class Runner implements RunningProgram {
   #request(effect: Extract<Effect, { type: 'call' | 'begin' }>, onReply: (outcome: CallOutcome) => void): TargetHandle {
     const { connection, request, timeout } = effect;
     const { token, login, once } = connection;
-    return this.#target.request({ endpoints: dialed(connection), request, timeout, token, login, once }, onReply, (failed) =>
+    return this.#target.request({ endpoints: dialEndpoints(connection), request, timeout, token, login, once }, onReply, (failed) =>
       this.#log(connection, request.type, failed),
     );
   }
@@ -282,7 +282,7 @@ class Runner implements RunningProgram {
     if (this.#ended) return;
     const { logger = 'etcd-client' } = connection;
     const ts = this.#io.timestampOf?.(this.#target.now()) ?? NO_TIME;
-    const line = attemptLine({ request, endpoints: dialed(connection), logger, process: this.#process }, failed, ts);
+    const line = formatAttemptLog({ request, endpoints: dialEndpoints(connection), logger, process: this.#process }, failed, ts);
     if (line !== '') this.#io.stderr(line);
   }
 

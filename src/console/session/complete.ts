@@ -1,10 +1,10 @@
 /** Tab completion of commands, flags, flag values and names in the cluster, driven by the same command table as help. */
 import { byText, utf8Encode } from '../../base/index.ts';
-import { PAGES } from '../gateway/statusEndpoints.ts';
 import { UNARY_METHODS } from '../gateway/requests.ts';
-import { boolFlag, type FlagSpec, parseFlags, variableOf } from '../parse/flags.ts';
-import { commandName, findCommand, visibleFlags } from '../parse/findCommand.ts';
+import { STATUS_ENDPOINTS } from '../gateway/statusEndpoints.ts';
 import { type CommandSpec, GLOBAL_FLAGS, HELP_FLAG, ROOT } from '../parse/commandTable.ts';
+import { commandName, findCommand, visibleFlags } from '../parse/findCommand.ts';
+import { boolFlag, type FlagSpec, parseFlags, variableOf } from '../parse/flags.ts';
 import { quoteWord, tokenize } from '../parse/tokenize.ts';
 
 /** Candidates to replace the word between `from` and `to`. */
@@ -14,20 +14,20 @@ export interface Completion {
   /** Quoted if necessary, at most {@link MAX_CANDIDATES}. Flags are in table order, everything else is sorted. */
   readonly candidates: readonly string[];
   /** The cluster data that this position needs, if any. */
-  readonly wanted: Wanted | undefined;
+  readonly wanted: CompletionQuery | undefined;
   /** Display names for candidates that are IDs. */
-  readonly called?: ReadonlyMap<string, string> | undefined;
+  readonly labels?: ReadonlyMap<string, string> | undefined;
 }
 
 /** A lookup of names in the cluster. */
-export interface Wanted {
+export interface CompletionQuery {
   readonly kind: Kind;
   /** The part of the name typed so far. */
   readonly prefix: string;
 }
 
 /** Names that exist in the cluster. IDs are in hex. */
-export interface Known {
+export interface CompletionData {
   readonly keys: readonly string[];
   readonly leases: readonly string[];
   readonly members: readonly string[];
@@ -41,11 +41,19 @@ export interface Known {
   readonly peerUrls: readonly string[];
 }
 
-type Kind = Exclude<keyof Known, 'memberNames'>;
+type Kind = Exclude<keyof CompletionData, 'memberNames'>;
 /** The source of candidates for a position: a kind of cluster data, or a fixed list. */
 type CandidateSource = Kind | readonly string[];
 
-export const NOTHING_KNOWN: Known = { keys: [], leases: [], members: [], users: [], roles: [], endpoints: [], peerUrls: [] };
+export const EMPTY_COMPLETION_DATA: CompletionData = {
+  keys: [],
+  leases: [],
+  members: [],
+  users: [],
+  roles: [],
+  endpoints: [],
+  peerUrls: [],
+};
 
 const MAX_CANDIDATES = 100;
 
@@ -102,7 +110,7 @@ const PROGRAMS = ['clear', 'curl', 'etcdctl'];
  * @param cursor a position in the line; the text after it is ignored
  * @param known the cluster data fetched so far; the caller fetches the result's `wanted` and calls again
  */
-export function complete(line: string, cursor: number, known: Known): Completion {
+export function complete(line: string, cursor: number, known: CompletionData): Completion {
   const from = wordStart(line, cursor);
   const before = tokenize(line.slice(0, from), () => '');
   const typed = readWord(line.slice(from, cursor));
@@ -118,7 +126,13 @@ export function complete(line: string, cursor: number, known: Known): Completion
   const candidates = (offer.isOrdered === true ? fitting : fitting.sort(byText))
     .slice(0, MAX_CANDIDATES)
     .map((candidate) => quoteAfter(head, candidate));
-  return { from, to: cursor, candidates, wanted: typeof place === 'string' ? { kind: place, prefix: rest } : undefined, called };
+  return {
+    from,
+    to: cursor,
+    candidates,
+    wanted: typeof place === 'string' ? { kind: place, prefix: rest } : undefined,
+    labels: called,
+  };
 }
 
 /** Returns the longest common prefix of the candidates. */
@@ -164,13 +178,13 @@ function offerFor(line: readonly string[], typed: string): Offer {
 }
 
 /** Completes member addresses for curl, and after an address, its HTTP paths. */
-function offerUrls(typed: string, known: Known): Offer {
+function offerUrls(typed: string, known: CompletionData): Offer {
   const host = /^(?:http:\/\/)?[^/]+(?=\/)/.exec(typed)?.[0];
   if (host === undefined || typed.startsWith('-')) return typed.startsWith('-') ? { place: undefined } : { place: urlsOf(known) };
-  return { place: [...PAGES.keys(), ...[...UNARY_METHODS.keys()].map((path) => `/v3${path}`)], head: host };
+  return { place: [...STATUS_ENDPOINTS.keys(), ...[...UNARY_METHODS.keys()].map((path) => `/v3${path}`)], head: host };
 }
 
-function urlsOf({ endpoints }: Known): string[] {
+function urlsOf({ endpoints }: CompletionData): string[] {
   return endpoints.flatMap((endpoint) => [`${endpoint}/`, `http://${endpoint}/`]);
 }
 

@@ -1,23 +1,24 @@
 /** Splits typed or pasted text into entries: commands, which may span several lines, and the input lines that they read. */
-import type { Hint } from '../program/hints.ts';
-import { answerLength } from '../parse/pastedOutput.ts';
-import { calledPlainly, isEtcdctl } from '../parse/invocation.ts';
-import { isNoShells } from '../parse/hostPrograms.ts';
-import { isShellsEcho, needsShell, placeholdersIn } from '../parse/expansions.ts';
+
+import { needsShell, needsShellEcho, placeholdersIn } from '../parse/expansions.ts';
+import { bypassesShell } from '../parse/hostPrograms.ts';
+import { isEtcdctl, stripWrappers } from '../parse/invocation.ts';
 import { entityIn } from '../parse/lookalikes.ts';
-import { readingOf } from '../parse/pastedInput.ts';
-import { readScreen, withoutFences, withoutSign } from '../parse/pastedSession.ts';
+import { pastedInputOf } from '../parse/pastedInput.ts';
+import { countOutputLines } from '../parse/pastedOutput.ts';
+import { parsePastedSession, stripContinuationPrompt, withoutFences } from '../parse/pastedSession.ts';
 import { type TokenizeError, tokenize } from '../parse/tokenize.ts';
 import { changeVariables } from '../parse/variables.ts';
 import {
+  ambiguousCmdVariableIn,
   fromWindows,
-  goesOnInCmd,
-  goesOnInPowerShell,
-  isOfWindows,
+  hasCmdContinuation,
+  hasPowerShellContinuation,
+  isWindowsLine,
   powerShellIn,
-  unclearIn,
   withCmdVariables,
 } from '../parse/windowsShells.ts';
+import type { Hint } from '../program/hints.ts';
 
 /** One item in the session's queue. */
 export type Entry =
@@ -28,11 +29,11 @@ export type Entry =
   /** A whole paste that needs the shell's parser. */
   | { readonly is: 'script'; readonly text: string }
   /** A whole paste that is rejected, so none of it runs. */
-  | { readonly is: 'refused'; readonly text: string; readonly refusal: Refusal };
+  | { readonly is: 'refused'; readonly text: string; readonly refusal: RejectedInput };
 
 /** The reason a paste is rejected. */
-export interface Refusal {
-  readonly fault: Fault;
+export interface RejectedInput {
+  readonly fault: InputError;
   /** The 1-based line number in the paste. */
   readonly line: number;
   /** The text is incomplete, and more lines could make it valid. */
@@ -41,10 +42,10 @@ export interface Refusal {
   readonly isPart: boolean;
 }
 
-export type Fault = TokenizeError | ShellFault;
+export type InputError = TokenizeError | ShellSyntaxError;
 
 /** An error that a shell reports before it runs anything. `text` is the shell's message. */
-export interface ShellFault {
+export interface ShellSyntaxError {
   readonly code: 'shell';
   readonly text: string;
   readonly hint: Hint | undefined;
@@ -53,28 +54,28 @@ export interface ShellFault {
 }
 
 /** The result of checking whether a text is a complete command. */
-export type Verdict =
+export type SyntaxVerdict =
   | { readonly is: 'whole' }
   /** The command continues on the next line, at least up to a line that contains `until`. */
-  | { readonly is: 'open'; readonly until?: string | undefined; readonly fault: Fault }
+  | { readonly is: 'open'; readonly until?: string | undefined; readonly fault: InputError }
   /** The shell's parser is needed to decide. */
   | { readonly is: 'shell' }
-  | { readonly is: 'wrong'; readonly fault: Fault };
+  | { readonly is: 'wrong'; readonly fault: InputError };
 
-export type Judge = (text: string) => Verdict;
+export type SyntaxChecker = (text: string) => SyntaxVerdict;
 
 /**
  * Splits a text into entries. If any part needs the shell, the whole text is one script; if any part is invalid, all is rejected.
  */
-export function readEntries(text: string, check: Judge): readonly Entry[] {
+export function readEntries(text: string, check: SyntaxChecker): readonly Entry[] {
   const lines = withoutFences(splitLines(text));
-  const screen = readScreen(lines);
+  const screen = parsePastedSession(lines);
   const entries: Entry[] = [];
   if (screen === undefined) {
     let isUnread = false;
     let isWindows = false;
     for (let at = 0; at < lines.length; ) {
-      isWindows ||= isOfWindows(lines[at] ?? '');
+      isWindows ||= isWindowsLine(lines[at] ?? '');
       const taken = takeCommand(lines, at, check, { isCopied: false, isWindows });
       if ('verdict' in taken) return [rejectPaste(text, taken, at + 1, entries.length > 0 || taken.next < lines.length)];
       const [command, ...read] = taken.entries;
@@ -84,8 +85,8 @@ export function readEntries(text: string, check: Judge): readonly Entry[] {
     }
     return entries;
   }
-  for (const { text: typed, below, line, isOfWindows: isWindows } of screen) {
-    const taken = takeCommand([typed, ...below], 0, check, { isCopied: true, isWindows: isWindows || isOfWindows(typed) });
+  for (const { text: typed, below, line, isWindowsPrompt: isWindows } of screen) {
+    const taken = takeCommand([typed, ...below], 0, check, { isCopied: true, isWindows: isWindows || isWindowsLine(typed) });
     if ('verdict' in taken) return [rejectPaste(text, taken, line, screen.length > 1)];
     entries.push(...taken.entries);
   }
@@ -101,7 +102,7 @@ interface ParsedCommand {
 }
 
 interface ParseFailure {
-  readonly verdict: Exclude<Verdict, { is: 'whole' }>;
+  readonly verdict: Exclude<SyntaxVerdict, { is: 'whole' }>;
   readonly next: number;
 }
 
@@ -118,7 +119,7 @@ interface Origin {
 function takeCommand(
   lines: readonly string[],
   at: number,
-  check: Judge,
+  check: SyntaxChecker,
   { isCopied, isWindows }: Origin,
 ): ParsedCommand | ParseFailure {
   const first = lines[at] ?? '';
@@ -131,31 +132,31 @@ function takeCommand(
     const { until = '' } = verdict;
     for (let found = false; !found && next < lines.length; next++) {
       const line = lines[next] ?? '';
-      text += `\n${isCopied ? withoutSign(line) : line}`;
+      text += `\n${isCopied ? stripContinuationPrompt(line) : line}`;
       found = until === '"' ? QUOTE.test(line) : line.includes(until);
     }
     verdict = check(text);
   }
   if (verdict.is !== 'whole') return { verdict, next };
-  const { lines: read, count, isSecret, isTold, isShort = false } = readingOf(text, () => lines.slice(next));
+  const { lines: read, count, isSecret, isDistinguishable, isShort = false } = pastedInputOf(text, () => lines.slice(next));
   const command: Entry = { is: 'command', text, isUnread: isCopied };
-  if (isCopied && !isTold) return { entries: [command], next, isShort };
+  if (isCopied && !isDistinguishable) return { entries: [command], next, isShort };
   next += count;
   return {
     entries: [command, ...read.map((line): Entry => ({ is: 'input', text: line, isSecret }))],
-    next: next + (isCopied ? 0 : answerLength(text, lines.slice(next))),
+    next: next + (isCopied ? 0 : countOutputLines(text, lines.slice(next))),
     isShort,
   };
 }
 
 /** Detects unsupported PowerShell or cmd syntax in the first line of a command. */
-function windowsSyntaxError(line: string, isWindows: boolean, hasMore: boolean): ShellFault | undefined {
-  const fault = (message: string, hint?: Hint): ShellFault => ({ code: 'shell', text: message, hint, line: 1 });
-  if (goesOnInPowerShell(line))
+function windowsSyntaxError(line: string, isWindows: boolean, hasMore: boolean): ShellSyntaxError | undefined {
+  const fault = (message: string, hint?: Hint): ShellSyntaxError => ({ code: 'shell', text: message, hint, line: 1 });
+  if (hasPowerShellContinuation(line))
     return fault('syntax error: unexpected end of file', { code: 'powerShell', found: '`', meant: '\\' });
-  if (hasMore && goesOnInCmd(line))
+  if (hasMore && hasCmdContinuation(line))
     return fault('syntax error: unexpected end of file', { code: 'powerShell', found: '^', meant: '\\' });
-  const unclear = unclearIn(line);
+  const unclear = ambiguousCmdVariableIn(line);
   if (unclear !== undefined) return fault(`set: ${unclear}: only a value without blanks, or one in quotes, is known here`);
   const found = powerShellIn(line, isWindows);
   if (found === undefined) return undefined;
@@ -171,7 +172,7 @@ function rejectPaste(text: string, { verdict }: ParseFailure, line: number, isPa
 }
 
 /** Creates a syntax checker for lines that need no shell. @param isShellCommand whether a first word belongs to the shell */
-export function judgeWords(isShellCommand: (name: string) => boolean): Judge {
+export function createSyntaxChecker(isShellCommand: (name: string) => boolean): SyntaxChecker {
   return (text) => {
     const variables: string[] = [];
     const tokens = tokenize(text, (name) => {
@@ -179,12 +180,12 @@ export function judgeWords(isShellCommand: (name: string) => boolean): Judge {
       return 'x';
     });
     if (tokens.ok) {
-      const { words } = calledPlainly(tokens.value);
+      const { words } = stripWrappers(tokens.value);
       const [name = ''] = words;
       // `kill` needs the shell's job table, and `unset -f` its functions.
       const isOfShell = name === 'kill' || (/^(?:export|unset)$/.test(name) && changeVariables(words, {}) === undefined);
-      const isScript = isOfShell || (isShellCommand(name) && !isNoShells(words));
-      return { is: isScript || isShellsEcho(words) || needsShell(text, variables) ? 'shell' : 'whole' };
+      const isScript = isOfShell || (isShellCommand(name) && !bypassesShell(words));
+      return { is: isScript || needsShellEcho(words) || needsShell(text, variables) ? 'shell' : 'whole' };
     }
     const entity = entityIn(text);
     if (entity !== undefined) return { is: 'wrong', fault: entityError(entity) };
@@ -197,13 +198,13 @@ export function judgeWords(isShellCommand: (name: string) => boolean): Judge {
 }
 
 /** Reports an HTML entity such as `&amp;`, which bash would parse as a background job followed by another command. */
-function entityError({ found, meant, line }: NonNullable<ReturnType<typeof entityIn>>): ShellFault {
+function entityError({ found, meant, line }: NonNullable<ReturnType<typeof entityIn>>): ShellSyntaxError {
   const text = `syntax error near unexpected token \`${found}'`;
   return { code: 'shell', text, hint: { code: 'lookalike', found, meant }, line };
 }
 
 /** Reports a placeholder such as `<file>` with bash's error: bash parses it as an input and an output redirection. */
-function placeholderError(text: string, { names, at }: NonNullable<ReturnType<typeof placeholdersIn>>): ShellFault {
+function placeholderError(text: string, { names, at }: NonNullable<ReturnType<typeof placeholdersIn>>): ShellSyntaxError {
   const [first = ''] = names;
   const next = /^[ \t]*(\|\||&&|[|;&\n]|$)/.exec(text.slice(at + first.length))?.[1];
   const message =
@@ -214,9 +215,9 @@ function placeholderError(text: string, { names, at }: NonNullable<ReturnType<ty
 }
 
 /** Returns the first word of an unread input line, to be reported as not found; undefined if the line is empty or calls etcdctl. */
-export function strangerIn(line: string): string | undefined {
+export function nonEtcdctlCommandIn(line: string): string | undefined {
   const tokens = tokenize(line, () => 'x');
-  const name = tokens.ok ? calledPlainly(tokens.value).words[0] : /^\s*([^\s()<>|&;]+)/.exec(line)?.[1];
+  const name = tokens.ok ? stripWrappers(tokens.value).words[0] : /^\s*([^\s()<>|&;]+)/.exec(line)?.[1];
   return name === undefined || isEtcdctl(name) ? undefined : name;
 }
 

@@ -24,11 +24,11 @@ import { type CommandContext, type CommandOptions, EXIT, exitWithError } from '.
 import { curl } from '../commands/curl.ts';
 import { del } from '../commands/del.ts';
 import { downgradeCancel, downgradeEnable, downgradeValidate } from '../commands/downgrade.ts';
-import { hintForDropped } from '../commands/ignoredArguments.ts';
 import { endpointHashKv, endpointHealth, endpointStatus } from '../commands/endpoint.ts';
 import { etcdutl } from '../commands/etcdutl.ts';
 import { isProgram, refuseLine, runInShell, variablesOf } from '../commands/exec.ts';
 import { get } from '../commands/get.ts';
+import { hintForIgnoredArguments } from '../commands/ignoredArguments.ts';
 import { leaseGrant, leaseKeepAlive, leaseList, leaseRevoke, leaseTimeToLive } from '../commands/lease.ts';
 import { elect, lock } from '../commands/lock.ts';
 import { alarmDisarm, alarmList, defrag, moveLeader, snapshotSave } from '../commands/maintenance.ts';
@@ -37,18 +37,18 @@ import { memberAdd, memberList, memberPromote, memberRemove, memberUpdate } from
 import { put } from '../commands/put.ts';
 import { txn } from '../commands/txn.ts';
 import { watch } from '../commands/watch.ts';
-import type { Hint } from '../program/hints.ts';
-import { type ExitCode, giveHint, type Program, print, printError, type Steps } from '../program/program.ts';
-import { calledPlainly } from '../parse/invocation.ts';
-import { hintForProgram, isElsewhere, sayMissing } from '../parse/hostPrograms.ts';
+import { type CommandSpec, HELP_FLAG, ROOT } from '../parse/commandTable.ts';
+import { commandName, findCommand, nearest, visibleFlags } from '../parse/findCommand.ts';
 import { boolFlag, type FlagError, parseFlags } from '../parse/flags.ts';
 import { goBackquote, goQuote } from '../parse/goText.ts';
-import { API_VERSION, ETCDCTL_VERSION, plainWords, renderHelp } from '../parse/help.ts';
-import { forEtcdutl, todaysCommand, todaysFlag } from '../parse/legacyCommands.ts';
-import { commandName, findCommand, nearest, visibleFlags } from '../parse/findCommand.ts';
-import { type CommandSpec, HELP_FLAG, ROOT } from '../parse/commandTable.ts';
+import { API_VERSION, ETCDCTL_VERSION, fallbackHelpTexts, renderHelp } from '../parse/help.ts';
+import { formatMissingProgram, hintForProgram, isHostProgram } from '../parse/hostPrograms.ts';
+import { stripWrappers } from '../parse/invocation.ts';
+import { replacementCommand, replacementFlag, toEtcdutlCommand } from '../parse/legacyCommands.ts';
 import { tokenize } from '../parse/tokenize.ts';
 import { changeVariables } from '../parse/variables.ts';
+import type { Hint } from '../program/hints.ts';
+import { type ExitCode, emitHint, type Program, print, printError, type Steps } from '../program/program.ts';
 
 export type { CommandOptions } from '../commands/context.ts';
 
@@ -122,7 +122,7 @@ const COMMANDS: ReadonlyMap<string, (context: CommandContext) => Steps<ExitCode>
 export function compileLine(line: string, options: CommandOptions, status: ExitCode = 0): CompiledLine {
   const tokens = tokenize(line, variablesOf(options.env, status));
   if (!tokens.ok) return { program: refuseLine(tokens.error), env: options.env };
-  const { assignments, words } = calledPlainly(tokens.value);
+  const { assignments, words } = stripWrappers(tokens.value);
   const env = assignments.length === 0 ? options.env : { ...options.env, ...Object.fromEntries(assignments) };
   if (words.length === 0) return { program: emptyProgram(), env };
   const changed = changeVariables(words, env);
@@ -134,7 +134,7 @@ export function compileLine(line: string, options: CommandOptions, status: ExitC
 export function programOf(words: readonly string[], options: CommandOptions): Program {
   const [name = ''] = words;
   const { encode = utf8Encode } = options;
-  if (isElsewhere(name)) return reportMissingProgram(words);
+  if (isHostProgram(name)) return reportMissingProgram(words);
   if (name === 'etcdutl') return etcdutl(words.slice(1).map(encode), options);
   if (name === 'curl') return curl(words.slice(1).map(encode));
   if (isProgram(name))
@@ -154,21 +154,21 @@ export function* etcdctl(args: readonly string[], options: CommandOptions): Prog
     const { typed, suggestions } = found.error;
     const meant = suggestions.length === 0 ? '' : `\n\nDid you mean this?\n${suggestions.map((name) => `\t${name}\n`).join('')}`;
     yield* printError(`Error: unknown command ${goQuote(typed)} for "etcdctl"${meant}\nRun 'etcdctl --help' for usage.\n`);
-    const today = todaysCommand(args.slice(args.indexOf(utf8Decode(typed))));
-    yield* giveHint(today === undefined ? { code: 'unknownCommand', typed, suggestions } : oldApi(utf8Decode(typed), today));
+    const today = replacementCommand(args.slice(args.indexOf(utf8Decode(typed))));
+    yield* emitHint(today === undefined ? { code: 'unknownCommand', typed, suggestions } : oldApi(utf8Decode(typed), today));
     return EXIT.error;
   }
   const { path } = found.value;
   const name = commandName(path);
   const spec = path.at(-1) ?? ROOT; // a path is never empty
-  const help = options.words ?? plainWords;
+  const help = options.helpTexts ?? fallbackHelpTexts;
   const flags = parseFlags([...visibleFlags(path), HELP_FLAG], found.value.words);
-  const etcdutlCommand = name === 'snapshot' ? forEtcdutl(args) : undefined;
+  const etcdutlCommand = name === 'snapshot' ? toEtcdutlCommand(args) : undefined;
   const moved = etcdutlCommand === undefined ? undefined : oldApi(`snapshot ${etcdutlCommand.command}`, etcdutlCommand.today);
   if (!flags.ok) return yield* reportFlagError(path, flags.error, help, moved);
   if (boolFlag(flags.value, HELP_FLAG) || spec.children.length > 0) {
     yield* print(utf8Encode(renderHelp(path, help)));
-    yield* giveHint(moved);
+    yield* emitHint(moved);
     return EXIT.success;
   }
   if (name === 'help') return yield* helpCommand(flags.value.args, help);
@@ -185,14 +185,14 @@ export function* etcdctl(args: readonly string[], options: CommandOptions): Prog
   const command = COMMANDS.get(name);
   assert(command !== undefined, 'every command of the table is there', { name });
   const exit = yield* command(context);
-  if (exit === EXIT.success) yield* giveHint(hintForDropped(name, flags.value.args));
+  if (exit === EXIT.success) yield* emitHint(hintForIgnoredArguments(name, flags.value.args));
   return exit;
 }
 
 /** Reports a program that exists only on a real host. */
 function* reportMissingProgram(words: readonly string[]): Program {
-  yield* printError(utf8Encode(sayMissing(words)));
-  yield* giveHint(hintForProgram(words));
+  yield* printError(utf8Encode(formatMissingProgram(words)));
+  yield* emitHint(hintForProgram(words));
   return 127;
 }
 
@@ -206,7 +206,7 @@ function* completion(context: CommandContext): Steps<ExitCode> {
   const known = shell !== undefined && more.length === 0 && /^(?:bash|zsh|fish|powershell)$/.test(shell);
   if (known) {
     const exit = yield* exitWithError(EXIT.error, `there is no ${shell} here that could run a completion script`);
-    yield* giveHint({ code: 'noShell' });
+    yield* emitHint({ code: 'noShell' });
     return exit;
   }
   const unknown = more.length === 0 && shell !== undefined ? shell : undefined;
@@ -217,9 +217,9 @@ function* completion(context: CommandContext): Steps<ExitCode> {
   yield* printError(`Error: ${text}\n`);
   const found = findCommand(['completion']);
   assert(found.ok, 'completion is a command');
-  yield* print(utf8Encode(renderHelp(found.value.path, context.options.words ?? plainWords)));
+  yield* print(utf8Encode(renderHelp(found.value.path, context.options.helpTexts ?? fallbackHelpTexts)));
   yield* printError('\n');
-  yield* giveHint({ code: 'usage', command: context.name });
+  yield* emitHint({ code: 'usage', command: context.name });
   return EXIT.error;
 }
 
@@ -253,17 +253,17 @@ function* reportFlagError(
   yield* print(utf8Encode(renderHelp(path, words)));
   yield* printError('\n');
   const typed = error.unknown;
-  const today = typed === undefined ? undefined : todaysFlag(typed);
-  if (moved !== undefined) yield* giveHint(moved);
-  else if (typed === undefined) yield* giveHint({ code: 'usage', command });
-  else if (today !== undefined) yield* giveHint(oldApi(typed.replace(/=[\s\S]*$/, ''), today));
-  else if (!typed.startsWith('--')) yield* giveHint({ code: 'dashValue', command, typed });
+  const today = typed === undefined ? undefined : replacementFlag(typed);
+  if (moved !== undefined) yield* emitHint(moved);
+  else if (typed === undefined) yield* emitHint({ code: 'usage', command });
+  else if (today !== undefined) yield* emitHint(oldApi(typed.replace(/=[\s\S]*$/, ''), today));
+  else if (!typed.startsWith('--')) yield* emitHint({ code: 'dashValue', command, typed });
   else {
     const suggestion = nearest(
       typed,
       visibleFlags(path).map((flag) => `--${flag.name}`),
     );
-    yield* giveHint({ code: 'unknownFlag', command, typed, suggestion });
+    yield* emitHint({ code: 'unknownFlag', command, typed, suggestion });
   }
   return EXIT.error;
 }

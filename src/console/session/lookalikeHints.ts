@@ -1,7 +1,8 @@
 /** Emits one hint for a line with lookalike characters, when its command starts waiting on a stream or input, or exits. */
+
+import { lookalikeIn } from '../parse/lookalikes.ts';
 import type { Hint } from '../program/hints.ts';
 import type { ProgramIo } from '../program/io.ts';
-import { lookalikeIn } from '../parse/lookalikes.ts';
 
 /** Hints that are suppressed because the lookalike character is their real cause. */
 const SUPERSEDED_HINTS: ReadonlySet<Hint['code']> = new Set<Hint['code']>([
@@ -18,7 +19,7 @@ const SUPERSEDED_HINTS: ReadonlySet<Hint['code']> = new Set<Hint['code']>([
 ]);
 
 /** Wraps `io` if the line contains a lookalike character. @param line the line as typed */
-export function hearLookalikes(line: string, io: ProgramIo): ProgramIo {
+export function withLookalikeHint(line: string, io: ProgramIo): ProgramIo {
   const lookalike = lookalikeIn(line);
   if (lookalike === undefined) return io;
   let isEmitted = false;

@@ -1,28 +1,31 @@
 /** Line-by-line input: buffers an incomplete command until it is complete, then submits it as a whole. */
-import { mayGoOn } from '../parse/continuation.ts';
+import { mayBeIncomplete } from '../parse/continuation.ts';
 import { wantsInput } from './session.ts';
 import type { Shell } from './shell.ts';
 
-export interface TypingShell extends Shell {
+export interface MultilineShell extends Shell {
   /** The buffered lines of an incomplete command, each with its newline; '' if there are none. */
-  begun(): string;
+  pendingLines(): string;
   /** Enter, or a paste. Resolves once it is known whether the command is complete. */
   enter(text: string): Promise<void>;
 }
 
-export interface TypingOptions {
+export interface MultilineOptions {
   /** Receives each complete command; defaults to the shell's `submit`. */
   readonly submit?: (text: string) => void;
-  readonly onBegun?: (pending: string) => void;
+  readonly onPendingLines?: (pending: string) => void;
 }
 
 /** Wraps a shell. Ctrl-C discards the buffered lines, and Ctrl-D submits them as they are. */
-export function typeInto(shell: Shell, { submit = shell.submit, onBegun = () => {} }: TypingOptions = {}): TypingShell {
+export function withMultilineInput(
+  shell: Shell,
+  { submit = shell.submit, onPendingLines = () => {} }: MultilineOptions = {},
+): MultilineShell {
   let pending = '';
   const setPending = (text: string): void => {
     if (text === pending) return;
     pending = text;
-    onBegun(text);
+    onPendingLines(text);
   };
   const flush = (text: string): void => {
     setPending('');
@@ -30,11 +33,11 @@ export function typeInto(shell: Shell, { submit = shell.submit, onBegun = () => 
   };
   return {
     ...shell,
-    begun: () => pending,
+    pendingLines: () => pending,
     enter: async (text) => {
       const whole = pending + text.replace(/\n$/, '');
       // Input for a running command, and text that is clearly complete, is submitted at once.
-      if ((pending === '' && wantsInput(shell.state())) || !mayGoOn(whole)) {
+      if ((pending === '' && wantsInput(shell.state())) || !mayBeIncomplete(whole)) {
         flush(whole);
         return;
       }
@@ -42,7 +45,7 @@ export function typeInto(shell: Shell, { submit = shell.submit, onBegun = () => 
       setPending(checked);
       shell.edit('');
       // If the shell fails to load, submit the text so that the error is shown.
-      const isIncomplete = await shell.goesOn(whole).catch(() => false);
+      const isIncomplete = await shell.isIncomplete(whole).catch(() => false);
       // If another line arrived meanwhile, its own check decides.
       if (!isIncomplete && pending === checked) flush(whole);
     },

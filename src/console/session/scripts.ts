@@ -7,7 +7,7 @@ import type { CommandOptions } from '../commands/context.ts';
 import type { Disk, ProgramIo, RunningProgram } from '../program/io.ts';
 import type { ExitCode } from '../program/program.ts';
 import type { ConsoleTarget } from '../program/target.ts';
-import type { Verdict } from './entries.ts';
+import type { SyntaxVerdict } from './entries.ts';
 
 export interface Scripts extends Disk {
   /** @param now returns the wall-clock time (µs since 1970) that corresponds to the virtual time */
@@ -29,12 +29,12 @@ export interface Scripts extends Disk {
 /**
  * Checks the commands of one paste in order, so each sees the definitions before it. @param isPlain the text alone needs no shell
  */
-export type PasteJudge = (text: string, isPlain: boolean) => Verdict;
+export type PasteChecker = (text: string, isPlain: boolean) => SyntaxVerdict;
 
 export interface ScriptShell {
-  judgePaste(env: CommandOptions['env']): PasteJudge;
+  createPasteChecker(env: CommandOptions['env']): PasteChecker;
   /** Whether a `set` option or a trap is active. These affect every line, so all lines must run in the shell. */
-  hasRules(): boolean;
+  hasOptionsOrTraps(): boolean;
   /** Whether something runs in the background. */
   hasJobs(): boolean;
   /** Whether the shell is computing, which needs no virtual time. */
@@ -52,7 +52,7 @@ export interface Script {
   /** Called before exit with the variables for later lines. */
   setEnv(env: CommandOptions['env']): void;
   /** Receives the output of background jobs that outlive the command. */
-  readonly beside: Pick<ProgramIo, 'stdout' | 'stderr' | 'hint' | 'started' | 'waiting'>;
+  readonly backgroundIo: Pick<ProgramIo, 'stdout' | 'stderr' | 'hint' | 'started' | 'waiting'>;
   /** Called before exit if the shell itself terminated: by `exit`, by `set -e`, or on an unset variable. */
-  leave(): void;
+  onShellExit(): void;
 }

@@ -3,9 +3,9 @@
  * Lines carry the virtual time at which they appeared, so the page can hide those after the playhead.
  */
 import { type Bytes, unreachable, utf8Decode, utf8Encode } from '../../base/index.ts';
+import { isCommandLine } from '../parse/classifyLine.ts';
 import type { Hint } from '../program/hints.ts';
 import type { ProgramExit, Waiting } from '../program/io.ts';
-import { isCommandLine } from '../parse/classifyLine.ts';
 import { type Entry, splitLines } from './entries.ts';
 
 /** The oldest scrollback lines beyond this limit are dropped. */
@@ -183,7 +183,7 @@ export function stepSession(state: SessionState, action: SessionAction): Session
       if (state.running === undefined && action.isBeside !== true) return withoutCommands(state);
       return withoutCommands(addOutput(state, action));
     case 'hint':
-      if ((state.running === undefined && action.isBeside !== true) || isKnownHint(state, action.hint))
+      if ((state.running === undefined && action.isBeside !== true) || isRepeatedHint(state, action.hint))
         return withoutCommands(state);
       return withoutCommands(
         addLine(
@@ -206,7 +206,7 @@ export function stepSession(state: SessionState, action: SessionAction): Session
 }
 
 /** Returns the state before the running command started, with that command first in the queue, so another shell can rerun it. */
-export function beforeRunning(state: SessionState): SessionState {
+export function requeueRunningCommand(state: SessionState): SessionState {
   const { running } = state;
   if (running === undefined) return state;
   const lines = state.lines.filter((line) => line.command !== running.command);
@@ -235,7 +235,7 @@ export function wantsSecret(state: SessionState): boolean {
 }
 
 /** Whether this hint is shown only once per session and is already in the scrollback. */
-export function isKnownHint({ lines }: SessionState, { code }: Hint): boolean {
+export function isRepeatedHint({ lines }: SessionState, { code }: Hint): boolean {
   return code === 'uncheckedTls' && lines.some((line) => line.kind === 'hint' && line.hint.code === code);
 }
 

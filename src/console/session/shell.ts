@@ -1,17 +1,25 @@
 /** Drives a console session: dispatches actions to the reducer, compiles each entry, and runs it against a target. */
 import { type Bytes, unreachable, utf8Encode } from '../../base/index.ts';
 import { refuseLine } from '../commands/exec.ts';
-import { atHome } from '../program/address.ts';
+import { withLocalhostAs } from '../program/address.ts';
 import type { Hint } from '../program/hints.ts';
 import type { ProgramIo, RunningProgram } from '../program/io.ts';
-import { type ExitCode, giveHint, type Program, printError } from '../program/program.ts';
+import { type ExitCode, emitHint, type Program, printError } from '../program/program.ts';
 import { runProgram } from '../program/run.ts';
 import type { ConsoleTarget } from '../program/target.ts';
-import { countCommands, type Entry, type Judge, judgeWords, type Refusal, readEntries, strangerIn } from './entries.ts';
+import {
+  countCommands,
+  createSyntaxChecker,
+  type Entry,
+  nonEtcdctlCommandIn,
+  type RejectedInput,
+  readEntries,
+  type SyntaxChecker,
+} from './entries.ts';
 import { type CommandOptions, compileLine } from './etcdctl.ts';
-import { hearLine } from './unsetVariableHints.ts';
-import type { PasteJudge, Script, ScriptShell, Scripts } from './scripts.ts';
+import type { PasteChecker, Script, ScriptShell, Scripts } from './scripts.ts';
 import { createSession, type SessionAction, type SessionCommand, type SessionState, stepSession } from './session.ts';
+import { withLineHints } from './unsetVariableHints.ts';
 
 /** A console with its session. */
 export interface Shell {
@@ -21,7 +29,7 @@ export interface Shell {
   /** Whether background jobs are running and may produce more output. */
   hasJobs(): boolean;
   /** Whether a text is incomplete, so the prompt should ask for another line. */
-  goesOn(text: string): Promise<boolean>;
+  isIncomplete(text: string): Promise<boolean>;
   /** User actions, from here on. Each is stamped with the target's current time. */
   edit(input: string): void;
   submit(text: string): void;
@@ -39,9 +47,9 @@ export interface Shell {
   end(): void;
 }
 
-export interface ShellOptions extends Pick<CommandOptions, 'words' | 'timestampOf'> {
+export interface ShellOptions extends Pick<CommandOptions, 'helpTexts' | 'timestampOf'> {
   /** Adds the current state of the cluster to a hint. @param own the address that localhost resolves to */
-  readonly informed?: (hint: Hint, own: string | undefined) => Hint;
+  readonly enrichHint?: (hint: Hint, own: string | undefined) => Hint;
   /** The cluster is real rather than simulated, so localhost is not mapped to a member. */
   readonly isReal?: boolean;
   /** Delivers a file that a command created to the user. If omitted, files are discarded. */
@@ -52,7 +60,7 @@ export interface ShellOptions extends Pick<CommandOptions, 'words' | 'timestampO
   /** Runs lines that need a shell. If omitted, such lines are rejected. */
   readonly scripts?: Scripts;
   /** A saved session to restore. */
-  readonly kept?: SessionState | undefined;
+  readonly initialState?: SessionState | undefined;
   /** Observes the output and events of commands as they occur, with raw bytes. */
   readonly listen?: (action: SessionAction) => void;
 }
@@ -62,20 +70,20 @@ export function createShell(
   target: ConsoleTarget,
   endpoints: readonly string[],
   {
-    words,
+    helpTexts,
     timestampOf,
-    informed = (hint) => hint,
+    enrichHint = (hint) => hint,
     isReal = false,
     save = () => {},
     scripts,
     readSnapshot,
     offerRestore,
-    kept,
+    initialState,
     listen = () => {},
   }: ShellOptions,
   onChange: (state: SessionState) => void,
 ): Shell {
-  let state = kept ?? createSession(endpoints);
+  let state = initialState ?? createSession(endpoints);
   let program: RunningProgram | undefined;
   /** The running program if it is a script. It must be killed, or it would continue after a command that catches the interrupt. */
   let script: RunningProgram | undefined;
@@ -105,13 +113,13 @@ export function createShell(
     performing = false;
   };
 
-  const checkPlain = judgeWords((name) => scripts?.owns(name) === true);
-  const check: Judge = (text) => {
+  const checkPlain = createSyntaxChecker((name) => scripts?.owns(name) === true);
+  const check: SyntaxChecker = (text) => {
     const verdict = checkPlain(text);
     return verdict.is === 'whole' && scripts?.takes(text, state.env) === true ? { is: 'shell' } : verdict;
   };
   /** Without a shell, a line that needs one counts as complete and reports its own error when it runs. */
-  const checkWithFallback: Judge = (text) => {
+  const checkWithFallback: SyntaxChecker = (text) => {
     const verdict = check(text);
     return verdict.is === 'shell' && scripts === undefined ? { is: 'whole' } : verdict;
   };
@@ -125,10 +133,10 @@ export function createShell(
     listen(action);
     dispatch({ ...action, isBeside: true });
   };
-  const beside: Script['beside'] = {
+  const beside: Script['backgroundIo'] = {
     stdout: (data, revision) => dispatchBackground({ type: 'output', to: 'stdout', data, revision, at: target.now() }),
     stderr: (data) => dispatchBackground({ type: 'output', to: 'stderr', data, at: target.now() }),
-    hint: (hint) => dispatchBackground({ type: 'hint', hint: informed(hint, state.endpoints[0]), at: target.now() }),
+    hint: (hint) => dispatchBackground({ type: 'hint', hint: enrichHint(hint, state.endpoints[0]), at: target.now() }),
     started: () => {},
     waiting: () => {},
   };
@@ -142,14 +150,14 @@ export function createShell(
       dispatch(action);
     };
     const [own] = state.endpoints;
-    const localTarget = atHome(target, isReal ? undefined : own);
+    const localTarget = withLocalhostAs(target, isReal ? undefined : own);
     let isLeft = false;
     const leaveShell = (): void => {
       isLeft = true;
       const count = countCommands(state.queue);
       if (count > 0) report({ type: 'hint', hint: { code: 'leftOut', count }, at: target.now() });
     };
-    const io = hearLine(entry.text, state, {
+    const io = withLineHints(entry.text, state, {
       stdout: (data, revision) => report({ type: 'output', to: 'stdout', data, revision, at: target.now() }),
       stderr: (data) => report({ type: 'output', to: 'stderr', data, at: target.now() }),
       save: (name, data, path) => {
@@ -160,17 +168,17 @@ export function createShell(
       ...(scripts === undefined ? {} : { load: (path) => scripts.read(path), disk: scripts }),
       ...(readSnapshot === undefined ? {} : { readSnapshot }),
       ...(offerRestore === undefined ? {} : { offerRestore }),
-      hint: (hint) => report({ type: 'hint', hint: informed(hint, own), at: target.now() }),
+      hint: (hint) => report({ type: 'hint', hint: enrichHint(hint, own), at: target.now() }),
       started: (id) => report({ type: 'started', id }),
       waiting: (waiting) => report({ type: 'waiting', waiting, at: target.now() }),
       exited: (exit) => report({ type: 'exited', exit, isLeft, at: target.now() }),
     });
     const run = (what: Program) => runProgram(what, localTarget, io);
-    const options = { env: state.env, endpoints: state.endpoints, words, timestampOf };
+    const options = { env: state.env, endpoints: state.endpoints, helpTexts, timestampOf };
     const setEnv = (env: SessionState['env']): void => {
       if (env !== state.env && isCurrent()) dispatch({ type: 'setEnv', env });
     };
-    const unknownName = entry.is === 'input' ? strangerIn(entry.text) : undefined;
+    const unknownName = entry.is === 'input' ? nonEtcdctlCommandIn(entry.text) : undefined;
     if (unknownName !== undefined) {
       program = run(reportUnreadInput(unknownName, hasUnreadInput));
       hasUnreadInput = true;
@@ -181,7 +189,7 @@ export function createShell(
       program = run(reportRejected(entry.refusal));
       return;
     }
-    const isPlain = entry.is !== 'script' && check(entry.text).is !== 'shell' && scripts?.loaded()?.hasRules() !== true;
+    const isPlain = entry.is !== 'script' && check(entry.text).is !== 'shell' && scripts?.loaded()?.hasOptionsOrTraps() !== true;
     if (scripts === undefined || isPlain) {
       const compiled = compileLine(entry.text, options, statusOf(state));
       setEnv(compiled.env);
@@ -190,12 +198,12 @@ export function createShell(
     }
     const withShell = (shell: ScriptShell): void => {
       const entries =
-        entry.is === 'script' ? readEntries(entry.text, combineCheckers(check, shell.judgePaste(state.env))) : [entry];
+        entry.is === 'script' ? readEntries(entry.text, combineCheckers(check, shell.createPasteChecker(state.env))) : [entry];
       const [first] = entries;
       if (entries.length === 1 && first?.is === 'refused') program = run(reportRejected(first.refusal));
       else if (entries.length === 1 && first?.text === entry.text)
         program = script = shell.run(
-          { text: entry.text, options, status: statusOf(state), setEnv, beside, leave: leaveShell },
+          { text: entry.text, options, status: statusOf(state), setEnv, backgroundIo: beside, onShellExit: leaveShell },
           localTarget,
           io,
         );
@@ -236,11 +244,11 @@ export function createShell(
     state: () => state,
     isBusy: () => (state.running !== undefined && program?.waiting() === undefined) || scripts?.loaded()?.isBusy() === true,
     hasJobs: () => scripts?.loaded()?.hasJobs() === true,
-    goesOn: async (text) => {
+    isIncomplete: async (text) => {
       let entries = readEntries(text, checkWithFallback);
       if (entries[0]?.is === 'script' && scripts !== undefined) {
         const shell = await scripts.load();
-        entries = readEntries(text, combineCheckers(check, shell.judgePaste(state.env)));
+        entries = readEntries(text, combineCheckers(check, shell.createPasteChecker(state.env)));
       }
       const [first] = entries;
       return first?.is === 'refused' && first.refusal.isOpen;
@@ -270,7 +278,7 @@ export function createShell(
 /**
  * Combines the plain checker with the shell's. Plain lines also go to the shell's, as they may use definitions from earlier lines.
  */
-function combineCheckers(check: Judge, checkScript: PasteJudge): Judge {
+function combineCheckers(check: SyntaxChecker, checkScript: PasteChecker): SyntaxChecker {
   return (text) => {
     const verdict = check(text);
     return verdict.is === 'shell' || verdict.is === 'whole' ? checkScript(text, verdict.is === 'whole') : verdict;
@@ -304,26 +312,26 @@ function loadingPlaceholder(
   };
 }
 
-function* reportRejected({ fault, line, isPart }: Refusal): Program {
+function* reportRejected({ fault, line, isPart }: RejectedInput): Program {
   let exit: ExitCode = 2;
   if (fault.code === 'shell') {
     yield* printError(utf8Encode(`bash: ${isPart ? `line ${line}: ` : ''}${fault.text}\n`));
-    yield* giveHint(fault.hint);
+    yield* emitHint(fault.hint);
   } else exit = yield* refuseLine(fault, 'Error', isPart ? line : undefined);
-  if (isPart) yield* giveHint({ code: 'nothingRan' });
+  if (isPart) yield* emitHint({ code: 'nothingRan' });
   return exit;
 }
 
 /** Reports an unread input line as bash would: command not found. */
 function* reportUnreadInput(name: string, isKnown: boolean): Program {
   yield* printError(utf8Encode(`bash: ${name}: command not found\n`));
-  if (!isKnown) yield* giveHint({ code: 'unread' });
+  if (!isKnown) yield* emitHint({ code: 'unread' });
   return 127;
 }
 
 function* reportShellNotLoaded(): Program {
   yield* printError('bash: not loaded\n');
-  yield* giveHint({ code: 'notLoaded' });
+  yield* emitHint({ code: 'notLoaded' });
   return 126;
 }
 

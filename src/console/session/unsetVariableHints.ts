@@ -1,15 +1,16 @@
 /** Replaces a command's hint with an `unset` hint when an unset variable in the line probably caused the missing argument. */
+
+import { isShellVariable } from '../parse/expansions.ts';
 import type { Hint } from '../program/hints.ts';
 import type { ProgramIo } from '../program/io.ts';
-import { isOfShell } from '../parse/expansions.ts';
-import { hearLookalikes } from './lookalikeHints.ts';
+import { withLookalikeHint } from './lookalikeHints.ts';
 import type { SessionState } from './session.ts';
 
 /** The session state when the line starts. */
 type LineContext = Pick<SessionState, 'env' | 'endpoints'>;
 
 /** Wraps `io` to add the hints for unset variables and lookalike characters. @param line the line as typed */
-export function hearLine(line: string, context: LineContext, io: ProgramIo): ProgramIo {
+export function withLineHints(line: string, context: LineContext, io: ProgramIo): ProgramIo {
   const { env, endpoints } = context;
   const onHint = (hint: Hint): void => {
     const names = suggestsMissingArgument(hint) ? unsetVariablesIn(line, env) : [];
@@ -17,7 +18,7 @@ export function hearLine(line: string, context: LineContext, io: ProgramIo): Pro
     const set = names.map((name) => `${name}=${isAddress(name) ? endpoints.join(',') : 'VALUE'}`);
     io.hint(names.length === 0 ? hint : { code: 'unset', names, line: set.join(' ') });
   };
-  return hearLookalikes(line, { ...io, hint: onHint });
+  return withLookalikeHint(line, { ...io, hint: onHint });
 }
 
 /** Whether a missing argument could have caused this hint. */
@@ -41,6 +42,6 @@ function unsetVariablesIn(line: string, env: LineContext['env']): readonly strin
     const sets = new RegExp(
       `(?:^|[\\s;(])${name}\\+?=|\\bfor\\s+${name}\\b|\\b(?:read|readarray|mapfile|getopts)\\b[^\\n;]*\\s${name}\\b`,
     );
-    return !Object.hasOwn(env, name) && !isOfShell(name) && !sets.test(line);
+    return !Object.hasOwn(env, name) && !isShellVariable(name) && !sets.test(line);
   });
 }

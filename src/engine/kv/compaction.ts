@@ -1,9 +1,9 @@
 /** MVCC compaction: takes effect for reads immediately, then removes superseded versions in incremental steps. */
 import { assert, fail, ok, type Result } from '../../base/index.ts';
+import { survivesCompaction } from './compactionRetention.ts';
 import { finishHash, hashVersion, startHash } from './hash.ts';
 import { findNewest, removeKey } from './keyTree.ts';
 import type { CompactionJob, Kv } from './state.ts';
-import { isSurvivor } from './compactionRetention.ts';
 import type { HashKvResult, RevisionError } from './types.ts';
 import { isTombstone, sweepChunk, type Version } from './versionLog.ts';
 
@@ -67,7 +67,7 @@ export function compactStep(kv: Kv, budget: number): CompactStepResult {
 
 /** Hashes one version at or below the job's revision, and returns whether it is retained. */
 function visitVersion(kv: Kv, job: CompactionJob, version: Version): boolean {
-  const isKept = isSurvivor(kv, version, job.revision);
+  const isKept = survivesCompaction(kv, version, job.revision);
   if (job.storesHash) job.crc = hashVersion(job.crc, version, job.previousRevision, () => isKept);
   if (!isKept && isTombstone(version)) {
     // If the dropped tombstone is the key's newest version, the key leaves the index.

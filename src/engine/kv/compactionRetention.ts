@@ -10,7 +10,7 @@ import { isTombstone, type Version, versionAtRevision } from './versionLog.ts';
  *
  *     put at 2, put at 4, deleted at 6     compacted at 3: 2 4 6     at 5: 4 6     at 6: 6     at 7: nothing is left
  */
-export function isSurvivor(kv: Kv, version: Version, revision: number): boolean {
+export function survivesCompaction(kv: Kv, version: Version, revision: number): boolean {
   if (isTombstone(version) && version.kv.modRevision < revision) return false;
   const newest = findNewest(kv.keys, version.kv.key);
   assert(newest !== undefined, 'every stored version is in the index', { key: version.kv.key });

@@ -1,6 +1,6 @@
 /** Evaluates the conditions of a transaction against the store. */
 import { assert, byNumber, byText, type Id64, unreachable, ZERO_ID } from '../../base/index.ts';
-import { PLAIN_RANGE, rangeAt } from './range.ts';
+import { DEFAULT_RANGE_OPTIONS, rangeAt } from './range.ts';
 import type { Kv } from './state.ts';
 import { getKey } from './store.ts';
 import type { Compare, CompareResult, KeyValue } from './types.ts';
@@ -14,7 +14,7 @@ import type { Compare, CompareResult, KeyValue } from './types.ts';
 export function compareHolds(kv: Kv, compare: Compare): boolean {
   assert(!kv.isWriting, 'conditions are evaluated before the transaction begins');
   if (compare.rangeEnd === '') return pairHolds(compare, getKey(kv, compare.key));
-  const read = rangeAt(kv, { key: compare.key, rangeEnd: compare.rangeEnd, ...PLAIN_RANGE }, kv.revision);
+  const read = rangeAt(kv, { key: compare.key, rangeEnd: compare.rangeEnd, ...DEFAULT_RANGE_OPTIONS }, kv.revision);
   assert(read.ok, 'the present can always be read');
   const pairs = read.value.kvs;
   return pairs.length === 0 ? pairHolds(compare, undefined) : pairs.every((pair) => pairHolds(compare, pair));

@@ -1,8 +1,8 @@
 /** HashKV: a CRC-32C of the store's history that matches etcd's bit for bit. */
 import { type Bytes, fail, ok, type Result, ZERO_ID } from '../../base/index.ts';
+import { survivesCompaction } from './compactionRetention.ts';
 import { checkRevision } from './range.ts';
 import type { Kv } from './state.ts';
-import { isSurvivor } from './compactionRetention.ts';
 import type { HashKvResult, KeyValue, RevisionError } from './types.ts';
 import { isTombstone, type Version, visitVersionsFrom } from './versionLog.ts';
 
@@ -25,7 +25,7 @@ export function hashKv(kv: Kv, revision: number): Result<HashKvResult, RevisionE
   let crc = startHash();
   visitVersionsFrom(kv.log, 0, (version) => {
     if (version.kv.modRevision > hashRevision) return false;
-    crc = hashVersion(crc, version, kv.compactRevision, () => isSurvivor(kv, version, keptAt));
+    crc = hashVersion(crc, version, kv.compactRevision, () => survivesCompaction(kv, version, keptAt));
     return true;
   });
   return ok({ hash: finishHash(crc), compactRevision: kv.compactRevision, hashRevision });
@@ -35,7 +35,7 @@ function hasLiveKey(kv: Kv, revision: number): boolean {
   let found = false;
   visitVersionsFrom(kv.log, 0, (version) => {
     if (version.kv.modRevision > revision) return false;
-    found = !isTombstone(version) && isSurvivor(kv, version, revision);
+    found = !isTombstone(version) && survivesCompaction(kv, version, revision);
     return !found;
   });
   return found;

@@ -70,7 +70,7 @@ export function createInner(
 /** Returns a mutable node, copying it if necessary, whose abbreviated keys are valid for a common prefix of `shared` bytes. */
 export function ownNode(node: KeyNode, owner: Owner, shared: number): KeyNode {
   const own = node.owner === owner ? node : copyNode(node, owner);
-  if (own.skip > shared) renumber(own, shared);
+  if (own.skip > shared) recomputeAbbreviations(own, shared);
   return own;
 }
 
@@ -119,12 +119,12 @@ export function sizeOf(node: KeyNode): number {
 }
 
 /** The maximum number of keys or children. */
-export function mostOf(node: KeyNode): number {
+export function capacityOf(node: KeyNode): number {
   return node.children === undefined ? LEAF_SIZE : INNER_SIZE;
 }
 
 export function isFull(node: KeyNode): boolean {
-  return sizeOf(node) >= mostOf(node);
+  return sizeOf(node) >= capacityOf(node);
 }
 
 export function countLive(node: KeyNode): number {
@@ -136,26 +136,26 @@ export function countLive(node: KeyNode): number {
 }
 
 /** The length of the prefix common to all keys that can lie between a child's bounds. */
-export function sharedBelow(node: KeyInner, index: number, shared: number): number {
+export function childPrefixLength(node: KeyInner, index: number, shared: number): number {
   // The first and last child each take one bound from an ancestor, where it may have changed.
   return index === 0 || index === node.keys.length - 1 ? shared : Math.max(shared, node.shared[index] as number);
 }
 
-export function renumber(node: KeyNode, skip: number): void {
+export function recomputeAbbreviations(node: KeyNode, skip: number): void {
   const size = node.children === undefined ? node.newest.length : node.children.length;
   node.skip = skip;
-  for (let i = 0; i < size; i++) node.numbers[i] = numberOf(keyAt(node, i), skip);
+  for (let i = 0; i < size; i++) node.numbers[i] = abbreviateKey(keyAt(node, i), skip);
 }
 
 /** The three bytes after the first `skip`, as a number. Among keys with the same prefix, a smaller number means a smaller key. */
-export function numberOf(key: Bytes, skip: number): number {
+export function abbreviateKey(key: Bytes, skip: number): number {
   if (skip + 2 < key.length) return (key.charCodeAt(skip) << 16) | (key.charCodeAt(skip + 1) << 8) | key.charCodeAt(skip + 2);
   if (skip + 1 < key.length) return (key.charCodeAt(skip) << 16) | (key.charCodeAt(skip + 1) << 8);
   return skip < key.length ? key.charCodeAt(skip) << 16 : 0;
 }
 
 /** The length of the common prefix. */
-export function sharedBytes(a: Bytes, b: Bytes): number {
+export function commonPrefixLength(a: Bytes, b: Bytes): number {
   let count = 0;
   while (count < a.length && count < b.length && a.charCodeAt(count) === b.charCodeAt(count)) count++;
   return count;
@@ -164,7 +164,7 @@ export function sharedBytes(a: Bytes, b: Bytes): number {
 /** The first index whose key is >= `key`. `key` must lie within the node's bounds, whose common prefix has `shared` bytes. */
 export function lowerBound({ numbers, skip, newest, pairs }: KeyLeaf, key: Bytes, shared: number): number {
   const canAbbreviate = skip <= shared;
-  const number = canAbbreviate ? numberOf(key, skip) : 0;
+  const number = canAbbreviate ? abbreviateKey(key, skip) : 0;
   let low = 0;
   let high = newest.length;
   while (low < high) {
@@ -179,7 +179,7 @@ export function lowerBound({ numbers, skip, newest, pairs }: KeyLeaf, key: Bytes
 /** The index of the child that covers `key`: the last whose bound is <= `key`. Preconditions as for {@link lowerBound}. */
 export function childIndex({ keys, numbers, skip }: KeyInner, key: Bytes, shared: number): number {
   const canAbbreviate = skip <= shared;
-  const number = canAbbreviate ? numberOf(key, skip) : 0;
+  const number = canAbbreviate ? abbreviateKey(key, skip) : 0;
   let low = 1;
   let high = keys.length;
   while (low < high) {

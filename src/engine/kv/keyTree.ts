@@ -5,8 +5,12 @@
  */
 import { assert, type Bytes } from '../../base/index.ts';
 import {
+  abbreviateKey,
+  capacityOf,
   childAt,
   childIndex,
+  childPrefixLength,
+  commonPrefixLength,
   countLive,
   createInner,
   createLeaf,
@@ -16,13 +20,9 @@ import {
   type KeyNode,
   keyAt,
   lowerBound,
-  mostOf,
-  numberOf,
   ownChild,
   ownNode,
-  renumber,
-  sharedBelow,
-  sharedBytes,
+  recomputeAbbreviations,
   sizeOf,
   splitOff,
 } from './keyNode.ts';
@@ -40,7 +40,7 @@ export function findPair(root: KeyNode, key: Bytes): KeyValue | undefined {
   let shared = 0;
   while (node.children !== undefined) {
     const index = childIndex(node, key, shared);
-    shared = sharedBelow(node, index, shared);
+    shared = childPrefixLength(node, index, shared);
     node = childAt(node, index);
   }
   const pair = node.pairs[lowerBound(node, key, shared)];
@@ -53,7 +53,7 @@ export function findNewest(root: KeyNode, key: Bytes): Version | undefined {
   let shared = 0;
   while (node.children !== undefined) {
     const index = childIndex(node, key, shared);
-    shared = sharedBelow(node, index, shared);
+    shared = childPrefixLength(node, index, shared);
     node = childAt(node, index);
   }
   const newest = node.newest[lowerBound(node, key, shared)];
@@ -80,7 +80,7 @@ export function updateNewest(root: KeyNode, owner: Owner, key: Bytes, change: (n
       splitChild(node, owner, index, key, shared);
       index = childIndex(node, key, shared);
     }
-    shared = sharedBelow(node, index, shared);
+    shared = childPrefixLength(node, index, shared);
     node = ownChild(node, owner, index, shared);
   }
   const { newest, pairs } = node;
@@ -94,7 +94,7 @@ export function updateNewest(root: KeyNode, owner: Owner, key: Bytes, change: (n
     newest[index] = after;
     pairs[index] = pair;
   } else {
-    insertAt(node.numbers, index, numberOf(key, node.skip));
+    insertAt(node.numbers, index, abbreviateKey(key, node.skip));
     insertAt(newest, index, after);
     insertAt(pairs, index, pair);
   }
@@ -151,7 +151,7 @@ function collect(
   for (let i = first; i < stop && into.length < limit; i++) {
     if (lives[i] === 0) continue;
     const below = i === first ? start : undefined;
-    collect(childAt(node, i), below, sharedBelow(node, i, shared), i === stop - 1 ? end : undefined, limit, into);
+    collect(childAt(node, i), below, childPrefixLength(node, i, shared), i === stop - 1 ? end : undefined, limit, into);
   }
 }
 
@@ -178,7 +178,7 @@ function visitBelow(
   const first = start === undefined ? 0 : childIndex(node, start, shared);
   for (let i = first; i < stop; i++) {
     const below = i === first ? start : undefined;
-    visitBelow(childAt(node, i), below, sharedBelow(node, i, shared), i === stop - 1 ? end : undefined, visit);
+    visitBelow(childAt(node, i), below, childPrefixLength(node, i, shared), i === stop - 1 ? end : undefined, visit);
   }
 }
 
@@ -194,12 +194,13 @@ function removeBelow(node: KeyNode, owner: Owner, key: Bytes, shared: number): v
     return;
   }
   const index = childIndex(node, key, shared);
-  const below = sharedBelow(node, index, shared);
+  const below = childPrefixLength(node, index, shared);
   const child = ownChild(node, owner, index, below);
   removeBelow(child, owner, key, below);
   const size = sizeOf(child);
   if (size === 0) removeChild(node, index);
-  else if (index > 0 && size + sizeOf(childAt(node, index - 1)) <= mostOf(child) / 2) mergeWithNext(node, owner, index - 1, shared);
+  else if (index > 0 && size + sizeOf(childAt(node, index - 1)) <= capacityOf(child) / 2)
+    mergeWithNext(node, owner, index - 1, shared);
 }
 
 /** Removes a child. Its left sibling takes over its key range. */
@@ -214,7 +215,7 @@ function removeChild(node: KeyInner, index: number): void {
 
 /** Merges child `index + 1` into child `index`. */
 function mergeWithNext(node: KeyInner, owner: Owner, index: number, shared: number): void {
-  const left = ownChild(node, owner, index, sharedBelow(node, index, shared));
+  const left = ownChild(node, owner, index, childPrefixLength(node, index, shared));
   const right = childAt(node, index + 1);
   if (left.children === undefined) {
     assert(right.children === undefined, 'children of one node have one height');
@@ -225,20 +226,20 @@ function mergeWithNext(node: KeyInner, owner: Owner, index: number, shared: numb
     // An inner node's first key is not maintained, so the bound comes from the parent.
     const bound = node.keys[index + 1] as Bytes; // the parent has index + 2 children
     const last = sizeOf(left) - 1;
-    left.shared[last] = last === 0 ? 0 : sharedBytes(left.keys[last] as Bytes, bound); // last < keys.length
+    left.shared[last] = last === 0 ? 0 : commonPrefixLength(left.keys[last] as Bytes, bound); // last < keys.length
     left.keys.push(bound, ...right.keys.slice(1));
     left.children.push(...right.children);
-    left.shared.push(sharedBytes(bound, right.keys[1] ?? ''), ...right.shared.slice(1));
+    left.shared.push(commonPrefixLength(bound, right.keys[1] ?? ''), ...right.shared.slice(1));
     left.lives.push(...right.lives);
   }
   node.lives[index] = (node.lives[index] ?? 0) + (node.lives[index + 1] ?? 0);
   removeChild(node, index + 1);
-  renumber(left, sharedBelow(node, index, shared));
+  recomputeAbbreviations(left, childPrefixLength(node, index, shared));
 }
 
 /** Splits the full child `index` before `key` is inserted. */
 function splitChild(node: KeyInner, owner: Owner, index: number, key: Bytes, shared: number): void {
-  const child = ownChild(node, owner, index, sharedBelow(node, index, shared));
+  const child = ownChild(node, owner, index, childPrefixLength(node, index, shared));
   const size = sizeOf(child);
   // An even split would leave half-empty nodes when keys are inserted in ascending order.
   const isAppend = index === node.keys.length - 1 && keyAt(child, size - 1) < key;
@@ -247,14 +248,14 @@ function splitChild(node: KeyInner, owner: Owner, index: number, key: Bytes, sha
   const right = splitOff(child, middle);
   const moved = countLive(right);
   insertAt(node.keys, index + 1, bound);
-  insertAt(node.numbers, index + 1, numberOf(bound, node.skip));
+  insertAt(node.numbers, index + 1, abbreviateKey(bound, node.skip));
   insertAt(node.children, index + 1, right);
-  insertAt(node.shared, index + 1, sharedBytes(bound, node.keys[index + 2] ?? ''));
+  insertAt(node.shared, index + 1, commonPrefixLength(bound, node.keys[index + 2] ?? ''));
   insertAt(node.lives, index + 1, moved);
-  node.shared[index] = index === 0 ? 0 : sharedBytes(node.keys[index] as Bytes, bound); // index < keys.length
+  node.shared[index] = index === 0 ? 0 : commonPrefixLength(node.keys[index] as Bytes, bound); // index < keys.length
   node.lives[index] = (node.lives[index] ?? 0) - moved;
-  renumber(child, sharedBelow(node, index, shared));
-  renumber(right, sharedBelow(node, index + 1, shared));
+  recomputeAbbreviations(child, childPrefixLength(node, index, shared));
+  recomputeAbbreviations(right, childPrefixLength(node, index + 1, shared));
 }
 
 function addLive(root: KeyNode, key: Bytes, by: number): void {
@@ -263,7 +264,7 @@ function addLive(root: KeyNode, key: Bytes, by: number): void {
   while (node.children !== undefined) {
     const index = childIndex(node, key, shared);
     node.lives[index] = (node.lives[index] ?? 0) + by;
-    shared = sharedBelow(node, index, shared);
+    shared = childPrefixLength(node, index, shared);
     node = childAt(node, index);
   }
 }
@@ -275,7 +276,7 @@ function countLiveBelow(root: KeyNode, key: Bytes): number {
   while (node.children !== undefined) {
     const index = childIndex(node, key, shared);
     for (let i = 0; i < index; i++) count += node.lives[i] as number; // i < lives.length
-    shared = sharedBelow(node, index, shared);
+    shared = childPrefixLength(node, index, shared);
     node = childAt(node, index);
   }
   const stop = lowerBound(node, key, shared);

@@ -1,15 +1,15 @@
 /** Invariant checks and search cost measurement for the key index. Used by tests and benchmarks. */
 import { assert, type Bytes } from '../../base/index.ts';
 import {
+  abbreviateKey,
+  capacityOf,
   childAt,
   childIndex,
+  childPrefixLength,
+  commonPrefixLength,
   type KeyNode,
   keyAt,
   lowerBound,
-  mostOf,
-  numberOf,
-  sharedBelow,
-  sharedBytes,
   sizeOf,
 } from './keyNode.ts';
 import { isTombstone, type Version } from './versionLog.ts';
@@ -31,7 +31,7 @@ export function searchCost(root: KeyNode, key: Bytes): SearchCost {
   while (node.children !== undefined) {
     const index = childIndex(node, key, shared);
     cost = withSearch(cost, node, key, shared, 1, index + 1);
-    shared = sharedBelow(node, index, shared);
+    shared = childPrefixLength(node, index, shared);
     node = childAt(node, index);
   }
   return withSearch(cost, node, key, shared, 0, lowerBound(node, key, shared));
@@ -40,7 +40,7 @@ export function searchCost(root: KeyNode, key: Bytes): SearchCost {
 /** Adds a binary search in one node that began at `from` and ended at `found`. */
 function withSearch(cost: SearchCost, node: KeyNode, key: Bytes, shared: number, from: number, found: number): SearchCost {
   const { numbers, skip } = node;
-  const number = numberOf(key, skip);
+  const number = abbreviateKey(key, skip);
   let { comparisons, keys } = cost;
   let low = from;
   let high = sizeOf(node);
@@ -62,7 +62,7 @@ export function assertKeyTreeInvariants(root: KeyNode): void {
 function checkNode(node: KeyNode, low: Bytes, high: Bytes | undefined): number {
   const { numbers, skip } = node;
   const size = node.children === undefined ? node.newest.length : node.children.length;
-  assert(size > 0 && size <= mostOf(node), 'a node is neither empty nor overfull', { size });
+  assert(size > 0 && size <= capacityOf(node), 'a node is neither empty nor overfull', { size });
   assert(numbers.length === size, 'a number for each key', { size, numbers: numbers.length });
   const first = node.children === undefined ? 0 : 1;
   let live = 0;
@@ -70,8 +70,8 @@ function checkNode(node: KeyNode, low: Bytes, high: Bytes | undefined): number {
     const key = keyAt(node, i);
     if (i >= first) {
       assert(key >= low && (high === undefined || key < high), 'a key lies between its bounds', { key, low, high });
-      assert(numbers[i] === numberOf(key, skip), 'a number is that of its key', { key, skip });
-      assert(sharedBytes(keyAt(node, size - 1), key) >= Math.min(skip, key.length), 'the keys of a node begin alike', {
+      assert(numbers[i] === abbreviateKey(key, skip), 'a number is that of its key', { key, skip });
+      assert(commonPrefixLength(keyAt(node, size - 1), key) >= Math.min(skip, key.length), 'the keys of a node begin alike', {
         key,
         skip,
       });
@@ -85,7 +85,7 @@ function checkNode(node: KeyNode, low: Bytes, high: Bytes | undefined): number {
     } else {
       const next = node.keys[i + 1];
       if (i > 0 && next !== undefined)
-        assert((node.shared[i] ?? 0) <= sharedBytes(key, next), 'two bounds share what is said', { key, next });
+        assert((node.shared[i] ?? 0) <= commonPrefixLength(key, next), 'two bounds share what is said', { key, next });
       const below = checkNode(childAt(node, i), i === 0 ? low : key, next ?? high);
       assert(below === node.lives[i], 'an inner node knows its live keys', { below, lives: node.lives[i] });
       live += below;

@@ -7,7 +7,7 @@ import type { KeyRange, KeyValue, RangeOptions, RangeResult, RevisionError, Sort
 import { isTombstone, type Version, versionAtRevision } from './versionLog.ts';
 
 /** Default options for a read of the current revision. Spread them after the key fields: V8 does that ten times faster. */
-export const PLAIN_RANGE: Omit<RangeOptions, 'key' | 'rangeEnd'> = {
+export const DEFAULT_RANGE_OPTIONS: Omit<RangeOptions, 'key' | 'rangeEnd'> = {
   limit: 0,
   revision: 0,
   sortOrder: 'none',
@@ -48,7 +48,7 @@ export function rangeAt(kv: Kv, options: RangeOptions, current: number): Result<
   // Sorting and filtering need all pairs, so the limit is then applied last.
   const needsAllPairs = isSorted || hasFilter(options);
   const found = isCurrent
-    ? collectPresent(kv, options, needsAllPairs ? Number.POSITIVE_INFINITY : limit)
+    ? collectCurrent(kv, options, needsAllPairs ? Number.POSITIVE_INFINITY : limit)
     : collectPast(kv, options, revision);
   const isAll = needsAllPairs || !isCurrent || found.length < limit;
   const count = isAll ? found.length : countCurrent(kv, options);
@@ -70,13 +70,13 @@ export function checkRevision(kv: Kv, revision: number, current: number = kv.rev
 }
 
 function countCurrent(kv: Kv, options: RangeOptions): number {
-  if (options.rangeEnd === '') return collectPresent(kv, options, 1).length;
+  if (options.rangeEnd === '') return collectCurrent(kv, options, 1).length;
   const { start, end } = intervalOf(options);
   return countLiveBetween(kv.keys, start, end);
 }
 
 /** The first `limit` current pairs of a range, in key order, as a new array. */
-export function collectPresent(kv: Kv, options: KeyRange, limit: number): KeyValue[] {
+export function collectCurrent(kv: Kv, options: KeyRange, limit: number): KeyValue[] {
   if (options.rangeEnd === '') {
     const pair = findPair(kv.keys, options.key);
     return pair === undefined ? [] : [pair];

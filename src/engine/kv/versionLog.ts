@@ -9,7 +9,7 @@ import type { KeyValue } from './types.ts';
 export type Owner = Record<string, never>;
 
 /** The position of a version that does not exist. */
-export const NOWHERE = -1;
+export const NO_POSITION = -1;
 
 /**
  * One immutable change of one key. A key's versions form a list from newest to oldest, linked by log positions instead of
@@ -236,7 +236,7 @@ export function assertVersionLogInvariants(log: VersionLog): void {
   let before: Version | undefined;
   for (const version of listVersions(log)) {
     const { position, sub, kv } = version;
-    assert(position > (before?.position ?? NOWHERE) && position < log.nextPosition, 'positions ascend', { position });
+    assert(position > (before?.position ?? NO_POSITION) && position < log.nextPosition, 'positions ascend', { position });
     const isLater = before === undefined || kv.modRevision > before.kv.modRevision || sub > before.sub;
     assert(isLater && kv.modRevision >= (before?.kv.modRevision ?? 0), 'revisions ascend', { main: kv.modRevision, sub });
     before = version;
@@ -246,7 +246,7 @@ export function assertVersionLogInvariants(log: VersionLog): void {
 /** Links a new version into a skew-binary list: two equal spans of length n at the head combine into one of 2n + 1. */
 function linkVersion(log: VersionLog, newest: Version | undefined, kv: KeyValue, sub: number, oldest: number): Version {
   const position = log.nextPosition;
-  if (newest === undefined) return { kv, sub, position, previous: NOWHERE, jump: NOWHERE, span: 1, jumpSpan: 0 };
+  if (newest === undefined) return { kv, sub, position, previous: NO_POSITION, jump: NO_POSITION, span: 1, jumpSpan: 0 };
   if (newest.kv.modRevision <= oldest) {
     return { kv, sub, position, previous: newest.position, jump: newest.position, span: 1, jumpSpan: 0 };
   }
@@ -256,7 +256,7 @@ function linkVersion(log: VersionLog, newest: Version | undefined, kv: KeyValue,
   // If the jump target was compacted, so were all older versions, and the list ends there.
   const over = versionAt(log, newest.jump);
   const span = 2 * newest.span + 1;
-  return { kv, sub, position, previous: newest.position, jump: over?.jump ?? NOWHERE, span, jumpSpan: over?.jumpSpan ?? 0 };
+  return { kv, sub, position, previous: newest.position, jump: over?.jump ?? NO_POSITION, span, jumpSpan: over?.jumpSpan ?? 0 };
 }
 
 /** Number of the last chunk that begins at or before `position`; 0 if all begin later. */

@@ -1,7 +1,7 @@
 /** Write transactions: puts and deletes that share one main revision. */
 import { assert, fail, ok, type Result, ZERO_ID } from '../../base/index.ts';
 import { updateNewest } from './keyTree.ts';
-import { collectPresent, rangeAt } from './range.ts';
+import { collectCurrent, rangeAt } from './range.ts';
 import type { Kv } from './state.ts';
 import { getKey } from './store.ts';
 import type {
@@ -69,7 +69,7 @@ export function writePut(write: KvWrite, options: PutOptions): Result<PutResult,
 /** Deletes every key of a range, in key order; nothing changes if there is none. */
 export function writeDelete(write: KvWrite, keys: KeyRange): DeleteResult {
   const { kv } = write;
-  const found = collectPresent(kv, keys, Number.POSITIVE_INFINITY);
+  const found = collectCurrent(kv, keys, Number.POSITIVE_INFINITY);
   for (const { key } of found) {
     const tombstone: KeyValue = { key, createRevision: 0, modRevision: write.main, version: 0, value: '', lease: ZERO_ID };
     kv.keys = updateNewest(kv.keys, kv.owner, key, (newest) => change(write, newest, tombstone));

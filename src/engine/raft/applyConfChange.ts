@@ -1,8 +1,8 @@
 /** Applies committed conf changes to a node (etcd-io/raft:raft.go, applyConfChange, switchToConfig). Raft §6, thesis §4. */
 import { type Result, ZERO_ID } from '../../base/index.ts';
 import {
+  applySimpleChange,
   changeContext,
-  changeSimply,
   enterJoint,
   isEquivalent,
   leaveJoint,
@@ -61,7 +61,7 @@ function changedMembership(raft: Raft, change: ConfChange): Result<Membership, s
   if (rules.needsJoint(general)) {
     return enterJoint(context, now, general.transition !== 'ConfChangeTransitionJointExplicit', general.changes);
   }
-  return changeSimply(context, now, general.changes);
+  return applySimpleChange(context, now, general.changes);
 }
 
 function switchTo(raft: Raft, membership: Membership): ConfState {

@@ -26,7 +26,7 @@ export function changeContext(rules: RaftRules, tracker: Tracker, lastIndex: Log
 }
 
 /** Applies a change without joint consensus, which may add or remove at most one voter. Errors use etcd's text. */
-export function changeSimply(
+export function applySimpleChange(
   context: ChangeContext,
   from: Membership,
   operations: readonly ConfChangeOperation[],
@@ -114,7 +114,7 @@ export function restoreMembership(context: ChangeContext, confState: ConfState):
   const isJoint = confState.votersOutgoing.length > 0;
   let membership: Membership = { config: EMPTY_CONFIG, progress: [] };
   for (const operation of isJoint ? confState.votersOutgoing.map(add) : incoming) {
-    const next = changeSimply(context, membership, [operation]);
+    const next = applySimpleChange(context, membership, [operation]);
     if (!next.ok) return next;
     membership = next.value;
   }

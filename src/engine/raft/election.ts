@@ -3,13 +3,13 @@ import { unreachable, ZERO_ID } from '../../base/index.ts';
 import { DEBUG, INFO, WARN, writeLine } from './lineSink.ts';
 import { lastIndex, lastTerm, someEntry } from './log.ts';
 import { createMessage } from './message.ts';
-import { noteRefusal, takenBy } from './voteRefusals.ts';
 import { broadcastAppend } from './replication.ts';
 import { becomeCandidate, becomeFollower, becomeLeader, becomePreCandidate } from './roles.ts';
 import { send } from './send.ts';
 import { isPromotable, type Raft, TRANSFER_CONTEXT } from './state.ts';
 import { allVoters, recordVote, tallyVotes } from './tracker.ts';
 import type { Entry, Message } from './types.ts';
+import { recordVoteRefusal, voteUnavailableReason } from './voteRefusals.ts';
 
 /** A PreVote round, a real election, or an election for a leadership transfer, which skips PreVote and overrides leader leases. */
 type CampaignKind = 'preElection' | 'election' | 'transfer';
@@ -42,7 +42,7 @@ export function handleVoteRequest(raft: Raft, message: Message): void {
   const ownIndex = lastIndex(raft.log);
   const isGranted = isFree && rules.isUpToDate(message.logTerm, message.index, ownTerm, ownIndex);
   writeLine(raft.lines, INFO, isGranted ? 'castVote' : 'rejectedVote', voteLine(raft, message));
-  if (!isGranted) noteRefusal(raft, message, isFree ? 'newerLog' : takenBy(raft));
+  if (!isGranted) recordVoteRefusal(raft, message, isFree ? 'newerLog' : voteUnavailableReason(raft));
   const answer = createMessage(isPreVote ? 'MsgPreVoteResp' : 'MsgVoteResp', message.from);
   // A grant carries the requested term. A pre-candidate would ignore a response with this member's older term.
   answer.term = isGranted ? message.term : raft.term;

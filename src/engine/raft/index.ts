@@ -1,8 +1,9 @@
 /** Public API of the Raft engine. Start reading at `raft.ts` (the driver's functions) and `step.ts` (message handling). */
 
+export { applyConfChange } from './applyConfChange.ts';
 export {
+  applySimpleChange,
   type ChangeContext,
-  changeSimply,
   enterJoint,
   invariantError,
   leaveJoint,
@@ -11,7 +12,6 @@ export {
 } from './confChange.ts';
 export { decodeConfChange, encodeConfChange, readConfChange, toConfChangeV2 } from './confCodec.ts';
 export { configError, type RaftConfig, raftConfig } from './config.ts';
-export { applyConfChange } from './applyConfChange.ts';
 export {
   type DataFormatter,
   describeConfState,
@@ -47,6 +47,7 @@ export {
   campaign,
   cloneRaft,
   createRaft,
+  fastForwardElectionTimer,
   forgetLeader,
   type Peer,
   propose,
@@ -58,7 +59,6 @@ export {
   readIndex,
   reportSnapshot,
   reportUnreachable,
-  spendElectionTimer,
   step,
   takeLogLines,
   takeTruncation,
@@ -66,7 +66,6 @@ export {
   transferLeader,
 } from './raft.ts';
 export { advance, hasReady, ready } from './ready.ts';
-export { takeRefusals } from './voteRefusals.ts';
 export { etcdRules, type RaftRules, type VoteResult } from './rules.ts';
 export { isEmptyHardState, type Raft } from './state.ts';
 export { basicStatus, confStateOf, progressViews, status, statusJson } from './status.ts';
@@ -87,3 +86,4 @@ export {
 } from './storage.ts';
 export { EMPTY_CONFIG } from './tracker.ts';
 export * from './types.ts';
+export { takeVoteRefusals } from './voteRefusals.ts';

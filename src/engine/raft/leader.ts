@@ -1,7 +1,7 @@
 /** Message handlers for the leader in the current term (etcd-io/raft:raft.go, stepLeader). */
 import { ZERO_ID } from '../../base/index.ts';
 import { freeInflightsTo } from './inflights.ts';
-import { DEBUG, INFO, WARN, wants, writeLine } from './lineSink.ts';
+import { DEBUG, INFO, isEnabled, WARN, writeLine } from './lineSink.ts';
 import { findConflictByTerm, firstIndex, lastIndex } from './log.ts';
 import { createMessage } from './message.ts';
 import {
@@ -14,7 +14,7 @@ import {
   type Progress,
 } from './progress.ts';
 import { handleProposal } from './proposals.ts';
-import { acknowledgeRead, releasePostponedReads, takeRead } from './readOnly.ts';
+import { acknowledgeRead, handleReadIndex, releasePostponedReads } from './readOnly.ts';
 import { broadcastAppend, broadcastHeartbeat, maybeCommit, sendAppend } from './replication.ts';
 import { becomeFollower } from './roles.ts';
 import { send } from './send.ts';
@@ -33,7 +33,7 @@ export function stepLeader(raft: Raft, message: Message): StepError | undefined 
     case 'MsgProp':
       return handleProposal(raft, message);
     case 'MsgReadIndex':
-      takeRead(raft, message);
+      handleReadIndex(raft, message);
       return undefined;
     case 'MsgForgetLeader':
       return undefined;
@@ -60,7 +60,7 @@ export function stepLeader(raft: Raft, message: Message): StepError | undefined 
     case 'MsgUnreachable':
       // In-flight appends are probably lost, so fall back to probing with one append at a time.
       if (peer.state === 'StateReplicate') becomeProbe(peer);
-      if (wants(raft.lines, DEBUG)) writeLine(raft.lines, DEBUG, 'unreachable', [raft.id, peer.id, describeProgress(peer)]);
+      if (isEnabled(raft.lines, DEBUG)) writeLine(raft.lines, DEBUG, 'unreachable', [raft.id, peer.id, describeProgress(peer)]);
       break;
     case 'MsgTransferLeader':
       handleTransfer(raft, peer);
@@ -87,7 +87,7 @@ function handleRefusal(raft: Raft, peer: Progress, message: Message): void {
   // The follower's hint skips its own later terms. Leader entries with a term above the hint's cannot match either.
   if (message.logTerm > 0) hint = findConflictByTerm(raft.log, message.rejectHint, message.logTerm).index;
   if (!maybeDecrease(peer, message.index, hint)) return;
-  if (wants(raft.lines, DEBUG)) writeLine(raft.lines, DEBUG, 'decreasedProgress', [raft.id, peer.id, describeProgress(peer)]);
+  if (isEnabled(raft.lines, DEBUG)) writeLine(raft.lines, DEBUG, 'decreasedProgress', [raft.id, peer.id, describeProgress(peer)]);
   if (peer.state === 'StateReplicate') becomeProbe(peer);
   sendAppend(raft, peer, true);
 }
@@ -118,7 +118,7 @@ function handleAcknowledgement(raft: Raft, peer: Progress, message: Message): vo
 /** Resumes replication once the log reaches back to the peer's `matchIndex`, whichever snapshot brought the peer there. */
 function recoverFromSnapshot(raft: Raft, peer: Progress): void {
   if (peer.matchIndex + 1 < firstIndex(raft.log)) return;
-  if (wants(raft.lines, DEBUG)) writeLine(raft.lines, DEBUG, 'snapshotRecovered', [raft.id, peer.id, describeProgress(peer)]);
+  if (isEnabled(raft.lines, DEBUG)) writeLine(raft.lines, DEBUG, 'snapshotRecovered', [raft.id, peer.id, describeProgress(peer)]);
   becomeProbe(peer);
   becomeReplicate(peer);
 }
@@ -134,7 +134,7 @@ function handleSnapshotStatus(raft: Raft, peer: Progress, failed: boolean): void
   if (peer.state !== 'StateSnapshot') return;
   if (failed) peer.pendingSnapshot = 0;
   becomeProbe(peer);
-  if (wants(raft.lines, DEBUG)) {
+  if (isEnabled(raft.lines, DEBUG)) {
     writeLine(raft.lines, DEBUG, failed ? 'snapshotFailed' : 'snapshotSucceeded', [raft.id, peer.id, describeProgress(peer)]);
   }
   // Before retrying, wait for the peer's MsgAppResp after a success, or for the next heartbeat response after a failure.

@@ -19,7 +19,7 @@ export function createLineSink(level: LogLevel): LineSink {
 }
 
 /** Whether a level is enabled. Check it before building expensive arguments. */
-export function wants(sink: LineSink, level: number): boolean {
+export function isEnabled(sink: LineSink, level: number): boolean {
   return sink.level <= level;
 }
 

@@ -4,7 +4,7 @@
 import { formatHex, ZERO_ID } from '../../base/index.ts';
 import { decodeConfChange, LEAVE_JOINT, toConfChangeV2 } from './confCodec.ts';
 import { makeEntry } from './entry.ts';
-import { DEBUG, fatal, INFO, wants, writeLine } from './lineSink.ts';
+import { DEBUG, fatal, INFO, isEnabled, writeLine } from './lineSink.ts';
 import { lastIndex, logAppliedTo } from './log.ts';
 import { createMessage } from './message.ts';
 import { appendEntries, broadcastAppend, REFUSED_CHANGE } from './replication.ts';
@@ -61,7 +61,7 @@ function admitConfChanges(raft: Raft, entries: readonly Entry[]): readonly Entry
     const change = entry.data === undefined ? LEAVE_JOINT : decodeConfChange(entry);
     const reason = refusal(raft, change);
     if (reason !== undefined && !raft.config.disableConfChangeValidation) {
-      if (wants(raft.lines, INFO))
+      if (isEnabled(raft.lines, INFO))
         writeLine(raft.lines, INFO, 'ignoringConfChange', [raft.id, change, raft.tracker.config, reason]);
       admitted ??= entries.slice();
       admitted[i] = REFUSED_CHANGE;

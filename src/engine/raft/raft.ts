@@ -1,8 +1,8 @@
 /** The functions that a driver calls on a Raft node: create, tick, step, propose and clone (etcd-io/raft:rawnode.go, RawNode). */
 import { type Bytes, clonePrng, createPrng, formatHex, ZERO_ID } from '../../base/index.ts';
+import { applyConfChange, restoreConfiguration } from './applyConfChange.ts';
 import { encodeConfChange } from './confCodec.ts';
 import { configError, type RaftConfig, resolveConfig } from './config.ts';
-import { applyConfChange, restoreConfiguration } from './applyConfChange.ts';
 import { makeEntry } from './entry.ts';
 import { assertRaftInvariants } from './invariants.ts';
 import { createLineSink, DEBUG, fatal, INFO, writeLine } from './lineSink.ts';
@@ -150,7 +150,7 @@ export function campaign(raft: Raft): StepError | undefined {
  *
  * @returns false, changing nothing, if this member is the leader or cannot campaign
  */
-export function spendElectionTimer(raft: Raft): boolean {
+export function fastForwardElectionTimer(raft: Raft): boolean {
   if (raft.role === 'StateLeader' || !isPromotable(raft)) return false;
   raft.electionElapsed = raft.randomizedElectionTimeout - 1;
   return true;

@@ -11,7 +11,7 @@ import { ackQuorumIndex, isSingleVoter, isVoter } from './tracker.ts';
 import type { LogIndex, MemberId, Message } from './types.ts';
 
 /** Handles MsgReadIndex on the leader. It is postponed until the leader has committed an entry of its own term. */
-export function takeRead(raft: Raft, request: Message): void {
+export function handleReadIndex(raft: Raft, request: Message): void {
   const alone = isSingleVoter(raft.tracker.config);
   if (!alone && !mayTakeReads(raft)) raft.postponedReads.push(request);
   else serveRead(raft, request, alone);

@@ -1,9 +1,10 @@
 /** Builds the Ready batches that tell the driver what to persist, send and apply (etcd-io/raft:rawnode.go). */
+
+import { clearArray } from './clearArray.ts';
 import { encodedSize } from './entry.ts';
 import { acceptApplying, hasNextCommittedEntries, hasNextSnapshot, lastIndex, lastTerm, nextCommittedEntries } from './log.ts';
 import { createMessage, NO_MESSAGES } from './message.ts';
 import { RaftPanic } from './panic.ts';
-import { empty } from './clearArray.ts';
 import { hardStateOf, isEmptyHardState, type Raft, softStateOf } from './state.ts';
 import { stepCore } from './step.ts';
 import {
@@ -78,7 +79,7 @@ export function advance(raft: Raft): void {
   const steps = raft.stepsOnAdvance;
   // Errors are ignored, because these messages are internal and have no caller to report to.
   for (let i = 0; i < steps.length; i++) stepCore(raft, steps[i] as Message); // i < length
-  empty(steps);
+  clearArray(steps);
 }
 
 function accept(
@@ -90,8 +91,8 @@ function accept(
   if (softState !== undefined) raft.acceptedSoftState = softState;
   if (hardState !== undefined) raft.acceptedHardState = hardState;
   if (raft.readStates.length > 0) raft.readStates = []; // the driver now owns the old array
-  empty(raft.messages);
-  empty(raft.messagesAfterAppend);
+  clearArray(raft.messages);
+  clearArray(raft.messagesAfterAppend);
   acceptInProgress(raft.log.unstable);
   const last = committedEntries[committedEntries.length - 1];
   if (last !== undefined) acceptApplying(raft.log, last.index, encodedSize(committedEntries), appliesUnstable(raft));

@@ -3,7 +3,7 @@
  */
 import { makeEntry, payloadSize } from './entry.ts';
 import { inflightsFull } from './inflights.ts';
-import { DEBUG, fatal, WARN, wants, writeLine } from './lineSink.ts';
+import { DEBUG, fatal, isEnabled, WARN, writeLine } from './lineSink.ts';
 import { appendToLog, commitTo, entriesFrom, firstIndex, lastIndex, logSnapshot, termAt } from './log.ts';
 import { createMessage, NO_ENTRIES } from './message.ts';
 import { RaftPanic } from './panic.ts';
@@ -123,7 +123,7 @@ function sendSnapshot(raft: Raft, peer: Progress): boolean {
   }
   if (typeof snapshot === 'string') return fatal(lines, RAFT_ERROR_TEXT[snapshot]);
   if (snapshot.index === 0) throw new RaftPanic('need non-empty snapshot');
-  if (wants(lines, DEBUG)) {
+  if (isEnabled(lines, DEBUG)) {
     writeLine(lines, DEBUG, 'sentSnapshot', [
       raft.id,
       firstIndex(log),
@@ -135,7 +135,7 @@ function sendSnapshot(raft: Raft, peer: Progress): boolean {
     ]);
   }
   becomeSnapshot(peer, snapshot.index);
-  if (wants(lines, DEBUG)) writeLine(lines, DEBUG, 'pausedReplication', [raft.id, peer.id, describeProgress(peer)]);
+  if (isEnabled(lines, DEBUG)) writeLine(lines, DEBUG, 'pausedReplication', [raft.id, peer.id, describeProgress(peer)]);
   const message = createMessage('MsgSnap', peer.id);
   message.snapshot = snapshot;
   send(raft, message);

@@ -11,13 +11,13 @@ import { stepLeader } from './leader.ts';
 import { INFO, writeLine } from './lineSink.ts';
 import { createMessage } from './message.ts';
 import { appliedTo } from './proposals.ts';
-import { noteRefusal } from './voteRefusals.ts';
 import { shrinkUncommitted } from './replication.ts';
 import { becomeFollower } from './roles.ts';
 import { send } from './send.ts';
 import { type Raft, TRANSFER_CONTEXT } from './state.ts';
 import type { Message, Snapshot, StepError } from './types.ts';
 import { stableSnapshotTo, stableTo } from './unstable.ts';
+import { recordVoteRefusal } from './voteRefusals.ts';
 
 /** Steps a message without validating its sender. */
 export function stepCore(raft: Raft, message: Message): StepError | undefined {
@@ -41,7 +41,7 @@ function meetHigherTerm(raft: Raft, message: Message): boolean {
     if (raft.rules.isLeaseHeld(checkQuorum, raft.lead, raft.electionElapsed, electionTicks)) {
       // The leader is live, so a member that returns from a partition must not depose it. Thesis §4.2.3.
       writeLine(raft.lines, INFO, 'leaseNotExpired', [...voteLine(raft, message), electionTicks - raft.electionElapsed]);
-      noteRefusal(raft, message, 'hearsLeader', false);
+      recordVoteRefusal(raft, message, 'hearsLeader', false);
       return false;
     }
   }
@@ -62,7 +62,7 @@ function answerLowerTerm(raft: Raft, message: Message): boolean {
   } else if (type === 'MsgPreVote') {
     // Without a response, a cluster that mixes members with and without PreVote could deadlock.
     writeLine(raft.lines, INFO, 'rejectedVote', voteLine(raft, message));
-    noteRefusal(raft, message, 'laterTerm');
+    recordVoteRefusal(raft, message, 'laterTerm');
     const answer = createMessage('MsgPreVoteResp', message.from);
     answer.term = raft.term;
     answer.reject = true;
@@ -74,7 +74,7 @@ function answerLowerTerm(raft: Raft, message: Message): boolean {
     if (message.snapshot !== undefined) snapshotStored(raft, message.snapshot);
   } else {
     writeLine(raft.lines, INFO, 'lowerTerm', [raft.id, raft.term, type, message.from, message.term]);
-    if (type === 'MsgVote') noteRefusal(raft, message, 'laterTerm', false);
+    if (type === 'MsgVote') recordVoteRefusal(raft, message, 'laterTerm', false);
   }
   return false;
 }

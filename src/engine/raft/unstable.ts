@@ -1,7 +1,8 @@
 /** The unstable tail of the log: entries and a snapshot that are not yet known to be durable (etcd-io/raft:log_unstable.go). */
+
+import { clearArray } from './clearArray.ts';
 import { fatal, INFO, type LineSink, writeLine } from './lineSink.ts';
 import { NO_ENTRIES } from './message.ts';
-import { empty } from './clearArray.ts';
 import type { Entry, LogIndex, Snapshot, Term } from './types.ts';
 
 /** `offset` may be below the storage's last index, in which case the next write replaces the storage from there on. */
@@ -100,7 +101,7 @@ export function stableTo(sink: LineSink, unstable: Unstable, term: Term, index: 
   unstable.offset = index + 1;
   unstable.offsetInProgress = Math.max(unstable.offsetInProgress, unstable.offset);
   if (unstable.head === unstable.entries.length) {
-    empty(unstable.entries);
+    clearArray(unstable.entries);
     unstable.head = 0;
   } else if (unstable.head > 256 && unstable.head * 2 > unstable.entries.length) {
     unstable.entries = unstable.entries.slice(unstable.head);

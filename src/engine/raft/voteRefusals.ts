@@ -5,7 +5,7 @@ import type { Raft } from './state.ts';
 import type { Message, VoteRefusal } from './types.ts';
 
 /** Records the reason for not granting a vote request. */
-export function noteRefusal(
+export function recordVoteRefusal(
   raft: Raft,
   { from: candidate, term, logTerm, index }: Message,
   type: VoteRefusal['type'],
@@ -35,12 +35,12 @@ export function noteRefusal(
 }
 
 /** The reason why the vote is unavailable: it was already cast in this term, or a leader is known. */
-export function takenBy(raft: Raft): 'voted' | 'hearsLeader' {
+export function voteUnavailableReason(raft: Raft): 'voted' | 'hearsLeader' {
   return raft.vote === ZERO_ID ? 'hearsLeader' : 'voted';
 }
 
 /** Returns the refusals recorded since the last call. The caller owns the array. */
-export function takeRefusals(raft: Raft): readonly VoteRefusal[] {
+export function takeVoteRefusals(raft: Raft): readonly VoteRefusal[] {
   if (raft.refusals.length === 0) return NONE;
   const { refusals } = raft;
   raft.refusals = [];

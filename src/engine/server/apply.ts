@@ -5,31 +5,31 @@
 import { assert, goSize } from '../../base/index.ts';
 import { currentRevision, newestChanges } from '../kv/index.ts';
 import { decodeConfChange, type Entry, type LogIndex } from '../raft/index.ts';
-import { settleLeaderCalls } from './calls/leaseRequests.ts';
+import { resumeLeaderCalls } from './calls/leaseRequests.ts';
 import { promoteLessor } from './calls/lessor.ts';
-import { repeatLogin } from './calls/logins.ts';
+import { retryLogin } from './calls/logins.ts';
 import { onFirstCommitInTerm, releaseReads } from './calls/reads.ts';
-import { answerWrite, forgetAnswered, raiseNoSpace, refuseWrite } from './calls/writes.ts';
-import { applyClusterCommand, watchVersions } from './cluster/clusterCommand.ts';
+import { answerWrite, detachPendingWrite, raiseNoSpaceAlarm, refuseWrite } from './calls/writes.ts';
 import { applyConfiguration } from './cluster/applyConfChange.ts';
+import { applyClusterCommand, monitorVersions } from './cluster/clusterCommand.ts';
 import { applyReplacement } from './cluster/replaceMember.ts';
-import { isForAskerOnly, withoutReads } from './codec/loggedRequests.ts';
+import { isAuthQuery, withoutReads } from './codec/loggedRequests.ts';
 import { type Command, decodeClusterCommand, decodeCommand } from './codec/requestCodec.ts';
 import { clusterCommandText, commandText } from './codec/requestText.ts';
 import { settleCompactions } from './disk/compaction.ts';
 import { executeCommand } from './execute.ts';
-import { observeApply, tellApplied } from './logging/applyLog.ts';
-import { wantsDebug, writeServerLine } from './logging/logger.ts';
-import { tellWriteEnd } from './logging/slowRequestLog.ts';
 import { createCounters } from './localState/counters.ts';
-import { hasRoom } from './state/quota.ts';
-import { isOwnId } from './state/requestId.ts';
+import { logApplied, observeApply } from './logging/applyLog.ts';
+import { isDebugEnabled, writeServerLine } from './logging/logger.ts';
+import { logSlowWrite } from './logging/slowRequestLog.ts';
+import { fitsQuota } from './state/quota.ts';
+import { isLocalRequestId } from './state/requestId.ts';
 import type { Member } from './state/state.ts';
 
 /** Applies entries and responds to this member's clients that were waiting for them. */
 export function applyEntries(member: Member, entries: readonly Entry[]): void {
   if (entries.length === 0) return;
-  const isDebug = wantsDebug(member);
+  const isDebug = isDebugEnabled(member);
   if (isDebug) writeServerLine(member, 'debug', 'Applying entries', [['num-entries', entries.length]]);
   for (const entry of entries) {
     assert(entry.index === member.appliedIndex + 1, 'entries are applied in order, none left out', {
@@ -47,7 +47,7 @@ export function applyEntries(member: Member, entries: readonly Entry[]): void {
       member.outputs.push({ type: 'applied', index: entry.index, revision, changes: newestChanges(member.kv) });
   }
   releaseReads(member);
-  settleLeaderCalls(member);
+  resumeLeaderCalls(member);
 }
 
 /** Resets in-memory state that log replay has rebuilt but that a restart loses in etcd: compaction hashes and counters. */
@@ -76,18 +76,18 @@ function applyEntry(member: Member, entry: Entry): void {
   if (entry.data === undefined || entry.data === '') {
     onFirstCommitInTerm(member); // a leader's empty entry
     if (member.raft.role === 'StateLeader') promoteLessor(member);
-    watchVersions(member);
+    monitorVersions(member);
     return;
   }
   const clusterCommand = decodeClusterCommand(entry.data);
   if (clusterCommand !== undefined) {
-    if (wantsDebug(member)) logRequest(member, clusterCommandText(clusterCommand));
+    if (isDebugEnabled(member)) logRequest(member, clusterCommandText(clusterCommand));
     applyClusterCommand(member, clusterCommand);
     observeApply(member, clusterCommand.type === 'clusterVersion' ? 'ClusterVersionSet' : 'ClusterMemberAttrSet', true);
     return;
   }
   const command = decodeCommand(entry.data);
-  if (wantsDebug(member)) logRequest(member, commandText(command));
+  if (isDebugEnabled(member)) logRequest(member, commandText(command));
   applyCommand(member, command, entry.index);
 }
 
@@ -99,13 +99,13 @@ function applyCommand(member: Member, command: Command, index: LogIndex): void {
   const { requestId, request, auth } = command;
   const isNew = index > member.replayTo;
   const pending = member.writes.pending.get(requestId);
-  if (pending === undefined && isForAskerOnly(request)) return;
-  const isFull = !hasRoom(member, request);
+  if (pending === undefined && isAuthQuery(request)) return;
+  const isFull = !fitsQuota(member, request);
   // During replay, execute it as if its client were still waiting.
-  const isAwaited = pending !== undefined || (!isNew && isOwnId(member, requestId));
+  const isAwaited = pending !== undefined || (!isNew && isLocalRequestId(member, requestId));
   const result = executeCommand(member, isAwaited ? request : withoutReads(request), auth);
   const isOverQuota = result.ok && isFull && isNew;
-  if (isNew) tellApplied(member, command, result, isOverQuota);
+  if (isNew) logApplied(member, command, result, isOverQuota);
   // Counted during replay too, like other cluster commands.
   else if (command.request.type === 'downgradeInfo') observeApply(member, 'DowngradeInfoSet', true);
   if (!result.ok) refuseWrite(member, requestId, result.error);
@@ -116,19 +116,19 @@ function applyCommand(member: Member, command: Command, index: LogIndex): void {
       ['quota-size', goSize(member.config.quotaBytes ?? 0)],
       ['error', 'etcdserver: no space'],
     ]);
-    forgetAnswered(member, requestId);
-    raiseNoSpace(member, pending?.call ?? 0);
+    detachPendingWrite(member, requestId);
+    raiseNoSpaceAlarm(member, pending?.call ?? 0);
   } else if (pending !== undefined && request.type === 'compaction' && request.physical && result.value.type === 'compaction') {
-    forgetAnswered(member, requestId);
+    detachPendingWrite(member, requestId);
     const { call, startedAt } = pending;
     const wait = { call, revision: request.revision, response: result.value, startedAt, appliedAt: member.now };
     member.compaction.waits = [...member.compaction.waits, wait];
     settleCompactions(member);
   } else if (pending?.login !== undefined && request.type === 'authenticate' && pending.login.revision !== member.auth.revision) {
-    forgetAnswered(member, requestId);
-    repeatLogin(member, pending.call, request.name, pending.login.password);
+    detachPendingWrite(member, requestId);
+    retryLogin(member, pending.call, request.name, pending.login.password);
   } else {
-    if (pending !== undefined && result.value.type !== 'leaseCheckpoint') tellWriteEnd(member, pending, result.value);
+    if (pending !== undefined && result.value.type !== 'leaseCheckpoint') logSlowWrite(member, pending, result.value);
     answerWrite(member, requestId, result.value);
   }
 }

@@ -11,26 +11,22 @@ import {
   raftConfig,
   setHardState,
 } from '../raft/index.ts';
-import { publish } from './cluster/clusterCommand.ts';
-import { tellMembers } from './cluster/applyConfChange.ts';
-import { writeLinesAfterRaft, writeLinesBeforeRaft } from './logging/startupLog.ts';
-import { NO_AUTH } from './stateMachine/auth.ts';
-import { createLeases } from './stateMachine/leases.ts';
-import { EMPTY_MEMBERSHIP, encodeMemberContext, membershipOf } from './stateMachine/membership.ts';
-import { installState, type StateSnapshot } from './stateMachine/stateSnapshot.ts';
-import { pump, takeOutputs } from './member.ts';
+import { emitMembers } from './cluster/applyConfChange.ts';
+import { publishAttributes } from './cluster/clusterCommand.ts';
 import { createCalls } from './localState/calls.ts';
-import { createChanges } from './localState/clusterChanges.ts';
 import { createClock } from './localState/clock.ts';
+import { createClusterChanges } from './localState/clusterChanges.ts';
 import { createCompaction, createCompactor } from './localState/compaction.ts';
 import { createCounters } from './localState/counters.ts';
 import { createDisk } from './localState/disk.ts';
-import { createLessor } from './localState/lessor.ts';
-import { createLinks } from './localState/peerConnections.ts';
-import { createLogins } from './localState/logins.ts';
 import { createMeters } from './localState/labelledMetrics.ts';
+import { createLessor } from './localState/lessor.ts';
+import { createLogins } from './localState/logins.ts';
+import { createLinks } from './localState/peerConnections.ts';
 import { createReads } from './localState/reads.ts';
 import { createWrites } from './localState/writes.ts';
+import { logStartupAfterRaft, logStartupBeforeRaft } from './logging/startupLog.ts';
+import { processReadys, takeOutputs } from './member.ts';
 import { advanceTicks } from './peers/advanceTicks.ts';
 import { readAuthToken } from './process/authToken.ts';
 import type { MemberConfig } from './process/config.ts';
@@ -38,6 +34,10 @@ import type { DiskRecord } from './process/input.ts';
 import { electionTicks } from './process/options.ts';
 import { growFile } from './state/quota.ts';
 import type { Member } from './state/state.ts';
+import { NO_AUTH } from './stateMachine/auth.ts';
+import { createLeases } from './stateMachine/leases.ts';
+import { EMPTY_MEMBERSHIP, encodeMemberContext, membershipOf } from './stateMachine/membership.ts';
+import { installState, type StateSnapshot } from './stateMachine/stateSnapshot.ts';
 
 const HEARTBEAT_TICKS = 1;
 const MAX_SIZE_PER_MESSAGE = 1024 * 1024;
@@ -96,7 +96,7 @@ export function bootMember(config: MemberConfig, records: readonly DiskRecord[],
     reads: createReads(),
     logins: createLogins(tokenProvider.value),
     lessor: createLessor(),
-    changes: createChanges(),
+    changes: createClusterChanges(),
     compaction: createCompaction(now),
     counters: createCounters(),
     meters: createMeters(),
@@ -105,17 +105,17 @@ export function bootMember(config: MemberConfig, records: readonly DiskRecord[],
   growFile(member);
   if (config.boot === 'etcd' && !config.isJoining && records.length === 0) bootstrapCluster(member);
   const raftLines = takeOutputs(member);
-  if (member.membership.members.length > 0) tellMembers(member, member.appliedIndex);
+  if (member.membership.members.length > 0) emitMembers(member, member.appliedIndex);
   // A member that joins a lean cluster must publish its name too, because it is not in the initial membership.
-  if (config.boot === 'etcd' || config.isJoining) publish(member);
+  if (config.boot === 'etcd' || config.isJoining) publishAttributes(member);
   advanceTicks(member);
-  pump(member);
+  processReadys(member);
   member.compaction.compactor = createCompactor(config.options?.autoCompaction, now, currentRevision(member.kv));
   // The first startup log lines describe the store, which exists here only after log replay, so the outputs are reordered.
   const rest = takeOutputs(member);
-  writeLinesBeforeRaft(member, records.length === 0, state !== undefined);
+  logStartupBeforeRaft(member, records.length === 0, state !== undefined);
   member.outputs.push(...raftLines);
-  writeLinesAfterRaft(member);
+  logStartupAfterRaft(member);
   member.outputs.push(...rest);
   return member;
 }

@@ -8,23 +8,29 @@ import type { AlarmMember, AlarmRequest, AlarmType, LeaseGrantRequest, LeaseRevo
 import { applyCheckpoints, endLease, startLease } from './calls/lessor.ts';
 import { addToken, dropTokens, makeToken } from './calls/tokens.ts';
 import { executeDeletes, executePut, executeTxn } from './calls/txn.ts';
-import { type AuthInfo, isLoggedAuth, type LoggedAuthRequest, type LoggedRequest, type LoggedResponse } from './codec/loggedRequests.ts';
+import {
+  type AuthInfo,
+  isLoggedAuth,
+  type LoggedAuthRequest,
+  type LoggedRequest,
+  type LoggedResponse,
+} from './codec/loggedRequests.ts';
 import { executeCompaction } from './disk/compaction.ts';
-import { tellAuthDone } from './logging/authLog.ts';
-import { isSameAlarm, withAlarm } from './stateMachine/stateMachine.ts';
+import { addCount, observe } from './localState/labelledMetrics.ts';
+import { logAuthChange } from './logging/authLog.ts';
+import { headerOf } from './state/header.ts';
+import { growFile, quotaCostOf } from './state/quota.ts';
+import { isReplay } from './state/replay.ts';
+import type { Member } from './state/state.ts';
 import { applyAuth } from './stateMachine/auth.ts';
 import { shortClusterVersion } from './stateMachine/downgrade.ts';
 import { dropLease, grantLease, keysOfLease } from './stateMachine/leases.ts';
-import { checkLogged } from './stateMachine/permissions.ts';
-import { addCount, observe } from './localState/labelledMetrics.ts';
-import { headerOf } from './state/header.ts';
-import { costOf, growFile } from './state/quota.ts';
-import { isReplay } from './state/replay.ts';
-import type { Member } from './state/state.ts';
+import { checkLoggedRequest } from './stateMachine/permissions.ts';
+import { isSameAlarm, withAlarm } from './stateMachine/stateMachine.ts';
 
 /** Checks alarms and permissions, then executes the command. */
 export function executeCommand(member: Member, request: LoggedRequest, auth: AuthInfo): Result<LoggedResponse, ApiErrorCode> {
-  const refusal = alarmError(member, request) ?? checkLogged(member, auth, request);
+  const refusal = alarmError(member, request) ?? checkLoggedRequest(member, auth, request);
   if (refusal !== undefined) return fail(refusal);
   const result = execute(member, request);
   growFile(member);
@@ -35,7 +41,7 @@ export function executeCommand(member: Member, request: LoggedRequest, auth: Aut
 function alarmError({ alarms }: Member, request: LoggedRequest): ApiErrorCode | undefined {
   const isRaised = (type: AlarmType) => alarms.some(({ alarm }) => alarm === type);
   if (isRaised('corrupt') && changesStore(request)) return 'corrupt';
-  return isRaised('nospace') && costOf(request) > 0 ? 'noSpace' : undefined;
+  return isRaised('nospace') && quotaCostOf(request) > 0 ? 'noSpace' : undefined;
 }
 
 function changesStore(request: LoggedRequest): boolean {
@@ -148,7 +154,7 @@ function executeAuth(member: Member, request: LoggedAuthRequest): Result<UnaryRe
   if (!result.ok) return result;
   member.auth = result.value.auth;
   if (request.type === 'authenticate') addToken(member, token, request.name);
-  tellAuthDone(member, before, request, token);
+  logAuthChange(member, before, request, token);
   switch (request.type) {
     case 'authUserDelete':
     case 'authUserChangePassword':

@@ -11,9 +11,6 @@ export {
   encodeCommand,
   type LoggedRequest,
 } from './codec/requestCodec.ts';
-export { type ClusterIdentity, identifyCluster, type MemberAddress } from './stateMachine/identity.ts';
-export type { Membership } from './stateMachine/membership.ts';
-export { type StateSnapshot, takeState } from './stateMachine/stateSnapshot.ts';
 export { handleInput, takeOutputs } from './member.ts';
 export type { MemberConfig } from './process/config.ts';
 export type { CallId, DiskRecord, MemberInput, MemberOutput, PeerMessage } from './process/input.ts';
@@ -23,7 +20,7 @@ export {
   maxMessageBytes,
   optionsError,
   type ServerOptions,
-  tickOf,
+  tickIntervalOf,
 } from './process/options.ts';
 export { etcdServerRules, type ServerRules } from './process/rules.ts';
 export type { LineField, LineLevel, ServerLine } from './process/serverLine.ts';
@@ -31,6 +28,9 @@ export { restoredRecords } from './restore/restore.ts';
 export { type RestoreOptions, readRestoreOptions } from './restore/restoreOptions.ts';
 export { decodeSnapshotFile, encodeSnapshotFile, type SnapshotFileError, snapshotFileId } from './restore/snapshotFile.ts';
 export { countKeys, snapshotStatus } from './restore/snapshotStatus.ts';
-export { findFlaw } from './restore/validateSnapshot.ts';
-export { type PutRoom, roomForPut } from './state/quota.ts';
+export { findInvalidPath } from './restore/validateSnapshot.ts';
+export { type PutHeadroom, putHeadroom } from './state/quota.ts';
 export { cloneMember, type Member, memberDigest } from './state/state.ts';
+export { type ClusterIdentity, identifyCluster, type MemberAddress } from './stateMachine/identity.ts';
+export type { Membership } from './stateMachine/membership.ts';
+export { captureState, type StateSnapshot } from './stateMachine/stateSnapshot.ts';

@@ -1,12 +1,12 @@
 /** Dispatches the outcomes of writes that a member proposed itself: lease revocations, lease checkpoints and auto-compactions. */
 import { unreachable } from '../../base/index.ts';
-import { onCleared } from './calls/leaseRequests.ts';
+import { onCheckpointCleared } from './calls/leaseRequests.ts';
 import { onCheckpointed, onRevoked } from './calls/lessor.ts';
 import { onCompacted } from './disk/autoCompaction.ts';
 import type { Member } from './state/state.ts';
 
 /** Handles all queued outcomes. A handler can start a write that fails immediately, hence the loop. */
-export function settleOwn(member: Member): void {
+export function handleInternalOutcomes(member: Member): void {
   while (member.writes.ownOutcomes.length > 0) {
     const outcomes = member.writes.ownOutcomes;
     member.writes.ownOutcomes = [];
@@ -18,7 +18,7 @@ export function settleOwn(member: Member): void {
           break;
         case 'leaseCheckpoint':
           onCheckpointed(member, outcome);
-          onCleared(member, outcome);
+          onCheckpointCleared(member, outcome);
           break;
         case 'compaction':
           onCompacted(member, outcome);

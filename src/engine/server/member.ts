@@ -4,36 +4,36 @@
  * `storageWrites.ts` handles the disk.
  */
 import { assert, type Id64, unreachable } from '../../base/index.ts';
-import { hasReady, type Message, ready, spendElectionTimer, step, tick } from '../raft/index.ts';
+import { fastForwardElectionTimer, hasReady, type Message, ready, step, tick } from '../raft/index.ts';
 import { applyEntries } from './apply.ts';
-import { noteAnswers } from './calls/requestStats.ts';
-import { handleLeaderOutcome, handleLeaderRequest, onPeerLost, settleLeaderCalls, tickLeaderCalls } from './calls/leaseRequests.ts';
+import { handleLeaderOutcome, handleLeaderRequest, onPeerLost, resumeLeaderCalls, tickLeaderCalls } from './calls/leaseRequests.ts';
 import { tickLessor } from './calls/lessor.ts';
-import { onLeader, onReadState, tickReads } from './calls/reads.ts';
+import { onLeaderChange, onReadState, tickReads } from './calls/reads.ts';
+import { recordResponses } from './calls/requestStats.ts';
 import { drainWatches, tickWatches } from './calls/watches.ts';
 import { proposeWaiting, tickWrites } from './calls/writes.ts';
-import { tickCluster } from './cluster/clusterCommand.ts';
 import { beginStop } from './cluster/applyConfChange.ts';
-import { onPromote, onPromoted, tickMoves, tickPromotions } from './cluster/membershipRequests.ts';
+import { tickCluster } from './cluster/clusterCommand.ts';
+import { onPromote, onPromoted, tickLeaderTransfers, tickPromotions } from './cluster/membershipRequests.ts';
 import { tickCompactor } from './disk/autoCompaction.ts';
 import { tickCompaction } from './disk/compaction.ts';
-import { installSnapshot, onSnapshotLost, onSnapshotReceived, tickSnapshots, writeReceivedSnapshot } from './disk/snapshots.ts';
-import { carryOut, mayTakeReady, onSynced } from './disk/storageWrites.ts';
-import { idField, takeRaftLines, writeServerLine } from './logging/logger.ts';
-import type { StateSnapshot } from './stateMachine/stateSnapshot.ts';
-import { settleOwn } from './internalOutcomes.ts';
+import { installSnapshot, logReceivedSnapshot, onSnapshotLost, onSnapshotReceived, tickSnapshots } from './disk/snapshots.ts';
+import { mayTakeReady, onSynced, persistAndSend } from './disk/storageWrites.ts';
+import { handleInternalOutcomes } from './internalOutcomes.ts';
+import { flushRaftLines, idField, writeServerLine } from './logging/logger.ts';
 import { advanceTicks } from './peers/advanceTicks.ts';
 import { onConnected, onDisconnected, onUnreachable, tickPeers } from './peers/peers.ts';
-import { electionTimeout, isTimeFor } from './peers/timeouts.ts';
+import { electionTimeout, isPeriodDue } from './peers/timeouts.ts';
 import { countReceived } from './peers/traffic.ts';
 import type { MemberInput, MemberOutput, PeerMessage } from './process/input.ts';
-import { handleCancel, handleRequest, releaseHeld } from './requests.ts';
+import { handleCancel, handleRequest, releaseHeldRequests } from './requests.ts';
 import { tickBackend } from './state/quota.ts';
 import type { Member } from './state/state.ts';
+import type { StateSnapshot } from './stateMachine/stateSnapshot.ts';
 
 /** Returns and clears the pending outputs. Booting produces outputs too. */
 export function takeOutputs(member: Member): readonly MemberOutput[] {
-  takeRaftLines(member);
+  flushRaftLines(member);
   const outputs = member.outputs;
   member.outputs = [];
   return outputs;
@@ -49,8 +49,8 @@ export function handleInput(member: Member, input: MemberInput, now: number): re
       tickRaft(member);
       advanceTicks(member);
       tickCluster(member);
-      if (isTimeFor(member, electionTimeout(member))) tickPeers(member);
-      tickMoves(member);
+      if (isPeriodDue(member, electionTimeout(member))) tickPeers(member);
+      tickLeaderTransfers(member);
       tickPromotions(member);
       tickSnapshots(member);
       tickLessor(member);
@@ -60,11 +60,11 @@ export function handleInput(member: Member, input: MemberInput, now: number): re
       tickCompactor(member);
       tickWrites(member);
       tickReads(member);
-      tickWatches(member, isTimeFor(member, electionTimeout(member)));
+      tickWatches(member, isPeriodDue(member, electionTimeout(member)));
       if (member.changes.stopAt !== undefined && now >= member.changes.stopAt) member.outputs.push({ type: 'exit' });
       break;
     case 'electionTimeout':
-      if (spendElectionTimer(member.raft)) tickRaft(member);
+      if (fastForwardElectionTimer(member.raft)) tickRaft(member);
       break;
     case 'message':
       onMessage(member, input.message, input.state);
@@ -97,12 +97,12 @@ export function handleInput(member: Member, input: MemberInput, now: number): re
       onPeerMessage(member, input.from, input.message);
       break;
   }
-  pump(member);
-  releaseHeld(member);
-  settleOwn(member);
-  settleLeaderCalls(member);
-  pump(member);
-  noteAnswers(member);
+  processReadys(member);
+  releaseHeldRequests(member);
+  handleInternalOutcomes(member);
+  resumeLeaderCalls(member);
+  processReadys(member);
+  recordResponses(member);
   assertMember(member);
   return takeOutputs(member);
 }
@@ -120,21 +120,21 @@ function tickRaft(member: Member): void {
 }
 
 /** Processes Readys until there are no more, or a disk write blocks the next one. */
-export function pump(member: Member): void {
+export function processReadys(member: Member): void {
   const { raft } = member;
   proposeWaiting(member);
   while (mayTakeReady(member) && hasReady(raft)) {
     const rd = ready(raft);
     if (rd.softState !== undefined) {
       member.links.heartbeats.clear();
-      onLeader(member, rd.softState.lead);
+      onLeaderChange(member, rd.softState.lead);
     }
     const lastRead = rd.readStates.at(-1); // etcd uses only the last, which covers all waiting reads
     if (lastRead !== undefined) onReadState(member, lastRead);
     // Committed entries are applied before this Ready is persisted, because a quorum already has them.
     if (rd.snapshot !== undefined) installSnapshot(member, rd.snapshot);
     applyEntries(member, rd.committedEntries);
-    carryOut(member, rd);
+    persistAndSend(member, rd);
     proposeWaiting(member);
   }
   drainWatches(member);
@@ -151,7 +151,7 @@ function onMessage(member: Member, message: Message, state: StateSnapshot | unde
     return;
   }
   if (message.type === 'MsgSnap') {
-    if (state !== undefined) writeReceivedSnapshot(member, message, state);
+    if (state !== undefined) logReceivedSnapshot(member, message, state);
     member.outputs.push({ type: 'sendPeer', to: message.from, message: { type: 'snapshotReceived' } });
   }
   countReceived(member, message);

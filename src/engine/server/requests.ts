@@ -5,41 +5,46 @@
 import { BCRYPT_MAX_PASSWORD, ok, toId64, unreachable, ZERO_ID } from '../../base/index.ts';
 import type { ApiErrorCode } from './api/errors.ts';
 import type { HealthRequest, LeaseGrantRequest, PutRequest, TxnRequest, UnaryResponse } from './api/index.ts';
-import { forgetCall, noteRequest } from './calls/requestStats.ts';
 import { beginLeaderCall, cancelLeaderCall } from './calls/leaseRequests.ts';
-import { leasesInOrder } from './calls/lessor.ts';
+import { leasesByExpiry } from './calls/lessor.ts';
 import { hashPassword } from './calls/logins.ts';
 import { answerRead, beginRead, cancelRead } from './calls/reads.ts';
-import { authInfoOf, isAhead } from './calls/tokens.ts';
+import { recordCanceledCall, recordRequest } from './calls/requestStats.ts';
+import { authInfoOf, isTokenUnapplied } from './calls/tokens.ts';
 import { checkPutRequest, checkTxnRequest, isReadOnly, isSerializable } from './calls/txn.ts';
-import { askProgress, beginWatch, cancelWatch } from './calls/watches.ts';
-import { beginWrite, cancelWrite, raiseNoSpace } from './calls/writes.ts';
-import { beginConfigure, beginMove, cancelConfigure, keptPeerUrls } from './cluster/membershipRequests.ts';
+import { beginWatch, cancelWatch, sendWatchProgress } from './calls/watches.ts';
+import { beginWrite, cancelWrite, raiseNoSpaceAlarm } from './calls/writes.ts';
+import {
+  beginLeaderTransfer,
+  beginMembershipChange,
+  cancelMembershipChange,
+  normalizePeerUrls,
+} from './cluster/membershipRequests.ts';
 import { beginReplace } from './cluster/replaceMember.ts';
-import { type LoggedRequest, NOBODY } from './codec/loggedRequests.ts';
+import { ANONYMOUS, type LoggedRequest } from './codec/loggedRequests.ts';
 import { requestSize } from './codec/messageSize.ts';
-import { downgradeFault } from './stateMachine/downgrade.ts';
-import { checkAdmin, checkLeaseRead, checkUser } from './stateMachine/permissions.ts';
 import type { IncomingRequest } from './localState/calls.ts';
 import type { PendingRead } from './localState/reads.ts';
 import type { CallId } from './process/input.ts';
 import { maxMessageBytes, type ServerOptions } from './process/options.ts';
 import { headerOf } from './state/header.ts';
-import { hasRoom } from './state/quota.ts';
+import { fitsQuota } from './state/quota.ts';
 import { nextRequestId } from './state/requestId.ts';
 import type { Member } from './state/state.ts';
-import { endHealth, healthWantsRead } from './status/health.ts';
+import { validateDowngradeRequest } from './stateMachine/downgrade.ts';
+import { checkAdmin, checkLeaseRead, checkUser } from './stateMachine/permissions.ts';
+import { answerHealth, healthNeedsRead } from './status/health.ts';
 import { answerDefragment, answerHash, answerHashKv, beginSnapshot, statusOf } from './status/maintenance.ts';
 import { inspectionOf } from './status/metrics.ts';
 
 /** Handles a request. Every call gets a response or an error, or stays open until it is canceled. */
 export function handleRequest(member: Member, incoming: IncomingRequest): void {
   // Hold requests until this member has published its attributes and has applied the login that issued the token.
-  if (member.changes.publication !== undefined || isAhead(member, incoming.token)) {
+  if (member.changes.publication !== undefined || isTokenUnapplied(member, incoming.token)) {
     member.calls.held = [...member.calls.held, incoming];
     return;
   }
-  noteRequest(member, incoming);
+  recordRequest(member, incoming);
   const size = requestSize(incoming.request);
   const limit = maxMessageBytes(member.config.options);
   if (size > limit) {
@@ -52,7 +57,7 @@ export function handleRequest(member: Member, incoming: IncomingRequest): void {
 }
 
 /** Retries held requests once this member has published its attributes. */
-export function releaseHeld(member: Member): void {
+export function releaseHeldRequests(member: Member): void {
   if (member.changes.publication !== undefined || member.calls.held.length === 0) return;
   const held = member.calls.held;
   member.calls.held = [];
@@ -63,12 +68,12 @@ export function releaseHeld(member: Member): void {
 export function handleCancel(member: Member, call: CallId): void {
   member.calls.held = member.calls.held.filter((held) => held.call !== call);
   member.compaction.waits = member.compaction.waits.filter((wait) => wait.call !== call);
-  cancelConfigure(member, call);
+  cancelMembershipChange(member, call);
   cancelWrite(member, call);
   cancelRead(member, call);
   cancelLeaderCall(member, call);
   cancelWatch(member, call);
-  forgetCall(member, call);
+  recordCanceledCall(member, call);
 }
 
 function dispatch(member: Member, incoming: IncomingRequest): ApiErrorCode | undefined {
@@ -79,10 +84,10 @@ function dispatch(member: Member, incoming: IncomingRequest): ApiErrorCode | und
   if (request.type === 'watch') return beginWatch(member, { ...incoming, request });
   if (requireLeader && member.raft.lead === ZERO_ID) return 'noLeader';
   // The quota is checked before the request is validated or authorized.
-  if (isCharged(request) && !hasRoom(member, request)) return raiseNoSpace(member, call);
+  if (isCharged(request) && !fitsQuota(member, request)) return raiseNoSpaceAlarm(member, call);
   const validationError = validateRequest(request, member.config.options);
   if (validationError !== undefined) return validationError;
-  const info = defersAuth(request) ? ok(NOBODY) : authInfoOf(member, token);
+  const info = defersAuth(request) ? ok(ANONYMOUS) : authInfoOf(member, token);
   if (!info.ok) return info.error;
   const write = (logged: LoggedRequest) => beginWrite(member, call, logged, info.value);
   switch (request.type) {
@@ -106,10 +111,10 @@ function dispatch(member: Member, incoming: IncomingRequest): ApiErrorCode | und
     case 'leaseLeases':
       return (
         checkLeaseRead(member, info.value, [...member.leases.byId.keys()]) ??
-        answer(member, call, { type: 'leaseLeases', header: headerOf(member), leases: leasesInOrder(member) })
+        answer(member, call, { type: 'leaseLeases', header: headerOf(member), leases: leasesByExpiry(member) })
       );
     case 'watchProgress':
-      askProgress(member, request.watches);
+      sendWatchProgress(member, request.watches);
       return answer(member, call, { type: 'watchProgress', header: headerOf(member) });
     case 'memberList':
       return read(member, { call, request, token, startedAt: member.now }, request.linearizable);
@@ -117,11 +122,11 @@ function dispatch(member: Member, incoming: IncomingRequest): ApiErrorCode | und
     case 'memberRemove':
     case 'memberUpdate':
     case 'memberPromote':
-      return checkAdmin(member.auth, info.value) ?? beginConfigure(member, call, request);
+      return checkAdmin(member.auth, info.value) ?? beginMembershipChange(member, call, request);
     case 'memberReplace':
       return checkAdmin(member.auth, info.value) ?? beginReplace(member, call, request);
     case 'moveLeader':
-      return checkAdmin(member.auth, info.value) ?? beginMove(member, call, request.targetId);
+      return checkAdmin(member.auth, info.value) ?? beginLeaderTransfer(member, call, request.targetId);
     case 'status':
       return checkUser(member.auth, info.value) ?? answer(member, call, statusOf(member));
     case 'hash':
@@ -139,7 +144,7 @@ function dispatch(member: Member, incoming: IncomingRequest): ApiErrorCode | und
     case 'downgrade':
       return (
         checkAdmin(member.auth, info.value) ??
-        downgradeFault(request) ??
+        validateDowngradeRequest(request) ??
         read(member, { call, request, token, startedAt: member.now }, true)
       );
     case 'authenticate':
@@ -199,7 +204,7 @@ function validateRequest(request: IncomingRequest['request'], options: ServerOpt
     case 'txn':
       return checkTxnRequest(request, options?.maxTxnOps);
     case 'memberAdd':
-      return keptPeerUrls(request.peerUrls) === undefined ? 'badMemberUrls' : undefined;
+      return normalizePeerUrls(request.peerUrls) === undefined ? 'badMemberUrls' : undefined;
     case 'authUserAdd':
       return !request.noPassword && request.password.length > BCRYPT_MAX_PASSWORD ? 'passwordTooLong' : undefined;
     case 'authUserChangePassword':
@@ -230,8 +235,8 @@ function read(member: Member, pending: PendingRead, isLinearizable: boolean): un
 }
 
 function beginHealth(member: Member, call: CallId, request: HealthRequest): undefined {
-  if (healthWantsRead(member, request)) read(member, { call, request, token: undefined, startedAt: member.now }, true);
-  else endHealth(member, call, request, undefined);
+  if (healthNeedsRead(member, request)) read(member, { call, request, token: undefined, startedAt: member.now }, true);
+  else answerHealth(member, call, request, undefined);
 }
 
 /** Generates a unique id for a lease that has none. As in etcd, it is positive. */

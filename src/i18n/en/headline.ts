@@ -1,6 +1,6 @@
 /** Messages of the headline, which describes the cluster's state and explains it. */
 import { unreachable } from '../../base/index.ts';
-import type { Explanation, Note, Refused, Said, Why, Work } from '../../view/explain.ts';
+import type { ClientOperation, ClusterActivity, Explanation, LeaderStatus, Rationale, VoteRejection } from '../../view/explain.ts';
 
 const NUMBERS = ['none', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
 
@@ -16,7 +16,7 @@ export const explain = {
   seconds,
 };
 
-function describeLeader(status: Said): string {
+function describeLeader(status: LeaderStatus): string {
   switch (status.type) {
     case 'leads':
       return `${status.leader} leads term ${status.term}.`;
@@ -37,7 +37,7 @@ function describeLeader(status: Said): string {
   }
 }
 
-function describeActivity(note: Note, status: Said): string {
+function describeActivity(note: ClusterActivity, status: LeaderStatus): string {
   switch (note.type) {
     case 'rehearses':
       return `${list(note.candidates)} ${note.candidates.length === 1 ? 'asks' : 'ask'} who would vote in term ${note.term}.`;
@@ -93,7 +93,7 @@ function describeActivity(note: Note, status: Said): string {
   }
 }
 
-function why(reason: Why): string {
+function why(reason: Rationale): string {
   switch (reason.type) {
     case 'calm':
       return `Everybody hears it ten times a second. Any ${number(reason.spare)} of ${voters(reason)} may fail.`;
@@ -173,13 +173,13 @@ function together(reached: number): string {
   return reached === 1 ? 'none reaches another' : `at most ${number(reached)} can work together`;
 }
 
-function onMajority({ index, needed, asked, follows, isDeaf, spreads }: Extract<Why, { type: 'onMajority' }>): string {
+function onMajority({ index, needed, asked, follows, isDeaf, spreads }: Extract<Rationale, { type: 'onMajority' }>): string {
   const mayAnswer = `, so ${asked} may answer${follows ? ' once it has applied it' : ''}`;
   const then = asked === undefined ? '' : isDeaf ? `, but ${asked} is cut off and cannot know it yet` : mayAnswer;
   return `Entry ${index} is on ${number(needed)} disks or more${then}.${spreads ? ' The others hear of it next.' : ''}`;
 }
 
-function refused(reason: Refused): string {
+function refused(reason: VoteRejection): string {
   switch (reason.type) {
     case 'newerLog': {
       const { voter, term, index, candidate, candidateTerm, candidateIndex } = reason;
@@ -208,7 +208,7 @@ function voters({ members, learners }: { readonly members: number; readonly lear
   return learners === 0 ? number(members) : `the ${number(members)} voters`;
 }
 
-function spare(reason: Extract<Why, { type: 'spare' }>): string {
+function spare(reason: Extract<Rationale, { type: 'spare' }>): string {
   const { running, needed } = reason;
   if (reason.spare > 0) {
     return running === reason.members
@@ -220,7 +220,7 @@ function spare(reason: Extract<Why, { type: 'spare' }>): string {
     : `${capitalize(number(needed))} of ${voters(reason)} must agree: without ${either(reason.vital)} nobody reaches so many.`;
 }
 
-function votes(reason: Extract<Why, { type: 'votes' }>): string {
+function votes(reason: Extract<Rationale, { type: 'votes' }>): string {
   const has = ['its own is being written', 'it has its own'][reason.granted] ?? `it has ${number(reason.granted)}`;
   const coming =
     reason.coming.length === 0
@@ -233,7 +233,7 @@ function votes(reason: Extract<Why, { type: 'votes' }>): string {
   return `${reason.candidate} needs ${number(reason.needed)} votes: ${has}${coming}.${unaware}`;
 }
 
-function splitVotes({ candidates, needed, isOver, next }: Extract<Why, { type: 'splitVotes' }>): string {
+function splitVotes({ candidates, needed, isOver, next }: Extract<Rationale, { type: 'splitVotes' }>): string {
   const given = candidates.every(({ votes }) => votes === 1)
     ? `${list(candidates.map(({ name }) => name))} each voted for itself`
     : `${list(candidates.map(({ name, votes }) => `${name} has ${number(votes)}`))} of the votes`;
@@ -242,21 +242,21 @@ function splitVotes({ candidates, needed, isOver, next }: Extract<Why, { type: '
   return `${given}, but ${number(needed)} votes elect.${then}`;
 }
 
-function counting(reason: Extract<Why, { type: 'counting' }>): string {
+function counting(reason: Extract<Rationale, { type: 'counting' }>): string {
   if (reason.spare === 0 || reason.needed === 1) return counted(reason);
   const last = ORDINALS[reason.needed] ?? 'last';
   return `${counted(reason)} With the ${last}, losing any ${reason.spare === 1 ? 'one' : number(reason.spare)} cannot undo it.`;
 }
 
 /** Counts the acknowledgements that the leader has received. More members may already have the entry on disk. */
-function counted(reason: Extract<Why, { type: 'counting' | 'firstEntry' }>): string {
+function counted(reason: Extract<Rationale, { type: 'counting' | 'firstEntry' }>): string {
   if (reason.needed === 1) return 'It is committed as soon as it is on this one disk.';
   return `${reason.leader} has counted ${number(reason.counted)} of the ${number(reason.needed)} disks it needs.`;
 }
 
 const ORDINALS = ['', 'first', 'second', 'third', 'fourth', 'fifth'];
 
-function a(work: Work): string {
+function a(work: ClientOperation): string {
   return `a ${work}`;
 }
 

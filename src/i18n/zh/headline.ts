@@ -1,10 +1,10 @@
 /** Chinese messages of the headline, which describes the cluster's state and explains it. */
 import { unreachable } from '../../base/index.ts';
-import type { Explanation, Note, Refused, Said, Why, Work } from '../../view/explain.ts';
+import type { ClientOperation, ClusterActivity, Explanation, LeaderStatus, Rationale, VoteRejection } from '../../view/explain.ts';
 import type { explain as english } from '../en/headline.ts';
 
 const NUMBERS = ['零', '一', '两', '三', '四', '五', '六', '七', '八', '九'];
-const WORK: Readonly<Record<Work, string>> = { put: '写入', delete: '删除', read: '读取' };
+const WORK: Readonly<Record<ClientOperation, string>> = { put: '写入', delete: '删除', read: '读取' };
 
 export const explain: typeof english = {
   statement: ({ said: status, note }: Explanation) =>
@@ -15,7 +15,7 @@ export const explain: typeof english = {
   seconds,
 };
 
-function describeLeader(status: Said): string {
+function describeLeader(status: LeaderStatus): string {
   switch (status.type) {
     case 'leads':
       return `${status.leader} 是任期 ${status.term} 的 Leader。`;
@@ -34,7 +34,7 @@ function describeLeader(status: Said): string {
   }
 }
 
-function describeActivity(note: Note, status: Said): string {
+function describeActivity(note: ClusterActivity, status: LeaderStatus): string {
   switch (note.type) {
     case 'rehearses':
       return `${list(note.candidates)} 正在为任期 ${note.term} 发起预投票。`;
@@ -90,7 +90,7 @@ function describeActivity(note: Note, status: Said): string {
   }
 }
 
-function why(reason: Why): string {
+function why(reason: Rationale): string {
   switch (reason.type) {
     case 'calm':
       return `它每秒向其他成员发送十次心跳。${voters(reason)}中任意${number(reason.spare)}个故障，集群仍可用。`;
@@ -169,13 +169,13 @@ function together(reached: number): string {
   return reached === 1 ? '没有一个能联系到其他成员' : `最多只有${number(reached)}个能互相通信`;
 }
 
-function onMajority({ index, needed, asked, follows, isDeaf, spreads }: Extract<Why, { type: 'onMajority' }>): string {
+function onMajority({ index, needed, asked, follows, isDeaf, spreads }: Extract<Rationale, { type: 'onMajority' }>): string {
   const mayAnswer = follows ? `，${asked} 应用它之后就可以应答` : `，${asked} 可以应答了`;
   const then = asked === undefined ? '' : isDeaf ? `，但 ${asked} 收不到 Leader 的消息，还无从得知` : mayAnswer;
   return `条目 ${index} 已写入至少${number(needed)}块磁盘${then}。${spreads ? '其余成员随后得知。' : ''}`;
 }
 
-function refused(reason: Refused): string {
+function refused(reason: VoteRejection): string {
   switch (reason.type) {
     case 'newerLog': {
       const { voter, term, index, candidate, candidateTerm, candidateIndex } = reason;
@@ -203,7 +203,7 @@ function voters({ members, learners }: { readonly members: number; readonly lear
   return `${number(members)}个${learners === 0 ? '成员' : '投票成员'}`;
 }
 
-function spare(reason: Extract<Why, { type: 'spare' }>): string {
+function spare(reason: Extract<Rationale, { type: 'spare' }>): string {
   const { running, needed } = reason;
   if (reason.spare > 0) {
     return running === reason.members
@@ -215,14 +215,14 @@ function spare(reason: Extract<Why, { type: 'spare' }>): string {
     : `${voters(reason)}中需要${number(needed)}个同意：${reason.vital.join(' 或 ')} 一旦故障，就凑不齐多数派。`;
 }
 
-function votes(reason: Extract<Why, { type: 'votes' }>): string {
+function votes(reason: Extract<Rationale, { type: 'votes' }>): string {
   const has = ['自己的一票正在写入磁盘', '已有自己的一票'][reason.granted] ?? `已有${number(reason.granted)}票`;
   const coming = reason.coming.length === 0 ? '' : `，${list(reason.coming)} 的票在途中`;
   const unaware = reason.unaware.length === 0 ? '' : `${list(reason.unaware)} 还不知道这个任期。`;
   return `${reason.candidate} 需要${number(reason.needed)}票：${has}${coming}。${unaware}`;
 }
 
-function splitVotes({ candidates, needed, isOver, next }: Extract<Why, { type: 'splitVotes' }>): string {
+function splitVotes({ candidates, needed, isOver, next }: Extract<Rationale, { type: 'splitVotes' }>): string {
   const given = candidates.every(({ votes }) => votes === 1)
     ? `${list(candidates.map(({ name }) => name))} 都投给了自己`
     : candidates.map(({ name, votes }) => `${name} 得${number(votes)}票`).join('，');
@@ -230,13 +230,13 @@ function splitVotes({ candidates, needed, isOver, next }: Extract<Why, { type: '
   return `${given}，而当选需要${number(needed)}票。${next === undefined ? '' : `接下来 ${next} 将最先超时，再次请求投票。`}`;
 }
 
-function counting(reason: Extract<Why, { type: 'counting' }>): string {
+function counting(reason: Extract<Rationale, { type: 'counting' }>): string {
   if (reason.spare === 0 || reason.needed === 1) return counted(reason);
   return `${counted(reason)}凑齐之后，失去任意${number(reason.spare)}块磁盘也不会丢失它。`;
 }
 
 /** 按 Leader 已知的计数：实际写入的磁盘可能更多。 */
-function counted(reason: Extract<Why, { type: 'counting' | 'firstEntry' }>): string {
+function counted(reason: Extract<Rationale, { type: 'counting' | 'firstEntry' }>): string {
   if (reason.needed === 1) return '写入这一块磁盘就算提交。';
   return `${reason.leader} 需要${number(reason.needed)}块磁盘的确认，${reason.counted === 0 ? '还没有收到' : `已有${number(reason.counted)}块`}。`;
 }

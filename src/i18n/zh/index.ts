@@ -1,33 +1,33 @@
 /** All Chinese messages, lazy-loaded as one chunk. */
-import type { Words } from '../en/messages.ts';
-import { advice } from './consoleHints.ts';
-import { beside } from './compare.ts';
-import { branches } from './branches.ts';
-import { classroom } from './classroom.ts';
-import { console } from './console.ts';
-import { etcdctl } from './etcdctlHelp.ts';
-import { explain } from './headline.ts';
-import { goCode } from './goCode.ts';
-import { help } from './help.ts';
-import { hints } from './diagnoses.ts';
-import { kept } from './persistence.ts';
-import { lessons } from './lessons.ts';
-import { library } from './savedRuns.ts';
-import { live } from './live.ts';
-import { log } from './log.ts';
+import type { Messages } from '../en/messages.ts';
 import { marks } from './annotations.ts';
+import { branches } from './branches.ts';
+import { shell } from './chrome.ts';
+import { classroom } from './classroom.ts';
+import { beside } from './compare.ts';
+import { console } from './console.ts';
+import { advice } from './consoleHints.ts';
+import { hints } from './diagnoses.ts';
+import { etcdctl } from './etcdctlHelp.ts';
 import { outside } from './externalClients.ts';
 import { outsideBar } from './externalClientsBar.ts';
-import { panels } from './panels.ts';
+import { goCode } from './goCode.ts';
+import { explain } from './headline.ts';
+import { help } from './help.ts';
 import { pictures } from './imageExport.ts';
-import { restore } from './snapshotRestore.ts';
+import { lessons } from './lessons.ts';
+import { live } from './live.ts';
+import { log } from './log.ts';
+import { panels } from './panels.ts';
+import { kept } from './persistence.ts';
 import { runs } from './runReadErrors.ts';
+import { library } from './savedRuns.ts';
 import { sending } from './share.ts';
-import { shell } from './chrome.ts';
+import { restore } from './snapshotRestore.ts';
 import { stage } from './stage.ts';
 import { tutorial } from './tutorial.ts';
 
-export const zh: Words = {
+export const zh: Messages = {
   advice,
   beside,
   branches,

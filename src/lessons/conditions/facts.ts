@@ -6,7 +6,7 @@ import type { Signature } from './check.ts';
 import type { Value, Vocabulary } from './evaluate.ts';
 
 /** A run at one moment. */
-export interface Seen {
+export interface RunMoment {
   readonly frame: Frame;
   /** The actions up to that moment. */
   readonly journal: readonly JournalEntry[];
@@ -15,46 +15,46 @@ export interface Seen {
 /** Members are ordinals (0 = none), and times are in µs. */
 const FUNCTIONS = {
   /** The leader of the highest term. */
-  leader: ({ frame }: Seen) => topLeader(frame)?.ordinal ?? 0,
+  leader: ({ frame }: RunMoment) => topLeader(frame)?.ordinal ?? 0,
   /** Number of running members that consider themselves leader. */
-  leaders: ({ frame }: Seen) => running(frame).filter(({ role }) => role === 'leader').length,
+  leaders: ({ frame }: RunMoment) => running(frame).filter(({ role }) => role === 'leader').length,
   /** `stopped` for any member that is not running, including a paused one. */
-  role: (seen: Seen, n: Value) => (isUp(seen, n) ? (memberOf(seen, n)?.role ?? '') : 'stopped'),
-  term: (seen: Seen, n: Value) => memberOf(seen, n)?.term ?? 0,
+  role: (seen: RunMoment, n: Value) => (isUp(seen, n) ? (memberOf(seen, n)?.role ?? '') : 'stopped'),
+  term: (seen: RunMoment, n: Value) => memberOf(seen, n)?.term ?? 0,
   /** The member it voted for in its current term. */
-  vote: (seen: Seen, n: Value) => memberOf(seen, n)?.vote ?? 0,
-  commit: (seen: Seen, n: Value) => memberOf(seen, n)?.commitIndex ?? 0,
-  applied: (seen: Seen, n: Value) => memberOf(seen, n)?.appliedIndex ?? 0,
+  vote: (seen: RunMoment, n: Value) => memberOf(seen, n)?.vote ?? 0,
+  commit: (seen: RunMoment, n: Value) => memberOf(seen, n)?.commitIndex ?? 0,
+  applied: (seen: RunMoment, n: Value) => memberOf(seen, n)?.appliedIndex ?? 0,
   /** Index of its last entry. */
-  last: (seen: Seen, n: Value) => lastOf(memberOf(seen, n)),
-  termAt: (seen: Seen, n: Value, index: Value) => termAt(memberOf(seen, n), Number(index)),
+  last: (seen: RunMoment, n: Value) => lastOf(memberOf(seen, n)),
+  termAt: (seen: RunMoment, n: Value, index: Value) => termAt(memberOf(seen, n), Number(index)),
   /** The terms of all its entries, concatenated. */
-  terms: (seen: Seen, n: Value) => {
+  terms: (seen: RunMoment, n: Value) => {
     const member = memberOf(seen, n);
     return Array.from({ length: lastOf(member) }, (_, i) => termAt(member, i + 1)).join('');
   },
   /** The leader's match index for a member. */
-  match: (seen: Seen, leader: Value, n: Value) => memberOf(seen, leader)?.progress[Number(n) - 1]?.match ?? 0,
+  match: (seen: RunMoment, leader: Value, n: Value) => memberOf(seen, leader)?.progress[Number(n) - 1]?.match ?? 0,
   /** A key's value in a member's own store; '' if the key is absent. */
-  kv: (seen: Seen, n: Value, key: Value) => valueAt(seen, Number(n), String(key)) ?? '',
+  kv: (seen: RunMoment, n: Value, key: Value) => valueAt(seen, Number(n), String(key)) ?? '',
   /** Number of keys with this prefix in a member's own store. */
-  keys: (seen: Seen, n: Value, prefix: Value) =>
+  keys: (seen: RunMoment, n: Value, prefix: Value) =>
     [...new Set([...seen.frame.begun.values.keys(), ...seen.frame.changes.keys()])].filter(
       (key) => key.startsWith(String(prefix)) && valueAt(seen, Number(n), key) !== undefined,
     ).length,
   /** Number of actions of this kind so far. */
-  did: ({ journal }: Seen, verb: Value) =>
+  did: ({ journal }: RunMoment, verb: Value) =>
     journal.filter(({ action }) => action.type === (ACTION_TYPES[String(verb)] ?? verb)).length,
   /** Number of terms between the entry that last changed a key and the next committed entry: how long the write stayed undecided. */
-  outlived: ({ frame }: Seen, key: Value) => {
+  outlived: ({ frame }: RunMoment, key: Value) => {
     const index = frame.changes.get(String(key))?.at(-1)?.index ?? 0;
     const next = committedTerm(frame, index + 1);
     return index === 0 || next === 0 ? 0 : next - committedTerm(frame, index);
   },
   /** Time since the last fault or repair. Client requests do not count. */
-  since: ({ frame, journal }: Seen) => frame.time - (journal.findLast(({ action }) => isFaultOrRepair(action))?.at ?? 0),
+  since: ({ frame, journal }: RunMoment) => frame.time - (journal.findLast(({ action }) => isFaultOrRepair(action))?.at ?? 0),
   /** Time since the current partition began; 0 if there is none. */
-  parted: ({ frame, journal }: Seen) => {
+  parted: ({ frame, journal }: RunMoment) => {
     const last = journal.findLast(({ action }) => action.type === 'cut' || action.type === 'heal');
     return frame.islands.length > 1 && last !== undefined ? frame.time - last.at : 0;
   },
@@ -62,13 +62,13 @@ const FUNCTIONS = {
    * Latency of the slowest put that has just succeeded; 0 if there is none. Puts that began before the last fault or repair do not
    * count.
    */
-  answered: ({ frame, journal }: Seen) => {
+  answered: ({ frame, journal }: RunMoment) => {
     const changedAt = journal.findLast(({ action }) => isFaultOrRepair(action))?.at ?? 0;
     const puts = frame.calls.filter(({ kind, state, begunAt }) => kind === 'put' && state === 'ok' && begunAt >= changedAt);
     return Math.max(0, ...puts.map(({ begunAt, endedAt }) => endedAt - begunAt));
   },
   /** Number of distinct values that simultaneous serializable reads of one key have just returned. */
-  answers: (seen: Seen) =>
+  answers: (seen: RunMoment) =>
     Math.max(
       0,
       ...serializableReads(seen).map((reads) => new Set(reads.map(({ member, key }) => valueAt(seen, member, key))).size),
@@ -102,8 +102,8 @@ export const CLUSTER_FUNCTIONS: Readonly<Record<keyof typeof FUNCTIONS, Signatur
 };
 
 /** Binds the cluster functions to one moment of a run. */
-export function factsOf(seen: Seen): Vocabulary {
-  const functions: Readonly<Record<string, (seen: Seen, ...args: readonly Value[]) => Value>> = FUNCTIONS;
+export function factsOf(seen: RunMoment): Vocabulary {
+  const functions: Readonly<Record<string, (seen: RunMoment, ...args: readonly Value[]) => Value>> = FUNCTIONS;
   return {
     call(name, args) {
       const fn = functions[name];
@@ -122,11 +122,11 @@ function running({ members }: Frame): readonly MemberFrame[] {
   return members.filter(({ health }) => health === 'up');
 }
 
-function memberOf({ frame }: Seen, ordinal: Value): MemberFrame | undefined {
+function memberOf({ frame }: RunMoment, ordinal: Value): MemberFrame | undefined {
   return frame.members[Number(ordinal) - 1];
 }
 
-function isUp(seen: Seen, ordinal: Value): boolean {
+function isUp(seen: RunMoment, ordinal: Value): boolean {
   return memberOf(seen, ordinal)?.health === 'up';
 }
 
@@ -138,14 +138,14 @@ function termAt(member: MemberFrame | undefined, index: number): number {
   return member === undefined ? 0 : logTerm(member.log, index);
 }
 
-function valueAt(seen: Seen, ordinal: number, key: string): string | undefined {
+function valueAt(seen: RunMoment, ordinal: number, key: string): string | undefined {
   const applied = memberOf(seen, ordinal)?.appliedIndex ?? 0;
   const change = seen.frame.changes.get(key)?.findLast(({ index }) => index <= applied);
   return change === undefined ? seen.frame.begun.values.get(key) : change.value;
 }
 
 /** Serializable reads that have just been answered, grouped by key and start time. */
-function serializableReads({ frame, journal }: Seen): readonly (readonly CallFrame[])[] {
+function serializableReads({ frame, journal }: RunMoment): readonly (readonly CallFrame[])[] {
   const own = new Set(
     journal.flatMap(({ action }) =>
       action.type === 'call' && action.request.type === 'range' && action.request.serializable ? [action.call] : [],

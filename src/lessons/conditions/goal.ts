@@ -2,10 +2,10 @@
 import { MAX_MEMBERS } from '../../sim/index.ts';
 import { compileCondition } from './check.ts';
 import { holds } from './evaluate.ts';
-import { CLUSTER_FUNCTIONS, factsOf, type Seen } from './facts.ts';
+import { CLUSTER_FUNCTIONS, factsOf, type RunMoment } from './facts.ts';
 
 /** Whether a goal holds at this moment. Call it on every frame, because some goals hold only briefly. */
-export function isReached(goal: string, seen: Seen): boolean {
+export function isReached(goal: string, seen: RunMoment): boolean {
   const members = Array.from({ length: MAX_MEMBERS }, (_, i) => i + 1);
   const condition = compileCondition(goal, { functions: CLUSTER_FUNCTIONS, members, commands: [] });
   return condition.ok && holds(condition.value, factsOf(seen));

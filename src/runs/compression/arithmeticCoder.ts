@@ -1,22 +1,22 @@
 /**
- * Arithmetic coder for links, driven by a primed model ({@link Odds}). DEFLATE's output is more than twice as long for a short run, and
+ * Arithmetic coder for links, driven by a primed model ({@link Model}). DEFLATE's output is more than twice as long for a short run, and
  * the browser's implementation is asynchronous, which is too late for a click that copies a link.
  */
 import type { Bytes } from '../../base/index.ts';
-import { foretell, learn, type Odds } from './model.ts';
+import { learn, type Model, predict } from './model.ts';
 
 /** Terminates the text, which contains no other zero byte. */
 const END = 0;
 const MOST = 0xffff_ffff;
 
 /** @param text must not contain a zero byte @param odds the model, which is updated in place */
-export function squeeze(text: Bytes, odds: Odds): Bytes {
+export function compress(text: Bytes, odds: Model): Bytes {
   const out: number[] = [];
   let [low, high] = [0, MOST];
   for (let at = 0; at <= text.length; at++) {
     const letter = at === text.length ? END : text.charCodeAt(at);
     for (let shift = 7; shift >= 0; shift--) {
-      const middle = split(low, high, foretell(odds));
+      const middle = split(low, high, predict(odds));
       const bit = (letter >> shift) & 1 ? 1 : 0;
       if (bit === 1) high = middle;
       else low = middle + 1;
@@ -35,8 +35,8 @@ export function squeeze(text: Bytes, odds: Odds): Bytes {
   return out.map((byte) => String.fromCharCode(byte)).join('');
 }
 
-/** @param odds in the same state as for {@link squeeze} @returns undefined as soon as the text exceeds `most` bytes */
-export function unsqueeze(bytes: Bytes, odds: Odds, most: number): Bytes | undefined {
+/** @param odds in the same state as for {@link compress} @returns undefined as soon as the text exceeds `most` bytes */
+export function decompress(bytes: Bytes, odds: Model, most: number): Bytes | undefined {
   const out: string[] = [];
   let [low, high, value] = [0, MOST, 0];
   let at = 0;
@@ -45,7 +45,7 @@ export function unsqueeze(bytes: Bytes, odds: Odds, most: number): Bytes | undef
   while (out.length <= most) {
     let letter = 0;
     for (let i = 0; i < 8; i++) {
-      const middle = split(low, high, foretell(odds));
+      const middle = split(low, high, predict(odds));
       const bit = value <= middle ? 1 : 0;
       if (bit === 1) high = middle;
       else low = middle + 1;

@@ -7,7 +7,7 @@
 import type { Bytes } from '../../base/index.ts';
 
 /** The model's state. */
-export interface Odds {
+export interface Model {
   /** Per context and partial byte: the probability of a 1 (in 65,536ths) times 256, plus a hit count. */
   readonly cells: Uint32Array;
   /** Mixer weights: one set for each longest matching context. */
@@ -53,11 +53,11 @@ const FROM_CHANCE = inverse();
 const QUOTE = 0x22;
 
 /** A model trained on a text. */
-export function oddsAfter(text: Bytes): Odds {
+export function trainModel(text: Bytes): Model {
   const odds = createOdds();
   for (let at = 0; at < text.length; at++) {
     for (let shift = 7; shift >= 0; shift--) {
-      foretell(odds);
+      predict(odds);
       learn(odds, (text.charCodeAt(at) >> shift) & 1 ? 1 : 0);
     }
   }
@@ -65,7 +65,7 @@ export function oddsAfter(text: Bytes): Odds {
 }
 
 /** An independent copy. */
-export function cloneOdds(odds: Odds): Odds {
+export function cloneModel(odds: Model): Model {
   const { cells, weights, opinions, contexts, blocks } = odds;
   return {
     ...odds,
@@ -78,7 +78,7 @@ export function cloneOdds(odds: Odds): Odds {
 }
 
 /** Probability that the next bit is 1, from 1 to 65,535 out of 65,536. */
-export function foretell(odds: Odds): number {
+export function predict(odds: Model): number {
   const { cells, weights, opinions, blocks, node } = odds;
   let known = 0;
   for (let i = 0; i < CONTEXTS; i++) {
@@ -95,8 +95,8 @@ export function foretell(odds: Odds): number {
   return Math.min(65_535, Math.max(1, Math.floor(odds.chance * 65_536)));
 }
 
-/** Updates the model with the actual bit. Call it after {@link foretell}. */
-export function learn(odds: Odds, bit: 0 | 1): void {
+/** Updates the model with the actual bit. Call it after {@link predict}. */
+export function learn(odds: Model, bit: 0 | 1): void {
   const { cells, weights, opinions, blocks, node, known } = odds;
   const surprise = (bit - odds.chance) * LEARNING;
   for (let i = 0; i < CONTEXTS; i++) {
@@ -115,8 +115,8 @@ export function learn(odds: Odds, bit: 0 | 1): void {
   if (odds.node >= 16) beginNibble(odds);
 }
 
-function createOdds(): Odds {
-  const odds: Odds = {
+function createOdds(): Model {
+  const odds: Model = {
     cells: new Uint32Array(CONTEXTS * CELLS).fill(EVEN_CHANCE),
     weights: new Float64Array(CONTEXTS * CONTEXTS).fill(FIRST_WEIGHT),
     opinions: new Float64Array(CONTEXTS),
@@ -139,7 +139,7 @@ function createOdds(): Odds {
 }
 
 /** Updates the contexts after a complete byte. */
-function finishByte(odds: Odds, byte: number): void {
+function finishByte(odds: Model, byte: number): void {
   const { contexts } = odds;
   odds.before = ((odds.before << 8) | (odds.recent >>> 24)) & 0xffff;
   odds.recent = (odds.recent << 8) | byte;
@@ -163,7 +163,7 @@ function finishByte(odds: Odds, byte: number): void {
 }
 
 /** The 15 cells of a nibble are adjacent, for cache locality. */
-function beginNibble(odds: Odds): void {
+function beginNibble(odds: Model): void {
   const { contexts, blocks } = odds;
   odds.node = 1;
   for (let i = 0; i < CONTEXTS; i++) {

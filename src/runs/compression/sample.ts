@@ -3,14 +3,14 @@
  * can be decoded only with exactly these bytes.
  */
 import { utf8Encode } from '../../base/index.ts';
-import { cloneOdds, type Odds, oddsAfter } from './model.ts';
+import { cloneModel, type Model, trainModel } from './model.ts';
 
-let learned: Odds | undefined;
+let learned: Model | undefined;
 
 /** A fresh copy of the primed model. */
-export function runOdds(): Odds {
-  learned ??= oddsAfter(SAMPLE);
-  return cloneOdds(learned);
+export function primedModel(): Model {
+  learned ??= trainModel(SAMPLE);
+  return cloneModel(learned);
 }
 
 const SAMPLE = utf8Encode(

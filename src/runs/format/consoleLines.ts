@@ -1,41 +1,42 @@
 /** Shapes of saved console lines: `{"at": 4.2, "out": "OK"}`. */
+
+import { MAX_CONSOLE_LINES } from '../model/limits.ts';
 import type { ConsoleLine, ErrorLine, HintLine, PrintedLine, ReadLine, TypedLine } from '../model/savedRun.ts';
-import { MOST_LINES } from '../model/limits.ts';
-import { list, needed, perhaps, record, usually } from '../shape/containers.ts';
-import { flawAt, isObject, type Shape } from '../shape/shape.ts';
+import { list, optional, record, required, withDefault } from '../shape/containers.ts';
+import { errorAt, isObject, type Shape } from '../shape/shape.ts';
 import { integer, word } from '../shape/values.ts';
 import { CALL, MEMBER, MOMENT, TEXT } from './units.ts';
 
 /** Maximum number of calls saved for one command. */
-export const MOST_CALLS = 1_000;
+export const MAX_CALLS = 1_000;
 
-const at = needed(MOMENT);
+const at = required(MOMENT);
 
 /** The shape of each kind of line, by its key. */
 const LINES = {
   typed: record<TypedLine>(
     {
       at,
-      typed: needed(TEXT, 'A command, as it was typed'),
-      member: perhaps(MEMBER, 'The member that it was sent to; default: the tab’s member'),
-      until: perhaps(MOMENT, 'When it ended'),
-      exit: usually(integer(0, 255), 0, 'Exit code'),
-      signal: perhaps(word('SIGINT', 'SIGKILL'), 'The signal that ended it'),
-      calls: usually(list(CALL, { most: MOST_CALLS }), [], 'Its calls, by their numbers in the journal'),
+      typed: required(TEXT, 'A command, as it was typed'),
+      member: optional(MEMBER, 'The member that it was sent to; default: the tab’s member'),
+      until: optional(MOMENT, 'When it ended'),
+      exit: withDefault(integer(0, 255), 0, 'Exit code'),
+      signal: optional(word('SIGINT', 'SIGKILL'), 'The signal that ended it'),
+      calls: withDefault(list(CALL, { most: MAX_CALLS }), [], 'Its calls, by their numbers in the journal'),
     },
     'ignored',
   ),
-  read: record<ReadLine>({ at, read: needed(TEXT, 'Input read by the command') }, 'ignored'),
+  read: record<ReadLine>({ at, read: required(TEXT, 'Input read by the command') }, 'ignored'),
   out: record<PrintedLine>(
     {
       at,
-      out: needed(TEXT, 'Printed'),
-      revision: perhaps(integer(0, Number.MAX_SAFE_INTEGER), 'Store revision of the change that it reports'),
+      out: required(TEXT, 'Printed'),
+      revision: optional(integer(0, Number.MAX_SAFE_INTEGER), 'Store revision of the change that it reports'),
     },
     'ignored',
   ),
-  err: record<ErrorLine>({ at, err: needed(TEXT, 'Printed on standard error') }, 'ignored'),
-  hint: record<HintLine>({ at, hint: needed(TEXT, 'A hint from the page') }, 'ignored'),
+  err: record<ErrorLine>({ at, err: required(TEXT, 'Printed on standard error') }, 'ignored'),
+  hint: record<HintLine>({ at, hint: required(TEXT, 'A hint from the page') }, 'ignored'),
 } as const;
 
 type Word = keyof typeof LINES;
@@ -43,9 +44,9 @@ const WORDS = Object.keys(LINES) as Word[]; // its own names
 
 const LINE: Shape<ConsoleLine> = {
   check(json, spot) {
-    if (!isObject(json)) return flawAt(spot, { code: 'kind', expected: 'object' });
+    if (!isObject(json)) return errorAt(spot, { code: 'kind', expected: 'object' });
     const [found, another] = WORDS.filter((each) => json[each] !== undefined);
-    if (found === undefined || another !== undefined) return flawAt(spot, { code: 'act', words: WORDS });
+    if (found === undefined || another !== undefined) return errorAt(spot, { code: 'act', words: WORDS });
     return LINES[found].check(json, spot);
   },
   read: (json) => shapeOf(json as object).read(json), // as checked
@@ -58,4 +59,4 @@ function shapeOf(line: object): Shape<ConsoleLine> {
   return LINES[WORDS.find((each) => each in line) ?? 'out'] as Shape<ConsoleLine>; // it takes the lines that have its word
 }
 
-export const CONSOLE_LINES = list(LINE, { most: MOST_LINES });
+export const CONSOLE_LINES = list(LINE, { most: MAX_CONSOLE_LINES });

@@ -2,15 +2,15 @@
 import { unreachable } from '../../base/index.ts';
 import type { ApiRequest } from '../../engine/server/index.ts';
 import { type Action, callText, type JournalEntry, SECOND } from '../../sim/index.ts';
-import { MOST_ACTS } from '../model/limits.ts';
+import { MAX_JOURNAL_ENTRIES } from '../model/limits.ts';
 import { list } from '../shape/containers.ts';
-import { type Flaw, flawAt, inside, type Json, type Shape, type Spot } from '../shape/shape.ts';
-import { shortWordOf } from './shorthand.ts';
-import { SAID, type Said } from './journalEntry.ts';
+import { type CheckContext, errorAt, inside, type Json, type Shape, type ShapeError } from '../shape/shape.ts';
+import { COMPACT_ENTRY, type CompactEntry } from './journalEntry.ts';
+import { shorthandKeyOf } from './shorthand.ts';
 
 type Call = Extract<Action, { type: 'call' }>;
 
-const ACTS = list(SAID, { most: MOST_ACTS });
+const ACTS = list(COMPACT_ENTRY, { most: MAX_JOURNAL_ENTRIES });
 
 export const JOURNAL: Shape<readonly JournalEntry[]> = {
   check: (json, spot) => ACTS.check(json, spot) ?? checkOrder(read(json), json as readonly Json[], spot), // a list, as checked
@@ -37,16 +37,16 @@ function read(json: Json): readonly JournalEntry[] {
 }
 
 /** Checks that entries are in time order and that call numbers are unique. */
-function checkOrder(journal: readonly JournalEntry[], json: readonly Json[], spot: Spot): Flaw | undefined {
+function checkOrder(journal: readonly JournalEntry[], json: readonly Json[], spot: CheckContext): ShapeError | undefined {
   const calls = new Set<number>();
   let before = 0;
   for (const { at, order, action } of journal) {
     const act = inside(spot, order);
-    if (at < before) return flawAt(inside(act, 'at'), { code: 'order' });
+    if (at < before) return errorAt(inside(act, 'at'), { code: 'order' });
     before = at;
     if (action.type !== 'call') continue;
     if (calls.has(action.call))
-      return flawAt(hasNumber(json[order]) ? inside(act, 'call') : act, { code: 'twice', value: action.call });
+      return errorAt(hasNumber(json[order]) ? inside(act, 'call') : act, { code: 'twice', value: action.call });
     calls.add(action.call);
   }
   return undefined;
@@ -57,7 +57,7 @@ function hasNumber(act: Json | undefined): boolean {
 }
 
 /** @param nextCall the default call number */
-function actionOf(entry: Said, nextCall: number): Action {
+function actionOf(entry: CompactEntry, nextCall: number): Action {
   const { stop, start, pause, resume, electionTimeout, cut, heal, wall, slow, latency, cancel } = entry;
   if (stop !== undefined) return { type: 'crash', member: stop };
   if (start !== undefined) return { type: 'restart', member: start };
@@ -77,7 +77,7 @@ function actionOf(entry: Said, nextCall: number): Action {
   return request === undefined ? { type: 'cancel', call: cancel ?? 0 } : callOf(entry, request, nextCall);
 }
 
-function callOf(entry: Said, request: ApiRequest, nextCall: number): Call {
+function callOf(entry: CompactEntry, request: ApiRequest, nextCall: number): Call {
   const { client = 1, to = [1], call = nextCall, timeout = defaultTimeout(request), token, login, once } = entry;
   return {
     type: 'call',
@@ -94,7 +94,7 @@ function callOf(entry: Said, request: ApiRequest, nextCall: number): Call {
   };
 }
 
-function entryOf(action: Action, nextCall: number): Omit<Said, 'at'> {
+function entryOf(action: Action, nextCall: number): Omit<CompactEntry, 'at'> {
   switch (action.type) {
     case 'crash':
       return { stop: action.member };
@@ -123,10 +123,10 @@ function entryOf(action: Action, nextCall: number): Omit<Said, 'at'> {
   }
 }
 
-function sayCall(call: Call, nextCall: number): Omit<Said, 'at'> {
+function sayCall(call: Call, nextCall: number): Omit<CompactEntry, 'at'> {
   const { request, endpoints, token, login, once } = call;
   return {
-    [shortWordOf(request) ?? 'ask']: request,
+    [shorthandKeyOf(request) ?? 'ask']: request,
     client: unless(call.client, 1),
     to: endpoints.length === 1 && endpoints[0] === 1 ? undefined : endpoints,
     call: unless(call.call, nextCall),

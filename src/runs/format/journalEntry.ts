@@ -2,16 +2,16 @@
 import type { Bytes } from '../../base/index.ts';
 import type { ApiRequest } from '../../engine/server/index.ts';
 import { type CutCause, MAX_MEMBERS, type SimTime } from '../../sim/index.ts';
-import { list, needed, perhaps, record, usually } from '../shape/containers.ts';
-import { flawAt, inside, isObject, type Json, type Shape, unknownField } from '../shape/shape.ts';
+import { list, optional, record, required, withDefault } from '../shape/containers.ts';
+import { errorAt, inside, isObject, type Json, type Shape, unknownField } from '../shape/shape.ts';
 import { flag, fraction, integer, pattern } from '../shape/values.ts';
-import { type ShortWord, shortly } from './shorthand.ts';
 import { LINKS, type Links } from './links.ts';
 import { REQUEST } from './requests.ts';
+import { type ShorthandKey, shorthand } from './shorthand.ts';
 import { BYTES, CALL, CLIENT, duration, MEMBER, MOMENT, TEXT } from './units.ts';
 
 /** Has exactly one key of {@link ACTS}, plus that action's options. Omitted options have their defaults. */
-export interface Said extends CallOptions, Partial<Readonly<Record<ShortWord | 'ask', ApiRequest | undefined>>> {
+export interface CompactEntry extends CallOptions, Partial<Readonly<Record<ShorthandKey | 'ask', ApiRequest | undefined>>> {
   readonly at: SimTime;
   readonly stop?: number | undefined;
   readonly start?: number | undefined;
@@ -42,74 +42,74 @@ interface CallOptions {
   readonly text?: string | undefined;
 }
 
-type ActionKey = Exclude<keyof Said, keyof CallOptions | 'at' | 'cause' | 'wall' | 'latency'>;
+type ActionKey = Exclude<keyof CompactEntry, keyof CallOptions | 'at' | 'cause' | 'wall' | 'latency'>;
 
-const at = needed(MOMENT, 'Seconds since the start');
+const at = required(MOMENT, 'Seconds since the start');
 const callFields = {
-  client: perhaps(CLIENT, 'Client number; default: 1'),
-  to: perhaps(
+  client: optional(CLIENT, 'Client number; default: 1'),
+  to: optional(
     oneOrMore(integer(0, MAX_MEMBERS)),
     'Target member, or a list tried in order; default: 1; 0 is an unreachable address',
   ),
-  call: perhaps(CALL, 'Call number; default: the previous number plus 1'),
-  timeout: perhaps(orNever(duration(0)), 'Client timeout in seconds; default: 5, or never for a stream'),
-  requireLeader: perhaps(flag, 'Whether a member without a leader ends the stream; default: true for a watch'),
-  token: perhaps(BYTES, 'Auth token'),
-  login: perhaps(record({ name: needed(BYTES), password: usually(BYTES, '') }), 'Credentials for renewing the token'),
-  once: perhaps(flag, 'Whether each endpoint is tried at most once'),
-  text: perhaps(TEXT, 'Label on the timeline; default: the command'),
+  call: optional(CALL, 'Call number; default: the previous number plus 1'),
+  timeout: optional(orNever(duration(0)), 'Client timeout in seconds; default: 5, or never for a stream'),
+  requireLeader: optional(flag, 'Whether a member without a leader ends the stream; default: true for a watch'),
+  token: optional(BYTES, 'Auth token'),
+  login: optional(record({ name: required(BYTES), password: withDefault(BYTES, '') }), 'Credentials for renewing the token'),
+  once: optional(flag, 'Whether each endpoint is tried at most once'),
+  text: optional(TEXT, 'Label on the timeline; default: the command'),
 };
 
 /** The shape of each action, by its key. */
-const ACTS: { readonly [Name in ActionKey]: Shape<Said> } = {
-  stop: record({ at, stop: needed(MEMBER, 'Crashes this member; only synced data survives') }),
-  start: record({ at, start: needed(MEMBER, 'Starts this member from its disk') }),
-  pause: record({ at, pause: needed(MEMBER, 'Stops this member’s process as SIGSTOP does') }),
-  resume: record({ at, resume: needed(MEMBER, 'Resumes a paused member') }),
+const ACTS: { readonly [Name in ActionKey]: Shape<CompactEntry> } = {
+  stop: record({ at, stop: required(MEMBER, 'Crashes this member; only synced data survives') }),
+  start: record({ at, start: required(MEMBER, 'Starts this member from its disk') }),
+  pause: record({ at, pause: required(MEMBER, 'Stops this member’s process as SIGSTOP does') }),
+  resume: record({ at, resume: required(MEMBER, 'Resumes a paused member') }),
   electionTimeout: record({
     at,
-    electionTimeout: needed(list(MEMBER, { most: MAX_MEMBERS }), 'Members whose election timeouts are triggered'),
+    electionTimeout: required(list(MEMBER, { most: MAX_MEMBERS }), 'Members whose election timeouts are triggered'),
   }),
   cut: record({
     at,
-    cut: needed(LINKS, 'Links that drop all messages: "1-3", "1>3" one way, "1,2-3,4,5" between groups'),
-    cause: perhaps(pattern<CutCause>('cause', /^(hand|isolate:[1-9]|wall:[0-9]{1,9})$/), 'Default: hand'),
-    wall: perhaps(
+    cut: required(LINKS, 'Links that drop all messages: "1-3", "1>3" one way, "1,2-3,4,5" between groups'),
+    cause: optional(pattern<CutCause>('cause', /^(hand|isolate:[1-9]|wall:[0-9]{1,9})$/), 'Default: hand'),
+    wall: optional(
       list(fraction(-10, 10), { least: 4, most: 4 }),
       'Line that draws the partition: x, y, x, y as fractions of the stage',
     ),
   }),
   heal: record({
     at,
-    heal: needed(LINKS, 'Links to restore: "all", or as for cut'),
-    cause: perhaps(
+    heal: required(LINKS, 'Links to restore: "all", or as for cut'),
+    cause: optional(
       pattern<CutCause | 'all'>('cause', /^(all|hand|isolate:[1-9]|wall:[0-9]{1,9})$/),
       'The cause to remove; default: all',
     ),
   }),
   slow: record({
     at,
-    slow: needed(LINKS, 'Links whose latency changes'),
-    latency: perhaps(duration(1), 'One way, in seconds; default: the scenario’s latency'),
+    slow: required(LINKS, 'Links whose latency changes'),
+    latency: optional(duration(1), 'One way, in seconds; default: the scenario’s latency'),
   }),
-  put: record({ at, put: needed(shortly('put'), 'Key and value'), ...callFields }),
-  get: record({ at, get: needed(shortly('get'), 'A key'), ...callFields }),
-  del: record({ at, del: needed(shortly('del'), 'A key'), ...callFields }),
-  watch: record({ at, watch: needed(shortly('watch'), 'A key'), ...callFields }),
-  ask: record({ at, ask: needed(REQUEST, 'Any other request'), ...callFields }),
-  cancel: record({ at, cancel: needed(CALL, 'Number of the call to cancel') }),
+  put: record({ at, put: required(shorthand('put'), 'Key and value'), ...callFields }),
+  get: record({ at, get: required(shorthand('get'), 'A key'), ...callFields }),
+  del: record({ at, del: required(shorthand('del'), 'A key'), ...callFields }),
+  watch: record({ at, watch: required(shorthand('watch'), 'A key'), ...callFields }),
+  ask: record({ at, ask: required(REQUEST, 'Any other request'), ...callFields }),
+  cancel: record({ at, cancel: required(CALL, 'Number of the call to cancel') }),
 };
 const ACTION_KEYS = Object.keys(ACTS) as ActionKey[]; // its own names
 
-export const SAID: Shape<Said> = {
+export const COMPACT_ENTRY: Shape<CompactEntry> = {
   check(json, spot) {
-    if (!isObject(json)) return flawAt(spot, { code: 'kind', expected: 'object' });
+    if (!isObject(json)) return errorAt(spot, { code: 'kind', expected: 'object' });
     const [word, another] = ACTION_KEYS.filter((each) => json[each] !== undefined);
     for (const name of word === undefined ? Object.keys(json) : []) {
       const problem = unknownField(name, ACTION_KEYS);
-      if (problem.suggestion !== undefined) return flawAt(inside(spot, name), problem);
+      if (problem.suggestion !== undefined) return errorAt(inside(spot, name), problem);
     }
-    if (word === undefined || another !== undefined) return flawAt(spot, { code: 'act', words: ACTION_KEYS });
+    if (word === undefined || another !== undefined) return errorAt(spot, { code: 'act', words: ACTION_KEYS });
     return ACTS[word].check(json, spot);
   },
   read: (json) => ACTS[actionKeyOf(json as Partial<Record<ActionKey, Json>>)].read(json), // as checked

@@ -1,54 +1,54 @@
 /** Shapes of KV requests: the fields of etcd's API, with zero values omitted. */
 import { ZERO_ID } from '../../base/index.ts';
 import type { Compare, RangeRequest, TxnOperation, TxnRequest } from '../../engine/server/index.ts';
-import { list, type Named, named, needed, record, usually, variants } from '../shape/containers.ts';
+import { list, type Named, named, record, required, variants, withDefault } from '../shape/containers.ts';
 import type { Shape } from '../shape/shape.ts';
 import { flag, id64, word } from '../shape/values.ts';
 import { BYTES, NUMBER } from './units.ts';
 
 const LIST = { most: 100_000 };
 const RESULT = word('equal', 'greater', 'less', 'notEqual');
-const condition = { key: needed(BYTES), rangeEnd: usually(BYTES, ''), result: usually(RESULT, 'equal') };
+const condition = { key: required(BYTES), rangeEnd: withDefault(BYTES, ''), result: withDefault(RESULT, 'equal') };
 
 const COMPARE = named('compare', () =>
   variants<'target', Compare>('target', {
-    version: record({ ...condition, version: needed(NUMBER) }),
-    create: record({ ...condition, createRevision: needed(NUMBER) }),
-    mod: record({ ...condition, modRevision: needed(NUMBER) }),
-    value: record({ ...condition, value: needed(BYTES) }),
-    lease: record({ ...condition, lease: needed(id64) }),
+    version: record({ ...condition, version: required(NUMBER) }),
+    create: record({ ...condition, createRevision: required(NUMBER) }),
+    mod: record({ ...condition, modRevision: required(NUMBER) }),
+    value: record({ ...condition, value: required(BYTES) }),
+    lease: record({ ...condition, lease: required(id64) }),
   }),
 );
 
 export const RANGE = record<Omit<RangeRequest, 'type'>>({
-  key: needed(BYTES),
-  rangeEnd: usually(BYTES, '', 'Up to this key; left out: the key alone'),
-  limit: usually(NUMBER, 0),
-  revision: usually(NUMBER, 0),
-  sortOrder: usually(word('none', 'ascend', 'descend'), 'none'),
-  sortTarget: usually(word('key', 'version', 'create', 'mod', 'value'), 'key'),
-  serializable: usually(flag, false),
-  keysOnly: usually(flag, false),
-  countOnly: usually(flag, false),
-  minModRevision: usually(NUMBER, 0),
-  maxModRevision: usually(NUMBER, 0),
-  minCreateRevision: usually(NUMBER, 0),
-  maxCreateRevision: usually(NUMBER, 0),
+  key: required(BYTES),
+  rangeEnd: withDefault(BYTES, '', 'Up to this key; left out: the key alone'),
+  limit: withDefault(NUMBER, 0),
+  revision: withDefault(NUMBER, 0),
+  sortOrder: withDefault(word('none', 'ascend', 'descend'), 'none'),
+  sortTarget: withDefault(word('key', 'version', 'create', 'mod', 'value'), 'key'),
+  serializable: withDefault(flag, false),
+  keysOnly: withDefault(flag, false),
+  countOnly: withDefault(flag, false),
+  minModRevision: withDefault(NUMBER, 0),
+  maxModRevision: withDefault(NUMBER, 0),
+  minCreateRevision: withDefault(NUMBER, 0),
+  maxCreateRevision: withDefault(NUMBER, 0),
 });
 
 export const PUT = record({
-  key: needed(BYTES),
-  value: usually(BYTES, ''),
-  lease: usually(id64, ZERO_ID),
-  prevKv: usually(flag, false),
-  ignoreValue: usually(flag, false),
-  ignoreLease: usually(flag, false),
+  key: required(BYTES),
+  value: withDefault(BYTES, ''),
+  lease: withDefault(id64, ZERO_ID),
+  prevKv: withDefault(flag, false),
+  ignoreValue: withDefault(flag, false),
+  ignoreLease: withDefault(flag, false),
 });
 
 export const DELETE_RANGE = record({
-  key: needed(BYTES),
-  rangeEnd: usually(BYTES, ''),
-  prevKv: usually(flag, false),
+  key: required(BYTES),
+  rangeEnd: withDefault(BYTES, ''),
+  prevKv: withDefault(flag, false),
 });
 
 const OPERATION: Named<TxnOperation> = named('operation', () =>
@@ -62,9 +62,9 @@ const OPERATION: Named<TxnOperation> = named('operation', () =>
 );
 
 export const TXN: Shape<Omit<TxnRequest, 'type'>> = record<Omit<TxnRequest, 'type'>>({
-  compare: usually(list(COMPARE, LIST), []),
-  success: usually(list(OPERATION, LIST), []),
-  failure: usually(list(OPERATION, LIST), []),
+  compare: withDefault(list(COMPARE, LIST), []),
+  success: withDefault(list(OPERATION, LIST), []),
+  failure: withDefault(list(OPERATION, LIST), []),
 });
 
 export const KV_DEFINITIONS = [COMPARE, OPERATION];

@@ -3,7 +3,7 @@
  * `1,2,3` all links within a group, and `all` every possible link. Parts are separated by spaces.
  */
 import { MAX_MEMBERS } from '../../sim/index.ts';
-import { flawAt, type Shape } from '../shape/shape.ts';
+import { errorAt, type Shape } from '../shape/shape.ts';
 
 export type Links = readonly (readonly [number, number])[];
 
@@ -16,7 +16,7 @@ export const LINKS: Shape<Links> = {
   check(json, spot) {
     const links = typeof json === 'string' && json.length <= MAX_LENGTH && FORM.test(json) ? parse(json) : undefined;
     const isValid = links?.every(([from, to]) => from !== to) === true;
-    return isValid ? undefined : flawAt(spot, { code: 'kind', expected: 'links' });
+    return isValid ? undefined : errorAt(spot, { code: 'kind', expected: 'links' });
   },
   read: (json) => parse(json as string), // as checked
   write: (links) => print(links),

@@ -1,20 +1,20 @@
 /** Shapes of captions (`{"at": 4.2, "say": "…"}`) and questions. */
 
 import type { SimTime } from '../../sim/index.ts';
-import { type Answer, type Mark, type Saying, TOPICS, type Topic } from '../model/savedRun.ts';
-import { MOST_ANSWERS, MOST_MARKS, MOST_TEXT } from '../model/limits.ts';
-import { list, needed, perhaps, record, usually } from '../shape/containers.ts';
-import { flawAt, inside, isObject, type Json, type Shape } from '../shape/shape.ts';
+import { MAX_ANSWERS, MAX_MARKS, MAX_TEXT_LENGTH } from '../model/limits.ts';
+import { type Answer, type Mark, type MarkText, TOPICS, type Topic } from '../model/savedRun.ts';
+import { list, optional, record, required, withDefault } from '../shape/containers.ts';
+import { errorAt, inside, isObject, type Json, type Shape } from '../shape/shape.ts';
 import { flag, text, word } from '../shape/values.ts';
 import { MOMENT } from './units.ts';
 
-const MARK_TEXT = text(MOST_TEXT);
-const BILINGUAL = record({ en: needed(MARK_TEXT), zh: needed(MARK_TEXT) });
+const MARK_TEXT = text(MAX_TEXT_LENGTH);
+const BILINGUAL = record({ en: required(MARK_TEXT), zh: required(MARK_TEXT) });
 
-const SAYING: Shape<Saying> = {
+const SAYING: Shape<MarkText> = {
   check(json, spot) {
     if (typeof json === 'string') return MARK_TEXT.check(json, spot);
-    return isObject(json) ? BILINGUAL.check(json, spot) : flawAt(spot, { code: 'kind', expected: 'saying' });
+    return isObject(json) ? BILINGUAL.check(json, spot) : errorAt(spot, { code: 'kind', expected: 'saying' });
   },
   read: (json) => (typeof json === 'string' ? MARK_TEXT.read(json) : BILINGUAL.read(json)),
   write: (saying) => (typeof saying === 'string' ? MARK_TEXT.write(saying) : BILINGUAL.write(saying)),
@@ -22,26 +22,26 @@ const SAYING: Shape<Saying> = {
 };
 
 const ANSWER = record<Answer>(
-  { text: needed(SAYING), isRight: usually(flag, false), why: usually(SAYING, '', 'Why the answer is right or wrong') },
+  { text: required(SAYING), isRight: withDefault(flag, false), why: withDefault(SAYING, '', 'Why the answer is right or wrong') },
   'ignored',
 );
-const OF = perhaps(word(...TOPICS), 'The member or part of the page to point at');
+const OF = optional(word(...TOPICS), 'The member or part of the page to point at');
 
 interface MarkFields {
   readonly at: SimTime;
   readonly of?: Topic | undefined;
 }
 
-const CAPTION = record<MarkFields & { readonly say: Saying }>(
-  { at: needed(MOMENT), say: needed(SAYING, 'A caption'), of: OF },
+const CAPTION = record<MarkFields & { readonly say: MarkText }>(
+  { at: required(MOMENT), say: required(SAYING, 'A caption'), of: OF },
   'ignored',
 );
-const QUESTION = record<MarkFields & { readonly ask: Saying; readonly answers: readonly Answer[] }>(
+const QUESTION = record<MarkFields & { readonly ask: MarkText; readonly answers: readonly Answer[] }>(
   {
-    at: needed(MOMENT),
-    ask: needed(SAYING, 'A question; playback pauses at it'),
+    at: required(MOMENT),
+    ask: required(SAYING, 'A question; playback pauses at it'),
     of: OF,
-    answers: needed(list(ANSWER, { least: 2, most: MOST_ANSWERS })),
+    answers: required(list(ANSWER, { least: 2, most: MAX_ANSWERS })),
   },
   'ignored',
 );
@@ -52,7 +52,7 @@ const MARK: Shape<Mark> = {
     const flaw = QUESTION.check(json, spot);
     if (flaw !== undefined) return flaw;
     const hasRight = QUESTION.read(json).answers.some(({ isRight }) => isRight);
-    return hasRight ? undefined : flawAt(inside(spot, 'answers'), { code: 'answer' });
+    return hasRight ? undefined : errorAt(inside(spot, 'answers'), { code: 'answer' });
   },
   read(json) {
     if (isQuestion(json)) {
@@ -70,7 +70,7 @@ const MARK: Shape<Mark> = {
   schema: { anyOf: [CAPTION.schema, QUESTION.schema] },
 };
 
-export const MARKS = list(MARK, { most: MOST_MARKS });
+export const MARKS = list(MARK, { most: MAX_MARKS });
 
 function isQuestion(json: Json): boolean {
   return isObject(json) && json.ask !== undefined;

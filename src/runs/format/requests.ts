@@ -1,7 +1,7 @@
 /** Shapes of all API requests. A new request field does not compile until it is added here. */
 import { ZERO_ID } from '../../base/index.ts';
 import type { ApiRequest, Permission, SnapshotRequest, WatchRequest } from '../../engine/server/index.ts';
-import { list, named, needed, perhaps, record, usually, variants } from '../shape/containers.ts';
+import { list, named, optional, record, required, variants, withDefault } from '../shape/containers.ts';
 import type { Shape } from '../shape/shape.ts';
 import { flag, id64, integer, word } from '../shape/values.ts';
 import { DELETE_RANGE, KV_DEFINITIONS, PUT, RANGE, TXN } from './kvRequests.ts';
@@ -10,16 +10,16 @@ import { BYTES, NUMBER, TEXT } from './units.ts';
 const NOTHING = record({});
 const TEXTS = list(TEXT, { most: 100 });
 const CALL = integer(1, Number.MAX_SAFE_INTEGER);
-const byId = record({ id: needed(id64) });
-const byName = record({ name: needed(BYTES) });
-const byRole = record({ role: needed(BYTES) });
-const userAndRole = record({ user: needed(BYTES), role: needed(BYTES) });
-const nameAndPassword = record({ name: needed(BYTES), password: usually(BYTES, '') });
+const byId = record({ id: required(id64) });
+const byName = record({ name: required(BYTES) });
+const byRole = record({ role: required(BYTES) });
+const userAndRole = record({ user: required(BYTES), role: required(BYTES) });
+const nameAndPassword = record({ name: required(BYTES), password: withDefault(BYTES, '') });
 
 const PERMISSION: Shape<Permission> = record<Permission>({
-  access: needed(wordOrNumber('read', 'write', 'readwrite')),
-  key: needed(BYTES),
-  rangeEnd: usually(BYTES, ''),
+  access: required(wordOrNumber('read', 'write', 'readwrite')),
+  key: required(BYTES),
+  rangeEnd: withDefault(BYTES, ''),
 });
 
 export const REQUEST = named('request', () =>
@@ -28,46 +28,46 @@ export const REQUEST = named('request', () =>
     put: PUT,
     deleteRange: DELETE_RANGE,
     txn: TXN,
-    compaction: record({ revision: needed(NUMBER), physical: usually(flag, false) }),
+    compaction: record({ revision: required(NUMBER), physical: withDefault(flag, false) }),
     watch: record<Omit<WatchRequest, 'type'>>({
-      key: needed(BYTES),
-      rangeEnd: usually(BYTES, ''),
-      startRevision: usually(NUMBER, 0),
-      prevKv: usually(flag, false),
-      progressNotify: usually(flag, false),
-      noPut: usually(flag, false),
-      noDelete: usually(flag, false),
-      fragment: perhaps(flag),
+      key: required(BYTES),
+      rangeEnd: withDefault(BYTES, ''),
+      startRevision: withDefault(NUMBER, 0),
+      prevKv: withDefault(flag, false),
+      progressNotify: withDefault(flag, false),
+      noPut: withDefault(flag, false),
+      noDelete: withDefault(flag, false),
+      fragment: optional(flag),
     }),
-    watchProgress: record({ watches: needed(list(CALL, { most: 100_000 })) }),
-    leaseGrant: record({ id: usually(id64, ZERO_ID), ttl: needed(NUMBER) }),
+    watchProgress: record({ watches: required(list(CALL, { most: 100_000 })) }),
+    leaseGrant: record({ id: withDefault(id64, ZERO_ID), ttl: required(NUMBER) }),
     leaseRevoke: byId,
     leaseKeepAlive: byId,
-    leaseTimeToLive: record({ id: needed(id64), keys: usually(flag, false) }),
+    leaseTimeToLive: record({ id: required(id64), keys: withDefault(flag, false) }),
     leaseLeases: NOTHING,
-    memberList: record({ linearizable: usually(flag, true) }),
-    memberAdd: record({ peerUrls: needed(TEXTS), isLearner: usually(flag, false) }),
+    memberList: record({ linearizable: withDefault(flag, true) }),
+    memberAdd: record({ peerUrls: required(TEXTS), isLearner: withDefault(flag, false) }),
     memberRemove: byId,
-    memberUpdate: record({ id: needed(id64), peerUrls: needed(TEXTS) }),
+    memberUpdate: record({ id: required(id64), peerUrls: required(TEXTS) }),
     memberPromote: byId,
-    memberReplace: record({ id: needed(id64), peerUrls: needed(TEXTS) }),
+    memberReplace: record({ id: required(id64), peerUrls: required(TEXTS) }),
     status: NOTHING,
     hash: NOTHING,
-    hashKv: record({ revision: usually(NUMBER, 0) }),
+    hashKv: record({ revision: withDefault(NUMBER, 0) }),
     alarm: record({
-      action: usually(word('get', 'activate', 'deactivate'), 'get'),
-      memberId: usually(id64, ZERO_ID),
-      alarm: usually(wordOrNumber('none', 'nospace', 'corrupt'), 'none'),
+      action: withDefault(word('get', 'activate', 'deactivate'), 'get'),
+      memberId: withDefault(id64, ZERO_ID),
+      alarm: withDefault(wordOrNumber('none', 'nospace', 'corrupt'), 'none'),
     }),
     defragment: NOTHING,
-    moveLeader: record({ targetId: needed(id64) }),
-    downgrade: record({ action: needed(word('validate', 'enable', 'cancel')), version: usually(TEXT, '') }),
-    snapshot: record<Omit<SnapshotRequest, 'type'>>({ isWhole: perhaps(flag, 'Whether it is for etcd’s own client') }),
+    moveLeader: record({ targetId: required(id64) }),
+    downgrade: record({ action: required(word('validate', 'enable', 'cancel')), version: withDefault(TEXT, '') }),
+    snapshot: record<Omit<SnapshotRequest, 'type'>>({ isWhole: optional(flag, 'Whether it is for etcd’s own client') }),
     authEnable: NOTHING,
     authDisable: NOTHING,
     authStatus: NOTHING,
     authenticate: nameAndPassword,
-    authUserAdd: record({ name: needed(BYTES), password: usually(BYTES, ''), noPassword: usually(flag, false) }),
+    authUserAdd: record({ name: required(BYTES), password: withDefault(BYTES, ''), noPassword: withDefault(flag, false) }),
     authUserGet: byName,
     authUserList: NOTHING,
     authUserDelete: byName,
@@ -78,14 +78,14 @@ export const REQUEST = named('request', () =>
     authRoleGet: byRole,
     authRoleList: NOTHING,
     authRoleDelete: byRole,
-    authRoleGrantPermission: record({ name: needed(BYTES), permission: perhaps(PERMISSION) }),
-    authRoleRevokePermission: record({ role: needed(BYTES), key: needed(BYTES), rangeEnd: usually(BYTES, '') }),
+    authRoleGrantPermission: record({ name: required(BYTES), permission: optional(PERMISSION) }),
+    authRoleRevokePermission: record({ role: required(BYTES), key: required(BYTES), rangeEnd: withDefault(BYTES, '') }),
     inspect: NOTHING,
     health: record({
-      page: needed(word('health', 'livez', 'readyz')),
-      part: perhaps(TEXT),
-      excluded: usually(TEXTS, []),
-      serializable: usually(flag, false),
+      page: required(word('health', 'livez', 'readyz')),
+      part: optional(TEXT),
+      excluded: withDefault(TEXTS, []),
+      serializable: withDefault(flag, false),
     }),
   }),
 );

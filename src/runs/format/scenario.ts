@@ -10,9 +10,9 @@ import {
   type ServerOptions,
 } from '../../engine/server/index.ts';
 import { areLogsPossible, MAX_MEMBERS, MILLISECOND, type PresetLog, type Scenario } from '../../sim/index.ts';
-import { MOST_BCRYPT_COST } from '../model/limits.ts';
-import { list, needed, perhaps, record, usually, variants } from '../shape/containers.ts';
-import { type Flaw, flawAt, inside, type Shape, type Spot } from '../shape/shape.ts';
+import { MAX_BCRYPT_COST } from '../model/limits.ts';
+import { list, optional, record, required, variants, withDefault } from '../shape/containers.ts';
+import { type CheckContext, errorAt, inside, type Shape, type ShapeError } from '../shape/shape.ts';
 import { flag, integer, scaled, word } from '../shape/values.ts';
 import { byLink, byMember } from './tables.ts';
 import { BYTES, duration, MEMBER, NUMBER, TEXT } from './units.ts';
@@ -24,63 +24,63 @@ const TICKS = integer(10, 100_000);
 /** A term in a preset log. */
 const TERM = integer(1, 1_000_000);
 const LOG = record<PresetLog>({
-  terms: needed(list(TERM, { most: 1_000 }), 'Term of each entry; the entry at index 3 of term 2 is: put i3 t2'),
-  term: needed(TERM, 'Current term'),
-  vote: usually(integer(0, MAX_MEMBERS), 0, 'The member it voted for in that term; 0: none'),
-  commit: usually(integer(0, 1_000), 0, 'The last index that it knows to be committed'),
+  terms: required(list(TERM, { most: 1_000 }), 'Term of each entry; the entry at index 3 of term 2 is: put i3 t2'),
+  term: required(TERM, 'Current term'),
+  vote: withDefault(integer(0, MAX_MEMBERS), 0, 'The member it voted for in that term; 0: none'),
+  commit: withDefault(integer(0, 1_000), 0, 'The last index that it knows to be committed'),
 });
 
 const OPTIONS = record<ServerOptions>({
-  heartbeatInterval: perhaps(duration(1), 'In seconds; default: 0.1'),
-  electionTimeout: perhaps(duration(1), 'In seconds; default: 1'),
-  logLevel: perhaps(word('debug', 'info')),
-  autoCompaction: perhaps(
+  heartbeatInterval: optional(duration(1), 'In seconds; default: 0.1'),
+  electionTimeout: optional(duration(1), 'In seconds; default: 1'),
+  logLevel: optional(word('debug', 'info')),
+  autoCompaction: optional(
     variants<'mode', NonNullable<ServerOptions['autoCompaction']>>('mode', {
-      periodic: record({ period: needed(duration(1), 'Seconds') }),
-      revision: record({ retention: needed(COUNT) }),
+      periodic: record({ period: required(duration(1), 'Seconds') }),
+      revision: record({ retention: required(COUNT) }),
     }),
   ),
-  bcryptCost: perhaps(integer(4, MOST_BCRYPT_COST)),
-  authToken: perhaps(TEXT, 'As etcd’s --auth-token'),
-  authTokenTtl: perhaps(COUNT, 'Seconds'),
-  maxTxnOps: perhaps(COUNT),
-  maxRequestBytes: perhaps(COUNT),
-  watchProgressNotifyInterval: perhaps(duration(1), 'Seconds'),
-  strictReconfigCheck: perhaps(flag),
-  maxLearners: perhaps(COUNT),
-  featureGates: perhaps(list(word('LeaseCheckpoint', 'LeaseCheckpointPersist'), { most: 2 })),
+  bcryptCost: optional(integer(4, MAX_BCRYPT_COST)),
+  authToken: optional(TEXT, 'As etcd’s --auth-token'),
+  authTokenTtl: optional(COUNT, 'Seconds'),
+  maxTxnOps: optional(COUNT),
+  maxRequestBytes: optional(COUNT),
+  watchProgressNotifyInterval: optional(duration(1), 'Seconds'),
+  strictReconfigCheck: optional(flag),
+  maxLearners: optional(COUNT),
+  featureGates: optional(list(word('LeaseCheckpoint', 'LeaseCheckpointPersist'), { most: 2 })),
 });
 
-const RESTORE = record<RestoreOptions>({ bumpRevision: usually(NUMBER, 0), markCompacted: usually(flag, false) });
+const RESTORE = record<RestoreOptions>({ bumpRevision: withDefault(NUMBER, 0), markCompacted: withDefault(flag, false) });
 
 const FIELDS = record<Scenario>({
-  seed: usually(integer(1 - 2 ** 32, 2 ** 32 - 1), 1, 'Seed of all randomness'),
-  members: usually(MEMBER, 5, 'Number of founding members'),
-  epoch: usually(scaled(1_000, 0, 2 ** 52), 1_767_225_600_000, 'Wall time at the start, in seconds since 1970'),
-  latency: usually(duration(1), 10 * MILLISECOND, 'From member to member, one way, in seconds'),
-  jitter: usually(duration(0), 2 * MILLISECOND, 'Maximum deviation from the latency, in seconds'),
-  uneven: usually(byLink(duration(1)), {}, 'Links that differ: { "1-3": 0.08 } both ways, "1>3" one way, in seconds'),
-  clientLatency: usually(duration(1), 1 * MILLISECOND, 'Between a client and a member, one way, in seconds'),
-  diskSync: usually(duration(0), 2 * MILLISECOND, 'Duration of a disk sync, in seconds'),
-  storageWrites: usually(word('sync', 'async'), 'sync'),
-  preVote: usually(flag, true),
-  checkQuorum: usually(flag, true),
-  boot: usually(word('lean', 'etcd'), 'etcd', 'Whether the log begins as a real etcd’s, or empty'),
-  snapshotCount: usually(COUNT, 10_000),
-  catchUpEntries: usually(integer(0, Number.MAX_SAFE_INTEGER), 5_000),
-  electionTimeouts: perhaps(
+  seed: withDefault(integer(1 - 2 ** 32, 2 ** 32 - 1), 1, 'Seed of all randomness'),
+  members: withDefault(MEMBER, 5, 'Number of founding members'),
+  epoch: withDefault(scaled(1_000, 0, 2 ** 52), 1_767_225_600_000, 'Wall time at the start, in seconds since 1970'),
+  latency: withDefault(duration(1), 10 * MILLISECOND, 'From member to member, one way, in seconds'),
+  jitter: withDefault(duration(0), 2 * MILLISECOND, 'Maximum deviation from the latency, in seconds'),
+  uneven: withDefault(byLink(duration(1)), {}, 'Links that differ: { "1-3": 0.08 } both ways, "1>3" one way, in seconds'),
+  clientLatency: withDefault(duration(1), 1 * MILLISECOND, 'Between a client and a member, one way, in seconds'),
+  diskSync: withDefault(duration(0), 2 * MILLISECOND, 'Duration of a disk sync, in seconds'),
+  storageWrites: withDefault(word('sync', 'async'), 'sync'),
+  preVote: withDefault(flag, true),
+  checkQuorum: withDefault(flag, true),
+  boot: withDefault(word('lean', 'etcd'), 'etcd', 'Whether the log begins as a real etcd’s, or empty'),
+  snapshotCount: withDefault(COUNT, 10_000),
+  catchUpEntries: withDefault(integer(0, Number.MAX_SAFE_INTEGER), 5_000),
+  electionTimeouts: optional(
     byMember(list(TICKS, { least: 1, most: 1_000 })),
     'By member: { "2": [15, 12] }, in ticks of 0.1 seconds',
   ),
-  logs: perhaps(byMember(LOG), 'Initial logs, by member; only where boot is lean'),
-  oneEntry: perhaps(flag, 'Whether an append carries one entry at most'),
-  options: perhaps(OPTIONS, 'Flags of the members’ processes'),
-  quotaBytes: usually(NUMBER, 0, 'Of each member’s store, in bytes; 0: 2 GiB; below 0: none'),
-  bandwidth: usually(COUNT, 10_000_000, 'Bytes of a snapshot that a link carries in a second'),
-  naming: usually(word('explorer', 'loopback'), 'explorer'),
-  clientPorts: perhaps(list(integer(1, 65_535), { most: MAX_MEMBERS }), 'The members’ client ports on 127.0.0.1, in order'),
-  snapshot: perhaps(BYTES, 'A file from snapshot save that the members start from'),
-  restoreOptions: perhaps(RESTORE),
+  logs: optional(byMember(LOG), 'Initial logs, by member; only where boot is lean'),
+  oneEntry: optional(flag, 'Whether an append carries one entry at most'),
+  options: optional(OPTIONS, 'Flags of the members’ processes'),
+  quotaBytes: withDefault(NUMBER, 0, 'Of each member’s store, in bytes; 0: 2 GiB; below 0: none'),
+  bandwidth: withDefault(COUNT, 10_000_000, 'Bytes of a snapshot that a link carries in a second'),
+  naming: withDefault(word('explorer', 'loopback'), 'explorer'),
+  clientPorts: optional(list(integer(1, 65_535), { most: MAX_MEMBERS }), 'The members’ client ports on 127.0.0.1, in order'),
+  snapshot: optional(BYTES, 'A file from snapshot save that the members start from'),
+  restoreOptions: optional(RESTORE),
 });
 
 export const SCENARIO: Shape<Scenario> = {
@@ -89,17 +89,17 @@ export const SCENARIO: Shape<Scenario> = {
 };
 
 /** Checks the constraints that span several fields. */
-function checkConsistency(scenario: Scenario, spot: Spot): Flaw | undefined {
+function checkConsistency(scenario: Scenario, spot: CheckContext): ShapeError | undefined {
   const { latency, jitter, uneven, options, snapshot, restoreOptions } = scenario;
-  if (latency <= jitter) return flawAt(inside(spot, 'latency'), { code: 'latency' });
-  if (Object.values(uneven).some((time) => time <= jitter)) return flawAt(inside(spot, 'uneven'), { code: 'latency' });
-  if (!areLogsPossible(scenario)) return flawAt(inside(spot, 'logs'), { code: 'logs' });
+  if (latency <= jitter) return errorAt(inside(spot, 'latency'), { code: 'latency' });
+  if (Object.values(uneven).some((time) => time <= jitter)) return errorAt(inside(spot, 'uneven'), { code: 'latency' });
+  if (!areLogsPossible(scenario)) return errorAt(inside(spot, 'logs'), { code: 'logs' });
   const why = options && optionsError(options);
-  if (why !== undefined) return flawAt(inside(spot, 'options'), { code: 'flags', why });
+  if (why !== undefined) return errorAt(inside(spot, 'options'), { code: 'flags', why });
   const saved = snapshot === undefined ? undefined : decodeSnapshotFile(snapshot);
-  if (saved?.ok === false) return flawAt(inside(spot, 'snapshot'), { code: 'snapshot' });
+  if (saved?.ok === false) return errorAt(inside(spot, 'snapshot'), { code: 'snapshot' });
   if (restoreOptions === undefined) return undefined;
   const { bumpRevision, markCompacted } = restoreOptions;
   const isValid = saved !== undefined && readRestoreOptions(String(bumpRevision), markCompacted, saved.value.kv.revision).ok;
-  return isValid ? undefined : flawAt(inside(spot, 'restoreOptions'), { code: 'snapshot' });
+  return isValid ? undefined : errorAt(inside(spot, 'restoreOptions'), { code: 'snapshot' });
 }

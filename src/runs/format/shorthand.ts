@@ -7,20 +7,20 @@ import { BYTES } from './units.ts';
 
 /** Shorthand keys, for requests that have only a key (and a value, for `put`). */
 const TYPES = { put: 'put', get: 'range', del: 'deleteRange', watch: 'watch' } as const;
-export type ShortWord = keyof typeof TYPES;
+export type ShorthandKey = keyof typeof TYPES;
 
 const PAIR = list(BYTES, { least: 2, most: 2 });
 
 /** The shorthand that expresses the whole request, if there is one. */
-export function shortWordOf(request: ApiRequest): ShortWord | undefined {
-  const words = Object.keys(TYPES) as ShortWord[]; // its own names
+export function shorthandKeyOf(request: ApiRequest): ShorthandKey | undefined {
+  const words = Object.keys(TYPES) as ShorthandKey[]; // its own names
   const word = words.find((each) => TYPES[each] === request.type);
   if (word === undefined) return undefined;
   const fields = Object.keys(REQUEST.write(request) as JsonObject); // a record's
   return fields.every((name) => name === 'type' || name === 'key' || (name === 'value' && word === 'put')) ? word : undefined;
 }
 
-export function shortly(word: ShortWord): Shape<ApiRequest> {
+export function shorthand(word: ShorthandKey): Shape<ApiRequest> {
   const type = TYPES[word];
   if (word !== 'put') {
     return {

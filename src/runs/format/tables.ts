@@ -1,6 +1,6 @@
 /** Shapes of the scenario's per-member and per-link settings. */
 import type { SimTime } from '../../sim/index.ts';
-import { flawAt, inside, isObject, type Json, type JsonObject, type Shape } from '../shape/shape.ts';
+import { errorAt, inside, isObject, type Json, type JsonObject, type Shape } from '../shape/shape.ts';
 
 /** By ordinal. */
 export function byMember<T>(each: Shape<T>): Shape<Readonly<Record<number, T>>> {
@@ -24,7 +24,7 @@ export function byLink(each: Shape<SimTime>): Shape<Readonly<Record<string, SimT
       const seen = new Set<string>();
       for (const name of Object.keys(json as JsonObject)) {
         const twice = directed(name).find((link) => seen.has(link));
-        if (twice !== undefined) return flawAt(inside(spot, name), { code: 'twice', value: twice });
+        if (twice !== undefined) return errorAt(inside(spot, name), { code: 'twice', value: twice });
         for (const link of directed(name)) seen.add(link);
       }
       return undefined;
@@ -54,10 +54,10 @@ function directed(name: string): readonly string[] {
 
 function table<T>(names: RegExp, each: Shape<T>): Shape<unknown>['check'] {
   return (json, spot) => {
-    if (!isObject(json)) return flawAt(spot, { code: 'kind', expected: 'object' });
+    if (!isObject(json)) return errorAt(spot, { code: 'kind', expected: 'object' });
     for (const [name, item] of Object.entries(json)) {
       const there = inside(spot, name);
-      const flaw = names.test(name) ? each.check(item, there) : flawAt(there, { code: 'unknown' });
+      const flaw = names.test(name) ? each.check(item, there) : errorAt(there, { code: 'unknown' });
       if (flaw !== undefined) return flaw;
     }
     return undefined;

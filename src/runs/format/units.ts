@@ -1,12 +1,12 @@
 /** Shapes that many fields share. */
 import { MAX_MEMBERS, SECOND, type SimTime } from '../../sim/index.ts';
-import { LAST_MOMENT, MOST_TEXT } from '../model/limits.ts';
+import { MAX_RUN_TIME, MAX_TEXT_LENGTH } from '../model/limits.ts';
 import { named } from '../shape/containers.ts';
 import type { Shape } from '../shape/shape.ts';
 import { bytes, integer, scaled, text } from '../shape/values.ts';
 
 export const BYTES = named('bytes', () => bytes);
-export const TEXT = text(MOST_TEXT);
+export const TEXT = text(MAX_TEXT_LENGTH);
 /** The range supported for etcd's 64-bit integers. */
 export const NUMBER = integer(Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER);
 /** An ordinal: 1 is n1. */
@@ -14,6 +14,6 @@ export const MEMBER = integer(1, MAX_MEMBERS);
 export const CLIENT = integer(1, 1_000_000);
 export const CALL = integer(1, Number.MAX_SAFE_INTEGER);
 /** Virtual time since the run's start, in seconds. */
-export const MOMENT: Shape<SimTime> = scaled(SECOND, 0, LAST_MOMENT);
+export const MOMENT: Shape<SimTime> = scaled(SECOND, 0, MAX_RUN_TIME);
 /** In seconds, up to a century, so that a double still resolves microseconds. @param least µs */
 export const duration = (least: SimTime): Shape<SimTime> => scaled(SECOND, least, 100 * 365 * 24 * 3600 * SECOND);

@@ -5,7 +5,7 @@ import type { JournalEntry, Scenario, SimTime } from '../../sim/index.ts';
 export const FORMAT_VERSION = 1;
 
 /** Scenario and journal determine the run. The other fields affect only its display. */
-export interface KeptRun {
+export interface SavedRun {
   /** '' if untitled. */
   readonly title: string;
   readonly scenario: Scenario;
@@ -98,7 +98,7 @@ export interface RunningCommand {
 }
 
 /** A text in one language, or in English and Chinese. */
-export type Saying = string | { readonly en: string; readonly zh: string };
+export type MarkText = string | { readonly en: string; readonly zh: string };
 
 export type Mark = Caption | Question;
 
@@ -113,7 +113,7 @@ export type Topic = (typeof TOPICS)[number];
 export interface Caption {
   readonly type: 'caption';
   readonly at: SimTime;
-  readonly text: Saying;
+  readonly text: MarkText;
   readonly of?: Topic;
 }
 
@@ -121,17 +121,17 @@ export interface Caption {
 export interface Question {
   readonly type: 'question';
   readonly at: SimTime;
-  readonly text: Saying;
+  readonly text: MarkText;
   readonly of?: Topic;
   /** Two or more; at least one is correct. */
   readonly answers: readonly Answer[];
 }
 
 export interface Answer {
-  readonly text: Saying;
+  readonly text: MarkText;
   readonly isRight: boolean;
   /** Explains why the answer is right or wrong. */
-  readonly why: Saying;
+  readonly why: MarkText;
 }
 
 export interface MomentDigest {

@@ -1,5 +1,5 @@
 /** Shapes of containers: lists, records and tagged unions. */
-import { flawAt, inside, isObject, type Json, type JsonObject, type Shape, type Spot, unknownField } from './shape.ts';
+import { type CheckContext, errorAt, inside, isObject, type Json, type JsonObject, type Shape, unknownField } from './shape.ts';
 
 export function list<T>(
   each: Shape<T>,
@@ -7,9 +7,9 @@ export function list<T>(
 ): Shape<readonly T[]> {
   return {
     check(json, spot) {
-      if (!Array.isArray(json)) return flawAt(spot, { code: 'kind', expected: 'list' });
-      if (json.length < least) return flawAt(spot, { code: 'short', least });
-      if (json.length > most) return flawAt(spot, { code: 'long', most });
+      if (!Array.isArray(json)) return errorAt(spot, { code: 'kind', expected: 'list' });
+      if (json.length < least) return errorAt(spot, { code: 'short', least });
+      if (json.length > most) return errorAt(spot, { code: 'long', most });
       for (const [i, item] of json.entries()) {
         const flaw = each.check(item, inside(spot, i));
         if (flaw !== undefined) return flaw;
@@ -33,18 +33,18 @@ export interface Field<T> {
 }
 
 /** A required field. @param about its description in the JSON Schema */
-export function needed<T>(shape: Shape<T>, about?: string): Field<T> {
+export function required<T>(shape: Shape<T>, about?: string): Field<T> {
   return { ...shape, schema: describe(shape.schema, about), usual: undefined };
 }
 
 /** A field with a default, which is omitted when written. */
-export function usually<T>(shape: Shape<T>, value: T, about?: string): Field<T> {
+export function withDefault<T>(shape: Shape<T>, value: T, about?: string): Field<T> {
   const schema = { ...describe(shape.schema, about), default: shape.write(value) };
   return { ...shape, schema, usual: { value } };
 }
 
 /** An optional field without a default. */
-export function perhaps<T>(shape: Shape<T>, about?: string): Field<T | undefined> {
+export function optional<T>(shape: Shape<T>, about?: string): Field<T | undefined> {
   return {
     check: shape.check,
     read: shape.read,
@@ -62,7 +62,7 @@ export function record<T extends object>(fields: Fields<T>, others: 'refused' | 
   const known = new Set<string>(entries.map(([name]) => name));
   return {
     check(json, spot) {
-      if (!isObject(json)) return flawAt(spot, { code: 'kind', expected: 'object' });
+      if (!isObject(json)) return errorAt(spot, { code: 'kind', expected: 'object' });
       for (const name of Object.keys(json)) {
         if (known.has(name)) continue;
         // Next to the field that it resembles, an ignorable field is more likely an annotation than a misspelling.
@@ -70,7 +70,7 @@ export function record<T extends object>(fields: Fields<T>, others: 'refused' | 
           name,
           others === 'refused' ? [...known] : [...known].filter((other) => json[other] === undefined),
         );
-        const flaw = flawAt(inside(spot, name), problem);
+        const flaw = errorAt(inside(spot, name), problem);
         // A misspelled required field is reported as the misspelling, not as missing.
         const isRequired = entries.some(([other, { usual }]) => other === problem.suggestion && usual === undefined);
         if (others === 'refused' || isRequired) return flaw;
@@ -79,7 +79,7 @@ export function record<T extends object>(fields: Fields<T>, others: 'refused' | 
       for (const [name, field] of entries) {
         const item = json[name];
         const there = inside(spot, name);
-        if (item === undefined && field.usual === undefined) return flawAt(there, { code: 'missing' });
+        if (item === undefined && field.usual === undefined) return errorAt(there, { code: 'missing' });
         const flaw = item === undefined ? undefined : field.check(item, there);
         if (flaw !== undefined) return flaw;
       }
@@ -127,10 +127,10 @@ export function variants<Tag extends string, T extends { readonly [Name in Tag]:
   };
   return {
     check(json, spot) {
-      if (!isObject(json)) return flawAt(spot, { code: 'kind', expected: 'object' });
+      if (!isObject(json)) return errorAt(spot, { code: 'kind', expected: 'object' });
       const { name, rest } = split(json);
       const shape = typeof name === 'string' ? byName.get(name) : undefined;
-      return shape === undefined ? flawAt(inside(spot, tag), { code: 'word', words }) : shape.check(rest, spot);
+      return shape === undefined ? errorAt(inside(spot, tag), { code: 'word', words }) : shape.check(rest, spot);
     },
     read(json) {
       const { name, rest } = split(json);
@@ -156,7 +156,7 @@ export function named<T>(name: string, make: () => Shape<T>): Named<T> {
     return made;
   };
   return {
-    check: (json, spot: Spot) => shape().check(json, spot),
+    check: (json, spot: CheckContext) => shape().check(json, spot),
     read: (json) => shape().read(json),
     write: (value) => shape().write(value),
     schema: { $ref: `#/definitions/${name}` },

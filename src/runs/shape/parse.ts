@@ -5,7 +5,7 @@
 import { fail, ok, type Result } from '../../base/index.ts';
 import type { Json } from './shape.ts';
 
-export interface JsonFlaw {
+export interface JsonError {
   /** `text`: a syntax error; `twice`: a duplicate key; `many`: too many values. */
   readonly code: 'text' | 'twice' | 'many';
   /** Position in the text. */
@@ -16,7 +16,7 @@ export interface JsonFlaw {
 const MAX_DEPTH = 100;
 
 /** @param most maximum number of values */
-export function parseJson(text: string, most: number): Result<Json, JsonFlaw> {
+export function parseJson(text: string, most: number): Result<Json, JsonError> {
   const parser: Parser = { text, most, at: 0, depth: 0, flaw: undefined, way: [], reached: 0, found: 0 };
   const json = parseAll(parser);
   return json === undefined ? fail(parser.flaw ?? { code: 'text', at: parser.at }) : ok(json);
@@ -36,7 +36,7 @@ interface Parser {
   most: number;
   at: number;
   depth: number;
-  flaw: JsonFlaw | undefined;
+  flaw: JsonError | undefined;
   /** Number of path segments matched so far, and the offset of the last one. */
   reached: number;
   found: number;
@@ -162,7 +162,7 @@ function moveTo(parser: Parser, at: number): undefined {
   return undefined;
 }
 
-function stop(parser: Parser, code: JsonFlaw['code'], at: number): undefined {
+function stop(parser: Parser, code: JsonError['code'], at: number): undefined {
   parser.flaw ??= { code, at };
   return undefined;
 }

@@ -8,38 +8,38 @@ export interface JsonObject {
 }
 
 /** A JSON path, as a linked list from the leaf to the root. */
-export interface Trail {
-  readonly up: Trail | undefined;
+export interface JsonPath {
+  readonly up: JsonPath | undefined;
   readonly key: string | number;
 }
 
 /** A validation error and its path. */
-export interface Flaw {
-  readonly trail: Trail | undefined;
+export interface ShapeError {
+  readonly trail: JsonPath | undefined;
   readonly problem: Problem;
 }
 
 /** The context of a validation. */
-export interface Spot {
-  readonly trail: Trail | undefined;
+export interface CheckContext {
+  readonly trail: JsonPath | undefined;
   /** Collects the unknown fields that can be ignored without changing the simulation. */
-  readonly ignored: Flaw[];
+  readonly ignored: ShapeError[];
 }
 
 export interface Shape<T> {
   /** Returns the first error. If there is none, `read` accepts the value. */
-  check(json: Json, spot: Spot): Flaw | undefined;
+  check(json: Json, spot: CheckContext): ShapeError | undefined;
   read(json: Json): T;
   write(value: T): Json;
   readonly schema: JsonObject;
 }
 
 /** The context of a child value. */
-export function inside(spot: Spot, key: string | number): Spot {
+export function inside(spot: CheckContext, key: string | number): CheckContext {
   return { trail: { up: spot.trail, key }, ignored: spot.ignored };
 }
 
-export function flawAt({ trail }: Spot, problem: Problem): Flaw {
+export function errorAt({ trail }: CheckContext, problem: Problem): ShapeError {
   return { trail, problem };
 }
 
@@ -50,7 +50,7 @@ export function unknownField(name: string, candidates: readonly string[]): Extra
 }
 
 /** Formats a path as `journal[3].put[0]`; '' for the root. */
-export function pathOf(trail: Trail | undefined): string {
+export function pathOf(trail: JsonPath | undefined): string {
   return keysOf(trail).reduce<string>(
     (path, key) => (typeof key === 'number' ? `${path}[${key}]` : path === '' ? key : `${path}.${key}`),
     '',
@@ -58,7 +58,7 @@ export function pathOf(trail: Trail | undefined): string {
 }
 
 /** The path's keys from the root to the leaf. */
-export function keysOf(trail: Trail | undefined): readonly (string | number)[] {
+export function keysOf(trail: JsonPath | undefined): readonly (string | number)[] {
   const keys: (string | number)[] = [];
   for (let step = trail; step !== undefined; step = step.up) keys.push(step.key);
   return keys.reverse();

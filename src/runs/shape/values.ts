@@ -1,7 +1,7 @@
 /** Shapes of scalar values. */
 import { type Bytes, base64Decode, base64Encode, type Id64, utf8Decode, utf8Encode } from '../../base/index.ts';
 import type { Kind, Problem } from '../model/errors.ts';
-import { flawAt, isObject, type Json, type JsonObject, type Shape } from './shape.ts';
+import { errorAt, isObject, type Json, type JsonObject, type Shape } from './shape.ts';
 
 export function integer(least: number, most: number): Shape<number> {
   const schema = { type: 'integer', minimum: least, maximum: most };
@@ -13,7 +13,7 @@ export function scaled(parts: number, least: number, most: number): Shape<number
   return {
     check(json, spot) {
       const problem = checkRange(json, least / parts, most / parts);
-      return problem && flawAt(spot, problem);
+      return problem && errorAt(spot, problem);
     },
     read: (json) => Math.round((json as number) * parts), // a number, as checked
     write: (value) => value / parts,
@@ -32,8 +32,8 @@ export const flag: Shape<boolean> = plain({ type: 'boolean' }, (json) => (typeof
 export function text(most: number): Shape<string> {
   return {
     check(json, spot) {
-      if (typeof json !== 'string') return flawAt(spot, kind('text'));
-      return json.length > most && countCharacters(json) > most ? flawAt(spot, { code: 'long', most }) : undefined;
+      if (typeof json !== 'string') return errorAt(spot, kind('text'));
+      return json.length > most && countCharacters(json) > most ? errorAt(spot, { code: 'long', most }) : undefined;
     },
     read: (json) => wellFormed(json as string), // as checked
     write: wellFormed,
@@ -63,7 +63,7 @@ export const bytes: Shape<Bytes> = {
     if (typeof json === 'string') return undefined;
     const coded = base64In(json);
     const isCoded = coded !== undefined && coded.length % 4 === 0 && BASE64.test(coded);
-    return isCoded ? undefined : flawAt(spot, kind('bytes'));
+    return isCoded ? undefined : errorAt(spot, kind('bytes'));
   },
   read: (json) => (typeof json === 'string' ? utf8Encode(json) : (base64Decode(base64In(json) ?? '') ?? '')), // as checked
   write(value) {
@@ -92,7 +92,7 @@ function plain<T extends Json>(schema: JsonObject, validate: (json: Json) => Pro
   return {
     check(json, spot) {
       const problem = validate(json);
-      return problem && flawAt(spot, problem);
+      return problem && errorAt(spot, problem);
     },
     read: (json) => json as T, // as checked
     write: (value) => value,

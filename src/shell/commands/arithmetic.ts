@@ -1,9 +1,9 @@
 /** The commands that rewritten arithmetic calls, and the check that keeps `expr` and `seq` from rounding. */
 import type { ExecResult } from 'just-bash/browser';
-import { ArithmeticError, evaluateArithmetic, type Scope } from '../utilities/evaluateArithmetic.ts';
-import type { Context } from '../session/host.ts';
-import { ended, failed } from '../system/result.ts';
 import { ARITHMETIC_FAILED, COMPARISONS } from '../rewrite/arithmetic.ts';
+import type { Context } from '../session/host.ts';
+import { exitWith, failed } from '../system/result.ts';
+import { ArithmeticError, evaluateArithmetic, type Scope } from '../utilities/evaluateArithmetic.ts';
 
 /** Runs `work` on the shell's variables, then stores what it assigned. An invalid expression exits with `failure`. */
 async function withScope(context: Context, failure: number, text: string, work: (scope: Scope) => ExecResult): Promise<ExecResult> {
@@ -26,7 +26,7 @@ export function printArithmetic(args: readonly string[], context: Context, statu
   const [, operator, ...operands] = args.length === 4 && args[0] === '-c' ? args : [];
   const text = operator === undefined ? args.join(' ') : operands.map((operand) => `(${operand.trim() || 0})`).join(operator);
   return withScope(context, ARITHMETIC_FAILED, text, (scope) => ({
-    ...ended(status),
+    ...exitWith(status),
     stdout: String(evaluateArithmetic(text, scope)),
   }));
 }
@@ -41,14 +41,14 @@ export function checkArithmetic(args: readonly string[], context: Context, statu
   const text = args.slice(isPrinted ? 1 : 0).join(' ');
   return withScope(context, ARITHMETIC_FAILED, text, (scope) => {
     evaluateArithmetic(text.replace(/^\w+=$/, ''), { ...scope, inspect });
-    return { ...ended(status), stdout: isPrinted ? text : '' };
+    return { ...exitWith(status), stdout: isPrinted ? text : '' };
   });
 }
 
 export function runLet(args: readonly string[], context: Context): Promise<ExecResult> {
   return withScope(context, 1, args.join(' '), (scope) => {
     const last = args.reduce((_, text) => evaluateArithmetic(text, scope), 0n);
-    return ended(last === 0n ? 1 : 0);
+    return exitWith(last === 0n ? 1 : 0);
   });
 }
 
@@ -68,11 +68,11 @@ export async function runTest([name = '', ...given]: readonly string[], { exec, 
     );
     if (invalid !== undefined) return failed(`bash: ${name}: ${invalid}: integer expression expected`, 2);
     const holds = evaluateArithmetic(`${BigInt(left)} ${operator} ${BigInt(right)}`, new Map<string, string>());
-    if (given.length === 3) return ended(holds === 1n ? 0 : 1);
+    if (given.length === 3) return exitWith(holds === 1n ? 0 : 1);
     args.push(String(holds), '=', '1');
     at += 2;
   }
-  return (await exec?.('test', { cwd, env: Object.fromEntries(env), args })) ?? ended(2);
+  return (await exec?.('test', { cwd, env: Object.fromEntries(env), args })) ?? exitWith(2);
 }
 
 /** True if `expr` or `seq` would compute with, or has printed, an integer that a double may have rounded. */

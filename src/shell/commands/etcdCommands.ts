@@ -9,10 +9,10 @@ import {
   type RunningProgram,
   runProgram,
 } from '../../console/index.ts';
-import { bytesOf, isGiven } from '../rewrite/streams.ts';
-import { readBytes, saveBytes } from '../system/fileSystem.ts';
+import { hasPipedInput, stdinBytes } from '../rewrite/streams.ts';
 import { type Context, type Host, variablesIn } from '../session/host.ts';
 import { toBytes, toText } from '../system/binaryText.ts';
+import { readBytes, saveBytes } from '../system/fileSystem.ts';
 import { failed } from '../system/result.ts';
 
 /** Linux's limit for one argument, in bytes: MAX_ARG_STRLEN without the NUL. */
@@ -25,15 +25,15 @@ interface Begun {
 }
 
 /** Starts a program. Its output goes to `print`, and to the terminal if `print` returns false. */
-export function begin(
+export function startConsoleProgram(
   host: Host,
   words: readonly string[],
   context: Context,
   print: (to: 'stdout' | 'stderr', data: Bytes) => boolean,
 ): Begun {
-  const marks = host.endsOf(context);
-  const stdin = bytesOf(context.stdin, marks);
-  const isPiped = isGiven(marks) || stdin !== '';
+  const marks = host.streamsOf(context);
+  const stdin = stdinBytes(context.stdin, marks);
+  const isPiped = hasPipedInput(marks) || stdin !== '';
   const options: CommandOptions = {
     ...host.script.options,
     env: variablesIn(context),
@@ -44,7 +44,7 @@ export function begin(
   const plain = words.map((each) => each.replaceAll('\0', ''));
   const files: Promise<void>[] = [];
   const { cwd } = context;
-  const { fs } = host.home;
+  const { fs } = host.session;
   let end = (_exit: ProgramExit): void => {};
   const exit = new Promise<ProgramExit>((resolve) => {
     end = resolve;
@@ -62,7 +62,7 @@ export function begin(
       if (!marks.includes('o') || !/^(?:nothingFound|noSuchKey)$/.test(hint.code)) host.io.hint(hint);
     },
     load: (path) => readBytes(fs, cwd, path),
-    disk: host.home.diskAt(cwd),
+    disk: host.session.diskAt(cwd),
     save: (name, data, path) => {
       files.push(saveBytes(fs, cwd, path, data));
       host.io.save?.(name, data, path);
@@ -82,8 +82,8 @@ export function begin(
 }
 
 /** Runs a program to its end. */
-export async function runOurs(host: Host, words: readonly string[], context: Context): Promise<ExecResult> {
-  const ends = host.endsOf(context);
+export async function runConsoleProgram(host: Host, words: readonly string[], context: Context): Promise<ExecResult> {
+  const ends = host.streamsOf(context);
   if (words.some((each) => toBytes(each).length > LONGEST_ARGUMENT))
     return host.show(failed('bash: /usr/local/bin/etcdctl: Argument list too long', 126), ends, { code: 'longArgument' });
   const head = /h(\d+),/.exec(ends)?.[1];
@@ -92,7 +92,7 @@ export async function runOurs(host: Host, words: readonly string[], context: Con
   const stopAtHead = (): void => {
     if (head !== undefined && kept.stdout.split('\n').length > Number(head)) program?.kill();
   };
-  const begun = begin(host, words, context, (to, data) => {
+  const begun = startConsoleProgram(host, words, context, (to, data) => {
     if (!ends.includes(to === 'stdout' ? 'o' : 'e')) {
       if (to === 'stderr' || !ends.includes('s')) return false;
       host.io.stderr(data);
@@ -104,7 +104,7 @@ export async function runOurs(host: Host, words: readonly string[], context: Con
   });
   ({ program } = begun);
   stopAtHead();
-  const letGo = host.attend(program);
+  const letGo = host.attachForeground(program);
   const exit = await begun.exit;
   letGo();
   if (exit.signal === 'SIGINT') host.stop('SIGINT');

@@ -2,20 +2,20 @@
 import type { ExecResult } from 'just-bash/browser';
 import { type Bytes, utf8Decode } from '../../base/index.ts';
 import { type ProgramExit, quoteWord } from '../../console/index.ts';
-import { bytesOf } from '../rewrite/streams.ts';
-import { eventsIn, HAND_ON, type Variables } from '../rewrite/watchEvents.ts';
-import type { Held } from '../rewrite/execCommand.ts';
+import type { ExecCommand } from '../rewrite/execCommand.ts';
+import { stdinBytes } from '../rewrite/streams.ts';
+import { eventsIn, PRINT_EVENT_ARGS, type Variables } from '../rewrite/watchEvents.ts';
 import type { Context, Host } from '../session/host.ts';
-import { begin } from './etcdCommands.ts';
-import { ended, failed } from '../system/result.ts';
+import { exitWith, failed } from '../system/result.ts';
+import { startConsoleProgram } from './etcdCommands.ts';
 
-export async function runHolding(host: Host, { kind, words, command }: Held, context: Context): Promise<ExecResult> {
-  const ends = host.endsOf(context);
+export async function runWithExecCommand(host: Host, { kind, words, command }: ExecCommand, context: Context): Promise<ExecResult> {
+  const ends = host.streamsOf(context);
   const queue: Bytes[] = [];
   let exit: ProgramExit | undefined;
   let wake = (): void => {};
-  const asked = kind === 'lock' ? [...words, '--write-out=json'] : [...words, ...HAND_ON];
-  const begun = begin(host, ['etcdctl', ...asked], context, (to, data) => {
+  const asked = kind === 'lock' ? [...words, '--write-out=json'] : [...words, ...PRINT_EVENT_ARGS];
+  const begun = startConsoleProgram(host, ['etcdctl', ...asked], context, (to, data) => {
     if (to === 'stderr') return false;
     queue.push(data);
     wake();
@@ -27,7 +27,7 @@ export async function runHolding(host: Host, { kind, words, command }: Held, con
     wake();
   });
   host.onStop(() => program.interrupt());
-  const printed = { ...ended(0), stdoutKind: 'text' as const };
+  const printed = { ...exitWith(0), stdoutKind: 'text' as const };
   const show = (result: ExecResult): void => {
     const left = host.show(result, ends);
     printed.stdout += left.stdout;
@@ -35,7 +35,7 @@ export async function runHolding(host: Host, { kind, words, command }: Held, con
   };
   for (;;) {
     while (queue.length === 0 && exit === undefined) {
-      const letGo = host.attend(program);
+      const letGo = host.attachForeground(program);
       await new Promise<void>((resolve) => {
         wake = () => {
           letGo();
@@ -50,7 +50,7 @@ export async function runHolding(host: Host, { kind, words, command }: Held, con
       show(result);
       const status = result.exitCode;
       // Releasing the lock takes virtual time.
-      const letGo = host.attend(program);
+      const letGo = host.attachForeground(program);
       program.interrupt();
       await begun.exit;
       letGo();
@@ -60,7 +60,7 @@ export async function runHolding(host: Host, { kind, words, command }: Held, con
     for (const event of eventsIn(data))
       show(
         typeof event === 'string'
-          ? { ...ended(0), stdout: event, stdoutKind: 'text' }
+          ? { ...exitWith(0), stdout: event, stdoutKind: 'text' }
           : await runFor(host, command, event, context),
       );
   }
@@ -70,10 +70,10 @@ export async function runHolding(host: Host, { kind, words, command }: Held, con
 
 /** `watch k -- CMD | grep x`: runs CMD for each event that arrives on stdin. */
 export async function runForEvents(host: Host, command: readonly string[], context: Context): Promise<ExecResult> {
-  const ends = host.endsOf(context);
-  const printed = { ...ended(0), stdoutKind: 'text' as const };
-  for (const event of eventsIn(bytesOf(context.stdin, ends))) {
-    const result = typeof event === 'string' ? { ...ended(0), stdout: event } : await runFor(host, command, event, context);
+  const ends = host.streamsOf(context);
+  const printed = { ...exitWith(0), stdoutKind: 'text' as const };
+  for (const event of eventsIn(stdinBytes(context.stdin, ends))) {
+    const result = typeof event === 'string' ? { ...exitWith(0), stdout: event } : await runFor(host, command, event, context);
     const left = host.show(result, ends);
     printed.stdout += left.stdout;
     printed.stderr += left.stderr;
@@ -90,8 +90,9 @@ async function runFor(
   const { cwd, env, exec } = context;
   // As prefix assignments, the variables are exported to the command's children.
   const set = Object.entries(variables).map(([variable, value]) => `${variable}='${value.replaceAll("'", "'\\''")}' `);
-  const run = async () => (await exec?.(set.join('') + quoteWord(name), { cwd, env: Object.fromEntries(env), args })) ?? ended(127);
-  return await host.within(host.endsOf(context), run);
+  const run = async () =>
+    (await exec?.(set.join('') + quoteWord(name), { cwd, env: Object.fromEntries(env), args })) ?? exitWith(127);
+  return await host.withStreams(host.streamsOf(context), run);
 }
 
 /** The environment for a lock's command. @param answer etcdctl's JSON output, which has the lock's key */

@@ -2,7 +2,7 @@
 import type { ExecResult } from 'just-bash/browser';
 import { quoteWord, type Waiting } from '../../console/index.ts';
 import type { Context, Host } from '../session/host.ts';
-import { ended, failed } from '../system/result.ts';
+import { exitWith, failed } from '../system/result.ts';
 
 interface Wish {
   readonly isPatient: boolean;
@@ -15,9 +15,9 @@ interface Wish {
 }
 
 export async function runLocked(host: Host, args: readonly string[], context: Context): Promise<ExecResult> {
-  const { locks, fs } = host.home;
+  const { locks, fs } = host.session;
   const { shell } = host;
-  const ends = host.endsOf(context);
+  const ends = host.streamsOf(context);
   const wish = readWish(args);
   const [file = '', ...given] = wish.words;
   const [name, ...words] = given[0] === '-c' ? ['sh', ...given] : given;
@@ -26,15 +26,15 @@ export async function runLocked(host: Host, args: readonly string[], context: Co
   if (path === undefined) return host.show(failed(`flock: ${file}: Bad file descriptor`, 65), ends);
   if (wish.unlocks) {
     locks.releaseOne(shell, path);
-    return ended(0);
+    return exitWith(0);
   }
   if (!(await fs.exists(path))) await fs.writeFile(path, '');
   const isNew = await takeLock(host, descriptor, path, wish);
-  if (isNew === undefined) return ended(wish.conflict);
+  if (isNew === undefined) return exitWith(wish.conflict);
   if (isNew) host.onStop(() => locks.releaseOne(shell, path));
   const { exec, cwd, env } = context;
-  if (name === undefined || exec === undefined) return ended(0);
-  const result = await host.within(ends, () => exec(quoteWord(name), { cwd, env: Object.fromEntries(env), args: words }));
+  if (name === undefined || exec === undefined) return exitWith(0);
+  const result = await host.withStreams(ends, () => exec(quoteWord(name), { cwd, env: Object.fromEntries(env), args: words }));
   if (isNew) locks.releaseOne(shell, path);
   return host.show(result, ends);
 }
@@ -66,17 +66,18 @@ async function takeLock(
   path: string,
   { isPatient, patience }: Wish,
 ): Promise<boolean | undefined> {
-  const { home, shell, target } = host;
+  const { session, shell, target } = host;
   const since = target.now();
   const until = patience === undefined ? undefined : since + patience;
   for (
-    let free = home.locks.heldFrom(shell, descriptor, path);
+    let free = session.locks.heldFrom(shell, descriptor, path);
     free !== undefined;
-    free = home.locks.heldFrom(shell, descriptor, path)
+    free = session.locks.heldFrom(shell, descriptor, path)
   ) {
     if (!isPatient || (until !== undefined && target.now() >= until)) return undefined;
     const awaited = free;
-    const isHeld = () => home.locks.heldFrom(shell, descriptor, path) === awaited && (until === undefined || target.now() < until);
+    const isHeld = () =>
+      session.locks.heldFrom(shell, descriptor, path) === awaited && (until === undefined || target.now() < until);
     const waiting: Waiting = until === undefined ? { for: 'stream', since, input: false } : { for: 'sleep', since, until };
     let cancel = (): void => {};
     const slept = new Promise<void>((resolve) => {
@@ -84,11 +85,11 @@ async function takeLock(
       const timer = target.sleep(until - target.now(), resolve);
       cancel = () => timer.cancel();
     });
-    await host.pause(Promise.race([awaited, slept]), () => (isHeld() ? waiting : undefined), cancel);
+    await host.waitFor(Promise.race([awaited, slept]), () => (isHeld() ? waiting : undefined), cancel);
     cancel();
   }
   // Take it synchronously, because other waiters have been woken too.
-  return home.locks.take(shell, path, descriptor);
+  return session.locks.take(shell, path, descriptor);
 }
 
 /** The file that a descriptor is open on; undefined if it is closed. */

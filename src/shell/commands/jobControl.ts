@@ -2,8 +2,8 @@
 import type { ExecResult } from 'just-bash/browser';
 import type { Host } from '../session/host.ts';
 import { type Job, SIGNALS } from '../session/jobs.ts';
+import { exitWith, failed } from '../system/result.ts';
 import { parseOptions, unsupported } from '../utilities/options.ts';
-import { ended, failed } from '../system/result.ts';
 
 /** Linux's numbers. */
 const SIGNAL_NAMES: Readonly<Record<string, string>> = {
@@ -18,7 +18,7 @@ const SIGNAL_NAMES: Readonly<Record<string, string>> = {
 
 /** `wait`, `wait %1`, `wait $!`, `wait -n`. */
 export async function waitForJobs(host: Host, args: readonly string[], shell: string): Promise<ExecResult> {
-  const { jobs } = host.home;
+  const { jobs } = host.session;
   const parsed = parseOptions('bash: wait', 'n f', args);
   if (!parsed.ok) return parsed.error;
   const { options, operands: names } = parsed.value;
@@ -26,12 +26,12 @@ export async function waitForJobs(host: Host, args: readonly string[], shell: st
     const since = host.target.now();
     const end = Promise.race(among.map((job) => job.end));
     const isWaiting = () => among.every((job) => job.status === undefined);
-    await host.pause(end, () => (isWaiting() ? { for: 'stream', since, input: false } : undefined));
+    await host.waitFor(end, () => (isWaiting() ? { for: 'stream', since, input: false } : undefined));
     return await end;
   };
   if (options.some(([name]) => name === 'n')) {
     const among = names.length === 0 ? jobs.running(shell) : names.flatMap((name) => jobs.find(name) ?? []);
-    return ended(among.length === 0 ? 127 : await firstToEnd(among));
+    return exitWith(among.length === 0 ? 127 : await firstToEnd(among));
   }
   if (names.length === 0) for (const job of jobs.running(shell)) await firstToEnd([job]);
   let status = 0;
@@ -39,29 +39,29 @@ export async function waitForJobs(host: Host, args: readonly string[], shell: st
     const job = jobs.find(name);
     status = job === undefined ? (jobs.statusOf(name) ?? 127) : await firstToEnd([job]);
   }
-  return ended(status);
+  return exitWith(status);
 }
 
 /** `fg %1`: resumes the job and gives it Ctrl-C. */
-export async function bringBack(host: Host, [name = '%%']: readonly string[]): Promise<ExecResult> {
-  const job = host.home.jobs.find(name);
+export async function resumeInForeground(host: Host, [name = '%%']: readonly string[]): Promise<ExecResult> {
+  const job = host.session.jobs.find(name);
   if (job === undefined) return noSuchJob('fg', name);
   host.io.stdout(`${job.text}\n`, undefined);
-  const detach = host.attend(job.program);
-  host.home.jobs.signal(job, 'CONT');
+  const detach = host.attachForeground(job.program);
+  host.session.jobs.signal(job, 'CONT');
   const status = await job.end;
   detach();
-  return ended(status);
+  return exitWith(status);
 }
 
 /** `bg %1`: resumes a stopped job. */
 export function resumeInBackground(host: Host, names: readonly string[]): ExecResult {
   for (const name of names.length === 0 ? ['%%'] : names) {
-    const job = host.home.jobs.find(name);
+    const job = host.session.jobs.find(name);
     if (job === undefined) return noSuchJob('bg', name);
-    host.home.jobs.signal(job, 'CONT');
+    host.session.jobs.signal(job, 'CONT');
   }
-  return ended(0);
+  return exitWith(0);
 }
 
 function noSuchJob(builtin: string, name: string): ExecResult {
@@ -70,7 +70,7 @@ function noSuchJob(builtin: string, name: string): ExecResult {
 
 /** `kill %1`, `kill -9 $!`, `kill -s STOP $!`. Signals every job that exists. @returns undefined if an operand names no job */
 export async function killJobs(host: Host, args: readonly string[]): Promise<ExecResult | undefined> {
-  const { jobs } = host.home;
+  const { jobs } = host.session;
   const [first = '', second = ''] = args;
   const [given, length] = /^-[sn]$/.test(first) ? [second, 2] : /^-[^-]/.test(first) ? [first.slice(1), 1] : ['TERM', 0];
   const signal = SIGNAL_NAMES[given] ?? given.toUpperCase().replace(/^SIG/, '');
@@ -86,5 +86,5 @@ export async function killJobs(host: Host, args: readonly string[]): Promise<Exe
     // bash also resumes a job that is named by a job specification, so that it can handle these two.
     if (names[at]?.startsWith('%') && /^(?:TERM|HUP)$/.test(signal)) jobs.signal(job, 'CONT');
   }
-  return names.length === 0 || found.includes(undefined) ? undefined : ended(0);
+  return names.length === 0 || found.includes(undefined) ? undefined : exitWith(0);
 }

@@ -1,25 +1,25 @@
 /** Buffers the output of a streaming command and hands it out in batches, for the loop that {@link rewriteStream} generates. */
 import type { ExecResult } from 'just-bash/browser';
 import type { ProgramExit, RunningProgram } from '../../console/index.ts';
-import { bytesOf } from '../rewrite/streams.ts';
+import { stdinBytes } from '../rewrite/streams.ts';
 import { type Context, type Host, never } from '../session/host.ts';
-import { begin } from './etcdCommands.ts';
 import { toText } from '../system/binaryText.ts';
-import { ended } from '../system/result.ts';
+import { exitWith } from '../system/result.ts';
+import { startConsoleProgram } from './etcdCommands.ts';
 
-export class Flow {
+export class OutputStream {
   readonly #program: RunningProgram;
   /** Output that has not been handed out yet. */
   #lines = '';
   #exit: ProgramExit | undefined;
   #wake = (): void => {};
   /** The downstream `while` loop has read the whole batch. */
-  isDry = true;
+  isDrained = true;
   /** The number of lines that a downstream `head` has passed. */
   taken = 0;
 
   constructor(host: Host, words: readonly string[], context: Context) {
-    const { program, exit } = begin(host, words, context, (to, data) => {
+    const { program, exit } = startConsoleProgram(host, words, context, (to, data) => {
       if (to === 'stderr') return false;
       this.#lines += data;
       this.#wake();
@@ -35,9 +35,9 @@ export class Flow {
 
   /** Waits for a complete line. Fails once the stream has ended. */
   async more(host: Host, isLoop: boolean): Promise<ExecResult> {
-    if (isLoop && !this.isDry) this.end();
+    if (isLoop && !this.isDrained) this.end();
     while (!this.#lines.includes('\n') && this.#exit === undefined) {
-      const letGo = host.attend(this.#program);
+      const letGo = host.attachForeground(this.#program);
       await new Promise<void>((resolve) => {
         // Detach at once: the script then counts as busy, so no virtual time passes until the batch is processed.
         this.#wake = () => {
@@ -50,7 +50,7 @@ export class Flow {
       host.stop('SIGINT');
       return await never();
     }
-    return ended(this.#lines === '' ? 1 : 0);
+    return exitWith(this.#lines === '' ? 1 : 0);
   }
 
   /** Takes all complete lines, and the remainder once the command has exited. */
@@ -58,13 +58,13 @@ export class Flow {
     const until = this.#exit === undefined ? this.#lines.lastIndexOf('\n') + 1 : this.#lines.length;
     const taken = this.#lines.slice(0, until);
     this.#lines = this.#lines.slice(until);
-    this.isDry = false;
+    this.isDrained = false;
     return toText(taken);
   }
 
   /** `head -n COUNT` across all batches. */
   head(context: Context, count: number): string {
-    const lines = bytesOf(context.stdin, '').split(/(?<=\n)/);
+    const lines = stdinBytes(context.stdin, '').split(/(?<=\n)/);
     const passed = lines.slice(0, Math.max(0, count - this.taken));
     this.taken += passed.length;
     if (this.taken >= count) this.end();

@@ -4,40 +4,40 @@
  */
 import { type CustomCommand, defineCommand, type ExecResult, getCommandNames } from 'just-bash/browser';
 import { below } from '../../base/index.ts';
-import { COMMAND_NAMES, hintForFailed, hintForProgram, quoteWord, sayMissing } from '../../console/index.ts';
-import { checkArithmetic, isRounded, printArithmetic, runLet, runTest } from './arithmetic.ts';
-import { runAwk } from '../utilities/awk.ts';
-import { adaptArguments, adaptResult, BYTEWISE, describeTime } from '../utilities/coreutilsFixes.ts';
-import { bytesOf, ENDS, SHELL, TRACED } from '../rewrite/streams.ts';
-import { FAILED, TESTED } from '../rewrite/errorTrap.ts';
-import { copyBlocks, copyText, readBytes } from '../system/fileSystem.ts';
-import { adaptFilter } from '../utilities/filterPrograms.ts';
-import { runLocked } from './flock.ts';
-import { Flow } from './outputStream.ts';
-import { runGrep } from '../utilities/grep.ts';
-import { heldIn } from '../rewrite/execCommand.ts';
-import { runForEvents, runHolding } from './execCommand.ts';
-import { type Context, type Host, never } from '../session/host.ts';
-import { readInner } from '../rewrite/childScript.ts';
-import { bringBack, killJobs, resumeInBackground, waitForJobs } from './jobControl.ts';
-import { runJq } from '../utilities/jq.ts';
-import { isShellName } from '../system/commandNames.ts';
-import { checkOptions, unsupported } from '../utilities/options.ts';
-import { runOurs } from './etcdCommands.ts';
-import { runPrintf } from '../utilities/printf.ts';
-import { toBytes, toText } from '../system/binaryText.ts';
-import { ended, failed } from '../system/result.ts';
-import { LAST_JOB, OWN } from '../rewrite/rewrite.ts';
+import { COMMAND_NAMES, formatMissingProgram, hintForFailedProgram, hintForProgram, quoteWord } from '../../console/index.ts';
 import { ARITHMETIC } from '../rewrite/arithmetic.ts';
-import { runWithin } from './timeout.ts';
-import { adaptTimes } from '../utilities/fileTimes.ts';
-import type { Tool } from '../utilities/tool.ts';
-import { headButLast, TOOLS } from '../utilities/tools.ts';
-import { setTrap } from '../session/traps.ts';
+import { readChildScript } from '../rewrite/childScript.ts';
+import { FAILED, TESTED } from '../rewrite/errorTrap.ts';
+import { findExecCommand } from '../rewrite/execCommand.ts';
+import { INTERNAL_COMMANDS, LAST_JOB } from '../rewrite/rewrite.ts';
+import { SHELL, STREAMS_VARIABLE, stdinBytes, TRACED } from '../rewrite/streams.ts';
 import { sourcesIn } from '../rewrite/syntaxTree.ts';
-import { repeatCommand } from './watch.ts';
 import { isWatchUtility } from '../rewrite/watchUsage.ts';
-import { callWithItems } from '../utilities/xargs.ts';
+import { type Context, type Host, never } from '../session/host.ts';
+import { setTrap } from '../session/traps.ts';
+import { toBytes, toText } from '../system/binaryText.ts';
+import { isShellName } from '../system/commandNames.ts';
+import { copyText, readBytes, runDd } from '../system/fileSystem.ts';
+import { exitWith, failed } from '../system/result.ts';
+import { runAwk } from '../utilities/awk.ts';
+import { adaptArguments, adaptResult, BYTEWISE, formatTime } from '../utilities/coreutilsFixes.ts';
+import { adaptTimes } from '../utilities/fileTimes.ts';
+import { adaptFilter } from '../utilities/filterPrograms.ts';
+import { runGrep } from '../utilities/grep.ts';
+import { runJq } from '../utilities/jq.ts';
+import { checkOptions, unsupported } from '../utilities/options.ts';
+import { runPrintf } from '../utilities/printf.ts';
+import type { Tool } from '../utilities/tool.ts';
+import { negativeHead, TOOLS } from '../utilities/tools.ts';
+import { runXargs } from '../utilities/xargs.ts';
+import { checkArithmetic, isRounded, printArithmetic, runLet, runTest } from './arithmetic.ts';
+import { runConsoleProgram } from './etcdCommands.ts';
+import { runForEvents, runWithExecCommand } from './execCommand.ts';
+import { runLocked } from './flock.ts';
+import { killJobs, resumeInBackground, resumeInForeground, waitForJobs } from './jobControl.ts';
+import { OutputStream } from './outputStream.ts';
+import { runWithTimeout } from './timeout.ts';
+import { repeatCommand } from './watch.ts';
 
 const BUNDLED: ReadonlySet<string> = new Set(getCommandNames());
 
@@ -50,47 +50,47 @@ type Run = (args: string[], context: Context) => Promise<ExecResult>;
 /** @param hear called before each command; returns false if the script has been stopped */
 export function commandsOf(
   host: Host,
-  jobs: Parameters<Host['startBeside']>[0][],
+  jobs: Parameters<Host['startJob']>[0][],
   hear: (context: Context) => boolean,
 ): CustomCommand[] {
   const own = (name: string, run: Run): CustomCommand =>
     defineCommand(name, async (args, context) => {
       if (!hear(context)) return await never();
-      const told = name === OWN.wait ? 'wait' : name;
+      const told = name === INTERNAL_COMMANDS.wait ? 'wait' : name;
       if (context.env.get(TRACED) === '1' && !told.startsWith('__')) host.io.stderr(toBytes(traceOf([told, ...args], context)));
       const refusal = checkOptions(name, args);
-      return refusal === undefined ? await run(args, context) : host.show(refusal, host.endsOf(context));
+      return refusal === undefined ? await run(args, context) : host.show(refusal, host.streamsOf(context));
     });
-  const { clock, fs: files } = host.home;
+  const { clock, fs: files } = host.session;
   const tool = async (name: string, run: Tool, args: string[], context: Context): Promise<ExecResult> => {
-    const ends = host.endsOf(context);
+    const ends = host.streamsOf(context);
     const lines = /h(\d+),/.exec(ends)?.[1];
     const result = await run(args, {
-      stdin: () => bytesOf(context.stdin, ends),
+      stdin: () => stdinBytes(context.stdin, ends),
       fs: files,
       folder: context.cwd,
       lines: lines === undefined ? undefined : Number(lines),
       now: () => clock.now(),
       random: clock.random(),
     });
-    return host.show(result, ends, BUNDLED.has(name) ? hintForFailed(name, args, result) : undefined);
+    return host.show(result, ends, BUNDLED.has(name) ? hintForFailedProgram(name, args, result) : undefined);
   };
   let turns = 0;
-  let flow: Flow | undefined;
+  let flow: OutputStream | undefined;
   const clocks: number[] = [];
 
   const miss = (words: string[], context: Context): ExecResult => {
     const hint = hintForProgram(words);
     // `nohup ./etcd > etcd.log 2>&1 &`: show the hint that etcd is already running even if stderr is redirected.
-    if (hint.code === 'notHere' && hint.shownBy === 'start' && host.endsOf(context).includes('e')) host.io.hint(hint);
-    return host.show({ stdout: '', stderr: sayMissing(words), exitCode: 127 }, host.endsOf(context), hint);
+    if (hint.code === 'notHere' && hint.shownBy === 'start' && host.streamsOf(context).includes('e')) host.io.hint(hint);
+    return host.show({ stdout: '', stderr: formatMissingProgram(words), exitCode: 127 }, host.streamsOf(context), hint);
   };
 
   /** Runs a trap's action with the variables of the shell that exited. @returns its captured output */
   const runAction = async (action: string, sources: ReadonlyMap<string, string>, { cwd, env, exec }: Context): Promise<string> => {
     const result = await exec?.([...sources.values(), action].join('\n'), {
       cwd,
-      env: { ...host.variables(), [ENDS]: env.get(ENDS) ?? '' },
+      env: { ...host.variables(), [STREAMS_VARIABLE]: env.get(STREAMS_VARIABLE) ?? '' },
     });
     return result?.stdout ?? '';
   };
@@ -101,8 +101,8 @@ export function commandsOf(
     sources: ReadonlyMap<string, string>,
     run: () => Promise<ExecResult>,
   ): Promise<ExecResult> => {
-    const { locks } = host.home;
-    const traps = host.home.allTraps.of(context.env.get(SHELL) ?? '');
+    const { locks } = host.session;
+    const traps = host.session.allTraps.of(context.env.get(SHELL) ?? '');
     const held = locks.heldBy(host.shell);
     const before = [...traps];
     traps.clear();
@@ -117,37 +117,39 @@ export function commandsOf(
 
   const bundled = [...BUNDLED].map((name) =>
     own(name, async (args, context) => {
-      const ends = host.endsOf(context);
-      const butLast = name === 'head' ? headButLast(args) : undefined;
+      const ends = host.streamsOf(context);
+      const butLast = name === 'head' ? negativeHead(args) : undefined;
       if (butLast !== undefined) return await tool(name, butLast, args, context);
       const filter = await adaptFilter(name, adaptArguments(name, args), clock, readerOf(context, ends));
-      const adapted = await adaptTimes(name, filter, context, host.home);
+      const adapted = await adaptTimes(name, filter, context, host.session);
       const raw = BYTEWISE.has(name) ? await callRaw(name, adapted, context, ends) : undefined;
       if (raw !== undefined) return raw;
       const isShell = name === 'bash' || name === 'sh';
-      const inner = isShell ? await readInner(args, readerOf(context, ends)) : undefined;
+      const inner = isShell ? await readChildScript(args, readerOf(context, ends)) : undefined;
       const sources = host.sources();
-      const shared = [...host.home.shared].map((each) => `${sources.get(each) ?? ''}\n`).join('');
-      const missing = inner === undefined ? undefined : host.home.missingIn(inner.text, host.home.shared);
+      const shared = [...host.session.exportedFunctions].map((each) => `${sources.get(each) ?? ''}\n`).join('');
+      const missing = inner === undefined ? undefined : host.session.missingIn(inner.text, host.session.exportedFunctions);
       if (missing !== undefined)
         return host.show(failed(`${inner?.name}: line ${missing.line}: ${missing.text}`, 127), ends, missing.hint);
       const words = inner === undefined ? adapted : ['-c', shared + inner.text, inner.name, ...inner.args];
       const call = () => callBundled(name, words, context, ends);
-      const result = await host.within(ends, () =>
-        isShell ? inShell(context, sourcesIn(host.home.read(inner?.text ?? '')?.statements ?? []), call) : call(),
+      const result = await host.withStreams(ends, () =>
+        isShell ? inShell(context, sourcesIn(host.session.read(inner?.text ?? '')?.statements ?? []), call) : call(),
       );
-      return host.show(adaptResult(name, args, result), ends, hintForFailed(name, args, result));
+      return host.show(adaptResult(name, args, result), ends, hintForFailedProgram(name, args, result));
     }),
   );
   const ours = ['etcdctl', 'etcdutl', 'curl', ...COMMAND_NAMES].map((name) =>
     own(name, async (args, context) => {
-      const ends = host.endsOf(context);
+      const ends = host.streamsOf(context);
       if (name === 'watch' && isWatchUtility(args)) return host.show(await repeatCommand(host, args, context, ends), ends);
-      const held = heldIn(
+      const held = findExecCommand(
         name === 'etcdctl' ? args : [name, ...args],
-        (program) => isShellName(program) || host.home.functions.has(program),
+        (program) => isShellName(program) || host.session.functions.has(program),
       );
-      return await (held === undefined ? runOurs(host, [name, ...args], context) : runHolding(host, held, context));
+      return await (held === undefined
+        ? runConsoleProgram(host, [name, ...args], context)
+        : runWithExecCommand(host, held, context));
     }),
   );
   const tools = [...TOOLS].map(([name, run]) => own(name, (args, context) => tool(name, run, args, context)));
@@ -157,134 +159,142 @@ export function commandsOf(
     ...tools,
     own('xargs', async (args, context) => {
       const { cwd, env, exec } = context;
-      const ends = host.endsOf(context);
+      const ends = host.streamsOf(context);
       const run = async ([name = '', ...words]: readonly string[]) =>
-        (await exec?.(quoteWord(name), { cwd, env: Object.fromEntries(env), args: words })) ?? ended(127);
-      return host.show(await host.within(ends, () => callWithItems(args, readerOf(context, ends), run)), ends);
+        (await exec?.(quoteWord(name), { cwd, env: Object.fromEntries(env), args: words })) ?? exitWith(127);
+      return host.show(await host.withStreams(ends, () => runXargs(args, readerOf(context, ends), run)), ends);
     }),
     // A script does not clear the scrollback.
-    own('clear', async () => ended(0)),
+    own('clear', async () => exitWith(0)),
     own('dd', async (args, context) => {
       const { stdin, fs, cwd } = context;
-      const ends = host.endsOf(context);
-      const readDevice = (path: string, size: number) => host.home.fs.readDevice(path, size);
-      return host.show(await copyBlocks(args, bytesOf(stdin, ends), fs, cwd, readDevice), ends);
+      const ends = host.streamsOf(context);
+      const readDevice = (path: string, size: number) => host.session.fs.readDevice(path, size);
+      return host.show(await runDd(args, stdinBytes(stdin, ends), fs, cwd, readDevice), ends);
     }),
     own('flock', (args, context) => runLocked(host, args, context)),
-    own(OWN.look, async (_args, context) => ended(statusIn(context))),
-    own(OWN.share, async ([flag = '', ...names]) => {
-      for (const each of names) flag.includes('n') ? host.home.shared.delete(each) : host.home.shared.add(each);
-      return ended(0);
+    own(INTERNAL_COMMANDS.look, async (_args, context) => exitWith(statusIn(context))),
+    own(INTERNAL_COMMANDS.share, async ([flag = '', ...names]) => {
+      for (const each of names)
+        flag.includes('n') ? host.session.exportedFunctions.delete(each) : host.session.exportedFunctions.add(each);
+      return exitWith(0);
     }),
     // Bypasses `hear`, so that the recorded variables remain the subshell's.
-    defineCommand(OWN.left, async (_args, context) => {
-      const said = { ...ended(statusIn(context)), stdoutKind: 'text' as const };
-      for (const action of host.home.allTraps.takeInner(context.env.get(SHELL) ?? ''))
+    defineCommand(INTERNAL_COMMANDS.left, async (_args, context) => {
+      const said = { ...exitWith(statusIn(context)), stdoutKind: 'text' as const };
+      for (const action of host.session.allTraps.takeInner(context.env.get(SHELL) ?? ''))
         said.stdout += await runAction(action, host.sources(), context);
       return said;
     }),
     own(FAILED, async ([status = '', line = ''], context) => {
-      const { allTraps, traps, sharesErrorTrap } = host.home;
+      const { allTraps, traps, sharesErrorTrap } = host.session;
       const own = allTraps.of(context.env.get(SHELL) ?? '').get('ERR');
       const action = context.env.get(TESTED) === '1' ? undefined : (own ?? (sharesErrorTrap ? traps.get('ERR') : undefined));
-      const lines = action === undefined ? [] : [`${OWN.begin} ${status} && :`, action.replace(/\$(?:LINENO\b|\{LINENO\})/g, line)];
-      return { ...ended(0), stdout: [...lines, `${OWN.begin} ${status}`].join('\n'), stdoutKind: 'text' };
+      const lines =
+        action === undefined
+          ? []
+          : [`${INTERNAL_COMMANDS.begin} ${status} && :`, action.replace(/\$(?:LINENO\b|\{LINENO\})/g, line)];
+      return { ...exitWith(0), stdout: [...lines, `${INTERNAL_COMMANDS.begin} ${status}`].join('\n'), stdoutKind: 'text' };
     }),
-    own(OWN.closed, async (descriptors, context) => {
-      for (const each of descriptors) host.home.locks.close(host.shell, each);
-      return ended(statusIn(context));
+    own(INTERNAL_COMMANDS.closed, async (descriptors, context) => {
+      for (const each of descriptors) host.session.locks.close(host.shell, each);
+      return exitWith(statusIn(context));
     }),
-    own('timeout', (args, context) => runWithin(host, args, context)),
+    own('timeout', (args, context) => runWithTimeout(host, args, context)),
     own('trap', async (args, context) => {
-      const traps = host.home.allTraps.of(context.env.get(SHELL) ?? '');
-      return host.show(setTrap(traps, args), host.endsOf(context));
+      const traps = host.session.allTraps.of(context.env.get(SHELL) ?? '');
+      return host.show(setTrap(traps, args), host.streamsOf(context));
     }),
-    own(OWN.wait, (args, context) => waitForJobs(host, args, context.env.get(SHELL) ?? '')),
+    own(INTERNAL_COMMANDS.wait, (args, context) => waitForJobs(host, args, context.env.get(SHELL) ?? '')),
     own('jobs', async (args, context) =>
-      host.show({ ...ended(0), stdout: host.home.jobs.list(args.includes('-p')) }, host.endsOf(context)),
+      host.show({ ...exitWith(0), stdout: host.session.jobs.list(args.includes('-p')) }, host.streamsOf(context)),
     ),
-    own('fg', (args) => bringBack(host, args)),
-    own('bg', async (args, context) => host.show(resumeInBackground(host, args), host.endsOf(context))),
-    own('disown', async () => ended(0)),
+    own('fg', (args) => resumeInForeground(host, args)),
+    own('bg', async (args, context) => host.show(resumeInBackground(host, args), host.streamsOf(context))),
+    own('disown', async () => exitWith(0)),
     own('kill', async (args, context) => {
       const words = ['kill', ...args];
-      const missing = { ...ended(1), stderr: sayMissing(words) };
+      const missing = { ...exitWith(1), stderr: formatMissingProgram(words) };
       const result = await killJobs(host, args);
-      return host.show(result ?? missing, host.endsOf(context), result === undefined ? hintForProgram(words) : undefined);
+      return host.show(result ?? missing, host.streamsOf(context), result === undefined ? hintForProgram(words) : undefined);
     }),
-    own(OWN.job, async ([number = '', text = ''], context) => {
+    own(INTERNAL_COMMANDS.job, async ([number = '', text = ''], context) => {
       const job = jobs[Number(number)];
       if (job === undefined) return failed('bash: no such job');
-      const { pid } = host.startBeside(job, text, context);
+      const { pid } = host.startJob(job, text, context);
       await context.assignShellVariable?.(LAST_JOB, String(pid));
-      return ended(0);
+      return exitWith(0);
     }),
     // These two run in a subshell, whose variables must not be recorded as the script's.
     defineCommand(ARITHMETIC.print, async (args, context) =>
-      host.show(await printArithmetic(args, context, statusIn(context)), host.endsOf(context)),
+      host.show(await printArithmetic(args, context, statusIn(context)), host.streamsOf(context)),
     ),
     defineCommand(ARITHMETIC.check, async (args, context) =>
-      host.show(await checkArithmetic(args, context, statusIn(context)), host.endsOf(context)),
+      host.show(await checkArithmetic(args, context, statusIn(context)), host.streamsOf(context)),
     ),
-    own(ARITHMETIC.let, async (args, context) => host.show(await runLet(args, context), host.endsOf(context))),
-    own(ARITHMETIC.test, async (args, context) => host.show(await runTest(args, context), host.endsOf(context))),
-    own(OWN.begin, async ([status]) => ended(Number(status))),
-    own(OWN.end, async ([status, ...arrays]) => {
+    own(ARITHMETIC.let, async (args, context) => host.show(await runLet(args, context), host.streamsOf(context))),
+    own(ARITHMETIC.test, async (args, context) => host.show(await runTest(args, context), host.streamsOf(context))),
+    own(INTERNAL_COMMANDS.begin, async ([status]) => exitWith(Number(status))),
+    own(INTERNAL_COMMANDS.end, async ([status, ...arrays]) => {
       host.finish(arrays);
-      return ended(Number(status));
+      return exitWith(Number(status));
     }),
-    own(OWN.missing, async (words, context) => miss(words, context)),
-    own(OWN.unneeded, async (words, context) => ({ ...miss(words, context), exitCode: 0 })),
-    own(OWN.turn, async (_args, context) => {
-      if (++turns % TURNS === 0) await host.pass(TURNS_TAKE);
-      return ended(statusIn(context));
+    own(INTERNAL_COMMANDS.missing, async (words, context) => miss(words, context)),
+    own(INTERNAL_COMMANDS.unneeded, async (words, context) => ({ ...miss(words, context), exitCode: 0 })),
+    own(INTERNAL_COMMANDS.turn, async (_args, context) => {
+      if (++turns % TURNS === 0) await host.sleep(TURNS_TAKE);
+      return exitWith(statusIn(context));
     }),
-    own(OWN.clock, async ([form], context) => {
+    own(INTERNAL_COMMANDS.clock, async ([form], context) => {
       if (form === undefined) clocks.push(host.target.now());
       else {
         const took = host.target.now() - (clocks.pop() ?? 0);
-        host.show({ stdout: '', stderr: describeTime(took, form === 'posix'), exitCode: 0 }, '');
+        host.show({ stdout: '', stderr: formatTime(took, form === 'posix'), exitCode: 0 }, '');
       }
-      return ended(statusIn(context));
+      return exitWith(statusIn(context));
     }),
-    own(OWN.seconds, async ([from]) => {
+    own(INTERNAL_COMMANDS.seconds, async ([from]) => {
       const seconds = Math.floor(host.target.now() / 1_000_000);
-      if (from !== undefined) host.home.since = seconds - Number(from);
-      return { ...ended(0), stdout: String(seconds - host.home.since) };
+      if (from !== undefined) host.session.secondsOrigin = seconds - Number(from);
+      return { ...exitWith(0), stdout: String(seconds - host.session.secondsOrigin) };
     }),
-    own(OWN.random, async () => ({ ...ended(0), stdout: String(below(clock.random(), 32_768)) })),
-    own(OWN.text, async (words) => ({ ...ended(0), stdout: host.home.rewriteText(words.join(' '), jobs), stdoutKind: 'text' })),
-    own(OWN.file, async ([path = ''], { cwd }) => {
+    own(INTERNAL_COMMANDS.random, async () => ({ ...exitWith(0), stdout: String(below(clock.random(), 32_768)) })),
+    own(INTERNAL_COMMANDS.text, async (words) => ({
+      ...exitWith(0),
+      stdout: host.session.rewriteText(words.join(' '), jobs),
+      stdoutKind: 'text',
+    })),
+    own(INTERNAL_COMMANDS.file, async ([path = ''], { cwd }) => {
       const copy = await copyText(files, cwd, path, (text) => {
-        host.home.define(text);
-        return host.home.rewriteText(text, jobs);
+        host.session.define(text);
+        return host.session.rewriteText(text, jobs);
       });
-      return { ...ended(0), stdout: copy };
+      return { ...exitWith(0), stdout: copy };
     }),
-    own(OWN.beginFlow, async (words, context) => {
-      flow = new Flow(host, words, context);
-      return ended(0);
+    own(INTERNAL_COMMANDS.beginFlow, async (words, context) => {
+      flow = new OutputStream(host, words, context);
+      return exitWith(0);
     }),
-    own(OWN.more, async ([reader]) => (await flow?.more(host, reader === 'loop')) ?? ended(1)),
-    own(OWN.lines, async () => ({ ...ended(0), stdout: flow?.take() ?? '', stdoutKind: 'text' })),
-    own(OWN.dry, async () => {
-      if (flow !== undefined) flow.isDry = true;
-      return ended(1);
+    own(INTERNAL_COMMANDS.more, async ([reader]) => (await flow?.more(host, reader === 'loop')) ?? exitWith(1)),
+    own(INTERNAL_COMMANDS.lines, async () => ({ ...exitWith(0), stdout: flow?.take() ?? '', stdoutKind: 'text' })),
+    own(INTERNAL_COMMANDS.dry, async () => {
+      if (flow !== undefined) flow.isDrained = true;
+      return exitWith(1);
     }),
-    own(OWN.head, async ([count], context) => {
-      return host.show({ ...ended(0), stdout: flow?.head(context, Number(count)) ?? '' }, host.endsOf(context));
+    own(INTERNAL_COMMANDS.head, async ([count], context) => {
+      return host.show({ ...exitWith(0), stdout: flow?.head(context, Number(count)) ?? '' }, host.streamsOf(context));
     }),
-    own(OWN.react, (words, context) => runForEvents(host, words, context)),
-    own(OWN.enough, async () => {
+    own(INTERNAL_COMMANDS.react, (words, context) => runForEvents(host, words, context)),
+    own(INTERNAL_COMMANDS.enough, async () => {
       flow?.end();
-      return ended(0);
+      return exitWith(0);
     }),
   ];
 }
 
 /** Runs one of just-bash's utilities, through the wrapper that corrects it if there is one. */
 async function callBundled(name: string, args: string[], context: Context, ends: string): Promise<ExecResult> {
-  const run = async (words: string[]) => (await context.origCommand?.(words)) ?? ended(1);
+  const run = async (words: string[]) => (await context.origCommand?.(words)) ?? exitWith(1);
   if (name === 'printf') return await runPrintf(args, run);
   if (name === 'awk') return await runAwk(args, run, readerOf(context, ends));
   if (name === 'jq') return await runJq(args, run, readerOf(context, ends), context.fs);
@@ -296,12 +306,12 @@ async function callBundled(name: string, args: string[], context: Context, ends:
 /** Calls a utility again with its input unescaped; undefined if the input has no escaped bytes. */
 async function callRaw(name: string, args: string[], context: Context, ends: string): Promise<ExecResult | undefined> {
   const stdin = String(context.stdin);
-  const raw = bytesOf(stdin, ends);
+  const raw = stdinBytes(stdin, ends);
   if (raw === stdin) return undefined;
   const { cwd, env } = context;
   return await context.exec?.(name, {
     cwd,
-    env: { ...Object.fromEntries(env), [ENDS]: `${ends}f` },
+    env: { ...Object.fromEntries(env), [STREAMS_VARIABLE]: `${ends}f` },
     stdin: raw,
     stdinKind: 'bytes',
     args,
@@ -311,7 +321,7 @@ async function callRaw(name: string, args: string[], context: Context, ends: str
 /** Reads a file as text, or standard input. */
 function readerOf({ stdin, fs, cwd }: Context, ends: string): (path: string | undefined) => Promise<string | undefined> {
   return async (path) => {
-    const data = path === undefined ? bytesOf(stdin, ends) : await readBytes(fs, cwd, path);
+    const data = path === undefined ? stdinBytes(stdin, ends) : await readBytes(fs, cwd, path);
     return data === undefined ? undefined : toText(data);
   };
 }

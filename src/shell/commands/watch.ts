@@ -3,8 +3,8 @@ import type { ExecResult } from 'just-bash/browser';
 import { quoteWord } from '../../console/index.ts';
 import type { Context, Host } from '../session/host.ts';
 import { SIGNALS } from '../session/jobs.ts';
+import { exitWith, failed } from '../system/result.ts';
 import { parseOptions, unsupported } from '../utilities/options.ts';
-import { ended, failed } from '../system/result.ts';
 
 const MIN_INTERVAL_SECONDS = 0.1;
 
@@ -18,14 +18,15 @@ export async function repeatCommand(host: Host, args: readonly string[], { exec,
   if (!Number.isFinite(seconds)) return failed(`watch: failed to parse argument: '${interval}'`);
   if (text === '') return failed('Usage: watch [-n SECONDS] [-t] [-x] COMMAND');
   if (ends.includes('o')) return unsupported('watch', 'output to a pipe or a file');
-  const title: ExecResult = { ...ended(0), stdout: `Every ${seconds.toFixed(1)}s: ${text}\n\n`, stdoutKind: 'text' };
+  const title: ExecResult = { ...exitWith(0), stdout: `Every ${seconds.toFixed(1)}s: ${text}\n\n`, stdoutKind: 'text' };
   // `timeout` ends the loop by aborting it or by killing the command.
   while (signal?.aborted !== true) {
     if (!options.has('t')) host.show(title, ends);
-    const result = (await host.within(ends, async () => await exec?.(text, { cwd, env: Object.fromEntries(env) }))) ?? ended(127);
+    const result =
+      (await host.withStreams(ends, async () => await exec?.(text, { cwd, env: Object.fromEntries(env) }))) ?? exitWith(127);
     host.show(result, ends);
     if (result.exitCode === SIGNALS.KILL?.status) break;
-    await host.pass(Math.round(seconds * 1_000_000));
+    await host.sleep(Math.round(seconds * 1_000_000));
   }
-  return ended(0);
+  return exitWith(0);
 }

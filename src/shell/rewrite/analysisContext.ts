@@ -1,10 +1,10 @@
 /** What static analysis knows about the shell around a script, and the error that it reports for an unsupported construct. */
 import type { ScriptNode } from 'just-bash';
-import { type Hint, isElsewhere } from '../../console/index.ts';
+import { type Hint, isHostProgram } from '../../console/index.ts';
 import { isNode } from './syntaxTree.ts';
 
 /** The session that a script is analyzed in. */
-export interface Around {
+export interface AnalysisContext {
   /** Whether there is a program, a builtin or a function of that name. */
   knows(name: string): boolean;
   /** Undefined if the text does not parse. */
@@ -12,7 +12,7 @@ export interface Around {
 }
 
 /** An unsupported construct or a missing program in a script. */
-export interface Objection {
+export interface ScriptError {
   readonly text: string;
   readonly hint: Hint | undefined;
   /** From 1. */
@@ -20,12 +20,12 @@ export interface Objection {
 }
 
 /** Programs that print the names of containers or pods to run a command in. */
-export const NAMES_PLACES = /^(?:kubectl|docker|docker-compose|podman|nerdctl|crictl|oc|minikube)$/;
+export const CONTAINER_TOOLS = /^(?:kubectl|docker|docker-compose|podman|nerdctl|crictl|oc|minikube)$/;
 
 /** True if no such command exists. A path to the user's own script does not count as missing. */
-export function isMissing(name: string, around: Pick<Around, 'knows'>): boolean {
+export function isMissing(name: string, around: Pick<AnalysisContext, 'knows'>): boolean {
   const plain = name.replace(/^\/(?:usr\/)?(?:local\/)?s?bin\//, '');
-  return !around.knows(plain) && (!plain.includes('/') || isElsewhere(plain));
+  return !around.knows(plain) && (!plain.includes('/') || isHostProgram(plain));
 }
 
 /** Names of the functions that a script defines. */

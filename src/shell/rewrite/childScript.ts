@@ -1,5 +1,5 @@
 /** Extracts the script of `bash FILE`, `bash -ec TEXT` or `… | bash`, so that it is preprocessed like the outer script. */
-import { readSource } from './preprocess.ts';
+import { preprocessSource } from './preprocess.ts';
 
 interface Inner {
   readonly text: string;
@@ -9,7 +9,7 @@ interface Inner {
 }
 
 /** Undefined if the file is missing or there is nothing to run. @param read reads a file as text, or stdin */
-export async function readInner(
+export async function readChildScript(
   args: readonly string[],
   read: (path: string | undefined) => Promise<string | undefined>,
 ): Promise<Inner | undefined> {
@@ -30,7 +30,7 @@ export async function readInner(
   const kept = options.replace(/(?<= [-+]\w*)[cslir]/g, '').replace(/ [-+](?= |$)/g, '');
   const set = kept === '' ? '' : `set${kept}; `;
   return {
-    text: set + readSource(text.replace(/^#!.*/, '')),
+    text: set + preprocessSource(text.replace(/^#!.*/, '')),
     name: isText ? (rest[0] ?? 'bash') : (given ?? 'bash'),
     args: isText ? rest.slice(1) : rest,
   };

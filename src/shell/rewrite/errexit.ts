@@ -6,18 +6,18 @@ import type { PipelineNode, StatementNode, WordNode } from 'just-bash';
 import { command, isNode, literalOf, pipeline, statement, type TreeNode, wordsOf } from './syntaxTree.ts';
 
 /** Whether a script or its prelude turns on `set -e`. */
-export function isStrict(node: unknown): boolean {
-  if (Array.isArray(node)) return node.some(isStrict);
+export function setsErrexit(node: unknown): boolean {
+  if (Array.isArray(node)) return node.some(setsErrexit);
   if (typeof node !== 'object' || node === null) return false;
   if (isNode(node) && node.type === 'SimpleCommand') {
     const [name, ...args] = wordsOf(node);
     if (name === 'set' && args.some((arg) => /^-\w*e/.test(arg) || arg === 'errexit')) return true;
   }
-  return Object.values(node).some(isStrict);
+  return Object.values(node).some(setsErrexit);
 }
 
 /** @param statements changed in place @param keep the internal command that exits with a given status */
-export function easeTested(statements: readonly StatementNode[], isFunction: (name: string) => boolean, keep: string): void {
+export function suspendErrexit(statements: readonly StatementNode[], isFunction: (name: string) => boolean, keep: string): void {
   const visit = (node: unknown): void => {
     if (Array.isArray(node)) node.forEach(visit);
     else if (typeof node === 'object' && node !== null) {

@@ -37,7 +37,7 @@ interface Followed {
 }
 
 /** @param statements changed in place */
-export function followFailures(statements: readonly StatementNode[], { isInherited, isFunction, linesBefore }: Followed): void {
+export function insertErrorTraps(statements: readonly StatementNode[], { isInherited, isFunction, linesBefore }: Followed): void {
   const visit = (node: unknown, isTested: boolean): void => {
     if (Array.isArray(node)) for (const item of node) visit(item, isTested);
     else if (isNode(node)) visitNode(node, isTested);

@@ -1,9 +1,9 @@
 /** Detects `lock NAME CMD` and `watch KEY -- CMD` whose command needs the shell. Available before the shell is loaded. */
-import { commandIn, endlessCommand, plainName, tokenize } from '../../console/index.ts';
+import { canonicalProgramName, endlessCommand, locateCommand, tokenize } from '../../console/index.ts';
 import { isShellName } from '../system/commandNames.ts';
 import { isWatchUtility } from './watchUsage.ts';
 
-export interface Held {
+export interface ExecCommand {
   readonly kind: 'lock' | 'watch';
   /** etcdctl's arguments, without the command. */
   readonly words: readonly string[];
@@ -17,7 +17,7 @@ const NEEDS_SHELL =
   /`|\$[({]|(?<!\|)\|(?!\|)|<|>(?!&|\s*\/dev\/null)|(?<![&>])&(?![&\d])|(?:^|[;&|\s])(?:for|while|until|if|case|\{|\()(?=\s|$)/;
 
 /** Undefined if there is no command, or etcdctl can run it itself. @param words etcdctl's arguments */
-export function heldIn(words: readonly string[], isKnown: (name: string) => boolean): Held | undefined {
+export function findExecCommand(words: readonly string[], isKnown: (name: string) => boolean): ExecCommand | undefined {
   const dashes = words.indexOf('--');
   const before = dashes < 0 ? words : words.slice(0, dashes);
   let kind = endlessCommand(before);
@@ -36,12 +36,12 @@ export function heldIn(words: readonly string[], isKnown: (name: string) => bool
 }
 
 /** Whether a line runs such a command, or watch(1). */
-export function isHeld(line: string, isFunction: (name: string) => boolean): boolean {
+export function execNeedsShell(line: string, isFunction: (name: string) => boolean): boolean {
   if (!/\b(?:lock|watch)\b/.test(line)) return false;
   const tokens = tokenize(line, () => 'x');
   if (!tokens.ok) return false;
-  const words = tokens.value.words.slice(commandIn(tokens.value.words).first);
+  const words = tokens.value.words.slice(locateCommand(tokens.value.words).first);
   if (words[0] === 'watch' && isWatchUtility(words.slice(1))) return true;
-  const args = plainName(words[0] ?? '') === 'etcdctl' ? words.slice(1) : words;
-  return heldIn(args, (name) => isShellName(name) || isFunction(name)) !== undefined;
+  const args = canonicalProgramName(words[0] ?? '') === 'etcdctl' ? words.slice(1) : words;
+  return findExecCommand(args, (name) => isShellName(name) || isFunction(name)) !== undefined;
 }

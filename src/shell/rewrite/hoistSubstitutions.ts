@@ -6,7 +6,7 @@ import type { ScriptNode, WordNode } from 'just-bash';
 import type { Assignment } from './syntaxTree.ts';
 
 /** Replaces each substitution with a variable. @returns the assignments of those variables */
-export function takeOutOfSums(part: unknown, parse: (text: string) => ScriptNode | undefined): Assignment[] {
+export function hoistSubstitutions(part: unknown, parse: (text: string) => ScriptNode | undefined): Assignment[] {
   const taken: Assignment[] = [];
   const look = (value: unknown): void => {
     if (Array.isArray(value)) value.forEach(look);

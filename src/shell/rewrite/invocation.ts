@@ -1,21 +1,21 @@
 /** Normalizes how a program is invoked: strips paths, `sudo`, container commands and wrappers such as `nohup`. */
 import type { SimpleCommandNode, WordNode } from 'just-bash';
-import { commandIn, plainName } from '../../console/index.ts';
+import { canonicalProgramName, locateCommand } from '../../console/index.ts';
 import { type Assignment, literalOf, word, wordsOf } from './syntaxTree.ts';
 
 /** Rewrites `sudo … /usr/local/bin/etcdctl`, `nohup etcdctl` and `--endpoints=… get` to a plain `etcdctl` call. */
-export function callPlainly(command: SimpleCommandNode): void {
+export function normalizeInvocation(command: SimpleCommandNode): void {
   if (command.name === null) return;
   skipWrappers(command);
   const words = [command.name, ...command.args];
-  const { first, set } = commandIn(words.map((each) => literalOf(each) ?? beginOf(each)));
+  const { first, set } = locateCommand(words.map((each) => literalOf(each) ?? beginOf(each)));
   for (const each of words.slice(first - set, first)) command.assignments.push(toAssignment(each));
   command.name = words[first] ?? null;
   command.args = words.slice(first + 1);
   if (first > 0) skipWrappers(command);
   if (command.name === null) return;
   const name = literalOf(command.name) ?? beginOf(command.name);
-  if (plainName(name) !== name) command.name = word(plainName(name));
+  if (canonicalProgramName(name) !== name) command.name = word(canonicalProgramName(name));
   else if (name.startsWith('-')) {
     command.args.unshift(command.name);
     command.name = word('etcdctl');
@@ -44,7 +44,7 @@ function replacement(command: SimpleCommandNode): Partial<SimpleCommandNode> | u
       return at < 0 ? { name: word(':') } : { name: word('bash'), args: command.args.slice(at) };
     }
     case 'man':
-      return plainName(args[0] ?? '') === 'etcdctl'
+      return canonicalProgramName(args[0] ?? '') === 'etcdctl'
         ? { name: word('etcdctl'), args: [word('help'), ...command.args.slice(1)] }
         : undefined;
     case 'source':

@@ -4,9 +4,9 @@
  * anyway.
  */
 import type { CommandNode, PipelineNode, ScriptNode, SimpleCommandNode, StatementNode, WordNode } from 'just-bash';
-import { COMMAND_NAMES, type Hint, hintForProgram, sayMissing } from '../../console/index.ts';
-import { type Around, collectFunctions, isMissing, NAMES_PLACES, type Objection } from './analysisContext.ts';
-import { callPlainly } from './invocation.ts';
+import { COMMAND_NAMES, formatMissingProgram, type Hint, hintForProgram } from '../../console/index.ts';
+import { type AnalysisContext, CONTAINER_TOOLS, collectFunctions, isMissing, type ScriptError } from './analysisContext.ts';
+import { normalizeInvocation } from './invocation.ts';
 import { type Assignment, isNode, lineOf, literalOf, type Redirection, type TreeNode, wordsOf } from './syntaxTree.ts';
 
 /** Why a value is empty. */
@@ -21,7 +21,7 @@ interface Cause {
 }
 
 /** The variables (as `$NAME`) and files (by path) that were left empty, with the cause. */
-export type Unmade = Map<string, Cause>;
+export type MissingValues = Map<string, Cause>;
 
 /** A destination of output; it is called if that output is missing. */
 type Goal = (cause: Cause) => void;
@@ -41,12 +41,12 @@ const MAKES_NOTHING = /^(?:true|false|:|exit|return|break|continue)$/;
 const MOST_CALLS = 500;
 
 /** @param unmade from earlier commands; changed in place @returns the first value that would be empty */
-export function findUnmade(script: ScriptNode, around: Around, unmade: Unmade): Objection | undefined {
+export function findMissingValue(script: ScriptNode, around: AnalysisContext, unmade: MissingValues): ScriptError | undefined {
   const defined = new Set<string>();
   collectFunctions(script, defined);
   const isGone = (name: string) => !defined.has(name) && isMissing(name, around);
   const functions = new Map<string, CommandNode>();
-  const objections: Objection[] = [];
+  const objections: ScriptError[] = [];
   let callsLeft = MOST_CALLS;
   /** The enclosing command's line, because a substitution numbers its own lines. */
   let line = 1;
@@ -114,7 +114,7 @@ export function findUnmade(script: ScriptNode, around: Around, unmade: Unmade): 
 
   const visitPipeline = ({ commands }: PipelineNode, goal: Goal): void => {
     for (const each of commands) {
-      if (each.type === 'SimpleCommand') callPlainly(each);
+      if (each.type === 'SimpleCommand') normalizeInvocation(each);
       for (const { operator, target } of each.redirections)
         if (operator === '>' && target.type === 'Word') unmade.delete(pathOf(target));
     }
@@ -156,7 +156,7 @@ export function findUnmade(script: ScriptNode, around: Around, unmade: Unmade): 
       if (file !== undefined) output(file);
     }
     if (body !== undefined && callsLeft-- > 0) visit(body, output);
-    if (gone) output({ text: said(node), via: undefined, hint: hintFor(node), namesPlaces: NAMES_PLACES.test(name) });
+    if (gone) output({ text: said(node), via: undefined, hint: hintFor(node), namesPlaces: CONTAINER_TOOLS.test(name) });
     else if (isHalf(node)) output({ text: HALF, via: undefined, hint: undefined, namesPlaces: false });
   };
 
@@ -234,7 +234,7 @@ function isHalf({ name, args }: SimpleCommandNode): boolean {
 
 /** The error message without the `bash:` prefix. */
 function said(node: SimpleCommandNode): string {
-  return sayMissing(wordsOf(node)).replace(/^bash: |\n$/g, '');
+  return formatMissingProgram(wordsOf(node)).replace(/^bash: |\n$/g, '');
 }
 
 /** Omits the hint that the members already run, which does not explain an empty value. */

@@ -16,7 +16,7 @@ const ARITHMETIC_COMMAND = /(?<![$(]|\bfor\s*)\(\(((?:[^()\n]|\((?:[^()\n]|\([^(
 /** Builtins that can declare an array with its values. */
 const DECLARES = /(?<![\w$-])(declare|typeset|local|readonly|export)(?=[ \t])/g;
 
-export function readSource(script: string): string {
+export function preprocessSource(script: string): string {
   const quotes: string[] = [];
   const plain = script.replace(QUOTES, (whole, ...found) => {
     const { comment, bytes } = found.at(-1) as { readonly comment?: string; readonly bytes?: string }; // the groups come last

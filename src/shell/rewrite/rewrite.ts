@@ -3,14 +3,24 @@
  * constructs.
  */
 import type { CommandNode, PipelineNode, ScriptNode, SimpleCommandNode, StatementNode, WordNode } from 'just-bash';
-import { type Hint, isElsewhere } from '../../console/index.ts';
-import { type Around, collectFunctions, isMissing, NAMES_PLACES, type Objection } from './analysisContext.ts';
-import { callPlainly } from './invocation.ts';
-import { addTo, ENDS, type Ends, linesOfHead, mark, redirected, SHELL, TERMINAL, TRACED } from './streams.ts';
-import { endlessOf, FLOW, flowOf } from './streamingPipelines.ts';
-import { openForLocks } from './flockDescriptors.ts';
+import { type Hint, isHostProgram } from '../../console/index.ts';
+import { type AnalysisContext, CONTAINER_TOOLS, collectFunctions, isMissing, type ScriptError } from './analysisContext.ts';
 import { rewriteArithmetic } from './arithmetic.ts';
-import { takeOutOfSums } from './hoistSubstitutions.ts';
+import { openForLocks } from './flockDescriptors.ts';
+import { hoistSubstitutions } from './hoistSubstitutions.ts';
+import { normalizeInvocation } from './invocation.ts';
+import { rewriteStream, STREAM_COMMANDS, streamingCommandName } from './streamingPipelines.ts';
+import {
+  appendAssignment,
+  linesOfHead,
+  markStreams,
+  redirected,
+  SHELL,
+  STREAMS_VARIABLE,
+  type Streams,
+  TERMINAL,
+  TRACED,
+} from './streams.ts';
 import {
   assign,
   type BraceItem,
@@ -27,10 +37,10 @@ import {
 } from './syntaxTree.ts';
 
 /** The internal commands that a rewritten script calls. */
-export const OWN = {
-  ...FLOW,
+export const INTERNAL_COMMANDS = {
+  ...STREAM_COMMANDS,
   begin: '__begin',
-  beginFlow: FLOW.begin,
+  beginFlow: STREAM_COMMANDS.begin,
   end: '__end',
   missing: '__missing',
   /** Like `missing`, but exits with 0. */
@@ -65,9 +75,9 @@ const SILENT = new Set('local declare typeset export readonly return break conti
  * @param jobs receives the background statements; `__job N` starts the Nth
  * @returns the first unsupported construct
  */
-export function rewrite(script: ScriptNode, around: Around, jobs: StatementNode[] = []): Objection | undefined {
+export function rewrite(script: ScriptNode, around: AnalysisContext, jobs: StatementNode[] = []): ScriptError | undefined {
   const defined = new Set<string>();
-  const objections: Objection[] = [];
+  const objections: ScriptError[] = [];
   let subshells = 0;
   /** Commands that `withOwn` has already wrapped. */
   const inner = new Set<CommandNode>();
@@ -75,13 +85,13 @@ export function rewrite(script: ScriptNode, around: Around, jobs: StatementNode[
   let line = 1;
   let outside: number | undefined;
 
-  const visit = (node: unknown, ends: Ends): void => {
+  const visit = (node: unknown, ends: Streams): void => {
     if (Array.isArray(node)) for (const item of node) visit(item, ends);
     else if (isNode(node)) visitNode(node, ends);
     else if (typeof node === 'object' && node !== null) visitParts(node, ends);
   };
 
-  const visitNode = (node: TreeNode, ends: Ends): void => {
+  const visitNode = (node: TreeNode, ends: Streams): void => {
     switch (node.type) {
       case 'Statement':
         if (node.background) startBeside(node, ends);
@@ -103,7 +113,7 @@ export function rewrite(script: ScriptNode, around: Around, jobs: StatementNode[
       }
       case 'Subshell': {
         visitParts(node, redirected(ends, node.redirections));
-        node.body.unshift(statement(pipeline(assign([addTo(SHELL, `${++subshells}.`)]))));
+        node.body.unshift(statement(pipeline(assign([appendAssignment(SHELL, `${++subshells}.`)]))));
         return;
       }
       case 'ParameterExpansion':
@@ -121,7 +131,7 @@ export function rewrite(script: ScriptNode, around: Around, jobs: StatementNode[
       case 'Assignment':
         // Assigning to SECONDS restarts the count from that value.
         if (node.name === 'SECONDS' && node.value !== null)
-          Object.assign(node, { name: '__since', value: substitution(OWN.seconds, [node.value]) });
+          Object.assign(node, { name: '__since', value: substitution(INTERNAL_COMMANDS.seconds, [node.value]) });
         break;
       case 'BraceExpansion':
         node.items = node.items.flatMap(splitRange);
@@ -144,28 +154,28 @@ export function rewrite(script: ScriptNode, around: Around, jobs: StatementNode[
     visitParts(node, 'redirections' in node ? redirected(ends, node.redirections) : ends);
   };
 
-  const visitLoop = (node: Extract<CommandNode, { readonly type: 'For' | 'While' | 'Until' }>, ends: Ends): void => {
+  const visitLoop = (node: Extract<CommandNode, { readonly type: 'For' | 'While' | 'Until' }>, ends: Streams): void => {
     visitParts(node, redirected(ends, node.redirections));
-    node.body.unshift(statement(pipeline(command(OWN.turn))));
+    node.body.unshift(statement(pipeline(command(INTERNAL_COMMANDS.turn))));
   };
 
-  const visitParts = (node: object, ends: Ends): void => {
+  const visitParts = (node: object, ends: Streams): void => {
     for (const part of Object.values(node)) visit(part, ends);
   };
 
-  const startBeside = (node: StatementNode, ends: Ends): void => {
+  const startBeside = (node: StatementNode, ends: Streams): void => {
     const { sourceText = '' } = node;
     visit(node.pipelines, { ...ends, input: true, isFile: false });
     const number = jobs.push({ ...node, background: false }) - 1;
-    const start = command(OWN.job, String(number), sourceText.replace(/\s*&\s*$/, ''));
+    const start = command(INTERNAL_COMMANDS.job, String(number), sourceText.replace(/\s*&\s*$/, ''));
     Object.assign(node, { background: false, operators: [], pipelines: [pipeline(start)] });
   };
 
-  const visitPipeline = (node: PipelineNode, ends: Ends): void => {
-    for (const each of node.commands) if (each.type === 'SimpleCommand') callPlainly(each);
+  const visitPipeline = (node: PipelineNode, ends: Streams): void => {
+    for (const each of node.commands) if (each.type === 'SimpleCommand') normalizeInvocation(each);
     // Drop the later stages: a grep would fail on the empty output.
     if (outside !== undefined && isUnneeded(node.commands[0])) node.commands.length = 1;
-    const flow = flowOf(node.commands, ends.output, (name) => defined.has(name) || around.knows(name));
+    const flow = rewriteStream(node.commands, ends.output, (name) => defined.has(name) || around.knows(name));
     if (flow !== undefined) Object.assign(node, { commands: [flow], pipeStderr: [] });
     const { commands, pipeStderr = [] } = node;
     for (const [at, command] of commands.entries()) {
@@ -173,7 +183,7 @@ export function rewrite(script: ScriptNode, around: Around, jobs: StatementNode[
       inner.add(command);
       commands[at] = each;
       const next = commands[at + 1];
-      const own: Ends = {
+      const own: Streams = {
         ...ends,
         input: ends.input || at > 0,
         isFile: ends.isFile && at === 0,
@@ -181,7 +191,7 @@ export function rewrite(script: ScriptNode, around: Around, jobs: StatementNode[
         errors: ends.errors || pipeStderr[at] === true,
       };
       const traced = each.type === 'SimpleCommand' ? splitTracing(each) : undefined;
-      const sums = each.type === 'ArithmeticCommand' ? takeOutOfSums(each, around.read) : [];
+      const sums = each.type === 'ArithmeticCommand' ? hoistSubstitutions(each, around.read) : [];
       if (traced !== undefined) commands[at] = traced;
       else if (sums.length > 0) {
         const body = [assign(sums), each].map((one) => statement(pipeline(one)));
@@ -197,21 +207,21 @@ export function rewrite(script: ScriptNode, around: Around, jobs: StatementNode[
   /** `POD=$(kubectl get pod …)`: the name is not needed here, so the missing program must not trigger `set -e`. */
   const isUnneeded = (one: CommandNode | undefined): boolean => {
     const name = one?.type === 'SimpleCommand' ? literalOf(one.name) : undefined;
-    return name !== undefined && NAMES_PLACES.test(name) && !defined.has(name) && isMissing(name, around);
+    return name !== undefined && CONTAINER_TOOLS.test(name) && !defined.has(name) && isMissing(name, around);
   };
 
-  const visitSimple = (node: SimpleCommandNode, outer: Ends, head: number | undefined): void => {
+  const visitSimple = (node: SimpleCommandNode, outer: Streams, head: number | undefined): void => {
     if (outside === undefined) line = lineOf(node);
-    node.assignments.unshift(...takeOutOfSums(node, around.read));
+    node.assignments.unshift(...hoistSubstitutions(node, around.read));
     const ends = redirected(outer, node.redirections);
     visitParts(node, outer);
     const object = (text: string, hint?: Hint): void => {
       objections.push({ text, hint, line: outside ?? lineOf(node) });
     };
     const name = literalOf(node.name);
-    if (name === 'export' && /^-\w*f/.test(literalOf(node.args[0]) ?? '')) node.name = word(OWN.share);
-    if (name === 'eval') node.args = [substitution(OWN.text, node.args)];
-    if (name === 'source' || name === '.') node.args.splice(0, 1, substitution(OWN.file, node.args.slice(0, 1)));
+    if (name === 'export' && /^-\w*f/.test(literalOf(node.args[0]) ?? '')) node.name = word(INTERNAL_COMMANDS.share);
+    if (name === 'eval') node.args = [substitution(INTERNAL_COMMANDS.text, node.args)];
+    if (name === 'source' || name === '.') node.args.splice(0, 1, substitution(INTERNAL_COMMANDS.file, node.args.slice(0, 1)));
     if (ends.isKnown && !ends.input && readsTyped(node))
       object(`${name} takes its input from a pipe or a file here, not what is typed`);
     const never = name === 'trap' ? wordsOf(node).find((each, at) => at > 1 && /^(?:DEBUG|RETURN)$/.test(each)) : undefined;
@@ -222,20 +232,20 @@ export function rewrite(script: ScriptNode, around: Around, jobs: StatementNode[
       if (node.name === null || name !== undefined) return;
       // `$CMD get a`, `"$@"`: after an empty command name, just-bash splits the next word into name and arguments.
       node.args.unshift(node.name);
-      node.name = { type: 'Word', parts: [{ type: 'ParameterExpansion', parameter: ENDS, operation: NOTHING }] };
-    } else if (/^\.{0,2}\//.test(name) && !/^(?:\/usr)?\/bin\//.test(name) && !isElsewhere(name)) {
+      node.name = { type: 'Word', parts: [{ type: 'ParameterExpansion', parameter: STREAMS_VARIABLE, operation: NOTHING }] };
+    } else if (/^\.{0,2}\//.test(name) && !/^(?:\/usr)?\/bin\//.test(name) && !isHostProgram(name)) {
       node.args.unshift(word(name));
       node.name = word('bash');
-    } else if (name === 'wait') node.name = word(OWN.wait);
+    } else if (name === 'wait') node.name = word(INTERNAL_COMMANDS.wait);
     else if (!defined.has(name) && isMissing(name, around)) {
-      const missing = outside !== undefined && isUnneeded(node) ? OWN.unneeded : OWN.missing;
+      const missing = outside !== undefined && isUnneeded(node) ? INTERNAL_COMMANDS.unneeded : INTERNAL_COMMANDS.missing;
       node.args.unshift(word(name));
       node.name = word(missing);
     }
-    const endless = outer.output && ends.output && head === undefined ? endlessOf(node) : undefined;
+    const endless = outer.output && ends.output && head === undefined ? streamingCommandName(node) : undefined;
     if (endless !== undefined)
       object(`${endless} does not end, and its output is waited for`, { code: 'endless', command: endless });
-    mark(node, ends, head);
+    markStreams(node, ends, head);
   };
 
   collectFunctions(script, defined);
@@ -250,10 +260,10 @@ const ALL = { type: 'ParameterExpansion', parameter: '@', operation: null } as c
 
 /** Variables that are computed on each use, with the command that computes them. */
 const CLOCKS: ReadonlyMap<string, readonly [name: string, ...args: string[]]> = new Map([
-  ['SECONDS', [OWN.seconds]],
+  ['SECONDS', [INTERNAL_COMMANDS.seconds]],
   ['EPOCHSECONDS', ['date', '+%s']],
   ['EPOCHREALTIME', ['date', '+%s.%6N']],
-  ['RANDOM', [OWN.random]],
+  ['RANDOM', [INTERNAL_COMMANDS.random]],
 ]);
 
 function tellVirtualTime(node: Extract<TreeNode, { readonly type: 'ParameterExpansion' }>): void {
@@ -277,11 +287,11 @@ function substitution(name: string, args: readonly WordNode[]): WordNode {
 function withOwn(one: CommandNode): CommandNode {
   const name = one.type === 'SimpleCommand' ? literalOf(one.name) : undefined;
   // Record the subshell's variables once more, for its trap.
-  if (name === 'exit') return group(command(OWN.look), one);
+  if (name === 'exit') return group(command(INTERNAL_COMMANDS.look), one);
   // `continue` resets the status to 0.
   if (name === 'continue') return group(command(':'), one);
   const hasTrap = one.type === 'Subshell' && JSON.stringify(one.body).includes('"value":"trap"');
-  return hasTrap ? group(one, command(OWN.left)) : one;
+  return hasTrap ? group(one, command(INTERNAL_COMMANDS.left)) : one;
 }
 
 function group(...commands: CommandNode[]): CommandNode {
@@ -295,14 +305,14 @@ function tellClosed(around: CommandNode): CommandNode {
   const isClosed = ({ target }: Redirection) => target.type === 'Word' && /^-$/.test(literalOf(target) ?? '') === isExec;
   const closed = around.redirections.filter((each) => (each.fd ?? 0) > 2 && isClosed(each)).map(({ fd }) => String(fd));
   if (closed.length === 0) return around;
-  return group(around, command(OWN.closed, ...closed));
+  return group(around, command(INTERNAL_COMMANDS.closed, ...closed));
 }
 
 /** `time` in virtual time: reads the clock before and after the pipeline. */
 function timeIt(node: PipelineNode): void {
   const inner: PipelineNode = { ...node, timed: false };
   const form = node.timePosix === true ? 'posix' : 'bash';
-  const look = (...args: string[]): StatementNode => statement(pipeline(command(OWN.clock, ...args)));
+  const look = (...args: string[]): StatementNode => statement(pipeline(command(INTERNAL_COMMANDS.clock, ...args)));
   const group: CommandNode = { type: 'Group', body: [look(), statement(inner), look(form)], redirections: [] };
   Object.assign(node, { timed: false, negated: false, commands: [group], pipeStderr: [] });
 }

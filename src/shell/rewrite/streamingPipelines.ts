@@ -4,14 +4,14 @@
  */
 import type { CommandNode, SimpleCommandNode, StatementNode } from 'just-bash';
 import { endlessCommand } from '../../console/index.ts';
+import { findExecCommand } from './execCommand.ts';
 import { linesOfHead } from './streams.ts';
-import { HAND_ON } from './watchEvents.ts';
-import { heldIn } from './execCommand.ts';
 import { command, pipeline, type Redirection, statement, word, wordsOf } from './syntaxTree.ts';
+import { PRINT_EVENT_ARGS } from './watchEvents.ts';
 import { isWatchUtility } from './watchUsage.ts';
 
 /** The internal commands that the rewritten pipeline calls. */
-export const FLOW = {
+export const STREAM_COMMANDS = {
   begin: '__begin_flow',
   more: '__more',
   lines: '__lines',
@@ -24,7 +24,7 @@ export const FLOW = {
 } as const;
 
 /** The name of a command that runs until it is interrupted; undefined for any other. */
-export function endlessOf(command: SimpleCommandNode): string | undefined {
+export function streamingCommandName(command: SimpleCommandNode): string | undefined {
   const all = wordsOf(command);
   // `$ETCDCTL watch k`
   const words = (all[0] === '?' ? all.slice(1) : all).map((each) => (each === '?' ? 'x' : each));
@@ -41,13 +41,13 @@ export function endlessOf(command: SimpleCommandNode): string | undefined {
  * @param isAwaited the pipeline's own output is captured
  * @param isKnown see {@link findExecCommand}
  */
-export function flowOf(
+export function rewriteStream(
   commands: readonly CommandNode[],
   isAwaited: boolean,
   isKnown: (name: string) => boolean,
 ): CommandNode | undefined {
   const [first, ...others] = commands;
-  if (first?.type !== 'SimpleCommand' || endlessOf(first) === undefined) return undefined;
+  if (first?.type !== 'SimpleCommand' || streamingCommandName(first) === undefined) return undefined;
   const intoFile = first.redirections.filter(isOutput);
   const behind: CommandNode[] = [...others];
   if (intoFile.length > 0) {
@@ -59,25 +59,25 @@ export function flowOf(
   const lines = linesOfHead(last);
   const isFound = last.type === 'SimpleCommand' && /^grep( .*)? -\w*(?:q|m ?1)\b/.test(wordsOf(last).join(' '));
   if (isAwaited && lines === undefined && !isFound) return undefined;
-  if (lines !== undefined) behind.splice(-1, 1, command(FLOW.head, String(lines)));
+  if (lines !== undefined) behind.splice(-1, 1, command(STREAM_COMMANDS.head, String(lines)));
 
   const emptied = behind.flatMap(appendOnly);
   const isLoop = last.type === 'While';
   if (isLoop) asksForMore(last.condition);
   const words = first.name === null ? first.args : [first.name, ...first.args];
   const dashes = reactionOf(first, isKnown);
-  const reaction = dashes === undefined ? [] : [{ ...command(FLOW.react), args: words.slice(dashes + 1) }];
-  const batch = pipeline(command(FLOW.lines), ...reaction, ...behind);
+  const reaction = dashes === undefined ? [] : [{ ...command(STREAM_COMMANDS.react), args: words.slice(dashes + 1) }];
+  const batch = pipeline(command(STREAM_COMMANDS.lines), ...reaction, ...behind);
   const source: SimpleCommandNode = {
     ...first,
-    name: command(FLOW.begin).name,
-    args: dashes === undefined ? words : [...words.slice(0, dashes), ...HAND_ON.map((each) => word(each))],
+    name: command(STREAM_COMMANDS.begin).name,
+    args: dashes === undefined ? words : [...words.slice(0, dashes), ...PRINT_EVENT_ARGS.map((each) => word(each))],
     redirections: first.redirections.filter((each) => !isOutput(each)),
   };
   const loop: CommandNode = {
     type: 'While',
-    condition: [statement(pipeline(command(FLOW.more, isLoop ? 'loop' : '')))],
-    body: [isFound ? statement([batch, pipeline(command(FLOW.enough))], ['&&']) : statement(batch)],
+    condition: [statement(pipeline(command(STREAM_COMMANDS.more, isLoop ? 'loop' : '')))],
+    body: [isFound ? statement([batch, pipeline(command(STREAM_COMMANDS.enough))], ['&&']) : statement(batch)],
     redirections: [],
   };
   return { type: 'Subshell', body: [...emptied, statement(pipeline(source)), statement(pipeline(loop))], redirections: [] };
@@ -86,7 +86,9 @@ export function flowOf(
 /** The position of `--` in `watch k -- CMD`, if CMD needs the shell. */
 function reactionOf(command: SimpleCommandNode, isKnown: (name: string) => boolean): number | undefined {
   const words = wordsOf(command);
-  return heldIn(words[0] === 'etcdctl' ? words.slice(1) : words, isKnown)?.kind === 'watch' ? words.indexOf('--') : undefined;
+  return findExecCommand(words[0] === 'etcdctl' ? words.slice(1) : words, isKnown)?.kind === 'watch'
+    ? words.indexOf('--')
+    : undefined;
 }
 
 function isOutput({ operator, fd }: Redirection): boolean {
@@ -158,6 +160,6 @@ function appendOnly(writer: CommandNode): StatementNode[] {
 function asksForMore(condition: StatementNode[]): void {
   const last = condition.at(-1);
   if (last === undefined) return;
-  last.pipelines.push(pipeline(command(FLOW.dry)));
+  last.pipelines.push(pipeline(command(STREAM_COMMANDS.dry)));
   last.operators.push('||');
 }

@@ -5,14 +5,14 @@
  */
 import type { CommandNode, SimpleCommandNode, WordNode } from 'just-bash';
 import type { Bytes } from '../../base/index.ts';
-import { release } from '../system/binaryText.ts';
+import { unescapeBytes } from '../system/binaryText.ts';
 import { type Assignment, literalOf, type Redirection } from './syntaxTree.ts';
 
 /**
  * The variable has a letter for each redirected stream: `i` (stdin from a pipe), `f` (from a file), `o` (stdout), `e` (stderr). `s`
  * means that stdout goes to the terminal's stderr, and `h9,` that a following `head` takes 9 lines.
  */
-export const ENDS = '__ends';
+export const STREAMS_VARIABLE = '__ends';
 
 /** Set while `set -x` is on. */
 export const TRACED = '__traced';
@@ -21,7 +21,7 @@ export const TRACED = '__traced';
 export const SHELL = '__shell';
 
 /** Which of a command's streams are redirected away from the terminal. */
-export interface Ends {
+export interface Streams {
   readonly input: boolean;
   /** Input comes from a file, as raw bytes. A pipe carries escaped text. */
   readonly isFile: boolean;
@@ -33,7 +33,7 @@ export interface Ends {
   readonly isKnown: boolean;
 }
 
-export const TERMINAL: Ends = {
+export const TERMINAL: Streams = {
   input: false,
   isFile: false,
   output: false,
@@ -43,7 +43,7 @@ export const TERMINAL: Ends = {
 };
 
 /** Applies a command's redirections. `2>&1` follows stdout, and `>&2` follows stderr. */
-export function redirected(ends: Ends, redirections: readonly Redirection[]): Ends {
+export function redirected(ends: Streams, redirections: readonly Redirection[]): Streams {
   let { input, isFile, output, errors, isError } = ends;
   for (const { operator, fd, target } of redirections) {
     const to = target.type === 'Word' ? literalOf(target) : undefined;
@@ -61,26 +61,26 @@ export function redirected(ends: Ends, redirections: readonly Redirection[]): En
 }
 
 /** Whether stdin comes from a pipe or a file instead of the keyboard. */
-export function isGiven(marks: string): boolean {
+export function hasPipedInput(marks: string): boolean {
   return /[if]/.test(marks);
 }
 
 /** Standard input as bytes. @param marks the command's stream letters; the last one about stdin counts */
-export function bytesOf(stdin: unknown, marks: string): Bytes {
+export function stdinBytes(stdin: unknown, marks: string): Bytes {
   const given = String(stdin);
-  return marks.lastIndexOf('f') > marks.lastIndexOf('i') ? given : release(given);
+  return marks.lastIndexOf('f') > marks.lastIndexOf('i') ? given : unescapeBytes(given);
 }
 
 /** Adds the prefix variable to a command. @param head the number of lines that a following `head` takes */
-export function mark(command: SimpleCommandNode, ends: Ends, head: number | undefined): void {
+export function markStreams(command: SimpleCommandNode, ends: Streams, head: number | undefined): void {
   const { input, isFile, output, errors, isError } = ends;
   const letters = `${input ? (isFile ? 'f' : 'i') : ''}${output ? 'o' : ''}${errors ? 'e' : ''}${isError && !output ? 's' : ''}`;
   const marks = letters + (head === undefined ? '' : `h${head},`);
-  if (marks !== '') command.assignments.push(addTo(ENDS, marks));
+  if (marks !== '') command.assignments.push(appendAssignment(STREAMS_VARIABLE, marks));
 }
 
 /** The assignment `NAME=${NAME-}TEXT`. */
-export function addTo(name: string, text: string): Assignment {
+export function appendAssignment(name: string, text: string): Assignment {
   const parts: WordNode['parts'] = [
     {
       type: 'ParameterExpansion',

@@ -6,7 +6,7 @@ import { toText } from '../system/binaryText.ts';
 const MARK = '\x01';
 const NAMES = ['ETCD_WATCH_REVISION', 'ETCD_WATCH_EVENT_TYPE', 'ETCD_WATCH_KEY', 'ETCD_WATCH_VALUE'];
 /** The command that etcdctl runs for each event; it prints the variables. */
-export const HAND_ON = ['--', 'sh', '-c', `/bin/echo "${NAMES.map((name) => `${MARK}$${name}`).join('')}${MARK}"`];
+export const PRINT_EVENT_ARGS = ['--', 'sh', '-c', `/bin/echo "${NAMES.map((name) => `${MARK}$${name}`).join('')}${MARK}"`];
 const EVENT = new RegExp(`${MARK}${`([^${MARK}]*)${MARK}`.repeat(NAMES.length)}\\n`);
 
 /** Environment variables by name. */

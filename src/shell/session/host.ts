@@ -3,13 +3,13 @@ import type { StatementNode } from 'just-bash';
 import type { defineCommand, ExecResult } from 'just-bash/browser';
 import type { Bytes } from '../../base/index.ts';
 import type { ConsoleTarget, Hint, ProgramIo, RunningProgram, Script, Waiting } from '../../console/index.ts';
-import type { Home } from './sessionState.ts';
 import type { Job } from './jobs.ts';
+import type { SessionState } from './sessionState.ts';
 
 export type Context = Parameters<Parameters<typeof defineCommand>[1]>[1];
 
 export interface Host {
-  readonly home: Home;
+  readonly session: SessionState;
   readonly script: Script;
   readonly target: ConsoleTarget;
   readonly io: ProgramIo;
@@ -20,11 +20,11 @@ export interface Host {
   /** The source text of the script's functions, by name. */
   sources(): ReadonlyMap<string, string>;
   /** Makes a program the foreground program, which gets input and Ctrl-C. @returns a function that detaches it */
-  attend(program: RunningProgram): () => void;
+  attachForeground(program: RunningProgram): () => void;
   /** Waits without a foreground program; Ctrl-C ends the script. @param asked returns undefined once the wait is over */
-  pause(until: Promise<unknown>, asked: () => Waiting | undefined, cancel?: () => void): Promise<void>;
+  waitFor(until: Promise<unknown>, asked: () => Waiting | undefined, cancel?: () => void): Promise<void>;
   /** Sleeps in virtual time, µs. */
-  pass(duration: number): Promise<void>;
+  sleep(duration: number): Promise<void>;
   /** Takes the input that was typed before any program read it. */
   takeTyped(): { readonly data: Bytes; readonly isClosed: boolean };
   /** Kills the foreground program. @returns false if there is none */
@@ -33,15 +33,15 @@ export interface Host {
   /** Registers a callback for {@link stop}, to end a program that is not in the foreground. */
   onStop(kill: () => void): void;
   /** A command's stream letters, including those of the commands that run it. */
-  endsOf(context: Context): string;
+  streamsOf(context: Context): string;
   /** Runs a command such as `bash -c` or `xargs`, whose children inherit its redirections. */
-  within<T>(ends: string, work: () => Promise<T>): Promise<T>;
+  withStreams<T>(ends: string, work: () => Promise<T>): Promise<T>;
   /** Writes the streams that go to the terminal, and returns the rest for just-bash. */
   show(result: ExecResult, ends: string, hint?: Hint): ExecResult;
   /** Called after the script's last line. @param arrays the output of `declare -a` and `declare -A` */
   finish(arrays: readonly string[]): void;
   /** Starts a background job. @param text its source text */
-  startBeside(job: StatementNode, text: string, context: Context): Job;
+  startJob(job: StatementNode, text: string, context: Context): Job;
 }
 
 /** Suspends an interrupted script for good; the promise is garbage-collected with it. */

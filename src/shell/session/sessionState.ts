@@ -4,23 +4,23 @@
 import type { ScriptNode, SimpleCommandNode } from 'just-bash';
 import { Bash, getCommandNames } from 'just-bash/browser';
 import type { Bytes } from '../../base/index.ts';
-import { COMMAND_NAMES, type Disk, type PasteJudge, type Verdict } from '../../console/index.ts';
+import { COMMAND_NAMES, type Disk, type PasteChecker, type SyntaxVerdict } from '../../console/index.ts';
 import { readAliases } from '../rewrite/aliases.ts';
-import { type Around, collectFunctions, type Objection } from '../rewrite/analysisContext.ts';
-import type { Clock } from '../system/clock.ts';
-import { Files, toBuffer } from '../system/fileSystem.ts';
-import { HOME } from '../system/paths.ts';
-import { Jobs } from './jobs.ts';
-import { Locks } from './fileLocks.ts';
-import { SHELL_BUILTINS, SHELL_PROGRAMS } from '../system/commandNames.ts';
+import { type AnalysisContext, collectFunctions, type ScriptError } from '../rewrite/analysisContext.ts';
+import { findMissingValue, type MissingValues } from '../rewrite/missingPrograms.ts';
+import { preprocessSource } from '../rewrite/preprocess.ts';
 import { printScript } from '../rewrite/printScript.ts';
 import { rewrite } from '../rewrite/rewrite.ts';
-import { largestCut } from '../system/sizes.ts';
-import { readSource } from '../rewrite/preprocess.ts';
-import { TOOLS } from '../utilities/tools.ts';
-import { Traps } from './traps.ts';
 import { literalOf, nameOf } from '../rewrite/syntaxTree.ts';
-import { findUnmade, type Unmade } from '../rewrite/missingPrograms.ts';
+import type { Clock } from '../system/clock.ts';
+import { SHELL_BUILTINS, SHELL_PROGRAMS } from '../system/commandNames.ts';
+import { Files, toBuffer } from '../system/fileSystem.ts';
+import { HOME } from '../system/paths.ts';
+import { largestCut } from '../system/sizes.ts';
+import { TOOLS } from '../utilities/tools.ts';
+import { Locks } from './fileLocks.ts';
+import { Jobs } from './jobs.ts';
+import { Traps } from './traps.ts';
 
 /** just-bash's error messages for incomplete input. */
 const OPEN = /Expected (\w+), got EOF|got EOF|looking for matching [`'](.)/;
@@ -36,11 +36,11 @@ const BRINGS_FUNCTIONS = /(?:^|[\s;&|(])(?:source|\.|eval|alias)\s/;
 const LASTING: ReadonlySet<string> = new Set(['errexit', 'pipefail', 'nounset', 'noglob', 'noclobber']);
 
 /** What lives on between scripts. */
-export class Home {
+export class SessionState {
   readonly clock: Clock;
   readonly fs: Files;
   readonly functions: Set<string>;
-  readonly unmade: Unmade;
+  readonly missingValues: MissingValues;
   /** Source text that restores the functions and open descriptors in the next script; `arrays` does so for arrays. */
   readonly definitions = new Map<string, string>();
   arrays = '';
@@ -51,11 +51,11 @@ export class Home {
   /** `set -x` is on. */
   isTraced = false;
   /** The virtual time at which `$SECONDS` was 0, in seconds. */
-  since = 0;
+  secondsOrigin = 0;
   readonly jobs = new Jobs();
   readonly locks = new Locks();
   /** Functions exported to child shells with `export -f`. */
-  readonly shared = new Set<string>();
+  readonly exportedFunctions = new Set<string>();
   readonly allTraps = new Traps();
   /** The traps of the prompt's own shell, by signal. */
   readonly traps = this.allTraps.of('');
@@ -64,9 +64,9 @@ export class Home {
   folder = HOME;
   readonly #parser: Bash;
 
-  constructor(functions: Set<string>, unmade: Unmade, clock: Clock) {
+  constructor(functions: Set<string>, unmade: MissingValues, clock: Clock) {
     this.functions = functions;
-    this.unmade = unmade;
+    this.missingValues = unmade;
     this.clock = clock;
     this.fs = new Files(clock);
     this.#parser = new Bash({ fs: this.fs, cwd: HOME, defenseInDepth: false });
@@ -96,7 +96,7 @@ export class Home {
   }
 
   /** Resets options, traps and locks after the shell has exited. */
-  leave(): void {
+  resetAfterExit(): void {
     this.options = [];
     this.isTraced = false;
     this.traps.clear();
@@ -115,7 +115,7 @@ export class Home {
    */
   define(text: string): void {
     const { script } = this.#read(text);
-    if (script !== undefined) findUnmade(script, this, this.unmade);
+    if (script !== undefined) findMissingValue(script, this, this.missingValues);
     for (const { pipelines, sourceText } of script?.statements ?? []) {
       const [command, ...others] = pipelines.flatMap(({ commands }) => commands);
       if (command === undefined || others.length > 0 || sourceText === undefined) continue;
@@ -153,7 +153,7 @@ export class Home {
 
   /** Throws on a syntax error. */
   parse(text: string): ScriptNode {
-    return this.#parser.transform(readSource(text)).ast;
+    return this.#parser.transform(preprocessSource(text)).ast;
   }
 
   /** Rewrites the text that `eval` or `source` is about to run. @param jobs see {@link rewrite} */
@@ -170,12 +170,12 @@ export class Home {
   /**
    * Creates the checker for one paste. It tracks the functions that earlier commands define and the values that they leave empty.
    */
-  judgePaste(env: Readonly<Record<string, string>>): PasteJudge {
+  judgePaste(env: Readonly<Record<string, string>>): PasteChecker {
     const defined = new Set<string>();
     // Skip variables that the user has set since.
-    const unmade: Unmade = new Map([...this.unmade].filter(([name]) => (env[name.replace('$', '')] ?? '') === ''));
+    const unmade: MissingValues = new Map([...this.missingValues].filter(([name]) => (env[name.replace('$', '')] ?? '') === ''));
     let knowsAll = false;
-    const around: Around = { read: this.read, knows: (name) => knowsAll || defined.has(name) || this.knows(name) };
+    const around: AnalysisContext = { read: this.read, knows: (name) => knowsAll || defined.has(name) || this.knows(name) };
     return (text, isPlain) => {
       if (isPlain) return unmade.size === 0 ? { is: 'whole' } : this.#judgeValues(text, around, unmade);
       const verdict = this.#judge(text, around, unmade);
@@ -188,21 +188,21 @@ export class Home {
   }
 
   /** Finds a missing program in a child script whose output would be used as a value. */
-  missingIn(text: string, functions: ReadonlySet<string>): Objection | undefined {
+  missingIn(text: string, functions: ReadonlySet<string>): ScriptError | undefined {
     const script = this.read(text);
     const knows = (name: string) => BRINGS_FUNCTIONS.test(text) || functions.has(name) || this.knows(name);
-    return script === undefined ? undefined : findUnmade(script, { read: this.read, knows }, new Map());
+    return script === undefined ? undefined : findMissingValue(script, { read: this.read, knows }, new Map());
   }
 
   /** Checks a line of plain words, in which only the variables can be at fault. */
-  #judgeValues(text: string, around: Around, unmade: Unmade): Verdict {
+  #judgeValues(text: string, around: AnalysisContext, unmade: MissingValues): SyntaxVerdict {
     const script = this.read(text);
-    const objection = script === undefined ? undefined : findUnmade(script, around, unmade);
+    const objection = script === undefined ? undefined : findMissingValue(script, around, unmade);
     return objection === undefined ? { is: 'whole' } : { is: 'wrong', fault: { code: 'shell', ...objection } };
   }
 
-  #judge(text: string, around: Around, unmade: Unmade): Verdict {
-    const open: Verdict = {
+  #judge(text: string, around: AnalysisContext, unmade: MissingValues): SyntaxVerdict {
+    const open: SyntaxVerdict = {
       is: 'open',
       until: undefined,
       fault: { code: 'shell', text: 'syntax error: unexpected end of file', hint: undefined, line: text.split('\n').length },
@@ -223,7 +223,7 @@ export class Home {
     const { script } = alone;
     const late = script.statements.find((statement) => statement.deferredError !== undefined);
     if (late?.deferredError !== undefined) return wrong(late.deferredError.message, late.line ?? 1);
-    const objection = findUnmade(script, around, unmade) ?? rewrite(script, around);
+    const objection = findMissingValue(script, around, unmade) ?? rewrite(script, around);
     return objection === undefined ? { is: 'whole' } : { is: 'wrong', fault: { code: 'shell', ...objection } };
   }
 
@@ -262,7 +262,7 @@ type Read =
   | { readonly script: ScriptNode; readonly fault: undefined }
   | { readonly script: undefined; readonly fault: { readonly message: string; readonly line: number } };
 
-function wrong(message: string, line: number): Verdict {
+function wrong(message: string, line: number): SyntaxVerdict {
   const text = message.startsWith('syntax error') ? message : `syntax error: ${message}`;
   return { is: 'wrong', fault: { code: 'shell', text, hint: undefined, line } };
 }

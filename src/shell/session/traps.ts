@@ -1,6 +1,6 @@
 /** The `trap` builtin, and the table of each shell's traps. */
 import type { ExecResult } from 'just-bash/browser';
-import { ended, failed } from '../system/result.ts';
+import { exitWith, failed } from '../system/result.ts';
 
 const NAMES: Readonly<Record<string, string>> = { 0: 'EXIT', 1: 'HUP', 2: 'INT', 3: 'QUIT', 15: 'TERM' };
 const KNOWN = /^(?:EXIT|HUP|INT|QUIT|TERM|ERR|DEBUG|RETURN|USR[12]|PIPE|CHLD|TSTP|WINCH)$/;
@@ -42,7 +42,7 @@ export function setTrap(traps: Map<string, string>, args: readonly string[]): Ex
       ([name, text]) =>
         `trap -- '${text.replaceAll("'", "'\\''")}' ${/^(?:EXIT|ERR|DEBUG|RETURN)$/.test(name) ? '' : 'SIG'}${name}\n`,
     );
-    return { ...ended(0), stdout: lines.join('') };
+    return { ...exitWith(0), stdout: lines.join('') };
   }
   for (const signal of signals.length === 0 ? [action] : signals) {
     const name = NAMES[signal] ?? signal.toUpperCase().replace(/^SIG/, '');
@@ -50,5 +50,5 @@ export function setTrap(traps: Map<string, string>, args: readonly string[]): Ex
     if (action === '-' || signals.length === 0) traps.delete(name);
     else traps.set(name, action);
   }
-  return ended(0);
+  return exitWith(0);
 }

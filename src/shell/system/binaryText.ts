@@ -30,11 +30,11 @@ export function toText(bytes: Bytes): string {
 }
 
 export function toBytes(text: string): Bytes {
-  return CARRIED.test(text) ? release(utf8Encode(text)) : utf8Encode(text);
+  return CARRIED.test(text) ? unescapeBytes(utf8Encode(text)) : utf8Encode(text);
 }
 
 /** Unescapes the UTF-8 bytes that came through a pipe. */
-export function release(piped: Bytes): Bytes {
+export function unescapeBytes(piped: Bytes): Bytes {
   if (!CARRIED_BYTES.test(piped)) return piped;
   const bytes = new Uint8Array(piped.length);
   let count = 0;

@@ -32,12 +32,12 @@ export class Clock {
 
   /** The modification time for a file written now. */
   stamp(): Date {
-    return new Moment(this.now());
+    return new MicrosecondDate(this.now());
   }
 }
 
 /** A Date with microsecond precision. */
-export class Moment extends Date {
+export class MicrosecondDate extends Date {
   readonly #ms: number;
 
   /** @param micros since 1970 */

@@ -1,9 +1,9 @@
 /** A session's in-memory file system, with the devices used to generate values, and `dd`. */
 import { type ExecResult, type IFileSystem, InMemoryFs } from 'just-bash/browser';
 import { type Bytes, next, type Prng } from '../../base/index.ts';
+import { join, toBytes, toText } from './binaryText.ts';
 import type { Clock } from './clock.ts';
 import { FOLDERS } from './paths.ts';
-import { join, toBytes, toText } from './binaryText.ts';
 import { failed } from './result.ts';
 import { sizeOf } from './sizes.ts';
 
@@ -106,7 +106,7 @@ function isText(options: Options | Parameters<InMemoryFs['readFile']>[1]): boole
 }
 
 /** `dd if=/dev/urandom bs=1024 count=1024`. @param stdin what it copies without `if=` */
-export async function copyBlocks(
+export async function runDd(
   args: readonly string[],
   stdin: Bytes,
   files: IFileSystem,

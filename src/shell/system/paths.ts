@@ -15,7 +15,7 @@ export function foldersOf(path: string): string[] {
 }
 
 /** An absolute path without `.` and `..`. */
-export function wholePath(folder: string, path: string): string {
+export function absolutePath(folder: string, path: string): string {
   const parts: string[] = [];
   for (const part of (path.startsWith('/') ? path : `${folder}/${path}`).split('/')) {
     if (part === '..') parts.pop();

@@ -1,7 +1,7 @@
 /** Constructors for command results without stdout. */
 import type { ExecResult } from 'just-bash/browser';
 
-export function ended(exitCode: number): ExecResult {
+export function exitWith(exitCode: number): ExecResult {
   return { stdout: '', stderr: '', exitCode };
 }
 

@@ -1,9 +1,9 @@
 /** Adjusts the arguments and output of just-bash's utilities where they differ from GNU coreutils. */
 import type { ExecResult } from 'just-bash/browser';
-import { toNormalDiff } from './normalDiff.ts';
-import { readHighEscapes, release, toText } from '../system/binaryText.ts';
-import { fillForm, formOf } from './seq.ts';
+import { readHighEscapes, toText, unescapeBytes } from '../system/binaryText.ts';
 import { sizeOf } from '../system/sizes.ts';
+import { toNormalDiff } from './normalDiff.ts';
+import { formatSequence, parseSeqFormat } from './seq.ts';
 
 /** Utilities that work on bytes, and so get non-UTF-8 input unescaped. */
 export const BYTEWISE: ReadonlySet<string> = new Set(
@@ -14,7 +14,7 @@ export const BYTEWISE: ReadonlySet<string> = new Set(
 export function adaptArguments(name: string, args: string[]): string[] {
   switch (name) {
     case 'seq':
-      return formOf(args)?.others ?? args;
+      return parseSeqFormat(args)?.others ?? args;
     case 'tr':
       return args.map((arg) =>
         arg.replace(/\\\\|\\([0-7]{1,3})/g, (whole, code?: string) =>
@@ -67,9 +67,9 @@ export function adaptResult(name: string, args: readonly string[], result: ExecR
   const isPlainDiff =
     name === 'diff' && result.exitCode === 1 && !args.some((arg) => /^-\w*[uUqcy]|^--(?:brief|unified|help)/.test(arg));
   // Escaped bytes pass through these two unchanged, and are unescaped here.
-  if (name === 'tr' || name === 'cut') return { ...result, stdout: isText(result) ? result.stdout : release(result.stdout) };
-  const form = name === 'seq' ? formOf(args) : undefined;
-  if (form !== undefined) return { ...result, stdout: fillForm(form, result.stdout) };
+  if (name === 'tr' || name === 'cut') return { ...result, stdout: isText(result) ? result.stdout : unescapeBytes(result.stdout) };
+  const form = name === 'seq' ? parseSeqFormat(args) : undefined;
+  if (form !== undefined) return { ...result, stdout: formatSequence(form, result.stdout) };
   if (name === 'uniq' && args.some((arg) => /^-\w*c|^--count/.test(arg)))
     return { ...result, stdout: result.stdout.replace(/^ *(\d+)(?= )/gm, (_, count: string) => count.padStart(7)) };
   return isPlainDiff ? { ...result, stdout: toNormalDiff(result.stdout) } : result;
@@ -80,7 +80,7 @@ function isText({ stdoutKind, stdoutEncoding }: ExecResult): boolean {
 }
 
 /** Parses `head -n -2` and `head -c -2`; undefined if the count is not negative. */
-export function allButLast(
+export function parseNegativeHead(
   args: readonly string[],
 ): { readonly unit: 'n' | 'c'; readonly count: number; readonly others: string[] } | undefined {
   const words = args.flatMap((arg) => {
@@ -97,7 +97,7 @@ export function allButLast(
 }
 
 /** Formats a duration as bash's `time` does. @param took µs */
-export function describeTime(took: number, isPosix: boolean): string {
+export function formatTime(took: number, isPosix: boolean): string {
   const seconds = took / 1_000_000;
   if (isPosix) return `real ${seconds.toFixed(2)}\nuser 0.00\nsys 0.00\n`;
   return `\nreal\t${Math.floor(seconds / 60)}m${(seconds % 60).toFixed(3)}s\nuser\t0m0.000s\nsys\t0m0.000s\n`;

@@ -1,8 +1,8 @@
 /** `touch`, and the arguments that make `find`, `date` and `printf` use virtual time. */
 import type { ExecResult, IFileSystem } from 'just-bash/browser';
-import { type Clock, Moment } from '../system/clock.ts';
+import { type Clock, MicrosecondDate } from '../system/clock.ts';
+import { exitWith, failed } from '../system/result.ts';
 import { adaptDate, readDate } from './date.ts';
-import { ended, failed } from '../system/result.ts';
 import type { ToolInput } from './tool.ts';
 
 /** `touch -d '3 days ago' FILE`. */
@@ -38,9 +38,9 @@ export async function touch(args: readonly string[], { fs, folder, now }: ToolIn
     const parent = whole.slice(0, whole.lastIndexOf('/')) || '/';
     if (!(await fs.exists(parent))) return failed(`touch: cannot touch '${path}': No such file or directory`);
     if (!isThere) await fs.writeFile(whole, '');
-    await fs.utimes(whole, new Moment(at), new Moment(at));
+    await fs.utimes(whole, new MicrosecondDate(at), new MicrosecondDate(at));
   }
-  return ended(0);
+  return exitWith(0);
 }
 
 /** Converts the `touch -t` stamp `202601311200.30` to `date -d` syntax. */
@@ -68,7 +68,7 @@ async function compareTimes(args: readonly string[], fs: IFileSystem, start: num
   const standIn = async (micros: number): Promise<string> => {
     const path = `/dev/time${count++}`;
     await fs.writeFile(path, '');
-    await fs.utimes(path, new Moment(micros), new Moment(micros));
+    await fs.utimes(path, new MicrosecondDate(micros), new MicrosecondDate(micros));
     return path;
   };
   const adapted: string[] = [];

@@ -3,14 +3,14 @@
  */
 import type { ExecResult } from 'just-bash/browser';
 import { type Bytes, below, next, type Prng } from '../../base/index.ts';
-import { readBytes } from '../system/fileSystem.ts';
 import { toText } from '../system/binaryText.ts';
-import { ended, failed } from '../system/result.ts';
+import { readBytes } from '../system/fileSystem.ts';
+import { exitWith, failed } from '../system/result.ts';
 import type { Tool, ToolInput } from './tool.ts';
 
 export const HOSTNAME = 'etcdscope';
 
-export const MAKERS: readonly (readonly [name: string, run: Tool])[] = [
+export const GENERATORS: readonly (readonly [name: string, run: Tool])[] = [
   ['uuidgen', async (_args, { random }) => said(makeUuid(random))],
   ['openssl', makeSecret],
   ['shuf', shuffle],
@@ -21,7 +21,7 @@ export const MAKERS: readonly (readonly [name: string, run: Tool])[] = [
 ];
 
 function said(text: string): ExecResult {
-  return { ...ended(0), stdout: `${text}\n`, stdoutKind: 'text' };
+  return { ...exitWith(0), stdout: `${text}\n`, stdoutKind: 'text' };
 }
 
 function makeBytes(random: Prng, count: number): readonly number[] {
@@ -47,7 +47,7 @@ async function makeSecret([command, ...args]: readonly string[], { random }: Too
   if (args.includes('-hex')) return said(toHex(bytes));
   const data = String.fromCharCode(...bytes);
   if (args.includes('-base64')) return said(btoa(data).replace(/(.{64})(?=.)/g, '$1\n'));
-  return { ...ended(0), stdout: toText(data), stdoutKind: 'text' };
+  return { ...exitWith(0), stdout: toText(data), stdoutKind: 'text' };
 }
 
 /** `shuf -n 1 FILE`, `shuf -i 1-100 -n 1`, `shuf -e a b c`. */
@@ -84,7 +84,7 @@ async function shuffle(args: readonly string[], { random, stdin, fs, folder }: T
     drawn.push(left[place] ?? '');
     if (!repeats) left.splice(place, 1);
   }
-  return { ...ended(0), stdout: drawn.map((each) => `${each}\n`).join(''), stdoutKind: 'text' };
+  return { ...exitWith(0), stdout: drawn.map((each) => `${each}\n`).join(''), stdoutKind: 'text' };
 }
 
 const MACHINE = { s: 'Linux', n: HOSTNAME, r: '6.1.0', v: '#1 SMP', m: 'x86_64', p: 'unknown', i: 'unknown', o: 'GNU/Linux' };
@@ -107,11 +107,11 @@ async function compare(args: readonly string[], { stdin, fs, folder }: ToolInput
     both.push(data);
   }
   const [left = '', right = ''] = both;
-  if (left === right) return ended(0);
+  if (left === right) return exitWith(0);
   let at = 0;
   while (at < left.length && at < right.length && left[at] === right[at]) at++;
   const line = left.slice(0, at).split('\n').length;
-  if (isSilent) return ended(1);
+  if (isSilent) return exitWith(1);
   if (at < left.length && at < right.length)
     return { ...said(`${first} ${second} differ: byte ${at + 1}, line ${line}`), exitCode: 1 };
   const shorter = left.length < right.length ? first : second;

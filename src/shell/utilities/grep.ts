@@ -3,8 +3,8 @@
  * the first alternative to the longest. just-bash still selects the lines; the matches within them are extracted here.
  */
 import type { ExecResult } from 'just-bash/browser';
+import { exitWith, failed } from '../system/result.ts';
 import { parseOptions, unsupported } from './options.ts';
-import { ended, failed } from '../system/result.ts';
 
 const OPTIONS =
   'E,extended-regexp F,fixed-strings P,perl-regexp G,basic-regexp i,ignore-case v,invert-match w,word-regexp x,line-regexp c,count ' +
@@ -34,7 +34,7 @@ export async function runGrep(
   const syntax = name === 'fgrep' || has('F') ? 'fixed' : has('P') ? 'perl' : name === 'egrep' || has('E') ? 'extended' : 'basic';
   const invalid = options.find(([option, value]) => /^[mABC]$/.test(option) && !/^\d+$/.test(value));
   if (invalid !== undefined) return failed(`${name}: ${invalid[1]}: invalid argument of -${invalid[0]}`, 2);
-  if (valuesOf('m').at(-1) === '0') return ended(1);
+  if (valuesOf('m').at(-1) === '0') return exitWith(1);
   if (files.length === 0 && has('rlL')) files.push(has('r') ? '.' : '-');
   const flags = options.flatMap(([option, value]) => {
     if (/^(?:[efoG]|line-buffered)$/.test(option)) return [];

@@ -1,8 +1,8 @@
 /** Wraps just-bash's jq: rejects the options it ignores, adds type checks, and passes 64-bit ids through unrounded as jq 1.7 does. */
 import type { ExecResult, IFileSystem } from 'just-bash/browser';
+import { failed } from '../system/result.ts';
 import { addChecks } from './jqChecks.ts';
 import { unsupported } from './options.ts';
-import { failed } from '../system/result.ts';
 
 const TAKES_NAME_AND_VALUE = /^--(?:arg|argjson|slurpfile|rawfile)$/;
 const LONG_NUMBER = /(?<![\w.])\d{16,21}(?![\w.])/g;

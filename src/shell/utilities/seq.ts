@@ -8,7 +8,7 @@ interface Form {
 }
 
 /** Undefined if no format is given. */
-export function formOf(args: readonly string[]): Form | undefined {
+export function parseSeqFormat(args: readonly string[]): Form | undefined {
   const others: string[] = [];
   const found: Record<string, string> = {};
   for (let at = 0; at < args.length; at++) {
@@ -21,7 +21,7 @@ export function formOf(args: readonly string[]): Form | undefined {
 }
 
 /** @param numbers one per line */
-export function fillForm({ format, separator }: Form, numbers: string): string {
+export function formatSequence({ format, separator }: Form, numbers: string): string {
   const filled = numbers
     .split('\n')
     .slice(0, -1)

@@ -1,17 +1,17 @@
 /** The table of utilities that we implement because just-bash lacks them, and the smallest of them. */
 import type { ExecResult } from 'just-bash/browser';
 import type { Bytes } from '../../base/index.ts';
-import { calculate } from './bc.ts';
-import { allButLast } from './coreutilsFixes.ts';
-import { dumpOctal, dumpPairs, dumpWords, readFlags } from './hexDumps.ts';
-import { readBytes, saveBytes } from '../system/fileSystem.ts';
-import { list } from './ls.ts';
-import { MAKERS } from './generators.ts';
-import { unsupported } from './options.ts';
 import { toText } from '../system/binaryText.ts';
+import { readBytes, saveBytes } from '../system/fileSystem.ts';
 import { failed } from '../system/result.ts';
 import { sizeOf } from '../system/sizes.ts';
+import { calculate } from './bc.ts';
+import { parseNegativeHead } from './coreutilsFixes.ts';
 import { touch } from './fileTimes.ts';
+import { GENERATORS } from './generators.ts';
+import { dumpOctal, dumpPairs, dumpWords, readFlags } from './hexDumps.ts';
+import { list } from './ls.ts';
+import { unsupported } from './options.ts';
 import type { Tool, ToolInput } from './tool.ts';
 
 export const TOOLS: ReadonlyMap<string, Tool> = new Map<string, Tool>([
@@ -21,7 +21,7 @@ export const TOOLS: ReadonlyMap<string, Tool> = new Map<string, Tool>([
   ['od', (args, input) => dump('od', args, input, dumpOctal)],
   ['ls', list],
   ['touch', touch],
-  ...MAKERS,
+  ...GENERATORS,
   ['yes', sayAgain],
   ['truncate', setSize],
   ['fallocate', setSize],
@@ -85,8 +85,8 @@ async function showAll(args: readonly string[], input: ToolInput): Promise<ExecR
 }
 
 /** `head -n -2`; undefined if just-bash's head can handle the arguments. */
-export function headButLast(args: readonly string[]): Tool | undefined {
-  const asked = allButLast(args);
+export function negativeHead(args: readonly string[]): Tool | undefined {
+  const asked = parseNegativeHead(args);
   if (asked === undefined) return undefined;
   const { unit, count, others } = asked;
   return async (_args, input) => {

@@ -1,6 +1,6 @@
 /** `xargs`, with quoting and `-L`. */
 import type { ExecResult } from 'just-bash/browser';
-import { ended, failed } from '../system/result.ts';
+import { exitWith, failed } from '../system/result.ts';
 
 interface Asked {
   /** By default, whitespace separates items and quotes group them. */
@@ -145,7 +145,7 @@ function chunks<T>(all: readonly T[], size: number): T[][] {
 }
 
 /** @param read reads a file, or stdin @param run runs a command */
-export async function callWithItems(
+export async function runXargs(
   args: readonly string[],
   read: (path: string | undefined) => Promise<string | undefined>,
   run: (words: readonly string[]) => Promise<ExecResult>,
@@ -157,7 +157,7 @@ export async function callWithItems(
   const calls = callsOf(asked, text);
   if (calls === undefined)
     return failed('xargs: unmatched quote; by default quotes are special to xargs unless you use the -0 option');
-  const all = { ...ended(0), stdoutKind: 'text' as const };
+  const all = { ...exitWith(0), stdoutKind: 'text' as const };
   for (const words of calls) {
     if (asked.tells) all.stderr += `${words.join(' ')}\n`;
     const result = await run(words);

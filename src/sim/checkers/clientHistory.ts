@@ -4,7 +4,7 @@
  */
 
 import { ZERO_ID } from '../../base/index.ts';
-import type { ClientNews } from '../kernel/index.ts';
+import type { ClientNotification } from '../kernel/index.ts';
 import type { Action, JournalEntry } from '../run/action.ts';
 import { presetPut } from '../run/initialCluster.ts';
 import { committedIn, type Scenario, type SimTime } from '../run/scenario.ts';
@@ -12,7 +12,7 @@ import { isLinearizable, type RegisterOperation } from './linearizability.ts';
 import { makeViolation, type Violation } from './violation.ts';
 
 type Call = Extract<Action, { type: 'call' }>;
-type Outcome = Extract<ClientNews, { type: 'end' }>['outcome'];
+type Outcome = Extract<ClientNotification, { type: 'end' }>['outcome'];
 
 /** A unary call, answered or not. */
 export interface ClientCall {
@@ -58,7 +58,11 @@ export function createClientHistory(logs: Scenario['logs'] = {}): ClientHistory 
 const TERM_LIMIT = 1_000_000;
 
 /** Records new calls and their outcomes. */
-export function noteClients(history: ClientHistory, actions: readonly JournalEntry[], news: readonly ClientNews[]): void {
+export function recordClientCalls(
+  history: ClientHistory,
+  actions: readonly JournalEntry[],
+  news: readonly ClientNotification[],
+): void {
   for (const { at, action } of actions) {
     if (action.type !== 'call' || action.request.type === 'watch') continue;
     const { call, request } = action;

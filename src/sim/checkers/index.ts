@@ -6,9 +6,9 @@ export {
   checkReadsByRevision,
   checkRevisionOrder,
   createClientHistory,
-  noteClients,
+  recordClientCalls,
 } from './clientHistory.ts';
-export { checkAgreement, checkLogs, checkStores, type RunningMembers } from './replicaConsistency.ts';
 export { isLinearizable, type RegisterOperation } from './linearizability.ts';
 export { checkRows, createSafetyChecker, type SafetyChecker } from './raftSafety.ts';
-export { type CheckedRule, makeViolation, type Violation } from './violation.ts';
+export { checkAgreement, checkLogs, checkStores, type RunningMembers } from './replicaConsistency.ts';
+export { type CheckedInvariant, makeViolation, type Violation } from './violation.ts';

@@ -1,7 +1,7 @@
 /** The invariants that the checkers verify, and the record of a violation. */
 import type { SimTime } from '../run/scenario.ts';
 
-export type CheckedRule =
+export type CheckedInvariant =
   /** At most one leader can be elected in a given term. Raft Figure 3. */
   | 'electionSafety'
   /** A member votes for at most one candidate in a term, even across crashes. Raft §5.2. */
@@ -39,7 +39,7 @@ export type CheckedRule =
 
 /** Where an invariant was violated. Fields that do not apply are 0 or ''. */
 export interface Violation {
-  readonly rule: CheckedRule;
+  readonly rule: CheckedInvariant;
   readonly time: SimTime;
   /** Ordinals. */
   readonly members: readonly number[];
@@ -50,6 +50,10 @@ export interface Violation {
 }
 
 /** A violation with defaults for the omitted fields. */
-export function makeViolation(rule: CheckedRule, time: SimTime, fields: Partial<Omit<Violation, 'rule' | 'time'>> = {}): Violation {
+export function makeViolation(
+  rule: CheckedInvariant,
+  time: SimTime,
+  fields: Partial<Omit<Violation, 'rule' | 'time'>> = {},
+): Violation {
   return { rule, time, members: [], term: 0, index: 0, key: '', call: 0, ...fields };
 }

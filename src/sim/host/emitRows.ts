@@ -9,42 +9,42 @@ import {
   raftLastIndex,
   raftTermAt,
   storageLastIndex,
-  takeRefusals,
   takeTruncation,
+  takeVoteRefusals,
   type VoteRefusal,
 } from '../../engine/raft/index.ts';
-import { tickOf } from '../../engine/server/index.ts';
+import { tickIntervalOf } from '../../engine/server/index.ts';
 import type { SimTime } from '../run/scenario.ts';
-import { AGAIN, FEED_CODE, makeRow, REFUSAL_CODE, ROLE_CODE, ROW_KIND, type Row } from '../run/trace.ts';
+import { makeRow, PROGRESS_STATE_CODE, REFUSAL_CODE, REPEATED_ROW, ROLE_CODE, ROW_KIND, type Row } from '../run/trace.ts';
 import { noteEntries } from './notes.ts';
 import type { Effects, Host } from './state.ts';
 
-export function tell(host: Host, effects: Effects, row: Row): void {
+export function emitRow(host: Host, effects: Effects, row: Row): void {
   effects.rows.push({ sequence: host.sequence++, row });
 }
 
 /** Emits the log that a process read back from its disk, as one row per run of equal terms. */
-export function tellRestoredLog(host: Host, effects: Effects, time: SimTime): void {
+export function emitRestoredLog(host: Host, effects: Effects, time: SimTime): void {
   const { raft } = host.member;
   const a = host.config.ordinal;
   const last = storageLastIndex(raft.storage);
   const { compactedIndex, compactedTerm } = raft.storage;
   if (compactedIndex > 0) {
-    tell(host, effects, makeRow(time, ROW_KIND.snapshot, { a, term: compactedTerm, index: compactedIndex }));
+    emitRow(host, effects, makeRow(time, ROW_KIND.snapshot, { a, term: compactedTerm, index: compactedIndex }));
     host.told.snapshot = compactedIndex;
     host.told.compacted = compactedIndex;
   }
   forEachTermRun(raft, compactedIndex + 1, last, (index, count, term) => {
-    tell(host, effects, makeRow(time, ROW_KIND.append, { a, term, index, p: count, q: 1 }));
+    emitRow(host, effects, makeRow(time, ROW_KIND.append, { a, term, index, p: count, q: 1 }));
   });
   host.told.last = last;
   host.told.commit = raft.storage.hardState.commit;
   host.told.durable = last;
-  if (last > 0) tell(host, effects, makeRow(time, ROW_KIND.durable, { a, index: last }));
+  if (last > 0) emitRow(host, effects, makeRow(time, ROW_KIND.durable, { a, index: last }));
 }
 
 /** Emits a row for every part of the member's state that has changed since the last call. */
-export function tellFacts(host: Host, effects: Effects, time: SimTime): void {
+export function emitStateRows(host: Host, effects: Effects, time: SimTime): void {
   const { member, told } = host;
   const { raft } = member;
   const a = host.config.ordinal;
@@ -62,14 +62,14 @@ export function tellFacts(host: Host, effects: Effects, time: SimTime): void {
     told.lead = raft.lead;
     told.votePlace = q;
     told.leadPlace = r;
-    const ref = isChanged ? 0 : AGAIN;
-    tell(host, effects, makeRow(time, ROW_KIND.role, { a, term: raft.term, p: ROLE_CODE[raft.role], q, r, ref }));
+    const ref = isChanged ? 0 : REPEATED_ROW;
+    emitRow(host, effects, makeRow(time, ROW_KIND.role, { a, term: raft.term, p: ROLE_CODE[raft.role], q, r, ref }));
   }
   emitVotes(host, effects, time, isOtherBallot);
   emitRefusals(host, effects, time);
   if (raft.log.committed !== told.commit) {
     told.commit = raft.log.committed;
-    tell(host, effects, makeRow(time, ROW_KIND.commit, { a, index: told.commit }));
+    emitRow(host, effects, makeRow(time, ROW_KIND.commit, { a, index: told.commit }));
   }
   emitApplied(host, effects, time);
   emitTimer(host, effects, time);
@@ -87,12 +87,12 @@ function emitApplied(host: Host, effects: Effects, time: SimTime): void {
     while (steps[to]?.index === first.index + to - from && steps[to]?.revision === first.revision + to - from) to++;
     told.applied = first.index + to - from - 1;
     const p = first.revision + to - from - 1;
-    tell(host, effects, makeRow(time, ROW_KIND.apply, { a, index: told.applied, p, q: to - from }));
+    emitRow(host, effects, makeRow(time, ROW_KIND.apply, { a, index: told.applied, p, q: to - from }));
     from = to;
   }
   if (member.appliedIndex === told.applied) return;
   told.applied = member.appliedIndex;
-  tell(host, effects, makeRow(time, ROW_KIND.apply, { a, index: told.applied, p: currentRevision(member.kv) }));
+  emitRow(host, effects, makeRow(time, ROW_KIND.apply, { a, index: told.applied, p: currentRevision(member.kv) }));
 }
 
 function emitLog(host: Host, effects: Effects, time: SimTime): void {
@@ -103,20 +103,20 @@ function emitLog(host: Host, effects: Effects, time: SimTime): void {
   if (truncated !== undefined && truncated <= told.last) {
     told.last = truncated - 1;
     told.durable = Math.min(told.durable, told.last);
-    tell(host, effects, makeRow(time, ROW_KIND.truncate, { a, index: truncated }));
+    emitRow(host, effects, makeRow(time, ROW_KIND.truncate, { a, index: truncated }));
   }
   const pending = raft.log.unstable.snapshot;
   if (pending !== undefined && pending.index !== told.snapshot) {
     told.snapshot = pending.index;
     told.compacted = pending.index;
     told.last = pending.index;
-    tell(host, effects, makeRow(time, ROW_KIND.snapshot, { a, term: pending.term, index: pending.index, p: 1 }));
+    emitRow(host, effects, makeRow(time, ROW_KIND.snapshot, { a, term: pending.term, index: pending.index, p: 1 }));
   }
   const last = raftLastIndex(raft);
   if (last > told.last) {
     if (raft.role === 'StateLeader') noteEntries(raft, told.last + 1, last, effects.notes);
     forEachTermRun(raft, told.last + 1, last, (index, count, term) => {
-      tell(host, effects, makeRow(time, ROW_KIND.append, { a, term, index, p: count }));
+      emitRow(host, effects, makeRow(time, ROW_KIND.append, { a, term, index, p: count }));
     });
     told.last = last;
   }
@@ -124,12 +124,12 @@ function emitLog(host: Host, effects: Effects, time: SimTime): void {
   const durable = pending === undefined ? Math.min(told.last, raft.log.unstable.offset - 1) : 0;
   if (durable !== told.durable) {
     told.durable = durable;
-    tell(host, effects, makeRow(time, ROW_KIND.durable, { a, index: durable }));
+    emitRow(host, effects, makeRow(time, ROW_KIND.durable, { a, index: durable }));
   }
   const compacted = raftFirstIndex(raft) - 1;
   if (compacted <= told.compacted) return;
   told.compacted = compacted;
-  tell(host, effects, makeRow(time, ROW_KIND.compact, { a, index: compacted }));
+  emitRow(host, effects, makeRow(time, ROW_KIND.compact, { a, index: compacted }));
 }
 
 /** Emits the configuration that this member has applied. Members without a slot are only counted. */
@@ -148,7 +148,7 @@ function emitConfig(host: Host, effects: Effects, time: SimTime): void {
     index: host.member.appliedIndex,
   };
   const masks = { p: slotMask(voters), q: slotMask(votersOutgoing), r: slotMask(learners), ref: slotMask(learnersNext) };
-  tell(host, effects, makeRow(time, ROW_KIND.config, { ...fields, ...masks }));
+  emitRow(host, effects, makeRow(time, ROW_KIND.config, { ...fields, ...masks }));
 }
 
 /** @param isOtherBallot a new term or role has begun, so every vote is emitted, even if it equals the previous one */
@@ -168,16 +168,16 @@ function emitVotes(host: Host, effects: Effects, time: SimTime, isOtherBallot: b
   votes.forEach((p, i) => {
     const isChanged = p !== told.votes[i];
     if (p === 0 || !(isChanged || isOtherBallot)) return;
-    tell(host, effects, makeRow(time, ROW_KIND.tally, { a: config.ordinal, b: i + 1, p, ref: isChanged ? 0 : AGAIN }));
+    emitRow(host, effects, makeRow(time, ROW_KIND.tally, { a: config.ordinal, b: i + 1, p, ref: isChanged ? 0 : REPEATED_ROW }));
   });
   told.votes = votes;
 }
 
 function emitRefusals(host: Host, effects: Effects, time: SimTime): void {
   const a = host.config.ordinal;
-  for (const refusal of takeRefusals(host.member.raft)) {
+  for (const refusal of takeVoteRefusals(host.member.raft)) {
     const fields = { a, b: ordinalOf(host, refusal.candidate), p: REFUSAL_CODE[refusal.type], ref: refusal.isAnswered ? 1 : 0 };
-    tell(host, effects, makeRow(time, ROW_KIND.refusal, { ...fields, ...refusalFields(host, refusal, time) }));
+    emitRow(host, effects, makeRow(time, ROW_KIND.refusal, { ...fields, ...refusalFields(host, refusal, time) }));
   }
 }
 
@@ -200,13 +200,13 @@ function emitTimer(host: Host, effects: Effects, time: SimTime): void {
   const { raft } = host.member;
   const left = Math.max(1, raft.randomizedElectionTimeout - raft.electionElapsed);
   const owed = host.member.clock.owesTick ? 1 : 0; // a deferred tick runs as soon as the disk write ends
-  const timerAt = raft.role === 'StateLeader' ? 0 : host.nextTick + (left - 1 - owed) * tickOf(host.config.member.options);
+  const timerAt = raft.role === 'StateLeader' ? 0 : host.nextTick + (left - 1 - owed) * tickIntervalOf(host.config.member.options);
   if (timerAt === told.timerAt) return;
   const isRestart = timerAt > 0 && raft.electionElapsed === 0;
   if (isRestart || told.timerFrom === 0) told.timerFrom = time;
   told.timerAt = timerAt;
   const p = timerAt === 0 ? 0 : timerAt - time;
-  tell(
+  emitRow(
     host,
     effects,
     makeRow(time, ROW_KIND.timer, { a: host.config.ordinal, p, q: timerAt === 0 ? 0 : timerAt - told.timerFrom }),
@@ -224,12 +224,12 @@ function emitProgress(host: Host, effects: Effects, time: SimTime): void {
   for (const view of progressViews(raft)) {
     const b = ordinalOf(host, view.id);
     if (b === config.ordinal || b === 0) continue;
-    const now = [view.matchIndex, view.nextIndex, FEED_CODE[view.state]] as const;
+    const now = [view.matchIndex, view.nextIndex, PROGRESS_STATE_CODE[view.state]] as const;
     progress[b - 1] = now;
     const before = told.progress[b - 1];
     if (before?.[0] === now[0] && before[1] === now[1] && before[2] === now[2]) continue;
-    const fields = { a: config.ordinal, b, index: view.matchIndex, p: view.nextIndex, q: FEED_CODE[view.state] };
-    tell(host, effects, makeRow(time, ROW_KIND.progress, fields));
+    const fields = { a: config.ordinal, b, index: view.matchIndex, p: view.nextIndex, q: PROGRESS_STATE_CODE[view.state] };
+    emitRow(host, effects, makeRow(time, ROW_KIND.progress, fields));
   }
   told.progress = progress;
 }

@@ -4,7 +4,7 @@
 import { formatHex, isSameData, utf8Decode, ZERO_ID } from '../../base/index.ts';
 import type { KeyValue } from '../../engine/kv/index.ts';
 import { decodeConfChange, type Entry, type Raft, raftEntryAt, raftLastIndex } from '../../engine/raft/index.ts';
-import { decodeClusterCommand, decodeCommand, roomForPut } from '../../engine/server/index.ts';
+import { decodeClusterCommand, decodeCommand, putHeadroom } from '../../engine/server/index.ts';
 import type { SimTime } from '../run/scenario.ts';
 import type { ChangeNote, EntryNote, Host, StoreNote } from './state.ts';
 
@@ -32,14 +32,14 @@ export function noteStore({ config, member, told }: Host, time: SimTime, notes: 
   const alarm = (['corrupt', 'nospace'] as const).find((type) => member.alarms.some((raised) => raised.alarm === type));
   const { file } = member.disk;
   if (alarm === told.store?.alarm && (alarm === undefined || file === told.file)) return;
-  const store = { alarm, ...roomForPut(member) };
+  const store = { alarm, ...putHeadroom(member) };
   told.file = file;
   if (isSameData(store, told.store)) return;
   told.store = alarm === undefined ? undefined : store;
   notes.push({ time, member: config.ordinal, ...store });
 }
 
-export function foundingEntries(raft: Raft): Entry[] {
+export function bootstrapEntries(raft: Raft): Entry[] {
   const entries: Entry[] = [];
   for (let index = 1; index <= raftLastIndex(raft); index++) {
     const entry = raftEntryAt(raft, index);

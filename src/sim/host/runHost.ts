@@ -12,12 +12,12 @@ import {
   type MemberOutput,
   memberDigest,
   takeOutputs,
-  tickOf,
+  tickIntervalOf,
 } from '../../engine/server/index.ts';
 import type { SimTime } from '../run/scenario.ts';
 import { makeRow, ROW_KIND } from '../run/trace.ts';
-import { foundingEntries, noteChanges, noteOf, noteStore } from './notes.ts';
-import { tell, tellFacts, tellRestoredLog } from './emitRows.ts';
+import { emitRestoredLog, emitRow, emitStateRows } from './emitRows.ts';
+import { bootstrapEntries, noteChanges, noteOf, noteStore } from './notes.ts';
 import { createEffects, type Delivery, type Effects, type Host, type HostConfig, type HostLine, type HostResult } from './state.ts';
 
 /** Number of server log lines retained per member. */
@@ -39,7 +39,7 @@ export function bootHost(
     host = {
       config,
       member,
-      nextTick: now + 1 + below(phases, tickOf(config.member.options)),
+      nextTick: now + 1 + below(phases, tickIntervalOf(config.member.options)),
       sync: undefined,
       nextSync: undefined,
       sequence: 0,
@@ -68,13 +68,14 @@ export function bootHost(
         file: undefined,
       },
     };
-    tell(host, effects, makeRow(now, ROW_KIND.boot, { a: config.ordinal, p: readBack, q: isJoining ? 1 : 0 }));
-    tellRestoredLog(host, effects, now);
+    emitRow(host, effects, makeRow(now, ROW_KIND.boot, { a: config.ordinal, p: readBack, q: isJoining ? 1 : 0 }));
+    emitRestoredLog(host, effects, now);
     handleOutputs(host, effects, takeOutputs(member), now);
-    tellFacts(host, effects, now);
+    emitStateRows(host, effects, now);
     noteStore(host, now, effects.stores);
     // No leader appends the bootstrap entries, so their notes are added here.
-    if (config.incarnation === 1 && !isJoining) for (const entry of foundingEntries(member.raft)) effects.notes.push(noteOf(entry));
+    if (config.incarnation === 1 && !isJoining)
+      for (const entry of bootstrapEntries(member.raft)) effects.notes.push(noteOf(entry));
     return { host, result: resultOf(host, effects, 0, {}) };
   } catch (error) {
     return {
@@ -115,10 +116,10 @@ export function runHost(host: Host, until: SimTime, deliveries: readonly Deliver
         effects.outputs.push({ time, sequence: host.sequence++, output: { type: 'safe', position } });
         handleOutputs(host, effects, handleInput(host.member, { type: 'synced', position }, time), time);
       } else {
-        host.nextTick += tickOf(host.config.member.options);
+        host.nextTick += tickIntervalOf(host.config.member.options);
         handleOutputs(host, effects, handleInput(host.member, { type: 'tick' }, time), time);
       }
-      tellFacts(host, effects, time);
+      emitStateRows(host, effects, time);
       noteStore(host, time, effects.stores);
       if (effects.hasExited) return resultOf(undefined, effects, handled, { exitedAt: time });
     } catch (error) {
@@ -151,7 +152,7 @@ function nextLocalOf(host: Host): SimTime {
 }
 
 function skipPause(host: Host, now: SimTime): void {
-  const tick = tickOf(host.config.member.options);
+  const tick = tickIntervalOf(host.config.member.options);
   if (host.nextTick < now) host.nextTick += Math.ceil((now - host.nextTick) / tick) * tick;
   if (host.sync !== undefined && host.sync.doneAt < now) host.sync = { ...host.sync, doneAt: now };
 }

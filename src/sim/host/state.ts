@@ -1,7 +1,7 @@
 /** The state of a host, and the types of its inputs and results. */
 import type { Chunks } from '../../base/index.ts';
 import type { MemberId, Raft, TrackerConfig } from '../../engine/raft/index.ts';
-import type { Member, MemberConfig, MemberInput, MemberOutput, PutRoom } from '../../engine/server/index.ts';
+import type { Member, MemberConfig, MemberInput, MemberOutput, PutHeadroom } from '../../engine/server/index.ts';
 import type { SimTime } from '../run/scenario.ts';
 import type { Row } from '../run/trace.ts';
 
@@ -69,7 +69,7 @@ export interface ChangeNote {
  * The state of a member's store, reported while an alarm is raised and once when it clears. It has no row, so it does not affect
  * the trace digest.
  */
-export interface StoreNote extends PutRoom {
+export interface StoreNote extends PutHeadroom {
   readonly time: SimTime;
   /** Ordinal. */
   readonly member: number;

@@ -8,14 +8,14 @@ import type { SimTime } from '../run/scenario.ts';
 import type { StopAt } from '../run/trace.ts';
 import { runClient } from './clients.ts';
 import { settleConnections } from './connections.ts';
+import { executeAction } from './executeAction.ts';
 import { nextEvent, planHorizons } from './horizons.ts';
 import { takeDeliveries } from './messages.ts';
-import { happen } from './executeAction.ts';
-import { perform } from './performWork.ts';
+import { performWork } from './performWork.ts';
 import { bootWork } from './processLifecycle.ts';
 import { hasStopRow, releaseRows } from './releaseRows.ts';
 import { CLIENT_SOURCE, type Kernel } from './state.ts';
-import type { Work, Working } from './work.ts';
+import type { Work, WorkGenerator } from './work.ts';
 
 /** How work is scheduled: each node up to its horizon, or one microsecond at a time. Both produce the same run. */
 export type Pacing = 'horizons' | 'oneByOne';
@@ -25,10 +25,10 @@ export type Pacing = 'horizons' | 'oneByOne';
  *
  * @returns the virtual time reached: `until`, or just after the first row that matches `stop`
  */
-export function* advance(kernel: Kernel, until: SimTime, pacing: Pacing, stop?: StopAt): Working<SimTime> {
+export function* advance(kernel: Kernel, until: SimTime, pacing: Pacing, stop?: StopAt): WorkGenerator<SimTime> {
   if (!kernel.hasStarted) {
     kernel.hasStarted = true;
-    yield* perform(
+    yield* performWork(
       kernel,
       kernel.members.map((member) => bootWork(kernel, member, 0)),
     );
@@ -44,7 +44,7 @@ export function* advance(kernel: Kernel, until: SimTime, pacing: Pacing, stop?: 
       if (action !== undefined && action.at < until) {
         const released = kernel.released.rows.length;
         // The loop condition has read this entry.
-        while (kernel.journal[kernel.done]?.at === bound) yield* happen(kernel, kernel.journal[kernel.done] as JournalEntry);
+        while (kernel.journal[kernel.done]?.at === bound) yield* executeAction(kernel, kernel.journal[kernel.done] as JournalEntry);
         // User actions at `bound` and member events at `bound` form one instant, so stop only if no such event is left.
         if (stop !== undefined && nextEvent(kernel) > bound) {
           releaseRows(kernel, bound + 1);
@@ -70,7 +70,7 @@ export function* advance(kernel: Kernel, until: SimTime, pacing: Pacing, stop?: 
 }
 
 /** Runs one set of deliveries that cannot affect each other. */
-function* round(kernel: Kernel, next: SimTime, bound: SimTime, isOneByOne: boolean): Working {
+function* round(kernel: Kernel, next: SimTime, bound: SimTime, isOneByOne: boolean): WorkGenerator {
   const horizons = isOneByOne ? undefined : planHorizons(kernel, bound);
   const horizonOf = (source: number) => horizons?.get(source) ?? next + 1;
   for (const [ordinal, client] of kernel.clients) runClient(kernel, client, horizonOf(CLIENT_SOURCE + ordinal));
@@ -81,5 +81,5 @@ function* round(kernel: Kernel, next: SimTime, bound: SimTime, isOneByOne: boole
     if (!member.isUp || member.isPaused || (deliveries.length === 0 && member.nextLocal >= until)) continue;
     work.push({ type: 'run', member: member.ordinal, until, deliveries });
   }
-  if (work.length > 0) yield* perform(kernel, work);
+  if (work.length > 0) yield* performWork(kernel, work);
 }

@@ -3,19 +3,27 @@ import { assert } from '../../base/index.ts';
 import type { SimTime } from '../run/scenario.ts';
 import { makeRow, OUTCOME_CODE, ROW_KIND } from '../run/trace.ts';
 import type { ClientEffect, ClientEvent } from '../world/client/state.ts';
-import { clientEvent } from '../world/client.ts';
+import { handleClientEvent } from '../world/client.ts';
 import { addRow } from './releaseRows.ts';
-import { CLIENT_SOURCE, type ClientNews, enqueue, insertOrdered, type Kernel, type KernelClient, memberOf } from './state.ts';
+import {
+  CLIENT_SOURCE,
+  type ClientNotification,
+  enqueue,
+  insertOrdered,
+  type Kernel,
+  type KernelClient,
+  memberOf,
+} from './state.ts';
 
 /** Processes a client's queued events before `until`. */
 export function runClient(kernel: Kernel, client: KernelClient, until: SimTime): void {
   for (let head = client.inbox[0]; head !== undefined && head.time < until; head = client.inbox[0]) {
     client.inbox.shift();
-    carryOut(kernel, client, head.time, clientEvent(client.client, head.event));
+    applyClientEffects(kernel, client, head.time, handleClientEvent(client.client, head.event));
   }
 }
 
-export function carryOut(kernel: Kernel, client: KernelClient, time: SimTime, effects: readonly ClientEffect[]): void {
+export function applyClientEffects(kernel: Kernel, client: KernelClient, time: SimTime, effects: readonly ClientEffect[]): void {
   const { ordinal } = client.client;
   const source = CLIENT_SOURCE + ordinal;
   const arrival = time + kernel.scenario.clientLatency;
@@ -29,7 +37,7 @@ export function carryOut(kernel: Kernel, client: KernelClient, time: SimTime, ef
         addRow(kernel, source, sequence, makeRow(time, ROW_KIND.call, fields));
         if (member.isPaused) {
           const type = effect.hasChoice ? 'unreachable' : 'pending';
-          tellClient(kernel, ordinal, arrival, source, sequence, { type, call, attempt });
+          notifyClient(kernel, ordinal, arrival, source, sequence, { type, call, attempt });
           if (effect.hasChoice) break;
         }
         enqueue(member, {
@@ -63,7 +71,7 @@ export function carryOut(kernel: Kernel, client: KernelClient, time: SimTime, ef
         break;
       }
       case 'wait':
-        tellClient(kernel, ordinal, time + effect.delay, source, sequence, effect.event);
+        notifyClient(kernel, ordinal, time + effect.delay, source, sequence, effect.event);
         break;
       case 'deliver': {
         const { call, response } = effect;
@@ -72,7 +80,7 @@ export function carryOut(kernel: Kernel, client: KernelClient, time: SimTime, ef
         break;
       }
       case 'failed': {
-        const news: ClientNews = { ...effect, time, client: ordinal };
+        const news: ClientNotification = { ...effect, time, client: ordinal };
         kernel.pendingRows.push({ source, sequence, time, row: undefined, news });
         break;
       }
@@ -86,7 +94,7 @@ export function carryOut(kernel: Kernel, client: KernelClient, time: SimTime, ef
   }
 }
 
-export function tellClient(
+export function notifyClient(
   kernel: Kernel,
   ordinal: number,
   time: SimTime,

@@ -1,9 +1,9 @@
 /** Tracks the connections between members, and notifies both ends when one is established or lost. */
 
 import type { SimTime } from '../run/scenario.ts';
-import { linkIndex, SILENCE } from '../world/linkTable.ts';
-import { isSevered, linkOf } from '../world/network.ts';
-import { ADDRESS_SOURCE, type Connection, type Kernel, notify } from './state.ts';
+import { linkIndex, PEER_TIMEOUT } from '../world/linkTable.ts';
+import { isLinkCut, linkOf } from '../world/network.ts';
+import { ADDRESS_SOURCE, type Connection, type Kernel, notifyMember } from './state.ts';
 
 /** Recomputes every connection after a process or a link has changed, and queues the notifications. */
 export function settleConnections(kernel: Kernel, time: SimTime): void {
@@ -13,7 +13,7 @@ export function settleConnections(kernel: Kernel, time: SimTime): void {
       const connection = kernel.connections[index] as Connection; // the table has an entry for every pair
       const outbound = linkOf(kernel.network, low.ordinal, high.ordinal);
       const inbound = linkOf(kernel.network, high.ordinal, low.ordinal);
-      const isLinked = !isSevered(outbound) && !isSevered(inbound);
+      const isLinked = !isLinkCut(outbound) && !isLinkCut(inbound);
       const isUp = low.isUp && high.isUp && isLinked;
       if (isUp === connection.isUp) continue;
       const version = connection.version + 1;
@@ -28,8 +28,8 @@ export function settleConnections(kernel: Kernel, time: SimTime): void {
         [high, low],
       ] as const) {
         if (!member.isUp) continue;
-        notify(member, {
-          time: isSilent ? time + SILENCE : newsAt,
+        notifyMember(member, {
+          time: isSilent ? time + PEER_TIMEOUT : newsAt,
           source: ADDRESS_SOURCE + peer.ordinal,
           sequence: peer.addressSequence++,
           input: { type: 'peer', peer: peer.id, ...(isUp ? { isConnected: isUp, roundTrip: delay } : { isConnected: isUp }) },

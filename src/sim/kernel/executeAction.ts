@@ -5,19 +5,19 @@ import type { SimTime } from '../run/scenario.ts';
 import { makeRow, ROW_KIND, type Row } from '../run/trace.ts';
 import { createClient } from '../world/client/state.ts';
 import { beginCall, cancelCall } from '../world/client.ts';
-import { SILENCE } from '../world/linkTable.ts';
+import { PEER_TIMEOUT } from '../world/linkTable.ts';
 import { cutLink, healLink, linkOf, setLatency } from '../world/network.ts';
-import { carryOut } from './clients.ts';
+import { applyClientEffects } from './clients.ts';
 import { settleConnections } from './connections.ts';
+import { claimSlot } from './memberSlots.ts';
 import { loseSnapshot } from './messages.ts';
-import { perform } from './performWork.ts';
-import { takePlace } from './memberSlots.ts';
-import { bootWork, loseProcess, pauseProcess, resumeProcess } from './processLifecycle.ts';
+import { performWork } from './performWork.ts';
+import { bootWork, killProcess, pauseProcess, resumeProcess } from './processLifecycle.ts';
 import { addRow } from './releaseRows.ts';
-import { type Kernel, type KernelMember, memberOf, notify, type Queued } from './state.ts';
-import type { Working } from './work.ts';
+import { type Kernel, type KernelMember, memberOf, notifyMember, type Queued } from './state.ts';
+import type { WorkGenerator } from './work.ts';
 
-export function* happen(kernel: Kernel, entry: JournalEntry): Working {
+export function* executeAction(kernel: Kernel, entry: JournalEntry): WorkGenerator {
   const { action, at } = entry;
   kernel.done++;
   kernel.released.actions.push(entry);
@@ -27,7 +27,7 @@ export function* happen(kernel: Kernel, entry: JournalEntry): Working {
     case 'crash': {
       const member = memberOf(kernel, action.member);
       if (!member.isUp) return;
-      loseProcess(kernel, member, at);
+      killProcess(kernel, member, at);
       settleConnections(kernel, at);
       row(ROW_KIND.stop, { a: member.ordinal });
       yield [{ type: 'stop', member: member.ordinal }];
@@ -35,8 +35,8 @@ export function* happen(kernel: Kernel, entry: JournalEntry): Working {
     }
     case 'restart': {
       const member = memberOf(kernel, action.member);
-      if (member.isUp || !takePlace(kernel, member)) return;
-      yield* perform(kernel, [bootWork(kernel, member, at)]);
+      if (member.isUp || !claimSlot(kernel, member)) return;
+      yield* performWork(kernel, [bootWork(kernel, member, at)]);
       settleConnections(kernel, at);
       return;
     }
@@ -50,14 +50,14 @@ export function* happen(kernel: Kernel, entry: JournalEntry): Working {
       if (!member.isPaused) return;
       resumeProcess(kernel, member, at);
       // Source 0, that of user actions, orders it before everything else at this instant.
-      notify(member, { time: at, source: 0, sequence: kernel.actionSequence++, input: { type: 'resume' } });
+      notifyMember(member, { time: at, source: 0, sequence: kernel.actionSequence++, input: { type: 'resume' } });
       return;
     }
     case 'electionTimeout': {
       const members = action.members.map((ordinal) => memberOf(kernel, ordinal)).filter((member) => member.isUp);
       const time = Math.max(at, ...members.map((member) => quietFrom(kernel, member)));
       for (const member of members) {
-        notify(member, { time, source: 0, sequence: kernel.actionSequence++, input: { type: 'electionTimeout' } });
+        notifyMember(member, { time, source: 0, sequence: kernel.actionSequence++, input: { type: 'electionTimeout' } });
       }
       return;
     }
@@ -70,7 +70,7 @@ export function* happen(kernel: Kernel, entry: JournalEntry): Working {
         const isLost = (queued: Queued) => queued.from === from && queued.time >= at;
         for (const lost of target.inbox.filter(isLost)) {
           row(ROW_KIND.lost, { a: from, b: to, ref: lost.ref });
-          loseSnapshot(kernel, lost, target, at, SILENCE);
+          loseSnapshot(kernel, lost, target, at, PEER_TIMEOUT);
         }
         target.inbox = target.inbox.filter((queued) => !isLost(queued));
       }
@@ -89,11 +89,11 @@ export function* happen(kernel: Kernel, entry: JournalEntry): Working {
       const { client: ordinal } = action;
       const client = kernel.clients.get(ordinal) ?? { client: createClient(kernel.scenario.seed, ordinal), inbox: [], sequence: 0 };
       kernel.clients.set(ordinal, client);
-      carryOut(kernel, client, at, beginCall(client.client, action));
+      applyClientEffects(kernel, client, at, beginCall(client.client, action));
       return;
     }
     case 'cancel':
-      for (const client of kernel.clients.values()) carryOut(kernel, client, at, cancelCall(client.client, action.call));
+      for (const client of kernel.clients.values()) applyClientEffects(kernel, client, at, cancelCall(client.client, action.call));
       return;
   }
 }

@@ -1,18 +1,18 @@
 /** Public API of the simulation kernel. */
 export { advance, type Pacing } from './advance.ts';
 export { nextEvent } from './horizons.ts';
-export { act, forgetJournal, loadJournal, withdrawCalls } from './journal.ts';
+export { act, loadJournal, trimJournal, withdrawCalls } from './journal.ts';
 export {
-  type ClientNews,
+  type ClientNotification,
   cloneKernel,
   createKernel,
   type EntryRecord,
   ETCD_RULES,
   type Kernel,
   type KernelRules,
+  type MemberException,
   memberCount,
-  type Released,
-  type Thrown,
+  type ReleasedOutput,
   takeReleased,
 } from './state.ts';
 export type { Work } from './work.ts';

@@ -45,7 +45,7 @@ export function loadJournal(kernel: Kernel, entries: readonly JournalEntry[]): v
 }
 
 /** Frees the executed entries from index `from` on, leaving holes so that `order` stays valid. Returns the next `from`. */
-export function forgetJournal(kernel: Kernel, from: number): number {
+export function trimJournal(kernel: Kernel, from: number): number {
   // Executed entries are only needed for a replay, and a caller that replays keeps its own copy.
   for (let order = from; order < kernel.done; order++) delete kernel.journal[order];
   return kernel.done;

@@ -5,7 +5,7 @@ import { addressOf, MAX_MEMBERS } from '../run/scenario.ts';
 import { createDisk } from '../world/disk.ts';
 import type { Kernel, KernelMember } from './state.ts';
 
-export function learnRoster(kernel: Kernel, { index, members }: Extract<MemberOutput, { type: 'members' }>): void {
+export function updateRoster(kernel: Kernel, { index, members }: Extract<MemberOutput, { type: 'members' }>): void {
   for (const { id, peerUrls } of members) {
     if (kernel.places.has(id)) continue;
     let slot = MAX_MEMBERS;
@@ -19,7 +19,7 @@ export function learnRoster(kernel: Kernel, { index, members }: Extract<MemberOu
  * Puts the roster's member for this slot into it, with an empty disk if it replaces another. Returns false if the slot stays
  * unused.
  */
-export function takePlace(kernel: Kernel, member: KernelMember): boolean {
+export function claimSlot(kernel: Kernel, member: KernelMember): boolean {
   const known = kernel.roster.members.find(({ id }) => kernel.places.get(id) === member.ordinal);
   if (known !== undefined && known.id !== member.id) {
     member.id = known.id;

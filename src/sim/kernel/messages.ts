@@ -5,11 +5,11 @@ import type { Delivery } from '../host/index.ts';
 import { messageCode, messageIndex } from '../run/messageCode.ts';
 import type { SimTime } from '../run/scenario.ts';
 import { makeRow, ROW_KIND, type Row } from '../run/trace.ts';
-import { SILENCE } from '../world/linkTable.ts';
-import { drawArrival, drawSnapshotArrival, isSevered, type Link, linkOf } from '../world/network.ts';
-import { tellClient } from './clients.ts';
+import { PEER_TIMEOUT } from '../world/linkTable.ts';
+import { drawArrival, drawSnapshotArrival, isLinkCut, type Link, linkOf } from '../world/network.ts';
+import { notifyClient } from './clients.ts';
 import { addRow } from './releaseRows.ts';
-import { ADDRESS_SOURCE, enqueue, type Kernel, type KernelMember, memberOf, notify, type Queued } from './state.ts';
+import { ADDRESS_SOURCE, enqueue, type Kernel, type KernelMember, memberOf, notifyMember, type Queued } from './state.ts';
 
 const MESSAGE_IDS_PER_MEMBER = 1_000_000_000;
 /** Matches no process, so that a message for a member that no longer occupies its slot is refused. */
@@ -70,7 +70,7 @@ function transmit(
   { link, time, sequence, arrival, to, input }: Transmission,
   fields: Partial<Row>,
 ): void {
-  const isCut = isSevered(link);
+  const isCut = isLinkCut(link);
   const ref = member.ordinal * MESSAGE_IDS_PER_MEMBER + member.sent++;
   const route = { a: member.ordinal, b: target.ordinal, ref, r: isCut ? time - arrival : arrival - time };
   addRow(kernel, member.ordinal, sequence, makeRow(time, ROW_KIND.send, { ...fields, ...route }));
@@ -85,7 +85,7 @@ function transmit(
     attempt: 0,
     ref,
   };
-  if (isCut) loseSnapshot(kernel, queued, target, arrival, SILENCE);
+  if (isCut) loseSnapshot(kernel, queued, target, arrival, PEER_TIMEOUT);
   else enqueue(target, queued);
 }
 
@@ -93,7 +93,7 @@ function transmit(
 function targetOf(kernel: Kernel, member: KernelMember, to: MemberId, time: SimTime): KernelMember | undefined {
   const slot = kernel.places.get(to) ?? 0;
   if (slot > 0 && slot !== member.ordinal) return memberOf(kernel, slot);
-  notify(member, {
+  notifyMember(member, {
     time: time + 2 * kernel.scenario.latency,
     source: ADDRESS_SOURCE + member.ordinal,
     sequence: member.addressSequence++,
@@ -126,9 +126,9 @@ function refuseDelivery(kernel: Kernel, member: KernelMember, delivery: Queued):
   if (from > 0) {
     addRow(kernel, source, member.addressSequence++, makeRow(time, ROW_KIND.lost, { a: from, b: member.ordinal, ref }));
     const back = linkOf(kernel.network, member.ordinal, from);
-    if (isSevered(back)) return;
+    if (isLinkCut(back)) return;
     const sender = memberOf(kernel, from);
-    notify(sender, {
+    notifyMember(sender, {
       time: drawArrival(kernel.network, back, time),
       source,
       sequence: member.addressSequence++,
@@ -138,7 +138,7 @@ function refuseDelivery(kernel: Kernel, member: KernelMember, delivery: Queued):
   } else if (delivery.client > 0 && delivery.input.type === 'request') {
     const { client, attempt } = delivery;
     addRow(kernel, source, member.addressSequence++, makeRow(time, ROW_KIND.drop, { a: client, b: member.ordinal, ref }));
-    tellClient(kernel, client, time + kernel.scenario.clientLatency, source, member.addressSequence++, {
+    notifyClient(kernel, client, time + kernel.scenario.clientLatency, source, member.addressSequence++, {
       type: 'unreachable',
       call: ref,
       attempt,
@@ -161,7 +161,7 @@ export function loseSnapshot(kernel: Kernel, { input, from }: Queued, target: Ke
     sender = memberOf(kernel, from);
     peer = input.message.to;
   } else return;
-  notify(sender, {
+  notifyMember(sender, {
     // At least a round trip later, because the sender may have run ahead that far.
     time: time + Math.max(after, 2 * kernel.scenario.latency),
     source: ADDRESS_SOURCE + sender.ordinal,

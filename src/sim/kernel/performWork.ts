@@ -3,16 +3,16 @@ import { assert, type Id64 } from '../../base/index.ts';
 import type { ChangeNote, Delivery, HostResult, TimedOutput } from '../host/index.ts';
 import { makeRow, ROW_KIND } from '../run/trace.ts';
 import { diskSynced, diskWrite } from '../world/disk.ts';
-import { ownerOf, tellClient } from './clients.ts';
+import { notifyClient, ownerOf } from './clients.ts';
 import { settleConnections } from './connections.ts';
+import { updateRoster } from './memberSlots.ts';
 import { sendMessage, sendPeer } from './messages.ts';
-import { learnRoster } from './memberSlots.ts';
-import { loseProcess } from './processLifecycle.ts';
+import { killProcess } from './processLifecycle.ts';
 import { addRow } from './releaseRows.ts';
 import { enqueue, type Kernel, type KernelMember, memberOf, type Queued } from './state.ts';
-import type { Work, Working } from './work.ts';
+import type { Work, WorkGenerator } from './work.ts';
 
-export function* perform(kernel: Kernel, work: readonly Work[]): Working {
+export function* performWork(kernel: Kernel, work: readonly Work[]): WorkGenerator {
   const results = yield work;
   for (const [i, item] of work.entries()) {
     const result = results[i];
@@ -24,7 +24,7 @@ export function* perform(kernel: Kernel, work: readonly Work[]): Working {
     const endedAt = result.thrown?.time ?? result.exitedAt;
     if (endedAt !== undefined) {
       const unhandled = item.type === 'run' ? item.deliveries.slice(result.handled) : [];
-      loseProcess(kernel, member, endedAt);
+      killProcess(kernel, member, endedAt);
       settleConnections(kernel, endedAt);
       const stopped = makeRow(endedAt, ROW_KIND.stop, { a: ordinal, p: result.thrown === undefined ? 2 : 1 });
       addRow(kernel, ordinal, Number.MAX_SAFE_INTEGER, stopped); // ordered after everything else that it did
@@ -73,7 +73,7 @@ function commitOutput(kernel: Kernel, member: KernelMember, { time, sequence, ou
       sendPeer(kernel, member, time, sequence, output);
       return;
     case 'members':
-      learnRoster(kernel, output);
+      updateRoster(kernel, output);
       return;
     case 'write':
       assert(diskWrite(member.disk, output.records, output.replaces) === output.position, 'a disk holds what its member wrote', {
@@ -95,7 +95,7 @@ function commitOutput(kernel: Kernel, member: KernelMember, { time, sequence, ou
       const p = output.type === 'answer' ? 1 : output.type === 'refuse' ? 0 : 2;
       const fields = { a: owner.client, b: member.ordinal, p, r: arrival - time, ref: output.call };
       addRow(kernel, member.ordinal, sequence, makeRow(time, ROW_KIND.answer, fields));
-      tellClient(kernel, owner.client, arrival, member.ordinal, sequence, { ...output, attempt: owner.attempt });
+      notifyClient(kernel, owner.client, arrival, member.ordinal, sequence, { ...output, attempt: owner.attempt });
       return;
     }
     case 'applied': // already covered by rows

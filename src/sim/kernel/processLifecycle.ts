@@ -4,9 +4,9 @@ import type { HostConfig } from '../host/index.ts';
 import { clusterOf } from '../run/initialCluster.ts';
 import { addressOf, MAX_MEMBERS, type SimTime } from '../run/scenario.ts';
 import { type ClientEvent, callsAt } from '../world/client/state.ts';
-import { LONGEST_SILENCE } from '../world/client.ts';
+import { KEEPALIVE_TIMEOUT } from '../world/client.ts';
 import { diskCrash, diskRecords } from '../world/disk.ts';
-import { tellClient } from './clients.ts';
+import { notifyClient } from './clients.ts';
 import { ADDRESS_SOURCE, compareOrder, type Kernel, type KernelMember, type Queued } from './state.ts';
 import type { Work } from './work.ts';
 
@@ -48,7 +48,7 @@ export function bootWork(kernel: Kernel, member: KernelMember, at: SimTime): Wor
 }
 
 /** Ends a process, losing its memory, its unsynced writes and its client connections. */
-export function loseProcess(kernel: Kernel, member: KernelMember, time: SimTime): void {
+export function killProcess(kernel: Kernel, member: KernelMember, time: SimTime): void {
   unpause(member, time);
   member.isUp = false;
   member.nextLocal = Number.POSITIVE_INFINITY;
@@ -57,7 +57,7 @@ export function loseProcess(kernel: Kernel, member: KernelMember, time: SimTime)
   for (const [ordinal, { client }] of kernel.clients) {
     for (const { call, attempt } of callsAt(client, member.ordinal)) {
       const at = time + kernel.scenario.clientLatency;
-      tellClient(kernel, ordinal, at, source, member.addressSequence++, { type: 'lost', call, attempt });
+      notifyClient(kernel, ordinal, at, source, member.addressSequence++, { type: 'lost', call, attempt });
     }
   }
 }
@@ -71,7 +71,7 @@ export function pauseProcess(kernel: Kernel, member: KernelMember, time: SimTime
     for (const { call, attempt, once } of callsAt(client, member.ordinal)) {
       if (once) continue;
       const event: ClientEvent = { type: 'silent', call, attempt, member: member.ordinal };
-      tellClient(kernel, ordinal, time + LONGEST_SILENCE, source, member.addressSequence++, event);
+      notifyClient(kernel, ordinal, time + KEEPALIVE_TIMEOUT, source, member.addressSequence++, event);
     }
   }
 }

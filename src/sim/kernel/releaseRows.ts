@@ -1,9 +1,9 @@
 /** Buffers trace rows until no earlier row can appear, then releases and hashes them in order. */
 import type { SimTime } from '../run/scenario.ts';
-import { endsStep, hashRow, hashSeen, type Row, type StopAt } from '../run/trace.ts';
-import { type ClientNews, compareOrder, type Kernel, type PendingRow } from './state.ts';
+import { endsStep, hashRow, hashVisibleText, type Row, type StopAt } from '../run/trace.ts';
+import { type ClientNotification, compareOrder, type Kernel, type PendingRow } from './state.ts';
 
-export function addRow(kernel: Kernel, source: number, sequence: number, row: Row, news?: ClientNews): void {
+export function addRow(kernel: Kernel, source: number, sequence: number, row: Row, news?: ClientNotification): void {
   kernel.pendingRows.push({ source, sequence, time: row.time, row, news });
 }
 
@@ -21,7 +21,7 @@ export function releaseRows(kernel: Kernel, bound: SimTime): void {
       kernel.released.rows.push(row);
     }
     if (news === undefined) continue;
-    hashSeen(kernel.hash, JSON.stringify(news));
+    hashVisibleText(kernel.hash, JSON.stringify(news));
     kernel.released.news.push(news);
   }
 }

@@ -4,7 +4,7 @@ import { etcdRules, type MemberId, type RaftRules } from '../../engine/raft/inde
 import { type DiskRecord, etcdServerRules, type MemberInfo, type ServerRules } from '../../engine/server/index.ts';
 import type { ChangeNote, Delivery, EntryNote, StoreNote } from '../host/index.ts';
 import type { JournalEntry } from '../run/action.ts';
-import { clusterOf, foundingRecords } from '../run/initialCluster.ts';
+import { clusterOf, initialDiskRecords } from '../run/initialCluster.ts';
 import { MAX_MEMBERS, type Scenario, type SimTime } from '../run/scenario.ts';
 import { createTraceHash, type Row, type TraceHash } from '../run/trace.ts';
 import {
@@ -26,7 +26,7 @@ export type EntryRecord = Omit<EntryNote, 'requestId'> & {
 };
 
 /** A client's report to its caller: a stream message, a failed attempt, or the end of a call. */
-export type ClientNews =
+export type ClientNotification =
   | {
       readonly type: 'message';
       readonly time: SimTime;
@@ -40,7 +40,7 @@ export type ClientNews =
 type StreamMessage = Extract<ClientEffect, { type: 'deliver' }>['response'];
 
 /** An exception that ended a member's process. */
-export interface Thrown {
+export interface MemberException {
   readonly member: number;
   readonly time: SimTime;
   readonly message: string;
@@ -48,7 +48,7 @@ export interface Thrown {
 }
 
 /** The kernel's output since the last {@link takeReleased}: rows in order, and the data that accompanies them. */
-export interface Released {
+export interface ReleasedOutput {
   readonly rows: readonly Row[];
   /** Executed user actions. Rows refer to them by `order`. */
   readonly actions: readonly JournalEntry[];
@@ -57,8 +57,8 @@ export interface Released {
   readonly changes: readonly ChangeNote[];
   /** In time order for each member. */
   readonly stores: readonly StoreNote[];
-  readonly news: readonly ClientNews[];
-  readonly thrown: readonly Thrown[];
+  readonly news: readonly ClientNotification[];
+  readonly thrown: readonly MemberException[];
 }
 
 export interface KernelRules {
@@ -133,7 +133,7 @@ export interface PendingRow {
   /** undefined for a notification without a row. */
   readonly row: Row | undefined;
   /** The client notification at that instant, if any. */
-  readonly news: ClientNews | undefined;
+  readonly news: ClientNotification | undefined;
 }
 
 export interface Kernel {
@@ -164,8 +164,8 @@ export interface Kernel {
     entries: EntryRecord[];
     changes: ChangeNote[];
     stores: StoreNote[];
-    news: ClientNews[];
-    thrown: Thrown[];
+    news: ClientNotification[];
+    thrown: MemberException[];
   };
   /** Index of the last entry whose changes were released. */
   changesTold: number;
@@ -181,7 +181,7 @@ export const ADDRESS_SOURCE = 1_000;
 /** A cluster at time 0. */
 export function createKernel(scenario: Scenario, rules: KernelRules = ETCD_RULES): Kernel {
   const cluster = clusterOf(scenario);
-  const initialRecords = foundingRecords(scenario);
+  const initialRecords = initialDiskRecords(scenario);
   return {
     scenario,
     rules,
@@ -235,7 +235,7 @@ export function cloneKernel(kernel: Kernel): Kernel {
 }
 
 /** Returns and clears the released output. */
-export function takeReleased(kernel: Kernel): Released {
+export function takeReleased(kernel: Kernel): ReleasedOutput {
   const released = kernel.released;
   kernel.released = emptyOutput();
   return released;
@@ -278,7 +278,7 @@ export function enqueue(member: KernelMember, queued: Queued): void {
 }
 
 /** Queues an input that comes from the simulation itself, not from a member or a client. */
-export function notify(
+export function notifyMember(
   member: KernelMember,
   {
     time,

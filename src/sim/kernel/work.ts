@@ -11,4 +11,4 @@ export type Work =
   | { readonly type: 'stop'; readonly member: number };
 
 /** Yields work and receives its results in the same order. */
-export type Working<T = void> = Generator<readonly Work[], T, readonly (HostResult | undefined)[]>;
+export type WorkGenerator<T = void> = Generator<readonly Work[], T, readonly (HostResult | undefined)[]>;

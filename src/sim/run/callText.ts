@@ -1,12 +1,12 @@
 /** Formats a request as a short etcdctl command. */
-import { type Bytes, readableKey, utf8Decode, utf8Encode, visible } from '../../base/index.ts';
+import { type Bytes, readableKey, replaceControlChars, utf8Decode, utf8Encode } from '../../base/index.ts';
 import type { ApiRequest } from '../../engine/server/index.ts';
 
 /** The label of a call on the timeline. */
 export function callText(request: ApiRequest): string {
   switch (request.type) {
     case 'put':
-      return `put ${readableKey(abridged(request.key))} ${visible(utf8Decode(abridged(request.value)))}`;
+      return `put ${readableKey(abridged(request.key))} ${replaceControlChars(utf8Decode(abridged(request.value)))}`;
     case 'range':
       return `get ${readableKey(abridged(request.key))}`;
     case 'deleteRange':

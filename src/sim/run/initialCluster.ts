@@ -28,7 +28,7 @@ export function clusterToken({ naming, snapshot }: Pick<Scenario, 'naming' | 'sn
 }
 
 /** The records on each initial member's disk at time 0, by ordinal - 1. */
-export function foundingRecords(scenario: Scenario): readonly (readonly DiskRecord[])[] {
+export function initialDiskRecords(scenario: Scenario): readonly (readonly DiskRecord[])[] {
   const saved = savedState(scenario);
   const { members } = clusterOf(scenario);
   if (saved === undefined) return members.map((_, i) => presetRecords(members, scenario.logs?.[i + 1]));
@@ -60,7 +60,7 @@ export function presetPut(term: number, index: number): Extract<LoggedRequest, {
 }
 
 /** The members' initial store, for display. */
-export interface FoundingStore {
+export interface InitialStore {
   /** The log index that the store corresponds to; 0 = the store is empty. */
   readonly index: number;
   /** By key, in order of last modification. Long values are truncated. */
@@ -70,7 +70,7 @@ export interface FoundingStore {
 /** Values are truncated to this length; a `get` returns the whole value. */
 const MAX_VALUE_LENGTH = 400;
 
-export function foundingStore(scenario: Scenario): FoundingStore {
+export function initialStoreOf(scenario: Scenario): InitialStore {
   const saved = savedState(scenario);
   const values = new Map<string, string>();
   for (const { kv } of saved?.kv.versions ?? []) {

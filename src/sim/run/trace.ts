@@ -66,7 +66,7 @@ export const ROW_KIND = {
 export const ROLE_CODE = { StateFollower: 0, StatePreCandidate: 1, StateCandidate: 2, StateLeader: 3 } as const;
 
 /** `q` of a progress row. */
-export const FEED_CODE = { StateProbe: 0, StateReplicate: 1, StateSnapshot: 2 } as const;
+export const PROGRESS_STATE_CODE = { StateProbe: 0, StateReplicate: 1, StateSnapshot: 2 } as const;
 
 /**
  * `p` of a send row. It is finer than Raft's message types: it distinguishes an append with entries (`index` = the last one) from
@@ -221,10 +221,10 @@ export function createTraceHash(): TraceHash {
 }
 
 /** `ref` of a role or tally row that is emitted again for the view, although the member's state has not changed. */
-export const AGAIN = 1;
+export const REPEATED_ROW = 1;
 
 function isRepeated({ kind, ref }: Row): boolean {
-  return ref === AGAIN && (kind === ROW_KIND.role || kind === ROW_KIND.tally);
+  return ref === REPEATED_ROW && (kind === ROW_KIND.role || kind === ROW_KIND.tally);
 }
 
 /** Hashes one row. Explanatory and repeated rows are skipped, so that the digest depends on the run alone. */
@@ -243,7 +243,7 @@ export function hashRow(trace: TraceHash, row: Row): void {
 }
 
 /** Hashes text that the user can see, such as a response. */
-export function hashSeen(trace: TraceHash, text: string): void {
+export function hashVisibleText(trace: TraceHash, text: string): void {
   hashText(trace.hash, text);
 }
 

@@ -5,7 +5,7 @@
 import { assert, type Bytes, between } from '../../base/index.ts';
 import type { ApiError, ApiRequest, StreamResponse, WatchProgressRequest, WatchResponse } from '../../engine/server/index.ts';
 import { MILLISECOND, SECOND } from '../run/scenario.ts';
-import { isRepeated, isResumed, isStale, isUnary } from './client/retryPolicy.ts';
+import { isResumable, isSafeRetry, isUnary, shouldRefreshToken } from './client/retryPolicy.ts';
 import type { CallEnd, CallSpec, Client, ClientEffect, ClientEvent, FailedAttempt, OpenCall } from './client/state.ts';
 
 /** Wait after each full round over the endpoints, ± 10 %. */
@@ -20,7 +20,7 @@ const FIRST_RECONNECT_WAIT = 1 * SECOND;
 const MAX_RECONNECT_WAIT = 120 * SECOND;
 
 /** gRPC pings a connection after 10 s of silence, and closes it after 6 s more. */
-export const LONGEST_SILENCE = 16 * SECOND;
+export const KEEPALIVE_TIMEOUT = 16 * SECOND;
 
 export function beginCall(client: Client, spec: CallSpec): ClientEffect[] {
   assert(!client.calls.has(spec.call), 'a call has a number of its own', { call: spec.call });
@@ -54,7 +54,7 @@ export function cancelCall(client: Client, number: number): ClientEffect[] {
 }
 
 /** Handles an event and returns the effects. Events of a call that has ended are ignored. */
-export function clientEvent(client: Client, event: ClientEvent): ClientEffect[] {
+export function handleClientEvent(client: Client, event: ClientEvent): ClientEffect[] {
   const call = client.calls.get(event.call);
   if (call === undefined) return [];
   if (event.type === 'deadline')
@@ -67,8 +67,8 @@ export function clientEvent(client: Client, event: ClientEvent): ClientEffect[] 
       return end(client, call, { type: 'ok', response: event.response });
     case 'refuse':
       if (call.isLoggingIn) return notLoggedIn(client, call, event.error);
-      if (call.spec.login !== undefined && isStale(event.error)) return renew(client, call, event.error);
-      return failed(client, call, event.error, isRepeated(call.spec, event.error));
+      if (call.spec.login !== undefined && shouldRefreshToken(event.error)) return renew(client, call, event.error);
+      return failed(client, call, event.error, isSafeRetry(call.spec, event.error));
     case 'stream':
       return handleStreamMessage(client, call, event.response);
     case 'unreachable':
@@ -78,12 +78,12 @@ export function clientEvent(client: Client, event: ClientEvent): ClientEffect[] 
       client.calls.set(event.call, { ...call, isPending: true });
       return [];
     case 'lost':
-      return failed(client, call, { code: 'connectionLost' }, isResumed(call.spec.request), needsNewToken(call));
+      return failed(client, call, { code: 'connectionLost' }, isResumable(call.spec.request), needsNewToken(call));
     case 'silent':
       return [
         ...failProgressRequests(client, call),
         ...cancelAtMember(call),
-        ...failed(client, call, { code: 'connectionSilent' }, isResumed(call.spec.request), needsNewToken(call)),
+        ...failed(client, call, { code: 'connectionSilent' }, isResumable(call.spec.request), needsNewToken(call)),
       ];
     case 'retry':
       return send(client, call);

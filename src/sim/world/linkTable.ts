@@ -5,7 +5,7 @@
 import { MAX_MEMBERS, SECOND, type SimTime } from '../run/scenario.ts';
 
 /** etcd's peer transport detects a silent connection after 5 s, and waits as long for the response to a snapshot. */
-export const SILENCE: SimTime = 5 * SECOND;
+export const PEER_TIMEOUT: SimTime = 5 * SECOND;
 
 /** Position of a directed link in a link table. Both ordinals are 1 … {@link MAX_MEMBERS}. */
 export function linkIndex(from: number, to: number): number {
@@ -41,7 +41,7 @@ export function isLinked(cut: readonly boolean[], a: number, b: number): boolean
 }
 
 /** Groups members that are connected over two-way links. Groups, and the members in each, are sorted by ordinal. */
-export function connectedParts(cut: readonly boolean[], members: readonly number[]): number[][] {
+export function connectedComponents(cut: readonly boolean[], members: readonly number[]): number[][] {
   const left = new Set([...members].sort((a, b) => a - b));
   const parts: number[][] = [];
   for (const first of left) {

@@ -81,7 +81,7 @@ export function lookahead(network: Network, from: number, to: number, mayReact: 
   return paths[linkIndex(from, to)] ?? Number.POSITIVE_INFINITY;
 }
 
-export function isSevered({ causes }: Link): boolean {
+export function isLinkCut({ causes }: Link): boolean {
   return causes.length > 0;
 }
 

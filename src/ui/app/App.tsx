@@ -1,63 +1,63 @@
 /** The root component: applies theme and language, and picks the layout (desktop with all regions, phone with tabs, or embed). */
 import { LazyMotion, MotionConfig } from 'framer-motion';
 import { useEffect, useState } from 'react';
-import { loadWords, type Words } from '../../i18n/index.ts';
-import styles from './App.module.css';
-import { readAddress } from './urlParams.ts';
-import { Dialogs } from './Overlays.tsx';
-import { type House, HouseProvider, useHouse, useWords, WordsProvider } from '../core/appContext.tsx';
-import { useDoubleClicks } from '../core/useDoubleClickGuard.ts';
-import { useChosenSizes } from '../components/ResizeHandle.tsx';
-import { hasPicture, PHONE, useDesk, useGeneration, useMedia, useRun, useRunState, useSettings } from '../core/hooks.ts';
-import { usePageKeys } from '../core/keyboardShortcuts.ts';
-import { wearLanguage, wearLetter, wearTheme } from '../core/theme/applyTheme.ts';
+import { loadMessages, type Messages } from '../../i18n/index.ts';
+import { useApplyRegionSizes } from '../components/ResizeHandle.tsx';
+import { AppProvider, type AppServices, MessagesProvider, useApp, useMessages } from '../core/appContext.tsx';
+import { hasVisibleFrame, PHONE, useGeneration, useMedia, usePageState, useRun, useRunState, useSettings } from '../core/hooks.ts';
+import { useKeyboardShortcuts } from '../core/keyboardShortcuts.ts';
+import { lazyComponent } from '../core/lazy/lazyComponent.tsx';
+import { applyFontWidth, applyLanguage, applyTheme } from '../core/theme/applyTheme.ts';
 import { DARK } from '../core/theme/mediaQueries.ts';
-import { onDemand } from '../core/lazy/lazyComponent.tsx';
+import { useDoubleClickGuard } from '../core/useDoubleClickGuard.ts';
+import { FileDropTarget } from '../features/openRun/FileDropTarget.tsx';
+import { Headline } from '../regions/headline/Headline.tsx';
 import { Legend } from '../regions/log/Legend.tsx';
 import { ReplicatedLog } from '../regions/log/ReplicatedLog.tsx';
-import { NeededNow } from '../regions/quorum/QuorumStatus.tsx';
 import { InspectTab, KeysTab } from '../regions/panels/PhoneTabs.tsx';
-import { PhoneTransport, Tabs } from '../regions/phone/PhoneBars.tsx';
-import { Rail } from '../regions/panels/sidebar/PanelRail.tsx';
-import { Side } from '../regions/panels/sidebar/Sidebar.tsx';
-import { useShownPanels, useSideLayout } from '../regions/panels/sidebar/useShownPanels.ts';
-import { DropTarget } from '../features/openRun/FileDropTarget.tsx';
+import { PanelRail } from '../regions/panels/sidebar/PanelRail.tsx';
+import { Sidebar } from '../regions/panels/sidebar/Sidebar.tsx';
+import { useShownPanels, useSidebarLayout } from '../regions/panels/sidebar/useShownPanels.ts';
+import { PhoneTabBar, PhoneTransport } from '../regions/phone/PhoneBars.tsx';
+import { QuorumStatus } from '../regions/quorum/QuorumStatus.tsx';
 import { Stage } from '../regions/stage/Stage.tsx';
-import { Statement } from '../regions/headline/Headline.tsx';
 import { TimelineBar } from '../regions/timeline/TimelineBar.tsx';
 import { TopBar } from '../regions/topbar/TopBar.tsx';
+import styles from './App.module.css';
+import { Overlays } from './Overlays.tsx';
+import { readUrlParams } from './urlParams.ts';
 
 /** Lazy-loaded: the shell and etcdctl are large, and are not needed until the cluster is on screen. */
-const Prompt = onDemand(() => import('../regions/console/ConsolePane.tsx').then((module) => module.Prompt), ChunkError);
+const Prompt = lazyComponent(() => import('../regions/console/ConsolePane.tsx').then((module) => module.ConsolePane), ChunkError);
 
 /** Lazy-loaded: few pages are embedded. */
-const Embedded = onDemand(() => import('../pages/embed/EmbedPage.tsx').then((module) => module.Embedded), ChunkError);
+const Embedded = lazyComponent(() => import('../pages/embed/EmbedPage.tsx').then((module) => module.EmbedPage), ChunkError);
 
 /** Loads framer-motion's animation features after the first paint. */
 const loadMotion = () => import('../core/lazy/motionFeatures.ts').then((module) => module.domAnimation);
 
 /** @param messages in the user's language, or in English if those failed to load */
-export function App({ app, messages }: { readonly app: House; readonly messages: Words }) {
+export function App({ app, messages }: { readonly app: AppServices; readonly messages: Messages }) {
   return (
-    <HouseProvider app={app}>
+    <AppProvider app={app}>
       <Layout first={messages} />
-    </HouseProvider>
+    </AppProvider>
   );
 }
 
 /** Applies the settings and installs the global listeners, then renders the layout that fits the window. */
-function Layout({ first }: { readonly first: Words }) {
+function Layout({ first }: { readonly first: Messages }) {
   const messages = useLoadedMessages(first);
   useAppliedTheme();
-  useChosenSizes();
-  usePageKeys();
-  useDoubleClicks();
+  useApplyRegionSizes();
+  useKeyboardShortcuts();
+  useDoubleClickGuard();
   const phone = useMedia(PHONE);
-  const [embed] = useState(() => readAddress(window.location.search).embed);
+  const [embed] = useState(() => readUrlParams(window.location.search).embed);
   // Used as a key, so that a new cluster remounts the layout and resets all component state.
   const generation = useGeneration();
   return (
-    <WordsProvider words={messages}>
+    <MessagesProvider messages={messages}>
       <LazyMotion features={loadMotion} strict>
         <MotionConfig reducedMotion="user">
           {embed !== undefined ? (
@@ -67,17 +67,17 @@ function Layout({ first }: { readonly first: Words }) {
           ) : (
             <Desktop key={generation} />
           )}
-          <Dialogs />
-          <DropTarget />
+          <Overlays />
+          <FileDropTarget />
         </MotionConfig>
       </LazyMotion>
-    </WordsProvider>
+    </MessagesProvider>
   );
 }
 
 function Desktop() {
   const starting = useStarting();
-  const layout = useSideLayout();
+  const layout = useSidebarLayout();
   const shown = useShownPanels();
   const panels = shown.length === 0 ? 'none' : layout;
   return (
@@ -85,8 +85,8 @@ function Desktop() {
       <TopBar />
       <main className={styles.main} data-panels={panels}>
         <StageArea />
-        <Side />
-        <Rail />
+        <Sidebar />
+        <PanelRail />
       </main>
       <TimelineBar />
     </div>
@@ -94,7 +94,7 @@ function Desktop() {
 }
 
 function Phone() {
-  const tab = useDesk((desk) => desk.tab);
+  const tab = usePageState((desk) => desk.tab);
   const starting = useStarting();
   return (
     <div className={styles.phone} data-starting={starting}>
@@ -105,7 +105,7 @@ function Phone() {
           {tab === 'log' && (
             <section className={styles.column}>
               <ReplicatedLog />
-              <NeededNow />
+              <QuorumStatus />
               <Legend />
             </section>
           )}
@@ -115,7 +115,7 @@ function Phone() {
         </div>
       </main>
       <PhoneTransport />
-      <Tabs />
+      <PhoneTabBar />
     </div>
   );
 }
@@ -124,7 +124,7 @@ function StageArea() {
   const starting = useStarting();
   return (
     <section className={styles.stage}>
-      <Statement />
+      <Headline />
       <div className={styles.cluster} inert={starting}>
         <Stage />
       </div>
@@ -136,7 +136,7 @@ function StageArea() {
 }
 
 function ChunkError() {
-  return <p role="alert">{useWords().panels.missing}</p>;
+  return <p role="alert">{useMessages().panels.missing}</p>;
 }
 
 /**
@@ -145,16 +145,16 @@ function ChunkError() {
  */
 function useStarting(): boolean {
   const run = useRun();
-  return useRunState(() => !hasPicture(run));
+  return useRunState(() => !hasVisibleFrame(run));
 }
 
-function useLoadedMessages(first: Words): Words {
+function useLoadedMessages(first: Messages): Messages {
   const language = useSettings((settings) => settings.language);
   const [messages, setWords] = useState(first);
   useEffect(() => {
     let current = true;
-    wearLanguage(document.documentElement, language);
-    loadWords(language).then(
+    applyLanguage(document.documentElement, language);
+    loadMessages(language).then(
       (loaded) => {
         if (current) setWords(loaded);
       },
@@ -173,11 +173,11 @@ function useAppliedTheme(): void {
   const hall = useSettings((settings) => settings.hall);
   const phone = useMedia(PHONE);
   const prefersDark = useMedia(DARK);
-  const { tokens, scheduler } = useHouse();
+  const { tokens, scheduler } = useApp();
   // biome-ignore lint/correctness/useExhaustiveDependencies: the applied theme also depends on `phone` and `prefersDark`
   useEffect(() => {
-    wearTheme(document.documentElement, { theme, hall }, tokens);
-    wearLetter(document.documentElement, tokens);
+    applyTheme(document.documentElement, { theme, hall }, tokens);
+    applyFontWidth(document.documentElement, tokens);
     scheduler.invalidate();
   }, [theme, hall, phone, prefersDark, tokens, scheduler]);
   useEffect(() => {

@@ -1,16 +1,16 @@
 /** Fallback for an overlay whose chunk failed to load (offline): closes all overlays and shows an error toast. */
 import { useEffect } from 'react';
-import { useHouse } from '../core/appContext.tsx';
+import { useApp } from '../core/appContext.tsx';
 
-export function Missing() {
-  const { acts, arrivals, branches, desk, restoring } = useHouse();
+export function OverlayLoadError() {
+  const { actions, overlay, branches, pageState, snapshotFile } = useApp();
   useEffect(() => {
-    desk.setState({ helpOpen: false, isClass: false, tutorial: undefined });
-    restoring.getState().dismiss();
-    arrivals.getState().open(undefined);
-    arrivals.getState().refuse(undefined);
+    pageState.setState({ helpOpen: false, isClassroom: false, tutorial: undefined });
+    snapshotFile.getState().dismiss();
+    overlay.getState().open(undefined);
+    overlay.getState().setOpenError(undefined);
     branches.setState({ compared: undefined });
-    acts.missPart();
-  }, [acts, arrivals, branches, desk, restoring]);
+    actions.reportChunkError();
+  }, [actions, overlay, branches, pageState, snapshotFile]);
   return undefined;
 }

@@ -1,8 +1,8 @@
 /** Detects, without loading a chunk, whether the page starts from a `#run=` link or from its tab's autosaved run. */
-import { runIn } from '../persistence/importExport/runLink.ts';
-import { tabBefore } from '../persistence/tabName.ts';
+import { runParamOf } from '../persistence/importExport/runLink.ts';
+import { previousTabName } from '../persistence/tabName.ts';
 
-export interface Given {
+export interface InitialRunSource {
   /** The value of `#run=`. */
   readonly link: string | undefined;
   /** The name under which this tab's run is stored. */
@@ -10,8 +10,8 @@ export interface Given {
 }
 
 /** @returns undefined: the page starts with a fresh cluster */
-export function givenTo({ hash }: Pick<Location, 'hash'>, hasAutosave: boolean): Given | undefined {
-  const link = runIn(hash);
-  const tab = hasAutosave ? tabBefore() : undefined;
+export function initialRunSource({ hash }: Pick<Location, 'hash'>, hasAutosave: boolean): InitialRunSource | undefined {
+  const link = runParamOf(hash);
+  const tab = hasAutosave ? previousTabName() : undefined;
   return link === undefined && tab === undefined ? undefined : { link, tab };
 }

@@ -3,15 +3,15 @@ import { flushSync } from 'react-dom';
 import { createRoot, type Root } from 'react-dom/client';
 import '../components/styles/tokens.css';
 import '../components/styles/base.css';
-import { ENGLISH, loadWords } from '../../i18n/index.ts';
+import { ENGLISH, loadMessages } from '../../i18n/index.ts';
 import type { Run } from '../../workers/index.ts';
-import { App } from './App.tsx';
-import { openFutures } from '../features/branches/loadBranchManager.ts';
-import type { Embed } from '../pages/embed/embedParams.ts';
-import { createHouse, type House } from '../core/appContext.tsx';
-import { wearLanguage, wearLetter, wearSizes, wearTheme } from '../core/theme/applyTheme.ts';
+import { type AppServices, createAppServices } from '../core/appContext.tsx';
 import type { StartRun } from '../core/stores/runs.ts';
-import { browserShelf, createSettings, type SettingsStore } from '../core/stores/settings.ts';
+import { browserStorage, createSettings, type SettingsStore } from '../core/stores/settings.ts';
+import { applyFontWidth, applyLanguage, applyRegionSizes, applyTheme } from '../core/theme/applyTheme.ts';
+import { installBranchLoader } from '../features/branches/loadBranchManager.ts';
+import type { EmbedOptions } from '../pages/embed/embedParams.ts';
+import { App } from './App.tsx';
 
 /**
  * @param drawable delays the first render; omitted: render at once
@@ -23,19 +23,19 @@ export function mount(
   start: StartRun,
   settings: SettingsStore,
   drawable?: Promise<unknown>,
-): { readonly app: House; readonly root: Root; readonly drawn: Promise<void> } {
+): { readonly app: AppServices; readonly root: Root; readonly drawn: Promise<void> } {
   const page = document.documentElement;
-  const app = createHouse(page, settings, first, start);
-  openFutures(app);
+  const app = createAppServices(page, settings, first, start);
+  installBranchLoader(app);
   const root = createRoot(element);
   // Apply language, theme and sizes before the first render, so that nothing flashes.
   const chosen = settings.getState();
-  const messages = loadWords(chosen.language).catch(() => ENGLISH);
+  const messages = loadMessages(chosen.language).catch(() => ENGLISH);
   const drawn = Promise.all([messages, drawable]).then(([messages]) => {
-    wearLanguage(page, chosen.language);
-    wearTheme(page, chosen, app.tokens);
-    wearLetter(page, app.tokens);
-    wearSizes(page, chosen.sizes);
+    applyLanguage(page, chosen.language);
+    applyTheme(page, chosen, app.tokens);
+    applyFontWidth(page, app.tokens);
+    applyRegionSizes(page, chosen.sizes);
     // Synchronous, so that no frame is painted between rendering and removing the first-paint placeholder.
     flushSync(() => root.render(<App app={app} messages={messages} />));
     document.getElementById('opening')?.remove();
@@ -44,8 +44,8 @@ export function mount(
 }
 
 /** Settings persisted in localStorage; the language defaults to the browser's. @param embed overrides them without saving */
-export function browserSettings(embed?: Embed): SettingsStore {
-  const storage = browserShelf();
+export function browserSettings(embed?: EmbedOptions): SettingsStore {
+  const storage = browserStorage();
   const language = navigator.language.toLowerCase().startsWith('zh') ? 'zh' : 'en';
   if (embed === undefined) return createSettings(storage, {}, language);
   const { theme, language: given } = embed;

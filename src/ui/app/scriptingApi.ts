@@ -6,9 +6,9 @@
  *     run.frame().members.map((member) => member.role);
  */
 import { openPlannedRun, type Run, type RunPlan } from '../../workers/index.ts';
-import type { House } from '../core/appContext.tsx';
+import type { AppServices } from '../core/appContext.tsx';
 
-export interface ScriptingHandle {
+export interface ScriptingApi {
   /** The current run. Reset replaces it. */
   run(): Run;
   /** Replaces the current run with one built from a scenario and a journal, and plays it. */
@@ -21,11 +21,11 @@ export interface ScriptingHandle {
 
 declare global {
   interface Window {
-    etcdscope?: ScriptingHandle;
+    etcdscope?: ScriptingApi;
   }
 }
 
-export function createScriptingHandle({ runs, scheduler }: House): ScriptingHandle {
+export function createScriptingApi({ runs, scheduler }: AppServices): ScriptingApi {
   let paints = 0;
   scheduler.register(() => {
     paints++;

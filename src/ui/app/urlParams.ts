@@ -1,13 +1,13 @@
 /** Parses the page's URL parameters. */
-import { type Embed, embedIn } from '../pages/embed/embedParams.ts';
+import { type EmbedOptions, parseEmbedParams } from '../pages/embed/embedParams.ts';
 
-export interface Address {
+export interface UrlParams {
   /** `?seed=N` repeats a run. */
   readonly seed: number | undefined;
   /** `?quota=BYTES` sets the backend quota of each member, in every cluster of the page. */
   readonly quotaBytes: number | undefined;
   /** `?embed=stage,log` shows these parts and nothing else. */
-  readonly embed: Embed | undefined;
+  readonly embed: EmbedOptions | undefined;
   /** `?notes=NAME` opens the presenter notes of a class. */
   readonly notes: string | undefined;
   /** `?live` opens the page for a real etcd cluster. */
@@ -15,12 +15,12 @@ export interface Address {
 }
 
 /** Numeric parameters with any other value are ignored. @param search `location.search` */
-export function readAddress(search: string): Address {
+export function readUrlParams(search: string): UrlParams {
   const given = new URLSearchParams(search);
   return {
     seed: numberIn(search, 'seed'),
     quotaBytes: numberIn(search, 'quota'),
-    embed: embedIn(given),
+    embed: parseEmbedParams(given),
     notes: given.get('notes') ?? undefined,
     isLive: given.has('live'),
   };

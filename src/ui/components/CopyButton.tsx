@@ -1,15 +1,15 @@
 /** A button that copies a field's text to the clipboard and confirms it in its label. */
 import { type Ref, type RefObject, useState } from 'react';
 import controls from './controls.module.css';
-import { copyFrom } from './copyToClipboard.ts';
+import { copyFieldToClipboard } from './copyToClipboard.ts';
 
 interface CopyButtonProps {
   readonly ref?: Ref<HTMLButtonElement>;
   readonly field: RefObject<HTMLInputElement | HTMLTextAreaElement | null>;
-  readonly words: { readonly copy: string; readonly copied: string };
+  readonly labels: { readonly copy: string; readonly copied: string };
 }
 
-export function CopyButton({ ref, field, words }: CopyButtonProps) {
+export function CopyButton({ ref, field, labels }: CopyButtonProps) {
   const [isCopied, setCopied] = useState(false);
   return (
     <button
@@ -17,9 +17,9 @@ export function CopyButton({ ref, field, words }: CopyButtonProps) {
       type="button"
       className={controls.button}
       data-kind="primary"
-      onClick={() => void copyFrom(field.current).then(setCopied)}
+      onClick={() => void copyFieldToClipboard(field.current).then(setCopied)}
     >
-      <span aria-live="polite">{isCopied ? words.copied : words.copy}</span>
+      <span aria-live="polite">{isCopied ? labels.copied : labels.copy}</span>
     </button>
   );
 }

@@ -12,7 +12,7 @@ interface DialogHeadProps {
   readonly onClose: () => void;
 }
 
-export function DialogHead({ id, title, close, onClose }: DialogHeadProps) {
+export function DialogHeader({ id, title, close, onClose }: DialogHeadProps) {
   return (
     <header className={styles.head}>
       <h2 id={id}>{title}</h2>

@@ -31,7 +31,7 @@ const ACTIONS = {
 } as const;
 
 export type IconName = keyof typeof LINES | keyof typeof SOLID;
-export type VerbIconName = keyof typeof ACTIONS;
+export type ActionBarIconName = keyof typeof ACTIONS;
 
 export function Icon({ name }: { readonly name: IconName }) {
   const solid = name in SOLID;
@@ -50,7 +50,7 @@ export function Icon({ name }: { readonly name: IconName }) {
   );
 }
 
-export function VerbIcon({ name }: { readonly name: VerbIconName }) {
+export function ActionBarIcon({ name }: { readonly name: ActionBarIconName }) {
   return (
     <svg viewBox="0 0 18 18" width="18" height="18" aria-hidden="true" focusable="false">
       <path d={ACTIONS[name]} fill="none" stroke="currentColor" strokeWidth={1.7} strokeLinecap="round" strokeLinejoin="round" />

@@ -1,17 +1,17 @@
 /** A dropdown menu button. Arrow keys move through the items; Esc closes it and returns the focus. */
 import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef, useState } from 'react';
 import controls from './controls.module.css';
-import { useDismiss } from './useDismiss.ts';
 import { Icon } from './Icon.tsx';
 import styles from './Menu.module.css';
-import { useListPlace } from './popupPosition.ts';
+import { useDropdownPosition } from './popupPosition.ts';
+import { useDismiss } from './useDismiss.ts';
 
-export interface Choice {
+export interface MenuItem {
   readonly id: string;
   readonly text: string;
   /** Undefined for a plain item. Otherwise the state of a radio item or, with `isToggle`, of a checkbox item. */
   readonly chosen: boolean | undefined;
-  readonly alone?: boolean;
+  readonly isToggle?: boolean;
   readonly choose: () => void;
   /** A description under the label. */
   readonly note?: string | undefined;
@@ -22,9 +22,9 @@ export interface Choice {
 export interface MenuProps {
   readonly label: string;
   readonly button: ReactNode;
-  readonly choices: readonly Choice[];
+  readonly choices: readonly MenuItem[];
   /** Shown beside `choices` if there is space. They may arrive after the menu has opened. */
-  readonly beside?: readonly Choice[];
+  readonly secondColumn?: readonly MenuItem[];
   /** Called when the button is clicked, before the menu opens. */
   readonly onOpen?: () => void;
   readonly kind?: 'quiet' | 'plain';
@@ -38,7 +38,7 @@ export function Menu({
   label,
   button,
   choices,
-  beside = [],
+  secondColumn = [],
   onOpen,
   kind = 'quiet',
   iconOnly = false,
@@ -50,7 +50,7 @@ export function Menu({
   const opener = useRef<HTMLButtonElement>(null);
   const list = useRef<HTMLDivElement>(null);
   const id = useId();
-  useListPlace(list, opener, open, align === 'end');
+  useDropdownPosition(list, opener, open, align === 'end');
 
   useEffect(() => {
     if (!open) return;
@@ -75,7 +75,7 @@ export function Menu({
     event.stopPropagation(); // Suppress the global shortcuts while a menu is open.
   }
 
-  const itemOf = (choice: Choice) => (
+  const itemOf = (choice: MenuItem) => (
     <div key={choice.id} role="none">
       {choice.heading !== undefined && (
         <div className={styles.heading} role="presentation">
@@ -86,7 +86,7 @@ export function Menu({
       <button
         type="button"
         className={styles.choice}
-        role={choice.chosen === undefined ? 'menuitem' : choice.alone === true ? 'menuitemcheckbox' : 'menuitemradio'}
+        role={choice.chosen === undefined ? 'menuitem' : choice.isToggle === true ? 'menuitemcheckbox' : 'menuitemradio'}
         aria-checked={choice.chosen}
         tabIndex={-1}
         data-choice={choice.id}
@@ -126,7 +126,7 @@ export function Menu({
       </button>
       {open && (
         <div ref={list} className={styles.list} id={id} role="menu" aria-label={label} tabIndex={-1} onKeyDown={moveFocus}>
-          {[choices, beside].map((group, i) => (
+          {[choices, secondColumn].map((group, i) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: two columns in a fixed order
             <div key={i} role="none">
               {group.map(itemOf)}

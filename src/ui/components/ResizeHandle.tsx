@@ -3,27 +3,27 @@
  * the size is only a CSS property on the root; on release it is saved in the settings.
  */
 import { type KeyboardEvent, type PointerEvent, useEffect, useRef, useState } from 'react';
-import type { Region } from '../core/stores/settings.ts';
-import { useHouse, useWords } from '../core/appContext.tsx';
-import styles from './ResizeHandle.module.css';
+import { useApp, useMessages } from '../core/appContext.tsx';
 import { useSettings } from '../core/hooks.ts';
-import { wearSize, wearSizes } from '../core/theme/applyTheme.ts';
+import type { ResizableRegion } from '../core/stores/settings.ts';
+import { applyRegionSize, applyRegionSizes } from '../core/theme/applyTheme.ts';
+import styles from './ResizeHandle.module.css';
 
 /** px per arrow key, without and with Shift. */
 const STEP = 16;
 const LARGE_STEP = 64;
 /** Minimum sizes, px. */
-const MIN_SIZE: Readonly<Record<Region, number>> = { column: 320, panels: 360, console: 120 };
+const MIN_SIZE: Readonly<Record<ResizableRegion, number>> = { column: 320, panels: 360, console: 120 };
 
 interface EdgeProps {
   /** The region to resize, which must be the handle's parent. */
-  readonly region: Region;
+  readonly region: ResizableRegion;
   readonly side: 'left' | 'top';
 }
 
-export function Edge({ region, side }: EdgeProps) {
-  const words = useWords().shell;
-  const { settings } = useHouse();
+export function ResizeHandle({ region, side }: EdgeProps) {
+  const messages = useMessages().shell;
+  const { settings } = useApp();
   const edge = useRef<HTMLHRElement>(null);
   const [size, setSize] = useState(MIN_SIZE[region]);
   const grip = useRef<{ readonly at: number; readonly size: number } | undefined>(undefined);
@@ -38,7 +38,7 @@ export function Edge({ region, side }: EdgeProps) {
 
   /** Saves a size, clamped to what the layout allows. */
   const commitSize = (wanted: number | undefined) => {
-    wearSize(document.documentElement, region, wanted);
+    applyRegionSize(document.documentElement, region, wanted);
     const of = edge.current?.parentElement;
     const given = wanted === undefined || of == null ? wanted : Math.min(wanted, Math.round(extent(of, side)));
     settings.getState().resize(region, given === undefined ? undefined : Math.max(MIN_SIZE[region], given));
@@ -66,11 +66,11 @@ export function Edge({ region, side }: EdgeProps) {
       data-edge={region}
       data-arrows="own"
       aria-orientation={side === 'left' ? 'vertical' : 'horizontal'}
-      aria-label={words.edge[region]}
+      aria-label={messages.edge[region]}
       aria-valuenow={size}
       aria-valuemin={MIN_SIZE[region]}
       aria-valuemax={Math.max(size, Math.round(side === 'left' ? window.innerWidth / 2 : window.innerHeight * 0.72))}
-      title={words.edgeTitle}
+      title={messages.edgeTitle}
       onPointerDown={(event) => {
         if (event.button !== 0) return;
         event.preventDefault(); // prevents text selection
@@ -79,7 +79,7 @@ export function Edge({ region, side }: EdgeProps) {
         grip.current = { at: side === 'left' ? event.clientX : event.clientY, size };
       }}
       onPointerMove={(event) => {
-        if (grip.current !== undefined) wearSize(document.documentElement, region, sizeAt(event));
+        if (grip.current !== undefined) applyRegionSize(document.documentElement, region, sizeAt(event));
       }}
       onPointerUp={(event) => {
         const moved = grip.current !== undefined && sizeAt(event) !== grip.current.size;
@@ -88,7 +88,7 @@ export function Edge({ region, side }: EdgeProps) {
       }}
       onPointerCancel={() => {
         grip.current = undefined;
-        wearSize(document.documentElement, region, settings.getState().sizes[region]);
+        applyRegionSize(document.documentElement, region, settings.getState().sizes[region]);
       }}
       onDoubleClick={() => commitSize(undefined)}
       onKeyDown={onKeyDown}
@@ -97,9 +97,9 @@ export function Edge({ region, side }: EdgeProps) {
 }
 
 /** Applies the saved region sizes to the root element. */
-export function useChosenSizes(): void {
+export function useApplyRegionSizes(): void {
   const sizes = useSettings((state) => state.sizes);
-  useEffect(() => wearSizes(document.documentElement, sizes), [sizes]);
+  useEffect(() => applyRegionSizes(document.documentElement, sizes), [sizes]);
 }
 
 function extent(element: Element, side: 'left' | 'top'): number {

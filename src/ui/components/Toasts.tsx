@@ -1,7 +1,7 @@
 /** Shows the current toast with its Undo button, in the top bar where it covers nothing. */
 import { m } from 'framer-motion';
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
-import { useHouse, useWords } from '../core/appContext.tsx';
+import { useApp, useMessages } from '../core/appContext.tsx';
 import { useToasts } from '../core/hooks.ts';
 import { Icon } from './Icon.tsx';
 import styles from './Toasts.module.css';
@@ -10,12 +10,12 @@ import styles from './Toasts.module.css';
 const DISMISS_AFTER_MS = 9_000;
 
 export function Toasts() {
-  const messages = useWords();
-  const { toasts } = useHouse();
+  const messages = useMessages();
+  const { toasts } = useApp();
   const toast = useToasts((state) => state.current);
   const [held, setHeld] = useState(false);
   const text = useRef<HTMLSpanElement>(null);
-  const message = toast?.say(messages);
+  const message = toast?.text(messages);
 
   // Text that overflows two lines gets a smaller font and three lines.
   // biome-ignore lint/correctness/useExhaustiveDependencies: measure again when the text changes

@@ -1,5 +1,5 @@
 /** Selects a field's text and copies it to the clipboard. @returns whether that succeeded */
-export async function copyFrom(field: HTMLInputElement | HTMLTextAreaElement | null): Promise<boolean> {
+export async function copyFieldToClipboard(field: HTMLInputElement | HTMLTextAreaElement | null): Promise<boolean> {
   field?.select();
   try {
     await navigator.clipboard.writeText(field?.value ?? '');

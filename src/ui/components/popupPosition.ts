@@ -20,7 +20,7 @@ const MARGIN = 8;
 const GAP = 4;
 
 /** The nearest position inside the window. A box that is too large is aligned with the top left edge. */
-export function insideWindow({ x, y }: Position, size: Size, window: Size): Position {
+export function clampToWindow({ x, y }: Position, size: Size, window: Size): Position {
   return {
     x: Math.max(MARGIN, Math.min(x, window.width - size.width - MARGIN)),
     y: Math.max(MARGIN, Math.min(y, window.height - size.height - MARGIN)),
@@ -30,16 +30,16 @@ export function insideWindow({ x, y }: Position, size: Size, window: Size): Posi
 /**
  * Below the button, or above it if the list does not fit below and there is more space above. @param toEnd align the right edges
  */
-export function listPlace(opener: Anchor, size: Size, window: Size, toEnd: boolean): Position {
+export function dropdownPosition(opener: Anchor, size: Size, window: Size, toEnd: boolean): Position {
   const x = toEnd ? opener.x + opener.width - size.width : opener.x;
   const below = opener.y + opener.height + GAP;
   const above = opener.y - GAP - size.height;
   const fitsBelow = below + size.height <= window.height - MARGIN;
-  return insideWindow({ x, y: fitsBelow || opener.y < window.height / 2 ? below : above }, size, window);
+  return clampToWindow({ x, y: fitsBelow || opener.y < window.height / 2 ? below : above }, size, window);
 }
 
 /** Positions an open list at its button before it is painted, and again on resize. */
-export function useListPlace(
+export function useDropdownPosition(
   list: RefObject<HTMLElement | null>,
   opener: RefObject<HTMLElement | null>,
   open: boolean,
@@ -50,7 +50,7 @@ export function useListPlace(
       if (!open || list.current === null || opener.current === null) return;
       const { offsetWidth, offsetHeight, style } = list.current;
       const size = { width: offsetWidth, height: offsetHeight };
-      const { x, y } = listPlace(opener.current.getBoundingClientRect(), size, windowSize(), toEnd);
+      const { x, y } = dropdownPosition(opener.current.getBoundingClientRect(), size, windowSize(), toEnd);
       style.left = `${x}px`;
       style.top = `${y}px`;
     };

@@ -1,61 +1,61 @@
 /** The app's stores and services, created once per page and passed down by React context. None of them is a module singleton. */
 import { createContext, type ReactNode, useContext } from 'react';
 import { assert } from '../../base/index.ts';
-import { ENGLISH, type Words } from '../../i18n/index.ts';
+import { ENGLISH, type Messages } from '../../i18n/index.ts';
 import type { Run } from '../../workers/index.ts';
-import { type ArrivalStore, createArrivals } from './stores/overlay.ts';
+import { type AppActions, createAppActions } from './actions/appActions.ts';
+import { createScheduler, type Scheduler } from './rendering/frameScheduler.ts';
 import { type BranchStore, createBranches } from './stores/branches.ts';
+import type { ConsoleRegistry } from './stores/consoleRegistry.ts';
 import type { Sessions } from './stores/consoles.ts';
-import { createDesk, type DeskStore } from './stores/pageState.ts';
+import { createOverlayStore, type OverlayStore } from './stores/overlay.ts';
+import { createPageState, type PageStateStore } from './stores/pageState.ts';
 import { createPanels, type PanelStore } from './stores/panels.ts';
 import { createRecent, type RecentStore } from './stores/recentRuns.ts';
-import { createRestoring, type RestoringStore } from './stores/snapshotFile.ts';
 import { createRuns, type RunStore, type StartRun } from './stores/runs.ts';
 import { createSelection, type SelectionStore } from './stores/selection.ts';
 import type { SettingsStore } from './stores/settings.ts';
-import type { ConsoleShelf } from './stores/consoleRegistry.ts';
+import { createSnapshotFileStore, type SnapshotFileStore } from './stores/snapshotFile.ts';
+import { createStageToolStore, type StageToolStore } from './stores/stageTool.ts';
 import { createToasts, type ToastStore } from './stores/toasts.ts';
-import { createVerbs, type VerbStore } from './stores/stageTool.ts';
-import { type Acts, createActs } from './actions/appActions.ts';
-import { createScheduler, type Scheduler } from './rendering/frameScheduler.ts';
 import { createTokens, type Tokens } from './theme/cssTokens.ts';
 
-export interface House {
+export interface AppServices {
   readonly settings: SettingsStore;
   readonly selection: SelectionStore;
   readonly toasts: ToastStore;
-  readonly verbs: VerbStore;
-  readonly desk: DeskStore;
+  readonly stageTool: StageToolStore;
+  readonly pageState: PageStateStore;
   readonly runs: RunStore;
   readonly scheduler: Scheduler;
   readonly tokens: Tokens;
-  readonly acts: Acts;
+  readonly actions: AppActions;
   /** The registry of console sessions by run. The console is lazy-loaded and passes `make` once its chunk has arrived. */
-  readonly consoles: (make: () => ConsoleShelf) => ConsoleShelf;
+  readonly consoles: (make: () => ConsoleRegistry) => ConsoleRegistry;
   /** A run's console sessions. Until its consoles exist, those that were attached to it. */
   readonly sessions: (run: Run) => Sessions | undefined;
   /** Attaches stored or imported sessions to a run, before its consoles are created. */
-  readonly bringSessions: (arrived: { readonly run: Run; readonly sessions: Sessions | undefined }) => void;
+  readonly attachSessions: (arrived: { readonly run: Run; readonly sessions: Sessions | undefined }) => void;
   /** The branches of the current run. */
   readonly branches: BranchStore;
   /** Which runs hold the user's work, and the way back to those that were replaced. */
   readonly recent: RecentStore;
   /** Which dialog is open, and the error from opening a link or a file. */
-  readonly arrivals: ArrivalStore;
+  readonly overlay: OverlayStore;
   /** Which panels are open, and which member they show. */
   readonly panels: PanelStore;
   /** The snapshot file that the restore dialog shows. */
-  readonly restoring: RestoringStore;
+  readonly snapshotFile: SnapshotFileStore;
   /** `matchMedia` of the window that contains the page. */
   readonly media: (query: string) => MediaQueryList;
 }
 
 /** Creates and wires the stores of one page around its first run. */
-export function createHouse(root: HTMLElement, settings: SettingsStore, first: Run, start: StartRun): House {
+export function createAppServices(root: HTMLElement, settings: SettingsStore, first: Run, start: StartRun): AppServices {
   const runs = createRuns(first, start);
   const toasts = createToasts();
-  const verbs = createVerbs();
-  const desk = createDesk();
+  const verbs = createStageToolStore();
+  const pageState = createPageState();
   const scheduler = createScheduler();
   scheduler.attach(first);
   runs.subscribe(({ run }) => scheduler.attach(run));
@@ -67,7 +67,7 @@ export function createHouse(root: HTMLElement, settings: SettingsStore, first: R
     selection.getState().clear();
     verbs.getState().leave();
     panels.getState().showMember(0);
-    desk.getState().write(undefined);
+    pageState.getState().setEditedAnnotation(undefined);
     // Its Undo would apply to the wrong run.
     const toast = toasts.getState().current;
     if (toast?.undo !== undefined && toast.button === undefined) toasts.getState().dismiss(toast.id);
@@ -76,59 +76,59 @@ export function createHouse(root: HTMLElement, settings: SettingsStore, first: R
   const goOn = (act: () => void) =>
     void branches
       .getState()
-      .futures()
-      .then((futures) => futures?.goOn(act));
-  let registry: ConsoleShelf | undefined;
+      .loadManager()
+      .then((futures) => futures?.startBranch(act));
+  let registry: ConsoleRegistry | undefined;
   const attached = new WeakMap<Run, Sessions>();
   // While a run replays its journal, its consoles have not resumed yet.
-  const sessions = (run: Run) => (run.state().phase === 'starting' ? undefined : registry?.known(run)) ?? attached.get(run);
+  const sessions = (run: Run) => (run.state().phase === 'starting' ? undefined : registry?.sessionsOf(run)) ?? attached.get(run);
   const recent = createRecent(runs, sessions);
-  const acts = createActs({ runs, recent, toasts, desk, settings, scheduler, goOn });
+  const actions = createAppActions({ runs, recent, toasts, pageState, settings, scheduler, runInNewBranch: goOn });
   return {
     settings,
     selection,
     toasts,
-    verbs,
-    desk,
+    stageTool: verbs,
+    pageState,
     runs,
     scheduler,
     tokens: createTokens(root),
-    acts,
+    actions,
     consoles: (make) => {
       registry ??= make();
       return registry;
     },
     sessions,
-    bringSessions: ({ run, sessions }) => {
+    attachSessions: ({ run, sessions }) => {
       if (sessions !== undefined) attached.set(run, sessions);
     },
     branches,
     recent,
-    arrivals: createArrivals(),
+    overlay: createOverlayStore(),
     panels,
-    restoring: createRestoring(),
+    snapshotFile: createSnapshotFileStore(),
     media: (query) => (root.ownerDocument.defaultView ?? window).matchMedia(query),
   };
 }
 
-const HouseContext = createContext<House | undefined>(undefined);
-const WordsContext = createContext<Words>(ENGLISH);
+const HouseContext = createContext<AppServices | undefined>(undefined);
+const WordsContext = createContext<Messages>(ENGLISH);
 
-export function HouseProvider({ app, children }: { readonly app: House; readonly children: ReactNode }) {
+export function AppProvider({ app, children }: { readonly app: AppServices; readonly children: ReactNode }) {
   return <HouseContext value={app}>{children}</HouseContext>;
 }
 
-export function WordsProvider({ words, children }: { readonly words: Words; readonly children: ReactNode }) {
-  return <WordsContext value={words}>{children}</WordsContext>;
+export function MessagesProvider({ messages, children }: { readonly messages: Messages; readonly children: ReactNode }) {
+  return <WordsContext value={messages}>{children}</WordsContext>;
 }
 
-export function useHouse(): House {
+export function useApp(): AppServices {
   const app = useContext(HouseContext);
   assert(app !== undefined, 'components are rendered inside the app context provider', {});
   return app;
 }
 
 /** The translations in the user's language: `useMessages().stage.leader`. */
-export function useWords(): Words {
+export function useMessages(): Messages {
   return useContext(WordsContext);
 }

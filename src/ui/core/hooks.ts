@@ -3,19 +3,19 @@ import { useCallback, useEffect, useMemo, useRef, useState, useSyncExternalStore
 import type { StoreApi } from 'zustand/vanilla';
 import type { Frame } from '../../view/index.ts';
 import type { Run, RunState } from '../../workers/index.ts';
-import type { Arrivals } from './stores/overlay.ts';
+import { useApp } from './appContext.tsx';
+import type { Painter, PaintRate } from './rendering/frameScheduler.ts';
 import type { Branches } from './stores/branches.ts';
-import type { Desk } from './stores/pageState.ts';
+import type { OverlayState } from './stores/overlay.ts';
+import type { PageState } from './stores/pageState.ts';
 import type { Panels } from './stores/panels.ts';
 import type { Recent } from './stores/recentRuns.ts';
-import type { Restoring } from './stores/snapshotFile.ts';
 import type { Runs } from './stores/runs.ts';
 import type { Selection } from './stores/selection.ts';
 import type { Settings } from './stores/settings.ts';
+import type { SnapshotFileState } from './stores/snapshotFile.ts';
+import type { StageToolState } from './stores/stageTool.ts';
 import type { Toasts } from './stores/toasts.ts';
-import type { Verbs } from './stores/stageTool.ts';
-import { useHouse } from './appContext.tsx';
-import type { Painter, Turn } from './rendering/frameScheduler.ts';
 
 export { PHONE } from './theme/mediaQueries.ts';
 
@@ -27,15 +27,15 @@ export function useRun(): Run {
 }
 
 export function useRuns<T>(select: (runs: Runs) => T, equal?: Equal<T>): T {
-  return useStore(useHouse().runs, select, equal);
+  return useStore(useApp().runs, select, equal);
 }
 
 export function useRecent<T>(select: (recent: Recent) => T): T {
-  return useStore(useHouse().recent, select);
+  return useStore(useApp().recent, select);
 }
 
 /** Whether a run has a frame to show. It has none while it replays to its opening time; a failed run still has its past. */
-export function hasPicture(run: Run): boolean {
+export function hasVisibleFrame(run: Run): boolean {
   const { phase } = run.state();
   return phase === 'ready' || (phase === 'starting' ? run.playhead() : run.live()) > 0;
 }
@@ -72,39 +72,39 @@ export function useFrame<T>(select: (frame: Frame) => T, equal?: Equal<T>): T {
 }
 
 export function useSettings<T>(select: (settings: Settings) => T, equal?: Equal<T>): T {
-  return useStore(useHouse().settings, select, equal);
+  return useStore(useApp().settings, select, equal);
 }
 
 export function useSelection<T>(select: (selection: Selection) => T, equal?: Equal<T>): T {
-  return useStore(useHouse().selection, select, equal);
+  return useStore(useApp().selection, select, equal);
 }
 
 export function useToasts<T>(select: (toasts: Toasts) => T, equal?: Equal<T>): T {
-  return useStore(useHouse().toasts, select, equal);
+  return useStore(useApp().toasts, select, equal);
 }
 
-export function useVerbs<T>(select: (verbs: Verbs) => T, equal?: Equal<T>): T {
-  return useStore(useHouse().verbs, select, equal);
+export function useStageTool<T>(select: (verbs: StageToolState) => T, equal?: Equal<T>): T {
+  return useStore(useApp().stageTool, select, equal);
 }
 
-export function useDesk<T>(select: (desk: Desk) => T, equal?: Equal<T>): T {
-  return useStore(useHouse().desk, select, equal);
+export function usePageState<T>(select: (desk: PageState) => T, equal?: Equal<T>): T {
+  return useStore(useApp().pageState, select, equal);
 }
 
-export function useRestoring<T>(select: (restoring: Restoring) => T, equal?: Equal<T>): T {
-  return useStore(useHouse().restoring, select, equal);
+export function useSnapshotFile<T>(select: (restoring: SnapshotFileState) => T, equal?: Equal<T>): T {
+  return useStore(useApp().snapshotFile, select, equal);
 }
 
-export function useArrivals<T>(select: (arrivals: Arrivals) => T, equal?: Equal<T>): T {
-  return useStore(useHouse().arrivals, select, equal);
+export function useOverlay<T>(select: (arrivals: OverlayState) => T, equal?: Equal<T>): T {
+  return useStore(useApp().overlay, select, equal);
 }
 
 export function useBranches<T>(select: (branches: Branches) => T, equal?: Equal<T>): T {
-  return useStore(useHouse().branches, select, equal);
+  return useStore(useApp().branches, select, equal);
 }
 
 export function usePanels<T>(select: (panels: Panels) => T, equal?: Equal<T>): T {
-  return useStore(useHouse().panels, select, equal);
+  return useStore(useApp().panels, select, equal);
 }
 
 /**
@@ -112,12 +112,12 @@ export function usePanels<T>(select: (panels: Panels) => T, equal?: Equal<T>): T
  *
  * @param rate how often it is called during playback
  */
-export function usePainter(painter: Painter, rate: Turn = 'words'): void {
-  const { scheduler } = useHouse();
+export function usePainter(painter: Painter, rate: PaintRate = 'words'): void {
+  const { scheduler } = useApp();
   const newest = useRef(painter);
   useEffect(() => {
     newest.current = painter;
-    scheduler.renew();
+    scheduler.painterChanged();
   }, [painter, scheduler]);
   useEffect(() => scheduler.register((run, nowMs) => newest.current(run, nowMs), rate), [scheduler, rate]);
 }
@@ -126,7 +126,7 @@ export function usePainter(painter: Painter, rate: Turn = 'words'): void {
  * The frame for screen readers: throttled to two updates a second during playback, because speech is no faster, and exact while
  * paused.
  */
-export function useSpokenFrame(): Frame {
+export function useScreenReaderFrame(): Frame {
   const run = useRun();
   const [frame, setFrame] = useState(() => run.told());
   const spokenAt = useRef(Number.NEGATIVE_INFINITY);
@@ -141,7 +141,7 @@ export function useSpokenFrame(): Frame {
 const SCREEN_READER_INTERVAL_MS = 500;
 
 /** Selects a number or string from the frame at the playhead that can change with time alone. */
-export function useMoment<T extends number | string | undefined>(select: (frame: Frame) => T): T {
+export function useFrameValue<T extends number | string | undefined>(select: (frame: Frame) => T): T {
   const run = useRun();
   const [, setSeen] = useState<T>();
   usePainter((shown) => setSeen(select(shown.frame())));
@@ -160,7 +160,7 @@ export function shallow<T>(a: T, b: T): boolean {
 
 /** Subscribes to a media query. */
 export function useMedia(query: string): boolean {
-  const app = useHouse();
+  const app = useApp();
   const media = useMemo(() => app.media(query), [app, query]);
   return useSyncExternalStore(
     useCallback(

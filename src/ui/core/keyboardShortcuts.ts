@@ -1,22 +1,22 @@
 /** Global keyboard shortcuts. They do not apply in a focused field, an open menu or a dialog. */
 import { useEffect } from 'react';
-import { type House, useHouse } from './appContext.tsx';
-import { goToMark } from './run/annotationNavigation.ts';
+import { type AppServices, useApp } from './appContext.tsx';
+import { goToAnnotation } from './run/annotationNavigation.ts';
 
 /** Listens on the window while the component is mounted. */
-export function usePageKeys(): void {
-  const app = useHouse();
+export function useKeyboardShortcuts(): void {
+  const app = useApp();
   useEffect(() => {
     const focus = trackFocusOrigin();
     /** Playback keys go to playback even if a clicked control still has the focus, as a presenter expects. */
     const onKeyCapture = (event: KeyboardEvent) => {
-      if (!focus.reached && PLAYBACK_KEYS.test(event.key) && pressPageKey(app, event, false)) {
+      if (!focus.reached && PLAYBACK_KEYS.test(event.key) && handleShortcut(app, event, false)) {
         event.preventDefault();
         event.stopPropagation();
       } else focus.press(event);
     };
     const press = (event: KeyboardEvent) => {
-      if (!event.defaultPrevented && pressPageKey(app, event)) event.preventDefault();
+      if (!event.defaultPrevented && handleShortcut(app, event)) event.preventDefault();
     };
     for (const type of POINTER_EVENTS) window.addEventListener(type, focus.point, true);
     window.addEventListener('focusin', focus.arrive);
@@ -72,26 +72,26 @@ function isInDialog(target: EventTarget | null): boolean {
 }
 
 /** The relevant part of a keyboard event; a plain object in tests. */
-export type PageKey = Pick<KeyboardEvent, 'key' | 'shiftKey' | 'ctrlKey' | 'metaKey' | 'altKey' | 'target'>;
+export type ShortcutEvent = Pick<KeyboardEvent, 'key' | 'shiftKey' | 'ctrlKey' | 'metaKey' | 'altKey' | 'target'>;
 
 /**
  * Runs the shortcut for a key. Returns whether there is one.
  *
  * @param reached the target was focused by keyboard, so Space activates it
  */
-export function pressPageKey(app: House, event: PageKey, reached = true): boolean {
+export function handleShortcut(app: AppServices, event: ShortcutEvent, reached = true): boolean {
   const target = event.target instanceof Element ? event.target : undefined;
   if (isUndo(event)) {
     // A field with text has its own undo, and a dialog would hide the effect.
     const isTyped = target instanceof HTMLInputElement ? target.value !== '' : target?.closest('textarea, dialog') != null;
-    if (!isTyped) app.acts.undo();
+    if (!isTyped) app.actions.undo();
     return !isTyped;
   }
   if (event.ctrlKey || event.metaKey || event.altKey) return false;
   if (target?.closest('input, textarea, select, [contenteditable="true"], dialog') != null) return false;
   if (target?.closest('[role="menu"]') != null && (reached || event.key !== ' ')) return false;
   const { run } = app.runs.getState();
-  const { guide } = app.desk.getState();
+  const { guide } = app.pageState.getState();
   const done = () => {
     app.scheduler.wake();
     return true;
@@ -100,38 +100,38 @@ export function pressPageKey(app: House, event: PageKey, reached = true): boolea
     case ' ':
       if (reached && target?.closest('button, a, summary, [role="button"], [role="tab"], [role="option"]') != null) return false;
       if (run.state().playing) run.pause();
-      else if (!guide?.press('play')) run.play();
+      else if (!guide?.navigate('play')) run.play();
       return done();
     case 'ArrowLeft':
       if (usesArrowKeys(target)) return false;
-      if (!guide?.press('back')) run.stepBack();
+      if (!guide?.navigate('back')) run.stepBack();
       return done();
     case 'ArrowRight':
       if (usesArrowKeys(target)) return false;
-      if (event.shiftKey || !guide?.press('on')) run.step(event.shiftKey ? 'row' : 'decision');
+      if (event.shiftKey || !guide?.navigate('on')) run.step(event.shiftKey ? 'row' : 'decision');
       return done();
     case 'PageUp':
     case 'PageDown':
-      return (guide?.press(event.key === 'PageUp' ? 'back' : 'on') || goToMark(run, event.key === 'PageUp')) && done();
+      return (guide?.navigate(event.key === 'PageUp' ? 'back' : 'on') || goToAnnotation(run, event.key === 'PageUp')) && done();
     case 'm':
     case 'M':
-      app.acts.writeMark();
+      app.actions.editAnnotation();
       return done();
     case 'l':
     case 'L':
       run.backToLive();
       return done();
     case '/':
-      app.desk.getState().setTab('stage');
-      app.desk.getState().prompt?.focus();
+      app.pageState.getState().setTab('stage');
+      app.pageState.getState().prompt?.focus();
       return true;
     case '?':
-      app.desk.getState().setHelpOpen(true);
+      app.pageState.getState().setHelpOpen(true);
       return true;
     case 'Escape':
       // The help dialog was requested, but its chunk has not loaded yet.
-      if (app.desk.getState().helpOpen) app.desk.getState().setHelpOpen(false);
-      else if (app.verbs.getState().mode !== 'none') app.verbs.getState().leave();
+      if (app.pageState.getState().helpOpen) app.pageState.getState().setHelpOpen(false);
+      else if (app.stageTool.getState().mode !== 'none') app.stageTool.getState().leave();
       else if (app.selection.getState().selected !== undefined) app.selection.getState().select(undefined);
       // Return to live before closing a panel if the timeline has the focus.
       else if (
@@ -147,7 +147,7 @@ export function pressPageKey(app: House, event: PageKey, reached = true): boolea
   }
 }
 
-function isUndo({ key, ctrlKey, metaKey, altKey, shiftKey }: PageKey): boolean {
+function isUndo({ key, ctrlKey, metaKey, altKey, shiftKey }: ShortcutEvent): boolean {
   return (ctrlKey || metaKey) && !altKey && !shiftKey && key.toLowerCase() === 'z';
 }
 

@@ -9,7 +9,7 @@ interface ClickTarget {
 }
 
 /** Listens on the window while the component is mounted. */
-export function useDoubleClicks(): void {
+export function useDoubleClickGuard(): void {
   useEffect(() => {
     let first: ClickTarget | undefined;
     const click = (event: MouseEvent) => {

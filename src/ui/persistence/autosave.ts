@@ -1,11 +1,11 @@
 /** Autosave: polls the current run and persists its changes to IndexedDB, with periodic checkpoints. */
 import type { Checkpoint, Run } from '../../workers/index.ts';
-import type { House } from '../core/appContext.tsx';
+import type { AppServices } from '../core/appContext.tsx';
 import type { Sessions } from '../core/stores/consoles.ts';
-import { started } from '../core/stores/runs.ts';
-import { createMeant } from './digestSampler.ts';
-import { hasArrived } from './reopenRun.ts';
-import type { RunContext, Shelf } from './autosaveDb.ts';
+import { whenStarted } from '../core/stores/runs.ts';
+import type { AutosaveDb, RunContext } from './autosaveDb.ts';
+import { createDigestSampler } from './digestSampler.ts';
+import { hasReplayed } from './reopenRun.ts';
 import { retryDelayMs } from './writeQueue.ts';
 import { reportWrite } from './writeStatus.ts';
 
@@ -18,7 +18,7 @@ const MAX_REPLAYED_ROWS = 20_000;
 const COOLDOWN_FACTOR = 10;
 
 /** Starts autosave. A failed write is retried with backoff. @param isRestored the run was read from the database */
-export function autosave(app: House, db: Shelf, isRestored: boolean): void {
+export function autosave(app: AppServices, db: AutosaveDb, isRestored: boolean): void {
   let isStored = isRestored;
   let before: readonly unknown[] = [];
   let time: readonly number[] = [];
@@ -28,8 +28,8 @@ export function autosave(app: House, db: Shelf, isRestored: boolean): void {
   let retryAt = 0;
   let saved = app.runs.getState().run;
   const checkpoints = createCheckpoints();
-  const sampleDigests = createMeant((run, digests) => {
-    db.mean(run, digests);
+  const sampleDigests = createDigestSampler((run, digests) => {
+    db.setDigests(run, digests);
     before = [];
   });
 
@@ -42,7 +42,7 @@ export function autosave(app: House, db: Shelf, isRestored: boolean): void {
   /** The run on the page or, until that has started, the one that it replaced. */
   function runToSave(): Run {
     const { run } = app.runs.getState();
-    if (hasArrived(run)) saved = run;
+    if (hasReplayed(run)) saved = run;
     return saved;
   }
 
@@ -59,7 +59,7 @@ export function autosave(app: House, db: Shelf, isRestored: boolean): void {
     if (!playing || performance.now() - writtenAt > TIME_INTERVAL_MS) time = [run.live(), run.playhead()];
     const now = [run, phase, playing, about, run.journal().length, run.undone(), sessions, history.info, history.keys, ...time];
     const isSame = now.every((each, i) => each === before[i]) && !checkpoints.hasNew();
-    if (isWriting || !hasArrived(run) || performance.now() < retryAt) return;
+    if (isWriting || !hasReplayed(run) || performance.now() < retryAt) return;
     if (phase === 'ready' && run === app.runs.getState().run) sampleDigests(run);
     if (isSame) return;
     before = now;
@@ -84,12 +84,12 @@ export function autosave(app: House, db: Shelf, isRestored: boolean): void {
 
   function onUnload(): void {
     const run = runToSave();
-    if (hasArrived(run) && !isLost(run)) db.leave(run, contextOf(run));
+    if (hasReplayed(run) && !isLost(run)) db.writeOnUnload(run, contextOf(run));
   }
 
   setInterval(poll, POLL_INTERVAL_MS);
   // The branches of a run are written as soon as it has started, and the stored run must match them.
-  app.runs.subscribe(({ run }) => void started(run).then(poll));
+  app.runs.subscribe(({ run }) => void whenStarted(run).then(poll));
   window.addEventListener('pagehide', onUnload);
 }
 

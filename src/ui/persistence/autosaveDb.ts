@@ -3,17 +3,17 @@
  * each write is one transaction.
  */
 import { type DBSchema, type IDBPDatabase, type IDBPTransaction, openDB } from 'idb';
-import { type Checkpoint, type JournalEntry, plannedOf, type Run, type Scenario } from '../../workers/index.ts';
+import { type Checkpoint, type JournalEntry, plannedEntries, type Run, type Scenario } from '../../workers/index.ts';
 import type { ConsoleTab, Sessions } from '../core/stores/consoles.ts';
-import type { ShelvedRun } from '../core/stores/serializedRun.ts';
-import type { Change, Place, TabHistory } from './autosaveRecords.ts';
-import type { Meant } from './digestSampler.ts';
-import { tabsInUse } from './tabName.ts';
-import { leaveTail, takeTail } from './autosaveUnloadBuffer.ts';
+import type { SerializedRun } from '../core/stores/serializedRun.ts';
 import { commitAll } from './atomicTransaction.ts';
+import type { AutosaveDelta, TabHistory, TabRecord } from './autosaveRecords.ts';
+import { stashDelta, takeStashedDelta } from './autosaveUnloadBuffer.ts';
+import type { StoredDigests } from './digestSampler.ts';
+import { tabsInUse } from './tabName.ts';
 
 interface Schema extends DBSchema {
-  readonly places: { key: string; value: Place; indexes: { savedAt: number } };
+  readonly places: { key: string; value: TabRecord; indexes: { savedAt: number } };
   readonly scenarios: { key: string; value: Scenario };
   /** A run's journal in segments, keyed by the index of their first entry. */
   readonly journals: { key: [tab: string, first: number]; value: readonly JournalEntry[] };
@@ -27,7 +27,7 @@ interface Schema extends DBSchema {
 const VERSION = 3;
 const STORES = ['places', 'scenarios', 'journals', 'sessions', 'checkpoints', 'plans'] as const;
 
-export interface TabRun extends ShelvedRun, Pick<Place, 'meant'> {
+export interface TabRun extends SerializedRun, Pick<TabRecord, 'meant'> {
   /** Undefined: stored by release 7237d82 or earlier. */
   readonly history: TabHistory | undefined;
 }
@@ -37,7 +37,7 @@ export interface ClosedTab {
   readonly tab: string;
   /** ms since 1970. */
   readonly savedAt: number;
-  readonly shelved: TabRun;
+  readonly run: TabRun;
 }
 
 /** The state of the page that is stored with its run. */
@@ -46,25 +46,25 @@ export interface RunContext {
   readonly history: TabHistory;
 }
 
-export interface Shelf {
+export interface AutosaveDb {
   /** Undefined: the tab has no stored run. */
   read(tab: string): Promise<TabRun | undefined>;
   /** Names of all tabs that have a stored run. */
   tabs(): Promise<ReadonlySet<string>>;
   /** The records of closed tabs, oldest first. */
-  closed(): Promise<readonly Place[]>;
+  closed(): Promise<readonly TabRecord[]>;
   /** Updates the record of a closed tab, unless the tab has written again since `place` was read. */
-  amend(place: Place, change: Partial<Place>): Promise<void>;
+  amend(place: TabRecord, change: Partial<TabRecord>): Promise<void>;
   /** Deletes the oldest archived runs of closed tabs. */
   prune(): Promise<void>;
   /** Declares that `run` continues this tab's stored run, whose journal then need not be written again. */
-  goOn(run: Run): void;
+  markAsStored(run: Run): void;
   /** Sets the digests that are written with this run from now on. */
-  mean(run: Run, meant: Meant): void;
+  setDigests(run: Run, meant: StoredDigests): void;
   /** Writes what has changed since the last time. After a rejection the next call writes it again. @param checkpoint a new one of this run */
   write(run: Run, context: RunContext, checkpoint?: Checkpoint): Promise<void>;
   /** Like `write`, but stashes the changes synchronously because the page is unloading. */
-  leave(run: Run, context: RunContext): void;
+  writeOnUnload(run: Run, context: RunContext): void;
   /** Deletes this tab's run. */
   clear(): Promise<void>;
 }
@@ -105,18 +105,18 @@ async function connect(): Promise<IDBPDatabase<Schema>> {
 }
 
 /** @param mine this tab's name */
-export async function openShelf(mine: string): Promise<Shelf> {
+export async function openAutosaveDb(mine: string): Promise<AutosaveDb> {
   let db = await connect();
   /** The last write failed, perhaps because the browser closed the connection. */
   let needsReconnect = false;
   let written: Written | undefined;
   /** A write that merges the journal segments since the last checkpoint is in progress. */
   let isMerging = false;
-  let sampled: { readonly run: Run; readonly meant: Meant } | undefined;
+  let sampled: { readonly run: Run; readonly meant: StoredDigests } | undefined;
   /** Journal length of this tab's own run when it was read. */
   let known: number | undefined;
 
-  async function closed(): Promise<readonly Place[]> {
+  async function closed(): Promise<readonly TabRecord[]> {
     const [places, inUse] = await Promise.all([db.getAllFromIndex('places', 'savedAt'), tabsInUse()]);
     return places.filter(({ tab }) => tab !== mine && !inUse.has(tab));
   }
@@ -127,7 +127,7 @@ export async function openShelf(mine: string): Promise<Shelf> {
     for (const { tab } of places.slice(0, -MAX_CHECKPOINTS)) await db.delete('checkpoints', tab);
   }
 
-  async function amend({ tab, savedAt }: Place, part: Partial<Place>): Promise<void> {
+  async function amend({ tab, savedAt }: TabRecord, part: Partial<TabRecord>): Promise<void> {
     const change = db.transaction('places', 'readwrite');
     const place = await change.store.get(tab);
     if (place?.savedAt === savedAt) await change.store.put({ ...place, ...part });
@@ -141,13 +141,13 @@ export async function openShelf(mine: string): Promise<Shelf> {
   }
 
   /** @param isWhole merge the segments since the last checkpoint into one; otherwise a long run would have thousands */
-  function deltaOf(run: Run, { sessions, history }: RunContext, isWhole: boolean): Change {
+  function deltaOf(run: Run, { sessions, history }: RunContext, isWhole: boolean): AutosaveDelta {
     const isNew = written?.run !== run;
     const before = written?.run === run ? written : { count: 0, whole: 0, tabs: new Set<ConsoleTab>(), hasPlan: false };
     const first = isWhole ? before.whole : before.count;
     const tabs = sessions?.tabs ?? [];
     const { exampleCalls } = run;
-    const place: Place = {
+    const place: TabRecord = {
       tab: mine,
       savedAt: Date.now(),
       live: run.live(),
@@ -171,7 +171,7 @@ export async function openShelf(mine: string): Promise<Shelf> {
     };
   }
 
-  async function put({ place, scenario, first, news, tabs, checkpoint, plan }: Change): Promise<void> {
+  async function put({ place, scenario, first, news, tabs, checkpoint, plan }: AutosaveDelta): Promise<void> {
     const { tab } = place;
     const change = db.transaction(STORES, 'readwrite');
     await commitAll(change, (add) => {
@@ -205,7 +205,7 @@ export async function openShelf(mine: string): Promise<Shelf> {
 
   return {
     async read(tab) {
-      const tail = takeTail(tab);
+      const tail = takeStashedDelta(tab);
       const stored = await readStored(tab);
       const isNewer = tail !== undefined && tail.place.savedAt >= (stored.place?.savedAt ?? 0);
       const serialized = runOf(isNewer ? withDelta(stored, tail) : stored);
@@ -223,10 +223,10 @@ export async function openShelf(mine: string): Promise<Shelf> {
     closed,
     amend,
     prune,
-    goOn(run) {
+    markAsStored(run) {
       if (known !== undefined) written = { run, count: known, whole: known, tabs: new Set(), hasPlan: false };
     },
-    mean: (run, meant) => {
+    setDigests: (run, meant) => {
       sampled = { run, meant };
     },
     async write(run, context, checkpoint) {
@@ -246,9 +246,9 @@ export async function openShelf(mine: string): Promise<Shelf> {
       const whole = isSmall ? length : written?.run === run ? written.whole : 0;
       written = { run, count: length, whole, tabs: new Set(context.sessions?.tabs), hasPlan: true };
     },
-    leave(run, context) {
+    writeOnUnload(run, context) {
       const change = deltaOf(run, context, isMerging);
-      leaveTail(change);
+      stashDelta(change);
       // sessionStorage is lost when the tab is closed, so also try the write: the browser may still complete it.
       put(change).catch(() => undefined);
     },
@@ -271,7 +271,7 @@ function dropParts(change: IDBPTransaction<Schema, typeof STORES, 'readwrite'>, 
 
 /** The records of one tab. */
 interface Stored {
-  readonly place: Place | undefined;
+  readonly place: TabRecord | undefined;
   readonly scenario: Scenario | undefined;
   readonly journal: readonly JournalEntry[];
   readonly tabs: readonly ConsoleTab[];
@@ -280,7 +280,7 @@ interface Stored {
 }
 
 /** Applies a change in memory, as `put` does in the database. */
-function withDelta(stored: Stored, { place, scenario, first, news, tabs, plan }: Change): Stored {
+function withDelta(stored: Stored, { place, scenario, first, news, tabs, plan }: AutosaveDelta): Stored {
   const base = scenario === undefined ? stored : { scenario, journal: [], tabs: [], checkpoint: undefined, plan: undefined };
   const journal = news.length > 0 ? [...base.journal.slice(0, first), ...news] : base.journal;
   return { ...base, place, journal, tabs: [...tabs, ...base.tabs], plan: plan ?? base.plan };
@@ -290,7 +290,7 @@ function runOf({ place, scenario, journal, tabs, checkpoint, plan }: Stored): Ta
   if (place === undefined || scenario === undefined) return undefined;
   const { sessions, hasActed = false, history, ...rest } = place;
   const { exampleCalls, planned: noted } = place.examples;
-  const planned = plannedOf({ journal: plan ?? noted, exampleCalls }, place.live, hasActed);
+  const planned = plannedEntries({ journal: plan ?? noted, exampleCalls }, place.live, hasActed);
   const open = (sessions?.clients ?? []).flatMap((client) => tabs.find((tab) => tab.client === client) ?? []);
   const examples = { exampleCalls, planned };
   return { ...rest, scenario, journal, examples, sessions: sessions && { ...sessions, tabs: open }, checkpoint, history };

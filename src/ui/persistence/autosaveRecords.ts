@@ -1,8 +1,8 @@
 /** The records that autosave writes for a tab's run. */
-import type { About, Action, Checkpoint, Examples, JournalEntry, Scenario } from '../../workers/index.ts';
+import type { Action, Checkpoint, ExampleCalls, JournalEntry, RunAnnotations, Scenario } from '../../workers/index.ts';
 import type { ConsoleTab } from '../core/stores/consoles.ts';
 import type { RunInfo } from '../core/stores/recentRuns.ts';
-import type { Meant } from './digestSampler.ts';
+import type { StoredDigests } from './digestSampler.ts';
 
 /** Links a tab's run to the recent runs. */
 export interface TabHistory {
@@ -12,7 +12,7 @@ export interface TabHistory {
 }
 
 /** The small, frequently changing part of a stored run. */
-export interface Place {
+export interface TabRecord {
   readonly tab: string;
   /** ms since 1970. */
   readonly savedAt: number;
@@ -20,23 +20,23 @@ export interface Place {
   readonly playhead: number;
   readonly isPlaying: boolean;
   readonly undone: readonly Action[];
-  readonly examples: Examples;
+  readonly examples: ExampleCalls;
   /** Of {@link Run.hasActed}. */
   readonly hasActed?: boolean;
-  readonly about: About;
+  readonly about: RunAnnotations;
   /** Missing in records of release 7237d82 and earlier. */
   readonly history?: TabHistory;
   /** The tab was found closed and its run was added to the recent runs. The tab's next write clears this. */
   readonly isArchived?: boolean;
   /** Missing until the first digests have been computed. */
-  readonly meant?: Meant | undefined;
+  readonly meant?: StoredDigests | undefined;
   /** Client numbers of the console sessions, in order. Undefined: the console had not loaded yet. */
   readonly sessions: { readonly clients: readonly number[]; readonly active: number; readonly open: boolean } | undefined;
 }
 
 /** The changes to a tab's run since the last write. */
-export interface Change {
-  readonly place: Place;
+export interface AutosaveDelta {
+  readonly place: TabRecord;
   /** Set for a run's first write, which deletes the records of the tab's previous run. */
   readonly scenario?: Scenario;
   /** `news` holds the journal entries from this index on. */

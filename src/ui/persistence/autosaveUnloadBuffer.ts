@@ -2,11 +2,11 @@
  * IndexedDB writes are lost on unload, so autosave's last changes go synchronously to sessionStorage. After a reload they are moved
  * into the database.
  */
-import type { Change } from './autosaveRecords.ts';
+import type { AutosaveDelta } from './autosaveRecords.ts';
 
 const KEY = 'etcdscope.tail';
 
-export function leaveTail(change: Change): void {
+export function stashDelta(change: AutosaveDelta): void {
   try {
     window.sessionStorage.setItem(KEY, JSON.stringify(change));
   } catch {
@@ -15,9 +15,9 @@ export function leaveTail(change: Change): void {
 }
 
 /** Removes the stashed changes, and returns them if they belong to `tab`. */
-export function takeTail(tab: string): Change | undefined {
+export function takeStashedDelta(tab: string): AutosaveDelta | undefined {
   const text = window.sessionStorage.getItem(KEY);
   window.sessionStorage.removeItem(KEY);
-  const tail = text === null ? undefined : (JSON.parse(text) as Change); // only `stashDelta` writes this key
+  const tail = text === null ? undefined : (JSON.parse(text) as AutosaveDelta); // only `stashDelta` writes this key
   return tail?.place.tab === tab ? tail : undefined;
 }

@@ -3,11 +3,11 @@
  * recent run, which also has a summary. Writes are queued and retried; reads see queued writes.
  */
 import { type DBSchema, type IDBPDatabase, openDB } from 'idb';
-import { commitAll } from './atomicTransaction.ts';
-import { type Batch, createWriteQueue, type WriteQueue } from './writeQueue.ts';
-import type { KeptTree } from '../core/stores/branches.ts';
+import type { SerializedTree } from '../core/stores/branches.ts';
 import type { RecentRun } from '../core/stores/recentRuns.ts';
-import { leaveUnwritten, type StoredRecord, type StoredTree, takeUnwritten } from './branchUnloadBuffer.ts';
+import { commitAll } from './atomicTransaction.ts';
+import { type StoredRecord, type StoredTree, stashPendingWrites, takeStashedWrites } from './branchUnloadBuffer.ts';
+import { type Batch, createWriteQueue, type WriteQueue } from './writeQueue.ts';
 
 interface Schema extends DBSchema {
   readonly trees: { key: string; value: StoredRecord; indexes: { savedAt: number } };
@@ -45,8 +45,8 @@ let onSettled = (_failureCount: number): void => {};
 function writes(): WriteQueue<StoredRecord> {
   if (queue !== undefined) return queue;
   const created = createWriteQueue(commit, (failureCount) => onSettled(failureCount));
-  for (const [key, value] of takeUnwritten()) created.write(key, value);
-  window.addEventListener('pagehide', () => leaveUnwritten(created.pending));
+  for (const [key, value] of takeStashedWrites()) created.write(key, value);
+  window.addEventListener('pagehide', () => stashPendingWrites(created.pending));
   queue = created;
   return created;
 }
@@ -90,7 +90,7 @@ export async function readSummaries(): Promise<readonly RecentRun[]> {
 }
 
 /** @param serialized undefined deletes it @param isTemporary {@link deleteOrphans} may delete it */
-export function writeTree(key: string, serialized: KeptTree | undefined, isTemporary = false): void {
+export function writeTree(key: string, serialized: SerializedTree | undefined, isTemporary = false): void {
   writes().write(key, serialized && { tree: serialized.tree, left: serialized.left, ...(isTemporary && { savedAt: Date.now() }) });
 }
 

@@ -3,7 +3,7 @@
 const KEY = 'etcdscope.branches';
 
 /** The key of the stored tree, which is a tab name. Undefined: there is none. */
-export function treeKept(): string | undefined {
+export function storedTreeKey(): string | undefined {
   try {
     return window.sessionStorage.getItem(KEY) ?? undefined;
   } catch {
@@ -11,7 +11,7 @@ export function treeKept(): string | undefined {
   }
 }
 
-export function setTreeKept(tab: string | undefined): void {
+export function setStoredTreeKey(tab: string | undefined): void {
   try {
     if (tab === undefined) window.sessionStorage.removeItem(KEY);
     else window.sessionStorage.setItem(KEY, tab);

@@ -1,22 +1,22 @@
 /** IndexedDB writes are lost on unload, so the pending writes of the branch store go synchronously to sessionStorage. */
 
-import type { Batch } from './writeQueue.ts';
-import type { KeptTree } from '../core/stores/branches.ts';
+import type { SerializedTree } from '../core/stores/branches.ts';
 import type { RecentRun } from '../core/stores/recentRuns.ts';
-import type { ShelvedRun } from '../core/stores/serializedRun.ts';
+import type { SerializedRun } from '../core/stores/serializedRun.ts';
+import type { Batch } from './writeQueue.ts';
 
 const KEY = 'etcdscope.branches.tail';
 
 /** Only temporary trees have `savedAt`, ms since 1970. */
-export type StoredTree = KeptTree & { readonly savedAt?: number };
+export type StoredTree = SerializedTree & { readonly savedAt?: number };
 export type StoredRecord = StoredTree | RecentRun;
 
-type JsonTree = Omit<StoredTree, 'left'> & { readonly left: readonly (readonly [number, ShelvedRun])[] };
+type JsonTree = Omit<StoredTree, 'left'> & { readonly left: readonly (readonly [number, SerializedRun])[] };
 type JsonWrite = readonly [key: string, value: JsonTree | RecentRun | null];
 /** Release 7237d82 wrote only the tree of the tab itself. */
 type LegacyTail = JsonTree & { readonly tab: string };
 
-export function leaveUnwritten(pending: Batch<StoredRecord>): void {
+export function stashPendingWrites(pending: Batch<StoredRecord>): void {
   try {
     window.sessionStorage.removeItem(KEY);
     const writes = [...pending].map(([key, value]): JsonWrite => [key, value === undefined ? null : toJson(value)]);
@@ -26,9 +26,9 @@ export function leaveUnwritten(pending: Batch<StoredRecord>): void {
   }
 }
 
-export function takeUnwritten(): Batch<StoredRecord> {
+export function takeStashedWrites(): Batch<StoredRecord> {
   try {
-    // Only `leaveUnwritten`, of this release or an earlier one, writes this key.
+    // Only `stashPendingWrites`, of this release or an earlier one, writes this key.
     const tail = JSON.parse(window.sessionStorage.getItem(KEY) ?? '[]') as readonly JsonWrite[] | LegacyTail;
     window.sessionStorage.removeItem(KEY);
     const writes: readonly JsonWrite[] =

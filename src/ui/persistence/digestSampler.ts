@@ -1,10 +1,10 @@
 /** Periodically computes the current run's result digests for autosave, because a reload may bring a new release of the engine. */
-import { ENGINE_ID, type KeptRun, type Run } from '../../workers/index.ts';
-import { meaningsOf } from './importExport/resultDigests.ts';
+import { ENGINE_ID, type Run, type SavedRun } from '../../workers/index.ts';
+import { computeDigests } from './importExport/resultDigests.ts';
 
-export interface Meant {
+export interface StoredDigests {
   readonly engine: string;
-  readonly digests: KeptRun['digests'];
+  readonly digests: SavedRun['digests'];
 }
 
 /** Minimum interval. After a slow computation the wait is `COOLDOWN_FACTOR` times as long as it took. */
@@ -13,12 +13,12 @@ const COOLDOWN_FACTOR = 20;
 const TIMEOUT_MS = 5_000;
 
 /** Whether the stored run may replay differently now. */
-export function isOtherEngine({ engine }: Meant): boolean {
+export function isOtherEngine({ engine }: StoredDigests): boolean {
   return engine !== ENGINE_ID;
 }
 
 /** @param onSampled gets the new digests @returns a function that samples a run if it has changed and the cooldown is over */
-export function createMeant(onSampled: (run: Run, stored: Meant) => void): (run: Run) => void {
+export function createDigestSampler(onSampled: (run: Run, stored: StoredDigests) => void): (run: Run) => void {
   let seen: readonly unknown[] = [];
   let cooldownUntil = performance.now() + SAMPLE_INTERVAL_MS;
   return (run) => {
@@ -28,7 +28,7 @@ export function createMeant(onSampled: (run: Run, stored: Meant) => void): (run:
     seen = now;
     const begun = performance.now();
     cooldownUntil = Number.POSITIVE_INFINITY;
-    void meaningsOf(run, { end: run.live(), marks: about.marks }, TIMEOUT_MS).then((digests) => {
+    void computeDigests(run, { end: run.live(), marks: about.marks }, TIMEOUT_MS).then((digests) => {
       if (digests.length > 0) onSampled(run, { engine: ENGINE_ID, digests });
       cooldownUntil = performance.now() + Math.max(SAMPLE_INTERVAL_MS, COOLDOWN_FACTOR * (performance.now() - begun));
     });

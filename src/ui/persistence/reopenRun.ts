@@ -1,15 +1,15 @@
 /** Turns a serialized run back into a running one. */
-import { type KeptTab, openKeptRun, type Run } from '../../workers/index.ts';
+import { type KeptTab, openSavedRun, type Run } from '../../workers/index.ts';
 import type { ConsoleTab } from '../core/stores/consoles.ts';
-import type { ShelvedRun } from '../core/stores/serializedRun.ts';
-import type { Arrived } from './importExport/importRun.ts';
+import type { SerializedRun } from '../core/stores/serializedRun.ts';
+import type { OpenedRun } from './importExport/importRun.ts';
 
-const sources = new WeakMap<Run, ShelvedRun>();
+const sources = new WeakMap<Run, SerializedRun>();
 
 /** Continues a run where it was left. */
-export function reopen(serialized: ShelvedRun): Arrived {
+export function reopenRun(serialized: SerializedRun): OpenedRun {
   const { scenario, journal, live, playhead, isPlaying, undone, examples, about, sessions, checkpoint } = serialized;
-  const run = openKeptRun(
+  const run = openSavedRun(
     {
       ...about,
       scenario,
@@ -27,13 +27,13 @@ export function reopen(serialized: ShelvedRun): Arrived {
 }
 
 /** False while a run replays its journal, and if it failed to: its own journal is then incomplete and must not be persisted. */
-export function hasArrived(run: Run): boolean {
+export function hasReplayed(run: Run): boolean {
   const { phase } = run.state();
   return phase === 'ready' || (phase === 'failed' && run.live() > 0);
 }
 
 /** The data that a run was reopened from, if it was. */
-export function sourceOf(run: Run): ShelvedRun | undefined {
+export function sourceOf(run: Run): SerializedRun | undefined {
   return sources.get(run);
 }
 

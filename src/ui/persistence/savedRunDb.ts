@@ -5,23 +5,23 @@
 import { type DBSchema, openDB } from 'idb';
 import type { Bytes } from '../../base/index.ts';
 import { commitAll } from './atomicTransaction.ts';
-import { readNote, type SavedNote } from './savedRunSummary.ts';
+import { parseSavedRunSummary, type SavedRunSummary } from './savedRunSummary.ts';
 
 interface Schema extends DBSchema {
-  readonly notes: { key: number; value: SavedNote };
+  readonly notes: { key: number; value: SavedRunSummary };
   readonly files: { key: number; value: Bytes };
 }
 
 const STORES = ['notes', 'files'] as const;
 
-export interface SavedStore {
+export interface SavedRunDb {
   /** The newest first. */
-  list(): Promise<readonly SavedNote[]>;
+  list(): Promise<readonly SavedRunSummary[]>;
   file(id: number): Promise<Bytes | undefined>;
   /** Writes both atomically. @param note with the `id` of a deleted run to restore it, or without one for a new run */
-  put(note: Omit<SavedNote, 'id'> & { readonly id?: number }, file: Bytes): Promise<SavedNote>;
+  put(note: Omit<SavedRunSummary, 'id'> & { readonly id?: number }, file: Bytes): Promise<SavedRunSummary>;
   /** Updates a summary, unless another tab has deleted the run. */
-  change(note: SavedNote): Promise<void>;
+  change(note: SavedRunSummary): Promise<void>;
   delete(id: number): Promise<void>;
 }
 
@@ -35,7 +35,7 @@ function newSavedId(): number {
 }
 
 /** Rejects if IndexedDB is unavailable. */
-export async function openSaved(): Promise<SavedStore> {
+export async function openSavedRunDb(): Promise<SavedRunDb> {
   const db = await openDB<Schema>('etcdscope.saved', 1, {
     upgrade(db) {
       db.createObjectStore('notes', { keyPath: 'id' });
@@ -46,12 +46,12 @@ export async function openSaved(): Promise<SavedStore> {
   });
   return {
     async list() {
-      const notes = (await db.getAll('notes')).flatMap((note) => readNote(note) ?? []);
+      const notes = (await db.getAll('notes')).flatMap((note) => parseSavedRunSummary(note) ?? []);
       return notes.sort((a, b) => b.savedAt - a.savedAt || b.id - a.id);
     },
     file: (id) => db.get('files', id),
     async put(given, file) {
-      const note: SavedNote = { ...given, id: given.id ?? newSavedId() };
+      const note: SavedRunSummary = { ...given, id: given.id ?? newSavedId() };
       const attempt = async () => {
         const change = db.transaction(STORES, 'readwrite');
         await commitAll(change, (add) => {

@@ -1,7 +1,7 @@
 /** The summary of a saved run that the list shows. Another release may have written it, so every field is validated. */
-import type { Sketch, SketchedMember } from '../core/stores/thumbnailData.ts';
+import type { ThumbnailData, ThumbnailMember } from '../core/stores/thumbnailData.ts';
 
-export interface SavedNote {
+export interface SavedRunSummary {
   readonly id: number;
   readonly name: string;
   /** ms since 1970. */
@@ -10,22 +10,22 @@ export interface SavedNote {
   readonly length: number;
   readonly members: number;
   /** The cluster at the run's opening time. Undefined: an imported run that has not been opened yet. */
-  readonly sketch: Sketch | undefined;
+  readonly sketch: ThumbnailData | undefined;
 }
 
-const MEMBER_STATES: readonly string[] = ['leader', 'candidate', 'follower', 'stopped'] satisfies SketchedMember['is'][];
+const MEMBER_STATES: readonly string[] = ['leader', 'candidate', 'follower', 'stopped'] satisfies ThumbnailMember['is'][];
 
 /** The run format's limit for a title, in characters. */
-export const MOST_NAME = 200;
+export const MAX_NAME_LENGTH = 200;
 
 /** Collapses whitespace, trims, and truncates to the length of a title. */
-export function tidyName(typed: string): string {
+export function normalizeName(typed: string): string {
   const characters = [...typed.replace(/\s+/g, ' ').trim()];
-  return characters.slice(0, MOST_NAME).join('').trim();
+  return characters.slice(0, MAX_NAME_LENGTH).join('').trim();
 }
 
 /** Undefined if the record has no id, without which its file cannot be found. Other invalid fields get defaults. */
-export function readNote(stored: unknown): SavedNote | undefined {
+export function parseSavedRunSummary(stored: unknown): SavedRunSummary | undefined {
   if (!isRecord(stored)) return undefined;
   const { id, name, savedAt, length, members, sketch } = stored;
   if (typeof id !== 'number') return undefined;
@@ -39,7 +39,7 @@ export function readNote(stored: unknown): SavedNote | undefined {
   };
 }
 
-function isSketch(stored: unknown): stored is Sketch {
+function isSketch(stored: unknown): stored is ThumbnailData {
   if (!isRecord(stored) || !Array.isArray(stored.members) || !Array.isArray(stored.cut)) return false;
   const { length } = stored.members;
   const isIndex = (index: unknown) => isCount(index) && index < length;

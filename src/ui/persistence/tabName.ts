@@ -15,13 +15,13 @@ const LOCK_TIMEOUT_MS = 400;
 const PING_TIMEOUT_MS = 200;
 
 /** The name that this tab had before the reload. Undefined: it is a new tab, or sessionStorage is forbidden. */
-export function tabBefore(): string | undefined {
+export function previousTabName(): string | undefined {
   return readItem(KEY);
 }
 
 let announce: (name: string) => void;
 /** The name that this page has taken. Never resolves on a page without autosave. */
-export const ownName = new Promise<string>((resolve) => {
+export const ownTabName = new Promise<string>((resolve) => {
   announce = resolve;
 });
 
@@ -42,7 +42,7 @@ export async function tabsInUse(): Promise<ReadonlySet<string>> {
 }
 
 /** Takes a name for the lifetime of the page: `before`, or a new one if another tab has that. */
-export async function takeTab(before: string | undefined): Promise<string> {
+export async function acquireTabName(before: string | undefined): Promise<string> {
   const locks = webLocks();
   const isFree = async (name: string) =>
     locks === undefined ? readItem(IN_USE_KEY) === undefined && !(await tabsInUse()).has(name) : await lock(locks, name);

@@ -1,6 +1,6 @@
 /** Tells the user when writes to IndexedDB keep failing, and when they succeed again. */
-import { libraryWords } from '../../i18n/index.ts';
-import type { House } from '../core/appContext.tsx';
+import { savedRunsMessages } from '../../i18n/index.ts';
+import type { AppServices } from '../core/appContext.tsx';
 
 type Source = 'run' | 'branches' | 'database';
 
@@ -12,7 +12,7 @@ const failing = new Set<Source>();
  * @param failureCount consecutive failures; 0 after a success
  * @param isStored an earlier state of the tab's run is in the database
  */
-export function reportWrite({ toasts }: Pick<House, 'toasts'>, source: Source, failureCount: number, isStored = true): void {
+export function reportWrite({ toasts }: Pick<AppServices, 'toasts'>, source: Source, failureCount: number, isStored = true): void {
   const wasFailing = failing.size > 0;
   if (failureCount === 0) failing.delete(source);
   else if (failureCount > 1) failing.add(source);
@@ -20,14 +20,14 @@ export function reportWrite({ toasts }: Pick<House, 'toasts'>, source: Source, f
   if (isFailing === wasFailing) return;
   const failure = isStored ? 'autosaveFailed' : 'nothingStored';
   toasts.getState().show({
-    say: (messages) => libraryWords(messages)[isFailing ? failure : 'autosaveResumed'],
+    text: (messages) => savedRunsMessages(messages)[isFailing ? failure : 'autosaveResumed'],
     undo: undefined,
     tone: isFailing ? 'refused' : 'done',
   });
 }
 
 /** The database cannot be opened. Failed writes need no further message. */
-export function reportUnavailable({ acts }: House): void {
+export function reportUnavailable({ actions }: AppServices): void {
   failing.add('database');
-  acts.tellUnkept();
+  actions.reportStorageUnavailable();
 }

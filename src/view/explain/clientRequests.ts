@@ -1,13 +1,13 @@
 /** Explains the progress of the latest client request, and of a new leader's no-op entry. */
 import { chunkAt } from '../../base/index.ts';
-import { fateOf, wayOf } from '../frame/entryFate.ts';
+import { fateOf, forwardingStateOf } from '../frame/entryFate.ts';
 import type { CallFrame, Frame, MemberFrame } from '../frame/frame.ts';
 import { votersOf } from '../frame/membership.ts';
 import { hears, reaches } from '../frame/reachability.ts';
-import type { Finding, Note, Why, Work } from './explanation.ts';
-import { standing } from './faultTolerance.ts';
+import type { ClientOperation, ClusterActivity, Finding, Rationale } from './explanation.ts';
+import { explainTolerance } from './faultTolerance.ts';
 
-export function explainWork(frame: Frame, leader: MemberFrame): Finding | undefined {
+export function explainClientRequest(frame: Frame, leader: MemberFrame): Finding | undefined {
   const call = frame.calls.findLast((candidate) => operationOf(candidate) !== undefined && isInProgress(candidate, frame.time));
   const work = call === undefined ? undefined : operationOf(call);
   if (call === undefined || work === undefined) return undefined;
@@ -16,7 +16,7 @@ export function explainWork(frame: Frame, leader: MemberFrame): Finding | undefi
   const name = asked?.name ?? '';
   if (call.state === 'ok' || call.answer !== undefined) {
     const isCommitted = call.index > 0 && fateOf(frame, call.term, call.index) === 'committed';
-    const why: Why = isCommitted ? onMajority(frame, leader, call) : standing(frame, leader);
+    const why: Rationale = isCommitted ? onMajority(frame, leader, call) : explainTolerance(frame, leader);
     return { note: { type: 'answered', work }, why };
   }
   if (frame.time < call.arrivesAt) return { note: { type: 'asked', work }, why: { type: 'sent', member: name } };
@@ -25,7 +25,7 @@ export function explainWork(frame: Frame, leader: MemberFrame): Finding | undefi
   }
   if (call.index > 0 && chunkAt(leader.log, call.index) === call.term) {
     const counted = countedAt(frame, leader, call.index);
-    const why: Why = { type: 'counting', leader: leader.name, counted, needed, spare: votersOf(frame).length - needed };
+    const why: Rationale = { type: 'counting', leader: leader.name, counted, needed, spare: votersOf(frame).length - needed };
     return { note: { type: 'copied', work }, why };
   }
   if (asked === undefined || asked.health !== 'up')
@@ -37,7 +37,7 @@ export function explainWork(frame: Frame, leader: MemberFrame): Finding | undefi
       why: { type: 'neverCommitted', leader: leader.name, index: call.index, term: call.term },
     };
   }
-  const isLost = call.kind !== 'get' && wayOf(frame, asked, call) === 'lost';
+  const isLost = call.kind !== 'get' && forwardingStateOf(frame, asked, call) === 'lost';
   if (isLost && (asked.leader !== leader.ordinal || reaches(frame, asked, leader)))
     return { note: { type: 'waits', work }, why: { type: 'lostOnWay', member: name } };
   if (asked.leader === 0) return { note: { type: 'waits', work }, why: { type: 'knowsNoLeader', member: name } };
@@ -46,10 +46,10 @@ export function explainWork(frame: Frame, leader: MemberFrame): Finding | undefi
   }
   if (work === 'read') return { note: { type: 'checked' }, why: { type: 'readChecks', leader: leader.name } };
   if (asked !== leader) return { note: { type: 'asked', work }, why: { type: 'passedOn', member: name, leader: leader.name } };
-  return { note: { type: 'waits', work }, why: standing(frame, leader) };
+  return { note: { type: 'waits', work }, why: explainTolerance(frame, leader) };
 }
 
-function onMajority(frame: Frame, leader: MemberFrame, { index, member: ordinal }: CallFrame): Why {
+function onMajority(frame: Frame, leader: MemberFrame, { index, member: ordinal }: CallFrame): Rationale {
   const asked = frame.members[ordinal - 1];
   const spreads = frame.members.some((member) => member.commitIndex < index && reaches(frame, leader, member));
   const name = asked?.health === 'up' ? asked.name : undefined;
@@ -66,13 +66,13 @@ export function explainFirstEntry(frame: Frame, leader: MemberFrame): Finding | 
 }
 
 /** Describes the latest open call, for when no leader can serve it. */
-export function waiting(frame: Frame): Note | undefined {
+export function waitingActivity(frame: Frame): ClusterActivity | undefined {
   const call = frame.calls.findLast((candidate) => candidate.state === 'open' && operationOf(candidate) !== undefined);
   const work = call === undefined ? undefined : operationOf(call);
   return work === undefined ? undefined : { type: 'waits', work };
 }
 
-function operationOf(call: CallFrame): Work | undefined {
+function operationOf(call: CallFrame): ClientOperation | undefined {
   switch (call.kind) {
     case 'put':
     case 'delete':

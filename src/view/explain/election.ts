@@ -1,13 +1,13 @@
 /** Explains an election in progress: PreVote, vote requests, split votes and rejections. */
-import { canSucceed, frontRunner, isStanding, splitVote } from '../frame/election.ts';
+import { canSucceed, frontRunner, isCampaigning, splitVote } from '../frame/election.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { hears } from '../frame/reachability.ts';
-import type { Finding, Note, Why } from './explanation.ts';
-import { refusedBy } from './voteRejections.ts';
+import type { ClusterActivity, Finding, Rationale } from './explanation.ts';
+import { mainVoteRejection } from './voteRejections.ts';
 
 /** Describes the election from the front runner's point of view; undefined if there is no candidate and no split vote. */
 export function explainElection(frame: Frame): Finding | undefined {
-  const candidates = frame.members.filter(isStanding);
+  const candidates = frame.members.filter(isCampaigning);
   const front = frontRunner(frame, candidates);
   const split = explainSplit(frame);
   if (split !== undefined || front === undefined) return split;
@@ -21,8 +21,8 @@ function explainSplit(frame: Frame): Finding | undefined {
   if (split === undefined) return undefined;
   const { term, isOver } = split;
   const candidates = split.candidates.map(({ member, votes }) => ({ name: member.name, votes }));
-  const why: Why = { type: 'splitVotes', candidates, needed: frame.quorum, isOver, next: split.next?.name };
-  const note: Note = isOver
+  const why: Rationale = { type: 'splitVotes', candidates, needed: frame.quorum, isOver, next: split.next?.name };
+  const note: ClusterActivity = isOver
     ? { type: 'nobodyWon', term }
     : { type: 'rivals', candidates: candidates.map(({ name }) => name), term };
   return { note, why };
@@ -30,11 +30,11 @@ function explainSplit(frame: Frame): Finding | undefined {
 
 function explainCampaign(frame: Frame, candidate: MemberFrame, rivals: readonly MemberFrame[]): Finding {
   const { term } = candidate;
-  const note: Note =
+  const note: ClusterActivity =
     rivals.length > 1
       ? { type: 'rivals', candidates: rivals.map((rival) => rival.name), term }
       : { type: 'campaigns', candidate: candidate.name, term };
-  const refused = canSucceed(frame, candidate) ? undefined : refusedBy(frame, candidate);
+  const refused = canSucceed(frame, candidate) ? undefined : mainVoteRejection(frame, candidate);
   if (refused !== undefined) return { note, why: { type: 'refused', refused } };
   const coming = frame.flights.filter(
     (flight) =>
@@ -43,7 +43,7 @@ function explainCampaign(frame: Frame, candidate: MemberFrame, rivals: readonly 
   const unaware = frame.members.filter(
     (member) => member.health === 'up' && member.isVoter && member.term < term && hears(frame, member, candidate),
   );
-  const why: Why = {
+  const why: Rationale = {
     type: 'votes',
     candidate: candidate.name,
     granted: grantedTo(candidate),
@@ -58,8 +58,8 @@ function explainCampaign(frame: Frame, candidate: MemberFrame, rivals: readonly 
 }
 
 function explainPreVote(frame: Frame, first: MemberFrame, rivals: readonly MemberFrame[]): Finding {
-  const note: Note = { type: 'rehearses', candidates: rivals.map((member) => member.name), term: first.term + 1 };
-  const refused = canSucceed(frame, first) ? undefined : refusedBy(frame, first);
+  const note: ClusterActivity = { type: 'rehearses', candidates: rivals.map((member) => member.name), term: first.term + 1 };
+  const refused = canSucceed(frame, first) ? undefined : mainVoteRejection(frame, first);
   if (refused !== undefined) return { note, why: { type: 'refused', refused } };
   return { note, why: { type: 'rehearsal', candidate: first.name, granted: grantedTo(first), needed: frame.quorum } };
 }

@@ -5,10 +5,10 @@
 
 import type { Alarm } from '../frame/alarms.ts';
 
-export type Work = 'put' | 'delete' | 'read';
+export type ClientOperation = 'put' | 'delete' | 'read';
 
 /** Why a voter did not vote for a candidate. `ago`: virtual µs before the request arrived. */
-export type Refused =
+export type VoteRejection =
   | {
       /** The voter's last entry is newer than the candidate's, by term and index. */
       readonly type: 'newerLog';
@@ -44,7 +44,7 @@ export type Refused =
     };
 
 /** First part of the headline: who leads. */
-export type Said =
+export type LeaderStatus =
   | { readonly type: 'leads'; readonly leader: string; readonly term: number }
   /** Several members consider themselves leader. `able`: the one with the highest term can commit. */
   | { readonly type: 'twoLeaders'; readonly leaders: number; readonly current: string; readonly able: boolean }
@@ -58,7 +58,7 @@ export type Said =
   | { readonly type: 'noQuorum' };
 
 /** Second part of the headline: what is happening, or what is wrong. */
-export type Note =
+export type ClusterActivity =
   | { readonly type: 'rehearses'; readonly candidates: readonly string[]; readonly term: number }
   | { readonly type: 'campaigns'; readonly candidate: string; readonly term: number }
   | { readonly type: 'rivals'; readonly candidates: readonly string[]; readonly term: number }
@@ -69,12 +69,12 @@ export type Note =
   | { readonly type: 'timersRun' }
   /** A new leader's no-op entry is being replicated. */
   | { readonly type: 'firstEntry' }
-  | { readonly type: 'asked'; readonly work: Work }
-  | { readonly type: 'copied'; readonly work: Work }
+  | { readonly type: 'asked'; readonly work: ClientOperation }
+  | { readonly type: 'copied'; readonly work: ClientOperation }
   | { readonly type: 'checked' }
-  | { readonly type: 'committed'; readonly work: Work }
-  | { readonly type: 'answered'; readonly work: Work }
-  | { readonly type: 'waits'; readonly work: Work }
+  | { readonly type: 'committed'; readonly work: ClientOperation }
+  | { readonly type: 'answered'; readonly work: ClientOperation }
+  | { readonly type: 'waits'; readonly work: ClientOperation }
   | { readonly type: 'replaces'; readonly members: readonly string[]; readonly index: number }
   /** A lagging member or a new learner is catching up. */
   | { readonly type: 'catchesUp'; readonly member: string; readonly isLearner: boolean }
@@ -93,7 +93,7 @@ export type Note =
   | { readonly type: 'linksCut'; readonly count: number };
 
 /** The line below the headline, which gives the reason. */
-export type Why =
+export type Rationale =
   /** All members are running and hear the leader. Any `spare` of the `members` voters may fail; learners do not count. */
   | { readonly type: 'calm'; readonly members: number; readonly learners: number; readonly spare: number }
   | { readonly type: 'alone' }
@@ -119,7 +119,7 @@ export type Why =
       readonly coming: readonly string[];
       readonly unaware: readonly string[];
     }
-  | { readonly type: 'refused'; readonly refused: Refused }
+  | { readonly type: 'refused'; readonly refused: VoteRejection }
   /** `isOver`: no candidate can win any more. `next`: the member whose timer will start the next term, if known. */
   | {
       readonly type: 'splitVotes';
@@ -193,13 +193,13 @@ export type Why =
   | { readonly type: 'goesOn' };
 
 export interface Explanation {
-  readonly said: Said;
-  readonly note: Note | undefined;
-  readonly why: Why;
+  readonly said: LeaderStatus;
+  readonly note: ClusterActivity | undefined;
+  readonly why: Rationale;
 }
 
 /** An activity with its reason. */
 export interface Finding {
-  readonly note: Note;
-  readonly why: Why;
+  readonly note: ClusterActivity;
+  readonly why: Rationale;
 }

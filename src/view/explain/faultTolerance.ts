@@ -2,9 +2,9 @@
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { votersOf } from '../frame/membership.ts';
 import { hears, toleranceOf } from '../frame/reachability.ts';
-import type { Why } from './explanation.ts';
+import type { Rationale } from './explanation.ts';
 
-export function standing(frame: Frame, leader: MemberFrame): Why {
+export function explainTolerance(frame: Frame, leader: MemberFrame): Rationale {
   const voters = votersOf(frame);
   if (voters.length === 1) return { type: 'alone' };
   const { running, spare, vital } = toleranceOf(frame);

@@ -5,14 +5,14 @@
 import { chunkAt } from '../../base/index.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { cutPairs } from '../frame/links.ts';
-import { alikeUpTo } from '../frame/lookup.ts';
-import { catchUp, idleState, isPresent, quorumHalves, snapshotIndex, standingOf, transferOf } from '../frame/membership.ts';
+import { commonPrefixEnd } from '../frame/lookup.ts';
+import { catchUp, idleState, isPresent, membershipStatusOf, quorumHalves, snapshotIndex, transferOf } from '../frame/membership.ts';
 import { hears, reaches } from '../frame/reachability.ts';
-import type { Finding, Why } from './explanation.ts';
-import { standing } from './faultTolerance.ts';
+import type { Finding, Rationale } from './explanation.ts';
+import { explainTolerance } from './faultTolerance.ts';
 
 /** A reachable member has an entry that conflicts with the leader's. Raft §5.3. */
-export function explainReplaced(frame: Frame, leader: MemberFrame): Finding | undefined {
+export function explainLogConflict(frame: Frame, leader: MemberFrame): Finding | undefined {
   const conflicting = frame.members.filter((member) => reaches(frame, leader, member) && conflictAt(member, leader) !== undefined);
   const [first] = conflicting;
   const index = first === undefined ? undefined : conflictAt(first, leader);
@@ -39,9 +39,9 @@ export function explainJoint(frame: Frame): Finding | undefined {
 }
 
 export function explainFaults(frame: Frame, leader: MemberFrame): Finding | undefined {
-  const members = frame.members.filter((member) => isPresent(member) && standingOf(member) !== 'removed');
+  const members = frame.members.filter((member) => isPresent(member) && membershipStatusOf(member) !== 'removed');
   const named = (some: readonly MemberFrame[]) => some.map((member) => member.name);
-  const why = standing(frame, leader);
+  const why = explainTolerance(frame, leader);
   const threw = members.filter((member) => member.health === 'threw');
   if (threw.length > 0) return { note: { type: 'threw', members: named(threw) }, why: { type: 'goesOn' } };
   const paused = members.filter((member) => member.health === 'paused');
@@ -66,7 +66,7 @@ export function explainLag(frame: Frame, leader: MemberFrame): Finding | undefin
     )
     .sort((a, b) => a.log.end - b.log.end)[0];
   if (lagging === undefined) return undefined;
-  const why: Why =
+  const why: Rationale =
     catchUp(frame, lagging) === 'snapshot'
       ? {
           type: 'snapshot',
@@ -74,7 +74,7 @@ export function explainLag(frame: Frame, leader: MemberFrame): Finding | undefin
           member: lagging.name,
           index: snapshotIndex(leader, lagging) || leader.firstIndex - 1,
         }
-      : { type: 'lags', leader: leader.name, member: lagging.name, has: alikeUpTo(lagging.log, leader.log), last };
+      : { type: 'lags', leader: leader.name, member: lagging.name, has: commonPrefixEnd(lagging.log, leader.log), last };
   return { note: { type: 'catchesUp', member: lagging.name, isLearner: lagging.isLearner }, why };
 }
 

@@ -1,23 +1,23 @@
 /** Explains why a candidate's vote request was rejected or ignored, with the names and numbers that decided it. */
 import type { Frame, MemberFrame, Refusal } from '../frame/frame.ts';
 import { refusalsOf } from '../frame/recentVoteRefusals.ts';
-import type { Finding, Refused } from './explanation.ts';
+import type { Finding, VoteRejection } from './explanation.ts';
 
 /** Most informative first: a newer log or a cast vote explains more than a voter that still hears a leader. */
 const PRIORITY: readonly Refusal['type'][] = ['newerLog', 'voted', 'laterTerm', 'hearsLeader'];
 
 /** The most informative reason why voters did not vote for the candidate; undefined if none refused. */
-export function refusedBy(frame: Frame, candidate: MemberFrame): Refused | undefined {
+export function mainVoteRejection(frame: Frame, candidate: MemberFrame): VoteRejection | undefined {
   const refusals = [...refusalsOf(frame, candidate)].sort(
     (a, b) => PRIORITY.indexOf(a.type) - PRIORITY.indexOf(b.type) || a.voter - b.voter,
   );
   const [first] = refusals;
   if (first === undefined) return undefined;
-  if (first.type !== 'hearsLeader') return refusalIn(frame, candidate, first);
+  if (first.type !== 'hearsLeader') return toVoteRejection(frame, candidate, first);
   // Group the voters that hear the same leader, leaving out the leader itself.
   const alike = refusals.filter((other) => other.type === 'hearsLeader' && other.leader === first.leader);
   const followers = alike.filter((other) => other.voter !== first.leader);
-  if (followers.length === 0) return refusalIn(frame, candidate, first);
+  if (followers.length === 0) return toVoteRejection(frame, candidate, first);
   return {
     type: 'hearsLeader',
     voters: followers.map((other) => nameOf(frame, other.voter)),
@@ -31,17 +31,18 @@ export function refusedBy(frame: Frame, candidate: MemberFrame): Refused | undef
 /**
  * A member that campaigned during this leader's reign and is a follower again. Candidates that this leader defeated are skipped.
  */
-export function explainVain(frame: Frame, leader: MemberFrame): Finding | undefined {
+export function explainFailedCampaign(frame: Frame, leader: MemberFrame): Finding | undefined {
   for (const member of frame.members) {
     const isCurrent = member.refusals.some(({ at }) => at >= leader.changedAt);
-    const refused = isCurrent && member.health === 'up' && member.role === 'follower' ? refusedBy(frame, member) : undefined;
+    const refused =
+      isCurrent && member.health === 'up' && member.role === 'follower' ? mainVoteRejection(frame, member) : undefined;
     if (refused !== undefined) return { note: { type: 'notElected', candidate: member.name }, why: { type: 'refused', refused } };
   }
   return undefined;
 }
 
 /** Converts one voter's refusal, replacing ordinals with names. */
-export function refusalIn(frame: Frame, candidate: MemberFrame, refusal: Refusal): Refused {
+export function toVoteRejection(frame: Frame, candidate: MemberFrame, refusal: Refusal): VoteRejection {
   const voter = nameOf(frame, refusal.voter);
   switch (refusal.type) {
     case 'newerLog': {

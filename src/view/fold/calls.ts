@@ -1,8 +1,8 @@
 /** Folds client calls, from the action that starts one until shortly after its end. */
-import { readableKey, utf8Decode, visible } from '../../base/index.ts';
+import { readableKey, replaceControlChars, utf8Decode } from '../../base/index.ts';
 import { type Action, OUTCOME_CODE, type Row } from '../../sim/index.ts';
-import type { CallFrame } from '../frame/frame.ts';
 import { entryText } from '../frame/entryTexts.ts';
+import type { CallFrame } from '../frame/frame.ts';
 import type { Fold, FoldContext } from './state.ts';
 
 /** How long an ended call stays visible, virtual µs. */
@@ -64,7 +64,7 @@ export function callState(code: number): CallFrame['state'] {
 function kindAndValueOf(request: Extract<Action, { type: 'call' }>['request']): [CallFrame['kind'], string] {
   switch (request.type) {
     case 'put':
-      return ['put', visible(utf8Decode(request.value))];
+      return ['put', replaceControlChars(utf8Decode(request.value))];
     case 'range':
       return ['get', ''];
     case 'deleteRange':

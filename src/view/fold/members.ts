@@ -2,7 +2,7 @@
 import { chunkDrop, chunkPush, chunkTruncate, createChunks } from '../../base/index.ts';
 import { MAX_MEMBERS, REFUSAL_CODE, ROW_KIND, type Row } from '../../sim/index.ts';
 import { extendCommitted } from '../frame/entryFate.ts';
-import type { ConfigFrame, FeedState, PeerProgress, Refusal, Role, Vote } from '../frame/frame.ts';
+import type { ConfigFrame, PeerProgress, PeerProgressState, Refusal, Role, Vote } from '../frame/frame.ts';
 import { linkCalls } from './calls.ts';
 import { emptyLog, type Fold, type FoldContext, type FoldedMember } from './state.ts';
 
@@ -139,7 +139,7 @@ function refusalOf({ time: at, a: voter, term, index, p, q, r, ref }: Row): Refu
 }
 
 /** A candidate sends a new request to a voter, which makes that voter's earlier response obsolete. */
-export function askAgain(fold: Fold, candidate: number, voter: number): void {
+export function resetVote(fold: Fold, candidate: number, voter: number): void {
   const member = fold.members[candidate - 1];
   if (member === undefined) return;
   member.refusals = member.refusals.filter((refusal) => refusal.voter !== voter);
@@ -177,4 +177,4 @@ function ordinalsIn(mask: number): number[] {
 }
 
 const ROLES: readonly Role[] = ['follower', 'preCandidate', 'candidate', 'leader'];
-const PROGRESS_STATES: readonly FeedState[] = ['probe', 'replicate', 'snapshot'];
+const PROGRESS_STATES: readonly PeerProgressState[] = ['probe', 'replicate', 'snapshot'];

@@ -13,7 +13,7 @@ import type {
   Vote,
   WallFrame,
 } from '../frame/frame.ts';
-import { foundersConfig } from '../frame/quorum.ts';
+import { initialConfig } from '../frame/quorum.ts';
 
 export interface FoldedMember {
   health: Health;
@@ -77,7 +77,7 @@ export function createFold(members: number): Fold {
   return {
     position: 0,
     count: members,
-    config: foundersConfig(members),
+    config: initialConfig(members),
     members: Array.from({ length: MAX_MEMBERS }, () => ({
       health: 'stopped' as const,
       role: 'follower' as const,

@@ -7,7 +7,7 @@ import { topLeader } from './lookup.ts';
 export type Alarm = 'nospace' | 'corrupt';
 
 /** The steps that make a full store accept writes again, in order. */
-export type MakeRoom = 'compaction' | 'defrag' | 'disarm';
+export type SpaceRecoveryStep = 'compaction' | 'defrag' | 'disarm';
 
 /** A running member's latest store note. Notes from its earlier processes do not count. */
 function storeOf(frame: Frame, { ordinal, health, since }: MemberFrame): StoreNote | undefined {
@@ -26,7 +26,7 @@ export function alarmAt(frame: Frame, member: MemberFrame): Alarm | undefined {
  * @param size bytes of the write's key and value
  * @returns undefined unless the leader has a NOSPACE alarm
  */
-export function roomNeeded(frame: Frame, size: number): MakeRoom | undefined {
+export function nextSpaceRecoveryStep(frame: Frame, size: number): SpaceRecoveryStep | undefined {
   const leader = topLeader(frame);
   if (leader === undefined || alarmAt(frame, leader) !== 'nospace') return undefined;
   // Any member that is still out of space would raise the alarm again.

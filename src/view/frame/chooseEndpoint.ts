@@ -1,11 +1,11 @@
 /** Chooses the member to which the UI sends a request, and predicts when etcd will accept a membership change. */
-import { isLinked, pairIndex, SILENCE } from '../../sim/index.ts';
+import { isLinked, PEER_TIMEOUT, pairIndex } from '../../sim/index.ts';
 import type { Frame, MemberFrame } from './frame.ts';
 import { topLeader } from './lookup.ts';
-import { canLead, decidingLeader, reaches } from './reachability.ts';
+import { canLead, leaderWithQuorum, reaches } from './reachability.ts';
 
 /** The kind of request. 'any' needs a member that reaches a leader; membership changes also need long-lived peer connections. */
-export type Wish =
+export type RequestNeed =
   | { readonly type: 'any' }
   /** Only the leader serves it. */
   | { readonly type: 'lead' }
@@ -23,16 +23,17 @@ const MIN_CONNECTED_TIME = 5_050_000;
  * A better endpoint than the member with ordinal `member`; undefined if there is none. A running voter is only replaced by one that
  * reaches a leader when it does not, or that accepts the request earlier. Learners serve none of these requests.
  */
-export function otherToAsk(frame: Frame, member: number, need: Wish = { type: 'any' }): MemberFrame | undefined {
+export function betterEndpoint(frame: Frame, member: number, need: RequestNeed = { type: 'any' }): MemberFrame | undefined {
   const current = frame.members[member - 1];
-  const leader = decidingLeader(frame);
+  const leader = leaderWithQuorum(frame);
   if (need.type === 'lead') {
     const leads = leader ?? topLeader(frame);
     return leads === current ? undefined : leads;
   }
   const running = frame.members.filter((one) => one.isVoter && one.health === 'up');
   const serving = running.filter((one) => (leader === undefined ? canLead(frame, one) : reaches(frame, one, leader)));
-  const acceptsAt = (one: MemberFrame) => Math.max(frame.time, changeOpensAt(frame, one, need) ?? Number.POSITIVE_INFINITY);
+  const acceptsAt = (one: MemberFrame) =>
+    Math.max(frame.time, memberAcceptsReconfigAt(frame, one, need) ?? Number.POSITIVE_INFINITY);
   const best = [...(serving.length > 0 ? serving : running)].sort(
     (a, b) => acceptsAt(a) - acceptsAt(b) || Number(b === leader) - Number(a === leader),
   )[0];
@@ -42,16 +43,16 @@ export function otherToAsk(frame: Frame, member: number, need: Wish = { type: 'a
 }
 
 /** The earliest time at which any serving member accepts a membership change, virtual µs; undefined if now, or unknown. */
-export function refusedUntil(frame: Frame, need: Wish): number | undefined {
-  const leader = decidingLeader(frame);
+export function reconfigAllowedAt(frame: Frame, need: RequestNeed): number | undefined {
+  const leader = leaderWithQuorum(frame);
   if (leader === undefined) return undefined;
   const serving = frame.members.filter((one) => one.isVoter && reaches(frame, one, leader));
-  const opens = Math.min(...serving.map((one) => changeOpensAt(frame, one, need) ?? Number.POSITIVE_INFINITY));
+  const opens = Math.min(...serving.map((one) => memberAcceptsReconfigAt(frame, one, need) ?? Number.POSITIVE_INFINITY));
   return opens > frame.time && Number.isFinite(opens) ? opens : undefined;
 }
 
 /** When this member starts to accept a membership change: once enough voters have been connected to it for long enough. */
-export function changeOpensAt(frame: Frame, asked: MemberFrame, need: Wish): number | undefined {
+export function memberAcceptsReconfigAt(frame: Frame, asked: MemberFrame, need: RequestNeed): number | undefined {
   const { voters } = frame.config;
   const all = voters.length + frame.config.unplacedVoters;
   const majority = (of: number) => Math.floor(of / 2) + 1;
@@ -80,5 +81,5 @@ function connectedSince(frame: Frame, one: MemberFrame, other: MemberFrame | und
   if (isLinked(frame.cut, one.ordinal, other.ordinal)) return since;
   // The link is cut, but the members only notice after a timeout.
   const partedAt = frame.partedAt[pair] ?? 0;
-  return since <= partedAt && frame.time - partedAt < SILENCE ? since : undefined;
+  return since <= partedAt && frame.time - partedAt < PEER_TIMEOUT ? since : undefined;
 }

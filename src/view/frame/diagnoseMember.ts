@@ -4,11 +4,11 @@
  */
 import type { Frame, MemberFrame } from './frame.ts';
 import { isCut, isWalled } from './links.ts';
-import { standingOf } from './membership.ts';
+import { membershipStatusOf } from './membership.ts';
 import { quorumOf } from './quorum.ts';
-import { canLead, decidingLeader, isHeardByQuorum, reaches, reachesQuorum, votersReached } from './reachability.ts';
+import { canLead, isHeardByQuorum, leaderWithQuorum, reaches, reachesQuorum, votersReached } from './reachability.ts';
 
-export type Trouble =
+export type MemberDiagnosis =
   /** It has been removed from the cluster. */
   | { readonly is: 'removed'; readonly name: string; readonly ask: string | undefined }
   /** Its process is not running. */
@@ -47,17 +47,17 @@ export type Trouble =
  * @param member ordinal of the member to diagnose
  * @param tried ordinals of all members that the client has tried
  */
-export function troubleOf(frame: Frame, member: number, tried: readonly number[] = [member]): Trouble | undefined {
+export function diagnoseMember(frame: Frame, member: number, tried: readonly number[] = [member]): MemberDiagnosis | undefined {
   const target = frame.members[member - 1];
   if (target === undefined) return undefined;
   const { name } = target;
-  const leader = decidingLeader(frame);
+  const leader = leaderWithQuorum(frame);
   const answering = frame.members.filter(
     (one) => one.isVoter && one.health === 'up' && (leader === undefined ? canLead(frame, one) : reaches(frame, one, leader)),
   );
   const others = answering.filter((one) => !tried.includes(one.ordinal));
   const ask = (others.find((one) => one !== leader) ?? others[0])?.name;
-  if (standingOf(target) === 'removed') return { is: 'removed', name, ask };
+  if (membershipStatusOf(target) === 'removed') return { is: 'removed', name, ask };
   if (target.health !== 'up') return { is: 'stopped', name, ask };
   if (leader !== undefined && reaches(frame, target, leader)) return { is: 'over', name };
   if (leader !== undefined && (target.role !== 'leader' || reachesQuorum(frame, target)))
@@ -73,7 +73,7 @@ export function troubleOf(frame: Frame, member: number, tried: readonly number[]
   const voters = frame.members.filter((one) => one.isVoter);
   const { config } = frame;
   const [reached, needed] = [votersReached(frame, target), quorumOf(config)];
-  const unreachable = apartFrom(frame, member);
+  const unreachable = unreachableVoters(frame, member);
   const isPartitioned = voters.some((one) => unreachable.cut.includes(one.name) && isWalled(frame, member, one.ordinal));
   return {
     is: 'quorum',
@@ -89,7 +89,10 @@ export function troubleOf(frame: Frame, member: number, tried: readonly number[]
 }
 
 /** The other voters that a member does not reach: they are not running, or a link is cut in at least one direction. */
-export function apartFrom(frame: Frame, member: number): { readonly stopped: readonly string[]; readonly cut: readonly string[] } {
+export function unreachableVoters(
+  frame: Frame,
+  member: number,
+): { readonly stopped: readonly string[]; readonly cut: readonly string[] } {
   const target = frame.members[member - 1];
   const others = frame.members.filter((one) => one.isVoter && one !== target);
   const named = (some: readonly MemberFrame[]) => some.map(({ name }) => name);

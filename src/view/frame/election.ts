@@ -1,7 +1,7 @@
 /** Selectors for an election in progress: each voter's ballot state, the front runner, and split votes. Raft §5.2. */
 import type { Frame, MemberFrame } from './frame.ts';
 import { canDecide, firstTimer, idleState, votersOf } from './membership.ts';
-import { decidingLeader, reaches } from './reachability.ts';
+import { leaderWithQuorum, reaches } from './reachability.ts';
 
 /** The state of one voter's vote for a candidate. */
 export type BallotState =
@@ -71,14 +71,14 @@ function expectedVotes(frame: Frame, candidate: MemberFrame): number {
   return votersOf(frame).filter((voter) => GRANTED.includes(ballotState(frame, candidate, voter))).length;
 }
 
-export function isStanding({ health, role }: MemberFrame): boolean {
+export function isCampaigning({ health, role }: MemberFrame): boolean {
   return health === 'up' && (role === 'candidate' || role === 'preCandidate');
 }
 
 /** Whether a voter's response to a candidate is obsolete: it has since voted for a rival, or refused one with a newer term. */
-export function isPastRequest(frame: Frame, voter: MemberFrame, candidate: MemberFrame): boolean {
+export function isResponseObsolete(frame: Frame, voter: MemberFrame, candidate: MemberFrame): boolean {
   return frame.members.some((other) => {
-    if (other === candidate || !isStanding(other)) return false;
+    if (other === candidate || !isCampaigning(other)) return false;
     const state = ballotState(frame, other, voter);
     return GRANTED.includes(state) || (campaignTerm(other) > campaignTerm(candidate) && REFUSED.includes(state));
   });
@@ -121,7 +121,7 @@ export function splitVote(frame: Frame): SplitVote | undefined {
   const voters = votersOf(frame);
   const running = voters.filter((member) => member.health === 'up');
   const term = Math.max(0, ...running.map((member) => member.term));
-  if (term <= frame.lastLedTerm || decidingLeader(frame) !== undefined) return undefined;
+  if (term <= frame.lastLedTerm || leaderWithQuorum(frame) !== undefined) return undefined;
   if (running.some((member) => member.role === 'preCandidate')) return undefined; // the next election has begun
   const ofTerm = voters.filter((member) => member.term === term);
   const candidates = ofTerm
@@ -129,6 +129,6 @@ export function splitVote(frame: Frame): SplitVote | undefined {
     .map((member) => ({ member, votes: ofTerm.filter(({ vote }) => vote === member.ordinal).length }));
   if (candidates.length < 2) return undefined;
   const isOver = !running.some((member) => member.role === 'candidate' && canSucceed(frame, member));
-  const next = running.some(isStanding) ? undefined : firstTimer(frame);
+  const next = running.some(isCampaigning) ? undefined : firstTimer(frame);
   return isOver || candidates.every(({ votes }) => votes === 1) ? { term, candidates, isOver, next } : undefined;
 }

@@ -7,9 +7,9 @@ import type { CallFrame, Flight, Frame, MemberFrame } from './frame.ts';
 import { logEnd, logTerm } from './lookup.ts';
 import { votersOf } from './membership.ts';
 import { hasQuorum } from './quorum.ts';
-import { decidingLeader, isAhead } from './reachability.ts';
+import { hasNewerLog, leaderWithQuorum } from './reachability.ts';
 
-export type Fate =
+export type EntryFate =
   /** Final. */
   | 'committed'
   /** Another entry is committed at its index. */
@@ -29,10 +29,10 @@ export function committedTerm(frame: Frame, index: number): number {
 }
 
 /** The fate of the entry with this term and index. */
-export function fateOf(frame: Frame, term: number, index: number): Fate {
+export function fateOf(frame: Frame, term: number, index: number): EntryFate {
   const committed = committedTerm(frame, index);
   if (committed !== 0) return committed === term ? 'committed' : 'replaced';
-  const leader = decidingLeader(frame);
+  const leader = leaderWithQuorum(frame);
   if (leader !== undefined) return logTerm(leader.log, index) === term ? 'leads' : 'yields';
   const isHeld = frame.members.some((member) => logTerm(member.log, index) === term && canStillWin(frame, member));
   return isHeld || frame.flights.some((flight) => mayCarry(flight, term, index)) ? 'open' : 'lost';
@@ -47,7 +47,7 @@ function mayCarry({ kind, lostAt, index: last, count, term: sent }: Flight, term
  * The final fate of an entry; undefined while it is open. Once a newer term has committed an entry, no later entry of an older term
  * can be committed, because terms never decrease along a log. Raft §5.4.3.
  */
-export function endOf(frame: Frame, term: number, index: number): 'committed' | 'lost' | undefined {
+export function finalFateOf(frame: Frame, term: number, index: number): 'committed' | 'lost' | undefined {
   const committed = committedTerm(frame, index);
   if (committed !== 0) return committed === term ? 'committed' : 'lost';
   const last = logEnd(frame.committed);
@@ -63,7 +63,11 @@ export function isDoomed(frame: Frame, { term, index }: Pick<CallFrame, 'term' |
  * The state of a write that no leader has received: not forwarded yet ('ahead'), in flight, or lost, after which it is never
  * resent. Valid only for the latest request that the member received.
  */
-export function wayOf({ flights, time }: Frame, { passed }: MemberFrame, { arrivesAt }: CallFrame): 'ahead' | 'flies' | 'lost' {
+export function forwardingStateOf(
+  { flights, time }: Frame,
+  { passed }: MemberFrame,
+  { arrivesAt }: CallFrame,
+): 'ahead' | 'flies' | 'lost' {
   if (passed === undefined || passed.sentAt < arrivesAt) return 'ahead';
   const flight = flights.find(({ id }) => id === passed.id);
   const isLost = flight === undefined ? time > passed.arrivesAt : flight.lostAt !== undefined;
@@ -73,7 +77,7 @@ export function wayOf({ flights, time }: Frame, { passed }: MemberFrame, { arriv
 /** Whether a quorum would vote for it, judging by the logs. Unsynced entries are ignored, because a crash can lose them. */
 function canStillWin(frame: Frame, member: MemberFrame): boolean {
   if (!member.isVoter) return false;
-  const voters = votersOf(frame).filter((voter) => voter === member || !isAhead(voter, member, voter.durableIndex));
+  const voters = votersOf(frame).filter((voter) => voter === member || !hasNewerLog(voter, member, voter.durableIndex));
   return hasQuorum(
     frame.config,
     voters.map((voter) => voter.ordinal),

@@ -12,6 +12,6 @@ export function entryText(texts: ReadonlyMap<string, EntryText>, term: number, i
 }
 
 /** Adds entries' texts. An entry has the same text on every member. */
-export function keepTexts(texts: Map<string, EntryText>, records: readonly EntryRecord[]): void {
+export function addEntryTexts(texts: Map<string, EntryText>, records: readonly EntryRecord[]): void {
   for (const record of records) texts.set(entryKey(record.term, record.index), record);
 }

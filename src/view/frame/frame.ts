@@ -3,7 +3,7 @@
  * are all that the UI renders from. Members are identified by ordinal (1, 2, …; 0 = none); times are virtual µs.
  */
 import type { Chunks } from '../../base/index.ts';
-import type { ChangeNote, FoundingStore, StoreNote } from '../../sim/index.ts';
+import type { ChangeNote, InitialStore, StoreNote } from '../../sim/index.ts';
 
 export type Role = 'follower' | 'preCandidate' | 'candidate' | 'leader';
 
@@ -14,7 +14,7 @@ export type Health = 'up' | 'stopped' | 'threw' | 'paused';
 export type Vote = 'granted' | 'refused' | 'waiting';
 
 /** How a leader replicates to one peer. etcd: StateProbe, StateReplicate, StateSnapshot. */
-export type FeedState = 'probe' | 'replicate' | 'snapshot';
+export type PeerProgressState = 'probe' | 'replicate' | 'snapshot';
 
 /** An entry's state at one member: in memory, on its disk, known to be committed, or applied. */
 export type Fill = 'memory' | 'disk' | 'committed' | 'applied';
@@ -40,7 +40,7 @@ export type Refusal = { readonly voter: number; readonly at: number; readonly is
 export interface PeerProgress {
   readonly match: number;
   readonly next: number;
-  readonly state: FeedState;
+  readonly state: PeerProgressState;
 }
 
 export interface MemberFrame {
@@ -249,7 +249,7 @@ export interface Frame {
   /** The latest log entry of each call. Grows; shared by all frames. */
   readonly entryOfCall: ReadonlyMap<number, EntryText>;
   /** The members' initial store: empty, unless they were restored from a snapshot. */
-  readonly begun: FoundingStore;
+  readonly begun: InitialStore;
 }
 
 /** An event marker on the timeline. */

@@ -1,8 +1,8 @@
 /** Computes islands, the connected components of the running members, and whether each has a quorum. */
-import { connectedParts } from '../../sim/index.ts';
+import { connectedComponents } from '../../sim/index.ts';
 import type { ConfigFrame, Frame, Island, MemberFrame } from './frame.ts';
 import { quorumOf } from './quorum.ts';
-import { canLead, decidingLeader, type Net, votersReached } from './reachability.ts';
+import { canLead, leaderWithQuorum, type Topology, votersReached } from './reachability.ts';
 
 /**
  * The islands in order of their lowest ordinal.
@@ -11,7 +11,7 @@ import { canLead, decidingLeader, type Net, votersReached } from './reachability
  */
 export function islandsOf(members: readonly MemberFrame[], cut: readonly boolean[], config: ConfigFrame): Island[] {
   const running = members.filter((member) => member.health === 'up').map((member) => member.ordinal);
-  return connectedParts(cut, running).map((part, i) => ({
+  return connectedComponents(cut, running).map((part, i) => ({
     label: String.fromCharCode(65 + i),
     members: part,
     needed: quorumOf(config),
@@ -32,9 +32,9 @@ export function islandOf({ islands }: Pick<Frame, 'islands'>, member: number): I
 /** Whether an island can commit under its leader, can elect a leader first, or can do neither. */
 export type IslandPower = 'commit' | 'elect' | 'none';
 
-export function islandPower(net: Net, island: Island): IslandPower {
+export function islandPower(net: Topology, island: Island): IslandPower {
   if (!island.hasQuorum) return 'none';
-  return island.members.includes(decidingLeader(net)?.ordinal ?? 0) ? 'commit' : 'elect';
+  return island.members.includes(leaderWithQuorum(net)?.ordinal ?? 0) ? 'commit' : 'elect';
 }
 
 function leaderAmong(members: readonly MemberFrame[], ordinals: readonly number[]): number {

@@ -4,12 +4,12 @@
  */
 import type { Chunks } from '../../base/index.ts';
 import { committedTerm } from './entryFate.ts';
+import { entryText } from './entryTexts.ts';
 import type { EntryKind, Fill, Frame, Health, MemberFrame, Role } from './frame.ts';
 import { islandOf } from './islands.ts';
 import { isLinked } from './links.ts';
 import { logEnd, logTerm, topLeader } from './lookup.ts';
-import { catchUp, isPresent, type Standing, standingOf } from './membership.ts';
-import { entryText } from './entryTexts.ts';
+import { catchUp, isPresent, type MembershipStatus, membershipStatusOf } from './membership.ts';
 
 /** The leader icon: solid for the current leader, hollow for a deposed leader that does not know it yet. */
 export type Crown = 'none' | 'solid' | 'hollow';
@@ -53,7 +53,7 @@ export interface LogRow {
   readonly role: Role;
   readonly term: number;
   readonly crown: Crown;
-  readonly standing: Standing;
+  readonly standing: MembershipStatus;
   readonly catchingUp: 'snapshot' | 'log' | undefined;
   /** One per column, ascending. */
   readonly cells: readonly LogCell[];
@@ -152,7 +152,7 @@ export function logGrid(frame: Frame, window: LogWindow): LogGrid {
     role: member.role,
     term: member.term,
     crown: crownOf(frame, member),
-    standing: standingOf(member),
+    standing: membershipStatusOf(member),
     catchingUp: catchUp(frame, member),
     cells: committed.map((termIfCommitted, at) => cellAt(frame, member, first + at, termIfCommitted)),
     older: olderCells(member, first, window.older),

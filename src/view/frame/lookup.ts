@@ -13,7 +13,7 @@ export function logEnd(log: Chunks<number>): number {
 }
 
 /** The last index up to which two logs agree. Compacted entries count as equal. Raft §5.3. */
-export function alikeUpTo(one: Chunks<number>, other: Chunks<number>): number {
+export function commonPrefixEnd(one: Chunks<number>, other: Chunks<number>): number {
   let index = Math.min(logEnd(one), logEnd(other));
   const differs = (term: number, otherTerm: number) => term !== 0 && otherTerm !== 0 && term !== otherTerm;
   while (differs(logTerm(one, index), logTerm(other, index))) index--;

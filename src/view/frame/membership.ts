@@ -6,9 +6,9 @@ import { hasQuorum } from './quorum.ts';
 import { hears, reaches } from './reachability.ts';
 
 /** 'joining': added to the cluster but never started. 'removed': no longer in the configuration. */
-export type Standing = 'voter' | 'learner' | 'joining' | 'removed';
+export type MembershipStatus = 'voter' | 'learner' | 'joining' | 'removed';
 
-export function standingOf(member: MemberFrame): Standing {
+export function membershipStatusOf(member: MemberFrame): MembershipStatus {
   if (!member.isVoter && !member.isLearner) return 'removed';
   if (!member.hasStarted && member.health !== 'up') return 'joining';
   return member.isLearner ? 'learner' : 'voter';
@@ -24,7 +24,7 @@ export type MemberState = MemberFrame['role'] | 'learner' | 'stopped' | 'joining
 
 /** The state shown in menus and lists: the role of a running voter, otherwise why the member is not one. */
 export function memberState(member: MemberFrame): MemberState {
-  const standing = standingOf(member);
+  const standing = membershipStatusOf(member);
   if (standing === 'removed') return standing;
   if (member.health !== 'up') return idleState(member);
   return standing === 'learner' ? standing : member.role;
@@ -90,7 +90,7 @@ const CATCH_UP_LAG = 4;
 export function catchUp(frame: Frame, member: MemberFrame): 'snapshot' | 'log' | undefined {
   const leader = topLeader(frame);
   if (leader === undefined || leader === member || !reaches(frame, leader, member)) return undefined;
-  if (standingOf(member) === 'removed') return undefined;
+  if (membershipStatusOf(member) === 'removed') return undefined;
   const end = logEnd(member.log);
   const progress = leader.progress[member.ordinal - 1];
   // Compacted entries cannot be sent. etcd: StateSnapshot.
@@ -119,7 +119,7 @@ export function transferOf(frame: Frame): Transfer | undefined {
 const SLOT_COUNT = 9;
 
 /** The lowest slot that has never been used, or else one freed by a removal; undefined if all are taken. */
-export function freePlace(frame: Frame): number | undefined {
+export function freeSlot(frame: Frame): number | undefined {
   if (frame.members.length < SLOT_COUNT) return frame.members.length + 1;
   return frame.members.find((member) => !isPresent(member))?.ordinal;
 }

@@ -8,35 +8,35 @@ import { logEnd, logTerm, topLeader } from './lookup.ts';
 import { hasQuorum } from './quorum.ts';
 
 /** The part of a frame that determines reachability. */
-export type Net = Pick<Frame, 'members' | 'cut' | 'config'>;
+export type Topology = Pick<Frame, 'members' | 'cut' | 'config'>;
 
 /** Both are running, and messages from `from` arrive at `member`. */
-export function hears(topology: Net, member: MemberFrame, from: MemberFrame): boolean {
+export function hears(topology: Topology, member: MemberFrame, from: MemberFrame): boolean {
   return member.health === 'up' && from.health === 'up' && !isCut(topology.cut, from.ordinal, member.ordinal);
 }
 
 /** Both are running and hear each other. A running member reaches itself. */
-export function reaches(topology: Net, one: MemberFrame, other: MemberFrame): boolean {
+export function reaches(topology: Topology, one: MemberFrame, other: MemberFrame): boolean {
   return one.health === 'up' && other.health === 'up' && (one === other || isLinked(topology.cut, one.ordinal, other.ordinal));
 }
 
 /** Ordinals of the members that this one reaches, including itself and learners. */
-export function reachOf(topology: Net, member: MemberFrame): readonly number[] {
+export function reachOf(topology: Topology, member: MemberFrame): readonly number[] {
   return topology.members.filter((other) => reaches(topology, member, other)).map((other) => other.ordinal);
 }
 
 /** Number of voters that a member reaches, including itself if it is a voter. */
-export function votersReached(topology: Net, member: MemberFrame): number {
+export function votersReached(topology: Topology, member: MemberFrame): number {
   return topology.members.filter((other) => other.isVoter && reaches(topology, member, other)).length;
 }
 
 /** Whether a member reaches enough voters to commit anything. */
-export function reachesQuorum(topology: Net, member: MemberFrame): boolean {
+export function reachesQuorum(topology: Topology, member: MemberFrame): boolean {
   return hasQuorum(topology.config, reachOf(topology, member));
 }
 
 /** Whether a member's messages arrive at a quorum, even if the responses do not. */
-export function isHeardByQuorum(topology: Net, member: MemberFrame): boolean {
+export function isHeardByQuorum(topology: Topology, member: MemberFrame): boolean {
   const hearing = topology.members.filter((other) => other === member || hears(topology, other, member));
   return hasQuorum(
     topology.config,
@@ -45,12 +45,12 @@ export function isHeardByQuorum(topology: Net, member: MemberFrame): boolean {
 }
 
 /** Whether its links allow it to lead or be elected. A removed leader continues until the removal is committed. */
-export function canLead(topology: Net, member: MemberFrame): boolean {
+export function canLead(topology: Topology, member: MemberFrame): boolean {
   return (member.isVoter || member.role === 'leader') && reachesQuorum(topology, member);
 }
 
 /** The leader with the highest term, if it reaches a quorum and so can commit. */
-export function decidingLeader(topology: Net): MemberFrame | undefined {
+export function leaderWithQuorum(topology: Topology): MemberFrame | undefined {
   const leader = topLeader(topology);
   return leader !== undefined && reachesQuorum(topology, leader) ? leader : undefined;
 }
@@ -65,13 +65,13 @@ export interface Tolerance {
   readonly vital: readonly string[];
 }
 
-export function toleranceOf(topology: Net): Tolerance {
+export function toleranceOf(topology: Topology): Tolerance {
   const voters = topology.members.filter((member) => member.isVoter && member.health === 'up');
   const leader = topLeader(topology);
   // Each voter's possible supporters: all that it reaches if it is the leader, otherwise those without a newer log. Raft §5.4.1.
   const supporterSets = voters.map((member) =>
     voters
-      .filter((other) => reaches(topology, member, other) && (member === leader || !isAhead(other, member)))
+      .filter((other) => reaches(topology, member, other) && (member === leader || !hasNewerLog(other, member)))
       .map((other) => other.ordinal),
   );
   const survives = (lost: readonly number[]) =>
@@ -95,7 +95,7 @@ export function toleranceOf(topology: Net): Tolerance {
  *
  * @param end last index of `one`'s log
  */
-export function isAhead(one: MemberFrame, other: MemberFrame, end = logEnd(one.log)): boolean {
+export function hasNewerLog(one: MemberFrame, other: MemberFrame, end = logEnd(one.log)): boolean {
   const otherEnd = logEnd(other.log);
   const term = logTerm(one.log, end);
   const otherTerm = logTerm(other.log, otherEnd);

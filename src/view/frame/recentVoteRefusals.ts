@@ -18,7 +18,7 @@ function stillApplies({ log }: MemberFrame, refusal: Refusal): boolean {
 }
 
 /** Whether any running member's vote request was recently rejected or ignored. */
-export function isAnybodyRefused(frame: Pick<Frame, 'time' | 'members'>): boolean {
+export function hasRecentRefusal(frame: Pick<Frame, 'time' | 'members'>): boolean {
   return frame.members.some(({ health, refusals }) => health === 'up' && refusals.some((refusal) => isRecent(frame, refusal)));
 }
 

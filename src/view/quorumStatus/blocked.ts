@@ -1,13 +1,14 @@
 /** Quorum status when progress is blocked: no quorum, no leader, a leader that cannot hear, or a call that cannot complete. */
+
+import { diagnoseMember } from '../frame/diagnoseMember.ts';
 import { committedTerm, fateOf, isDoomed } from '../frame/entryFate.ts';
 import type { CallFrame, Frame } from '../frame/frame.ts';
 import { logTerm, topLeader } from '../frame/lookup.ts';
 import { firstTimer, votersOf } from '../frame/membership.ts';
-import { canLead, decidingLeader, votersReached } from '../frame/reachability.ts';
-import { troubleOf } from '../frame/diagnoseMember.ts';
-import type { Needed, StuckCall } from './types.ts';
+import { canLead, leaderWithQuorum, votersReached } from '../frame/reachability.ts';
+import type { QuorumStatusData, StuckCall } from './types.ts';
 
-export function noQuorum(frame: Frame): Needed | undefined {
+export function noQuorumStatus(frame: Frame): QuorumStatusData | undefined {
   const voters = votersOf(frame);
   const running = voters.filter((member) => member.health === 'up');
   if (voters.length === 0 || frame.members.some((member) => canLead(frame, member))) return undefined;
@@ -27,10 +28,10 @@ export function noQuorum(frame: Frame): Needed | undefined {
 }
 
 /** A call at a member that is stopped, or that cannot reach the leader or a quorum. */
-export function stuck(frame: Frame): Needed | undefined {
+export function blockedCallStatus(frame: Frame): QuorumStatusData | undefined {
   for (const call of frame.calls) {
     if (call.state !== 'open' || call.answer !== undefined || call.kind === 'watch' || frame.time < call.arrivesAt) continue;
-    const trouble = troubleOf(frame, call.member);
+    const trouble = diagnoseMember(frame, call.member);
     if (trouble?.is !== 'quorum' && trouble?.is !== 'link' && trouble?.is !== 'stopped') continue;
     const isCommitted = call.index > 0 && fateOf(frame, call.term, call.index) === 'committed';
     // A member that knows of the commit responds after applying it, regardless of its links.
@@ -41,7 +42,7 @@ export function stuck(frame: Frame): Needed | undefined {
   return undefined;
 }
 
-export function overwritten(frame: Frame): Needed | undefined {
+export function overwrittenCallStatus(frame: Frame): QuorumStatusData | undefined {
   for (const call of frame.calls) {
     const by = call.state === 'open' && call.answer === undefined ? replacedBy(frame, call) : 0;
     if (by !== 0) return { type: 'overwritten', call: stuckCall(call), index: call.index, term: call.term, by };
@@ -63,14 +64,14 @@ export function stuckCall({ id, kind, key, value, deadline }: CallFrame): StuckC
   return { id, kind, key, value, deadline };
 }
 
-export function silence(frame: Frame): Needed | undefined {
+export function leaderlessStatus(frame: Frame): QuorumStatusData | undefined {
   const first = firstTimer(frame);
-  if (first === undefined || decidingLeader(frame) !== undefined) return undefined;
+  if (first === undefined || leaderWithQuorum(frame) !== undefined) return undefined;
   return { type: 'silence', first: first.name, needed: frame.quorum, stale: topLeader(frame)?.name ?? '' };
 }
 
 /** The followers hear the leader and wait, but it does not hear a quorum of them. */
-export function deaf(frame: Frame): Needed | undefined {
+export function oneWayLeaderStatus(frame: Frame): QuorumStatusData | undefined {
   const leader = topLeader(frame);
-  return leader === undefined || decidingLeader(frame) !== undefined ? undefined : { type: 'deaf', leader: leader.name };
+  return leader === undefined || leaderWithQuorum(frame) !== undefined ? undefined : { type: 'deaf', leader: leader.name };
 }

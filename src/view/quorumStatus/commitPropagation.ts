@@ -3,12 +3,12 @@ import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { logTerm } from '../frame/lookup.ts';
 import { idleState, isPresent, votersOf } from '../frame/membership.ts';
 import { reaches, toleranceOf } from '../frame/reachability.ts';
-import type { Needed, SpreadState } from './types.ts';
+import type { QuorumStatusData, SpreadState } from './types.ts';
 import { nameEntry, sortVoters } from './voterLists.ts';
 
 const SPREAD_ORDER: readonly SpreadState[] = ['applied', 'committed', 'behind', 'unreachable', 'stopped', 'joining'];
 
-export function spread(frame: Frame, leader: MemberFrame): Needed | undefined {
+export function propagationStatus(frame: Frame, leader: MemberFrame): QuorumStatusData | undefined {
   const index = leader.commitIndex;
   if (index === 0) return undefined;
   const voters = frame.members.filter(isPresent).map((member) => ({
@@ -34,7 +34,7 @@ function spreadState(frame: Frame, leader: MemberFrame, member: MemberFrame, ind
   return reaches(frame, leader, member) ? 'behind' : 'unreachable';
 }
 
-export function calm(frame: Frame, leader: MemberFrame): Needed {
+export function healthyStatus(frame: Frame, leader: MemberFrame): QuorumStatusData {
   const voters = votersOf(frame);
   const { spare, vital } = toleranceOf(frame);
   const index = leader.commitIndex;

@@ -1,11 +1,11 @@
 /** Quorum status during an election: which votes a candidate is waiting for, or a split vote. */
-import { refusedBy } from '../explain/voteRejections.ts';
-import { type BallotState, ballotState, canSucceed, frontRunner, isStanding, splitVote } from '../frame/election.ts';
+import { mainVoteRejection } from '../explain/voteRejections.ts';
+import { type BallotState, ballotState, canSucceed, frontRunner, isCampaigning, splitVote } from '../frame/election.ts';
 import type { Frame } from '../frame/frame.ts';
 import { idleState, votersOf } from '../frame/membership.ts';
-import { canLead, decidingLeader } from '../frame/reachability.ts';
-import { shortest } from './nextCommit.ts';
-import type { Needed } from './types.ts';
+import { canLead, leaderWithQuorum } from '../frame/reachability.ts';
+import { limitingHalf } from './nextCommit.ts';
+import type { QuorumStatusData } from './types.ts';
 import { halvesOf } from './voterLists.ts';
 
 const BALLOT_ORDER: readonly BallotState[] = [
@@ -24,10 +24,10 @@ const BALLOT_ORDER: readonly BallotState[] = [
   'joining',
 ];
 
-export function votes(frame: Frame): Needed | undefined {
-  const campaigning = frame.members.filter(isStanding);
+export function electionStatus(frame: Frame): QuorumStatusData | undefined {
+  const campaigning = frame.members.filter(isCampaigning);
   // Skip candidates that cannot reach a quorum or oppose a leader that can commit: they campaign forever without effect.
-  const leader = decidingLeader(frame);
+  const leader = leaderWithQuorum(frame);
   const viable = campaigning.filter((member) => canLead(frame, member) && (leader === undefined || leader.term < member.term));
   const candidate = frontRunner(frame, viable);
   if (candidate === undefined) return undefined;
@@ -38,7 +38,7 @@ export function votes(frame: Frame): Needed | undefined {
     (state) => state === 'itself' || state === 'granted',
     BALLOT_ORDER,
   );
-  const { needed, have, voters } = shortest(halves);
+  const { needed, have, voters } = limitingHalf(halves);
   const possible = canSucceed(frame, candidate);
   return {
     type: 'votes',
@@ -50,7 +50,7 @@ export function votes(frame: Frame): Needed | undefined {
     voters,
     joint: halves.length > 1 ? halves : [],
     possible,
-    refused: possible ? undefined : refusedBy(frame, candidate),
+    refused: possible ? undefined : mainVoteRejection(frame, candidate),
     rivals: campaigning
       .filter((member) => member !== candidate && member.role === candidate.role && member.term === candidate.term)
       .map((member) => member.name),
@@ -58,7 +58,7 @@ export function votes(frame: Frame): Needed | undefined {
 }
 
 /** Several candidates share a term, and none is ahead or none can win. */
-export function tie(frame: Frame): Needed | undefined {
+export function splitVoteStatus(frame: Frame): QuorumStatusData | undefined {
   const split = splitVote(frame);
   if (split === undefined) return undefined;
   const { term, isOver, candidates } = split;

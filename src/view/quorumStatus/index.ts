@@ -1,16 +1,16 @@
 /** Public API of the quorum status. */
 export type { BallotState } from '../frame/election.ts';
+export { replacedBy } from './blocked.ts';
 export { countedDisks } from './nextCommit.ts';
+export { quorumStatusOf } from './selectStatus.ts';
 export type {
-  Claim,
+  ConflictingEntry,
   DiskState,
   EntryName,
   Half,
-  Needed,
+  QuorumStatusData,
   ReachState,
   SpreadState,
   StuckCall,
   Voter,
 } from './types.ts';
-export { neededNow } from './selectStatus.ts';
-export { replacedBy } from './blocked.ts';

@@ -5,16 +5,16 @@ import { islandOf } from '../frame/islands.ts';
 import { fillAt } from '../frame/logGrid.ts';
 import { logEnd, logTerm } from '../frame/lookup.ts';
 import { canDecide, isPresent } from '../frame/membership.ts';
-import { decidingLeader, reaches } from '../frame/reachability.ts';
-import type { Claim, Needed } from './types.ts';
+import { leaderWithQuorum, reaches } from '../frame/reachability.ts';
+import type { ConflictingEntry, QuorumStatusData } from './types.ts';
 import { nameEntry } from './voterLists.ts';
 
 /** @param running consider only running members, because a stale entry on a stopped member's disk is less urgent */
-export function twice(frame: Frame, running: boolean): Needed | undefined {
+export function logConflictStatus(frame: Frame, running: boolean): QuorumStatusData | undefined {
   const index = contestedIndex(frame, running);
   if (index === 0) return undefined;
-  const leader = decidingLeader(frame);
-  const claims: Claim[] = [];
+  const leader = leaderWithQuorum(frame);
+  const claims: ConflictingEntry[] = [];
   const terms = new Set<number>();
   for (const member of frame.members.filter(isPresent)) {
     const term = fillAt(member, index) === undefined ? 0 : logTerm(member.log, index);

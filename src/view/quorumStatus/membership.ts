@@ -1,14 +1,14 @@
 /** Quorum status during catch-up, leadership transfer and joint consensus. */
 import type { Frame, MemberFrame } from '../frame/frame.ts';
-import { alikeUpTo } from '../frame/lookup.ts';
+import { commonPrefixEnd } from '../frame/lookup.ts';
 import { idleState, snapshotIndex, transferOf } from '../frame/membership.ts';
 import { reaches } from '../frame/reachability.ts';
-import type { Needed, ReachState } from './types.ts';
+import type { QuorumStatusData, ReachState } from './types.ts';
 import { halvesOf } from './voterLists.ts';
 
 /** Of the reachable members that lack committed entries, describes the one that is furthest behind. */
-export function catching(frame: Frame, leader: MemberFrame): Needed | undefined {
-  const has = (member: MemberFrame) => alikeUpTo(member.log, leader.log);
+export function catchUpStatus(frame: Frame, leader: MemberFrame): QuorumStatusData | undefined {
+  const has = (member: MemberFrame) => commonPrefixEnd(member.log, leader.log);
   const lagging = frame.members
     .filter((member) => member !== leader && (member.isVoter || member.isLearner) && reaches(frame, leader, member))
     .filter((member) => has(member) < leader.commitIndex)
@@ -31,7 +31,7 @@ export function catching(frame: Frame, leader: MemberFrame): Needed | undefined 
 }
 
 /** A leadership transfer, while its MsgTimeoutNow is in flight. */
-export function transfer(frame: Frame): Needed | undefined {
+export function transferStatus(frame: Frame): QuorumStatusData | undefined {
   const pending = transferOf(frame);
   const leader = pending === undefined ? undefined : frame.members[pending.from - 1];
   const to = pending === undefined ? undefined : frame.members[pending.to - 1];
@@ -42,7 +42,7 @@ export function transfer(frame: Frame): Needed | undefined {
 
 const REACH_ORDER: readonly ReachState[] = ['reached', 'unreachable', 'stopped', 'joining'];
 
-export function joint(frame: Frame, leader: MemberFrame): Needed | undefined {
+export function jointStatus(frame: Frame, leader: MemberFrame): QuorumStatusData | undefined {
   const reach = (member: MemberFrame): ReachState => {
     if (member.health !== 'up') return idleState(member);
     return reaches(frame, leader, member) ? 'reached' : 'unreachable';

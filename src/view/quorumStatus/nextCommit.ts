@@ -3,7 +3,7 @@ import type { Flight, Frame, MemberFrame } from '../frame/frame.ts';
 import { logEnd, logTerm } from '../frame/lookup.ts';
 import { canDecide, idleState, votersOf } from '../frame/membership.ts';
 import { reaches } from '../frame/reachability.ts';
-import type { DiskState, Half, Needed } from './types.ts';
+import type { DiskState, Half, QuorumStatusData } from './types.ts';
 import { halvesOf, nameEntry } from './voterLists.ts';
 
 const DISK_ORDER: readonly DiskState[] = [
@@ -24,7 +24,7 @@ const DISK_ORDER: readonly DiskState[] = [
 /** States from which no acknowledgement can come. */
 const OUT_OF_REACH: readonly DiskState[] = ['unreachable', 'stopped', 'joining'];
 
-export function nextCommit(frame: Frame, leader: MemberFrame): Needed | undefined {
+export function nextCommitStatus(frame: Frame, leader: MemberFrame): QuorumStatusData | undefined {
   const end = logEnd(leader.log);
   if (end <= leader.commitIndex) return undefined;
   // Only an entry of the leader's own term commits by counting replicas; older ones commit with it. Raft §5.4.2.
@@ -41,8 +41,8 @@ export function nextCommit(frame: Frame, leader: MemberFrame): Needed | undefine
   );
   if (nextAck !== 0) states[nextAck - 1] = 'landsNext';
   const stateOf = (member: MemberFrame) => states[member.ordinal - 1] as DiskState; // one state per member
-  const halves = halvesOf(frame, stateOf, counts, DISK_ORDER);
-  const { needed, have, voters } = shortest(halves);
+  const halves = halvesOf(frame, stateOf, countsForQuorum, DISK_ORDER);
+  const { needed, have, voters } = limitingHalf(halves);
   const reachable = frame.members.filter((member) => !OUT_OF_REACH.includes(stateOf(member)));
   return {
     type: 'commit',
@@ -73,13 +73,13 @@ function respondingMember({ calls, members }: Frame, term: number, index: number
 }
 
 /** The half of the configuration that is further from its majority. */
-export function shortest<State>(halves: readonly Half<State>[]): Half<State> {
+export function limitingHalf<State>(halves: readonly Half<State>[]): Half<State> {
   const [first, second] = halves;
   if (first === undefined) return { side: 'new', needed: 1, have: 0, voters: [] };
   return second !== undefined && second.needed - second.have >= first.needed - first.have ? second : first;
 }
 
-export function counts(state: DiskState): boolean {
+export function countsForQuorum(state: DiskState): boolean {
   return state === 'ownDisk' || state === 'counted';
 }
 
@@ -103,10 +103,10 @@ function diskState(frame: Frame, leader: MemberFrame, member: MemberFrame, index
     return member.durableIndex >= index ? 'onDisk' : 'inMemory';
   }
   if (!linked) return 'unreachable';
-  return frame.flights.some((flight) => carries(flight, leader, member, index)) ? 'appendSent' : 'waiting';
+  return frame.flights.some((flight) => carriesEntry(flight, leader, member, index)) ? 'appendSent' : 'waiting';
 }
 
-export function carries(flight: Flight, leader: MemberFrame, member: MemberFrame, index: number): boolean {
+export function carriesEntry(flight: Flight, leader: MemberFrame, member: MemberFrame, index: number): boolean {
   return (
     flight.kind === 'append' &&
     flight.from === leader.ordinal &&

@@ -1,10 +1,10 @@
 /** Quorum status of a linearizable read (ReadIndex) that waits for the leader to confirm its leadership. */
 import type { Flight, Frame, MemberFrame } from '../frame/frame.ts';
-import type { Needed } from './types.ts';
 import { stuckCall } from './blocked.ts';
+import type { QuorumStatusData } from './types.ts';
 
 /** Infers the read's phase from the messages in flight. A serializable read is answered immediately and never appears here. */
-export function reading(frame: Frame, leader: MemberFrame): Needed | undefined {
+export function readIndexStatus(frame: Frame, leader: MemberFrame): QuorumStatusData | undefined {
   const call = frame.calls.find(
     (each) => each.kind === 'get' && each.state === 'open' && each.answer === undefined && each.arrivesAt <= frame.time,
   );

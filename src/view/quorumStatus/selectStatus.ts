@@ -3,38 +3,38 @@
  * up, or a healthy cluster.
  */
 import type { Frame } from '../frame/frame.ts';
-import { decidingLeader } from '../frame/reachability.ts';
-import { tie, votes } from './election.ts';
-import { catching, joint, transfer } from './membership.ts';
-import { nextCommit } from './nextCommit.ts';
-import type { Needed } from './types.ts';
-import { reading } from './readIndex.ts';
-import { calm, spread } from './commitPropagation.ts';
-import { deaf, noQuorum, overwritten, silence, stuck } from './blocked.ts';
-import { twice } from './logConflict.ts';
+import { leaderWithQuorum } from '../frame/reachability.ts';
+import { blockedCallStatus, leaderlessStatus, noQuorumStatus, oneWayLeaderStatus, overwrittenCallStatus } from './blocked.ts';
+import { healthyStatus, propagationStatus } from './commitPropagation.ts';
+import { electionStatus, splitVoteStatus } from './election.ts';
+import { logConflictStatus } from './logConflict.ts';
+import { catchUpStatus, jointStatus, transferStatus } from './membership.ts';
+import { nextCommitStatus } from './nextCommit.ts';
+import { readIndexStatus } from './readIndex.ts';
+import type { QuorumStatusData } from './types.ts';
 
 /** The most important status. Decisions in progress come first; a lasting fault is shown again once they are over. */
-export function neededNow(frame: Frame): Needed {
-  const leader = decidingLeader(frame);
+export function quorumStatusOf(frame: Frame): QuorumStatusData {
+  const leader = leaderWithQuorum(frame);
   return (
-    tie(frame) ??
-    votes(frame) ??
-    transfer(frame) ??
-    twice(frame, true) ??
-    (leader === undefined ? undefined : nextCommit(frame, leader)) ??
-    noQuorum(frame) ??
-    stuck(frame) ??
-    overwritten(frame) ??
-    silence(frame) ??
-    deaf(frame) ??
+    splitVoteStatus(frame) ??
+    electionStatus(frame) ??
+    transferStatus(frame) ??
+    logConflictStatus(frame, true) ??
+    (leader === undefined ? undefined : nextCommitStatus(frame, leader)) ??
+    noQuorumStatus(frame) ??
+    blockedCallStatus(frame) ??
+    overwrittenCallStatus(frame) ??
+    leaderlessStatus(frame) ??
+    oneWayLeaderStatus(frame) ??
     (leader === undefined
       ? undefined
-      : (reading(frame, leader) ??
-        joint(frame, leader) ??
-        catching(frame, leader) ??
-        spread(frame, leader) ??
-        twice(frame, false) ??
-        calm(frame, leader))) ?? {
+      : (readIndexStatus(frame, leader) ??
+        jointStatus(frame, leader) ??
+        catchUpStatus(frame, leader) ??
+        propagationStatus(frame, leader) ??
+        logConflictStatus(frame, false) ??
+        healthyStatus(frame, leader))) ?? {
       type: 'starting',
     }
   );

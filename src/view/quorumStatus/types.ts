@@ -1,10 +1,10 @@
 /** The data types of the quorum status: the one thing that the cluster is waiting for in a frame. */
-import type { Refused } from '../explain/explanation.ts';
+import type { VoteRejection } from '../explain/explanation.ts';
+import type { MemberDiagnosis } from '../frame/diagnoseMember.ts';
 import type { BallotState } from '../frame/election.ts';
-import type { Fate } from '../frame/entryFate.ts';
+import type { EntryFate } from '../frame/entryFate.ts';
 import type { CallFrame, EntryKind, Fill } from '../frame/frame.ts';
 import type { QuorumHalf } from '../frame/membership.ts';
-import type { Trouble } from '../frame/diagnoseMember.ts';
 
 /** A voter's progress towards the next commit, from most to least advanced. */
 export type DiskState =
@@ -61,13 +61,13 @@ export interface EntryName {
 }
 
 /** One of several conflicting entries at the same index. */
-export interface Claim {
+export interface ConflictingEntry {
   readonly entry: EntryName;
   readonly fill: Fill;
   readonly holders: readonly string[];
   /** Number of voters that have it on disk. */
   readonly onDisk: number;
-  readonly fate: Fate;
+  readonly fate: EntryFate;
   /**
    * A majority has it on disk, in the term of the leader that appended it, so it will commit even if no member knows yet. Raft
    * §5.4.2.
@@ -81,7 +81,7 @@ export interface Claim {
   readonly island: string;
 }
 
-export type Needed =
+export type QuorumStatusData =
   | {
       readonly type: 'commit';
       readonly leader: string;
@@ -117,7 +117,7 @@ export type Needed =
       readonly joint: readonly Half<BallotState>[];
       readonly possible: boolean;
       /** The main reason for refusals, if the candidate cannot win. */
-      readonly refused: Refused | undefined;
+      readonly refused: VoteRejection | undefined;
       /** Names of the other current candidates. */
       readonly rivals: readonly string[];
     }
@@ -155,7 +155,7 @@ export type Needed =
       readonly type: 'twice';
       readonly index: number;
       readonly needed: number;
-      readonly claims: readonly Claim[];
+      readonly claims: readonly ConflictingEntry[];
       /** The leader that can commit; '' = there is none. */
       readonly leader: string;
     }
@@ -163,7 +163,7 @@ export type Needed =
       readonly type: 'stuck';
       readonly call: StuckCall;
       /** The diagnosis of the member that the call was sent to. */
-      readonly trouble: Extract<Trouble, { readonly is: 'quorum' | 'link' | 'stopped' }>;
+      readonly trouble: Extract<MemberDiagnosis, { readonly is: 'quorum' | 'link' | 'stopped' }>;
       /** Its entry can no longer be committed. */
       readonly isDoomed: boolean;
       /** Index of its entry if that is already committed without the member knowing; 0 otherwise. */

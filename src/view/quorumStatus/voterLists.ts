@@ -1,7 +1,8 @@
 /** Helpers for building a quorum status: voter lists per majority, and entry descriptions. */
+
+import { entryText } from '../frame/entryTexts.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { quorumHalves } from '../frame/membership.ts';
-import { entryText } from '../frame/entryTexts.ts';
 import type { EntryName, Half, Voter } from './types.ts';
 
 export function nameEntry(frame: Frame, term: number, index: number): EntryName {

@@ -6,39 +6,39 @@ import {
   advance,
   batchBuffers,
   createKernel,
-  foundingStore,
-  hostOf,
+  deserializeHost,
+  deserializeKernel,
+  initialStoreOf,
   type JournalEntry,
   type Kernel,
-  kernelOf,
   loadJournal,
   MAX_MEMBERS,
   memberCount,
   type Pacing,
   packRows,
   type Scenario,
+  type SerializedHost,
+  type SerializedKernel,
   type SimTime,
   type StopAt,
-  type StoredHost,
-  type StoredKernel,
   takeReleased,
   traceDigest,
   withdrawCalls,
 } from '../../sim/index.ts';
+import { PREBUILT_BUS_STATE } from '../prebuilt/prebuiltBusState.ts';
 import { readCheckpoint } from '../shared/checkpoint.ts';
-import { failureOf } from '../shared/workerFailure.ts';
-import { FIRST_BEGUN } from '../prebuilt/prebuiltBusState.ts';
-import { createFleet } from './memberPool.ts';
 import {
   type AdvanceRequest,
   type Batch,
-  type Beginning,
   type BusControl,
-  FIRST_TOLD,
-  type Greeting,
+  type BusStartState,
+  FROM_PREBUILT,
+  type WorkerInit,
   type WorkerRole,
 } from '../shared/protocol.ts';
-import { refuseAction, refuseAdvance } from '../shared/validateMessages.ts';
+import { validateAction, validateAdvance } from '../shared/validateMessages.ts';
+import { failureOf } from '../shared/workerFailure.ts';
+import { createMemberPool } from './memberPool.ts';
 
 /** Delay from the first batch to the start of the member workers, ms. Loading their code earlier would slow the page's startup. */
 const MEMBER_WORKER_DELAY_MS = 1_000;
@@ -47,8 +47,8 @@ const MEMBER_WORKER_DELAY_MS = 1_000;
  * @param startWorker starts another worker from the same entry
  * @returns the handler of the init message
  */
-export function startBus(startWorker: (role: WorkerRole) => Worker): (greeting: Greeting) => void {
-  const pool = createFleet((member) => startWorker(`member:${member}`));
+export function startBus(startWorker: (role: WorkerRole) => Worker): (greeting: WorkerInit) => void {
+  const pool = createMemberPool((member) => startWorker(`member:${member}`));
   let kernel: Kernel | undefined;
   let pacing: Pacing = 'horizons';
   let hasSentBatch = false;
@@ -59,21 +59,25 @@ export function startBus(startWorker: (role: WorkerRole) => Worker): (greeting: 
   });
 
   /** @param from the state to resume from */
-  async function startKernel(scenario: Scenario, journal: readonly JournalEntry[], from: Beginning | undefined): Promise<Kernel> {
+  async function startKernel(
+    scenario: Scenario,
+    journal: readonly JournalEntry[],
+    from: BusStartState | undefined,
+  ): Promise<Kernel> {
     if (from === undefined) {
       const fresh = createKernel(scenario);
       loadJournal(fresh, journal);
       return fresh;
     }
-    if (from === FIRST_TOLD) {
-      const read = unpack(FIRST_BEGUN);
-      for (let member = 1; member <= scenario.members; member++) pool.take(hostOf(read(member) as StoredHost));
-      return kernelOf(read(0) as StoredKernel, scenario, journal);
+    if (from === FROM_PREBUILT) {
+      const read = unpack(PREBUILT_BUS_STATE);
+      for (let member = 1; member <= scenario.members; member++) pool.addInline(deserializeHost(read(member) as SerializedHost));
+      return deserializeKernel(read(0) as SerializedKernel, scenario, journal);
     }
-    const members = from.members.map((member) => pool.goOn(member, from));
+    const members = from.members.map((member) => pool.resumeMember(member, from));
     const read = async () => readCheckpoint(from).kernel();
     const [stored] = await Promise.all([read(), ...members]);
-    return kernelOf(stored, scenario, journal);
+    return deserializeKernel(stored, scenario, journal);
   }
 
   function enqueue<T>(task: (kernel: Kernel) => T | Promise<T>): Promise<T> {
@@ -88,11 +92,11 @@ export function startBus(startWorker: (role: WorkerRole) => Worker): (greeting: 
   async function advanceKernel(kernel: Kernel, until: SimTime, stop?: StopAt): Promise<void> {
     const steps = advance(kernel, until, pacing, stop);
     let step = steps.next();
-    while (step.done !== true) step = steps.next(await Promise.all(step.value.map((work) => pool.carryOut(work))));
+    while (step.done !== true) step = steps.next(await Promise.all(step.value.map((work) => pool.execute(work))));
   }
 
   async function handleAdvance(kernel: Kernel, request: AdvanceRequest): Promise<Batch> {
-    const problem = refuseAdvance(request, kernel.now);
+    const problem = validateAdvance(request, kernel.now);
     if (problem !== undefined) throw new Error(problem);
     await advanceKernel(kernel, request.until, request.stop);
     const { rows: released, ...rest } = takeReleased(kernel);
@@ -104,11 +108,11 @@ export function startBus(startWorker: (role: WorkerRole) => Worker): (greeting: 
       pacing = chosen;
       kernel = await startKernel(scenario, journal, from);
       markStarted();
-      return foundingStore(scenario);
+      return initialStoreOf(scenario);
     },
     act: (action) =>
       enqueue((kernel) => {
-        const problem = refuseAction(action, MAX_MEMBERS);
+        const problem = validateAction(action, MAX_MEMBERS);
         if (problem !== undefined) throw new Error(problem);
         return act(kernel, action);
       }),
@@ -122,7 +126,7 @@ export function startBus(startWorker: (role: WorkerRole) => Worker): (greeting: 
       enqueue((kernel) => handleAdvance(kernel, event.data)).then(
         (batch) => {
           rows.postMessage(batch, batchBuffers(batch.rows));
-          if (!hasSentBatch) setTimeout(() => pool.land(), MEMBER_WORKER_DELAY_MS);
+          if (!hasSentBatch) setTimeout(() => pool.startWorkers(), MEMBER_WORKER_DELAY_MS);
           hasSentBatch = true;
         },
         (error: unknown) => rows.postMessage(failureOf(error)),

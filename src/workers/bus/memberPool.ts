@@ -4,17 +4,17 @@
  * and migrate when their workers are ready. A member behaves identically in both places.
  */
 import { pack } from '../../base/index.ts';
-import { bootHost, type Host, type HostResult, hostDigest, runHost, storedHost, type Work } from '../../sim/index.ts';
+import { bootHost, type Host, type HostResult, hostDigest, runHost, serializeHost, type Work } from '../../sim/index.ts';
 import type { Checkpoint } from '../shared/checkpoint.ts';
+import type { MemberRequest, MemberResponse, SentHostConfig, WorkerFailure } from '../shared/protocol.ts';
 import { failureOfEvent, isFailure } from '../shared/workerFailure.ts';
-import type { MemberAnswer, MemberOrder, SentHostConfig, WorkerFailure } from '../shared/protocol.ts';
 
 /** A worker's code could not be loaded. This is not a failure of its member. */
 class WorkerLoadError extends Error {}
 
 interface MemberWorker {
   readonly worker: Worker;
-  readonly waiting: Map<number, { resolve(response: MemberAnswer): void; reject(error: Error): void }>;
+  readonly waiting: Map<number, { resolve(response: MemberResponse): void; reject(error: Error): void }>;
   /** Set when the worker has failed. */
   error: Error | undefined;
   /** The worker has loaded its code and can take over a member. */
@@ -23,21 +23,21 @@ interface MemberWorker {
 
 type Unnumbered<T> = T extends unknown ? Omit<T, 'number'> : never;
 
-export interface Fleet {
+export interface MemberPool {
   /** Executes one work item. If a worker fails, its member counts as having thrown; if it cannot load, the member runs inline. */
-  carryOut(work: Work): Promise<HostResult | undefined>;
+  execute(work: Work): Promise<HostResult | undefined>;
   /** Adds an already running member as an inline member. */
-  take(host: Host): void;
+  addInline(host: Host): void;
   /** Starts a member in a worker from its state in a checkpoint. Rejects if that fails. */
-  goOn(member: number, from: Checkpoint): Promise<void>;
+  resumeMember(member: number, from: Checkpoint): Promise<void>;
   /** '' for a member that is not running. */
   digest(member: number): Promise<string>;
   /** Call after page startup: members now boot in workers, and inline members migrate as their workers become ready. */
-  land(): void;
+  startWorkers(): void;
 }
 
 /** @param start starts the worker of a member */
-export function createFleet(start: (member: number) => Worker): Fleet {
+export function createMemberPool(start: (member: number) => Worker): MemberPool {
   const workers = new Map<number, MemberWorker>();
   const inline = new Map<number, Host>();
   let isStartingUp = true;
@@ -51,7 +51,7 @@ export function createFleet(start: (member: number) => Worker): Fleet {
       for (const waiting of handle.waiting.values()) waiting.reject(error);
       handle.waiting.clear();
     };
-    handle.worker.onmessage = (event: MessageEvent<MemberAnswer | WorkerFailure>) => {
+    handle.worker.onmessage = (event: MessageEvent<MemberResponse | WorkerFailure>) => {
       if (isFailure(event.data)) return fail(event.data);
       const { number } = event.data;
       const waiting = handle.waiting.get(number);
@@ -70,7 +70,7 @@ export function createFleet(start: (member: number) => Worker): Fleet {
     for (const waiting of handle?.waiting.values() ?? []) waiting.reject(new Error('the member was stopped'));
   }
 
-  function send(handle: MemberWorker, request: Unnumbered<MemberOrder>): Promise<MemberAnswer> {
+  function send(handle: MemberWorker, request: Unnumbered<MemberRequest>): Promise<MemberResponse> {
     const number = ++requestCount;
     if (handle.error !== undefined) return Promise.reject(handle.error);
     return new Promise((resolve, reject) => {
@@ -79,7 +79,7 @@ export function createFleet(start: (member: number) => Worker): Fleet {
     });
   }
 
-  async function result(handle: MemberWorker, request: Unnumbered<MemberOrder>, at: number): Promise<HostResult> {
+  async function result(handle: MemberWorker, request: Unnumbered<MemberRequest>, at: number): Promise<HostResult> {
     try {
       const response = await send(handle, request);
       if (response.type === 'result') return response.result;
@@ -109,7 +109,7 @@ export function createFleet(start: (member: number) => Worker): Fleet {
     const handle = workers.get(member);
     if (host === undefined || handle?.isReady !== true) return host;
     try {
-      const response = await send(handle, { type: 'takeOver', host: pack([storedHost(host)]) });
+      const response = await send(handle, { type: 'takeOver', host: pack([serializeHost(host)]) });
       if (response.type !== 'ready') throw new Error(`a worker did not take its member over: ${response.type}`);
     } catch {
       handle.isReady = false;
@@ -132,7 +132,7 @@ export function createFleet(start: (member: number) => Worker): Fleet {
   }
 
   return {
-    async carryOut(work) {
+    async execute(work) {
       switch (work.type) {
         case 'boot': {
           const { config, records, at } = work;
@@ -160,14 +160,14 @@ export function createFleet(start: (member: number) => Worker): Fleet {
           return undefined;
       }
     },
-    take: (host) => void inline.set(host.config.ordinal, host),
-    async goOn(member, from) {
+    addInline: (host) => void inline.set(host.config.ordinal, host),
+    async resumeMember(member, from) {
       terminate(member);
       const response = await send(launch(member), { type: 'goOn', member, from });
       if (response.type !== 'ready')
         throw new Error(response.type === 'refused' ? response.reason : `an answer of type ${response.type}`);
     },
-    land() {
+    startWorkers() {
       isStartingUp = false;
       startNextWorker();
     },

@@ -4,24 +4,30 @@
  */
 import { type Chunks, chunkPush, chunkSlice, cloneChunks, createChunks } from '../../base/index.ts';
 import {
-  type ClientNews,
-  completeHistory,
+  type ClientNotification,
   copyAt,
   createHistory,
+  deserializeCluster,
   type History,
+  type HistoryObserver,
   historyFrom,
   type InlineRun,
-  type Released,
-  runOf,
+  type MemberException,
+  prependHistory,
+  type ReleasedOutput,
   type Scenario,
   type SimTime,
-  type Thrown,
-  type Witness,
 } from '../../sim/index.ts';
-import { clonePicture, createPicture, createPictureContext, growPicture, type Picture } from '../../view/index.ts';
-import { type Checkpoint, readCheckpoint, type ToldPart, writeCheckpoint } from '../shared/checkpoint.ts';
+import {
+  cloneViewCheckpoint,
+  createViewCheckpoint,
+  createViewCheckpointContext,
+  updateViewCheckpoint,
+  type ViewCheckpoint,
+} from '../../view/index.ts';
+import { type Checkpoint, type PagePart, readCheckpoint, writeCheckpoint } from '../shared/checkpoint.ts';
 
-export interface Annals {
+export interface CheckpointWriter {
   readonly history: History;
   /** Copies of the page state, one for each of the history's own checkpoints. */
   readonly copies: Map<SimTime, PageState>;
@@ -34,26 +40,30 @@ export interface Annals {
 }
 
 interface PageState {
-  readonly picture: Picture;
-  readonly news: Chunks<ClientNews>;
-  readonly thrown: Chunks<Thrown>;
+  readonly picture: ViewCheckpoint;
+  readonly news: Chunks<ClientNotification>;
+  readonly thrown: Chunks<MemberException>;
 }
 
 /**
  * @param from the checkpoint to start from; omitted: the start of the run
  * @param onRelease receives all output that the kernel releases
  */
-export function openAnnals(scenario: Scenario, from?: Checkpoint, onRelease?: (released: Released) => void): Annals {
+export function createCheckpointWriter(
+  scenario: Scenario,
+  from?: Checkpoint,
+  onRelease?: (released: ReleasedOutput) => void,
+): CheckpointWriter {
   const parts = from && readCheckpoint(from);
-  const pageState = pageStateOf(parts?.told() ?? { picture: createPicture(scenario.members), news: [], thrown: [] });
-  const context = createPictureContext(pageState.picture, (order) => history.run.kernel.journal[order]?.action);
+  const pageState = pageStateOf(parts?.told() ?? { picture: createViewCheckpoint(scenario.members), news: [], thrown: [] });
+  const context = createViewCheckpointContext(pageState.picture, (order) => history.run.kernel.journal[order]?.action);
   const copies = new Map<SimTime, PageState>();
-  const observer: Witness = {
-    take(released) {
+  const observer: HistoryObserver = {
+    onRelease(released) {
       applyReleased(pageState, released);
       onRelease?.(released);
     },
-    mark: (at) => void copies.set(at, clonePageState(pageState)),
+    onCheckpoint: (at) => void copies.set(at, clonePageState(pageState)),
   };
   const history = startHistory();
 
@@ -61,12 +71,12 @@ export function openAnnals(scenario: Scenario, from?: Checkpoint, onRelease?: (r
     if (from === undefined || parts === undefined) return createHistory(scenario, observer);
     const hosts = new Map(from.members.map((member) => [member, parts.host(member)]));
     const { watchCalls, endedWatches } = parts.history();
-    const run = runOf({ kernel: parts.kernel(), hosts }, scenario, []);
+    const run = deserializeCluster({ kernel: parts.kernel(), hosts }, scenario, []);
     return historyFrom({ run, watchCalls, endedWatches: [...endedWatches] }, observer);
   }
 
-  function applyReleased({ picture, news, thrown }: PageState, released: Released): void {
-    growPicture(picture, released, context);
+  function applyReleased({ picture, news, thrown }: PageState, released: ReleasedOutput): void {
+    updateViewCheckpoint(picture, released, context);
     for (const each of released.news) chunkPush(news, each);
     for (const each of released.thrown) chunkPush(thrown, each);
   }
@@ -104,18 +114,18 @@ export function openAnnals(scenario: Scenario, from?: Checkpoint, onRelease?: (r
  *
  * @param earlier a writer that has replayed up to that checkpoint
  */
-export function completeAnnals(writer: Annals, earlier: Annals): void {
-  completeHistory(writer.history, earlier.history);
+export function prependEarlierHistory(writer: CheckpointWriter, earlier: CheckpointWriter): void {
+  prependHistory(writer.history, earlier.history);
   for (const [at, pageState] of earlier.copies) writer.copies.set(at, pageState);
 }
 
-function pageStateOf({ picture, news, thrown }: ToldPart): PageState {
-  const pageState = { picture, news: createChunks<ClientNews>(), thrown: createChunks<Thrown>() };
+function pageStateOf({ picture, news, thrown }: PagePart): PageState {
+  const pageState = { picture, news: createChunks<ClientNotification>(), thrown: createChunks<MemberException>() };
   for (const each of news) chunkPush(pageState.news, each);
   for (const each of thrown) chunkPush(pageState.thrown, each);
   return pageState;
 }
 
 function clonePageState({ picture, news, thrown }: PageState): PageState {
-  return { picture: clonePicture(picture), news: cloneChunks(news), thrown: cloneChunks(thrown) };
+  return { picture: cloneViewCheckpoint(picture), news: cloneChunks(news), thrown: cloneChunks(thrown) };
 }

@@ -4,10 +4,9 @@ import { type Bytes, formatHex, utf8Decode, utf8Encode, ZERO_ID } from '../../ba
 import type { WatchRequest } from '../../engine/server/index.ts';
 import {
   batchBuffers,
-  type ClientNews,
-  detailedHistory,
+  type ClientNotification,
+  debugLevelHistory,
   digestsAt,
-  followRun,
   type History,
   leasesAt,
   linesAt,
@@ -16,14 +15,15 @@ import {
   namesAt,
   packRows,
   type Row,
+  replayHistory,
   storeAt,
   watchesAt,
 } from '../../sim/index.ts';
 import { type PastVersion, type PastWatch, passesFilter } from '../../view/index.ts';
-import { type Annals, completeAnnals, openAnnals } from './checkpointWriter.ts';
-import { createMeaning, type Meaning } from './digestTracker.ts';
-import type { Greeting, HistorianControl } from '../shared/protocol.ts';
-import { refuseTime } from '../shared/validateMessages.ts';
+import type { HistorianControl, WorkerInit } from '../shared/protocol.ts';
+import { validateTime } from '../shared/validateMessages.ts';
+import { type CheckpointWriter, createCheckpointWriter, prependEarlierHistory } from './checkpointWriter.ts';
+import { createDigestTracker, type DigestTracker } from './digestTracker.ts';
 
 /** Limit on the keys in a response; the user finds others by prefix. */
 const MAX_KEYS = 400;
@@ -35,16 +35,16 @@ const MAX_LEASE_KEYS = 20;
 const MAX_LINES = 300;
 
 /** Exposes the historian's RPC interface on the control port. */
-export function startHistorian(init: Greeting): void {
-  let writer: Annals | undefined;
+export function startHistorian(init: WorkerInit): void {
+  let writer: CheckpointWriter | undefined;
   /** Replays the part before the starting checkpoint; undefined once that is complete, or without a checkpoint. */
-  let earlier: Annals | undefined;
+  let earlier: CheckpointWriter | undefined;
   let backfilledRows: Row[] = [];
   /** Client notifications after the checkpoint, buffered until the earlier ones have been replayed. */
-  let bufferedEvents: (readonly ClientNews[])[] = [];
+  let bufferedEvents: (readonly ClientNotification[])[] = [];
   /** A second history with debug-level log lines, created on the first request for them. */
   let detailed: History | undefined;
-  let digests: Meaning = createMeaning();
+  let digests: DigestTracker = createDigestTracker();
   const startedHistory = (): History => {
     if (writer === undefined) throw new Error('a historian is started before it is asked for anything');
     return writer.history;
@@ -52,38 +52,40 @@ export function startHistorian(init: Greeting): void {
   const namesById = () => new Map([...memberNames(startedHistory())].map(([id, name]) => [formatHex(id), name]));
   const control: HistorianControl = {
     start(scenario, from) {
-      const tracker = createMeaning();
+      const tracker = createDigestTracker();
       digests = tracker;
       bufferedEvents = [];
-      writer = openAnnals(scenario, from, ({ news }) => (earlier === undefined ? tracker.take(news) : bufferedEvents.push(news)));
+      writer = createCheckpointWriter(scenario, from, ({ news }) =>
+        earlier === undefined ? tracker.record(news) : bufferedEvents.push(news),
+      );
       earlier =
         from &&
-        openAnnals(scenario, undefined, ({ rows, news }) => {
+        createCheckpointWriter(scenario, undefined, ({ rows, news }) => {
           backfilledRows = backfilledRows.concat(rows);
-          tracker.take(news);
+          tracker.record(news);
         });
       detailed = undefined;
     },
-    follow(entries, until) {
-      const problem = refuseTime(until, startedHistory().run.kernel.now);
+    replay(entries, until) {
+      const problem = validateTime(until, startedHistory().run.kernel.now);
       if (problem !== undefined) throw new Error(problem);
-      return followRun(startedHistory(), entries, until);
+      return replayHistory(startedHistory(), entries, until);
     },
-    retrace(entries, until) {
+    backfill(entries, until) {
       if (writer === undefined || earlier === undefined) throw new Error('only what was left out is repeated');
-      const hash = followRun(earlier.history, entries, until);
+      const hash = replayHistory(earlier.history, entries, until);
       const rows = packRows(backfilledRows);
       backfilledRows = [];
       if (until === writer.history.checkpoints[0]?.kernel.now) {
-        completeAnnals(writer, earlier);
+        prependEarlierHistory(writer, earlier);
         earlier = undefined;
-        for (const news of bufferedEvents.splice(0)) digests.take(news);
+        for (const news of bufferedEvents.splice(0)) digests.record(news);
       }
       return transfer({ rows, hash }, batchBuffers(rows));
     },
     checkpointAt(time, calls) {
       startedHistory();
-      const checkpoint = (writer as Annals).checkpointAt(time, calls); // `startedHistory` has checked it
+      const checkpoint = (writer as CheckpointWriter).checkpointAt(time, calls); // `startedHistory` has checked it
       const { bytes, ends } = checkpoint.parts;
       return transfer(checkpoint, [bytes.buffer, ends.buffer]);
     },
@@ -152,7 +154,7 @@ export function startHistorian(init: Greeting): void {
     linesAt(member, time, filter) {
       let from = startedHistory();
       if (filter.level === 'debug') {
-        detailed = detailedHistory(from, detailed);
+        detailed = debugLevelHistory(from, detailed);
         from = detailed;
       }
       const names = namesById();

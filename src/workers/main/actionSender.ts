@@ -1,35 +1,35 @@
 /** Sends user actions to the bus: immediately during playback, and on the next play or step while paused. */
 import type { Action, JournalEntry } from '../../sim/index.ts';
-import type { BusLine } from './busClient.ts';
+import type { BusClient } from './busClient.ts';
+import { createPendingActions } from './pendingActions.ts';
 import { brake, type Clock } from './playbackClock.ts';
-import { createDeeds } from './pendingActions.ts';
-import type { Teller } from './statePublisher.ts';
+import type { StatePublisher } from './statePublisher.ts';
 
 interface Dependencies {
   readonly clock: Clock;
-  readonly publisher: Teller;
-  readonly bus: BusLine;
+  readonly publisher: StatePublisher;
+  readonly bus: BusClient;
   /** Defers a callback until the run has opened; before that the bus has no cluster. */
   readonly afterOpening: (act: () => void) => void;
 }
 
-export interface Hands {
+export interface ActionSender {
   /** Returns false, and does nothing, while the playhead is in the past or after the run has failed. */
   perform(action: Action): boolean;
   /** Sends the actions that were held while paused. */
   release(): void;
   /** Removes held actions. Returns false if any of them has already been sent. */
   takeBack(actions: readonly Action[]): boolean;
-  happened(entries: readonly JournalEntry[]): void;
+  markExecuted(entries: readonly JournalEntry[]): void;
   waiting(): readonly Action[];
   undone(): readonly Action[];
   /** Whether an action has been sent, which cancels the remaining example puts. */
   hasActed(): boolean;
 }
 
-export function createHands({ clock, publisher, bus, afterOpening }: Dependencies): Hands {
+export function createActionSender({ clock, publisher, bus, afterOpening }: Dependencies): ActionSender {
   const { state, update } = publisher;
-  const pending = createDeeds();
+  const pending = createPendingActions();
   let hasActed = false;
 
   function send(action: Action): void {
@@ -39,7 +39,7 @@ export function createHands({ clock, publisher, bus, afterOpening }: Dependencie
   }
 
   function takeBack(actions: readonly Action[]): boolean {
-    const isRemoved = pending.takeBack(actions);
+    const isRemoved = pending.withdraw(actions);
     if (isRemoved) update({ waiting: pending.waiting() });
     return isRemoved;
   }
@@ -50,7 +50,7 @@ export function createHands({ clock, publisher, bus, afterOpening }: Dependencie
       if (!atLive || phase === 'failed') return false;
       brake(clock);
       if (playing) {
-        pending.pass(action);
+        pending.trackSent(action);
         send(action);
         return true;
       }
@@ -67,9 +67,9 @@ export function createHands({ clock, publisher, bus, afterOpening }: Dependencie
       for (const action of pending.release()) send(action);
     },
     takeBack,
-    happened: pending.happened,
+    markExecuted: pending.markExecuted,
     waiting: pending.waiting,
-    undone: pending.undone,
+    undone: pending.unexecuted,
     hasActed: () => hasActed,
   };
 }

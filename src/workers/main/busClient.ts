@@ -1,29 +1,29 @@
 /** Main-thread RPC client of the bus worker. Advances are queued and sent one at a time; user actions are sent immediately. */
 import { type Remote, releaseProxy, wrap } from 'comlink';
-import type { Action, FoundingStore, JournalEntry, Pacing, Scenario, SimTime, StopAt } from '../../sim/index.ts';
-import { actWithoutExamples } from './withdrawExampleCalls.ts';
+import type { Action, InitialStore, JournalEntry, Pacing, Scenario, SimTime, StopAt } from '../../sim/index.ts';
+import type { AdvanceRequest, Batch, BusControl, BusStartState, WorkerFailure, WorkerInit } from '../shared/protocol.ts';
 import { failureOf, failureOfEvent } from '../shared/workerFailure.ts';
-import type { AdvanceRequest, Batch, Beginning, BusControl, Greeting, WorkerFailure } from '../shared/protocol.ts';
+import { withdrawExamplesOnFirstAction } from './withdrawExampleCalls.ts';
 
-export interface BusLine {
+export interface BusClient {
   /** See {@link BusControl.start}. */
   readonly start: (
     scenario: Scenario,
     journal: readonly JournalEntry[],
     pacing: Pacing,
-    from?: Beginning,
-  ) => Promise<FoundingStore>;
+    from?: BusStartState,
+  ) => Promise<InitialStore>;
   /** Resolves when the bus has advanced and the listener has processed the batch. */
   advance(until: SimTime, stop?: StopAt): Promise<void>;
   act(action: Action): void;
   /** Resolves when every action sent so far has been recorded in the journal. */
-  acted(): Promise<unknown>;
+  whenActionsRecorded(): Promise<unknown>;
   /** Whether an advance or an action is outstanding. */
   isBusy(): boolean;
   readonly digests: () => Promise<readonly string[]>;
   /** Resolves all pending advances after the run has failed, so that no caller waits forever. */
-  giveUp(): void;
-  end(): void;
+  abandonAdvances(): void;
+  dispose(): void;
 }
 
 interface Listener {
@@ -37,11 +37,11 @@ interface Listener {
  * @param worker the bus worker, just started
  * @param examples calls up to this number write the page's example data
  */
-export function openBusLine(worker: Worker, examples: number, { onBatch, onFailure, onResponse }: Listener): BusLine {
+export function createBusClient(worker: Worker, examples: number, { onBatch, onFailure, onResponse }: Listener): BusClient {
   const control = new MessageChannel();
   const rows = new MessageChannel();
   const bus: Remote<BusControl> = wrap<BusControl>(control.port1);
-  const act = actWithoutExamples(bus, examples);
+  const act = withdrawExamplesOnFirstAction(bus, examples);
   const advances: { readonly request: AdvanceRequest; resolve(): void }[] = [];
   let lastAction: Promise<unknown> = Promise.resolve();
   let actionsInFlight = 0;
@@ -49,7 +49,7 @@ export function openBusLine(worker: Worker, examples: number, { onBatch, onFailu
   let started: Promise<unknown> = Promise.resolve();
   worker.onerror = (event) => onFailure(failureOfEvent('bus', event));
   worker.onmessage = (event: MessageEvent<WorkerFailure>) => onFailure(event.data); // everything but failures arrives on the channels
-  worker.postMessage({ control: control.port2, rows: rows.port2 } satisfies Greeting, [control.port2, rows.port2]);
+  worker.postMessage({ control: control.port2, rows: rows.port2 } satisfies WorkerInit, [control.port2, rows.port2]);
   rows.port1.onmessage = (event: MessageEvent<Batch | WorkerFailure>) => {
     const response = () => handleResponse(event.data);
     started.then(response, response);
@@ -95,13 +95,13 @@ export function openBusLine(worker: Worker, examples: number, { onBatch, onFailu
         (error: unknown) => onFailure(failureOf(error)),
       );
     },
-    acted: () => lastAction,
+    whenActionsRecorded: () => lastAction,
     isBusy: () => advances.length > 0 || actionsInFlight > 0,
     digests: () => bus.digests(),
-    giveUp() {
+    abandonAdvances() {
       for (const { resolve } of advances.splice(0)) resolve();
     },
-    end() {
+    dispose() {
       bus[releaseProxy]();
       worker.terminate(); // and with it the members' workers, which it started
     },

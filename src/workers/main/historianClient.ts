@@ -5,8 +5,8 @@
 import { type Remote, releaseProxy, wrap } from 'comlink';
 import type { JournalEntry, RowBatch, Scenario, SimTime } from '../../sim/index.ts';
 import type { Checkpoint } from '../shared/checkpoint.ts';
+import type { Batch, HistorianControl, WorkerFailure, WorkerInit } from '../shared/protocol.ts';
 import { failureOf, failureOfEvent } from '../shared/workerFailure.ts';
-import type { Batch, Greeting, HistorianControl, WorkerFailure } from '../shared/protocol.ts';
 import type { Run, RunState } from './run.ts';
 
 /** Real time between two syncs with the historian, ms. */
@@ -17,26 +17,26 @@ type Queries = Pick<
   'checkpointAt' | 'memberAt' | 'storeAt' | 'watchesAt' | 'leasesAt' | 'namesAt' | 'linesAt' | 'digestsAt' | 'meaningAt'
 >;
 
-export interface Past {
+export interface HistorianClient {
   /** Makes the historian start from a checkpoint. Call before any other method. */
-  goOnFrom(checkpoint: Checkpoint): void;
+  startFrom(checkpoint: Checkpoint): void;
   /** Resolves when the part before the checkpoint has been replayed; immediately if there is no checkpoint. */
-  whenWhole(): Promise<void>;
+  whenBackfilled(): Promise<void>;
   /** Queues a batch's journal entries for the next sync. */
-  note(batch: Batch): void;
+  enqueue(batch: Batch): void;
   /** Has the historian replay everything queued so far. */
-  visitNow(): Promise<void>;
+  sync(): Promise<void>;
   /**
    * Syncs, throttled to once per `SYNC_INTERVAL_MS`.
    *
    * @param nowMs a browser timestamp
    */
-  visitSometimes(nowMs: number): void;
+  syncThrottled(nowMs: number): void;
   /** Replays the next slice of the run before the checkpoint. Slices must be requested in order. */
-  retrace(entries: readonly JournalEntry[], until: SimTime): Promise<RowBatch>;
+  backfill(entries: readonly JournalEntry[], until: SimTime): Promise<RowBatch>;
   /** Each query syncs first, so it also covers the latest events. */
-  readonly questions: Queries;
-  end(): void;
+  readonly queries: Queries;
+  dispose(): void;
 }
 
 interface Connection {
@@ -52,7 +52,11 @@ interface Listener {
 }
 
 /** @param startWorker starts the historian; called lazily, so that the members' workers load first */
-export function openPast(scenario: Scenario, startWorker: () => Worker, { onCompared, onFailure }: Listener): Past {
+export function createHistorianClient(
+  scenario: Scenario,
+  startWorker: () => Worker,
+  { onCompared, onFailure }: Listener,
+): HistorianClient {
   /** The historian's starting checkpoint, if any. The run counts as verified only after the part before it has been replayed. */
   let from: Checkpoint | undefined;
   let isVerified = true;
@@ -74,7 +78,7 @@ export function openPast(scenario: Scenario, startWorker: () => Worker, { onComp
     const worker = startWorker();
     worker.onerror = (event) => fail(failureOfEvent('historian', event));
     worker.onmessage = (event: MessageEvent<WorkerFailure>) => fail(event.data); // everything but failures arrives on the channel
-    worker.postMessage({ control: channel.port2 } satisfies Greeting, [channel.port2]);
+    worker.postMessage({ control: channel.port2 } satisfies WorkerInit, [channel.port2]);
     const control: Remote<HistorianControl> = wrap<HistorianControl>(channel.port1);
     const started = unlessFailed(control.start(scenario, from));
     started.catch(() => undefined); // the failure is reported elsewhere
@@ -111,7 +115,7 @@ export function openPast(scenario: Scenario, startWorker: () => Worker, { onComp
     entries = [];
     const { control, started } = historian();
     await started;
-    const hash = await unlessFailed(control.follow(replayed, goal.now));
+    const hash = await unlessFailed(control.replay(replayed, goal.now));
     followed = goal.now;
     if (!hasEnded) reportProof(hash === goal.hash);
   }
@@ -135,7 +139,7 @@ export function openPast(scenario: Scenario, startWorker: () => Worker, { onComp
   }
 
   return {
-    goOnFrom(checkpoint) {
+    startFrom(checkpoint) {
       from = checkpoint;
       followed = from.at;
       isVerified = false;
@@ -143,10 +147,10 @@ export function openPast(scenario: Scenario, startWorker: () => Worker, { onComp
         markBackfilled = resolve;
       });
     },
-    async retrace(replayed, until) {
+    async backfill(replayed, until) {
       const { control, started } = historian();
       await started;
-      const { rows, hash } = await unlessFailed(control.retrace(replayed, until));
+      const { rows, hash } = await unlessFailed(control.backfill(replayed, until));
       if (until === from?.at) {
         isVerified = true;
         reportProof(wasSame && hash === from.hash);
@@ -154,19 +158,19 @@ export function openPast(scenario: Scenario, startWorker: () => Worker, { onComp
       }
       return rows;
     },
-    whenWhole: () => backfilled,
-    note(batch) {
+    whenBackfilled: () => backfilled,
+    enqueue(batch) {
       entries.push(...batch.actions);
       newest = { now: batch.now, hash: batch.hash };
     },
-    visitNow: sync,
-    visitSometimes(nowMs) {
+    sync,
+    syncThrottled(nowMs) {
       lastSyncMs ??= nowMs; // skip the first interval, while the page is starting
       if (nowMs - lastSyncMs < SYNC_INTERVAL_MS) return;
       lastSyncMs = nowMs;
       void sync();
     },
-    questions: {
+    queries: {
       checkpointAt: (time, calls = []) => query(time, (control, at) => control.checkpointAt(at, calls)),
       memberAt: (member, time) => query(time, (control, at) => control.memberAt(member, at)),
       storeAt: (member, time, prefix) => query(time, (control, at) => control.storeAt(member, at, prefix)),
@@ -184,7 +188,7 @@ export function openPast(scenario: Scenario, startWorker: () => Worker, { onComp
         return query(time, (control, at) => control.meaningAt(at));
       },
     },
-    end() {
+    dispose() {
       hasEnded = true;
       opened?.control[releaseProxy]();
       opened?.worker.terminate();

@@ -6,12 +6,12 @@ let socketUrl: Promise<string | undefined> | undefined;
 let connection: Promise<Channel | undefined> | undefined;
 
 /** Whether a local server offers this page a channel. It offers none to a browser on another machine. */
-export async function hasLocal(): Promise<boolean> {
+export async function hasLocalServer(): Promise<boolean> {
   return (await findSocketUrl()) !== undefined;
 }
 
 /** The page's single channel, opened on first use and reopened after it is lost. Undefined if the connection fails. */
-export function reachLocal(): Promise<Channel | undefined> {
+export function connectLocalServer(): Promise<Channel | undefined> {
   connection ??= findSocketUrl().then(async (address) => {
     const channel = address === undefined ? undefined : await connect(address);
     // A failure is not cached, so the next call retries.
@@ -46,7 +46,7 @@ function connect(address: string): Promise<Channel | undefined> {
       // The server may have restarted with a different key.
       socketUrl = undefined;
       connection = undefined;
-      channel.lose();
+      channel.onSocketClose();
       resolve(undefined);
     };
   });

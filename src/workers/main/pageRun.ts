@@ -3,21 +3,21 @@
  * (`src/workers/main/traceBuffer.ts`) and the action sender (`src/workers/main/actionSender.ts`).
  */
 import { memberAt } from '../../console/index.ts';
-import type { Action, FoundingStore, JournalEntry } from '../../sim/index.ts';
+import type { Action, InitialStore, JournalEntry } from '../../sim/index.ts';
 import { addressOf, createCallers, MAX_MEMBERS } from '../../sim/index.ts';
-import { strideOf } from '../../view/index.ts';
-import { openBusLine } from './busClient.ts';
-import { clampToDeadline, createClock, frameBudget, restClock, shownFactor } from './playbackClock.ts';
-import type { Resumed } from './resumeFromCheckpoint.ts';
+import { stepLimitOf } from '../../view/index.ts';
+import { type Batch, FROM_PREBUILT, type WorkerFailure, type WorkerRole } from '../shared/protocol.ts';
+import { plannedEntries, type RunSetup } from '../shared/runSetup.ts';
 import { failureOf } from '../shared/workerFailure.ts';
-import { createHands } from './actionSender.ts';
-import { type Opening, plannedOf } from '../shared/runSetup.ts';
-import { openPast } from './historianClient.ts';
-import { type Batch, FIRST_TOLD, type WorkerFailure, type WorkerRole } from '../shared/protocol.ts';
-import { createReel } from './traceBuffer.ts';
+import { createActionSender } from './actionSender.ts';
+import { nextAnnotationTime, previousAnnotationTime } from './annotationStops.ts';
+import { createBusClient } from './busClient.ts';
+import { createHistorianClient } from './historianClient.ts';
+import { clampToDeadline, createClock, displayFactor, frameBudget, resetFrameTiming } from './playbackClock.ts';
+import type { ResumedRun } from './resumeFromCheckpoint.ts';
 import type { Run } from './run.ts';
-import { placeAfter, placeBefore } from './stepTargets.ts';
-import { stopAfter, stopBefore } from './annotationStops.ts';
+import { nextStepTime, previousStepTime } from './stepTargets.ts';
+import { createTraceBuffer } from './traceBuffer.ts';
 
 /** Virtual µs per advance while fast-forwarding to `openAt`; progress is updated after each. */
 const OPENING_STRIDE = 5_000_000;
@@ -31,16 +31,16 @@ const MAX_STEP = 10_000_000;
  *
  * @param startWorker starts a worker with the given role
  */
-export function openPageRun(setup: Opening, startWorker: (role: WorkerRole) => Worker): Run {
+export function openPageRun(setup: RunSetup, startWorker: (role: WorkerRole) => Worker): Run {
   const { scenario } = setup;
   // Includes members that have yet to join.
   const addresses = Array.from({ length: MAX_MEMBERS }, (_, i) => addressOf(scenario, i + 1));
   const names = addresses.map(({ name }) => name);
   const clock = createClock();
-  const trace = createReel(setup, names, clock);
-  const { recording, projector, history, movePlayhead, show: seekTo, stand: pause, haltAtMark: pauseAtMark } = trace;
+  const trace = createTraceBuffer(setup, names, clock);
+  const { recording, projector, history, movePlayhead, seekTo, pause, pauseAtMark } = trace;
   const journal: JournalEntry[] = [];
-  const { state, tell: publish, update } = trace.teller;
+  const { state, publish, update } = trace.publisher;
   let traceHash = '';
   let isDisposed = false;
   /** The page shows the prebuilt batch, and the bus has not started yet. */
@@ -51,7 +51,7 @@ export function openPageRun(setup: Opening, startWorker: (role: WorkerRole) => W
   const idleWaiters: (() => void)[] = [];
   const workerWaiters = new Set<() => void>();
 
-  const bus = openBusLine(startWorker('bus'), setup.exampleCalls, {
+  const bus = createBusClient(startWorker('bus'), setup.exampleCalls, {
     onBatch: handleBatch,
     onFailure: fail,
     onResponse() {
@@ -71,17 +71,17 @@ export function openPageRun(setup: Opening, startWorker: (role: WorkerRole) => W
       if (place > 0) perform({ type: 'restart', member: place });
     },
   });
-  const historian = openPast(scenario, () => startWorker('historian'), {
+  const historian = createHistorianClient(scenario, () => startWorker('historian'), {
     onCompared: (proof) => update({ proof }),
     onFailure: fail,
   });
-  const actions = createHands({ clock, bus, publisher: trace.teller, afterOpening: (act) => void opened.then(act) });
+  const actions = createActionSender({ clock, bus, publisher: trace.publisher, afterOpening: (act) => void opened.then(act) });
   const { release } = actions;
   const perform = (action: Action) => !isDisposed && actions.perform(action);
   const opened = open().catch((error: unknown) => fail(failureOf(error)));
 
   async function open(): Promise<void> {
-    if (setup.told !== undefined) return openPrebuilt(setup.told);
+    if (setup.prebuiltBatch !== undefined) return openPrebuilt(setup.prebuiltBatch);
     const isResumed = await tryResume().catch(() => false);
     const started = isResumed ? undefined : bus.start(scenario, setup.journal, setup.pacing).then(setInitialStore);
     // Request the advance without awaiting `start`: by the time its response is read, the page is busy with its first frame.
@@ -102,30 +102,30 @@ export function openPageRun(setup: Opening, startWorker: (role: WorkerRole) => W
     isAwaitingBus = true;
     handleBatch(prebuilt);
     update({ phase: 'ready' });
-    setInitialStore(await bus.start(scenario, setup.journal, setup.pacing, FIRST_TOLD));
+    setInitialStore(await bus.start(scenario, setup.journal, setup.pacing, FROM_PREBUILT));
     isAwaitingBus = false;
   }
 
-  function setInitialStore(store: FoundingStore): void {
+  function setInitialStore(store: InitialStore): void {
     recording.begun = store;
   }
 
   /** Resumes from the setup's checkpoint. Returns false if there is none or it does not match; rejects if it is unreadable. */
   async function tryResume(): Promise<boolean> {
     if (setup.from === undefined) return false;
-    const { resume } = await import('./resumeFromCheckpoint.ts');
-    const resumed = await resume(setup.from, { setup, bus, historian, projector, history });
+    const { resumeFromCheckpoint } = await import('./resumeFromCheckpoint.ts');
+    const resumed = await resumeFromCheckpoint(setup.from, { setup, bus, historian, projector, history });
     if (resumed === undefined) return false;
-    for (const entry of resumed.happened) journal.push(entry);
+    for (const entry of resumed.executed) journal.push(entry);
     traceHash = resumed.from.hash;
     update({ thrown: resumed.thrown, missing: { until: resumed.from.at, percent: 0 } });
-    callers.take(resumed.news, recording.live);
+    callers.dispatch(resumed.news, recording.live);
     void opened.then(() => backfill(resumed)).catch((error: unknown) => fail(failureOf(error)));
     return true;
   }
 
   /** Backfills the earlier trace, then seeks to the saved position in it unless the user has moved the playhead. */
-  async function backfill({ from, bringBack: runBackfill }: Resumed): Promise<void> {
+  async function backfill({ from, backfill: runBackfill }: ResumedRun): Promise<void> {
     const isComplete = await runBackfill((percent) => {
       if (percent !== state().missing?.percent) update({ missing: { until: from.at, percent } });
       return !isDisposed && state().phase !== 'failed';
@@ -146,7 +146,7 @@ export function openPageRun(setup: Opening, startWorker: (role: WorkerRole) => W
       movePlayhead(0);
     }
     update({ phase: 'failed', failure, isPartMissing: isMissing, playing: false });
-    bus.giveUp();
+    bus.abandonAdvances();
     for (const resolve of workerWaiters) resolve();
     settleIdle();
   }
@@ -171,18 +171,18 @@ export function openPageRun(setup: Opening, startWorker: (role: WorkerRole) => W
   }
 
   function handleBatch(batch: Batch): void {
-    const before = trace.take(batch);
+    const before = trace.append(batch);
     journal.push(...batch.actions);
     traceHash = batch.hash;
-    historian.note(batch);
-    actions.happened(batch.actions);
+    historian.enqueue(batch);
+    actions.markExecuted(batch.actions);
     // Calls do not force a publish: they are animated immediately anyway, and programs send hundreds.
-    if (batch.actions.some(({ action }) => action.type !== 'call')) trace.teller.hurry();
+    if (batch.actions.some(({ action }) => action.type !== 'call')) trace.publisher.forceTick();
     publish({
       waiting: actions.waiting(),
       ...(batch.thrown.length > 0 ? { thrown: [...state().thrown, ...batch.thrown] } : {}),
     });
-    callers.take(batch.news, batch.now);
+    callers.dispatch(batch.news, batch.now);
     pauseAtMark(before);
   }
 
@@ -197,10 +197,13 @@ export function openPageRun(setup: Opening, startWorker: (role: WorkerRole) => W
     hasSkippedFrame = playing && atLive && bus.isBusy();
     if (!playing || phase !== 'ready' || hasSkippedFrame) return;
     const budget = frameBudget(clock, nowMs, projector.frame);
-    update({ factor: shownFactor(clock) });
+    update({ factor: displayFactor(clock) });
     if (budget === 0) return;
     const before = trace.playhead();
-    const goal = Math.min(stopAfter(about.marks, before), clampToDeadline(clock, before, before + budget, projector.frame));
+    const goal = Math.min(
+      nextAnnotationTime(about.marks, before),
+      clampToDeadline(clock, before, before + budget, projector.frame),
+    );
     if (atLive) void bus.advance(clampToNextWake(goal));
     else {
       seekTo(goal);
@@ -214,47 +217,47 @@ export function openPageRun(setup: Opening, startWorker: (role: WorkerRole) => W
     openAt: setup.openAt,
     isKept: setup.place !== undefined,
     state,
-    subscribe: trace.teller.subscribe,
+    subscribe: trace.publisher.subscribe,
     playhead: trace.playhead,
     live: () => recording.live,
     rows: () => recording.count,
     frame: () => projector.frame,
-    told: trace.teller.told,
-    beats: trace.teller.beats,
+    told: trace.publisher.publishedFrame,
+    beats: trace.publisher.tickCount,
     timeline: () => history.timeline,
     animate(nowMs) {
-      trace.teller.frame(nowMs);
+      trace.publisher.onAnimationFrame(nowMs);
       passTime(nowMs);
-      if (state().playing && state().phase === 'ready') historian.visitSometimes(nowMs);
+      if (state().playing && state().phase === 'ready') historian.syncThrottled(nowMs);
       return trace.hasMoved();
     },
     passTime,
     play() {
-      restClock(clock);
+      resetFrameTiming(clock);
       release();
       update({ playing: true });
     },
-    pause: pause,
+    pause,
     step(unit) {
       pause();
       const { atLive, phase, waiting, about } = state();
-      const mark = stopAfter(about.marks, trace.playhead());
+      const mark = nextAnnotationTime(about.marks, trace.playhead());
       // In the past the next decision is already recorded, and stepping back stops at the same times.
-      if (!atLive) seekTo(Math.min(mark, placeAfter(history.timeline, recording, trace.playhead(), unit)));
+      if (!atLive) seekTo(Math.min(mark, nextStepTime(history.timeline, recording, trace.playhead(), unit)));
       else if (phase === 'ready') {
         // A pending action may lead to a decision immediately.
         const isQuiet = unit === 'decision' && waiting.length === 0;
-        const { stop, until } = isQuiet ? strideOf(projector.frame) : { stop: unit, until: Number.POSITIVE_INFINITY };
+        const { stop, until } = isQuiet ? stepLimitOf(projector.frame) : { stop: unit, until: Number.POSITIVE_INFINITY };
         release();
         // An advance excludes its end time, hence `until + 1`.
-        void bus.acted().then(() => bus.advance(Math.min(mark, until + 1, recording.live + MAX_STEP), stop));
+        void bus.whenActionsRecorded().then(() => bus.advance(Math.min(mark, until + 1, recording.live + MAX_STEP), stop));
       }
     },
     stepBack() {
       pause();
       const { atLive, about } = state();
       const before = trace.playhead() - (atLive ? 1 : 0);
-      seekTo(Math.max(stopBefore(about.marks, before), placeBefore(history.timeline, recording, before)));
+      seekTo(Math.max(previousAnnotationTime(about.marks, before), previousStepTime(history.timeline, recording, before)));
     },
     seek(time) {
       pause();
@@ -265,7 +268,7 @@ export function openPageRun(setup: Opening, startWorker: (role: WorkerRole) => W
     setPace(pace) {
       clock.pace = pace;
       if (pace !== 'auto') clock.factor = pace;
-      update({ pace, factor: shownFactor(clock) });
+      update({ pace, factor: displayFactor(clock) });
     },
     act: perform,
     takeBack: actions.takeBack,
@@ -285,27 +288,27 @@ export function openPageRun(setup: Opening, startWorker: (role: WorkerRole) => W
       await settled(opened);
       while (recording.live < time && state().phase !== 'failed') {
         release();
-        await settled(bus.acted());
+        await settled(bus.whenActionsRecorded());
         await bus.advance(clampToNextWake(Math.min(time, recording.live + SCRIPT_STRIDE)));
       }
     },
     digests: bus.digests,
-    ...historian.questions,
+    ...historian.queries,
     journal: () => journal,
     undone: actions.undone,
-    planned: () => plannedOf(setup, recording.live, actions.hasActed()),
+    planned: () => plannedEntries(setup, recording.live, actions.hasActed()),
     hasActed: actions.hasActed,
     traceHash: () => traceHash,
     async prove() {
-      await historian.whenWhole();
-      await historian.visitNow();
+      await historian.whenBackfilled();
+      await historian.sync();
     },
     again: () => openPageRun(setup, startWorker),
     dispose() {
       isDisposed = true;
       update({ playing: false });
-      historian.end();
-      bus.end();
+      historian.dispose();
+      bus.dispose();
     },
   };
 }

@@ -4,46 +4,46 @@
  */
 import type { Action, JournalEntry } from '../../sim/index.ts';
 
-export interface Deeds {
+export interface PendingActions {
   /** Actions that were held and have not been executed yet, in order. */
   waiting(): readonly Action[];
   /** All actions that have not been executed yet, including those sent during playback. */
-  undone(): readonly Action[];
+  unexecuted(): readonly Action[];
   hold(action: Action): void;
   /** Tracks an action that is sent immediately. */
-  pass(action: Action): void;
+  trackSent(action: Action): void;
   /** Returns the held actions for sending. They still count as waiting until they are executed. */
   release(): readonly Action[];
   /** Removes held actions. Returns false, and removes none, if any of them has been released. */
-  takeBack(actions: readonly Action[]): boolean;
+  withdraw(actions: readonly Action[]): boolean;
   /** Removes the actions that these journal entries record as executed. */
-  happened(entries: readonly JournalEntry[]): void;
+  markExecuted(entries: readonly JournalEntry[]): void;
 }
 
-export function createDeeds(): Deeds {
+export function createPendingActions(): PendingActions {
   const held: Action[] = [];
   let waiting: readonly Action[] = [];
   let unexecuted: readonly Action[] = [];
   return {
     waiting: () => waiting,
-    undone: () => unexecuted,
+    unexecuted: () => unexecuted,
     hold(action) {
       held.push(action);
       waiting = [...waiting, action];
       unexecuted = [...unexecuted, action];
     },
-    pass(action) {
+    trackSent(action) {
       unexecuted = [...unexecuted, action];
     },
     release: () => held.splice(0),
-    takeBack(actions) {
+    withdraw(actions) {
       if (!actions.every((action) => held.includes(action))) return false;
       for (const action of actions) held.splice(held.indexOf(action), 1);
       waiting = waiting.filter((action) => !actions.includes(action));
       unexecuted = unexecuted.filter((action) => !actions.includes(action));
       return true;
     },
-    happened(entries) {
+    markExecuted(entries) {
       const executed = new Set<Action>();
       for (const { action } of entries) {
         const match = unexecuted.find((other) => !executed.has(other) && isSame(other, action));

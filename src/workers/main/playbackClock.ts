@@ -50,12 +50,12 @@ export function brake(clock: Clock): void {
 }
 
 /** The speed rounded for display, such as 1/12 or 1.5. It changes in steps even while the clock eases smoothly. */
-export function shownFactor(clock: Clock): number {
+export function displayFactor(clock: Clock): number {
   return clock.factor < 1 ? 1 / Math.round(1 / clock.factor) : Math.round(clock.factor * 10) / 10;
 }
 
 /** Call on pause: the next frame does not count the paused time. */
-export function restClock(clock: Clock): void {
+export function resetFrameTiming(clock: Clock): void {
   clock.lastFrame = undefined;
   clock.remainder = 0;
 }

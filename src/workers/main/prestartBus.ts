@@ -2,7 +2,7 @@
  * Prestarts the bus worker of the page's first run. The first-paint script calls it, so that the worker loads its code in parallel
  * with the main bundle; `openRun` then takes the worker over.
  */
-import { trustOwnWorkers } from '../shared/trustedTypes.ts';
+import { installTrustedTypesPolicy } from '../shared/trustedTypes.ts';
 
 declare global {
   interface Window {
@@ -12,8 +12,8 @@ declare global {
 }
 
 /** @param address URL of the worker entry */
-export function startEarly(address: string): void {
-  trustOwnWorkers();
+export function prestartBus(address: string): void {
+  installTrustedTypesPolicy();
   const worker = new Worker(address, { type: 'module', name: 'bus' });
   const forget = () => {
     window.etcdscopeBus = undefined;
@@ -24,7 +24,7 @@ export function startEarly(address: string): void {
   window.etcdscopeBus = worker;
 }
 
-export function takeEarly(): Worker | undefined {
+export function takePrestartedBus(): Worker | undefined {
   const worker = window.etcdscopeBus;
   window.etcdscopeBus = undefined;
   return worker;

@@ -5,7 +5,7 @@ import { clusterToken } from '../../sim/index.ts';
 
 export { snapshotStatus } from '../../engine/server/index.ts';
 
-export interface SavedStore {
+export interface SnapshotSummary {
   /** The file's original bytes, without any changes made by an editor. */
   readonly file: Bytes;
   readonly revision: number;
@@ -21,7 +21,7 @@ export interface SavedStore {
 }
 
 /** Why a file cannot be restored. */
-export type SnapshotRefusal =
+export type SnapshotReadError =
   | SnapshotFileError
   /** The file exceeds `most` bytes, the limit for a page. */
   | { readonly code: 'large'; readonly size: number; readonly most: number }
@@ -32,10 +32,10 @@ export type SnapshotRefusal =
 export type EditedAs = 'utf16' | 'mark' | 'lines' | 'text';
 
 /** File size limit. Each member, the bus and the historian hold their own store: 1.4 GB in total for five members. */
-export const MOST_BYTES = 32_000_000;
+export const MAX_SNAPSHOT_BYTES = 32_000_000;
 
 /** Number of bytes from each end of a file that {@link precheckSnapshot} needs. */
-export const END_SIZE = 64;
+export const PRECHECK_BYTES = 64;
 
 /** The most bytes that a reversible edit adds: a byte-order mark, and line endings in the few bytes outside the JSON. */
 const MAX_ADDED_BYTES = 64;
@@ -44,7 +44,7 @@ const MAX_ADDED_BYTES = 64;
  * Rejects a file from its first and last bytes and its size, because a dropped file may be huge, even with a valid header. Returns
  * undefined if the file is worth reading in full.
  */
-export function refuseByEnds(head: Bytes, tail: Bytes, size: number): SnapshotRefusal | undefined {
+export function precheckSnapshot(head: Bytes, tail: Bytes, size: number): SnapshotReadError | undefined {
   const raw = decodeSnapshotFile(head);
   const read = !raw.ok && raw.error.code === 'foreign' ? decodeSnapshotFile(revertEditorChanges(head)) : raw;
   if (raw.ok || read.ok) return undefined; // the head is the whole file
@@ -52,19 +52,19 @@ export function refuseByEnds(head: Bytes, tail: Bytes, size: number): SnapshotRe
   if (error.code === 'foreign') return diagnose(raw.error, head, tail);
   if (error.code !== 'size') return undefined;
   if (size < error.said || size > error.said + MAX_ADDED_BYTES) return diagnose({ ...error, size }, head, tail);
-  return size > MOST_BYTES ? { code: 'large', size, most: MOST_BYTES } : undefined;
+  return size > MAX_SNAPSHOT_BYTES ? { code: 'large', size, most: MAX_SNAPSHOT_BYTES } : undefined;
 }
 
 /** Parses a snapshot file. Bytes added by an editor are removed if the hash then matches. */
-export function readSnapshot(given: Bytes): Result<SavedStore, SnapshotRefusal> {
+export function readSnapshot(given: Bytes): Result<SnapshotSummary, SnapshotReadError> {
   const asGiven = decodeSnapshotFile(given);
   if (asGiven.ok) return ok(summarize(given, asGiven.value));
   const file = revertEditorChanges(given);
   const reverted = decodeSnapshotFile(file);
-  return reverted.ok ? ok(summarize(file, reverted.value)) : fail(diagnose(asGiven.error, given, given.slice(-END_SIZE)));
+  return reverted.ok ? ok(summarize(file, reverted.value)) : fail(diagnose(asGiven.error, given, given.slice(-PRECHECK_BYTES)));
 }
 
-function summarize(file: Bytes, { kv, leases, auth }: StateSnapshot): SavedStore {
+function summarize(file: Bytes, { kv, leases, auth }: StateSnapshot): SnapshotSummary {
   const { revision, compactRevision } = kv;
   return {
     file,
@@ -86,7 +86,7 @@ function revertEditorChanges(file: Bytes): Bytes {
 }
 
 /** Attributes a decoding error to a text editor if there is evidence for that. */
-function diagnose(error: SnapshotFileError, head: Bytes, tail: Bytes): SnapshotRefusal {
+function diagnose(error: SnapshotFileError, head: Bytes, tail: Bytes): SnapshotReadError {
   if (isUtf16(head)) return { code: 'edited', as: 'utf16' };
   if (/^\xef\xbb\xbfetcdscope snapshot/.test(head)) return { code: 'edited', as: 'mark' };
   if (/^etcdscope snapshot \d+\r/.test(head)) return { code: 'edited', as: 'lines' };

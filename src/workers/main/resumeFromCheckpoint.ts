@@ -3,12 +3,19 @@
  * Lazy-loaded, because most runs begin at time 0.
  */
 import type { JournalEntry } from '../../sim/index.ts';
-import { type Chronicle, complete, createRetraced, type Projector, recall, retrace } from '../../view/index.ts';
-import type { BusLine } from './busClient.ts';
-import { type Checkpoint, readCheckpoint, type ToldPart } from '../shared/checkpoint.ts';
+import {
+  appendBackfill,
+  createBackfill,
+  finishBackfill,
+  type Projector,
+  restoreRecording,
+  type TimelineBuilder,
+} from '../../view/index.ts';
+import { type Checkpoint, type PagePart, readCheckpoint } from '../shared/checkpoint.ts';
 import { ENGINE_ID } from '../shared/engineId.ts';
-import type { Opening } from '../shared/runSetup.ts';
-import type { Past } from './historianClient.ts';
+import type { RunSetup } from '../shared/runSetup.ts';
+import type { BusClient } from './busClient.ts';
+import type { HistorianClient } from './historianClient.ts';
 
 /** Virtual time replayed per request, µs: the initial value and the maximum. */
 const INITIAL_STRIDE = 1_000_000;
@@ -18,28 +25,32 @@ const ROWS_PER_REQUEST = 2_000;
 
 /** The parts of a run that has not started yet. */
 interface RunParts {
-  readonly setup: Opening;
-  readonly bus: BusLine;
-  readonly historian: Past;
+  readonly setup: RunSetup;
+  readonly bus: BusClient;
+  readonly historian: HistorianClient;
   readonly projector: Projector;
-  readonly history: Chronicle;
+  readonly history: TimelineBuilder;
 }
 
-export interface Resumed extends Pick<ToldPart, 'news' | 'thrown'> {
+export interface ResumedRun extends Pick<PagePart, 'news' | 'thrown'> {
   readonly from: Checkpoint;
   /** The journal entries executed before the checkpoint. */
-  readonly happened: readonly JournalEntry[];
+  readonly executed: readonly JournalEntry[];
   /**
    * Backfills the trace before the checkpoint, leaving the historian idle half of the time. Resolves to true when the recording
    * covers the whole run, and to false if cancelled.
    *
    * @param onProgress receives the progress and returns false to cancel
    */
-  bringBack(onProgress: (percent: number) => boolean): Promise<boolean>;
+  backfill(onProgress: (percent: number) => boolean): Promise<boolean>;
 }
 
 /** Whether this engine build wrote the checkpoint, at a point of this journal no later than `openAt`. */
-export function fits(from: Checkpoint, engine: string, { journal, openAt }: Pick<Opening, 'journal' | 'openAt'>): boolean {
+export function checkpointMatches(
+  from: Checkpoint,
+  engine: string,
+  { journal, openAt }: Pick<RunSetup, 'journal' | 'openAt'>,
+): boolean {
   if (from.engine === '' || from.engine !== engine || from.at > openAt || from.done > journal.length) return false;
   const last = journal[from.done - 1];
   const next = journal[from.done];
@@ -50,21 +61,21 @@ export function fits(from: Checkpoint, engine: string, { journal, openAt }: Pick
  * Starts the run at the checkpoint. Returns undefined if it does not match this run. Rejects, with nothing started, if it is
  * unreadable.
  */
-export async function resume(
+export async function resumeFromCheckpoint(
   from: Checkpoint,
   { setup, bus, historian, projector, history }: RunParts,
-): Promise<Resumed | undefined> {
-  if (!fits(from, ENGINE_ID, setup)) return undefined;
+): Promise<ResumedRun | undefined> {
+  if (!checkpointMatches(from, ENGINE_ID, setup)) return undefined;
   const { scenario, journal, pacing } = setup;
   const executed = journal.slice(0, from.done);
   const read = async () => readCheckpoint(from).told();
   const [initialStore, page] = await Promise.all([bus.start(scenario, journal.slice(from.done), pacing, from), read()]);
   projector.recording.begun = initialStore;
-  recall(projector, history, page.picture, executed, from.at);
-  historian.goOnFrom(from);
+  restoreRecording(projector, history, page.picture, executed, from.at);
+  historian.startFrom(from);
 
   async function backfill(onProgress: (percent: number) => boolean): Promise<boolean> {
-    const retraced = createRetraced(projector.recording.members);
+    const retraced = createBackfill(projector.recording.members);
     let now = 0;
     let replayedCount = 0;
     for (let stride = INITIAL_STRIDE; now < from.at; ) {
@@ -73,8 +84,8 @@ export async function resume(
       let next = replayedCount;
       while (next < executed.length && (executed[next] as JournalEntry).at < until) next++; // next < length
       const startedAt = performance.now();
-      const rows = await historian.retrace(executed.slice(replayedCount, next), until);
-      retrace(retraced, rows, projector);
+      const rows = await historian.backfill(executed.slice(replayedCount, next), until);
+      appendBackfill(retraced, rows, projector);
       replayedCount = next;
       now = until;
       if (rows.count > ROWS_PER_REQUEST) stride = Math.max(INITIAL_STRIDE / 10, stride / 2);
@@ -82,9 +93,9 @@ export async function resume(
       const tookMs = performance.now() - startedAt;
       await new Promise((resolve) => setTimeout(resolve, tookMs));
     }
-    complete(projector, retraced);
+    finishBackfill(projector, retraced);
     return true;
   }
 
-  return { from, happened: executed, news: page.news, thrown: page.thrown, bringBack: backfill };
+  return { from, executed, news: page.news, thrown: page.thrown, backfill };
 }

@@ -3,8 +3,8 @@ import type { ConsoleTarget } from '../../console/index.ts';
 import type { Action, JournalEntry, Scenario } from '../../sim/index.ts';
 import type { Frame, LineFilter, PastLeases, PastLines, PastStore, PastWatches, Timeline } from '../../view/index.ts';
 import type { Checkpoint } from '../shared/checkpoint.ts';
-import type { About } from '../shared/runSetup.ts';
 import type { PastMember, PastNames } from '../shared/protocol.ts';
+import type { RunAnnotations } from '../shared/runSetup.ts';
 
 /** Playback speed: 'auto' adapts to the cluster's activity; a number is virtual seconds per real second (1/1000 … 10). */
 export type Pace = 'auto' | number;
@@ -29,7 +29,7 @@ export interface RunState {
   /** Whether the historian's replay from seed and journal produced the same trace. */
   readonly proof: 'pending' | 'same' | 'differs';
   /** Title and annotations. Playback pauses at each annotation. */
-  readonly about: About;
+  readonly about: RunAnnotations;
   /** Set while a run resumed from a checkpoint is being backfilled: nothing before `until` can be shown yet. */
   readonly missing?: { readonly until: number; readonly percent: number } | undefined;
   /** Counts discrete changes of the frame at the playhead (role, term, commit, links, calls, …): a cheap dependency. */
@@ -82,7 +82,7 @@ export interface Run {
   backToLive(): void;
   setPace(pace: Pace): void;
   /** Sets the title and annotations, without affecting the simulation. */
-  describe(about: About): void;
+  describe(about: RunAnnotations): void;
 
   /** Performs an action at live. Returns false, and does nothing, while the playhead is in the past. */
   act(action: Action): boolean;

@@ -11,28 +11,31 @@ const MIN_INTERVAL_MS = 100;
 const RENDER_TIME_MULTIPLE = 4;
 const MAX_INTERVAL_MS = 600;
 
-export interface Teller {
+export interface StatePublisher {
   /** The same object until something in it changes. */
   state(): RunState;
   /** The frame last published to subscribers. */
-  told(): Frame;
+  publishedFrame(): Frame;
   subscribe(listener: () => void): () => void;
   /** Publishes state changes immediately, without the frame. */
   update(changes: Partial<RunState>): void;
   /** Publishes state changes immediately, and the frame at the next tick (immediately while paused). */
-  tell(changes?: Partial<RunState>): void;
+  publish(changes?: Partial<RunState>): void;
   /** Sets `playing` to false and publishes the current frame. */
-  stand(): void;
+  pause(): void;
   /** Forces a tick in the next animation frame, because the user is waiting for the result of an action. */
-  hurry(): void;
+  forceTick(): void;
   /** Call at the start of every animation frame. */
-  frame(nowMs: number): void;
+  onAnimationFrame(nowMs: number): void;
   /** Number of ticks so far. */
-  beats(): number;
+  tickCount(): number;
 }
 
 /** @param current returns the frame at the playhead and its revision */
-export function createTeller(initial: RunState, current: () => { readonly frame: Frame; readonly revision: number }): Teller {
+export function createStatePublisher(
+  initial: RunState,
+  current: () => { readonly frame: Frame; readonly revision: number },
+): StatePublisher {
   const listeners = new Set<() => void>();
   let state = initial;
   let published = current().frame;
@@ -57,20 +60,20 @@ export function createTeller(initial: RunState, current: () => { readonly frame:
 
   return {
     state: () => state,
-    told: () => published,
+    publishedFrame: () => published,
     subscribe(listener) {
       listeners.add(listener);
       return () => void listeners.delete(listener);
     },
     update,
     // While the run is opening, the frame is published without throttling.
-    tell: (changes = {}) => (state.playing && state.phase === 'ready' ? update(changes) : publishNow(changes)),
-    stand: () => publishNow({ playing: false }),
-    hurry() {
+    publish: (changes = {}) => (state.playing && state.phase === 'ready' ? update(changes) : publishNow(changes)),
+    pause: () => publishNow({ playing: false }),
+    forceTick() {
       lastTickMs = Number.NEGATIVE_INFINITY;
       isFirstFrameAfterTick = false;
     },
-    frame(nowMs) {
+    onAnimationFrame(nowMs) {
       // The first animation frame after a tick starts when the page has finished rendering that tick.
       if (isFirstFrameAfterTick)
         intervalMs = Math.max(MIN_INTERVAL_MS, Math.min(MAX_INTERVAL_MS, RENDER_TIME_MULTIPLE * (nowMs - lastTickMs)));
@@ -81,6 +84,6 @@ export function createTeller(initial: RunState, current: () => { readonly frame:
       isFirstFrameAfterTick = true;
       if (current().revision !== state.revision) publishNow({});
     },
-    beats: () => ticks,
+    tickCount: () => ticks,
   };
 }

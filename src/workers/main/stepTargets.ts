@@ -3,7 +3,7 @@ import { endsStep, type StopAt } from '../../sim/index.ts';
 import { type Recording, recordedRow, rowsUpTo, type Timeline } from '../../view/index.ts';
 
 /** A user action also ends a step, because a write starts there. */
-export function placeAfter({ events }: Timeline, recording: Recording, playhead: number, stop: StopAt): number {
+export function nextStepTime({ events }: Timeline, recording: Recording, playhead: number, stop: StopAt): number {
   const eventTime = events.find(({ time }) => time > playhead)?.time ?? recording.live;
   for (let at = rowsUpTo(recording, playhead); at < recording.count; at++) {
     const row = recordedRow(recording, at);
@@ -13,7 +13,7 @@ export function placeAfter({ events }: Timeline, recording: Recording, playhead:
 }
 
 /** @param before exclusive, so that the decision currently shown is not found again */
-export function placeBefore({ events }: Timeline, recording: Recording, before: number): number {
+export function previousStepTime({ events }: Timeline, recording: Recording, before: number): number {
   const eventTime = events.findLast(({ time }) => time < before)?.time ?? 0;
   for (let at = rowsUpTo(recording, before - 1) - 1; at >= recording.first; at--) {
     const row = recordedRow(recording, at);

@@ -1,51 +1,51 @@
 /** Buffers the trace received from the bus, and projects it to the frame at the playhead. */
 import {
-  type Chronicle,
-  chronicle,
-  createChronicle,
   createProjector,
   createRecording,
+  createTimelineBuilder,
   type Projector,
   project,
   projectorRevision,
   type Recording,
   record,
+  type TimelineBuilder,
+  updateTimeline,
 } from '../../view/index.ts';
-import { type Clock, restClock, shownFactor } from './playbackClock.ts';
-import type { Opening } from '../shared/runSetup.ts';
 import type { Batch } from '../shared/protocol.ts';
-import { stopAfter } from './annotationStops.ts';
-import { createTeller, type Teller } from './statePublisher.ts';
+import type { RunSetup } from '../shared/runSetup.ts';
+import { nextAnnotationTime } from './annotationStops.ts';
+import { type Clock, displayFactor, resetFrameTiming } from './playbackClock.ts';
+import { createStatePublisher, type StatePublisher } from './statePublisher.ts';
 
-export interface Reel {
+export interface TraceBuffer {
   readonly recording: Recording;
   readonly projector: Projector;
-  readonly history: Chronicle;
-  readonly teller: Teller;
+  readonly history: TimelineBuilder;
+  readonly publisher: StatePublisher;
   playhead(): number;
   /** Appends a batch; a playhead at live follows it. Returns the previous playhead. */
-  take(batch: Batch): number;
+  append(batch: Batch): number;
   movePlayhead(time: number): void;
   /** Moves the playhead, clamped to the recorded range, and publishes the change. */
-  show(time: number): void;
-  stand(): void;
+  seekTo(time: number): void;
+  pause(): void;
   /**
    * Pauses if playback has just reached an annotation.
    *
    * @param before the previous playhead
    */
-  haltAtMark(before: number): void;
+  pauseAtMark(before: number): void;
   /** Whether the playhead has moved since the last call, so that the frame must be redrawn. */
   hasMoved(): boolean;
 }
 
 /** @param names the names of all possible members, by ordinal - 1 */
-export function createReel(setup: Opening, names: readonly string[], clock: Clock): Reel {
+export function createTraceBuffer(setup: RunSetup, names: readonly string[], clock: Clock): TraceBuffer {
   const { members } = setup.scenario;
   const recording = createRecording(members);
   const projector = createProjector(recording, names);
-  const history = createChronicle(members);
-  const publisher = createTeller(
+  const history = createTimelineBuilder(members);
+  const publisher = createStatePublisher(
     {
       phase: 'starting',
       failure: '',
@@ -53,7 +53,7 @@ export function createReel(setup: Opening, names: readonly string[], clock: Cloc
       playing: setup.place?.isPlaying ?? true,
       atLive: true,
       pace: 'auto',
-      factor: shownFactor(clock),
+      factor: displayFactor(clock),
       waiting: [],
       thrown: [],
       proof: 'pending',
@@ -73,33 +73,33 @@ export function createReel(setup: Opening, names: readonly string[], clock: Cloc
   }
 
   function pause(): void {
-    restClock(clock);
-    publisher.stand();
+    resetFrameTiming(clock);
+    publisher.pause();
   }
 
   return {
     recording,
     projector,
     history,
-    teller: publisher,
+    publisher,
     playhead: () => playhead,
-    take(batch) {
+    append(batch) {
       record(recording, batch, batch.now);
-      chronicle(history, recording);
+      updateTimeline(history, recording);
       const before = playhead;
       // Nothing is shown while fast-forwarding to `openAt`, because it would only flicker.
       if (state().atLive && batch.now >= setup.openAt) movePlayhead(batch.now);
       return before;
     },
     movePlayhead,
-    show(time) {
+    seekTo(time) {
       movePlayhead(Math.max(state().missing?.until ?? 0, Math.min(recording.live, time)));
-      publisher.tell({ atLive: playhead >= recording.live });
+      publisher.publish({ atLive: playhead >= recording.live });
     },
-    stand: pause,
-    haltAtMark(before) {
+    pause,
+    pauseAtMark(before) {
       const { phase, playing, about } = state();
-      if (phase === 'ready' && playing && playhead > before && stopAfter(about.marks, playhead - 1) === playhead) pause();
+      if (phase === 'ready' && playing && playhead > before && nextAnnotationTime(about.marks, playhead - 1) === playhead) pause();
     },
     hasMoved() {
       const moved = isStale;

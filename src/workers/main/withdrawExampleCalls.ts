@@ -4,7 +4,7 @@ import type { Action } from '../../sim/index.ts';
 import type { BusControl } from '../shared/protocol.ts';
 
 /** @param examples calls up to this number are examples; those that have not started by the first action are withdrawn */
-export function actWithoutExamples(bus: Remote<BusControl>, examples: number): (action: Action) => Promise<unknown> {
+export function withdrawExamplesOnFirstAction(bus: Remote<BusControl>, examples: number): (action: Action) => Promise<unknown> {
   let withdrawn: Promise<void> | undefined;
   return (action) => {
     withdrawn ??= bus.withdrawCalls(examples);

@@ -1,18 +1,27 @@
 /** The member worker: runs one host and serves requests from the bus. It knows only its own config and disk. */
 import { unpack } from '../../base/index.ts';
-import { bootHost, ETCD_RULES, type Host, type HostConfig, hostDigest, hostOf, runHost, type StoredHost } from '../../sim/index.ts';
+import {
+  bootHost,
+  deserializeHost,
+  ETCD_RULES,
+  type Host,
+  type HostConfig,
+  hostDigest,
+  runHost,
+  type SerializedHost,
+} from '../../sim/index.ts';
 import { readCheckpoint } from '../shared/checkpoint.ts';
-import type { MemberAnswer, MemberOrder, SentHostConfig } from '../shared/protocol.ts';
-import { refuseTime, show } from '../shared/validateMessages.ts';
+import type { MemberRequest, MemberResponse, SentHostConfig } from '../shared/protocol.ts';
+import { formatValue, validateTime } from '../shared/validateMessages.ts';
 
 /**
  * @param respond posts a response to the bus
  * @returns the handler of incoming requests
  */
-export function startMember(respond: (message: MemberAnswer) => void): (message: unknown) => void {
+export function startMember(respond: (message: MemberResponse) => void): (message: unknown) => void {
   let host: Host | undefined;
 
-  function handle(request: MemberOrder): MemberAnswer {
+  function handle(request: MemberRequest): MemberResponse {
     const { number } = request;
     switch (request.type) {
       case 'boot': {
@@ -21,32 +30,33 @@ export function startMember(respond: (message: MemberAnswer) => void): (message:
         return { type: 'result', number, result: boot.result };
       }
       case 'goOn':
-        host = hostOf(readCheckpoint(request.from).host(request.member));
+        host = deserializeHost(readCheckpoint(request.from).host(request.member));
         return { type: 'ready', number };
       case 'takeOver':
-        host = hostOf(unpack(request.host)(0) as StoredHost); // the bus packed a stored host
+        host = deserializeHost(unpack(request.host)(0) as SerializedHost); // the bus packed a stored host
         return { type: 'ready', number };
       case 'run': {
         if (host === undefined) return { type: 'refused', number, reason: 'a member is run before it has booted' };
-        const problem = refuseTime(request.until, host.nextTick);
+        const problem = validateTime(request.until, host.nextTick);
         if (problem !== undefined) return { type: 'refused', number, reason: problem };
         return { type: 'result', number, result: runHost(host, request.until, request.deliveries) };
       }
       case 'digest':
         return { type: 'digest', number, digest: host === undefined ? '' : hostDigest(host) };
       default:
-        return { type: 'refused', number, reason: `unknown order ${show(request)}` };
+        return { type: 'refused', number, reason: `unknown order ${formatValue(request)}` };
     }
   }
 
   return (message) => {
     const number = numberOf(message);
-    if (number === undefined) return respond({ type: 'refused', number: 0, reason: `an order has a number, not ${show(message)}` });
+    if (number === undefined)
+      return respond({ type: 'refused', number: 0, reason: `an order has a number, not ${formatValue(message)}` });
     try {
-      respond(handle(message as MemberOrder)); // only the bus posts to this worker
+      respond(handle(message as MemberRequest)); // only the bus posts to this worker
     } catch (error) {
       // A member's own exceptions are part of its result. This one means a malformed request, and the bus still awaits a response.
-      respond({ type: 'refused', number, reason: error instanceof Error ? (error.stack ?? error.message) : show(error) });
+      respond({ type: 'refused', number, reason: error instanceof Error ? (error.stack ?? error.message) : formatValue(error) });
     }
   };
 }

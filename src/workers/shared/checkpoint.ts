@@ -1,18 +1,18 @@
 /** Serializes a run in mid-execution as a checkpoint. It is packed in parts, so that each thread deserializes only its own. */
 import { type Packed, pack, unpack } from '../../base/index.ts';
 import {
-  type ClientNews,
+  type ClientNotification,
   type EndedWatch,
   type History,
   type InlineRun,
+  type MemberException,
+  type SerializedHost,
+  type SerializedKernel,
   type SimTime,
-  type StoredHost,
-  type StoredKernel,
-  storedRun,
-  type Thrown,
+  serializeCluster,
   traceDigest,
 } from '../../sim/index.ts';
-import type { Picture } from '../../view/index.ts';
+import type { ViewCheckpoint } from '../../view/index.ts';
 import { ENGINE_ID } from './engineId.ts';
 
 /** Plain data that can be stored and posted. A run resumes from it through `RunSetup.from`. */
@@ -31,11 +31,11 @@ export interface Checkpoint {
 }
 
 /** The main thread's part. */
-export interface ToldPart {
-  readonly picture: Picture;
+export interface PagePart {
+  readonly picture: ViewCheckpoint;
   /** Client notifications of the calls whose console commands will be resumed. */
-  readonly news: readonly ClientNews[];
-  readonly thrown: readonly Thrown[];
+  readonly news: readonly ClientNotification[];
+  readonly thrown: readonly MemberException[];
 }
 
 /** The historian's part: the state that it tracks besides the members. */
@@ -50,8 +50,8 @@ const KERNEL = 1;
 const HISTORY = 2;
 const FIRST_MEMBER = 3;
 
-export function writeCheckpoint(run: InlineRun, page: ToldPart, history: HistoryPart): Checkpoint {
-  const { kernel, hosts } = storedRun(run);
+export function writeCheckpoint(run: InlineRun, page: PagePart, history: HistoryPart): Checkpoint {
+  const { kernel, hosts } = serializeCluster(run);
   return {
     engine: ENGINE_ID,
     at: kernel.now,
@@ -66,9 +66,9 @@ export function writeCheckpoint(run: InlineRun, page: ToldPart, history: History
 export function readCheckpoint({ parts, members }: Checkpoint) {
   const read = unpack(parts);
   return {
-    told: () => read(PAGE) as ToldPart,
-    kernel: () => read(KERNEL) as StoredKernel,
+    told: () => read(PAGE) as PagePart,
+    kernel: () => read(KERNEL) as SerializedKernel,
     history: () => read(HISTORY) as HistoryPart,
-    host: (member: number) => read(FIRST_MEMBER + members.indexOf(member)) as StoredHost,
+    host: (member: number) => read(FIRST_MEMBER + members.indexOf(member)) as SerializedHost,
   };
 }

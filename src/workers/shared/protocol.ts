@@ -1,24 +1,24 @@
 /** All messages between the main thread, the bus, the members and the historian. They must survive structured cloning. */
 import type { Packed } from '../../base/index.ts';
-import type { Known } from '../../console/index.ts';
+import type { CompletionData } from '../../console/index.ts';
 import type { DiskRecord } from '../../engine/server/index.ts';
 import type {
   Action,
   ChangeNote,
-  ClientNews,
+  ClientNotification,
   Delivery,
   EntryRecord,
-  FoundingStore,
   HostConfig,
   HostResult,
+  InitialStore,
   JournalEntry,
+  MemberException,
   Pacing,
   RowBatch,
   Scenario,
   SimTime,
   StopAt,
   StoreNote,
-  Thrown,
 } from '../../sim/index.ts';
 import type { LineFilter, PastLeases, PastLines, PastStore, PastWatches } from '../../view/index.ts';
 import type { Checkpoint } from './checkpoint.ts';
@@ -27,7 +27,7 @@ import type { Checkpoint } from './checkpoint.ts';
 export type WorkerRole = 'bus' | 'historian' | `member:${number}`;
 
 /** The first message to the bus and to the historian; it transfers their ports. */
-export interface Greeting {
+export interface WorkerInit {
   /** The port for comlink RPC. */
   readonly control: MessagePort;
   /** The raw port for advances and batches; bus only. */
@@ -35,10 +35,10 @@ export interface Greeting {
 }
 
 /** Tells the bus to resume from the prebuilt state of the default run. */
-export const FIRST_TOLD = 'first told';
+export const FROM_PREBUILT = 'first told';
 
 /** The state that a bus resumes from, if it does not start at time 0. */
-export type Beginning = Checkpoint | typeof FIRST_TOLD;
+export type BusStartState = Checkpoint | typeof FROM_PREBUILT;
 
 /** Page → bus, on the raw port: one at a time, each answered by one {@link Batch}. */
 export interface AdvanceRequest {
@@ -55,8 +55,8 @@ export interface Batch {
   readonly entries: readonly EntryRecord[];
   readonly changes: readonly ChangeNote[];
   readonly stores: readonly StoreNote[];
-  readonly news: readonly ClientNews[];
-  readonly thrown: readonly Thrown[];
+  readonly news: readonly ClientNotification[];
+  readonly thrown: readonly MemberException[];
   /** Digest of the whole trace up to `now`. */
   readonly hash: string;
 }
@@ -69,7 +69,7 @@ export interface BusControl {
    * @param from the state to resume from; `journal` then holds only the later entries
    * @returns the members' initial store
    */
-  start(scenario: Scenario, journal: readonly JournalEntry[], pacing: Pacing, from?: Beginning): Promise<FoundingStore>;
+  start(scenario: Scenario, journal: readonly JournalEntry[], pacing: Pacing, from?: BusStartState): Promise<InitialStore>;
   /** Submits an action as soon as the current advance, if any, has ended. Returns its journal entry. */
   act(action: Action): Promise<JournalEntry>;
   /** Withdraws the calls up to this number that have not started yet. */
@@ -88,9 +88,9 @@ export interface HistorianControl {
    * @param entries the journal entries since the previous call
    * @returns the trace digest up to `until`, which equals the bus's unless determinism is broken
    */
-  follow(entries: readonly JournalEntry[], until: SimTime): string;
-  /** Like {@link follow}, but replays the next slice of the part before the starting checkpoint. */
-  retrace(entries: readonly JournalEntry[], until: SimTime): { readonly rows: RowBatch; readonly hash: string };
+  replay(entries: readonly JournalEntry[], until: SimTime): string;
+  /** Like {@link replay}, but replays the next slice of the part before the starting checkpoint. */
+  backfill(entries: readonly JournalEntry[], until: SimTime): { readonly rows: RowBatch; readonly hash: string };
   /**
    * The whole run just before `time`.
    *
@@ -116,7 +116,7 @@ export interface HistorianControl {
 }
 
 /** The names that existed at a past moment, each list sorted; ids are formatted as etcdctl prints them. */
-export type PastNames = Omit<Known, 'endpoints' | 'peerUrls'>;
+export type PastNames = Omit<CompletionData, 'endpoints' | 'peerUrls'>;
 
 /** A member's store at a past moment. */
 export interface PastMember {
@@ -138,7 +138,7 @@ export type SentHostConfig = Omit<HostConfig, 'member'> & {
 };
 
 /** Bus → member; each is answered by one {@link MemberResponse} with the same number. */
-export type MemberOrder =
+export type MemberRequest =
   | {
       readonly type: 'boot';
       readonly number: number;
@@ -153,7 +153,7 @@ export type MemberOrder =
   | { readonly type: 'takeOver'; readonly number: number; readonly host: Packed }
   | { readonly type: 'digest'; readonly number: number };
 
-export type MemberAnswer =
+export type MemberResponse =
   | { readonly type: 'result'; readonly number: number; readonly result: HostResult }
   | { readonly type: 'digest'; readonly number: number; readonly digest: string }
   | { readonly type: 'ready'; readonly number: number }

@@ -4,7 +4,7 @@
  */
 import { type Bytes, utf8Encode, ZERO_ID } from '../../base/index.ts';
 import type { RestoreOptions } from '../../engine/server/index.ts';
-import type { KeptRun, Place } from '../../runs/index.ts';
+import type { Place, SavedRun } from '../../runs/index.ts';
 import {
   type Action,
   freshScenario,
@@ -18,7 +18,7 @@ import {
 import type { Checkpoint } from './checkpoint.ts';
 import type { Batch } from './protocol.ts';
 
-export interface Opening {
+export interface RunSetup {
   readonly scenario: Scenario;
   readonly journal: readonly JournalEntry[];
   /** Virtual time at which the page opens. */
@@ -30,7 +30,7 @@ export interface Opening {
   /** How the bus schedules work. It does not affect the result. */
   readonly pacing: Pacing;
   /** Title and annotations of a saved run. */
-  readonly about?: About;
+  readonly about?: RunAnnotations;
   /** Playback position of a saved run. Omitted: at its end, playing. */
   readonly place?: Place;
   /** Actions that were pending when the run was saved. */
@@ -40,11 +40,11 @@ export interface Opening {
   /** A checkpoint of the same run to resume from. If it does not match, the run is replayed from the start. */
   readonly from?: Checkpoint | undefined;
   /** The prebuilt batch up to `openAt`, if there is one. It is shown while the bus starts. */
-  readonly told?: Batch | undefined;
+  readonly prebuiltBatch?: Batch | undefined;
 }
 
 /** The run shown when the URL selects no other. */
-export const FIRST_RUN = { members: 5, seed: 1 } as const;
+export const DEFAULT_RUN = { members: 5, seed: 1 } as const;
 
 /** The example puts. The last one starts just after the page opens. */
 const EXAMPLE_PUTS: readonly { readonly at: SimTime; readonly key: string; readonly value: string }[] = [
@@ -55,7 +55,7 @@ const EXAMPLE_PUTS: readonly { readonly at: SimTime; readonly key: string; reado
 const OPEN_AT = 4_100 * MILLISECOND;
 
 /** @param members 1 … 9 @param quotaBytes of each member's store; 0 = etcd's default */
-export function openingOf(members: number, seed: number, quotaBytes = 0): Opening {
+export function freshRunSetup(members: number, seed: number, quotaBytes = 0): RunSetup {
   const journal = EXAMPLE_PUTS.map(
     ({ at, key, value }, i): JournalEntry => ({
       at,
@@ -95,22 +95,22 @@ export function openingOf(members: number, seed: number, quotaBytes = 0): Openin
  *
  * @param snapshot a valid snapshot file
  */
-export function restoredOpening(
+export function restoredRunSetup(
   members: number,
   seed: number,
   snapshot: Bytes,
   restoreOptions: RestoreOptions,
   quotaBytes = 0,
-): Opening {
+): RunSetup {
   const scenario: Scenario = { ...freshScenario(members, seed), boot: 'etcd', snapshot, restoreOptions, quotaBytes };
   return { scenario, journal: [], openAt: 1, nextCall: 1, exampleCalls: 0, pacing: 'horizons' };
 }
 
 /** A run's title and annotations. They do not affect the simulation. */
-export type About = Pick<KeptRun, 'title' | 'marks'>;
+export type RunAnnotations = Pick<SavedRun, 'title' | 'marks'>;
 
 /** The example puts that the page itself added to a run. */
-export interface Examples {
+export interface ExampleCalls {
   readonly exampleCalls: number;
   /** Those that have not been executed yet. */
   readonly planned: readonly JournalEntry[];
@@ -121,8 +121,8 @@ export interface Examples {
  *
  * @param hasActed the user has acted, which cancels the remaining example puts
  */
-export function plannedOf(
-  { journal, exampleCalls }: Pick<Opening, 'journal' | 'exampleCalls'>,
+export function plannedEntries(
+  { journal, exampleCalls }: Pick<RunSetup, 'journal' | 'exampleCalls'>,
   now: SimTime,
   hasActed: boolean,
 ): readonly JournalEntry[] {
@@ -135,11 +135,11 @@ export function plannedOf(
  *
  * @param from see {@link RunSetup.from}
  */
-export function keptOpening(
-  { title, marks, scenario, journal, end, place, consoles }: KeptRun,
-  { exampleCalls, planned }: Examples = { exampleCalls: 0, planned: [] },
+export function savedRunSetup(
+  { title, marks, scenario, journal, end, place, consoles }: SavedRun,
+  { exampleCalls, planned }: ExampleCalls = { exampleCalls: 0, planned: [] },
   from?: Checkpoint,
-): Opening {
+): RunSetup {
   const calls = journal.map(({ action }) => (action.type === 'call' ? action.call : 0));
   return {
     scenario,

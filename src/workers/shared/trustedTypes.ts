@@ -13,7 +13,7 @@ interface TrustedTypesScope {
   };
 }
 
-export function trustOwnWorkers(): void {
+export function installTrustedTypesPolicy(): void {
   // A window or a worker; the DOM library lacks `trustedTypes`.
   const { location, trustedTypes } = globalThis as unknown as TrustedTypesScope;
   if (trustedTypes === undefined || trustedTypes.defaultPolicy !== null) return;

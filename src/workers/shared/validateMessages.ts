@@ -9,19 +9,19 @@ import { type Action, SECOND, type SimTime } from '../../sim/index.ts';
 const MAX_ADVANCE: SimTime = 3_600 * SECOND;
 
 /** Validates the end time of an advance that starts at `now`. */
-export function refuseTime(until: unknown, now: SimTime): string | undefined {
+export function validateTime(until: unknown, now: SimTime): string | undefined {
   if (!Number.isSafeInteger(until) || (until as number) < 0)
-    return `a time is a whole number of microseconds from 0, not ${show(until)}`;
-  if ((until as number) > now + MAX_ADVANCE) return `an advance goes an hour at most, from ${now} not to ${show(until)}`;
+    return `a time is a whole number of microseconds from 0, not ${formatValue(until)}`;
+  if ((until as number) > now + MAX_ADVANCE) return `an advance goes an hour at most, from ${now} not to ${formatValue(until)}`;
   return undefined;
 }
 
-export function refuseAdvance(message: unknown, now: SimTime): string | undefined {
-  if (!isRecord(message)) return `an advance says how far, not ${show(message)}`;
+export function validateAdvance(message: unknown, now: SimTime): string | undefined {
+  if (!isRecord(message)) return `an advance says how far, not ${formatValue(message)}`;
   const { stop } = message;
   if (stop !== undefined && stop !== 'decision' && stop !== 'heartbeat' && stop !== 'row')
-    return `an advance stops at a decision, a heartbeat or a row, not at ${show(stop)}`;
-  return refuseTime(message.until, now);
+    return `an advance stops at a decision, a heartbeat or a row, not at ${formatValue(stop)}`;
+  return validateTime(message.until, now);
 }
 
 /**
@@ -29,8 +29,8 @@ export function refuseAdvance(message: unknown, now: SimTime): string | undefine
  *
  * @param maxMembers the highest ordinal that a member can have
  */
-export function refuseAction(given: unknown, maxMembers: number): string | undefined {
-  if (!isRecord(given)) return `an action is a record, not ${show(given)}`;
+export function validateAction(given: unknown, maxMembers: number): string | undefined {
+  if (!isRecord(given)) return `an action is a record, not ${formatValue(given)}`;
   const isOrdinal = (value: unknown) => Number.isInteger(value) && (value as number) >= 1 && (value as number) <= maxMembers;
   const { type } = given as { readonly type: Action['type'] }; // any other value reaches the default case
   switch (type) {
@@ -38,38 +38,41 @@ export function refuseAction(given: unknown, maxMembers: number): string | undef
     case 'restart':
     case 'pause':
     case 'resume':
-      return isOrdinal(given.member) ? undefined : `a member is a number from 1 to ${maxMembers}, not ${show(given.member)}`;
+      return isOrdinal(given.member) ? undefined : `a member is a number from 1 to ${maxMembers}, not ${formatValue(given.member)}`;
     case 'electionTimeout': {
       const { members } = given;
       return Array.isArray(members) && members.every(isOrdinal)
         ? undefined
-        : `members are numbers from 1 to ${maxMembers}, not ${show(members)}`;
+        : `members are numbers from 1 to ${maxMembers}, not ${formatValue(members)}`;
     }
     case 'cut':
     case 'heal':
     case 'slow': {
       const { links, cause, latency } = given;
       if (type === 'slow' && latency !== undefined && !isCount(latency))
-        return `a latency is a number of microseconds from 1, not ${show(latency)}`;
-      if (type !== 'slow' && typeof cause !== 'string') return `a ${type} has a cause, not ${show(cause)}`;
+        return `a latency is a number of microseconds from 1, not ${formatValue(latency)}`;
+      if (type !== 'slow' && typeof cause !== 'string') return `a ${type} has a cause, not ${formatValue(cause)}`;
       const isLink = (link: unknown) =>
         Array.isArray(link) && link.length === 2 && isOrdinal(link[0]) && isOrdinal(link[1]) && link[0] !== link[1];
-      return Array.isArray(links) && links.every(isLink) ? undefined : `links are pairs of two members, not ${show(links)}`;
+      return Array.isArray(links) && links.every(isLink) ? undefined : `links are pairs of two members, not ${formatValue(links)}`;
     }
     case 'call': {
       const { client, call, endpoints, request, timeout } = given;
-      if (!isCount(client) || !isCount(call)) return `a client and its call have numbers from 1, not ${show([client, call])}`;
+      if (!isCount(client) || !isCount(call))
+        return `a client and its call have numbers from 1, not ${formatValue([client, call])}`;
       if (!Array.isArray(endpoints) || !endpoints.every((endpoint) => endpoint === 0 || isOrdinal(endpoint)))
-        return `endpoints are numbers from 0 to ${maxMembers}, not ${show(endpoints)}`;
-      if (!isRecord(request) || typeof request.type !== 'string') return `a request has a type, not ${show(request)}`;
+        return `endpoints are numbers from 0 to ${maxMembers}, not ${formatValue(endpoints)}`;
+      if (!isRecord(request) || typeof request.type !== 'string') return `a request has a type, not ${formatValue(request)}`;
       for (const field of BYTES_FIELDS) {
-        if (field in request && !isBytes(request[field])) return `a request's ${field} is bytes, not ${show(request[field])}`;
+        if (field in request && !isBytes(request[field]))
+          return `a request's ${field} is bytes, not ${formatValue(request[field])}`;
       }
-      if (timeout !== undefined && !isCount(timeout)) return `a timeout is a number of microseconds from 1, not ${show(timeout)}`;
+      if (timeout !== undefined && !isCount(timeout))
+        return `a timeout is a number of microseconds from 1, not ${formatValue(timeout)}`;
       return undefined;
     }
     case 'cancel':
-      return isCount(given.call) ? undefined : `a call has a number from 1, not ${show(given.call)}`;
+      return isCount(given.call) ? undefined : `a call has a number from 1, not ${formatValue(given.call)}`;
     default:
       return unknownType(type);
   }
@@ -77,7 +80,7 @@ export function refuseAction(given: unknown, maxMembers: number): string | undef
 
 /** Takes `never`, so that an action type without a case above fails to compile. */
 function unknownType(type: never): string {
-  return `an action of a type that there is, not ${show(type)}`;
+  return `an action of a type that there is, not ${formatValue(type)}`;
 }
 
 function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
@@ -89,7 +92,7 @@ function isCount(value: unknown): boolean {
 }
 
 /** Formats any value for an error message, in at most 120 characters. */
-export function show(value: unknown): string {
+export function formatValue(value: unknown): string {
   try {
     const text =
       typeof value === 'string' ? JSON.stringify(value) : typeof value === 'object' ? JSON.stringify(value) : String(value);

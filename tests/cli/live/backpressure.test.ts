@@ -7,7 +7,7 @@ import type { AddressInfo } from 'node:net';
 import { Readable } from 'node:stream';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { WebSocket } from 'ws';
-import { CHANNEL_PATH, createChannel, openTarget, serveTarget } from '../../../src/channel/index.ts';
+import { CHANNEL_PATH, createChannel, openRemoteTarget, serveTarget } from '../../../src/channel/index.ts';
 import { openCluster, type RealCluster } from '../../../src/cli/live/cluster.ts';
 import { type Server, serve } from '../../../src/cli/page/serve.ts';
 import { type ConsoleTarget, rangeRequest, type StreamEvent, type UnaryRequest } from '../../../src/console/index.ts';
@@ -74,7 +74,7 @@ async function openPage(): Promise<{ readonly socket: WebSocket; readonly target
   const channel = createChannel('page', socket);
   socket.on('message', (text) => channel.receive(String(text)));
   await new Promise((fulfil) => socket.on('open', fulfil));
-  return { socket, target: openTarget(channel, 'live', undefined).target };
+  return { socket, target: openRemoteTarget(channel, 'live', undefined).target };
 }
 
 function ask(target: ConsoleTarget, request: UnaryRequest): Promise<string> {

@@ -6,8 +6,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { ACCESS_OPTIONS, bareAddress, readAccess } from '../../../src/cli/live/connectionConfig.ts';
-import { parseWords } from '../../../src/cli/shared/options.ts';
+import { bareAddress, CONNECTION_OPTIONS, readConnectionConfig } from '../../../src/cli/live/connectionConfig.ts';
+import { parseCommandLine } from '../../../src/cli/shared/options.ts';
 
 test('an endpoint needs a valid port', () => {
   expect(bareAddress('https://127.0.0.1:65535/')).toBe('127.0.0.1:65535');
@@ -26,7 +26,7 @@ test('TLS files must have the right content, and the key must match the certific
     const other = (locked: object) => String(privateKey.export({ type: 'pkcs8', format: 'pem', ...locked }));
     const [key, locked] = [file('key', other({})), file('locked', other({ cipher: 'aes-256-cbc', passphrase: 'secret' }))];
     const read = async (...words: readonly string[]) =>
-      (await readAccess(parseWords(['--endpoints=127.0.0.1:1', ...words], ACCESS_OPTIONS), {})).security;
+      (await readConnectionConfig(parseCommandLine(['--endpoints=127.0.0.1:1', ...words], CONNECTION_OPTIONS), {})).security;
     expect(Object.keys((await read(`--cacert=${both}`, `--cert=${both}`, `--key=${both}`)) ?? {})).toContain('key');
     await expect(read(`--cacert=${file('text', 'hello')}`)).rejects.toThrow('text is not in PEM');
     await expect(read(`--cacert=${key}`)).rejects.toThrow('key holds no certificate');

@@ -9,10 +9,10 @@ import { createServer, type TlsOptions } from 'node:tls';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { utf8Encode, ZERO_ID } from '../../../src/base/index.ts';
 import { openCluster, type RealCluster } from '../../../src/cli/live/cluster.ts';
-import { greet } from '../../../src/cli/live/preflight.ts';
-import type { Security } from '../../../src/cli/live/grpcConnection.ts';
-import { foundRun } from '../../../src/cli/serve/initialRun.ts';
+import type { TlsConfig } from '../../../src/cli/live/grpcConnection.ts';
+import { preflight } from '../../../src/cli/live/preflight.ts';
 import { type LiveCluster, startCluster } from '../../../src/cli/serve/cluster.ts';
+import { createServedRun } from '../../../src/cli/serve/initialRun.ts';
 import { openPort } from '../../../src/cli/serve/port.ts';
 import { endpointAt } from '../../../src/cli/serve/ports.ts';
 import { type Server, startServer } from '../../../src/cli/serve/server.ts';
@@ -20,7 +20,7 @@ import { type ConsoleTarget, collectRun, compileLine, etcdctl } from '../../../s
 import type { StreamResponse } from '../../../src/engine/server/index.ts';
 
 const PEM = readFileSync(new URL('member.pem', import.meta.url));
-const CHECKED: Security = { ca: PEM, isUnchecked: false };
+const CHECKED: TlsConfig = { ca: PEM, skipVerify: false };
 
 let server: Server;
 let twin: LiveCluster;
@@ -29,7 +29,7 @@ const closing: (() => void)[] = [];
 beforeAll(async () => {
   server = await startServer({ members: 3, port: 0, seed: 1 });
   const clientPorts = server.endpoints.map((endpoint) => Number(endpoint.split(':')[1]));
-  const run = foundRun({ members: 3, seed: 1, clientPorts, snapshot: undefined });
+  const run = createServedRun({ members: 3, seed: 1, clientPorts, snapshot: undefined });
   twin = startCluster(run, { ordinalOf: (endpoint) => server.endpoints.indexOf(endpoint) + 1, placeOf: () => 0 });
 });
 
@@ -39,7 +39,7 @@ afterAll(async () => {
   await server.close();
 });
 
-function open(endpoints: readonly string[], security?: Security, login?: { name: string; password: string }): RealCluster {
+function open(endpoints: readonly string[], security?: TlsConfig, login?: { name: string; password: string }): RealCluster {
   const cluster = openCluster({ endpoints, security, login });
   closing.push(cluster.close);
   return cluster;
@@ -133,15 +133,17 @@ describe('etcdctl', () => {
     const login = { name: 'admin', password: 'pw' };
     const access = { endpoints: server.endpoints, security: undefined, login };
     const cluster = open(server.endpoints, undefined, login);
-    expect(await greet(cluster, access)).toEqual([]);
+    expect(await preflight(cluster, access)).toEqual([]);
     const target = cluster.connect();
     expect(await run(target, ['put', 'mine', 'x'])).toEqual({ stdout: 'OK\n', stderr: '', code: 0 });
     // Permissions have changed, so etcd rejects older tokens.
     await run(target, ['role', 'add', 'other']);
     expect(await run(target, ['get', 'mine'])).toEqual({ stdout: 'mine\nx\n', stderr: '', code: 0 });
-    await expect(greet(open(server.endpoints), { ...access, login: undefined })).rejects.toThrow('--user NAME');
+    await expect(preflight(open(server.endpoints), { ...access, login: undefined })).rejects.toThrow('--user NAME');
     const wrong = { ...access, login: { name: 'admin', password: 'no' } };
-    await expect(greet(open(server.endpoints, undefined, wrong.login), wrong)).rejects.toThrow('--user or the password is wrong');
+    await expect(preflight(open(server.endpoints, undefined, wrong.login), wrong)).rejects.toThrow(
+      '--user or the password is wrong',
+    );
     expect((await run(target, ['auth', 'disable'])).code).toBe(0);
   });
 });
@@ -166,7 +168,7 @@ it('reopens a watch with a new token when etcd 3.4 reports an expired one as per
       return { id: undefined, cancel: () => undefined };
     },
   };
-  const port = await openPort(0, endpointAt, () => ({ target: old, leave: () => undefined }));
+  const port = await openPort(0, endpointAt, () => ({ target: old, close: () => undefined }));
   closing.push(() => void port.close());
   const endpoint = endpointAt(port.port);
   const target = open([endpoint], undefined, { name: 'root', password: 'pw' }).connect();
@@ -216,10 +218,10 @@ async function behindTls(options: TlsOptions = {}): Promise<string> {
 }
 
 /** The preflight's complaint; '' if there is none. */
-async function complaint(endpoints: readonly string[], security?: Security): Promise<string> {
+async function complaint(endpoints: readonly string[], security?: TlsConfig): Promise<string> {
   const access = { endpoints, security, login: undefined };
   try {
-    return (await greet(open(endpoints, security), access)).join('\n');
+    return (await preflight(open(endpoints, security), access)).join('\n');
   } catch (error) {
     return (error as Error).message;
   }
@@ -229,11 +231,11 @@ describe('a connection problem is reported with the flag that fixes it', () => {
   it('certificates', async () => {
     const endpoint = await behindTls();
     expect(await complaint([endpoint], CHECKED)).toBe('');
-    expect(await complaint([endpoint], { isUnchecked: true })).toBe('');
+    expect(await complaint([endpoint], { skipVerify: true })).toBe('');
     expect(await complaint([endpoint.replace('127.0.0.1', 'localhost')], CHECKED)).toContain(
       'is for 127.0.0.1: use one of its names in --endpoints',
     );
-    expect(await complaint([endpoint], { isUnchecked: false })).toMatch(/is not trusted.*--cacert FILE/);
+    expect(await complaint([endpoint], { skipVerify: false })).toMatch(/is not trusted.*--cacert FILE/);
     expect(await complaint([endpoint])).toMatch(/without TLS.*https:\/\/.*--cacert FILE/);
     expect(await complaint([server.endpoints[0] ?? ''], CHECKED)).toMatch(/does not use TLS/);
     const strict = await behindTls({ requestCert: true, rejectUnauthorized: true, ca: PEM });
@@ -255,17 +257,17 @@ describe('a connection problem is reported with the flag that fixes it', () => {
         });
       },
     };
-    const port = await openPort(0, endpointAt, () => ({ target: old, leave: () => undefined }));
+    const port = await openPort(0, endpointAt, () => ({ target: old, close: () => undefined }));
     closing.push(() => void port.close());
     expect(await complaint([endpointAt(port.port)])).toMatch(/is etcd 3.3.27: 3.4 or later/);
   });
 
   it('a closed port, alone or among working endpoints', async () => {
     const [gone = '', ...others] = server.endpoints;
-    await server.obey('stop 1');
+    await server.execute('stop 1');
     expect(await complaint([gone])).toMatch(/connection refused at .*--endpoints/);
     expect(await complaint([gone, ...others])).toMatch(/^connection refused at \S+ .*$/);
-    await server.obey('start 1');
+    await server.execute('start 1');
   });
 });
 
@@ -279,7 +281,7 @@ describe('a learner first in --endpoints', () => {
     const [voter = ''] = own.endpoints;
     const target = open([voter]).connect();
     await run(target, [`--endpoints=${voter}`, 'member', 'add', 'n2', '--learner', '--peer-urls=http://n2:2380']);
-    const status = async () => JSON.stringify(await own.obey('status'));
+    const status = async () => JSON.stringify(await own.execute('status'));
     await vi.waitUntil(async () => /"n2","endpoint":"[^"]+","state":"running"/.test(await status()), 60_000);
     endpoints = [/"n2","endpoint":"([^"]+)"/.exec(await status())?.[1] ?? '', voter];
     const refusal = async () => (await run(open(endpoints).connect(), [`--endpoints=${endpoints[0]}`, 'put', 'a', 'b'])).stderr;
@@ -297,7 +299,7 @@ describe('a learner first in --endpoints', () => {
   });
 
   it('is skipped when authenticating', async () => {
-    expect(await greet(open(endpoints, undefined, login), { endpoints, security: undefined, login })).toEqual([]);
+    expect(await preflight(open(endpoints, undefined, login), { endpoints, security: undefined, login })).toEqual([]);
   });
 });
 

@@ -15,8 +15,8 @@ import { tabPorts } from '../../../src/cli/serve/tab.ts';
 const echo: Service = (greeting, line) => {
   line.send(greeting);
   return {
-    take: (message) => (message === 'end' ? line.end('asked') : line.send(message)),
-    ended: (why) => heard.push(why),
+    onMessage: (message) => (message === 'end' ? line.end('asked') : line.send(message)),
+    onEnd: (why) => heard.push(why),
   };
 };
 /** The reasons with which the server's subchannels ended. */
@@ -66,7 +66,7 @@ function connect(key: string, { host = own().host, origin = `http://${host}` }: 
     socket.on('open', () => fulfil(channel));
     socket.on('error', () => undefined);
     socket.on('close', () => {
-      channel.lose();
+      channel.onSocketClose();
       fulfil(undefined);
     });
   });
@@ -83,8 +83,8 @@ function collect(channel: Channel, service: string, messages: readonly unknown[]
   return new Promise((fulfil) => {
     const came: unknown[] = [];
     const line = channel.open(service, 'hello', {
-      take: (message) => came.push(message),
-      ended: (why) => fulfil([...came, { why }]),
+      onMessage: (message) => came.push(message),
+      onEnd: (why) => fulfil([...came, { why }]),
     });
     for (const message of messages) line.send(message);
   });
@@ -147,7 +147,7 @@ describe('subchannels', () => {
     const greeted = new Promise<void>((fulfil) => {
       isThere = fulfil;
     });
-    const ended = new Promise((fulfil) => page.open('echo', 'hello', { take: isThere, ended: fulfil }));
+    const ended = new Promise((fulfil) => page.open('echo', 'hello', { onMessage: isThere, onEnd: fulfil }));
     await greeted;
     page.close();
     expect(await ended).toBe(LOST);

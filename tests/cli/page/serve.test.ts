@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { type Server, serve, serveNear } from '../../../src/cli/page/serve.ts';
+import { type Server, serve, serveWithFallbackPort } from '../../../src/cli/page/serve.ts';
 
 let folder: string;
 let server: Server;
@@ -61,12 +61,12 @@ describe('existing files', () => {
 
   it('are served at the requested port, or at another if it is taken', async () => {
     const root = join(folder, 'dist');
-    const first = await serveNear(0, { root });
-    const second = await serveNear(first.port, { root });
+    const first = await serveWithFallbackPort(0, { root });
+    const second = await serveWithFallbackPort(first.port, { root });
     expect(second.port).not.toBe(first.port);
     expect((await send(second, '/')).status).toBe(200);
     await Promise.all([first.close(), second.close()]);
-    const again = await serveNear(first.port, { root });
+    const again = await serveWithFallbackPort(first.port, { root });
     await again.close();
     expect(again.url).toBe(first.url);
   });

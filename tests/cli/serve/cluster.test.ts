@@ -1,11 +1,11 @@
 // The member states that a served cluster reports to its ports.
 // @module-tag long
 import { expect, it } from 'vitest';
-import { foundRun } from '../../../src/cli/serve/initialRun.ts';
 import { startCluster } from '../../../src/cli/serve/cluster.ts';
+import { createServedRun } from '../../../src/cli/serve/initialRun.ts';
 
 it('serves no client until a quorum has published the member', async () => {
-  const run = foundRun({ members: 2, seed: 1, clientPorts: [1, 2], snapshot: undefined });
+  const run = createServedRun({ members: 2, seed: 1, clientPorts: [1, 2], snapshot: undefined });
   const cluster = startCluster(run, { ordinalOf: () => 0, placeOf: () => 0 });
   const heard: string[] = [];
   const bothAreUp = new Promise<void>((fulfil) => {

@@ -1,8 +1,8 @@
 // The auto-compaction flags are parsed as in etcd, and take effect in a served cluster.
 import { expect, test } from 'vitest';
 import { ZERO_ID } from '../../../src/base/index.ts';
-import { foundRun } from '../../../src/cli/serve/initialRun.ts';
 import { autoCompactionOf } from '../../../src/cli/serve/compaction.ts';
+import { createServedRun } from '../../../src/cli/serve/initialRun.ts';
 import { actInline, advanceInline, SECOND } from '../../../src/sim/index.ts';
 
 test.each([
@@ -25,7 +25,7 @@ test.each([
 });
 
 test('members compact automatically', () => {
-  const run = foundRun({
+  const run = createServedRun({
     members: 1,
     seed: 1,
     clientPorts: [1],

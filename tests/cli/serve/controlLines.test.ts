@@ -1,10 +1,10 @@
 // Parsing of control lines, and the errors for invalid ones.
 import { expect, test } from 'vitest';
-import type { Scene } from '../../../src/cli/serve/controlContext.ts';
-import { readOrder, WORDS } from '../../../src/cli/serve/controlLines.ts';
+import type { ControlContext } from '../../../src/cli/serve/controlContext.ts';
+import { CONTROL_HELP, parseControlLine } from '../../../src/cli/serve/controlLines.ts';
 
 /** Three members; the link from n1 to n2 is cut, and the one back is slow. */
-const SCENE: Scene = {
+const SCENE: ControlContext = {
   members: [1, 2, 3],
   leader: 3,
   isCut: (from, to) => from === 1 && to === 2,
@@ -52,7 +52,7 @@ test.each([
   ['seed 7', { ok: true, value: { type: 'reset', seed: 7 } }],
   ['reset', { ok: true, value: { type: 'reset' } }],
 ])('%s', (line, order) => {
-  expect(readOrder(line, SCENE)).toEqual(order);
+  expect(parseControlLine(line, SCENE)).toEqual(order);
 });
 
 test.each([
@@ -60,7 +60,7 @@ test.each([
   ['slow leader 200ms', 4],
   ['slow 1ms', 6],
 ])('%s affects only links between existing members', (line, count) => {
-  const order = readOrder(line, SCENE);
+  const order = parseControlLine(line, SCENE);
   const [action] = order.ok && order.value.type === 'act' ? order.value.actions : [];
   const links = action !== undefined && 'links' in action ? action.links : [];
   expect(links).toHaveLength(count);
@@ -68,7 +68,7 @@ test.each([
 });
 
 test('stop leader fails if there is no leader', () => {
-  expect(readOrder('stop leader', { ...SCENE, leader: 0 })).toEqual({ ok: false, error: 'there is no leader now' });
+  expect(parseControlLine('stop leader', { ...SCENE, leader: 0 })).toEqual({ ok: false, error: 'there is no leader now' });
 });
 
 test.each([
@@ -89,13 +89,13 @@ test.each([
   'time x1000',
   'seed x',
 ])('%s is refused, in one line', (line) => {
-  const order = readOrder(line, SCENE);
+  const order = parseControlLine(line, SCENE);
   expect(order).toEqual({ ok: false, error: expect.stringMatching(/^.{10,}$/) });
 });
 
 test('the error for an unknown command lists the valid ones', () => {
-  const names = WORDS.match(/^[a-z]+/gm) ?? [];
-  const order = readOrder('explode 2', SCENE);
+  const names = CONTROL_HELP.match(/^[a-z]+/gm) ?? [];
+  const order = parseControlLine('explode 2', SCENE);
   expect(order.ok).toBe(false);
   for (const name of [...names, 'start', 'seed']) expect(order).toMatchObject({ error: expect.stringContaining(name) });
 });

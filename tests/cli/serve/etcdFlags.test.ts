@@ -6,12 +6,12 @@ import { expect, onTestFinished, test } from 'vitest';
 import { ETCD_OPTIONS, translateEtcdFlags } from '../../../src/cli/serve/etcdFlags.ts';
 import { clusterSettingsOf, memberOptionsOf } from '../../../src/cli/serve/flags.ts';
 import { startServer } from '../../../src/cli/serve/server.ts';
-import { parseWords } from '../../../src/cli/shared/options.ts';
+import { parseCommandLine } from '../../../src/cli/shared/options.ts';
 
 function read(line: string | readonly string[]) {
   const warnings: string[] = [];
   const known = { ...ETCD_OPTIONS, values: [...ETCD_OPTIONS.values, 'port', 'keep'] };
-  const typed = parseWords(typeof line === 'string' ? line.split(' ') : line, known);
+  const typed = parseCommandLine(typeof line === 'string' ? line.split(' ') : line, known);
   const words = translateEtcdFlags(typed, (warning) => warnings.push(warning));
   expect(words.operands).toEqual([]);
   return {

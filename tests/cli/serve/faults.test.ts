@@ -63,7 +63,7 @@ async function putAtLast(client: GrpcClient, key: string, value: string): Promis
 }
 
 async function leaderOf(server: Server): Promise<number> {
-  const said = (await server.obey('status')) as unknown as { leader: string };
+  const said = (await server.execute('status')) as unknown as { leader: string };
   return Number(said.leader.slice(1));
 }
 
@@ -72,12 +72,12 @@ describe('a control script', () => {
     const server = await start();
     const leader = await leaderOf(server);
     const other = (leader % 3) + 1;
-    await server.obey('time x20');
-    expect(await server.obey(`stop ${leader}`)).toMatchObject({ ok: true });
+    await server.execute('time x20');
+    expect(await server.execute(`stop ${leader}`)).toMatchObject({ ok: true });
     await expect(client(server, leader).ask(RANGE, { 1: 'a' })).rejects.toThrow('-1');
     await putAtLast(client(server, other), 'a', 'x');
     expect(await leaderOf(server)).not.toBe(leader);
-    await server.obey(`start ${leader}`);
+    await server.execute(`start ${leader}`);
     expect((await keyAt(server, leader, 'a')).value).toBe('x');
   });
 
@@ -102,9 +102,9 @@ describe('a control script', () => {
 
   it('isolates the leader and heals: status lists only members, and the run records only effective actions', async () => {
     const server = await start();
-    await server.obey('time x0');
-    for (const line of ['cut leader', 'heal']) expect(await server.obey(line)).toMatchObject({ ok: true });
-    expect(await server.obey('status')).toMatchObject({ members: [{ name: 'n1' }, { name: 'n2' }, { name: 'n3' }] });
+    await server.execute('time x0');
+    for (const line of ['cut leader', 'heal']) expect(await server.execute(line)).toMatchObject({ ok: true });
+    expect(await server.execute('status')).toMatchObject({ members: [{ name: 'n1' }, { name: 'n2' }, { name: 'n3' }] });
     const run = readRunFile(server.save().toString('latin1'));
     expect(run.ok && run.value.run.journal.map(({ action }) => action.type)).toEqual(['cut', 'heal']);
   });
@@ -114,7 +114,7 @@ describe('a control script', () => {
     const asker = client(server, 1);
     // The cluster lags behind the clock, as on a busy machine.
     for (const late = performance.now() + 20; performance.now() < late; );
-    const stood = (await server.obey('time x0')) as unknown as { at: number };
+    const stood = (await server.execute('time x0')) as unknown as { at: number };
     const put = asker.ask(PUT, { 1: 'a', 2: 'x' });
     // On the same connection, so that all earlier requests have arrived.
     const arrive = () => expect(asker.ask('/etcdserverpb.KV/Nothing', {})).rejects.toThrow('unknown method');
@@ -123,8 +123,8 @@ describe('a control script', () => {
     await arrive();
     given.stream.close(8);
     await arrive();
-    expect(await server.obey('status')).toMatchObject({ at: stood.at });
-    await server.obey('time x1');
+    expect(await server.execute('status')).toMatchObject({ at: stood.at });
+    await server.execute('time x1');
     await put;
     expect((await keyAt(server, 1, 'given up')).value).toBeUndefined();
   });
@@ -140,8 +140,8 @@ describe('a control script', () => {
     const before = [WATCH, KEEP_ALIVE].map(open);
     await Promise.all(before.map(({ stream }) => once(stream.session as ClientHttp2Session, 'remoteSettings')));
     await client(server, 1).ask(RANGE, { 1: 'a' }); // by now the other streams have arrived too
-    await server.obey('stop 2');
-    await server.obey('stop 3');
+    await server.execute('stop 2');
+    await server.execute('stop 3');
     expect(await Promise.all(before.map(endOf))).toEqual([NO_LEADER, NO_LEADER]);
     expect(await Promise.all([WATCH, KEEP_ALIVE].map(open).map(endOf))).toEqual([NO_LEADER, NO_LEADER]);
   });
@@ -149,9 +149,9 @@ describe('a control script', () => {
   it('resets the cluster, keeping its addresses', async () => {
     const server = await start({ members: 1 });
     await client(server, 1).ask(PUT, { 1: 'a', 2: 'x' });
-    await server.obey('time x5');
-    expect(await server.obey('seed 7')).toMatchObject({ ok: true });
-    expect(await server.obey('status')).toMatchObject({ seed: 7, pace: 5 });
+    await server.execute('time x5');
+    expect(await server.execute('seed 7')).toMatchObject({ ok: true });
+    expect(await server.execute('status')).toMatchObject({ seed: 7, pace: 5 });
     expect((await keyAt(server, 1, 'a')).value).toBe(undefined);
   });
 });
@@ -184,7 +184,7 @@ describe('recovery', () => {
     const server = await start();
     const { ask } = client(server, 1);
     for (const value of ['x', 'y']) await ask(PUT, { 1: 'a', 2: value });
-    await server.obey('slow 1-2 3ms');
+    await server.execute('slow 1-2 3ms');
     const file = join(folder, 'run.etcdscope.json');
     writeFileSync(file, server.save());
     const other = await start({ run: file });

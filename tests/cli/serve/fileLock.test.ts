@@ -3,12 +3,12 @@ import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { claimFile } from '../../../src/cli/serve/fileLock.ts';
+import { acquireFileLock } from '../../../src/cli/serve/fileLock.ts';
 
 let folder: string;
 /** The start time of each live process. */
 let startTimes: Map<number, string>;
-const claimBy = (pid: number, name = 'kept') => claimFile(join(folder, name), pid, (other) => startTimes.get(other));
+const claimBy = (pid: number, name = 'kept') => acquireFileLock(join(folder, name), pid, (other) => startTimes.get(other));
 
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'etcdscope-claim-'));

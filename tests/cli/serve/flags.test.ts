@@ -2,14 +2,14 @@
 // @module-tag long
 import { expect, test } from 'vitest';
 import { ZERO_ID } from '../../../src/base/index.ts';
-import { foundRun } from '../../../src/cli/serve/initialRun.ts';
 import { ETCD_OPTIONS } from '../../../src/cli/serve/etcdFlags.ts';
 import { memberOptionsOf } from '../../../src/cli/serve/flags.ts';
-import { parseWords } from '../../../src/cli/shared/options.ts';
+import { createServedRun } from '../../../src/cli/serve/initialRun.ts';
+import { parseCommandLine } from '../../../src/cli/shared/options.ts';
 import type { ServerOptions, UnaryRequest } from '../../../src/engine/server/index.ts';
 import { actInline, advanceInline, type InlineRun, leaderInline, SECOND } from '../../../src/sim/index.ts';
 
-const optionsOf = (...words: string[]) => memberOptionsOf(parseWords(words, ETCD_OPTIONS));
+const optionsOf = (...words: string[]) => memberOptionsOf(parseCommandLine(words, ETCD_OPTIONS));
 
 test('flags become options, and absent flags set none', () => {
   expect(optionsOf()).toEqual({});
@@ -22,7 +22,7 @@ test('flags become options, and absent flags set none', () => {
 
 test('failover is as fast as the timeout flags allow', () => {
   const options = optionsOf('--heartbeat-interval=10', '--election-timeout=100');
-  const run = foundRun({ members: 3, seed: 1, clientPorts: [1, 2, 3], options, snapshot: undefined });
+  const run = createServedRun({ members: 3, seed: 1, clientPorts: [1, 2, 3], options, snapshot: undefined });
   const leader = leaderInline(run);
   actInline(run, { type: 'crash', member: leader });
   advanceInline(run, run.kernel.now + SECOND / 2);
@@ -55,7 +55,7 @@ test.each<[string, UnaryRequest, ServerOptions]>([
 });
 
 test('--max-learners limits the number of learners', () => {
-  const run = foundRun({
+  const run = createServedRun({
     members: 3,
     seed: 1,
     clientPorts: [1, 2, 3],
@@ -68,7 +68,7 @@ test('--max-learners limits the number of learners', () => {
 
 /** Sends the request to the leader, just after the others have reconnected to it. */
 function answerTo(request: UnaryRequest, options: ServerOptions): string | undefined {
-  const run = foundRun({ members: 3, seed: 1, clientPorts: [1, 2, 3], options, snapshot: undefined });
+  const run = createServedRun({ members: 3, seed: 1, clientPorts: [1, 2, 3], options, snapshot: undefined });
   const leader = leaderInline(run);
   const others = [1, 2, 3].filter((member) => member !== leader);
   for (const type of ['crash', 'restart'] as const) {

@@ -7,7 +7,7 @@ import { Readable } from 'node:stream';
 import fc from 'fast-check';
 import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
 import { messageField, varint } from '../../../src/base/index.ts';
-import { frame, readFrames } from '../../../src/cli/serve/frames.ts';
+import { encodeFrame, readFrames } from '../../../src/cli/serve/frames.ts';
 import { type Server, startServer } from '../../../src/cli/serve/server.ts';
 import { UNARY_METHODS } from '../../../src/console/gateway/requests.ts';
 import { GRPC_UNARY } from '../../../src/console/grpc/methods.ts';
@@ -49,7 +49,7 @@ beforeAll(async () => {
 
 afterEach(async () => {
   expect(stderr).not.toHaveBeenCalled(); // a port reports there each exception that it catches
-  expect(await server.obey('status')).toMatchObject({ leader: 'n1', members: [{ state: 'running' }] });
+  expect(await server.execute('status')).toMatchObject({ leader: 'n1', members: [{ state: 'running' }] });
 });
 
 afterAll(async () => {
@@ -63,15 +63,15 @@ async function readChunks(chunks: readonly Buffer[]): Promise<readonly unknown[]
   let isOver = false;
   const stream = Readable.from(chunks);
   readFrames(stream, {
-    most: 100,
+    maxSize: 100,
     isGzip: true,
     isOver: () => isOver,
-    take: (message) => heard.push(message),
-    refuse({ code }) {
+    onMessage: (message) => heard.push(message),
+    onError({ code }) {
       isOver = true;
       heard.push(code);
     },
-    end: (isTruncated) => heard.push(isTruncated),
+    onEnd: (isTruncated) => heard.push(isTruncated),
   });
   await once(stream, 'end');
   return heard;
@@ -79,7 +79,7 @@ async function readChunks(chunks: readonly Buffer[]): Promise<readonly unknown[]
 
 test('gRPC frames give the same messages or error however they are chunked', async () => {
   const property = fc.asyncProperty(fc.array(anyBytes), anyBytes, fc.integer({ min: 1, max: 9 }), async (messages, junk, size) => {
-    const bytes = Buffer.concat([...messages.map(frame), Buffer.from(junk, 'latin1')]);
+    const bytes = Buffer.concat([...messages.map(encodeFrame), Buffer.from(junk, 'latin1')]);
     const chunks = Array.from({ length: Math.ceil(bytes.length / size) }, (_, i) => bytes.subarray(i * size, (i + 1) * size));
     const whole = await readChunks([bytes]);
     expect(whole.slice(0, messages.length)).toEqual(messages);
@@ -105,7 +105,7 @@ test('every unary gRPC call ends with a status', async () => {
   const calls = fc.oneof(...methods.map(([path, type]) => fc.tuple(fc.constant(path), anyEncoding(REQUESTS[type], 3))));
   const property = fc.asyncProperty(calls, async ([path, bytes]) => {
     const call = client.open(path);
-    call.stream.end(frame(bytes));
+    call.stream.end(encodeFrame(bytes));
     expect((await call.ended).code).toBeGreaterThanOrEqual(0);
   });
   await fc.assert(property, { ...RUNS, numRuns: 2 * RUNS.numRuns });
@@ -114,9 +114,9 @@ test('every unary gRPC call ends with a status', async () => {
 test('a watch stream survives any requests', async () => {
   const property = fc.asyncProperty(fc.array(anyEncoding(WatchRequest, 2), { maxLength: 4 }), async (requests) => {
     const call = client.open('/etcdserverpb.Watch/Watch');
-    for (const bytes of requests) call.stream.write(frame(bytes));
+    for (const bytes of requests) call.stream.write(encodeFrame(bytes));
     await client.ask('/etcdserverpb.KV/Range', { 1: 'a' });
-    call.stream.end(frame('\xff'));
+    call.stream.end(encodeFrame('\xff'));
     expect((await call.ended).code).toBe(13);
   });
   await fc.assert(property, { ...RUNS, numRuns: RUNS.numRuns / 4 });
@@ -126,7 +126,7 @@ test.each([500, 990, 5_000])('a transaction that is nested %i deep gets a status
   let txn = '';
   for (let i = 0; i < depth; i += 2) txn = messageField(2, messageField(4, txn));
   const call = client.open('/etcdserverpb.KV/Txn');
-  call.stream.end(frame(txn));
+  call.stream.end(encodeFrame(txn));
   expect((await call.ended).code).toBeGreaterThanOrEqual(0);
 });
 

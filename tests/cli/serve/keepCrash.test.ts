@@ -4,8 +4,8 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { FileError, saveRun } from '../../../src/cli/serve/files.ts';
-import { createKeeper } from '../../../src/cli/serve/keepWriter.ts';
-import { readKept } from '../../../src/cli/serve/keepReader.ts';
+import { readKeepFile } from '../../../src/cli/serve/keepReader.ts';
+import { createKeepWriter } from '../../../src/cli/serve/keepWriter.ts';
 import { startServer } from '../../../src/cli/serve/server.ts';
 import { cloneMember, type Member } from '../../../src/engine/server/index.ts';
 import { dial } from './grpcClient.ts';
@@ -62,21 +62,21 @@ test.each([
   const members = history();
   const stores = members.map((member) => {
     const path = join(newFolder(), 'kept');
-    createKeeper(path).keep(member);
-    return readKept(path, () => undefined)?.kv;
+    createKeepWriter(path).persist(member);
+    return readKeepFile(path, () => undefined)?.kv;
   });
   const failed: string[] = [];
   for (let at = 0; ; at++) {
     const folder = newFolder();
     const path = join(folder, 'kept');
     const [first, ...rest] = members;
-    if (first !== undefined) createKeeper(path).keep(first);
-    const keeper = createKeeper(path);
+    if (first !== undefined) createKeepWriter(path).persist(first);
+    const keeper = createKeepWriter(path);
     let acknowledged = 0;
     failAt(at, isKill);
     try {
       for (const member of rest) {
-        keeper.keep(member);
+        keeper.persist(member);
         acknowledged++;
       }
       keeper.close();
@@ -88,7 +88,7 @@ test.each([
     if (operation === undefined) break;
     failed.push(operation);
     const warnings: string[] = [];
-    const restored = readKept(path, (warning) => warnings.push(warning));
+    const restored = readKeepFile(path, (warning) => warnings.push(warning));
     // The write in progress may be there too.
     expect(stores.slice(acknowledged, acknowledged + 2), `${operation}, operation ${at}`).toContainEqual(restored?.kv);
     expect(warnings.join()).not.toContain('lost');
@@ -114,7 +114,7 @@ describe('a full disk', () => {
         expect(started.message).toMatch(/^.*kept: ENOSPC.*$/);
         refusals++;
       } else await started.close();
-      expect(readKept(keep, (warning) => expect.unreachable(warning))?.kv.revision).toBe(2);
+      expect(readKeepFile(keep, (warning) => expect.unreachable(warning))?.kv.revision).toBe(2);
       expect(readdirSync(folder)).toEqual(['kept']);
     }
     expect(refusals).toBeGreaterThan(5);
@@ -134,7 +134,7 @@ describe('a full disk', () => {
     await server.close();
     expect(await outcome).toBe('failed');
     client.close();
-    expect(readKept(keep, (warning) => expect.unreachable(warning))?.kv.revision).toBe(2);
+    expect(readKeepFile(keep, (warning) => expect.unreachable(warning))?.kv.revision).toBe(2);
   });
 
   test('at a reset stops the server and leaves the store', async () => {
@@ -142,10 +142,10 @@ describe('a full disk', () => {
     keptRun(keep).write(put('a', '1'));
     const server = await startServer({ members: 1, port: 0, seed: 1, keep });
     failAt(3);
-    expect(await server.obey('reset')).toMatchObject({ ok: false, error: expect.stringContaining('ENOSPC') });
+    expect(await server.execute('reset')).toMatchObject({ ok: false, error: expect.stringContaining('ENOSPC') });
     expect(await server.failure).toBeInstanceOf(FileError);
     await server.close();
-    expect(readKept(keep, () => undefined)?.kv.revision).toBe(2);
+    expect(readKeepFile(keep, () => undefined)?.kv.revision).toBe(2);
   });
 
   test('leaves the earlier file of --save whole', () => {

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { FileError } from '../../../src/cli/serve/files.ts';
-import { readKept } from '../../../src/cli/serve/keepReader.ts';
+import { readKeepFile } from '../../../src/cli/serve/keepReader.ts';
 import { startServer } from '../../../src/cli/serve/server.ts';
 import { raftEntryAt } from '../../../src/engine/raft/index.ts';
 import { diskRecords } from '../../../src/sim/world/disk.ts';
@@ -56,7 +56,7 @@ function open(file: string): { keys?: string[] | undefined; values?: string[] | 
   writeFileSync(path, file, 'latin1');
   let warning = '';
   try {
-    const versions = readKept(path, (message) => (warning += message.slice(path.length)))?.kv.versions;
+    const versions = readKeepFile(path, (message) => (warning += message.slice(path.length)))?.kv.versions;
     return { keys: versions?.map(({ kv }) => kv.key), values: versions?.map(({ kv }) => kv.value), warning };
   } catch (error) {
     if (!(error instanceof FileError)) throw error;

@@ -4,9 +4,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll } from 'vitest';
 import { ZERO_ID } from '../../../src/base/index.ts';
-import { foundRun } from '../../../src/cli/serve/initialRun.ts';
-import { createKeeper, newestMember } from '../../../src/cli/serve/keepWriter.ts';
-import { type Member, type StateSnapshot, takeState } from '../../../src/engine/server/index.ts';
+import { createServedRun } from '../../../src/cli/serve/initialRun.ts';
+import { createKeepWriter, newestMember } from '../../../src/cli/serve/keepWriter.ts';
+import { captureState, type Member, type StateSnapshot } from '../../../src/engine/server/index.ts';
 import { type Action, actInline, advanceInline, type InlineRun, MILLISECOND } from '../../../src/sim/index.ts';
 
 type Request = Extract<Action, { type: 'call' }>['request'];
@@ -27,7 +27,7 @@ export function compaction(revision: number): Request {
 }
 
 export function newRun(members = 1, snapshot?: StateSnapshot): InlineRun {
-  return foundRun({ members, seed: 1, clientPorts: Array.from({ length: 9 }, (_, i) => i + 1), snapshot });
+  return createServedRun({ members, seed: 1, clientPorts: Array.from({ length: 9 }, (_, i) => i + 1), snapshot });
 }
 
 export function memberOf(run: InlineRun): Member {
@@ -37,7 +37,7 @@ export function memberOf(run: InlineRun): Member {
 }
 
 export function stateOf(run: InlineRun): StateSnapshot {
-  return takeState(memberOf(run));
+  return captureState(memberOf(run));
 }
 
 /** Sends a request to n1, and advances until it is applied. @returns the actions that were carried out */
@@ -57,14 +57,14 @@ export function send(run: InlineRun, request: Request) {
 
 /** A run whose requests are persisted before `write` returns, as in `serve`. */
 export function keptRun(path: string, run = newRun()) {
-  const keeper = createKeeper(path);
-  keeper.keep(memberOf(run));
+  const keeper = createKeepWriter(path);
+  keeper.persist(memberOf(run));
   return {
     run,
     keeper,
     write(request: Request): void {
       send(run, request);
-      keeper.keep(memberOf(run));
+      keeper.persist(memberOf(run));
     },
   };
 }

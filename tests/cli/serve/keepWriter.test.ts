@@ -5,13 +5,13 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { toId64 } from '../../../src/base/index.ts';
 import { snapshotSize } from '../../../src/cli/serve/keepFormat.ts';
-import { readKept } from '../../../src/cli/serve/keepReader.ts';
+import { readKeepFile } from '../../../src/cli/serve/keepReader.ts';
 import { startServer } from '../../../src/cli/serve/server.ts';
 import { actInline, advanceInline, SECOND } from '../../../src/sim/index.ts';
 import { compaction, keptRun, memberOf, newRun, put, send, stateOf, temporaryFolders } from './keepSupport.ts';
 
 const newFolder = temporaryFolders();
-const read = (path: string) => readKept(path, (warning) => expect.unreachable(warning));
+const read = (path: string) => readKeepFile(path, (warning) => expect.unreachable(warning));
 const keysIn = (path: string) => read(path)?.kv.versions.map(({ kv }) => kv.key);
 const MIB = 1024 * 1024;
 
@@ -40,7 +40,7 @@ describe('the restored store', () => {
     const { run, keeper } = keptRun(path);
     Object.assign(memberOf(run).config, { catchUpEntries: 0 });
     for (let i = 0; i < 120; i++) send(run, put(`k${i}`, 'v'));
-    keeper.keep(memberOf(run));
+    keeper.persist(memberOf(run));
     expect(keysIn(path)).toHaveLength(120);
   });
 
@@ -54,7 +54,7 @@ describe('the restored store', () => {
     for (const member of [1, 2]) actInline(run, { type: 'crash', member });
     actInline(run, { type: 'restart', member: 3 });
     advanceInline(run, run.kernel.now + SECOND);
-    keeper.keep(memberOf(run));
+    keeper.persist(memberOf(run));
     for (const member of [1, 2]) actInline(run, { type: 'restart', member });
     advanceInline(run, run.kernel.now + 5 * SECOND);
     write(put('b', '2'));

@@ -294,7 +294,7 @@ it('closes only the connection whose request throws', async () => {
     throw new Error('a bug');
   };
   const target: ConsoleTarget = { now: () => 0, request: fail, openStream: fail, sleep: fail };
-  const port = await openPort(0, endpointAt, () => ({ target, leave() {} }));
+  const port = await openPort(0, endpointAt, () => ({ target, close() {} }));
   await expect(fetch(`http://${endpointAt(port.port)}/version`)).rejects.toThrow();
   await expect(dial(endpointAt(port.port)).ask(RANGE, { 1: 'a' })).rejects.toThrow('-1');
   await once(new WebSocket(`ws://${endpointAt(port.port)}/v3/watch`), 'close');

@@ -1,10 +1,10 @@
 // A served run that exceeds the limits of a run file is shortened until it fits.
 // @module-tag long
 import { expect, test } from 'vitest';
-import { repeatRun } from '../../../src/cli/serve/initialRun.ts';
+import { replayRun } from '../../../src/cli/serve/initialRun.ts';
 import { createRecorder, type Recorder } from '../../../src/cli/serve/recorder.ts';
 import { encodeRun } from '../../../src/cli/serve/runFile.ts';
-import { LAST_MOMENT, readRunFile } from '../../../src/runs/index.ts';
+import { MAX_RUN_TIME, readRunFile } from '../../../src/runs/index.ts';
 import { actInline, advanceInline, type InlineRun, SECOND } from '../../../src/sim/index.ts';
 import { newRun, put, send, stateOf } from './keepSupport.ts';
 
@@ -33,7 +33,7 @@ function largeRun(keys: readonly string[]) {
 test('a run that fits is saved whole, without a warning', () => {
   const run = newRun();
   const recorder = createRecorder(run);
-  recorder.note(send(run, put('a', '1')));
+  recorder.record(send(run, put('a', '1')));
   expect(saved(recorder)).toMatchObject({ run: { journal: [{ action: { type: 'call' } }] }, warning: '' });
 });
 
@@ -42,25 +42,25 @@ test.each([
   ['crashed', true],
 ])('deleted large values are left out, with the member %s', (_, isCrashed) => {
   const { run, recorder } = largeRun([...'1234567']);
-  recorder.note(send(run, put('small', 'x')));
-  recorder.note(send(run, { type: 'deleteRange', key: '0', rangeEnd: 'a', prevKv: false }));
+  recorder.record(send(run, put('small', 'x')));
+  recorder.record(send(run, { type: 'deleteRange', key: '0', rangeEnd: 'a', prevKv: false }));
   if (isCrashed) actInline(run, { type: 'crash', member: 1 });
-  recorder.note(advanceInline(run, run.kernel.now + SECOND).actions);
+  recorder.record(advanceInline(run, run.kernel.now + SECOND).actions);
   const { run: kept, warning } = saved(recorder);
   expect(warning).toContain('starts from the current store, compacted');
   expect(kept.journal.map(({ action }) => action.type)).toEqual(isCrashed ? ['crash'] : []);
-  const again = repeatRun({ ...kept, journal: [] }, [1]);
+  const again = replayRun({ ...kept, journal: [] }, [1]);
   expect([keysOf(again), stateOf(again).kv.revision]).toEqual([['small'], 10]);
 });
 
 test('a run of more than a day starts from the current store, with its history', () => {
   const run = newRun();
   const recorder = createRecorder(run);
-  for (const value of ['1', '2']) recorder.note(send(run, put('a', value)));
-  run.kernel.now += LAST_MOMENT;
+  for (const value of ['1', '2']) recorder.record(send(run, put('a', value)));
+  run.kernel.now += MAX_RUN_TIME;
   const { run: kept, warning } = saved(recorder);
   expect(warning).toMatch(/starts from the current store$/);
-  expect(keysOf(repeatRun(kept, [1]))).toEqual(['a', 'a']);
+  expect(keysOf(replayRun(kept, [1]))).toEqual(['a', 'a']);
 });
 
 test('a store that does not fit even without its history is refused with the limit', () => {

@@ -3,14 +3,14 @@
 import { afterEach, expect, it } from 'vitest';
 import {
   type Channel,
-  type Line,
+  EXTERNAL_CLIENT,
   type MemberState,
+  type Subchannel,
   serveTarget,
   TAB,
   type TabGreeting,
-  type TabNews,
   type TabPorts,
-  VISITOR,
+  type TabUpdate,
 } from '../../../src/channel/index.ts';
 import { type LiveCluster, startCluster } from '../../../src/cli/serve/cluster.ts';
 import { tabPorts } from '../../../src/cli/serve/tab.ts';
@@ -22,7 +22,7 @@ const PUT = '/etcdserverpb.KV/Put';
 
 interface Tab {
   readonly page: Channel;
-  readonly line: Line;
+  readonly line: Subchannel;
   readonly endpoints: readonly string[];
 }
 
@@ -45,25 +45,25 @@ async function openTab(before: readonly number[] = []): Promise<Tab> {
   const [page, server] = connectEnds();
   pages.push(page);
   server.offer(TAB, tabPorts(server, 0));
-  page.offer(VISITOR, (_greeting, line) => {
-    const { target, leave } = cluster.connect();
-    const { take, ended } = serveTarget(target, line);
+  page.offer(EXTERNAL_CLIENT, (_greeting, line) => {
+    const { target, close } = cluster.connect();
+    const { onMessage, onEnd } = serveTarget(target, line);
     return {
-      take,
-      ended(why) {
-        ended(why);
-        leave();
+      onMessage,
+      onEnd(why) {
+        onEnd(why);
+        close();
       },
     };
   });
   const greeting: TabGreeting = { ports: before, cluster: ['up', 'up', 'up'] };
-  const line = await new Promise<Line>((fulfil) => {
-    const opened: Line = page.open(TAB, greeting, {
-      take(message) {
+  const line = await new Promise<Subchannel>((fulfil) => {
+    const opened: Subchannel = page.open(TAB, greeting, {
+      onMessage(message) {
         ports = (message as TabPorts).ports;
         fulfil(opened);
       },
-      ended: () => undefined,
+      onEnd: () => undefined,
     });
   });
   return { page, line, endpoints: ports.slice(0, 3).map((port) => `127.0.0.1:${port}`) };
@@ -106,7 +106,7 @@ it('has the same ports again after a reload', async () => {
 
 it('closes the port of a member that is stopped, and opens it again', async () => {
   const { line, endpoints } = await openTab();
-  const say = (member: number, state: MemberState) => line.send({ member, state } satisfies TabNews);
+  const say = (member: number, state: MemberState) => line.send({ member, state } satisfies TabUpdate);
   say(2, 'down');
   await expect.poll(() => answerAt(endpoints[1])).toBe('ECONNREFUSED');
   expect(await answerAt(endpoints[0])).toBe('answered');
@@ -119,7 +119,7 @@ it('drops all connections when the page opens another cluster', async () => {
   const client = dial(endpoints[0] ?? '');
   await client.ask(PUT, { 1: 'name', 2: 'etcd' });
   const gone = new Promise((fulfil) => client.session.on('close', () => fulfil('gone')));
-  line.send({ cluster: ['up', 'up', 'down'] } satisfies TabNews);
+  line.send({ cluster: ['up', 'up', 'down'] } satisfies TabUpdate);
   expect(await gone).toBe('gone');
   expect(await answerAt(endpoints[0])).toBe('answered');
   await expect.poll(() => answerAt(endpoints[2])).toBe('ECONNREFUSED');

@@ -1,14 +1,14 @@
 /** Argument parsing and usage errors, and the command line of `sim`. */
 import { describe, expect, test } from 'vitest';
-import { readOrder, SIM_OPTIONS } from '../../../src/cli/sim/config.ts';
-import { integerOption, parseWords, UsageError } from '../../../src/cli/shared/options.ts';
+import { integerOption, parseCommandLine, UsageError } from '../../../src/cli/shared/options.ts';
+import { readSimConfig, SIM_OPTIONS } from '../../../src/cli/sim/config.ts';
 import { runCli } from '../support.ts';
 
 const KNOWN = { flags: ['json'], values: ['seed', 'faults'] };
 
 describe('arguments', () => {
   test('are flags, values and operands', () => {
-    const words = parseWords(['--seed', '3', 'a', '--json', '--faults=x,y', '--seed=4', '-', '--', '--json', 'b'], KNOWN);
+    const words = parseCommandLine(['--seed', '3', 'a', '--json', '--faults=x,y', '--seed=4', '-', '--', '--json', 'b'], KNOWN);
     expect([...words.flags]).toEqual(['json']);
     expect([...words.values]).toEqual([
       ['seed', '4'],
@@ -27,7 +27,7 @@ describe('arguments', () => {
     [['--json=yes'], '--json takes no value'],
     [['--toString'], 'unknown option --toString'],
   ])('%j is refused', (argv, text) => {
-    expect(() => parseWords(argv, KNOWN)).toThrow(new UsageError(text));
+    expect(() => parseCommandLine(argv, KNOWN)).toThrow(new UsageError(text));
   });
 
   test.each(['', 'x', '1.5', '1e3', '0x10', '-1', '11', ' 3', '99999999999999999999'])(
@@ -78,7 +78,7 @@ describe('sim', () => {
     [['--frob'], 'unknown option --frob'],
     [['extra'], 'unexpected word extra'],
   ])('%j is refused', (args, text) => {
-    expect(() => readOrder(parseWords(args, SIM_OPTIONS))).toThrow(new UsageError(text));
+    expect(() => readSimConfig(parseCommandLine(args, SIM_OPTIONS))).toThrow(new UsageError(text));
   });
 
   test('a usage error is one line and a pointer to --help, with exit code 2', { tags: 'long' }, () => {

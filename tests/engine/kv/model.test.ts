@@ -61,7 +61,7 @@ import {
   modelRange,
   modelStored,
 } from './model.ts';
-import { type Change, drawStep, type Flavour, type Step } from './randomSteps.ts';
+import { type Change, drawStep, type RunProfile, type Step } from './randomSteps.ts';
 import { getKeyAt } from './support.ts';
 
 const RUNS = Number(process.env.KV_RUNS ?? 1);
@@ -100,7 +100,7 @@ function same(actual: unknown, expected: unknown): void {
 }
 
 /** Runs random steps on a store and up to two clones of it. */
-function run(seed: number, operations: number, flavour: Flavour): void {
+function run(seed: number, operations: number, flavour: RunProfile): void {
   const prng = createPrng(seed, 'kv against its model');
   const pairs: Pair[] = [{ kv: createKv(), model: createModel(), watchers: new Map() }];
   for (let operation = 1; operation <= operations; operation++) {
@@ -375,7 +375,7 @@ function checkWhole({ kv, model }: Pair): void {
 const FEW = ['a', 'a\0', 'aa', 'ab', 'b', '\x01', '\xff', '\xff\xff'];
 const numbered = (count: number): string[] => Array.from({ length: count }, (_, i) => `k${String(i).padStart(4, '0')}`);
 
-test.each<[string, number, number, Flavour]>([
+test.each<[string, number, number, RunProfile]>([
   ['few keys with many versions', 5, 10_000, { keys: FEW, bulk: 6, depth: 300, takeEvery: 2 }],
   ['few keys, streams that overflow', 3, 10_000, { keys: FEW, bulk: 4, depth: 2_000, takeEvery: 1_000 }],
   ['keys of several leaves, long transactions', 1, 15_000, { keys: numbered(300), bulk: 40, depth: 500, takeEvery: 20 }],

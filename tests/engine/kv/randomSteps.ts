@@ -28,7 +28,7 @@ export type Step =
   | { readonly type: 'whole' };
 
 /** Parameters of a run. */
-export interface Flavour {
+export interface RunProfile {
   readonly keys: readonly string[];
   /** Maximum number of changes in a transaction. */
   readonly bulk: number;
@@ -54,7 +54,7 @@ const WEIGHTS: readonly (readonly [Step['type'], number])[] = [
 ];
 const TYPES = WEIGHTS.flatMap(([type, weight]) => new Array<Step['type']>(weight).fill(type));
 
-export function drawStep(prng: Prng, flavour: Flavour, model: Model): Step {
+export function drawStep(prng: Prng, flavour: RunProfile, model: Model): Step {
   if (chance(prng, 1, flavour.takeEvery)) return { type: chance(prng, 1, 10) ? 'settle' : 'take' };
   const { keys, depth } = flavour;
   const type = pick(prng, TYPES);
@@ -111,11 +111,11 @@ function drawRevision(prng: Prng, depth: number, model: Model): number {
   return model.revision - back;
 }
 
-function drawChanges(prng: Prng, flavour: Flavour, model: Model): Change[] {
+function drawChanges(prng: Prng, flavour: RunProfile, model: Model): Change[] {
   return Array.from({ length: between(prng, 1, chance(prng, 3, 4) ? 2 : flavour.bulk) }, () => drawChange(prng, flavour, model));
 }
 
-function drawChange(prng: Prng, flavour: Flavour, model: Model): Change {
+function drawChange(prng: Prng, flavour: RunProfile, model: Model): Change {
   const kind = below(prng, 10);
   if (kind === 0) return { type: 'range', options: drawRange(prng, flavour, model) };
   if (kind <= 2) {
@@ -135,7 +135,7 @@ function drawLease(prng: Prng): Id64 {
   return chance(prng, 1, 2) ? ZERO_ID : toId64(between(prng, 1, 2));
 }
 
-function drawRange(prng: Prng, { keys, depth }: Flavour, model: Model): RangeOptions {
+function drawRange(prng: Prng, { keys, depth }: RunProfile, model: Model): RangeOptions {
   const bound = () => (chance(prng, 3, 4) ? 0 : Math.max(1, drawRevision(prng, depth, model)));
   return {
     ...drawKeys(prng, keys),
@@ -152,7 +152,7 @@ function drawRange(prng: Prng, { keys, depth }: Flavour, model: Model): RangeOpt
   };
 }
 
-function drawCondition(prng: Prng, { keys, depth }: Flavour, model: Model): Compare {
+function drawCondition(prng: Prng, { keys, depth }: RunProfile, model: Model): Compare {
   const common = { ...drawKeys(prng, keys), result: pick(prng, ['equal', 'greater', 'less', 'notEqual'] as const) };
   const revision = chance(prng, 1, 4) ? 0 : drawRevision(prng, depth, model);
   return pick<Compare>(prng, [

@@ -46,17 +46,17 @@ import {
 } from '../../../src/engine/raft/index.ts';
 import { id, snapshotAt, upTo } from './harness.ts';
 import {
-  createPromises,
-  noteApplied,
-  noteAsked,
-  noteChanged,
-  noteRead,
-  noteSent,
-  noteStarted,
+  checkAppliedEntry,
+  checkConfChange,
+  checkReadResponse,
+  checkSentMessage,
+  createSafetyChecker,
   type Observed,
   observe,
   observeAll,
-  type Promises,
+  recordReadRequest,
+  recordRestart,
+  type SafetyChecker,
 } from './safetyChecker.ts';
 
 /** Total number of members. The last ones join later, or never. */
@@ -118,7 +118,7 @@ export interface World {
   readonly scenario: Scenario;
   readonly rules: RaftRules;
   readonly processes: readonly Process[];
-  readonly promises: Promises;
+  readonly promises: SafetyChecker;
   wire: Message[];
   proposals: number;
   /** Runs after every call into an engine, to inject bugs that no rule can express. */
@@ -150,7 +150,7 @@ export function createWorld(scenario: Scenario, rules: RaftRules, sabotage: (raf
       ledTerm: 0,
     };
   });
-  const world = { scenario, rules, processes, promises: createPromises(1), wire: [], proposals: 0, sabotage };
+  const world = { scenario, rules, processes, promises: createSafetyChecker(1), wire: [], proposals: 0, sabotage };
   for (const process of processes) start(world, process);
   return world;
 }
@@ -199,7 +199,7 @@ function perform(world: World, action: Action): void {
     case 'read':
       // With a single voter, etcd's leader serves reads from its own state immediately, even if it was removed or has just
       // restarted and does not know its commit index yet (read.test.ts).
-      if (world.scenario.leastVoters > 1) readIndex(raft, noteAsked(world.promises));
+      if (world.scenario.leastVoters > 1) readIndex(raft, recordReadRequest(world.promises));
       break;
     case 'forget':
       forgetLeader(raft);
@@ -260,7 +260,7 @@ const WIRE = 60;
 
 function send(world: World, process: Process, messages: readonly Message[]): void {
   for (const message of messages) {
-    noteSent(world.promises, process.id, message);
+    checkSentMessage(world.promises, process.id, message);
     world.wire.push(message);
   }
   if (world.wire.length > WIRE) world.wire.splice(0, world.wire.length - WIRE);
@@ -389,7 +389,7 @@ function sync(process: Process, raft: Raft): void {
 }
 
 function noteReads(world: World, { readStates }: Ready): void {
-  for (const { index, context } of readStates) noteRead(world.promises, index, context);
+  for (const { index, context } of readStates) checkReadResponse(world.promises, index, context);
 }
 
 // The application.
@@ -409,11 +409,11 @@ function applyNext(world: World, process: Process, raft: Raft): void {
 function applyEntries(world: World, process: Process, raft: Raft, entries: readonly Entry[]): void {
   for (const entry of entries) {
     if (entry.index <= process.applied) continue; // already covered by a snapshot
-    noteApplied(world.promises, process, entry, process.applied);
+    checkAppliedEntry(world.promises, process, entry, process.applied);
     process.applied = entry.index;
     if (entry.type === 'EntryNormal') continue;
     const before = confStateOf(raft);
-    noteChanged(before, applyConfChange(raft, decodeConfChange(entry)));
+    checkConfChange(before, applyConfChange(raft, decodeConfChange(entry)));
     look(world, process);
   }
   if (entries.length > 0) offer(process, raft);
@@ -472,7 +472,7 @@ function start(world: World, process: Process): void {
     applied: storage.snapshot.index,
   });
   process.raft = createRaft(config, storage, world.rules);
-  noteStarted(process);
+  recordRestart(process);
   world.promises.seen.restarts++;
   look(world, process);
 }

@@ -3,10 +3,10 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { ok } from '../../../src/base/index.ts';
 import {
+  applySimpleChange,
   type ChangeContext,
   type ConfChangeOperation,
   type ConfState,
-  changeSimply,
   describeConfig,
   EMPTY_CONF_STATE,
   EMPTY_CONFIG,
@@ -165,9 +165,9 @@ describe('configuration changes', () => {
   test('a failed change leaves everything as it was', () => {
     const from = simply(nothing, [add(1), add(2)]);
     const before = JSON.stringify(from);
-    expect(changeSimply(context, from, [add(3), add(4)])).toMatchObject({ ok: false });
+    expect(applySimpleChange(context, from, [add(3), add(4)])).toMatchObject({ ok: false });
     expect(
-      changeSimply(context, from, [
+      applySimpleChange(context, from, [
         { type: 'ConfChangeRemoveNode', nodeId: id(1) },
         { type: 'ConfChangeRemoveNode', nodeId: id(2) },
       ]),
@@ -252,7 +252,7 @@ function add(number: number): ConfChangeOperation {
 
 /** One change at a time. */
 function simply(from: Membership, operations: readonly ConfChangeOperation[]): Membership {
-  return operations.reduce((membership, one) => must(changeSimply(context, membership, [one])), from);
+  return operations.reduce((membership, one) => must(applySimpleChange(context, membership, [one])), from);
 }
 
 function must<T>(result: { readonly ok: true; readonly value: T } | { readonly ok: false; readonly error: string }): T {

@@ -32,7 +32,7 @@ export interface Observed {
   ledTerm: Term;
 }
 
-export interface Promises {
+export interface SafetyChecker {
   readonly leaders: Map<Term, MemberId>;
   /** The vote of each member in each term. */
   readonly votes: Map<string, MemberId>;
@@ -47,22 +47,22 @@ export interface Promises {
 }
 
 /** @param founded the index of the term 1 snapshot from which the initial members start */
-export function createPromises(founded: LogIndex): Promises {
-  const committed: Promises['committed'] = [];
+export function createSafetyChecker(founded: LogIndex): SafetyChecker {
+  const committed: SafetyChecker['committed'] = [];
   committed[founded] = { term: 1, inTerm: 1 };
   const seen = { leaders: 0, committed: 0, overwritten: 0, snapshots: 0, joint: 0, applied: 0, reads: 0, restarts: 0 };
   return { leaders: new Map(), votes: new Map(), entries: new Map(), committed, reads: new Map(), seen };
 }
 
 /** Resets the record of a restarted member, so that its whole state is checked again. */
-export function noteStarted(member: Observed): void {
+export function recordRestart(member: Observed): void {
   member.known = [];
   member.checkedCommit = 0;
   member.ledTerm = 0;
 }
 
 /** Checks a member after each of its steps. */
-export function observe(promises: Promises, member: Observed, all: readonly Observed[]): void {
+export function observe(promises: SafetyChecker, member: Observed, all: readonly Observed[]): void {
   const { raft } = member;
   if (raft === undefined) return;
   checkLog(promises, member, raft);
@@ -74,7 +74,7 @@ export function observe(promises: Promises, member: Observed, all: readonly Obse
 }
 
 /** Rechecks all members from the beginning, to detect changes to entries that were already checked. */
-export function observeAll(promises: Promises, all: readonly Observed[]): void {
+export function observeAll(promises: SafetyChecker, all: readonly Observed[]): void {
   for (const member of all) {
     member.known = [];
     member.checkedCommit = 0;
@@ -83,7 +83,7 @@ export function observeAll(promises: Promises, all: readonly Observed[]): void {
 }
 
 /** Checks a message that a member sends. */
-export function noteSent(promises: Promises, from: MemberId, message: Message): void {
+export function checkSentMessage(promises: SafetyChecker, from: MemberId, message: Message): void {
   const { type, term, to, reject, index, logTerm, entries } = message;
   if (type === 'MsgVoteResp' && !reject) noteVote(promises, from, term, to);
   if (type === 'MsgSnap') promises.seen.snapshots++;
@@ -98,7 +98,7 @@ export function noteSent(promises: Promises, from: MemberId, message: Message): 
 }
 
 /** State Machine Safety. @param applied what the application had applied before */
-export function noteApplied(promises: Promises, member: Observed, entry: Entry, applied: LogIndex): void {
+export function checkAppliedEntry(promises: SafetyChecker, member: Observed, entry: Entry, applied: LogIndex): void {
   assert(entry.index === applied + 1, 'entries are applied one after the other', { id: member.id, index: entry.index, applied });
   const committed = promises.committed[entry.index];
   assert(committed?.term === entry.term, 'all members apply the same entries', { id: member.id, entry, committed });
@@ -106,7 +106,7 @@ export function noteApplied(promises: Promises, member: Observed, entry: Entry, 
 }
 
 /** Checks an applied conf change: every old quorum must intersect every new one. */
-export function noteChanged(before: ConfState, now: ConfState): void {
+export function checkConfChange(before: ConfState, now: ConfState): void {
   const changed = difference(before.voters, now.voters);
   const isSafe =
     before.votersOutgoing.length > 0
@@ -118,14 +118,14 @@ export function noteChanged(before: ConfState, now: ConfState): void {
 }
 
 /** Records a read request. @returns its context */
-export function noteAsked(promises: Promises): string {
+export function recordReadRequest(promises: SafetyChecker): string {
   const context = `r${promises.reads.size}`;
   promises.reads.set(context, promises.committed.length - 1);
   return context;
 }
 
 /** Checks a read's response. */
-export function noteRead(promises: Promises, index: LogIndex, context: string): void {
+export function checkReadResponse(promises: SafetyChecker, index: LogIndex, context: string): void {
   const needed = promises.reads.get(context);
   assert(needed !== undefined && index >= needed, 'a read sees all that was committed when it was asked for', {
     context,
@@ -136,7 +136,7 @@ export function noteRead(promises: Promises, index: LogIndex, context: string): 
 }
 
 /** Log Matching: an index and a term identify one entry and one log prefix. Scans back from the end to the checked entries. */
-function checkLog(promises: Promises, member: Observed, raft: Raft): void {
+function checkLog(promises: SafetyChecker, member: Observed, raft: Raft): void {
   const last = raftLastIndex(raft);
   const first = raftFirstIndex(raft);
   if (member.known.length > last + 1) member.known.length = last + 1;
@@ -160,7 +160,7 @@ function checkLog(promises: Promises, member: Observed, raft: Raft): void {
 }
 
 /** Committed prefixes agree on all members, and each committed entry is on a quorum of disks. */
-function checkCommit(promises: Promises, member: Observed, raft: Raft, all: readonly Observed[]): void {
+function checkCommit(promises: SafetyChecker, member: Observed, raft: Raft, all: readonly Observed[]): void {
   for (let index = Math.max(member.checkedCommit + 1, raftFirstIndex(raft) - 1); index <= raft.log.committed; index++) {
     const term = raftTermAt(raft, index);
     if (index === 0 || term === undefined) continue;
@@ -191,7 +191,7 @@ function holds(disk: MemoryStorage, index: LogIndex, term: Term): boolean {
 }
 
 /** Election Safety; Leader Completeness when it begins to lead, Leader Append-Only as long as it does. */
-function checkLeader(promises: Promises, member: Observed, raft: Raft): void {
+function checkLeader(promises: SafetyChecker, member: Observed, raft: Raft): void {
   const leader = promises.leaders.get(raft.term);
   assert(leader === undefined || leader === raft.id, 'a term has one leader', { term: raft.term, leader, id: raft.id });
   if (raft.tracker.config.votersOutgoing.length > 0) promises.seen.joint++;
@@ -208,7 +208,7 @@ function checkLeader(promises: Promises, member: Observed, raft: Raft): void {
   }
 }
 
-function noteVote(promises: Promises, voter: MemberId, term: Term, candidate: MemberId): void {
+function noteVote(promises: SafetyChecker, voter: MemberId, term: Term, candidate: MemberId): void {
   const vote = `${voter} in ${term}`;
   const before = promises.votes.get(vote);
   assert(before === undefined || before === candidate, 'a member votes once in a term', { vote, before, candidate });

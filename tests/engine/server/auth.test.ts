@@ -7,26 +7,26 @@ import type { AuthRequest, Permission, TxnOperation, UnaryRequest } from '../../
 import { NO_AUTH } from '../../../src/engine/server/stateMachine/auth.ts';
 import { checkRange } from '../../../src/engine/server/stateMachine/permissions.ts';
 import {
+  advanceTime,
   ask,
   type Cluster,
   call,
   commandsIn,
+  createClusterWithLeader,
   del,
   get,
   heal,
   isolate,
-  ledCluster,
   logOf,
   memberOf,
   must,
   outcomeOf,
-  pass,
   put,
   start,
   stop,
   watch,
 } from './cluster.ts';
-import { answersTo, createLedBench, feed, handOf, settle } from './manualHarness.ts';
+import { answersTo, createManualClusterWithLeader, feed, manualMemberOf, settle } from './manualHarness.ts';
 
 const all = (cluster: Cluster, requests: readonly AuthRequest[], token?: Bytes) => {
   for (const request of requests) must(call(cluster, 1, request, token), request.type);
@@ -56,13 +56,13 @@ const SETUP: readonly AuthRequest[] = [
 ];
 
 function guarded(count: number): Cluster {
-  const cluster = ledCluster(count);
+  const cluster = createClusterWithLeader(count);
   all(cluster, SETUP);
   return cluster;
 }
 
 test('users and roles: each invalid request has its own error, and each change advances the auth revision', () => {
-  const cluster = ledCluster(1);
+  const cluster = createClusterWithLeader(1);
   const revision = () => must(call(cluster, 1, { type: 'authStatus' }), 'authStatus').authRevision;
   expect(revision()).toBe(1);
   all(cluster, [
@@ -102,7 +102,7 @@ test('users and roles: each invalid request has its own error, and each change a
 });
 
 test('permissions are sorted by key, and a second grant on the same range replaces the first', () => {
-  const cluster = ledCluster(1);
+  const cluster = createClusterWithLeader(1);
   all(cluster, [
     { type: 'authRoleAdd', name: 'r' },
     permit('r', 'read', 'z'),
@@ -157,7 +157,7 @@ test('invalid requests are rejected before authentication, and read permissions 
   ];
   const calls = cases.map(([request, token]) => ask(cluster, 1, request, { token }));
   expect(calls.map((number) => outcomeOf(cluster, number))).toEqual(cases.map(([, , code]) => code));
-  pass(cluster, 15_000_000); // the first read has its own round, and the others share the next
+  advanceTime(cluster, 15_000_000); // the first read has its own round, and the others share the next
   const late = calls.filter((_, i) => cases[i]?.[2] === undefined).map((number) => outcomeOf(cluster, number));
   expect(late).toEqual(['timeout', 'timeout', 'timeout', 'timeout']);
 });
@@ -165,7 +165,7 @@ test('invalid requests are rejected before authentication, and read permissions 
 test('a user’s roles are enforced on every member', () => {
   const cluster = guarded(3);
   const token = login(cluster, 2, 'alice', 'pw1');
-  pass(cluster, 200_000);
+  advanceTime(cluster, 200_000);
   for (const ordinal of [1, 2, 3]) {
     const mayDo = (request: Parameters<typeof call>[2]) => typeof call(cluster, ordinal, request, token) !== 'string';
     expect(mayDo(get('pub/x'))).toBe(true);
@@ -210,7 +210,7 @@ test('a user cannot attach to or revoke a lease that has keys they may not write
   expect(call(cluster, 1, { type: 'leaseTimeToLive', id, keys: true }, alice)).toBe('permissionDenied');
   must(call(cluster, 1, { type: 'leaseTimeToLive', id, keys: false }, alice), 'leaseTimeToLive');
   // The lease still expires.
-  pass(cluster, 62_000_000);
+  advanceTime(cluster, 62_000_000);
   expect(must(call(cluster, 1, get('secret'), root), 'range').count).toBe(0);
 });
 
@@ -243,16 +243,16 @@ test('root cannot be removed while auth is enabled, and nothing is checked after
 test('a token expires five minutes after its last use, and does not survive a restart', { tags: 'long' }, () => {
   const cluster = guarded(3);
   const token = login(cluster, 1, 'alice', 'pw1');
-  pass(cluster, 299_000_000);
+  advanceTime(cluster, 299_000_000);
   must(call(cluster, 1, get('pub/x'), token), 'range');
-  pass(cluster, 299_000_000);
+  advanceTime(cluster, 299_000_000);
   must(call(cluster, 1, get('pub/x'), token), 'range');
   expect(call(cluster, 2, get('pub/x'), token)).toBe('invalidAuthToken');
   const fresh = login(cluster, 1, 'alice', 'pw1');
-  pass(cluster, 200_000);
+  advanceTime(cluster, 200_000);
   stop(cluster, 3);
   start(cluster, 3);
-  pass(cluster, 2_000_000);
+  advanceTime(cluster, 2_000_000);
   expect(memberOf(cluster, 3).auth).toEqual(memberOf(cluster, 1).auth);
   expect(call(cluster, 3, get('pub/x'), fresh)).toBe('invalidAuthToken');
   must(call(cluster, 2, get('pub/x'), fresh), 'range');
@@ -312,7 +312,7 @@ test('TestAuthAlarm, TestAuthCompact: requests from users other than root are re
 });
 
 test('the receiving member hashes a password once, with a unique salt, and the entry carries the hash', () => {
-  const cluster = ledCluster(3, { options: { bcryptCost: 5 } });
+  const cluster = createClusterWithLeader(3, { options: { bcryptCost: 5 } });
   for (const name of ['a', 'b'])
     must(call(cluster, 2, { type: 'authUserAdd', name, password: 'same', noPassword: false }), 'authUserAdd');
   const logged = logOf(cluster, 1).flatMap((request) => (request.type === 'authUserAdd' ? [request.passwordHash] : []));
@@ -329,14 +329,14 @@ test('the receiving member hashes a password once, with a unique salt, and the e
 
 /** A member with a slow disk: requests made before the sync completes are in the log but not applied. */
 function slowMember() {
-  const bench = createLedBench(1);
-  const { member } = handOf(bench, 1);
+  const bench = createManualClusterWithLeader(1);
+  const { member } = manualMemberOf(bench, 1);
   let calls = 0;
   const request = (asked: UnaryRequest, token?: Bytes) => {
     feed(bench, 1, { type: 'request', call: ++calls, request: asked, requireLeader: false, token });
     return calls;
   };
-  const outcome = (id: number) => answersTo(handOf(bench, 1), id)[0];
+  const outcome = (id: number) => answersTo(manualMemberOf(bench, 1), id)[0];
   const settled = (asked: UnaryRequest) => {
     const id = request(asked);
     settle(bench);
@@ -403,7 +403,7 @@ test('a token from a login that a member has not applied yet makes the request w
   expect(outcomeOf(cluster, waiting)).toBeUndefined();
   expect(outcomeOf(cluster, unknown)).toBe('invalidAuthToken');
   heal(cluster);
-  pass(cluster, 1_000_000);
+  advanceTime(cluster, 1_000_000);
   expect(must(outcomeOf(cluster, waiting), 'range').kvs).toEqual([]);
 });
 

@@ -1,12 +1,26 @@
 /** Tests how the server tracks ticks, terms and elections. As in etcd, its view can differ from that of its Raft. */
 import { expect, test } from 'vitest';
 import { handleInput, type MemberInput, type MemberOutput } from '../../../src/engine/server/index.ts';
-import { ask, call, get, grant, heal, isolate, leaderOf, ledCluster, memberOf, must, outcomeOf, pass, put } from './cluster.ts';
+import {
+  advanceTime,
+  ask,
+  call,
+  createClusterWithLeader,
+  get,
+  grant,
+  heal,
+  isolate,
+  leaderOf,
+  memberOf,
+  must,
+  outcomeOf,
+  put,
+} from './cluster.ts';
 
 const SECOND = 1_000_000;
 
 test('a leader with a stalled disk does not tick Raft: one tick is deferred and the rest are dropped', () => {
-  const cluster = ledCluster(3);
+  const cluster = createClusterWithLeader(3);
   const leader = memberOf(cluster, 1);
   let { now } = cluster;
   const give = (input: MemberInput, after = 0): readonly MemberOutput[] => {
@@ -32,7 +46,7 @@ test('a leader with a stalled disk does not tick Raft: one tick is deferred and 
 });
 
 test('with asynchronous storage, ticks do not wait for the disk', () => {
-  const cluster = ledCluster(3, { storageWrites: 'async' });
+  const cluster = createClusterWithLeader(3, { storageWrites: 'async' });
   const leader = memberOf(cluster, 1);
   const request = { type: 'request', call: 999, request: put('k', 'v'), requireLeader: false, token: undefined } as const;
   handleInput(leader, request, cluster.now);
@@ -41,7 +55,7 @@ test('with asynchronous storage, ticks do not wait for the disk', () => {
 });
 
 test('a leader with a stalled disk confirms its leadership before it answers a keep-alive', () => {
-  const cluster = ledCluster(3);
+  const cluster = createClusterWithLeader(3);
   const leader = memberOf(cluster, 1);
   const id = grant(cluster, 1, 60);
   const give = (input: MemberInput, at: number) => handleInput(leader, input, cluster.now + at);
@@ -54,10 +68,10 @@ test('a leader with a stalled disk confirms its leadership before it answers a k
 
 test('only the newly elected member attributes a timeout to the previous leaderâ€™s failure', () => {
   const codes = [2, 3].map((asker) => {
-    const cluster = ledCluster(3);
+    const cluster = createClusterWithLeader(3);
     isolate(cluster, 1);
     const write = ask(cluster, asker, put('k', 'v')); // forwarded to a leader that receives nothing
-    pass(cluster, 8 * SECOND);
+    advanceTime(cluster, 8 * SECOND);
     expect(leaderOf(cluster)).toBeGreaterThan(0);
     const [elected] = [2, 3].filter((ordinal) => memberOf(cluster, ordinal).raft.role === 'StateLeader');
     expect(memberOf(cluster, asker).clock.electedAt === undefined).toBe(asker !== elected);
@@ -70,19 +84,19 @@ test('only the newly elected member attributes a timeout to the previous leaderâ
 });
 
 test('a response header has the last applied term, not that of a failed election', () => {
-  const cluster = ledCluster(3);
+  const cluster = createClusterWithLeader(3);
   const termOf = (ordinal: number) => must(call(cluster, ordinal, { type: 'status' }), 'status');
   const before = termOf(2);
   expect([before.raftTerm, before.header.raftTerm]).toEqual([1, 1]);
   // Without PreVote an isolated member keeps incrementing its term.
-  const alone = ledCluster(3, { preVote: false });
+  const alone = createClusterWithLeader(3, { preVote: false });
   isolate(alone, 3);
-  pass(alone, 10 * SECOND);
+  advanceTime(alone, 10 * SECOND);
   expect(memberOf(alone, 3).raft.term).toBeGreaterThan(2);
   const { header, kvs } = must(call(alone, 3, get('k', { serializable: true })), 'range');
   expect([header.raftTerm, kvs.length]).toEqual([1, 0]);
   expect(must(call(alone, 3, { type: 'status' }), 'status').raftTerm).toBe(1);
   heal(alone);
-  pass(alone, 5 * SECOND);
+  advanceTime(alone, 5 * SECOND);
   expect(must(call(alone, 3, { type: 'status' }), 'status').raftTerm).toBe(memberOf(alone, 3).raft.term);
 });

@@ -5,14 +5,28 @@
 import { expect, test } from 'vitest';
 import { cloneMember, handleInput, type Member, memberDigest } from '../../../src/engine/server/index.ts';
 import { copyFlat, copyWith } from '../../../src/engine/server/localState/clone.ts';
-import { ask, type Cluster, call, get, grant, heal, isolate, ledCluster, memberOf, must, pass, put, watch } from './cluster.ts';
+import {
+  advanceTime,
+  ask,
+  type Cluster,
+  call,
+  createClusterWithLeader,
+  get,
+  grant,
+  heal,
+  isolate,
+  memberOf,
+  must,
+  put,
+  watch,
+} from './cluster.ts';
 
 /** Excluded fields: they have their own clone functions or are immutable. */
 const WHOLES: readonly string[] = ['config', 'raft', 'kv', 'leases', 'auth', 'membership'];
 
 /** A leader that has just been isolated, with pending work in every part of its state. */
 function busyCluster(): Cluster {
-  const cluster = ledCluster(3, { options: { autoCompaction: { mode: 'periodic', period: 3_600_000_000 } } });
+  const cluster = createClusterWithLeader(3, { options: { autoCompaction: { mode: 'periodic', period: 3_600_000_000 } } });
   const leader = memberOf(cluster, 1);
   const [, second, third] = cluster.nodes.map(({ config }) => config.id);
   if (second === undefined || third === undefined) throw new Error('there are three members');
@@ -26,7 +40,7 @@ function busyCluster(): Cluster {
   const { token } = must(call(cluster, 1, { type: 'authenticate', name: 'root', password: 'pw' }), 'authenticate');
   ask(cluster, 1, watch('k'), { token });
   must(call(cluster, 1, { type: 'compaction', revision: 2, physical: false }, token), 'compaction');
-  pass(cluster, 1_000_000);
+  advanceTime(cluster, 1_000_000);
   isolate(cluster, 1);
   ask(cluster, 1, put('k', 'w'), { token });
   ask(cluster, 1, get('k'), { token });
@@ -74,12 +88,12 @@ test('no part of a clone changes while the original continues', { tags: 'long' }
   const member = memberOf(cluster, 1);
   const copy = cloneMember(member);
   const before = memberDigest(copy);
-  const fresh = recordsOf(memberOf(ledCluster(3), 1));
+  const fresh = recordsOf(memberOf(createClusterWithLeader(3), 1));
   for (const [name, record] of recordsOf(member)) expect(record, `something is in ${name}`).not.toEqual(fresh.get(name));
   heal(cluster);
-  pass(cluster, 10_000_000);
+  advanceTime(cluster, 10_000_000);
   for (let i = 0; i < 20; i++) ask(cluster, 1, put(`k${i}`, 'v'));
-  pass(cluster, 1_000_000);
+  advanceTime(cluster, 1_000_000);
   expect(memberDigest(member)).not.toBe(before);
   expect(memberDigest(copy)).toBe(before);
 });

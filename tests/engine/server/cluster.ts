@@ -95,9 +95,9 @@ export function createCluster(count: number, more: Partial<MemberConfig> = {}): 
 }
 
 /** A cluster in which the first member leads. */
-export function ledCluster(count: number, more: Partial<MemberConfig> = {}): Cluster {
+export function createClusterWithLeader(count: number, more: Partial<MemberConfig> = {}): Cluster {
   const cluster = createCluster(count, more);
-  pass(cluster, 1_500_000);
+  advanceTime(cluster, 1_500_000);
   if (leaderOf(cluster) !== 1) throw new Error(`member ${leaderOf(cluster)} leads`);
   return cluster;
 }
@@ -135,7 +135,7 @@ export function heal(cluster: Cluster): void {
 }
 
 /** Advances time by `duration` µs. */
-export function pass(cluster: Cluster, duration: number): void {
+export function advanceTime(cluster: Cluster, duration: number): void {
   const until = cluster.now + duration;
   while (cluster.now + TICK <= until) {
     cluster.now += TICK;

@@ -3,14 +3,20 @@
  * backend commit after each.
  */
 import { expect, test } from 'vitest';
-import { addPairs, fileSize, keepPairs, usedSize, writeFile } from '../../../src/engine/server/stateMachine/databaseSize.ts';
+import {
+  addPairs,
+  compactDatabaseFile,
+  createDatabaseFile,
+  fileSize,
+  usedSize,
+} from '../../../src/engine/server/stateMachine/databaseSize.ts';
 
 const PAGE = 4096;
 /** Stored bytes of a pair, excluding its value. */
 const REST = 36;
 
 function sizesOf(value: number, count: number): number[] {
-  let file = writeFile([]);
+  let file = createDatabaseFile([]);
   return Array.from({ length: count }, () => {
     file = addPairs(file, [REST + value]);
     return fileSize(file) / PAGE;
@@ -30,10 +36,10 @@ test('small values take about their own size', () => {
 
 test('compaction frees pages, and defragmentation shrinks the file', () => {
   const values = [1, 2, 3].map(() => 1_000_000 + REST);
-  const full = values.reduce((file, size) => addPairs(file, [size]), writeFile([]));
-  const kept = keepPairs(full, values.slice(1));
+  const full = values.reduce((file, size) => addPairs(file, [size]), createDatabaseFile([]));
+  const kept = compactDatabaseFile(full, values.slice(1));
   expect(fileSize(kept)).toBe(fileSize(full));
-  expect(usedSize(kept)).toBe(fileSize(writeFile(values.slice(1))));
+  expect(usedSize(kept)).toBe(fileSize(createDatabaseFile(values.slice(1))));
   expect(usedSize(kept)).toBeLessThan(usedSize(full));
   // The next change reuses the free pages.
   expect(fileSize(addPairs(kept, [REST]))).toBe(fileSize(full));

@@ -5,7 +5,7 @@
 import { createHmac } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
 import { type Bytes, utf8Encode } from '../../../src/base/index.ts';
-import { readJwt, signJwt } from '../../../src/engine/server/calls/jwt.ts';
+import { signJwt, verifyJwt } from '../../../src/engine/server/calls/jwt.ts';
 import { type JwtProvider, readAuthToken } from '../../../src/engine/server/process/authToken.ts';
 
 const NOW = 1_795_615_000_000_000;
@@ -48,11 +48,13 @@ describe('a token issued by etcd', () => {
     const info = { user, revision: 4 };
     const end = expiresAt * SECOND;
     expect(signJwt(provider, info, end - 3600 * SECOND + 999_999)).toBe(token);
-    expect(readJwt(provider, token, end - 1)).toEqual({ ok: true, value: info });
+    expect(verifyJwt(provider, token, end - 1)).toEqual({ ok: true, value: info });
     const error = 'token has invalid claims: token is expired';
-    expect(readJwt(provider, token, end)).toEqual({ ok: false, error: { message: 'failed to parse a JWT token', error } });
+    expect(verifyJwt(provider, token, end)).toEqual({ ok: false, error: { message: 'failed to parse a JWT token', error } });
     const other = providerOf(`jwt,priv-key=hush-husH,sign-method=${method}`);
-    expect(readJwt(other, token, end - 1)).toMatchObject({ error: { error: 'token signature is invalid: signature is invalid' } });
+    expect(verifyJwt(other, token, end - 1)).toMatchObject({
+      error: { error: 'token signature is invalid: signature is invalid' },
+    });
   });
 });
 
@@ -64,7 +66,7 @@ describe('a token from another issuer', () => {
     ['{"username":"root","revision":4,"exp":99999999999.5,"iat":99999999999}', { user: 'root', revision: 4 }],
     ['{"username":"","revision":0}', { user: '', revision: 0 }],
   ])('%s is accepted', (claims, info) => {
-    expect(readJwt(HS256, made(header, claims), NOW)).toEqual({ ok: true, value: info });
+    expect(verifyJwt(HS256, made(header, claims), NOW)).toEqual({ ok: true, value: info });
   });
 
   test.each([
@@ -74,7 +76,7 @@ describe('a token from another issuer', () => {
     ['{"username":"root","revision":"3"}', 'failed to obtain revision claims from jwt token'],
     ['null', 'failed to obtain user claims from jwt token'],
   ])('%s is rejected for a missing claim', (claims, message) => {
-    expect(readJwt(HS256, made(header, claims), NOW)).toEqual({ ok: false, error: { message } });
+    expect(verifyJwt(HS256, made(header, claims), NOW)).toEqual({ ok: false, error: { message } });
   });
 
   const rest = '"username":"root","revision":4';
@@ -120,7 +122,7 @@ describe('a token from another issuer', () => {
     ['', 'token is malformed: token contains an invalid number of segments'],
     ['a.b.c.d', 'token is malformed: token contains an invalid number of segments'],
   ])('%s is rejected', (token, error) => {
-    expect(readJwt(HS256, token, NOW)).toEqual({ ok: false, error: { message: 'failed to parse a JWT token', error } });
+    expect(verifyJwt(HS256, token, NOW)).toEqual({ ok: false, error: { message: 'failed to parse a JWT token', error } });
   });
 });
 

@@ -3,23 +3,23 @@ import { expect, test } from 'vitest';
 import { toId64, ZERO_ID } from '../../../src/base/index.ts';
 import { raftFirstIndex } from '../../../src/engine/raft/index.ts';
 import { cloneMember, memberDigest, type WatchRequest } from '../../../src/engine/server/index.ts';
-import { takeState } from '../../../src/engine/server/stateMachine/stateSnapshot.ts';
 import { decodeSnapshotFile, encodeSnapshotFile } from '../../../src/engine/server/restore/snapshotFile.ts';
+import { captureState } from '../../../src/engine/server/stateMachine/stateSnapshot.ts';
 import {
+  advanceTime,
   ask,
   type Cluster,
   call,
+  createClusterWithLeader,
   del,
   get,
   grant,
   heal,
   isolate,
-  ledCluster,
   linesOf,
   memberOf,
   must,
   outcomeOf,
-  pass,
   put,
   start,
   stop,
@@ -33,7 +33,7 @@ const hash = (cluster: Cluster, ordinal: number, revision = 0) =>
   must(call(cluster, ordinal, { type: 'hashKv', revision }), 'hashKv');
 
 test('compaction works once at 0, rejects past and future revisions, and keeps its revision readable', () => {
-  const cluster = ledCluster(3);
+  const cluster = createClusterWithLeader(3);
   for (let i = 0; i < 4; i++) call(cluster, 1, put('a', `${i}`));
   expect(call(cluster, 2, compact(-1))).toBe('compacted');
   must(call(cluster, 2, compact(0)), 'compaction');
@@ -46,52 +46,52 @@ test('compaction works once at 0, rejects past and future revisions, and keeps i
 });
 
 test('a physical compaction is answered when the work is done', { tags: 'long' }, () => {
-  const cluster = ledCluster(1);
+  const cluster = createClusterWithLeader(1);
   for (let i = 0; i < 6_000; i++) call(cluster, 1, put(`k${i % 100}`, `${i}`));
   const plain = call(cluster, 1, compact(2_000));
   expect(must(plain, 'compaction')).toBeDefined();
   const waiting = ask(cluster, 1, compact(5_800, true));
   expect(outcomeOf(cluster, waiting)).toBeUndefined();
   expect(call(cluster, 1, get('k1', { revision: 5_799 }))).toBe('compacted');
-  pass(cluster, 1_000_000);
+  advanceTime(cluster, 1_000_000);
   must(outcomeOf(cluster, waiting), 'compaction');
   expect(memberOf(cluster, 1).kv.finishedCompactRevision).toBe(5_800);
 });
 
 test('every member logs a compaction once, and not again after a restart', () => {
-  const cluster = ledCluster(3);
+  const cluster = createClusterWithLeader(3);
   call(cluster, 1, put('a', '1'));
   call(cluster, 1, compact(2));
-  pass(cluster, 200_000);
+  advanceTime(cluster, 200_000);
   const told = ['compact tree index', 'finished scheduled compaction', 'storing new hash'];
   const said = (ordinal: number) => linesOf(cluster, ordinal, ...told).map(({ message }) => message);
   for (const ordinal of [1, 2, 3]) expect(said(ordinal)).toEqual(told);
   stop(cluster, 3);
   start(cluster, 3);
-  pass(cluster, 2_000_000);
+  advanceTime(cluster, 2_000_000);
   expect(said(3)).toEqual(told);
   expect(memberOf(cluster, 3).kv.finishedCompactRevision).toBe(2);
 });
 
 test('trap, hashes after a compaction: members agree; after a compaction at 0 a member reports 1084519789 until it restarts', () => {
-  const cluster = ledCluster(3);
+  const cluster = createClusterWithLeader(3);
   for (let i = 0; i < 20; i++) call(cluster, 1, put(`k${i % 3}`, `${i}`));
   call(cluster, 1, del('k1'));
-  pass(cluster, 200_000);
+  advanceTime(cluster, 200_000);
   const [one, two, three] = [1, 2, 3].map((ordinal) => hash(cluster, ordinal).hash);
   expect([two, three]).toEqual([one, one]);
   call(cluster, 1, compact(0, true));
-  pass(cluster, 200_000);
+  advanceTime(cluster, 200_000);
   expect(hash(cluster, 3)).toMatchObject({ hash: 1084519789, compactRevision: -1, hashRevision: 0 });
   stop(cluster, 3);
   start(cluster, 3);
-  pass(cluster, 2_000_000);
+  advanceTime(cluster, 2_000_000);
   expect(hash(cluster, 3).hashRevision).toBe(22);
   expect(call(cluster, 1, { type: 'hashKv', revision: 99 })).toBe('futureRevision');
 });
 
 test('trap, the quota: an alarm is raised and writes are rejected until compaction, defragmentation and disarming', () => {
-  const cluster = ledCluster(3, { quotaBytes: 64 * 1024 });
+  const cluster = createClusterWithLeader(3, { quotaBytes: 64 * 1024 });
   const id = grant(cluster, 1, 600);
   let puts = 0;
   while (typeof call(cluster, 1, put('fill', 'x'.repeat(1000), { lease: id })) !== 'string') puts++;
@@ -125,17 +125,17 @@ test('trap, the quota: an alarm is raised and writes are rejected until compacti
 });
 
 test('an alarm survives a restart', () => {
-  const cluster = ledCluster(1, { quotaBytes: 1 });
+  const cluster = createClusterWithLeader(1, { quotaBytes: 1 });
   expect(call(cluster, 1, put('a', 'v'))).toBe('noSpace');
   stop(cluster, 1);
   start(cluster, 1);
-  pass(cluster, 3_000_000);
+  advanceTime(cluster, 3_000_000);
   expect(alarms(cluster, 1)).toHaveLength(1);
   expect(must(call(cluster, 1, get('a')), 'range').count).toBe(0);
 });
 
 test('a CORRUPT alarm blocks only store changes, on all members', () => {
-  const cluster = ledCluster(3);
+  const cluster = createClusterWithLeader(3);
   const id = grant(cluster, 1, 60);
   const alarm = { memberId: memberOf(cluster, 2).config.id, alarm: 'corrupt' as const };
   must(call(cluster, 1, { type: 'alarm', action: 'activate', ...alarm }), 'alarm');
@@ -155,7 +155,7 @@ test('a CORRUPT alarm blocks only store changes, on all members', () => {
 });
 
 test('status reports the leader, or that there is none', () => {
-  const cluster = ledCluster(3);
+  const cluster = createClusterWithLeader(3);
   const leader = memberOf(cluster, 1).config.id;
   expect(must(call(cluster, 2, { type: 'status' }), 'status')).toMatchObject({
     version: '3.6.14',
@@ -167,7 +167,7 @@ test('status reports the leader, or that there is none', () => {
   });
   stop(cluster, 1);
   stop(cluster, 3);
-  pass(cluster, 3_000_000);
+  advanceTime(cluster, 3_000_000);
   expect(must(call(cluster, 2, { type: 'status' }), 'status')).toMatchObject({
     leader: ZERO_ID,
     errors: ['etcdserver: no leader'],
@@ -175,7 +175,7 @@ test('status reports the leader, or that there is none', () => {
 });
 
 test('a downgrade is allowed by one minor version, one at a time', () => {
-  const cluster = ledCluster(1);
+  const cluster = createClusterWithLeader(1);
   const downgrade = (action: 'validate' | 'enable' | 'cancel', version = '') =>
     call(cluster, 1, { type: 'downgrade', action, version });
   expect(downgrade('validate', 'x')).toBe('downgradeVersionFormat');
@@ -194,7 +194,7 @@ test('a downgrade is allowed by one minor version, one at a time', () => {
 test('TestCtlV3SnapshotCorrupt: a snapshot is streamed in chunks, contains the whole state, and is rejected if damaged', {
   tags: 'long',
 }, () => {
-  const cluster = ledCluster(1);
+  const cluster = createClusterWithLeader(1);
   const id = grant(cluster, 1, 60);
   for (let i = 0; i < 300; i++) call(cluster, 1, put(`k\xff${i}`, 'ü\0'.repeat(50), { lease: id }));
   call(cluster, 1, { type: 'authUserAdd', name: 'u', password: 'p', noPassword: false });
@@ -204,7 +204,7 @@ test('TestCtlV3SnapshotCorrupt: a snapshot is streamed in chunks, contains the w
   const last = parts.at(-1);
   expect(last?.type === 'snapshot' && last.remainingBytes).toBe(0);
   const read = decodeSnapshotFile(file);
-  expect(read).toEqual({ ok: true, value: takeState(memberOf(cluster, 1)) });
+  expect(read).toEqual({ ok: true, value: captureState(memberOf(cluster, 1)) });
   const size = file.length;
   for (const at of [30, Math.floor(size / 2), size - 1]) {
     const damaged = file.slice(0, at) + String.fromCharCode(file.charCodeAt(at) ^ 1) + file.slice(at + 1);
@@ -215,11 +215,15 @@ test('TestCtlV3SnapshotCorrupt: a snapshot is streamed in chunks, contains the w
     const said = cut.length > 25 ? size : 57;
     expect(decodeSnapshotFile(cut)).toEqual({ ok: false, error: { code: 'size', at: 21, said, size: cut.length } });
   }
-  expect(encodeSnapshotFile(takeState(memberOf(cluster, 1)))).toBe(file);
+  expect(encodeSnapshotFile(captureState(memberOf(cluster, 1)))).toBe(file);
 });
 
 test('a member that receives or reloads a snapshot has the whole replicated state', { tags: 'long' }, () => {
-  const cluster = ledCluster(3, { snapshotCount: 20, catchUpEntries: 5, options: { featureGates: ['LeaseCheckpoint'] } });
+  const cluster = createClusterWithLeader(3, {
+    snapshotCount: 20,
+    catchUpEntries: 5,
+    options: { featureGates: ['LeaseCheckpoint'] },
+  });
   isolate(cluster, 3);
   const id = grant(cluster, 1, 600);
   for (const request of [
@@ -233,12 +237,12 @@ test('a member that receives or reloads a snapshot has the whole replicated stat
     { type: 'memberUpdate' as const, id: memberOf(cluster, 3).config.id, peerUrls: ['http://127.0.0.1:1'] },
   ])
     expect([request.type, typeof call(cluster, 1, request)]).toEqual([request.type, 'object']);
-  pass(cluster, 301_000_000); // a checkpoint of the lease
+  advanceTime(cluster, 301_000_000); // a checkpoint of the lease
   for (let i = 0; i < 60; i++) call(cluster, 1, del('none'));
   heal(cluster);
-  pass(cluster, 1_000_000);
+  advanceTime(cluster, 1_000_000);
   expect(linesOf(cluster, 3, 'applied snapshot')).toHaveLength(1);
-  const state = takeState(memberOf(cluster, 1));
+  const state = captureState(memberOf(cluster, 1));
   const { kv, leases, auth, alarms, downgrade } = state;
   expect([kv.versions.length, leases[0]?.remainingTtl, auth.users.length, alarms.length, downgrade]).toEqual([
     1,
@@ -247,15 +251,15 @@ test('a member that receives or reloads a snapshot has the whole replicated stat
     1,
     '3.5.0',
   ]);
-  expect(takeState(memberOf(cluster, 3))).toEqual(state);
+  expect(captureState(memberOf(cluster, 3))).toEqual(state);
   for (const ordinal of [1, 3]) stop(cluster, ordinal);
   for (const ordinal of [1, 3]) start(cluster, ordinal);
-  pass(cluster, 2_000_000);
-  for (const ordinal of [1, 3]) expect(takeState(memberOf(cluster, ordinal))).toEqual(state);
+  advanceTime(cluster, 2_000_000);
+  for (const ordinal of [1, 3]) expect(captureState(memberOf(cluster, ordinal))).toEqual(state);
 });
 
 test('in-memory snapshots are more than 100 entries apart, and the log retains entries for lagging followers', () => {
-  const cluster = ledCluster(1, { catchUpEntries: 5 });
+  const cluster = createClusterWithLeader(1, { catchUpEntries: 5 });
   const { storage } = memberOf(cluster, 1).raft.log;
   const indexes = new Set<number>();
   for (let i = 0; i < 250; i++) {
@@ -267,7 +271,7 @@ test('in-memory snapshots are more than 100 entries apart, and the log retains e
 });
 
 test('the log is not compacted while a snapshot is in transit, or for 30 s afterwards', { tags: 'long' }, () => {
-  const cluster = ledCluster(3, { snapshotCount: 20, catchUpEntries: 5 });
+  const cluster = createClusterWithLeader(3, { snapshotCount: 20, catchUpEntries: 5 });
   const { raft } = memberOf(cluster, 1);
   const write = (count: number) => {
     for (let i = 0; i < count; i++) call(cluster, 1, put('k', ''));
@@ -275,22 +279,22 @@ test('the log is not compacted while a snapshot is in transit, or for 30 s after
   isolate(cluster, 3);
   write(60);
   heal(cluster);
-  pass(cluster, 1_000_000);
+  advanceTime(cluster, 1_000_000);
   const sent = () => linesOf(cluster, 1, 'sent database snapshot', 'sent merged snapshot').map(({ message }) => message);
   expect(sent()).toEqual(['sent database snapshot']);
   const first = raftFirstIndex(raft);
   write(60);
   expect(raftFirstIndex(raft)).toBe(first);
-  pass(cluster, 28_000_000);
+  advanceTime(cluster, 28_000_000);
   expect(sent()).toHaveLength(1);
-  pass(cluster, 2_000_000);
+  advanceTime(cluster, 2_000_000);
   expect(sent()).toEqual(['sent database snapshot', 'sent merged snapshot']);
   write(60);
   expect(raftFirstIndex(raft)).toBeGreaterThan(first + 60);
 });
 
 test('a foreign file or an invalid state is rejected with the location of the error', () => {
-  const cluster = ledCluster(1);
+  const cluster = createClusterWithLeader(1);
   for (const key of ['a', 'b', 'c']) call(cluster, 1, put(key, '1'));
   const refuse = (file: string) => {
     const read = decodeSnapshotFile(file);
@@ -302,7 +306,7 @@ test('a foreign file or an invalid state is rejected with the location of the er
   const page = `${'\0'.repeat(8)}\x04\0\0\0\0\0\0\0\xed\xda\x0c\xed\x02\0\0\0\0\x10\0\0`;
   expect(refuse(page)).toMatchObject({ code: 'foreign', isDatabase: true });
 
-  const state = takeState(memberOf(cluster, 1));
+  const state = captureState(memberOf(cluster, 1));
   const { kv } = state;
   // A hand-edited file can have a valid checksum.
   const made = (changes: object) => refuse(encodeSnapshotFile({ ...state, ...changes }));
@@ -349,7 +353,7 @@ test('a foreign file or an invalid state is rejected with the location of the er
 });
 
 test('progress: all streams of a connection or none', () => {
-  const cluster = ledCluster(1);
+  const cluster = createClusterWithLeader(1);
   call(cluster, 1, put('a', '1'));
   const one = ask(cluster, 1, watch('a'));
   const two = ask(cluster, 1, watch('b'));
@@ -363,27 +367,27 @@ test('progress: all streams of a connection or none', () => {
 });
 
 test('a watch with progressNotify gets a notification after ten idle minutes', { tags: 'long' }, () => {
-  const cluster = ledCluster(1);
+  const cluster = createClusterWithLeader(1);
   const quiet = ask(cluster, 1, watch('a', { progressNotify: true }));
   const silent = ask(cluster, 1, watch('a'));
-  pass(cluster, 599_000_000);
+  advanceTime(cluster, 599_000_000);
   expect(cluster.streams.get(quiet)).toHaveLength(1);
-  pass(cluster, 2_000_000);
+  advanceTime(cluster, 2_000_000);
   expect(cluster.streams.get(quiet)).toHaveLength(2);
   expect(cluster.streams.get(silent)).toHaveLength(1);
   call(cluster, 1, put('a', '1'));
-  pass(cluster, 600_000_000);
+  advanceTime(cluster, 600_000_000);
   // The event replaced the notification for that interval.
   expect(cluster.streams.get(quiet)).toHaveLength(3);
 });
 
 test('a large response is fragmented only on request', () => {
-  const cluster = ledCluster(1);
+  const cluster = createClusterWithLeader(1);
   const big = 'x'.repeat(900_000);
   for (let i = 0; i < 5; i++) call(cluster, 1, put(`b${i}`, big));
   const partsOf = (wanted: Pick<WatchRequest, 'fragment'>) => {
     const number = ask(cluster, 1, watch('b', { rangeEnd: 'c', startRevision: 1, ...wanted }));
-    pass(cluster, 300_000);
+    advanceTime(cluster, 300_000);
     return (cluster.streams.get(number) ?? [])
       .slice(1)
       .map((part) => (part.type === 'watch' ? [part.events.length, part.fragment ?? false] : []));
@@ -397,11 +401,11 @@ test('a large response is fragmented only on request', () => {
 });
 
 test('a fragment holds as many events as fit to the byte', { tags: 'long' }, () => {
-  const cluster = ledCluster(1);
+  const cluster = createClusterWithLeader(1);
   for (let i = 0; i < 401; i++) call(cluster, 1, put('before', ''));
   for (let i = 0; i < 990; i++) call(cluster, 1, put(`g${String(i).padStart(3, '0')}`, 'y'.repeat(2_200)));
   const number = ask(cluster, 1, watch('g', { rangeEnd: 'h', startRevision: 403, fragment: true }));
-  pass(cluster, 300_000);
+  advanceTime(cluster, 300_000);
   const counts = (cluster.streams.get(number) ?? []).map((part) => part.type === 'watch' && [part.events.length, part.fragment]);
   // Recorded from the gateway of a real 3.6.14 with this store: revisions 403 … 1392.
   expect(counts).toEqual([
@@ -412,25 +416,25 @@ test('a fragment holds as many events as fit to the byte', { tags: 'long' }, () 
 });
 
 test('a cloned member is independent of the original', () => {
-  const cluster = ledCluster(1);
+  const cluster = createClusterWithLeader(1);
   const id = grant(cluster, 1, 60);
   call(cluster, 1, put('a', '1', { lease: id }));
   const copy = cloneMember(memberOf(cluster, 1));
   const before = memberDigest(copy);
   call(cluster, 1, put('b', '2', { lease: id }));
   call(cluster, 1, { type: 'authUserAdd', name: 'u', password: 'p', noPassword: false });
-  pass(cluster, 65_000_000);
+  advanceTime(cluster, 65_000_000);
   expect(memberDigest(copy)).toBe(before);
   expect([...(copy.leases.byId.get(id)?.keys ?? [])]).toEqual(['a']);
   expect(memberDigest(memberOf(cluster, 1))).not.toBe(before);
 });
 
 test('every rejected request gets an error: too large, empty key, no leader', () => {
-  const cluster = ledCluster(3);
+  const cluster = createClusterWithLeader(3);
   expect(call(cluster, 1, put('a', 'x'.repeat(1_572_864)))).toBe('requestTooLarge');
   stop(cluster, 1);
   stop(cluster, 3);
-  pass(cluster, 4_000_000);
+  advanceTime(cluster, 4_000_000);
   const requests = [
     compact(1),
     { type: 'leaseGrant', id: ZERO_ID, ttl: 9 },
@@ -438,6 +442,6 @@ test('every rejected request gets an error: too large, empty key, no leader', ()
     { type: 'alarm', action: 'get', memberId: ZERO_ID, alarm: 'none' },
   ] as const;
   const waiting = requests.map((request) => ask(cluster, 2, request));
-  pass(cluster, 7_200_000);
+  advanceTime(cluster, 7_200_000);
   expect(waiting.map((number) => outcomeOf(cluster, number))).toEqual(requests.map(() => 'deadlineExceeded'));
 });

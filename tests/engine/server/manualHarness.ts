@@ -16,7 +16,7 @@ import {
 import { advance, createKernel, freshScenario } from '../../../src/sim/index.ts';
 
 /** A member with all of its outputs and its disk. */
-export interface Hand {
+export interface ManualMember {
   readonly config: MemberConfig;
   member: Member;
   readonly outputs: MemberOutput[];
@@ -25,17 +25,17 @@ export interface Hand {
   unsynced: number[];
 }
 
-export interface Bench {
-  readonly hands: readonly Hand[];
+export interface ManualCluster {
+  readonly hands: readonly ManualMember[];
   now: number;
 }
 
 /** A cluster as the simulation would start it. */
-export function createBench(members: number): Bench {
+export function createManualCluster(members: number): ManualCluster {
   // A kernel's first request is to boot its members, which yields their configs.
   const first = advance(createKernel(freshScenario(members, 1)), 1, 'horizons').next();
   const work = first.done === true ? [] : first.value;
-  const hands = work.flatMap((item): Hand[] => {
+  const hands = work.flatMap((item): ManualMember[] => {
     if (item.type !== 'boot') return [];
     const config = item.config.member;
     return [{ config, member: bootMember(config, [], 0), outputs: [], disk: [], unsynced: [] }];
@@ -47,15 +47,15 @@ export function createBench(members: number): Bench {
 }
 
 /** The member of an ordinal. */
-export function handOf(bench: Bench, ordinal: number): Hand {
+export function manualMemberOf(bench: ManualCluster, ordinal: number): ManualMember {
   const hand = bench.hands[ordinal - 1];
   if (hand === undefined) throw new Error(`there is no member ${ordinal}`);
   return hand;
 }
 
 /** Sends one input, one microsecond later. @returns the resulting outputs */
-export function feed(bench: Bench, ordinal: number, input: MemberInput): readonly MemberOutput[] {
-  const hand = handOf(bench, ordinal);
+export function feed(bench: ManualCluster, ordinal: number, input: MemberInput): readonly MemberOutput[] {
+  const hand = manualMemberOf(bench, ordinal);
   bench.now++;
   const outputs = handleInput(hand.member, input, bench.now).filter((output) => output.type !== 'log');
   take(hand, outputs);
@@ -63,14 +63,14 @@ export function feed(bench: Bench, ordinal: number, input: MemberInput): readonl
 }
 
 /** A tick, a tenth of a second later. */
-export function tick(bench: Bench, ordinal: number): readonly MemberOutput[] {
+export function tick(bench: ManualCluster, ordinal: number): readonly MemberOutput[] {
   bench.now += 100_000;
   return feed(bench, ordinal, { type: 'tick' });
 }
 
 /** Reports all pending writes as durable. */
-export function sync(bench: Bench, ordinal: number): readonly MemberOutput[] {
-  const hand = handOf(bench, ordinal);
+export function sync(bench: ManualCluster, ordinal: number): readonly MemberOutput[] {
+  const hand = manualMemberOf(bench, ordinal);
   const [position, ...rest] = hand.unsynced;
   if (position === undefined) return [];
   hand.unsynced = rest;
@@ -78,7 +78,7 @@ export function sync(bench: Bench, ordinal: number): readonly MemberOutput[] {
 }
 
 export function ask(
-  bench: Bench,
+  bench: ManualCluster,
   ordinal: number,
   call: number,
   request: Extract<MemberInput, { type: 'request' }>['request'],
@@ -92,7 +92,7 @@ export function sent(outputs: readonly MemberOutput[]): Message[] {
 }
 
 /** Delivers messages and syncs disks until the cluster is idle. */
-export function settle(bench: Bench, first: readonly Message[] = []): void {
+export function settle(bench: ManualCluster, first: readonly Message[] = []): void {
   const queue = first.slice();
   for (let moves = 0; moves < 10_000; moves++) {
     const message = queue.shift();
@@ -109,11 +109,11 @@ export function settle(bench: Bench, first: readonly Message[] = []): void {
 }
 
 /** An idle cluster led by member 1. */
-export function createLedBench(members: number): Bench {
-  const bench = createBench(members);
-  for (let ticks = 0; ticks < 25 && handOf(bench, 1).member.raft.role !== 'StateLeader'; ticks++)
+export function createManualClusterWithLeader(members: number): ManualCluster {
+  const bench = createManualCluster(members);
+  for (let ticks = 0; ticks < 25 && manualMemberOf(bench, 1).member.raft.role !== 'StateLeader'; ticks++)
     settle(bench, sent(tick(bench, 1)));
-  if (handOf(bench, 1).member.raft.role !== 'StateLeader') throw new Error('member 1 leads');
+  if (manualMemberOf(bench, 1).member.raft.role !== 'StateLeader') throw new Error('member 1 leads');
   settle(bench, sent(tick(bench, 1)));
   for (const hand of bench.hands) hand.outputs.length = 0;
   return bench;
@@ -143,11 +143,11 @@ export function get(key: string, serializable = false): RangeRequest {
 }
 
 /** The outputs addressed to a call. */
-export function answersTo(hand: Hand, call: number): MemberOutput[] {
+export function answersTo(hand: ManualMember, call: number): MemberOutput[] {
   return hand.outputs.filter((output) => (output.type === 'answer' || output.type === 'refuse') && output.call === call);
 }
 
-function take(hand: Hand, outputs: readonly MemberOutput[]): void {
+function take(hand: ManualMember, outputs: readonly MemberOutput[]): void {
   for (const output of outputs) {
     hand.outputs.push(output);
     if (output.type !== 'write') continue;

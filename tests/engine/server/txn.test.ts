@@ -4,24 +4,24 @@ import { beforeEach, expect, test } from 'vitest';
 import { toId64 } from '../../../src/base/index.ts';
 import type { Compare, TxnOperation, TxnRequest, TxnResponse } from '../../../src/engine/server/index.ts';
 import {
+  advanceTime,
   ask,
   type Cluster,
   call,
+  createClusterWithLeader,
   del,
   get,
   isolate,
-  ledCluster,
   memberOf,
   must,
   outcomeOf,
-  pass,
   put,
   valuesAt,
 } from './cluster.ts';
 
 let cluster: Cluster;
 beforeEach(() => {
-  cluster = ledCluster(1);
+  cluster = createClusterWithLeader(1);
 });
 
 const version = (key: string, number: number, more: Partial<Compare> = {}): Compare =>
@@ -152,22 +152,22 @@ test('a read-only transaction needs no log entry, but a nested one does', () => 
 });
 
 test('without a quorum a read-only transaction waits for its round, and a serializable one does not', () => {
-  const three = ledCluster(3);
+  const three = createClusterWithLeader(3);
   call(three, 1, put('a', '1'));
   isolate(three, 2);
   const serial = txn([], [get('a', { serializable: true })]);
   expect(must(call(three, 2, serial), 'txn').responses).toHaveLength(1);
   const first = ask(three, 2, txn([], [get('a')]));
-  pass(three, 3_000_000);
+  advanceTime(three, 3_000_000);
   // A round is already pending, so this read waits for it to end and then for its own.
   const second = ask(three, 2, txn([], [get('a')]));
-  pass(three, 3_900_000);
+  advanceTime(three, 3_900_000);
   expect(outcomeOf(three, first)).toBeUndefined();
-  pass(three, 200_000);
+  advanceTime(three, 200_000);
   expect(outcomeOf(three, first)).toBe('timeout');
-  pass(three, 6_800_000);
+  advanceTime(three, 6_800_000);
   expect(outcomeOf(three, second)).toBeUndefined();
-  pass(three, 200_000);
+  advanceTime(three, 200_000);
   expect(outcomeOf(three, second)).toBe('timeout');
 });
 
@@ -184,7 +184,7 @@ test('random transactions of puts and deletes never change a key twice, and memb
         .map(([k, then, otherwise]) => txn([version(k, 0)], then, otherwise)),
     ),
   })).one;
-  const three = ledCluster(3);
+  const three = createClusterWithLeader(3);
   let done = 0;
   fc.assert(
     fc.property(fc.array(operation, { maxLength: 4 }), (operations) => {
@@ -194,7 +194,7 @@ test('random transactions of puts and deletes never change a key twice, and memb
       done++;
       expect(must(outcome, 'txn').responses).toHaveLength(operations.length);
       expect(memberOf(three, 1).kv.revision - before).toBeLessThanOrEqual(1);
-      pass(three, 100_000);
+      advanceTime(three, 100_000);
       expect(valuesAt(three, 3)).toEqual(valuesAt(three, 1));
     }),
     { numRuns: 300, seed: 4 },

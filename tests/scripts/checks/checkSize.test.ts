@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { sum, weigh } from '../../../scripts/checks/checkSize.ts';
+import { measureBundle, sum } from '../../../scripts/checks/checkSize.ts';
 
 let dist: string;
 
@@ -34,7 +34,7 @@ beforeAll(() => {
 afterAll(() => rmSync(dist, { recursive: true }));
 
 it('counts the eagerly loaded files and the worker entry', () => {
-  expect([...weigh(dist).firstView.keys()]).toEqual([
+  expect([...measureBundle(dist).firstView.keys()]).toEqual([
     'index.html',
     'assets/main.js',
     'assets/shared.js',
@@ -46,19 +46,19 @@ it('counts the eagerly loaded files and the worker entry', () => {
 });
 
 it('counts lazy-loaded files separately', () => {
-  expect([...weigh(dist).later.keys()]).toEqual(['assets/panel.js', 'assets/panelOnly.js', 'assets/role.js']);
+  expect([...measureBundle(dist).lazy.keys()]).toEqual(['assets/panel.js', 'assets/panelOnly.js', 'assets/role.js']);
 });
 
 it('counts fonts separately, without gzip', () => {
-  expect([...weigh(dist).fonts]).toEqual([['assets/letters.woff2', 50]]);
+  expect([...measureBundle(dist).fonts]).toEqual([['assets/letters.woff2', 50]]);
 });
 
 it('measures gzipped bytes', () => {
-  expect(weigh(dist).firstView.get('icon.svg')).toBe(gzipSync('<svg/>', { level: 9 }).length);
+  expect(measureBundle(dist).firstView.get('icon.svg')).toBe(gzipSync('<svg/>', { level: 9 }).length);
   expect(sum(new Map([['a', 1], ['b', 2]]))).toBe(3); // biome-ignore format: a table
 });
 
 it('fails if a referenced file is missing', () => {
   writeFileSync(join(dist, 'assets/side.js'), 'import"./gone.js";');
-  expect(() => weigh(dist)).toThrow('gone.js');
+  expect(() => measureBundle(dist)).toThrow('gone.js');
 });

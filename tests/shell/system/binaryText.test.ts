@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { utf8Encode } from '../../../src/base/index.ts';
-import { release, toBytes, toText } from '../../../src/shell/system/binaryText.ts';
+import { toBytes, toText, unescapeBytes } from '../../../src/shell/system/binaryText.ts';
 
 /** Favours UTF-8 lead bytes and the encoding of escaped bytes. */
 const byte = fc.oneof(fc.integer({ min: 0, max: 255 }), fc.constantFrom(0xee, 0xbe, 0xbf, 0x80, 0xff, 0xe4, 0xbd, 0xa0));
@@ -14,7 +14,7 @@ test('any bytes round-trip', () => {
       const text = toText(data);
       expect(toBytes(text)).toBe(data);
       // A pipe of just-bash passes text on as UTF-8.
-      expect(release(utf8Encode(text))).toBe(data);
+      expect(unescapeBytes(utf8Encode(text))).toBe(data);
     }),
     { seed: 1, numRuns: 2000 },
   );

@@ -5,14 +5,14 @@
  */
 import { describe, expect, it, vi } from 'vitest';
 import { ENGLISH } from '../../../src/i18n/index.ts';
-import { createActs } from '../../../src/ui/core/actions/appActions.ts';
-import { createHouse } from '../../../src/ui/core/appContext.tsx';
-import { pressPageKey } from '../../../src/ui/core/keyboardShortcuts.ts';
+import { createAppActions } from '../../../src/ui/core/actions/appActions.ts';
+import { createAppServices } from '../../../src/ui/core/appContext.tsx';
+import { handleShortcut } from '../../../src/ui/core/keyboardShortcuts.ts';
 import { createScheduler, type FrameSource } from '../../../src/ui/core/rendering/frameScheduler.ts';
-import { mixColours } from '../../../src/ui/core/theme/cssTokens.ts';
-import { verbsFor } from '../../../src/ui/regions/headline/actionBarItems.ts';
 import { createRuns } from '../../../src/ui/core/stores/runs.ts';
 import { createSettings } from '../../../src/ui/core/stores/settings.ts';
+import { mixColours } from '../../../src/ui/core/theme/cssTokens.ts';
+import { actionBarItems } from '../../../src/ui/regions/headline/actionBarItems.ts';
 import type { Action, Run } from '../../../src/workers/index.ts';
 import { createFakeRun, type Scene } from '../../scenes/fakeRun.ts';
 
@@ -29,14 +29,14 @@ function manualFrames(): FrameSource & { run(count: number): number; rests(): nu
     cancel: () => {
       pending = undefined;
     },
-    rest: (callback) => {
+    sleep: (callback) => {
       pending = () => {
         rests++;
         callback();
       };
       return 2;
     },
-    endRest: () => {
+    cancelSleep: () => {
       pending = undefined;
     },
     rests: () => rests,
@@ -58,7 +58,7 @@ function houseOf(scene: Scene, playing = true) {
   if (playing) run.play();
   const acted: Action[] = [];
   const watched: Run = { ...run, act: (action) => run.act(action) && acted.push(action) > 0 };
-  const app = createHouse(document.documentElement, createSettings(undefined), watched, () => createFakeRun('open', 2));
+  const app = createAppServices(document.documentElement, createSettings(undefined), watched, () => createFakeRun('open', 2));
   return { app, run: watched, acted };
 }
 
@@ -156,7 +156,7 @@ describe('settings', () => {
     };
     const first = createSettings(store).getState();
     first.setTheme('black');
-    first.setHall(true);
+    first.setPresentationMode(true);
     first.resize('column', 500);
     first.resize('console', 300);
     first.resize('console', undefined);
@@ -193,9 +193,9 @@ describe('settings', () => {
 describe('actions', () => {
   it('offer their inverse as Undo', () => {
     const { app, acted } = houseOf('open');
-    app.acts.stop(1);
+    app.actions.stop(1);
     app.toasts.getState().current?.undo?.();
-    app.acts.cutLink(2, 3);
+    app.actions.cutLink(2, 3);
     app.toasts.getState().current?.undo?.();
     expect(acted.map((action) => action.type)).toEqual(['crash', 'restart', 'cut', 'heal']);
     expect(acted[2]).toMatchObject({
@@ -209,12 +209,12 @@ describe('actions', () => {
 
   it('pause and resume a member', () => {
     const { app, acted } = houseOf('open');
-    app.acts.pause(3);
-    expect(app.toasts.getState().current?.say(ENGLISH)).toBe('n3 paused');
+    app.actions.pause(3);
+    expect(app.toasts.getState().current?.text(ENGLISH)).toBe('n3 paused');
     app.toasts.getState().current?.undo?.();
-    expect(app.toasts.getState().current?.say(ENGLISH)).toBe('Undone: n3 paused. What happened meanwhile stays.');
-    app.acts.resume(3);
-    app.acts.undo();
+    expect(app.toasts.getState().current?.text(ENGLISH)).toBe('Undone: n3 paused. What happened meanwhile stays.');
+    app.actions.resume(3);
+    app.actions.undo();
     expect(acted.map((action) => action.type)).toEqual(['pause', 'resume', 'resume', 'pause']);
   });
 
@@ -224,8 +224,8 @@ describe('actions', () => {
       [2, 3],
       [3, 2],
     ];
-    app.acts.slowLink(2, 3);
-    expect(app.toasts.getState().current?.say(ENGLISH)).toBe('Slowed n2 – n3');
+    app.actions.slowLink(2, 3);
+    expect(app.toasts.getState().current?.text(ENGLISH)).toBe('Slowed n2 – n3');
     app.toasts.getState().current?.undo?.();
     expect(acted).toEqual([
       { type: 'slow', links, latency: 200_000 },
@@ -235,46 +235,46 @@ describe('actions', () => {
 
   it('are undone one by one, each once, except requests in the log', () => {
     const { app, run, acted } = houseOf('open');
-    const said = () => app.toasts.getState().current?.say(ENGLISH);
-    app.acts.stop(1);
-    app.acts.cutLink(2, 3);
-    app.acts.stop(4);
+    const said = () => app.toasts.getState().current?.text(ENGLISH);
+    app.actions.stop(1);
+    app.actions.cutLink(2, 3);
+    app.actions.stop(4);
     app.toasts.getState().current?.undo?.();
-    app.acts.undo();
+    app.actions.undo();
     expect(said()).toBe('Undone: Cut n2 – n3. Lost messages stay lost.');
-    app.acts.undo();
+    app.actions.undo();
     expect(acted.map((action) => action.type)).toEqual(['crash', 'cut', 'crash', 'restart', 'heal', 'restart']);
-    app.desk.getState().setPrompt({ focus: () => undefined, takeFree: () => 1, submit: () => undefined });
-    app.acts.putNext();
-    app.acts.undo();
+    app.pageState.getState().setPrompt({ focus: () => undefined, activateIdle: () => 1, submit: () => undefined });
+    app.actions.putNext();
+    app.actions.undo();
     expect(said()).toBe('Cannot be undone: put color blue. The log keeps it.');
-    app.acts.undo();
+    app.actions.undo();
     expect(said()).toBe('There is nothing to undo');
     // Another cluster's actions can be undone only when it is current again.
-    app.acts.stop(5);
-    app.acts.restart(3);
-    app.acts.undo();
+    app.actions.stop(5);
+    app.actions.restart(3);
+    app.actions.undo();
     expect(app.runs.getState().run).toBe(run);
-    app.acts.undo();
+    app.actions.undo();
     expect(acted.at(-1)).toEqual({ type: 'restart', member: 5 });
   });
 
   it('cancel a pending change to a link while paused', () => {
     const { app, run } = houseOf('open', false);
     const waiting = () => run.state().waiting.map((action) => action.type === 'cut' && action.links);
-    app.acts.cutLink(2, 3);
-    app.acts.cutLink(2, 3, true);
+    app.actions.cutLink(2, 3);
+    app.actions.cutLink(2, 3, true);
     expect(waiting()).toEqual([[[2, 3]]]);
-    app.acts.healLink(2, 3);
+    app.actions.healLink(2, 3);
     expect(waiting()).toEqual([]);
-    app.acts.undo();
-    expect(app.toasts.getState().current?.say(ENGLISH)).toBe('There is nothing to undo');
+    app.actions.undo();
+    expect(app.toasts.getState().current?.text(ENGLISH)).toBe('There is nothing to undo');
   });
 
   it('heal a wall, and build the same wall again', () => {
     const { app, run, acted } = houseOf('partition');
     const [wall] = run.frame().walls;
-    app.acts.healAll();
+    app.actions.healAll();
     app.toasts.getState().current?.undo?.();
     expect(acted[1]).toMatchObject({ type: 'cut', cause: 'wall:1', wall: wall?.line });
     expect(run.frame().walls).toHaveLength(1);
@@ -283,17 +283,17 @@ describe('actions', () => {
 
   it('announce a pending action as pending until it has run', () => {
     const { app, run } = houseOf('open', false);
-    const said = () => app.toasts.getState().current?.say(ENGLISH);
-    app.acts.cutLink(2, 3);
+    const said = () => app.toasts.getState().current?.text(ENGLISH);
+    app.actions.cutLink(2, 3);
     expect(said()).toBe('On play: Cut n2 – n3');
-    app.acts.stop(1);
+    app.actions.stop(1);
     expect(said()).toBe('On play: n1 stopped');
     run.play();
     expect(said()).toBe('n1 stopped');
     expect(app.toasts.getState().current?.undo).toBeDefined();
     // A dismissed toast does not come back.
     run.pause();
-    app.acts.start(1);
+    app.actions.start(1);
     app.toasts.getState().dismiss(app.toasts.getState().current?.id ?? 0);
     run.play();
     expect(said()).toBeUndefined();
@@ -301,10 +301,10 @@ describe('actions', () => {
 
   it('report what a line has cut: only a partition creates a wall', () => {
     const { app, acted } = houseOf('open');
-    const said = () => app.toasts.getState().current?.say(ENGLISH);
+    const said = () => app.toasts.getState().current?.text(ENGLISH);
     const line = { x1: 0.3, y1: 0, x2: 0.4, y2: 1 };
     const across = (...pairs: readonly (readonly [number, number])[]) =>
-      app.acts.buildWall({ line, links: pairs.flatMap(([a, b]) => [[a, b] as const, [b, a] as const]) });
+      app.actions.buildWall({ line, links: pairs.flatMap(([a, b]) => [[a, b] as const, [b, a] as const]) });
     across([1, 3]);
     expect(said()).toBe('Cut n1 – n3');
     expect(acted.at(-1)).toMatchObject({ type: 'cut', cause: 'hand' });
@@ -324,7 +324,7 @@ describe('actions', () => {
     const [wall] = run.frame().walls;
     if (wall === undefined) throw new Error('there is a wall');
     const plan = { line: { x1: 0.1, y1: 0, x2: 0.2, y2: 1 }, links: wall.links.slice(2) };
-    app.acts.moveWall(wall.id, plan);
+    app.actions.moveWall(wall.id, plan);
     const cause = `wall:${wall.id + 1}`;
     expect(acted).toMatchObject([
       { type: 'cut', cause, links: plan.links, wall: plan.line },
@@ -340,8 +340,8 @@ describe('actions', () => {
   it('start a branch when performed in the past', () => {
     const { app, run, acted } = houseOf('past', false);
     const asked: (() => void)[] = [];
-    const acts = createActs({ ...app, goOn: (act) => asked.push(act) });
-    acts.stop(1);
+    const actions = createAppActions({ ...app, runInNewBranch: (act) => asked.push(act) });
+    actions.stop(1);
     expect([acted, asked.length]).toEqual([[], 1]);
     run.backToLive();
     asked[0]?.();
@@ -351,21 +351,21 @@ describe('actions', () => {
   it('put a value that the key does not have', () => {
     const { app } = houseOf('open');
     const lines: string[] = [];
-    app.desk.getState().setPrompt({ focus: () => undefined, takeFree: () => 1, submit: (line) => lines.push(line) });
-    app.acts.putNext();
+    app.pageState.getState().setPrompt({ focus: () => undefined, activateIdle: () => 1, submit: (line) => lines.push(line) });
+    app.actions.putNext();
     expect(lines).toEqual(['put color blue']); // green is in flight
   });
 
   it('go to a member that can answer, named by --endpoints', () => {
     const { app, run } = houseOf('open');
     const lines: string[] = [];
-    app.desk.getState().setPrompt({ focus: () => undefined, takeFree: () => 2, submit: (line) => lines.push(line) });
+    app.pageState.getState().setPrompt({ focus: () => undefined, activateIdle: () => 2, submit: (line) => lines.push(line) });
     const leader = run.frame().members.find((member) => member.role === 'leader')?.name;
-    app.acts.stop(2);
-    app.acts.putNext();
-    app.acts.enter('lease grant 60');
-    app.acts.start(2);
-    app.acts.enter('lease grant 60');
+    app.actions.stop(2);
+    app.actions.putNext();
+    app.actions.runCommand('lease grant 60');
+    app.actions.start(2);
+    app.actions.runCommand('lease grant 60');
     expect(lines).toEqual([
       `--endpoints=${leader}:2379 put color blue`,
       `--endpoints=${leader}:2379 lease grant 60`,
@@ -409,12 +409,12 @@ describe('replacing the cluster', () => {
   it('offers Undo in a toast, and clears the selection', () => {
     const { app, run } = houseOf('open');
     app.selection.getState().select({ type: 'member', member: 2 });
-    app.verbs.getState().enter('cut');
+    app.stageTool.getState().enter('cut');
     app.panels.getState().showMember(4);
-    app.acts.restart(3);
+    app.actions.restart(3);
     expect(app.runs.getState().run).not.toBe(run);
     expect(app.selection.getState().selected).toBeUndefined();
-    expect(app.verbs.getState().mode).toBe('none');
+    expect(app.stageTool.getState().mode).toBe('none');
     expect(app.panels.getState().member).toBe(0);
     app.toasts.getState().current?.undo?.();
     expect(app.runs.getState().run).toBe(run);
@@ -433,23 +433,23 @@ describe('keyboard shortcuts', () => {
 
   it('play, step, go back and return', () => {
     const { app, run } = houseOf('open', false);
-    expect(pressPageKey(app, key(' '))).toBe(true);
+    expect(handleShortcut(app, key(' '))).toBe(true);
     expect(run.state().playing).toBe(true);
-    pressPageKey(app, key('ArrowLeft'));
+    handleShortcut(app, key('ArrowLeft'));
     expect(run.state()).toMatchObject({ playing: false, atLive: false });
-    pressPageKey(app, key('l'));
+    handleShortcut(app, key('l'));
     expect(run.state().atLive).toBe(true);
   });
 
   it('undo, but not in a field where something is typed', () => {
     const { app, run } = houseOf('open', false);
-    app.acts.stop(1);
+    app.actions.stop(1);
     const input = document.body.appendChild(document.createElement('input'));
     input.value = 'put';
-    expect(pressPageKey(app, { ...key('z', input), ctrlKey: true })).toBe(false);
+    expect(handleShortcut(app, { ...key('z', input), ctrlKey: true })).toBe(false);
     expect(run.state().waiting).toHaveLength(1);
     input.value = '';
-    expect(pressPageKey(app, { ...key('z', input), ctrlKey: true })).toBe(true);
+    expect(handleShortcut(app, { ...key('z', input), ctrlKey: true })).toBe(true);
     expect(run.state().waiting).toEqual([]);
     input.remove();
   });
@@ -457,11 +457,11 @@ describe('keyboard shortcuts', () => {
   it('cancel the stage tool first, then the selection', () => {
     const { app } = houseOf('open', false);
     app.selection.getState().select({ type: 'member', member: 2 });
-    app.verbs.getState().enter('cut');
-    pressPageKey(app, key('Escape'));
-    expect(app.verbs.getState().mode).toBe('none');
+    app.stageTool.getState().enter('cut');
+    handleShortcut(app, key('Escape'));
+    expect(app.stageTool.getState().mode).toBe('none');
     expect(app.selection.getState().selected).toBeDefined();
-    pressPageKey(app, key('Escape'));
+    handleShortcut(app, key('Escape'));
     expect(app.selection.getState().selected).toBeUndefined();
   });
 
@@ -471,35 +471,35 @@ describe('keyboard shortcuts', () => {
     timeline.dataset.region = 'timeline';
     run.seek(run.live() - 1_000);
     app.panels.getState().toggle('keys');
-    pressPageKey(app, key('Escape', timeline));
+    handleShortcut(app, key('Escape', timeline));
     expect([run.state().atLive, app.panels.getState().open.length]).toEqual([true, 1]);
     run.seek(run.live() - 1_000);
-    pressPageKey(app, key('Escape'));
+    handleShortcut(app, key('Escape'));
     expect([run.state().atLive, app.panels.getState().open.length]).toEqual([false, 0]);
-    pressPageKey(app, key('Escape'));
+    handleShortcut(app, key('Escape'));
     expect(run.state().atLive).toBe(true);
     timeline.remove();
   });
 
   it('close the help while its chunk is still loading', () => {
     const { app } = houseOf('open', false);
-    pressPageKey(app, key('?'));
-    expect(app.desk.getState().helpOpen).toBe(true);
-    pressPageKey(app, key('Escape'));
-    expect(app.desk.getState().helpOpen).toBe(false);
+    handleShortcut(app, key('?'));
+    expect(app.pageState.getState().helpOpen).toBe(true);
+    handleShortcut(app, key('Escape'));
+    expect(app.pageState.getState().helpOpen).toBe(false);
   });
 
   it('belong to a field that has the focus', () => {
     const { app, run } = houseOf('open', false);
     const input = document.body.appendChild(document.createElement('input'));
-    expect([' ', 'l', '/', '?', 'ArrowLeft'].map((name) => pressPageKey(app, key(name, input)))).toEqual(Array(5).fill(false));
+    expect([' ', 'l', '/', '?', 'ArrowLeft'].map((name) => handleShortcut(app, key(name, input)))).toEqual(Array(5).fill(false));
     expect(run.state().playing).toBe(false);
     input.remove();
   });
 });
 
 describe('action bar items', () => {
-  const typesIn = (scene: Scene) => verbsFor(createFakeRun(scene, 1).frame()).map((verb) => verb.type);
+  const typesIn = (scene: Scene) => actionBarItems(createFakeRun(scene, 1).frame()).map((verb) => verb.type);
 
   it('are in a fixed order, with those that undo a fault first', () => {
     expect(typesIn('open')).toEqual(['stop', 'cut', 'split', 'put']);
@@ -509,8 +509,8 @@ describe('action bar items', () => {
   });
 
   it('restart the member that crashed last, and name the leader when there are two', () => {
-    expect(verbsFor(createFakeRun('noquorum', 1).frame())[0]).toMatchObject({ type: 'start', name: 'n1' });
-    expect(verbsFor(createFakeRun('partition', 1).frame())[1]).toMatchObject({ type: 'stop', name: 'n4', named: true });
+    expect(actionBarItems(createFakeRun('noquorum', 1).frame())[0]).toMatchObject({ type: 'start', name: 'n1' });
+    expect(actionBarItems(createFakeRun('partition', 1).frame())[1]).toMatchObject({ type: 'stop', name: 'n4', named: true });
   });
 });
 

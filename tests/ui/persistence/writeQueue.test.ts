@@ -2,9 +2,9 @@
 import fc from 'fast-check';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { ENGLISH } from '../../../src/i18n/index.ts';
+import { createToasts } from '../../../src/ui/core/stores/toasts.ts';
 import { createWriteQueue } from '../../../src/ui/persistence/writeQueue.ts';
 import { reportWrite } from '../../../src/ui/persistence/writeStatus.ts';
-import { createToasts } from '../../../src/ui/core/stores/toasts.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
@@ -37,7 +37,7 @@ it('commits the latest value of every key, whichever attempts fail', { tags: 'lo
 it('reports repeated failures once, and recovery only when every store works again', () => {
   const toasts = createToasts();
   const said: string[] = [];
-  toasts.subscribe(({ current }) => said.push(current?.say(ENGLISH) ?? ''));
+  toasts.subscribe(({ current }) => said.push(current?.text(ENGLISH) ?? ''));
   for (const count of [1, 0]) reportWrite({ toasts }, 'run', count);
   expect(said).toEqual([]);
   for (const source of ['run', 'branches'] as const) for (const count of [1, 2, 3]) reportWrite({ toasts }, source, count);

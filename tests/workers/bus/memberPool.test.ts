@@ -13,21 +13,21 @@ import {
   takeReleased,
   traceDigest,
 } from '../../../src/sim/index.ts';
-import { createFleet, type Fleet } from '../../../src/workers/bus/memberPool.ts';
+import { createMemberPool, type MemberPool } from '../../../src/workers/bus/memberPool.ts';
 import { startMember } from '../../../src/workers/member/member.ts';
-import type { MemberOrder } from '../../../src/workers/shared/protocol.ts';
+import type { MemberRequest } from '../../../src/workers/shared/protocol.ts';
 
 /** Fake workers that queue requests until the test marks them as loaded. `failing` ones fail when they take over a member. */
 function slowWorkers(failing: readonly number[] = []) {
   const orders: string[] = [];
   const reading = new Map<number, () => void>();
   const start = (member: number): Worker => {
-    const early: MemberOrder[] = [];
+    const early: MemberRequest[] = [];
     let isReady = false;
     const tell = startMember((answer) => worker.onmessage?.({ data: structuredClone(answer) } as MessageEvent));
     const worker = {
       onmessage: undefined as ((event: MessageEvent) => void) | undefined,
-      postMessage(order: MemberOrder) {
+      postMessage(order: MemberRequest) {
         orders.push(`${order.type} ${member}`);
         if (order.type === 'takeOver' && failing.includes(member)) {
           queueMicrotask(() => worker.onmessage?.({ data: { failure: 'out of memory', isMissing: false } } as MessageEvent));
@@ -47,10 +47,10 @@ function slowWorkers(failing: readonly number[] = []) {
   return { start, orders, read: (member: number) => reading.get(member)?.() };
 }
 
-async function runTo(kernel: Kernel, fleet: Fleet, seconds: number): Promise<void> {
+async function runTo(kernel: Kernel, fleet: MemberPool, seconds: number): Promise<void> {
   const steps = advance(kernel, seconds * SECOND, 'horizons');
   let step = steps.next();
-  while (step.done !== true) step = steps.next(await Promise.all(step.value.map((work) => fleet.carryOut(work))));
+  while (step.done !== true) step = steps.next(await Promise.all(step.value.map((work) => fleet.execute(work))));
   takeReleased(kernel);
 }
 
@@ -59,7 +59,7 @@ it('matches the single-threaded run while its members migrate one by one', async
   const inline = createInlineRun(scenario);
   const kernel = createKernel(scenario);
   const workers = slowWorkers();
-  const fleet = createFleet(workers.start);
+  const fleet = createMemberPool(workers.start);
   const goTo = async (seconds: number) => {
     await runTo(kernel, fleet, seconds);
     advanceInline(inline, seconds * SECOND);
@@ -70,7 +70,7 @@ it('matches the single-threaded run while its members migrate one by one', async
 
   await goTo(2);
   expect(workers.orders).toEqual([]);
-  fleet.land();
+  fleet.startWorkers();
   await goTo(3);
   expect(workers.orders).toEqual(['digest 1']);
   workers.read(1);
@@ -97,10 +97,10 @@ it('keeps a member inline if its worker fails during the migration', async () =>
   const inline = createInlineRun(scenario);
   const kernel = createKernel(scenario);
   const workers = slowWorkers([2]);
-  const fleet = createFleet(workers.start);
+  const fleet = createMemberPool(workers.start);
   for (const seconds of [1, 2, 3]) {
     await runTo(kernel, fleet, seconds);
-    fleet.land();
+    fleet.startWorkers();
     for (const member of [1, 2, 3]) workers.read(member);
   }
   advanceInline(inline, 3 * SECOND);

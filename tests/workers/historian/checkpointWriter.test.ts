@@ -7,8 +7,12 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { FAULT_KINDS, planRun } from '../../../src/cli/sim/plan.ts';
-import { digestsAt, followRun, leasesAt, SECOND, watchesAt } from '../../../src/sim/index.ts';
-import { type Annals, completeAnnals, openAnnals } from '../../../src/workers/historian/checkpointWriter.ts';
+import { digestsAt, leasesAt, replayHistory, SECOND, watchesAt } from '../../../src/sim/index.ts';
+import {
+  type CheckpointWriter,
+  createCheckpointWriter,
+  prependEarlierHistory,
+} from '../../../src/workers/historian/checkpointWriter.ts';
 import { type Checkpoint, readCheckpoint } from '../../../src/workers/shared/checkpoint.ts';
 
 const END = 15 * SECOND;
@@ -27,12 +31,12 @@ test('a history from a checkpoint matches that of the whole run', () => {
       const [at, later] = [Math.min(a, b), Math.max(a, b)];
       const options = { members: 3, duration: 12 * SECOND, clients: 3, rate: 6 };
       const { scenario, journal } = planRun({ ...options, seed, faults: new Set(FAULT_KINDS) });
-      const whole = openAnnals(scenario);
-      const hash = followRun(whole.history, journal, END);
+      const whole = createCheckpointWriter(scenario);
+      const hash = replayHistory(whole.history, journal, END);
       const calls = [1, 2, 5];
-      const begun = openAnnals(scenario, structuredClone(whole.checkpointAt(at, calls)));
-      expect(followRun(begun.history, journal.slice(begun.history.run.kernel.done), END)).toBe(hash);
-      const say = ({ history }: Annals, time: number) => [
+      const begun = createCheckpointWriter(scenario, structuredClone(whole.checkpointAt(at, calls)));
+      expect(replayHistory(begun.history, journal.slice(begun.history.run.kernel.done), END)).toBe(hash);
+      const say = ({ history }: CheckpointWriter, time: number) => [
         digestsAt(history, time),
         watchesAt(history, time),
         leasesAt(history, time),
@@ -40,17 +44,17 @@ test('a history from a checkpoint matches that of the whole run', () => {
       for (const time of [at, later, END]) expect(say(begun, time)).toEqual(say(whole, time));
       const next = begun.checkpointAt(later, calls);
       expect(contentOf(next)).toEqual(contentOf(whole.checkpointAt(later, calls)));
-      const again = openAnnals(scenario, next);
-      expect(followRun(again.history, journal.slice(next.done), END)).toBe(hash);
+      const again = createCheckpointWriter(scenario, next);
+      expect(replayHistory(again.history, journal.slice(next.done), END)).toBe(hash);
       expect(say(again, END)).toEqual(say(whole, END));
 
-      const earlier = openAnnals(scenario);
-      followRun(
+      const earlier = createCheckpointWriter(scenario);
+      replayHistory(
         earlier.history,
         journal.filter((entry) => entry.at < at),
         at,
       );
-      completeAnnals(begun, earlier);
+      prependEarlierHistory(begun, earlier);
       for (const time of [0, Math.floor(at / 2), at]) expect(say(begun, time)).toEqual(say(whole, time));
       expect(contentOf(begun.checkpointAt(Math.floor(at / 3), []))).toEqual(contentOf(whole.checkpointAt(Math.floor(at / 3), [])));
       expect(begun.history.run.kernel.journal).toEqual(journal);

@@ -4,7 +4,14 @@
  */
 import { describe, expect, it } from 'vitest';
 import { createProjector, createRecording, type Frame } from '../../../src/view/index.ts';
-import { brake, clampToDeadline, createClock, frameBudget, restClock, shownFactor } from '../../../src/workers/main/playbackClock.ts';
+import {
+  brake,
+  clampToDeadline,
+  createClock,
+  displayFactor,
+  frameBudget,
+  resetFrameTiming,
+} from '../../../src/workers/main/playbackClock.ts';
 
 const base = createProjector(createRecording(3), ['n1', 'n2', 'n3']).frame;
 const member = { ...base.members[0], health: 'up', role: 'follower', leader: 1, timerAt: 5_000_000 } as Frame['members'][number];
@@ -71,7 +78,7 @@ describe('the clock', () => {
     clock.pace = 1;
     frameBudget(clock, 0, calm);
     expect(frameBudget(clock, 60_000, calm)).toBe(100_000);
-    restClock(clock);
+    resetFrameTiming(clock);
     expect(frameBudget(clock, 120_000, calm)).toBe(0);
   });
 
@@ -97,8 +104,8 @@ describe('the clock', () => {
   it('shows the factor in steps', () => {
     const clock = createClock();
     clock.factor = 0.0837;
-    expect(shownFactor(clock)).toBe(1 / 12);
+    expect(displayFactor(clock)).toBe(1 / 12);
     clock.factor = 1.5;
-    expect(shownFactor(clock)).toBe(1.5);
+    expect(displayFactor(clock)).toBe(1.5);
   });
 });

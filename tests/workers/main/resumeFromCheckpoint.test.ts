@@ -4,17 +4,17 @@
  */
 import { expect, test } from 'vitest';
 import type { JournalEntry } from '../../../src/sim/index.ts';
+import { checkpointMatches } from '../../../src/workers/main/resumeFromCheckpoint.ts';
 import type { Checkpoint } from '../../../src/workers/shared/checkpoint.ts';
-import { fits } from '../../../src/workers/main/resumeFromCheckpoint.ts';
 
 const entry = (at: number, order: number): JournalEntry => ({ at, order, action: { type: 'crash', member: 1 } });
 const journal = [entry(10, 0), entry(20, 1), entry(30, 2)];
 const from = { engine: 'a', at: 25, done: 2 } as Checkpoint; // only the fields that are read
 
 test('a matching checkpoint is accepted', () => {
-  expect(fits(from, 'a', { journal, openAt: 25 })).toBe(true);
-  expect(fits({ ...from, at: 30 }, 'a', { journal, openAt: 40 })).toBe(true); // an action at the checkpoint's time comes after it
-  expect(fits({ ...from, at: 5, done: 0 }, 'a', { journal, openAt: 40 })).toBe(true);
+  expect(checkpointMatches(from, 'a', { journal, openAt: 25 })).toBe(true);
+  expect(checkpointMatches({ ...from, at: 30 }, 'a', { journal, openAt: 40 })).toBe(true); // an action at the checkpoint's time comes after it
+  expect(checkpointMatches({ ...from, at: 5, done: 0 }, 'a', { journal, openAt: 40 })).toBe(true);
 });
 
 test.each([
@@ -25,5 +25,5 @@ test.each([
   ['something else had been done', { ...from, done: 1 }, 'a', 40],
   ['it is before what had been done', { ...from, at: 20 }, 'a', 40],
 ])('does not match: %s', (_why, checkpoint, engine, openAt) => {
-  expect(fits(checkpoint, engine, { journal, openAt })).toBe(false);
+  expect(checkpointMatches(checkpoint, engine, { journal, openAt })).toBe(false);
 });

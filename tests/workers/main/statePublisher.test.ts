@@ -2,13 +2,13 @@
 import { describe, expect, test } from 'vitest';
 import type { Frame } from '../../../src/view/index.ts';
 import type { RunState } from '../../../src/workers/index.ts';
-import { createTeller } from '../../../src/workers/main/statePublisher.ts';
+import { createStatePublisher } from '../../../src/workers/main/statePublisher.ts';
 
 /** A fake run whose frame changes on demand, and whose page takes `busy` ms to render each tick. */
 function told(playing: boolean, busy = 17) {
   const picture = { frame: { time: 0 } as Frame, revision: 0 };
   const first = { phase: 'ready', playing, revision: 0 } as RunState;
-  const teller = createTeller(first, () => ({ ...picture }));
+  const teller = createStatePublisher(first, () => ({ ...picture }));
   const heard: number[] = [];
   let now = 0;
   let beats = 0;
@@ -16,15 +16,15 @@ function told(playing: boolean, busy = 17) {
   const change = () => {
     picture.revision++;
     picture.frame = { time: picture.revision } as Frame;
-    teller.tell();
+    teller.publish();
   };
   /** Runs animation frames until then, with a change in each. */
   const run = (until: number) => {
     while (now < until) {
       change();
-      teller.frame(now);
-      now += teller.beats() === beats ? 17 : busy;
-      beats = teller.beats();
+      teller.onAnimationFrame(now);
+      now += teller.tickCount() === beats ? 17 : busy;
+      beats = teller.tickCount();
     }
   };
   return { teller, picture, heard, change, run };
@@ -36,20 +36,20 @@ describe('during playback', () => {
     run(1_000);
     expect(heard.length).toBeGreaterThanOrEqual(8);
     expect(heard.length).toBeLessThanOrEqual(10);
-    expect(teller.told().time).toBeLessThanOrEqual(picture.revision);
+    expect(teller.publishedFrame().time).toBeLessThanOrEqual(picture.revision);
   });
 
   test('the result of an action is published in the next frame', () => {
     const { teller, change, heard, run } = told(true);
     run(200);
-    teller.frame(210);
+    teller.onAnimationFrame(210);
     const before = heard.length;
-    teller.hurry();
+    teller.forceTick();
     change();
-    teller.frame(215);
+    teller.onAnimationFrame(215);
     expect(heard.length).toBe(before + 1);
     change();
-    teller.frame(232);
+    teller.onAnimationFrame(232);
     expect(heard.length).toBe(before + 1);
   });
 
@@ -66,13 +66,13 @@ test('while paused everything is published immediately', () => {
   change();
   change();
   expect(heard).toHaveLength(2);
-  expect(teller.told()).toBe(picture.frame);
+  expect(teller.publishedFrame()).toBe(picture.frame);
 });
 
 test('a pause publishes the current frame', () => {
   const { teller, change, picture, run } = told(true);
   run(40);
   change();
-  teller.stand();
-  expect([teller.state().playing, teller.told()]).toEqual([false, picture.frame]);
+  teller.pause();
+  expect([teller.state().playing, teller.publishedFrame()]).toEqual([false, picture.frame]);
 });

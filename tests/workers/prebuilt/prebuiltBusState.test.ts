@@ -2,11 +2,17 @@
 import { wrap } from 'comlink';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { startBus } from '../../../src/workers/bus/bus.ts';
-import { FIRST_OPENING } from '../../../src/workers/prebuilt/prebuiltBatch.ts';
-import { FIRST_RUN, openingOf } from '../../../src/workers/shared/runSetup.ts';
-import { type AdvanceRequest, type Batch, type Beginning, type BusControl, FIRST_TOLD } from '../../../src/workers/shared/protocol.ts';
+import { PREBUILT_BATCH } from '../../../src/workers/prebuilt/prebuiltBatch.ts';
+import {
+  type AdvanceRequest,
+  type Batch,
+  type BusControl,
+  type BusStartState,
+  FROM_PREBUILT,
+} from '../../../src/workers/shared/protocol.ts';
+import { DEFAULT_RUN, freshRunSetup } from '../../../src/workers/shared/runSetup.ts';
 
-const FIRST = openingOf(FIRST_RUN.members, FIRST_RUN.seed);
+const FIRST = freshRunSetup(DEFAULT_RUN.members, DEFAULT_RUN.seed);
 const ports: MessagePort[] = [];
 
 // Members get workers of their own a second later.
@@ -21,7 +27,7 @@ function noWorker(): never {
 }
 
 /** Returns each advance's batch, and the members' final digests. */
-async function play(from: Beginning | undefined, goals: readonly number[]) {
+async function play(from: BusStartState | undefined, goals: readonly number[]) {
   const [control, rows] = [new MessageChannel(), new MessageChannel()];
   ports.push(control.port1, rows.port1);
   startBus(noWorker)({ control: control.port2, rows: rows.port2 });
@@ -45,8 +51,8 @@ async function play(from: Beginning | undefined, goals: readonly number[]) {
 it('it sends exactly the same batches', async () => {
   const later = [FIRST.openAt + 30_000, FIRST.openAt + 200_000, FIRST.openAt + 3_000_000];
   const played = await play(undefined, [FIRST.openAt, ...later]);
-  const goneOn = await play(FIRST_TOLD, later);
-  expect(played.batches[0]).toEqual(FIRST_OPENING);
+  const goneOn = await play(FROM_PREBUILT, later);
+  expect(played.batches[0]).toEqual(PREBUILT_BATCH);
   expect(goneOn.batches).toEqual(played.batches.slice(1));
   expect(goneOn.batches.every((batch) => batch.rows.count > 0)).toBe(true);
   expect(goneOn.digests).toEqual(played.digests);

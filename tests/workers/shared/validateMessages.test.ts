@@ -6,11 +6,19 @@ import { type Remote, wrap } from 'comlink';
 import fc from 'fast-check';
 import { afterEach, describe, expect, it } from 'vitest';
 import { utf8Encode, ZERO_ID } from '../../../src/base/index.ts';
-import { type Action, actInline, advanceInline, createInlineRun, freshScenario, SECOND, type Work } from '../../../src/sim/index.ts';
+import {
+  type Action,
+  actInline,
+  advanceInline,
+  createInlineRun,
+  freshScenario,
+  SECOND,
+  type Work,
+} from '../../../src/sim/index.ts';
 import { startBus } from '../../../src/workers/bus/bus.ts';
 import { startHistorian } from '../../../src/workers/historian/historian.ts';
 import { startMember } from '../../../src/workers/member/member.ts';
-import type { Batch, BusControl, HistorianControl, MemberAnswer, WorkerFailure } from '../../../src/workers/shared/protocol.ts';
+import type { Batch, BusControl, HistorianControl, MemberResponse, WorkerFailure } from '../../../src/workers/shared/protocol.ts';
 
 const closing: (() => void)[] = [];
 afterEach(() => {
@@ -61,7 +69,7 @@ describe('a member', () => {
     let boots = true;
     fc.assert(
       fc.property(fc.array(order, { minLength: 1, maxLength: 8 }), (orders) => {
-        const answers: MemberAnswer[] = [];
+        const answers: MemberResponse[] = [];
         const tell = startMember((answer) => answers.push(structuredClone(answer)));
         boots = !boots;
         if (boots) tell({ type: 'boot', number: 0, config: boot.config, records: [], at: 0 });
@@ -183,7 +191,7 @@ describe('a historian', () => {
     await historian.start(scenario);
     const run = createInlineRun(scenario);
     advanceInline(run, 2 * SECOND);
-    const hash = await historian.follow([], 2 * SECOND);
+    const hash = await historian.replay([], 2 * SECOND);
     const questions = fc.sample(fc.tuple(fc.constantFrom('memberAt', 'digestsAt', 'follow'), odd, odd), { numRuns: 200, seed: 4 });
     let refused = 0;
     for (const [what, a, b] of questions) {
@@ -192,7 +200,7 @@ describe('a historian', () => {
           ? historian.memberAt(a as number, b as number)
           : what === 'digestsAt'
             ? historian.digestsAt(a as number)
-            : historian.follow(a as never, b as number);
+            : historian.replay(a as never, b as number);
       await question.catch((error: Error) => {
         refused++;
         expect(String(error.message)).not.toBe('');
@@ -201,8 +209,8 @@ describe('a historian', () => {
     expect(refused).toBeGreaterThan(100);
     actInline(run, { type: 'crash', member: 1 });
     advanceInline(run, 3 * SECOND);
-    expect(await historian.follow([], 2 * SECOND)).toBe(hash);
-    await historian.follow(run.kernel.journal, 3 * SECOND);
+    expect(await historian.replay([], 2 * SECOND)).toBe(hash);
+    await historian.replay(run.kernel.journal, 3 * SECOND);
     expect((await historian.digestsAt(3 * SECOND))[0]).toBe('');
   });
 });

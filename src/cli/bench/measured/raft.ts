@@ -2,9 +2,9 @@
 import { toId64 } from '../../../base/index.ts';
 import { etcdRules, quorumIndex, takeLogLines, tick } from '../../../engine/raft/index.ts';
 import type { Figure } from '../figure.ts';
-import { type Contender, load, logProgress, measureInterleaved, median, printFigures, timed } from './timing.ts';
 import { compactLogs, createCluster, leaderOf, proposeAndApply, settle } from './raftCluster.ts';
-import { createPeerCluster, type Driven, findPeer } from './raftPeer.ts';
+import { createPeerCluster, findPeer, type MeasuredCluster } from './raftPeer.ts';
+import { type Contender, load, logProgress, measureInterleaved, median, printFigures, timed } from './timing.ts';
 
 const DATA = 'x'.repeat(100);
 const ROUNDS = 7;
@@ -31,7 +31,7 @@ function main(): void {
   printFigures(figures);
 }
 
-function ownCluster(count: number): Driven {
+function ownCluster(count: number): MeasuredCluster {
   const cluster = createCluster(count);
   return {
     applied: cluster.applied,
@@ -44,7 +44,7 @@ function ownCluster(count: number): Driven {
 }
 
 /** A slice takes one or two seconds. One operation is an entry that every member has applied. */
-function contender(id: string, cluster: Driven, batch: number): Contender {
+function contender(id: string, cluster: MeasuredCluster, batch: number): Contender {
   const entries = 192_000;
   return {
     id,

@@ -6,7 +6,7 @@ import { createRequire, Module } from 'node:module';
 import { join, resolve } from 'node:path';
 
 /** The interface through which either implementation is measured. */
-export interface Driven {
+export interface MeasuredCluster {
   readonly proposeAndApply: (count: number, data: string) => void;
   readonly compactLogs: () => void;
   /** Entries that each member has applied. */
@@ -79,7 +79,7 @@ function stubSqlite(load: NodeJS.Require): void {
   load.cache[path] ??= module;
 }
 
-export function createPeerCluster(peer: PeerModules, count: number): Driven {
+export function createPeerCluster(peer: PeerModules, count: number): MeasuredCluster {
   peer.setLogger(peer.discardLogger);
   const voters = Array.from({ length: count }, (_, i) => String(i + 1));
   const storages = voters.map(() => {

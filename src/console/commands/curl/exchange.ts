@@ -2,16 +2,16 @@
 import { type Bytes, utf8Decode } from '../../../base/index.ts';
 import type { HttpEnd, HttpHead, HttpRequest } from '../../gateway/http.ts';
 import { serveHttp } from '../../gateway/serve.ts';
-import { type Effect, giveHint, now, print, type Reply, type Steps } from '../../program/program.ts';
+import { type Effect, emitHint, now, print, type Reply, type Steps } from '../../program/program.ts';
+import type { CurlOptions } from './options.ts';
 import { printHead } from './output.ts';
-import type { Fault, Url } from './url.ts';
-import type { Wish } from './options.ts';
+import type { CurlError, Url } from './url.ts';
 
 /** The progress of a transfer, updated in place. */
 export interface Transfer {
   head: HttpHead | undefined;
   received: number;
-  readonly kept: Bytes[];
+  readonly bodyParts: Bytes[];
 }
 
 /**
@@ -21,24 +21,24 @@ export interface Transfer {
  * @returns undefined on success
  */
 export function* exchange(
-  options: Wish,
+  options: CurlOptions,
   url: Url,
   body: Bytes | undefined,
   since: number,
   transfer: Transfer,
-): Steps<Fault | 'interrupted' | undefined> {
+): Steps<CurlError | 'interrupted' | undefined> {
   const { host, port } = url;
   if (!host.startsWith('[') && !isKnownHost(host))
     return { code: 6, text: `Could not resolve host: ${host}`, hint: { code: 'noInternet', host: utf8Decode(host) } };
   const endpoint = `${host}:${port}`;
-  const refused = (at: number): Fault => ({
+  const refused = (at: number): CurlError => ({
     code: 7,
     text: `Failed to connect to ${host} port ${port} after ${Math.round((at - since) / 1000)} ms: Couldn't connect to server`,
   });
   const showsHead = options.showsHead || options.isHead;
   // Probe the member first: the Date header needs its clock, and a TLS handshake can fail only if it is reachable.
   let wallTime: number | undefined;
-  const isPlain = url.scheme !== 'https' || options.trusts;
+  const isPlain = url.scheme !== 'https' || options.trustsServer;
   if (showsHead || !isPlain) {
     const reply = yield {
       type: 'call',
@@ -58,7 +58,7 @@ export function* exchange(
     }
     if (outcome?.ok === true && outcome.response.type === 'inspect') wallTime = outcome.response.wallTime;
   }
-  if (url.scheme === 'https') yield* giveHint({ code: 'uncheckedTls' });
+  if (url.scheme === 'https') yield* emitHint({ code: 'uncheckedTls' });
   const request = requestOf(options, url, body);
   const hidesBody = (head: HttpHead | undefined): boolean => options.fails && head !== undefined && head.status >= 400;
   const isRedirected = (head: HttpHead): boolean => options.follows && head.status === 307;
@@ -71,7 +71,7 @@ export function* exchange(
       transfer.received += part.length;
       if (hidesBody(transfer.head) || (transfer.head !== undefined && isRedirected(transfer.head))) return;
       if (options.output === undefined) yield* print(part);
-      else transfer.kept.push(part);
+      else transfer.bodyParts.push(part);
     },
   });
   const end = yield* options.maxTime === undefined ? steps : withDeadline(steps, since + options.maxTime);
@@ -99,7 +99,7 @@ function isKnownHost(host: Bytes): boolean {
   return /^(?:[nm][0-9]+|localhost|[0-9]{1,3}(?:\.[0-9]{1,3}){3})$/.test(host);
 }
 
-function requestOf(options: Wish, url: Url, body: Bytes | undefined): HttpRequest {
+function requestOf(options: CurlOptions, url: Url, body: Bytes | undefined): HttpRequest {
   const isQuery = options.isGet && body !== undefined;
   const target = isQuery ? `${url.target}${url.target.includes('?') ? '&' : '?'}${body}` : url.target;
   const sent = isQuery ? undefined : body;

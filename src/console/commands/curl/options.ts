@@ -3,7 +3,7 @@ import { type Bytes, fail, ok, type Result } from '../../../base/index.ts';
 import type { HttpHeader } from '../../gateway/http.ts';
 
 /** The options of one curl invocation. */
-export interface Wish {
+export interface CurlOptions {
   urls: Bytes[];
   method: Bytes | undefined;
   /** Pieces of the body, `@-` for standard input; undefined: none. */
@@ -20,14 +20,14 @@ export interface Wish {
   /** µs; undefined: none. */
   maxTime: number | undefined;
   /** A TLS option was given, so the server's certificate counts as trusted. */
-  trusts: boolean;
+  trustsServer: boolean;
   output: Bytes | undefined;
   writeOut: Bytes;
 }
 
 /** Parses curl's arguments, failing with curl's error message. */
-export function readWords(args: readonly Bytes[]): Result<Wish, Bytes> {
-  const options: Wish = {
+export function parseCurlOptions(args: readonly Bytes[]): Result<CurlOptions, Bytes> {
+  const options: CurlOptions = {
     urls: [],
     method: undefined,
     data: undefined,
@@ -41,7 +41,7 @@ export function readWords(args: readonly Bytes[]): Result<Wish, Bytes> {
     follows: false,
     keepsPath: false,
     maxTime: undefined,
-    trusts: false,
+    trustsServer: false,
     output: undefined,
     writeOut: '',
   };
@@ -84,9 +84,9 @@ export function help(): Bytes {
   return `Usage: curl [options...] <url>\n${rows.join('')}`;
 }
 
-type FlagAction = (options: Wish) => void;
+type FlagAction = (options: CurlOptions) => void;
 /** Applies an option's value. Returns an error message if the value is invalid. */
-type ValueAction = (options: Wish, value: Bytes) => Bytes | undefined;
+type ValueAction = (options: CurlOptions, value: Bytes) => Bytes | undefined;
 
 interface Option {
   readonly short?: string;
@@ -104,8 +104,8 @@ const addData = (kind: 'data' | 'raw' | 'binary'): ValueAction => {
 
 const ignore: FlagAction = () => {};
 
-const trust = (options: Wish): undefined => {
-  options.trusts = true;
+const trust = (options: CurlOptions): undefined => {
+  options.trustsServer = true;
 };
 
 /** The supported options. */
@@ -227,7 +227,7 @@ const OPTIONS: readonly Option[] = [
 ];
 
 /** Adds `Name: value`. `Name:` sends no header, and `Name;` sends an empty one. */
-function addHeader(options: Wish, text: Bytes): Bytes | undefined {
+function addHeader(options: CurlOptions, text: Bytes): Bytes | undefined {
   const found = /^([^:;]+)(?::\s*(.*)|;)$/s.exec(text);
   const [, name = '', value] = found ?? [];
   if (name !== '' && (value === undefined ? text.endsWith(';') : value !== '')) options.headers.push([name, value ?? '']);

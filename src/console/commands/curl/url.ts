@@ -11,8 +11,8 @@ export interface Url {
   readonly target: Bytes;
 }
 
-export function readUrl(text: Bytes, keepsPath: boolean): Result<Url, Fault> {
-  const bad: Fault = { code: 3, text: 'URL using bad/illegal format or missing URL' };
+export function parseCurlUrl(text: Bytes, keepsPath: boolean): Result<Url, CurlError> {
+  const bad: CurlError = { code: 3, text: 'URL using bad/illegal format or missing URL' };
   const found =
     /^(?:([A-Za-z][A-Za-z0-9+.-]*):\/\/)?(?:[^/?#@]*@)?(\[[\da-fA-F:]+\]|[^/?#:@\s[\]]+)(?::([0-9]*))?([/?][^#\s]*)?(?:#.*)?$/.exec(
       text,
@@ -44,7 +44,7 @@ function withoutDots(path: Bytes): Bytes {
 }
 
 /** A curl error message and its exit code. */
-export interface Fault {
+export interface CurlError {
   readonly code: ExitCode;
   readonly text: Bytes;
   readonly hint?: Hint | undefined;

@@ -1,6 +1,6 @@
 /** Request and response types of etcd's Auth service: users, roles and permissions. */
 import type { Bytes } from '../../../base/index.ts';
-import type { PlainResponse, ResponseHeader } from './header.ts';
+import type { HeaderOnlyResponse, ResponseHeader } from './header.ts';
 
 /** etcd: authpb.Permission. */
 export interface Permission {
@@ -36,7 +36,7 @@ export type AuthRequest =
   | { readonly type: 'authRoleRevokePermission'; readonly role: Bytes; readonly key: Bytes; readonly rangeEnd: Bytes };
 
 export type AuthResponse =
-  | PlainResponse<
+  | HeaderOnlyResponse<
       | 'authEnable'
       | 'authDisable'
       | 'authUserAdd'

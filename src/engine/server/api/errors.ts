@@ -225,14 +225,14 @@ export function describeApiError(error: ApiError): { readonly grpc: GrpcCode; re
 }
 
 /** Maps a gRPC status and message back to an {@link ApiError}. @param text the message as sent on the wire */
-export function readApiError(grpc: GrpcCode, text: Bytes): ApiError {
+export function parseApiError(grpc: GrpcCode, text: Bytes): ApiError {
   for (const [code, [, known]] of Object.entries(ERROR_MESSAGES)) {
-    if (onWire(known) === text) return { code: code as ApiErrorCode }; // a key of the table
+    if (stripStatusPrefix(known) === text) return { code: code as ApiErrorCode }; // a key of the table
   }
   return { code: 'foreign', grpc, text: `rpc error: code = ${grpc} desc = ${text}` };
 }
 
 /** Strips the `rpc error: code = … desc = ` prefix that the client library adds to some messages. The wire has no such prefix. */
-export function onWire(text: Bytes): Bytes {
+export function stripStatusPrefix(text: Bytes): Bytes {
   return text.replace(/^rpc error: code = \w+ desc = /, '');
 }

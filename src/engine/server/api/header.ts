@@ -14,6 +14,6 @@ export interface ResponseHeader {
 }
 
 /** A response that contains only a header. Distributes over a union of type names. */
-export type PlainResponse<Type extends string> = Type extends string
+export type HeaderOnlyResponse<Type extends string> = Type extends string
   ? { readonly type: Type; readonly header: ResponseHeader }
   : never;

@@ -6,20 +6,20 @@
 import type { AuthRequest, AuthResponse } from './auth.ts';
 import type { ClusterRequest, ClusterResponse } from './cluster.ts';
 import type { ApiError } from './errors.ts';
-import type { PlainResponse } from './header.ts';
+import type { HeaderOnlyResponse } from './header.ts';
+import type { HealthRequest, HealthResponse, InspectRequest, InspectResponse } from './http.ts';
 import type { KvRequest, KvResponse } from './kv.ts';
 import type { LeaseRequest, LeaseResponse } from './lease.ts';
 import type { MaintenanceRequest, MaintenanceResponse, SnapshotRequest, SnapshotResponse } from './maintenance.ts';
-import type { HealthRequest, HealthResponse, InspectRequest, InspectResponse } from './http.ts';
 import type { WatchProgressRequest, WatchRequest, WatchResponse } from './watch.ts';
 
 export type * from './auth.ts';
 export type * from './cluster.ts';
 export type * from './header.ts';
+export * from './http.ts';
 export type * from './kv.ts';
 export type * from './lease.ts';
 export type * from './maintenance.ts';
-export * from './http.ts';
 export type * from './watch.ts';
 
 /** Requests with a single response. */
@@ -38,7 +38,7 @@ export type ApiRequest = UnaryRequest | StreamRequest;
 
 export type UnaryResponse =
   | KvResponse
-  | PlainResponse<'watchProgress'>
+  | HeaderOnlyResponse<'watchProgress'>
   | LeaseResponse
   | ClusterResponse
   | MaintenanceResponse
@@ -54,7 +54,7 @@ export type CallOutcome =
   | { readonly ok: false; readonly error: ApiError };
 
 /** The gRPC method for each request type; '' for requests that are not part of etcd's gRPC API. */
-export const METHODS = {
+export const GRPC_METHODS = {
   range: 'KV/Range',
   put: 'KV/Put',
   deleteRange: 'KV/DeleteRange',

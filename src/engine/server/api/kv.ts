@@ -1,6 +1,6 @@
 /** Request and response types of etcd's KV service (etcd-io/etcd:api/etcdserverpb/rpc.proto, api/mvccpb/kv.proto). */
 import type { Bytes, Id64 } from '../../../base/index.ts';
-import type { PlainResponse, ResponseHeader } from './header.ts';
+import type { HeaderOnlyResponse, ResponseHeader } from './header.ts';
 
 /** One key at one revision. */
 export interface KeyValue {
@@ -131,4 +131,4 @@ export interface CompactionRequest {
 }
 
 export type KvRequest = RangeRequest | PutRequest | DeleteRangeRequest | TxnRequest | CompactionRequest;
-export type KvResponse = RangeResponse | PutResponse | DeleteRangeResponse | TxnResponse | PlainResponse<'compaction'>;
+export type KvResponse = RangeResponse | PutResponse | DeleteRangeResponse | TxnResponse | HeaderOnlyResponse<'compaction'>;

@@ -1,6 +1,6 @@
 /** Request and response types of etcd's Lease service. */
 import type { Bytes, Id64 } from '../../../base/index.ts';
-import type { PlainResponse, ResponseHeader } from './header.ts';
+import type { HeaderOnlyResponse, ResponseHeader } from './header.ts';
 
 /** etcd: LeaseGrantRequest. */
 export interface LeaseGrantRequest {
@@ -81,4 +81,4 @@ export type LeaseResponse =
   | LeaseKeepAliveResponse
   | LeaseTimeToLiveResponse
   | LeaseLeasesResponse
-  | PlainResponse<'leaseRevoke'>;
+  | HeaderOnlyResponse<'leaseRevoke'>;

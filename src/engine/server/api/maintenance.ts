@@ -1,6 +1,6 @@
 /** Request and response types of etcd's Maintenance service: status, hashes, alarms, defragmentation, snapshots and downgrades. */
 import type { Bytes, Id64 } from '../../../base/index.ts';
-import type { PlainResponse, ResponseHeader } from './header.ts';
+import type { HeaderOnlyResponse, ResponseHeader } from './header.ts';
 
 /** etcd: StatusRequest. */
 export interface StatusRequest {
@@ -139,4 +139,4 @@ export type MaintenanceResponse =
   | HashKvResponse
   | AlarmResponse
   | DowngradeResponse
-  | PlainResponse<'defragment' | 'moveLeader'>;
+  | HeaderOnlyResponse<'defragment' | 'moveLeader'>;

@@ -17,7 +17,7 @@ import { isKnownMethod, JWT_HASHES, type JwtProvider } from '../process/authToke
 const SECOND = 1_000_000;
 
 /** Why a token is invalid: etcd's log message and, in `error`, the text from golang-jwt. */
-export interface JwtRefusal {
+export interface JwtError {
   readonly message: string;
   readonly error?: string;
 }
@@ -34,7 +34,7 @@ export function signJwt(provider: JwtProvider, { user, revision }: AuthInfo, wal
 }
 
 /** Verifies a token and returns its user and the auth revision at which it was issued. @param wallTime µs since 1970 */
-export function readJwt(provider: JwtProvider, token: Bytes, wallTime: number): Result<AuthInfo, JwtRefusal> {
+export function verifyJwt(provider: JwtProvider, token: Bytes, wallTime: number): Result<AuthInfo, JwtError> {
   const claims = verify(provider, token, wallTime);
   if (!claims.ok) return fail({ message: 'failed to parse a JWT token', error: claims.error });
   const { username, revision } = claims.value;

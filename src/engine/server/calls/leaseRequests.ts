@@ -5,15 +5,15 @@
 import { type Bytes, ZERO_ID } from '../../../base/index.ts';
 import type { MemberId } from '../../raft/index.ts';
 import type { ApiErrorCode } from '../api/errors.ts';
-import { writeServerLine } from '../logging/logger.ts';
-import { keysOfLease } from '../stateMachine/leases.ts';
-import { checkLeaseRead, checkLeaseWrite } from '../stateMachine/permissions.ts';
 import type { LeaderCall, LeaderCaller } from '../localState/lessor.ts';
-import type { OwnOutcome } from '../localState/writes.ts';
+import type { InternalOutcome } from '../localState/writes.ts';
+import { writeServerLine } from '../logging/logger.ts';
 import { electionTimeout, requestTimeout } from '../peers/timeouts.ts';
 import type { CallId, LeaderAnswer, LeaderOutcome, LeaderRequest } from '../process/input.ts';
 import { headerOf } from '../state/header.ts';
 import type { Member } from '../state/state.ts';
+import { keysOfLease } from '../stateMachine/leases.ts';
+import { checkLeaseRead, checkLeaseWrite } from '../stateMachine/permissions.ts';
 import { clearCheckpoint, hasCheckpoint, proposeRevokes, renewLease } from './lessor.ts';
 import { beginRead } from './reads.ts';
 import { authInfoOf } from './tokens.ts';
@@ -75,13 +75,13 @@ export function onPeerLost(member: Member, peer: MemberId): void {
 }
 
 /** Renews the lease that was waiting for its checkpoint to be cleared. As in etcd, it does so even if clearing failed. */
-export function onCleared(member: Member, { requestId }: OwnOutcome): void {
+export function onCheckpointCleared(member: Member, { requestId }: InternalOutcome): void {
   const call = member.lessor.leaderCalls.find(({ state }) => state.type === 'clearing' && state.requestId === requestId);
   if (call !== undefined) renew(member, call);
 }
 
 /** Resumes calls that were waiting for applied entries or a confirmed read, and proposes more revocations of expired leases. */
-export function settleLeaderCalls(member: Member): void {
+export function resumeLeaderCalls(member: Member): void {
   proposeRevokes(member);
   for (const call of member.lessor.leaderCalls) {
     const { state, request } = call;

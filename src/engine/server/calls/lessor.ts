@@ -4,18 +4,18 @@
  * server/etcdserver/server.go).
  */
 import { byNumber, byText, type Id64 } from '../../../base/index.ts';
-import { type LeaseCheckpointRequest, NOBODY } from '../codec/loggedRequests.ts';
-import { wantsDebug, writeServerLine } from '../logging/logger.ts';
-import { internalText } from '../stateMachine/internalErrorText.ts';
-import { checkpointLease, type Lease, listLeases } from '../stateMachine/leases.ts';
-import type { OwnOutcome } from '../localState/writes.ts';
-import { electionTimeout, isTimeFor, requestTimeout } from '../peers/timeouts.ts';
-import { isEnabled } from '../process/options.ts';
+import { ANONYMOUS, type LeaseCheckpointRequest } from '../codec/loggedRequests.ts';
+import type { InternalOutcome } from '../localState/writes.ts';
+import { isDebugEnabled, writeServerLine } from '../logging/logger.ts';
+import { electionTimeout, isPeriodDue, requestTimeout } from '../peers/timeouts.ts';
+import { isFeatureEnabled } from '../process/options.ts';
 import type { LineField } from '../process/serverLine.ts';
 import { isReplay } from '../state/replay.ts';
 import type { Member } from '../state/state.ts';
-import { tellOwnToken } from './tokens.ts';
-import { beginOwnWrite, selfInfo } from './writes.ts';
+import { internalErrorText } from '../stateMachine/internalErrorText.ts';
+import { checkpointLease, type Lease, listLeases } from '../stateMachine/leases.ts';
+import { logInternalToken } from './tokens.ts';
+import { beginInternalWrite, internalAuthInfo } from './writes.ts';
 
 const SECOND = 1_000_000;
 /** Interval between scans for expired leases. */
@@ -111,7 +111,7 @@ export function endLease(member: Member, id: Id64): void {
 }
 
 /** Returns all lease ids. On the leader they are sorted by expiry, earliest first. */
-export function leasesInOrder(member: Member): readonly Id64[] {
+export function leasesByExpiry(member: Member): readonly Id64[] {
   const { endsAt } = member.lessor;
   const ids = listLeases(member.leases).map(({ id }) => id);
   return ids.sort((a, b) => byNumber(endsAt.get(a) ?? 0, endsAt.get(b) ?? 0));
@@ -120,7 +120,7 @@ export function leasesInOrder(member: Member): readonly Id64[] {
 /** Revokes expired leases and takes the checkpoints that are due. */
 export function tickLessor(member: Member): void {
   // As in etcd, the loop is blocked while a checkpoint is being replicated.
-  if (!isTimeFor(member, SCAN_INTERVAL) || member.lessor.checkpointing !== undefined) return;
+  if (!isPeriodDue(member, SCAN_INTERVAL) || member.lessor.checkpointing !== undefined) return;
   revokeExpired(member);
   takeCheckpoints(member);
 }
@@ -150,21 +150,21 @@ export function proposeRevokes(member: Member): void {
     if (!lessor.endsAt.has(id)) continue;
     lessor.revoking.set(id, now + requestTimeout(member));
     // The member acts as root, so expiry ignores key permissions. A proposal dropped during a leadership transfer is retried.
-    const info = selfInfo(member);
-    tellOwnToken(member, info);
-    beginOwnWrite(member, { type: 'leaseRevoke', id }, info);
+    const info = internalAuthInfo(member);
+    logInternalToken(member, info);
+    beginInternalWrite(member, { type: 'leaseRevoke', id }, info);
   }
 }
 
 /** Counts or logs the outcome of a revocation that this member proposed. */
-export function onRevoked(member: Member, id: Id64, { error }: OwnOutcome): void {
+export function onRevoked(member: Member, id: Id64, { error }: InternalOutcome): void {
   if (error === undefined) {
     member.counters.etcd_debugging_server_lease_expired_total++;
     return;
   }
   const fields = [
     ['lease-id', id],
-    ['error', internalText(error)],
+    ['error', internalErrorText(error)],
   ] as const;
   writeServerLine(member, 'warn', 'failed to revoke lease', fields);
 }
@@ -176,8 +176,9 @@ function remainingOf({ lessor }: Member, { id, ttl, remainingTtl }: Lease): numb
 
 /** Schedules a checkpoint if the feature is enabled and the lease outlasts the checkpoint interval. */
 function scheduleCheckpoint(member: Member, lease: Lease): void {
-  if (!isEnabled(member.config.options, 'LeaseCheckpoint') || remainingOf(member, lease) * SECOND <= CHECKPOINT_INTERVAL) return;
-  if (wantsDebug(member)) {
+  if (!isFeatureEnabled(member.config.options, 'LeaseCheckpoint') || remainingOf(member, lease) * SECOND <= CHECKPOINT_INTERVAL)
+    return;
+  if (isDebugEnabled(member)) {
     writeServerLine(member, 'debug', 'Scheduling lease checkpoint', [leaseField(lease.id), ['intervalSeconds', '5m0s']]);
   }
   member.lessor.checkpoints.push({ id: lease.id, at: member.now + CHECKPOINT_INTERVAL });
@@ -194,29 +195,30 @@ function takeCheckpoints(member: Member): void {
     const remainingTtl = Math.ceil(left / SECOND);
     // Skip leases that were revoked, have expired or were just renewed.
     if (lease === undefined || left <= 0 || remainingTtl >= lease.ttl) continue;
-    if (wantsDebug(member))
+    if (isDebugEnabled(member))
       writeServerLine(member, 'debug', 'Checkpointing lease', [leaseField(id), ['remainingTTL', remainingTtl]]);
     checkpoints.push({ id, remainingTtl });
   }
-  if (checkpoints.length > 0) lessor.checkpointing = beginOwnWrite(member, { type: 'leaseCheckpoint', checkpoints }, NOBODY);
+  if (checkpoints.length > 0)
+    lessor.checkpointing = beginInternalWrite(member, { type: 'leaseCheckpoint', checkpoints }, ANONYMOUS);
 }
 
 /** Clears the checkpoint of a lease that is being renewed, so that the next leader uses the full TTL. @returns the request id */
 export function clearCheckpoint(member: Member, id: Id64): Id64 | undefined {
-  return beginOwnWrite(member, { type: 'leaseCheckpoint', checkpoints: [{ id, remainingTtl: 0 }] }, NOBODY);
+  return beginInternalWrite(member, { type: 'leaseCheckpoint', checkpoints: [{ id, remainingTtl: 0 }] }, ANONYMOUS);
 }
 
 /** Whether renewing this lease must first clear a checkpoint through the log. */
 export function hasCheckpoint(member: Member, lease: Lease): boolean {
   const isTaken = (member.lessor.remaining.get(lease.id) ?? lease.remainingTtl) > 0;
-  return isTaken && isEnabled(member.config.options, 'LeaseCheckpoint');
+  return isTaken && isFeatureEnabled(member.config.options, 'LeaseCheckpoint');
 }
 
 /** Applies a checkpoint entry. Runs on every member. */
 export function applyCheckpoints(member: Member, { checkpoints }: LeaseCheckpointRequest): void {
   const { lessor, leases, membership, config } = member;
   const [major = 0, minor = 0] = membership.clusterVersion.split('.').map(Number);
-  const isPersisted = isEnabled(config.options, 'LeaseCheckpointPersist') || major > 3 || (major === 3 && minor >= 6);
+  const isPersisted = isFeatureEnabled(config.options, 'LeaseCheckpointPersist') || major > 3 || (major === 3 && minor >= 6);
   for (const { id, remainingTtl } of checkpoints) {
     if (!leases.byId.has(id)) continue;
     lessor.remaining.delete(id);
@@ -228,7 +230,7 @@ export function applyCheckpoints(member: Member, { checkpoints }: LeaseCheckpoin
 }
 
 /** Continues with the next batch after this member's checkpoint proposal has succeeded or failed. */
-export function onCheckpointed(member: Member, { requestId }: OwnOutcome): void {
+export function onCheckpointed(member: Member, { requestId }: InternalOutcome): void {
   if (member.lessor.checkpointing !== requestId) return;
   member.lessor.checkpointing = undefined;
   if (member.lessor.isPrimary) takeCheckpoints(member);

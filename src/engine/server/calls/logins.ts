@@ -4,14 +4,14 @@
  */
 import { assert, BCRYPT_MAX_PASSWORD, BCRYPT_MIN_COST, type Bytes, bcryptHash, digestOf, utf8Decode } from '../../../base/index.ts';
 import type { ApiErrorCode } from '../api/errors.ts';
-import { NOBODY } from '../codec/loggedRequests.ts';
+import { ANONYMOUS } from '../codec/loggedRequests.ts';
 import { writeServerLine } from '../logging/logger.ts';
-import { checkPassword, findUser } from '../stateMachine/auth.ts';
-import { internalText } from '../stateMachine/internalErrorText.ts';
 import type { CallId } from '../process/input.ts';
 import { nextRequestId } from '../state/requestId.ts';
 import type { Member } from '../state/state.ts';
-import { makeLetters } from './tokens.ts';
+import { checkPassword, findUser } from '../stateMachine/auth.ts';
+import { internalErrorText } from '../stateMachine/internalErrorText.ts';
+import { makeTokenPrefix } from './tokens.ts';
 import { beginWrite } from './writes.ts';
 
 /** Hashes a password with bcrypt. The hash is computed once and replicated in the entry. @param password at most 72 bytes */
@@ -25,8 +25,8 @@ export function beginLogin(member: Member, call: CallId, name: Bytes, password: 
   const { auth } = member;
   const refusal = checkPassword(auth, name, password);
   if (refusal === undefined) {
-    const request = { type: 'authenticate' as const, name, token: makeLetters(member) };
-    return beginWrite(member, call, request, NOBODY, { login: { password, revision: auth.revision } });
+    const request = { type: 'authenticate' as const, name, token: makeTokenPrefix(member) };
+    return beginWrite(member, call, request, ANONYMOUS, { login: { password, revision: auth.revision } });
   }
   if (refusal === 'authNotEnabled') return refusal;
   const user = utf8Decode(name);
@@ -34,13 +34,13 @@ export function beginLogin(member: Member, call: CallId, name: Bytes, password: 
     writeServerLine(member, 'info', 'invalid password', [['user-name', user]]);
   writeServerLine(member, 'warn', 'invalid authentication was requested', [
     ['user', user],
-    ['error', internalText(refusal)],
+    ['error', internalErrorText(refusal)],
   ]);
   return refusal;
 }
 
 /** Verifies the password again, because users or roles changed while the login was being replicated. */
-export function repeatLogin(member: Member, call: CallId, name: Bytes, password: Bytes): void {
+export function retryLogin(member: Member, call: CallId, name: Bytes, password: Bytes): void {
   writeServerLine(member, 'info', 'revision when password checked became stale; retrying');
   const code = beginLogin(member, call, name, password);
   if (code !== undefined) member.outputs.push({ type: 'refuse', call, error: { code } });

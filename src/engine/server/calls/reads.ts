@@ -4,20 +4,20 @@ import { range } from '../../kv/index.ts';
 import { type MemberId, type ReadState, readIndex } from '../../raft/index.ts';
 import type { ApiErrorCode } from '../api/errors.ts';
 import type { DowngradeRequest, UnaryResponse } from '../api/index.ts';
-import { type AuthInfo, NOBODY } from '../codec/loggedRequests.ts';
-import { writeNodeLine, writeServerLine } from '../logging/logger.ts';
-import { tellRangeEnd, tellReadTxnEnd, tellRoundEnd } from '../logging/slowRequestLog.ts';
-import { downgradeTarget, shortClusterVersion } from '../stateMachine/downgrade.ts';
-import { internalText } from '../stateMachine/internalErrorText.ts';
-import { checkRange, checkTxn, checkUser } from '../stateMachine/permissions.ts';
+import { ANONYMOUS, type AuthInfo } from '../codec/loggedRequests.ts';
 import { countRange } from '../localState/counters.ts';
 import type { PendingRead } from '../localState/reads.ts';
+import { writeNodeLine, writeServerLine } from '../logging/logger.ts';
+import { logSlowRange, logSlowReadRound, logSlowReadTxn } from '../logging/slowRequestLog.ts';
 import { requestTimeout } from '../peers/timeouts.ts';
 import type { CallId } from '../process/input.ts';
 import { headerOf } from '../state/header.ts';
 import { nextRequestId } from '../state/requestId.ts';
 import type { Member } from '../state/state.ts';
-import { endHealth } from '../status/health.ts';
+import { downgradeTarget, shortClusterVersion } from '../stateMachine/downgrade.ts';
+import { internalErrorText } from '../stateMachine/internalErrorText.ts';
+import { checkRange, checkTxn, checkUser } from '../stateMachine/permissions.ts';
+import { answerHealth } from '../status/health.ts';
 import { demoteLessor } from './lessor.ts';
 import { beginLogin } from './logins.ts';
 import { authInfoOf } from './tokens.ts';
@@ -41,7 +41,7 @@ export function answerRead(member: Member, read: PendingRead): void {
     return;
   }
   if (read.request.type === 'health') {
-    endHealth(member, call, read.request, undefined);
+    answerHealth(member, call, read.request, undefined);
     return;
   }
   const result = resultOf(member, read);
@@ -54,7 +54,7 @@ export function answerRead(member: Member, read: PendingRead): void {
 
 /** Executes a read. Returns undefined if the response is sent later, for example because the request continues as a write. */
 function resultOf(member: Member, { call, request, token }: PendingRead): Result<UnaryResponse, ApiErrorCode> | undefined {
-  const info = request.type === 'authenticate' ? ok(NOBODY) : authInfoOf(member, token);
+  const info = request.type === 'authenticate' ? ok(ANONYMOUS) : authInfoOf(member, token);
   if (!info.ok) return info;
   switch (request.type) {
     case 'range': {
@@ -143,13 +143,13 @@ export function releaseReads(member: Member): void {
   if (due.length === 0) return;
   member.reads.confirmed = member.reads.confirmed.filter((reads) => reads.index > member.appliedIndex);
   for (const confirmed of due) {
-    tellRoundEnd(member, confirmed);
+    logSlowReadRound(member, confirmed);
     for (const read of confirmed.reads) answerRead(member, read);
   }
 }
 
 /** Handles a leader change: logs and counts it, and fails the current round, which the old leader may never confirm. */
-export function onLeader(member: Member, leader: MemberId): void {
+export function onLeaderChange(member: Member, leader: MemberId): void {
   const before = member.clock.knownLeader;
   if (leader !== member.config.id) demoteLessor(member);
   if (leader === before) return;
@@ -212,13 +212,13 @@ export function cancelRead(member: Member, call: CallId): void {
 
 /** Logs a slow read that ended without ReadIndex confirmation. As in etcd, only ranges are logged, not transactions. */
 function logUnconfirmedRead(member: Member, { request, startedAt }: PendingRead, code: ApiErrorCode): void {
-  if (request.type === 'range') tellRangeEnd(member, request, startedAt, code);
+  if (request.type === 'range') logSlowRange(member, request, startedAt, code);
 }
 
 /** Logs a finished read if it was slow. */
 function logFinishedRead(member: Member, { request, startedAt }: PendingRead, outcome: UnaryResponse | ApiErrorCode): void {
-  if (request.type === 'range') tellRangeEnd(member, request, startedAt, outcome);
-  else if (request.type === 'txn') tellReadTxnEnd(member, request, startedAt, outcome);
+  if (request.type === 'range') logSlowRange(member, request, startedAt, outcome);
+  else if (request.type === 'txn') logSlowReadTxn(member, request, startedAt, outcome);
 }
 
 /** Passes the result of a leadership check to the lease call that requested it. */
@@ -255,12 +255,12 @@ function sendReadIndex(member: Member): void {
 
 function refuseRead(member: Member, read: PendingRead, code: ApiErrorCode): void {
   if (read.request.type === 'leadership') {
-    writeServerLine(member, 'warn', "Failed to check current member's leadership", [['error', internalText(code)]]);
+    writeServerLine(member, 'warn', "Failed to check current member's leadership", [['error', internalErrorText(code)]]);
     reportLeadership(member, read.request.read, false);
     return;
   }
   if (read.request.type === 'health') {
-    endHealth(member, read.call, read.request, code);
+    answerHealth(member, read.call, read.request, code);
     return;
   }
   logUnconfirmedRead(member, read, code);

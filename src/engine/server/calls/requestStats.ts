@@ -5,12 +5,12 @@
  */
 import { goDuration, goTime } from '../../../base/index.ts';
 import type { ApiErrorCode } from '../api/errors.ts';
-import { METHODS, type TxnRequest, type UnaryRequest, type UnaryResponse } from '../api/index.ts';
+import { GRPC_METHODS, type TxnRequest, type UnaryRequest, type UnaryResponse } from '../api/index.ts';
 import { operationSize, requestSize, responseSize } from '../codec/messageSize.ts';
 import { deleteRangeText, rangeText, redactedPutText, redactedTxnText } from '../codec/requestText.ts';
-import { wantsDebug, writeServerLine } from '../logging/logger.ts';
 import type { IncomingRequest } from '../localState/calls.ts';
 import { addCount, type Labels } from '../localState/labelledMetrics.ts';
+import { isDebugEnabled, writeServerLine } from '../logging/logger.ts';
 import type { CallId } from '../process/input.ts';
 import type { Member } from '../state/state.ts';
 
@@ -21,10 +21,10 @@ const UNARY = labelsOf('unary');
 const STREAM = labelsOf('stream');
 
 /** Counts an incoming request and, if it is unary, records its start time. */
-export function noteRequest(member: Member, { call, request }: IncomingRequest): void {
+export function recordRequest(member: Member, { call, request }: IncomingRequest): void {
   const { type } = request;
   const opensStream = type === 'watch' || type === 'snapshot';
-  if (!opensStream && METHODS[type] === '') return; // not part of etcd's API
+  if (!opensStream && GRPC_METHODS[type] === '') return; // not part of etcd's API
   const isStream = opensStream || type === 'leaseKeepAlive';
   member.counters.etcd_network_client_grpc_received_bytes_total += requestSize(request);
   if (request.type === 'watchProgress') return; // sent on an existing stream
@@ -33,7 +33,7 @@ export function noteRequest(member: Member, { call, request }: IncomingRequest):
 }
 
 /** Scans the outputs for responses and errors, and ends their calls. Call it after an input has produced all of its outputs. */
-export function noteAnswers(member: Member): void {
+export function recordResponses(member: Member): void {
   // `endCall` appends log lines to the outputs, so only the original length is scanned.
   const { length } = member.outputs;
   for (let i = 0; i < length; i++) {
@@ -48,7 +48,7 @@ export function noteAnswers(member: Member): void {
 }
 
 /** Ends a call that its client canceled. */
-export function forgetCall(member: Member, call: CallId): void {
+export function recordCanceledCall(member: Member, call: CallId): void {
   endCall(member, call, 'canceled');
 }
 
@@ -57,7 +57,7 @@ function endCall(member: Member, id: CallId, outcome: UnaryResponse | ApiErrorCo
   if (call === undefined) return;
   member.calls.open.delete(id);
   const spent = member.now - call.startedAt;
-  const isDebug = wantsDebug(member);
+  const isDebug = isDebugEnabled(member);
   if (!isDebug && spent <= WARNING_DURATION) return;
   const { content, requestCount, requestBytes, responseCount, responseBytes } = countsOf(call.request, outcome);
   writeServerLine(member, isDebug ? 'debug' : 'warn', 'request stats', [
@@ -65,7 +65,7 @@ function endCall(member: Member, id: CallId, outcome: UnaryResponse | ApiErrorCo
     ['time spent', goDuration(spent)],
     // Simulated clients have no network address.
     ['remote', 'No remote client info.'],
-    ['response type', `/etcdserverpb.${METHODS[call.request.type]}`],
+    ['response type', `/etcdserverpb.${GRPC_METHODS[call.request.type]}`],
     ['request count', requestCount],
     ['request size', requestBytes],
     ['response count', responseCount],

@@ -4,14 +4,14 @@
  */
 import { assert, type Bytes, digestOf, fail, ok, type Result, utf8Decode } from '../../../base/index.ts';
 import type { ApiErrorCode } from '../api/errors.ts';
-import { type AuthInfo, NOBODY } from '../codec/loggedRequests.ts';
+import { ANONYMOUS, type AuthInfo } from '../codec/loggedRequests.ts';
 import { fingerprintOf } from '../logging/authLog.ts';
-import { wantsDebug, writeServerLine } from '../logging/logger.ts';
+import { isDebugEnabled, writeServerLine } from '../logging/logger.ts';
 import type { JwtProvider } from '../process/authToken.ts';
 import { isReplay } from '../state/replay.ts';
 import { nextRequestId } from '../state/requestId.ts';
 import type { Member } from '../state/state.ts';
-import { readJwt, signJwt } from './jwt.ts';
+import { signJwt, verifyJwt } from './jwt.ts';
 
 /** etcd: --auth-token-ttl, 300 s. */
 const TOKEN_TTL = 300;
@@ -19,7 +19,7 @@ const SECOND = 1_000_000;
 const LETTERS = 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ';
 
 /** Generates the unique prefix of a simple token, which the login entry carries. Returns '' for JWTs. */
-export function makeLetters(member: Member): Bytes {
+export function makeTokenPrefix(member: Member): Bytes {
   if (member.logins.provider.type === 'jwt') return '';
   const digest = digestOf([member.config.seed, nextRequestId(member)]);
   let prefix = '';
@@ -43,7 +43,7 @@ export function makeToken(member: Member, user: Bytes, prefix: Bytes): Bytes {
 }
 
 /** Whether a simple token comes from a login that this member has not applied yet. Requests with such a token wait. */
-export function isAhead({ auth, appliedIndex, logins }: Member, token: Bytes | undefined): boolean {
+export function isTokenUnapplied({ auth, appliedIndex, logins }: Member, token: Bytes | undefined): boolean {
   if (!auth.isEnabled || token === undefined || logins.provider.type !== 'simple') return false;
   const index = /^[^.]+\.(\d+)$/.exec(withoutScheme(token))?.[1];
   return index !== undefined && Number(index) > appliedIndex;
@@ -65,7 +65,7 @@ export function dropTokens(member: Member, user: Bytes): void {
 export function authInfoOf(member: Member, given: Bytes | undefined): Result<AuthInfo, ApiErrorCode> {
   const { auth, logins } = member;
   const { provider } = logins;
-  if (!auth.isEnabled || given === undefined) return ok(NOBODY);
+  if (!auth.isEnabled || given === undefined) return ok(ANONYMOUS);
   const token = withoutScheme(given);
   const info = provider.type === 'simple' ? infoOfSimple(member, token) : infoOfJwt(member, provider, token);
   if (info !== undefined) return ok(info);
@@ -94,7 +94,7 @@ function deleteExpiredToken(member: Member, token: Bytes, user: Bytes): void {
 }
 
 function infoOfJwt(member: Member, provider: JwtProvider, token: Bytes): AuthInfo | undefined {
-  const info = readJwt(provider, token, wallTime(member));
+  const info = verifyJwt(provider, token, wallTime(member));
   if (info.ok) return info.value;
   const { message, error } = info.error;
   writeServerLine(member, 'warn', message, error === undefined ? [] : [['error', error]]);
@@ -102,15 +102,15 @@ function infoOfJwt(member: Member, provider: JwtProvider, token: Bytes): AuthInf
 }
 
 /** Logs the JWT that etcd issues for its own requests as root. The token has no other effect here. */
-export function tellOwnToken(member: Member, info: AuthInfo): void {
+export function logInternalToken(member: Member, info: AuthInfo): void {
   const { auth, logins } = member;
   const { provider } = logins;
-  if (auth.isEnabled && provider.type === 'jwt' && wantsDebug(member))
+  if (auth.isEnabled && provider.type === 'jwt' && isDebugEnabled(member))
     logJwtIssued(member, info, signJwt(provider, info, wallTime(member)));
 }
 
 function logJwtIssued(member: Member, { user, revision }: AuthInfo, token: Bytes): void {
-  if (!wantsDebug(member)) return;
+  if (!isDebugEnabled(member)) return;
   writeServerLine(member, 'debug', 'created/assigned a new JWT token', [
     ['user-name', utf8Decode(user)],
     ['revision', revision],

@@ -32,9 +32,9 @@ import type {
   TxnRequest,
   TxnResponse,
 } from '../api/index.ts';
-import type { StateMachine } from '../stateMachine/stateMachine.ts';
+import { type Counters, countStoreTxn, createStoreTxnStats, type StoreTxnStats } from '../localState/counters.ts';
 import { moveKey } from '../stateMachine/leases.ts';
-import { type Counters, countUse, createUse, type StoreUse } from '../localState/counters.ts';
+import type { StateMachine } from '../stateMachine/stateMachine.ts';
 
 /** etcd: DefaultMaxTxnOps. */
 const MAX_OPERATIONS = 128;
@@ -67,13 +67,13 @@ type Store = StateMachine & { readonly counters: Counters };
 
 /** Executes a read-only transaction. */
 export function readTxn(store: Store, txn: TxnRequest, header: ResponseHeader): Result<TxnResponse, ApiErrorCode> {
-  const stats = createUse();
+  const stats = createStoreTxnStats();
   const result = readBranch(store.kv, txn, header, stats);
-  countUse(store.counters, stats);
+  countStoreTxn(store.counters, stats);
   return result;
 }
 
-function readBranch(kv: Kv, txn: TxnRequest, header: ResponseHeader, stats: StoreUse): Result<TxnResponse, ApiErrorCode> {
+function readBranch(kv: Kv, txn: TxnRequest, header: ResponseHeader, stats: StoreTxnStats): Result<TxnResponse, ApiErrorCode> {
   const succeeded = conditionsHold(kv, txn, stats);
   const branch = succeeded ? txn.success : txn.failure;
   for (const operation of branch) {
@@ -95,10 +95,10 @@ function readBranch(kv: Kv, txn: TxnRequest, header: ResponseHeader, stats: Stor
 /** Executes a write transaction atomically. `headerNow` builds the outer header after execution. */
 export function executeTxn(store: Store, txn: TxnRequest, headerNow: () => ResponseHeader): Result<TxnResponse, ApiErrorCode> {
   // All conditions are evaluated and all selected operations are checked before anything changes.
-  const checkStats = createUse();
+  const checkStats = createStoreTxnStats();
   const path = choosePath(store.kv, txn, checkStats);
   const refusal = checkPath(store, path, checkStats);
-  countUse(store.counters, checkStats);
+  countStoreTxn(store.counters, checkStats);
   if (refusal !== undefined) return fail(refusal);
   const responses = inWrite(store, (open) => path.steps.map((step) => executeStep(open, step)));
   return ok({ type: 'txn', header: headerNow(), succeeded: path.succeeded, responses });
@@ -120,14 +120,14 @@ export function executeDeletes(store: Store, requests: readonly Omit<DeleteRange
 interface OpenWrite {
   readonly store: Store;
   readonly write: KvWrite;
-  readonly use: StoreUse;
+  readonly use: StoreTxnStats;
 }
 
 function inWrite<T>(store: Store, change: (open: OpenWrite) => T): T {
-  const open: OpenWrite = { store, write: beginWrite(store.kv), use: createUse() };
+  const open: OpenWrite = { store, write: beginWrite(store.kv), use: createStoreTxnStats() };
   const result = change(open);
   endWrite(open.write);
-  countUse(store.counters, open.use);
+  countStoreTxn(store.counters, open.use);
   return result;
 }
 
@@ -249,14 +249,14 @@ interface Path {
 }
 
 /** Evaluates the conditions in order, stopping at the first that fails. */
-function conditionsHold(kv: Kv, { compare }: TxnRequest, stats: StoreUse): boolean {
+function conditionsHold(kv: Kv, { compare }: TxnRequest, stats: StoreTxnStats): boolean {
   return compare.every((condition) => {
     stats.ranges++;
     return compareHolds(kv, condition);
   });
 }
 
-function choosePath(kv: Kv, txn: TxnRequest, stats: StoreUse): Path {
+function choosePath(kv: Kv, txn: TxnRequest, stats: StoreTxnStats): Path {
   const succeeded = conditionsHold(kv, txn, stats);
   const steps = (succeeded ? txn.success : txn.failure).map((operation): Step => {
     assert(operation.type !== 'empty', 'an empty operation was rejected by request validation');
@@ -265,7 +265,7 @@ function choosePath(kv: Kv, txn: TxnRequest, stats: StoreUse): Path {
   return { type: 'path', succeeded, steps };
 }
 
-function checkPath(machine: StateMachine, { steps }: Path, stats: StoreUse): ApiErrorCode | undefined {
+function checkPath(machine: StateMachine, { steps }: Path, stats: StoreTxnStats): ApiErrorCode | undefined {
   for (const step of steps) {
     let code: ApiErrorCode | undefined;
     if (step.type === 'path') code = checkPath(machine, step, stats);
@@ -286,7 +286,7 @@ function checkRead(kv: Kv, { revision }: RangeRequest): ApiErrorCode | undefined
 }
 
 /** Checks a put inside a transaction. Unlike a standalone put, the key is checked before the lease. */
-function checkPut(machine: StateMachine, request: PutRequest, stats: StoreUse): ApiErrorCode | undefined {
+function checkPut(machine: StateMachine, request: PutRequest, stats: StoreTxnStats): ApiErrorCode | undefined {
   if (reusesPrevious(request)) {
     stats.ranges++;
     if (getKey(machine.kv, request.key) === undefined) return 'keyNotFound';

@@ -7,12 +7,12 @@ import { cancelWatcher, createWatcher, progressRevision, syncWatchers, takeWatch
 import { type ApiErrorCode, describeApiError } from '../api/errors.ts';
 import type { WatchEvent, WatchRequest, WatchResponse } from '../api/index.ts';
 import { responseSize, watchEventSize } from '../codec/messageSize.ts';
-import { checkRange } from '../stateMachine/permissions.ts';
 import type { IncomingRequest } from '../localState/calls.ts';
 import type { CallId } from '../process/input.ts';
 import { maxMessageBytes } from '../process/options.ts';
 import { headerOf } from '../state/header.ts';
 import type { Member } from '../state/state.ts';
+import { checkRange } from '../stateMachine/permissions.ts';
 import { authInfoOf } from './tokens.ts';
 
 /** etcd: maxNoLeaderCnt. */
@@ -36,7 +36,7 @@ export function beginWatch(member: Member, { call, request, requireLeader, token
 }
 
 /** Sends a progress notification to the watchers of one connection, if all of them are synced. */
-export function askProgress(member: Member, watches: readonly CallId[]): void {
+export function sendWatchProgress(member: Member, watches: readonly CallId[]): void {
   const revision = progressRevision(member.kv, watches);
   if (revision === undefined) return;
   for (const call of watches) respond(member, call, { header: { ...headerOf(member), revision } });
@@ -116,7 +116,7 @@ function notifyProgress(member: Member): void {
   for (const [call, watch] of [...member.calls.watches]) {
     if (watch.notifyAt === undefined || member.now < watch.notifyAt) continue;
     member.calls.watches.set(call, { ...watch, notifyAt: member.now + notifyInterval(member), isQuiet: true });
-    if (watch.isQuiet) askProgress(member, [call]);
+    if (watch.isQuiet) sendWatchProgress(member, [call]);
   }
 }
 

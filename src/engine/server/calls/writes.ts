@@ -6,16 +6,16 @@ import { assert, fail, type Id64, ok, type Result, ZERO_ID } from '../../../base
 import { currentRevision } from '../../kv/index.ts';
 import { propose, proposeConfChange } from '../../raft/index.ts';
 import type { ApiErrorCode } from '../api/errors.ts';
-import { type AuthInfo, type LoggedRequest, type LoggedResponse, NOBODY } from '../codec/loggedRequests.ts';
+import { ANONYMOUS, type AuthInfo, type LoggedRequest, type LoggedResponse } from '../codec/loggedRequests.ts';
 import { encodeCommand } from '../codec/requestCodec.ts';
-import { ROOT } from '../stateMachine/auth.ts';
-import { isOwnRequest, type OwnRequest, type PendingWrite } from '../localState/writes.ts';
+import { type InternalRequest, isInternalRequest, type PendingWrite } from '../localState/writes.ts';
 import { requestTimeout, timeoutReason } from '../peers/timeouts.ts';
 import type { CallId } from '../process/input.ts';
 import { maxRequestBytes } from '../process/options.ts';
 import { headerOf } from '../state/header.ts';
 import { nextRequestId } from '../state/requestId.ts';
 import type { Member } from '../state/state.ts';
+import { ROOT } from '../stateMachine/auth.ts';
 
 /** etcd: maxGapBetweenApplyAndCommitIndex. */
 const MAX_APPLY_GAP = 5_000;
@@ -46,7 +46,7 @@ export function beginWrite(
  *
  * @returns the request id, or undefined if the write was rejected immediately (which also adds an outcome)
  */
-export function beginOwnWrite(member: Member, request: OwnRequest, auth: AuthInfo): Id64 | undefined {
+export function beginInternalWrite(member: Member, request: InternalRequest, auth: AuthInfo): Id64 | undefined {
   const enqueued = enqueueWrite(member, NO_CALL, request, auth);
   if (enqueued.ok) return enqueued.value;
   recordInternalOutcome(member, ZERO_ID, request, member.now, enqueued.error);
@@ -80,7 +80,7 @@ function recordInternalOutcome(
   startedAt: number,
   error: ApiErrorCode | undefined,
 ): void {
-  if (!isOwnRequest(request)) return;
+  if (!isInternalRequest(request)) return;
   member.writes.ownOutcomes = [...member.writes.ownOutcomes, { requestId, request, startedAt, error }];
 }
 
@@ -144,19 +144,19 @@ export function refuseWrite(member: Member, requestId: Id64, code: ApiErrorCode)
 }
 
 /** Removes an applied write from the pending set when the caller will send the response later. */
-export function forgetAnswered(member: Member, requestId: Id64): void {
+export function detachPendingWrite(member: Member, requestId: Id64): void {
   member.writes.pending.delete(requestId);
 }
 
 /** Proposes a NOSPACE alarm for this member, and fails the client's call after the alarm is applied. */
-export function raiseNoSpace(member: Member, call: CallId): ApiErrorCode | undefined {
+export function raiseNoSpaceAlarm(member: Member, call: CallId): ApiErrorCode | undefined {
   const request = { type: 'alarm' as const, action: 'activate' as const, memberId: member.config.id, alarm: 'nospace' as const };
-  return beginWrite(member, call, request, selfInfo(member), { refusal: 'noSpace' });
+  return beginWrite(member, call, request, internalAuthInfo(member), { refusal: 'noSpace' });
 }
 
 /** The identity of the member's own requests: root if auth is enabled. */
-export function selfInfo({ auth }: Member): AuthInfo {
-  return auth.isEnabled ? { user: ROOT, revision: auth.revision } : NOBODY;
+export function internalAuthInfo({ auth }: Member): AuthInfo {
+  return auth.isEnabled ? { user: ROOT, revision: auth.revision } : ANONYMOUS;
 }
 
 /** Drops a canceled write. A proposal that Raft has accepted continues; one that is waiting for a leader is discarded. */

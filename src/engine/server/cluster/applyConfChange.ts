@@ -2,23 +2,23 @@
 import { ZERO_ID } from '../../../base/index.ts';
 import { applyConfChange, type ConfChangeV1, type LogIndex } from '../../raft/index.ts';
 import type { ApiErrorCode } from '../api/errors.ts';
-import { idField, whoseLine, writeServerLine } from '../logging/logger.ts';
-import { writeLostPeer, writeNewPeer, writeUpdatedPeer } from '../logging/peerLog.ts';
-import {
-  changeMembers,
-  changeRefusal,
-  changeRefusalText,
-  decodeMemberContext,
-  findMember,
-  type MemberContext,
-  type Membership,
-} from '../stateMachine/membership.ts';
+import { idField, memberIdFields, writeServerLine } from '../logging/logger.ts';
+import { logPeerAdded, logPeerRemoved, logPeerUpdated } from '../logging/peerLog.ts';
 import { countInactive } from '../peers/peers.ts';
 import { maxLearners } from '../process/options.ts';
 import type { LineField } from '../process/serverLine.ts';
 import { isReplay } from '../state/replay.ts';
 import type { Member } from '../state/state.ts';
-import { finishConfigure } from './membershipRequests.ts';
+import {
+  changeMembers,
+  decodeMemberContext,
+  findMember,
+  type MemberContext,
+  type Membership,
+  membershipErrorText,
+  validateMembershipChange,
+} from '../stateMachine/membership.ts';
+import { finishMembershipChange } from './membershipRequests.ts';
 
 /** Delay before a removed member exits, so that its last acknowledgements are still sent. In virtual µs. */
 const STOP_DELAY = 1_000_000;
@@ -27,29 +27,29 @@ const STOP_DELAY = 1_000_000;
 export function applyConfiguration(member: Member, index: LogIndex, change: ConfChangeV1): void {
   const context = decodeMemberContext(change.context);
   const before = member.membership;
-  const refusal = changeRefusal(before, change, context, maxLearners(member.config.options));
-  if (refusal !== undefined) refuseChange(member, change, refusal);
+  const refusal = validateMembershipChange(before, change, context, maxLearners(member.config.options));
+  if (refusal !== undefined) rejectConfChange(member, change, refusal);
   else {
     applyConfChange(member.raft, change);
     member.membership = changeMembers(before, change, context);
-    writeChange(member, before, change, context);
-    if (change.type === 'ConfChangeRemoveNode') forgetMember(member, change);
+    logMembershipChange(member, before, change, context);
+    if (change.type === 'ConfChangeRemoveNode') disconnectRemovedMember(member, change);
   }
-  tellMembers(member, index);
-  finishConfigure(member, change, refusal);
+  emitMembers(member, index);
+  finishMembershipChange(member, change, refusal);
 }
 
 /** Rejects a committed change. Raft still receives it, but with node id 0, which makes it a no-op. */
-export function refuseChange(member: Member, change: ConfChangeV1, refusal: ApiErrorCode): void {
+export function rejectConfChange(member: Member, change: ConfChangeV1, refusal: ApiErrorCode): void {
   applyConfChange(member.raft, { ...change, nodeId: ZERO_ID });
   writeServerLine(member, 'error', 'Validation on configuration change failed', [
     ['shouldApplyV3', true],
-    ['error', changeRefusalText(member.membership, change.nodeId, refusal)],
+    ['error', membershipErrorText(member.membership, change.nodeId, refusal)],
   ]);
 }
 
 /** Emits the current member list for the simulation, which starts the members' processes. */
-export function tellMembers(member: Member, index: number): void {
+export function emitMembers(member: Member, index: number): void {
   member.outputs.push({ type: 'members', index, members: member.membership.members });
 }
 
@@ -62,7 +62,7 @@ export function beginStop(member: Member): void {
 }
 
 /** Disconnects a removed peer, or begins to stop if this member was the one removed. */
-export function forgetMember(member: Member, change: ConfChangeV1): void {
+export function disconnectRemovedMember(member: Member, change: ConfChangeV1): void {
   // The peer is notified now and on every reconnect, so it learns of its removal even if it receives no more entries.
   if (member.links.peers.delete(change.nodeId)) {
     countInactive(member, change.nodeId);
@@ -73,11 +73,11 @@ export function forgetMember(member: Member, change: ConfChangeV1): void {
 }
 
 /** Logs a membership change as etcd does. */
-export function writeChange(member: Member, before: Membership, change: ConfChangeV1, context: MemberContext): void {
+export function logMembershipChange(member: Member, before: Membership, change: ConfChangeV1, context: MemberContext): void {
   const { nodeId: id } = change;
   const isReplayed = isReplay(member);
   const peerFields = (verb: string, urls: readonly string[], isLearner: boolean): LineField[] => [
-    ...whoseLine(member),
+    ...memberIdFields(member),
     idField(`${verb}-peer-id`, id),
     [`${verb}-peer-${verb === 'added' ? 'peer-' : ''}urls`, urls],
     [`${verb}-peer-is-learner`, isLearner],
@@ -87,14 +87,14 @@ export function writeChange(member: Member, before: Membership, change: ConfChan
     case 'ConfChangeAddLearnerNode':
       if (context.isPromote) {
         const message = isReplayed ? 'ignore already promoted member in v3store' : 'promote member';
-        writeServerLine(member, 'info', message, [...whoseLine(member), idField('promoted-member-id', id)]);
+        writeServerLine(member, 'info', message, [...memberIdFields(member), idField('promoted-member-id', id)]);
       } else {
         const isLearner = change.type === 'ConfChangeAddLearnerNode';
         const message = isReplayed ? 'ignore already added member' : 'added member';
         writeServerLine(member, 'info', message, peerFields('added', context.peerUrls, isLearner));
         const added = findMember(member.membership, id);
         const isNew = !isReplayed && id !== member.config.id && !member.config.cluster.members.some((other) => other.id === id);
-        if (isNew && added !== undefined) writeNewPeer(member, added);
+        if (isNew && added !== undefined) logPeerAdded(member, added);
       }
       return;
     case 'ConfChangeRemoveNode': {
@@ -102,7 +102,7 @@ export function writeChange(member: Member, before: Membership, change: ConfChan
       const fields = peerFields('removed-remote', removed?.peerUrls ?? [], removed?.isLearner ?? false);
       const message = isReplayed ? 'ignore already removed member' : 'removed member';
       writeServerLine(member, 'info', message, isReplayed ? fields.slice(0, 3) : fields);
-      if (!isReplayed && id !== member.config.id) writeLostPeer(member, id);
+      if (!isReplayed && id !== member.config.id) logPeerRemoved(member, id);
       return;
     }
     case 'ConfChangeUpdateNode':
@@ -112,7 +112,7 @@ export function writeChange(member: Member, before: Membership, change: ConfChan
         isReplayed ? 'ignored already updated member' : 'updated member',
         peerFields('updated-remote', context.peerUrls, false),
       );
-      if (!isReplayed && id !== member.config.id) writeUpdatedPeer(member, id, context.peerUrls);
+      if (!isReplayed && id !== member.config.id) logPeerUpdated(member, id, context.peerUrls);
       return;
   }
 }

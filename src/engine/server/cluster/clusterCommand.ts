@@ -2,15 +2,15 @@
 import { formatHex, goDuration } from '../../../base/index.ts';
 import { type ClusterCommand, encodeClusterCommand } from '../codec/requestCodec.ts';
 import { CLUSTER_VERSION, OLD_STORAGE_VERSION, STORAGE_VERSION } from '../codec/versions.ts';
-import { idField, whoseLine, writeServerLine } from '../logging/logger.ts';
-import { writeUnknownVersion } from '../logging/peerLog.ts';
-import { writeServingLines } from '../logging/startupLog.ts';
-import { internalText } from '../stateMachine/internalErrorText.ts';
-import { publishMember } from '../stateMachine/membership.ts';
-import { isTimeFor, requestTimeout, timeoutReason } from '../peers/timeouts.ts';
+import { idField, memberIdFields, writeServerLine } from '../logging/logger.ts';
+import { logUnknownVersion } from '../logging/peerLog.ts';
+import { logReadyToServe } from '../logging/startupLog.ts';
+import { isPeriodDue, requestTimeout, timeoutReason } from '../peers/timeouts.ts';
 import { isReplay } from '../state/replay.ts';
 import { nextRequestId } from '../state/requestId.ts';
 import type { Member } from '../state/state.ts';
+import { internalErrorText } from '../stateMachine/internalErrorText.ts';
+import { publishMember } from '../stateMachine/membership.ts';
 
 /** etcd: monitorVersionInterval, 4 s, in virtual µs. */
 const VERSION_INTERVAL = 4_000_000;
@@ -23,7 +23,7 @@ export function applyClusterCommand(member: Member, command: ClusterCommand): vo
   }
   if (member.membership.removed.includes(command.id)) {
     writeServerLine(member, 'warn', 'skipped attributes update of removed member', [
-      ...whoseLine(member),
+      ...memberIdFields(member),
       idField('updated-peer-id', command.id),
     ]);
   }
@@ -36,11 +36,11 @@ export function applyClusterCommand(member: Member, command: ClusterCommand): vo
     ['cluster-id', formatHex(member.config.cluster.clusterId)],
     ['publish-timeout', goDuration(requestTimeout(member))],
   ]);
-  writeServingLines(member);
+  logReadyToServe(member);
 }
 
 /** Proposes this member's name and client URLs. {@link tickCluster} retries after a timeout. */
-export function publish(member: Member): void {
+export function publishAttributes(member: Member): void {
   const requestId = nextRequestId(member);
   const { name, clientUrls } = member.config.attributes;
   member.changes.publication = { requestId, proposedAt: member.now };
@@ -48,10 +48,10 @@ export function publish(member: Member): void {
 }
 
 /** On the leader, checks the peers' versions, periodically and at the start of a term. Logs a warning for unreachable peers. */
-export function watchVersions(member: Member): void {
+export function monitorVersions(member: Member): void {
   const { membership, config, links, raft } = member;
   if (raft.role !== 'StateLeader') return;
-  for (const peer of membership.members) if (peer.id !== config.id && !links.peers.has(peer.id)) writeUnknownVersion(member, peer);
+  for (const peer of membership.members) if (peer.id !== config.id && !links.peers.has(peer.id)) logUnknownVersion(member, peer);
   decideClusterVersion(member);
 }
 
@@ -73,12 +73,12 @@ export function tickCluster(member: Member): void {
         `{Name:${member.config.attributes.name} ClientURLs:[${member.config.attributes.clientUrls.join(' ')}]}`,
       ],
       ['publish-timeout', goDuration(requestTimeout(member))],
-      ['error', internalText(timeoutReason(member, publication.proposedAt))],
+      ['error', internalErrorText(timeoutReason(member, publication.proposedAt))],
     ]);
     member.writes.waitingProposals = member.writes.waitingProposals.filter(({ requestId }) => requestId !== publication.requestId);
-    publish(member);
+    publishAttributes(member);
   }
-  if (isTimeFor(member, VERSION_INTERVAL)) watchVersions(member);
+  if (isPeriodDue(member, VERSION_INTERVAL)) monitorVersions(member);
   if (member.changes.storageVersionDue !== undefined && member.now >= member.changes.storageVersionDue) {
     member.changes.storageVersionDue = undefined;
     raiseStorageVersion(member);
@@ -96,13 +96,13 @@ function setClusterVersion(member: Member, version: string): void {
   const short = shortVersion(version);
   if (isReplay(member) || before !== '') {
     writeServerLine(member, 'info', 'updated cluster version', [
-      ...whoseLine(member),
+      ...memberIdFields(member),
       ['from', isReplay(member) ? short : before],
       ['to', short],
     ]);
     return;
   }
-  writeServerLine(member, 'info', 'set initial cluster version', [...whoseLine(member), ['cluster-version', short]]);
+  writeServerLine(member, 'info', 'set initial cluster version', [...memberIdFields(member), ['cluster-version', short]]);
   writeServerLine(member, 'info', 'enabled capabilities for version', [['cluster-version', short]]);
   if (member.raft.role === 'StateLeader') {
     writeServerLine(member, 'info', 'cluster version is updated', [['cluster-version', short]]);

@@ -7,8 +7,17 @@ import { type ConfChange, type ConfChangeType, type ConfChangeV1, progressViews,
 import type { ApiError, ApiErrorCode } from '../api/errors.ts';
 import type { MemberInfo, MemberReplaceRequest } from '../api/index.ts';
 import { proposeWaiting } from '../calls/writes.ts';
-import { idField, whoseLine, writeServerLine } from '../logging/logger.ts';
-import { internalText } from '../stateMachine/internalErrorText.ts';
+import type { MembershipChangeRequest, PendingConfiguration, PendingLeaderTransfer } from '../localState/clusterChanges.ts';
+import { addCount } from '../localState/labelledMetrics.ts';
+import { idField, memberIdFields, writeServerLine } from '../logging/logger.ts';
+import { countConnectedSince } from '../peers/peers.ts';
+import { requestTimeout } from '../peers/timeouts.ts';
+import type { CallId } from '../process/input.ts';
+import type { LineField } from '../process/serverLine.ts';
+import { headerOf, NO_HEADER } from '../state/header.ts';
+import { nextRequestId } from '../state/requestId.ts';
+import type { Member } from '../state/state.ts';
+import { internalErrorText } from '../stateMachine/internalErrorText.ts';
 import {
   addedMemberId,
   describeMember,
@@ -21,15 +30,6 @@ import {
   quorumOf,
   votersOf,
 } from '../stateMachine/membership.ts';
-import type { ConfigureRequest, PendingConfiguration, PendingMove } from '../localState/clusterChanges.ts';
-import { addCount } from '../localState/labelledMetrics.ts';
-import { connectedSince } from '../peers/peers.ts';
-import { requestTimeout } from '../peers/timeouts.ts';
-import type { CallId } from '../process/input.ts';
-import type { LineField } from '../process/serverLine.ts';
-import { headerOf, NO_HEADER } from '../state/header.ts';
-import { nextRequestId } from '../state/requestId.ts';
-import type { Member } from '../state/state.ts';
 
 /** How long a peer must have been connected to count as healthy. etcd: HealthInterval, 5 s. */
 export const HEALTH_INTERVAL = 5_000_000;
@@ -37,16 +37,16 @@ export const HEALTH_INTERVAL = 5_000_000;
 const READY_THRESHOLD = 0.9;
 
 /** Starts a membership change. Returns an error if the request is rejected before it is proposed. */
-export function beginConfigure(
+export function beginMembershipChange(
   member: Member,
   call: CallId,
-  request: Exclude<ConfigureRequest, MemberReplaceRequest>,
+  request: Exclude<MembershipChangeRequest, MemberReplaceRequest>,
 ): ApiErrorCode | undefined {
   switch (request.type) {
     case 'memberAdd': {
-      const peerUrls = keptPeerUrls(request.peerUrls);
+      const peerUrls = normalizePeerUrls(request.peerUrls);
       assert(peerUrls !== undefined, 'the addresses were looked at first');
-      const added = { ...nameless(newMemberId(member, peerUrls), peerUrls), isLearner: request.isLearner };
+      const added = { ...unpublishedMember(newMemberId(member, peerUrls), peerUrls), isLearner: request.isLearner };
       const refusal = addError(member, added);
       if (refusal !== undefined) return refusal;
       const type = request.isLearner ? 'ConfChangeAddLearnerNode' : 'ConfChangeAddNode';
@@ -59,19 +59,19 @@ export function beginConfigure(
         member,
         { call, asker: undefined, type: request.type },
         'ConfChangeRemoveNode',
-        nameless(request.id, []),
+        unpublishedMember(request.id, []),
         undefined,
       );
     }
     case 'memberUpdate': {
       // A real member does not validate the URLs and crashes on invalid ones. This implementation rejects them.
       const isKnown = member.membership.members.some(({ id }) => id === request.id);
-      if (isKnown && keptPeerUrls(request.peerUrls) === undefined) return 'badMemberUrls';
+      if (isKnown && normalizePeerUrls(request.peerUrls) === undefined) return 'badMemberUrls';
       return configure(
         member,
         { call, asker: undefined, type: request.type },
         'ConfChangeUpdateNode',
-        nameless(request.id, request.peerUrls),
+        unpublishedMember(request.id, request.peerUrls),
         undefined,
       );
     }
@@ -91,7 +91,7 @@ export function beginConfigure(
 }
 
 /** Responds to the client or forwarding peer that is waiting for a change which was just applied or rejected. */
-export function finishConfigure(member: Member, change: ConfChangeV1, refusal: ApiErrorCode | undefined): void {
+export function finishMembershipChange(member: Member, change: ConfChangeV1, refusal: ApiErrorCode | undefined): void {
   const pending = change.id === undefined ? undefined : member.changes.configurations.get(change.id);
   if (pending === undefined) return;
   member.changes.configurations.delete(pending.requestId);
@@ -178,17 +178,17 @@ function forwardPromotions(member: Member): void {
 function promote(member: Member, requester: Omit<PendingConfiguration, 'requestId'>, id: Id64): ApiErrorCode | undefined {
   const refusal = promoteError(member, id);
   if (refusal !== undefined) countPromotion(member, refusal);
-  return refusal ?? configure(member, requester, 'ConfChangeAddNode', nameless(id, []), true);
+  return refusal ?? configure(member, requester, 'ConfChangeAddNode', unpublishedMember(id, []), true);
 }
 
 /** The leader counts promotions, whichever member received the request. */
 function countPromotion({ counters, meters }: Member, refusal: ApiErrorCode | undefined): void {
   if (refusal === undefined) counters.etcd_server_learner_promote_successes++;
-  else addCount(meters, 'etcd_server_learner_promote_failures', [['Reason', internalText(refusal)]], 1);
+  else addCount(meters, 'etcd_server_learner_promote_failures', [['Reason', internalErrorText(refusal)]], 1);
 }
 
 /** Drops a canceled request. A change that was already proposed continues. */
-export function cancelConfigure(member: Member, call: CallId): void {
+export function cancelMembershipChange(member: Member, call: CallId): void {
   for (const pending of [...member.changes.configurations.values()]) {
     if (pending.call !== call) continue;
     member.changes.configurations.delete(pending.requestId);
@@ -199,7 +199,7 @@ export function cancelConfigure(member: Member, call: CallId): void {
 }
 
 /** Starts a leadership transfer. The client gets its response when this member sees the new leader. */
-export function beginMove(member: Member, call: CallId, target: Id64): ApiErrorCode | undefined {
+export function beginLeaderTransfer(member: Member, call: CallId, target: Id64): ApiErrorCode | undefined {
   if (member.raft.lead !== member.config.id) return 'notLeader';
   const transferee = findMember(member.membership, target);
   if (transferee === undefined || transferee.isLearner) return 'badLeaderTransferee';
@@ -208,15 +208,15 @@ export function beginMove(member: Member, call: CallId, target: Id64): ApiErrorC
     idField('current-leader-member-id', member.raft.lead),
     idField('transferee-member-id', target),
   ]);
-  const move: PendingMove = { call, from: member.raft.lead, target, startedAt: member.now };
+  const move: PendingLeaderTransfer = { call, from: member.raft.lead, target, startedAt: member.now };
   transferLeader(member.raft, target);
   member.changes.moves = [...member.changes.moves, move];
-  if (target === member.config.id) tickMoves(member);
+  if (target === member.config.id) tickLeaderTransfers(member);
   return undefined;
 }
 
 /** Polls on every tick for completed leadership transfers. */
-export function tickMoves(member: Member): void {
+export function tickLeaderTransfers(member: Member): void {
   for (const move of member.changes.moves) {
     if (member.raft.lead !== move.target) continue;
     member.changes.moves = member.changes.moves.filter((other) => other !== move);
@@ -261,14 +261,14 @@ function addError(member: Member, added: MemberInfo): ApiErrorCode | undefined {
   const voters = votersOf(membership);
   if (voters.length === 1 && !added.isLearner)
     writeServerLine(member, 'debug', 'number of started member is 1; can accept add member request');
-  const connected = connectedSince(member, voters, member.now - HEALTH_INTERVAL);
+  const connected = countConnectedSince(member, voters, member.now - HEALTH_INTERVAL);
   if (voters.length === 1 || connected >= quorumOf(voters.length + 1)) return undefined;
   const rejected =
     'rejecting member add request; local member has not been connected to majority peers, reconfigure breaks active quorum';
   writeServerLine(member, 'warn', rejected, [
     idField('local-member-id', member.config.id),
     ['requested-member-add', describeMember(added)],
-    ['error', internalText('unhealthyCluster')],
+    ['error', internalErrorText('unhealthyCluster')],
   ]);
   return 'unhealthyCluster';
 }
@@ -283,7 +283,7 @@ function removeError(member: Member, id: Id64): ApiErrorCode | undefined {
   // Removing a disconnected member cannot reduce availability.
   if (id !== member.config.id && !member.links.peers.has(id)) return undefined;
   const voters = votersOf(membership);
-  const connected = connectedSince(member, voters, member.now - HEALTH_INTERVAL);
+  const connected = countConnectedSince(member, voters, member.now - HEALTH_INTERVAL);
   if (connected - 1 >= quorumOf(voters.length - 1)) return undefined;
   const rejected =
     'rejecting member remove request; local member has not been connected to all peers, reconfigure breaks active quorum';
@@ -291,7 +291,7 @@ function removeError(member: Member, id: Id64): ApiErrorCode | undefined {
     idField('local-member-id', member.config.id),
     ['requested-member-remove', formatHex(id)],
     ['active-peers', connected],
-    ['error', internalText('unhealthyCluster')],
+    ['error', internalErrorText('unhealthyCluster')],
   ]);
   return 'unhealthyCluster';
 }
@@ -308,12 +308,12 @@ function rejectUnstarted(
   writeServerLine(member, 'warn', `rejecting member ${change}; started member will be less than quorum`, [
     ['number-of-started-member', change === 'promote' ? started + 1 : started],
     ['quorum', quorumOf(change === 'remove' ? voters.length : voters.length + 1)],
-    ...whoseLine(member),
+    ...memberIdFields(member),
   ]);
   writeServerLine(member, 'warn', `rejecting member ${change} request; not enough healthy members`, [
     idField('local-member-id', member.config.id),
     ...about,
-    ['error', internalText('notEnoughStartedMembers')],
+    ['error', internalErrorText('notEnoughStartedMembers')],
   ]);
   return 'notEnoughStartedMembers';
 }
@@ -353,7 +353,7 @@ export function newMemberId(member: Member, peerUrls: readonly string[]): Id64 {
 }
 
 /** A member as a conf change describes it: without name or client URLs. */
-export function nameless(id: Id64, peerUrls: readonly string[]): MemberInfo {
+export function unpublishedMember(id: Id64, peerUrls: readonly string[]): MemberInfo {
   return { id, name: '', peerUrls, clientUrls: [], isLearner: false };
 }
 
@@ -361,7 +361,7 @@ export function nameless(id: Id64, peerUrls: readonly string[]): MemberInfo {
  * Normalizes a new member's peer URLs as etcd does (trimmed and sorted). Returns undefined if the list is empty or a URL is
  * invalid: each needs a scheme, a host and a port, and no path (etcd-io/etcd:client/pkg/types/urls.go).
  */
-export function keptPeerUrls(urls: readonly string[]): readonly string[] | undefined {
+export function normalizePeerUrls(urls: readonly string[]): readonly string[] | undefined {
   const normalized = urls.map((url) => url.trim().replace(/^[A-Za-z]+:/, (scheme) => scheme.toLowerCase()));
   const isValid = normalized.every((url) => /^(?:https?:\/\/[^/?#]*:\d*(?:[?#].*)?|unixs?:.*)$/.test(url));
   return isValid && normalized.length > 0 ? normalized.sort(byText) : undefined;

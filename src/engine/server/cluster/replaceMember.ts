@@ -6,36 +6,43 @@ import { assert, type Bytes, type Id64, toId64, utf8Decode, utf8Encode, ZERO_ID 
 import { applyConfChange, type ConfChangeV1, type ConfChangeV2, type LogIndex } from '../../raft/index.ts';
 import type { ApiErrorCode } from '../api/errors.ts';
 import type { MemberInfo, MemberReplaceRequest } from '../api/index.ts';
+import { countConnectedSince } from '../peers/peers.ts';
+import type { CallId } from '../process/input.ts';
+import { maxLearners } from '../process/options.ts';
+import { nextRequestId } from '../state/requestId.ts';
+import type { Member } from '../state/state.ts';
 import {
   changeMembers,
-  changeRefusal,
   decodeMemberContext,
   encodeMemberContext,
   findMember,
   isStarted,
   quorumOf,
+  validateMembershipChange,
   votersOf,
 } from '../stateMachine/membership.ts';
-import { connectedSince } from '../peers/peers.ts';
-import type { CallId } from '../process/input.ts';
-import { maxLearners } from '../process/options.ts';
-import { nextRequestId } from '../state/requestId.ts';
-import type { Member } from '../state/state.ts';
-import { forgetMember, refuseChange, tellMembers, writeChange } from './applyConfChange.ts';
-import { finishConfigure, HEALTH_INTERVAL, keptPeerUrls, nameless, newMemberId, proposeChange } from './membershipRequests.ts';
+import { disconnectRemovedMember, emitMembers, logMembershipChange, rejectConfChange } from './applyConfChange.ts';
+import {
+  finishMembershipChange,
+  HEALTH_INTERVAL,
+  newMemberId,
+  normalizePeerUrls,
+  proposeChange,
+  unpublishedMember,
+} from './membershipRequests.ts';
 
 /** Starts a replacement. Returns an error if the request is rejected before it is proposed. */
 export function beginReplace(member: Member, call: CallId, request: MemberReplaceRequest): ApiErrorCode | undefined {
   const { id } = request;
-  const peerUrls = keptPeerUrls(request.peerUrls);
+  const peerUrls = normalizePeerUrls(request.peerUrls);
   if (peerUrls === undefined) return 'badMemberUrls';
   const voters = votersOf(member.membership);
   const staying = voters.filter((voter) => voter.id !== id);
   if (staying.length === voters.length) return 'memberNotFound';
   const quorum = quorumOf(voters.length);
   if (staying.filter(isStarted).length < quorum) return 'notEnoughStartedMembers';
-  if (connectedSince(member, staying, member.now - HEALTH_INTERVAL) < quorum) return 'unhealthyCluster';
-  const added = nameless(newMemberId(member, peerUrls), peerUrls);
+  if (countConnectedSince(member, staying, member.now - HEALTH_INTERVAL) < quorum) return 'unhealthyCluster';
+  const added = unpublishedMember(newMemberId(member, peerUrls), peerUrls);
   const requestId = nextRequestId(member);
   const change: ConfChangeV2 = {
     version: 2,
@@ -54,7 +61,7 @@ export function beginReplace(member: Member, call: CallId, request: MemberReplac
 export function applyReplacement(member: Member, index: LogIndex, change: ConfChangeV2): void {
   if (change.changes.length === 0) leaveJoint(member, change);
   else enterJoint(member, change);
-  tellMembers(member, index);
+  emitMembers(member, index);
 }
 
 function enterJoint(member: Member, change: ConfChangeV2): void {
@@ -65,14 +72,15 @@ function enterJoint(member: Member, change: ConfChangeV2): void {
   const memberContext = decodeMemberContext(context);
   const learnerLimit = maxLearners(member.config.options);
   const refusal =
-    changeRefusal(before, add, memberContext, learnerLimit) ?? changeRefusal(before, remove, memberContext, learnerLimit);
-  if (refusal !== undefined) refuseChange(member, add, refusal);
+    validateMembershipChange(before, add, memberContext, learnerLimit) ??
+    validateMembershipChange(before, remove, memberContext, learnerLimit);
+  if (refusal !== undefined) rejectConfChange(member, add, refusal);
   else {
     applyConfChange(member.raft, change);
     member.membership = changeMembers(before, add, memberContext);
-    writeChange(member, before, add, memberContext);
+    logMembershipChange(member, before, add, memberContext);
   }
-  finishConfigure(member, add, refusal);
+  finishMembershipChange(member, add, refusal);
 }
 
 function leaveJoint(member: Member, change: ConfChangeV2): void {
@@ -84,8 +92,8 @@ function leaveJoint(member: Member, change: ConfChangeV2): void {
     const before = member.membership;
     if (findMember(before, nodeId) === undefined) continue;
     member.membership = changeMembers(before, remove, EMPTY_CONTEXT);
-    writeChange(member, before, remove, EMPTY_CONTEXT);
-    forgetMember(member, remove);
+    logMembershipChange(member, before, remove, EMPTY_CONTEXT);
+    disconnectRemovedMember(member, remove);
   }
 }
 

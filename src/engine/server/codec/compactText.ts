@@ -3,7 +3,7 @@
  * `. Zero fields are omitted, and every other field is followed by a space.
  */
 import { type Bytes, utf8Encode } from '../../../base/index.ts';
-import { type Message, type PlacedField, plainText, propertiesOf, wordName } from './descriptor.ts';
+import { enumValueName, formatScalar, type Message, propertiesOf, type ResolvedField } from './descriptor.ts';
 
 export function compactText<T>(message: Message<T>, value: NoInfer<T>): string {
   const properties = propertiesOf(message, value);
@@ -17,15 +17,15 @@ export function compactText<T>(message: Message<T>, value: NoInfer<T>): string {
 }
 
 /** Formats one field value, even if it is zero. */
-export function fieldText(field: PlacedField, value: unknown): string {
+export function fieldText(field: ResolvedField, value: unknown): string {
   return `${field.name}:${valueText(field, value)} `;
 }
 
-function valueText({ kind, message }: PlacedField, value: unknown): string {
+function valueText({ kind, message }: ResolvedField, value: unknown): string {
   if (kind === 'message') return `<${compactText(message(), value)}>`;
   if (kind === 'bytes' || kind === 'string') return quote(value as Bytes); // `kind` determines the type, here and below
   if (kind === 'text') return quote(utf8Encode(value as string));
-  return kind === 'enum' && typeof value === 'string' ? wordName(value) : plainText(kind, value);
+  return kind === 'enum' && typeof value === 'string' ? enumValueName(value) : formatScalar(kind, value);
 }
 
 /** Quotes bytes. Anything but printable ASCII gets an octal escape, except for `\n`, `\r` and `\t`. */

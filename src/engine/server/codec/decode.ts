@@ -1,6 +1,6 @@
 /** Decodes protobuf messages from untrusted bytes (protobuf.dev, "Encoding"). */
 import { type Bytes, fail, hex8, type Id64, ok, type Result, toId64, utf8Decode } from '../../../base/index.ts';
-import { isDelimited, type Message, messageOf, type PlacedField, put, toSafe } from './descriptor.ts';
+import { clampToSafeInteger, isDelimited, type Message, messageOf, type ResolvedField, setDecodedField } from './descriptor.ts';
 
 /** Nesting limit. It is lower than protobuf-go's, which would overflow the JavaScript stack. */
 const MAX_DEPTH = 1_000;
@@ -16,7 +16,7 @@ export function decode<T>(message: Message<T>, bytes: Bytes): Result<T, string> 
 }
 
 /** A list of numbers may come packed (wire type 2) or as single varints (0). */
-function fitsWireType({ kind, isList }: PlacedField, wire: number): boolean {
+function fitsWireType({ kind, isList }: ResolvedField, wire: number): boolean {
   return isDelimited(kind) ? wire === 2 : wire === 0 || (isList && wire === 2);
 }
 
@@ -45,7 +45,7 @@ class Reader {
 
   message(type: Message, to: number, depth: number): unknown {
     if (depth >= MAX_DEPTH) throw new DecodeError('exceeded max recursion depth');
-    const properties: Record<string, unknown> = { ...type.blank };
+    const properties: Record<string, unknown> = { ...type.defaults };
     while (this.#at < to) {
       const tag = this.#varint(to);
       const wire = tag & 7;
@@ -56,7 +56,7 @@ class Reader {
       if (wire === 2) this.#delimited(properties, field, to, depth);
       else if (wire === 0) {
         const value = this.#number(field, to);
-        if (field !== undefined) put(properties, field, value);
+        if (field !== undefined) setDecodedField(properties, field, value);
       } else if (wire === 1) this.#skip(8, to);
       else if (wire === 5) this.#skip(4, to);
       else throw new DecodeError(`proto: illegal wireType ${wire}`);
@@ -64,16 +64,16 @@ class Reader {
     return messageOf(type, properties);
   }
 
-  #delimited(properties: Record<string, unknown>, field: PlacedField | undefined, to: number, depth: number): void {
+  #delimited(properties: Record<string, unknown>, field: ResolvedField | undefined, to: number, depth: number): void {
     const size = this.#varint(to);
     const start = this.#at;
     const end = start + size;
     if (this.#high > 0 || end > to) throw new DecodeError('unexpected EOF');
-    if (field?.kind === 'message') put(properties, field, this.message(field.message(), end, depth + 1));
+    if (field?.kind === 'message') setDecodedField(properties, field, this.message(field.message(), end, depth + 1));
     else if (field !== undefined && isDelimited(field.kind)) {
       const bytes = this.#bytes.slice(start, end);
-      put(properties, field, field.kind === 'text' ? utf8Decode(bytes) : bytes);
-    } else if (field !== undefined) while (this.#at < end) put(properties, field, this.#number(field, end)); // packed
+      setDecodedField(properties, field, field.kind === 'text' ? utf8Decode(bytes) : bytes);
+    } else if (field !== undefined) while (this.#at < end) setDecodedField(properties, field, this.#number(field, end)); // packed
     this.#at = end;
   }
 
@@ -82,7 +82,7 @@ class Reader {
     if (this.#at > to) throw new DecodeError('unexpected EOF');
   }
 
-  #number(field: PlacedField | undefined, to: number): unknown {
+  #number(field: ResolvedField | undefined, to: number): unknown {
     const low = this.#varint(to);
     const high = this.#high;
     switch (field?.kind) {
@@ -96,9 +96,9 @@ class Reader {
       case 'id':
         return high === 0 ? toId64(low) : ((hex8(high) + hex8(low)) as Id64); // two halves of 8 hex digits
       case 'int64':
-        return toSafe((high | 0) * 2 ** 32 + low);
+        return clampToSafeInteger((high | 0) * 2 ** 32 + low);
       default:
-        return toSafe(high * 2 ** 32 + low);
+        return clampToSafeInteger(high * 2 ** 32 + low);
     }
   }
 

@@ -6,14 +6,14 @@ import { type Bytes, formatDecimal, formatSigned, type Id64, varint, ZERO_ID } f
 
 /** @template T the TypeScript representation of the message */
 export interface Message<T = unknown> {
-  readonly fields: readonly PlacedField[];
-  readonly byNumber: ReadonlyMap<number, PlacedField>;
+  readonly fields: readonly ResolvedField[];
+  readonly byNumber: ReadonlyMap<number, ResolvedField>;
   /** The properties of a message with no fields set. */
-  readonly blank: object;
+  readonly defaults: object;
   /** Converts a T to field properties. Undefined, like `fromFields`, if the two have the same shape. */
-  readonly spread: ((value: never) => object) | undefined;
+  readonly toFields: ((value: never) => object) | undefined;
   /** Converts field properties to a T. Returns undefined for an unknown variant. */
-  readonly gather: ((held: never) => T | undefined) | undefined;
+  readonly fromFields: ((held: never) => T | undefined) | undefined;
   /** Optional fast path for the encoded size of a frequently measured message. */
   readonly measure: ((value: never) => number) | undefined;
 }
@@ -42,7 +42,7 @@ export interface Field<T> {
   readonly isSparse?: boolean;
 }
 
-export interface PlacedField extends Required<Field<unknown>> {
+export interface ResolvedField extends Required<Field<unknown>> {
   /** The TypeScript property name. */
   readonly property: string;
   /** The encoded tag that precedes the value on the wire. */
@@ -54,7 +54,7 @@ type FieldsOf<T> = { readonly [P in keyof T]-?: P extends 'type' ? T[P] | Field<
 
 /** Builds a descriptor. T is given explicitly or inferred from the expected return type. */
 export function message<T extends object>(properties: FieldsOf<NoInfer<T>>): Message<T> {
-  const fields: PlacedField[] = [];
+  const fields: ResolvedField[] = [];
   const blank: Record<string, unknown> = {};
   for (const [property, field] of Object.entries<string | Field<unknown>>(properties as never)) {
     const held = typeof field === 'string' ? field : field.zero;
@@ -67,7 +67,7 @@ export function message<T extends object>(properties: FieldsOf<NoInfer<T>>): Mes
     fields.push({ property, name, kind, zero, number, tag, isList, oneof, words, message, isSparse });
   }
   const byNumber = new Map(fields.map((field) => [field.number, field]));
-  return { fields, byNumber, blank, spread: undefined, gather: undefined, measure: undefined };
+  return { fields, byNumber, defaults: blank, toFields: undefined, fromFields: undefined, measure: undefined };
 }
 
 function noMessage(): Message {
@@ -80,7 +80,7 @@ export function reshaped<T, Fields extends object>(
   spread: (value: T) => Fields,
   gather: (held: Fields) => T | undefined,
 ): Message<T> {
-  return { ...held, spread, gather };
+  return { ...held, toFields: spread, fromFields: gather };
 }
 
 /** One optional property per variant of a union, keyed by its `type`. */
@@ -112,13 +112,13 @@ export const uint32 = (name: string): Field<number> => ({ name, kind: 'uint32', 
 export const lease = (name: string): Field<Id64> => ({ name, kind: 'lease', zero: ZERO_ID });
 export const id = (name: string): Field<Id64> => ({ name, kind: 'id', zero: ZERO_ID });
 
-export function word<const Word extends string>(name: string, ...words: readonly [Word, ...Word[]]): Field<Word> {
+export function enumField<const Word extends string>(name: string, ...words: readonly [Word, ...Word[]]): Field<Word> {
   return { name, kind: 'enum', words, zero: words[0] };
 }
 
 /** A required message field. If it is missing on decoding it gets a default, which is omitted again on encoding. */
 export function one<T>(name: string, of: Message<T>): Field<T> {
-  const zero = (of.gather === undefined ? of.blank : of.gather(of.blank as never)) as T; // the empty message as a T
+  const zero = (of.fromFields === undefined ? of.defaults : of.fromFields(of.defaults as never)) as T; // the empty message as a T
   return { name, kind: 'message', message: () => of, zero };
 }
 
@@ -155,22 +155,22 @@ export function isDelimited(kind: Kind): boolean {
 /** Returns a value's field properties. */
 export function propertiesOf<T>(message: Message<T>, value: T): Readonly<Record<string, unknown>> {
   // Messages are records.
-  return (message.spread === undefined ? value : message.spread(value as never)) as Readonly<Record<string, unknown>>;
+  return (message.toFields === undefined ? value : message.toFields(value as never)) as Readonly<Record<string, unknown>>;
 }
 
 /** Converts an enum value name to etcd's spelling: `notEqual` becomes NOT_EQUAL. */
-export function wordName(word: string): string {
+export function enumValueName(word: string): string {
   return word.replace(/[A-Z]/g, '_$&').toUpperCase();
 }
 
 /** Formats a number or a boolean. Lease and member ids are printed in decimal. */
-export function plainText(kind: Kind, value: unknown): string {
+export function formatScalar(kind: Kind, value: unknown): string {
   if (kind === 'lease') return formatSigned(value as Id64); // `kind` determines the type
   return kind === 'id' ? formatDecimal(value as Id64) : String(value);
 }
 
 /** Stores a decoded field value. Repeated fields append; for other fields the last value wins. */
-export function put(held: Record<string, unknown>, { property, isList, zero }: PlacedField, value: unknown): void {
+export function setDecodedField(held: Record<string, unknown>, { property, isList, zero }: ResolvedField, value: unknown): void {
   if (value === undefined) return; // an unknown variant
   const before = held[property];
   if (!isList) held[property] = value;
@@ -180,10 +180,10 @@ export function put(held: Record<string, unknown>, { property, isList, zero }: P
 
 /** Converts decoded field properties to the message's TypeScript representation. */
 export function messageOf(message: Message, held: object): unknown {
-  return message.gather === undefined ? held : message.gather(held as never);
+  return message.fromFields === undefined ? held : message.fromFields(held as never);
 }
 
 /** Clamps a number to the safe integer range. */
-export function toSafe(value: number): number {
+export function clampToSafeInteger(value: number): number {
   return Math.max(Number.MIN_SAFE_INTEGER, Math.min(Number.MAX_SAFE_INTEGER, value));
 }

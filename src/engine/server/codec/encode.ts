@@ -1,6 +1,6 @@
 /** Encodes protobuf messages and computes their sizes (protobuf.dev, "Encoding"). Zero values are omitted, as in proto3. */
 import { type Bytes, type Id64, toId64, utf8Encode, varint, varint64, varint64Size, varintSize } from '../../../base/index.ts';
-import { type Message, type PlacedField, propertiesOf } from './descriptor.ts';
+import { type Message, propertiesOf, type ResolvedField } from './descriptor.ts';
 
 export function encode<T>(message: Message<T>, value: NoInfer<T>): Bytes {
   const properties = propertiesOf(message, value);
@@ -16,7 +16,7 @@ export function encode<T>(message: Message<T>, value: NoInfer<T>): Bytes {
 }
 
 /** Encodes one field value, even if it is zero. Numbers and booleans are detected with `typeof`, which is faster than `kind`. */
-export function encodeField(field: PlacedField, value: unknown): Bytes {
+export function encodeField(field: ResolvedField, value: unknown): Bytes {
   if (field.kind === 'message') {
     const inner = encode(field.message(), value);
     return inner === '' && field.isSparse ? '' : delimited(field, inner);
@@ -29,7 +29,7 @@ export function encodeField(field: PlacedField, value: unknown): Bytes {
   return field.kind === 'enum' ? field.tag + varint(field.words.indexOf(text)) : delimited(field, utf8Encode(text));
 }
 
-function delimited({ tag }: PlacedField, bytes: Bytes): Bytes {
+function delimited({ tag }: ResolvedField, bytes: Bytes): Bytes {
   return tag + varint(bytes.length) + bytes;
 }
 
@@ -53,7 +53,7 @@ export function sizeOf<T>(message: Message<T>, value: NoInfer<T>): number {
   return size;
 }
 
-function fieldSize(field: PlacedField, value: unknown): number {
+function fieldSize(field: ResolvedField, value: unknown): number {
   if (field.kind === 'message') {
     const inner = sizeOf(field.message(), value);
     return inner === 0 && field.isSparse ? 0 : delimitedSize(field, inner);
@@ -66,6 +66,6 @@ function fieldSize(field: PlacedField, value: unknown): number {
   return field.kind === 'enum' ? field.tag.length + 1 : delimitedSize(field, utf8Encode(text).length);
 }
 
-function delimitedSize({ tag }: PlacedField, size: number): number {
+function delimitedSize({ tag }: ResolvedField, size: number): number {
   return tag.length + varintSize(size) + size;
 }

@@ -3,7 +3,6 @@
  * api/membershippb/membership.proto).
  */
 import { type Bytes, base64Decode, base64Encode, type Id64 } from '../../../base/index.ts';
-import type { AuthInfo, LoggedRequest } from './loggedRequests.ts';
 import {
   at,
   bool,
@@ -22,6 +21,7 @@ import {
   text,
   uint64,
 } from './descriptor.ts';
+import type { AuthInfo, LoggedRequest } from './loggedRequests.ts';
 import { NewPassword, NewUser, REQUESTS } from './messages.ts';
 
 /** Changes that members propose themselves: the cluster version and their own attributes. */

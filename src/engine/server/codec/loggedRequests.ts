@@ -5,9 +5,9 @@ import type {
   AuthRequest,
   CompactionRequest,
   DeleteRangeRequest,
+  HeaderOnlyResponse,
   LeaseGrantRequest,
   LeaseRevokeRequest,
-  PlainResponse,
   PutRequest,
   TxnOperation,
   TxnRequest,
@@ -44,7 +44,7 @@ export type LoggedRequest =
   | LoggedAuthRequest;
 
 /** The result of applying a request: a client response, or an internal one. */
-export type LoggedResponse = UnaryResponse | PlainResponse<'leaseCheckpoint'>;
+export type LoggedResponse = UnaryResponse | HeaderOnlyResponse<'leaseCheckpoint'>;
 
 /** Whether the auth store handles this request. */
 export function isLoggedAuth(request: LoggedRequest): request is LoggedAuthRequest {
@@ -52,7 +52,7 @@ export function isLoggedAuth(request: LoggedRequest): request is LoggedAuthReque
 }
 
 /** Whether the request is a read-only auth query, which only the member with the waiting client executes. */
-export function isForAskerOnly({ type }: LoggedRequest): boolean {
+export function isAuthQuery({ type }: LoggedRequest): boolean {
   return type === 'authUserGet' || type === 'authRoleGet' || type === 'authStatus';
 }
 
@@ -77,4 +77,4 @@ export interface AuthInfo {
   readonly revision: number;
 }
 
-export const NOBODY: AuthInfo = { user: '', revision: 0 };
+export const ANONYMOUS: AuthInfo = { user: '', revision: 0 };

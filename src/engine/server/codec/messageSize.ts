@@ -2,7 +2,7 @@
 import { ZERO_ID } from '../../../base/index.ts';
 import type { ApiRequest, ApiResponse, ResponseHeader, TxnOperation, WatchEvent, WatchResponse } from '../api/index.ts';
 import { sizeOf } from './encode.ts';
-import { type Asked, REQUESTS, RESPONSES, RequestOp, WatchRequest } from './messages.ts';
+import { REQUESTS, RESPONSES, RequestOp, type RpcRequest, WatchRequest } from './messages.ts';
 
 /** The default limit on a request message, both in the member and in the client library: 2 MiB. */
 export const MAX_MESSAGE_SIZE = 2 * 1024 * 1024;
@@ -20,7 +20,7 @@ export function requestSize(request: ApiRequest): number {
     case 'memberReplace':
       return 0;
     default:
-      return sizeOf<Asked>(REQUESTS[request.type], request);
+      return sizeOf<RpcRequest>(REQUESTS[request.type], request);
   }
 }
 

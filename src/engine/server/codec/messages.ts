@@ -11,6 +11,7 @@ import {
   bool,
   bytes,
   choice,
+  enumField,
   id,
   int64,
   lease,
@@ -26,7 +27,6 @@ import {
   text,
   uint32,
   uint64,
-  word,
 } from './descriptor.ts';
 
 export const KeyValue: Message<api.KeyValue> = {
@@ -56,12 +56,12 @@ function bytesFieldSize({ length }: Bytes): number {
 }
 
 export const Event = message<api.WatchEvent>({
-  type: word('type', 'put', 'delete'),
+  type: enumField('type', 'put', 'delete'),
   kv: one('kv', KeyValue),
   prevKv: maybe('prev_kv', KeyValue),
 });
 const Permission = message<api.Permission>({
-  access: word('permType', 'read', 'write', 'readwrite'),
+  access: enumField('permType', 'read', 'write', 'readwrite'),
   key: bytes('key'),
   rangeEnd: bytes('range_end'),
 });
@@ -72,7 +72,7 @@ const Member = message<api.MemberInfo>({
   clientUrls: list(text('clientURLs')),
   isLearner: bool('isLearner'),
 });
-const alarm = word('alarm', 'none', 'nospace', 'corrupt');
+const alarm = enumField('alarm', 'none', 'nospace', 'corrupt');
 
 // Keys.
 
@@ -82,8 +82,8 @@ const Range = message<api.RangeRequest>({
   rangeEnd: bytes('range_end'),
   limit: int64('limit'),
   revision: int64('revision'),
-  sortOrder: word('sort_order', 'none', 'ascend', 'descend'),
-  sortTarget: word('sort_target', 'key', 'version', 'create', 'mod', 'value'),
+  sortOrder: enumField('sort_order', 'none', 'ascend', 'descend'),
+  sortTarget: enumField('sort_target', 'key', 'version', 'create', 'mod', 'value'),
   serializable: bool('serializable'),
   keysOnly: bool('keys_only'),
   countOnly: bool('count_only'),
@@ -123,8 +123,8 @@ interface Comparison {
 const COMPARE_ONEOF = 'etcdserverpb.Compare.target_union';
 export const Compare = reshaped<api.Compare, Comparison>(
   message<Comparison>({
-    result: word('result', 'equal', 'greater', 'less', 'notEqual'),
-    target: word('target', 'version', 'create', 'mod', 'value', 'lease'),
+    result: enumField('result', 'equal', 'greater', 'less', 'notEqual'),
+    target: enumField('target', 'version', 'create', 'mod', 'value', 'lease'),
     key: bytes('key'),
     version: oneOf(COMPARE_ONEOF, int64('version')),
     createRevision: oneOf(COMPARE_ONEOF, int64('create_revision')),
@@ -185,7 +185,7 @@ const Txn: Message<api.TxnRequest> = message<api.TxnRequest>({
 export type WatchCreation = api.WatchRequest & { readonly watchId?: Id64 };
 
 /** A client message on a watch stream. Exactly one field is set. */
-export interface WatchWords {
+export interface WatchStreamRequest {
   readonly create?: WatchCreation | undefined;
   readonly cancel?: { readonly watchId: Id64 } | undefined;
   readonly progress?: object | undefined;
@@ -201,7 +201,7 @@ const WatchCreate = reshaped<WatchCreation, Filtered>(
     rangeEnd: bytes('range_end'),
     startRevision: int64('start_revision'),
     progressNotify: bool('progress_notify'),
-    filters: list(word('filters', 'noput', 'nodelete')),
+    filters: list(enumField('filters', 'noput', 'nodelete')),
     prevKv: bool('prev_kv'),
     watchId: lease('watch_id'),
     fragment: bool('fragment'),
@@ -213,7 +213,7 @@ const WatchCreate = reshaped<WatchCreation, Filtered>(
   ({ filters, ...rest }) => ({ ...rest, noPut: filters.includes('noput'), noDelete: filters.includes('nodelete') }),
 );
 const WATCH_ONEOF = 'etcdserverpb.WatchRequest.request_union';
-export const WatchRequest = message<WatchWords>({
+export const WatchRequest = message<WatchStreamRequest>({
   create: oneOf(WATCH_ONEOF, maybe('create_request', WatchCreate)),
   cancel: oneOf(WATCH_ONEOF, maybe('cancel_request', message<{ readonly watchId: Id64 }>({ watchId: lease('watch_id') }))),
   progress: oneOf(WATCH_ONEOF, maybe('progress_request', message({}))),
@@ -222,7 +222,10 @@ export const WatchRequest = message<WatchWords>({
 // Requests.
 
 /** Requests that have their own gRPC method. */
-export type Asked = Exclude<api.ApiRequest, { readonly type: 'watch' | 'watchProgress' | 'memberReplace' | 'inspect' | 'health' }>;
+export type RpcRequest = Exclude<
+  api.ApiRequest,
+  { readonly type: 'watch' | 'watchProgress' | 'memberReplace' | 'inspect' | 'health' }
+>;
 type ByType<T extends { readonly type: string }> = { readonly [P in T['type']]: Message<Extract<T, { readonly type: P }>> };
 
 /** A new user. Clients send the password; the log stores its hash in Base64. */
@@ -245,7 +248,7 @@ export const NewPassword = message<Omit<NewUser, 'options'>>({
   hashed: string('hashedPassword'),
 });
 
-export const REQUESTS: ByType<Asked> = {
+export const REQUESTS: ByType<RpcRequest> = {
   range: Range,
   put: Put,
   deleteRange: DeleteRange,
@@ -261,14 +264,14 @@ export const REQUESTS: ByType<Asked> = {
   memberUpdate: message({ type: 'memberUpdate', id: id('ID'), peerUrls: list(text('peerURLs')) }),
   memberList: message({ type: 'memberList', linearizable: bool('linearizable') }),
   memberPromote: message({ type: 'memberPromote', id: id('ID') }),
-  alarm: message({ type: 'alarm', action: word('action', 'get', 'activate', 'deactivate'), memberId: id('memberID'), alarm }),
+  alarm: message({ type: 'alarm', action: enumField('action', 'get', 'activate', 'deactivate'), memberId: id('memberID'), alarm }),
   status: message({ type: 'status' }),
   defragment: message({ type: 'defragment' }),
   hash: message({ type: 'hash' }),
   hashKv: message({ type: 'hashKv', revision: int64('revision') }),
   snapshot: message<{ readonly type: 'snapshot' }>({ type: 'snapshot' }),
   moveLeader: message({ type: 'moveLeader', targetId: id('targetID') }),
-  downgrade: message({ type: 'downgrade', action: word('action', 'validate', 'enable', 'cancel'), version: text('version') }),
+  downgrade: message({ type: 'downgrade', action: enumField('action', 'validate', 'enable', 'cancel'), version: text('version') }),
   authEnable: message({ type: 'authEnable' }),
   authDisable: message({ type: 'authDisable' }),
   authStatus: message({ type: 'authStatus' }),
@@ -323,7 +326,7 @@ const LeaseStatus = reshaped<Id64, { readonly id: Id64 }>(
 );
 
 /** Responses that have a protobuf message, including stream messages. */
-export type Answer =
+export type RpcResponse =
   | Exclude<api.ApiResponse, { readonly type: 'watch' | 'memberReplace' | 'inspect' | 'health' }>
   /** `watchId` identifies the watch when several share a stream. */
   | (api.WatchResponse & { readonly watchId?: Id64 });
@@ -358,7 +361,7 @@ const InnerTxnResponse: Message<api.TxnResponse> = message({
   responses,
 });
 
-export const RESPONSES: ByType<Answer> = {
+export const RESPONSES: ByType<RpcResponse> = {
   range: RangeResponse,
   put: PutResponse,
   deleteRange: DeleteRangeResponse,

@@ -1,10 +1,10 @@
 /** Encodes and decodes the data of log entries as etcd's InternalRaftRequest. */
 import { assert, type Bytes, type Id64 } from '../../../base/index.ts';
 import { decode } from './decode.ts';
+import type { ResolvedField } from './descriptor.ts';
 import { encodeField } from './encode.ts';
-import { type AuthInfo, type LoggedRequest, NOBODY } from './loggedRequests.ts';
+import { ANONYMOUS, type AuthInfo, type LoggedRequest } from './loggedRequests.ts';
 import { type ClusterChange, InternalRaftRequest, type RequestHeader } from './logMessages.ts';
-import type { PlacedField } from './descriptor.ts';
 
 export type { LoggedRequest } from './loggedRequests.ts';
 
@@ -20,10 +20,10 @@ export interface Command {
 export type ClusterCommand = ClusterChange & { readonly requestId: Id64 };
 
 /** The fields of InternalRaftRequest, by request type. */
-const FIELDS: ReadonlyMap<string, PlacedField> = new Map(InternalRaftRequest.fields.map((field) => [field.property, field]));
+const FIELDS: ReadonlyMap<string, ResolvedField> = new Map(InternalRaftRequest.fields.map((field) => [field.property, field]));
 
 /** Returns the InternalRaftRequest field for a request type. */
-export function entryField(type: LoggedRequest['type'] | ClusterChange['type'] | 'header'): PlacedField {
+export function entryField(type: LoggedRequest['type'] | ClusterChange['type'] | 'header'): ResolvedField {
   const field = FIELDS.get(type);
   assert(field !== undefined, 'an entry has a place for each type');
   return field;
@@ -42,7 +42,7 @@ export function decodeCommand(data: Bytes): Command {
 
 /** A cluster command is encoded header first and a client request header last, which tells the two apart. */
 export function encodeClusterCommand(command: ClusterCommand): Bytes {
-  return encodeHeader(command.requestId, NOBODY) + encodeField(entryField(command.type), command);
+  return encodeHeader(command.requestId, ANONYMOUS) + encodeField(entryField(command.type), command);
 }
 const HEADER_TAG: Bytes = '\xa2\x06';
 

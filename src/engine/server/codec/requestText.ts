@@ -79,6 +79,6 @@ function withSize({ fields, ...rest }: Message): Message<object> {
   return {
     ...rest,
     fields: fields.map((field) => (field.property === 'value' ? { ...field, ...size } : field)),
-    gather: undefined,
+    fromFields: undefined,
   };
 }

@@ -4,15 +4,15 @@
  */
 import { goDuration } from '../../../base/index.ts';
 import { currentRevision } from '../../kv/index.ts';
-import { beginOwnWrite } from '../calls/writes.ts';
-import { NOBODY } from '../codec/loggedRequests.ts';
+import { beginInternalWrite } from '../calls/writes.ts';
+import { ANONYMOUS } from '../codec/loggedRequests.ts';
+import { type Compactor, compactorCheckInterval, HOUR } from '../localState/compaction.ts';
+import type { InternalOutcome } from '../localState/writes.ts';
 import { writeServerLine } from '../logging/logger.ts';
-import { internalText } from '../stateMachine/internalErrorText.ts';
-import { type Compactor, HOUR, lookInterval } from '../localState/compaction.ts';
-import type { OwnOutcome } from '../localState/writes.ts';
 import type { AutoCompaction } from '../process/options.ts';
 import type { LineField, LineLevel } from '../process/serverLine.ts';
 import type { Member } from '../state/state.ts';
+import { internalErrorText } from '../stateMachine/internalErrorText.ts';
 
 /** Runs the compactor's check when it is due, and proposes a compaction if one is needed. */
 export function tickCompactor(member: Member): void {
@@ -26,24 +26,24 @@ export function tickCompactor(member: Member): void {
     // Checks stay exactly one interval apart, even if the tick that runs one is late.
     member.compaction.compactor = {
       ...compactor,
-      lookAt: compactor.lookAt + lookInterval(config),
+      lookAt: compactor.lookAt + compactorCheckInterval(config),
       samples: nextSamples(member, config, compactor),
     };
     return;
   }
   member.compaction.compactor = { ...compactor, lookAt: undefined, isWarm: true };
   logCompaction(member, 'info', `starting auto ${config.mode} compaction`, revision, config);
-  beginOwnWrite(member, { type: 'compaction', revision, physical: false }, NOBODY);
+  beginInternalWrite(member, { type: 'compaction', revision, physical: false }, ANONYMOUS);
 }
 
 /** Logs the outcome of an automatic compaction and schedules the next check. */
-export function onCompacted(member: Member, { request, startedAt, error }: OwnOutcome): void {
+export function onCompacted(member: Member, { request, startedAt, error }: InternalOutcome): void {
   const { compactor } = member.compaction;
   const config = member.config.options?.autoCompaction;
   if (compactor === undefined || config === undefined || request.type !== 'compaction') return;
   const { revision } = request;
   const isDone = error === undefined || error === 'compacted'; // another request compacted it first
-  const rest = { lookAt: member.now + lookInterval(config), samples: nextSamples(member, config, compactor) };
+  const rest = { lookAt: member.now + compactorCheckInterval(config), samples: nextSamples(member, config, compactor) };
   if (isDone) {
     logCompaction(member, 'info', `completed auto ${config.mode} compaction`, revision, config, [
       ['took', goDuration(member.now - startedAt)],
@@ -51,8 +51,8 @@ export function onCompacted(member: Member, { request, startedAt, error }: OwnOu
     member.compaction.compactor = { ...compactor, ...rest, lastRevision: revision, lastSuccess: member.now };
   } else {
     logCompaction(member, 'warn', `failed auto ${config.mode} compaction`, revision, config, [
-      ['retry-interval', goDuration(lookInterval(config))],
-      ['error', internalText(error)],
+      ['retry-interval', goDuration(compactorCheckInterval(config))],
+      ['error', internalErrorText(error)],
     ]);
     member.compaction.compactor = { ...compactor, ...rest };
   }
@@ -72,7 +72,7 @@ function dueRevision(member: Member, config: AutoCompaction, compactor: Compacto
 /** Appends the current revision to the samples and drops those older than the retention period. */
 function nextSamples(member: Member, config: AutoCompaction, { samples }: Compactor): readonly number[] {
   if (config.mode === 'revision') return samples;
-  const maxSamples = Math.floor(config.period / lookInterval(config)) + 1;
+  const maxSamples = Math.floor(config.period / compactorCheckInterval(config)) + 1;
   return [...samples, currentRevision(member.kv)].slice(-maxSamples);
 }
 

@@ -7,7 +7,7 @@ import { compact, compactStep } from '../../kv/index.ts';
 import type { ApiErrorCode } from '../api/errors.ts';
 import type { UnaryResponse } from '../api/index.ts';
 import { sizeFields, writeServerLine } from '../logging/logger.ts';
-import { tellCompactionEnd } from '../logging/slowRequestLog.ts';
+import { logSlowCompaction } from '../logging/slowRequestLog.ts';
 import type { LineField } from '../process/serverLine.ts';
 import { headerOf } from '../state/header.ts';
 import { bytesInUse, databaseBytes, freePages } from '../state/quota.ts';
@@ -45,7 +45,7 @@ export function settleCompactions(member: Member): void {
   const isDone = (revision: number) => member.kv.finishedCompactRevision >= revision;
   for (const { call, revision, response, startedAt, appliedAt } of member.compaction.waits) {
     if (!isDone(revision)) continue;
-    tellCompactionEnd(member, revision, startedAt, appliedAt, response);
+    logSlowCompaction(member, revision, startedAt, appliedAt, response);
     member.outputs.push({ type: 'answer', call, response });
   }
   member.compaction.waits = member.compaction.waits.filter(({ revision }) => !isDone(revision));

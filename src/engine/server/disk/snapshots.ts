@@ -19,18 +19,18 @@ import {
 } from '../../raft/index.ts';
 import type { MemberInfo } from '../api/index.ts';
 import { releaseReads } from '../calls/reads.ts';
-import { beginStop, tellMembers } from '../cluster/applyConfChange.ts';
-import { idField, sizeFields, wantsDebug, writeServerLine } from '../logging/logger.ts';
-import { writeLostPeer, writeNewPeer, writePeerActive } from '../logging/peerLog.ts';
-import { writeOpenLines, writeStoredCluster, writeStoreLines } from '../logging/startupLog.ts';
-import { installState, type StateSnapshot, stateSize, takeState } from '../stateMachine/stateSnapshot.ts';
+import { beginStop, emitMembers } from '../cluster/applyConfChange.ts';
 import type { SentSnapshot } from '../localState/disk.ts';
 import { addCount } from '../localState/labelledMetrics.ts';
+import { idField, isDebugEnabled, sizeFields, writeServerLine } from '../logging/logger.ts';
+import { logPeerActive, logPeerAdded, logPeerRemoved } from '../logging/peerLog.ts';
+import { logBackendOpened, logRecoveredCluster, logStoreRestored } from '../logging/startupLog.ts';
 import { raftMessageSize } from '../peers/traffic.ts';
 import type { DiskRecord } from '../process/input.ts';
 import type { LineField } from '../process/serverLine.ts';
 import { defragment } from '../state/quota.ts';
 import type { Member } from '../state/state.ts';
+import { captureState, installState, type StateSnapshot, stateSize } from '../stateMachine/stateSnapshot.ts';
 
 /** etcd: memorySnapshotCount. */
 const MEMORY_SNAPSHOT_COUNT = 100;
@@ -65,7 +65,7 @@ function writeSnapshot(member: Member, snapshot: Snapshot): void {
     ['snapshot-forced', false],
   ]);
   const records: DiskRecord[] = [
-    { type: 'snapshot', snapshot, state: takeState(member) },
+    { type: 'snapshot', snapshot, state: captureState(member) },
     { type: 'hardState', hardState: writtenHardState(member) },
   ];
   const rest = writtenEntriesAfter(member.raft, snapshot.index);
@@ -77,7 +77,7 @@ function writeSnapshot(member: Member, snapshot: Snapshot): void {
     ...member.disk.writing,
     { ready: undefined, position: member.disk.position, startedAt: member.now, sync: true, after: [] },
   ];
-  if (wantsDebug(member)) {
+  if (isDebugEnabled(member)) {
     for (const { id, peerUrls, isLearner } of member.membership.members) {
       writeServerLine(member, 'debug', 'snapshot storing member', [
         idField('id', id),
@@ -110,7 +110,7 @@ export function sendSnapshot(member: Member, message: Message): void {
   const term = raftTermAt(raft, appliedIndex);
   assert(term !== undefined, 'the term of what was applied last is known', { appliedIndex });
   const snapshot: Snapshot = { index: appliedIndex, term, confState: confStateOf(raft), data: '' };
-  const state = takeState(member);
+  const state = captureState(member);
   const size = stateSize(state);
   member.disk.sentSnapshots = [
     ...member.disk.sentSnapshots.filter(({ peer }) => peer !== message.to),
@@ -151,7 +151,7 @@ export function installSnapshot(member: Member, snapshot: Snapshot): void {
   defragment(member); // the leader's database file replaces the local one
   member.appliedIndex = snapshot.index;
   member.disk.snapshotIndex = snapshot.index;
-  tellMembers(member, snapshot.index);
+  emitMembers(member, snapshot.index);
   if (member.membership.removed.includes(member.config.id)) beginStop(member);
   logRestore(member, before);
   releaseReads(member);
@@ -164,7 +164,7 @@ export function installSnapshot(member: Member, snapshot: Snapshot): void {
 }
 
 /** Logs and counts the arrival of a snapshot, which etcd saves to a file before passing the message to Raft. */
-export function writeReceivedSnapshot(member: Member, message: Message, state: StateSnapshot): void {
+export function logReceivedSnapshot(member: Member, message: Message, state: StateSnapshot): void {
   const { snapshot } = message;
   if (snapshot === undefined) return;
   const size = stateSize(state);
@@ -196,12 +196,12 @@ export function writeReceivedSnapshot(member: Member, message: Message, state: S
 /** Logs etcd's steps of restoring each store from a snapshot and reconnecting to the peers. */
 function logRestore(member: Member, before: readonly MemberInfo[]): void {
   const log = (message: string) => writeServerLine(member, 'info', message);
-  writeOpenLines(member);
+  logBackendOpened(member);
   log('applySnapshot: opened snapshot backend');
   log('restoring lease store');
   log('restored lease store');
   log('restoring mvcc store');
-  writeStoreLines(member);
+  logStoreRestored(member);
   writeServerLine(member, 'info', 'restored mvcc store', [['consistent-index', member.appliedIndex]]);
   log('restoring alarm store');
   log('closing old backend file');
@@ -212,16 +212,16 @@ function logRestore(member: Member, before: readonly MemberInfo[]): void {
   log('closed old backend file');
   log('restored v2 store');
   log('restoring cluster configuration');
-  writeStoredCluster(member);
+  logRecoveredCluster(member);
   log('restored cluster configuration');
   log('removing old peers from network');
-  for (const { id } of before) if (id !== member.config.id) writeLostPeer(member, id);
+  for (const { id } of before) if (id !== member.config.id) logPeerRemoved(member, id);
   log('removed old peers from network');
   log('adding peers from new cluster configuration');
   for (const peer of member.membership.members) {
     if (peer.id === member.config.id) continue;
-    writeNewPeer(member, peer);
-    if (member.links.peers.has(peer.id)) writePeerActive(member, peer.id);
+    logPeerAdded(member, peer);
+    if (member.links.peers.has(peer.id)) logPeerActive(member, peer.id);
   }
   log('added peers from new cluster configuration');
 }

@@ -9,14 +9,14 @@
  */
 import { assert, goDuration } from '../../../base/index.ts';
 import { advance, appendToStorage, applySnapshot, type Message, type Ready, setHardState, step } from '../../raft/index.ts';
-import { writeServerLine } from '../logging/logger.ts';
-import { takeState } from '../stateMachine/stateSnapshot.ts';
-import type { Writing } from '../localState/disk.ts';
+import type { PendingDiskWrite } from '../localState/disk.ts';
 import { observe } from '../localState/labelledMetrics.ts';
+import { writeServerLine } from '../logging/logger.ts';
 import { onPeerSend } from '../peers/peers.ts';
-import { countSent, watchHeartbeat } from '../peers/traffic.ts';
+import { checkHeartbeatDelay, countSent } from '../peers/traffic.ts';
 import type { DiskRecord } from '../process/input.ts';
 import type { Member } from '../state/state.ts';
+import { captureState } from '../stateMachine/stateSnapshot.ts';
 import { sendSnapshot, takeSnapshots } from './snapshots.ts';
 
 /** Whether the next Ready may be taken from Raft. With synchronous storage, not while a write is in progress. */
@@ -25,7 +25,7 @@ export function mayTakeReady({ config, disk }: Member): boolean {
 }
 
 /** Sends a Ready's messages and starts its disk write. Call it after applying the committed entries. */
-export function carryOut(member: Member, rd: Ready): void {
+export function persistAndSend(member: Member, rd: Ready): void {
   if (member.config.storageWrites === 'sync') {
     // A leader may write to its own disk in parallel with replicating to the followers. Thesis §10.2.1.
     const isLeader = member.raft.role === 'StateLeader';
@@ -58,7 +58,7 @@ export function onSynced(member: Member, position: number): void {
 /** etcd: warnSyncDuration, 1 s. */
 const SLOW_SYNC = 1_000_000;
 
-function measureSync(member: Member, { startedAt }: Writing): void {
+function measureSync(member: Member, { startedAt }: PendingDiskWrite): void {
   const took = member.now - startedAt;
   observe(member.meters, 'etcd_disk_wal_fsync_duration_seconds', took / 1_000_000);
   if (took <= SLOW_SYNC) return;
@@ -81,7 +81,7 @@ function write(member: Member, rd: Ready, after: readonly Message[]): void {
   }
   const last = member.disk.writing.at(-1);
   const position = sync || last === undefined ? member.disk.position : last.position;
-  const writing: Writing = { ready: rd, position, startedAt: member.now, sync, after };
+  const writing: PendingDiskWrite = { ready: rd, position, startedAt: member.now, sync, after };
   if (!sync && last === undefined) finish(member, writing);
   else member.disk.writing = [...member.disk.writing, writing];
 }
@@ -90,7 +90,7 @@ function recordsOf(member: Member, { snapshot, hardState, entries }: Ready): Dis
   const records: DiskRecord[] = [];
   if (snapshot !== undefined) {
     assert(member.appliedIndex === snapshot.index, 'a state is written as it was received', { applied: member.appliedIndex });
-    records.push({ type: 'snapshot', snapshot, state: takeState(member) });
+    records.push({ type: 'snapshot', snapshot, state: captureState(member) });
   }
   // A snapshot replaces all earlier records, so the hard state must be written again.
   const hardStateToWrite = snapshot === undefined ? hardState : (hardState ?? member.raft.acceptedHardState);
@@ -100,7 +100,7 @@ function recordsOf(member: Member, { snapshot, hardState, entries }: Ready): Dis
 }
 
 /** Completes a durable write: updates Raft's storage and sends the messages that waited for it. */
-function finish(member: Member, { ready, after }: Writing): void {
+function finish(member: Member, { ready, after }: PendingDiskWrite): void {
   if (ready === undefined) return; // a local snapshot, which does not involve Raft
   const { raft } = member;
   const { storage } = raft.log;
@@ -133,7 +133,7 @@ function send(member: Member, messages: readonly Message[]): void {
   });
   messages.forEach((message, i) => {
     assert(message.to !== member.raft.id, 'a member does not send to itself', { type: message.type });
-    if (message.type === 'MsgHeartbeat') watchHeartbeat(member, message.to);
+    if (message.type === 'MsgHeartbeat') checkHeartbeatDelay(member, message.to);
     if (message.type === 'MsgSnap') sendSnapshot(member, message);
     else if (message.type !== 'MsgAppResp' || i === lastAck) {
       if (member.links.lostWriters.size > 0) onPeerSend(member, message.to);

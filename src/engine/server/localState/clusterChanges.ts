@@ -9,21 +9,21 @@ import type {
 } from '../api/index.ts';
 import type { CallId } from '../process/input.ts';
 
-export interface Changes {
+export interface ClusterChanges {
   /** Set until this member's attributes have been published. */
   publication: Publication | undefined;
   /** Virtual µs at which to retry the storage version update; undefined if no retry is pending. */
   storageVersionDue: number | undefined;
   /** By request id. */
   readonly configurations: Map<Id64, PendingConfiguration>;
-  moves: readonly PendingMove[];
+  moves: readonly PendingLeaderTransfer[];
   waitingPromotions: readonly PendingPromotion[];
   /** Virtual µs at which this member exits; undefined unless it was removed. */
   stopAt: number | undefined;
 }
 
 /** Requests that become a conf change. */
-export type ConfigureRequest =
+export type MembershipChangeRequest =
   | MemberAddRequest
   | MemberRemoveRequest
   | MemberUpdateRequest
@@ -36,7 +36,7 @@ export interface PendingConfiguration {
   readonly call: CallId;
   /** The peer that forwarded the request; undefined for this member's own client. */
   readonly asker: Id64 | undefined;
-  readonly type: ConfigureRequest['type'];
+  readonly type: MembershipChangeRequest['type'];
 }
 
 /** A learner promotion that must be forwarded to the leader. */
@@ -49,7 +49,7 @@ export interface PendingPromotion {
 }
 
 /** A transfer of leadership that a client waits for. */
-export interface PendingMove {
+export interface PendingLeaderTransfer {
   readonly call: CallId;
   readonly from: Id64;
   readonly target: Id64;
@@ -62,7 +62,7 @@ export interface Publication {
   readonly proposedAt: number;
 }
 
-export function createChanges(): Changes {
+export function createClusterChanges(): ClusterChanges {
   return {
     publication: undefined,
     storageVersionDue: undefined,

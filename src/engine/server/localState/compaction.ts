@@ -49,10 +49,10 @@ export function createCompaction(now: number): Compaction {
 export function createCompactor(config: AutoCompaction | undefined, now: number, revision: number): Compactor | undefined {
   if (config === undefined) return undefined;
   const samples = config.mode === 'periodic' ? [revision] : [];
-  return { lookAt: now + lookInterval(config), samples, lastRevision: 0, lastSuccess: now, isWarm: false };
+  return { lookAt: now + compactorCheckInterval(config), samples, lastRevision: 0, lastSuccess: now, isWarm: false };
 }
 
 /** Virtual µs between checks: 5 min in revision mode, otherwise a tenth of the period, up to 6 min. */
-export function lookInterval(config: AutoCompaction): number {
+export function compactorCheckInterval(config: AutoCompaction): number {
   return config.mode === 'revision' ? REVISION_INTERVAL : Math.min(config.period, HOUR) / LOOKS;
 }

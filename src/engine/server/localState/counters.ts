@@ -34,7 +34,7 @@ export function createCounters(): Counters {
 }
 
 /** Operation counts of one store transaction (etcd-io/etcd:server/storage/mvcc/metrics_txn.go). */
-export interface StoreUse {
+export interface StoreTxnStats {
   /** Includes the reads for conditions and the reads that precede a put or a delete. */
   ranges: number;
   puts: number;
@@ -43,12 +43,12 @@ export interface StoreUse {
   putSize: number;
 }
 
-export function createUse(): StoreUse {
+export function createStoreTxnStats(): StoreTxnStats {
   return { ranges: 0, puts: 0, deletes: 0, putSize: 0 };
 }
 
 /** Counts a finished store transaction. etcd's txn counter counts any with several operations, whatever the request type. */
-export function countUse(counters: Counters, { ranges, puts, deletes, putSize }: StoreUse): void {
+export function countStoreTxn(counters: Counters, { ranges, puts, deletes, putSize }: StoreTxnStats): void {
   counters.etcd_mvcc_range_total += ranges;
   counters.etcd_mvcc_put_total += puts;
   counters.etcd_mvcc_delete_total += deletes;

@@ -1,13 +1,13 @@
 /** Member state for pending disk writes, the modelled database file and snapshots in transit. */
 import type { LogIndex, MemberId, Message, Ready } from '../../raft/index.ts';
-import { type DatabaseFile, writeFile } from '../stateMachine/databaseSize.ts';
+import { createDatabaseFile, type DatabaseFile } from '../stateMachine/databaseSize.ts';
 import type { StateSnapshot } from '../stateMachine/stateSnapshot.ts';
 
 export interface Disk {
   /** Records written so far, by this process and those before it. */
   position: number;
   /** Pending writes in order; at most one with synchronous storage. */
-  writing: readonly Writing[];
+  writing: readonly PendingDiskWrite[];
   /** Last index that a snapshot on the disk covers. */
   snapshotIndex: LogIndex;
   /** The modelled layout of the database file; see `databaseSize.ts`. */
@@ -20,7 +20,7 @@ export interface Disk {
 }
 
 /** A disk write that is not durable yet. */
-export interface Writing {
+export interface PendingDiskWrite {
   /** Undefined for a local snapshot. */
   readonly ready: Ready | undefined;
   /** The write is durable once the disk is synced up to this position. */
@@ -50,7 +50,7 @@ export function createDisk(position: number, snapshotIndex: LogIndex): Disk {
     position,
     writing: [],
     snapshotIndex,
-    file: writeFile([]),
+    file: createDatabaseFile([]),
     fileRevision: 0,
     sentSnapshots: [],
     receivedState: undefined,

@@ -10,7 +10,7 @@ export interface Writes {
   readonly pending: Map<Id64, PendingWrite>;
   waitingProposals: readonly WaitingProposal[];
   /** Outcomes of internal writes. They are handled before the current input ends. */
-  ownOutcomes: readonly OwnOutcome[];
+  ownOutcomes: readonly InternalOutcome[];
 }
 
 /** A write that this member has to answer. */
@@ -37,13 +37,13 @@ export interface WaitingProposal {
 }
 
 /** Writes that a member proposes itself and whose outcome it must handle. */
-export type OwnRequest = Extract<LoggedRequest, { type: 'leaseRevoke' | 'leaseCheckpoint' | 'compaction' }>;
+export type InternalRequest = Extract<LoggedRequest, { type: 'leaseRevoke' | 'leaseCheckpoint' | 'compaction' }>;
 
 /** The outcome of an internal write. `error` is undefined on success. */
-export interface OwnOutcome {
+export interface InternalOutcome {
   /** `ZERO_ID` if the write was rejected immediately. */
   readonly requestId: Id64;
-  readonly request: OwnRequest;
+  readonly request: InternalRequest;
   readonly startedAt: number;
   readonly error: ApiErrorCode | undefined;
 }
@@ -52,6 +52,6 @@ export function createWrites(): Writes {
   return { pending: new Map(), waitingProposals: [], ownOutcomes: [] };
 }
 
-export function isOwnRequest(request: LoggedRequest): request is OwnRequest {
+export function isInternalRequest(request: LoggedRequest): request is InternalRequest {
   return request.type === 'leaseRevoke' || request.type === 'leaseCheckpoint' || request.type === 'compaction';
 }

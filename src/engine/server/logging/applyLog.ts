@@ -2,20 +2,20 @@
 import type { Result } from '../../../base/index.ts';
 import type { ApiErrorCode } from '../api/errors.ts';
 import type { TxnOperation, UnaryResponse } from '../api/index.ts';
-import { isForAskerOnly, type LoggedRequest, type LoggedResponse } from '../codec/loggedRequests.ts';
+import { isAuthQuery, type LoggedRequest, type LoggedResponse } from '../codec/loggedRequests.ts';
 import { headerOnlySize, responseSize } from '../codec/messageSize.ts';
 import type { Command } from '../codec/requestCodec.ts';
 import { redactedCommandText } from '../codec/requestText.ts';
-import { internalText } from '../stateMachine/internalErrorText.ts';
-import { needsAdmin } from '../stateMachine/permissions.ts';
 import { observe } from '../localState/labelledMetrics.ts';
 import { headerOf } from '../state/header.ts';
 import type { Member } from '../state/state.ts';
-import { tellAuthRefused } from './authLog.ts';
+import { internalErrorText } from '../stateMachine/internalErrorText.ts';
+import { needsAdmin } from '../stateMachine/permissions.ts';
+import { logAuthRejection } from './authLog.ts';
 import { writeServerLine } from './logger.ts';
 
 /** @param isOverQuota the command was executed, but is reported as failed because it exceeded the quota */
-export function tellApplied(
+export function logApplied(
   member: Member,
   command: Command,
   result: Result<LoggedResponse, ApiErrorCode>,
@@ -28,13 +28,13 @@ export function tellApplied(
   const isFailure = error !== undefined && error !== 'compacted';
   observeApply(member, OPERATIONS[request.type], !isFailure);
   if (!isFailure) return;
-  tellAuthRefused(member, command, error);
+  logAuthRejection(member, command, error);
   const size = failedResponseSize(member, request, error, result.ok ? result.value : undefined);
   writeServerLine(member, 'warn', 'failed to apply request', [
     ['took', '0s'],
     ['request', redactedCommandText(asApplied(member, command))],
     ['response', size === undefined ? '' : `size:${size}`],
-    ['error', internalText(error)],
+    ['error', internalErrorText(error)],
   ]);
 }
 
@@ -59,7 +59,7 @@ function failedResponseSize(
   if (response !== undefined) return responseSize(response as UnaryResponse, false);
   if (request.type === 'leaseRevoke' && error === 'leaseNotFound') return headerOnlySize(headerOf(member));
   if (request.type === 'leaseGrant' && error !== 'noSpace' && error !== 'corrupt') return 0;
-  return isForAskerOnly(request) && (error === 'permissionDenied' || error === 'userEmpty') ? 0 : undefined;
+  return isAuthQuery(request) && (error === 'permissionDenied' || error === 'userEmpty') ? 0 : undefined;
 }
 
 /** The command as this member executed it: without a transaction's ranges if no client is waiting here, as in etcd. */

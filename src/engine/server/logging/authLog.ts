@@ -4,15 +4,15 @@ import type { ApiErrorCode } from '../api/errors.ts';
 import type { TxnRequest } from '../api/index.ts';
 import type { LoggedAuthRequest, LoggedRequest } from '../codec/loggedRequests.ts';
 import type { Command } from '../codec/requestCodec.ts';
-import { type AuthState, findUser, ROOT } from '../stateMachine/auth.ts';
-import { internalText } from '../stateMachine/internalErrorText.ts';
 import type { LineField, LineLevel } from '../process/serverLine.ts';
 import { isReplay } from '../state/replay.ts';
 import type { Member } from '../state/state.ts';
-import { wantsDebug, writeServerLine } from './logger.ts';
+import { type AuthState, findUser, ROOT } from '../stateMachine/auth.ts';
+import { internalErrorText } from '../stateMachine/internalErrorText.ts';
+import { isDebugEnabled, writeServerLine } from './logger.ts';
 
 /** Logs a successfully applied auth request. */
-export function tellAuthDone(member: Member, before: AuthState, request: LoggedAuthRequest, token: Bytes): void {
+export function logAuthChange(member: Member, before: AuthState, request: LoggedAuthRequest, token: Bytes): void {
   const logInfo = (message: string, ...fields: readonly LineField[]) => logUnlessReplay(member, 'info', message, fields);
   const user = (name: Bytes): LineField => ['user-name', utf8Decode(name)];
   const rolesOf = (auth: AuthState, name: Bytes) => (findUser(auth, name)?.roles ?? []).map(utf8Decode);
@@ -28,7 +28,7 @@ export function tellAuthDone(member: Member, before: AuthState, request: LoggedA
       if (before.isEnabled) logInfo('disabled authentication');
       return;
     case 'authenticate':
-      if (wantsDebug(member)) {
+      if (isDebugEnabled(member)) {
         logUnlessReplay(member, 'debug', 'authenticated a user', [user(request.name), ['token-fingerprint', fingerprintOf(token)]]);
       }
       return;
@@ -94,14 +94,14 @@ export function tellAuthDone(member: Member, before: AuthState, request: LoggedA
 }
 
 /** Logs a request that the auth store rejected when it was applied. */
-export function tellAuthRefused(member: Member, { request, auth: info }: Command, code: ApiErrorCode): void {
+export function logAuthRejection(member: Member, { request, auth: info }: Command, code: ApiErrorCode): void {
   const { auth } = member;
   if (code === 'authRevisionOld') {
     logUnlessReplay(member, 'warn', 'request auth revision is less than current node auth revision', [
       ['current node auth revision', auth.revision],
       ['request auth revision', info.revision],
       ['request key', utf8Decode(firstKeyOf(request))],
-      ['error', internalText(code)],
+      ['error', internalErrorText(code)],
     ]);
   } else if (code === 'permissionDenied' && findUser(auth, info.user) === undefined && firstKeyOf(request) !== '') {
     logUnlessReplay(member, 'error', 'cannot find a user for permission check', [['user-name', utf8Decode(info.user)]]);

@@ -5,31 +5,31 @@ import type { LineField, LineLevel } from '../process/serverLine.ts';
 import type { Member } from '../state/state.ts';
 
 /** Whether debug logging is enabled. Check it before building expensive fields. */
-export function wantsDebug({ config }: Member): boolean {
+export function isDebugEnabled({ config }: Member): boolean {
   return config.options?.logLevel === 'debug';
 }
 
 /** Emits a log line, after any pending lines from Raft. */
 export function writeServerLine(member: Member, level: LineLevel, message: string, fields: readonly LineField[] = []): void {
-  if (level === 'debug' && !wantsDebug(member)) return;
-  takeRaftLines(member);
+  if (level === 'debug' && !isDebugEnabled(member)) return;
+  flushRaftLines(member);
   member.outputs.push({ type: 'log', line: { level, logger: '', message, fields } });
 }
 
 /** Emits a `raft.node: …` line about a leader change (etcd-io/raft:node.go). */
 export function writeNodeLine(member: Member, message: string): void {
-  takeRaftLines(member);
+  flushRaftLines(member);
   const text = `raft.node: ${formatHex(member.config.id)} ${message} at term ${member.raft.term}`;
   member.outputs.push({ type: 'log', line: { level: 'info', logger: 'raft', message: text, fields: [] } });
 }
 
 /** Moves Raft's pending log lines to the member's outputs. */
-export function takeRaftLines(member: Member): void {
+export function flushRaftLines(member: Member): void {
   for (const line of takeLogLines(member.raft)) member.outputs.push({ type: 'log', line });
 }
 
 /** The `cluster-id` and `local-member-id` fields with which many lines begin. */
-export function whoseLine(member: Member): LineField[] {
+export function memberIdFields(member: Member): LineField[] {
   return [
     ['cluster-id', formatHex(member.config.cluster.clusterId)],
     ['local-member-id', formatHex(member.config.id)],

@@ -8,7 +8,7 @@ import { idField, writeServerLine } from './logger.ts';
 const STREAMS = ['stream MsgApp v2', 'stream Message'] as const;
 
 /** Logs that a peer was added to the transport. */
-export function writeNewPeer(member: Member, peer: MemberInfo): void {
+export function logPeerAdded(member: Member, peer: MemberInfo): void {
   const remote = idField('remote-peer-id', peer.id);
   const idFields = [idField('local-member-id', member.config.id), remote];
   writeServerLine(member, 'info', 'starting remote peer', [remote]);
@@ -21,14 +21,14 @@ export function writeNewPeer(member: Member, peer: MemberInfo): void {
 }
 
 /** Logs that a joining member added a remote, which it can contact before it knows the membership. */
-export function writeNewRemote(member: Member, peer: MemberInfo): void {
+export function logRemoteAdded(member: Member, peer: MemberInfo): void {
   const idFields = [idField('local-member-id', member.config.id), idField('remote-peer-id', peer.id)];
   writeServerLine(member, 'info', 'started HTTP pipelining with remote peer', idFields);
   writeServerLine(member, 'info', 'added new remote peer', [...idFields, ['remote-peer-urls', peer.peerUrls]]);
 }
 
 /** Logs that a peer was removed from the transport. */
-export function writeLostPeer(member: Member, id: Id64): void {
+export function logPeerRemoved(member: Member, id: Id64): void {
   const remote = idField('remote-peer-id', id);
   const idFields = [idField('local-member-id', member.config.id), remote];
   const isConnected = member.links.peers.has(id);
@@ -52,7 +52,7 @@ export function writeLostPeer(member: Member, id: Id64): void {
 }
 
 /** Logs that the connection to a peer was established. */
-export function writePeerActive(member: Member, id: Id64): void {
+export function logPeerActive(member: Member, id: Id64): void {
   const idFields = [idField('local-member-id', member.config.id), idField('remote-peer-id', id)];
   writeServerLine(member, 'info', 'peer became active', [idField('peer-id', id)]);
   for (const stream of STREAMS) {
@@ -67,14 +67,14 @@ export function writePeerActive(member: Member, id: Id64): void {
 }
 
 /** Logs that the connection to a peer was lost. */
-export function writePeerInactive(member: Member, id: Id64): void {
+export function logPeerInactive(member: Member, id: Id64): void {
   const error = 'unexpected EOF';
   for (const stream of STREAMS) logLostReader(member, id, stream, error);
   logInactive(member, id, `failed to read ${formatHex(id)} on stream Message (${error})`);
 }
 
 /** Logs the first failed send on a lost connection. */
-export function writeLostWriters(member: Member, id: Id64): void {
+export function logLostWriters(member: Member, id: Id64): void {
   const idFields = [idField('local-member-id', member.config.id), idField('remote-peer-id', id)];
   for (const stream of STREAMS) {
     writeServerLine(member, 'warn', 'lost TCP streaming connection with remote peer', [
@@ -85,13 +85,13 @@ export function writeLostWriters(member: Member, id: Id64): void {
 }
 
 /** Logs a change of a peer's URLs. */
-export function writeUpdatedPeer(member: Member, id: Id64, urls: readonly string[]): void {
+export function logPeerUpdated(member: Member, id: Id64, urls: readonly string[]): void {
   const fields: LineField[] = [idField('local-member-id', member.config.id), idField('updated-remote-peer-id', id)];
   writeServerLine(member, 'info', 'updated remote peer', [...fields, ['updated-remote-peer-urls', urls]]);
 }
 
 /** Logs a failed health probe. @param roundTrip the last smoothed round-trip time, in virtual µs */
-export function writeUnhealthyPeer(member: Member, peer: MemberInfo, roundTripper: string, roundTrip: number): void {
+export function logUnhealthyPeer(member: Member, peer: MemberInfo, roundTripper: string, roundTrip: number): void {
   writeServerLine(member, 'warn', 'prober detected unhealthy status', [
     ['round-tripper-name', roundTripper],
     idField('remote-peer-id', peer.id),
@@ -101,7 +101,7 @@ export function writeUnhealthyPeer(member: Member, peer: MemberInfo, roundTrippe
 }
 
 /** Logs that the leader could not fetch a peer's version. */
-export function writeUnknownVersion(member: Member, peer: MemberInfo): void {
+export function logUnknownVersion(member: Member, peer: MemberInfo): void {
   const id = idField('remote-member-id', peer.id);
   for (const url of peer.peerUrls) {
     const address = `${url}/version`;
@@ -128,7 +128,7 @@ function logInactive(member: Member, id: Id64, error: string): void {
 }
 
 /** Logs a connection attempt by a removed member. */
-export function writeRejectedPeer(member: Member, id: Id64): void {
+export function logRejectedPeer(member: Member, id: Id64): void {
   writeServerLine(member, 'warn', 'rejected stream from remote peer because it was removed', [
     idField('local-member-id', member.config.id),
     idField('remote-peer-id-stream-handler', member.config.id),

@@ -8,11 +8,11 @@ import type { ApiErrorCode } from '../api/errors.ts';
 import type { RangeRequest, TxnRequest, UnaryResponse } from '../api/index.ts';
 import { requestSize, responseSize } from '../codec/messageSize.ts';
 import { rangeText, redactedTxnText } from '../codec/requestText.ts';
-import { internalText } from '../stateMachine/internalErrorText.ts';
 import type { ConfirmedReads } from '../localState/reads.ts';
 import type { PendingWrite } from '../localState/writes.ts';
 import type { LineField } from '../process/serverLine.ts';
 import type { Member } from '../state/state.ts';
+import { internalErrorText } from '../stateMachine/internalErrorText.ts';
 import { writeServerLine } from './logger.ts';
 
 /** etcd: --warning-apply-duration, and traceThreshold: 100 ms. */
@@ -24,7 +24,7 @@ const STEP_THRESHOLD = SLOW_THRESHOLD / 6;
 type ReadOutcome = UnaryResponse | ApiErrorCode;
 
 /** Logs a range request if it was slow, whether or not it succeeded. @param startedAt virtual µs */
-export function tellRangeEnd(member: Member, request: RangeRequest, startedAt: number, outcome: ReadOutcome): void {
+export function logSlowRange(member: Member, request: RangeRequest, startedAt: number, outcome: ReadOutcome): void {
   const took = member.now - startedAt;
   if (took <= SLOW_THRESHOLD) return;
   const response = typeof outcome !== 'string' && outcome.type === 'range' ? outcome : undefined;
@@ -40,7 +40,7 @@ export function tellRangeEnd(member: Member, request: RangeRequest, startedAt: n
 }
 
 /** Logs a slow read-only transaction that was executed or denied. It is not called if ReadIndex failed. */
-export function tellReadTxnEnd(member: Member, request: TxnRequest, startedAt: number, outcome: ReadOutcome): void {
+export function logSlowReadTxn(member: Member, request: TxnRequest, startedAt: number, outcome: ReadOutcome): void {
   const took = member.now - startedAt;
   if (took <= SLOW_THRESHOLD) return;
   const response = typeof outcome !== 'string' && outcome.type === 'txn' ? outcome : undefined;
@@ -55,7 +55,7 @@ export function tellReadTxnEnd(member: Member, request: TxnRequest, startedAt: n
 }
 
 /** Logs a trace for a slow ReadIndex round whose reads can now be served. */
-export function tellRoundEnd(member: Member, { index, startedAt, confirmedAt }: ConfirmedReads): void {
+export function logSlowReadRound(member: Member, { index, startedAt, confirmedAt }: ConfirmedReads): void {
   if (member.now - startedAt <= SLOW_THRESHOLD) return;
   const details: LineField[] = [
     ['readStateIndex', index],
@@ -69,7 +69,7 @@ export function tellRoundEnd(member: Member, { index, startedAt, confirmedAt }: 
 }
 
 /** Logs a trace for a slow client write that was applied. */
-export function tellWriteEnd(member: Member, { request, startedAt }: PendingWrite, response: UnaryResponse): void {
+export function logSlowWrite(member: Member, { request, startedAt }: PendingWrite, response: UnaryResponse): void {
   const took = member.now - startedAt;
   if (took <= SLOW_THRESHOLD) return;
   const revision: LineField = ['response_revision', response.header.revision];
@@ -80,11 +80,11 @@ export function tellWriteEnd(member: Member, { request, startedAt }: PendingWrit
   } else if (request.type === 'txn' && response.type === 'txn') {
     const details: LineField[] = [['read_only', false], ['number_of_response', response.responses.length], revision];
     logTrace(member, 'transaction', details, startedAt, steps);
-  } else if (request.type === 'compaction') tellCompactionEnd(member, request.revision, startedAt, member.now, response);
+  } else if (request.type === 'compaction') logSlowCompaction(member, request.revision, startedAt, member.now, response);
 }
 
 /** Logs a trace for a slow client compaction that was applied and, if physical, has finished. @param appliedAt virtual µs */
-export function tellCompactionEnd(
+export function logSlowCompaction(
   member: Member,
   revision: number,
   startedAt: number,
@@ -125,7 +125,7 @@ function logSlowApply(
     ['prefix', prefix],
     ['request', request],
     ['response', response],
-    ...(error === undefined ? [] : [['error', internalText(error)] as const]),
+    ...(error === undefined ? [] : [['error', internalErrorText(error)] as const]),
   ]);
 }
 

@@ -5,14 +5,14 @@
  */
 import { goDuration } from '../../../base/index.ts';
 import { currentRevision } from '../../kv/index.ts';
-import { describeMember } from '../stateMachine/membership.ts';
 import type { MemberConfig } from '../process/config.ts';
-import { type AutoCompaction, electionTicks, isEnabled, maxRequestBytes, tickOf } from '../process/options.ts';
+import { type AutoCompaction, electionTicks, isFeatureEnabled, maxRequestBytes, tickIntervalOf } from '../process/options.ts';
 import type { LineField } from '../process/serverLine.ts';
 import { bytesInUse, DEFAULT_QUOTA, databaseBytes } from '../state/quota.ts';
 import type { Member } from '../state/state.ts';
-import { idField, sizeFields, whoseLine, writeServerLine } from './logger.ts';
-import { writeNewPeer, writeNewRemote } from './peerLog.ts';
+import { describeMember } from '../stateMachine/membership.ts';
+import { idField, memberIdFields, sizeFields, writeServerLine } from './logger.ts';
+import { logPeerAdded, logRemoteAdded } from './peerLog.ts';
 
 /** etcd: server version. */
 const VERSION = '3.6.14';
@@ -27,7 +27,7 @@ export function commandLineOf(config: MemberConfig): readonly string[] {
 }
 
 /** Logs the steps before Raft starts. Call it before emitting Raft's lines. @param isFirst the disk is empty */
-export function writeLinesBeforeRaft(member: Member, isFirst: boolean, hasSnapshot: boolean): void {
+export function logStartupBeforeRaft(member: Member, isFirst: boolean, hasSnapshot: boolean): void {
   const { config } = member;
   const { clientUrls } = config.attributes;
   const dir = dataDir(config);
@@ -35,7 +35,7 @@ export function writeLinesBeforeRaft(member: Member, isFirst: boolean, hasSnapsh
     member.outputs.push({ type: 'log', line: { level, logger, message, fields } });
   const checkFlags = () => {
     write('warn', SINGLE_PORT_WARNING);
-    if (isEnabled(config.options, 'LeaseCheckpoint') && !isEnabled(config.options, 'LeaseCheckpointPersist'))
+    if (isFeatureEnabled(config.options, 'LeaseCheckpoint') && !isFeatureEnabled(config.options, 'LeaseCheckpointPersist'))
       write('warn', CHECKPOINT_WARNING);
   };
   checkFlags();
@@ -54,7 +54,7 @@ export function writeLinesBeforeRaft(member: Member, isFirst: boolean, hasSnapsh
   write('info', 'configuring peer listeners', [['listen-peer-urls', ownPeerUrls(config)]]);
   write('info', 'configuring client listeners', [['listen-client-urls', clientUrls]]);
   write('info', 'starting an etcd server', serverFields(config, isFirst));
-  writeOpenLines(member);
+  logBackendOpened(member);
   // etcd persists its consistent index, which covers everything committed before the restart.
   const consistentIndex = isFirst ? 0 : Math.max(member.replayTo, member.disk.snapshotIndex);
   write('info', 'restore consistentIndex', [['index', consistentIndex]]);
@@ -83,7 +83,7 @@ export function writeLinesBeforeRaft(member: Member, isFirst: boolean, hasSnapsh
         write('info', 'Detected member only in v3store but missing in v2store', [['member', describeMember(each)]]);
       }
     }
-    writeStoredCluster(member);
+    logRecoveredCluster(member);
   }
   write('info', 'bootstrapping raft');
   if (isFirst) {
@@ -94,19 +94,19 @@ export function writeLinesBeforeRaft(member: Member, isFirst: boolean, hasSnapsh
 }
 
 /** Logs the steps between Raft's start and the first tick. */
-export function writeLinesAfterRaft(member: Member): void {
+export function logStartupAfterRaft(member: Member): void {
   const { config, logins } = member;
   const { provider } = logins;
   if (provider.type === 'simple') writeServerLine(member, 'warn', 'simple token is not cryptographically signed');
   else if (provider.unknown.length > 0) writeServerLine(member, 'warn', 'unknown JWT options', [['keys', provider.unknown]]);
-  writeStoreLines(member);
+  logStoreRestored(member);
   writeServerLine(member, 'debug', 'Refreshing rangePermCache');
   logQuota(member);
   const known = member.membership.members.length > 0 ? member.membership.members : config.cluster.members;
   const peers = known.filter(({ id }) => id !== config.id);
   // A joining member learns the membership from the log. Until then it contacts the peers in its config.
-  if (config.isJoining && member.membership.members.length === 0) for (const peer of peers) writeNewRemote(member, peer);
-  for (const peer of peers) writeNewPeer(member, peer);
+  if (config.isJoining && member.membership.members.length === 0) for (const peer of peers) logRemoteAdded(member, peer);
+  for (const peer of peers) logPeerAdded(member, peer);
   const version = member.membership.clusterVersion;
   writeServerLine(member, 'info', 'starting etcd server', [
     idField('local-member-id', config.id),
@@ -146,9 +146,9 @@ export function writeLinesAfterRaft(member: Member): void {
 }
 
 /** Logs that the member serves clients, which it does once it has published its attributes. */
-export function writeServingLines(member: Member): void {
+export function logReadyToServe(member: Member): void {
   writeServerLine(member, 'info', 'ready to serve client requests');
-  writeServing(member);
+  logGrpcServing(member);
   writeServerLine(member, 'info', 'notifying init daemon');
   writeServerLine(member, 'info', 'successfully notified init daemon');
   for (const url of member.config.attributes.clientUrls) {
@@ -160,7 +160,7 @@ export function writeServingLines(member: Member): void {
 }
 
 /** Logs that the gRPC service is available, at startup or after a defragmentation. */
-export function writeServing(member: Member): void {
+export function logGrpcServing(member: Member): void {
   writeServerLine(member, 'info', 'grpc service status changed', [
     ['service', ''],
     ['status', 'SERVING'],
@@ -168,9 +168,9 @@ export function writeServing(member: Member): void {
 }
 
 /** Logs the opening of the backend database. */
-export function writeOpenLines(member: Member): void {
+export function logBackendOpened(member: Member): void {
   const path = `${dataDir(member.config)}/member/snap/db`;
-  writeDbLines(member);
+  logBboltOpened(member);
   writeServerLine(member, 'info', 'opened backend db', [
     ['path', path],
     ['took', '0s'],
@@ -178,7 +178,7 @@ export function writeOpenLines(member: Member): void {
 }
 
 /** Logs bbolt's own lines for opening a database file. */
-export function writeDbLines({ config, outputs }: Member): void {
+export function logBboltOpened({ config, outputs }: Member): void {
   const path = `${dataDir(config)}/member/snap/db`;
   const write = (message: string) => outputs.push({ type: 'log', line: { level: 'info', logger: 'bbolt', message, fields: [] } });
   write(
@@ -188,7 +188,7 @@ export function writeDbLines({ config, outputs }: Member): void {
 }
 
 /** Logs the restored revision and compaction state of the key-value store. */
-export function writeStoreLines(member: Member): void {
+export function logStoreRestored(member: Member): void {
   const compacted = member.kv.finishedCompactRevision;
   if (compacted > 0) {
     writeServerLine(member, 'info', 'restored last compact revision', [
@@ -205,13 +205,13 @@ export function writeStoreLines(member: Member): void {
 }
 
 /** Logs the membership and cluster version recovered from the store. */
-export function writeStoredCluster(member: Member): void {
+export function logRecoveredCluster(member: Member): void {
   const { members, clusterVersion } = member.membership;
   const short: LineField[] = clusterVersion === '' ? [] : [['cluster-version', shortVersion(clusterVersion)]];
   if (short.length > 0) writeServerLine(member, 'info', 'enabled capabilities for version', short);
   for (const { id, peerUrls, isLearner } of members) {
     writeServerLine(member, 'info', 'recovered/added member from store', [
-      ...whoseLine(member),
+      ...memberIdFields(member),
       idField('recovered-remote-peer-id', id),
       ['recovered-remote-peer-urls', peerUrls],
       ['recovered-remote-peer-is-learner', isLearner],
@@ -249,8 +249,8 @@ function serverFields(config: MemberConfig, isFirst: boolean): LineField[] {
     ['wal-dir-dedicated', ''],
     ['member-dir', `${dir}/member`],
     ['force-new-cluster', false],
-    ['heartbeat-interval', goDuration(tickOf(config.options))],
-    ['election-timeout', goDuration(electionTicks(config.options) * tickOf(config.options))],
+    ['heartbeat-interval', goDuration(tickIntervalOf(config.options))],
+    ['election-timeout', goDuration(electionTicks(config.options) * tickIntervalOf(config.options))],
     ['initial-election-tick-advance', true],
     ['snapshot-count', config.snapshotCount],
     ['max-wals', 5],

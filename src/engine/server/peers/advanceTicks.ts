@@ -4,7 +4,7 @@
 import { goDuration } from '../../../base/index.ts';
 import { tick as tickRaft } from '../../raft/index.ts';
 import { idField, writeServerLine } from '../logging/logger.ts';
-import { electionTicks, tickOf } from '../process/options.ts';
+import { electionTicks, tickIntervalOf } from '../process/options.ts';
 import type { LineField } from '../process/serverLine.ts';
 import type { Member } from '../state/state.ts';
 import { electionTimeout } from './timeouts.ts';
@@ -19,7 +19,7 @@ const CONNECT_TIMEOUT = 5_000_000;
 export function advanceTicks(member: Member): void {
   if (!member.clock.mayAdvanceTicks) return;
   const { config } = member;
-  const tick = tickOf(config.options);
+  const tick = tickIntervalOf(config.options);
   const count = Math.max(config.isJoining ? 2 : config.cluster.members.length, member.membership.members.length);
   if (count > 1 && member.links.peers.size <= 1) {
     if (member.clock.ticks * tick >= CONNECT_TIMEOUT) member.clock.mayAdvanceTicks = false;

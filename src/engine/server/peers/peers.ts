@@ -2,9 +2,9 @@
 import { formatHex, type Id64 } from '../../../base/index.ts';
 import { reportUnreachable } from '../../raft/index.ts';
 import type { MemberInfo } from '../api/index.ts';
-import { writeLostWriters, writePeerActive, writePeerInactive, writeRejectedPeer, writeUnhealthyPeer } from '../logging/peerLog.ts';
-import type { Probe } from '../localState/peerConnections.ts';
 import { addCount, type Labels, observe } from '../localState/labelledMetrics.ts';
+import type { Probe } from '../localState/peerConnections.ts';
+import { logLostWriters, logPeerActive, logPeerInactive, logRejectedPeer, logUnhealthyPeer } from '../logging/peerLog.ts';
 import type { Member } from '../state/state.ts';
 
 /** Virtual µs between two probes. etcd: proberInterval. */
@@ -24,7 +24,7 @@ export function isConnectedSince(member: Member, peer: Id64, since: number): boo
 }
 
 /** Counts the listed members that have been connected since the given time, including this member. */
-export function connectedSince(member: Member, members: readonly MemberInfo[], since: number): number {
+export function countConnectedSince(member: Member, members: readonly MemberInfo[], since: number): number {
   return members.filter(({ id }) => id === member.config.id || isConnectedSince(member, id, since)).length;
 }
 
@@ -33,25 +33,25 @@ export function onDisconnected(member: Member, peer: Id64): void {
   if (!member.links.peers.delete(peer)) return;
   member.links.lostWriters.add(peer);
   countInactive(member, peer);
-  writePeerInactive(member, peer);
+  logPeerInactive(member, peer);
 }
 
 /** Handles a new peer connection, and rejects it if the peer was removed. @param roundTrip virtual µs */
 export function onConnected(member: Member, peer: Id64, roundTrip: number): void {
   if (member.membership.removed.includes(peer)) {
     member.outputs.push({ type: 'sendPeer', to: peer, message: { type: 'removed' } });
-    writeRejectedPeer(member, peer);
+    logRejectedPeer(member, peer);
   } else if (!member.links.peers.has(peer)) {
     member.links.peers.set(peer, { since: member.now, roundTrip });
     member.links.lostWriters.delete(peer);
     addCount(member.meters, 'etcd_network_active_peers', linkLabels(member, peer), 1);
-    writePeerActive(member, peer);
+    logPeerActive(member, peer);
   }
 }
 
 /** Called on a send to a peer. The first send after a disconnect is when etcd notices that its stream writers are broken. */
 export function onPeerSend(member: Member, peer: Id64): void {
-  if (member.links.lostWriters.delete(peer)) writeLostWriters(member, peer);
+  if (member.links.lostWriters.delete(peer)) logLostWriters(member, peer);
 }
 
 /** Updates the metrics for a lost connection. */
@@ -102,7 +102,7 @@ export function tickPeers(member: Member): void {
 function reportStatus(member: Member, peer: MemberInfo, roundTrip: number): void {
   const to: Labels = [['To', formatHex(peer.id)]];
   for (const roundTripper of ['ROUND_TRIPPER_SNAPSHOT', 'ROUND_TRIPPER_RAFT_MESSAGE'] as const) {
-    if (!member.links.peers.has(peer.id)) writeUnhealthyPeer(member, peer, roundTripper, roundTrip);
+    if (!member.links.peers.has(peer.id)) logUnhealthyPeer(member, peer, roundTripper, roundTrip);
     observe(member.meters, 'etcd_network_peer_round_trip_time_seconds', roundTrip / 1e6, to);
   }
 }

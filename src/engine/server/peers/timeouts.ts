@@ -1,14 +1,14 @@
 /** Election and request timeouts, periodic tick checks, and the choice of error for a timed-out request. */
 import { ZERO_ID } from '../../../base/index.ts';
 import type { ApiErrorCode } from '../api/errors.ts';
-import { quorumOf } from '../stateMachine/membership.ts';
-import { electionTicks, tickOf } from '../process/options.ts';
+import { electionTicks, tickIntervalOf } from '../process/options.ts';
 import type { Member } from '../state/state.ts';
-import { connectedSince, isConnectedSince } from './peers.ts';
+import { quorumOf } from '../stateMachine/membership.ts';
+import { countConnectedSince, isConnectedSince } from './peers.ts';
 
 /** Virtual µs. */
 export function electionTimeout({ config: { options } }: Member): number {
-  return electionTicks(options) * tickOf(options);
+  return electionTicks(options) * tickIntervalOf(options);
 }
 
 /** The request timeout in virtual µs: 5 s plus two election timeouts (etcd-io/etcd:server/config/config.go, ReqTimeout). */
@@ -17,8 +17,8 @@ export function requestTimeout(member: Member): number {
 }
 
 /** Whether a periodic task is due on the current tick. @param period virtual µs */
-export function isTimeFor(member: Member, period: number): boolean {
-  return member.clock.ticks % Math.max(1, Math.round(period / tickOf(member.config.options))) === 0;
+export function isPeriodDue(member: Member, period: number): boolean {
+  return member.clock.ticks % Math.max(1, Math.round(period / tickIntervalOf(member.config.options))) === 0;
 }
 
 /** Picks the error for a proposal that timed out (etcd-io/etcd:server/etcdserver/v3_server.go, parseProposeCtxErr). */
@@ -32,7 +32,7 @@ export function timeoutReason(member: Member, startedAt: number): ApiErrorCode {
   const { members } = member.membership;
   const isConnected =
     lead === member.config.id
-      ? connectedSince(member, members, startedAt) >= quorumOf(members.length)
+      ? countConnectedSince(member, members, startedAt) >= quorumOf(members.length)
       : isConnectedSince(member, lead, startedAt);
   return isConnected ? 'timeout' : 'timeoutDueToConnectionLost';
 }

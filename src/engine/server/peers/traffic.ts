@@ -1,14 +1,14 @@
 /** Metrics for peer traffic: bytes sent and received, and late heartbeats. */
 import { formatHex, goDuration, varint64Size, varintSize } from '../../../base/index.ts';
 import type { Entry, MemberId, Message, Snapshot } from '../../raft/index.ts';
-import { idField, writeServerLine } from '../logging/logger.ts';
 import { addCount } from '../localState/labelledMetrics.ts';
-import { tickOf } from '../process/options.ts';
+import { idField, writeServerLine } from '../logging/logger.ts';
+import { tickIntervalOf } from '../process/options.ts';
 import type { Member } from '../state/state.ts';
 
 /** Warns when a heartbeat is sent late, which risks an election (etcd-io/etcd:server/etcdserver/raft.go, processMessages). */
-export function watchHeartbeat(member: Member, to: MemberId): void {
-  const interval = tickOf(member.config.options);
+export function checkHeartbeatDelay(member: Member, to: MemberId): void {
+  const interval = tickIntervalOf(member.config.options);
   const last = member.links.heartbeats.get(to);
   member.links.heartbeats.set(to, member.now);
   const exceeded = last === undefined ? 0 : member.now - last - 2 * interval;

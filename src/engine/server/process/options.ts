@@ -43,12 +43,12 @@ export interface ServerOptions {
 }
 
 /** Virtual µs between ticks. */
-export function tickOf(options: ServerOptions | undefined): number {
+export function tickIntervalOf(options: ServerOptions | undefined): number {
   return options?.heartbeatInterval ?? 100_000;
 }
 
 export function electionTicks(options: ServerOptions | undefined): number {
-  return Math.floor((options?.electionTimeout ?? 1_000_000) / tickOf(options));
+  return Math.floor((options?.electionTimeout ?? 1_000_000) / tickIntervalOf(options));
 }
 
 /** Allowance for the gRPC overhead around a request. etcd: grpcOverheadBytes. */
@@ -67,7 +67,7 @@ export function maxLearners(options: ServerOptions | undefined): number {
   return options?.maxLearners ?? 1;
 }
 
-export function isEnabled(options: ServerOptions | undefined, gate: FeatureGate): boolean {
+export function isFeatureEnabled(options: ServerOptions | undefined, gate: FeatureGate): boolean {
   return options?.featureGates?.includes(gate) ?? false;
 }
 
@@ -75,7 +75,7 @@ const MAX_ELECTION_MS = 50_000;
 
 /** Validates options and returns the first error, or undefined (etcd-io/etcd:server/embed/config.go, Validate). */
 export function optionsError(options: ServerOptions): string | undefined {
-  if (isEnabled(options, 'LeaseCheckpointPersist') && !isEnabled(options, 'LeaseCheckpoint')) {
+  if (isFeatureEnabled(options, 'LeaseCheckpointPersist') && !isFeatureEnabled(options, 'LeaseCheckpoint')) {
     return 'enabling feature gate LeaseCheckpointPersist requires enabling feature gate LeaseCheckpoint';
   }
   const { autoCompaction } = options;
@@ -87,7 +87,7 @@ export function optionsError(options: ServerOptions): string | undefined {
   const isCost = Number.isInteger(bcryptCost) && bcryptCost >= BCRYPT_MIN_COST && bcryptCost <= BCRYPT_MAX_COST;
   if (!isCost) return 'bcrypt-cost is between 4 and 31';
   if (options.authTokenTtl !== undefined && !isPositiveInteger(options.authTokenTtl)) return 'auth-token-ttl is a count of seconds';
-  const [tick, election] = [tickOf(options), options.electionTimeout ?? 1_000_000];
+  const [tick, election] = [tickIntervalOf(options), options.electionTimeout ?? 1_000_000];
   if (!isPositiveInteger(tick) || !isPositiveInteger(election)) return '--heartbeat-interval and --election-timeout must be >0';
   const [tickMs, electionMs] = [tick / 1_000, election / 1_000];
   if (5 * tick > election)

@@ -7,11 +7,11 @@ import { assert, byText, ZERO_ID } from '../../../base/index.ts';
 import type { KvSnapshot } from '../../kv/index.ts';
 import type { ConfState, HardState, Snapshot } from '../../raft/index.ts';
 import type { MemberInfo } from '../api/index.ts';
+import type { DiskRecord } from '../process/input.ts';
 import { membershipOf } from '../stateMachine/membership.ts';
 import type { StateSnapshot } from '../stateMachine/stateSnapshot.ts';
-import type { DiskRecord } from '../process/input.ts';
 import { NO_BUMP, type RestoreOptions } from './restoreOptions.ts';
-import { MOST } from './validateSnapshot.ts';
+import { MAX_RESTORED_REVISION } from './validateSnapshot.ts';
 
 /** The log of a restored member begins in this term. */
 const FIRST_TERM = 1;
@@ -29,7 +29,7 @@ export function restoredRecords(
 ): readonly DiskRecord[] {
   const bump = options.bumpRevision;
   assert(
-    Number.isInteger(bump) && bump >= 0 && saved.kv.revision + bump <= MOST,
+    Number.isInteger(bump) && bump >= 0 && saved.kv.revision + bump <= MAX_RESTORED_REVISION,
     'a revision is raised to one that can be counted',
     { bump },
   );

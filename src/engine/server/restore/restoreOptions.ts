@@ -1,6 +1,6 @@
 /** Parses the revision flags of `etcdutl snapshot restore` (etcd-io/etcd:etcdutl/etcdutl/snapshot_command.go). */
 import { fail, ok, type Result } from '../../../base/index.ts';
-import { MOST } from './validateSnapshot.ts';
+import { MAX_RESTORED_REVISION } from './validateSnapshot.ts';
 
 export interface RestoreOptions {
   /** Added to the snapshot's latest revision; 0 leaves it unchanged. etcdutl: --bump-revision. */
@@ -23,7 +23,7 @@ export function readRestoreOptions(bump: string, markCompacted: boolean, latest:
   const bumpRevision = Number(bump);
   const isInteger = /^\d*$/.test(bump);
   // etcd allows up to 2^63. Here revisions are safe integers, and the store needs headroom for later writes.
-  if (!isInteger || bumpRevision + latest > MOST) {
+  if (!isInteger || bumpRevision + latest > MAX_RESTORED_REVISION) {
     const text = JSON.stringify(bump);
     const reason = isInteger ? 'value out of range' : 'invalid syntax';
     return fail(`invalid argument ${text} for "--bump-revision" flag: strconv.ParseUint: parsing ${text}: ${reason}`);

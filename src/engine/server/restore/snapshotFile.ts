@@ -9,7 +9,7 @@
  */
 import { type Bytes, fail, hexEncode, ok, type Result, sha256, utf8Decode, utf8Encode } from '../../../base/index.ts';
 import type { StateSnapshot } from '../stateMachine/stateSnapshot.ts';
-import { findFlaw } from './validateSnapshot.ts';
+import { findInvalidPath } from './validateSnapshot.ts';
 
 const MAGIC: Bytes = 'etcdscope snapshot 1\n';
 const BODY_AT = MAGIC.length + 4;
@@ -82,6 +82,6 @@ function readState(body: Bytes): Result<StateSnapshot, SnapshotFileError> {
   } catch {
     return fail({ code: 'state', path: '' });
   }
-  const path = findFlaw(state);
+  const path = findInvalidPath(state);
   return path === undefined ? ok(state as StateSnapshot) : fail({ code: 'state', path }); // validated above
 }

@@ -11,16 +11,16 @@ import type { StateSnapshot } from '../stateMachine/stateSnapshot.ts';
 type Validator = (value: unknown, path: string) => string | undefined;
 
 /** @returns the path of the first invalid value, such as `kv.versions[3].kv.key`, or undefined for a valid {@link StateSnapshot} */
-export function findFlaw(state: unknown): string | undefined {
+export function findInvalidPath(state: unknown): string | undefined {
   return STATE(state, '') ?? checkOrder(state as StateSnapshot); // STATE has checked the shape
 }
 
 /** Half of the safe integer range, which leaves the other half for later writes. */
-export const MOST = 2 ** 52;
+export const MAX_RESTORED_REVISION = 2 ** 52;
 
 const text: Validator = (value, path) => (typeof value === 'string' ? undefined : path);
 const flag: Validator = (value, path) => (typeof value === 'boolean' ? undefined : path);
-const count: Validator = between(0, MOST);
+const count: Validator = between(0, MAX_RESTORED_REVISION);
 /** A compact revision; -1 if there has been no compaction. */
 const revision: Validator = (value, path) => (value === -1 ? undefined : count(value, path));
 const bytes: Validator = (value, path) => (typeof value === 'string' && !/[^\0-\xff]/.test(value) ? undefined : path);

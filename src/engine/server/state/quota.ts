@@ -2,11 +2,11 @@
  * Tracks the size of a member's database and enforces the backend quota (etcd-io/etcd:server/storage/quota.go). As in etcd, only
  * defragmentation shrinks the database.
  */
-import { currentRevision, PLAIN_RANGE, range, storedSizeOf, storedSizes } from '../../kv/index.ts';
+import { currentRevision, DEFAULT_RANGE_OPTIONS, range, storedSizeOf, storedSizes } from '../../kv/index.ts';
 import type { TxnOperation, TxnRequest } from '../api/index.ts';
 import type { LoggedRequest } from '../codec/loggedRequests.ts';
-import { addPairs, fileSize, keepPairs, usedSize, writeFile } from '../stateMachine/databaseSize.ts';
 import { observe } from '../localState/labelledMetrics.ts';
+import { addPairs, compactDatabaseFile, createDatabaseFile, fileSize, usedSize } from '../stateMachine/databaseSize.ts';
 import type { Member } from './state.ts';
 
 /** etcd: DefaultQuotaBytes, 2 GiB. */
@@ -36,12 +36,12 @@ export function growFile({ kv, disk }: Member): void {
 
 /** Frees the pages of compacted revisions. The file keeps its size. */
 export function freePages({ kv, disk }: Member): void {
-  disk.file = keepPairs(disk.file, storedSizes(kv, 0));
+  disk.file = compactDatabaseFile(disk.file, storedSizes(kv, 0));
 }
 
 /** Rewrites the file without its free pages. */
 export function defragment({ kv, disk }: Member): void {
-  disk.file = writeFile(storedSizes(kv, 0));
+  disk.file = createDatabaseFile(storedSizes(kv, 0));
   disk.fileRevision = currentRevision(kv);
 }
 
@@ -60,13 +60,13 @@ export function tickBackend({ meters, appliedIndex }: Member): void {
 }
 
 /** Whether a request fits within the quota. One that adds no data always fits. */
-export function hasRoom(member: Member, request: LoggedRequest): boolean {
-  const cost = costOf(request);
+export function fitsQuota(member: Member, request: LoggedRequest): boolean {
+  const cost = quotaCostOf(request);
   return cost === 0 || databaseBytes(member) + cost < quotaOf(member);
 }
 
 /** Exclusive limits on the size in bytes (key plus value) of one more put. */
-export interface PutRoom {
+export interface PutHeadroom {
   readonly room: number;
   /** The limit after a defragmentation. */
   readonly defragmented: number;
@@ -75,20 +75,20 @@ export interface PutRoom {
 }
 
 /** Computes the limits by scanning the whole store. */
-export function roomForPut(member: Member): PutRoom {
+export function putHeadroom(member: Member): PutHeadroom {
   const { kv } = member;
-  const newest = range(kv, { ...PLAIN_RANGE, key: '\0', rangeEnd: '\0' });
+  const newest = range(kv, { ...DEFAULT_RANGE_OPTIONS, key: '\0', rangeEnd: '\0' });
   const kept = newest.ok ? newest.value.kvs.map((pair) => storedSizeOf({ kv: pair })) : [];
   const headroomAt = (size: number) => quotaOf(member) - PUT_OVERHEAD - size;
   return {
     room: headroomAt(databaseBytes(member)),
-    defragmented: headroomAt(fileSize(writeFile(storedSizes(kv, 0)))),
-    compacted: headroomAt(fileSize(writeFile(kept))),
+    defragmented: headroomAt(fileSize(createDatabaseFile(storedSizes(kv, 0)))),
+    compacted: headroomAt(fileSize(createDatabaseFile(kept))),
   };
 }
 
 /** Bytes charged to the quota for a request. A transaction is charged for its larger branch. */
-export function costOf(request: LoggedRequest): number {
+export function quotaCostOf(request: LoggedRequest): number {
   switch (request.type) {
     case 'put':
       return PUT_OVERHEAD + request.key.length + request.value.length;
@@ -103,6 +103,9 @@ export function costOf(request: LoggedRequest): number {
 
 function costOfTxn({ success, failure }: TxnRequest): number {
   const costOfAll = (operations: readonly TxnOperation[]) =>
-    operations.reduce((sum, operation) => sum + (operation.type === 'put' || operation.type === 'txn' ? costOf(operation) : 0), 0);
+    operations.reduce(
+      (sum, operation) => sum + (operation.type === 'put' || operation.type === 'txn' ? quotaCostOf(operation) : 0),
+      0,
+    );
   return Math.max(costOfAll(success), costOfAll(failure));
 }

@@ -12,6 +12,6 @@ export function nextRequestId(member: Member): Id64 {
 }
 
 /** Whether this member generated the id, before or after a restart. Also true if another member's id has the same low 16 bits. */
-export function isOwnId(member: Member, requestId: Id64): boolean {
+export function isLocalRequestId(member: Member, requestId: Id64): boolean {
   return requestId.slice(0, 4) === member.config.id.slice(12);
 }

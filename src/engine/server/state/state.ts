@@ -1,6 +1,6 @@
 /**
  * The state of one member, with cloning and digests: its Raft node, its state machine, and plain data grouped by feature
- * (`../parts/`). Add a new field to its group and to that group's `create…` function. Clones and digests then include it: mutable
+ * (`../localState/`). Add a new field to its group and to that group's `create…` function. Clones and digests then include it: mutable
  * state that a clone would share does not compile, and the digest omits only what it names.
  */
 import { digestOf } from '../../../base/index.ts';
@@ -18,23 +18,23 @@ import {
   storageLastIndex,
   type Term,
 } from '../../raft/index.ts';
-import { type StateMachine, stateView } from '../stateMachine/stateMachine.ts';
-import { cloneLeases } from '../stateMachine/leases.ts';
 import type { Calls } from '../localState/calls.ts';
-import type { Changes } from '../localState/clusterChanges.ts';
 import type { Clock } from '../localState/clock.ts';
-import type { Compaction } from '../localState/compaction.ts';
 import { copyFlat, copyWith } from '../localState/clone.ts';
+import type { ClusterChanges } from '../localState/clusterChanges.ts';
+import type { Compaction } from '../localState/compaction.ts';
 import type { Counters } from '../localState/counters.ts';
 import type { Disk } from '../localState/disk.ts';
-import type { Lessor } from '../localState/lessor.ts';
-import type { Links } from '../localState/peerConnections.ts';
-import type { Logins } from '../localState/logins.ts';
 import { cloneMeters, type Meters } from '../localState/labelledMetrics.ts';
+import type { Lessor } from '../localState/lessor.ts';
+import type { Logins } from '../localState/logins.ts';
+import type { Links } from '../localState/peerConnections.ts';
 import type { Reads } from '../localState/reads.ts';
 import type { Writes } from '../localState/writes.ts';
 import type { MemberConfig } from '../process/config.ts';
 import type { MemberOutput } from '../process/input.ts';
+import { cloneLeases } from '../stateMachine/leases.ts';
+import { type StateMachine, stateView } from '../stateMachine/stateMachine.ts';
 
 export interface Member extends StateMachine {
   readonly config: MemberConfig;
@@ -57,7 +57,7 @@ export interface Member extends StateMachine {
   readonly reads: Reads;
   readonly logins: Logins;
   readonly lessor: Lessor;
-  readonly changes: Changes;
+  readonly changes: ClusterChanges;
   readonly compaction: Compaction;
   counters: Counters;
   readonly meters: Meters;

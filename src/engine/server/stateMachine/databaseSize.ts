@@ -47,7 +47,7 @@ export function usedSize({ pages, free }: DatabaseFile): number {
 }
 
 /** The layout of a file written in one transaction. @param sizes the stored size of each pair in bytes, in order */
-export function writeFile(sizes: readonly number[]): DatabaseFile {
+export function createDatabaseFile(sizes: readonly number[]): DatabaseFile {
   return addPairs(EMPTY_FILE, sizes);
 }
 
@@ -70,8 +70,8 @@ export function addPairs(file: DatabaseFile, sizes: readonly number[]): Database
 }
 
 /** The layout after a compaction. Freed pages are treated as one contiguous run. @param sizes the sizes of the remaining pairs */
-export function keepPairs(file: DatabaseFile, sizes: readonly number[]): DatabaseFile {
-  const kept = writeFile(sizes);
+export function compactDatabaseFile(file: DatabaseFile, sizes: readonly number[]): DatabaseFile {
+  const kept = createDatabaseFile(sizes);
   if (file.pages <= kept.pages) return kept;
   return { ...kept, pages: file.pages, free: [file.pages - kept.pages] };
 }

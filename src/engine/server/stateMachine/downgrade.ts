@@ -12,7 +12,7 @@ const IDENTIFIERS = '(?:[0-9A-Za-z-]+(?:\\.[0-9A-Za-z-]+)*)?';
 const VERSION = new RegExp(`^(\\d+)\\.(\\d+)(?:\\.\\d+(?:-${IDENTIFIERS})?(?:\\+${IDENTIFIERS})?)?$`);
 
 /** Validates the format of the version in a request. */
-export function downgradeFault({ action, version }: DowngradeRequest): ApiErrorCode | undefined {
+export function validateDowngradeRequest({ action, version }: DowngradeRequest): ApiErrorCode | undefined {
   return action === 'cancel' || VERSION.test(version) ? undefined : 'downgradeVersionFormat';
 }
 

@@ -41,6 +41,6 @@ const INTERNAL_MESSAGES: Readonly<Partial<Record<ApiErrorCode, string>>> = {
 };
 
 /** The text for the `error` field of a log line. */
-export function internalText(code: ApiErrorCode): string {
+export function internalErrorText(code: ApiErrorCode): string {
   return INTERNAL_MESSAGES[code] ?? describeApiError({ code }).text;
 }

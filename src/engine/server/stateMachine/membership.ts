@@ -7,7 +7,7 @@ import type { ConfChangeV1 } from '../../raft/index.ts';
 import type { ApiErrorCode } from '../api/errors.ts';
 import type { MemberInfo } from '../api/index.ts';
 import { firstEightBytes } from './identity.ts';
-import { internalText } from './internalErrorText.ts';
+import { internalErrorText } from './internalErrorText.ts';
 
 export interface Membership {
   /** Sorted by id. */
@@ -68,7 +68,7 @@ export function decodeMemberContext(context: Bytes | undefined): MemberContext {
  *
  * @returns the reason to reject the change, or undefined if it is valid
  */
-export function changeRefusal(
+export function validateMembershipChange(
   membership: Membership,
   change: ConfChangeV1,
   context: MemberContext,
@@ -97,9 +97,9 @@ export function changeRefusal(
 }
 
 /** The text that etcd logs for a rejected change. */
-export function changeRefusalText(membership: Membership, id: Id64, code: ApiErrorCode): string {
+export function membershipErrorText(membership: Membership, id: Id64, code: ApiErrorCode): string {
   const isRemoved = code === 'memberNotFound' && membership.removed.includes(id);
-  return isRemoved ? 'membership: ID removed' : internalText(code);
+  return isRemoved ? 'membership: ID removed' : internalErrorText(code);
 }
 
 /** Returns the membership after a valid change. */

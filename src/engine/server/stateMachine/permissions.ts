@@ -10,7 +10,7 @@ import { type AuthState, findRole, findUser, ROOT } from './auth.ts';
 import { keysOfLease, type Leases } from './leases.ts';
 
 /** The state that permission checks read. */
-export interface Rights {
+export interface PermissionState {
   readonly auth: AuthState;
   readonly leases: Leases;
 }
@@ -49,18 +49,22 @@ export function checkRange(
 }
 
 /** Requires write permission on all keys of a lease, because renewing it keeps them alive. */
-export function checkLeaseWrite(state: Rights, info: AuthInfo, lease: PutRequest['lease']): ApiErrorCode | undefined {
+export function checkLeaseWrite(state: PermissionState, info: AuthInfo, lease: PutRequest['lease']): ApiErrorCode | undefined {
   return checkUser(state.auth, info) ?? checkLeaseKeys(state, info, lease);
 }
 
 /** Requires read permission on all keys of the given leases. */
-export function checkLeaseRead(state: Rights, info: AuthInfo, leases: readonly PutRequest['lease'][]): ApiErrorCode | undefined {
+export function checkLeaseRead(
+  state: PermissionState,
+  info: AuthInfo,
+  leases: readonly PutRequest['lease'][],
+): ApiErrorCode | undefined {
   const keys = leases.flatMap((lease) => keysOfLease(state.leases, lease));
   return checkUser(state.auth, info) ?? firstError(keys, (key) => checkRange(state.auth, info, 'read', key, ''));
 }
 
 /** Checks the permissions for a logged request at apply time, so the result is the same on every member. */
-export function checkLogged(state: Rights, info: AuthInfo, request: LoggedRequest): ApiErrorCode | undefined {
+export function checkLoggedRequest(state: PermissionState, info: AuthInfo, request: LoggedRequest): ApiErrorCode | undefined {
   const { auth } = state;
   if (!auth.isEnabled) return undefined;
   switch (request.type) {
@@ -95,7 +99,7 @@ export function needsAdmin({ type }: LoggedRequest): boolean {
 }
 
 /** Requires the permissions for the conditions and for both branches, whichever is taken. */
-export function checkTxn(state: Rights, info: AuthInfo, txn: TxnRequest): ApiErrorCode | undefined {
+export function checkTxn(state: PermissionState, info: AuthInfo, txn: TxnRequest): ApiErrorCode | undefined {
   const { auth } = state;
   return (
     firstError(txn.compare, ({ key, rangeEnd }: Compare) => checkRange(auth, info, 'read', key, rangeEnd)) ??
@@ -104,7 +108,7 @@ export function checkTxn(state: Rights, info: AuthInfo, txn: TxnRequest): ApiErr
   );
 }
 
-function checkOperation(state: Rights, info: AuthInfo, operation: TxnOperation): ApiErrorCode | undefined {
+function checkOperation(state: PermissionState, info: AuthInfo, operation: TxnOperation): ApiErrorCode | undefined {
   const { auth } = state;
   switch (operation.type) {
     case 'range':
@@ -124,7 +128,7 @@ function checkOperation(state: Rights, info: AuthInfo, operation: TxnOperation):
   }
 }
 
-function checkPut(state: Rights, info: AuthInfo, { key, lease, prevKv }: PutRequest): ApiErrorCode | undefined {
+function checkPut(state: PermissionState, info: AuthInfo, { key, lease, prevKv }: PutRequest): ApiErrorCode | undefined {
   const { auth } = state;
   return (
     checkRange(auth, info, 'write', key, '') ??
@@ -135,7 +139,7 @@ function checkPut(state: Rights, info: AuthInfo, { key, lease, prevKv }: PutRequ
 }
 
 /** Root passes even with an old auth revision, because expired leases are revoked as root. */
-function checkLeaseKeys({ auth, leases }: Rights, info: AuthInfo, lease: PutRequest['lease']): ApiErrorCode | undefined {
+function checkLeaseKeys({ auth, leases }: PermissionState, info: AuthInfo, lease: PutRequest['lease']): ApiErrorCode | undefined {
   if (isRoot(auth, info.user)) return undefined;
   return firstError(keysOfLease(leases, lease), (key) => checkRange(auth, info, 'write', key, ''));
 }

@@ -1,11 +1,11 @@
 /** Captures and installs the state machine's contents, for snapshots on disk and snapshots sent to lagging followers. */
 import { installSnapshot, type KvSnapshot, snapshotKv, storedSizeOf } from '../../kv/index.ts';
 import type { AlarmMember } from '../api/index.ts';
-import type { StateMachine } from './stateMachine.ts';
 import type { AuthState } from './auth.ts';
 import { databaseSize } from './databaseSize.ts';
 import { restoreLeases, type StoredLease, storeLeases } from './leases.ts';
 import type { Membership } from './membership.ts';
+import type { StateMachine } from './stateMachine.ts';
 
 /** The applied state of a member: plain data that can be sent. Its key-values are shared with the store. */
 export interface StateSnapshot {
@@ -19,7 +19,7 @@ export interface StateSnapshot {
 }
 
 /** Captures the current applied state in O(versions). */
-export function takeState(machine: StateMachine): StateSnapshot {
+export function captureState(machine: StateMachine): StateSnapshot {
   const { membership, auth, alarms, downgrade } = machine;
   return { kv: snapshotKv(machine.kv), membership, leases: storeLeases(machine.leases), auth, alarms, downgrade };
 }

@@ -5,26 +5,26 @@
 import { ZERO_ID } from '../../../base/index.ts';
 import type { ApiErrorCode } from '../api/errors.ts';
 import { HEALTH_CHECKS, type HealthRequest } from '../api/index.ts';
-import { wantsDebug, writeServerLine } from '../logging/logger.ts';
-import { internalText } from '../stateMachine/internalErrorText.ts';
 import { countRange } from '../localState/counters.ts';
 import { addCount, setCount } from '../localState/labelledMetrics.ts';
+import { isDebugEnabled, writeServerLine } from '../logging/logger.ts';
 import type { CallId } from '../process/input.ts';
 import { headerOf } from '../state/header.ts';
 import type { Member } from '../state/state.ts';
+import { internalErrorText } from '../stateMachine/internalErrorText.ts';
 import { describeAlarm } from './maintenance.ts';
 
 type CheckedPage = keyof typeof HEALTH_CHECKS;
 type Check = (typeof HEALTH_CHECKS)[CheckedPage][number];
 
 /** Whether the request needs a linearizable read. `/health` skips it if an alarm or a missing leader already fails the check. */
-export function healthWantsRead(member: Member, request: HealthRequest): boolean {
+export function healthNeedsRead(member: Member, request: HealthRequest): boolean {
   if (request.page === 'health') return !request.serializable && failureBeforeRead(member, request, false) === undefined;
   return checksOf(request).includes('linearizable_read');
 }
 
 /** Sends the health response. @param failure the error of the linearizable read, if one was made and failed */
-export function endHealth(member: Member, call: CallId, request: HealthRequest, failure: ApiErrorCode | undefined): void {
+export function answerHealth(member: Member, call: CallId, request: HealthRequest, failure: ApiErrorCode | undefined): void {
   const { isHealthy, reason } =
     request.page === 'health' ? evaluateHealth(member, request, failure) : evaluateChecks(member, request.page, request, failure);
   member.outputs.push({ type: 'answer', call, response: { type: 'health', header: headerOf(member), isHealthy, reason } });
@@ -38,8 +38,8 @@ interface HealthResult {
 function evaluateHealth(member: Member, request: HealthRequest, failure: ApiErrorCode | undefined): HealthResult {
   let reason = failure === undefined ? failureBeforeRead(member, request, true) : undefined;
   if (failure !== undefined) {
-    reason = `RANGE ERROR:${internalText(failure)}`;
-    writeServerLine(member, 'warn', 'serving /health false; Range fails', [['error', internalText(failure)]]);
+    reason = `RANGE ERROR:${internalErrorText(failure)}`;
+    writeServerLine(member, 'warn', 'serving /health false; Range fails', [['error', internalErrorText(failure)]]);
   }
   if (reason === undefined) {
     countRange(member, true);
@@ -90,7 +90,7 @@ function evaluateChecks(
   }
   const path = ['path', request.part === undefined ? `/${page}` : `/${page}/${request.part}`] as const;
   if (!isHealthy) writeServerLine(member, 'error', 'Health check error', [path, ['reason', reason], ['status-code', 503]]);
-  else if (wantsDebug(member))
+  else if (isDebugEnabled(member))
     writeServerLine(member, 'debug', 'Health check OK', [path, ['reason', reason], ['status-code', 200]]);
   const unknown = request.excluded.filter((name) => !(HEALTH_CHECKS[page] as readonly string[]).includes(name));
   if (unknown.length > 0 && request.part === undefined) {
@@ -115,7 +115,7 @@ function runCheck(member: Member, name: Check, failure: ApiErrorCode | undefined
       return undefined; // a running member can always read its own store
     case 'linearizable_read':
       if (failure === undefined) countRange(member, true);
-      return failure === undefined ? undefined : internalText(failure);
+      return failure === undefined ? undefined : internalErrorText(failure);
     case 'non_learner':
       return member.raft.isLearner ? 'not supported for learner' : undefined;
   }

@@ -6,16 +6,16 @@ import { digestOf, formatDecimal, goSize, ZERO_ID } from '../../../base/index.ts
 import { hashKv, kvState } from '../../kv/index.ts';
 import type { AlarmMember, SnapshotRequest, StatusResponse } from '../api/index.ts';
 import { OLD_STORAGE_VERSION, STORAGE_VERSION } from '../codec/versions.ts';
-import { sizeFields, writeServerLine } from '../logging/logger.ts';
-import { writeDbLines, writeServing } from '../logging/startupLog.ts';
-import { takeState } from '../stateMachine/stateSnapshot.ts';
 import { observe } from '../localState/labelledMetrics.ts';
+import { sizeFields, writeServerLine } from '../logging/logger.ts';
+import { logBboltOpened, logGrpcServing } from '../logging/startupLog.ts';
 import type { CallId } from '../process/input.ts';
 import type { LineField } from '../process/serverLine.ts';
 import { encodeSnapshotFile, HASH_SIZE } from '../restore/snapshotFile.ts';
 import { headerOf, NO_HEADER } from '../state/header.ts';
 import { bytesInUse, databaseBytes, defragment, quotaOf } from '../state/quota.ts';
 import type { Member } from '../state/state.ts';
+import { captureState } from '../stateMachine/stateSnapshot.ts';
 
 /** The etcd version that members report. */
 const VERSION = '3.6.14';
@@ -79,7 +79,7 @@ export function answerDefragment(member: Member, call: CallId): void {
     ...sizeFields('current-db-size-in-use', inUse),
   ]);
   defragment(member);
-  writeDbLines(member);
+  logBboltOpened(member);
   writeServerLine(member, 'info', 'finished defragmenting directory', [
     path,
     ['current-db-size-bytes-diff', databaseBytes(member) - fileSize],
@@ -89,13 +89,13 @@ export function answerDefragment(member: Member, call: CallId): void {
     ['took', '0s'],
   ]);
   writeServerLine(member, 'info', 'finished defragment');
-  writeServing(member);
+  logGrpcServing(member);
   member.outputs.push({ type: 'answer', call, response: { type: 'defragment', header: NO_HEADER } });
 }
 
 /** Streams this member's state as a snapshot file, in chunks. */
 export function beginSnapshot(member: Member, call: CallId, { isWhole }: SnapshotRequest): void {
-  const file = encodeSnapshotFile(takeState(member), isWhole);
+  const file = encodeSnapshotFile(captureState(member), isWhole);
   const size = file.length - HASH_SIZE;
   const sizes: LineField[] = [
     ['total-bytes', size],

@@ -3,13 +3,13 @@
  * server/storage/mvcc/metrics.go).
  */
 import { formatHex, ZERO_ID } from '../../../base/index.ts';
-import { compactRevision, currentRevision, PLAIN_RANGE, range, slowWatcherCount } from '../../kv/index.ts';
+import { compactRevision, currentRevision, DEFAULT_RANGE_OPTIONS, range, slowWatcherCount } from '../../kv/index.ts';
 import { status, statusJson } from '../../raft/index.ts';
 import type { HistogramSample, InspectResponse, MetricSample } from '../api/index.ts';
-import { commandLineOf } from '../logging/startupLog.ts';
 import { boundsOf, type Histogram, type Labels } from '../localState/labelledMetrics.ts';
+import { commandLineOf } from '../logging/startupLog.ts';
 import { linkLabels } from '../peers/peers.ts';
-import { type FeatureGate, isEnabled } from '../process/options.ts';
+import { type FeatureGate, isFeatureEnabled } from '../process/options.ts';
 import { headerOf } from '../state/header.ts';
 import { bytesInUse, DEFAULT_QUOTA, databaseBytes } from '../state/quota.ts';
 import type { Member } from '../state/state.ts';
@@ -72,7 +72,7 @@ function metricsOf(member: Member): MetricSample[] {
 }
 
 function keyCount({ kv }: Member): number {
-  const all = range(kv, { ...PLAIN_RANGE, key: '\0', rangeEnd: '\0', countOnly: true });
+  const all = range(kv, { ...DEFAULT_RANGE_OPTIONS, key: '\0', rangeEnd: '\0', countOnly: true });
   return all.ok ? all.value.count : 0;
 }
 
@@ -106,7 +106,7 @@ function features({ config }: Member): MetricSample[] {
       ['name', name],
       ['stage', stage],
     ];
-    const value = isDefault || isEnabled(config.options, name as FeatureGate) ? 1 : 0; // unsupported gates are never in the options
+    const value = isDefault || isFeatureEnabled(config.options, name as FeatureGate) ? 1 : 0; // unsupported gates are never in the options
     return { name: 'etcd_server_feature_enabled', labels, value };
   });
 }

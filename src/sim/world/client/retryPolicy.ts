@@ -8,7 +8,7 @@ export function isUnary({ type }: ApiRequest): boolean {
 }
 
 /** Whether a call continues on another member after a lost connection: watches and repeatable requests do. */
-export function isResumed(request: ApiRequest): boolean {
+export function isResumable(request: ApiRequest): boolean {
   return request.type === 'watch' || isRepeatable(request);
 }
 
@@ -16,13 +16,13 @@ export function isResumed(request: ApiRequest): boolean {
  * Repeatable requests are retried on `Unavailable`. Any request is retried if the member's own deadline expired, or if it reached a
  * learner and there are other endpoints. etcd: isSafeRetry.
  */
-export function isRepeated({ request, endpoints }: CallSpec, error: ApiError): boolean {
+export function isSafeRetry({ request, endpoints }: CallSpec, error: ApiError): boolean {
   if (error.code === 'learnerNotSupported') return isUnary(request) && endpoints.length > 1;
   return error.code === 'deadlineExceeded' || (isRepeatable(request) && describeApiError(error).grpc === 'Unavailable');
 }
 
 /** The token is unknown, has expired, or predates a change of users or roles. etcd: shouldRefreshToken. */
-export function isStale({ code }: ApiError): boolean {
+export function shouldRefreshToken({ code }: ApiError): boolean {
   return code === 'invalidAuthToken' || code === 'authRevisionOld' || code === 'userEmpty';
 }
 

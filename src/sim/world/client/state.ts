@@ -126,14 +126,14 @@ export function callsAt(client: Client, member: number): readonly CallAt[] {
 }
 
 /** A watch stream as its client knows it. */
-export interface WatchCallOf {
+export interface ClientWatch {
   readonly call: number;
   /** The revision to resume from after a lost connection; 0 = not created yet. */
   readonly nextRevision: number;
 }
 
 /** The client's open watches at any member, sorted by call number. */
-export function watchesOf(client: Client): readonly WatchCallOf[] {
+export function watchesOf(client: Client): readonly ClientWatch[] {
   const open = [...client.calls.values()].filter(({ spec }) => spec.request.type === 'watch');
   return open.map(({ spec, nextRevision }) => ({ call: spec.call, nextRevision })).sort((a, b) => a.call - b.call);
 }

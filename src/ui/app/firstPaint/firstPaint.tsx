@@ -3,42 +3,42 @@
  * components without React. `src/ui/app/mount.tsx` replaces it with the app.
  */
 
-import { startEarly } from '../../../workers/index.ts';
-import app from '../App.module.css';
-import { readAddress } from '../urlParams.ts';
-import { termHue } from '../../core/theme/termHue.ts';
-import { wearSizes, wearTheme } from '../../core/theme/applyTheme.ts';
-import { PHONE } from '../../core/theme/mediaQueries.ts';
+import { prestartBus } from '../../../workers/index.ts';
+import { browserStorage, readStoredSettings } from '../../core/stores/settings.ts';
+import { applyRegionSizes, applyTheme } from '../../core/theme/applyTheme.ts';
 import { createTokens } from '../../core/theme/cssTokens.ts';
-import { givenTo } from '../initialRunSource.ts';
-import phone from '../../regions/phone/PhoneBars.module.css';
+import { PHONE } from '../../core/theme/mediaQueries.ts';
+import { termHue } from '../../core/theme/termHue.ts';
+import headline from '../../regions/headline/Headline.module.css';
 import rail from '../../regions/panels/sidebar/PanelRail.module.css';
 import side from '../../regions/panels/sidebar/Sidebar.module.css';
-import { layoutStage, linkSegment, memberPairs, placeOf, type StageLayout } from '../../regions/stage/geometry/layout.ts';
-import { Body } from '../../regions/stage/members/MemberShape.tsx';
+import phone from '../../regions/phone/PhoneBars.module.css';
+import { layoutStage, linkSegment, memberPairs, positionOf, type StageLayout } from '../../regions/stage/geometry/layout.ts';
 import { Crown, Name } from '../../regions/stage/members/CrownAndName.tsx';
-import { Line, lengthOf, ontoLink } from '../../regions/stage/members/LinkLine.tsx';
-import link from '../../regions/stage/members/PeerLink.module.css';
+import { LinkLine, lengthOf, linkTransform } from '../../regions/stage/members/LinkLine.tsx';
 import member from '../../regions/stage/members/MemberNode.module.css';
+import { MemberShape } from '../../regions/stage/members/MemberShape.tsx';
 import type { MemberView } from '../../regions/stage/members/memberView.ts';
+import link from '../../regions/stage/members/PeerLink.module.css';
 import stage from '../../regions/stage/Stage.module.css';
-import headline from '../../regions/headline/Headline.module.css';
-import { browserShelf, readKept } from '../../core/stores/settings.ts';
 import timeline from '../../regions/timeline/TimelineBar.module.css';
 import topbar from '../../regions/topbar/TopBar.module.css';
-import { FIRST, OTHER } from './prebuiltMemberViews.ts';
+import app from '../App.module.css';
+import { initialRunSource } from '../initialRunSource.ts';
+import { readUrlParams } from '../urlParams.ts';
+import { BLANK_RUN_VIEW, DEFAULT_RUN_VIEW } from './prebuiltMemberViews.ts';
 
 /** A non-breaking space, which gives an empty element the height of one line. */
 const BLANK_LINE = '\u00a0';
 
 /** Skipped if `public/begin.js` has shown an error, and for the presenter notes and the live page. */
-const { notes, isLive } = readAddress(window.location.search);
+const { notes, isLive } = readUrlParams(window.location.search);
 if (document.getElementById('root')?.firstChild === null && notes === undefined && !isLive) {
   try {
     const shown = predictCluster();
     const { worker } = document.currentScript?.dataset ?? {};
     draw(document.documentElement, shown);
-    if (worker !== undefined) startEarly(worker);
+    if (worker !== undefined) prestartBus(worker);
   } catch (error) {
     // The app still loads without the first paint.
     console.warn('etcdscope: no first picture', error);
@@ -52,18 +52,18 @@ interface InitialCluster {
 }
 
 function predictCluster(): InitialCluster {
-  const { seed, quotaBytes = 0 } = readAddress(window.location.search);
+  const { seed, quotaBytes = 0 } = readUrlParams(window.location.search);
   // The number of members in a saved or shared run is not known yet.
-  if (givenTo(window.location, seed === undefined) !== undefined) return { members: [], isDefaultRun: false };
-  const isDefaultRun = (seed ?? FIRST.seed) === FIRST.seed && quotaBytes === 0;
-  return { members: (isDefaultRun ? FIRST : OTHER).members, isDefaultRun };
+  if (initialRunSource(window.location, seed === undefined) !== undefined) return { members: [], isDefaultRun: false };
+  const isDefaultRun = (seed ?? DEFAULT_RUN_VIEW.seed) === DEFAULT_RUN_VIEW.seed && quotaBytes === 0;
+  return { members: (isDefaultRun ? DEFAULT_RUN_VIEW : BLANK_RUN_VIEW).members, isDefaultRun };
 }
 
 function draw(root: HTMLElement, { members, isDefaultRun }: InitialCluster): void {
-  const { theme = 'system', hall = false, sizes = {} } = readKept(browserShelf());
+  const { theme = 'system', hall = false, sizes = {} } = readStoredSettings(browserStorage());
   const tokens = createTokens(root);
-  wearTheme(root, { theme, hall }, tokens);
-  wearSizes(root, sizes);
+  applyTheme(root, { theme, hall }, tokens);
+  applyRegionSizes(root, sizes);
 
   const placeholder = document.createElement('div');
   placeholder.id = 'opening';
@@ -155,8 +155,8 @@ function Cluster({ members, layout }: { readonly members: readonly MemberView[];
           const segment = linkSegment(layout, a, b);
           return (
             <g key={`${a}-${b}`} className={link.link} data-leads={leads(a) || leads(b)}>
-              <g transform={ontoLink(segment)}>
-                <Line cut="none" walled={false} length={lengthOf(segment)} offered={false} />
+              <g transform={linkTransform(segment)}>
+                <LinkLine cut="none" walled={false} length={lengthOf(segment)} offered={false} />
               </g>
             </g>
           );
@@ -164,7 +164,7 @@ function Cluster({ members, layout }: { readonly members: readonly MemberView[];
       </g>
       <g>
         {members.map((view) => {
-          const { x, y } = placeOf(layout, view.ordinal);
+          const { x, y } = positionOf(layout, view.ordinal);
           return (
             <g
               key={view.ordinal}
@@ -178,7 +178,7 @@ function Cluster({ members, layout }: { readonly members: readonly MemberView[];
             >
               <circle className={member.clear} r={layout.small ? layout.radius + 4 : layout.outer + 6} />
               {leads(view.ordinal) && <Crown view={view} layout={layout} />}
-              <Body view={view} layout={layout} />
+              <MemberShape view={view} layout={layout} />
               <Name view={view} layout={layout} />
             </g>
           );

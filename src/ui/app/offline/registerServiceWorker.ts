@@ -1,8 +1,8 @@
 /** Registers the service worker for offline use. An update is offered in a toast and installed only if the user accepts. */
-import type { House } from '../../core/appContext.tsx';
+import type { AppServices } from '../../core/appContext.tsx';
 
 /** Does nothing where service workers are unavailable: outside a secure context, or in some private windows. */
-export async function keepPage(app: House): Promise<void> {
+export async function registerServiceWorker(app: AppServices): Promise<void> {
   const { serviceWorker } = navigator as { readonly serviceWorker?: ServiceWorkerContainer };
   if (serviceWorker === undefined) return;
   // Registration fails offline or when forbidden, and some blockers make it resolve to undefined.
@@ -18,7 +18,7 @@ export async function keepPage(app: House): Promise<void> {
       waiting.postMessage('begin');
     };
     app.toasts.getState().show({
-      say: (messages) => messages.kept.newVersion,
+      text: (messages) => messages.kept.newVersion,
       undo: activate,
       button: (messages) => messages.kept.takeVersion,
       tone: 'done',

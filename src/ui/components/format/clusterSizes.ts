@@ -1,2 +1,2 @@
 /** The cluster sizes that the page offers for a new cluster. */
-export const SIZES: readonly number[] = [1, 3, 5, 7, 9];
+export const CLUSTER_SIZES: readonly number[] = [1, 3, 5, 7, 9];

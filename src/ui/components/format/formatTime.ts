@@ -8,7 +8,7 @@ export function formatClock(time: number): string {
 }
 
 /** Formats virtual seconds per real second as 1/50, 1/2, 1 or 10. Large divisors, seen while easing, get two significant digits. */
-export function formatFactor(factor: number): string {
+export function formatSpeed(factor: number): string {
   if (!(factor > 0)) return '0';
   if (factor >= 1) return String(Math.round(factor));
   const slower = 1 / factor;

@@ -1,18 +1,18 @@
 /** Renders the whole glossary by section, for the help dialog. */
 import { useSettings } from '../../core/hooks.ts';
-import { sectionsIn } from './glossary.ts';
 import styles from './GlossaryList.module.css';
+import { glossarySections } from './glossary.ts';
 
-export function WordList() {
+export function GlossaryList() {
   const language = useSettings((settings) => settings.language);
-  return sectionsIn(language).map(({ title, terms }) => (
+  return glossarySections(language).map(({ title, terms }) => (
     <section key={title}>
       <h4 className={styles.title}>{title}</h4>
       <dl className={styles.terms}>
         {terms.map((term) => (
           <div key={term.title}>
             <dt>{term.title}</dt>
-            <dd>{term.meaning}</dd>
+            <dd>{term.definition}</dd>
           </div>
         ))}
       </dl>

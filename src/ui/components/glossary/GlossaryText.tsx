@@ -2,17 +2,17 @@
 import { type ReactNode, useEffect, useId, useLayoutEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import type { Language } from '../../../i18n/index.ts';
-import { behindPicture } from '../../core/lazy/afterFirstPaint.ts';
 import { useSettings } from '../../core/hooks.ts';
+import { afterFirstPaint } from '../../core/lazy/afterFirstPaint.ts';
 import styles from './GlossaryText.module.css';
-import type { Bound, Term } from './glossary.ts';
+import type { GlossaryTerm, PunctuatedSegment } from './glossary.ts';
 
-type Find = (text: string) => readonly Bound[];
+type Find = (text: string) => readonly PunctuatedSegment[];
 
 /** Cached per language, so that later texts get their terms on the first render. */
 const finders = new Map<Language, Find>();
 
-export function Glossed({ children: text }: { readonly children: string }): ReactNode {
+export function GlossaryText({ children: text }: { readonly children: string }): ReactNode {
   const find = useFinder();
   if (find === undefined) return text;
   return find(text).map(({ text, term, before, after }) =>
@@ -35,12 +35,12 @@ function useFinder(): Find | undefined {
   useEffect(() => {
     if (isLoaded) return;
     let isCurrent = true;
-    behindPicture()
+    afterFirstPaint()
       .then(() => import('./glossary.ts'))
       .then(
-        ({ bound, createFinder }) => {
-          const find = createFinder(language);
-          if (!finders.has(language)) finders.set(language, (text) => bound(find(text)));
+        ({ attachPunctuation, createTermFinder }) => {
+          const find = createTermFinder(language);
+          if (!finders.has(language)) finders.set(language, (text) => attachPunctuation(find(text)));
           if (isCurrent) setLoaded(language);
         },
         () => undefined, // the text is still readable without the glossary
@@ -52,7 +52,7 @@ function useFinder(): Find | undefined {
   return finders.get(language);
 }
 
-function TermButton({ text, term }: { readonly text: string; readonly term: Term }) {
+function TermButton({ text, term }: { readonly text: string; readonly term: GlossaryTerm }) {
   const id = useId();
   const button = useRef<HTMLButtonElement>(null);
   const [isOpen, setOpen] = useState(false);
@@ -102,7 +102,15 @@ function TermButton({ text, term }: { readonly text: string; readonly term: Term
 
 const VIEWPORT_MARGIN = 8;
 
-function DefinitionTooltip({ id, term, beside }: { readonly id: string; readonly term: Term; readonly beside: HTMLElement }) {
+function DefinitionTooltip({
+  id,
+  term,
+  beside,
+}: {
+  readonly id: string;
+  readonly term: GlossaryTerm;
+  readonly beside: HTMLElement;
+}) {
   const tooltip = useRef<HTMLParagraphElement>(null);
   useLayoutEffect(() => {
     const { current } = tooltip;
@@ -115,7 +123,7 @@ function DefinitionTooltip({ id, term, beside }: { readonly id: string; readonly
   }, [beside]);
   return (
     <p ref={tooltip} id={id} role="tooltip" className={styles.meaning}>
-      <b>{term.title}</b> {term.meaning}
+      <b>{term.title}</b> {term.definition}
     </p>
   );
 }

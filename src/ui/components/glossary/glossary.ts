@@ -2,24 +2,24 @@
 import source from '../../../../GLOSSARY.md?raw';
 import type { Language } from '../../../i18n/index.ts';
 
-export interface Term {
+export interface GlossaryTerm {
   /** The glossary's entry, without Markdown markup. */
   readonly title: string;
   /** The names by which the term is matched in a text. */
   readonly names: readonly string[];
-  readonly meaning: string;
+  readonly definition: string;
 }
 
-export interface Section {
+export interface GlossarySection {
   readonly title: string;
-  readonly terms: readonly Term[];
+  readonly terms: readonly GlossaryTerm[];
 }
 
 /** A segment of a text: a glossary term, or plain text if `term` is undefined. */
-export type Piece = { readonly text: string; readonly term: Term | undefined };
+export type TextSegment = { readonly text: string; readonly term: GlossaryTerm | undefined };
 
 /** The sections in file order, except the last, which is for contributors. */
-export function sectionsIn(language: Language): readonly Section[] {
+export function glossarySections(language: Language): readonly GlossarySection[] {
   return source
     .split(/^## /m)
     .slice(1, -1)
@@ -33,18 +33,18 @@ export function sectionsIn(language: Language): readonly Section[] {
 }
 
 /** Returns a function that splits a text at glossary terms. Only the first occurrence of each term is matched. */
-export function createFinder(language: Language): (text: string) => readonly Piece[] {
-  const terms = sectionsIn(language)
+export function createTermFinder(language: Language): (text: string) => readonly TextSegment[] {
+  const terms = glossarySections(language)
     .flatMap((section) => section.terms)
     .sort((a, b) => a.names.length - b.names.length); // a name's own row wins over a row that lists it among others
-  const byName = new Map<string, Term>();
+  const byName = new Map<string, GlossaryTerm>();
   for (const term of terms) for (const name of term.names) if (!byName.has(name)) byName.set(name, term);
   const names = [...byName.keys()].sort((a, b) => b.length - a.length).map((name) => name.replace(/[.*+?^${}()|[\]\\]/g, '\\$&'));
   const pattern = language === 'zh' ? `(${names.join('|')})` : `(?<![\\w-])(${names.join('|')})(?:e?s)?(?![\\w-])`;
   const termPattern = new RegExp(pattern, 'giu');
   return (text) => {
-    const pieces: Piece[] = [];
-    const seen = new Set<Term>();
+    const pieces: TextSegment[] = [];
+    const seen = new Set<GlossaryTerm>();
     let end = 0;
     for (const match of text.matchAll(termPattern)) {
       const term = byName.get((match[1] ?? '').toLowerCase());
@@ -58,13 +58,13 @@ export function createFinder(language: Language): (text: string) => readonly Pie
 }
 
 /** A segment with its adjacent punctuation, which must stay on the same line. */
-export type Bound = Piece & { readonly before: string; readonly after: string };
+export type PunctuatedSegment = TextSegment & { readonly before: string; readonly after: string };
 
 const OPENING_PUNCTUATION = /[^\s\p{L}\p{N}]+$/u;
 const CLOSING_PUNCTUATION = /^[^\s\p{L}\p{N}]+/u;
 
 /** Moves adjacent punctuation into each term's segment, because browsers may break a line on either side of a button. */
-export function bound(pieces: readonly Piece[]): readonly Bound[] {
+export function attachPunctuation(pieces: readonly TextSegment[]): readonly PunctuatedSegment[] {
   const punctuation = (regex: RegExp, text = '') => regex.exec(text)?.[0] ?? '';
   // Punctuation between two terms attaches to the first.
   const rests = pieces.map(({ text, term }, i) => (term === undefined && i > 0 ? text.replace(CLOSING_PUNCTUATION, '') : text));
@@ -82,15 +82,19 @@ export function bound(pieces: readonly Piece[]): readonly Bound[] {
 }
 
 /** Parses a table row. Returns an empty list for any other line. */
-function termOf(line: string, language: Language): readonly Term[] {
+function termOf(line: string, language: Language): readonly GlossaryTerm[] {
   const [english = '', chinese = '', meaning = '', chineseMeaning = ''] = line.split('|').slice(1, -1).map(stripMarkup);
   if (meaning === '' || english === 'English' || english.startsWith('---')) return [];
   const inEnglish = parseNames(english);
-  if (language === 'en') return [{ title: english, names: inEnglish.outside, meaning }];
+  if (language === 'en') return [{ title: english, names: inEnglish.outside, definition: meaning }];
   // Text in brackets is an alias, as in Leader（领导者）, unless the English entry has the same qualifier.
   const { outside, inside } = parseNames(chinese);
   return [
-    { title: chinese, names: [...outside, ...inside.filter((name) => !inEnglish.inside.includes(name))], meaning: chineseMeaning },
+    {
+      title: chinese,
+      names: [...outside, ...inside.filter((name) => !inEnglish.inside.includes(name))],
+      definition: chineseMeaning,
+    },
   ];
 }
 

@@ -3,22 +3,22 @@
  * inverse for undo. In the past, or in a read-only run, an action starts a branch and is applied there.
  */
 
-import type { Words } from '../../../i18n/index.ts';
+import type { Messages } from '../../../i18n/index.ts';
 import { cutState, isCut } from '../../../view/index.ts';
 import type { Action, Mark, Run } from '../../../workers/index.ts';
-import type { DeskStore } from '../stores/pageState.ts';
-import type { RecentStore } from '../stores/recentRuns.ts';
-import type { Restored, RunStore } from '../stores/runs.ts';
-import type { SettingsStore } from '../stores/settings.ts';
-import type { ToastStore } from '../stores/toasts.ts';
-import type { WallPlan } from '../stores/stageTool.ts';
-import { allLinks, bothWays, cutsAgain, type Links, linksOf, parts, waitingAt } from '../run/linkCuts.ts';
-import { createDeeds, type Deeds } from './undoStack.ts';
-import { createDoing, type Doing } from './dispatcher.ts';
-import { hamperedAt, SLOW_LATENCY, slowAgain } from '../run/pausesAndDelays.ts';
-import { createRequests, type Requests, type Say } from './clusterRequests.ts';
 import type { Scheduler } from '../rendering/frameScheduler.ts';
-import { marksAt } from '../run/annotationNavigation.ts';
+import { annotationsAt } from '../run/annotationNavigation.ts';
+import { actionsToRestoreCuts, allLinks, bothWays, causesPartition, type Links, linksOf, pendingOnLink } from '../run/linkCuts.ts';
+import { actionsToRestoreDelays, pausesAndDelaysAt, SLOW_LATENCY } from '../run/pausesAndDelays.ts';
+import type { PageStateStore } from '../stores/pageState.ts';
+import type { RecentStore } from '../stores/recentRuns.ts';
+import type { RunStore, SnapshotSource } from '../stores/runs.ts';
+import type { SettingsStore } from '../stores/settings.ts';
+import type { WallPlan } from '../stores/stageTool.ts';
+import type { ToastStore } from '../stores/toasts.ts';
+import { type ClusterRequests, createClusterRequests, type LocalizedText } from './clusterRequests.ts';
+import { createDispatcher, type Dispatcher } from './dispatcher.ts';
+import { createUndoStack, type UndoStack } from './undoStack.ts';
 
 interface MemberActs {
   /** Crashes a member's process, like `kill -9`. */
@@ -30,7 +30,7 @@ interface MemberActs {
   /** Resumes it with its memory intact. */
   resume(member: number): void;
   /** Crashes the members in `stopped`, then fires the election timers of `members` at the same instant. */
-  timeOut(members: readonly number[], stopped?: readonly number[]): void;
+  triggerElectionTimeout(members: readonly number[], stopped?: readonly number[]): void;
 }
 
 interface LinkActs {
@@ -40,7 +40,7 @@ interface LinkActs {
   healLink(a: number, b: number): void;
   /** Raises the latency between a and b; the next method restores it. */
   slowLink(a: number, b: number): void;
-  quickenLink(a: number, b: number): void;
+  restoreLinkSpeed(a: number, b: number): void;
   /** Cuts a member from all others. */
   isolate(member: number): void;
   rejoin(member: number): void;
@@ -60,33 +60,33 @@ interface ClusterActs {
   /** Replaces the cluster with a fresh one. */
   restart(members: number): void;
   /** Replaces the cluster with one restored from a snapshot. */
-  restore(members: number, restored: Restored, name: string): void;
+  restore(members: number, restored: SnapshotSource, name: string): void;
   /** Replaces the current run with a saved or shared one. @param title '' if it has none @param ignored its unknown fields */
   open(run: Run, title: string, ignored: readonly string[]): void;
   /** Shows the title and the ignored fields, if any, of the run that the page started with. */
-  tellOpened(title: string, ignored: readonly string[]): void;
+  announceOpened(title: string, ignored: readonly string[]): void;
   /** Discards a run that is still replaying to its opening time. @param again recreates it, for Undo */
-  giveUp(again: () => Run): void;
+  cancelOpening(again: () => Run): void;
   /** Swaps the current and the previous run. */
   goBack(): void;
   /** Shows a toast with Undo after the run was replaced. @param back a custom undo, which returns false if it is not possible */
-  tellOfChange(text: Say, back?: () => boolean): void;
+  announceReplacement(text: LocalizedText, back?: () => boolean): void;
 }
 
 interface MarkActs {
   /** Pauses and opens the editor for the annotation at the playhead, or for a new one. */
-  writeMark(): void;
+  editAnnotation(): void;
   /** Replaces the run's annotations. */
-  mark(text: Say, marks: readonly Mark[]): void;
+  setAnnotations(text: LocalizedText, marks: readonly Mark[]): void;
 }
 
-export interface Acts extends Requests, MemberActs, LinkActs, WallActs, ClusterActs, MarkActs {
+export interface AppActions extends ClusterRequests, MemberActs, LinkActs, WallActs, ClusterActs, MarkActs {
   /** Shows why an action is not possible now. */
   refuse(reason: string): void;
   /** Shows that a lazy chunk failed to load. */
-  missPart(): void;
+  reportChunkError(): void;
   /** Shows that this browser cannot persist runs. */
-  tellUnkept(): void;
+  reportStorageUnavailable(): void;
   /** Undoes the newest action that has not been undone, and says which effects remain. */
   undo(): void;
 }
@@ -95,41 +95,41 @@ interface ActsNeeds {
   readonly runs: RunStore;
   readonly recent: RecentStore;
   readonly toasts: ToastStore;
-  readonly desk: DeskStore;
+  readonly pageState: PageStateStore;
   readonly settings: SettingsStore;
   readonly scheduler: Scheduler;
   /** Starts a branch at the playhead and calls `act` in it. */
-  readonly goOn: (act: () => void) => void;
+  readonly runInNewBranch: (act: () => void) => void;
 }
 
 /** The actions always apply to the current run. */
-export function createActs({ runs, recent, toasts, desk, settings, scheduler, goOn }: ActsNeeds): Acts {
-  const undoStack = createDeeds(runs);
-  const dispatcher = createDoing({ runs, toasts, settings, scheduler, deeds: undoStack });
+export function createAppActions({ runs, recent, toasts, pageState, settings, scheduler, runInNewBranch }: ActsNeeds): AppActions {
+  const undoStack = createUndoStack(runs);
+  const dispatcher = createDispatcher({ runs, toasts, settings, scheduler, undoStack: undoStack });
   const isWritable = () => {
     const { run } = runs.getState();
-    return run.state().atLive && !desk.getState().guide?.keeps(run);
+    return run.state().atLive && !pageState.getState().guide?.isReadOnly(run);
   };
   const branching = {
-    ...createRequests({ ...dispatcher, desk, scheduler }),
+    ...createClusterRequests({ ...dispatcher, pageState, scheduler }),
     ...memberActions(dispatcher),
     ...linkActions(dispatcher),
     ...wallActions(dispatcher),
   };
   return {
-    ...wrapActions(branching, (act) => (isWritable() ? act() : goOn(act))),
+    ...wrapActions(branching, (act) => (isWritable() ? act() : runInNewBranch(act))),
     ...clusterActions(dispatcher, runs, recent, undoStack),
-    ...annotationActions(dispatcher, desk, undoStack),
-    refuse: (reason) => dispatcher.deny(() => reason),
-    missPart: () => dispatcher.deny((messages) => messages.panels.missing),
-    tellUnkept: () => dispatcher.deny((messages) => messages.kept.unkept),
+    ...annotationActions(dispatcher, pageState, undoStack),
+    refuse: (reason) => dispatcher.showError(() => reason),
+    reportChunkError: () => dispatcher.showError((messages) => messages.panels.missing),
+    reportStorageUnavailable: () => dispatcher.showError((messages) => messages.kept.unkept),
     undo() {
-      if (!undoStack.undo()) dispatcher.deny((messages) => messages.shell.nothingToUndo);
+      if (!undoStack.undo()) dispatcher.showError((messages) => messages.shell.nothingToUndo);
     },
   };
 }
 
-type BranchingActions = Requests & MemberActs & LinkActs & WallActs;
+type BranchingActions = ClusterRequests & MemberActs & LinkActs & WallActs;
 
 /** Wraps every action, so that `perform` decides when it runs. */
 function wrapActions(branching: BranchingActions, perform: (act: () => void) => void): BranchingActions {
@@ -140,18 +140,28 @@ function wrapActions(branching: BranchingActions, perform: (act: () => void) => 
   return Object.fromEntries(wrapped) as BranchingActions; // each wrapper has the signature of its action
 }
 
-function memberActions({ run, name, act }: Doing): MemberActs {
+function memberActions({ run, name, dispatch }: Dispatcher): MemberActs {
   return {
     stop(member) {
       const leads = run().frame().members[member - 1]?.role === 'leader';
       const lost = leads ? 'lead' : 'memory';
-      act((messages) => messages.shell.stopped(name(member)), [{ type: 'crash', member }], [{ type: 'restart', member }], lost);
+      dispatch(
+        (messages) => messages.shell.stopped(name(member)),
+        [{ type: 'crash', member }],
+        [{ type: 'restart', member }],
+        lost,
+      );
     },
     start(member) {
-      act((messages) => messages.shell.started(name(member)), [{ type: 'restart', member }], [{ type: 'crash', member }], 'since');
+      dispatch(
+        (messages) => messages.shell.started(name(member)),
+        [{ type: 'restart', member }],
+        [{ type: 'crash', member }],
+        'since',
+      );
     },
     pause(member) {
-      act(
+      dispatch(
         (messages) => messages.shell.paused(name(member)),
         [{ type: 'pause', member }],
         [{ type: 'resume', member }],
@@ -159,15 +169,15 @@ function memberActions({ run, name, act }: Doing): MemberActs {
       );
     },
     resume(member) {
-      act(
+      dispatch(
         (messages) => messages.shell.resumed(name(member)),
         [{ type: 'resume', member }],
         [{ type: 'pause', member }],
         'meanwhile',
       );
     },
-    timeOut(members, stopped = []) {
-      act(
+    triggerElectionTimeout(members, stopped = []) {
+      dispatch(
         (messages) => messages.shell.timedOut(members.map(name), stopped.map(name)),
         [...stopped.map((member): Action => ({ type: 'crash', member })), { type: 'electionTimeout', members }],
         stopped.map((member): Action => ({ type: 'restart', member })),
@@ -177,55 +187,61 @@ function memberActions({ run, name, act }: Doing): MemberActs {
   };
 }
 
-function linkActions({ run, name, act, forget, show }: Doing): LinkActs {
-  const cancelPendingAt = (a: number, b: number) => forget(waitingAt(run().state().waiting, a, b));
+function linkActions({ run, name, dispatch, cancelPending, showToast }: Dispatcher): LinkActs {
+  const cancelPendingAt = (a: number, b: number) => cancelPending(pendingOnLink(run().state().waiting, a, b));
 
-  const now = () => hamperedAt(run(), run().live());
+  const now = () => pausesAndDelaysAt(run(), run().live());
 
   /** Removes every cut from these links; Undo restores the cuts with their causes. */
-  function uncut(text: Say, links: Links): void {
-    act(text, [{ type: 'heal', cause: 'all', links }], cutsAgain(run().frame(), links), 'since');
+  function uncut(text: LocalizedText, links: Links): void {
+    dispatch(text, [{ type: 'heal', cause: 'all', links }], actionsToRestoreCuts(run().frame(), links), 'since');
   }
 
   return {
     cutLink(a, b, oneWay = false) {
       const wasCancelled = cancelPendingAt(a, b);
       const links: Links = oneWay ? [[a, b]] : bothWays([[a, b]]);
-      const text = (messages: Words) =>
+      const text = (messages: Messages) =>
         oneWay ? messages.shell.cutOneWay(name(a), name(b)) : messages.shell.cutBothWays(name(a), name(b));
       const cut: Action = { type: 'cut', cause: 'hand', links };
       const heal: Action = { type: 'heal', cause: 'hand', links: links.filter(([from, to]) => !isCut(run().frame(), from, to)) };
       // A one-way cut heals the opposite direction.
       const back: Links = oneWay && isCut(run().frame(), b, a) ? [[b, a]] : [];
       if (wasCancelled && heal.links.length + back.length === 0)
-        return show((messages) => messages.shell.undone(messages.shell.healedLink(name(a), name(b))), undefined);
+        return showToast((messages) => messages.shell.undone(messages.shell.healedLink(name(a), name(b))), undefined);
       const open: readonly Action[] = back.length === 0 ? [] : [{ type: 'heal', cause: 'all', links: back }];
-      act(text, [cut, ...open], [...(heal.links.length === 0 ? [] : [heal]), ...cutsAgain(run().frame(), back)], 'messages', 'cut');
+      dispatch(
+        text,
+        [cut, ...open],
+        [...(heal.links.length === 0 ? [] : [heal]), ...actionsToRestoreCuts(run().frame(), back)],
+        'messages',
+        'cut',
+      );
     },
     healLink(a, b) {
       const links = bothWays([[a, b]]);
       if (cancelPendingAt(a, b) && !links.some(([from, to]) => isCut(run().frame(), from, to)))
-        return show((messages) => messages.shell.undone(messages.shell.cutBothWays(name(a), name(b))), undefined);
+        return showToast((messages) => messages.shell.undone(messages.shell.cutBothWays(name(a), name(b))), undefined);
       uncut((messages) => messages.shell.healedLink(name(a), name(b)), links);
     },
     slowLink(a, b) {
       const links = bothWays([[a, b]]);
       const slow: Action = { type: 'slow', links, latency: SLOW_LATENCY };
-      act((messages) => messages.shell.slowed(name(a), name(b)), [slow], slowAgain(now(), links), 'meanwhile');
+      dispatch((messages) => messages.shell.slowed(name(a), name(b)), [slow], actionsToRestoreDelays(now(), links), 'meanwhile');
     },
-    quickenLink(a, b) {
+    restoreLinkSpeed(a, b) {
       const links = bothWays([[a, b]]);
-      act(
+      dispatch(
         (messages) => messages.shell.quickened(name(a), name(b)),
         [{ type: 'slow', links }],
-        slowAgain(now(), links),
+        actionsToRestoreDelays(now(), links),
         'meanwhile',
       );
     },
     isolate(member) {
       const links = linksOf(run().frame(), member);
       const cause = `isolate:${member}` as const;
-      act(
+      dispatch(
         (messages) => messages.shell.isolated(name(member)),
         [{ type: 'cut', cause, links }],
         [{ type: 'heal', cause, links }],
@@ -237,7 +253,7 @@ function linkActions({ run, name, act, forget, show }: Doing): LinkActs {
   };
 }
 
-function wallActions({ run, name, act, deny }: Doing): WallActs {
+function wallActions({ run, name, dispatch, showError }: Dispatcher): WallActs {
   let walls = 0;
   const wallById = (id: number) =>
     run()
@@ -259,37 +275,43 @@ function wallActions({ run, name, act, deny }: Doing): WallActs {
     const open = links.filter(([from, to]) => !isCut(frame, from, to));
     const [first, ...others] = links.filter(([a, b]) => a < b && cutState(frame, a, b) !== 'both');
     if (first === undefined) {
-      deny(({ shell }) => shell.nothingCut);
+      showError(({ shell }) => shell.nothingCut);
       return;
     }
     const [a, b] = first.map(name);
-    const text = ({ shell }: Words) =>
+    const text = ({ shell }: Messages) =>
       others.length === 0 ? shell.cutBothWays(a ?? '', b ?? '') : shell.cutLinks(others.length + 1);
-    act(text, [{ type: 'cut', cause: 'hand', links: open }], [{ type: 'heal', cause: 'hand', links: open }], 'messages', 'split');
+    dispatch(
+      text,
+      [{ type: 'cut', cause: 'hand', links: open }],
+      [{ type: 'heal', cause: 'hand', links: open }],
+      'messages',
+      'split',
+    );
   }
 
   return {
     buildWall({ line, links }) {
-      if (!parts(run().frame(), links)) {
+      if (!causesPartition(run().frame(), links)) {
         cutAcross(links);
         return;
       }
       const cause = nextWall();
       const cut: Action = { type: 'cut', cause, links, wall: line };
-      act((messages) => messages.shell.split, [cut], [{ type: 'heal', cause, links }], 'messages', 'split');
+      dispatch((messages) => messages.shell.split, [cut], [{ type: 'heal', cause, links }], 'messages', 'split');
     },
     removeWall(id) {
       const wall = wallById(id);
       if (wall === undefined) return;
       const cause = `wall:${id}` as const;
       const again: Action = { type: 'cut', cause, links: wall.links, wall: wall.line };
-      act((messages) => messages.shell.healedSplit, [{ type: 'heal', cause, links: wall.links }], [again], 'since');
+      dispatch((messages) => messages.shell.healedSplit, [{ type: 'heal', cause, links: wall.links }], [again], 'since');
     },
     moveWall(id, { line, links }) {
       const wall = wallById(id);
       if (wall === undefined) return;
       const [before, cause] = [`wall:${id}` as const, nextWall()];
-      act(
+      dispatch(
         (messages) => messages.shell.movedWall,
         // Cut before healing, so that no message slips through on links that both walls cross.
         [
@@ -306,25 +328,25 @@ function wallActions({ run, name, act, deny }: Doing): WallActs {
   };
 }
 
-function clusterActions({ show }: Doing, runs: RunStore, recent: RecentStore, undoStack: Deeds): ClusterActs {
+function clusterActions({ showToast }: Dispatcher, runs: RunStore, recent: RecentStore, undoStack: UndoStack): ClusterActs {
   /** Swaps the current and the previous run. Its toast's Undo swaps them again. */
   function swap(): boolean {
     runs.getState().goBack();
-    show((messages) => messages.shell.wentBack, swap);
+    showToast((messages) => messages.shell.wentBack, swap);
     return true;
   }
 
   /** In a lesson or the tutorial, Undo skips the earlier steps and returns to the run that the first step replaced. */
   function undoReplacement(): boolean {
-    const { infoOf, actions } = recent.getState();
+    const { infoOf, loadManager } = recent.getState();
     if (!infoOf(runs.getState().run).isGuided) return swap();
-    void actions().then((loaded) => loaded?.returnFromGuide());
+    void loadManager().then((loaded) => loaded?.returnFromGuide());
     return true;
   }
 
-  function tellOfChange(text: Say, undo: () => boolean = undoReplacement): void {
+  function tellOfChange(text: LocalizedText, undo: () => boolean = undoReplacement): void {
     const { before } = runs.getState();
-    show(text, before && undoStack.add({ run: before, isSwap: true, actions: [], undo }));
+    showToast(text, before && undoStack.add({ run: before, isReplacement: true, actions: [], undo }));
   }
 
   return {
@@ -340,38 +362,38 @@ function clusterActions({ show }: Doing, runs: RunStore, recent: RecentStore, un
       runs.getState().open(run);
       tellOfChange((messages) => messages.kept.opened(title, ignored));
     },
-    tellOpened(title, ignored) {
-      if (title !== '' || ignored.length > 0) show((messages) => messages.kept.opened(title, ignored), undefined);
+    announceOpened(title, ignored) {
+      if (title !== '' || ignored.length > 0) showToast((messages) => messages.kept.opened(title, ignored), undefined);
     },
-    giveUp(again) {
-      runs.getState().giveUp();
-      show(
+    cancelOpening(again) {
+      runs.getState().discard();
+      showToast(
         (messages) => messages.kept.gaveUp,
         () => runs.getState().open(again()),
       );
     },
     goBack: () => void swap(),
-    tellOfChange,
+    announceReplacement: tellOfChange,
   };
 }
 
-function annotationActions({ run, show }: Doing, desk: DeskStore, undoStack: Deeds): MarkActs {
+function annotationActions({ run, showToast }: Dispatcher, desk: PageStateStore, undoStack: UndoStack): MarkActs {
   return {
-    writeMark() {
+    editAnnotation() {
       run().pause();
       desk.getState().setTab('stage');
-      desk.getState().write(marksAt(run().state().about.marks, run().playhead()).at(-1) ?? 'new');
+      desk.getState().setEditedAnnotation(annotationsAt(run().state().about.marks, run().playhead()).at(-1) ?? 'new');
     },
-    mark(text, marks) {
+    setAnnotations(text, marks) {
       const at = run();
       const { about } = at.state();
       const undo = () => {
         at.describe({ ...at.state().about, marks: about.marks });
-        show((messages) => messages.shell.undone(text(messages)), undefined);
+        showToast((messages) => messages.shell.undone(text(messages)), undefined);
         return true;
       };
       at.describe({ ...about, marks });
-      show(text, undoStack.add({ run: at, isSwap: false, actions: [], undo }));
+      showToast(text, undoStack.add({ run: at, isReplacement: false, actions: [], undo }));
     },
   };
 }

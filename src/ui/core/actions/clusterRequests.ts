@@ -3,21 +3,21 @@
  * the console, against a member that can answer.
  */
 import { formatHex, type Id64 } from '../../../base/index.ts';
-import type { Words } from '../../../i18n/index.ts';
-import { freePlace, otherToAsk, refusedUntil, type Wish } from '../../../view/index.ts';
+import type { Messages } from '../../../i18n/index.ts';
+import { betterEndpoint, freeSlot, type RequestNeed, reconfigAllowedAt } from '../../../view/index.ts';
 import type { Action, Run } from '../../../workers/index.ts';
-import type { DeskStore } from '../stores/pageState.ts';
 import { formatClock } from '../../components/format/formatTime.ts';
-import { nextValue } from './nextPutValue.ts';
 import type { Scheduler } from '../rendering/frameScheduler.ts';
+import type { PageStateStore } from '../stores/pageState.ts';
+import { nextPutValue } from './nextPutValue.ts';
 
-export type Say = (messages: Words) => string;
+export type LocalizedText = (messages: Messages) => string;
 
-export interface Requests {
+export interface ClusterRequests {
   /** Puts the followed key with the next value of a short cycle, in the active console session. */
   putNext(): void;
   /** Runs a command in the active session, adding `--endpoints` if the session's member cannot answer. */
-  enter(line: string): void;
+  runCommand(line: string): void;
   /** `etcdctl member add` for the next free slot. The member's process starts once the change is applied. */
   addMember(isLearner: boolean): void;
   /** `etcdctl member promote` */
@@ -27,19 +27,19 @@ export interface Requests {
   /** Replaces this voter with a member in the next free slot, by joint consensus. */
   replace(member: number): void;
   /** `etcdctl move-leader` to this member. */
-  makeLeader(member: number): void;
+  transferLeadership(member: number): void;
 }
 
 interface RequestNeeds {
   readonly run: () => Run;
-  readonly desk: DeskStore;
+  readonly pageState: PageStateStore;
   readonly scheduler: Scheduler;
   readonly name: (member: number) => string;
-  readonly deny: (text: Say) => void;
+  readonly showError: (text: LocalizedText) => void;
   /** Records a request that cannot be undone because it is in the Raft log. */
-  readonly keep: (text: Say) => void;
+  readonly recordIrreversible: (text: LocalizedText) => void;
   /** Shows a toast. @param before the actions pending earlier */
-  readonly tell: (before: readonly Action[], text: Say, undo: undefined) => void;
+  readonly announce: (before: readonly Action[], text: LocalizedText, undo: undefined) => void;
 }
 
 /** Client number for requests that bypass the console, whose sessions count from 1. */
@@ -47,10 +47,18 @@ const LOOK_UP_CLIENT = 90;
 /** µs */
 const LOOK_UP_TIMEOUT = 5_000_000;
 
-export function createRequests({ run, desk, scheduler, name, deny, keep, tell }: RequestNeeds): Requests {
+export function createClusterRequests({
+  run,
+  pageState,
+  scheduler,
+  name,
+  showError,
+  recordIrreversible,
+  announce,
+}: RequestNeeds): ClusterRequests {
   /** The console loads after the first paint; commands issued before that are queued here. */
   let queued: (() => void)[] | undefined = [];
-  const unsubscribe = desk.subscribe(({ prompt }) => {
+  const unsubscribe = pageState.subscribe(({ prompt }) => {
     if (prompt === undefined) return;
     unsubscribe();
     const lines = queued ?? [];
@@ -59,36 +67,36 @@ export function createRequests({ run, desk, scheduler, name, deny, keep, tell }:
   });
 
   /** Runs a command against a member that can answer it. @param onFailed see `PromptHandle.submit` */
-  function enter(line: string, need: Wish, onFailed?: (message: string) => void): void {
-    const { prompt } = desk.getState();
+  function enter(line: string, need: RequestNeed, onFailed?: (message: string) => void): void {
+    const { prompt } = pageState.getState();
     if (prompt === undefined) {
       queued?.push(() => enter(line, need, onFailed));
       return;
     }
-    const other = otherToAsk(run().frame(), prompt.takeFree(), need);
+    const other = betterEndpoint(run().frame(), prompt.activateIdle(), need);
     prompt.submit(other === undefined ? line : `--endpoints=${other.name}:2379 ${line}`, onFailed);
     scheduler.wake();
   }
 
   /** Shows etcd's error, and the time from which the request would be accepted. */
-  function refused(reason: string, need: Wish): void {
-    const until = refusedUntil(run().frame(), need);
-    deny((messages) =>
+  function refused(reason: string, need: RequestNeed): void {
+    const until = reconfigAllowedAt(run().frame(), need);
+    showError((messages) =>
       until === undefined ? messages.shell.refused(reason) : messages.shell.refusedUntil(reason, formatClock(until)),
     );
   }
 
   /** Runs a command in the active session and shows a toast, which etcd's error replaces if the command fails. */
-  function submit(line: string, need: Wish, text: Say): void {
+  function submit(line: string, need: RequestNeed, text: LocalizedText): void {
     const before = run().state().waiting;
     enter(line, need, (message) => refused(message.replace(/^Error: /, ''), need));
-    keep(text);
-    tell(before, text, undefined);
+    recordIrreversible(text);
+    announce(before, text, undefined);
   }
 
   /** The endpoint to try first, regardless of the console's endpoint. */
-  function bestFor(need: Wish): readonly string[] {
-    const best = otherToAsk(run().frame(), 0, need);
+  function bestFor(need: RequestNeed): readonly string[] {
+    const best = betterEndpoint(run().frame(), 0, need);
     return best === undefined ? [] : [`${best.name}:2379`];
   }
 
@@ -108,7 +116,7 @@ export function createRequests({ run, desk, scheduler, name, deny, keep, tell }:
         if (run() !== at) return;
         const members = outcome.ok && outcome.response.type === 'memberList' ? outcome.response.members : [];
         const found = members.find(({ peerUrls }) => peerUrls.includes(`http://${name(member)}:2380`));
-        if (found === undefined) deny((messages) => messages.shell.noAnswer);
+        if (found === undefined) showError((messages) => messages.shell.noAnswer);
         else then(found.id, endpoints);
       },
     );
@@ -117,16 +125,16 @@ export function createRequests({ run, desk, scheduler, name, deny, keep, tell }:
 
   return {
     putNext() {
-      const { followedKey } = desk.getState();
-      const line = `put ${followedKey} ${nextValue(run(), followedKey)}`;
+      const { followedKey } = pageState.getState();
+      const line = `put ${followedKey} ${nextPutValue(run(), followedKey)}`;
       enter(line, { type: 'any' });
-      keep(() => line);
+      recordIrreversible(() => line);
     },
-    enter: (line) => enter(line, { type: 'any' }),
+    runCommand: (line) => enter(line, { type: 'any' }),
     addMember(isLearner) {
-      const slot = freePlace(run().frame());
+      const slot = freeSlot(run().frame());
       if (slot === undefined) {
-        deny((messages) => messages.stage.reason.full);
+        showError((messages) => messages.stage.reason.full);
         return;
       }
       const to = `n${slot}`;
@@ -143,13 +151,13 @@ export function createRequests({ run, desk, scheduler, name, deny, keep, tell }:
       );
     },
     replace(member) {
-      const slot = freePlace(run().frame());
+      const slot = freeSlot(run().frame());
       if (slot === undefined) {
-        deny((messages) => messages.stage.reason.full);
+        showError((messages) => messages.stage.reason.full);
         return;
       }
       withMember(member, (id, others) => {
-        const need: Wish = { type: 'replace', member };
+        const need: RequestNeed = { type: 'replace', member };
         const endpoints = [...bestFor(need), ...others];
         const before = run().state().waiting;
         const request = { type: 'memberReplace' as const, id, peerUrls: [`http://n${slot}:2380`] };
@@ -164,12 +172,12 @@ export function createRequests({ run, desk, scheduler, name, deny, keep, tell }:
             );
             refused(reason, need);
           });
-        const text: Say = (messages) => messages.shell.replaced(name(member), `n${slot}`);
-        keep(text);
-        tell(before, text, undefined);
+        const text: LocalizedText = (messages) => messages.shell.replaced(name(member), `n${slot}`);
+        recordIrreversible(text);
+        announce(before, text, undefined);
       });
     },
-    makeLeader(member) {
+    transferLeadership(member) {
       // etcdctl looks for the leader among its endpoints, and fails if none of them is the leader.
       withId(member, (id) => submit(`move-leader ${id}`, { type: 'lead' }, (messages) => messages.shell.movedLeader(name(member))));
     },

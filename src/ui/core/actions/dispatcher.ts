@@ -1,30 +1,36 @@
 /** Dispatches actions to the current run, shows a toast for each, and records its inverse on the undo stack. */
-import type { Words } from '../../../i18n/index.ts';
+import type { Messages } from '../../../i18n/index.ts';
 import type { Action, Run } from '../../../workers/index.ts';
-import type { RunStore } from '../stores/runs.ts';
-import type { Chip, SettingsStore } from '../stores/settings.ts';
-import type { ToastStore } from '../stores/toasts.ts';
-import type { Deeds } from './undoStack.ts';
-import type { Say } from './clusterRequests.ts';
 import type { Scheduler } from '../rendering/frameScheduler.ts';
+import type { RunStore } from '../stores/runs.ts';
+import type { FirstRunHintId, SettingsStore } from '../stores/settings.ts';
+import type { ToastStore } from '../stores/toasts.ts';
+import type { LocalizedText } from './clusterRequests.ts';
+import type { UndoStack } from './undoStack.ts';
 
 /** Names the effect that an inverse action cannot reverse. */
-export type Lost = keyof Words['shell']['lost'];
+export type UndoCaveat = keyof Messages['shell']['lost'];
 
-export interface Doing {
+export interface Dispatcher {
   /** The current run. */
   readonly run: () => Run;
   readonly name: (member: number) => string;
   /** Applies `actions` and shows `text` with Undo. Does nothing more if the run rejects one. */
-  act(text: Say, actions: readonly Action[], inverse: readonly Action[], caveat: Lost, chip?: Chip): void;
+  dispatch(
+    text: LocalizedText,
+    actions: readonly Action[],
+    inverse: readonly Action[],
+    caveat: UndoCaveat,
+    chip?: FirstRunHintId,
+  ): void;
   /** Records a request that cannot be undone because it is in the Raft log. */
-  keep(text: Say): void;
+  recordIrreversible(text: LocalizedText): void;
   /** Withdraws actions that are pending while the run is paused. @returns whether any were withdrawn */
-  forget(waiting: readonly Action[]): boolean;
+  cancelPending(waiting: readonly Action[]): boolean;
   /** Shows a toast. For pending actions it says so, and is updated once they have run. @param before the actions pending earlier */
-  tell(before: readonly Action[], text: Say, undo: (() => void) | undefined): void;
-  show(text: Say, undo: (() => void) | undefined): void;
-  deny(text: Say): void;
+  announce(before: readonly Action[], text: LocalizedText, undo: (() => void) | undefined): void;
+  showToast(text: LocalizedText, undo: (() => void) | undefined): void;
+  showError(text: LocalizedText): void;
 }
 
 interface DoingNeeds {
@@ -32,20 +38,26 @@ interface DoingNeeds {
   readonly toasts: ToastStore;
   readonly settings: SettingsStore;
   readonly scheduler: Scheduler;
-  readonly deeds: Deeds;
+  readonly undoStack: UndoStack;
 }
 
-export function createDoing({ runs, toasts, settings, scheduler, deeds }: DoingNeeds): Doing {
+export function createDispatcher({ runs, toasts, settings, scheduler, undoStack }: DoingNeeds): Dispatcher {
   const run = (): Run => runs.getState().run;
-  const show = (text: Say, undo: (() => void) | undefined) => toasts.getState().show({ say: text, undo, tone: 'done' });
-  const deny = (text: Say) => toasts.getState().show({ say: text, undo: undefined, tone: 'refused' });
+  const show = (text: LocalizedText, undo: (() => void) | undefined) => toasts.getState().show({ text: text, undo, tone: 'done' });
+  const deny = (text: LocalizedText) => toasts.getState().show({ text: text, undo: undefined, tone: 'refused' });
 
-  function act(text: Say, actions: readonly Action[], inverse: readonly Action[], caveat: Lost, chip?: Chip): void {
+  function act(
+    text: LocalizedText,
+    actions: readonly Action[],
+    inverse: readonly Action[],
+    caveat: UndoCaveat,
+    chip?: FirstRunHintId,
+  ): void {
     const at = run();
     const before = at.state().waiting;
     if (!perform(actions)) return;
-    if (chip !== undefined) settings.getState().finishChip(chip);
-    const undone: Say = (messages) => messages.shell.undone(text(messages));
+    if (chip !== undefined) settings.getState().completeHint(chip);
+    const undone: LocalizedText = (messages) => messages.shell.undone(text(messages));
     const undo = () => {
       // Undo applies at the live edge, wherever the playhead is.
       if (!at.state().atLive) at.backToLive();
@@ -55,15 +67,15 @@ export function createDoing({ runs, toasts, settings, scheduler, deeds }: DoingN
       else if (perform(inverse)) tell(waiting, (messages) => `${undone(messages)} ${messages.shell.lost[caveat]}`, undefined);
       return true;
     };
-    const takeBack = deeds.add({ run: at, isSwap: false, actions, undo });
+    const takeBack = undoStack.add({ run: at, isReplacement: false, actions, undo });
     tell(before, text, inverse.length === 0 ? undefined : takeBack);
   }
 
-  function refuse(text: Say, caveat: Lost): void {
+  function refuse(text: LocalizedText, caveat: UndoCaveat): void {
     deny((messages) => `${messages.shell.cannotUndo(text(messages))} ${messages.shell.lost[caveat]}`);
   }
 
-  function tell(before: readonly Action[], text: Say, undo: (() => void) | undefined): void {
+  function tell(before: readonly Action[], text: LocalizedText, undo: (() => void) | undefined): void {
     const at = run();
     const waiting = at.state().waiting.filter((action) => !before.includes(action));
     if (waiting.length === 0) {
@@ -88,20 +100,20 @@ export function createDoing({ runs, toasts, settings, scheduler, deeds }: DoingN
   return {
     run,
     name: (member) => run().frame().members[member - 1]?.name ?? `n${member}`,
-    act,
-    keep(text) {
+    dispatch: act,
+    recordIrreversible(text) {
       const undo = () => {
         refuse(text, 'log');
         return true;
       };
-      deeds.add({ run: run(), isSwap: false, actions: [], undo });
+      undoStack.add({ run: run(), isReplacement: false, actions: [], undo });
     },
-    forget(waiting) {
-      deeds.forget(waiting);
+    cancelPending(waiting) {
+      undoStack.removeActions(waiting);
       return waiting.length > 0 && run().takeBack(waiting);
     },
-    tell,
-    show,
-    deny,
+    announce: tell,
+    showToast: show,
+    showError: deny,
   };
 }

@@ -2,27 +2,27 @@
 import type { Action, Run } from '../../../workers/index.ts';
 import type { RunStore } from '../stores/runs.ts';
 
-export interface Deed {
+export interface UndoEntry {
   /** The run that was acted on, or that was replaced. The entry applies while that run is the current or the previous one. */
   readonly run: Run;
-  readonly isSwap: boolean;
+  readonly isReplacement: boolean;
   readonly actions: readonly Action[];
   /** Undoes it and shows a toast. @returns false if that is not possible now; the entry then stays */
   readonly undo: () => boolean;
 }
 
-export interface Deeds {
+export interface UndoStack {
   /** @returns a function that undoes this entry, whatever was done since */
-  add(entry: Deed): () => void;
+  add(entry: UndoEntry): () => void;
   /** Drops the entries of pending actions that were cancelled. */
-  forget(actions: readonly Action[]): void;
+  removeActions(actions: readonly Action[]): void;
   /** Undoes the newest applicable entry. @returns whether there was one */
   undo(): boolean;
 }
 
-export function createDeeds(runs: RunStore): Deeds {
-  let entries: readonly Deed[] = [];
-  const undoEntry = (entry: Deed) => {
+export function createUndoStack(runs: RunStore): UndoStack {
+  let entries: readonly UndoEntry[] = [];
+  const undoEntry = (entry: UndoEntry) => {
     if (entry.undo()) entries = entries.filter((other) => other !== entry);
   };
   return {
@@ -32,12 +32,12 @@ export function createDeeds(runs: RunStore): Deeds {
       entries = [...entries.filter((old) => old.run === run || old.run === before), entry];
       return () => undoEntry(entry);
     },
-    forget(actions) {
+    removeActions(actions) {
       entries = entries.filter((entry) => !entry.actions.some((action) => actions.includes(action)));
     },
     undo() {
       const { run, before } = runs.getState();
-      const newest = entries.findLast((entry) => entry.run === (entry.isSwap ? before : run));
+      const newest = entries.findLast((entry) => entry.run === (entry.isReplacement ? before : run));
       if (newest !== undefined) undoEntry(newest);
       return newest !== undefined;
     },

@@ -2,15 +2,15 @@
  * Starts loading the web fonts before the rest of the code runs: `src/ui/app/main.tsx` imports this first. `index.html` does not
  * preload them, because they would then delay the scripts.
  */
-import { loadFaces } from './loadFontFaces.ts';
-import { LETTERS } from './webFonts.ts';
+import { loadFontFaces } from './loadFontFaces.ts';
+import { WEB_FONTS } from './webFonts.ts';
 
 /** Mbit/s. On a slower connection the fonts would delay the chunks that load while the cluster starts. */
 const SLOW_MBITS = 2.5;
 
 /** Resolves to the fonts that loaded. Undefined on a slow connection, where they are requested later. */
-export const FIRST_LETTERS: Promise<readonly FontFace[]> | undefined =
-  speedOf(performance.getEntriesByType('resource')) < SLOW_MBITS ? undefined : loadFaces(LETTERS);
+export const PRELOADED_FONTS: Promise<readonly FontFace[]> | undefined =
+  speedOf(performance.getEntriesByType('resource')) < SLOW_MBITS ? undefined : loadFontFaces(WEB_FONTS);
 
 /** Measured download speed of the scripts, latency included, Mbit/s. The browser's own estimate is a guess on a first visit. */
 function speedOf(entries: readonly PerformanceEntry[]): number {

@@ -4,7 +4,7 @@
  */
 import inter from '@fontsource-variable/inter/files/inter-latin-wght-normal.woff2?url';
 import mono from '@fontsource-variable/jetbrains-mono/files/jetbrains-mono-latin-wght-normal.woff2?url';
-import { type Letters, loadFaces } from './loadFontFaces.ts';
+import { loadFontFaces, type WebFont } from './loadFontFaces.ts';
 
 /** How long the first render waits for the fonts if the cluster is ready sooner, ms. */
 const FONT_TIMEOUT_MS = 300;
@@ -17,9 +17,9 @@ const FONT_TIMEOUT_MS = 300;
  * @param preloaded the fonts being loaded; undefined on a slow connection
  * @param cluster resolves when there is a cluster to show
  */
-export async function wearLetters(preloaded: Promise<readonly FontFace[]> | undefined, cluster: Promise<void>): Promise<void> {
+export async function installFonts(preloaded: Promise<readonly FontFace[]> | undefined, cluster: Promise<void>): Promise<void> {
   if (preloaded === undefined) {
-    void cluster.then(() => loadFaces(LETTERS));
+    void cluster.then(() => loadFontFaces(WEB_FONTS));
     return;
   }
   let isDrawn = false;
@@ -31,13 +31,13 @@ export async function wearLetters(preloaded: Promise<readonly FontFace[]> | unde
   isDrawn = true;
 }
 
-export const LETTERS: readonly Letters[] = [
-  { family: 'Inter Variable', address: new URL(inter, document.baseURI).href, weight: '100 900' },
-  { family: 'JetBrains Mono Variable', address: new URL(mono, document.baseURI).href, weight: '100 800' },
+export const WEB_FONTS: readonly WebFont[] = [
+  { family: 'Inter Variable', url: new URL(inter, document.baseURI).href, weight: '100 900' },
+  { family: 'JetBrains Mono Variable', url: new URL(mono, document.baseURI).href, weight: '100 800' },
 ];
 
 /** The web fonts that were added to the document. */
-export function lettersInUse(): readonly Letters[] {
+export function fontsInUse(): readonly WebFont[] {
   const families = new Set([...document.fonts].map((face) => face.family.replaceAll('"', '')));
-  return LETTERS.filter(({ family }) => families.has(family));
+  return WEB_FONTS.filter(({ family }) => families.has(family));
 }

@@ -13,7 +13,7 @@ let firstPaint: Promise<void> | undefined;
 let hasResolved = false;
 
 /** Resolves shortly after the frame that follows the first call, which happens during the first render. */
-export function behindPicture(): Promise<void> {
+export function afterFirstPaint(): Promise<void> {
   firstPaint ??= new Promise((resolve) => {
     const end = () => {
       hasResolved = true;
@@ -26,10 +26,10 @@ export function behindPicture(): Promise<void> {
 }
 
 /** Whether {@link afterFirstPaint} has resolved. */
-export function useBehindPicture(): boolean {
+export function useAfterFirstPaint(): boolean {
   const [isAfter, setAfter] = useState(hasResolved);
   useEffect(() => {
-    if (!isAfter) void behindPicture().then(() => setAfter(true));
+    if (!isAfter) void afterFirstPaint().then(() => setAfter(true));
   }, [isAfter]);
   return isAfter;
 }

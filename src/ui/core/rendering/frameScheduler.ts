@@ -13,11 +13,11 @@ export interface Scheduler {
    *
    * @param rate how often it is called during playback, unless something was invalidated
    */
-  register(painter: Painter, rate?: Turn): () => void;
+  register(painter: Painter, rate?: PaintRate): () => void;
   /** Repaints in the next frame, after a change other than time (size, theme, pointer). */
   invalidate(): void;
   /** A painter's inputs changed. Repaints unless the run is playing, in which case it is called soon anyway. */
-  renew(): void;
+  painterChanged(): void;
   /** Restarts the loop after something that may have moved the clock (play, step, seek, an action). */
   wake(): void;
   /** Switches to another run and paints it in the next frame. Undefined stops the loop. */
@@ -29,7 +29,7 @@ export interface Scheduler {
  * write to the DOM use the last, because layout costs more than all canvas drawing. If no painter needs every frame, the loop
  * sleeps between frames; a worker still draws the messages in flight in all of them.
  */
-export type Turn = 'frame' | 'second' | 'words';
+export type PaintRate = 'frame' | 'second' | 'words';
 
 /** Workers answer steps and seeks asynchronously, so the loop keeps running this long before it goes idle. */
 const LINGER_MS = 800;
@@ -45,8 +45,8 @@ export interface FrameSource {
   request(callback: (nowMs: number) => void): number;
   cancel(handle: number): void;
   /** Calls back after a delay without requesting frames. @param lasts ms from the start of the current frame */
-  rest(callback: () => void, lasts: number): number;
-  endRest(handle: number): void;
+  sleep(callback: () => void, lasts: number): number;
+  cancelSleep(handle: number): void;
 }
 
 /** When the latest frame really began; its timestamp may be that of an earlier frame. */
@@ -59,13 +59,13 @@ const BROWSER_FRAMES: FrameSource = {
       callback(nowMs);
     }),
   cancel: (handle) => cancelAnimationFrame(handle),
-  rest: (callback, lasts) => window.setTimeout(callback, frameStart + lasts - performance.now()),
-  endRest: (handle) => clearTimeout(handle),
+  sleep: (callback, lasts) => window.setTimeout(callback, frameStart + lasts - performance.now()),
+  cancelSleep: (handle) => clearTimeout(handle),
 };
 
 /** The loop is idle until a run is attached. */
 export function createScheduler(frames: FrameSource = BROWSER_FRAMES): Scheduler {
-  const painters = new Map<Painter, Turn>();
+  const painters = new Map<Painter, PaintRate>();
   let isSecond = false;
   /** The last publish tick, and the one that DOM painters have drawn. They run a frame after React, to keep both frames short. */
   let beat = -1;
@@ -113,14 +113,14 @@ export function createScheduler(frames: FrameSource = BROWSER_FRAMES): Scheduler
   }
 
   function rest(lasts: number): void {
-    sleepTimer ??= frames.rest(() => {
+    sleepTimer ??= frames.sleep(() => {
       sleepTimer = undefined;
       requestTick();
     }, lasts);
   }
 
   function cancelSleepTimer(): void {
-    if (sleepTimer !== undefined) frames.endRest(sleepTimer);
+    if (sleepTimer !== undefined) frames.cancelSleep(sleepTimer);
     sleepTimer = undefined;
   }
 
@@ -142,7 +142,7 @@ export function createScheduler(frames: FrameSource = BROWSER_FRAMES): Scheduler
       return () => painters.delete(painter);
     },
     invalidate,
-    renew() {
+    painterChanged() {
       const state = run?.state();
       if (state?.playing !== true || state.phase !== 'ready') invalidate();
     },

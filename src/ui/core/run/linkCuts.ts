@@ -5,7 +5,7 @@ import type { Action } from '../../../workers/index.ts';
 export type Links = readonly (readonly [number, number])[];
 
 /** The actions that recreate the current cuts on these links, with the same causes. */
-export function cutsAgain(frame: Frame, links: Links): readonly Action[] {
+export function actionsToRestoreCuts(frame: Frame, links: Links): readonly Action[] {
   const again: Action[] = [];
   const behindWalls = new Set<string>();
   for (const wall of frame.walls) {
@@ -19,7 +19,7 @@ export function cutsAgain(frame: Frame, links: Links): readonly Action[] {
 }
 
 /** Whether cutting these links leaves the ends of one of them with no path between them, not even through other members. */
-export function parts(frame: Frame, links: Links): boolean {
+export function causesPartition(frame: Frame, links: Links): boolean {
   const members = presentOrdinals(frame);
   const isOpen = (from: number, to: number) => !isCut(frame, from, to) && !links.some(([a, b]) => a === from && b === to);
   return links.some(([from, to]) => {
@@ -32,7 +32,7 @@ export function parts(frame: Frame, links: Links): boolean {
 }
 
 /** The pending cuts and heals that affect only the link between a and b. */
-export function waitingAt(waiting: readonly Action[], a: number, b: number): readonly Action[] {
+export function pendingOnLink(waiting: readonly Action[], a: number, b: number): readonly Action[] {
   const isHere = ([from, to]: readonly [number, number]) => (from === a && to === b) || (from === b && to === a);
   return waiting.filter((action) => (action.type === 'cut' || action.type === 'heal') && action.links.every(isHere));
 }

@@ -6,7 +6,7 @@ import type { Links } from './linkCuts.ts';
 /** Latency of a link that the user slows down, µs: far more than usual, but less than an election timeout. */
 export const SLOW_LATENCY = 200_000;
 
-export interface Hampered {
+export interface PausesAndDelays {
   /** Ordinals of members whose process is paused. */
   readonly paused: ReadonlySet<number>;
   /** Latency in µs by `from>to`. Other links have the scenario's latency. */
@@ -14,7 +14,7 @@ export interface Hampered {
 }
 
 /** @param time virtual µs */
-export function hamperedAt(run: Pick<Run, 'journal'>, time: number): Hampered {
+export function pausesAndDelaysAt(run: Pick<Run, 'journal'>, time: number): PausesAndDelays {
   const paused = new Set<number>();
   const stopped = new Set<number>();
   const slow = new Map<string, number>();
@@ -39,7 +39,7 @@ export function hamperedAt(run: Pick<Run, 'journal'>, time: number): Hampered {
 
 /** The frame for explanations, with paused members marked: like crashed ones, they neither receive nor send. */
 export function withPaused(frame: Frame, run: Pick<Run, 'journal'>): Frame {
-  const { paused } = hamperedAt(run, frame.time);
+  const { paused } = pausesAndDelaysAt(run, frame.time);
   if (paused.size === 0) return frame;
   const members = frame.members.map((member) =>
     paused.has(member.ordinal) && member.health === 'up' ? { ...member, health: 'paused' as const } : member,
@@ -48,13 +48,13 @@ export function withPaused(frame: Frame, run: Pick<Run, 'journal'>): Frame {
 }
 
 /** The larger latency of the two directions, µs. Undefined: neither is slowed. */
-export function slownessOf({ slow }: Hampered, a: number, b: number): number | undefined {
+export function linkDelayOf({ slow }: PausesAndDelays, a: number, b: number): number | undefined {
   const ways = [slow.get(`${a}>${b}`), slow.get(`${b}>${a}`)].filter((way) => way !== undefined);
   return ways.length === 0 ? undefined : Math.max(...ways);
 }
 
 /** The actions that restore the current latency of these links. */
-export function slowAgain({ slow }: Hampered, links: Links): readonly Action[] {
+export function actionsToRestoreDelays({ slow }: PausesAndDelays, links: Links): readonly Action[] {
   const latencyOf = ([from, to]: Links[number]) => slow.get(`${from}>${to}`);
   return [...new Set(links.map(latencyOf))].map((latency) => ({
     type: 'slow',

@@ -1,11 +1,11 @@
 /** The branch tree of the current run, and the types of the branch manager. One branch is running; the others are serialized. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { Words } from '../../../i18n/index.ts';
-import type { Examples, KeptRun, Run } from '../../../workers/index.ts';
-import type { ShelvedRun } from './serializedRun.ts';
+import type { Messages } from '../../../i18n/index.ts';
+import type { ExampleCalls, Run, SavedRun } from '../../../workers/index.ts';
+import type { SerializedRun } from './serializedRun.ts';
 
 /** The parts of an action that a branch name needs. */
-export interface Done {
+export interface ActionSummary {
   readonly is: 'stop' | 'start' | 'pause' | 'resume' | 'timeout' | 'cut' | 'isolate' | 'split' | 'heal' | 'slow' | 'call';
   /** Ordinals; none: the whole cluster. */
   readonly members: readonly number[];
@@ -16,8 +16,8 @@ export interface Done {
 }
 
 /** The action that distinguishes a branch from another. */
-export interface Difference {
-  readonly done: Done;
+export interface BranchDifference {
+  readonly done: ActionSummary;
   /** The action was performed in the other branch, and not in this one. */
   readonly isLeftOut: boolean;
 }
@@ -31,12 +31,12 @@ export interface Branch {
   readonly forkAt: number;
   /** Its live edge when it was last current, virtual µs. For the current branch, ask the run. */
   readonly end: number;
-  readonly difference: Difference | undefined;
+  readonly difference: BranchDifference | undefined;
   /** Given by the user; '' if it has none. */
   readonly name: string;
 }
 
-export interface Tree {
+export interface BranchTree {
   /** In order of creation. */
   readonly branches: readonly Branch[];
   /** Id of the current branch. */
@@ -44,20 +44,20 @@ export interface Tree {
 }
 
 /** A tree with the serialized runs of its branches. A tab's own tree omits the present branch, which autosave stores. */
-export interface KeptTree {
-  readonly tree: Tree;
-  readonly left: ReadonlyMap<number, ShelvedRun>;
+export interface SerializedTree {
+  readonly tree: BranchTree;
+  readonly left: ReadonlyMap<number, SerializedRun>;
 }
 
-export interface Futures {
+export interface BranchManager {
   /** Starts a branch at the playhead. @param act called once the new branch is current */
-  goOn(act?: () => void): void;
+  startBranch(act?: () => void): void;
   /** Makes a branch current, paused at its end. */
   switchTo(id: number): void;
   /** Shows the current run and this branch side by side. @param names the display names of both */
   compare(id: number, names: readonly [string, string]): void;
   /** Shows the current run and a saved run side by side. */
-  compareWith(run: KeptRun, name: string): void;
+  compareWith(run: SavedRun, name: string): void;
   /** Replays the current run's journal with and without PreVote, side by side. */
   comparePreVote(): void;
   /** @param name '' restores the generated name */
@@ -65,32 +65,32 @@ export interface Futures {
   /** Deletes a branch other than the current one, with Undo. @param name its display name */
   remove(id: number, name: string): void;
   /** Serializes a run with all its branches and consoles. Undefined: it has not finished starting and was not reopened from storage. */
-  snapshot(run: Run): KeptTree | undefined;
+  snapshot(run: Run): SerializedTree | undefined;
   /** Gives a reopened run the branches that were stored with it. */
-  attach(run: Run, kept: KeptTree): void;
+  attach(run: Run, kept: SerializedTree): void;
 }
 
 /** A branch that becomes current once it has replayed to its opening time. */
-export interface Coming {
+export interface PendingBranch {
   readonly run: Run;
-  readonly giveUp: () => void;
+  readonly cancel: () => void;
 }
 
 /** One side of a comparison. */
-export interface Compared {
-  readonly name: (messages: Words) => string;
-  readonly run: KeptRun;
-  readonly examples: Examples;
+export interface ComparedRun {
+  readonly name: (messages: Messages) => string;
+  readonly run: SavedRun;
+  readonly examples: ExampleCalls;
 }
 
 export interface Branches {
   /** Undefined: the run has only one branch. */
-  readonly tree: Tree | undefined;
-  readonly coming: Coming | undefined;
+  readonly tree: BranchTree | undefined;
+  readonly pending: PendingBranch | undefined;
   /** The two runs in the compare dialog. */
-  readonly compared: readonly [Compared, Compared] | undefined;
+  readonly compared: readonly [ComparedRun, ComparedRun] | undefined;
   /** Lazy-loads the branch manager. Undefined: its chunk failed to load. */
-  readonly futures: () => Promise<Futures | undefined>;
+  readonly loadManager: () => Promise<BranchManager | undefined>;
 }
 
 export type BranchStore = StoreApi<Branches>;
@@ -98,8 +98,8 @@ export type BranchStore = StoreApi<Branches>;
 export function createBranches(): BranchStore {
   return createStore<Branches>()(() => ({
     tree: undefined,
-    coming: undefined,
+    pending: undefined,
     compared: undefined,
-    futures: async () => undefined,
+    loadManager: async () => undefined,
   }));
 }

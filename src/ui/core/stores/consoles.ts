@@ -4,22 +4,22 @@
  */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import {
-  beforeRunning,
   commandAt,
   createShell,
   type HelpKey,
-  isAside,
+  isLogOrProgressLine,
+  type MultilineShell,
+  requeueRunningCommand,
   type SessionLine,
   type SessionState,
   type ShellOptions,
-  type TypingShell,
-  typeInto,
+  withMultilineInput,
 } from '../../../console/index.ts';
 import { createScripts } from '../../../shell/index.ts';
 import type { Run } from '../../../workers/index.ts';
-import { stamp } from '../../components/format/formatTimestamp.ts';
-import { keyOf } from './followedKey.ts';
-import { informHint } from './diagnoseHint.ts';
+import { formatTimestamp } from '../../components/format/formatTimestamp.ts';
+import { diagnoseHint } from './diagnoseHint.ts';
+import { followedKeyOf } from './followedKey.ts';
 
 /** One session. Persisted as it is. */
 export interface ConsoleTab {
@@ -42,15 +42,15 @@ export interface Consoles {
   readonly active: number;
   /** Whether the console is expanded. */
   readonly open: boolean;
-  shell(client: number): TypingShell | undefined;
+  shell(client: number): MultilineShell | undefined;
   /** Adds and activates a session with the same endpoint as the active one. */
   add(): void;
   /** Closes a session and ends its command. The last session cannot be closed. */
   close(client: number): void;
   activate(client: number): void;
-  ask(client: number, member: number): void;
+  setMember(client: number, member: number): void;
   /** Activates an idle session, preferably the active one, or adds one. With `member`, connects it to that member. */
-  bringFree(member?: number): void;
+  activateIdle(member?: number): void;
   setOpen(open: boolean): void;
   /** Runs lines as if typed, one after the other. */
   submit(client: number, text: string): void;
@@ -61,24 +61,24 @@ export type Sessions = Pick<Consoles, 'tabs' | 'active' | 'open'>;
 
 export type ConsoleStore = StoreApi<Consoles>;
 
-export interface ConsoleNeeds {
+export interface ConsoleOptions {
   /** Called when a typed command puts, gets or deletes a key. */
   readonly followKey: (key: string) => void;
   /** Wakes the frame scheduler. */
   readonly wake: () => void;
   /** Descriptions for `--help`, in the current language. */
-  readonly helpWords: (key: HelpKey) => string;
+  readonly helpText: (key: HelpKey) => string;
   /** Downloads a file that a command wrote. `data` has one byte per character. */
   readonly save: (name: string, data: string) => void;
   /** For `etcdutl`; see {@link ShellOptions}. */
   readonly readSnapshot?: NonNullable<ShellOptions['readSnapshot']>;
   readonly offerRestore?: NonNullable<ShellOptions['offerRestore']>;
   /** Whether commands start a branch even at the live edge. Default: false. */
-  readonly keeps?: (run: Run) => boolean;
+  readonly isReadOnly?: (run: Run) => boolean;
   /** Whether a member is paused now. Default: false. */
   readonly isPaused?: (run: Run, member: number) => boolean;
   /** Starts a branch at the playhead and calls `act` with that branch's consoles. */
-  readonly goOn: (act: (consoles: Consoles) => void) => void;
+  readonly runInNewBranch: (act: (consoles: Consoles) => void) => void;
   /** The first client number for sessions; lower ones belong to the initial journal. */
   readonly firstClient: number;
 }
@@ -88,11 +88,11 @@ export interface ConsoleNeeds {
  *
  * @param stored sessions to continue instead, with their running commands
  */
-export function createConsoles(run: Run, options: ConsoleNeeds, kept?: Sessions): ConsoleStore {
-  const shells = new Map<number, TypingShell>();
+export function createConsoles(run: Run, options: ConsoleOptions, kept?: Sessions): ConsoleStore {
+  const shells = new Map<number, MultilineShell>();
   let next = (kept?.tabs ?? []).reduce((after, { client }) => Math.max(after, client + 1), options.firstClient);
 
-  const isWritable = () => run.state().atLive && options.keeps?.(run) !== true;
+  const isWritable = () => run.state().atLive && options.isReadOnly?.(run) !== true;
 
   const store = createStore<Consoles>()((set, get) => {
     const change = (client: number, part: Partial<ConsoleTab>) =>
@@ -110,14 +110,15 @@ export function createConsoles(run: Run, options: ConsoleNeeds, kept?: Sessions)
         run.target(client),
         endpointsOf(run, member),
         {
-          words: options.helpWords,
+          helpTexts: options.helpText,
           save: options.save,
           scripts: createScripts(),
           ...(options.readSnapshot === undefined ? {} : { readSnapshot: options.readSnapshot }),
           ...(options.offerRestore === undefined ? {} : { offerRestore: options.offerRestore }),
-          timestampOf: (at) => stamp(run.scenario.epoch, at),
-          informed: (hint, own) => informHint(run.frame(), hint, own, client, (member) => options.isPaused?.(run, member) === true),
-          kept: before && { ...beforeRunning(before.session), endpoints: endpointsOf(run, member) },
+          timestampOf: (at) => formatTimestamp(run.scenario.epoch, at),
+          enrichHint: (hint, own) =>
+            diagnoseHint(run.frame(), hint, own, client, (member) => options.isPaused?.(run, member) === true),
+          initialState: before && { ...requeueRunningCommand(before.session), endpoints: endpointsOf(run, member) },
         },
         (session) => {
           change(client, { session });
@@ -127,14 +128,14 @@ export function createConsoles(run: Run, options: ConsoleNeeds, kept?: Sessions)
           else if (get().active === client) markSeen(client);
         },
       );
-      const typed = typeInto(alone, {
+      const typed = withMultilineInput(alone, {
         submit: (text) => get().submit(client, text),
-        onBegun: (begun) => change(client, { begun }),
+        onPendingLines: (begun) => change(client, { begun }),
       });
       const interrupt = () => {
         if (isWritable()) typed.interrupt();
         else if (typed.state().input !== '' || commandAt(typed.state(), run.playhead() + 1) === undefined) typed.edit('');
-        else options.goOn((consoles) => consoles.shell(client)?.interrupt());
+        else options.runInNewBranch((consoles) => consoles.shell(client)?.interrupt());
       };
       const shell = { ...typed, interrupt };
       shells.set(client, shell);
@@ -174,31 +175,31 @@ export function createConsoles(run: Run, options: ConsoleNeeds, kept?: Sessions)
         set({ active });
         markSeen(active);
       },
-      ask: (client, member) => {
+      setMember: (client, member) => {
         const tab = get().tabs.find((each) => each.client === client);
         if (tab === undefined || tab.member === member) return;
         change(client, { member, asked: [...tab.asked, { fromLine: tab.session.nextLine, member }] });
         shells.get(client)?.setEndpoints(endpointsOf(run, member));
       },
-      bringFree: (member) => {
+      activateIdle: (member) => {
         const { tabs, active } = get();
         const free = tabs.filter((tab) => tab.session.running === undefined);
         const best = free.find((tab) => tab.client === active) ?? free.find((tab) => tab.member === member) ?? free[0];
         if (best === undefined) get().add();
         else get().activate(best.client);
-        if (member !== undefined) get().ask(get().active, member);
+        if (member !== undefined) get().setMember(get().active, member);
       },
       setOpen: (open) => {
         set({ open });
         if (open) markSeen(get().active);
       },
       submit: (client, text) => {
-        const key = keyOf(text);
+        const key = followedKeyOf(text);
         if (key !== undefined) options.followKey(key);
         if (isWritable()) shells.get(client)?.submit(text);
         else {
           shells.get(client)?.edit('');
-          options.goOn((consoles) => consoles.submit(client, text));
+          options.runInNewBranch((consoles) => consoles.submit(client, text));
         }
         options.wake();
       },
@@ -227,7 +228,7 @@ export function onceFailed(store: ConsoleStore, client: number, command: number,
     stop();
     if (session === undefined || end === undefined || end.exit.code === 0) return;
     const error = session.lines.findLast(
-      (line) => line.command === command && line.kind === 'stderr' && line.text !== '' && !isAside(line.text),
+      (line) => line.command === command && line.kind === 'stderr' && line.text !== '' && !isLogOrProgressLine(line.text),
     );
     if (error?.kind === 'stderr') onError(error.text);
   });
@@ -241,12 +242,12 @@ function endpointsOf(run: Run, member: number): readonly string[] {
 /** The latest command's last line on stderr, if the user has not seen it. */
 export function unreadError({ session, seen }: ConsoleTab): string | undefined {
   const command = session.lines.at(-1)?.command;
-  const error = session.lines.findLast((line) => line.kind === 'stderr' && line.text !== '' && !isAside(line.text));
+  const error = session.lines.findLast((line) => line.kind === 'stderr' && line.text !== '' && !isLogOrProgressLine(line.text));
   return error?.kind === 'stderr' && error.command === command && error.number >= seen ? error.text : undefined;
 }
 
 /** Ordinal of the member that the session was connected to at a line. */
-export function askedAt(tab: ConsoleTab, line: number): number {
+export function memberAtLine(tab: ConsoleTab, line: number): number {
   return tab.asked.findLast((each) => each.fromLine <= line)?.member ?? tab.member;
 }
 

@@ -1,26 +1,33 @@
 /**
  * Enriches a console hint with facts from the frame: the link or member at fault, the fate of a write, whether a key exists now.
  */
-import { type Hint, memberAt, nowhere, type OpenWrite, type Outcome, type Trouble } from '../../../console/index.ts';
 import {
-  apartFrom,
+  type Diagnosis,
+  diagnoseUnknownAddress,
+  type Hint,
+  memberAt,
+  type OpenWrite,
+  type WriteOutcome,
+} from '../../../console/index.ts';
+import {
   type CallFrame,
-  endOf,
+  diagnoseMember,
   type Frame,
   fateOf,
+  finalFateOf,
+  forwardingStateOf,
   isDoomed,
   isPresent,
-  type MakeRoom,
-  roomNeeded,
-  troubleOf,
-  wayOf,
+  nextSpaceRecoveryStep,
+  type SpaceRecoveryStep,
+  unreachableVoters,
 } from '../../../view/index.ts';
 
 /**
  * @param own the address that localhost resolves to @param client the client that sent the request @param isPaused needed because
  * the frame does not record pauses
  */
-export function informHint(
+export function diagnoseHint(
   frame: Frame,
   hint: Hint,
   own: string | undefined,
@@ -39,7 +46,7 @@ export function informHint(
     }
     case 'unhealthy': {
       const [member = 0] = ordinalsOf(frame, hint.endpoints, own);
-      return member === 0 ? hint : { ...hint, apart: apartFrom(frame, member) };
+      return member === 0 ? hint : { ...hint, apart: unreachableVoters(frame, member) };
     }
     case 'nothingFound':
       return hint.range.is === 'key' && hint.revision > 0 ? { ...hint, isThereNow: keyExists(frame, hint.range.key) } : hint;
@@ -56,13 +63,13 @@ export function isOpenHint(hint: Hint): hint is OpenHint {
 }
 
 /** The write's log index if it has committed since, 0 if it was lost, undefined if it is still unknown. */
-export function becameOf(frame: Frame, { open }: OpenHint): number | undefined {
+export function settledIndexOf(frame: Frame, { open }: OpenHint): number | undefined {
   const entry = frame.entryOfCall.get(open.call);
-  const end = entry === undefined ? undefined : endOf(frame, entry.term, entry.index);
+  const end = entry === undefined ? undefined : finalFateOf(frame, entry.term, entry.index);
   return end === 'committed' ? entry?.index : end === 'lost' ? 0 : undefined;
 }
 
-export function withBecame(hint: OpenHint, became: number | undefined): Hint {
+export function withSettledIndex(hint: OpenHint, became: number | undefined): Hint {
   return { ...hint, open: { ...hint.open, became } };
 }
 
@@ -71,18 +78,18 @@ function outcomeFor(
   frame: Frame,
   client: number,
   isPaused: (member: number) => boolean,
-): { readonly outcome?: Outcome; readonly open?: OpenWrite } {
+): { readonly outcome?: WriteOutcome; readonly open?: OpenWrite } {
   const call = frame.calls.findLast((each) => each.client === client && each.kind !== 'watch');
   if (call === undefined) return {};
   const outcome = outcomeOf(frame, call, isPaused);
   return outcome === 'open' ? { outcome, open: { call: call.id } } : { outcome };
 }
 
-function outcomeOf(frame: Frame, call: CallFrame, isPaused: (member: number) => boolean): Outcome {
+function outcomeOf(frame: Frame, call: CallFrame, isPaused: (member: number) => boolean): WriteOutcome {
   if (call.kind === 'get' || call.kind === 'memberList') return 'none';
   if (call.index === 0) {
     const asked = frame.members[call.member - 1];
-    const way = asked === undefined ? 'ahead' : wayOf(frame, asked, call);
+    const way = asked === undefined ? 'ahead' : forwardingStateOf(frame, asked, call);
     // A paused leader reads the forwarded proposal as soon as it resumes.
     if (way === 'flies' || (way === 'lost' && isPaused(asked?.leader ?? 0))) return 'open';
     // A member that never received it wrote nothing; a proposal that waits for a leader is dropped when its client gives up.
@@ -93,22 +100,22 @@ function outcomeOf(frame: Frame, call: CallFrame, isPaused: (member: number) => 
 }
 
 /** The next step needed to free enough space for this client's write. */
-function spaceRecoveryFor(frame: Frame, client: number): MakeRoom | undefined {
+function spaceRecoveryFor(frame: Frame, client: number): SpaceRecoveryStep | undefined {
   const call = frame.calls.findLast((each) => each.client === client && each.kind !== 'watch');
-  return roomNeeded(frame, call === undefined ? 0 : call.key.length + call.value.length);
+  return nextSpaceRecoveryStep(frame, call === undefined ? 0 : call.key.length + call.value.length);
 }
 
 /** Diagnoses the first of the endpoints that cannot answer. */
-function diagnoseEndpoints(frame: Frame, endpoints: readonly string[], own: string | undefined): Trouble | undefined {
+function diagnoseEndpoints(frame: Frame, endpoints: readonly string[], own: string | undefined): Diagnosis | undefined {
   const ordinals = ordinalsOf(frame, endpoints, own);
   const asked = ordinals.filter((ordinal) => ordinal > 0);
   if (asked.length === 0)
-    return nowhere(
+    return diagnoseUnknownAddress(
       endpoints,
       frame.members.filter(isPresent).map(({ name }) => name),
       own,
     );
-  const troubles = asked.flatMap((ordinal) => troubleOf(frame, ordinal, asked) ?? []);
+  const troubles = asked.flatMap((ordinal) => diagnoseMember(frame, ordinal, asked) ?? []);
   return troubles.find(({ is }) => is !== 'over') ?? troubles[0];
 }
 

@@ -9,10 +9,10 @@ export function bytesOf(data: string): Uint8Array<ArrayBuffer> {
 
 /** @param data one byte per character */
 export function download(name: string, data: string): void {
-  save(name, new Blob([bytesOf(data)], { type: 'application/octet-stream' }));
+  downloadBlob(name, new Blob([bytesOf(data)], { type: 'application/octet-stream' }));
 }
 
-export function save(name: string, data: Blob): undefined {
+export function downloadBlob(name: string, data: Blob): undefined {
   const url = URL.createObjectURL(data);
   const link = document.createElement('a');
   link.href = url;

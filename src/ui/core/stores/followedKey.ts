@@ -2,7 +2,7 @@
 import { keyOfLine } from '../../../console/index.ts';
 
 /** The key of the last line that puts, gets or deletes a single key, if there is one. */
-export function keyOf(text: string): string | undefined {
+export function followedKeyOf(text: string): string | undefined {
   return text
     .split('\n')
     .map(keyOfLine)

@@ -1,35 +1,35 @@
 /** The overlay store: which dialog is open, and the error from a run link or file that could not be opened. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { RunRefusal } from '../../../workers/index.ts';
+import type { RunReadError } from '../../../workers/index.ts';
 
-export interface RefusedRun {
+export interface RunOpenError {
   /** The file's name; '' for a link. */
   readonly name: string;
-  readonly refusal: RunRefusal | { readonly code: 'unreadable'; readonly message: string };
+  readonly refusal: RunReadError | { readonly code: 'unreadable'; readonly message: string };
 }
 
 /**
  * 'send': share. 'library': saved runs. 'lessons': the lesson list. 'picture': image export. 'go': the last command as Go code.
  * 'class': start a class. 'tutorial': the tutorial's rows.
  */
-export type KeptDialog = 'send' | 'library' | 'lessons' | 'picture' | 'go' | 'class' | 'tutorial';
+export type DialogId = 'send' | 'library' | 'lessons' | 'picture' | 'go' | 'class' | 'tutorial';
 
-export interface Arrivals {
+export interface OverlayState {
   /** Set until the user closes the error dialog. */
-  readonly refused: RefusedRun | undefined;
-  readonly dialog: KeptDialog | undefined;
-  refuse(refused: RefusedRun | undefined): void;
+  readonly openError: RunOpenError | undefined;
+  readonly dialog: DialogId | undefined;
+  setOpenError(refused: RunOpenError | undefined): void;
   /** Replaces the open dialog; undefined closes it. */
-  open(dialog: KeptDialog | undefined): void;
+  open(dialog: DialogId | undefined): void;
 }
 
-export type ArrivalStore = StoreApi<Arrivals>;
+export type OverlayStore = StoreApi<OverlayState>;
 
-export function createArrivals(): ArrivalStore {
-  return createStore<Arrivals>()((set) => ({
-    refused: undefined,
+export function createOverlayStore(): OverlayStore {
+  return createStore<OverlayState>()((set) => ({
+    openError: undefined,
     dialog: undefined,
-    refuse: (refused) => set({ refused }),
+    setOpenError: (refused) => set({ openError: refused }),
     open: (dialog) => set({ dialog }),
   }));
 }

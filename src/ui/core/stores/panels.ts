@@ -13,13 +13,13 @@ export interface Panels {
   /** The newest last. */
   readonly open: readonly PanelId[];
   /** How many of the newest are shown. */
-  readonly room: number;
+  readonly maxShown: number;
   /** The panel in a phone's `inspect` tab. */
   readonly inspected: PanelId;
   /** Ordinal of the member shown; 0 follows the leader. */
   readonly member: number;
   /** The panel that has just been opened and takes the focus. */
-  readonly entering: PanelId | undefined;
+  readonly focusTarget: PanelId | undefined;
   /** Closes a visible panel; opens any other. */
   toggle(panel: PanelId): void;
   close(panel: PanelId): void;
@@ -31,7 +31,7 @@ export interface Panels {
   showMember(member: number): void;
   setWide(isWide: boolean): void;
   /** Called once the new panel has taken the focus. */
-  settle(): void;
+  clearFocusTarget(): void;
 }
 
 export type PanelStore = StoreApi<Panels>;
@@ -39,19 +39,19 @@ export type PanelStore = StoreApi<Panels>;
 export function createPanels(): PanelStore {
   return createStore<Panels>()((set, get) => ({
     open: [],
-    room: MAX_SHOWN_WIDE,
+    maxShown: MAX_SHOWN_WIDE,
     inspected: 'watches',
     member: 0,
-    entering: undefined,
+    focusTarget: undefined,
     toggle: (panel) => {
-      const { open, room, close } = get();
-      if (open.slice(-room).includes(panel)) close(panel);
-      else set({ open: [...open.filter((other) => other !== panel), panel].slice(-room), entering: panel });
+      const { open, maxShown, close } = get();
+      if (open.slice(-maxShown).includes(panel)) close(panel);
+      else set({ open: [...open.filter((other) => other !== panel), panel].slice(-maxShown), focusTarget: panel });
     },
     close: (panel) => {
       const { open } = get();
       if (!open.includes(panel)) return;
-      set({ open: open.filter((other) => other !== panel), entering: undefined });
+      set({ open: open.filter((other) => other !== panel), focusTarget: undefined });
     },
     closeNewest: () => {
       const newest = get().open.at(-1);
@@ -64,7 +64,7 @@ export function createPanels(): PanelStore {
     },
     inspect: (inspected) => set({ inspected }),
     showMember: (member) => set({ member }),
-    setWide: (isWide) => set({ room: isWide ? MAX_SHOWN_WIDE : 1 }),
-    settle: () => set({ entering: undefined }),
+    setWide: (isWide) => set({ maxShown: isWide ? MAX_SHOWN_WIDE : 1 }),
+    clearFocusTarget: () => set({ focusTarget: undefined }),
   }));
 }

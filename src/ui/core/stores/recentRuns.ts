@@ -3,7 +3,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Mark, Run } from '../../../workers/index.ts';
 import type { Sessions } from './consoles.ts';
 import type { RunStore } from './runs.ts';
-import type { Sketch } from './thumbnailData.ts';
+import type { ThumbnailData } from './thumbnailData.ts';
 
 /** Shared by all branches of a run, and persisted with it. */
 export interface RunInfo {
@@ -34,7 +34,7 @@ export interface RecentRun {
   readonly length: number;
   /** The last command typed in the active console, or ''. */
   readonly lastCommand: string;
-  readonly sketch: Sketch | undefined;
+  readonly sketch: ThumbnailData | undefined;
 }
 
 export interface RecentActions {
@@ -50,7 +50,7 @@ export interface Recent {
   /** Key of the run that "Back to my run" opens. */
   readonly previous: string | undefined;
   /** Lazy-loads the manager. Undefined: its chunk failed to load, or this page has none (embed mode). */
-  readonly actions: () => Promise<RecentActions | undefined>;
+  readonly loadManager: () => Promise<RecentActions | undefined>;
   infoOf(run: Run): RunInfo;
   /** Call it once the run has its consoles: later changes to them count as edits. */
   track(run: Run, info?: Partial<RunInfo>): void;
@@ -96,5 +96,5 @@ export function createRecent(runs: RunStore, sessionsOf: (run: Run) => Sessions 
     if (generation === old.generation) for (const each of [old.run, run]) track(each, { ...infoOf(old.run), isEdited: true });
     else infoOf(run);
   });
-  return createStore<Recent>()(() => ({ keys: [], previous: undefined, actions: async () => undefined, infoOf, track }));
+  return createStore<Recent>()(() => ({ keys: [], previous: undefined, loadManager: async () => undefined, infoOf, track }));
 }

@@ -3,16 +3,16 @@
  */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Bytes } from '../../../base/index.ts';
-import { FIRST_RUN, type RestoreOptions, type Run } from '../../../workers/index.ts';
+import { DEFAULT_RUN, type RestoreOptions, type Run } from '../../../workers/index.ts';
 
 /** A snapshot file to restore a cluster from, with the options for its revisions. */
-export interface Restored {
+export interface SnapshotSource {
   readonly snapshot: Bytes;
   readonly options: RestoreOptions;
 }
 
 /** Starts a cluster, fresh or from a snapshot. */
-export type StartRun = (members: number, restored?: Restored) => Run;
+export type StartRun = (members: number, restored?: SnapshotSource) => Run;
 
 export interface Runs {
   readonly run: Run;
@@ -21,13 +21,13 @@ export interface Runs {
   /** Counts replacements of the cluster, from 1. Switching branches does not count. */
   readonly generation: number;
   /** Starts a new cluster and opens it. */
-  restart(members: number, restored?: Restored): void;
+  restart(members: number, restored?: SnapshotSource): void;
   /** Makes `run` current and the current run the previous one. Disposes of the old previous run. */
   open(run: Run): void;
   /** Like `open`, for another branch of the same cluster: the generation stays. `run` may be the previous run. */
-  goOn(run: Run): void;
+  openBranch(run: Run): void;
   /** Disposes of the current run and returns to the previous one, or to a fresh cluster. */
-  giveUp(): void;
+  discard(): void;
   /** Swaps the current and the previous run. */
   goBack(): void;
   /** Makes `run` current and disposes of both the current and the previous run. */
@@ -37,7 +37,7 @@ export interface Runs {
 export type RunStore = StoreApi<Runs>;
 
 /** Resolves when a new run is ready or has failed. */
-export function started(run: Run): Promise<void> {
+export function whenStarted(run: Run): Promise<void> {
   if (run.state().phase !== 'starting') return Promise.resolve();
   return new Promise((fulfil) => {
     const unsubscribe = run.subscribe(() => {
@@ -70,15 +70,15 @@ export function createRuns(first: Run, start: StartRun): RunStore {
         change(run);
         before?.dispose();
       },
-      goOn: (run) => {
+      openBranch: (run) => {
         const { before } = get();
         change(run, true);
         if (before !== run) before?.dispose();
       },
-      giveUp: () => {
+      discard: () => {
         const { run, before } = get();
         const plays = wasPlaying;
-        change(before ?? start(FIRST_RUN.members));
+        change(before ?? start(DEFAULT_RUN.members));
         set({ before: undefined });
         run.dispose();
         if (plays) get().run.play();

@@ -1,7 +1,7 @@
 /** The selected and the hovered item, which every region highlights. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 
-export type Thing =
+export type Selectable =
   | { readonly type: 'member'; readonly member: number }
   | { readonly type: 'entry'; readonly term: number; readonly index: number }
   | { readonly type: 'call'; readonly call: number }
@@ -15,10 +15,10 @@ export type Thing =
 
 export interface Selection {
   /** Stays until something else is selected or Esc is pressed. */
-  readonly selected: Thing | undefined;
-  readonly hovered: Thing | undefined;
-  select(item: Thing | undefined): void;
-  hover(item: Thing | undefined): void;
+  readonly selected: Selectable | undefined;
+  readonly hovered: Selectable | undefined;
+  select(item: Selectable | undefined): void;
+  hover(item: Selectable | undefined): void;
   /** Clears both selection and hover. */
   clear(): void;
 }
@@ -30,17 +30,17 @@ export function createSelection(): SelectionStore {
     selected: undefined,
     hovered: undefined,
     select: (selected) => {
-      if (!sameThing(get().selected, selected)) set({ selected });
+      if (!isSameSelectable(get().selected, selected)) set({ selected });
     },
     hover: (hovered) => {
-      if (!sameThing(get().hovered, hovered)) set({ hovered });
+      if (!isSameSelectable(get().hovered, hovered)) set({ hovered });
     },
     clear: () => set({ selected: undefined, hovered: undefined }),
   }));
 }
 
 /** Whether both identify the same item, or both are undefined. */
-export function sameThing(a: Thing | undefined, b: Thing | undefined): boolean {
+export function isSameSelectable(a: Selectable | undefined, b: Selectable | undefined): boolean {
   if (a === b) return true;
   if (a === undefined || b === undefined) return false;
   switch (a.type) {

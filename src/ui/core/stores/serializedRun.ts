@@ -1,9 +1,9 @@
 /** The serialized form of a run, shared by autosave, branches and recent runs. */
-import type { About, Action, Checkpoint, Examples, JournalEntry, Scenario } from '../../../workers/index.ts';
+import type { Action, Checkpoint, ExampleCalls, JournalEntry, RunAnnotations, Scenario } from '../../../workers/index.ts';
 import type { Sessions } from './consoles.ts';
 
 /** Stored in IndexedDB as it is. Times are virtual µs. */
-export interface ShelvedRun {
+export interface SerializedRun {
   readonly scenario: Scenario;
   readonly journal: readonly JournalEntry[];
   readonly live: number;
@@ -11,8 +11,8 @@ export interface ShelvedRun {
   readonly isPlaying: boolean;
   /** Actions that were accepted and have not run yet. */
   readonly undone: readonly Action[];
-  readonly examples: Examples;
-  readonly about: About;
+  readonly examples: ExampleCalls;
+  readonly about: RunAnnotations;
   readonly sessions: Sessions | undefined;
   readonly checkpoint?: Checkpoint | undefined;
 }

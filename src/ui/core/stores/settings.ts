@@ -5,13 +5,13 @@ import type { Language } from '../../../i18n/index.ts';
 /** 'black': the dark theme with a black stage, for projectors in dark rooms. */
 export type ThemeChoice = 'light' | 'dark' | 'black' | 'system';
 /** The hints shown on first use. 'type' is no longer shown, but stored settings may contain it. */
-export type Chip = 'cut' | 'split' | 'type';
+export type FirstRunHintId = 'cut' | 'split' | 'type';
 
 /** The log column, the panels and the open console. */
-export const REGIONS = ['column', 'panels', 'console'] as const;
-export type Region = (typeof REGIONS)[number];
+export const RESIZABLE_REGIONS = ['column', 'panels', 'console'] as const;
+export type ResizableRegion = (typeof RESIZABLE_REGIONS)[number];
 /** px, for the regions that the user has resized. */
-export type Sizes = Readonly<Partial<Record<Region, number>>>;
+export type RegionSizes = Readonly<Partial<Record<ResizableRegion, number>>>;
 
 export interface Settings {
   readonly theme: ThemeChoice;
@@ -21,15 +21,15 @@ export interface Settings {
   /** This visit's number, counting from 1. */
   readonly visits: number;
   /** The hints whose action the user has performed. */
-  readonly chipsDone: readonly Chip[];
-  readonly sizes: Sizes;
+  readonly chipsDone: readonly FirstRunHintId[];
+  readonly sizes: RegionSizes;
   setTheme(theme: ThemeChoice): void;
-  setHall(hall: boolean): void;
+  setPresentationMode(hall: boolean): void;
   setLanguage(language: Language): void;
   /** Hides a hint permanently. */
-  finishChip(chip: Chip): void;
+  completeHint(chip: FirstRunHintId): void;
   /** @param size px; undefined restores the default */
-  resize(region: Region, size: number | undefined): void;
+  resize(region: ResizableRegion, size: number | undefined): void;
 }
 
 export type SettingsStore = StoreApi<Settings>;
@@ -37,10 +37,10 @@ export type SettingsStore = StoreApi<Settings>;
 const KEY = 'etcdscope.settings';
 
 /** Both methods may throw, in private windows or when the disk is full. */
-export type Shelf = Pick<Storage, 'getItem' | 'setItem'>;
+export type KeyValueStorage = Pick<Storage, 'getItem' | 'setItem'>;
 
 /** localStorage, or undefined if it is unavailable. */
-export function browserShelf(): Shelf | undefined {
+export function browserStorage(): KeyValueStorage | undefined {
   try {
     return window.localStorage; // Throws where storage is forbidden.
   } catch {
@@ -53,8 +53,8 @@ interface StoredSettings {
   readonly hall: boolean;
   readonly language: Language;
   readonly visits: number;
-  readonly chipsDone: readonly Chip[];
-  readonly sizes: Sizes;
+  readonly chipsDone: readonly FirstRunHintId[];
+  readonly sizes: RegionSizes;
 }
 
 /**
@@ -63,11 +63,11 @@ interface StoredSettings {
  * @param language the default if the user has never chosen one
  */
 export function createSettings(
-  storage: Shelf | undefined,
+  storage: KeyValueStorage | undefined,
   fixed: Partial<StoredSettings> = {},
   language: Language = 'en',
 ): SettingsStore {
-  const stored = { language, ...readKept(storage), ...fixed };
+  const stored = { language, ...readStoredSettings(storage), ...fixed };
   const store = createStore<Settings>()((set, get) => ({
     theme: stored.theme ?? 'system',
     hall: stored.hall ?? false,
@@ -76,9 +76,9 @@ export function createSettings(
     chipsDone: stored.chipsDone ?? [],
     sizes: stored.sizes ?? {},
     setTheme: (theme) => set({ theme }),
-    setHall: (hall) => set({ hall }),
+    setPresentationMode: (hall) => set({ hall }),
     setLanguage: (language) => set({ language }),
-    finishChip: (chip) => {
+    completeHint: (chip) => {
       if (!get().chipsDone.includes(chip)) set({ chipsDone: [...get().chipsDone, chip] });
     },
     resize: (region, size) => {
@@ -94,7 +94,7 @@ export function createSettings(
 }
 
 /** The stored settings, without invalid fields. */
-export function readKept(storage: Shelf | undefined): Partial<StoredSettings> {
+export function readStoredSettings(storage: KeyValueStorage | undefined): Partial<StoredSettings> {
   try {
     const value: unknown = JSON.parse(storage?.getItem(KEY) ?? '{}');
     if (typeof value !== 'object' || value === null) return {};
@@ -112,17 +112,17 @@ export function readKept(storage: Shelf | undefined): Partial<StoredSettings> {
   }
 }
 
-function readSizes(stored: object): Sizes {
+function readSizes(stored: object): RegionSizes {
   const isSize = ([region, size]: readonly [string, unknown]) =>
-    REGIONS.some((known) => known === region) && Number.isSafeInteger(size) && (size as number) > 0;
+    RESIZABLE_REGIONS.some((known) => known === region) && Number.isSafeInteger(size) && (size as number) > 0;
   return Object.fromEntries(Object.entries(stored).filter(isSize));
 }
 
-function isChip(value: unknown): value is Chip {
+function isChip(value: unknown): value is FirstRunHintId {
   return value === 'cut' || value === 'split' || value === 'type';
 }
 
-function writeSettings(storage: Shelf | undefined, stored: StoredSettings): void {
+function writeSettings(storage: KeyValueStorage | undefined, stored: StoredSettings): void {
   try {
     storage?.setItem(KEY, JSON.stringify(stored));
   } catch {

@@ -1,33 +1,33 @@
 /** Reads and validates a snapshot file for the restore dialog. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { type Bytes, fail, type Result } from '../../../base/index.ts';
-import { loadSnapshotReader, type SavedStore, type SnapshotRefusal } from '../../../workers/index.ts';
+import { loadSnapshotReader, type SnapshotReadError, type SnapshotSummary } from '../../../workers/index.ts';
 
 /** The file is invalid, or could not be read. */
-export type Refusal = SnapshotRefusal | { readonly code: 'unreadable'; readonly message: string };
+export type SnapshotFileError = SnapshotReadError | { readonly code: 'unreadable'; readonly message: string };
 
-export interface GivenFile {
+export interface SnapshotFile {
   readonly name: string;
   /** Bytes. */
   readonly size: number;
-  readonly outcome: Result<SavedStore, Refusal>;
+  readonly outcome: Result<SnapshotSummary, SnapshotFileError>;
 }
 
-export interface Restoring {
+export interface SnapshotFileState {
   /** Undefined: the dialog is closed. */
-  readonly given: GivenFile | undefined;
+  readonly given: SnapshotFile | undefined;
   /** Reads a file. If several reads overlap, the last one wins. */
-  take(file: File): Promise<void>;
+  load(file: File): Promise<void>;
   dismiss(): void;
 }
 
-export type RestoringStore = StoreApi<Restoring>;
+export type SnapshotFileStore = StoreApi<SnapshotFileState>;
 
-export function createRestoring(): RestoringStore {
+export function createSnapshotFileStore(): SnapshotFileStore {
   let loadCount = 0;
-  return createStore<Restoring>()((set) => ({
+  return createStore<SnapshotFileState>()((set) => ({
     given: undefined,
-    take: async (file) => {
+    load: async (file) => {
       const take = ++loadCount;
       const outcome = await read(file);
       if (take === loadCount) set({ given: { name: file.name, size: file.size, outcome } });
@@ -39,11 +39,11 @@ export function createRestoring(): RestoringStore {
   }));
 }
 
-async function read(file: Blob): Promise<GivenFile['outcome']> {
+async function read(file: Blob): Promise<SnapshotFile['outcome']> {
   try {
-    const { END_SIZE, readSnapshot, refuseByEnds } = await loadSnapshotReader();
-    const [head, tail] = await Promise.all([bytesOfFile(file.slice(0, END_SIZE)), bytesOfFile(file.slice(-END_SIZE))]);
-    const refusal = refuseByEnds(head, tail, file.size);
+    const { PRECHECK_BYTES, readSnapshot, precheckSnapshot } = await loadSnapshotReader();
+    const [head, tail] = await Promise.all([bytesOfFile(file.slice(0, PRECHECK_BYTES)), bytesOfFile(file.slice(-PRECHECK_BYTES))]);
+    const refusal = precheckSnapshot(head, tail, file.size);
     return refusal === undefined ? readSnapshot(await bytesOfFile(file)) : fail(refusal);
   } catch (error) {
     // A folder, a deleted file, or a chunk that failed to load.

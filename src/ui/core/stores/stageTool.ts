@@ -3,7 +3,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { WallLine } from '../../../workers/index.ts';
 
 /** 'cut' waits for a link. 'split' waits for a line, or for a second press of the button, which takes the suggested wall. */
-export type VerbMode = 'none' | 'cut' | 'split';
+export type StageToolMode = 'none' | 'cut' | 'split';
 
 /** A wall that has not been built yet. */
 export interface WallPlan {
@@ -12,24 +12,24 @@ export interface WallPlan {
   readonly links: readonly (readonly [number, number])[];
 }
 
-export interface Verbs {
-  readonly mode: VerbMode;
+export interface StageToolState {
+  readonly mode: StageToolMode;
   /** Returns a wall that puts the leader in a minority. Undefined while no stage is mounted. */
-  readonly offerSplit: (() => WallPlan | undefined) | undefined;
-  enter(mode: VerbMode): void;
+  readonly suggestWall: (() => WallPlan | undefined) | undefined;
+  enter(mode: StageToolMode): void;
   leave(): void;
   /** Called by the stage, because only it knows the members' positions. */
-  setOfferSplit(offer: (() => WallPlan | undefined) | undefined): void;
+  setSuggestWall(offer: (() => WallPlan | undefined) | undefined): void;
 }
 
-export type VerbStore = StoreApi<Verbs>;
+export type StageToolStore = StoreApi<StageToolState>;
 
-export function createVerbs(): VerbStore {
-  return createStore<Verbs>()((set) => ({
+export function createStageToolStore(): StageToolStore {
+  return createStore<StageToolState>()((set) => ({
     mode: 'none',
-    offerSplit: undefined,
+    suggestWall: undefined,
     enter: (mode) => set({ mode }),
     leave: () => set({ mode: 'none' }),
-    setOfferSplit: (offerSplit) => set({ offerSplit }),
+    setSuggestWall: (offerSplit) => set({ suggestWall: offerSplit }),
   }));
 }

@@ -1,19 +1,19 @@
 /** The data for a thumbnail of a cluster. */
 import { type Frame, isCut, isPresent } from '../../../view/index.ts';
 
-export interface Sketch {
+export interface ThumbnailData {
   /** In the order of the stage. */
-  readonly members: readonly SketchedMember[];
+  readonly members: readonly ThumbnailMember[];
   /** The cut links, as pairs of indexes into `members`. */
   readonly cut: readonly (readonly [number, number])[];
 }
 
-export interface SketchedMember {
+export interface ThumbnailMember {
   readonly term: number;
   readonly is: 'leader' | 'candidate' | 'follower' | 'stopped';
 }
 
-export function sketchOf(frame: Frame): Sketch {
+export function thumbnailDataOf(frame: Frame): ThumbnailData {
   const present = frame.members.filter(isPresent);
   const cut = present.flatMap((a, i) =>
     present.flatMap((b, j): [number, number][] =>
@@ -23,6 +23,6 @@ export function sketchOf(frame: Frame): Sketch {
   return { members: present.map(({ term, role, health }) => ({ term, is: health === 'up' ? lookOf(role) : 'stopped' })), cut };
 }
 
-function lookOf(role: Frame['members'][number]['role']): SketchedMember['is'] {
+function lookOf(role: Frame['members'][number]['role']): ThumbnailMember['is'] {
   return role === 'preCandidate' ? 'candidate' : role;
 }

@@ -1,16 +1,16 @@
 /** The toast store. It holds one toast at a time: a new one replaces the old one. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { Words } from '../../../i18n/index.ts';
+import type { Messages } from '../../../i18n/index.ts';
 
 export interface Toast {
   /** Unique on this page. */
   readonly id: number;
   /** Evaluated on render, so that it follows the language. */
-  readonly say: (messages: Words) => string;
+  readonly text: (messages: Messages) => string;
   /** The button's callback, usually Undo. Undefined: no button. */
   readonly undo: (() => void) | undefined;
   /** The button's label, if it is not Undo. */
-  readonly button?: (messages: Words) => string;
+  readonly button?: (messages: Messages) => string;
   /** 'refused' marks an error. */
   readonly tone: 'done' | 'refused';
 }

@@ -1,11 +1,11 @@
 /** Applies theme, language and region sizes to the root element, where the style sheets read them. */
 import type { Language } from '../../../i18n/index.ts';
-import { REGIONS, type Region, type Settings } from '../stores/settings.ts';
-import { DARK, PHONE } from './mediaQueries.ts';
+import { RESIZABLE_REGIONS, type ResizableRegion, type Settings } from '../stores/settings.ts';
 import type { Tokens } from './cssTokens.ts';
+import { DARK, PHONE } from './mediaQueries.ts';
 
 /** Applies the theme and presentation mode, and clears the token cache. */
-export function wearTheme(root: HTMLElement, { theme, hall }: Pick<Settings, 'theme' | 'hall'>, tokens: Tokens): void {
+export function applyTheme(root: HTMLElement, { theme, hall }: Pick<Settings, 'theme' | 'hall'>, tokens: Tokens): void {
   const resolved = theme === 'system' ? (matchMedia(DARK).matches ? 'dark' : 'light') : theme;
   root.dataset.theme = resolved === 'black' ? 'dark' : resolved;
   root.dataset.stage = resolved === 'black' ? 'black' : 'paper';
@@ -14,22 +14,22 @@ export function wearTheme(root: HTMLElement, { theme, hall }: Pick<Settings, 'th
 }
 
 /** Sets `--letter` to the measured width factor of the UI font. Measuring takes a moment. */
-export function wearLetter(root: HTMLElement, tokens: Tokens): void {
-  root.style.setProperty('--letter', tokens.letter().toFixed(3));
+export function applyFontWidth(root: HTMLElement, tokens: Tokens): void {
+  root.style.setProperty('--letter', tokens.fontWidthFactor().toFixed(3));
 }
 
 /** `lang` selects Chinese rather than Japanese glyph forms. */
-export function wearLanguage(root: HTMLElement, language: Language): void {
+export function applyLanguage(root: HTMLElement, language: Language): void {
   root.lang = language === 'zh' ? 'zh-CN' : 'en';
 }
 
 /** Applies the sizes of the regions that the user has resized. */
-export function wearSizes(root: HTMLElement, sizes: Settings['sizes']): void {
-  for (const region of REGIONS) wearSize(root, region, sizes[region]);
+export function applyRegionSizes(root: HTMLElement, sizes: Settings['sizes']): void {
+  for (const region of RESIZABLE_REGIONS) applyRegionSize(root, region, sizes[region]);
 }
 
 /** @param size px; undefined restores the default */
-export function wearSize({ style }: HTMLElement, region: Region, size: number | undefined): void {
+export function applyRegionSize({ style }: HTMLElement, region: ResizableRegion, size: number | undefined): void {
   if (size === undefined) style.removeProperty(`--size-${region}`);
   else style.setProperty(`--size-${region}`, `${size}px`);
 }

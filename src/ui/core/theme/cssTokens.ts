@@ -7,13 +7,13 @@ export interface Tokens {
   /** A token in px, e.g. `px('--member')`. */
   px(name: `--${string}`): number;
   /** Colour of a term's markers and lines. */
-  hue(term: number): string;
+  termColour(term: number): string;
   /** Fill colour of a term's committed entries; text on it is `--onf`. */
-  ground(term: number): string;
+  termFill(term: number): string;
   /** `share` (0 … 1) of colour `a` over colour `b`; both as #rrggbb or #rgb. */
   mix(a: string, b: string, share: number): string;
   /** Width of `--font-ui` relative to Inter: 1, or more for a wider font. */
-  letter(): number;
+  fontWidthFactor(): number;
   /** Increases whenever the tokens may have changed. */
   version(): number;
   /** Clears the cache. */
@@ -43,10 +43,10 @@ export function createTokens(root: HTMLElement): Tokens {
   return {
     text,
     px: (name) => Number.parseFloat(text(name)) || 0,
-    hue: (term) => (termHue(term) === 0 ? text('--ink-2') : text(`--t${termHue(term)}`)),
-    ground: (term) => (termHue(term) === 0 ? text('--ink-2') : text(`--f${termHue(term)}`)),
+    termColour: (term) => (termHue(term) === 0 ? text('--ink-2') : text(`--t${termHue(term)}`)),
+    termFill: (term) => (termHue(term) === 0 ? text('--ink-2') : text(`--f${termHue(term)}`)),
     mix: mixColours,
-    letter() {
+    fontWidthFactor() {
       letter ??= measureWidthFactor(text('--font-ui'));
       return letter;
     },

@@ -1,28 +1,36 @@
 /** Editor for a caption or question. It appears inline, where the annotation will be shown, so that the stage stays visible. */
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
-import { marksWords } from '../../../i18n/index.ts';
-import { type Mark, MOST_ANSWERS } from '../../../workers/index.ts';
-import { useHouse, useWords } from '../../core/appContext.tsx';
+import { annotationMessages } from '../../../i18n/index.ts';
+import { MAX_ANSWERS, type Mark } from '../../../workers/index.ts';
 import controls from '../../components/controls.module.css';
-import { useMoment, useRun, useRunState } from '../../core/hooks.ts';
-import { Icon } from '../../components/Icon.tsx';
 import { formatClock } from '../../components/format/formatTime.ts';
-import { type Draft, type DraftAnswer, draftOf, type Flaw, isInBoth, markOf, withAnswer } from './annotationDraft.ts';
-import { Field } from './BilingualField.tsx';
-import { useLanguage } from './useLanguage.ts';
-import { letterOf, withMark } from './annotationHelpers.ts';
+import { Icon } from '../../components/Icon.tsx';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useFrameValue, useRun, useRunState } from '../../core/hooks.ts';
 import styles from './AnnotationEditor.module.css';
+import {
+  annotationFromDraft,
+  type Draft,
+  type DraftAnswer,
+  type DraftError,
+  draftOf,
+  isBilingual,
+  withAnswer,
+} from './annotationDraft.ts';
+import { answerLetter, withAnnotation } from './annotationHelpers.ts';
+import { BilingualField } from './BilingualField.tsx';
+import { useLanguage } from './useLanguage.ts';
 
-export function Writer({ mark }: { readonly mark: Mark | 'new' }) {
-  const messages = marksWords(useWords());
+export function AnnotationEditor({ mark }: { readonly mark: Mark | 'new' }) {
+  const messages = annotationMessages(useMessages());
   const language = useLanguage();
-  const { acts, desk } = useHouse();
+  const { actions, pageState } = useApp();
   const run = useRun();
   const marks = useRunState((state) => state.about.marks);
   const [draft, setDraft] = useState(() => draftOf(mark, language));
-  const [inBoth, setInBoth] = useState(() => isInBoth(draft));
-  const [error, setError] = useState<Flaw>();
-  const playhead = useMoment(() => run.playhead());
+  const [inBoth, setInBoth] = useState(() => isBilingual(draft));
+  const [error, setError] = useState<DraftError>();
+  const playhead = useFrameValue(() => run.playhead());
   const [chosen, setChosen] = useState(mark === 'new' ? undefined : mark.at);
   // A new annotation follows the playhead.
   const at = chosen ?? playhead;
@@ -33,20 +41,20 @@ export function Writer({ mark }: { readonly mark: Mark | 'new' }) {
     setDraft(next);
     setError(undefined);
   };
-  const close = () => desk.getState().write(undefined);
+  const close = () => pageState.getState().setEditedAnnotation(undefined);
   const save = () => {
-    const written = markOf(draft, at);
+    const written = annotationFromDraft(draft, at);
     if (typeof written === 'string') return setError(written);
     const [clock, before] = [formatClock(at), mark === 'new' ? undefined : mark];
-    acts.mark(
-      (allMessages) => marksWords(allMessages)[before === undefined ? 'saved' : 'changed'](clock),
-      withMark(marks, written, before),
+    actions.setAnnotations(
+      (allMessages) => annotationMessages(allMessages)[before === undefined ? 'saved' : 'changed'](clock),
+      withAnnotation(marks, written, before),
     );
     close();
   };
   const remove = () => {
-    acts.mark(
-      (allMessages) => marksWords(allMessages).removed(formatClock(at)),
+    actions.setAnnotations(
+      (allMessages) => annotationMessages(allMessages).removed(formatClock(at)),
       marks.filter((other) => other !== mark),
     );
     close();
@@ -62,7 +70,7 @@ export function Writer({ mark }: { readonly mark: Mark | 'new' }) {
   const isQuestion = draft.answers.length > 0;
   return (
     <section className={styles.writer} data-region="writer" aria-label={messages.write(formatClock(at))} onKeyDown={onKeyDown}>
-      <Field
+      <BilingualField
         area={first}
         label={isQuestion ? messages.ask : messages.say}
         value={draft.text}
@@ -77,7 +85,7 @@ export function Writer({ mark }: { readonly mark: Mark | 'new' }) {
         <Checkbox isOn={inBoth} onChange={setInBoth}>
           {messages.both}
         </Checkbox>
-        {isQuestion && draft.answers.length < MOST_ANSWERS && (
+        {isQuestion && draft.answers.length < MAX_ANSWERS && (
           <button type="button" className={controls.button} onClick={() => change(withAnswer(draft))}>
             {messages.add}
           </button>
@@ -115,14 +123,14 @@ interface AnswerFieldsProps {
 }
 
 function AnswerFields({ draft, inBoth, onChange }: AnswerFieldsProps) {
-  const messages = marksWords(useWords());
+  const messages = annotationMessages(useMessages());
   const { answers } = draft;
   const change = (id: number, changes: Partial<DraftAnswer>) =>
     onChange({ ...draft, answers: answers.map((answer) => (answer.id === id ? { ...answer, ...changes } : answer)) });
   return (
     <ol className={styles.answers}>
       {answers.map(({ id, text, isRight, why }, i) => {
-        const letter = letterOf(i);
+        const letter = answerLetter(i);
         return (
           <li key={id} className={styles.answer}>
             <input
@@ -132,8 +140,18 @@ function AnswerFields({ draft, inBoth, onChange }: AnswerFieldsProps) {
               checked={isRight}
               onChange={(event) => change(id, { isRight: event.currentTarget.checked })}
             />
-            <Field label={messages.answer(letter)} value={text} inBoth={inBoth} onChange={(value) => change(id, { text: value })} />
-            <Field label={messages.why(letter)} value={why} inBoth={inBoth} onChange={(value) => change(id, { why: value })} />
+            <BilingualField
+              label={messages.answer(letter)}
+              value={text}
+              inBoth={inBoth}
+              onChange={(value) => change(id, { text: value })}
+            />
+            <BilingualField
+              label={messages.why(letter)}
+              value={why}
+              inBoth={inBoth}
+              onChange={(value) => change(id, { why: value })}
+            />
             <button
               type="button"
               className={controls.button}

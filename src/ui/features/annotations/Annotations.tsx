@@ -1,16 +1,16 @@
 /** Shows the annotations at the playhead, or their editor, in place of the headline, which continues below in smaller type. */
 import type { ReactNode } from 'react';
-import { marksWords } from '../../../i18n/index.ts';
+import { annotationMessages } from '../../../i18n/index.ts';
 import type { Mark } from '../../../workers/index.ts';
-import { useHouse, useWords } from '../../core/appContext.tsx';
 import controls from '../../components/controls.module.css';
-import { useDesk } from '../../core/hooks.ts';
-import { letters } from '../../components/format/estimateTextWidth.ts';
-import { Answers } from './AnswerButtons.tsx';
-import { useLanguage } from './useLanguage.ts';
+import { estimateTextWidth } from '../../components/format/estimateTextWidth.ts';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { usePageState } from '../../core/hooks.ts';
+import { AnnotationEditor } from './AnnotationEditor.tsx';
 import styles from './Annotations.module.css';
-import { sayIn } from './annotationHelpers.ts';
-import { Writer } from './AnnotationEditor.tsx';
+import { AnswerButtons } from './AnswerButtons.tsx';
+import { localize } from './annotationHelpers.ts';
+import { useLanguage } from './useLanguage.ts';
 
 /** Longer texts are truncated, because a run file may contain any length. */
 const MAX_TEXT_LENGTH = 4_000;
@@ -26,9 +26,9 @@ interface AnnotationsProps {
   readonly usual: ReactNode;
 }
 
-export function Said({ marks, page, verbs }: AnnotationsProps) {
-  const writing = useDesk((desk) => desk.writing);
-  if (writing !== undefined) return <Writer mark={writing} />;
+export function Annotations({ marks, page, verbs }: AnnotationsProps) {
+  const writing = usePageState((desk) => desk.editedAnnotation);
+  if (writing !== undefined) return <AnnotationEditor mark={writing} />;
   const question = marks.find((mark) => mark.type === 'question');
   const captions = marks.filter((mark) => mark.type === 'caption');
   return (
@@ -46,15 +46,15 @@ export function Said({ marks, page, verbs }: AnnotationsProps) {
         </div>
         <EditButton />
       </div>
-      {question === undefined ? verbs : <Answers question={question} />}
+      {question === undefined ? verbs : <AnswerButtons question={question} />}
     </div>
   );
 }
 
 /** Uses the largest font that fits two lines, so that it is legible on a projector. */
 function AnnotationText({ mark }: { readonly mark: Mark }) {
-  const text = sayIn(useLanguage(), mark.text).slice(0, MAX_TEXT_LENGTH);
-  const size = { '--letters': Math.max(1, letters(text)) } as React.CSSProperties; // the type lacks custom properties
+  const text = localize(useLanguage(), mark.text).slice(0, MAX_TEXT_LENGTH);
+  const size = { '--letters': Math.max(1, estimateTextWidth(text)) } as React.CSSProperties; // the type lacks custom properties
   return (
     <h2 className={styles.text} style={size}>
       {text}
@@ -63,8 +63,8 @@ function AnnotationText({ mark }: { readonly mark: Mark }) {
 }
 
 function EditButton() {
-  const messages = marksWords(useWords());
-  const { acts } = useHouse();
+  const messages = annotationMessages(useMessages());
+  const { actions } = useApp();
   return (
     <button
       type="button"
@@ -74,7 +74,7 @@ function EditButton() {
       data-action="editMark"
       aria-label={messages.edit}
       title={`${messages.edit} (M)`}
-      onClick={acts.writeMark}
+      onClick={actions.editAnnotation}
     >
       <svg viewBox="0 0 16 16" width="16" height="16" aria-hidden="true" focusable="false">
         <path d="M3 13l.7-3L10.5 3.2l2.3 2.3L6 12.3z" fill="none" stroke="currentColor" strokeWidth={1.5} strokeLinejoin="round" />

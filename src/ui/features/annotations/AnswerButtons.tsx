@@ -1,33 +1,33 @@
 /** A question's answer buttons, with feedback on the chosen one. Hides the page's explanations until a correct one is chosen. */
 import { useRef } from 'react';
-import { marksWords } from '../../../i18n/index.ts';
+import { annotationMessages } from '../../../i18n/index.ts';
 import type { Mark } from '../../../workers/index.ts';
-import { useHouse, useWords } from '../../core/appContext.tsx';
-import { useDesk } from '../../core/hooks.ts';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { usePageState } from '../../core/hooks.ts';
 import styles from './AnswerButtons.module.css';
+import { answerLetter, localize } from './annotationHelpers.ts';
+import { useHideExplanation } from './useHideExplanation.ts';
 import { useLanguage } from './useLanguage.ts';
-import { letterOf, sayIn } from './annotationHelpers.ts';
-import { useVeil } from './useHideExplanation.ts';
 
 type Question = Extract<Mark, { readonly type: 'question' }>;
 
 const NONE: readonly number[] = [];
 
-export function Answers({ question }: { readonly question: Question }) {
-  const messages = marksWords(useWords());
+export function AnswerButtons({ question }: { readonly question: Question }) {
+  const messages = annotationMessages(useMessages());
   const language = useLanguage();
-  const { desk } = useHouse();
-  const chosen = useDesk((state) => state.answered.get(question) ?? NONE);
+  const { pageState } = useApp();
+  const chosen = usePageState((state) => state.answered.get(question) ?? NONE);
   const { answers } = question;
   const last = answers[chosen.at(-1) ?? -1];
   const isUnsolved = !chosen.some((answer) => answers[answer]?.isRight);
   const container = useRef<HTMLDivElement>(null);
-  useVeil(container, isUnsolved ? 'marks' : undefined);
+  useHideExplanation(container, isUnsolved ? 'marks' : undefined);
   return (
     <div ref={container} className={styles.question}>
       <fieldset className={styles.answers} aria-label={messages.answers}>
         {answers.map((answer, i) => {
-          const letter = letterOf(i);
+          const letter = answerLetter(i);
           const isChosen = chosen.includes(i);
           return (
             <button
@@ -37,10 +37,10 @@ export function Answers({ question }: { readonly question: Question }) {
               data-answer={letter}
               data-verdict={isChosen ? (answer.isRight ? 'right' : 'wrong') : undefined}
               aria-pressed={answer === last}
-              onClick={() => desk.getState().answer(question, i)}
+              onClick={() => pageState.getState().answer(question, i)}
             >
-              <b className={styles.letter}>{isChosen ? <Verdict isRight={answer.isRight} /> : letter}</b>
-              {sayIn(language, answer.text)}
+              <b className={styles.letter}>{isChosen ? <VerdictIcon isRight={answer.isRight} /> : letter}</b>
+              {localize(language, answer.text)}
             </button>
           );
         })}
@@ -50,7 +50,7 @@ export function Answers({ question }: { readonly question: Question }) {
           messages.choose
         ) : (
           <>
-            <b>{last.isRight ? messages.right : messages.wrong}</b> {sayIn(language, last.why)}
+            <b>{last.isRight ? messages.right : messages.wrong}</b> {localize(language, last.why)}
           </>
         )}
       </p>
@@ -58,7 +58,7 @@ export function Answers({ question }: { readonly question: Question }) {
   );
 }
 
-export function Verdict({ isRight }: { readonly isRight: boolean }) {
+export function VerdictIcon({ isRight }: { readonly isRight: boolean }) {
   return (
     <svg viewBox="0 0 16 16" width="1em" height="1em" aria-hidden="true" focusable="false">
       <path

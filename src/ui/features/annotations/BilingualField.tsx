@@ -1,20 +1,20 @@
 /** A text input of the annotation editor: one field in the current language, or one per language. */
 import type { Ref } from 'react';
 import { LANGUAGES } from '../../../i18n/index.ts';
-import type { Both } from './annotationDraft.ts';
-import { useLanguage } from './useLanguage.ts';
 import styles from './AnnotationEditor.module.css';
+import type { BilingualText } from './annotationDraft.ts';
+import { useLanguage } from './useLanguage.ts';
 
 interface BilingualFieldProps {
   readonly label: string;
-  readonly value: Both;
+  readonly value: BilingualText;
   readonly inBoth: boolean;
-  readonly onChange: (value: Both) => void;
+  readonly onChange: (value: BilingualText) => void;
   /** If given, the fields are textareas and this ref points to the first. */
   readonly area?: Ref<HTMLTextAreaElement>;
 }
 
-export function Field({ label, value, inBoth, onChange, area }: BilingualFieldProps) {
+export function BilingualField({ label, value, inBoth, onChange, area }: BilingualFieldProps) {
   const chosen = useLanguage();
   const shown = LANGUAGES.filter(({ language }) => inBoth || language === chosen);
   return (

@@ -1,32 +1,32 @@
 /** Converts between an annotation and the editor's draft, which holds every text in both languages (one may be hidden). */
 import type { Language } from '../../../i18n/index.ts';
-import type { Mark, Saying } from '../../../workers/index.ts';
+import type { Mark, MarkText } from '../../../workers/index.ts';
 
-export type Both = Readonly<Record<Language, string>>;
+export type BilingualText = Readonly<Record<Language, string>>;
 
 export interface DraftAnswer {
   /** Unique in its draft. */
   readonly id: number;
-  readonly text: Both;
+  readonly text: BilingualText;
   readonly isRight: boolean;
-  readonly why: Both;
+  readonly why: BilingualText;
 }
 
 export interface Draft {
-  readonly text: Both;
+  readonly text: BilingualText;
   /** Empty for a caption. */
   readonly answers: readonly DraftAnswer[];
 }
 
 /** The part of a draft that fails validation. */
-export type Flaw = 'text' | 'answers';
+export type DraftError = 'text' | 'answers';
 
-const EMPTY: Both = { en: '', zh: '' };
+const EMPTY: BilingualText = { en: '', zh: '' };
 
 /** @param language the field that receives a text that exists in one language only */
 export function draftOf(mark: Mark | 'new', language: Language): Draft {
   if (mark === 'new') return { text: EMPTY, answers: [] };
-  const toBilingual = (stored: Saying): Both => {
+  const toBilingual = (stored: MarkText): BilingualText => {
     if (typeof stored !== 'string' && stored.en !== '' && stored.zh !== '') return stored;
     return { ...EMPTY, [language]: typeof stored === 'string' ? stored : stored.en || stored.zh };
   };
@@ -38,7 +38,7 @@ export function draftOf(mark: Mark | 'new', language: Language): Draft {
 }
 
 /** Whether any text of the draft is filled in for both languages. */
-export function isInBoth({ text, answers }: Draft): boolean {
+export function isBilingual({ text, answers }: Draft): boolean {
   return [text, ...answers.flatMap((answer) => [answer.text, answer.why])].some(
     ({ en, zh }) => en.trim() !== '' && zh.trim() !== '',
   );
@@ -50,7 +50,7 @@ export function withAnswer({ text, answers }: Draft): Draft {
 }
 
 /** Validates the draft and builds the annotation. Blank answers are dropped. */
-export function markOf(draft: Draft, at: number): Mark | Flaw {
+export function annotationFromDraft(draft: Draft, at: number): Mark | DraftError {
   const text = toStoredText(draft.text);
   if (text === '') return 'text';
   if (draft.answers.length === 0) return { type: 'caption', at, text };
@@ -62,7 +62,7 @@ export function markOf(draft: Draft, at: number): Mark | Flaw {
 }
 
 /** A text filled in for one language only becomes a plain string, which is shown in both. */
-function toStoredText({ en, zh }: Both): Saying {
+function toStoredText({ en, zh }: BilingualText): MarkText {
   const [english, chinese] = [en.trim(), zh.trim()];
   if (english === '' || chinese === '' || english === chinese) return english || chinese;
   return { en: english, zh: chinese };

@@ -1,18 +1,18 @@
 /** Helpers for annotations: localized text, answer letters, and ordered insertion. */
 import type { Language } from '../../../i18n/index.ts';
-import type { Mark, Saying } from '../../../workers/index.ts';
+import type { Mark, MarkText } from '../../../workers/index.ts';
 
-export function sayIn(language: Language, text: Saying): string {
+export function localize(language: Language, text: MarkText): string {
   return typeof text === 'string' ? text : text[language];
 }
 
 /** The label of the answer at this index: A, B, … */
-export function letterOf(answer: number): string {
+export function answerLetter(answer: number): string {
   return String.fromCharCode(65 + answer);
 }
 
 /** Inserts `mark` in time order, after any others at the same time. Replaces `before`, if given. */
-export function withMark(marks: readonly Mark[], mark: Mark, before?: Mark): readonly Mark[] {
+export function withAnnotation(marks: readonly Mark[], mark: Mark, before?: Mark): readonly Mark[] {
   if (before?.at === mark.at) return marks.map((other) => (other === before ? mark : other));
   const others = marks.filter((other) => other !== before);
   const later = others.findIndex(({ at }) => at > mark.at);

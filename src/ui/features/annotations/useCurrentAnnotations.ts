@@ -2,10 +2,10 @@
 import { useState } from 'react';
 import type { Mark, Run } from '../../../workers/index.ts';
 import { shallow, usePainter, useRun, useRunState } from '../../core/hooks.ts';
-import { marksAt } from '../../core/run/annotationNavigation.ts';
+import { annotationsAt } from '../../core/run/annotationNavigation.ts';
 
 /** Empty during playback, and while a run is still replaying to the time at which it opens. */
-export function useHere(): readonly Mark[] {
+export function useCurrentAnnotations(): readonly Mark[] {
   const run = useRun();
   // Updated together with the run state: one frame later, the page would already have shown a question's answer.
   const annotations = useRunState(() => annotationsAtPlayhead(run), shallow);
@@ -18,5 +18,5 @@ export function useHere(): readonly Mark[] {
 
 function annotationsAtPlayhead(run: Run): readonly Mark[] {
   const { about, playing, phase } = run.state();
-  return playing || phase === 'starting' ? [] : marksAt(about.marks, run.playhead());
+  return playing || phase === 'starting' ? [] : annotationsAt(about.marks, run.playhead());
 }

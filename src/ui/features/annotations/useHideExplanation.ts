@@ -5,7 +5,7 @@ import { type RefObject, useLayoutEffect } from 'react';
  * @param element any element of the page, used to find its document (image export renders into an iframe)
  * @param asks the source of the open question, or undefined if there is none
  */
-export function useVeil(element: RefObject<HTMLElement | null>, asks: 'marks' | 'lesson' | undefined): void {
+export function useHideExplanation(element: RefObject<HTMLElement | null>, asks: 'marks' | 'lesson' | undefined): void {
   // A layout effect, so that the answer is not visible even for one frame.
   useLayoutEffect(() => {
     const root = element.current?.ownerDocument.documentElement;

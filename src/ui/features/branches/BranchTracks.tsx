@@ -2,18 +2,18 @@
  * Draws the branch tree above the timeline, at the same scale: one track per branch, starting at its fork. A click switches to it.
  */
 import { type KeyboardEvent, type RefObject, useEffect, useRef, useState } from 'react';
-import { branchWords } from '../../../i18n/index.ts';
-import { useHouse, useWords } from '../../core/appContext.tsx';
-import { useBranches } from '../../core/hooks.ts';
+import { branchMessages } from '../../../i18n/index.ts';
 import { Icon } from '../../components/Icon.tsx';
-import { type Choice, Menu } from '../../components/Menu.tsx';
-import type { Branch, Futures } from '../../core/stores/branches.ts';
-import { distinctNames } from './branchNames.ts';
-import { type Row, rowsOf } from './trackLayout.ts';
+import { Menu, type MenuItem } from '../../components/Menu.tsx';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useBranches } from '../../core/hooks.ts';
+import type { Branch, BranchManager } from '../../core/stores/branches.ts';
 import styles from './BranchTracks.module.css';
+import { distinctNames } from './branchNames.ts';
+import { layoutTracks, type TrackRow } from './trackLayout.ts';
 
 /** The timeline's scale, in px from its left edge. */
-export interface Scale {
+export interface TrackScale {
   /** Bounds of the visible range. */
   readonly left: number;
   readonly right: number;
@@ -22,16 +22,16 @@ export interface Scale {
 }
 
 /** Called with the scale whenever the timeline has been drawn. */
-export type OnScale = (scale: Scale, live: number) => void;
+export type OnScale = (scale: TrackScale, live: number) => void;
 
 /** @param tall in the phone's timeline tab */
-export function Tracks({ onScale, tall }: { readonly onScale: RefObject<OnScale | undefined>; readonly tall: boolean }) {
-  const all = useWords();
-  const messages = branchWords(all);
-  const { scheduler } = useHouse();
+export function BranchTracks({ onScale, tall }: { readonly onScale: RefObject<OnScale | undefined>; readonly tall: boolean }) {
+  const all = useMessages();
+  const messages = branchMessages(all);
+  const { scheduler } = useApp();
   const tree = useBranches((branches) => branches.tree);
   const list = useRef<HTMLUListElement>(null);
-  const rows = tree === undefined ? [] : rowsOf(tree);
+  const rows = tree === undefined ? [] : layoutTracks(tree);
   const present = tree?.present;
 
   useEffect(() => {
@@ -69,7 +69,7 @@ export function Tracks({ onScale, tall }: { readonly onScale: RefObject<OnScale 
 /** px between the start of a track and its name. */
 const GAP = 10;
 
-function placeRow(row: HTMLElement, { left, right, xOf }: Scale, { forkAt }: Branch, end: number): void {
+function placeRow(row: HTMLElement, { left, right, xOf }: TrackScale, { forkAt }: Branch, end: number): void {
   const within = (time: number) => Math.max(left, Math.min(right, xOf(time)));
   const [from, to] = [within(forkAt), within(end)];
   row.style.setProperty('--from', `${Math.round(from)}px`);
@@ -81,7 +81,7 @@ function placeRow(row: HTMLElement, { left, right, xOf }: Scale, { forkAt }: Bra
 }
 
 interface TrackProps {
-  readonly row: Row;
+  readonly row: TrackRow;
   readonly isPresent: boolean;
   readonly name: string;
   /** Name of the current branch. */
@@ -89,15 +89,15 @@ interface TrackProps {
 }
 
 function Track({ row: { branch, up }, isPresent, name, presentName }: TrackProps) {
-  const messages = branchWords(useWords());
-  const { branches } = useHouse();
+  const messages = branchMessages(useMessages());
+  const { branches } = useApp();
   const [isRenaming, setRenaming] = useState(false);
-  const withManager = (act: (futures: Futures) => void) =>
+  const withManager = (act: (futures: BranchManager) => void) =>
     void branches
       .getState()
-      .futures()
+      .loadManager()
       .then((futures) => futures && act(futures));
-  const choice = (id: 'compare' | 'rename' | 'delete', choose: () => void): Choice => ({
+  const choice = (id: 'compare' | 'rename' | 'delete', choose: () => void): MenuItem => ({
     id,
     text: messages[id],
     chosen: undefined,
@@ -145,7 +145,7 @@ function Track({ row: { branch, up }, isPresent, name, presentName }: TrackProps
 
 /** Enter and blur commit the name; Esc cancels. */
 function Rename({ name, onDone }: { readonly name: string; readonly onDone: (typed: string | undefined) => void }) {
-  const messages = branchWords(useWords());
+  const messages = branchMessages(useMessages());
   const field = useRef<HTMLInputElement>(null);
   useEffect(() => field.current?.select(), []);
   const press = (event: KeyboardEvent<HTMLInputElement>) => {

@@ -1,17 +1,21 @@
 /** Finds the first action that distinguishes two branches, as data from which their names are generated. Pure. */
 import type { Action, JournalEntry } from '../../../workers/index.ts';
-import type { Difference, Done } from '../../core/stores/branches.ts';
+import type { ActionSummary, BranchDifference } from '../../core/stores/branches.ts';
 
 /** @param from the fork time, virtual µs @returns undefined if neither branch has an action after it */
-export function differenceOf(own: readonly JournalEntry[], other: readonly JournalEntry[], from: number): Difference | undefined {
-  const done = firstDone(own, from);
+export function differenceOf(
+  own: readonly JournalEntry[],
+  other: readonly JournalEntry[],
+  from: number,
+): BranchDifference | undefined {
+  const done = firstActionFrom(own, from);
   if (done !== undefined) return { done, isLeftOut: false };
-  const missed = firstDone(other, from);
+  const missed = firstActionFrom(other, from);
   return missed && { done: missed, isLeftOut: true };
 }
 
 /** The first nameable action at or after `from`. */
-export function firstDone(entries: readonly JournalEntry[], from: number): Done | undefined {
+export function firstActionFrom(entries: readonly JournalEntry[], from: number): ActionSummary | undefined {
   for (const { at, action } of entries) {
     const done = at < from ? undefined : summarize(action);
     if (done !== undefined) return { ...done, at };
@@ -19,8 +23,8 @@ export function firstDone(entries: readonly JournalEntry[], from: number): Done 
   return undefined;
 }
 
-function summarize(action: Action): Omit<Done, 'at'> | undefined {
-  const done = (is: Done['is'], members: readonly number[] = [], text = '') => ({ is, members, text });
+function summarize(action: Action): Omit<ActionSummary, 'at'> | undefined {
+  const done = (is: ActionSummary['is'], members: readonly number[] = [], text = '') => ({ is, members, text });
   switch (action.type) {
     case 'crash':
       return done('stop', [action.member]);

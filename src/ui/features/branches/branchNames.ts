@@ -1,10 +1,13 @@
 /** Names a branch: by the user's name for it, or by the action that distinguishes it. */
-import { branchWords, type Words } from '../../../i18n/index.ts';
+import { branchMessages, type Messages } from '../../../i18n/index.ts';
 import type { Branch } from '../../core/stores/branches.ts';
 
-export function nameOf(messages: Words, { name, difference, forkAt }: Pick<Branch, 'name' | 'difference' | 'forkAt'>): string {
+export function branchName(
+  messages: Messages,
+  { name, difference, forkAt }: Pick<Branch, 'name' | 'difference' | 'forkAt'>,
+): string {
   if (name !== '') return name;
-  const text = branchWords(messages);
+  const text = branchMessages(messages);
   if (difference === undefined) return text.same(secondsOf(forkAt));
   const { done, isLeftOut } = difference;
   const subject =
@@ -14,13 +17,13 @@ export function nameOf(messages: Words, { name, difference, forkAt }: Pick<Branc
 
 /** The names of a tree's branches by id. Duplicate generated names get a number. */
 export function distinctNames(
-  messages: Words,
+  messages: Messages,
   branches: readonly Pick<Branch, 'id' | 'name' | 'difference' | 'forkAt'>[],
 ): ReadonlyMap<number, string> {
   const names = new Map<number, string>();
   const taken = new Set(branches.map(({ name }) => name));
   for (const branch of branches) {
-    const plain = nameOf(messages, branch);
+    const plain = branchName(messages, branch);
     let name = plain;
     for (let count = 2; branch.name === '' && taken.has(name); count++) name = `${plain} (${count})`;
     taken.add(name);

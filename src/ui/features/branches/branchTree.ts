@@ -1,27 +1,27 @@
 /** Immutable operations on the branch tree. Pure. */
-import type { Branch, Tree } from '../../core/stores/branches.ts';
+import type { Branch, BranchTree } from '../../core/stores/branches.ts';
 
-export function alone(): Tree {
+export function singleBranchTree(): BranchTree {
   const first: Branch = { id: 1, from: undefined, forkAt: 0, end: 0, difference: undefined, name: '' };
   return { branches: [first], present: first.id };
 }
 
-export function branchOf(tree: Tree, id: number): Branch | undefined {
+export function branchOf(tree: BranchTree, id: number): Branch | undefined {
   return tree.branches.find((branch) => branch.id === id);
 }
 
 /** @param part the fields to change */
-export function changed(tree: Tree, id: number, part: Partial<Branch>): Tree {
+export function updateBranch(tree: BranchTree, id: number, part: Partial<Branch>): BranchTree {
   return { ...tree, branches: tree.branches.map((branch) => (branch.id === id ? { ...branch, ...part } : branch)) };
 }
 
 /** Makes another branch current. */
-export function switched(tree: Tree, to: number): Tree {
+export function switchBranch(tree: BranchTree, to: number): BranchTree {
   return { ...tree, present: to };
 }
 
 /** Adds a branch that forks from the current one, and makes it current. */
-export function forked(tree: Tree, forkAt: number): Tree {
+export function forkBranch(tree: BranchTree, forkAt: number): BranchTree {
   const id = 1 + Math.max(...tree.branches.map((branch) => branch.id));
   let from = branchOf(tree, tree.present);
   // A fork from before the current branch began belongs to an ancestor.
@@ -31,7 +31,7 @@ export function forked(tree: Tree, forkAt: number): Tree {
 }
 
 /** Removes a branch other than the current one. Its latest child takes its place and adopts the other children. */
-export function without(tree: Tree, id: number): Tree {
+export function removeBranch(tree: BranchTree, id: number): BranchTree {
   const gone = branchOf(tree, id);
   if (gone === undefined || id === tree.present) return tree;
   const left = tree.branches.filter((branch) => branch.from === id);
@@ -48,7 +48,7 @@ export function without(tree: Tree, id: number): Tree {
 }
 
 /** When two branches diverge, virtual µs. Undefined: one of them does not exist. */
-export function partingOf(tree: Tree, a: number, b: number): number | undefined {
+export function divergenceTime(tree: BranchTree, a: number, b: number): number | undefined {
   const ancestries = [ancestryOf(tree, a), ancestryOf(tree, b)] as const;
   for (const [id, until] of ancestries[0]) {
     const other = ancestries[1].get(id);
@@ -58,7 +58,7 @@ export function partingOf(tree: Tree, a: number, b: number): number | undefined 
 }
 
 /** The branch and its ancestors, nearest first, each with the time until which it shares their history. */
-function ancestryOf(tree: Tree, id: number): ReadonlyMap<number, number> {
+function ancestryOf(tree: BranchTree, id: number): ReadonlyMap<number, number> {
   const ancestry = new Map<number, number>();
   let until = Number.POSITIVE_INFINITY;
   for (

@@ -1,16 +1,16 @@
 /** Installs the lazy loader of the branch manager, which most visits never need. */
-import type { House } from '../../core/appContext.tsx';
-import type { Futures } from '../../core/stores/branches.ts';
+import type { AppServices } from '../../core/appContext.tsx';
+import type { BranchManager } from '../../core/stores/branches.ts';
 
-export function openFutures(app: House): void {
-  let opened: Promise<Futures> | undefined;
+export function installBranchLoader(app: AppServices): void {
+  let opened: Promise<BranchManager> | undefined;
   const futures = () => {
-    opened ??= import('./branchManager.ts').then(({ createFutures }) => createFutures(app));
+    opened ??= import('./branchManager.ts').then(({ createBranchManager }) => createBranchManager(app));
     return opened.catch(() => {
       opened = undefined;
-      app.acts.missPart();
+      app.actions.reportChunkError();
       return undefined;
     });
   };
-  app.branches.setState({ futures });
+  app.branches.setState({ loadManager: futures });
 }

@@ -1,11 +1,11 @@
 /** Serializes a run as a branch, either whole or truncated at the playhead. */
 import { commandAt } from '../../../console/index.ts';
-import type { JournalEntry, KeptRun, Run } from '../../../workers/index.ts';
-import { momentOf } from '../../persistence/importExport/exportRun.ts';
+import type { JournalEntry, Run, SavedRun } from '../../../workers/index.ts';
 import type { ConsoleTab, Sessions } from '../../core/stores/consoles.ts';
-import type { ShelvedRun } from '../../core/stores/serializedRun.ts';
+import type { SerializedRun } from '../../core/stores/serializedRun.ts';
+import { exportToPlayhead } from '../../persistence/importExport/exportRun.ts';
 
-export function leftNow(run: Run, sessions: Sessions | undefined): ShelvedRun {
+export function serializeBranch(run: Run, sessions: Sessions | undefined): SerializedRun {
   return {
     scenario: run.scenario,
     journal: run.journal().slice(),
@@ -20,7 +20,7 @@ export function leftNow(run: Run, sessions: Sessions | undefined): ShelvedRun {
 }
 
 /** Converts a branch to a replayable run, with its pending actions appended to the journal. */
-export function replayOf({ about, scenario, journal, live, undone }: ShelvedRun): KeptRun {
+export function toSavedRun({ about, scenario, journal, live, undone }: SerializedRun): SavedRun {
   const waiting = undone.map((action, i): JournalEntry => ({ at: live, order: journal.length + i, action }));
   return {
     ...about,
@@ -34,11 +34,11 @@ export function replayOf({ about, scenario, journal, live, undone }: ShelvedRun)
 }
 
 /** The run truncated at the playhead. */
-export function leftAtPlayhead(run: Run, sessions: Sessions | undefined): ShelvedRun {
-  const { title, marks, journal, end } = momentOf(run, undefined);
+export function serializeToPlayhead(run: Run, sessions: Sessions | undefined): SerializedRun {
+  const { title, marks, journal, end } = exportToPlayhead(run, undefined);
   const calls = new Set(journal.map(({ action }) => (action.type === 'call' ? action.call : 0)));
   return {
-    ...leftNow(run, undefined),
+    ...serializeBranch(run, undefined),
     journal,
     live: end,
     playhead: end,
@@ -51,7 +51,7 @@ export function leftAtPlayhead(run: Run, sessions: Sessions | undefined): Shelve
 }
 
 /** Copies input that has been typed but not submitted from `since` into the sessions. */
-export function withTyped(sessions: Sessions, since: Sessions | undefined): Sessions {
+export function withPendingInput(sessions: Sessions, since: Sessions | undefined): Sessions {
   const tabs = sessions.tabs.map((tab) => {
     const now = since?.tabs.find(({ client }) => client === tab.client);
     return now === undefined ? tab : { ...tab, begun: now.begun, session: { ...tab.session, input: now.session.input } };

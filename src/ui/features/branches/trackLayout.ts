@@ -1,15 +1,15 @@
 /** Assigns each branch a row below its parent. Pure. */
-import type { Branch, Tree } from '../../core/stores/branches.ts';
+import type { Branch, BranchTree } from '../../core/stores/branches.ts';
 
-export interface Row {
+export interface TrackRow {
   readonly branch: Branch;
   /** Distance in rows to its parent; 0 for the root. */
   readonly up: number;
 }
 
 /** The latest fork comes directly below its parent, so that no fork line crosses another branch. */
-export function rowsOf({ branches }: Tree): readonly Row[] {
-  const rows: Row[] = [];
+export function layoutTracks({ branches }: BranchTree): readonly TrackRow[] {
+  const rows: TrackRow[] = [];
   const place = (branch: Branch, parentAt: number): void => {
     const at = rows.length;
     rows.push({ branch, up: parentAt < 0 ? 0 : at - parentAt });

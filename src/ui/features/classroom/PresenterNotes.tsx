@@ -1,69 +1,69 @@
 /** The presenter notes: the correct answer and its explanation, the next annotation, the time left, and the class controls. */
 import { useEffect, useState } from 'react';
-import { classWords, ENGLISH, loadWords, type Words } from '../../../i18n/index.ts';
+import { classroomMessages, ENGLISH, loadMessages, type Messages } from '../../../i18n/index.ts';
 import type { Mark } from '../../../workers/index.ts';
-import { useWords, WordsProvider } from '../../core/appContext.tsx';
 import controls from '../../components/controls.module.css';
-import { wearLanguage } from '../../core/theme/applyTheme.ts';
-import { letterOf } from '../annotations/annotationHelpers.ts';
 import { formatClock } from '../../components/format/formatTime.ts';
-import { Bars } from './VoteBars.tsx';
-import { HandsField } from './VoteCountField.tsx';
+import { MessagesProvider, useMessages } from '../../core/appContext.tsx';
+import { applyLanguage } from '../../core/theme/applyTheme.ts';
+import { answerLetter } from '../annotations/annotationHelpers.ts';
+import type { PresenterCommand, ProjectorState } from './channelProtocol.ts';
 import styles from './PresenterNotes.module.css';
-import { plainly } from './presentationPosition.ts';
+import { plainText } from './presentationPosition.ts';
 import { TimeLeft } from './TimeLeft.tsx';
-import type { Pressed, Told } from './channelProtocol.ts';
-import { type SeenHall, useHall } from './useProjector.ts';
+import { type ProjectorConnection, useProjector } from './useProjector.ts';
+import { VoteBars } from './VoteBars.tsx';
+import { VoteCountField } from './VoteCountField.tsx';
 
-type Press = (command: Pressed) => void;
+type Press = (command: PresenterCommand) => void;
 
-export function Notes({ name }: { readonly name: string }) {
-  const hall = useHall(name);
+export function PresenterNotes({ name }: { readonly name: string }) {
+  const hall = useProjector(name);
   return (
-    <WordsProvider words={useMessagesIn(hall.told?.language)}>
+    <MessagesProvider messages={useMessagesIn(hall.state?.language)}>
       <Page hall={hall} />
-    </WordsProvider>
+    </MessagesProvider>
   );
 }
 
-function Page({ hall: { told, isOver, press } }: { readonly hall: SeenHall }) {
-  const messages = classWords(useWords());
+function Page({ hall: { state, isOver, press } }: { readonly hall: ProjectorConnection }) {
+  const messages = classroomMessages(useMessages());
   useKeys(press);
   useEffect(() => {
     document.title = messages.notesTitle;
   }, [messages]);
-  if (isOver || told === undefined)
+  if (isOver || state === undefined)
     return (
       <main className={styles.empty}>
         <p role="status">{isOver ? messages.over : messages.waiting}</p>
       </main>
     );
   return (
-    <main className={styles.page} data-answered={told.isAnswered}>
+    <main className={styles.page} data-answered={state.isAnswered}>
       <header className={styles.head}>
         <h1>{messages.notes}</h1>
-        <span className={styles.past}>{told.all > 0 && messages.past(told.past, told.all)}</span>
-        <TimeLeft told={told} press={press} />
+        <span className={styles.past}>{state.all > 0 && messages.past(state.past, state.all)}</span>
+        <TimeLeft told={state} press={press} />
       </header>
       <section className={styles.here} aria-live="polite">
-        <CurrentAnnotations told={told} press={press} />
+        <CurrentAnnotations told={state} press={press} />
       </section>
       <aside className={styles.next}>
         <h2>{messages.next}</h2>
-        <Next told={told} />
+        <Next told={state} />
       </aside>
-      <Buttons told={told} press={press} />
+      <Buttons told={state} press={press} />
     </main>
   );
 }
 
 interface PartProps {
-  readonly told: Told;
+  readonly told: ProjectorState;
   readonly press: Press;
 }
 
 function CurrentAnnotations({ told, press }: PartProps) {
-  const messages = classWords(useWords());
+  const messages = classroomMessages(useMessages());
   const { here, isPlaying, next, language, isAway, after } = told;
   if (isAway) return <p className={styles.quiet}>{messages.isAway}</p>;
   if (after !== undefined) return <p className={styles.quiet}>{messages.lessonOver}</p>;
@@ -74,29 +74,29 @@ function CurrentAnnotations({ told, press }: PartProps) {
   return here.map((mark, i) => (
     // biome-ignore lint/suspicious/noArrayIndexKey: two annotations may have the same text
     <div key={i} className={styles.mark}>
-      <p className={styles.text}>{plainly(language, mark.text)}</p>
+      <p className={styles.text}>{plainText(language, mark.text)}</p>
       {mark.type === 'question' && <Question question={mark} told={told} press={press} />}
     </div>
   ));
 }
 
 function Question({ question, told, press }: PartProps & { readonly question: Extract<Mark, { type: 'question' }> }) {
-  const messages = classWords(useWords());
+  const messages = classroomMessages(useMessages());
   const { language, rounds, isAnswered } = told;
   const { answers } = question;
   return (
     <>
       <ol className={styles.answers}>
         {answers.map((answer, i) => {
-          const letter = letterOf(i);
+          const letter = answerLetter(i);
           return (
             <li key={letter} data-right={answer.isRight}>
               <b>{letter}</b>
               <div>
                 <p className={styles.answer}>
-                  {plainly(language, answer.text)} {answer.isRight && <em>{messages.right}</em>}
+                  {plainText(language, answer.text)} {answer.isRight && <em>{messages.right}</em>}
                 </p>
-                <p className={styles.why}>{plainly(language, answer.why)}</p>
+                <p className={styles.why}>{plainText(language, answer.why)}</p>
               </div>
             </li>
           );
@@ -106,7 +106,7 @@ function Question({ question, told, press }: PartProps & { readonly question: Ex
       <div className={styles.hands}>
         {/* The second round appears once the first has been entered. */}
         {messages.hands.slice(0, rounds.length + 1).map((label, round) => (
-          <HandsField
+          <VoteCountField
             key={`${question.at} ${label}`}
             label={label}
             answers={answers.length}
@@ -115,26 +115,28 @@ function Question({ question, told, press }: PartProps & { readonly question: Ex
           />
         ))}
       </div>
-      {rounds.length > 0 && <Bars answers={answers.map(({ text }) => plainly(language, text))} right={undefined} rounds={rounds} />}
+      {rounds.length > 0 && (
+        <VoteBars answers={answers.map(({ text }) => plainText(language, text))} right={undefined} rounds={rounds} />
+      )}
     </>
   );
 }
 
 function Next({ told }: Omit<PartProps, 'press'>) {
-  const messages = classWords(useWords());
+  const messages = classroomMessages(useMessages());
   const { next, language, after, isAway } = told;
   if (isAway) return undefined;
-  if (after !== undefined && after !== 'nothing') return <p>{messages.nextLesson(plainly(language, after))}</p>;
+  if (after !== undefined && after !== 'nothing') return <p>{messages.nextLesson(plainText(language, after))}</p>;
   if (next === undefined) return <p className={styles.quiet}>{messages.nothingNext}</p>;
   return (
     <>
       <p className={styles.at}>{formatClock(next.at)}</p>
-      <p>{plainly(language, next.text)}</p>
+      <p>{plainText(language, next.text)}</p>
       {next.type === 'question' && (
         <ol className={styles.coming}>
           {next.answers.map(({ text }, i) => (
-            <li key={letterOf(i)}>
-              <b>{letterOf(i)}</b> {plainly(language, text)}
+            <li key={answerLetter(i)}>
+              <b>{answerLetter(i)}</b> {plainText(language, text)}
             </li>
           ))}
         </ol>
@@ -144,7 +146,7 @@ function Next({ told }: Omit<PartProps, 'press'>) {
 }
 
 function Buttons({ told, press }: PartProps) {
-  const messages = classWords(useWords());
+  const messages = classroomMessages(useMessages());
   const asks = told.here.some((mark) => mark.type === 'question') && !told.isAnswered;
   const button = (type: 'on' | 'back' | 'reveal' | 'end', text: string, kind?: 'primary' | 'quiet') => (
     <button
@@ -194,13 +196,13 @@ function useKeys(press: Press): void {
 }
 
 /** Loads the messages in the projector's language. */
-function useMessagesIn(language: Told['language'] | undefined): Words {
+function useMessagesIn(language: ProjectorState['language'] | undefined): Messages {
   const [messages, setWords] = useState(ENGLISH);
   useEffect(() => {
     if (language === undefined) return;
-    wearLanguage(document.documentElement, language);
+    applyLanguage(document.documentElement, language);
     let current = true;
-    loadWords(language).then(
+    loadMessages(language).then(
       (loaded) => {
         if (current) setWords(loaded);
       },

@@ -3,48 +3,48 @@
  */
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import { classWords } from '../../../i18n/index.ts';
+import { classroomMessages } from '../../../i18n/index.ts';
 import type { Mark } from '../../../workers/index.ts';
-import { useHouse, useWords } from '../../core/appContext.tsx';
 import controls from '../../components/controls.module.css';
-import { Bars } from './VoteBars.tsx';
-import { type Classroom, openClassroom } from './classroomController.ts';
-import styles from './ProjectorView.module.css';
-import { HandsField } from './VoteCountField.tsx';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { type ClassroomController, createClassroomController } from './classroomController.ts';
 import { openNotes } from './notesWindow.ts';
-import { plainly } from './presentationPosition.ts';
-import { heldClass } from './storedClass.ts';
+import styles from './ProjectorView.module.css';
+import { plainText } from './presentationPosition.ts';
+import { loadClass } from './storedClass.ts';
+import { VoteBars } from './VoteBars.tsx';
+import { VoteCountField } from './VoteCountField.tsx';
 
 type Question = Extract<Mark, { readonly type: 'question' }>;
 
-export function Hall() {
-  const app = useHouse();
-  const [controller, setController] = useState<Classroom>();
+export function ProjectorView() {
+  const app = useApp();
+  const [controller, setController] = useState<ClassroomController>();
   useEffect(() => {
-    const stored = heldClass();
-    if (stored === undefined) return app.desk.setState({ isClass: false });
-    const opened = openClassroom(app, stored);
+    const stored = loadClass();
+    if (stored === undefined) return app.pageState.setState({ isClassroom: false });
+    const opened = createClassroomController(app, stored);
     setController(opened);
     document.documentElement.dataset.class = '';
     return () => {
       delete document.documentElement.dataset.class;
-      opened.leave();
+      opened.dispose();
     };
   }, [app]);
   return controller && <Overlays room={controller} />;
 }
 
-function Overlays({ room: controller }: { readonly room: Classroom }) {
-  const messages = classWords(useWords());
-  const { told, hasNotes } = useStore(controller.told);
+function Overlays({ room: controller }: { readonly room: ClassroomController }) {
+  const messages = classroomMessages(useMessages());
+  const { told, hasNotes } = useStore(controller.store);
   const question = told?.here.find((mark) => mark.type === 'question');
   const asks = question !== undefined && told?.isAnswered === false;
   return (
     <>
       {told !== undefined && question !== undefined && told.rounds.length > 0 && (
         <RegionOverlay region="needed">
-          <Bars
-            answers={question.answers.map(({ text }) => plainly(told.language, text))}
+          <VoteBars
+            answers={question.answers.map(({ text }) => plainText(told.language, text))}
             right={told.isAnswered ? question.answers.findIndex(({ isRight }) => isRight) : undefined}
             rounds={told.rounds}
           />
@@ -58,14 +58,14 @@ function Overlays({ room: controller }: { readonly room: Classroom }) {
               type="button"
               className={controls.button}
               data-kind="primary"
-              onClick={() => controller.press({ type: told?.isAway ? 'back' : asks ? 'reveal' : 'on' })}
+              onClick={() => controller.execute({ type: told?.isAway ? 'back' : asks ? 'reveal' : 'on' })}
             >
               {told?.isAway ? messages.comeBack : asks ? messages.reveal : messages.on[told?.on ?? 'next']}
             </button>
-            <button type="button" className={controls.button} onClick={() => openNotes(heldClass()?.name ?? '')}>
+            <button type="button" className={controls.button} onClick={() => openNotes(loadClass()?.name ?? '')}>
               {messages.again}
             </button>
-            <button type="button" className={controls.button} onClick={() => controller.press({ type: 'end' })}>
+            <button type="button" className={controls.button} onClick={() => controller.execute({ type: 'end' })}>
               {messages.end}
             </button>
             {asks && <VoteEntry room={controller} question={question} />}
@@ -77,17 +77,17 @@ function Overlays({ room: controller }: { readonly room: Classroom }) {
 }
 
 /** The vote field for a teacher with only one screen. */
-function VoteEntry({ room: controller, question }: { readonly room: Classroom; readonly question: Question }) {
-  const messages = classWords(useWords());
-  const counted = useStore(controller.told, ({ told }) => told?.rounds.length ?? 0);
+function VoteEntry({ room: controller, question }: { readonly room: ClassroomController; readonly question: Question }) {
+  const messages = classroomMessages(useMessages());
+  const counted = useStore(controller.store, ({ told }) => told?.rounds.length ?? 0);
   const round = Math.min(counted, messages.hands.length - 1);
   return (
-    <HandsField
+    <VoteCountField
       key={`${question.at} ${round}`}
       label={messages.hands[round] ?? ''}
       answers={question.answers.length}
       hands={undefined}
-      onCount={(hands) => controller.press({ type: 'hands', round, hands })}
+      onCount={(hands) => controller.execute({ type: 'hands', round, hands })}
     />
   );
 }

@@ -1,43 +1,43 @@
 /** The dialog that explains classroom mode, asks for the duration, and opens the presenter notes. */
 import { useState } from 'react';
-import { classWords } from '../../../i18n/index.ts';
+import { classroomMessages } from '../../../i18n/index.ts';
 import { LESSONS } from '../../../lessons/index.ts';
-import { useHouse, useWords } from '../../core/appContext.tsx';
 import controls from '../../components/controls.module.css';
 import { Dialog } from '../../components/Dialog.tsx';
-import { DialogHead } from '../../components/DialogHeader.tsx';
+import { DialogHeader } from '../../components/DialogHeader.tsx';
+import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useRunState } from '../../core/hooks.ts';
 import { openLesson } from '../lessons/openLesson.ts';
-import styles from './StartClassDialog.module.css';
+import { MAX_MINUTES, parseMinutes } from './classDuration.ts';
 import { beginClass } from './classroomController.ts';
-import { notesAddress, openNotes } from './notesWindow.ts';
-import { MOST_MINUTES, readMinutes } from './classDuration.ts';
+import { notesUrl, openNotes } from './notesWindow.ts';
+import styles from './StartClassDialog.module.css';
 
 /** One school period. */
 const DEFAULT_MINUTES = 45;
 
-export function ClassDialog() {
-  const messages = classWords(useWords());
-  const app = useHouse();
+export function StartClassDialog() {
+  const messages = classroomMessages(useMessages());
+  const app = useApp();
   const [minutes, setMinutes] = useState(String(DEFAULT_MINUTES));
   const [blocked, setBlocked] = useState<string>();
   const hasMarks = useRunState((state) => state.about.marks.length > 0);
-  const close = () => app.arrivals.getState().open(undefined);
+  const close = () => app.overlay.getState().open(undefined);
   const begin = () => {
     if (!hasMarks) void openLesson(app, LESSONS[0]?.id ?? '');
-    const name = beginClass(app, readMinutes(minutes) ?? DEFAULT_MINUTES);
+    const name = beginClass(app, parseMinutes(minutes) ?? DEFAULT_MINUTES);
     if (openNotes(name)) close();
-    else setBlocked(notesAddress(name));
+    else setBlocked(notesUrl(name));
   };
   return (
     <Dialog labelledBy="class-title" size="text" onClose={close}>
-      <DialogHead id="class-title" title={messages.title} close={messages.close} onClose={close} />
+      <DialogHeader id="class-title" title={messages.title} close={messages.close} onClose={close} />
       <div className={styles.content}>
         <p>{messages.lead}</p>
         <p className={styles.note}>{hasMarks ? messages.wall : messages.marks}</p>
         <label className={styles.minutes}>
           {messages.minutes}
-          <input type="number" min={1} max={MOST_MINUTES} value={minutes} onChange={({ target }) => setMinutes(target.value)} />
+          <input type="number" min={1} max={MAX_MINUTES} value={minutes} onChange={({ target }) => setMinutes(target.value)} />
         </label>
         {blocked === undefined ? (
           <button type="button" className={controls.button} data-kind="primary" onClick={begin}>

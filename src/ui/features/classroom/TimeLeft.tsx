@@ -1,21 +1,21 @@
 /** The clock and the remaining class time in the presenter notes. */
 import { useEffect, useState } from 'react';
-import { classWords } from '../../../i18n/index.ts';
-import { useWords } from '../../core/appContext.tsx';
+import { classroomMessages } from '../../../i18n/index.ts';
+import { useMessages } from '../../core/appContext.tsx';
+import type { PresenterCommand, ProjectorState } from './channelProtocol.ts';
+import { MAX_MINUTES, minutesOf, parseMinutes } from './classDuration.ts';
 import styles from './PresenterNotes.module.css';
-import { MOST_MINUTES, minutesOf, readMinutes } from './classDuration.ts';
-import type { Pressed, Told } from './channelProtocol.ts';
 
 interface TimeLeftProps {
-  readonly told: Told;
-  readonly press: (command: Pressed) => void;
+  readonly told: ProjectorState;
+  readonly press: (command: PresenterCommand) => void;
 }
 
 /** Enough for a display in minutes. */
 const REFRESH_INTERVAL_MS = 5_000;
 
 export function TimeLeft({ told, press }: TimeLeftProps) {
-  const messages = classWords(useWords());
+  const messages = classroomMessages(useMessages());
   const [now, setNow] = useState(() => Date.now());
   useEffect(() => {
     const timer = setInterval(() => setNow(Date.now()), REFRESH_INTERVAL_MS);
@@ -35,12 +35,12 @@ export function TimeLeft({ told, press }: TimeLeftProps) {
         <input
           type="number"
           min={1}
-          max={MOST_MINUTES}
+          max={MAX_MINUTES}
           value={typed}
           aria-label={messages.minutes}
           onChange={({ target }) => {
             setTyped(target.value);
-            const minutes = readMinutes(target.value);
+            const minutes = parseMinutes(target.value);
             if (minutes !== undefined) press({ type: 'minutes', minutes });
           }}
         />

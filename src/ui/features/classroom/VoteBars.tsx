@@ -1,24 +1,24 @@
 /** A bar chart of the votes, with one bar per answer and round, which shows how a discussion changed them. */
-import { classWords } from '../../../i18n/index.ts';
-import { useWords } from '../../core/appContext.tsx';
-import { letterOf } from '../annotations/annotationHelpers.ts';
+import { classroomMessages } from '../../../i18n/index.ts';
+import { useMessages } from '../../core/appContext.tsx';
+import { answerLetter } from '../annotations/annotationHelpers.ts';
 import styles from './VoteBars.module.css';
-import { type Hands, shareOf } from './voteCounts.ts';
+import { shareOf, type VoteCounts } from './voteCounts.ts';
 
 interface BarsProps {
   readonly answers: readonly string[];
   /** Index of the correct answer. Undefined: not revealed yet. */
   readonly right: number | undefined;
-  readonly rounds: readonly Hands[];
+  readonly rounds: readonly VoteCounts[];
 }
 
-export function Bars({ answers, right, rounds }: BarsProps) {
-  const messages = classWords(useWords());
+export function VoteBars({ answers, right, rounds }: BarsProps) {
+  const messages = classroomMessages(useMessages());
   return (
     <figure className={styles.bars} aria-label={messages.votes}>
       <ul>
         {answers.map((answer, i) => {
-          const letter = letterOf(i);
+          const letter = answerLetter(i);
           const counts = rounds.map((hands) => hands[i] ?? 0);
           return (
             <li

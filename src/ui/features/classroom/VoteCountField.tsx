@@ -1,28 +1,28 @@
 /** The field in which the teacher enters or corrects the counts of a show of hands. */
 import { type FormEvent, useId, useState } from 'react';
-import { classWords } from '../../../i18n/index.ts';
-import { useWords } from '../../core/appContext.tsx';
+import { classroomMessages } from '../../../i18n/index.ts';
 import controls from '../../components/controls.module.css';
-import { type Hands, type HandsFlaw, readHands } from './voteCounts.ts';
+import { useMessages } from '../../core/appContext.tsx';
 import styles from './PresenterNotes.module.css';
+import { parseVoteCounts, type VoteCounts, type VoteCountsError } from './voteCounts.ts';
 
 interface HandsFieldProps {
   readonly label: string;
   /** Number of answers. */
   readonly answers: number;
   /** The counts entered earlier. */
-  readonly hands: Hands | undefined;
-  readonly onCount: (hands: Hands) => void;
+  readonly hands: VoteCounts | undefined;
+  readonly onCount: (hands: VoteCounts) => void;
 }
 
-export function HandsField({ label, answers, hands, onCount }: HandsFieldProps) {
-  const messages = classWords(useWords());
+export function VoteCountField({ label, answers, hands, onCount }: HandsFieldProps) {
+  const messages = classroomMessages(useMessages());
   const [text, setText] = useState(hands?.join(' ') ?? '');
-  const [error, setError] = useState<HandsFlaw>();
+  const [error, setError] = useState<VoteCountsError>();
   const id = useId();
   const count = (event: FormEvent) => {
     event.preventDefault();
-    const read = readHands(text, answers);
+    const read = parseVoteCounts(text, answers);
     if (typeof read === 'string') return setError(read);
     setError(undefined);
     onCount(read);

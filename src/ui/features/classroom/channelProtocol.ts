@@ -3,11 +3,11 @@
  * and send commands.
  */
 import type { Language } from '../../../i18n/index.ts';
-import type { Mark, Saying } from '../../../workers/index.ts';
-import type { Hands } from './voteCounts.ts';
+import type { Mark, MarkText } from '../../../workers/index.ts';
+import type { VoteCounts } from './voteCounts.ts';
 
 /** Everything that the notes show. Sent whole on every change. */
-export interface Told {
+export interface ProjectorState {
   readonly language: Language;
   /** The annotations on the projector, with answers in the same order. Empty during playback or between annotations. */
   readonly here: readonly Mark[];
@@ -17,7 +17,7 @@ export interface Told {
   readonly on: 'next' | 'skip' | 'play' | 'pause';
   readonly next: Mark | undefined;
   /** Set when the lesson is over: the title of the next lesson, or 'nothing'. */
-  readonly after: Saying | 'nothing' | undefined;
+  readonly after: MarkText | 'nothing' | undefined;
   /** The current run is a branch or a challenge, not the lesson. */
   readonly isAway: boolean;
   /** Position and total, in annotations or lesson steps. */
@@ -26,7 +26,7 @@ export interface Told {
   /** The projector shows the correct answer. */
   readonly isAnswered: boolean;
   /** Votes on the current question: the first round, and the one after discussion. */
-  readonly rounds: readonly Hands[];
+  readonly rounds: readonly VoteCounts[];
   /** ms since 1970. */
   readonly begunAt: number;
   /** Planned duration of the class. */
@@ -34,18 +34,18 @@ export interface Told {
 }
 
 /** From the notes to the projector. */
-export type Pressed =
+export type PresenterCommand =
   /** The notes have opened and need the full state. */
   | { readonly type: 'hello' }
   /** The notes are closing or reloading. */
   | { readonly type: 'bye' }
   | { readonly type: 'on' | 'back' | 'reveal' | 'end' }
   /** A round of votes was entered or corrected. @see ProjectorState.rounds */
-  | { readonly type: 'hands'; readonly round: number; readonly hands: Hands }
+  | { readonly type: 'hands'; readonly round: number; readonly hands: VoteCounts }
   | { readonly type: 'minutes'; readonly minutes: number };
 
 /** From the projector to the notes. 'over': the class has ended. */
-export type Said = { readonly type: 'told'; readonly told: Told } | { readonly type: 'hello' | 'over' };
+export type ProjectorMessage = { readonly type: 'told'; readonly told: ProjectorState } | { readonly type: 'hello' | 'over' };
 
 /** Each class in this browser has its own channel. */
 export function openChannel(name: string): BroadcastChannel {

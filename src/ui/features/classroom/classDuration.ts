@@ -8,10 +8,10 @@ export function minutesOf({ begunAt, minutes }: { readonly begunAt: number; read
   return { gone, left: minutes - gone };
 }
 
-export const MOST_MINUTES = 600;
+export const MAX_MINUTES = 600;
 
 /** @returns undefined if the text is not a valid duration */
-export function readMinutes(text: string): number | undefined {
+export function parseMinutes(text: string): number | undefined {
   const minutes = /^\s*\d{1,3}\s*$/.test(text) ? Number(text) : 0;
-  return minutes >= 1 && minutes <= MOST_MINUTES ? minutes : undefined;
+  return minutes >= 1 && minutes <= MAX_MINUTES ? minutes : undefined;
 }

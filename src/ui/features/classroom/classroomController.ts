@@ -2,32 +2,32 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { lessonAfter } from '../../../lessons/index.ts';
 import type { Run } from '../../../workers/index.ts';
-import type { House } from '../../core/appContext.tsx';
-import { goToMark } from '../../core/run/annotationNavigation.ts';
-import type { Leader } from '../lessons/lessonPlayer.ts';
-import { leaderOf } from '../lessons/openLesson.ts';
-import { favourite, type Hands } from './voteCounts.ts';
-import { momentInLesson, momentOf, nameOf } from './presentationPosition.ts';
-import { type Held, heldClass, holdClass } from './storedClass.ts';
-import { openChannel, type Pressed, type Said, type Told } from './channelProtocol.ts';
+import type { AppServices } from '../../core/appContext.tsx';
+import { goToAnnotation } from '../../core/run/annotationNavigation.ts';
+import type { LessonPlayer } from '../lessons/lessonPlayer.ts';
+import { loadLessonPlayer } from '../lessons/openLesson.ts';
+import { openChannel, type PresenterCommand, type ProjectorMessage, type ProjectorState } from './channelProtocol.ts';
+import { positionInLesson, positionInRun, questionKey } from './presentationPosition.ts';
+import { loadClass, type StoredClass, saveClass } from './storedClass.ts';
+import { mostVotedAnswer, type VoteCounts } from './voteCounts.ts';
 
-export interface Classroom {
+export interface ClassroomController {
   /** The state is undefined until the first update. */
-  readonly told: StoreApi<{ readonly told: Told | undefined; readonly hasNotes: boolean }>;
-  press(command: Pressed): void;
+  readonly store: StoreApi<{ readonly told: ProjectorState | undefined; readonly hasNotes: boolean }>;
+  execute(command: PresenterCommand): void;
   /** Removes all listeners and closes the channel. */
-  leave(): void;
+  dispose(): void;
 }
 
 /** Time for the notes window to reload, ms. */
 const RELOAD_GRACE_MS = 1_500;
 
 /** @param stored from `beginClass`, or from before a reload */
-export function openClassroom(app: House, stored: Held): Classroom {
-  const { desk, runs, scheduler, settings } = app;
-  const told: Classroom['told'] = createStore(() => ({ told: undefined, hasNotes: true }));
+export function createClassroomController(app: AppServices, stored: StoredClass): ClassroomController {
+  const { pageState, runs, scheduler, settings } = app;
+  const told: ClassroomController['store'] = createStore(() => ({ told: undefined, hasNotes: true }));
   const channel = openChannel(stored.name);
-  const send = (message: Said) => channel.postMessage(message);
+  const send = (message: ProjectorMessage) => channel.postMessage(message);
   let now = stored;
   let last = '';
   /** The notes count as missing only after a delay, because they may be loading. */
@@ -35,7 +35,7 @@ export function openClassroom(app: House, stored: Held): Classroom {
 
   const currentRun = (): Run => runs.getState().run;
   /** Set once a lesson has been opened. */
-  let leader: Leader | undefined;
+  let leader: LessonPlayer | undefined;
   let unsubscribe = (): void => {};
   const led = () => {
     const now = leader?.store.getState().led;
@@ -43,8 +43,8 @@ export function openClassroom(app: House, stored: Held): Classroom {
   };
   /** A lesson may be opened before or during the class. */
   function findPlayer(): void {
-    if (leader !== undefined || desk.getState().guide === undefined) return;
-    void leaderOf(app).then((found) => {
+    if (leader !== undefined || pageState.getState().guide === undefined) return;
+    void loadLessonPlayer(app).then((found) => {
       if (found === undefined || leader !== undefined) return;
       leader = found;
       unsubscribe = found.store.subscribe(publish);
@@ -59,11 +59,11 @@ export function openClassroom(app: House, stored: Held): Classroom {
     const lesson = led();
     const moment =
       lesson === undefined
-        ? momentOf(about.marks, run.playhead(), playing, desk.getState().answered)
-        : momentInLesson(lesson, playing);
+        ? positionInRun(about.marks, run.playhead(), playing, pageState.getState().answered)
+        : positionInLesson(lesson, playing);
     const question = moment.here.find((mark) => mark.type === 'question');
-    const rounds = question === undefined ? [] : (now.votes[nameOf(question)] ?? []);
-    const next: Told = {
+    const rounds = question === undefined ? [] : (now.votes[questionKey(question)] ?? []);
+    const next: ProjectorState = {
       ...moment,
       isAway: lesson === undefined && leader?.store.getState().led !== undefined,
       language: settings.getState().language,
@@ -78,9 +78,9 @@ export function openClassroom(app: House, stored: Held): Classroom {
     send({ type: 'told', told: next });
   }
 
-  function update(part: Partial<Held>): void {
+  function update(part: Partial<StoredClass>): void {
     now = { ...now, ...part };
-    holdClass(now);
+    saveClass(now);
     publish();
   }
 
@@ -89,17 +89,17 @@ export function openClassroom(app: House, stored: Held): Classroom {
     const lesson = led();
     const after = lesson?.steps[lesson.at]?.type === 'end' ? lessonAfter(lesson.lesson.id) : undefined;
     if (after !== undefined) return void leader?.open(after.id);
-    if (desk.getState().guide?.press('on')) return;
+    if (pageState.getState().guide?.navigate('on')) return;
     if (run.state().playing) {
-      if (!goToMark(run, false)) run.pause();
+      if (!goToAnnotation(run, false)) run.pause();
     } else run.play();
   }
 
   function goBack(run: Run): void {
-    if (desk.getState().guide?.press('back')) return;
+    if (pageState.getState().guide?.navigate('back')) return;
     // From a branch or a challenge, Back returns to the lesson.
-    if (leader?.store.getState().led !== undefined) leader.comeBack();
-    else goToMark(run, true);
+    if (leader?.store.getState().led !== undefined) leader.returnToLesson();
+    else goToAnnotation(run, true);
   }
 
   function reveal(): void {
@@ -107,28 +107,28 @@ export function openClassroom(app: House, stored: Held): Classroom {
     const question = here.find((mark) => mark.type === 'question');
     if (question === undefined || isAnswered) return;
     const right = question.answers.findIndex(({ isRight }) => isRight);
-    const most = favourite(rounds);
+    const most = mostVotedAnswer(rounds);
     if (led() !== undefined) {
-      if (most === undefined) leader?.pass();
+      if (most === undefined) leader?.skipQuestion();
       else leader?.choose(most);
       return;
     }
     // Mark the most popular answer as wrong, then explain the correct one.
-    if (most !== undefined && most !== right) desk.getState().answer(question, most);
-    desk.getState().answer(question, right);
+    if (most !== undefined && most !== right) pageState.getState().answer(question, most);
+    pageState.getState().answer(question, right);
   }
 
-  function count(round: number, hands: Hands): void {
+  function count(round: number, hands: VoteCounts): void {
     const question = told.getState().told?.here.find((mark) => mark.type === 'question');
     if (question === undefined) return;
-    const name = nameOf(question);
+    const name = questionKey(question);
     const rounds = [...(now.votes[name] ?? [])];
     rounds[round] = hands;
     const end = rounds.findLastIndex((each) => each.some((number) => number > 0));
     update({ votes: { ...now.votes, [name]: rounds.slice(0, end + 1) } });
   }
 
-  function press(command: Pressed): void {
+  function press(command: PresenterCommand): void {
     const run = currentRun();
     switch (command.type) {
       case 'hello':
@@ -156,24 +156,24 @@ export function openClassroom(app: House, stored: Held): Classroom {
         update({ minutes: command.minutes });
         break;
       case 'end':
-        holdClass(undefined);
+        saveClass(undefined);
         send({ type: 'over' });
-        settings.getState().setHall(now.wasLarge);
-        desk.setState({ isClass: false });
+        settings.getState().setPresentationMode(now.wasLarge);
+        pageState.setState({ isClassroom: false });
         return;
     }
     scheduler.wake();
     publish();
   }
 
-  channel.addEventListener('message', ({ data }: MessageEvent<Pressed>) => press(data));
+  channel.addEventListener('message', ({ data }: MessageEvent<PresenterCommand>) => press(data));
   send({ type: 'hello' });
-  const stops = [scheduler.register(publish, 'words'), settings.subscribe(publish), desk.subscribe(publish)];
+  const stops = [scheduler.register(publish, 'words'), settings.subscribe(publish), pageState.subscribe(publish)];
   publish();
   return {
-    told,
-    press,
-    leave() {
+    store: told,
+    execute: press,
+    dispose() {
       clearTimeout(missing);
       unsubscribe();
       for (const stop of stops) stop();
@@ -183,19 +183,19 @@ export function openClassroom(app: House, stored: Held): Classroom {
 }
 
 /** Starts a class in this tab. @returns its channel name, for the URL of the notes */
-export function beginClass({ desk, settings }: Pick<House, 'desk' | 'settings'>, minutes: number): string {
-  const before = heldClass();
-  const { hall, setHall } = settings.getState();
-  const stored: Held = before ?? {
+export function beginClass({ pageState, settings }: Pick<AppServices, 'pageState' | 'settings'>, minutes: number): string {
+  const before = loadClass();
+  const { hall, setPresentationMode } = settings.getState();
+  const stored: StoredClass = before ?? {
     name: crypto.getRandomValues(new Uint32Array(2)).join('-'),
     begunAt: Date.now(),
     minutes,
     wasLarge: hall,
     votes: {},
   };
-  holdClass({ ...stored, minutes });
-  setHall(true);
+  saveClass({ ...stored, minutes });
+  setPresentationMode(true);
   // Answers from a rehearsal or from another class must not be revealed to this one.
-  desk.setState({ isClass: true, ...(before === undefined && { answered: new Map() }) });
+  pageState.setState({ isClassroom: true, ...(before === undefined && { answered: new Map() }) });
   return stored.name;
 }

@@ -2,19 +2,19 @@
 import { createRoot } from 'react-dom/client';
 import '../../components/styles/tokens.css';
 import '../../components/styles/base.css';
-import { loadFaces } from '../../core/fonts/loadFontFaces.ts';
-import { LETTERS } from '../../core/fonts/webFonts.ts';
-import { wearLanguage, wearTheme } from '../../core/theme/applyTheme.ts';
+import { loadFontFaces } from '../../core/fonts/loadFontFaces.ts';
+import { WEB_FONTS } from '../../core/fonts/webFonts.ts';
+import { browserStorage, readStoredSettings } from '../../core/stores/settings.ts';
+import { applyLanguage, applyTheme } from '../../core/theme/applyTheme.ts';
 import { createTokens } from '../../core/theme/cssTokens.ts';
-import { browserShelf, readKept } from '../../core/stores/settings.ts';
-import { Notes } from './PresenterNotes.tsx';
+import { PresenterNotes } from './PresenterNotes.tsx';
 
 /** @param name the class's channel name */
-export function showNotes(element: HTMLElement, name: string): void {
+export function mountPresenterNotes(element: HTMLElement, name: string): void {
   const page = document.documentElement;
-  const { theme = 'system', language = 'en' } = readKept(browserShelf());
-  wearTheme(page, { theme, hall: false }, createTokens(page));
-  wearLanguage(page, language);
-  void loadFaces(LETTERS).then((faces) => faces.forEach((face) => void document.fonts.add(face)));
-  createRoot(element).render(<Notes name={name} />);
+  const { theme = 'system', language = 'en' } = readStoredSettings(browserStorage());
+  applyTheme(page, { theme, hall: false }, createTokens(page));
+  applyLanguage(page, language);
+  void loadFontFaces(WEB_FONTS).then((faces) => faces.forEach((face) => void document.fonts.add(face)));
+  createRoot(element).render(<PresenterNotes name={name} />);
 }

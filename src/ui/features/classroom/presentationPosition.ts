@@ -1,22 +1,25 @@
 /** Computes the current and the next annotation for the presenter notes, from a run or a lesson. Pure. */
 import type { Language } from '../../../i18n/index.ts';
 import { type LessonHead, lessonAfter } from '../../../lessons/index.ts';
-import type { Mark, Saying } from '../../../workers/index.ts';
-import { marksAt } from '../../core/run/annotationNavigation.ts';
-import type { Led } from '../lessons/lessonState.ts';
-import { sayIn } from '../annotations/annotationHelpers.ts';
-import type { Told } from './channelProtocol.ts';
+import type { Mark, MarkText } from '../../../workers/index.ts';
+import { annotationsAt } from '../../core/run/annotationNavigation.ts';
+import { localize } from '../annotations/annotationHelpers.ts';
+import type { LessonState } from '../lessons/lessonState.ts';
+import type { ProjectorState } from './channelProtocol.ts';
 
-export type Moment = Pick<Told, 'here' | 'isPlaying' | 'on' | 'next' | 'after' | 'past' | 'all' | 'isAnswered'>;
+export type PresentationPosition = Pick<
+  ProjectorState,
+  'here' | 'isPlaying' | 'on' | 'next' | 'after' | 'past' | 'all' | 'isAnswered'
+>;
 
 /** @param answered the answers chosen so far, by question */
-export function momentOf(
+export function positionInRun(
   marks: readonly Mark[],
   playhead: number,
   isPlaying: boolean,
   answered: ReadonlyMap<Mark, readonly number[]>,
-): Moment {
-  const here = isPlaying ? [] : marksAt(marks, playhead);
+): PresentationPosition {
+  const here = isPlaying ? [] : annotationsAt(marks, playhead);
   const past = marks.filter(({ at }) => at <= playhead).length;
   const next = marks[past];
   // After the last annotation there is nothing to skip to, so the button plays or pauses.
@@ -27,10 +30,10 @@ export function momentOf(
 }
 
 /** In a lesson, a question and its explanation are separate steps. */
-export function momentInLesson(
-  { lesson, steps, at, where }: Pick<Led, 'steps' | 'at' | 'where'> & { readonly lesson: Pick<LessonHead, 'id'> },
+export function positionInLesson(
+  { lesson, steps, at, where }: Pick<LessonState, 'steps' | 'at' | 'where'> & { readonly lesson: Pick<LessonHead, 'id'> },
   isPlaying: boolean,
-): Moment {
+): PresentationPosition {
   const step = steps[at];
   const here = where === 'step' && step !== undefined && step.type !== 'end' ? [step.mark] : [];
   const next = steps.slice(at + 1).find((each) => each.type === 'say' || each.type === 'ask');
@@ -47,11 +50,11 @@ export function momentInLesson(
 }
 
 /** Localizes a text and removes its backticks. */
-export function plainly(language: Language, text: Saying): string {
-  return sayIn(language, text).replaceAll('`', '');
+export function plainText(language: Language, text: MarkText): string {
+  return localize(language, text).replaceAll('`', '');
 }
 
 /** The key for a question's votes. Object identity would not survive a reload. */
-export function nameOf({ at, text }: Mark): string {
+export function questionKey({ at, text }: Mark): string {
   return `${at} ${typeof text === 'string' ? text : text.en}`;
 }

@@ -1,24 +1,24 @@
 /** Connects the presenter notes to the projector window. */
 import { useCallback, useEffect, useRef, useState } from 'react';
-import { openChannel, type Pressed, type Said, type Told } from './channelProtocol.ts';
+import { openChannel, type PresenterCommand, type ProjectorMessage, type ProjectorState } from './channelProtocol.ts';
 
-export interface SeenHall {
+export interface ProjectorConnection {
   /** Undefined: the projector has not answered yet. */
-  readonly told: Told | undefined;
+  readonly state: ProjectorState | undefined;
   readonly isOver: boolean;
-  readonly press: (command: Pressed) => void;
+  readonly press: (command: PresenterCommand) => void;
 }
 
 /** @param name the class's channel name */
-export function useHall(name: string): SeenHall {
-  const [told, setState] = useState<Told>();
+export function useProjector(name: string): ProjectorConnection {
+  const [told, setState] = useState<ProjectorState>();
   const [isOver, setOver] = useState(false);
   const channel = useRef<BroadcastChannel>(undefined);
-  const press = useCallback((command: Pressed) => channel.current?.postMessage(command), []);
+  const press = useCallback((command: PresenterCommand) => channel.current?.postMessage(command), []);
   useEffect(() => {
     const opened = openChannel(name);
     channel.current = opened;
-    opened.addEventListener('message', ({ data }: MessageEvent<Said>) => {
+    opened.addEventListener('message', ({ data }: MessageEvent<ProjectorMessage>) => {
       if (data.type === 'told') setState(data.told);
       else if (data.type === 'over') setOver(true);
       else press({ type: 'hello' }); // the projector has reloaded
@@ -31,5 +31,5 @@ export function useHall(name: string): SeenHall {
       opened.close();
     };
   }, [name, press]);
-  return { told, isOver, press };
+  return { state: told, isOver, press };
 }

@@ -1,29 +1,29 @@
 /** Dialog that compares two runs side by side (stacked on a phone), with a shared playhead and their first difference marked. */
 import { type KeyboardEvent, useEffect, useRef, useSyncExternalStore } from 'react';
-import { besideWords } from '../../../i18n/index.ts';
-import { useHouse, useWords } from '../../core/appContext.tsx';
+import { compareMessages } from '../../../i18n/index.ts';
 import controls from '../../components/controls.module.css';
-import { useBranches } from '../../core/hooks.ts';
-import { Icon } from '../../components/Icon.tsx';
-import type { Compared } from '../../core/stores/branches.ts';
 import { formatClock } from '../../components/format/formatTime.ts';
+import { Icon } from '../../components/Icon.tsx';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useBranches } from '../../core/hooks.ts';
+import type { ComparedRun } from '../../core/stores/branches.ts';
 import styles from './CompareDialog.module.css';
-import { type Differing, differingNow } from './runDifferences.ts';
-import { Half } from './ComparePane.tsx';
-import type { Together } from './syncedPlayback.ts';
-import { type Opened, useTogether } from './useComparison.ts';
+import { ComparePane } from './ComparePane.tsx';
+import { differencesAtPlayhead, type FrameDifferences } from './runDifferences.ts';
+import type { SyncedPlayback } from './syncedPlayback.ts';
+import { type Comparison, useComparison } from './useComparison.ts';
 
-export function Beside() {
+export function CompareDialog() {
   const pair = useBranches((branches) => branches.compared);
   return pair && <ComparisonView pair={pair} />;
 }
 
-function ComparisonView({ pair }: { readonly pair: readonly [Compared, Compared] }) {
-  const allMessages = useWords();
-  const messages = besideWords(allMessages);
-  const { branches } = useHouse();
+function ComparisonView({ pair }: { readonly pair: readonly [ComparedRun, ComparedRun] }) {
+  const allMessages = useMessages();
+  const messages = compareMessages(allMessages);
+  const { branches } = useApp();
   const dialog = useRef<HTMLDialogElement>(null);
-  const opened = useTogether(pair, messages.firstMark);
+  const opened = useComparison(pair, messages.firstMark);
   const close = () => branches.setState({ compared: undefined });
   useEffect(() => dialog.current?.showModal(), []);
   const isOpen = typeof opened === 'object';
@@ -35,7 +35,7 @@ function ComparisonView({ pair }: { readonly pair: readonly [Compared, Compared]
       data-region="beside"
       data-opening={!isOpen || undefined}
       onClose={close}
-      onKeyDown={(event) => isOpen && handlePlaybackKey(event, opened.together)}
+      onKeyDown={(event) => isOpen && handlePlaybackKey(event, opened.playback)}
     >
       <header className={styles.bar}>
         {isOpen ? <PlaybackControls opened={opened} /> : <LoadingProgress progress={opened} />}
@@ -52,8 +52,13 @@ function ComparisonView({ pair }: { readonly pair: readonly [Compared, Compared]
       </header>
       <div className={styles.halves}>
         {isOpen &&
-          opened.together.runs.map((run, i) => (
-            <Half key={i === 0 ? 'left' : 'right'} name={pair[i]?.name(allMessages) ?? ''} run={run} together={opened.together} />
+          opened.playback.runs.map((run, i) => (
+            <ComparePane
+              key={i === 0 ? 'left' : 'right'}
+              name={pair[i]?.name(allMessages) ?? ''}
+              run={run}
+              together={opened.playback}
+            />
           ))}
       </div>
     </dialog>
@@ -61,7 +66,7 @@ function ComparisonView({ pair }: { readonly pair: readonly [Compared, Compared]
 }
 
 /** Handles the page's playback shortcuts that apply in a comparison: Space and the arrow keys. */
-function handlePlaybackKey(event: KeyboardEvent, together: Together): void {
+function handlePlaybackKey(event: KeyboardEvent, together: SyncedPlayback): void {
   const { target, key } = event;
   if (event.ctrlKey || event.metaKey || event.altKey || !(target instanceof Element)) return;
   if (key === ' ' && target.closest('button') !== null) return;
@@ -76,7 +81,7 @@ function handlePlaybackKey(event: KeyboardEvent, together: Together): void {
 }
 
 function LoadingProgress({ progress }: { readonly progress: number | undefined }) {
-  const messages = besideWords(useWords());
+  const messages = compareMessages(useMessages());
   if (progress === undefined) return <p role="alert">{messages.failed}</p>;
   return (
     <label className={styles.way}>
@@ -86,20 +91,23 @@ function LoadingProgress({ progress }: { readonly progress: number | undefined }
   );
 }
 
-function describeDifferences(messages: ReturnType<typeof besideWords>, { members, areLinks, areCalls }: Differing): string {
-  const parts = [...members, ...(areLinks ? [messages.links] : []), ...(areCalls ? [messages.calls] : [])];
+function describeDifferences(
+  messages: ReturnType<typeof compareMessages>,
+  { members, linksDiffer, callsDiffer }: FrameDifferences,
+): string {
+  const parts = [...members, ...(linksDiffer ? [messages.links] : []), ...(callsDiffer ? [messages.calls] : [])];
   return parts.length === 0 ? messages.sameNow : messages.differing(parts);
 }
 
-function PlaybackControls({ opened: { together, first } }: { readonly opened: Opened }) {
-  const allMessages = useWords();
-  const messages = besideWords(allMessages);
-  const now = useSyncExternalStore(together.subscribe, together.now);
-  const isPlaying = useSyncExternalStore(together.subscribe, together.isPlaying);
-  const [left, right] = together.runs;
+function PlaybackControls({ opened: { playback, first } }: { readonly opened: Comparison }) {
+  const allMessages = useMessages();
+  const messages = compareMessages(allMessages);
+  const now = useSyncExternalStore(playback.subscribe, playback.now);
+  const isPlaying = useSyncExternalStore(playback.subscribe, playback.isPlaying);
+  const [left, right] = playback.runs;
   const play = useRef<HTMLButtonElement>(null);
   useEffect(() => play.current?.focus(), []);
-  const differing = differingNow(left, right);
+  const differing = differencesAtPlayhead(left, right);
   return (
     <>
       <fieldset className={controls.group} aria-label={allMessages.shell.transport}>
@@ -108,7 +116,7 @@ function PlaybackControls({ opened: { together, first } }: { readonly opened: Op
           className={controls.button}
           data-icon="only"
           aria-label={allMessages.shell.stepBack}
-          onClick={together.stepBack}
+          onClick={playback.stepBack}
         >
           <Icon name="back" />
         </button>
@@ -117,7 +125,7 @@ function PlaybackControls({ opened: { together, first } }: { readonly opened: Op
           type="button"
           className={controls.button}
           data-kind="primary"
-          onClick={() => (isPlaying ? together.pause() : together.play())}
+          onClick={() => (isPlaying ? playback.pause() : playback.play())}
         >
           <Icon name={isPlaying ? 'pause' : 'play'} />
           {isPlaying ? allMessages.shell.pause : allMessages.shell.play}
@@ -127,7 +135,7 @@ function PlaybackControls({ opened: { together, first } }: { readonly opened: Op
           className={controls.button}
           data-icon="only"
           aria-label={allMessages.shell.step}
-          onClick={together.step}
+          onClick={playback.step}
         >
           <Icon name="step" />
         </button>
@@ -137,7 +145,7 @@ function PlaybackControls({ opened: { together, first } }: { readonly opened: Op
         type="button"
         className={controls.button}
         disabled={first === undefined}
-        onClick={() => first !== undefined && together.seek(first)}
+        onClick={() => first !== undefined && playback.seek(first)}
       >
         {first === undefined ? messages.same : messages.first}
         {first !== undefined && <time className={styles.first}>{formatClock(first)}</time>}
@@ -149,9 +157,9 @@ function PlaybackControls({ opened: { together, first } }: { readonly opened: Op
         aria-label={allMessages.shell.timeline}
         aria-valuetext={formatClock(now)}
         min={0}
-        max={together.end}
+        max={playback.end}
         value={now}
-        onChange={(event) => together.seek(Number(event.target.value))}
+        onChange={(event) => playback.seek(Number(event.target.value))}
       />
     </>
   );

@@ -2,25 +2,25 @@
 import { useEffect, useMemo } from 'react';
 import { explain } from '../../../view/index.ts';
 import type { Run } from '../../../workers/index.ts';
-import { createHouse, HouseProvider, useHouse, useWords } from '../../core/appContext.tsx';
-import { withPaused } from '../../core/run/pausesAndDelays.ts';
+import { AppProvider, createAppServices, useApp, useMessages } from '../../core/appContext.tsx';
 import { PHONE, useFrame, useMedia, useRun } from '../../core/hooks.ts';
+import { withPaused } from '../../core/run/pausesAndDelays.ts';
 import { Stage } from '../../regions/stage/Stage.tsx';
 import { TimelineBar } from '../../regions/timeline/TimelineBar.tsx';
 import styles from './CompareDialog.module.css';
-import type { Together } from './syncedPlayback.ts';
+import type { SyncedPlayback } from './syncedPlayback.ts';
 
 interface ComparePaneProps {
   readonly name: string;
   readonly run: Run;
-  readonly together: Together;
+  readonly together: SyncedPlayback;
 }
 
-export function Half({ name, run, together }: ComparePaneProps) {
-  const page = useHouse();
+export function ComparePane({ name, run, together }: ComparePaneProps) {
+  const page = useApp();
   // Each pane has its own stores but shares the page's settings and design tokens.
   const services = useMemo(
-    () => ({ ...createHouse(document.documentElement, page.settings, run, () => run), tokens: page.tokens }),
+    () => ({ ...createAppServices(document.documentElement, page.settings, run, () => run), tokens: page.tokens }),
     [page, run],
   );
   useEffect(() => {
@@ -32,14 +32,14 @@ export function Half({ name, run, together }: ComparePaneProps) {
     };
   }, [services, run, together]);
   return (
-    <HouseProvider app={services}>
+    <AppProvider app={services}>
       <PaneContent name={name} />
-    </HouseProvider>
+    </AppProvider>
   );
 }
 
 function PaneContent({ name }: { readonly name: string }) {
-  const messages = useWords();
+  const messages = useMessages();
   const phone = useMedia(PHONE);
   const run = useRun();
   const sentence = useFrame((frame) => messages.explain.statement(explain(withPaused(frame, run))));

@@ -1,7 +1,7 @@
 /** Pure functions that find the visible differences between two runs: when they first diverge, and how they differ now. */
 import { type Frame, isCut, logEnd, memberState, type Timeline } from '../../../view/index.ts';
 import type { Run } from '../../../workers/index.ts';
-import { type Hampered, hamperedAt } from '../../core/run/pausesAndDelays.ts';
+import { type PausesAndDelays, pausesAndDelaysAt } from '../../core/run/pausesAndDelays.ts';
 
 /** The first time, in µs, at which the runs differ in an action or in a member's role or term. Undefined if they never do. */
 export function firstDifference(a: Timeline, b: Timeline): number | undefined {
@@ -29,20 +29,20 @@ function firstMismatch<T>(a: readonly T[], b: readonly T[], timeOf: (item: T) =>
 }
 
 type ComparedRun = Pick<Run, 'frame' | 'journal'>;
-type FrameWithFaults = Frame & Hampered;
+type FrameWithFaults = Frame & PausesAndDelays;
 
 /** The differences between two frames. */
-export interface Differing {
+export interface FrameDifferences {
   /** Names of the members that differ in health, role, term, log or commit index. */
   readonly members: readonly string[];
   /** The frames differ in cut links, walls or link latency. */
-  readonly areLinks: boolean;
+  readonly linksDiffer: boolean;
   /** The frames differ in their pending client requests. */
-  readonly areCalls: boolean;
+  readonly callsDiffer: boolean;
 }
 
 /** Compares the runs' frames at their playheads. */
-export function differingNow(left: ComparedRun, right: ComparedRun): Differing {
+export function differencesAtPlayhead(left: ComparedRun, right: ComparedRun): FrameDifferences {
   const [a, b] = [frameWithFaults(left), frameWithFaults(right)];
   const fingerprint = ({ members, paused }: FrameWithFaults, at: number) => {
     const member = members[at];
@@ -56,12 +56,12 @@ export function differingNow(left: ComparedRun, right: ComparedRun): Differing {
   const ordinals = longer.members.map(({ ordinal }) => ordinal);
   return {
     members,
-    areLinks: differ((frame) => [
+    linksDiffer: differ((frame) => [
       ordinals.flatMap((from) => ordinals.filter((to) => to !== from && isCut(frame, from, to)).map((to) => [from, to])),
       frame.walls.map(({ line }) => line),
       [...frame.slow].sort(),
     ]),
-    areCalls: differ(({ calls }) =>
+    callsDiffer: differ(({ calls }) =>
       calls.filter(({ state }) => state === 'open').map(({ member, kind, key, value }) => [member, kind, key, value]),
     ),
   };
@@ -69,5 +69,5 @@ export function differingNow(left: ComparedRun, right: ComparedRun): Differing {
 
 function frameWithFaults(run: ComparedRun): FrameWithFaults {
   const frame = run.frame();
-  return { ...frame, ...hamperedAt(run, frame.time) };
+  return { ...frame, ...pausesAndDelaysAt(run, frame.time) };
 }

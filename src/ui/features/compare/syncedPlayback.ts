@@ -2,7 +2,7 @@
 import { GEAR_FACTOR, gearOf } from '../../../view/index.ts';
 import type { Run } from '../../../workers/index.ts';
 
-export interface Together {
+export interface SyncedPlayback {
   /** The two runs, with their playback methods redirected to the shared clock. */
   readonly runs: readonly [Run, Run];
   readonly end: number;
@@ -24,7 +24,7 @@ const MAX_FRAME_MS = 100;
 const EASE_MS = 350;
 
 /** @param end the time up to which both runs are recorded, in µs @param at the initial playhead */
-export function showTogether(runs: readonly [Run, Run], end: number, at: number): Together {
+export function createSyncedPlayback(runs: readonly [Run, Run], end: number, at: number): SyncedPlayback {
   const listeners = new Set<() => void>();
   let now = at;
   let frame: number | undefined;

@@ -1,23 +1,23 @@
 /** Hook that replays two runs to the end of the longer one and puts their shared playhead at the first difference. */
 import { useEffect, useRef, useState } from 'react';
-import { openKeptRun, type Run } from '../../../workers/index.ts';
-import type { Compared } from '../../core/stores/branches.ts';
-import { started } from '../../core/stores/runs.ts';
+import { openSavedRun, type Run } from '../../../workers/index.ts';
+import type { ComparedRun } from '../../core/stores/branches.ts';
+import { whenStarted } from '../../core/stores/runs.ts';
 import { firstDifference } from './runDifferences.ts';
-import { showTogether, type Together } from './syncedPlayback.ts';
+import { createSyncedPlayback, type SyncedPlayback } from './syncedPlayback.ts';
 
-export interface Opened {
-  readonly together: Together;
+export interface Comparison {
+  readonly playback: SyncedPlayback;
   /** Time of the first difference in µs, or undefined if there is none. */
   readonly first: number | undefined;
 }
 
 /** Returns the progress (0 to 1) while replaying, then the comparison, or undefined if a run cannot be replayed. */
-export function useTogether(
-  pair: readonly [Compared, Compared],
+export function useComparison(
+  pair: readonly [ComparedRun, ComparedRun],
   captionText: { readonly en: string; readonly zh: string },
-): Opened | number | undefined {
-  const [opened, setOpened] = useState<Opened | number | undefined>(0);
+): Comparison | number | undefined {
+  const [opened, setOpened] = useState<Comparison | number | undefined>(0);
   const caption = useRef(captionText);
   useEffect(() => {
     const end = Math.max(...pair.map(({ run }) => run.end));
@@ -29,10 +29,10 @@ export function useTogether(
     void (async () => {
       // Replay one at a time: a phone has the resources for only one cluster besides the page's.
       for (const { run, examples } of pair) {
-        const next = openKeptRun({ ...run, end, place: { at: end, isPlaying: false } }, examples);
+        const next = openSavedRun({ ...run, end, place: { at: end, isPlaying: false } }, examples);
         runs.push(next);
         running = next;
-        await started(next);
+        await whenStarted(next);
         if (isCancelled) return;
         // The trace is recorded, so the workers are no longer needed.
         next.dispose();
@@ -45,9 +45,9 @@ export function useTogether(
       const first = firstDifference(left.timeline(), right.timeline());
       const marks = first === undefined ? [] : [{ type: 'caption' as const, at: first, text: caption.current }];
       for (const run of runs) run.describe({ title: '', marks });
-      const together = showTogether([left, right], end, first ?? end);
+      const together = createSyncedPlayback([left, right], end, first ?? end);
       stop = together.pause;
-      setOpened({ together, first });
+      setOpened({ playback: together, first });
     })();
     return () => {
       isCancelled = true;

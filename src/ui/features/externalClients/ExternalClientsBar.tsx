@@ -1,18 +1,18 @@
 /** Status bar shown while ports are open for external clients: their endpoints, the connection state and waiting requests. */
 import { useRef } from 'react';
-import { outsideBarWords } from '../../../i18n/index.ts';
+import { externalClientsBarMessages } from '../../../i18n/index.ts';
 import { CopyButton } from '../../components/CopyButton.tsx';
-import { useHouse, useWords } from '../../core/appContext.tsx';
 import controls from '../../components/controls.module.css';
-import { shallow, useDesk, useFrame, useRunState } from '../../core/hooks.ts';
 import { Icon } from '../../components/Icon.tsx';
-import type { Door } from '../../core/stores/pageState.ts';
-import { goOnAfresh } from './restartFromSnapshot.ts';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { shallow, useFrame, usePageState, useRunState } from '../../core/hooks.ts';
+import type { PortBridge } from '../../core/stores/pageState.ts';
 import styles from './ExternalClientsBar.module.css';
+import { restartFromSnapshot } from './restartFromSnapshot.ts';
 
-export function OutsideBar() {
-  const messages = outsideBarWords(useWords());
-  const bridge = useDesk((desk) => desk.outside);
+export function ExternalClientsBar() {
+  const messages = externalClientsBarMessages(useMessages());
+  const bridge = usePageState((desk) => desk.portBridge);
   if (bridge === undefined) return undefined;
   return (
     <section className={styles.bar} aria-label={messages.title} data-region="outside">
@@ -39,8 +39,8 @@ export function OutsideBar() {
   );
 }
 
-function StatusText({ bridge: { ports, isVisited, pace, waiting, room, isLost } }: { readonly bridge: Door }) {
-  const messages = outsideBarWords(useWords());
+function StatusText({ bridge: { ports, isVisited, pace, waiting, room, isLost } }: { readonly bridge: PortBridge }) {
+  const messages = externalClientsBarMessages(useMessages());
   const atLive = useRunState((state) => state.atLive && !state.playing);
   if (isLost) return messages.lost(`etcdscope --port ${window.location.port}`);
   if (ports.length === 0) return messages.opening;
@@ -52,15 +52,15 @@ function StatusText({ bridge: { ports, isVisited, pace, waiting, room, isLost } 
 }
 
 function RestartButton() {
-  const messages = outsideBarWords(useWords());
-  const services = useHouse();
+  const messages = externalClientsBarMessages(useMessages());
+  const services = useApp();
   return (
     <button
       type="button"
       className={`${controls.button} ${styles.watch}`}
       data-kind="primary"
       title={messages.goOnNote}
-      onClick={() => void goOnAfresh(services)}
+      onClick={() => void restartFromSnapshot(services)}
     >
       {messages.goOn}
     </button>
@@ -68,15 +68,15 @@ function RestartButton() {
 }
 
 /** Toggles slow playback, because requests are too fast to see at the speed that clients need. */
-function SlowPlaybackToggle({ bridge: { pace, watch } }: { readonly bridge: Door }) {
-  const messages = outsideBarWords(useWords());
+function SlowPlaybackToggle({ bridge: { pace, setSlowMotion } }: { readonly bridge: PortBridge }) {
+  const messages = externalClientsBarMessages(useMessages());
   const isWatched = pace === 'auto';
   return (
     <button
       type="button"
       className={`${controls.button} ${styles.watch}`}
       title={isWatched ? undefined : messages.watchNote}
-      onClick={() => watch(!isWatched)}
+      onClick={() => setSlowMotion(!isWatched)}
     >
       {isWatched ? messages.keepUp : messages.watch}
     </button>
@@ -85,7 +85,7 @@ function SlowPlaybackToggle({ bridge: { pace, watch } }: { readonly bridge: Door
 
 /** A copyable `export ETCDCTL_ENDPOINTS=…` command with the current voters and learners. */
 function EndpointsCommand({ ports }: { readonly ports: readonly number[] }) {
-  const messages = outsideBarWords(useWords());
+  const messages = externalClientsBarMessages(useMessages());
   const field = useRef<HTMLInputElement>(null);
   const members = useFrame(
     (frame) => frame.members.filter(({ isVoter, isLearner }) => isVoter || isLearner).map(({ ordinal }) => ordinal),
@@ -103,7 +103,7 @@ function EndpointsCommand({ ports }: { readonly ports: readonly number[] }) {
         value={`export ETCDCTL_ENDPOINTS=${endpoints.join(',')}`}
         onFocus={(event) => event.currentTarget.select()}
       />
-      <CopyButton field={field} words={messages} />
+      <CopyButton field={field} labels={messages} />
     </span>
   );
 }

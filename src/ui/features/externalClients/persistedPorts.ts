@@ -1,15 +1,15 @@
 /** Persists the ports opened for external clients, and the speed chosen for them, in sessionStorage to survive a reload. */
-import type { OutsideState } from '../../../workers/index.ts';
+import type { ClientBridgeState } from '../../../workers/index.ts';
 
 const PORTS_KEY = 'etcdscope.ports';
 const PACE_KEY = 'etcdscope.ports.pace';
 
 /** Indexed by member ordinal - 1. Undefined if no ports are open or storage is unavailable. */
-export const heldPorts = () => read<readonly number[]>(PORTS_KEY);
-export const heldPace = () => read<OutsideState['pace']>(PACE_KEY);
+export const loadPorts = () => read<readonly number[]>(PORTS_KEY);
+export const loadPortSpeed = () => read<ClientBridgeState['pace']>(PACE_KEY);
 
 /** An undefined value removes its key. */
-export function hold(ports: readonly number[] | undefined, pace: OutsideState['pace']): void {
+export function persistPorts(ports: readonly number[] | undefined, pace: ClientBridgeState['pace']): void {
   write(PORTS_KEY, ports);
   write(PACE_KEY, pace);
 }

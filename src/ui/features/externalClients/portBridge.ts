@@ -1,45 +1,47 @@
 /** Opens the members' ports for external clients through the local server, and connects them to whichever run is current. */
-import { outsideWords } from '../../../i18n/index.ts';
-import { loadLocal, loadOutside } from '../../../workers/index.ts';
-import type { House } from '../../core/appContext.tsx';
-import { heldPace, heldPorts, hold } from './persistedPorts.ts';
+import { externalClientsMessages } from '../../../i18n/index.ts';
+import { loadExternalClients, loadLocalServer } from '../../../workers/index.ts';
+import type { AppServices } from '../../core/appContext.tsx';
+import { loadPortSpeed, loadPorts, persistPorts } from './persistedPorts.ts';
 
 /** Whether the page was served by the local server on this machine, which is needed to open ports. */
-export async function hasDoor(): Promise<boolean> {
-  const { hasLocal } = await loadLocal();
-  return hasLocal();
+export async function canOpenPorts(): Promise<boolean> {
+  const { hasLocalServer } = await loadLocalServer();
+  return hasLocalServer();
 }
 
 /** Rejects if a lazy-loaded chunk fails to load. */
-export async function openDoor({ runs, desk, scheduler, toasts }: House): Promise<void> {
-  if (desk.getState().outside?.isLost === false) return;
-  const [{ reachLocal }, { openOutside }] = await Promise.all([loadLocal(), loadOutside()]);
-  const channel = await reachLocal();
+export async function openPortBridge({ runs, pageState, scheduler, toasts }: AppServices): Promise<void> {
+  if (pageState.getState().portBridge?.isLost === false) return;
+  const [{ connectLocalServer }, { openClientBridge }] = await Promise.all([loadLocalServer(), loadExternalClients()]);
+  const channel = await connectLocalServer();
   if (channel === undefined) {
-    toasts.getState().show({ say: (messages) => outsideWords(messages).noServer, undo: undefined, tone: 'refused' });
+    toasts.getState().show({ text: (messages) => externalClientsMessages(messages).noServer, undo: undefined, tone: 'refused' });
     return;
   }
   const subscriptions: (() => void)[] = [];
   const watch = (isWatched: boolean) => outside.watch(isWatched);
-  const pace = heldPace();
-  desk.setState({ outside: { ports: [], isVisited: false, pace, waiting: 0, room: 'ample', isLost: false, watch, close } });
-  const outside = openOutside(channel, runs.getState().run, {
-    ports: heldPorts() ?? [],
+  const pace = loadPortSpeed();
+  pageState.setState({
+    portBridge: { ports: [], isVisited: false, pace, waiting: 0, room: 'ample', isLost: false, setSlowMotion: watch, close },
+  });
+  const outside = openClientBridge(channel, runs.getState().run, {
+    ports: loadPorts() ?? [],
     pace,
-    isOpen: (run) => run.state().atLive && desk.getState().guide?.keeps(run) !== true,
+    isOpen: (run) => run.state().atLive && pageState.getState().guide?.isReadOnly(run) !== true,
     wake: scheduler.wake,
-    tell(state) {
+    onChange(state) {
       if (state.isLost) unsubscribeAll();
-      if (state.ports.length > 0) hold(state.ports, state.pace);
-      desk.setState({ outside: { ...state, watch, close } });
+      if (state.ports.length > 0) persistPorts(state.ports, state.pace);
+      pageState.setState({ portBridge: { ...state, setSlowMotion: watch, close } });
     },
   });
   subscriptions.push(
     runs.subscribe(({ run }, before) => {
       if (run !== before.run) outside.serve(run);
     }),
-    desk.subscribe(({ guide }, before) => {
-      if (guide !== before.guide) outside.look();
+    pageState.subscribe(({ guide }, before) => {
+      if (guide !== before.guide) outside.refresh();
     }),
   );
 
@@ -50,7 +52,7 @@ export async function openDoor({ runs, desk, scheduler, toasts }: House): Promis
   function close(): void {
     unsubscribeAll();
     outside.close();
-    hold(undefined, undefined);
-    desk.setState({ outside: undefined });
+    persistPorts(undefined, undefined);
+    pageState.setState({ portBridge: undefined });
   }
 }

@@ -1,24 +1,24 @@
 /** Replaces a run that has used up its request budget with one restored from its snapshot (keys, leases, users). Undoable. */
 
-import { outsideBarWords } from '../../../i18n/index.ts';
+import { externalClientsBarMessages } from '../../../i18n/index.ts';
 import type { Run } from '../../../workers/index.ts';
-import type { House } from '../../core/appContext.tsx';
+import type { AppServices } from '../../core/appContext.tsx';
 
 /** An unused client ID: consoles count from 1 and external clients from 100. */
 const SNAPSHOT_CLIENT_ID = 99;
 
-export async function goOnAfresh({ runs, acts, toasts }: House): Promise<void> {
+export async function restartFromSnapshot({ runs, actions, toasts }: AppServices): Promise<void> {
   const { run } = runs.getState();
   run.backToLive();
   run.play();
   const snapshot = await takeSnapshot(run);
   if (runs.getState().run !== run) return; // the run was replaced in the meantime
   if (snapshot === undefined) {
-    toasts.getState().show({ say: (messages) => outsideBarWords(messages).noLeader, undo: undefined, tone: 'refused' });
+    toasts.getState().show({ text: (messages) => externalClientsBarMessages(messages).noLeader, undo: undefined, tone: 'refused' });
     return;
   }
   runs.getState().restart(run.scenario.members, { snapshot, options: { bumpRevision: 0, markCompacted: false } });
-  acts.tellOfChange((messages) => outsideBarWords(messages).wentOn);
+  actions.announceReplacement((messages) => externalClientsBarMessages(messages).wentOn);
 }
 
 /** Streams a snapshot from the leader, which has every acknowledged write. Undefined without a leader or if the stream fails. */

@@ -1,18 +1,18 @@
 /** The help dialog: introduction, first steps, a legend of the stage, available actions, keyboard shortcuts and the glossary. */
 import type { ReactNode } from 'react';
 import { topLeader } from '../../../view/index.ts';
-import { useHouse, useWords } from '../../core/appContext.tsx';
 import controls from '../../components/controls.module.css';
 import { Dialog } from '../../components/Dialog.tsx';
-import { useDesk, useFrame, useRun, useRunState } from '../../core/hooks.ts';
-import { Icon, VerbIcon, type VerbIconName } from '../../components/Icon.tsx';
-import { Glossed } from '../../components/glossary/GlossaryText.tsx';
-import { WordList } from '../../components/glossary/GlossaryList.tsx';
+import { GlossaryList } from '../../components/glossary/GlossaryList.tsx';
+import { GlossaryText } from '../../components/glossary/GlossaryText.tsx';
+import { ActionBarIcon, type ActionBarIconName, Icon } from '../../components/Icon.tsx';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useFrame, usePageState, useRun, useRunState } from '../../core/hooks.ts';
 import styles from './HelpDialog.module.css';
 
-export function Help() {
-  const { help } = useWords();
-  const setOpen = useDesk((desk) => desk.setHelpOpen);
+export function HelpDialog() {
+  const { help } = useMessages();
+  const setOpen = usePageState((desk) => desk.setHelpOpen);
   return (
     <Dialog labelledBy="help-title" size="page" onClose={() => setOpen(false)}>
       <header className={styles.head}>
@@ -31,13 +31,13 @@ export function Help() {
         </button>
       </header>
       <p className={styles.lead}>
-        <Glossed>{help.etcd}</Glossed>
+        <GlossaryText>{help.etcd}</GlossaryText>
       </p>
       <ul className={`${styles.list} ${styles.begin}`}>
         <FirstStep />
         <TutorialItem />
         <HelpItem mark={<ClockIcon />}>{help.slow}</HelpItem>
-        <HelpItem mark={<ActionIcon name="put" tone="ink" />}>{help.example}</HelpItem>
+        <HelpItem mark={<HelpIcon name="put" tone="ink" />}>{help.example}</HelpItem>
       </ul>
       <div className={styles.columns}>
         <section>
@@ -53,10 +53,10 @@ export function Help() {
         <section>
           <h3 className={styles.heading}>{help.act}</h3>
           <ul className={styles.list}>
-            <HelpItem mark={<ActionIcon name="cut" />}>{help.link}</HelpItem>
-            <HelpItem mark={<ActionIcon name="split" />}>{help.wall}</HelpItem>
-            <HelpItem mark={<ActionIcon name="stop" />}>{help.member}</HelpItem>
-            <HelpItem mark={<ActionIcon name="put" tone="ink" />}>{help.type}</HelpItem>
+            <HelpItem mark={<HelpIcon name="cut" />}>{help.link}</HelpItem>
+            <HelpItem mark={<HelpIcon name="split" />}>{help.wall}</HelpItem>
+            <HelpItem mark={<HelpIcon name="stop" />}>{help.member}</HelpItem>
+            <HelpItem mark={<HelpIcon name="put" tone="ink" />}>{help.type}</HelpItem>
             <HelpItem mark={<PlayheadIcon />}>{help.time}</HelpItem>
           </ul>
         </section>
@@ -76,7 +76,7 @@ export function Help() {
       </dl>
       <details className={styles.words}>
         <summary className={styles.heading}>{help.words}</summary>
-        <WordList />
+        <GlossaryList />
       </details>
     </Dialog>
   );
@@ -84,19 +84,19 @@ export function Help() {
 
 /** Suggests a first action to new users, with a button that stops the leader. */
 function FirstStep() {
-  const { help, shell } = useWords();
-  const { acts, desk, scheduler } = useHouse();
+  const { help, shell } = useMessages();
+  const { actions, pageState, scheduler } = useApp();
   const run = useRun();
   const leader = useFrame((frame) => topLeader(frame)?.ordinal);
   const mayAct = useRunState((state) => state.phase === 'ready') && leader !== undefined;
   const stopLeader = () => {
-    desk.getState().setHelpOpen(false);
+    pageState.getState().setHelpOpen(false);
     if (run.state().atLive) run.play();
-    if (leader !== undefined) acts.stop(leader);
+    if (leader !== undefined) actions.stop(leader);
     scheduler.wake();
   };
   return (
-    <HelpItem mark={<ActionIcon name="stop" />}>
+    <HelpItem mark={<HelpIcon name="stop" />}>
       <span className={styles.step}>{help.first}</span>
       {mayAct && (
         <button type="button" className={controls.button} data-kind="primary" onClick={stopLeader}>
@@ -109,11 +109,11 @@ function FirstStep() {
 
 /** Opens the tutorial checklist, for users who follow the tutorial in another tab. */
 function TutorialItem() {
-  const { kept } = useWords();
-  const { arrivals, desk } = useHouse();
+  const { kept } = useMessages();
+  const { overlay, pageState } = useApp();
   const open = () => {
-    desk.getState().setHelpOpen(false);
-    arrivals.getState().open('tutorial');
+    pageState.getState().setHelpOpen(false);
+    overlay.getState().open('tutorial');
   };
   return (
     <HelpItem mark={<Icon name="check" />}>
@@ -135,10 +135,10 @@ function HelpItem({ mark, children }: { readonly mark: ReactNode; readonly child
   );
 }
 
-function ActionIcon({ name, tone = 'fault' }: { readonly name: VerbIconName; readonly tone?: 'fault' | 'ink' }) {
+function HelpIcon({ name, tone = 'fault' }: { readonly name: ActionBarIconName; readonly tone?: 'fault' | 'ink' }) {
   return (
     <span className={styles.verb} data-tone={tone}>
-      <VerbIcon name={name} />
+      <ActionBarIcon name={name} />
     </span>
   );
 }

@@ -1,21 +1,22 @@
 /** Shows the annotations at the playhead in an exported image, as a label above the timeline that ends at the playhead. */
-import { useHere } from '../annotations/useCurrentAnnotations.ts';
+
+import { localize } from '../annotations/annotationHelpers.ts';
+import { useCurrentAnnotations } from '../annotations/useCurrentAnnotations.ts';
 import { useLanguage } from '../annotations/useLanguage.ts';
-import { sayIn } from '../annotations/annotationHelpers.ts';
-import { AFTER } from './timelineExcerpt.ts';
 import styles from './ExportLayout.module.css';
+import { TRAILING_MARGIN } from './timelineExcerpt.ts';
 
 /** Maximum characters of the label when the image also shows the full text. */
 const MAX_BRIEF_LENGTH = 48;
 
-export function Remark({ brief }: { readonly brief: boolean }) {
+export function AnnotationLabel({ brief }: { readonly brief: boolean }) {
   const language = useLanguage();
-  const texts = useHere().map(({ text }) => sayIn(language, text));
+  const texts = useCurrentAnnotations().map(({ text }) => localize(language, text));
   if (texts.length === 0) return undefined;
   const text = texts.join('\n');
   return (
     // The cast is needed because the type lacks custom properties.
-    <p className={styles.remark} style={{ '--after': AFTER } as React.CSSProperties}>
+    <p className={styles.remark} style={{ '--after': TRAILING_MARGIN } as React.CSSProperties}>
       {brief ? abbreviate(text) : text}
     </p>
   );

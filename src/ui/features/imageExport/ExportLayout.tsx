@@ -1,25 +1,25 @@
 /** Lays out the page's regions for an exported image, without their interactive controls. */
 import { type ComponentType, useMemo } from 'react';
 import { useRun } from '../../core/hooks.ts';
-import { useHere } from '../annotations/useCurrentAnnotations.ts';
-import type { LeadUp } from '../../regions/timeline/geometry.ts';
-import { leadUp } from './timelineExcerpt.ts';
-import { Remark } from './AnnotationLabel.tsx';
+import type { TimelineExcerpt } from '../../regions/timeline/geometry.ts';
+import { useCurrentAnnotations } from '../annotations/useCurrentAnnotations.ts';
+import { AnnotationLabel } from './AnnotationLabel.tsx';
 import styles from './ExportLayout.module.css';
+import { timelineExcerpt } from './timelineExcerpt.ts';
 
-export const PICTURE_PARTS = ['whole', 'stage', 'log', 'timeline'] as const;
-export type PicturePart = (typeof PICTURE_PARTS)[number];
+export const IMAGE_LAYOUTS = ['whole', 'stage', 'log', 'timeline'] as const;
+export type ImageLayout = (typeof IMAGE_LAYOUTS)[number];
 
 /** Passed in as props: importing these components from this lazy chunk would make the bundler split the main chunk. */
-export type PageParts = Readonly<Record<'Stage' | 'Statement' | 'ReplicatedLog' | 'NeededNow' | 'Legend', ComponentType>> & {
-  readonly TimelineBar: ComponentType<{ readonly lead: LeadUp }>;
+export type PageRegions = Readonly<Record<'Stage' | 'Statement' | 'ReplicatedLog' | 'NeededNow' | 'Legend', ComponentType>> & {
+  readonly TimelineBar: ComponentType<{ readonly lead: TimelineExcerpt }>;
 };
 
 /**
  * The viewport for each layout, in px: a slide's size, or the most legible width for regions without a fixed height. A smaller
  * viewport gives larger text on the slide, but below 720×560 the phone layout applies. A long annotation makes the image taller.
  */
-export const SIZES: Readonly<Record<PicturePart, { readonly width: number; readonly height: number }>> = {
+export const VIEWPORT_SIZES: Readonly<Record<ImageLayout, { readonly width: number; readonly height: number }>> = {
   whole: { width: 1152, height: 648 },
   stage: { width: 1024, height: 576 },
   log: { width: 720, height: 640 },
@@ -27,15 +27,15 @@ export const SIZES: Readonly<Record<PicturePart, { readonly width: number; reado
 };
 
 interface ExportLayoutProps {
-  readonly part: PicturePart;
-  readonly parts: PageParts;
+  readonly part: ImageLayout;
+  readonly parts: PageRegions;
 }
 
-export function Scene({ part, parts }: ExportLayoutProps) {
+export function ExportLayout({ part, parts }: ExportLayoutProps) {
   const { Stage, Statement, ReplicatedLog, NeededNow, Legend, TimelineBar } = parts;
   const run = useRun();
-  const lead = useMemo(() => leadUp(run.timeline()), [run]);
-  const hasAnnotation = useHere().length > 0;
+  const lead = useMemo(() => timelineExcerpt(run.timeline()), [run]);
+  const hasAnnotation = useCurrentAnnotations().length > 0;
   return (
     <div className={styles.scene} data-part={part}>
       {part === 'whole' && (
@@ -64,7 +64,7 @@ export function Scene({ part, parts }: ExportLayoutProps) {
       {part === 'log' && <ReplicatedLog />}
       {(part === 'whole' || part === 'timeline') && (
         <div className={styles.time}>
-          <Remark brief={part === 'whole'} />
+          <AnnotationLabel brief={part === 'whole'} />
           <TimelineBar lead={lead} />
         </div>
       )}

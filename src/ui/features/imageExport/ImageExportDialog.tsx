@@ -1,46 +1,46 @@
 /** The image export dialog: previews the current state as an image for a slide, then saves it as PNG or SVG, or copies it. */
 import { type ReactNode, useEffect, useRef, useState } from 'react';
-import { pictureWords } from '../../../i18n/index.ts';
-import { useHouse, useWords } from '../../core/appContext.tsx';
+import { imageExportMessages } from '../../../i18n/index.ts';
 import controls from '../../components/controls.module.css';
 import { Dialog } from '../../components/Dialog.tsx';
-import { DialogHead } from '../../components/DialogHeader.tsx';
-import { useRun, useSettings } from '../../core/hooks.ts';
-import { save } from '../../core/stores/download.ts';
+import { DialogHeader } from '../../components/DialogHeader.tsx';
 import { formatClock } from '../../components/format/formatTime.ts';
-import type { Picture } from './displayList.ts';
-import { embedded } from './fetchFonts.ts';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useRun, useSettings } from '../../core/hooks.ts';
+import { downloadBlob } from '../../core/stores/download.ts';
+import type { DisplayList } from './displayList.ts';
+import { IMAGE_LAYOUTS, type ImageLayout, type PageRegions } from './ExportLayout.tsx';
+import { fetchFonts } from './fetchFonts.ts';
+import { freezeRun } from './freezeRun.ts';
 import styles from './ImageExportDialog.module.css';
-import { drawOn, toPng } from './png.ts';
-import { type PictureTheme, Room } from './OffscreenFrame.tsx';
-import { type PageParts, PICTURE_PARTS, type PicturePart } from './ExportLayout.tsx';
-import { stillOf } from './freezeRun.ts';
+import { type ImageTheme, OffscreenFrame } from './OffscreenFrame.tsx';
+import { rasterize, toPng } from './png.ts';
 import { toSvg } from './svg.ts';
 
-const THEMES: readonly PictureTheme[] = ['light', 'dark', 'black'];
+const THEMES: readonly ImageTheme[] = ['light', 'dark', 'black'];
 /** Image widths in px: for a projector, a high-resolution screen, and print. */
 const WIDTHS = [1920, 2560, 3840] as const;
 
-export function PictureDialog({ parts }: { readonly parts: PageParts }) {
-  const allMessages = useWords();
-  const messages = pictureWords(allMessages);
+export function ImageExportDialog({ parts }: { readonly parts: PageRegions }) {
+  const allMessages = useMessages();
+  const messages = imageExportMessages(allMessages);
   const title = allMessages.kept.picture;
-  const { arrivals } = useHouse();
+  const { overlay } = useApp();
   const run = useRun();
   // Frozen, because playback may continue while the dialog is open.
-  const [frozenRun] = useState(() => stillOf(run));
+  const [frozenRun] = useState(() => freezeRun(run));
   const language = useSettings((settings) => settings.language);
-  const [part, setPart] = useState<PicturePart>('whole');
-  const [theme, setTheme] = useState<PictureTheme>(() => themeOf(document.documentElement));
+  const [part, setPart] = useState<ImageLayout>('whole');
+  const [theme, setTheme] = useState<ImageTheme>(() => themeOf(document.documentElement));
   const [outputWidth, setOutputWidth] = useState<number>(WIDTHS[0]);
-  const [picture, setPicture] = useState<Picture>();
-  const close = () => arrivals.getState().open(undefined);
+  const [picture, setPicture] = useState<DisplayList>();
+  const close = () => overlay.getState().open(undefined);
   const heightAt = (width: number) => Math.round(picture === undefined ? 0 : (picture.height / picture.width) * width);
   return (
     <Dialog labelledBy="picture-title" size="page" onClose={close}>
-      <DialogHead id="picture-title" title={title} close={messages.close} onClose={close} />
+      <DialogHeader id="picture-title" title={title} close={messages.close} onClose={close} />
       <Preview picture={picture} />
-      <Room
+      <OffscreenFrame
         key={`${part} ${theme} ${language}`}
         run={frozenRun}
         part={part}
@@ -52,7 +52,7 @@ export function PictureDialog({ parts }: { readonly parts: PageParts }) {
       <div className={styles.choices}>
         <RadioGroup
           legend={messages.part}
-          options={PICTURE_PARTS}
+          options={IMAGE_LAYOUTS}
           chosen={part}
           labelOf={(each) => messages.parts[each]}
           onChoose={setPart}
@@ -79,7 +79,7 @@ export function PictureDialog({ parts }: { readonly parts: PageParts }) {
   );
 }
 
-function themeOf({ dataset }: HTMLElement): PictureTheme {
+function themeOf({ dataset }: HTMLElement): ImageTheme {
   if (dataset.stage === 'black') return 'black';
   return dataset.theme === 'dark' ? 'dark' : 'light';
 }
@@ -88,11 +88,11 @@ function timeForFileName(time: number): string {
   return `${formatClock(time).replace(/\..*/, '').replace(':', 'm')}s`;
 }
 
-function Preview({ picture }: { readonly picture: Picture | undefined }) {
+function Preview({ picture }: { readonly picture: DisplayList | undefined }) {
   const canvas = useRef<HTMLCanvasElement>(null);
   useEffect(() => {
     const { current } = canvas;
-    if (current !== null && picture !== undefined) drawOn(current, picture, Math.round(current.clientWidth * devicePixelRatio));
+    if (current !== null && picture !== undefined) rasterize(current, picture, Math.round(current.clientWidth * devicePixelRatio));
   }, [picture]);
   return (
     <div className={styles.frame}>
@@ -130,18 +130,18 @@ function RadioGroup<T extends string | number>({ legend, options, chosen, labelO
 }
 
 interface ExportButtonsProps {
-  readonly picture: Picture;
+  readonly picture: DisplayList;
   readonly outputWidth: number;
   /** The file name without its extension. */
   readonly name: string;
 }
 
 function ExportButtons({ picture, outputWidth, name }: ExportButtonsProps) {
-  const messages = pictureWords(useWords());
+  const messages = imageExportMessages(useMessages());
   const [outcome, setOutcome] = useState<'copied' | 'failed'>();
   const png = () => {
     const canvas = document.createElement('canvas');
-    drawOn(canvas, picture, outputWidth);
+    rasterize(canvas, picture, outputWidth);
     return toPng(canvas);
   };
   const attempt = (work: () => Promise<'copied' | undefined>) => () => void work().then(setOutcome, () => setOutcome('failed'));
@@ -150,9 +150,9 @@ function ExportButtons({ picture, outputWidth, name }: ExportButtonsProps) {
     await navigator.clipboard.write([new ClipboardItem({ 'image/png': png() })]);
     return 'copied';
   });
-  const savePng = attempt(async () => save(`${name}.png`, await png()));
+  const savePng = attempt(async () => downloadBlob(`${name}.png`, await png()));
   const saveSvg = attempt(async () =>
-    save(`${name}.svg`, new Blob([toSvg(picture, await embedded(), outputWidth)], { type: 'image/svg+xml' })),
+    downloadBlob(`${name}.svg`, new Blob([toSvg(picture, await fetchFonts(), outputWidth)], { type: 'image/svg+xml' })),
   );
   return (
     <footer className={styles.foot}>

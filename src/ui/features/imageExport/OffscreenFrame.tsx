@@ -6,30 +6,30 @@ import { useEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import type { Language } from '../../../i18n/index.ts';
 import type { Run } from '../../../workers/index.ts';
-import { createHouse, type House, HouseProvider } from '../../core/appContext.tsx';
-import { LETTERS } from '../../core/fonts/webFonts.ts';
-import { wearLanguage, wearLetter, wearTheme } from '../../core/theme/applyTheme.ts';
+import { AppProvider, type AppServices, createAppServices } from '../../core/appContext.tsx';
+import { WEB_FONTS } from '../../core/fonts/webFonts.ts';
 import { createSettings } from '../../core/stores/settings.ts';
-import { colourOf, type Picture } from './displayList.ts';
-import { createRecorder, type Recorder } from './canvasRecorder.ts';
+import { applyFontWidth, applyLanguage, applyTheme } from '../../core/theme/applyTheme.ts';
+import { type CanvasRecorder, createCanvasRecorder } from './canvasRecorder.ts';
+import { type CaptureContext, captureDom } from './captureDom.ts';
+import { type DisplayList, parseColour } from './displayList.ts';
 import styles from './ExportLayout.module.css';
-import { type PageParts, type PicturePart, Scene, SIZES } from './ExportLayout.tsx';
-import { type Sight, walk } from './captureDom.ts';
+import { ExportLayout, type ImageLayout, type PageRegions, VIEWPORT_SIZES } from './ExportLayout.tsx';
 
-export type PictureTheme = 'light' | 'dark' | 'black';
+export type ImageTheme = 'light' | 'dark' | 'black';
 
 interface OffscreenFrameProps {
   /** A frozen run (see `freezeRun`). */
   readonly run: Run;
-  readonly part: PicturePart;
-  readonly theme: PictureTheme;
+  readonly part: ImageLayout;
+  readonly theme: ImageTheme;
   readonly language: Language;
-  readonly parts: PageParts;
-  readonly onTaken: (picture: Picture) => void;
+  readonly parts: PageRegions;
+  readonly onTaken: (picture: DisplayList) => void;
 }
 
-interface PreparedFrame extends Sight {
-  readonly app: House;
+interface PreparedFrame extends CaptureContext {
+  readonly app: AppServices;
   readonly body: HTMLElement;
 }
 
@@ -37,7 +37,7 @@ interface PreparedFrame extends Sight {
 const SETTLE_FRAMES = 4;
 
 /** Captures one image per mount. Change its React `key` to capture another. */
-export function Room({ run, part, theme, language, parts, onTaken }: OffscreenFrameProps) {
+export function OffscreenFrame({ run, part, theme, language, parts, onTaken }: OffscreenFrameProps) {
   const frame = useRef<HTMLIFrameElement>(null);
   const [prepared, setPrepared] = useState<PreparedFrame>();
   const onCapture = useRef(onTaken);
@@ -60,10 +60,10 @@ export function Room({ run, part, theme, language, parts, onTaken }: OffscreenFr
     const root = view.document.documentElement;
     await copyStyles(view);
     const settings = createSettings(undefined, { theme, language, visits: 9, chipsDone: ['cut', 'split'] });
-    const app = createHouse(root, settings, run, () => run);
-    wearLanguage(root, language);
-    wearTheme(root, settings.getState(), app.tokens);
-    wearLetter(root, app.tokens);
+    const app = createAppServices(root, settings, run, () => run);
+    applyLanguage(root, language);
+    applyTheme(root, settings.getState(), app.tokens);
+    applyFontWidth(root, app.tokens);
     setPrepared({ ...recordCanvases(view), app, body: view.document.body });
   };
   return (
@@ -71,7 +71,7 @@ export function Room({ run, part, theme, language, parts, onTaken }: OffscreenFr
       <iframe
         ref={frame}
         className={styles.room}
-        {...SIZES[part]}
+        {...VIEWPORT_SIZES[part]}
         srcDoc="<!doctype html><html><body></body></html>"
         title="picture"
         tabIndex={-1}
@@ -80,9 +80,9 @@ export function Room({ run, part, theme, language, parts, onTaken }: OffscreenFr
       />
       {prepared !== undefined &&
         createPortal(
-          <HouseProvider app={prepared.app}>
-            <Scene part={part} parts={parts} />
-          </HouseProvider>,
+          <AppProvider app={prepared.app}>
+            <ExportLayout part={part} parts={parts} />
+          </AppProvider>,
           prepared.body,
         )}
     </>
@@ -93,13 +93,13 @@ async function settle(): Promise<void> {
   for (let i = 0; i < SETTLE_FRAMES; i++) await new Promise((resolve) => requestAnimationFrame(resolve));
 }
 
-function capture({ body, ...context }: PreparedFrame): Picture {
+function capture({ body, ...context }: PreparedFrame): DisplayList {
   const scene = body.firstElementChild;
   if (scene === null) throw new Error('nothing stands in the room');
   const { width, height } = scene.getBoundingClientRect();
-  const ground = colourOf(getComputedStyle(scene).backgroundColor) ?? { hex: '#ffffff', alpha: 1 };
+  const ground = parseColour(getComputedStyle(scene).backgroundColor) ?? { hex: '#ffffff', alpha: 1 };
   const title = body.querySelector('h2')?.textContent ?? '';
-  return { width, height, ground, title, parts: walk(scene, context) };
+  return { width, height, background: ground, title, parts: captureDom(scene, context) };
 }
 
 /** Copies the page's style sheets and fonts into the iframe. System fonts are used if a font fails to load. */
@@ -117,8 +117,8 @@ async function copyStyles(view: Window & typeof globalThis): Promise<void> {
     frameDocument.head.append(copy);
     return loaded;
   });
-  const fonts = LETTERS.map(async ({ family, address, weight }) => {
-    const face = new view.FontFace(family, `url("${address}")`, { weight });
+  const fonts = WEB_FONTS.map(async ({ family, url, weight }) => {
+    const face = new view.FontFace(family, `url("${url}")`, { weight });
     frameDocument.fonts.add(await face.load());
   });
   await Promise.allSettled([...sheets, ...fonts]);
@@ -127,17 +127,17 @@ async function copyStyles(view: Window & typeof globalThis): Promise<void> {
     frameDocument.documentElement.style.setProperty(`--dur-${name}`, '0ms');
 }
 
-function recordCanvases(view: Window & typeof globalThis): Sight {
-  const recorders = new WeakMap<Element, Recorder>();
+function recordCanvases(view: Window & typeof globalThis): CaptureContext {
+  const recorders = new WeakMap<Element, CanvasRecorder>();
   const { prototype } = view.HTMLCanvasElement;
   const measure = view.document.createElement('canvas').getContext('2d');
   if (measure === null) throw new Error('a canvas can measure letters');
   // Keeps the stage from handing its canvas to a worker, where it could not be recorded.
   Reflect.deleteProperty(prototype, 'transferControlToOffscreen');
   prototype.getContext = function getContext(this: HTMLCanvasElement) {
-    const recorder = recorders.get(this) ?? createRecorder(measure);
+    const recorder = recorders.get(this) ?? createCanvasRecorder(measure);
     recorders.set(this, recorder);
-    return recorder.pen;
+    return recorder.context;
   } as unknown as typeof prototype.getContext; // the rendered components only request the 2D context
   return { recorders, measure };
 }

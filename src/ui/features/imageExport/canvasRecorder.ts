@@ -1,5 +1,16 @@
 /** A fake 2D canvas context that records drawing calls as a display list, so that messages and the timeline export as vectors. */
-import { arcPath, boxPath, type Colour, colourOf, type Drawn, type Font, IDENTITY, type Matrix, short, times } from './displayList.ts';
+import {
+  arcPath,
+  boxPath,
+  type Colour,
+  type DisplayItem,
+  type Font,
+  formatPx,
+  IDENTITY,
+  type Matrix,
+  multiply,
+  parseColour,
+} from './displayList.ts';
 
 /** The drawing state that `save` and `restore` manage. */
 interface DrawingState {
@@ -15,7 +26,7 @@ interface DrawingState {
   textBaseline: CanvasTextBaseline;
   globalAlpha: number;
   /** The list that receives new items: the root, or the current clip group. */
-  into: Drawn[];
+  into: DisplayItem[];
 }
 
 const INITIAL_STATE: Omit<DrawingState, 'into'> = {
@@ -35,31 +46,31 @@ const INITIAL_STATE: Omit<DrawingState, 'into'> = {
 const FONT = /^(?:(normal|bold|[1-9]00) )?([\d.]+)px (.*)$/;
 
 /** Parses a canvas font string such as `600 12px Inter, sans-serif`. */
-export function fontOf(css: string): Font {
+export function parseFont(css: string): Font {
   const [, weight = '400', size = '10', family = 'sans-serif'] = FONT.exec(css) ?? [];
   return { weight, size: Number(size), family, spacing: 0 };
 }
 
-export interface Recorder {
+export interface CanvasRecorder {
   /** Implements only the part of the canvas API that the page's painters use. It cannot draw bitmaps. */
-  readonly pen: CanvasRenderingContext2D;
+  readonly context: CanvasRenderingContext2D;
   /** In canvas pixels. */
-  readonly parts: () => readonly Drawn[];
+  readonly parts: () => readonly DisplayItem[];
 }
 
 /** @param measure a real canvas context, used to measure text */
-export function createRecorder(measure: Pick<CanvasRenderingContext2D, 'font' | 'measureText'>): Recorder {
-  let parts: Drawn[] = [];
+export function createCanvasRecorder(measure: Pick<CanvasRenderingContext2D, 'font' | 'measureText'>): CanvasRecorder {
+  let parts: DisplayItem[] = [];
   let state: DrawingState = { ...INITIAL_STATE, into: parts };
   const savedStates: DrawingState[] = [];
   let d = '';
 
-  const point = (x: number, y: number) => `${short(x)} ${short(y)}`;
+  const point = (x: number, y: number) => `${formatPx(x)} ${formatPx(y)}`;
   /** Draws a line to the point, or starts the path there if it is empty. */
   const lineTo = (x: number, y: number) => {
     d += `${d === '' ? 'M' : 'L'}${point(x, y)}`;
   };
-  const colour = (css: string): Colour | undefined => colourOf(css, state.globalAlpha);
+  const colour = (css: string): Colour | undefined => parseColour(css, state.globalAlpha);
   const stroke = () => {
     const { lineWidth: width, lineCap: cap, lineJoin: join, dash } = state;
     const strokeColour = colour(state.strokeStyle);
@@ -71,7 +82,7 @@ export function createRecorder(measure: Pick<CanvasRenderingContext2D, 'font' | 
   };
   const drawText = (text: string, x: number, y: number, fill: Colour | undefined, line: ReturnType<typeof stroke>) => {
     if (text.trim() === '') return;
-    const font = fontOf(state.font);
+    const font = parseFont(state.font);
     const anchor = { left: 'start', start: 'start', center: 'middle', right: 'end', end: 'end' } as const;
     // Browsers put the middle of the em square about a third of an em above the baseline.
     const base = state.textBaseline === 'middle' ? font.size * 0.36 : 0;
@@ -97,10 +108,10 @@ export function createRecorder(measure: Pick<CanvasRenderingContext2D, 'font' | 
       state.matrix = matrix;
     },
     translate: (x: number, y: number) => {
-      state.matrix = times(state.matrix, [1, 0, 0, 1, x, y]);
+      state.matrix = multiply(state.matrix, [1, 0, 0, 1, x, y]);
     },
     scale: (x: number, y: number) => {
-      state.matrix = times(state.matrix, [x, 0, 0, y, 0, 0]);
+      state.matrix = multiply(state.matrix, [x, 0, 0, y, 0, 0]);
     },
     beginPath: () => {
       d = '';
@@ -131,7 +142,7 @@ export function createRecorder(measure: Pick<CanvasRenderingContext2D, 'font' | 
       lineTo(x1 + ((x0 - x1) / back) * radius, y1 + ((y0 - y1) / back) * radius);
       const turnsRight = (x1 - x0) * (y2 - y1) - (y1 - y0) * (x2 - x1) > 0;
       const end = point(x1 + ((x2 - x1) / on) * radius, y1 + ((y2 - y1) / on) * radius);
-      d += `A${short(radius)} ${short(radius)} 0 0 ${turnsRight ? 1 : 0} ${end}`;
+      d += `A${formatPx(radius)} ${formatPx(radius)} 0 0 ${turnsRight ? 1 : 0} ${end}`;
     },
     rect: (x: number, y: number, width: number, height: number) => {
       d += boxPath(x, y, width, height);
@@ -144,7 +155,7 @@ export function createRecorder(measure: Pick<CanvasRenderingContext2D, 'font' | 
     fillRect: (x: number, y: number, width: number, height: number) =>
       draw(boxPath(x, y, width, height), colour(state.fillStyle), undefined),
     clip: () => {
-      const inside: Drawn[] = [];
+      const inside: DisplayItem[] = [];
       state.into.push({ type: 'clipped', d, matrix: state.matrix, parts: inside });
       state.into = inside;
     },
@@ -172,5 +183,5 @@ export function createRecorder(measure: Pick<CanvasRenderingContext2D, 'font' | 
       },
     });
   }
-  return { pen: pen as unknown as CanvasRenderingContext2D, parts: () => parts };
+  return { context: pen as unknown as CanvasRenderingContext2D, parts: () => parts };
 }

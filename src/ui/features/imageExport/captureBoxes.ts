@@ -1,5 +1,5 @@
 /** Converts the CSS backgrounds and borders of an element, and of its `::before` and `::after`, to display list shapes. */
-import { boxPath, colourOf, type Drawn, IDENTITY, type Shape, short } from './displayList.ts';
+import { boxPath, type DisplayItem, formatPx, IDENTITY, parseColour, type ShapeItem } from './displayList.ts';
 
 interface Rect {
   readonly x: number;
@@ -8,7 +8,7 @@ interface Rect {
   readonly height: number;
 }
 
-export function boxesOf(element: Element, style: CSSStyleDeclaration, opacity: number): readonly Drawn[] {
+export function captureBoxes(element: Element, style: CSSStyleDeclaration, opacity: number): readonly DisplayItem[] {
   const box = element.getBoundingClientRect();
   const drawn = [...backgroundOf(box, style, opacity), ...borderOf(box, style, opacity)];
   for (const which of ['::before', '::after'] as const) {
@@ -42,11 +42,11 @@ function pseudoElementRect(
   return { x: text.getBoundingClientRect().right + px(pseudoStyle.marginLeft), y: middle.y, width, height };
 }
 
-function backgroundOf(box: Rect, style: CSSStyleDeclaration, opacity: number): readonly Drawn[] {
+function backgroundOf(box: Rect, style: CSSStyleDeclaration, opacity: number): readonly DisplayItem[] {
   const { x, y, width, height } = box;
   if (width <= 0 || height <= 0) return [];
   const corner = style.clipPath.startsWith('polygon') ? polygonOf(style.clipPath, box) : undefined;
-  const shape = (d: string, fill: Shape['fill'], stroke?: Shape['stroke']): Drawn => ({
+  const shape = (d: string, fill: ShapeItem['fill'], stroke?: ShapeItem['stroke']): DisplayItem => ({
     type: 'shape',
     d,
     matrix: IDENTITY,
@@ -54,10 +54,10 @@ function backgroundOf(box: Rect, style: CSSStyleDeclaration, opacity: number): r
     stroke,
   });
   const stripes = stripesOf(style.backgroundImage, box);
-  const drawn: Drawn[] = [];
-  const background = colourOf(stripes?.ground ?? style.backgroundColor, opacity);
+  const drawn: DisplayItem[] = [];
+  const background = parseColour(stripes?.ground ?? style.backgroundColor, opacity);
   if (background !== undefined) drawn.push(shape(corner ?? boxPath(x, y, width, height, radiiOf(style, box)), background));
-  const line = stripes && colourOf(stripes.line, opacity);
+  const line = stripes && parseColour(stripes.line, opacity);
   if (line !== undefined && stripes !== undefined)
     drawn.push(shape(stripes.d, undefined, { colour: line, width: stripes.width, dash: [], cap: 'butt', join: 'miter' }));
   return drawn;
@@ -78,16 +78,16 @@ function radiiOf(style: CSSStyleDeclaration, { width }: Rect, inset = 0): readon
 
 const SIDES = ['Top', 'Right', 'Bottom', 'Left'] as const;
 
-function borderOf(box: Rect, style: CSSStyleDeclaration, opacity: number): readonly Drawn[] {
+function borderOf(box: Rect, style: CSSStyleDeclaration, opacity: number): readonly DisplayItem[] {
   const sides = SIDES.map((side) => ({
     width: style[`border${side}Style`] === 'none' ? 0 : Number.parseFloat(style[`border${side}Width`]) || 0,
-    colour: colourOf(style[`border${side}Color`], opacity),
+    colour: parseColour(style[`border${side}Color`], opacity),
     dashes: style[`border${side}Style`],
   }));
   const { x, y, width, height } = box;
   const [first] = sides;
   const isUniform = sides.every((side) => side.width === first?.width && side.colour?.hex === first.colour?.hex);
-  const line = (d: string, side: (typeof sides)[number]): readonly Drawn[] => {
+  const line = (d: string, side: (typeof sides)[number]): readonly DisplayItem[] => {
     if (side.width === 0 || side.colour === undefined) return [];
     const dash =
       side.dashes === 'dashed' ? [2.4 * side.width, 1.8 * side.width] : side.dashes === 'dotted' ? [0.1, 2 * side.width] : [];
@@ -101,9 +101,9 @@ function borderOf(box: Rect, style: CSSStyleDeclaration, opacity: number): reado
   }
   return sides.flatMap((side, i) => {
     const half = side.width / 2;
-    const [left, top, right, bottom] = [x + half, y + half, x + width - half, y + height - half].map(short);
-    const edges = [`M${short(x)} ${top}H${short(x + width)}`, `M${right} ${short(y)}V${short(y + height)}`];
-    edges.push(`M${short(x)} ${bottom}H${short(x + width)}`, `M${left} ${short(y)}V${short(y + height)}`);
+    const [left, top, right, bottom] = [x + half, y + half, x + width - half, y + height - half].map(formatPx);
+    const edges = [`M${formatPx(x)} ${top}H${formatPx(x + width)}`, `M${right} ${formatPx(y)}V${formatPx(y + height)}`];
+    edges.push(`M${formatPx(x)} ${bottom}H${formatPx(x + width)}`, `M${left} ${formatPx(y)}V${formatPx(y + height)}`);
     return line(edges[i] ?? '', side);
   });
 }
@@ -115,7 +115,7 @@ function polygonOf(cssValue: string, { x, y, width, height }: Rect): string {
     value.endsWith('%') ? (Number.parseFloat(value) / 100) * whole : Number.parseFloat(value);
   const corners = points.map((point) => {
     const [across, down] = point.trim().split(' ');
-    return `${short(x + at(across, width))} ${short(y + at(down, height))}`;
+    return `${formatPx(x + at(across, width))} ${formatPx(y + at(down, height))}`;
   });
   return `M${corners.join('L')}Z`;
 }
@@ -133,15 +133,15 @@ function stripesOf(image: string, { x, y, width, height }: Rect): Stripes | unde
   const colours = image.match(/(?:rgba?|color)\([^)]*\)/g) ?? [];
   const lines: string[] = [];
   if (!image.startsWith('repeating')) {
-    const line = colours.find((colour) => colourOf(colour) !== undefined) ?? '';
-    return { ground: 'none', line, width: 2, d: `M${short(x)} ${short(y + height)}L${short(x + width)} ${short(y)}` };
+    const line = colours.find((colour) => parseColour(colour) !== undefined) ?? '';
+    return { ground: 'none', line, width: 2, d: `M${formatPx(x)} ${formatPx(y + height)}L${formatPx(x + width)} ${formatPx(y)}` };
   }
   // Diagonals from lower left to upper right, clipped to the box.
   const pitch = 6 * Math.SQRT2;
   for (let at = pitch; at < width + height; at += pitch) {
     const from = [Math.max(0, at - height), Math.min(height, at)] as const;
     const to = [Math.min(width, at), Math.max(0, at - width)] as const;
-    lines.push(`M${short(x + from[0])} ${short(y + from[1])}L${short(x + to[0])} ${short(y + to[1])}`);
+    lines.push(`M${formatPx(x + from[0])} ${formatPx(y + from[1])}L${formatPx(x + to[0])} ${formatPx(y + to[1])}`);
   }
   return { ground: colours[0] ?? '', line: colours.at(-1) ?? '', width: 1, d: lines.join('') };
 }

@@ -1,46 +1,47 @@
 /** Walks a rendered DOM tree and converts it to a display list. Supports only the CSS that the page uses. */
-import { boxesOf } from './captureBoxes.ts';
-import { boxPath, type Drawn, IDENTITY, times } from './displayList.ts';
-import type { Recorder } from './canvasRecorder.ts';
-import { shapeOf } from './captureSvgShapes.ts';
-import { wordsIn, wordsOfSvg } from './captureText.ts';
 
-export interface Sight {
+import type { CanvasRecorder } from './canvasRecorder.ts';
+import { captureBoxes } from './captureBoxes.ts';
+import { captureSvgShape } from './captureSvgShapes.ts';
+import { captureHtmlText, captureSvgText } from './captureText.ts';
+import { boxPath, type DisplayItem, IDENTITY, multiply } from './displayList.ts';
+
+export interface CaptureContext {
   /** The recorded drawing calls of each canvas element. */
-  readonly recorders: WeakMap<Element, Recorder>;
+  readonly recorders: WeakMap<Element, CanvasRecorder>;
   /** A real canvas context, used to measure text. */
   readonly measure: Pick<CanvasRenderingContext2D, 'font' | 'measureText'>;
 }
 
 /** @returns the items in viewport px, back to front */
-export function walk(root: Element, context: Sight): readonly Drawn[] {
-  const items: Drawn[] = [];
+export function captureDom(root: Element, context: CaptureContext): readonly DisplayItem[] {
+  const items: DisplayItem[] = [];
   visit(root, 1, items, context);
   return items;
 }
 
 /** @param parentOpacity the combined opacity of all ancestors */
-function visit(element: Element, parentOpacity: number, into: Drawn[], context: Sight): void {
+function visit(element: Element, parentOpacity: number, into: DisplayItem[], context: CaptureContext): void {
   const style = getComputedStyle(element);
   const opacity = parentOpacity * Number(style.opacity);
   // `inset(50%)` marks content that is for screen readers only.
   if (style.display === 'none' || opacity < 0.01 || style.clipPath.startsWith('inset(50%')) return;
   const isVisible = style.visibility === 'visible';
   if (element.namespaceURI === 'http://www.w3.org/2000/svg' && element.localName !== 'svg') {
-    if (element.localName === 'text') into.push(...(isVisible ? wordsOfSvg(element as SVGTextElement, opacity) : []));
+    if (element.localName === 'text') into.push(...(isVisible ? captureSvgText(element as SVGTextElement, opacity) : []));
     else {
-      if (isVisible && isGeometry(element)) into.push(...shapeOf(element, style, opacity));
+      if (isVisible && isGeometry(element)) into.push(...captureSvgShape(element, style, opacity));
       for (const child of element.children) visit(child, opacity, into, context);
     }
     return;
   }
-  if (isVisible) into.push(...boxesOf(element, style, opacity));
+  if (isVisible) into.push(...captureBoxes(element, style, opacity));
   const recorder = context.recorders.get(element);
   if (recorder !== undefined && isVisible) into.push(...canvasOf(element as HTMLCanvasElement, recorder, opacity));
   const inside = needsClip(element, style) ? clipTo(element, into) : into;
   for (const child of childrenInPaintOrder(element)) {
     if (child.nodeType === Node.TEXT_NODE) {
-      if (isVisible) inside.push(...wordsIn(child as Text, style, opacity, context.measure));
+      if (isVisible) inside.push(...captureHtmlText(child as Text, style, opacity, context.measure));
     } else visit(child as Element, opacity, inside, context);
   }
 }
@@ -69,20 +70,20 @@ function needsClip(element: Element, { overflowX, overflowY }: CSSStyleDeclarati
   return element.scrollWidth > element.clientWidth + 1 || element.scrollHeight > element.clientHeight + 1;
 }
 
-function clipTo(element: Element, into: Drawn[]): Drawn[] {
+function clipTo(element: Element, into: DisplayItem[]): DisplayItem[] {
   const { x, y, width, height } = element.getBoundingClientRect();
-  const parts: Drawn[] = [];
+  const parts: DisplayItem[] = [];
   into.push({ type: 'clipped', d: boxPath(x, y, width, height), matrix: IDENTITY, parts });
   return parts;
 }
 
 /** Maps a canvas's recorded items from canvas pixels, which may be denser, to viewport px. */
-function canvasOf(canvas: HTMLCanvasElement, recorder: Recorder, opacity: number): readonly Drawn[] {
+function canvasOf(canvas: HTMLCanvasElement, recorder: CanvasRecorder, opacity: number): readonly DisplayItem[] {
   const { x, y, width, height } = canvas.getBoundingClientRect();
   const toViewport = [width / canvas.width, 0, 0, height / canvas.height, x, y] as const;
   const fade = <T extends { readonly alpha: number }>(colour: T): T => ({ ...colour, alpha: colour.alpha * opacity });
-  const place = (item: Drawn): Drawn => {
-    const matrix = times(toViewport, item.matrix);
+  const place = (item: DisplayItem): DisplayItem => {
+    const matrix = multiply(toViewport, item.matrix);
     if (item.type === 'clipped') return { ...item, matrix, parts: item.parts.map(place) };
     const { fill, stroke } = item;
     return { ...item, matrix, fill: fill && fade(fill), stroke: stroke && { ...stroke, colour: fade(stroke.colour) } };

@@ -1,5 +1,5 @@
 /** Converts the page's SVG geometry elements to display list shapes, with their computed styles inlined. */
-import { boxPath, colourOf, type Drawn, type Matrix, type Shape, type Stroke, short } from './displayList.ts';
+import { boxPath, type DisplayItem, formatPx, type Matrix, parseColour, type ShapeItem, type Stroke } from './displayList.ts';
 
 export function matrixOf(element: SVGGraphicsElement): Matrix {
   const { a = 1, b = 0, c = 0, d = 1, e = 0, f = 0 } = element.getScreenCTM() ?? {};
@@ -7,12 +7,12 @@ export function matrixOf(element: SVGGraphicsElement): Matrix {
 }
 
 /** Returns one shape, or separate stroke and fill shapes if `paint-order` puts the stroke below the fill. */
-export function shapeOf(element: SVGGeometryElement, style: CSSStyleDeclaration, opacity: number): readonly Drawn[] {
+export function captureSvgShape(element: SVGGeometryElement, style: CSSStyleDeclaration, opacity: number): readonly DisplayItem[] {
   const d = pathOf(element, style);
-  const fill = colourOf(style.fill, opacity * Number(style.fillOpacity));
+  const fill = parseColour(style.fill, opacity * Number(style.fillOpacity));
   const stroke = strokeOf(style, opacity, dashScale(element));
   if (d === '' || (fill ?? stroke) === undefined) return [];
-  const shape: Omit<Shape, 'fill' | 'stroke'> = { type: 'shape', d, matrix: matrixOf(element) };
+  const shape: Omit<ShapeItem, 'fill' | 'stroke'> = { type: 'shape', d, matrix: matrixOf(element) };
   if (stroke === undefined || fill === undefined || !style.paintOrder.startsWith('stroke')) return [{ ...shape, fill, stroke }];
   return [
     { ...shape, fill: undefined, stroke },
@@ -22,7 +22,7 @@ export function shapeOf(element: SVGGeometryElement, style: CSSStyleDeclaration,
 
 /** @param scale multiplies the dash lengths, for elements with a `pathLength` */
 export function strokeOf(style: CSSStyleDeclaration, opacity: number, scale = 1): Stroke | undefined {
-  const colour = colourOf(style.stroke, opacity * Number(style.strokeOpacity));
+  const colour = parseColour(style.stroke, opacity * Number(style.strokeOpacity));
   const width = Number.parseFloat(style.strokeWidth);
   if (colour === undefined || !(width > 0)) return undefined;
   const dash = (style.strokeDasharray.match(/[\d.]+/g) ?? []).map((part) => Number(part) * scale);
@@ -48,10 +48,10 @@ function pathOf(element: SVGGeometryElement, style: CSSStyleDeclaration): string
     case 'path':
       return element.getAttribute('d') ?? '';
     case 'circle': {
-      const [x, y, r] = [px('cx'), px('cy'), short(px('r'))];
+      const [x, y, r] = [px('cx'), px('cy'), formatPx(px('r'))];
       if (Number(r) <= 0) return '';
-      const ends = [short(x - Number(r)), short(x + Number(r))];
-      return `M${ends[0]} ${short(y)}A${r} ${r} 0 0 1 ${ends[1]} ${short(y)}A${r} ${r} 0 0 1 ${ends[0]} ${short(y)}Z`;
+      const ends = [formatPx(x - Number(r)), formatPx(x + Number(r))];
+      return `M${ends[0]} ${formatPx(y)}A${r} ${r} 0 0 1 ${ends[1]} ${formatPx(y)}A${r} ${r} 0 0 1 ${ends[0]} ${formatPx(y)}Z`;
     }
     case 'rect': {
       const radius = px('rx');

@@ -1,12 +1,13 @@
 /** Converts HTML and SVG text nodes to positioned display list items, one per rendered line. */
-import { type Colour, colourOf, type Drawn, type Font, IDENTITY, type Stroke, type Words } from './displayList.ts';
+
 import { matrixOf, strokeOf } from './captureSvgShapes.ts';
+import { type Colour, type DisplayItem, type Font, IDENTITY, parseColour, type Stroke, type TextItem } from './displayList.ts';
 
 /** Stroke width of a text halo in px, half of it on each side. */
 const HALO_WIDTH = 5;
 
 /** Emits a halo as a separate item below the text, because not every program supports `paint-order`. */
-function splitHalo(item: Words, isBelow: boolean): readonly Words[] {
+function splitHalo(item: TextItem, isBelow: boolean): readonly TextItem[] {
   if (item.stroke === undefined || item.fill === undefined || !isBelow) return [item];
   return [
     { ...item, fill: undefined },
@@ -24,10 +25,10 @@ function fontOf(style: CSSStyleDeclaration): Font {
 }
 
 /** @param element an SVG `text` element, which may contain differently styled `tspan`s */
-export function wordsOfSvg(element: SVGTextElement, opacity: number): readonly Drawn[] {
+export function captureSvgText(element: SVGTextElement, opacity: number): readonly DisplayItem[] {
   const matrix = matrixOf(element);
   const texts = element.ownerDocument.createTreeWalker(element, NodeFilter.SHOW_TEXT);
-  const drawn: Drawn[] = [];
+  const drawn: DisplayItem[] = [];
   let at = 0;
   for (let node = texts.nextNode(); node !== null; node = texts.nextNode()) {
     const text = node.nodeValue ?? '';
@@ -38,7 +39,7 @@ export function wordsOfSvg(element: SVGTextElement, opacity: number): readonly D
     at += text.length;
     const style = getComputedStyle(parent);
     const isMiddle = style.textAnchor === 'middle';
-    const item: Words = {
+    const item: TextItem = {
       type: 'words',
       text,
       x: isMiddle ? (from.x + to.x) / 2 : from.x,
@@ -46,7 +47,7 @@ export function wordsOfSvg(element: SVGTextElement, opacity: number): readonly D
       anchor: isMiddle ? 'middle' : 'start',
       matrix,
       font: fontOf(style),
-      fill: colourOf(style.fill, opacity * Number(style.fillOpacity)),
+      fill: parseColour(style.fill, opacity * Number(style.fillOpacity)),
       stroke: strokeOf(style, opacity),
     };
     drawn.push(...splitHalo(item, style.paintOrder.startsWith('stroke')));
@@ -55,7 +56,7 @@ export function wordsOfSvg(element: SVGTextElement, opacity: number): readonly D
   return drawn;
 }
 
-function underline({ matrix, y, fill }: Words, from: number, to: number, style: CSSStyleDeclaration): Drawn {
+function underline({ matrix, y, fill }: TextItem, from: number, to: number, style: CSSStyleDeclaration): DisplayItem {
   const width = Number.parseFloat(style.textDecorationThickness) || 1;
   const below = y + (Number.parseFloat(style.textUnderlineOffset) || 1) + width / 2;
   const colour = fill ?? { hex: '#000000', alpha: 1 };
@@ -69,13 +70,13 @@ function underline({ matrix, y, fill }: Words, from: number, to: number, style: 
 }
 
 /** Converts an HTML text node to one item per line. */
-export function wordsIn(
+export function captureHtmlText(
   node: Text,
   style: CSSStyleDeclaration,
   opacity: number,
   measure: Pick<CanvasRenderingContext2D, 'font' | 'measureText'>,
-): readonly Drawn[] {
-  const fill = colourOf(style.color, opacity);
+): readonly DisplayItem[] {
+  const fill = parseColour(style.color, opacity);
   if (fill === undefined || node.data.trim() === '') return [];
   const font = fontOf(style);
   measure.font = `${font.weight} ${font.size}px ${font.family}`;
@@ -88,11 +89,11 @@ export function wordsIn(
 
 /** Approximates a text shadow, which separates text from lines behind it, by a stroke in the first shadow's colour. */
 function haloOf({ textShadow }: CSSStyleDeclaration, opacity: number): Stroke | undefined {
-  const colour = colourOf(/^\w+\([^)]*\)/.exec(textShadow)?.[0] ?? '', opacity);
+  const colour = parseColour(/^\w+\([^)]*\)/.exec(textShadow)?.[0] ?? '', opacity);
   return colour && { colour, width: HALO_WIDTH, dash: [], cap: 'round', join: 'round' };
 }
 
-function lineOf(text: string, box: DOMRect, ascent: number, descent: number, font: Font, fill: Colour): Words {
+function lineOf(text: string, box: DOMRect, ascent: number, descent: number, font: Font, fill: Colour): TextItem {
   const y = box.top + (box.height - ascent - descent) / 2 + ascent;
   return { type: 'words', text, x: box.left, y, anchor: 'start', matrix: IDENTITY, font, fill, stroke: undefined };
 }

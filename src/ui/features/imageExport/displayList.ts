@@ -37,13 +37,13 @@ interface Painted {
   readonly stroke: Stroke | undefined;
 }
 
-export interface Shape extends Transformed, Painted {
+export interface ShapeItem extends Transformed, Painted {
   readonly type: 'shape';
   /** SVG path data. */
   readonly d: string;
 }
 
-export interface Words extends Transformed, Painted {
+export interface TextItem extends Transformed, Painted {
   readonly type: 'words';
   readonly text: string;
   /** The point on the baseline that `anchor` refers to. */
@@ -54,21 +54,21 @@ export interface Words extends Transformed, Painted {
 }
 
 /** A group of items clipped to the path `d`. */
-export interface Clipped extends Transformed {
+export interface ClipItem extends Transformed {
   readonly type: 'clipped';
   readonly d: string;
-  readonly parts: readonly Drawn[];
+  readonly parts: readonly DisplayItem[];
 }
 
-export type Drawn = Shape | Words | Clipped;
+export type DisplayItem = ShapeItem | TextItem | ClipItem;
 
-export interface Picture {
+export interface DisplayList {
   /** The layout size in px. The exported file may be scaled up. */
   readonly width: number;
   readonly height: number;
-  readonly ground: Colour;
+  readonly background: Colour;
   /** In paint order, back to front. */
-  readonly parts: readonly Drawn[];
+  readonly parts: readonly DisplayItem[];
   /** One sentence of alternative text. */
   readonly title: string;
 }
@@ -76,7 +76,7 @@ export interface Picture {
 export const IDENTITY: Matrix = [1, 0, 0, 1, 0, 0];
 
 /** The transform that applies `inner` first, then `outer`. */
-export function times(outer: Matrix, inner: Matrix): Matrix {
+export function multiply(outer: Matrix, inner: Matrix): Matrix {
   const [a, b, c, d, e, f] = outer;
   const [g, h, i, j, k, l] = inner;
   return [a * g + c * h, b * g + d * h, a * i + c * j, b * i + d * j, a * k + c * l + e, b * k + d * l + f];
@@ -87,7 +87,7 @@ const SHORT_HEX = /^#([0-9a-f])([0-9a-f])([0-9a-f])$/i;
 const COLOUR_FUNCTION = /^(rgba?|color)\((.*)\)$/;
 
 /** Parses `#rgb`, `rgb(…)` or `color(srgb …)`. Undefined if the colour is invisible. @param opacity multiplies its alpha */
-export function colourOf(css: string, opacity = 1): Colour | undefined {
+export function parseColour(css: string, opacity = 1): Colour | undefined {
   const long = css.replace(SHORT_HEX, '#$1$1$2$2$3$3');
   const hex = HEX.exec(long);
   if (hex !== null)
@@ -110,7 +110,7 @@ function visibleColour(hex: string, alpha: number): Colour | undefined {
 }
 
 /** Rounds to a hundredth of a px, without trailing zeros. */
-export function short(value: number): string {
+export function formatPx(value: number): string {
   return String(Math.round(value * 100) / 100 + 0);
 }
 
@@ -120,15 +120,15 @@ export function boxPath(x: number, y: number, width: number, height: number, rad
   const [a = 0, b = 0, c = 0, d = 0] = radii.map((radius) => Math.max(0, Math.min(max, radius)));
   const [left, top, right, bottom] = [x, y, x + width, y + height];
   const turn = (radius: number, toX: number, toY: number) =>
-    radius < 0.01 ? '' : `A${short(radius)} ${short(radius)} 0 0 1 ${short(toX)} ${short(toY)}`;
+    radius < 0.01 ? '' : `A${formatPx(radius)} ${formatPx(radius)} 0 0 1 ${formatPx(toX)} ${formatPx(toY)}`;
   return [
-    `M${short(left + a)} ${short(top)}H${short(right - b)}`,
+    `M${formatPx(left + a)} ${formatPx(top)}H${formatPx(right - b)}`,
     turn(b, right, top + b),
-    `V${short(bottom - c)}`,
+    `V${formatPx(bottom - c)}`,
     turn(c, right - c, bottom),
-    `H${short(left + d)}`,
+    `H${formatPx(left + d)}`,
     turn(d, left, bottom - d),
-    `V${short(top + a)}`,
+    `V${formatPx(top + a)}`,
     turn(a, left + a, top),
     'Z',
   ].join('');
@@ -142,9 +142,9 @@ export function arcPath(x: number, y: number, radius: number, from: number, to: 
     : to - from >= fullTurn
       ? fullTurn
       : mod(to - from, fullTurn);
-  const at = (angle: number) => `${short(x + radius * Math.cos(angle))} ${short(y + radius * Math.sin(angle))}`;
+  const at = (angle: number) => `${formatPx(x + radius * Math.cos(angle))} ${formatPx(y + radius * Math.sin(angle))}`;
   const flag = sweep > 0 ? 1 : 0;
-  const [r, half] = [short(radius), from + sweep / 2];
+  const [r, half] = [formatPx(radius), from + sweep / 2];
   return `A${r} ${r} 0 0 ${flag} ${at(half)}A${r} ${r} 0 0 ${flag} ${at(from + sweep)}`;
 }
 

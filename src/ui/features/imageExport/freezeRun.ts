@@ -2,7 +2,7 @@
 import type { Run } from '../../../workers/index.ts';
 import { timelineUntil } from './timelineExcerpt.ts';
 
-export function stillOf(run: Run): Run {
+export function freezeRun(run: Run): Run {
   const [frame, playhead, live] = [run.frame(), run.playhead(), run.live()];
   const state = { ...run.state(), playing: false };
   // Cloned because the run mutates its timeline in place.

@@ -1,15 +1,15 @@
 /** Rasterizes a display list on a canvas, for the PNG export and the preview. */
-import type { Colour, Drawn, Picture, Stroke } from './displayList.ts';
+import type { Colour, DisplayItem, DisplayList, Stroke } from './displayList.ts';
 
 /** @param outputWidth the canvas is resized to this width in px, keeping the image's aspect ratio */
-export function drawOn(canvas: HTMLCanvasElement, { width, height, ground, parts }: Picture, outputWidth: number): void {
+export function rasterize(canvas: HTMLCanvasElement, { width, height, background, parts }: DisplayList, outputWidth: number): void {
   const scale = outputWidth / width;
   canvas.width = outputWidth;
   canvas.height = Math.round(height * scale);
   const context = canvas.getContext('2d');
   if (context === null) return;
   context.scale(scale, scale);
-  context.fillStyle = cssColour(ground);
+  context.fillStyle = cssColour(background);
   context.fillRect(0, 0, width, height);
   for (const part of parts) draw(context, part);
 }
@@ -21,7 +21,7 @@ export function toPng(canvas: HTMLCanvasElement): Promise<Blob> {
   });
 }
 
-function draw(context: CanvasRenderingContext2D, part: Drawn): void {
+function draw(context: CanvasRenderingContext2D, part: DisplayItem): void {
   context.save();
   context.transform(...part.matrix);
   if (part.type === 'clipped') {

@@ -1,7 +1,7 @@
 /** Serializes a display list as a self-contained SVG file, with embedded fonts and no external references. */
-import { type Colour, type Drawn, type Font, type Matrix, type Picture, type Stroke, short } from './displayList.ts';
+import { type Colour, type DisplayItem, type DisplayList, type Font, formatPx, type Matrix, type Stroke } from './displayList.ts';
 
-export interface Embedded {
+export interface EmbeddedFont {
   /** The CSS `font-family` name. */
   readonly family: string;
   readonly weight: string;
@@ -10,7 +10,11 @@ export interface Embedded {
 }
 
 /** @param outputWidth the SVG's width in px. The content scales through its `viewBox`. */
-export function toSvg({ width, height, ground, parts, title }: Picture, fonts: readonly Embedded[], outputWidth: number): string {
+export function toSvg(
+  { width, height, background, parts, title }: DisplayList,
+  fonts: readonly EmbeddedFont[],
+  outputWidth: number,
+): string {
   const used = JSON.stringify(parts);
   const usedFonts = fonts.filter(({ family }) => used.includes(family));
   const style = usedFonts.map(
@@ -19,14 +23,14 @@ export function toSvg({ width, height, ground, parts, title }: Picture, fonts: r
   );
   let clips = 0;
 
-  function write(part: Drawn): string {
+  function write(part: DisplayItem): string {
     const transform = attribute('transform', transformOf(part.matrix));
     switch (part.type) {
       case 'shape':
         return `<path${transform} d="${part.d}"${paintAttributes(part)}/>`;
       case 'words': {
         const anchor = part.anchor === 'start' ? '' : ` text-anchor="${part.anchor}"`;
-        const position = ` x="${short(part.x)}" y="${short(part.y)}"`;
+        const position = ` x="${formatPx(part.x)}" y="${formatPx(part.y)}"`;
         return `<text${transform}${position}${anchor}${fontAttributes(part.font)}${paintAttributes(part)}>${escapeText(part.text)}</text>`;
       }
       case 'clipped': {
@@ -38,10 +42,10 @@ export function toSvg({ width, height, ground, parts, title }: Picture, fonts: r
   }
 
   return [
-    `<svg xmlns="http://www.w3.org/2000/svg" width="${outputWidth}" height="${Math.round((height / width) * outputWidth)}" viewBox="0 0 ${short(width)} ${short(height)}" role="img">`,
+    `<svg xmlns="http://www.w3.org/2000/svg" width="${outputWidth}" height="${Math.round((height / width) * outputWidth)}" viewBox="0 0 ${formatPx(width)} ${formatPx(height)}" role="img">`,
     `<title>${escapeText(title)}</title>`,
     ...(style.length === 0 ? [] : [`<style>${style.join('')}</style>`]),
-    `<rect width="${short(width)}" height="${short(height)}"${paint('fill', ground)}/>`,
+    `<rect width="${formatPx(width)}" height="${formatPx(height)}"${paint('fill', background)}/>`,
     ...parts.map(write),
     '</svg>\n',
   ].join('\n');
@@ -58,8 +62,8 @@ function attribute(name: string, value: string): string {
 }
 
 function transformOf([a, b, c, d, e, f]: Matrix): string {
-  if (a !== 1 || b !== 0 || c !== 0 || d !== 1) return `matrix(${[a, b, c, d].map(exact).join(' ')} ${short(e)} ${short(f)})`;
-  return e === 0 && f === 0 ? '' : `translate(${short(e)} ${short(f)})`;
+  if (a !== 1 || b !== 0 || c !== 0 || d !== 1) return `matrix(${[a, b, c, d].map(exact).join(' ')} ${formatPx(e)} ${formatPx(f)})`;
+  return e === 0 && f === 0 ? '' : `translate(${formatPx(e)} ${formatPx(f)})`;
 }
 
 function exact(value: number): string {
@@ -71,14 +75,14 @@ function paintAttributes({ fill, stroke }: { readonly fill: Colour | undefined; 
 }
 
 function paint(name: 'fill' | 'stroke', { hex, alpha }: Colour): string {
-  return ` ${name}="${hex}"${alpha === 1 ? '' : ` ${name}-opacity="${short(alpha)}"`}`;
+  return ` ${name}="${hex}"${alpha === 1 ? '' : ` ${name}-opacity="${formatPx(alpha)}"`}`;
 }
 
 function strokeAttributes({ colour, width, dash, cap, join }: Stroke): string {
   return [
     paint('stroke', colour),
-    ` stroke-width="${short(width)}"`,
-    dash.length === 0 ? '' : ` stroke-dasharray="${dash.map(short).join(' ')}"`,
+    ` stroke-width="${formatPx(width)}"`,
+    dash.length === 0 ? '' : ` stroke-dasharray="${dash.map(formatPx).join(' ')}"`,
     cap === 'butt' ? '' : ` stroke-linecap="${cap}"`,
     join === 'miter' ? '' : ` stroke-linejoin="${join}"`,
   ].join('');
@@ -87,8 +91,8 @@ function strokeAttributes({ colour, width, dash, cap, join }: Stroke): string {
 function fontAttributes({ family, size, weight, spacing }: Font): string {
   const families = [...new Set(family.split(',').map((name) => plainFamily(name.trim().replaceAll('"', ''))))];
   const named = families.map((name) => (/^[\w-]+$/.test(name) ? name : `'${name}'`)).join(', ');
-  const fonts = spacing === 0 ? '' : ` letter-spacing="${short(spacing)}"`;
-  return ` font-family="${named}" font-size="${short(size)}"${weight === '400' ? '' : ` font-weight="${weight}"`}${fonts}`;
+  const fonts = spacing === 0 ? '' : ` letter-spacing="${formatPx(spacing)}"`;
+  return ` font-family="${named}" font-size="${formatPx(size)}"${weight === '400' ? '' : ` font-weight="${weight}"`}${fonts}`;
 }
 
 /** Drops the suffix "Variable": programs that ignore embedded fonts look for an installed font, whose name lacks it. */

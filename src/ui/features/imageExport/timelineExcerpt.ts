@@ -1,6 +1,6 @@
 /** Chooses the part of the timeline that an exported image shows: the recent events that led up to the playhead. */
 import type { Timeline, TimelineEvent } from '../../../view/index.ts';
-import type { LeadUp } from '../../regions/timeline/geometry.ts';
+import type { TimelineExcerpt } from '../../regions/timeline/geometry.ts';
 
 /** How many of the latest requests, other events and faults to include, of each kind. */
 const EVENTS_PER_KIND = 3;
@@ -11,7 +11,7 @@ const MIN_DURATION = 2_000_000;
 const MIN_TRAILING_TIME = 1_000;
 /** Margins as fractions of the width: for the leader's label before the first event, and for the time after the playhead. */
 const LEADING_MARGIN = 0.12;
-export const AFTER = 0.08;
+export const TRAILING_MARGIN = 0.08;
 
 /** The timeline as it was at `time`. */
 export function timelineUntil({ segments, bands, events }: Timeline, time: number): Timeline {
@@ -20,14 +20,14 @@ export function timelineUntil({ segments, bands, events }: Timeline, time: numbe
   return { live: time, segments: until(segments), bands: until(bands), events: events.filter((event) => event.time <= time) };
 }
 
-export function leadUp({ live, events }: Timeline): LeadUp {
+export function timelineExcerpt({ live, events }: Timeline): TimelineExcerpt {
   const isRequest = ({ kind }: TimelineEvent) => kind === 'call';
   const kinds = [events.filter(isRequest), events.filter((event) => !isRequest(event)), events.filter(({ fault }) => fault)];
   const optionalTimes = kinds.flatMap((kind) => kind.slice(-EVENTS_PER_KIND)).map(({ time }) => time);
   const requiredTimes = kinds.flatMap((kind) => kind.slice(-1)).map(({ time }) => time);
   const last = Math.min(live - MIN_DURATION, ...requiredTimes);
   const first = Math.min(last, ...optionalTimes.filter((time) => time >= live - MAX_AGE_FACTOR * (live - last)));
-  const from = Math.max(0, first - ((live - first) * LEADING_MARGIN) / (1 - LEADING_MARGIN - AFTER));
-  const after = Math.max(MIN_TRAILING_TIME, ((live - from) * AFTER) / (1 - AFTER));
+  const from = Math.max(0, first - ((live - first) * LEADING_MARGIN) / (1 - LEADING_MARGIN - TRAILING_MARGIN));
+  const after = Math.max(MIN_TRAILING_TIME, ((live - from) * TRAILING_MARGIN) / (1 - TRAILING_MARGIN));
   return { span: { from, to: live + after }, request: events.findLast(isRequest) };
 }

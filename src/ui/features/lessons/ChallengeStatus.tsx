@@ -1,33 +1,33 @@
 /** Shows a lesson's challenge, and whether the user has met or missed its goal. */
-import { lessonWords } from '../../../i18n/index.ts';
-import { useWords } from '../../core/appContext.tsx';
+import { lessonMessages } from '../../../i18n/index.ts';
 import controls from '../../components/controls.module.css';
-import { Verdict } from '../annotations/AnswerButtons.tsx';
+import { useMessages } from '../../core/appContext.tsx';
+import { VerdictIcon } from '../annotations/AnswerButtons.tsx';
+import { localize } from '../annotations/annotationHelpers.ts';
 import { useLanguage } from '../annotations/useLanguage.ts';
-import { sayIn } from '../annotations/annotationHelpers.ts';
+import { InlineMarkup } from './InlineMarkup.tsx';
 import { NextLesson } from './LessonEnd.tsx';
 import styles from './LessonHeader.module.css';
-import type { Led } from './lessonState.ts';
-import { Spoken } from './InlineMarkup.tsx';
-import { useLeader } from './useLessonPlayer.ts';
+import type { LessonState } from './lessonState.ts';
+import { useLessonPlayer } from './useLessonPlayer.ts';
 
-export function Challenge({ led: { lesson, isMet, missed } }: { readonly led: Led }) {
-  const messages = lessonWords(useWords());
+export function ChallengeStatus({ led: { lesson, isMet, missed } }: { readonly led: LessonState }) {
+  const messages = lessonMessages(useMessages());
   const language = useLanguage();
-  const leader = useLeader();
+  const leader = useLessonPlayer();
   const miss = missed === undefined ? undefined : lesson.challenge.missed?.[missed];
   return (
     <div className={styles.challenge} data-met={isMet}>
       <p>
-        <Spoken>{sayIn(language, lesson.challenge.text)}</Spoken>
+        <InlineMarkup>{localize(language, lesson.challenge.text)}</InlineMarkup>
       </p>
       <p className={styles.met} aria-live="polite">
         {isMet && (
           <>
-            <Verdict isRight /> <b>{messages.met}</b>
+            <VerdictIcon isRight /> <b>{messages.met}</b>
             {lesson.challenge.why && (
               <span>
-                <Spoken>{sayIn(language, lesson.challenge.why)}</Spoken>
+                <InlineMarkup>{localize(language, lesson.challenge.why)}</InlineMarkup>
               </span>
             )}
             <NextLesson after={lesson.id} isMain />
@@ -36,7 +36,7 @@ export function Challenge({ led: { lesson, isMet, missed } }: { readonly led: Le
         {!isMet && miss && (
           <>
             <span>
-              <Spoken>{sayIn(language, miss.text)}</Spoken>
+              <InlineMarkup>{localize(language, miss.text)}</InlineMarkup>
             </span>
             <button type="button" className={controls.button} data-action="beginAgain" onClick={() => void leader.startChallenge()}>
               {messages.beginAgain}

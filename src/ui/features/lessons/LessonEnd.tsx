@@ -1,26 +1,26 @@
 /** The last step of a lesson: offers its challenge and the next lesson. */
-import { lessonWords } from '../../../i18n/index.ts';
+import { lessonMessages } from '../../../i18n/index.ts';
 import { lessonAfter } from '../../../lessons/index.ts';
-import { useWords } from '../../core/appContext.tsx';
 import controls from '../../components/controls.module.css';
-import { useLanguage } from '../annotations/useLanguage.ts';
+import { useMessages } from '../../core/appContext.tsx';
 import said from '../annotations/Annotations.module.css';
-import { sayIn } from '../annotations/annotationHelpers.ts';
-import type { Led } from './lessonState.ts';
+import { localize } from '../annotations/annotationHelpers.ts';
+import { useLanguage } from '../annotations/useLanguage.ts';
+import type { LessonState } from './lessonState.ts';
 import styles from './StepContent.module.css';
-import { Text } from './StepHeading.tsx';
-import { useLeader } from './useLessonPlayer.ts';
+import { StepHeading } from './StepHeading.tsx';
+import { useLessonPlayer } from './useLessonPlayer.ts';
 
-export function Ending({ led: { lesson } }: { readonly led: Led }) {
-  const messages = lessonWords(useWords());
+export function LessonEnd({ led: { lesson } }: { readonly led: LessonState }) {
+  const messages = lessonMessages(useMessages());
   const language = useLanguage();
-  const leader = useLeader();
+  const leader = useLessonPlayer();
   return (
     <div className={said.here} data-marked="end">
       <p className={styles.lead}>
-        {messages.ended(sayIn(language, lesson.title))} {messages.challenge}
+        {messages.ended(localize(language, lesson.title))} {messages.challenge}
       </p>
-      <Text>{sayIn(language, lesson.challenge.text)}</Text>
+      <StepHeading>{localize(language, lesson.challenge.text)}</StepHeading>
       <div className={styles.ways}>
         <button
           type="button"
@@ -39,9 +39,9 @@ export function Ending({ led: { lesson } }: { readonly led: Led }) {
 
 /** @param isMain render it as the primary button */
 export function NextLesson({ after, isMain = false }: { readonly after: string; readonly isMain?: boolean }) {
-  const messages = lessonWords(useWords());
+  const messages = lessonMessages(useMessages());
   const language = useLanguage();
-  const leader = useLeader();
+  const leader = useLessonPlayer();
   const next = lessonAfter(after);
   if (next === undefined) return <span>{messages.last}</span>;
   return (
@@ -52,7 +52,7 @@ export function NextLesson({ after, isMain = false }: { readonly after: string; 
       data-action="nextLesson"
       onClick={() => void leader.open(next.id)}
     >
-      {messages.nextLesson(sayIn(language, next.title))}
+      {messages.nextLesson(localize(language, next.title))}
     </button>
   );
 }

@@ -1,33 +1,33 @@
 /** The lesson header: title, progress dots and navigation buttons. */
 import { useEffect, useRef } from 'react';
-import { lessonWords } from '../../../i18n/index.ts';
+import { lessonMessages } from '../../../i18n/index.ts';
 import { LESSONS } from '../../../lessons/index.ts';
-import { useWords } from '../../core/appContext.tsx';
 import controls from '../../components/controls.module.css';
 import { Icon } from '../../components/Icon.tsx';
+import { useMessages } from '../../core/appContext.tsx';
+import { localize } from '../annotations/annotationHelpers.ts';
 import { useLanguage } from '../annotations/useLanguage.ts';
-import { sayIn } from '../annotations/annotationHelpers.ts';
-import { Challenge } from './ChallengeStatus.tsx';
+import { ChallengeStatus } from './ChallengeStatus.tsx';
+import { stripMarkup } from './InlineMarkup.tsx';
 import styles from './LessonHeader.module.css';
-import type { Led } from './lessonState.ts';
+import type { LessonState } from './lessonState.ts';
 import { readingTime } from './readingTime.ts';
-import { spokenText } from './InlineMarkup.tsx';
-import { textOf } from './stepPlainText.ts';
-import { useLeader, useLed } from './useLessonPlayer.ts';
+import { stepPlainText } from './stepPlainText.ts';
+import { useLessonPlayer, useLessonState } from './useLessonPlayer.ts';
 
-export function Head() {
-  const led = useLed();
+export function LessonHeader() {
+  const led = useLessonState();
   return led && <HeaderContent led={led} />;
 }
 
-function HeaderContent({ led }: { readonly led: Led }) {
-  const messages = lessonWords(useWords());
+function HeaderContent({ led }: { readonly led: LessonState }) {
+  const messages = lessonMessages(useMessages());
   const language = useLanguage();
-  const leader = useLeader();
+  const leader = useLessonPlayer();
   const { lesson, where } = led;
   const number = 1 + LESSONS.findIndex(({ id }) => id === lesson.id);
-  const title = sayIn(language, lesson.title);
-  const stepText = where === 'step' ? spokenText(textOf(led, messages, language)) : '';
+  const title = localize(language, lesson.title);
+  const stepText = where === 'step' ? stripMarkup(stepPlainText(led, messages, language)) : '';
   useAutoplay(led, stepText);
   const place = useRef<HTMLElement>(null);
   useFocus(place);
@@ -47,7 +47,7 @@ function HeaderContent({ led }: { readonly led: Led }) {
         <Progress led={led} />
         <p className={styles.expected}>{where === 'between' && <Expected led={led} />}</p>
         {where === 'away' || where === 'challenge' ? (
-          <button type="button" className={controls.button} data-action="comeBack" onClick={leader.comeBack}>
+          <button type="button" className={controls.button} data-action="comeBack" onClick={leader.returnToLesson}>
             {messages.comeBack}
           </button>
         ) : (
@@ -66,7 +66,7 @@ function HeaderContent({ led }: { readonly led: Led }) {
           <Icon name="close" />
         </button>
       </div>
-      {where === 'challenge' && <Challenge led={led} />}
+      {where === 'challenge' && <ChallengeStatus led={led} />}
       {where === 'away' && <p className={styles.note}>{messages.away}</p>}
       <p className="visually-hidden" aria-live="polite">
         {stepText}
@@ -87,23 +87,23 @@ function useFocus(place: React.RefObject<HTMLElement | null>): void {
 }
 
 /** During autoplay, advances once there has been time to read the step. */
-function useAutoplay({ isThrough, where, at, steps }: Led, stepText: string): void {
-  const leader = useLeader();
+function useAutoplay({ isAutoplay, where, at, steps }: LessonState, stepText: string): void {
+  const leader = useLessonPlayer();
   const isOver = steps[at]?.type === 'end';
   // biome-ignore lint/correctness/useExhaustiveDependencies: the timer restarts for each step, even if two have the same text
   useEffect(() => {
-    if (!isThrough || where !== 'step' || isOver) return;
+    if (!isAutoplay || where !== 'step' || isOver) return;
     const timer = setTimeout(leader.next, readingTime(stepText));
     return () => clearTimeout(timer);
-  }, [isThrough, where, at, isOver, stepText, leader]);
+  }, [isAutoplay, where, at, isOver, stepText, leader]);
 }
 
-function NavigationButtons({ led }: { readonly led: Led }) {
-  const messages = lessonWords(useWords());
-  const leader = useLeader();
-  const { at, steps, where, isThrough, chosen } = led;
+function NavigationButtons({ led }: { readonly led: LessonState }) {
+  const messages = lessonMessages(useMessages());
+  const leader = useLessonPlayer();
+  const { at, steps, where, isAutoplay, chosen } = led;
   const step = steps[at];
-  const needsAnswer = where === 'step' && step?.type === 'ask' && !chosen.has(at) && !isThrough;
+  const needsAnswer = where === 'step' && step?.type === 'ask' && !chosen.has(at) && !isAutoplay;
   const isOver = step?.type === 'end' && where === 'step';
   return (
     <>
@@ -112,11 +112,11 @@ function NavigationButtons({ led }: { readonly led: Led }) {
         className={`${controls.button} ${styles.through}`}
         data-kind="quiet"
         data-action="through"
-        aria-pressed={isThrough}
+        aria-pressed={isAutoplay}
         title={messages.throughTitle}
-        onClick={() => leader.playThrough(!isThrough)}
+        onClick={() => leader.setAutoplay(!isAutoplay)}
       >
-        {isThrough ? messages.stop : messages.through}
+        {isAutoplay ? messages.stop : messages.through}
       </button>
       <button
         type="button"
@@ -155,8 +155,8 @@ function NavigationButtons({ led }: { readonly led: Led }) {
 }
 
 /** A dot for each step. */
-function Progress({ led: { at, steps } }: { readonly led: Led }) {
-  const messages = lessonWords(useWords());
+function Progress({ led: { at, steps } }: { readonly led: LessonState }) {
+  const messages = lessonMessages(useMessages());
   return (
     <span className={styles.dots} role="img" aria-label={messages.step(at + 1, steps.length)}>
       {steps.map((step, i) => (
@@ -168,15 +168,15 @@ function Progress({ led: { at, steps } }: { readonly led: Led }) {
 }
 
 /** Shows the user's prediction while its result plays. */
-function Expected({ led: { steps, at, chosen } }: { readonly led: Led }) {
-  const messages = lessonWords(useWords());
+function Expected({ led: { steps, at, chosen } }: { readonly led: LessonState }) {
+  const messages = lessonMessages(useMessages());
   const language = useLanguage();
   const step = steps[at];
   const answer = step?.type === 'ask' ? step.mark.answers[chosen.get(at) ?? -1] : undefined;
   if (answer === undefined) return undefined;
   return (
     <>
-      {messages.expected} <b>{spokenText(sayIn(language, answer.text))}</b>
+      {messages.expected} <b>{stripMarkup(localize(language, answer.text))}</b>
     </>
   );
 }

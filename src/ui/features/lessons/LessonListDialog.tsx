@@ -1,39 +1,39 @@
 /** The dialog that lists the lessons with the user's progress in each. */
 import { useState } from 'react';
-import { lessonWords } from '../../../i18n/index.ts';
+import { lessonMessages } from '../../../i18n/index.ts';
 import { LESSONS } from '../../../lessons/index.ts';
-import { useHouse, useWords } from '../../core/appContext.tsx';
 import controls from '../../components/controls.module.css';
 import { Dialog } from '../../components/Dialog.tsx';
-import { DialogHead } from '../../components/DialogHeader.tsx';
+import { DialogHeader } from '../../components/DialogHeader.tsx';
+import { GlossaryText } from '../../components/glossary/GlossaryText.tsx';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { browserStorage } from '../../core/stores/settings.ts';
+import { localize } from '../annotations/annotationHelpers.ts';
 import { useLanguage } from '../annotations/useLanguage.ts';
-import { sayIn } from '../annotations/annotationHelpers.ts';
-import { browserShelf } from '../../core/stores/settings.ts';
-import { Glossed } from '../../components/glossary/GlossaryText.tsx';
 import styles from './LessonListDialog.module.css';
 import { openLesson } from './openLesson.ts';
 import { readProgress } from './storedProgress.ts';
 
-export function Lessons() {
-  const all = useWords();
-  const messages = lessonWords(all);
+export function LessonListDialog() {
+  const all = useMessages();
+  const messages = lessonMessages(all);
   const language = useLanguage();
-  const app = useHouse();
-  const [progress] = useState(() => readProgress(browserShelf()));
-  const close = () => app.arrivals.getState().open(undefined);
+  const app = useApp();
+  const [progress] = useState(() => readProgress(browserStorage()));
+  const close = () => app.overlay.getState().open(undefined);
   const open = (id: string, step: number) => {
     close();
     // Choosing a lesson here ends the tutorial.
-    app.desk.setState({ tutorial: undefined });
+    app.pageState.setState({ tutorial: undefined });
     void openLesson(app, id, step);
   };
   const next = LESSONS.find(({ id }) => progress[id]?.isDone !== true);
   return (
     <Dialog labelledBy="lessons-title" size="text" onClose={close}>
-      <DialogHead id="lessons-title" title={messages.list} close={messages.close} onClose={close} />
+      <DialogHeader id="lessons-title" title={messages.list} close={messages.close} onClose={close} />
       {next === LESSONS[0] && (
         <p className={styles.lead}>
-          <Glossed>{all.help.etcd}</Glossed>
+          <GlossaryText>{all.help.etcd}</GlossaryText>
         </p>
       )}
       <p className={styles.lead}>{messages.lead}</p>
@@ -57,7 +57,7 @@ export function Lessons() {
                 onClick={() => open(id, isBegun ? step : 0)}
               >
                 <b className={styles.number}>{i + 1}</b>
-                <span className={styles.title}>{sayIn(language, title)}</span>
+                <span className={styles.title}>{localize(language, title)}</span>
                 <span className={styles.about}>{notes.filter(Boolean).join(' · ')}</span>
               </button>
               {isBegun && (
@@ -74,7 +74,7 @@ export function Lessons() {
         className={controls.button}
         data-kind="quiet"
         data-action="class"
-        onClick={() => app.arrivals.getState().open('class')}
+        onClick={() => app.overlay.getState().open('class')}
       >
         {messages.inClass}
       </button>

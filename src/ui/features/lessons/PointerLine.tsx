@@ -2,10 +2,10 @@
 import { type RefObject, useEffect, useRef } from 'react';
 import { createPortal } from 'react-dom';
 import type { Mark } from '../../../workers/index.ts';
-import { useHouse } from '../../core/appContext.tsx';
-import type { Rect } from '../../regions/stage/geometry/primitives.ts';
+import { useApp } from '../../core/appContext.tsx';
 import { PANELS } from '../../core/stores/panels.ts';
-import { lineTo } from './routePointer.ts';
+import type { Rect } from '../../regions/stage/geometry/primitives.ts';
+import { routePointer } from './routePointer.ts';
 import styles from './StepContent.module.css';
 
 type Topic = NonNullable<Mark['of']>;
@@ -18,8 +18,8 @@ interface PointerProps {
 /** Redraw after this long, when layout transitions have finished, ms. */
 const SETTLE_MS = 400;
 
-export function Pointer({ text, topic }: PointerProps) {
-  const { panels } = useHouse();
+export function PointerLine({ text, topic }: PointerProps) {
+  const { panels } = useApp();
   const path = useRef<SVGPathElement>(null);
   const end = useRef<SVGCircleElement>(null);
   useEffect(() => {
@@ -69,7 +69,7 @@ function routeTo(text: HTMLElement, topic: Topic) {
   const { right } = region.getBoundingClientRect();
   const others = document.querySelectorAll('[data-stage-member], [data-verb], [data-answer], [data-call-note]');
   const between = [...others].filter((other) => !other.contains(target) && other !== target).map(rectOf);
-  return lineTo({ from: textBounds(text), to: rectOf(target), right, between });
+  return routePointer({ from: textBounds(text), to: rectOf(target), right, between });
 }
 
 /** Undefined: the target is not on screen, or it is the whole stage. */

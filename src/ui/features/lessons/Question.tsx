@@ -1,35 +1,35 @@
 /** A lesson question: the user locks in an answer, playback shows the result, and only then is it explained. */
 import { useEffect, useRef } from 'react';
-import { lessonWords } from '../../../i18n/index.ts';
+import { lessonMessages } from '../../../i18n/index.ts';
 import type { Mark } from '../../../workers/index.ts';
-import { useWords } from '../../core/appContext.tsx';
+import { useMessages } from '../../core/appContext.tsx';
 import answers from '../annotations/AnswerButtons.module.css';
-import { Verdict } from '../annotations/AnswerButtons.tsx';
+import { VerdictIcon } from '../annotations/AnswerButtons.tsx';
+import { answerLetter, localize } from '../annotations/annotationHelpers.ts';
+import { useHideExplanation } from '../annotations/useHideExplanation.ts';
 import { useLanguage } from '../annotations/useLanguage.ts';
-import { letterOf, sayIn } from '../annotations/annotationHelpers.ts';
-import { useVeil } from '../annotations/useHideExplanation.ts';
-import { answerAt, type Led, toExplain } from './lessonState.ts';
-import { Spoken, spokenText } from './InlineMarkup.tsx';
+import { InlineMarkup, stripMarkup } from './InlineMarkup.tsx';
+import { answerAt, answersToExplain, type LessonState } from './lessonState.ts';
 import styles from './StepContent.module.css';
-import { useLeader } from './useLessonPlayer.ts';
+import { useLessonPlayer } from './useLessonPlayer.ts';
 
 interface QuestionProps {
-  readonly led: Led;
+  readonly led: LessonState;
   readonly question: Extract<Mark, { readonly type: 'question' }>;
 }
 
-export function Ask({ led, question }: QuestionProps) {
-  const messages = lessonWords(useWords());
+export function AnswerChoices({ led, question }: QuestionProps) {
+  const messages = lessonMessages(useMessages());
   const language = useLanguage();
-  const leader = useLeader();
+  const leader = useLessonPlayer();
   const place = useRef<HTMLDivElement>(null);
-  useVeil(place, 'lesson');
+  useHideExplanation(place, 'lesson');
   useLetterKeys(question.answers.length, leader.choose);
   return (
     <div ref={place} className={answers.question}>
       <fieldset className={answers.answers} aria-label={messages.answers}>
         {question.answers.map((answer, i) => {
-          const letter = letterOf(i);
+          const letter = answerLetter(i);
           return (
             <button
               key={letter}
@@ -40,7 +40,7 @@ export function Ask({ led, question }: QuestionProps) {
               onClick={() => leader.choose(i)}
             >
               <b className={answers.letter}>{letter}</b>
-              <span>{spokenText(sayIn(language, answer.text))}</span>
+              <span>{stripMarkup(localize(language, answer.text))}</span>
             </button>
           );
         })}
@@ -51,22 +51,22 @@ export function Ask({ led, question }: QuestionProps) {
 }
 
 /** Explains only the chosen answer and the correct one. */
-export function Explain({ led, question }: QuestionProps) {
-  const messages = lessonWords(useWords());
+export function AnswerExplanation({ led, question }: QuestionProps) {
+  const messages = lessonMessages(useMessages());
   const language = useLanguage();
   const chosen = answerAt(led);
   return (
     <ul className={styles.reasons}>
-      {toExplain(question.answers, chosen).map((i) => {
+      {answersToExplain(question.answers, chosen).map((i) => {
         const { text = '', why = '', isRight = false } = question.answers[i] ?? {};
         return (
           <li key={i} data-verdict={isRight ? 'right' : 'wrong'}>
             <b className={answers.letter}>
-              <Verdict isRight={isRight} />
+              <VerdictIcon isRight={isRight} />
             </b>
             <p>
               {i === chosen && <span className="visually-hidden">{isRight ? messages.right : messages.wrong} </span>}
-              <b>{messages.answer(spokenText(sayIn(language, text)))}</b> <Spoken>{sayIn(language, why)}</Spoken>
+              <b>{messages.answer(stripMarkup(localize(language, text)))}</b> <InlineMarkup>{localize(language, why)}</InlineMarkup>
             </p>
           </li>
         );

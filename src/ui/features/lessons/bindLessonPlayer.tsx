@@ -1,22 +1,22 @@
 /** Creates the lesson player and binds the lesson's header and step components to it. */
 import type { ReactNode } from 'react';
-import type { House } from '../../core/appContext.tsx';
-import { createLeader, type Leader } from './lessonPlayer.ts';
-import { Head } from './LessonHeader.tsx';
-import { StepWords } from './StepContent.tsx';
-import { LeaderContext } from './useLessonPlayer.ts';
+import type { AppServices } from '../../core/appContext.tsx';
+import { LessonHeader } from './LessonHeader.tsx';
+import { createLessonPlayer, type LessonPlayer } from './lessonPlayer.ts';
+import { StepContent } from './StepContent.tsx';
+import { LessonPlayerContext } from './useLessonPlayer.ts';
 
-export function leaderFor(app: House): Leader {
-  const leader: Leader = createLeader(app, {
+export function bindLessonPlayer(app: AppServices): LessonPlayer {
+  const leader: LessonPlayer = createLessonPlayer(app, {
     Head: () => (
-      <LeaderContext value={leader}>
-        <Head />
-      </LeaderContext>
+      <LessonPlayerContext value={leader}>
+        <LessonHeader />
+      </LessonPlayerContext>
     ),
     Words: (given: { readonly page: string; readonly verbs: ReactNode }) => (
-      <LeaderContext value={leader}>
-        <StepWords {...given} />
-      </LeaderContext>
+      <LessonPlayerContext value={leader}>
+        <StepContent {...given} />
+      </LessonPlayerContext>
     ),
   });
   return leader;

@@ -5,51 +5,54 @@
  */
 import { readableKey } from '../../../base/index.ts';
 import { type Lesson, loadLesson } from '../../../lessons/index.ts';
-import { type KeptRun, openKeptRun, type Run } from '../../../workers/index.ts';
-import type { House } from '../../core/appContext.tsx';
-import { sessionsOf } from '../../persistence/importExport/importSessions.ts';
-import { sayIn } from '../annotations/annotationHelpers.ts';
-import type { Guide } from '../../core/stores/pageState.ts';
+import { openSavedRun, type Run, type SavedRun } from '../../../workers/index.ts';
+import type { AppServices } from '../../core/appContext.tsx';
+import type { LessonControls } from '../../core/stores/pageState.ts';
 import type { PanelId } from '../../core/stores/panels.ts';
-import { started } from '../../core/stores/runs.ts';
-import { browserShelf } from '../../core/stores/settings.ts';
-import { watchGoal } from './watchChallenge.ts';
-import { createLed, type Led, type LedStore } from './lessonState.ts';
-import { hurry } from './speedUp.ts';
-import { isPath, openedAt, type Question, questionIn } from './sceneRun.ts';
-import { noteProgress } from './storedProgress.ts';
-import { mixed, stepAfter, stepAt, stepBefore, stepsOf } from './steps.ts';
-import { notePlaceOfTab, type TabPlace } from './storedPosition.ts';
+import { whenStarted } from '../../core/stores/runs.ts';
+import { browserStorage } from '../../core/stores/settings.ts';
+import { importSessions } from '../../persistence/importExport/importSessions.ts';
+import { localize } from '../annotations/annotationHelpers.ts';
+import { createLessonStore, type LessonState, type LessonStore } from './lessonState.ts';
+import { isUnmodifiedScene, type Question, questionIn, sceneUpTo } from './sceneRun.ts';
+import { speedUpLongWaits } from './speedUp.ts';
+import { stepAfter, stepAt, stepBefore, stepsOf, withShuffledAnswers } from './steps.ts';
+import { type LessonPosition, saveLessonPosition } from './storedPosition.ts';
+import { saveProgress } from './storedProgress.ts';
+import { watchChallenge } from './watchChallenge.ts';
 
 /** The root branch of a scene's run is the lesson itself. */
 const LESSON_BRANCH = 1;
 
-export interface Leader {
-  readonly store: LedStore;
+export interface LessonPlayer {
+  readonly store: LessonStore;
   /** Opens a lesson at a step, replacing the current run. */
   open(id: string, step?: number): Promise<void>;
   /** Resumes a lesson after a reload. */
-  resume(place: TabPlace): Promise<void>;
+  resume(place: LessonPosition): Promise<void>;
   next(): void;
   back(): void;
   /** Locks in an answer and plays its result. */
   choose(answer: number): void;
   /** Plays a question's result without an answer. */
-  pass(): void;
+  skipQuestion(): void;
   /** Turns automatic advancing on or off. */
-  playThrough(isThrough: boolean): void;
+  setAutoplay(isThrough: boolean): void;
   /** Returns from a branch or a challenge to the last step. */
-  comeBack(): void;
+  returnToLesson(): void;
   startChallenge(): Promise<void>;
   /** Closes the lesson and returns to the run that it replaced. */
   leave(): Promise<void>;
 }
 
 /** @param parts the components shown during a lesson */
-export function createLeader(app: House, parts: Pick<Guide, 'Head'> & { readonly Words: NonNullable<Guide['Words']> }): Leader {
-  const { acts, branches, desk, panels, recent, runs, scheduler, settings } = app;
-  const store = createLed();
-  const storage = browserShelf();
+export function createLessonPlayer(
+  app: AppServices,
+  parts: Pick<LessonControls, 'Head'> & { readonly Words: NonNullable<LessonControls['Words']> },
+): LessonPlayer {
+  const { actions, branches, pageState, panels, recent, runs, scheduler, settings } = app;
+  const store = createLessonStore();
+  const storage = browserStorage();
   /** The panels that were open before the first lesson. */
   let panelsBefore: readonly PanelId[] = [];
   let unsubscribe = (): void => {};
@@ -60,24 +63,24 @@ export function createLeader(app: House, parts: Pick<Guide, 'Head'> & { readonly
 
   const led = () => store.getState().led;
   const currentRun = () => runs.getState().run;
-  const sceneOf = ({ lesson, steps, at }: Led) => lesson.scenes[steps[at]?.scene ?? 0];
+  const sceneOf = ({ lesson, steps, at }: LessonState) => lesson.scenes[steps[at]?.scene ?? 0];
 
-  const withoutContent: Guide = { Head: parts.Head, Words: undefined, press, keeps, close };
-  const withContent: Guide = { ...withoutContent, Words: parts.Words };
+  const withoutContent: LessonControls = { Head: parts.Head, Words: undefined, navigate: press, isReadOnly: keeps, close };
+  const withContent: LessonControls = { ...withoutContent, Words: parts.Words };
 
-  function change(part: Partial<Led>): void {
+  function change(part: Partial<LessonState>): void {
     const now = led();
     if (now === undefined) return;
     const next = { ...now, ...part };
     store.setState({ led: next });
-    desk.setState({ guide: next.where === 'step' ? withContent : withoutContent });
+    pageState.setState({ guide: next.where === 'step' ? withContent : withoutContent });
     persist(next);
   }
 
-  function persist({ lesson, steps, at, chosen, where, isMet }: Led): void {
+  function persist({ lesson, steps, at, chosen, where, isMet }: LessonState): void {
     const step = where === 'challenge' ? 'challenge' : at;
-    notePlaceOfTab({ id: lesson.id, step, chosen: [...chosen], isAway: where === 'away' });
-    noteProgress(storage, lesson.id, { step: at, isDone: steps[at]?.type === 'end', isMet });
+    saveLessonPosition({ id: lesson.id, step, chosen: [...chosen], isAway: where === 'away' });
+    saveProgress(storage, lesson.id, { step: at, isDone: steps[at]?.type === 'end', isMet });
   }
 
   function keeps(run: Run): boolean {
@@ -107,9 +110,9 @@ export function createLeader(app: House, parts: Pick<Guide, 'Head'> & { readonly
     if (run === before.run || now === undefined || scene === undefined) return;
     subscribeToRun();
     if (now.where === 'challenge' || isReplacing) return;
-    if (!isPath(run, scene)) {
+    if (!isUnmodifiedScene(run, scene)) {
       if (now.where !== 'away') nameBranch(now);
-      change({ where: 'away', isThrough: false });
+      change({ where: 'away', isAutoplay: false });
     } else if (now.where === 'away') {
       change({ where: 'between' });
       show(now.at);
@@ -117,10 +120,10 @@ export function createLeader(app: House, parts: Pick<Guide, 'Head'> & { readonly
   });
 
   /** Names the root branch after the lesson. */
-  function nameBranch({ lesson }: Led): void {
-    const { futures, tree } = branches.getState();
-    const name = sayIn(settings.getState().language, lesson.title);
-    if (tree !== undefined) void futures().then((manager) => manager?.rename(LESSON_BRANCH, name));
+  function nameBranch({ lesson }: LessonState): void {
+    const { loadManager, tree } = branches.getState();
+    const name = localize(settings.getState().language, lesson.title);
+    if (tree !== undefined) void loadManager().then((manager) => manager?.rename(LESSON_BRANCH, name));
   }
 
   /** Seeks to a step of the current scene. */
@@ -140,7 +143,7 @@ export function createLeader(app: House, parts: Pick<Guide, 'Head'> & { readonly
   /** Waits for a run to start. @returns false, and disposes of the run, if it failed or a later request superseded it */
   async function waitForStart(run: Run, token: number): Promise<boolean> {
     currentRun().pause();
-    await started(run);
+    await whenStarted(run);
     if (token !== requestCount || run.state().phase === 'failed') {
       run.dispose();
       return false;
@@ -156,16 +159,16 @@ export function createLeader(app: House, parts: Pick<Guide, 'Head'> & { readonly
     isReplacing = false;
   }
 
-  async function openScene(now: Led, to: number): Promise<void> {
+  async function openScene(now: LessonState, to: number): Promise<void> {
     const token = ++requestCount;
     const step = now.steps[to];
     const scene = now.lesson.scenes[step?.scene ?? 0];
     if (step === undefined || scene === undefined) return;
     const isFirst = now.steps[to - 1]?.scene !== step.scene;
     const from = isFirst ? Math.min(scene.place.at, step.at) : step.at;
-    const { kept, examples } = openedAt(scene, from);
-    const run = openKeptRun({ ...kept, title: '' }, examples);
-    app.bringSessions({ run, sessions: sessionsOf(kept.consoles) });
+    const { run: saved, examples } = sceneUpTo(scene, from);
+    const run = openSavedRun({ ...saved, title: '' }, examples);
+    app.attachSessions({ run, sessions: importSessions(saved.consoles) });
     if (!(await waitForStart(run, token))) return;
     store.setState({ led: { ...now, at: to, where: 'between' } });
     followFirstKey(scene);
@@ -177,11 +180,11 @@ export function createLeader(app: House, parts: Pick<Guide, 'Head'> & { readonly
   }
 
   /** Shows the scene's first written key under the members. */
-  function followFirstKey({ journal }: KeptRun): void {
+  function followFirstKey({ journal }: SavedRun): void {
     const [key] = journal.flatMap(({ action }) =>
       action.type === 'call' && action.request.type === 'put' ? [readableKey(action.request.key)] : [],
     );
-    if (key !== undefined) desk.getState().followKey(key);
+    if (key !== undefined) pageState.getState().followKey(key);
   }
 
   async function open(id: string, step = 0): Promise<void> {
@@ -189,30 +192,30 @@ export function createLeader(app: House, parts: Pick<Guide, 'Head'> & { readonly
     if (lesson === undefined) return;
     if (led() === undefined) panelsBefore = panels.getState().open;
     // Each step opens the panel that it refers to (see PointerLine). Another lesson's panels could cover this one's text.
-    if (led()?.lesson.id !== id) panels.setState({ open: [], entering: undefined });
+    if (led()?.lesson.id !== id) panels.setState({ open: [], focusTarget: undefined });
     const steps = stepsOf(lesson);
     const at = Math.max(0, Math.min(step, steps.length - 1));
-    await openScene({ lesson, steps, at, where: 'between', chosen: new Map(), isThrough: false, isMet: false }, at);
+    await openScene({ lesson, steps, at, where: 'between', chosen: new Map(), isAutoplay: false, isMet: false }, at);
   }
 
   async function load(id: string): Promise<Lesson | undefined> {
     try {
       const lesson = await loadLesson(id);
-      return { ...lesson, scenes: lesson.scenes.map(mixed) };
+      return { ...lesson, scenes: lesson.scenes.map(withShuffledAnswers) };
     } catch {
-      acts.missPart();
+      actions.reportChunkError();
       return undefined;
     }
   }
 
-  async function resume({ id, step, chosen, isAway }: TabPlace): Promise<void> {
+  async function resume({ id, step, chosen, isAway }: LessonPosition): Promise<void> {
     const lesson = await load(id);
     if (lesson === undefined || led() !== undefined) return;
     const steps = stepsOf(lesson);
     const at = step === 'challenge' ? steps.length - 1 : Math.max(0, Math.min(step, steps.length - 1));
-    const now: Led = { lesson, steps, at, where: 'between', chosen: new Map(chosen), isThrough: false, isMet: false };
+    const now: LessonState = { lesson, steps, at, where: 'between', chosen: new Map(chosen), isAutoplay: false, isMet: false };
     const scene = sceneOf(now);
-    const isOurs = scene !== undefined && isPath(currentRun(), scene);
+    const isOurs = scene !== undefined && isUnmodifiedScene(currentRun(), scene);
     if (!isOurs && !isAway && step !== 'challenge') return openScene(now, at);
     const where = isOurs && step !== 'challenge' ? 'between' : step === 'challenge' && !isAway ? 'challenge' : 'away';
     store.setState({ led: { ...now, where } });
@@ -226,9 +229,9 @@ export function createLeader(app: House, parts: Pick<Guide, 'Head'> & { readonly
     if (now === undefined || now.where === 'away' || now.where === 'challenge') return;
     const run = currentRun();
     const step = now.steps[now.at];
-    if (now.where === 'step' && step?.type === 'ask' && !now.chosen.has(now.at) && !now.isThrough && !mayPass) {
+    if (now.where === 'step' && step?.type === 'ask' && !now.chosen.has(now.at) && !now.isAutoplay && !mayPass) {
       // An unanswered question blocks advancing. In a class, the vote takes the place of the answer buttons.
-      if (!desk.getState().isClass) document.querySelector<HTMLElement>('[data-answer]')?.focus();
+      if (!pageState.getState().isClassroom) document.querySelector<HTMLElement>('[data-answer]')?.focus();
       return;
     }
     const to = stepAfter(now.steps, now.at, run.playhead());
@@ -246,7 +249,7 @@ export function createLeader(app: House, parts: Pick<Guide, 'Head'> & { readonly
     const now = led();
     if (now === undefined || now.where === 'away' || now.where === 'challenge') return;
     const to = stepBefore(now.steps, now.at, currentRun().playhead());
-    change({ isThrough: false });
+    change({ isAutoplay: false });
     if (now.steps[to]?.scene === now.steps[now.at]?.scene) show(to);
     else void openScene(now, to);
   }
@@ -268,7 +271,7 @@ export function createLeader(app: House, parts: Pick<Guide, 'Head'> & { readonly
     if (isKept && tree.present !== LESSON_BRANCH)
       void branches
         .getState()
-        .futures()
+        .loadManager()
         .then((futures) => futures?.switchTo(LESSON_BRANCH));
     else void openScene(now, now.at);
   }
@@ -277,15 +280,15 @@ export function createLeader(app: House, parts: Pick<Guide, 'Head'> & { readonly
     const now = led();
     if (now === undefined) return;
     const token = ++requestCount;
-    const run = openKeptRun(now.lesson.challenge.run);
+    const run = openSavedRun(now.lesson.challenge.run);
     if (!(await waitForStart(run, token))) return;
-    change({ where: 'challenge', isThrough: false, missed: undefined });
+    change({ where: 'challenge', isAutoplay: false, missed: undefined });
     makeCurrent(run);
     run.play();
     scheduler.wake();
   }
 
-  watchGoal(scheduler, {
+  watchChallenge(scheduler, {
     challenge: () => {
       const now = led();
       return now?.where === 'challenge' && !now.isMet ? now.lesson.challenge : undefined;
@@ -302,7 +305,7 @@ export function createLeader(app: House, parts: Pick<Guide, 'Head'> & { readonly
   }
 
   // An answer, from the user or from a class vote, is locked in, and playback shows its result.
-  desk.subscribe(({ answered }, before) => {
+  pageState.subscribe(({ answered }, before) => {
     if (answered === before.answered) return;
     const question = currentQuestion();
     const answer = question && answered.get(question)?.at(-1);
@@ -312,7 +315,7 @@ export function createLeader(app: House, parts: Pick<Guide, 'Head'> & { readonly
     next();
   });
 
-  hurry(scheduler, (run) => {
+  speedUpLongWaits(scheduler, (run) => {
     const now = led();
     return now?.where === 'between' ? now.steps[stepAfter(now.steps, now.at, run.playhead())]?.at : undefined;
   });
@@ -321,15 +324,15 @@ export function createLeader(app: House, parts: Pick<Guide, 'Head'> & { readonly
     requestCount++;
     unsubscribe();
     store.setState({ led: undefined });
-    desk.setState({ guide: undefined });
-    panels.setState({ open: panelsBefore, entering: undefined });
+    pageState.setState({ guide: undefined });
+    panels.setState({ open: panelsBefore, focusTarget: undefined });
     panelsBefore = [];
-    notePlaceOfTab(undefined);
+    saveLessonPosition(undefined);
   }
 
   async function leave(): Promise<void> {
     close();
-    await (await recent.getState().actions())?.returnFromGuide();
+    await (await recent.getState().loadManager())?.returnFromGuide();
   }
 
   return {
@@ -337,17 +340,17 @@ export function createLeader(app: House, parts: Pick<Guide, 'Head'> & { readonly
     open,
     resume,
     next: () => next(),
-    pass: () => next(true),
+    skipQuestion: () => next(true),
     back,
     choose(answer) {
       const question = currentQuestion();
-      if (question !== undefined) desk.getState().answer(question, answer);
+      if (question !== undefined) pageState.getState().answer(question, answer);
     },
-    playThrough(isThrough) {
-      change({ isThrough });
+    setAutoplay(isThrough) {
+      change({ isAutoplay: isThrough });
       if (!isThrough) currentRun().pause();
     },
-    comeBack,
+    returnToLesson: comeBack,
     startChallenge,
     leave,
   };

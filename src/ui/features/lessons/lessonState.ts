@@ -4,7 +4,7 @@ import type { Lesson } from '../../../lessons/index.ts';
 import type { Mark } from '../../../workers/index.ts';
 import type { Step } from './steps.ts';
 
-export interface Led {
+export interface LessonState {
   readonly lesson: Lesson;
   readonly steps: readonly Step[];
   /** Index of the step that is shown, or was shown last. */
@@ -17,7 +17,7 @@ export interface Led {
   /** Answer indexes by step index. */
   readonly chosen: ReadonlyMap<number, number>;
   /** Steps advance automatically. */
-  readonly isThrough: boolean;
+  readonly isAutoplay: boolean;
   /** The challenge was met, in this run or an earlier one. */
   readonly isMet: boolean;
   /** Index into `challenge.missed` of the feedback for the latest attempt. */
@@ -25,21 +25,21 @@ export interface Led {
 }
 
 /** Undefined: no lesson is open. */
-export type LedStore = StoreApi<{ readonly led: Led | undefined }>;
+export type LessonStore = StoreApi<{ readonly led: LessonState | undefined }>;
 
-export function createLed(): LedStore {
+export function createLessonStore(): LessonStore {
   return createStore(() => ({ led: undefined }));
 }
 
 /** The answer to a question, for its own step and for the one that explains it. */
-export function answerAt({ steps, at, chosen }: Pick<Led, 'steps' | 'at' | 'chosen'>): number | undefined {
+export function answerAt({ steps, at, chosen }: Pick<LessonState, 'steps' | 'at' | 'chosen'>): number | undefined {
   return chosen.get(steps[at]?.type === 'explain' ? at - 1 : at);
 }
 
 type Answer = Extract<Mark, { readonly type: 'question' }>['answers'][number];
 
 /** Indexes of the answers to explain: the chosen one, then the correct one if it differs. */
-export function toExplain(answers: readonly Answer[], chosen: number | undefined): readonly number[] {
+export function answersToExplain(answers: readonly Answer[], chosen: number | undefined): readonly number[] {
   const right = answers.findIndex(({ isRight }) => isRight);
   if (chosen === undefined) return [right];
   return answers[chosen]?.isRight === true ? [chosen] : [chosen, right];

@@ -8,7 +8,7 @@ const BAR = 10.5;
 /** px at the right edge that are always free of obstacles. */
 const GUTTER = 8;
 
-export interface Course {
+export interface PointerGeometry {
   /** The text. */
   readonly from: Rect;
   /** The target. */
@@ -19,13 +19,13 @@ export interface Course {
 }
 
 /** The corners, from the text on, of the first route with the least overlap with obstacles. */
-export function lineTo(geometry: Course): readonly Point[] {
+export function routePointer(geometry: PointerGeometry): readonly Point[] {
   const routes = routesOf(geometry);
   const costs = routes.map((route) => crossedBy(route, geometry.between));
   return routes[costs.indexOf(Math.min(...costs))] ?? [];
 }
 
-function routesOf({ from, to, right }: Course): readonly (readonly Point[])[] {
+function routesOf({ from, to, right }: PointerGeometry): readonly (readonly Point[])[] {
   const bottom = from.y + from.height;
   const middle = { x: to.x + to.width / 2, y: to.y + Math.min(to.height / 2, Math.max(20, from.y + from.height / 2 - to.y)) };
   // A target to the right of the text's region is level with the text or lower.

@@ -1,17 +1,17 @@
 /** Opens a lesson scene at a given time, and recognizes whether a run is still the unmodified scene. Pure. */
 import { isSameData } from '../../../base/index.ts';
-import type { Examples, JournalEntry, KeptRun, Mark, Run } from '../../../workers/index.ts';
+import type { ExampleCalls, JournalEntry, Mark, Run, SavedRun } from '../../../workers/index.ts';
 
 /** A scene up to some time. Its later journal entries are scheduled, and run when playback reaches them. */
-export interface Opened {
-  readonly kept: KeptRun;
-  readonly examples: Examples;
+export interface OpenedScene {
+  readonly run: SavedRun;
+  readonly examples: ExampleCalls;
 }
 
 /** @param at virtual µs */
-export function openedAt(scene: KeptRun, at: number): Opened {
+export function sceneUpTo(scene: SavedRun, at: number): OpenedScene {
   return {
-    kept: {
+    run: {
       ...scene,
       journal: scene.journal.filter((entry) => entry.at < at),
       end: at,
@@ -23,15 +23,15 @@ export function openedAt(scene: KeptRun, at: number): Opened {
 }
 
 /** The parts of a run that are compared with a scene. */
-export type Known = Pick<Run, 'scenario' | 'journal' | 'planned' | 'undone' | 'state'>;
+export type ComparableRun = Pick<Run, 'scenario' | 'journal' | 'planned' | 'undone' | 'state'>;
 
 /** Whether a run is this scene or a branch of it. */
-export function isOfScene(run: Pick<Known, 'scenario'>, scene: KeptRun): boolean {
+export function isOfScene(run: Pick<ComparableRun, 'scenario'>, scene: SavedRun): boolean {
   return isSameData(run.scenario, scene.scenario);
 }
 
 /** Whether a run has exactly the scene's actions. Compares by value, so it holds after a reload or a branch switch. */
-export function isPath(run: Known, scene: KeptRun): boolean {
+export function isUnmodifiedScene(run: ComparableRun, scene: SavedRun): boolean {
   const done = [...run.journal(), ...run.planned()];
   return (
     isOfScene(run, scene) &&

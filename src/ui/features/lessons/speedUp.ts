@@ -7,15 +7,15 @@ const SPEED_UP_AFTER_MS = 9_000;
 /** The remaining distance is then covered in this long. */
 const CATCH_UP_MS = 1_200;
 
-export const LONGEST_WAY = SPEED_UP_AFTER_MS + CATCH_UP_MS;
+export const MAX_STEP_WAIT_MS = SPEED_UP_AFTER_MS + CATCH_UP_MS;
 
 /** @param waited ms @param left virtual µs to the next step @returns virtual seconds per second; undefined: keep the speed */
-export function hurried(waited: number, left: number): number | undefined {
+export function catchUpSpeed(waited: number, left: number): number | undefined {
   return waited < SPEED_UP_AFTER_MS || left <= 0 ? undefined : left / 1_000 / CATCH_UP_MS;
 }
 
 /** Applies only at automatic speed. @param goalOf the time of the next step, virtual µs; undefined if there is none */
-export function hurry(scheduler: Scheduler, goalOf: (run: Run) => number | undefined): void {
+export function speedUpLongWaits(scheduler: Scheduler, goalOf: (run: Run) => number | undefined): void {
   let since: number | undefined;
   let spedUp: Run | undefined;
   scheduler.register((run, nowMs) => {
@@ -28,7 +28,7 @@ export function hurry(scheduler: Scheduler, goalOf: (run: Run) => number | undef
       return;
     }
     since ??= nowMs;
-    const faster = spedUp === undefined && pace === 'auto' ? hurried(nowMs - since, goal - run.playhead()) : undefined;
+    const faster = spedUp === undefined && pace === 'auto' ? catchUpSpeed(nowMs - since, goal - run.playhead()) : undefined;
     if (faster === undefined) return;
     spedUp = run;
     run.setPace(faster);

@@ -1,7 +1,7 @@
 /** Flattens a lesson's scenes into steps, and navigates between them. Pure. */
 import { below, createPrng } from '../../../base/index.ts';
 import type { Lesson } from '../../../lessons/index.ts';
-import type { KeptRun, Mark } from '../../../workers/index.ts';
+import type { Mark, SavedRun } from '../../../workers/index.ts';
 
 type Question = Extract<Mark, { readonly type: 'question' }>;
 
@@ -30,7 +30,7 @@ export function stepsOf({ scenes }: Pick<Lesson, 'scenes'>): readonly Step[] {
 }
 
 /** Shuffles the answers by the scene's seed, so that the order is the same for all users, who refer to answers by letter. */
-export function mixed(scene: KeptRun): KeptRun {
+export function withShuffledAnswers(scene: SavedRun): SavedRun {
   const { marks, scenario } = scene;
   return {
     ...scene,

@@ -1,7 +1,7 @@
 /** Persists the tab's position in a lesson in sessionStorage, so that a reload resumes there. */
-import { KEY } from './isInLesson.ts';
+import { LESSON_POSITION_KEY } from './isInLesson.ts';
 
-export interface TabPlace {
+export interface LessonPosition {
   readonly id: string;
   /** Index of the step, or 'challenge'. */
   readonly step: number | 'challenge';
@@ -12,15 +12,15 @@ export interface TabPlace {
 }
 
 /** With the query string: a different one means that the page has a different run. */
-interface StoredPosition extends TabPlace {
+interface StoredPosition extends LessonPosition {
   readonly search: string;
 }
 
 /** Undefined: the tab is not in a lesson. */
-export function placeOfTab(): TabPlace | undefined {
+export function loadLessonPosition(): LessonPosition | undefined {
   try {
     // Written by `saveLessonPosition`. A record with another shape is ignored.
-    const position = JSON.parse(window.sessionStorage.getItem(KEY) ?? 'null') as Partial<StoredPosition> | null;
+    const position = JSON.parse(window.sessionStorage.getItem(LESSON_POSITION_KEY) ?? 'null') as Partial<StoredPosition> | null;
     if (typeof position?.id !== 'string' || position.step === undefined || !Array.isArray(position.chosen)) return undefined;
     const { search } = window.location;
     const isAway = position.isAway === true || (position.search ?? search) !== search;
@@ -30,11 +30,14 @@ export function placeOfTab(): TabPlace | undefined {
   }
 }
 
-export function notePlaceOfTab(position: TabPlace | undefined): void {
+export function saveLessonPosition(position: LessonPosition | undefined): void {
   try {
-    if (position === undefined) window.sessionStorage.removeItem(KEY);
+    if (position === undefined) window.sessionStorage.removeItem(LESSON_POSITION_KEY);
     else
-      window.sessionStorage.setItem(KEY, JSON.stringify({ ...position, search: window.location.search } satisfies StoredPosition));
+      window.sessionStorage.setItem(
+        LESSON_POSITION_KEY,
+        JSON.stringify({ ...position, search: window.location.search } satisfies StoredPosition),
+      );
   } catch {
     // Forbidden or full: after a reload the user reopens the lesson from the list.
   }

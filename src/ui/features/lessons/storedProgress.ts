@@ -1,5 +1,5 @@
 /** Persists lesson progress in localStorage. It never leaves the browser. */
-import type { Shelf } from '../../core/stores/settings.ts';
+import type { KeyValueStorage } from '../../core/stores/settings.ts';
 
 /** A new format gets a new number. */
 const KEY = 'etcdscope.lessons.1';
@@ -13,10 +13,10 @@ export interface Progress {
 }
 
 /** By lesson id. */
-export type ProgressOfAll = Readonly<Record<string, Progress>>;
+export type ProgressByLesson = Readonly<Record<string, Progress>>;
 
 /** Invalid records are ignored. */
-export function readProgress(storage: Shelf | undefined): ProgressOfAll {
+export function readProgress(storage: KeyValueStorage | undefined): ProgressByLesson {
   try {
     const value: unknown = JSON.parse(storage?.getItem(KEY) ?? '{}');
     if (typeof value !== 'object' || value === null) return {};
@@ -27,7 +27,7 @@ export function readProgress(storage: Shelf | undefined): ProgressOfAll {
 }
 
 /** `isDone` and `isMet` never go back to false. */
-export function noteProgress(storage: Shelf | undefined, id: string, now: Partial<Progress>): void {
+export function saveProgress(storage: KeyValueStorage | undefined, id: string, now: Partial<Progress>): void {
   const all = readProgress(storage);
   const { step = 0, isDone = false, isMet = false } = all[id] ?? {};
   const next: Progress = { step: now.step ?? step, isDone: isDone || now.isDone === true, isMet: isMet || now.isMet === true };

@@ -11,7 +11,7 @@ interface ChallengeCallbacks {
 }
 
 /** Checks on every repaint, because some goals hold only for a moment. */
-export function watchGoal(scheduler: Scheduler, { challenge, reached, missed }: ChallengeCallbacks): void {
+export function watchChallenge(scheduler: Scheduler, { challenge, reached, missed }: ChallengeCallbacks): void {
   scheduler.register((run) => {
     const wanted = run.state().atLive ? challenge() : undefined;
     if (wanted?.goal === undefined) return;

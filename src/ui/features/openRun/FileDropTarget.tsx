@@ -3,13 +3,13 @@
  * would be lost.
  */
 import { useEffect, useState } from 'react';
-import { useHouse, useWords } from '../../core/appContext.tsx';
-import { takeFile } from '../../persistence/importExport/openUserFile.ts';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { openUserFile } from '../../persistence/importExport/openUserFile.ts';
 import styles from './FileDropTarget.module.css';
 
-export function DropTarget() {
-  const messages = useWords().restore;
-  const app = useHouse();
+export function FileDropTarget() {
+  const messages = useMessages().restore;
+  const app = useApp();
   const [over, setOver] = useState(false);
   useEffect(() => {
     const move = (event: DragEvent) => {
@@ -25,7 +25,7 @@ export function DropTarget() {
       event.preventDefault();
       setOver(false);
       const file = event.dataTransfer?.files[0];
-      if (file !== undefined) void takeFile(app, file);
+      if (file !== undefined) void openUserFile(app, file);
     };
     window.addEventListener('dragover', move);
     window.addEventListener('dragleave', leave);

@@ -1,27 +1,29 @@
 /** The dialog that explains why a run link or file could not be opened. */
-import { sayRunRefusal, sendingWords } from '../../../i18n/index.ts';
+import { formatRunReadError, shareMessages } from '../../../i18n/index.ts';
 import { chooseFile } from '../../components/chooseFile.ts';
-import { useHouse, useWords } from '../../core/appContext.tsx';
 import controls from '../../components/controls.module.css';
 import { Dialog } from '../../components/Dialog.tsx';
-import { useArrivals } from '../../core/hooks.ts';
 import styles from '../../components/dialogContent.module.css';
-import { takeFile } from '../../persistence/importExport/openUserFile.ts';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useOverlay } from '../../core/hooks.ts';
+import { openUserFile } from '../../persistence/importExport/openUserFile.ts';
 
-export function RefusedRun() {
-  const messages = useWords();
-  const text = sendingWords(messages);
-  const app = useHouse();
-  const refused = useArrivals((arrivals) => arrivals.refused);
-  const close = () => app.arrivals.getState().refuse(undefined);
+export function OpenErrorDialog() {
+  const messages = useMessages();
+  const text = shareMessages(messages);
+  const app = useApp();
+  const refused = useOverlay((arrivals) => arrivals.openError);
+  const close = () => app.overlay.getState().setOpenError(undefined);
   if (refused === undefined) return undefined;
   const { name, refusal } = refused;
   const { why, where } =
-    refusal.code === 'unreadable' ? { why: messages.restore.unreadable, where: refusal.message } : sayRunRefusal(messages, refusal);
+    refusal.code === 'unreadable'
+      ? { why: messages.restore.unreadable, where: refusal.message }
+      : formatRunReadError(messages, refusal);
   const another = () =>
     chooseFile((file) => {
       close();
-      void takeFile(app, file);
+      void openUserFile(app, file);
     });
   return (
     <Dialog labelledBy="refused-title" size="text" onClose={close}>

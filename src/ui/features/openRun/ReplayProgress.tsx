@@ -1,25 +1,25 @@
 /** A progress bar with a cancel button, shown while a stored or shared run replays to its opening time. */
 import { useEffect, useState } from 'react';
-import { sendingWords } from '../../../i18n/index.ts';
-import { useHouse, useWords } from '../../core/appContext.tsx';
+import { shareMessages } from '../../../i18n/index.ts';
 import controls from '../../components/controls.module.css';
-import { useBranches, useRun } from '../../core/hooks.ts';
 import { formatClock } from '../../components/format/formatTime.ts';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useBranches, useRun } from '../../core/hooks.ts';
 import styles from './ReplayProgress.module.css';
 
 /** Shorter replays show no progress bar, ms. */
 const SHOW_AFTER_MS = 700;
 const POLL_INTERVAL_MS = 100;
 
-export function OnItsWay() {
-  const messages = sendingWords(useWords());
-  const { acts, bringSessions, sessions } = useHouse();
-  const coming = useBranches((branches) => branches.coming);
+export function ReplayProgress() {
+  const messages = shareMessages(useMessages());
+  const { actions, attachSessions, sessions } = useApp();
+  const coming = useBranches((branches) => branches.pending);
   const shown = useRun();
   const run = coming?.run ?? shown;
   const again = () => {
     const arrived = { run: run.again(), sessions: sessions(run) };
-    bringSessions(arrived);
+    attachSessions(arrived);
     return arrived.run;
   };
   const [live, setLive] = useState<number>();
@@ -41,7 +41,7 @@ export function OnItsWay() {
         <button
           type="button"
           className={controls.button}
-          onClick={() => (coming === undefined ? acts.giveUp(again) : coming.giveUp())}
+          onClick={() => (coming === undefined ? actions.cancelOpening(again) : coming.cancel())}
         >
           {messages.giveUp}
         </button>

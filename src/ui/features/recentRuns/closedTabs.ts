@@ -1,20 +1,21 @@
 /** Adds the runs of closed tabs to the recent runs, and offers the newest one to a new tab. */
+
+import type { AppServices } from '../../core/appContext.tsx';
+import type { AutosaveDb } from '../../persistence/autosaveDb.ts';
 import { deleteOrphans } from '../../persistence/branchDb.ts';
-import type { House } from '../../core/appContext.tsx';
-import type { Shelf } from '../../persistence/autosaveDb.ts';
 import type { RecentManager } from './manager.ts';
 import { recentKey } from './records.ts';
 
 /** Older runs are listed under "My runs" but not offered. */
 const OFFER_FOR_MS = 24 * 3_600_000;
 
-export async function archiveClosedTabs(db: Shelf, manager: RecentManager): Promise<void> {
+export async function archiveClosedTabs(db: AutosaveDb, manager: RecentManager): Promise<void> {
   // Pruning comes first, so that it only deletes runs that an earlier visit has archived.
   await db.prune();
   for (const place of await db.closed()) {
     const shelved = place.isArchived ? undefined : await db.read(place.tab);
     if (shelved === undefined) continue;
-    await manager.recordClosed({ tab: place.tab, savedAt: place.savedAt, shelved });
+    await manager.recordClosed({ tab: place.tab, savedAt: place.savedAt, run: shelved });
     await db.amend(place, { isArchived: true });
   }
   // Listing migrates the `before the lesson` records, which would count as orphans.
@@ -22,7 +23,7 @@ export async function archiveClosedTabs(db: Shelf, manager: RecentManager): Prom
   await deleteOrphans(await db.tabs());
 }
 
-export async function offerClosedTab(app: House, db: Shelf, manager: RecentManager): Promise<void> {
+export async function offerClosedTab(app: AppServices, db: AutosaveDb, manager: RecentManager): Promise<void> {
   const listed = new Set((await manager.list()).map(({ key }) => key));
   for (const place of (await db.closed()).toReversed()) {
     const keys = place.history?.keys ?? [];
@@ -37,7 +38,7 @@ export async function offerClosedTab(app: House, db: Shelf, manager: RecentManag
     };
     app.toasts
       .getState()
-      .show({ say: (messages) => messages.kept.left, undo: accept, button: (messages) => messages.kept.takeLeft, tone: 'done' });
+      .show({ text: (messages) => messages.kept.left, undo: accept, button: (messages) => messages.kept.takeLeft, tone: 'done' });
     return;
   }
 }

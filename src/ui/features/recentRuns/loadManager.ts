@@ -1,15 +1,15 @@
 /** Lazy-loads the manager of recent runs and hands it every run that is replaced, including those replaced while it loads. */
 import type { Run } from '../../../workers/index.ts';
-import type { House } from '../../core/appContext.tsx';
+import type { AppServices } from '../../core/appContext.tsx';
 import type { RecentManager } from './manager.ts';
 
-const managers = new WeakMap<House, Promise<RecentManager | undefined>>();
+const managers = new WeakMap<AppServices, Promise<RecentManager | undefined>>();
 
 /** Undefined: a chunk failed to load, and the user has been told. The next call tries again. */
-export function loadRecent(app: House): Promise<RecentManager | undefined> {
+export function loadRecentManager(app: AppServices): Promise<RecentManager | undefined> {
   const loading =
     managers.get(app) ??
-    Promise.all([import('./manager.ts').catch(app.acts.missPart), app.branches.getState().futures()]).then(
+    Promise.all([import('./manager.ts').catch(app.actions.reportChunkError), app.branches.getState().loadManager()]).then(
       ([module, branchManager]) => {
         if (module && branchManager) return module.createRecentManager(app, branchManager);
         managers.delete(app);
@@ -20,13 +20,13 @@ export function loadRecent(app: House): Promise<RecentManager | undefined> {
   return loading;
 }
 
-export function recordReplacedRuns(app: House): void {
+export function recordReplacedRuns(app: AppServices): void {
   const queue: { readonly replaced: Run; readonly next: Run }[] = [];
-  app.recent.setState({ actions: () => loadRecent(app) });
+  app.recent.setState({ loadManager: () => loadRecentManager(app) });
   app.runs.subscribe(({ run: next, generation }, old) => {
     if (generation === old.generation) return;
     queue.push({ replaced: old.run, next });
-    void loadRecent(app).then((manager) => {
+    void loadRecentManager(app).then((manager) => {
       if (manager !== undefined) for (const each of queue.splice(0)) manager.record(each.replaced, each.next);
     });
   });

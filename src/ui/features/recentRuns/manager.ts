@@ -1,18 +1,18 @@
 /** Persists every edited run that leaves the page, whatever replaced it, and brings it back with its branches and consoles. */
-import { libraryWords, type Words } from '../../../i18n/index.ts';
+import { type Messages, savedRunsMessages } from '../../../i18n/index.ts';
 import type { Run } from '../../../workers/index.ts';
-import { onTreeWrite, readTree } from '../../persistence/branchDb.ts';
-import { alone } from '../branches/branchTree.ts';
-import type { House } from '../../core/appContext.tsx';
-import { hasArrived, reopen } from '../../persistence/reopenRun.ts';
-import type { ClosedTab } from '../../persistence/autosaveDb.ts';
-import { ownName } from '../../persistence/tabName.ts';
-import { reportWrite } from '../../persistence/writeStatus.ts';
-import type { Futures, KeptTree } from '../../core/stores/branches.ts';
+import type { AppServices } from '../../core/appContext.tsx';
+import type { BranchManager, SerializedTree } from '../../core/stores/branches.ts';
 import { type RecentActions, type RecentRun, randomId } from '../../core/stores/recentRuns.ts';
-import { sketchOf } from '../../core/stores/thumbnailData.ts';
-import { kindOf, othersOf, overLimit, previousRun, RECENT_LIMIT, runBeforeGuide } from './retentionPolicy.ts';
+import { thumbnailDataOf } from '../../core/stores/thumbnailData.ts';
+import type { ClosedTab } from '../../persistence/autosaveDb.ts';
+import { onTreeWrite, readTree } from '../../persistence/branchDb.ts';
+import { hasReplayed, reopenRun } from '../../persistence/reopenRun.ts';
+import { ownTabName } from '../../persistence/tabName.ts';
+import { reportWrite } from '../../persistence/writeStatus.ts';
+import { singleBranchTree } from '../branches/branchTree.ts';
 import { deleteRecent, historyOf, listRecent, recentKey, writeRecent } from './records.ts';
+import { kindOf, othersOf, overLimit, previousRun, RECENT_LIMIT, runBeforeGuide } from './retentionPolicy.ts';
 
 export interface RecentManager extends RecentActions {
   /** Persists `replaced` if it holds work. */
@@ -25,13 +25,13 @@ export interface RecentManager extends RecentActions {
   list(): Promise<readonly RecentRun[]>;
 }
 
-export function createRecentManager(app: House, branchManager: Futures): RecentManager {
-  const { acts, desk, recent, runs, scheduler, toasts } = app;
+export function createRecentManager(app: AppServices, branchManager: BranchManager): RecentManager {
+  const { actions, pageState, recent, runs, scheduler, toasts } = app;
   const { infoOf, track } = recent.getState();
   const current = () => infoOf(runs.getState().run);
   /** A page without autosave (`?seed=`) never takes a tab name. */
   let tab = randomId();
-  void ownName.then((name) => {
+  void ownTabName.then((name) => {
     tab = name;
   });
   /** Strictly increasing, so that the order survives a clock that stands still or goes back. */
@@ -60,8 +60,8 @@ export function createRecentManager(app: House, branchManager: Futures): RecentM
   /** Extends the toast that announced the replacement, which keeps its Undo. */
   function reportDropped(): void {
     const shown = toasts.getState().current;
-    const say = (messages: Words) => libraryWords(messages).dropped(shown?.say(messages) ?? '', RECENT_LIMIT);
-    toasts.getState().show({ undo: undefined, tone: 'done', ...shown, say });
+    const say = (messages: Messages) => savedRunsMessages(messages).dropped(shown?.text(messages) ?? '', RECENT_LIMIT);
+    toasts.getState().show({ undo: undefined, tone: 'done', ...shown, text: say });
   }
 
   function record(replaced: Run, next: Run): void {
@@ -71,20 +71,20 @@ export function createRecentManager(app: House, branchManager: Futures): RecentM
     if (kind !== undefined && serialized !== undefined) {
       const key = recentKey(tab, info.id);
       newestAt = Math.max(newestAt + 1, Date.now());
-      const sketch = hasArrived(replaced) ? sketchOf(replaced.frame()) : undefined;
+      const sketch = hasReplayed(replaced) ? thumbnailDataOf(replaced.frame()) : undefined;
       writeRecent({ key, id: info.id, kind, leftAt: newestAt, sketch }, serialized);
       recent.setState(({ keys }) => ({ keys: [...keys.filter((other) => other !== key), key] }));
     }
     scheduleRefresh();
   }
 
-  async function recordClosed({ tab: closed, savedAt, shelved }: ClosedTab): Promise<void> {
-    const { tree, left }: KeptTree = (await readTree(closed)) ?? { tree: alone(), left: new Map() };
-    const { id, isGuided, isEdited } = historyOf(closed, shelved, false).info;
+  async function recordClosed({ tab: closed, savedAt, run }: ClosedTab): Promise<void> {
+    const { tree, left }: SerializedTree = (await readTree(closed)) ?? { tree: singleBranchTree(), left: new Map() };
+    const { id, isGuided, isEdited } = historyOf(closed, run, false).info;
     const kind = kindOf({ id, isGuided, isEdited: isEdited || left.size > 0 }, false);
     if (kind === undefined) return;
     const key = recentKey(closed, id);
-    const all = new Map(left).set(tree.present, { ...shelved, checkpoint: undefined });
+    const all = new Map(left).set(tree.present, { ...run, checkpoint: undefined });
     writeRecent({ key, id, kind, leftAt: savedAt, sketch: undefined }, { tree, left: all });
   }
 
@@ -96,8 +96,8 @@ export function createRecentManager(app: House, branchManager: Futures): RecentM
     const shelved = serialized?.left.get(serialized.tree.present);
     if (request !== requestCount || summary === undefined || serialized === undefined || shelved === undefined) return false;
     const { id, key, kind } = summary;
-    desk.getState().guide?.close();
-    desk.setState({ tutorial: undefined });
+    pageState.getState().guide?.close();
+    pageState.setState({ tutorial: undefined });
     // Another tab's run continues here as a copy: that tab may still write to the record.
     const isOwn = key === recentKey(tab, id);
     if (!isOwn) recent.setState(({ keys }) => ({ keys: keys.filter((other) => other !== key) }));
@@ -108,8 +108,8 @@ export function createRecentManager(app: House, branchManager: Futures): RecentM
       track(before, info);
       runs.getState().goBack();
     } else {
-      const opened = reopen(shelved);
-      app.bringSessions(opened);
+      const opened = reopenRun(shelved);
+      app.attachSessions(opened);
       track(opened.run, info);
       branchManager.attach(opened.run, serialized);
       runs.getState().open(opened.run);
@@ -127,9 +127,10 @@ export function createRecentManager(app: House, branchManager: Futures): RecentM
     list: async () => othersOf(await listRecent(), current()).filter(({ kind }) => kind !== 'untouched'),
     async open(key) {
       const request = requestCount + 1;
-      if (await restore((all) => all.find((each) => each.key === key))) acts.tellOfChange((messages) => messages.kept.returned);
+      if (await restore((all) => all.find((each) => each.key === key)))
+        actions.announceReplacement((messages) => messages.kept.returned);
       else if (request === requestCount) {
-        toasts.getState().show({ say: (messages) => libraryWords(messages).unreadable, undo: undefined, tone: 'refused' });
+        toasts.getState().show({ text: (messages) => savedRunsMessages(messages).unreadable, undo: undefined, tone: 'refused' });
         scheduleRefresh();
       }
     },

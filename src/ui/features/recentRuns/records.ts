@@ -1,10 +1,11 @@
 /** Reads and writes recent runs. Each is two records in the branch store: the run with its branches and consoles, and its summary. */
-import { listKeys, readSummaries, readTree, writeSummary, writeTree } from '../../persistence/branchDb.ts';
-import type { TabHistory } from '../../persistence/autosaveRecords.ts';
-import type { TabRun } from '../../persistence/autosaveDb.ts';
-import type { KeptTree } from '../../core/stores/branches.ts';
+
+import type { SerializedTree } from '../../core/stores/branches.ts';
 import type { RecentRun } from '../../core/stores/recentRuns.ts';
-import type { ShelvedRun } from '../../core/stores/serializedRun.ts';
+import type { SerializedRun } from '../../core/stores/serializedRun.ts';
+import type { TabRun } from '../../persistence/autosaveDb.ts';
+import type { TabHistory } from '../../persistence/autosaveRecords.ts';
+import { listKeys, readSummaries, readTree, writeSummary, writeTree } from '../../persistence/branchDb.ts';
 
 /** Release 7237d82 stored the run that a lesson replaced under this prefix and the tab's name. */
 const LEGACY_PREFIX = 'before the lesson ';
@@ -21,7 +22,7 @@ export function historyOf(tab: string, run: TabRun, isInLesson: boolean): TabHis
 }
 
 /** Earlier releases did not record edits, so anything beyond the page's example counts as one. */
-function looksEdited({ journal, undone, examples, about, sessions }: ShelvedRun): boolean {
+function looksEdited({ journal, undone, examples, about, sessions }: SerializedRun): boolean {
   return (
     journal.some(({ action }) => action.type !== 'call' || action.call > examples.exampleCalls) ||
     undone.length + about.marks.length > 0 ||
@@ -35,7 +36,7 @@ function migratedId(tab: string): string {
 
 export function writeRecent(
   head: Pick<RecentRun, 'key' | 'id' | 'kind' | 'leftAt' | 'sketch'>,
-  serialized: KeptTree,
+  serialized: SerializedTree,
 ): RecentRun | undefined {
   const run = serialized.left.get(serialized.tree.present);
   if (run === undefined) return undefined;

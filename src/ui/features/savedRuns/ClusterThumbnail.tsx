@@ -1,8 +1,9 @@
 /** An SVG thumbnail of a cluster that shows the leader, crashed members and cut links, in the theme's colours. */
+
+import type { ThumbnailData } from '../../core/stores/thumbnailData.ts';
 import { termHue } from '../../core/theme/termHue.ts';
-import { drawings } from '../../regions/stage/geometry/arrangements.ts';
+import { arrangements } from '../../regions/stage/geometry/arrangements.ts';
 import { crownPath } from '../../regions/stage/geometry/svgPaths.ts';
-import type { Sketch } from '../../core/stores/thumbnailData.ts';
 import styles from './ClusterThumbnail.module.css';
 
 const WIDTH = 88;
@@ -10,10 +11,10 @@ const HEIGHT = 56;
 const MARGIN = { side: 16, top: 15, bottom: 10 };
 
 /** @param members the cluster size, used if there is no `sketch` */
-export function Stamp({ sketch, members }: { readonly sketch: Sketch | undefined; readonly members: number }) {
+export function ClusterThumbnail({ sketch, members }: { readonly sketch: ThumbnailData | undefined; readonly members: number }) {
   const count = sketch?.members.length ?? members;
   const radius = count > 5 ? 4.5 : 6;
-  const positions = (drawings(count, false)[0] ?? []).map(
+  const positions = (arrangements(count, false)[0] ?? []).map(
     ([x, y]) => [MARGIN.side + x * (WIDTH - 2 * MARGIN.side), MARGIN.top + y * (HEIGHT - MARGIN.top - MARGIN.bottom)] as const,
   );
   const isCut = (a: number, b: number) => sketch?.cut.some(([from, to]) => from === a && to === b) === true;

@@ -1,19 +1,19 @@
 /** Lists the edited runs that were replaced or whose tab was closed. One click opens one. */
-import { libraryWords } from '../../../i18n/index.ts';
-import { useWords } from '../../core/appContext.tsx';
+import { savedRunsMessages } from '../../../i18n/index.ts';
 import controls from '../../components/controls.module.css';
-import { useSettings } from '../../core/hooks.ts';
-import { Icon } from '../../components/Icon.tsx';
-import { RECENT_LIMIT } from '../recentRuns/retentionPolicy.ts';
 import { formatClock } from '../../components/format/formatTime.ts';
+import { Icon } from '../../components/Icon.tsx';
+import { useMessages } from '../../core/appContext.tsx';
+import { useSettings } from '../../core/hooks.ts';
+import { RECENT_LIMIT } from '../recentRuns/retentionPolicy.ts';
+import { ClusterThumbnail } from './ClusterThumbnail.tsx';
+import { formatDate } from './SavedRunItem.tsx';
 import styles from './SavedRunsDialog.module.css';
-import { dateOf } from './SavedRunItem.tsx';
-import { Stamp } from './ClusterThumbnail.tsx';
-import type { Library } from './useSavedRuns.ts';
+import type { SavedRuns } from './useSavedRuns.ts';
 
-export function RecentRuns({ library }: { readonly library: Library }) {
-  const all = useWords();
-  const messages = libraryWords(all);
+export function RecentRunList({ library }: { readonly library: SavedRuns }) {
+  const all = useMessages();
+  const messages = savedRunsMessages(all);
   const language = useSettings((settings) => settings.language);
   if (library.recent.length === 0) return undefined;
   return (
@@ -26,12 +26,12 @@ export function RecentRuns({ library }: { readonly library: Library }) {
           return (
             <li key={run.key} className={styles.run}>
               <button type="button" className={styles.open} onClick={() => void library.openRecent(run)}>
-                <Stamp sketch={run.sketch} members={run.members} />
+                <ClusterThumbnail sketch={run.sketch} members={run.members} />
                 <span className={styles.words}>
                   <span className={styles.name}>{name}</span>
                   {run.lastCommand !== '' && <code className={styles.command}>{run.lastCommand}</code>}
                   <span className={styles.about}>
-                    {dateOf(run.leftAt, language)} · <span>{messages.lasts(formatClock(run.length).replace(/\..*/, ''))}</span>
+                    {formatDate(run.leftAt, language)} · <span>{messages.lasts(formatClock(run.length).replace(/\..*/, ''))}</span>
                   </span>
                 </span>
               </button>

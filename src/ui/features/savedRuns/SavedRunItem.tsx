@@ -1,24 +1,24 @@
 /** A row in the list of saved runs: a click opens the run, and its menu has the other operations. A deleted row shows Undo. */
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
-import { libraryWords } from '../../../i18n/index.ts';
-import { useWords } from '../../core/appContext.tsx';
+import { savedRunsMessages } from '../../../i18n/index.ts';
 import controls from '../../components/controls.module.css';
-import { useSettings } from '../../core/hooks.ts';
-import { Icon } from '../../components/Icon.tsx';
-import { type Choice, Menu } from '../../components/Menu.tsx';
 import { formatClock } from '../../components/format/formatTime.ts';
+import { Icon } from '../../components/Icon.tsx';
+import { Menu, type MenuItem } from '../../components/Menu.tsx';
+import { useMessages } from '../../core/appContext.tsx';
+import { useSettings } from '../../core/hooks.ts';
+import { MAX_NAME_LENGTH, type SavedRunSummary } from '../../persistence/savedRunSummary.ts';
+import { ClusterThumbnail } from './ClusterThumbnail.tsx';
 import styles from './SavedRunsDialog.module.css';
-import { Stamp } from './ClusterThumbnail.tsx';
-import { MOST_NAME, type SavedNote } from '../../persistence/savedRunSummary.ts';
-import type { Library } from './useSavedRuns.ts';
+import type { SavedRuns } from './useSavedRuns.ts';
 
 interface SavedRunProps {
-  readonly note: SavedNote;
-  readonly library: Library;
+  readonly note: SavedRunSummary;
+  readonly library: SavedRuns;
 }
 
-export function SavedRun({ note, library }: SavedRunProps) {
-  const messages = libraryWords(useWords());
+export function SavedRunItem({ note, library }: SavedRunProps) {
+  const messages = savedRunsMessages(useMessages());
   const language = useSettings((settings) => settings.language);
   const [isRenaming, setRenaming] = useState(false);
   const opener = useRef<HTMLButtonElement>(null);
@@ -37,7 +37,7 @@ export function SavedRun({ note, library }: SavedRunProps) {
     };
     return <Deleted name={name} onUndo={undo} />;
   }
-  const choices: readonly Choice[] = [
+  const choices: readonly MenuItem[] = [
     { id: 'compare', text: messages.compare, chosen: undefined, choose: () => void library.compare(note) },
     { id: 'rename', text: messages.rename, chosen: undefined, choose: () => setRenaming(true) },
     { id: 'export', text: messages.export, chosen: undefined, choose: () => void library.export(note) },
@@ -57,11 +57,11 @@ export function SavedRun({ note, library }: SavedRunProps) {
         />
       ) : (
         <button ref={opener} type="button" className={styles.open} onClick={() => void library.open(note)}>
-          <Stamp sketch={note.sketch} members={note.members} />
+          <ClusterThumbnail sketch={note.sketch} members={note.members} />
           <span className={styles.words}>
             <span className={styles.name}>{name}</span>
             <span className={styles.about}>
-              {dateOf(note.savedAt, language)} · <span>{length}</span>
+              {formatDate(note.savedAt, language)} · <span>{length}</span>
             </span>
           </span>
         </button>
@@ -72,14 +72,14 @@ export function SavedRun({ note, library }: SavedRunProps) {
 }
 
 interface RenameProps {
-  readonly note: SavedNote;
+  readonly note: SavedRunSummary;
   /** @param typed undefined: renaming was cancelled */
   readonly onDone: (typed: string | undefined, byKey: boolean) => void;
 }
 
 /** Enter and blur commit the name; Esc cancels. */
 function Rename({ note, onDone }: RenameProps) {
-  const messages = libraryWords(useWords());
+  const messages = savedRunsMessages(useMessages());
   const field = useRef<HTMLInputElement>(null);
   useEffect(() => {
     // `select()` does not focus the field in every browser.
@@ -95,13 +95,13 @@ function Rename({ note, onDone }: RenameProps) {
   };
   return (
     <div className={styles.open}>
-      <Stamp sketch={note.sketch} members={note.members} />
+      <ClusterThumbnail sketch={note.sketch} members={note.members} />
       <input
         ref={field}
         className={styles.field}
         aria-label={messages.name}
         autoComplete="off"
-        maxLength={MOST_NAME}
+        maxLength={MAX_NAME_LENGTH}
         defaultValue={note.name}
         onKeyDown={press}
         onBlur={(event) => onDone(event.currentTarget.value, false)}
@@ -111,7 +111,7 @@ function Rename({ note, onDone }: RenameProps) {
 }
 
 function Deleted({ name, onUndo }: { readonly name: string; readonly onUndo: () => void }) {
-  const messages = libraryWords(useWords());
+  const messages = savedRunsMessages(useMessages());
   const undo = useRef<HTMLButtonElement>(null);
   // The focused menu button has been removed.
   useEffect(() => undo.current?.focus(), []);
@@ -126,7 +126,7 @@ function Deleted({ name, onUndo }: { readonly name: string; readonly onUndo: () 
 }
 
 /** Formats a date in the page's language, in the user's regional variant of it. */
-export function dateOf(ms: number, language: string): string {
+export function formatDate(ms: number, language: string): string {
   const own = navigator.languages.find((each) => each.startsWith(language)) ?? language;
   return new Intl.DateTimeFormat(own, { dateStyle: 'medium', timeStyle: 'short' }).format(ms);
 }

@@ -1,36 +1,36 @@
 /** The "My runs" dialog: saves the current run under a name, lists saved and recent runs, and imports dropped files. */
 import { type FormEvent, useEffect, useRef, useState } from 'react';
-import { libraryWords, sayRunRefusal } from '../../../i18n/index.ts';
+import { formatRunReadError, savedRunsMessages } from '../../../i18n/index.ts';
 import { chooseFile } from '../../components/chooseFile.ts';
-import { useHouse, useWords } from '../../core/appContext.tsx';
 import controls from '../../components/controls.module.css';
 import { Dialog } from '../../components/Dialog.tsx';
-import { DialogHead } from '../../components/DialogHeader.tsx';
-import { useRun } from '../../core/hooks.ts';
+import { DialogHeader } from '../../components/DialogHeader.tsx';
 import { formatClock } from '../../components/format/formatTime.ts';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useRun } from '../../core/hooks.ts';
+import { MAX_NAME_LENGTH } from '../../persistence/savedRunSummary.ts';
+import { RecentRunList } from './RecentRunList.tsx';
+import { SavedRunItem } from './SavedRunItem.tsx';
 import styles from './SavedRunsDialog.module.css';
-import { RecentRuns } from './RecentRunList.tsx';
-import { SavedRun } from './SavedRunItem.tsx';
-import { MOST_NAME } from '../../persistence/savedRunSummary.ts';
-import { type Library as Saved, type Trouble, useLibrary } from './useSavedRuns.ts';
+import { type SavedRuns as Saved, type SavedRunsError, useSavedRuns } from './useSavedRuns.ts';
 
-export function Library() {
-  const app = useHouse();
-  const title = useWords().kept.library;
-  const messages = libraryWords(useWords());
-  const library = useLibrary(app);
-  const { notes, add, close } = library;
+export function SavedRunsDialog() {
+  const app = useApp();
+  const title = useMessages().kept.library;
+  const messages = savedRunsMessages(useMessages());
+  const library = useSavedRuns(app);
+  const { summaries, add, close } = library;
   const content = useDrop(add);
   return (
     <Dialog labelledBy="library-title" size="text" onClose={close}>
       <div ref={content}>
-        <DialogHead id="library-title" title={title} close={messages.close} onClose={close} />
-        {notes !== undefined && <SaveForm library={library} />}
-        {library.trouble !== undefined && <ErrorMessage trouble={library.trouble} />}
-        <p className={styles.note} role="status" hidden={library.inPart === undefined}>
-          {library.inPart !== undefined && messages.oneFuture(library.inPart || messages.unnamed)}
+        <DialogHeader id="library-title" title={title} close={messages.close} onClose={close} />
+        {summaries !== undefined && <SaveForm library={library} />}
+        {library.error !== undefined && <ErrorMessage trouble={library.error} />}
+        <p className={styles.note} role="status" hidden={library.partialExport === undefined}>
+          {library.partialExport !== undefined && messages.oneFuture(library.partialExport || messages.unnamed)}
         </p>
-        {library.mayEvict && Array.isArray(notes) && notes.length - library.deleted.size + library.recent.length > 0 && (
+        {library.mayEvict && Array.isArray(summaries) && summaries.length - library.deleted.size + library.recent.length > 0 && (
           <p className={styles.eviction}>
             <span>{messages.mayEvict}</span>
             <button type="button" className={controls.button} onClick={() => void library.exportAll()}>
@@ -38,17 +38,17 @@ export function Library() {
             </button>
           </p>
         )}
-        {Array.isArray(notes) && notes.length === 0 && library.recent.length === 0 && (
+        {Array.isArray(summaries) && summaries.length === 0 && library.recent.length === 0 && (
           <p className={styles.note}>{messages.none}</p>
         )}
-        {Array.isArray(notes) && notes.length > 0 && (
+        {Array.isArray(summaries) && summaries.length > 0 && (
           <ul className={styles.list} aria-label={messages.list}>
-            {notes.map((note) => (
-              <SavedRun key={note.id} note={note} library={library} />
+            {summaries.map((note) => (
+              <SavedRunItem key={note.id} note={note} library={library} />
             ))}
           </ul>
         )}
-        <RecentRuns library={library} />
+        <RecentRunList library={library} />
         <footer className={styles.foot}>
           <button
             type="button"
@@ -67,8 +67,8 @@ export function Library() {
 
 /** The form that saves the current run. The name defaults to its title, or to its size and time. */
 function SaveForm({ library }: { readonly library: Saved }) {
-  const all = useWords();
-  const messages = libraryWords(all);
+  const all = useMessages();
+  const messages = savedRunsMessages(all);
   const run = useRun();
   const [name, setName] = useState(() => {
     const { members } = run.scenario;
@@ -80,12 +80,12 @@ function SaveForm({ library }: { readonly library: Saved }) {
     field.current?.focus();
     field.current?.select();
   }, []);
-  const canSave = library.notes !== 'none';
+  const canSave = library.summaries !== 'none';
   const submit = (event: FormEvent) => {
     event.preventDefault();
     void (canSave ? library.save(name) : library.download(name));
   };
-  const isFull = library.trouble?.is === 'full';
+  const isFull = library.error?.is === 'full';
   return (
     <form className={styles.save} onSubmit={submit}>
       <label htmlFor="library-name">{messages.lead}</label>
@@ -94,7 +94,7 @@ function SaveForm({ library }: { readonly library: Saved }) {
         id="library-name"
         className={styles.field}
         autoComplete="off"
-        maxLength={MOST_NAME}
+        maxLength={MAX_NAME_LENGTH}
         value={name}
         onChange={(event) => setName(event.target.value)}
       />
@@ -118,9 +118,9 @@ function SaveForm({ library }: { readonly library: Saved }) {
   );
 }
 
-function ErrorMessage({ trouble }: { readonly trouble: Trouble }) {
-  const messages = useWords();
-  const text = libraryWords(messages);
+function ErrorMessage({ trouble }: { readonly trouble: SavedRunsError }) {
+  const messages = useMessages();
+  const text = savedRunsMessages(messages);
   if (trouble.is === 'full')
     return (
       <p className={styles.trouble} role="alert">
@@ -133,7 +133,7 @@ function ErrorMessage({ trouble }: { readonly trouble: Trouble }) {
         {text.gone(trouble.name)}
       </p>
     );
-  const { why, where } = sayRunRefusal(messages, trouble.refusal);
+  const { why, where } = formatRunReadError(messages, trouble.refusal);
   return (
     <p className={styles.trouble} role="alert">
       {text.refused} {why} {where !== '' && <code>{where}</code>}

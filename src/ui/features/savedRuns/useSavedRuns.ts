@@ -1,22 +1,22 @@
 /** State and operations of the saved runs dialog. A deletion can be undone in the dialog, or from a toast after it closes. */
 import { useCallback, useEffect, useRef, useState } from 'react';
 import type { Bytes } from '../../../base/index.ts';
-import { libraryWords } from '../../../i18n/index.ts';
-import { loadRunFormat, type RunRefusal } from '../../../workers/index.ts';
-import { readTree, savedKey, setTemporary, writeTree } from '../../persistence/branchDb.ts';
-import { type House, useWords } from '../../core/appContext.tsx';
-import { arrive } from '../../persistence/importExport/importRun.ts';
-import { withMeaning } from '../../persistence/importExport/resultDigests.ts';
-import { wholeOf, wholeOfShelved } from '../../persistence/importExport/exportRun.ts';
-import { contentOf, fileNameOf } from '../../persistence/importExport/runFile.ts';
-import { isRun, takeFile } from '../../persistence/importExport/openUserFile.ts';
-import { loadRecent } from '../recentRuns/loadManager.ts';
+import { savedRunsMessages } from '../../../i18n/index.ts';
+import { loadRunFormat, type RunReadError } from '../../../workers/index.ts';
+import { type AppServices, useMessages } from '../../core/appContext.tsx';
 import { download } from '../../core/stores/download.ts';
 import type { RecentRun } from '../../core/stores/recentRuns.ts';
 import { bytesOfFile } from '../../core/stores/snapshotFile.ts';
-import { sketchOf } from '../../core/stores/thumbnailData.ts';
-import { type SavedNote, tidyName } from '../../persistence/savedRunSummary.ts';
-import { openSaved, type SavedStore } from '../../persistence/savedRunDb.ts';
+import { thumbnailDataOf } from '../../core/stores/thumbnailData.ts';
+import { readTree, savedKey, setTemporary, writeTree } from '../../persistence/branchDb.ts';
+import { exportSerializedRun, exportWholeRun } from '../../persistence/importExport/exportRun.ts';
+import { importRun } from '../../persistence/importExport/importRun.ts';
+import { isRunFile, openUserFile } from '../../persistence/importExport/openUserFile.ts';
+import { addResultDigests } from '../../persistence/importExport/resultDigests.ts';
+import { encodeRunFile, fileNameOf } from '../../persistence/importExport/runFile.ts';
+import { openSavedRunDb, type SavedRunDb } from '../../persistence/savedRunDb.ts';
+import { normalizeName, type SavedRunSummary } from '../../persistence/savedRunSummary.ts';
+import { loadRecentManager } from '../recentRuns/loadManager.ts';
 
 /** How long saving waits for the result digests, ms. */
 const DIGEST_TIMEOUT_MS = 2_000;
@@ -25,54 +25,54 @@ const DIGEST_TIMEOUT_MS = 2_000;
 const DOWNLOAD_INTERVAL_MS = 200;
 
 /** Why an operation failed. */
-export type Trouble =
+export type SavedRunsError =
   | { readonly is: 'full' }
-  | { readonly is: 'refused'; readonly refusal: RunRefusal }
+  | { readonly is: 'refused'; readonly refusal: RunReadError }
   | { readonly is: 'gone'; readonly name: string };
 
-export interface Library {
+export interface SavedRuns {
   /** 'none': IndexedDB is unavailable. Undefined: still loading. */
-  readonly notes: readonly SavedNote[] | 'none' | undefined;
+  readonly summaries: readonly SavedRunSummary[] | 'none' | undefined;
   /** The files of deleted runs by id, held for Undo. */
   readonly deleted: ReadonlyMap<number, Bytes>;
   /** Edited runs that were replaced, or whose tab was closed. */
   readonly recent: readonly RecentRun[];
   /** The browser has not promised to keep this site's storage. */
   readonly mayEvict: boolean;
-  readonly trouble: Trouble | undefined;
+  readonly error: SavedRunsError | undefined;
   /** Name of the last exported run if it has other branches, which the file omits. */
-  readonly inPart: string | undefined;
+  readonly partialExport: string | undefined;
   save(name: string): Promise<void>;
   /** Exports the current run as a file, for when it cannot be saved. */
   download(name: string): Promise<void>;
-  open(note: SavedNote): Promise<void>;
+  open(note: SavedRunSummary): Promise<void>;
   /** Compares it with the current run side by side. */
-  compare(note: SavedNote): Promise<void>;
-  rename(note: SavedNote, name: string): Promise<void>;
-  export(note: SavedNote): Promise<void>;
+  compare(note: SavedRunSummary): Promise<void>;
+  rename(note: SavedRunSummary, name: string): Promise<void>;
+  export(note: SavedRunSummary): Promise<void>;
   openRecent(run: RecentRun): Promise<void>;
   exportRecent(run: RecentRun): Promise<void>;
   /** Downloads every listed run, one file each. */
   exportAll(): Promise<void>;
-  delete(note: SavedNote): Promise<void>;
-  undelete(note: SavedNote): Promise<void>;
+  delete(note: SavedRunSummary): Promise<void>;
+  undelete(note: SavedRunSummary): Promise<void>;
   add(files: readonly File[]): Promise<void>;
   close(): void;
 }
 
-export function useLibrary(app: House): Library {
-  const store = useRef<SavedStore | undefined>(undefined);
-  const [notes, setNotes] = useState<Library['notes']>();
+export function useSavedRuns(app: AppServices): SavedRuns {
+  const store = useRef<SavedRunDb | undefined>(undefined);
+  const [notes, setNotes] = useState<SavedRuns['summaries']>();
   const [deleted, setDeleted] = useState<ReadonlyMap<number, Bytes>>(new Map());
-  const [trouble, setTrouble] = useState<Trouble>();
+  const [trouble, setTrouble] = useState<SavedRunsError>();
   const [inPart, setInPart] = useState<string>();
   const [recent, setRecent] = useState<readonly RecentRun[]>([]);
   const [mayEvict, setMayEvict] = useState(false);
-  const { acts, arrivals, branches, runs, sessions, toasts } = app;
-  const messages = useWords();
+  const { actions, overlay, branches, runs, sessions, toasts } = app;
+  const messages = useMessages();
 
   useEffect(() => {
-    openSaved()
+    openSavedRunDb()
       .then(async (opened) => {
         setNotes(await opened.list());
         store.current = opened;
@@ -81,19 +81,19 @@ export function useLibrary(app: House): Library {
   }, []);
 
   useEffect(() => {
-    void loadRecent(app).then(async (manager) => setRecent((await manager?.list()) ?? []));
+    void loadRecentManager(app).then(async (manager) => setRecent((await manager?.list()) ?? []));
     void isPersistent('persisted').then((isSafe) => setMayEvict(!isSafe));
   }, [app]);
 
-  const known = Array.isArray(notes) ? (notes as readonly SavedNote[]) : [];
-  const change = (note: SavedNote) => setNotes(known.map((each) => (each.id === note.id ? note : each)));
+  const known = Array.isArray(notes) ? (notes as readonly SavedRunSummary[]) : [];
+  const change = (note: SavedRunSummary) => setNotes(known.map((each) => (each.id === note.id ? note : each)));
 
   /** If the write fails, the dialog offers a download instead. */
-  async function write(note: Omit<SavedNote, 'id'>, file: Bytes): Promise<SavedNote | undefined> {
+  async function write(note: Omit<SavedRunSummary, 'id'>, file: Bytes): Promise<SavedRunSummary | undefined> {
     try {
       const saved = await store.current?.put(note, file);
       if (saved === undefined) return undefined;
-      setNotes((before) => [saved, ...(Array.isArray(before) ? (before as readonly SavedNote[]) : [])]);
+      setNotes((before) => [saved, ...(Array.isArray(before) ? (before as readonly SavedRunSummary[]) : [])]);
       setTrouble(undefined);
       void isPersistent('persist').then((isSafe) => setMayEvict(!isSafe));
       return saved;
@@ -106,36 +106,37 @@ export function useLibrary(app: House): Library {
   /** Encodes the current run under a name. Undefined: the file would be invalid, and the dialog shows why. */
   async function encodeCurrent(typed: string) {
     const { run } = runs.getState();
-    const whole = { ...wholeOf(run, sessions(run), messages), title: tidyName(typed) };
-    const sketch = sketchOf(run.frame());
-    const kept = await withMeaning(run, whole, DIGEST_TIMEOUT_MS);
-    const file = await contentOf(kept);
+    const whole = { ...exportWholeRun(run, sessions(run), messages), title: normalizeName(typed) };
+    const sketch = thumbnailDataOf(run.frame());
+    const kept = await addResultDigests(run, whole, DIGEST_TIMEOUT_MS);
+    const file = await encodeRunFile(kept);
     if (!file.ok) setTrouble({ is: 'refused', refusal: file.error });
     return file.ok ? { kept, sketch, file: file.value } : undefined;
   }
 
   /** @returns undefined: another tab has deleted it */
-  async function fileOf({ id, name }: SavedNote): Promise<Bytes | undefined> {
+  async function fileOf({ id, name }: SavedRunSummary): Promise<Bytes | undefined> {
     const file = await store.current?.file(id);
     if (file === undefined) setTrouble({ is: 'gone', name });
     return file;
   }
 
   /** Adds the thumbnail of an imported run when it is first opened. */
-  async function addThumbnail(note: SavedNote): Promise<void> {
+  async function addThumbnail(note: SavedRunSummary): Promise<void> {
     const { run } = runs.getState();
     await run.whenIdle();
-    if (run.state().phase === 'ready') await store.current?.change({ ...note, sketch: sketchOf(run.frame()) });
+    if (run.state().phase === 'ready') await store.current?.change({ ...note, sketch: thumbnailDataOf(run.frame()) });
   }
 
-  async function exportSaved(note: SavedNote): Promise<void> {
+  async function exportSaved(note: SavedRunSummary): Promise<void> {
     const file = await fileOf(note);
     if (file === undefined) return;
     const { readRunFile } = await loadRunFormat();
     const read = readRunFile(file);
     const about = { title: note.name, end: note.length, scenario: { members: note.members } };
     // Export the stored bytes, unless the run was renamed. An unreadable file is exported unchanged.
-    const renamed = read.ok && read.value.run.title !== note.name ? await contentOf({ ...read.value.run, title: note.name }) : read;
+    const renamed =
+      read.ok && read.value.run.title !== note.name ? await encodeRunFile({ ...read.value.run, title: note.name }) : read;
     download(fileNameOf(about), renamed.ok && typeof renamed.value === 'string' ? renamed.value : file);
     setInPart((await readTree(savedKey(note.id))) && note.name);
   }
@@ -144,9 +145,9 @@ export function useLibrary(app: House): Library {
     const kept = await readTree(key);
     const shelved = kept?.left.get(kept.tree.present);
     if (kept === undefined || shelved === undefined)
-      return setTrouble({ is: 'gone', name: title || libraryWords(messages).unnamed });
-    const whole = wholeOfShelved(shelved, messages);
-    const file = await contentOf(whole);
+      return setTrouble({ is: 'gone', name: title || savedRunsMessages(messages).unnamed });
+    const whole = exportSerializedRun(shelved, messages);
+    const file = await encodeRunFile(whole);
     if (!file.ok) return setTrouble({ is: 'refused', refusal: file.error });
     download(fileNameOf(whole), file.value);
     setInPart(kept.left.size > 1 ? title : undefined);
@@ -156,7 +157,7 @@ export function useLibrary(app: House): Library {
   const orChunkError =
     <A extends readonly unknown[]>(work: (...given: A) => Promise<void>) =>
     (...given: A) =>
-      work(...given).catch(() => acts.missPart());
+      work(...given).catch(() => actions.reportChunkError());
 
   /** Reports a failed write in the dialog. */
   const orFull =
@@ -164,15 +165,15 @@ export function useLibrary(app: House): Library {
     (...given: A) =>
       work(...given).catch(() => setTrouble({ is: 'full' }));
 
-  const close = useCallback(() => arrivals.getState().open(undefined), [arrivals]);
+  const close = useCallback(() => overlay.getState().open(undefined), [overlay]);
 
   return {
-    notes,
+    summaries: notes,
     deleted,
     recent,
     mayEvict,
-    trouble,
-    inPart,
+    error: trouble,
+    partialExport: inPart,
     save: orChunkError(async (typed) => {
       const { kept, sketch, file } = (await encodeCurrent(typed)) ?? {};
       if (kept === undefined || file === undefined) return;
@@ -180,8 +181,8 @@ export function useLibrary(app: House): Library {
       const { run } = runs.getState();
       run.describe({ ...run.state().about, title: name });
       const saved = await write({ name, savedAt: Date.now(), length, members: sketch?.members.length ?? 0, sketch }, file);
-      const { tree, futures } = branches.getState();
-      if (saved !== undefined && tree !== undefined) writeTree(savedKey(saved.id), (await futures())?.snapshot(run));
+      const { tree, loadManager } = branches.getState();
+      if (saved !== undefined && tree !== undefined) writeTree(savedKey(saved.id), (await loadManager())?.snapshot(run));
     }),
     download: orChunkError(async (typed) => {
       const { kept, file } = (await encodeCurrent(typed)) ?? {};
@@ -194,9 +195,9 @@ export function useLibrary(app: House): Library {
       if (file === undefined) return;
       const read = (await loadRunFormat()).readRunFile(file);
       const tree = await readTree(savedKey(note.id));
-      const futures = tree && (await branches.getState().futures());
+      const futures = tree && (await branches.getState().loadManager());
       close();
-      const run = arrive(
+      const run = importRun(
         app,
         note.name,
         read.ok ? { ...read, value: { ...read.value, run: { ...read.value.run, title: note.name } } } : read,
@@ -208,12 +209,12 @@ export function useLibrary(app: House): Library {
       const file = await fileOf(note);
       if (file === undefined) return;
       const read = (await loadRunFormat()).readRunFile(file);
-      if (!read.ok) return app.arrivals.getState().refuse({ name: note.name, refusal: read.error });
+      if (!read.ok) return app.overlay.getState().setOpenError({ name: note.name, refusal: read.error });
       close();
-      (await branches.getState().futures())?.compareWith(read.value.run, note.name);
+      (await branches.getState().loadManager())?.compareWith(read.value.run, note.name);
     }),
     rename: orFull(async (note, typed) => {
-      const name = tidyName(typed);
+      const name = normalizeName(typed);
       if (name === '' || name === note.name) return;
       const renamed = { ...note, name };
       await store.current?.change(renamed);
@@ -222,7 +223,7 @@ export function useLibrary(app: House): Library {
     export: orChunkError(exportSaved),
     openRecent: async ({ key }) => {
       close();
-      await (await loadRecent(app))?.open(key);
+      await (await loadRecentManager(app))?.open(key);
     },
     exportRecent: orChunkError(exportRecent),
     exportAll: orChunkError(async () => {
@@ -245,16 +246,16 @@ export function useLibrary(app: House): Library {
     }),
     add: orChunkError(async (files) => {
       for (const file of files) {
-        if (!(await isRun(file)) || store.current === undefined) {
+        if (!(await isRunFile(file)) || store.current === undefined) {
           // A snapshot, or no database: open the file as if it were dropped on the page.
           close();
-          return takeFile(app, file);
+          return openUserFile(app, file);
         }
         const data = await bytesOfFile(file);
         const read = (await loadRunFormat()).readRunFile(data);
-        if (!read.ok) return arrivals.getState().refuse({ name: file.name, refusal: read.error });
+        if (!read.ok) return overlay.getState().setOpenError({ name: file.name, refusal: read.error });
         const { title, end: length, scenario } = read.value.run;
-        const name = tidyName(title === '' ? file.name.replace(/(\.etcdscope)?\.json$/, '') : title);
+        const name = normalizeName(title === '' ? file.name.replace(/(\.etcdscope)?\.json$/, '') : title);
         await write({ name, savedAt: Date.now(), length, members: scenario.members, sketch: undefined }, data);
       }
     }),
@@ -265,13 +266,13 @@ export function useLibrary(app: House): Library {
       const names = gone.map(({ name }) => name).join(', ');
       const undo = () => {
         const offerAgain = () =>
-          toasts.getState().show({ say: (messages) => libraryWords(messages).notRestored(names), undo, tone: 'refused' });
+          toasts.getState().show({ text: (messages) => savedRunsMessages(messages).notRestored(names), undo, tone: 'refused' });
         for (const note of gone) {
           void store.current?.put(note, deleted.get(note.id) ?? '').catch(offerAgain);
           void setTemporary(savedKey(note.id), false);
         }
       };
-      toasts.getState().show({ say: (messages) => libraryWords(messages).deleted(names), undo, tone: 'done' });
+      toasts.getState().show({ text: (messages) => savedRunsMessages(messages).deleted(names), undo, tone: 'done' });
     },
   };
 }

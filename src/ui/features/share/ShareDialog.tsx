@@ -1,36 +1,36 @@
 /** The share dialog: offers the current state of the run as a link, a QR code and a file. */
 import { useEffect, useMemo, useRef, useState } from 'react';
-import { sayRunRefusal, sendingWords } from '../../../i18n/index.ts';
-import { type KeptRun, loadRunFormat, type RunRefusal } from '../../../workers/index.ts';
+import { formatRunReadError, shareMessages } from '../../../i18n/index.ts';
+import { loadRunFormat, type RunReadError, type SavedRun } from '../../../workers/index.ts';
 import { CopyButton } from '../../components/CopyButton.tsx';
-import { useHouse, useWords } from '../../core/appContext.tsx';
 import controls from '../../components/controls.module.css';
 import { Dialog } from '../../components/Dialog.tsx';
-import { DialogHead } from '../../components/DialogHeader.tsx';
-import { useBranches, useRun } from '../../core/hooks.ts';
-import { isLocal, linkTo, publishedAt } from '../../persistence/importExport/runLink.ts';
-import { withMeaning } from '../../persistence/importExport/resultDigests.ts';
-import { momentOf, wholeOf } from '../../persistence/importExport/exportRun.ts';
-import { contentOf, fileNameOf } from '../../persistence/importExport/runFile.ts';
-import { download } from '../../core/stores/download.ts';
+import { DialogHeader } from '../../components/DialogHeader.tsx';
 import { formatClock } from '../../components/format/formatTime.ts';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useBranches, useRun } from '../../core/hooks.ts';
+import { download } from '../../core/stores/download.ts';
+import { exportToPlayhead, exportWholeRun } from '../../persistence/importExport/exportRun.ts';
+import { addResultDigests } from '../../persistence/importExport/resultDigests.ts';
+import { encodeRunFile, fileNameOf } from '../../persistence/importExport/runFile.ts';
+import { canonicalUrl, isLocalHost, runLinkUrl } from '../../persistence/importExport/runLink.ts';
 import { fetchNetworkUrls } from './networkUrls.ts';
 import { QrCode } from './QrCode.tsx';
 import styles from './ShareDialog.module.css';
-import { MOST_CODED, MOST_FROM_AFAR, shortLink } from './shareLink.ts';
+import { buildShareLink, MAX_PROJECTED_QR_LENGTH, MAX_QR_LENGTH } from './shareLink.ts';
 
 /** How long the link and the file wait for the run's state digests. */
 const DIGEST_TIMEOUT_MS = { link: 700, file: 5_000 };
 
-export function SendDialog() {
-  const allMessages = useWords();
+export function ShareDialog() {
+  const allMessages = useMessages();
   const messages = useShareMessages();
   const title = allMessages.kept.send;
-  const { acts, arrivals, sessions } = useHouse();
+  const { actions, overlay, sessions } = useApp();
   const run = useRun();
   // Captured when the dialog opens, because playback may continue.
-  const [now] = useState(() => momentOf(run, sessions(run), allMessages));
-  const [whole] = useState(() => wholeOf(run, sessions(run), allMessages));
+  const [now] = useState(() => exportToPlayhead(run, sessions(run), allMessages));
+  const [whole] = useState(() => exportWholeRun(run, sessions(run), allMessages));
   const hasBranches = useBranches((branches) => branches.tree !== undefined);
   const [isWhole, setWhole] = useState(false);
   const fromStart = useMemo(() => ({ ...whole, place: { at: 0, isPlaying: true } }), [whole]);
@@ -40,23 +40,23 @@ export function SendDialog() {
   const [chosenUrl, chooseUrl] = useState<string>();
   const networkUrl = chosenUrl ?? networkUrls?.[0];
   useEffect(() => void fetchNetworkUrls().then(setNetworkUrls), []);
-  const close = () => arrivals.getState().open(undefined);
+  const close = () => overlay.getState().open(undefined);
   useEffect(() => {
     if (networkUrls === undefined) return;
-    Promise.all([loadRunFormat(), withMeaning(run, moment, DIGEST_TIMEOUT_MS.link)]).then(
-      ([format, withDigests]) => {
-        const linkWith = (address: string) => linkTo(window.location, address, networkUrl ?? publishedAt(document));
-        setLink(shortLink(format, withDigests, linkWith) ?? 'tooLong');
+    Promise.all([loadRunFormat(), addResultDigests(run, moment, DIGEST_TIMEOUT_MS.link)]).then(
+      ([format, digested]) => {
+        const linkWith = (address: string) => runLinkUrl(window.location, address, networkUrl ?? canonicalUrl(document));
+        setLink(buildShareLink(format, digested, linkWith) ?? 'tooLong');
       },
       () => {
-        arrivals.getState().open(undefined);
-        acts.missPart();
+        overlay.getState().open(undefined);
+        actions.reportChunkError();
       },
     );
-  }, [run, moment, acts, arrivals, networkUrls, networkUrl]);
+  }, [run, moment, actions, overlay, networkUrls, networkUrl]);
   return (
     <Dialog labelledBy="send-title" size="room" onClose={close}>
-      <DialogHead id="send-title" title={title} close={messages.close} onClose={close} />
+      <DialogHeader id="send-title" title={title} close={messages.close} onClose={close} />
       {link !== undefined && (
         <div className={styles.content}>
           {link === 'tooLong' ? undefined : <LinkQrCode link={link} />}
@@ -69,13 +69,13 @@ export function SendDialog() {
             </label>
             {hasBranches && <p>{messages.oneFuture}</p>}
             {networkUrl === undefined ? (
-              isLocal(window.location.hostname) && <LocalhostNotice />
+              isLocalHost(window.location.hostname) && <LocalhostNotice />
             ) : (
               <NetworkChoice urls={networkUrls ?? []} chosen={networkUrl} onChoose={chooseUrl} />
             )}
             {link !== 'tooLong' && <LinkField link={link} />}
             <SaveFileButton moment={isWhole ? fromStart : whole} />
-            <button type="button" className={controls.button} onClick={() => arrivals.getState().open('picture')}>
+            <button type="button" className={controls.button} onClick={() => overlay.getState().open('picture')}>
               {messages.picture}
             </button>
           </div>
@@ -86,21 +86,21 @@ export function SendDialog() {
 }
 
 /** Saves the whole run, also past the playhead. If the file could not be opened again, reports that while the run still exists. */
-function SaveFileButton({ moment }: { readonly moment: KeptRun }) {
-  const allMessages = useWords();
+function SaveFileButton({ moment }: { readonly moment: SavedRun }) {
+  const allMessages = useMessages();
   const messages = useShareMessages();
-  const { acts } = useHouse();
+  const { actions } = useApp();
   const run = useRun();
-  const [error, setError] = useState<RunRefusal>();
+  const [error, setError] = useState<RunReadError>();
   const save = async () => {
-    const file = await contentOf(await withMeaning(run, moment, DIGEST_TIMEOUT_MS.file));
+    const file = await encodeRunFile(await addResultDigests(run, moment, DIGEST_TIMEOUT_MS.file));
     if (file.ok) download(fileNameOf(moment), file.value);
     setError(file.ok ? undefined : file.error);
   };
-  const errorText = error && sayRunRefusal(allMessages, error);
+  const errorText = error && formatRunReadError(allMessages, error);
   return (
     <>
-      <button type="button" className={controls.button} onClick={() => void save().catch(() => acts.missPart())}>
+      <button type="button" className={controls.button} onClick={() => void save().catch(() => actions.reportChunkError())}>
         {messages.save}
       </button>
       {errorText !== undefined && (
@@ -113,13 +113,13 @@ function SaveFileButton({ moment }: { readonly moment: KeptRun }) {
 }
 
 function useShareMessages() {
-  return sendingWords(useWords());
+  return shareMessages(useMessages());
 }
 
 /** Notice for a page on a loopback address, which other machines cannot reach. */
 function LocalhostNotice() {
   const messages = useShareMessages();
-  const published = publishedAt(document);
+  const published = canonicalUrl(document);
   return (
     <p className={styles.local} data-published={published}>
       {published === undefined ? messages.local : messages.published(new URL(published).host)}
@@ -157,11 +157,11 @@ function NetworkChoice({ urls, chosen, onChoose }: NetworkChoiceProps) {
 
 function LinkQrCode({ link }: { readonly link: string }) {
   const messages = useShareMessages();
-  if (link.length > MOST_CODED) return <p className={styles.note}>{messages.uncoded}</p>;
+  if (link.length > MAX_QR_LENGTH) return <p className={styles.note}>{messages.uncoded}</p>;
   return (
     <figure className={styles.figure}>
       <QrCode text={link} label={messages.code} />
-      {link.length > MOST_FROM_AFAR && <figcaption className={styles.note}>{messages.dense}</figcaption>}
+      {link.length > MAX_PROJECTED_QR_LENGTH && <figcaption className={styles.note}>{messages.dense}</figcaption>}
     </figure>
   );
 }
@@ -182,7 +182,7 @@ function LinkField({ link }: { readonly link: string }) {
         value={link}
         onFocus={(event) => event.currentTarget.select()}
       />
-      <CopyButton ref={first} field={field} words={messages} />
+      <CopyButton ref={first} field={field} labels={messages} />
     </>
   );
 }

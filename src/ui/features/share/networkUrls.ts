@@ -2,14 +2,14 @@
  * Fetches the URLs at which other machines reach this page. The build ships `network-addresses.txt` empty; `etcdscope --host 0.0.0.0` answers
  * it with one URL a line (`src/cli/page/serve.ts`).
  */
-import { isLocal } from '../../persistence/importExport/runLink.ts';
+import { isLocalHost } from '../../persistence/importExport/runLink.ts';
 
 /** A server that has stopped answering must not keep the share dialog empty. */
 const TIMEOUT_MS = 3_000;
 
 /** Empty where the page's own address will do, or where the server knows no other. */
 export async function fetchNetworkUrls(): Promise<readonly string[]> {
-  if (!isLocal(window.location.hostname)) return [];
+  if (!isLocalHost(window.location.hostname)) return [];
   try {
     const response = await fetch('network-addresses.txt', { cache: 'no-store', signal: AbortSignal.timeout(TIMEOUT_MS) });
     return (await response.text()).split('\n').filter((line) => /^http:\/\/[\d.]+:\d+\/\S*$/.test(line));

@@ -4,27 +4,27 @@
  */
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { utf8Decode } from '../../../base/index.ts';
-import type { Words } from '../../../i18n/index.ts';
-import { readRestoreOptions, type SavedStore } from '../../../workers/index.ts';
+import type { Messages } from '../../../i18n/index.ts';
+import { readRestoreOptions, type SnapshotSummary } from '../../../workers/index.ts';
 import { chooseFile } from '../../components/chooseFile.ts';
-import { useHouse, useWords } from '../../core/appContext.tsx';
 import controls from '../../components/controls.module.css';
 import { Dialog } from '../../components/Dialog.tsx';
-import { useRestoring, useRun } from '../../core/hooks.ts';
 import notice from '../../components/dialogContent.module.css';
-import { takeFile } from '../../persistence/importExport/openUserFile.ts';
-import type { GivenFile, Refusal } from '../../core/stores/snapshotFile.ts';
-import { SIZES } from '../../components/format/clusterSizes.ts';
+import { CLUSTER_SIZES } from '../../components/format/clusterSizes.ts';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useRun, useSnapshotFile } from '../../core/hooks.ts';
+import type { SnapshotFile, SnapshotFileError } from '../../core/stores/snapshotFile.ts';
+import { openUserFile } from '../../persistence/importExport/openUserFile.ts';
 import styles from './RestoreDialog.module.css';
 
 export function RestoreDialog() {
-  const { restoring } = useHouse();
-  const given = useRestoring((state) => state.given);
+  const { snapshotFile } = useApp();
+  const given = useSnapshotFile((state) => state.given);
   const content = useRef<HTMLDivElement>(null);
   // Focus the primary button; a modal dialog would focus its first control.
   // biome-ignore lint/correctness/useExhaustiveDependencies: runs again for each file
   useEffect(() => content.current?.querySelector<HTMLElement>('[data-kind="primary"]')?.focus(), [given]);
-  const dismiss = () => restoring.getState().dismiss();
+  const dismiss = () => snapshotFile.getState().dismiss();
   return (
     <Dialog labelledBy="restore-title" size="text" onClose={dismiss}>
       <div ref={content}>
@@ -42,12 +42,12 @@ function RestoreForm({
   store,
   onDone,
 }: {
-  readonly given: GivenFile;
-  readonly store: SavedStore;
+  readonly given: SnapshotFile;
+  readonly store: SnapshotSummary;
   readonly onDone: () => void;
 }) {
-  const messages = useWords();
-  const { acts } = useHouse();
+  const messages = useMessages();
+  const { actions } = useApp();
   const present = useRun().scenario.members;
   const [members, setMembers] = useState(present);
   const [bump, setBump] = useState('');
@@ -66,7 +66,7 @@ function RestoreForm({
           return;
         }
         onDone();
-        acts.restore(members, { snapshot: store.file, options: options.value }, given.name);
+        actions.restore(members, { snapshot: store.file, options: options.value }, given.name);
       }}
     >
       <h2 id="restore-title" className={notice.title}>
@@ -85,7 +85,7 @@ function RestoreForm({
       {store.hasAuth && <p className={notice.note}>{said.auth}</p>}
       <fieldset className={styles.sizes}>
         <legend>{said.members}</legend>
-        {SIZES.map((size) => (
+        {CLUSTER_SIZES.map((size) => (
           <label key={size} className={styles.size}>
             <input type="radio" name="members" value={size} checked={size === members} onChange={() => setMembers(size)} />
             {size}
@@ -149,16 +149,16 @@ function Fact({ name, children }: { readonly name: string; readonly children: Re
 }
 
 interface InvalidFileProps {
-  readonly given: GivenFile;
-  readonly refusal: Refusal;
+  readonly given: SnapshotFile;
+  readonly refusal: SnapshotFileError;
   readonly onClose: () => void;
 }
 
 function InvalidFile({ given, refusal, onClose }: InvalidFileProps) {
-  const messages = useWords();
-  const app = useHouse();
+  const messages = useMessages();
+  const app = useApp();
   const said = messages.restore;
-  const { why, where } = sayRefusal(messages, refusal);
+  const { why, where } = formatSnapshotError(messages, refusal);
   return (
     <div data-refusal={refusal.code}>
       <h2 id="restore-title" className={notice.title}>
@@ -172,7 +172,7 @@ function InvalidFile({ given, refusal, onClose }: InvalidFileProps) {
       )}
       <p className={notice.note}>{said.unchanged}</p>
       <footer className={notice.foot}>
-        <button type="button" className={controls.button} onClick={() => chooseFile((file) => void takeFile(app, file))}>
+        <button type="button" className={controls.button} onClick={() => chooseFile((file) => void openUserFile(app, file))}>
           {said.another}
         </button>
         <button type="button" className={controls.button} data-kind="primary" onClick={onClose}>
@@ -184,7 +184,10 @@ function InvalidFile({ given, refusal, onClose }: InvalidFileProps) {
 }
 
 /** The cause of the error, and details of where in the file it is. */
-export function sayRefusal({ restore }: Words, refusal: Refusal): { readonly why: string; readonly where: string } {
+export function formatSnapshotError(
+  { restore }: Messages,
+  refusal: SnapshotFileError,
+): { readonly why: string; readonly where: string } {
   switch (refusal.code) {
     case 'foreign': {
       if (refusal.isDatabase) return { why: restore.database, where: '' };

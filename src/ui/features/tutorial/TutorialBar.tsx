@@ -1,20 +1,20 @@
 /** The banner shown during the tutorial: the current row's task, and buttons for the previous and the next row. */
-import { tutorialWords } from '../../../i18n/index.ts';
-import { useHouse, useWords } from '../../core/appContext.tsx';
+import { tutorialMessages } from '../../../i18n/index.ts';
 import controls from '../../components/controls.module.css';
-import { useDesk } from '../../core/hooks.ts';
 import { Icon } from '../../components/Icon.tsx';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { usePageState } from '../../core/hooks.ts';
+import { localize } from '../annotations/annotationHelpers.ts';
 import { useLanguage } from '../annotations/useLanguage.ts';
-import { sayIn } from '../annotations/annotationHelpers.ts';
 import { openRow } from './openRow.ts';
-import { ROWS } from './tutorialRows.ts';
 import styles from './TutorialBar.module.css';
+import { ROWS } from './tutorialRows.ts';
 
 export function TutorialBar() {
-  const messages = tutorialWords(useWords());
+  const messages = tutorialMessages(useMessages());
   const language = useLanguage();
-  const app = useHouse();
-  const number = useDesk((desk) => desk.tutorial) ?? 0;
+  const app = useApp();
+  const number = usePageState((desk) => desk.tutorial) ?? 0;
   const row = ROWS[number - 1];
   if (row === undefined) return undefined;
   const navButton = (to: number, label: string, icon: React.ReactNode) => (
@@ -38,12 +38,12 @@ export function TutorialBar() {
         className={controls.button}
         data-kind="quiet"
         title={messages.list}
-        onClick={() => app.arrivals.getState().open('tutorial')}
+        onClick={() => app.overlay.getState().open('tutorial')}
       >
         {messages.at(number, ROWS.length)}
       </button>
       <p className={styles.text} aria-live="polite">
-        <b>{sayIn(language, row.see)}</b> {row.care !== undefined && <span>{sayIn(language, row.care)}</span>}
+        <b>{localize(language, row.task)}</b> {row.correction !== undefined && <span>{localize(language, row.correction)}</span>}
       </p>
       <span className={styles.ways}>
         {navButton(number - 1, messages.before, <Arrow isBack />)}
@@ -55,7 +55,7 @@ export function TutorialBar() {
           data-icon="only"
           aria-label={messages.leave}
           title={messages.leave}
-          onClick={() => app.desk.setState({ tutorial: undefined })}
+          onClick={() => app.pageState.setState({ tutorial: undefined })}
         >
           <Icon name="close" />
         </button>

@@ -1,34 +1,35 @@
 /** The dialog with the searchable list of tutorial rows. */
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
-import { tutorialWords } from '../../../i18n/index.ts';
+import { tutorialMessages } from '../../../i18n/index.ts';
 import { LESSONS, SCENES } from '../../../lessons/index.ts';
-import { useHouse, useWords } from '../../core/appContext.tsx';
 import controls from '../../components/controls.module.css';
 import { Dialog } from '../../components/Dialog.tsx';
-import { DialogHead } from '../../components/DialogHeader.tsx';
+import { DialogHeader } from '../../components/DialogHeader.tsx';
 import { Icon } from '../../components/Icon.tsx';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { browserStorage } from '../../core/stores/settings.ts';
+import { localize } from '../annotations/annotationHelpers.ts';
 import { useLanguage } from '../annotations/useLanguage.ts';
-import { sayIn } from '../annotations/annotationHelpers.ts';
-import { browserShelf } from '../../core/stores/settings.ts';
-import { isFound, numberOf } from './searchRows.ts';
-import type { Goal } from './rowTarget.ts';
 import { openRow } from './openRow.ts';
+import type { RowTarget } from './rowTarget.ts';
+import { matchesSearch, numberOf } from './searchRows.ts';
 import { readProgress } from './storedProgress.ts';
-import { ROWS, type Row, SECTIONS } from './tutorialRows.ts';
 import styles from './TutorialDialog.module.css';
+import { ROWS, type Row, SECTIONS } from './tutorialRows.ts';
 
-export function Tutorial() {
-  const messages = tutorialWords(useWords());
+export function TutorialDialog() {
+  const messages = tutorialMessages(useMessages());
   const language = useLanguage();
-  const app = useHouse();
-  const [{ visited, last }] = useState(() => readProgress(browserShelf(), ROWS.length));
+  const app = useApp();
+  const [{ visited, last }] = useState(() => readProgress(browserStorage(), ROWS.length));
   const [search, setSearch] = useState('');
   const list = useRef<HTMLDivElement>(null);
-  const close = () => app.arrivals.getState().open(undefined);
+  const close = () => app.overlay.getState().open(undefined);
   const open = (number: number) => void openRow(app, number, messages.run(number));
-  const sections = SECTIONS.map((section) => ({ ...section, rows: section.rows.filter((row) => isFound(row, search)) })).filter(
-    ({ rows }) => rows.length > 0,
-  );
+  const sections = SECTIONS.map((section) => ({
+    ...section,
+    rows: section.rows.filter((row) => matchesSearch(row, search)),
+  })).filter(({ rows }) => rows.length > 0);
 
   // Scroll to the row visited last.
   useEffect(() => {
@@ -49,7 +50,7 @@ export function Tutorial() {
     <Dialog labelledBy="tutorial-title" size="page" onClose={close}>
       {/* biome-ignore lint/a11y/noStaticElementInteractions: arrow keys only move the focus among the focusable children */}
       <div onKeyDown={moveFocus}>
-        <DialogHead id="tutorial-title" title={messages.title} close={messages.close} onClose={close} />
+        <DialogHeader id="tutorial-title" title={messages.title} close={messages.close} onClose={close} />
         <p className={styles.lead}>{messages.lead}</p>
         <form
           className={styles.search}
@@ -75,8 +76,8 @@ export function Tutorial() {
         </form>
         <div ref={list}>
           {sections.map(({ title, rows }) => (
-            <section key={sayIn('en', title)} className={styles.section}>
-              <h3>{sayIn(language, title)}</h3>
+            <section key={localize('en', title)} className={styles.section}>
+              <h3>{localize(language, title)}</h3>
               <ul>
                 {rows.map((row) => (
                   <li key={numberOf(row)}>
@@ -100,10 +101,10 @@ interface RowButtonProps {
 }
 
 function RowButton({ row, isVisited, onOpen }: RowButtonProps) {
-  const messages = tutorialWords(useWords());
+  const messages = tutorialMessages(useMessages());
   const language = useLanguage();
   const number = numberOf(row);
-  const { says, care, opens } = row;
+  const { claim, correction, opens } = row;
   return (
     <button type="button" className={styles.row} data-row={number} data-opens={opens.type} onClick={() => onOpen(number)}>
       <span className={styles.number}>
@@ -115,20 +116,20 @@ function RowButton({ row, isVisited, onOpen }: RowButtonProps) {
           number
         )}
       </span>
-      <span className={styles.says}>{sayIn(language, says)}</span>
+      <span className={styles.says}>{localize(language, claim)}</span>
       {opens.type === 'page' && opens.command !== undefined ? (
         <code className={styles.opens}>{opens.command}</code>
       ) : (
         <span className={styles.opens}>{targetName(opens)}</span>
       )}
-      {care !== undefined && <span className={styles.care}>{sayIn(language, care)}</span>}
+      {correction !== undefined && <span className={styles.care}>{localize(language, correction)}</span>}
     </button>
   );
 
-  function targetName(target: Goal): string {
+  function targetName(target: RowTarget): string {
     if (target.type === 'page') return messages.page;
-    const heads: readonly { readonly id: string; readonly title: Row['says'] }[] = target.type === 'lesson' ? LESSONS : SCENES;
+    const heads: readonly { readonly id: string; readonly title: Row['claim'] }[] = target.type === 'lesson' ? LESSONS : SCENES;
     const title = heads.find(({ id }) => id === target.id)?.title ?? target.id;
-    return messages[target.type](sayIn(language, title));
+    return messages[target.type](localize(language, title));
   }
 }

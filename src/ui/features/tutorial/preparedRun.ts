@@ -1,5 +1,5 @@
 /** Builds the run for a tutorial row, with the keys that the row needs already written. Pure. */
-import type { PageGoal } from './rowTarget.ts';
+import type { PageTarget } from './rowTarget.ts';
 
 /** Virtual seconds, long enough for the election and for each put to be applied. */
 const FIRST_PUT = 2;
@@ -10,15 +10,18 @@ const AFTER = 0.4;
 const TIMEOUTS = { '1': [10], '2': [14], '3': [17], '4': [15], '5': [19] };
 
 /** Returns JSON in the run file format (docs/run-format.md). Its clients are the two console sessions. */
-export function preparedRun({ members = 3, has = [], watches, isSecond = false, asksFollower = false }: PageGoal, title: string) {
-  const puts = has.map((pair, i) => ({ at: inTenths(FIRST_PUT + i * BETWEEN), put: [...pair] }));
-  const end = inTenths(FIRST_PUT + has.length * BETWEEN + AFTER);
+export function preparedRun(
+  { members = 3, puts = [], watches, isSecond = false, asksFollower = false }: PageTarget,
+  title: string,
+) {
+  const entries = puts.map((pair, i) => ({ at: inTenths(FIRST_PUT + i * BETWEEN), put: [...pair] }));
+  const end = inTenths(FIRST_PUT + puts.length * BETWEEN + AFTER);
   const second = Math.min(2, members);
   const watch = watches && {
     at: inTenths(end - AFTER),
     client: 2,
     to: second,
-    call: has.length + 1,
+    call: puts.length + 1,
     ask: { type: 'watch', key: watches, rangeEnd: prefixEnd(watches) },
     text: `watch ${watches}`,
   };
@@ -27,7 +30,7 @@ export function preparedRun({ members = 3, has = [], watches, isSecond = false, 
     format: 'etcdscope run 1',
     title,
     scenario: { members, electionTimeouts: Object.fromEntries(Object.entries(TIMEOUTS).slice(0, members)) },
-    journal: [...puts, ...(watch ? [watch] : [])],
+    journal: [...entries, ...(watch ? [watch] : [])],
     end,
     place: { at: end, isPlaying: true },
     consoles: {

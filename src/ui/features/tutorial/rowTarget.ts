@@ -1,19 +1,19 @@
 /** What a tutorial row opens. */
 import type { PanelId } from '../../core/stores/panels.ts';
 
-export type Goal =
+export type RowTarget =
   /** A lesson at one of its steps, counted from 0. */
   | { readonly type: 'lesson'; readonly id: string; readonly step: number }
   | { readonly type: 'scene'; readonly id: string }
-  | PageGoal;
+  | PageTarget;
 
 /** A prepared cluster, with a command typed into the prompt. */
-export interface PageGoal {
+export interface PageTarget {
   readonly type: 'page';
   /** Default: 3. */
   readonly members?: number;
   /** Keys written beforehand, in this order. */
-  readonly has?: readonly (readonly [key: string, value: string])[];
+  readonly puts?: readonly (readonly [key: string, value: string])[];
   /** The second session watches this prefix already. */
   readonly watches?: string;
   /** Typed, but not run. */

@@ -5,9 +5,9 @@ import { ROWS, type Row, SECTIONS } from './tutorialRows.ts';
 const TEXTS = new Map<Row, string>(
   SECTIONS.flatMap(({ title, rows }) =>
     rows.map((row): [Row, string] => {
-      const { says, see, care, opens } = row;
+      const { claim, task, correction, opens } = row;
       const command = opens.type === 'page' ? opens.command : undefined;
-      return [row, normalize([JSON.stringify([title, says, see, care]), command, `#${numberOf(row)}`].join(' '))];
+      return [row, normalize([JSON.stringify([title, claim, task, correction]), command, `#${numberOf(row)}`].join(' '))];
     }),
   ),
 );
@@ -17,7 +17,7 @@ export function numberOf(row: Row): number {
   return ROWS.indexOf(row) + 1;
 }
 
-export function isFound(row: Row, search: string): boolean {
+export function matchesSearch(row: Row, search: string): boolean {
   const terms = normalize(search).split(/\s+/);
   return terms.every((term) => TEXTS.get(row)?.includes(term));
 }

@@ -1,5 +1,5 @@
 /** Persists the visited tutorial rows in localStorage. They never leave the browser. */
-import type { Shelf } from '../../core/stores/settings.ts';
+import type { KeyValueStorage } from '../../core/stores/settings.ts';
 
 const KEY = 'etcdscope.tutorial';
 
@@ -13,7 +13,7 @@ export interface Progress {
 const NOTHING: Progress = { visited: [], last: 0 };
 
 /** @param rows the number of rows; stored numbers beyond it are ignored */
-export function readProgress(storage: Shelf | undefined, rows: number): Progress {
+export function readProgress(storage: KeyValueStorage | undefined, rows: number): Progress {
   const isRow = (value: unknown): value is number => Number.isInteger(value) && Number(value) >= 1 && Number(value) <= rows;
   try {
     const stored: unknown = JSON.parse(storage?.getItem(KEY) ?? 'null');
@@ -25,7 +25,7 @@ export function readProgress(storage: Shelf | undefined, rows: number): Progress
   }
 }
 
-export function noteVisit(storage: Shelf | undefined, rows: number, row: number): void {
+export function saveVisit(storage: KeyValueStorage | undefined, rows: number, row: number): void {
   const { visited } = readProgress(storage, rows);
   try {
     storage?.setItem(KEY, JSON.stringify({ visited: [...new Set([...visited, row])].toSorted((a, b) => a - b), last: row }));

@@ -1,38 +1,38 @@
 /** The embed page, for an iframe in a slide or article: the selected regions, playback controls and a link to the full app. */
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { loadRunFormat } from '../../../workers/index.ts';
-import { Prompt } from '../../regions/console/ConsolePane.tsx';
-import { useHouse, useWords } from '../../core/appContext.tsx';
 import controls from '../../components/controls.module.css';
-import { hasPicture, useRun, useRunState } from '../../core/hooks.ts';
 import { Icon } from '../../components/Icon.tsx';
-import { linkTo, publishedAt } from '../../persistence/importExport/runLink.ts';
-import { momentOf } from '../../persistence/importExport/exportRun.ts';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { hasVisibleFrame, useRun, useRunState } from '../../core/hooks.ts';
+import { buildShareLink } from '../../features/share/shareLink.ts';
+import { exportToPlayhead } from '../../persistence/importExport/exportRun.ts';
+import { canonicalUrl, runLinkUrl } from '../../persistence/importExport/runLink.ts';
+import { ConsolePane } from '../../regions/console/ConsolePane.tsx';
+import { Headline } from '../../regions/headline/Headline.tsx';
 import { ReplicatedLog } from '../../regions/log/ReplicatedLog.tsx';
-import { NeededNow } from '../../regions/quorum/QuorumStatus.tsx';
-import { shortLink } from '../../features/share/shareLink.ts';
+import { QuorumStatus } from '../../regions/quorum/QuorumStatus.tsx';
 import { Stage } from '../../regions/stage/Stage.tsx';
-import { Statement } from '../../regions/headline/Headline.tsx';
 import { TimelineBar } from '../../regions/timeline/TimelineBar.tsx';
-import { Clock, Transport } from '../../regions/topbar/PlaybackControls.tsx';
-import type { Embed, EmbeddedPart } from './embedParams.ts';
+import { Clock, PlaybackButtons } from '../../regions/topbar/PlaybackControls.tsx';
 import styles from './EmbedPage.module.css';
-import { useManners } from './useEmbedBehaviour.ts';
+import type { EmbedOptions, EmbedPart } from './embedParams.ts';
+import { useEmbedBehaviour } from './useEmbedBehaviour.ts';
 
-const PARTS: Readonly<Record<EmbeddedPart, () => ReactNode>> = {
-  statement: Statement,
+const PARTS: Readonly<Record<EmbedPart, () => ReactNode>> = {
+  statement: Headline,
   stage: Stage,
   log: ReplicatedLog,
-  needed: NeededNow,
+  needed: QuorumStatus,
   timeline: () => <TimelineBar />,
-  console: Prompt,
+  console: ConsolePane,
 };
 
-export function Embedded({ embed }: { readonly embed: Embed }) {
+export function EmbedPage({ embed }: { readonly embed: EmbedOptions }) {
   const run = useRun();
-  const starting = useRunState(() => !hasPicture(run));
+  const starting = useRunState(() => !hasVisibleFrame(run));
   const content = useRef<HTMLElement>(null);
-  const isActive = useManners(content);
+  const isActive = useEmbedBehaviour(content);
   return (
     <div className={styles.page} data-starting={starting}>
       <main ref={content} className={styles.content} data-held={isActive}>
@@ -46,7 +46,7 @@ export function Embedded({ embed }: { readonly embed: Embed }) {
         })}
       </main>
       <footer className={styles.bar}>
-        <Transport />
+        <PlaybackButtons />
         <Clock />
         <OpenInAppButton />
       </footer>
@@ -56,8 +56,8 @@ export function Embedded({ embed }: { readonly embed: Embed }) {
 
 /** Opens the current state in the full app, in a new tab. */
 function OpenInAppButton() {
-  const messages = useWords();
-  const { acts, sessions } = useHouse();
+  const messages = useMessages();
+  const { actions, sessions } = useApp();
   const run = useRun();
   const [isOpening, setOpening] = useState(false);
   const [format, setFormat] = useState<Awaited<ReturnType<typeof loadRunFormat>>>();
@@ -66,11 +66,11 @@ function OpenInAppButton() {
     loadRunFormat().then(setFormat, () => setOpening(false));
   }, []);
   const open = () => {
-    if (format === undefined) return acts.missPart();
+    if (format === undefined) return actions.reportChunkError();
     setOpening(true);
-    const linkWith = (address: string) => linkTo(window.location, address, publishedAt(document));
-    const moment = momentOf(run, sessions(run), messages);
-    window.open(shortLink(format, moment, linkWith) ?? window.location.pathname, '_blank', 'noopener');
+    const linkWith = (address: string) => runLinkUrl(window.location, address, canonicalUrl(document));
+    const moment = exportToPlayhead(run, sessions(run), messages);
+    window.open(buildShareLink(format, moment, linkWith) ?? window.location.pathname, '_blank', 'noopener');
     setOpening(false);
   };
   return (

@@ -3,21 +3,21 @@ import type { Language } from '../../../i18n/index.ts';
 import type { ThemeChoice } from '../../core/stores/settings.ts';
 
 /** The regions that can be embedded, in display order. */
-export const EMBEDDED = ['statement', 'stage', 'log', 'needed', 'timeline', 'console'] as const;
-export type EmbeddedPart = (typeof EMBEDDED)[number];
+export const EMBED_PARTS = ['statement', 'stage', 'log', 'needed', 'timeline', 'console'] as const;
+export type EmbedPart = (typeof EMBED_PARTS)[number];
 
-export interface Embed {
-  readonly parts: readonly EmbeddedPart[];
+export interface EmbedOptions {
+  readonly parts: readonly EmbedPart[];
   /** From `theme=` and `language=`. If absent, the user's own settings apply. */
   readonly theme?: ThemeChoice;
   readonly language?: Language;
 }
 
 /** Returns undefined without an `embed` parameter. Ignores unknown region names and defaults to the stage if none is left. */
-export function embedIn(params: URLSearchParams): Embed | undefined {
+export function parseEmbedParams(params: URLSearchParams): EmbedOptions | undefined {
   const named = params.get('embed');
   if (named === null) return undefined;
-  const parts = EMBEDDED.filter((part) => named.split(',').includes(part));
+  const parts = EMBED_PARTS.filter((part) => named.split(',').includes(part));
   const theme = (['light', 'dark', 'black', 'system'] as const).find((each) => each === params.get('theme'));
   const language = (['en', 'zh'] as const).find((each) => each === params.get('language'));
   return { parts: parts.length === 0 ? ['stage'] : parts, ...(theme && { theme }), ...(language && { language }) };

@@ -1,9 +1,9 @@
 /** Embed mode: pauses playback off screen, and captures no keys or touches from the host page until activated. */
 import { type RefObject, useEffect, useState } from 'react';
-import { useHouse } from '../../core/appContext.tsx';
+import { useApp } from '../../core/appContext.tsx';
 
 /** @returns whether `content` receives touches: true from a tap on it until the frame loses focus */
-export function useManners(content: RefObject<HTMLElement | null>): boolean {
+export function useEmbedBehaviour(content: RefObject<HTMLElement | null>): boolean {
   usePauseOffScreen();
   const [isActive, setActive] = useState(false);
   useEffect(() => {
@@ -29,7 +29,7 @@ function preventFocus(event: MouseEvent): void {
 }
 
 function usePauseOffScreen(): void {
-  const { runs, scheduler } = useHouse();
+  const { runs, scheduler } = useApp();
   useEffect(() => {
     let isAutoPaused = false;
     const observer = new IntersectionObserver(([entry]) => {

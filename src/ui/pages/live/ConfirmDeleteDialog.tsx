@@ -1,17 +1,17 @@
 /** Confirmation dialog for a bulk delete on the real cluster, showing how many keys are affected. */
 import { useId } from 'react';
 import { useStore } from 'zustand/react';
-import { liveWords } from '../../../i18n/index.ts';
-import { useWords } from '../../core/appContext.tsx';
+import { liveMessages } from '../../../i18n/index.ts';
 import controls from '../../components/controls.module.css';
 import { Dialog } from '../../components/Dialog.tsx';
-import type { PartProps } from './liveCluster.ts';
+import { useMessages } from '../../core/appContext.tsx';
 import styles from './LivePage.module.css';
+import type { LiveClusterProps } from './liveCluster.ts';
 
-export function Sure({ live }: PartProps) {
-  const messages = liveWords(useWords()).sure;
+export function ConfirmDeleteDialog({ live }: LiveClusterProps) {
+  const messages = liveMessages(useMessages()).sure;
   const id = useId();
-  const question = useStore(live.known, (known) => known.question);
+  const question = useStore(live.state, (known) => known.confirmation);
   if (question === undefined) return undefined;
   const { count, range, answer } = question;
   return (

@@ -3,21 +3,21 @@ import { useEffect, useState } from 'react';
 import { useStore } from 'zustand/react';
 import { type Bytes, utf8Encode } from '../../../base/index.ts';
 import { type KeyValue, keyRange, rangeRequest } from '../../../console/index.ts';
-import { liveWords } from '../../../i18n/index.ts';
-import { useWords } from '../../core/appContext.tsx';
+import { liveMessages } from '../../../i18n/index.ts';
 import controls from '../../components/controls.module.css';
 import { Icon } from '../../components/Icon.tsx';
-import { ask, sayError } from './sendRequest.ts';
-import type { PartProps } from './liveCluster.ts';
-import { type KeyHistory, readHistory } from './keyHistory.ts';
+import { useMessages } from '../../core/appContext.tsx';
+import { formatValue } from './formatValue.ts';
+import { fetchKeyHistory, type KeyHistory } from './keyHistory.ts';
 import styles from './LivePage.module.css';
-import { readValue } from './formatValue.ts';
+import type { LiveClusterProps } from './liveCluster.ts';
+import { formatApiError, sendRequest } from './sendRequest.ts';
 
 /** Page sizes: keys per range request, and older versions loaded per click. */
 const MAX_KEYS = 100;
 const VERSIONS_PER_PAGE = 10;
 
-interface KeysProps extends PartProps {
+interface KeysProps extends LiveClusterProps {
   readonly onWatch: (key: Bytes) => void;
 }
 
@@ -28,8 +28,8 @@ interface KeyListing {
   readonly failed: string;
 }
 
-export function Keys({ live, onWatch }: KeysProps) {
-  const messages = liveWords(useWords()).keys;
+export function KeysTab({ live, onWatch }: KeysProps) {
+  const messages = liveMessages(useMessages()).keys;
   const [prefix, setPrefix] = useState('');
   const [chosen, choose] = useState<Bytes | undefined>(undefined);
   const found = useKeyListing(live, prefix);
@@ -65,7 +65,7 @@ export function Keys({ live, onWatch }: KeysProps) {
           </thead>
           <tbody>
             {found.kvs.map((kv) => {
-              const key = readValue(kv.key);
+              const key = formatValue(kv.key);
               return (
                 <tr key={kv.key}>
                   <th scope="row">
@@ -73,7 +73,7 @@ export function Keys({ live, onWatch }: KeysProps) {
                       {key}
                     </button>
                   </th>
-                  <td>{readValue(kv.value)}</td>
+                  <td>{formatValue(kv.value)}</td>
                   <td data-number>{kv.modRevision}</td>
                 </tr>
               );
@@ -89,31 +89,31 @@ export function Keys({ live, onWatch }: KeysProps) {
 }
 
 /** Lists the keys with the prefix, and refetches whenever the store's revision changes. */
-function useKeyListing({ link, known, target }: PartProps['live'], prefix: string): KeyListing | undefined {
-  const revision = useStore(known, ({ cluster }) => cluster?.revision ?? 0);
+function useKeyListing({ connection, state, target }: LiveClusterProps['live'], prefix: string): KeyListing | undefined {
+  const revision = useStore(state, ({ cluster }) => cluster?.revision ?? 0);
   const [found, setFound] = useState<KeyListing | undefined>(undefined);
   // biome-ignore lint/correctness/useExhaustiveDependencies: `revision` triggers the refetch
   useEffect(() => {
     let isCurrent = true;
     const { key, rangeEnd } = keyRange(utf8Encode(prefix), true, false, '');
     const request = { ...rangeRequest(key, rangeEnd), limit: MAX_KEYS };
-    const endpoints = link.getState().about?.endpoints ?? [];
+    const endpoints = connection.getState().info?.endpoints ?? [];
     const fetchKeys = async () => {
-      const withValues = await ask(target, endpoints, request);
+      const withValues = await sendRequest(target, endpoints, request);
       // If the values exceed the maximum response size, fetch the keys only.
       return !withValues.ok && withValues.error.grpc === 'ResourceExhausted'
-        ? await ask(target, endpoints, { ...request, keysOnly: true })
+        ? await sendRequest(target, endpoints, { ...request, keysOnly: true })
         : withValues;
     };
     void fetchKeys().then((outcome) => {
       if (!isCurrent) return;
       if (outcome.ok) setFound({ prefix, kvs: outcome.response.kvs, count: outcome.response.count, failed: '' });
-      else setFound({ prefix, kvs: [], count: 0, failed: sayError(outcome.error) });
+      else setFound({ prefix, kvs: [], count: 0, failed: formatApiError(outcome.error) });
     });
     return () => {
       isCurrent = false;
     };
-  }, [link, target, prefix, revision]);
+  }, [connection, target, prefix, revision]);
   return found;
 }
 
@@ -122,12 +122,12 @@ interface HistoryProps extends KeysProps {
   readonly onClose: () => void;
 }
 
-function History({ live: { link, target }, of, onWatch, onClose }: HistoryProps) {
-  const messages = liveWords(useWords()).keys;
+function History({ live: { connection, target }, of, onWatch, onClose }: HistoryProps) {
+  const messages = liveMessages(useMessages()).keys;
   const [history, setHistory] = useState<KeyHistory | undefined>(undefined);
-  const key = readValue(of);
+  const key = formatValue(of);
   const read = (before: readonly KeyValue[]) =>
-    readHistory(target, link.getState().about?.endpoints ?? [], of, before, VERSIONS_PER_PAGE).then(setHistory);
+    fetchKeyHistory(target, connection.getState().info?.endpoints ?? [], of, before, VERSIONS_PER_PAGE).then(setHistory);
   // biome-ignore lint/correctness/useExhaustiveDependencies: runs once, because each key mounts its own instance
   useEffect(() => void read([]), []);
   const last = history?.versions.at(-1);
@@ -155,7 +155,7 @@ function History({ live: { link, target }, of, onWatch, onClose }: HistoryProps)
         {history?.versions.map((kv) => (
           <li key={kv.modRevision}>
             <span className={styles.at}>{messages.at(kv.modRevision)}</span>
-            <span className={styles.value}>{readValue(kv.value)}</span>
+            <span className={styles.value}>{formatValue(kv.value)}</span>
           </li>
         ))}
       </ol>

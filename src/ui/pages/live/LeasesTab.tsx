@@ -2,12 +2,12 @@
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand/react';
 import type { Bytes } from '../../../base/index.ts';
-import { liveWords } from '../../../i18n/index.ts';
-import { useWords } from '../../core/appContext.tsx';
-import { ask, sayError } from './sendRequest.ts';
-import type { PartProps } from './liveCluster.ts';
+import { liveMessages } from '../../../i18n/index.ts';
+import { useMessages } from '../../core/appContext.tsx';
+import { formatValue } from './formatValue.ts';
 import styles from './LivePage.module.css';
-import { readValue } from './formatValue.ts';
+import type { LiveClusterProps } from './liveCluster.ts';
+import { formatApiError, sendRequest } from './sendRequest.ts';
 
 /** Limited because each lease needs its own request. */
 const MAX_LEASES = 50;
@@ -26,8 +26,8 @@ interface LeaseListing {
   readonly failed: string;
 }
 
-export function Leases({ live }: PartProps) {
-  const messages = liveWords(useWords()).leases;
+export function LeasesTab({ live }: LiveClusterProps) {
+  const messages = liveMessages(useMessages()).leases;
   const listing = useLeases(live);
   if (listing === undefined) return undefined;
   if (listing.failed !== '') return <p className={styles.trouble}>{listing.failed}</p>;
@@ -41,7 +41,7 @@ export function Leases({ live }: PartProps) {
             <span>{ttl < 0 ? messages.over : messages.left(ttl, grantedTtl)}</span>
             <meter min={0} max={grantedTtl} value={Math.max(0, ttl)} aria-hidden="true" />
             <p>
-              {messages.keys(keys.length)} {keys.map(readValue).join(', ')}
+              {messages.keys(keys.length)} {keys.map(formatValue).join(', ')}
             </p>
           </li>
         ))}
@@ -53,18 +53,20 @@ export function Leases({ live }: PartProps) {
   );
 }
 
-function useLeases({ link, known, target }: PartProps['live']): LeaseListing | undefined {
-  const pollCount = useStore(known, (state) => state.looks);
+function useLeases({ connection, state, target }: LiveClusterProps['live']): LeaseListing | undefined {
+  const pollCount = useStore(state, (current) => current.pollCount);
   const [listing, setListing] = useState<LeaseListing | undefined>(undefined);
   // biome-ignore lint/correctness/useExhaustiveDependencies: refetches after every poll of the cluster
   useEffect(() => {
     let isCurrent = true;
-    const endpoints = link.getState().about?.endpoints ?? [];
+    const endpoints = connection.getState().info?.endpoints ?? [];
     const fetchLeases = async (): Promise<LeaseListing> => {
-      const listed = await ask(target, endpoints, { type: 'leaseLeases' });
-      if (!listed.ok) return { leases: [], count: 0, failed: sayError(listed.error) };
+      const listed = await sendRequest(target, endpoints, { type: 'leaseLeases' });
+      if (!listed.ok) return { leases: [], count: 0, failed: formatApiError(listed.error) };
       const { leases } = listed.response;
-      const requests = leases.slice(0, MAX_LEASES).map((id) => ask(target, endpoints, { type: 'leaseTimeToLive', id, keys: true }));
+      const requests = leases
+        .slice(0, MAX_LEASES)
+        .map((id) => sendRequest(target, endpoints, { type: 'leaseTimeToLive', id, keys: true }));
       const answers = await Promise.all(requests);
       return { leases: answers.flatMap((answer) => (answer.ok ? answer.response : [])), count: leases.length, failed: '' };
     };
@@ -74,6 +76,6 @@ function useLeases({ link, known, target }: PartProps['live']): LeaseListing | u
     return () => {
       isCurrent = false;
     };
-  }, [link, target, pollCount]);
+  }, [connection, target, pollCount]);
   return listing;
 }

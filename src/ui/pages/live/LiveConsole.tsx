@@ -3,31 +3,31 @@ import { type KeyboardEvent, useEffect, useLayoutEffect, useRef, useState } from
 import { useStore } from 'zustand/react';
 import { utf8Decode, utf8Encode } from '../../../base/index.ts';
 import {
+  type CompletionData,
   createShell,
+  EMPTY_COMPLETION_DATA,
   type HelpKey,
   type Hint,
-  isAside,
-  type Known,
+  isLogOrProgressLine,
   keyRange,
-  NOTHING_KNOWN,
+  type MultilineShell,
   rangeRequest,
   type SessionState,
-  type TypingShell,
-  typeInto,
+  withMultilineInput,
 } from '../../../console/index.ts';
-import { describeHelp, liveWords, type Words } from '../../../i18n/index.ts';
+import { describeHelp, liveMessages, type Messages } from '../../../i18n/index.ts';
 import { createScripts } from '../../../shell/index.ts';
-import { InputLine, isInterrupt } from '../../regions/console/InputLine.tsx';
-import lines from '../../regions/console/Scrollback.module.css';
-import { formOf, hangOf, LineText } from '../../regions/console/ScrollbackLine.tsx';
-import { applyCompletion, type Offer, Offers } from '../../regions/console/Completions.tsx';
-import { placeholderOf } from '../../regions/console/placeholder.ts';
-import { useWords } from '../../core/appContext.tsx';
+import { useMessages } from '../../core/appContext.tsx';
 import { download } from '../../core/stores/download.ts';
-import { ask } from './sendRequest.ts';
-import type { LiveCluster, PartProps } from './liveCluster.ts';
+import { applyCompletion, type CompletionList, Completions } from '../../regions/console/Completions.tsx';
+import { InputLine, isInterrupt } from '../../regions/console/InputLine.tsx';
+import { placeholderOf } from '../../regions/console/placeholder.ts';
+import lines from '../../regions/console/Scrollback.module.css';
+import { hangingIndent, lineFormat, ScrollbackLine } from '../../regions/console/ScrollbackLine.tsx';
 import styles from './LivePage.module.css';
-import { drawable } from './limitScrollback.ts';
+import { limitScrollback } from './limitScrollback.ts';
+import type { LiveCluster, LiveClusterProps } from './liveCluster.ts';
+import { sendRequest } from './sendRequest.ts';
 import { usePhone } from './usePhone.ts';
 
 /** The hints about command syntax. All others explain the simulated cluster and are hidden here. */
@@ -62,16 +62,16 @@ const MAX_COMPLETION_KEYS = 100;
 /** The scrollback follows new output while it is scrolled to within this many px of the bottom. */
 const FOLLOW_THRESHOLD_PX = 24;
 
-export function Console({ live }: PartProps) {
-  const allMessages = useWords();
-  const messages = liveWords(allMessages).prompt;
+export function LiveConsole({ live }: LiveClusterProps) {
+  const allMessages = useMessages();
+  const messages = liveMessages(allMessages).prompt;
   const { shell, session, begun } = useShell(live, allMessages);
   const phone = usePhone();
   const input = useRef<HTMLInputElement>(null);
   const log = useRef<HTMLDivElement>(null);
   const atEnd = useRef(true);
-  const [offer, setOffer] = useState<Offer | undefined>(undefined);
-  const endpoints = useStore(live.link, ({ about }) => about?.endpoints) ?? [];
+  const [offer, setOffer] = useState<CompletionList | undefined>(undefined);
+  const endpoints = useStore(live.connection, ({ info }) => info?.endpoints) ?? [];
   const offered = offer?.text === session.input ? offer : undefined;
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: scrolls whenever the lines change
@@ -79,7 +79,7 @@ export function Console({ live }: PartProps) {
     if (log.current !== null && atEnd.current) log.current.scrollTop = log.current.scrollHeight;
   }, [session.lines]);
 
-  const pick = ({ text, completion }: Offer, candidate: string) => {
+  const pick = ({ text, completion }: CompletionList, candidate: string) => {
     const line = applyCompletion({ text, from: completion.to, to: completion.to }, { ...completion, candidates: [candidate] });
     shell.edit(line.text);
     input.current?.focus();
@@ -90,7 +90,7 @@ export function Console({ live }: PartProps) {
     shell.interrupt();
   };
   return (
-    <section className={styles.console} aria-label={liveWords(allMessages).parts.console} onKeyDown={onKeyDown}>
+    <section className={styles.console} aria-label={liveMessages(allMessages).parts.console} onKeyDown={onKeyDown}>
       <div
         ref={log}
         className={lines.lines}
@@ -103,7 +103,7 @@ export function Console({ live }: PartProps) {
         }}
       >
         {session.lines.length === 0 && <p className={lines.empty}>{messages.empty}</p>}
-        {drawable(session.lines)
+        {limitScrollback(session.lines)
           .filter((line) => line.kind !== 'hint' || SYNTAX_HINTS.has(line.hint.code))
           .filter((line) => line.kind !== 'exit' || line.exit.signal !== undefined)
           .map((line) => (
@@ -111,16 +111,16 @@ export function Console({ live }: PartProps) {
               key={line.number}
               className={lines.line}
               data-kind={line.kind}
-              data-form={formOf(line)}
-              data-aside={line.kind === 'stderr' && isAside(line.text) ? 'whole' : undefined}
-              style={hangOf(line)}
+              data-form={lineFormat(line)}
+              data-aside={line.kind === 'stderr' && isLogOrProgressLine(line.text) ? 'whole' : undefined}
+              style={hangingIndent(line)}
             >
-              <LineText line={line} prompt="$ " words={allMessages} />
+              <ScrollbackLine line={line} prompt="$ " messages={allMessages} />
             </div>
           ))}
       </div>
       {offered !== undefined && (
-        <Offers completion={offered.completion} max={12} onPick={(candidate) => pick(offered, candidate)} />
+        <Completions completion={offered.completion} max={12} onPick={(candidate) => pick(offered, candidate)} />
       )}
       <div className={styles.line}>
         <span aria-hidden="true">{begun !== '' ? '>' : session.running === undefined ? '$' : '·'}</span>
@@ -135,7 +135,7 @@ export function Console({ live }: PartProps) {
             atEnd.current = true;
           }}
           onOffer={setOffer}
-          known={{ ...NOTHING_KNOWN, endpoints }}
+          known={{ ...EMPTY_COMPLETION_DATA, endpoints }}
           namesOf={(prefix) => fetchCompletions(live, prefix)}
         />
         {session.running !== undefined && (
@@ -153,17 +153,17 @@ export function Console({ live }: PartProps) {
   );
 }
 
-function useShell(live: LiveCluster, messages: Words): { shell: TypingShell; session: SessionState; begun: string } {
+function useShell(live: LiveCluster, messages: Messages): { shell: MultilineShell; session: SessionState; begun: string } {
   const latestMessages = useRef(messages);
   latestMessages.current = messages;
   const [instance] = useState(() => {
     let notify: () => void = () => undefined;
     let begun = '';
     const baseShell = createShell(
-      live.promptTarget,
-      live.link.getState().about?.endpoints ?? [],
+      live.consoleTarget,
+      live.connection.getState().info?.endpoints ?? [],
       {
-        words: (key: HelpKey) => describeHelp(latestMessages.current, key),
+        helpTexts: (key: HelpKey) => describeHelp(latestMessages.current, key),
         save: download,
         scripts: createScripts(),
         timestampOf: (at) => new Date(at / 1_000).toISOString().replace('Z', `${String(at % 1_000).padStart(3, '0')}Z`),
@@ -171,8 +171,8 @@ function useShell(live: LiveCluster, messages: Words): { shell: TypingShell; ses
       },
       () => notify(),
     );
-    const shell = typeInto(baseShell, {
-      onBegun(text) {
+    const shell = withMultilineInput(baseShell, {
+      onPendingLines(text) {
         begun = text;
         notify();
       },
@@ -190,9 +190,12 @@ function useShell(live: LiveCluster, messages: Words): { shell: TypingShell; ses
   return { shell: instance.shell, session: instance.shell.state(), begun: instance.begun() };
 }
 
-async function fetchCompletions({ link, target }: LiveCluster, prefix: string): Promise<Omit<Known, 'endpoints' | 'peerUrls'>> {
+async function fetchCompletions(
+  { connection, target }: LiveCluster,
+  prefix: string,
+): Promise<Omit<CompletionData, 'endpoints' | 'peerUrls'>> {
   const { key, rangeEnd } = keyRange(utf8Encode(prefix), true, false, '');
   const request = { ...rangeRequest(key, rangeEnd), keysOnly: true, limit: MAX_COMPLETION_KEYS };
-  const outcome = await ask(target, link.getState().about?.endpoints ?? [], request);
-  return { ...NOTHING_KNOWN, keys: outcome.ok ? outcome.response.kvs.map((kv) => utf8Decode(kv.key)) : [] };
+  const outcome = await sendRequest(target, connection.getState().info?.endpoints ?? [], request);
+  return { ...EMPTY_COMPLETION_DATA, keys: outcome.ok ? outcome.response.kvs.map((kv) => utf8Decode(kv.key)) : [] };
 }

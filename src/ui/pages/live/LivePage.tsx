@@ -2,58 +2,58 @@
 import { type KeyboardEvent, useEffect, useId, useState } from 'react';
 import { useStore } from 'zustand/react';
 import type { Bytes } from '../../../base/index.ts';
-import { LANGUAGES, type Language, liveWords, loadWords, type Words } from '../../../i18n/index.ts';
-import { useWords, WordsProvider } from '../../core/appContext.tsx';
+import { LANGUAGES, type Language, liveMessages, loadMessages, type Messages } from '../../../i18n/index.ts';
 import controls from '../../components/controls.module.css';
-import { wearLanguage } from '../../core/theme/applyTheme.ts';
-import { Console } from './LiveConsole.tsx';
-import type { PartProps } from './liveCluster.ts';
-import { Keys } from './KeysTab.tsx';
-import { Leases } from './LeasesTab.tsx';
+import { MessagesProvider, useMessages } from '../../core/appContext.tsx';
+import { applyLanguage } from '../../core/theme/applyTheme.ts';
+import { ConfirmDeleteDialog } from './ConfirmDeleteDialog.tsx';
+import { KeysTab } from './KeysTab.tsx';
+import { LeasesTab } from './LeasesTab.tsx';
+import { LiveConsole } from './LiveConsole.tsx';
 import styles from './LivePage.module.css';
-import { Members } from './MemberCards.tsx';
-import { Sure } from './ConfirmDeleteDialog.tsx';
+import type { LiveClusterProps } from './liveCluster.ts';
+import { MemberCards } from './MemberCards.tsx';
 import { usePhone } from './usePhone.ts';
-import { useWatches, Watches } from './WatchesTab.tsx';
+import { useWatches, WatchesTab } from './WatchesTab.tsx';
 
-interface LiveProps extends PartProps {
+interface LiveProps extends LiveClusterProps {
   readonly language: Language;
-  readonly first: Words;
+  readonly first: Messages;
 }
 
-export function Live({ live, language: chosen, first }: LiveProps) {
+export function LivePage({ live, language: chosen, first }: LiveProps) {
   const [language, setLanguage] = useState(chosen);
   const [messages, setMessages] = useState(first);
   useEffect(() => {
-    wearLanguage(document.documentElement, language);
-    loadWords(language).then(setMessages, () => undefined); // on failure, keep the current messages
+    applyLanguage(document.documentElement, language);
+    loadMessages(language).then(setMessages, () => undefined); // on failure, keep the current messages
   }, [language]);
   useEffect(() => {
-    live.speak(messages);
-    document.title = liveWords(messages).title;
+    live.setMessages(messages);
+    document.title = liveMessages(messages).title;
   }, [live, messages]);
-  const state = useStore(live.link, (link) => link.state);
-  const hasCluster = useStore(live.link, (link) => link.about !== undefined);
+  const state = useStore(live.connection, (link) => link.state);
+  const hasCluster = useStore(live.connection, (link) => link.info !== undefined);
   return (
-    <WordsProvider words={messages}>
+    <MessagesProvider messages={messages}>
       <div className={styles.page} data-link={state}>
         <Header live={live} language={language} onLanguage={setLanguage} />
         {hasCluster ? <ClusterView live={live} /> : <NoCluster isConnecting={state === 'reaching'} />}
-        <Sure live={live} />
+        <ConfirmDeleteDialog live={live} />
       </div>
-    </WordsProvider>
+    </MessagesProvider>
   );
 }
 
-interface HeaderProps extends PartProps {
+interface HeaderProps extends LiveClusterProps {
   readonly language: Language;
   readonly onLanguage: (language: Language) => void;
 }
 
 function Header({ live, language, onLanguage }: HeaderProps) {
-  const messages = liveWords(useWords());
-  const about = useStore(live.link, (link) => link.about);
-  const mayWrite = useStore(live.known, (known) => known.mayWrite);
+  const messages = liveMessages(useMessages());
+  const about = useStore(live.connection, (link) => link.info);
+  const mayWrite = useStore(live.state, (known) => known.mayWrite);
   const other = LANGUAGES.find((each) => each.language !== language);
   const [first = '', ...others] = about?.endpoints ?? [];
   return (
@@ -73,7 +73,7 @@ function Header({ live, language, onLanguage }: HeaderProps) {
             aria-checked={mayWrite}
             className={styles.writes}
             title={messages.writesTitle}
-            onClick={() => live.known.setState({ mayWrite: !mayWrite })}
+            onClick={() => live.state.setState({ mayWrite: !mayWrite })}
           >
             <i className={styles.track} aria-hidden="true" />
             {messages.writes}
@@ -96,7 +96,7 @@ function Header({ live, language, onLanguage }: HeaderProps) {
 }
 
 function NoCluster({ isConnecting }: { readonly isConnecting: boolean }) {
-  const messages = liveWords(useWords());
+  const messages = liveMessages(useMessages());
   return (
     <main className={styles.nobody} role="status">
       <p>{isConnecting ? messages.reaching : messages.none}</p>
@@ -109,13 +109,13 @@ const STORE_TABS = ['keys', 'watches', 'leases'] as const;
 const ALL_TABS = ['members', 'console', ...STORE_TABS] as const;
 type Tab = (typeof ALL_TABS)[number];
 
-function ClusterView({ live }: PartProps) {
-  const messages = liveWords(useWords());
+function ClusterView({ live }: LiveClusterProps) {
+  const messages = liveMessages(useMessages());
   const phone = usePhone();
   const id = useId();
   const [chosen, choose] = useState<Tab>('members');
   const watches = useWatches(live);
-  const isDisconnected = useStore(live.link, (link) => link.state !== 'there');
+  const isDisconnected = useStore(live.connection, (link) => link.state !== 'there');
   const parts: readonly Tab[] = phone ? ALL_TABS : STORE_TABS;
   const part = parts.includes(chosen) ? chosen : (parts[0] ?? 'keys');
   const moveTabFocus = (event: KeyboardEvent) => {
@@ -138,8 +138,8 @@ function ClusterView({ live }: PartProps) {
         </p>
       )}
       <div className={styles.left}>
-        <Members live={live} />
-        <Console live={live} />
+        <MemberCards live={live} />
+        <LiveConsole live={live} />
       </div>
       <div className={styles.store}>
         <div className={styles.tabs} role="tablist" aria-label={messages.partsLabel} onKeyDown={moveTabFocus}>
@@ -158,9 +158,9 @@ function ClusterView({ live }: PartProps) {
           ))}
         </div>
         <div className={styles.panel} role="tabpanel" aria-labelledby={`${id}-${part}`}>
-          {part === 'keys' && <Keys live={live} onWatch={watch} />}
-          {part === 'watches' && <Watches live={live} watches={watches} />}
-          {part === 'leases' && <Leases live={live} />}
+          {part === 'keys' && <KeysTab live={live} onWatch={watch} />}
+          {part === 'watches' && <WatchesTab live={live} watches={watches} />}
+          {part === 'leases' && <LeasesTab live={live} />}
         </div>
       </div>
     </main>

@@ -1,16 +1,16 @@
 /** The live page's member cards, built from each member's Status response. Values that the API does not give show as unknown. */
 import { useStore } from 'zustand/react';
-import { liveWords } from '../../../i18n/index.ts';
-import { RoleGlyph } from '../../regions/console/RoleGlyph.tsx';
-import { useWords } from '../../core/appContext.tsx';
+import { liveMessages } from '../../../i18n/index.ts';
 import { formatSize } from '../../components/format/formatSize.ts';
-import type { PartProps } from './liveCluster.ts';
+import { useMessages } from '../../core/appContext.tsx';
+import { RoleGlyph } from '../../regions/console/RoleGlyph.tsx';
+import type { MemberStatus } from './clusterStatus.ts';
 import styles from './LivePage.module.css';
-import type { SeenMember } from './clusterStatus.ts';
+import type { LiveClusterProps } from './liveCluster.ts';
 
-export function Members({ live }: PartProps) {
-  const messages = liveWords(useWords());
-  const members = useStore(live.known, ({ cluster }) => cluster?.members);
+export function MemberCards({ live }: LiveClusterProps) {
+  const messages = liveMessages(useMessages());
+  const members = useStore(live.state, ({ cluster }) => cluster?.members);
   return (
     <section className={styles.members} aria-label={messages.parts.members}>
       {members === undefined ? <p className={styles.aside}>{messages.reaching}</p> : null}
@@ -25,9 +25,9 @@ export function Members({ live }: PartProps) {
   );
 }
 
-function MemberCard({ member }: { readonly member: SeenMember }) {
-  const messages = liveWords(useWords()).member;
-  const { id, name, status, isLearner, lag, trouble } = member;
+function MemberCard({ member }: { readonly member: MemberStatus }) {
+  const messages = liveMessages(useMessages()).member;
+  const { id, name, status, isLearner, lag, errorText } = member;
   const leads = status?.leader === id;
   const hasNoLeader = status !== undefined && /^0*$/.test(status.leader);
   const role = status === undefined ? 'silent' : hasNoLeader ? 'alone' : leads ? 'leads' : isLearner ? 'learner' : 'follows';
@@ -40,7 +40,7 @@ function MemberCard({ member }: { readonly member: SeenMember }) {
     state: leads ? 'leader' : 'follower',
   } as const;
   const facts = [
-    [messages.health, status && (trouble === '' ? messages.good : messages.troubled)],
+    [messages.health, status && (errorText === '' ? messages.good : messages.troubled)],
     [messages.version, status?.version],
     [messages.term, status?.raftTerm],
     [messages.index, status?.raftIndex],
@@ -62,7 +62,7 @@ function MemberCard({ member }: { readonly member: SeenMember }) {
           </div>
         ))}
       </dl>
-      {trouble !== '' && <p className={styles.trouble}>{trouble}</p>}
+      {errorText !== '' && <p className={styles.trouble}>{errorText}</p>}
     </li>
   );
 }

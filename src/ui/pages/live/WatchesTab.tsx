@@ -3,30 +3,30 @@ import { type FormEvent, useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand/react';
 import { type Bytes, utf8Encode } from '../../../base/index.ts';
 import { keyRange } from '../../../console/index.ts';
-import { liveWords } from '../../../i18n/index.ts';
-import { useWords } from '../../core/appContext.tsx';
+import { liveMessages } from '../../../i18n/index.ts';
 import controls from '../../components/controls.module.css';
 import { Icon } from '../../components/Icon.tsx';
-import type { LiveCluster, PartProps } from './liveCluster.ts';
+import { useMessages } from '../../core/appContext.tsx';
+import { formatValue } from './formatValue.ts';
 import styles from './LivePage.module.css';
-import { readValue } from './formatValue.ts';
-import { beginWatch, type Gap, type SeenChange, type Watching } from './resumingWatch.ts';
+import type { LiveCluster, LiveClusterProps } from './liveCluster.ts';
+import { startResumingWatch, type WatchChange, type WatchGap, type WatchState } from './resumingWatch.ts';
 
 interface PanelWatch {
   readonly number: number;
   /** The range, written as arguments of `etcdctl watch`. */
   readonly text: string;
-  readonly watching: Watching;
+  readonly watching: WatchState;
 }
 
-export interface OwnWatches {
+export interface PanelWatches {
   readonly all: readonly PanelWatch[];
   add(key: Bytes, isPrefix: boolean): void;
   end(number: number): void;
 }
 
 /** Holds the watches outside the tab, so that they keep running while another tab is shown. */
-export function useWatches({ link, target }: LiveCluster): OwnWatches {
+export function useWatches({ connection, target }: LiveCluster): PanelWatches {
   const [all, setAll] = useState<readonly PanelWatch[]>([]);
   const open = useRef(new Map<number, () => void>());
   const next = useRef(1);
@@ -41,10 +41,10 @@ export function useWatches({ link, target }: LiveCluster): OwnWatches {
     all,
     add(key, isPrefix) {
       const number = next.current++;
-      const text = `${readValue(key)}${isPrefix ? ' --prefix' : ''}`.trimStart();
-      setAll((before) => [{ number, text, watching: { state: 'opening', why: '', items: [] } }, ...before]);
+      const text = `${formatValue(key)}${isPrefix ? ' --prefix' : ''}`.trimStart();
+      setAll((before) => [{ number, text, watching: { state: 'opening', reason: '', items: [] } }, ...before]);
       const range = keyRange(key, isPrefix, false, '');
-      const end = beginWatch(target, link.getState().about?.endpoints ?? [], range, Date.now, (watching) =>
+      const end = startResumingWatch(target, connection.getState().info?.endpoints ?? [], range, Date.now, (watching) =>
         setAll((before) => before.map((each) => (each.number === number ? { ...each, watching } : each))),
       );
       open.current.set(number, end);
@@ -57,13 +57,13 @@ export function useWatches({ link, target }: LiveCluster): OwnWatches {
   };
 }
 
-interface WatchesProps extends PartProps {
-  readonly watches: OwnWatches;
+interface WatchesProps extends LiveClusterProps {
+  readonly watches: PanelWatches;
 }
 
-export function Watches({ live, watches }: WatchesProps) {
-  const messages = liveWords(useWords()).watches;
-  const typed = useStore(live.typed);
+export function WatchesTab({ live, watches }: WatchesProps) {
+  const messages = liveMessages(useMessages()).watches;
+  const typed = useStore(live.consoleWatches);
   const [key, setKey] = useState('');
   const [isPrefix, setPrefix] = useState(false);
   const begin = (event: FormEvent) => {
@@ -119,7 +119,7 @@ export function Watches({ live, watches }: WatchesProps) {
               <Icon name="close" />
             </button>
           </header>
-          {watching.state === 'over' && <p className={styles.trouble}>{watching.why}</p>}
+          {watching.state === 'over' && <p className={styles.trouble}>{watching.reason}</p>}
           {watching.items.length === 0 && watching.state === 'open' && <p className={styles.aside}>{messages.quiet}</p>}
           <div role="log" aria-label={text}>
             <ol>
@@ -135,9 +135,9 @@ export function Watches({ live, watches }: WatchesProps) {
   );
 }
 
-function WatchItem({ item }: { readonly item: SeenChange | Gap }) {
-  const all = useWords();
-  const messages = liveWords(all).watches;
+function WatchItem({ item }: { readonly item: WatchChange | WatchGap }) {
+  const all = useMessages();
+  const messages = liveMessages(all).watches;
   if (item.is === 'gap') {
     const { from, to, missed, compacted } = item;
     return (

@@ -1,8 +1,8 @@
 /** Polls a real cluster with MemberList and Status requests, and derives each member's state and lag from the responses. */
 import type { ApiError, ConsoleTarget, MemberInfo, StatusResponse } from '../../../console/index.ts';
-import { ask, sayError } from './sendRequest.ts';
+import { formatApiError, sendRequest } from './sendRequest.ts';
 
-export interface SeenMember {
+export interface MemberStatus {
   readonly id: string;
   /** Falls back to the client address if the name is unknown. */
   readonly name: string;
@@ -12,11 +12,11 @@ export interface SeenMember {
   /** The highest committed index that any member reports, minus this member's applied index. */
   readonly lag: number;
   /** The request error if the member does not respond, otherwise the errors in its status. */
-  readonly trouble: string;
+  readonly errorText: string;
 }
 
-export interface SeenCluster {
-  readonly members: readonly SeenMember[];
+export interface ClusterStatus {
+  readonly members: readonly MemberStatus[];
   /** The highest store revision that any member reports, or 0 if none responds. */
   readonly revision: number;
 }
@@ -24,13 +24,13 @@ export interface SeenCluster {
 type StatusResult = { readonly ok: true; readonly response: StatusResponse } | { readonly ok: false; readonly error: ApiError };
 
 /** Requests the status of every member. @param endpoints those given on the command line */
-export async function lookAround(target: ConsoleTarget, endpoints: readonly string[]): Promise<SeenCluster> {
+export async function fetchClusterStatus(target: ConsoleTarget, endpoints: readonly string[]): Promise<ClusterStatus> {
   const statusAt = async (endpoint: string): Promise<readonly [string, StatusResult]> => [
     endpoint,
-    await ask(target, [endpoint], { type: 'status' }),
+    await sendRequest(target, [endpoint], { type: 'status' }),
   ];
   const [listed, ...named] = await Promise.all([
-    ask(target, endpoints, { type: 'memberList', linearizable: false }),
+    sendRequest(target, endpoints, { type: 'memberList', linearizable: false }),
     ...endpoints.map(statusAt),
   ]);
   const members = listed.ok ? listed.response.members : [];
@@ -38,11 +38,14 @@ export async function lookAround(target: ConsoleTarget, endpoints: readonly stri
   // Try the remaining members at their advertised client URLs, which may be unreachable from this machine.
   const unseen = members.filter(({ id, clientUrls }) => !seen.has(id) && clientUrls.length > 0);
   const others = await Promise.all(unseen.map(({ clientUrls }) => statusAt(clientUrls[0] ?? '')));
-  return seeCluster(members, [...named, ...others]);
+  return clusterStatusOf(members, [...named, ...others]);
 }
 
 /** @param answers the Status results, each paired with the endpoint that was queried */
-export function seeCluster(listed: readonly MemberInfo[], answers: readonly (readonly [string, StatusResult])[]): SeenCluster {
+export function clusterStatusOf(
+  listed: readonly MemberInfo[],
+  answers: readonly (readonly [string, StatusResult])[],
+): ClusterStatus {
   const responses = answers.flatMap(([endpoint, answer]) => (answer.ok ? [{ endpoint, status: answer.response }] : []));
   const members = [...(listed.length > 0 ? listed : responses.map(memberFromStatus))].sort((a, b) =>
     a.name.localeCompare(b.name, 'en', { numeric: true }),
@@ -62,7 +65,7 @@ export function seeCluster(listed: readonly MemberInfo[], answers: readonly (rea
         isLearner,
         status,
         lag: status === undefined ? 0 : newest - status.raftAppliedIndex,
-        trouble: status?.errors.join(', ') ?? (error === undefined ? '' : sayError(error)),
+        errorText: status?.errors.join(', ') ?? (error === undefined ? '' : formatApiError(error)),
       };
     }),
   };

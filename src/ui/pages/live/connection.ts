@@ -1,25 +1,25 @@
 /** Connects the live page to the real cluster through the local server that served it, and reconnects every second when lost. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import { type OpenTarget, openTarget, UNKNOWN } from '../../../channel/index.ts';
+import { openRemoteTarget, type RemoteTarget, UNKNOWN } from '../../../channel/index.ts';
 import type { ConsoleTarget } from '../../../console/index.ts';
-import { loadLocal } from '../../../workers/index.ts';
+import { loadLocalServer } from '../../../workers/index.ts';
 
 /** The cluster description sent by the local server (`src/cli/live.ts`). */
-export interface About {
+export interface ClusterInfo {
   readonly endpoints: readonly string[];
   /** The authenticated etcd user. Absent if there is no login. */
   readonly user?: string;
 }
 
-export interface LinkState {
+export interface ConnectionState {
   /** `none`: this page was served without a cluster. */
   readonly state: 'reaching' | 'there' | 'away' | 'none';
   /** The last description received. */
-  readonly about: About | undefined;
+  readonly info: ClusterInfo | undefined;
 }
 
-export interface Link {
-  readonly state: StoreApi<LinkState>;
+export interface ClusterConnection {
+  readonly state: StoreApi<ConnectionState>;
   /** Stays the same object across reconnects. Its time is wall-clock time in µs since 1970. */
   readonly target: ConsoleTarget;
 }
@@ -28,26 +28,26 @@ const RECONNECT_DELAY_MS = 1_000;
 const CONNECTION_REFUSED = { code: 'connectionRefused' } as const;
 const NOOP_HANDLE = { id: undefined, cancel() {} };
 
-export function openLink(): Link {
-  const state = createStore<LinkState>()(() => ({ state: 'reaching', about: undefined }));
-  let connection: OpenTarget | undefined;
+export function openConnection(): ClusterConnection {
+  const state = createStore<ConnectionState>()(() => ({ state: 'reaching', info: undefined }));
+  let connection: RemoteTarget | undefined;
 
   const onDisconnect = () => {
     connection = undefined;
-    state.setState({ state: state.getState().about === undefined ? 'none' : 'away' });
+    state.setState({ state: state.getState().info === undefined ? 'none' : 'away' });
     setTimeout(() => void connect(), RECONNECT_DELAY_MS);
   };
 
   async function connect(): Promise<void> {
-    const { reachLocal } = await loadLocal();
-    const channel = await reachLocal();
+    const { connectLocalServer } = await loadLocalServer();
+    const channel = await connectLocalServer();
     if (channel === undefined) return onDisconnect();
     channel.open('cluster', undefined, {
-      take(about) {
-        connection = openTarget(channel, 'live', undefined);
-        state.setState({ state: 'there', about: about as About }); // the server sends nothing else on this stream
+      onMessage(about) {
+        connection = openRemoteTarget(channel, 'live', undefined);
+        state.setState({ state: 'there', info: about as ClusterInfo }); // the server sends nothing else on this stream
       },
-      ended: (why) => (why === UNKNOWN ? state.setState({ state: 'none' }) : onDisconnect()),
+      onEnd: (why) => (why === UNKNOWN ? state.setState({ state: 'none' }) : onDisconnect()),
     });
   }
 

@@ -2,16 +2,16 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { Bytes } from '../../../base/index.ts';
 import { type ConsoleTarget, prefixEnd } from '../../../console/index.ts';
-import { readValue } from './formatValue.ts';
+import { formatValue } from './formatValue.ts';
 
-export interface TypedWatch {
+export interface ConsoleWatch {
   readonly number: number;
   /** The range, written as arguments of `etcdctl watch`. */
   readonly text: string;
 }
 
 /** @param open holds each watch until it ends or is cancelled @returns the target for the console to use */
-export function noteWatches(target: ConsoleTarget, open: StoreApi<readonly TypedWatch[]>): ConsoleTarget {
+export function trackWatches(target: ConsoleTarget, open: StoreApi<readonly ConsoleWatch[]>): ConsoleTarget {
   let next = 1;
   return {
     ...target,
@@ -41,9 +41,9 @@ export function noteWatches(target: ConsoleTarget, open: StoreApi<readonly Typed
 }
 
 function formatRange(key: Bytes, rangeEnd: Bytes): string {
-  const name = key === '\0' ? '' : readValue(key);
+  const name = key === '\0' ? '' : formatValue(key);
   if (rangeEnd === '') return name;
   // etcd encodes "all keys" as the open-ended range that starts at "\0".
   if (rangeEnd === '\0') return key === '\0' ? '--prefix' : `${name} --from-key`;
-  return rangeEnd === prefixEnd(key) ? `${name} --prefix` : `${name} ${readValue(rangeEnd)}`;
+  return rangeEnd === prefixEnd(key) ? `${name} --prefix` : `${name} ${formatValue(rangeEnd)}`;
 }

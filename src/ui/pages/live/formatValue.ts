@@ -9,7 +9,7 @@ const MAX_VALUE_BYTES = 1_000;
 const UNREADABLE = /[^\P{Cc}\t\n\r]|\ufffd/u;
 
 /** Returns text unchanged and binary data Go-quoted, as `get --write-out=fields` does: `"\x00\xff"`. */
-export function readValue(value: Bytes): string {
+export function formatValue(value: Bytes): string {
   if (value.length <= MAX_VALUE_BYTES) return decodeOrQuote(value);
   // Drop a UTF-8 sequence that the cut may have split, or the text would be taken for binary data.
   const head = value.slice(0, MAX_VALUE_BYTES).replace(/[\xc0-\xff][\x80-\xbf]*$/, '');

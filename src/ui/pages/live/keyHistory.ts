@@ -1,7 +1,7 @@
 /** Fetches the older versions of a key from a real cluster, by reading it at the revision before each version's mod revision. */
 import type { Bytes } from '../../../base/index.ts';
 import { type ConsoleTarget, type KeyValue, rangeRequest } from '../../../console/index.ts';
-import { ask, sayError } from './sendRequest.ts';
+import { formatApiError, sendRequest } from './sendRequest.ts';
 
 export interface KeyHistory {
   /** Newest first. */
@@ -11,7 +11,7 @@ export interface KeyHistory {
 }
 
 /** @param before the versions already fetched @param count the maximum number of versions to add */
-export async function readHistory(
+export async function fetchKeyHistory(
   target: ConsoleTarget,
   endpoints: readonly string[],
   key: Bytes,
@@ -23,9 +23,9 @@ export async function readHistory(
     const last = versions.at(-1);
     if (last?.version === 1) return { versions, end: 'created' };
     const revision = last === undefined ? 0 : last.modRevision - 1;
-    const outcome = await ask(target, endpoints, { ...rangeRequest(key, ''), revision });
+    const outcome = await sendRequest(target, endpoints, { ...rangeRequest(key, ''), revision });
     if (!outcome.ok)
-      return { versions, end: outcome.error.code === 'compacted' ? 'compacted' : { failed: sayError(outcome.error) } };
+      return { versions, end: outcome.error.code === 'compacted' ? 'compacted' : { failed: formatApiError(outcome.error) } };
     const [kv] = outcome.response.kvs;
     if (kv === undefined) return { versions, end: 'created' };
     versions.push(kv);

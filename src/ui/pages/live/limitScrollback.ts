@@ -5,7 +5,7 @@ import { formatSize } from '../../components/format/formatSize.ts';
 const MAX_SCROLLBACK_CHARS = 2_000_000;
 
 /** The newest lines that fit in `maxChars`. A single line that exceeds it is truncated and followed by its size. */
-export function drawable(lines: readonly SessionLine[], maxChars = MAX_SCROLLBACK_CHARS): readonly SessionLine[] {
+export function limitScrollback(lines: readonly SessionLine[], maxChars = MAX_SCROLLBACK_CHARS): readonly SessionLine[] {
   let remaining = maxChars;
   let from = lines.length;
   while (from > 0 && remaining > 0) {

@@ -1,10 +1,10 @@
 /** A watch on a real cluster that resumes at its next revision after a lost connection, and records each gap. */
 import type { Bytes } from '../../../base/index.ts';
-import { type ConsoleTarget, type StreamEvent, watchOf } from '../../../console/index.ts';
-import { sayError } from './sendRequest.ts';
-import { readValue } from './formatValue.ts';
+import { type ConsoleTarget, defaultWatch, type StreamEvent } from '../../../console/index.ts';
+import { formatValue } from './formatValue.ts';
+import { formatApiError } from './sendRequest.ts';
 
-export interface SeenChange {
+export interface WatchChange {
   readonly is: 'change';
   readonly revision: number;
   readonly key: string;
@@ -13,7 +13,7 @@ export interface SeenChange {
 }
 
 /** A period without a connection. Times are in ms since 1970. */
-export interface Gap {
+export interface WatchGap {
   readonly is: 'gap';
   readonly from: number;
   /** Undefined while still disconnected. */
@@ -24,12 +24,12 @@ export interface Gap {
   readonly compacted: number;
 }
 
-export interface Watching {
+export interface WatchState {
   readonly state: 'opening' | 'open' | 'away' | 'over';
   /** The reason for the cancellation or the last disconnect, or ''. */
-  readonly why: string;
+  readonly reason: string;
   /** Newest last. */
-  readonly items: readonly (SeenChange | Gap)[];
+  readonly items: readonly (WatchChange | WatchGap)[];
 }
 
 /** Older items are dropped. */
@@ -38,14 +38,14 @@ const MAX_ITEMS = 500;
 const RECONNECT_DELAY = 1_000_000;
 
 /** @param clock returns ms since 1970 @returns a function that cancels the watch */
-export function beginWatch(
+export function startResumingWatch(
   target: ConsoleTarget,
   endpoints: readonly string[],
   range: { readonly key: Bytes; readonly rangeEnd: Bytes },
   clock: () => number,
-  onChange: (watching: Watching) => void,
+  onChange: (watching: WatchState) => void,
 ): () => void {
-  let watching: Watching = { state: 'opening', why: '', items: [] };
+  let watching: WatchState = { state: 'opening', reason: '', items: [] };
   /** The first revision not yet received. 0 starts at the next change. */
   let nextRevision = 0;
   /** Events up to this revision occurred while disconnected. */
@@ -53,24 +53,24 @@ export function beginWatch(
   let pending = { cancel() {} };
   let isEnded = false;
 
-  const update = (patch: Partial<Watching>) => {
+  const update = (patch: Partial<WatchState>) => {
     watching = { ...watching, ...patch };
     onChange(watching);
   };
   /** Updates the most recent gap. */
-  const updateGap = (patch: (gap: Gap) => Partial<Gap>) => {
+  const updateGap = (patch: (gap: WatchGap) => Partial<WatchGap>) => {
     const at = watching.items.findLastIndex((item) => item.is === 'gap');
     update({ items: watching.items.map((item, i) => (i === at && item.is === 'gap' ? { ...item, ...patch(item) } : item)) });
   };
 
   const open = () => {
     if (isEnded) return;
-    const request = watchOf(range.key, range.rangeEnd, nextRevision);
+    const request = defaultWatch(range.key, range.rangeEnd, nextRevision);
     pending = target.openStream({ endpoints, request, requireLeader: true, token: undefined, once: true }, onStreamEvent);
   };
 
   const onStreamEvent = (event: StreamEvent) => {
-    if (event.type === 'end') return onDisconnect(event.error === undefined ? '' : sayError(event.error));
+    if (event.type === 'end') return onDisconnect(event.error === undefined ? '' : formatApiError(event.error));
     if (event.response.type !== 'watch') return;
     const { created, canceled, cancelReason, compactRevision, header, events } = event.response;
     if (compactRevision > 0) {
@@ -81,7 +81,7 @@ export function beginWatch(
     }
     if (canceled) {
       pending.cancel();
-      return update({ state: 'over', why: cancelReason });
+      return update({ state: 'over', reason: cancelReason });
     }
     if (created) {
       if (nextRevision === 0) nextRevision = header.revision + 1;
@@ -92,11 +92,11 @@ export function beginWatch(
       update({ state: 'open' });
     }
     const changes = events.map(
-      ({ type, kv }): SeenChange => ({
+      ({ type, kv }): WatchChange => ({
         is: 'change',
         revision: kv.modRevision,
-        key: readValue(kv.key),
-        value: type === 'delete' ? undefined : readValue(kv.value),
+        key: formatValue(kv.key),
+        value: type === 'delete' ? undefined : formatValue(kv.value),
       }),
     );
     const missed = changes.filter(({ revision }) => revision <= missedTo).length;
@@ -109,8 +109,8 @@ export function beginWatch(
 
   const onDisconnect = (why: string) => {
     if (watching.state === 'open') {
-      const gap: Gap = { is: 'gap', from: clock(), to: undefined, missed: 0, compacted: 0 };
-      update({ state: 'away', why, items: [...watching.items, gap] });
+      const gap: WatchGap = { is: 'gap', from: clock(), to: undefined, missed: 0, compacted: 0 };
+      update({ state: 'away', reason: why, items: [...watching.items, gap] });
     }
     pending = target.sleep(RECONNECT_DELAY, open);
   };

@@ -6,7 +6,7 @@ import { type ApiError, type ConsoleTarget, describeApiError, type OutcomeOf, ty
 const REQUEST_TIMEOUT = 5_000_000;
 
 /** Tries each endpoint at most once. Retrying is up to the caller. */
-export function ask<R extends UnaryRequest>(
+export function sendRequest<R extends UnaryRequest>(
   target: ConsoleTarget,
   endpoints: readonly string[],
   request: R,
@@ -20,6 +20,6 @@ export function ask<R extends UnaryRequest>(
 }
 
 /** The error as etcdctl prints it, without the gRPC prefix `rpc error: code = … desc = `. */
-export function sayError(error: ApiError): string {
+export function formatApiError(error: ApiError): string {
   return utf8Decode(describeApiError(error).text).replace(/^rpc error: code = \w+ desc = /, '');
 }

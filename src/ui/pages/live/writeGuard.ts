@@ -4,33 +4,33 @@
  */
 import { utf8Encode } from '../../../base/index.ts';
 import { type ApiError, type ConsoleTarget, rangeRequest, type TargetCall, type UnaryRequest } from '../../../console/index.ts';
-import { ask } from './sendRequest.ts';
+import { sendRequest } from './sendRequest.ts';
 
 /** A request that deletes keys. */
-export type Removal = Extract<UnaryRequest, { readonly type: 'deleteRange' | 'leaseRevoke' }>;
+export type DeleteRequest = Extract<UnaryRequest, { readonly type: 'deleteRange' | 'leaseRevoke' }>;
 type RequestOrOp = UnaryRequest | { readonly type: 'empty' };
 type Count = { readonly ok: true; readonly count: number } | { readonly ok: false; readonly error: ApiError };
 
-export interface Rules {
+export interface WritePolicy {
   mayWrite(): boolean;
   /**
    * Resolves to true if the user confirms.
    * @param count the number of existing keys that may be deleted
    * @param withdrawn aborts if the request is cancelled
    */
-  confirm(count: number, deletions: readonly Removal[], withdrawn: AbortSignal): Promise<boolean>;
+  confirm(count: number, deletions: readonly DeleteRequest[], withdrawn: AbortSignal): Promise<boolean>;
   /** The error text for a write that is not allowed (`refused`) or a delete that the user declined (`kept`). */
-  say(reason: 'refused' | 'kept'): string;
+  errorText(reason: 'refused' | 'kept'): string;
 }
 
-export function guard(target: ConsoleTarget, rules: Rules): ConsoleTarget {
+export function withWriteGuard(target: ConsoleTarget, rules: WritePolicy): ConsoleTarget {
   const refuse = (reason: 'refused' | 'kept') =>
-    ({ ok: false, error: { code: 'foreign', grpc: 'PermissionDenied', text: utf8Encode(rules.say(reason)) } }) as const;
+    ({ ok: false, error: { code: 'foreign', grpc: 'PermissionDenied', text: utf8Encode(rules.errorText(reason)) } }) as const;
   return {
     ...target,
     request(call, onReply, onFailed) {
       const { request } = call;
-      if (isRead(request)) return target.request(call, onReply, onFailed);
+      if (isReadOnly(request)) return target.request(call, onReply, onFailed);
       if (!rules.mayWrite()) {
         onReply(refuse('refused'));
         return { id: undefined, cancel() {} };
@@ -70,11 +70,14 @@ async function countDeletedKeys(target: ConsoleTarget, call: TargetCall, request
   };
   switch (request.type) {
     case 'deleteRange': {
-      const found = await ask(authenticated, endpoints, { ...rangeRequest(request.key, request.rangeEnd), countOnly: true });
+      const found = await sendRequest(authenticated, endpoints, {
+        ...rangeRequest(request.key, request.rangeEnd),
+        countOnly: true,
+      });
       return found.ok ? { ok: true, count: found.response.count } : found;
     }
     case 'leaseRevoke': {
-      const found = await ask(authenticated, endpoints, { type: 'leaseTimeToLive', id: request.id, keys: true });
+      const found = await sendRequest(authenticated, endpoints, { type: 'leaseTimeToLive', id: request.id, keys: true });
       return found.ok ? { ok: true, count: found.response.keys.length } : found;
     }
     case 'txn': {
@@ -96,18 +99,18 @@ async function countDeletedKeys(target: ConsoleTarget, call: TargetCall, request
 }
 
 /** All deleting operations in the request, including those in nested transactions. */
-function deletionsIn(request: RequestOrOp): readonly Removal[] {
+function deletionsIn(request: RequestOrOp): readonly DeleteRequest[] {
   if (request.type === 'deleteRange' || request.type === 'leaseRevoke') return [request];
   return request.type === 'txn' ? [...request.success, ...request.failure].flatMap(deletionsIn) : [];
 }
 
 /** Whether the request deletes exactly one key, given by name. */
-function isSingleKey(deletion: Removal): boolean {
+function isSingleKey(deletion: DeleteRequest): boolean {
   return deletion.type === 'deleteRange' && deletion.rangeEnd === '';
 }
 
 /** Whether the request leaves the cluster unchanged. This is an allowlist: a new request type counts as a write. */
-export function isRead(request: UnaryRequest | { readonly type: 'empty' }): boolean {
+export function isReadOnly(request: UnaryRequest | { readonly type: 'empty' }): boolean {
   switch (request.type) {
     case 'range':
     case 'watchProgress':
@@ -132,7 +135,7 @@ export function isRead(request: UnaryRequest | { readonly type: 'empty' }): bool
     case 'downgrade':
       return request.action === 'validate';
     case 'txn':
-      return [...request.success, ...request.failure].every(isRead);
+      return [...request.success, ...request.failure].every(isReadOnly);
     default:
       return false;
   }

@@ -2,10 +2,10 @@
 import { utf8Encode } from '../../../base/index.ts';
 import type { FinishedCommand, Hint, SessionLine, SessionState } from '../../../console/index.ts';
 import type { KeptLine, KeptTab } from '../../../workers/index.ts';
-import { askedAt, type ConsoleTab, linesReadByCommands } from '../../core/stores/consoles.ts';
+import { type ConsoleTab, linesReadByCommands, memberAtLine } from '../../core/stores/consoles.ts';
 
 /** Limits for the lines of all consoles together. */
-export interface Room {
+export interface LineBudget {
   readonly lines: number;
   readonly characters: number;
   /** Maximum characters per line. */
@@ -13,14 +13,14 @@ export interface Room {
 }
 
 /** The run format's limit on calls per command (`src/runs/`). A command with more is a script, which cannot be resumed. */
-export const MOST_CALLS = 1_000;
+export const MAX_COMMAND_CALLS = 1_000;
 
 /**
  * @param until later lines are dropped, virtual µs
  * @param again the number of a command that will be resumed, and so prints its lines again
  * @param format formats a hint
  */
-export function keptLines(
+export function exportLines(
   tab: ConsoleTab,
   until: number,
   again: number | undefined,
@@ -36,7 +36,7 @@ export function keptLines(
       case 'echo': {
         if (read.has(line.number)) return { at, read: line.text };
         const end = line.text.trim() === '' ? undefined : ends.get(line.command);
-        const member = askedAt(tab, line.number);
+        const member = memberAtLine(tab, line.number);
         const typed = { at, typed: line.text, ...(member === tab.member ? {} : { member }) };
         return end === undefined || end.until > until ? { ...typed, exit: 0, calls: [] } : { ...typed, ...endOf(end) };
       }
@@ -56,13 +56,13 @@ export function keptLines(
 
 function endOf({ until, exit, calls }: FinishedCommand) {
   const how = exit.signal === undefined ? { exit: exit.code & 255 } : { exit: 0, signal: exit.signal };
-  return { until, ...how, calls: calls.slice(-MOST_CALLS) };
+  return { until, ...how, calls: calls.slice(-MAX_COMMAND_CALLS) };
 }
 
 type Scrollback = Pick<SessionState, 'lines' | 'nextLine' | 'finished' | 'nextCommand'> & Pick<ConsoleTab, 'asked'>;
 
 /** @param member the member that the console is connected to now */
-export function linesBack(kept: readonly KeptLine[], member: number): Scrollback {
+export function importLines(kept: readonly KeptLine[], member: number): Scrollback {
   const lines: SessionLine[] = [];
   const finished: FinishedCommand[] = [];
   const asked = [{ fromLine: 0, member }];
@@ -102,7 +102,7 @@ function revisionOf({ revision }: { readonly revision?: number | undefined }) {
 }
 
 /** Keeps the newest lines of all consoles that fit the budget, and truncates overlong lines. */
-export function newestLines(tabs: readonly KeptTab[], budget: Room): readonly KeptTab[] {
+export function newestLines(tabs: readonly KeptTab[], budget: LineBudget): readonly KeptTab[] {
   // Reversed, so that among lines with the same time the later one counts as newer.
   const all = tabs.flatMap(({ lines }) => lines).reverse();
   const kept = new Map<KeptLine, KeptLine>();

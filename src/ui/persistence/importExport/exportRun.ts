@@ -1,11 +1,11 @@
 /** Converts a run to the format of files and links, either up to the playhead or whole. */
-import { commandAt, type Hint, isAside } from '../../../console/index.ts';
-import { ENGLISH, sayHint, type Words } from '../../../i18n/index.ts';
-import type { KeptRun, KeptTab, Run } from '../../../workers/index.ts';
+import { commandAt, type Hint, isLogOrProgressLine } from '../../../console/index.ts';
+import { ENGLISH, formatHint, type Messages } from '../../../i18n/index.ts';
+import type { KeptTab, Run, SavedRun } from '../../../workers/index.ts';
 import type { ConsoleTab, Sessions } from '../../core/stores/consoles.ts';
-import { becameOf, isOpenHint, withBecame } from '../../core/stores/diagnoseHint.ts';
-import type { ShelvedRun } from '../../core/stores/serializedRun.ts';
-import { keptLines, MOST_CALLS, newestLines } from './consoleLines.ts';
+import { isOpenHint, settledIndexOf, withSettledIndex } from '../../core/stores/diagnoseHint.ts';
+import type { SerializedRun } from '../../core/stores/serializedRun.ts';
+import { exportLines, MAX_COMMAND_CALLS, newestLines } from './consoleLines.ts';
 
 /** Limits of the run format (`src/runs/`). */
 const MAX_TABS = 50;
@@ -18,7 +18,7 @@ const FILE_BUDGET = { lines: MAX_TABS * MAX_LINES, characters: 5_000_000, width:
  *
  * @param messages the language in which console hints are stored
  */
-export function momentOf(run: Run, sessions: Sessions | undefined, messages: Words = ENGLISH): KeptRun {
+export function exportToPlayhead(run: Run, sessions: Sessions | undefined, messages: Messages = ENGLISH): SavedRun {
   const { atLive } = run.state();
   // The frame at the playhead includes the events at that instant.
   const end = atLive ? run.live() : Math.min(run.live(), run.playhead() + 1);
@@ -26,17 +26,19 @@ export function momentOf(run: Run, sessions: Sessions | undefined, messages: Wor
 }
 
 /** The whole run, which opens at the current playhead. @param messages see {@link exportToPlayhead} */
-export function wholeOf(run: Run, sessions: Sessions | undefined, messages: Words = ENGLISH): KeptRun {
+export function exportWholeRun(run: Run, sessions: Sessions | undefined, messages: Messages = ENGLISH): SavedRun {
   return upTo(run.live(), run.playhead(), dataOf(run), sessions, hintsOf(run, messages));
 }
 
 /** Like {@link exportWholeRun}, for a run that is not running. */
-export function wholeOfShelved(shelved: ShelvedRun, messages: Words): KeptRun {
+export function exportSerializedRun(shelved: SerializedRun, messages: Messages): SavedRun {
   const { scenario, journal, undone, live, playhead, isPlaying, about, sessions } = shelved;
-  return upTo(live, playhead, { scenario, journal, undone, live, isPlaying, about }, sessions, (hint) => sayHint(messages, hint));
+  return upTo(live, playhead, { scenario, journal, undone, live, isPlaying, about }, sessions, (hint) =>
+    formatHint(messages, hint),
+  );
 }
 
-type RunData = Pick<ShelvedRun, 'scenario' | 'journal' | 'undone' | 'live' | 'isPlaying' | 'about'>;
+type RunData = Pick<SerializedRun, 'scenario' | 'journal' | 'undone' | 'live' | 'isPlaying' | 'about'>;
 
 function dataOf(run: Run): RunData {
   const { playing, about } = run.state();
@@ -44,13 +46,13 @@ function dataOf(run: Run): RunData {
 }
 
 /** Formats hints with the outcomes that the run knows by now. */
-function hintsOf(run: Run, messages: Words): (hint: Hint) => string {
+function hintsOf(run: Run, messages: Messages): (hint: Hint) => string {
   const frame = run.frame();
-  return (hint) => sayHint(messages, isOpenHint(hint) ? withBecame(hint, becameOf(frame, hint)) : hint);
+  return (hint) => formatHint(messages, isOpenHint(hint) ? withSettledIndex(hint, settledIndexOf(frame, hint)) : hint);
 }
 
 /** @param at the time at which it opens */
-function upTo(end: number, at: number, run: RunData, sessions: Sessions | undefined, say: (hint: Hint) => string): KeptRun {
+function upTo(end: number, at: number, run: RunData, sessions: Sessions | undefined, say: (hint: Hint) => string): SavedRun {
   const happened = run.journal.filter(({ at }) => at < end);
   const undone = (end >= run.live ? run.undone : []).map((action, i) => ({ at: end, order: happened.length + i, action }));
   const journal = [...happened, ...undone];
@@ -83,12 +85,12 @@ const LINES_IN_LINK = 20;
 const LINK_BUDGET = { lines: 12, characters: 1_000, width: 300 };
 
 /** Trims history and scrollback, so that the link fits a QR code that a whole classroom can scan. */
-export function shortened({ consoles, ...run }: KeptRun, budget = LINK_BUDGET): KeptRun {
+export function trimForLink({ consoles, ...run }: SavedRun, budget = LINK_BUDGET): SavedRun {
   const tabs = consoles.tabs.map((tab) => ({
     ...tab,
     history: tab.history.slice(-LINES_IN_LINK),
     // The client's own log lines are longer than all other output.
-    lines: tab.lines.filter((line) => !('err' in line && isAside(line.err))),
+    lines: tab.lines.filter((line) => !('err' in line && isLogOrProgressLine(line.err))),
   }));
   return { ...run, consoles: { ...consoles, tabs: newestLines(tabs, budget) } };
 }
@@ -107,12 +109,12 @@ function exportTab(tab: ConsoleTab, { end, until, calls: known, say }: Extent): 
   const { client, member, session } = tab;
   const inProgress = commandAt(session, end);
   const calls = inProgress?.calls.filter((call) => known.has(call)) ?? [];
-  const again = calls.length === 0 || calls.length > MOST_CALLS ? undefined : inProgress;
+  const again = calls.length === 0 || calls.length > MAX_COMMAND_CALLS ? undefined : inProgress;
   return {
     client,
     member,
     history: session.history.slice(-MAX_LINES),
-    lines: keptLines(tab, until, again?.command, say),
+    lines: exportLines(tab, until, again?.command, say),
     ...(again === undefined ? {} : { running: { line: again.line, calls } }),
   };
 }

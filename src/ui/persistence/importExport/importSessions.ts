@@ -1,17 +1,17 @@
 /** Rebuilds console sessions from a run file or link. */
 import { createSession } from '../../../console/index.ts';
-import type { KeptRun, KeptTab } from '../../../workers/index.ts';
+import type { KeptTab, SavedRun } from '../../../workers/index.ts';
 import type { ConsoleTab, Sessions } from '../../core/stores/consoles.ts';
-import { linesBack } from './consoleLines.ts';
+import { importLines } from './consoleLines.ts';
 
 /** Undefined: the run has no consoles. */
-export function sessionsOf({ tabs, front, isOpen = false }: KeptRun['consoles']): Sessions | undefined {
+export function importSessions({ tabs, front, isOpen = false }: SavedRun['consoles']): Sessions | undefined {
   const active = (tabs[front] ?? tabs[0])?.client;
   return active === undefined ? undefined : { tabs: tabs.map(tabOf), active, open: isOpen };
 }
 
 function tabOf({ client, member, history, lines, running }: KeptTab): ConsoleTab {
-  const { asked, ...scrollback } = linesBack(lines, member);
+  const { asked, ...scrollback } = importLines(lines, member);
   const session = { ...createSession([]), ...scrollback };
   return {
     client,

@@ -1,22 +1,22 @@
 /** Opens a dropped or chosen file, as a run or as a snapshot. */
-import type { House } from '../../core/appContext.tsx';
+import type { AppServices } from '../../core/appContext.tsx';
 
 /** The start of a JSON object in UTF-8 or UTF-16, with or without a BOM. */
 const RUN = /^(?:\xef\xbb\xbf|\xff\xfe|\xfe\xff)?[\s\0]*\{/;
 const HEAD_SIZE = 64;
 
 /** A run opens at once. Any other file goes to the snapshot restore dialog, which may reject it. */
-export async function takeFile(app: House, file: File): Promise<void> {
-  if (await isRun(file)) {
+export async function openUserFile(app: AppServices, file: File): Promise<void> {
+  if (await isRunFile(file)) {
     await import('./importRun.ts').then(
-      ({ openFile }) => openFile(app, file),
-      () => app.acts.missPart(),
+      ({ importRunFile }) => importRunFile(app, file),
+      () => app.actions.reportChunkError(),
     );
-  } else await app.restoring.getState().take(file);
+  } else await app.snapshotFile.getState().load(file);
 }
 
 /** Whether the file's name or first bytes suggest a run. It may still be invalid. */
-export async function isRun(file: File): Promise<boolean> {
+export async function isRunFile(file: File): Promise<boolean> {
   return file.name.endsWith('.json') || (await beginsAsRun(file));
 }
 

@@ -2,22 +2,22 @@
  * Result digests at a run's annotations and at its end are saved with it, so that a later release can warn if it replays the run
  * differently.
  */
-import { sendingWords } from '../../../i18n/index.ts';
-import type { KeptRun, Run } from '../../../workers/index.ts';
-import type { House } from '../../core/appContext.tsx';
+import { shareMessages } from '../../../i18n/index.ts';
+import type { Run, SavedRun } from '../../../workers/index.ts';
 import { formatClock } from '../../components/format/formatTime.ts';
+import type { AppServices } from '../../core/appContext.tsx';
 
-type Digest = KeptRun['digests'][number];
+type Digest = SavedRun['digests'][number];
 
 /** @param timeoutMs see {@link computeDigests} */
-export async function withMeaning(run: Pick<Run, 'meaningAt'>, saved: KeptRun, timeoutMs: number): Promise<KeptRun> {
-  return { ...saved, digests: await meaningsOf(run, saved, timeoutMs) };
+export async function addResultDigests(run: Pick<Run, 'meaningAt'>, saved: SavedRun, timeoutMs: number): Promise<SavedRun> {
+  return { ...saved, digests: await computeDigests(run, saved, timeoutMs) };
 }
 
 /** The digests at the annotations and the end, in time order. The end is computed first; those not done in time are omitted. */
-export async function meaningsOf(
+export async function computeDigests(
   run: Pick<Run, 'meaningAt'>,
-  { end, marks }: Pick<KeptRun, 'end' | 'marks'>,
+  { end, marks }: Pick<SavedRun, 'end' | 'marks'>,
   timeoutMs: number,
 ): Promise<readonly Digest[]> {
   const found: Digest[] = [];
@@ -40,7 +40,7 @@ export async function meaningsOf(
  *
  * @returns the time of the last match before the first mismatch, 0 if the first digest differs, undefined if none differs
  */
-export async function departsAfter(run: Pick<Run, 'meaningAt'>, digests: readonly Digest[]): Promise<number | undefined> {
+export async function lastMatchingTime(run: Pick<Run, 'meaningAt'>, digests: readonly Digest[]): Promise<number | undefined> {
   let same = 0;
   for (const { at, digest } of digests) {
     const now = await run.meaningAt(at);
@@ -57,12 +57,12 @@ function versionOf(digest: string): string {
 }
 
 /** Compares the digests in the background once the run has replayed, and shows a toast if they differ. */
-export async function compareMeaning({ runs, toasts }: House, run: Run, digests: readonly Digest[]): Promise<void> {
+export async function warnIfReplayDiffers({ runs, toasts }: AppServices, run: Run, digests: readonly Digest[]): Promise<void> {
   if (digests.length === 0) return;
   await run.whenIdle();
   // A disposed run needs no warning, and a failed run has shown its own error.
-  const time = await departsAfter(run, digests).catch(() => undefined);
+  const time = await lastMatchingTime(run, digests).catch(() => undefined);
   if (time === undefined || runs.getState().run !== run) return;
   const clock = time === 0 ? '' : formatClock(time);
-  toasts.getState().show({ say: (messages) => sendingWords(messages).departs(clock), undo: undefined, tone: 'done' });
+  toasts.getState().show({ text: (messages) => shareMessages(messages).departs(clock), undo: undefined, tone: 'done' });
 }

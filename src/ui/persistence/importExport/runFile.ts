@@ -1,10 +1,10 @@
 /** The content and the name of an exported run file. */
 import type { Bytes, Result } from '../../../base/index.ts';
-import { type KeptRun, loadRunFormat, type RunRefusal } from '../../../workers/index.ts';
+import { loadRunFormat, type RunReadError, type SavedRun } from '../../../workers/index.ts';
 import { formatClock } from '../../components/format/formatTime.ts';
 
 /** Rejects if the format's chunk fails to load. @returns the bytes, or the error that opening the file would give */
-export async function contentOf(run: KeptRun): Promise<Result<Bytes, RunRefusal>> {
+export async function encodeRunFile(run: SavedRun): Promise<Result<Bytes, RunReadError>> {
   const { toRunFile } = await loadRunFormat();
   // The schema is served beside the page. An editor that cannot reach it only loses completion.
   return toRunFile(run, new URL('run-1.schema.json', document.baseURI).href);
@@ -18,7 +18,7 @@ export function fileNameOf({
   title,
   scenario,
   end,
-}: Pick<KeptRun, 'title' | 'end'> & { readonly scenario: { readonly members: number } }): string {
+}: Pick<SavedRun, 'title' | 'end'> & { readonly scenario: { readonly members: number } }): string {
   // Remove what some file system rejects or treats specially: separators, wildcards, invisible characters, a leading dot.
   const cleaned = title.replace(/[\\/:*?"<>|\p{C}\s]+/gu, ' ').replace(/^[ .]+/, '');
   const name = [...cleaned]

@@ -3,22 +3,22 @@
 type PageLocation = Pick<Location, 'origin' | 'pathname' | 'hostname'>;
 
 /** @param address from `encodeRunLink` @param published the page's public URL, used instead of a localhost URL */
-export function linkTo({ origin, pathname, hostname }: PageLocation, address: string, published: string | undefined): string {
+export function runLinkUrl({ origin, pathname, hostname }: PageLocation, address: string, published: string | undefined): string {
   const here = `${origin === 'null' ? 'file://' : origin}${pathname}`;
-  return `${isLocal(hostname) ? (published ?? here) : here}#run=${address}`;
+  return `${isLocalHost(hostname) ? (published ?? here) : here}#run=${address}`;
 }
 
 /** The page's public URL, which `vite.config.ts` writes into the document. Undefined: the build has none. */
-export function publishedAt(page: Pick<Document, 'querySelector'>): string | undefined {
+export function canonicalUrl(page: Pick<Document, 'querySelector'>): string | undefined {
   return page.querySelector<HTMLLinkElement>('link[rel="canonical"]')?.href;
 }
 
 /** The value of `#run=`, if the hash has one. */
-export function runIn(hash: string): string | undefined {
+export function runParamOf(hash: string): string | undefined {
   return /^#run=(.*)$/s.exec(hash)?.[1];
 }
 
 /** Whether the host name is unreachable from other machines. */
-export function isLocal(hostname: string): boolean {
+export function isLocalHost(hostname: string): boolean {
   return ['', '[::1]', '[::]', '0.0.0.0'].includes(hostname) || /(^|\.)localhost$/.test(hostname) || /^127\./.test(hostname);
 }

@@ -1,44 +1,44 @@
 /** The console's bottom row: the prompt sign, the input and the buttons beside it. */
-import { useWords } from '../../core/appContext.tsx';
-import { PHONE, useDesk, useMedia, useRun, useRunState } from '../../core/hooks.ts';
+import { useMessages } from '../../core/appContext.tsx';
+import { PHONE, useMedia, usePageState, useRun, useRunState } from '../../core/hooks.ts';
 import { type ConsoleStore, type ConsoleTab, unreadError } from '../../core/stores/consoles.ts';
+import type { CompletionList } from './Completions.tsx';
+import styles from './ConsolePane.module.css';
 import { InputLine } from './InputLine.tsx';
 import { LineButtons } from './LineButtons.tsx';
-import type { Offer } from './Completions.tsx';
-import styles from './ConsolePane.module.css';
 import { placeholderOf } from './placeholder.ts';
-import type { Standing } from './RoleGlyph.tsx';
-import { useRemoved } from './useRemovedEndpoint.ts';
+import type { MemberSummary } from './RoleGlyph.tsx';
 import { addressesOf } from './useMemberSummaries.ts';
+import { useRemovedEndpoint } from './useRemovedEndpoint.ts';
 
 interface CommandLineProps {
   readonly inputRef: React.RefObject<HTMLInputElement | null>;
   readonly store: ConsoleStore;
   readonly tab: ConsoleTab;
   readonly open: boolean;
-  readonly standings: readonly Standing[];
+  readonly standings: readonly MemberSummary[];
   /** Name of the session's member. */
   readonly name: string;
   /** DOM id of the lines entered so far of a multi-line command. */
   readonly begunId: string;
-  readonly onOffer: (offer: Offer | undefined) => void;
+  readonly onOffer: (offer: CompletionList | undefined) => void;
 }
 
 export function CommandLine({ inputRef, store, tab, open, standings, name, begunId, onOffer }: CommandLineProps) {
-  const words = useWords();
+  const messages = useMessages();
   const run = useRun();
   const phone = useMedia(PHONE);
   const atLive = useRunState((state) => state.atLive);
-  const removed = useRemoved(tab.member);
-  const followedKey = useDesk((state) => state.followedKey);
+  const removed = useRemovedEndpoint(tab.member);
+  const followedKey = usePageState((state) => state.followedKey);
   const isPaused = useRunState((state) => !state.playing);
   const busy = atLive && tab.session.running !== undefined;
 
   const placeholder = (): string => {
-    if (removed !== undefined && atLive && !busy) return phone ? words.console.removedShort : words.console.removed(name);
+    if (removed !== undefined && atLive && !busy) return phone ? messages.console.removedShort : messages.console.removed(name);
     const error = open || busy || !atLive ? undefined : unreadError(tab);
     const time = !atLive ? 'past' : isPaused ? 'stands' : 'live';
-    return error ?? placeholderOf(words, tab, time, followedKey, phone ? (open ? 'sheet' : 'line') : 'desk');
+    return error ?? placeholderOf(messages, tab, time, followedKey, phone ? (open ? 'sheet' : 'line') : 'desk');
   };
 
   return (
@@ -51,7 +51,7 @@ export function CommandLine({ inputRef, store, tab, open, standings, name, begun
         inputRef={inputRef}
         tab={tab}
         shell={store.getState().shell(tab.client)}
-        label={words.console.input(name)}
+        label={messages.console.input(name)}
         above={open && tab.begun !== '' ? begunId : undefined}
         placeholder={placeholder()}
         onOpen={() => store.getState().setOpen(true)}

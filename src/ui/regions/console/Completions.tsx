@@ -1,18 +1,18 @@
 /** Applies Tab completions to the input, and lists the candidates when several match. */
 import { type Completion, commonPrefix } from '../../../console/index.ts';
-import { useWords } from '../../core/appContext.tsx';
-import type { Line } from './lineEditing.ts';
+import { useMessages } from '../../core/appContext.tsx';
 import styles from './Completions.module.css';
+import type { EditableLine } from './lineEditing.ts';
 
 /** Completion candidates, valid while the input of session `client` is still `text`. */
-export interface Offer {
+export interface CompletionList {
   readonly client: number;
   readonly text: string;
   readonly completion: Completion;
 }
 
 /** Inserts the candidates' common prefix. A single candidate is inserted whole, followed by a space. */
-export function applyCompletion(line: Line, { from, to, candidates }: Completion): Line {
+export function applyCompletion(line: EditableLine, { from, to, candidates }: Completion): EditableLine {
   const prefix = commonPrefix(candidates);
   if (candidates.length !== 1 && prefix.length <= to - from) return line;
   const rest = line.text.slice(to);
@@ -30,17 +30,17 @@ interface CompletionsProps {
 }
 
 /** A live region for screen readers. Candidates can be clicked; keyboard users continue typing. */
-export function Offers({ completion: { candidates, called }, max, onPick }: CompletionsProps) {
-  const words = useWords().console;
+export function Completions({ completion: { candidates, labels }, max, onPick }: CompletionsProps) {
+  const messages = useMessages().console;
   return (
-    <div className={styles.offers} role="status" aria-label={words.offers(candidates.length)}>
+    <div className={styles.offers} role="status" aria-label={messages.offers(candidates.length)}>
       {candidates.slice(0, max).map((candidate) => (
         <button key={candidate} type="button" tabIndex={-1} className={styles.offer} onClick={() => onPick(candidate)}>
           {candidate}
-          {called?.has(candidate) === true && <span className={styles.alias}> {called.get(candidate)}</span>}
+          {labels?.has(candidate) === true && <span className={styles.alias}> {labels.get(candidate)}</span>}
         </button>
       ))}
-      {candidates.length > max && <span className={styles.more}>{words.more(candidates.length - max)}</span>}
+      {candidates.length > max && <span className={styles.more}>{messages.more(candidates.length - max)}</span>}
     </div>
   );
 }

@@ -1,25 +1,25 @@
 /** The etcdctl console below the stage: session tabs, the input line and a collapsible scrollback. */
 import { type KeyboardEvent, useCallback, useEffect, useId, useRef, useState } from 'react';
-import { useWords } from '../../core/appContext.tsx';
-import { Edge } from '../../components/ResizeHandle.tsx';
-import { PHONE, useFrame, useMedia, useRun, useRunState, useVerbs } from '../../core/hooks.ts';
+import { ResizeHandle } from '../../components/ResizeHandle.tsx';
+import { useMessages } from '../../core/appContext.tsx';
+import { PHONE, useFrame, useMedia, useRun, useRunState, useStageTool } from '../../core/hooks.ts';
 import { AccessoryKeys } from './AccessoryKeys.tsx';
-import { Asked } from './EndpointStatus.tsx';
-import { Bar } from './ConsoleToolbar.tsx';
 import { CommandLine } from './CommandLine.tsx';
-import { isInterrupt } from './InputLine.tsx';
-import { Lines } from './Scrollback.tsx';
-import { applyCompletion, type Offer, Offers } from './Completions.tsx';
+import { applyCompletion, type CompletionList, Completions } from './Completions.tsx';
 import styles from './ConsolePane.module.css';
-import { Slow } from './SlowPlaybackNotice.tsx';
+import { ConsoleToolbar } from './ConsoleToolbar.tsx';
+import { EndpointStatus } from './EndpointStatus.tsx';
+import { isInterrupt } from './InputLine.tsx';
+import { Scrollback } from './Scrollback.tsx';
+import { SlowPlaybackNotice } from './SlowPlaybackNotice.tsx';
 import { useConsoles } from './useConsoles.ts';
+import { useMemberSummaries } from './useMemberSummaries.ts';
 import { usePromptHandle } from './usePromptHandle.ts';
 import { useSheetHeight } from './useSheetHeight.ts';
 import { useSlashKey } from './useSlashKey.ts';
-import { useStandings } from './useMemberSummaries.ts';
 
-export function Prompt() {
-  const words = useWords().console;
+export function ConsolePane() {
+  const messages = useMessages().console;
   const run = useRun();
   const { store, consoles } = useConsoles();
   const { tabs, active, open } = consoles;
@@ -27,10 +27,10 @@ export function Prompt() {
   const phone = useMedia(PHONE);
   const atLive = useRunState((state) => state.atLive);
   const until = useFrame((frame) => (run.state().atLive ? Number.POSITIVE_INFINITY : frame.time));
-  const standings = useStandings();
+  const standings = useMemberSummaries();
   const input = useRef<HTMLInputElement>(null);
   const root = useRef<HTMLElement>(null);
-  const [offer, setOffer] = useState<Offer | undefined>(undefined);
+  const [offer, setOffer] = useState<CompletionList | undefined>(undefined);
   const id = useId();
 
   usePromptHandle(store, input);
@@ -43,7 +43,7 @@ export function Prompt() {
   }, [store]);
 
   // The Cut and Split tools need the whole stage, so they collapse the console.
-  const mode = useVerbs((verbs) => verbs.mode);
+  const mode = useStageTool((verbs) => verbs.mode);
   useEffect(() => {
     if (mode !== 'none') collapse();
   }, [mode, collapse]);
@@ -56,7 +56,7 @@ export function Prompt() {
   // Completions expire when the input changes.
   const currentOffer = offer?.client === tab.client && offer.text === tab.session.input ? offer : undefined;
 
-  const pick = ({ text, completion }: Offer, candidate: string): void => {
+  const pick = ({ text, completion }: CompletionList, candidate: string): void => {
     const line = applyCompletion({ text, from: completion.to, to: completion.to }, { ...completion, candidates: [candidate] });
     shell?.edit(line.text);
     input.current?.focus();
@@ -84,15 +84,15 @@ export function Prompt() {
     <section
       ref={root}
       className={styles.console}
-      aria-label={words.sessions}
+      aria-label={messages.sessions}
       data-region="prompt"
       data-open={open || undefined}
       data-busy={(atLive && tab.session.running !== undefined) || undefined}
       data-past={!atLive || undefined}
       onKeyDown={onKeyDown}
     >
-      {open && !phone && <Edge region="console" side="top" />}
-      <Bar
+      {open && !phone && <ResizeHandle region="console" side="top" />}
+      <ConsoleToolbar
         store={store}
         tabs={tabs}
         active={tab.client}
@@ -103,20 +103,20 @@ export function Prompt() {
         onCollapse={collapse}
       />
       <div className={styles.panel} role="tabpanel" id={id} aria-labelledby={`${id}-${tab.client}`}>
-        {phone && open && <Asked standing={standing} member={tab.member} />}
+        {phone && open && <EndpointStatus standing={standing} member={tab.member} />}
         {open && (
-          <Lines
+          <Scrollback
             key={tab.client}
             tab={tab}
             names={standings.map((each) => each.name)}
             until={until}
             begunId={begunId}
-            label={words.output(name)}
+            label={messages.output(name)}
           />
         )}
-        {open && <Slow session={tab.session} />}
+        {open && <SlowPlaybackNotice session={tab.session} />}
         {currentOffer !== undefined && (
-          <Offers
+          <Completions
             completion={currentOffer.completion}
             max={phone ? 10 : 24}
             onPick={(candidate) => pick(currentOffer, candidate)}

@@ -1,12 +1,13 @@
 /** The console's toolbar: session tabs, the pending request, the Go code button and the collapse button. */
-import { useHouse, useWords } from '../../core/appContext.tsx';
-import { PHONE, useMedia } from '../../core/hooks.ts';
+
 import { Icon } from '../../components/Icon.tsx';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { PHONE, useMedia } from '../../core/hooks.ts';
 import type { ConsoleStore, ConsoleTab } from '../../core/stores/consoles.ts';
 import styles from './ConsolePane.module.css';
-import type { Standing } from './RoleGlyph.tsx';
-import { Tabs } from './SessionTabs.tsx';
-import { WaitingCall } from './PendingRequest.tsx';
+import { PendingRequest } from './PendingRequest.tsx';
+import type { MemberSummary } from './RoleGlyph.tsx';
+import { SessionTabs } from './SessionTabs.tsx';
 
 interface ConsoleToolbarProps {
   readonly store: ConsoleStore;
@@ -14,44 +15,44 @@ interface ConsoleToolbarProps {
   /** Client id of the active session. */
   readonly active: number;
   readonly open: boolean;
-  readonly standings: readonly Standing[];
+  readonly standings: readonly MemberSummary[];
   /** DOM id of the tab panel. */
   readonly panel: string;
   readonly onPick: () => void;
   readonly onCollapse: () => void;
 }
 
-export function Bar({ store, tabs, active, open, standings, panel, onPick, onCollapse }: ConsoleToolbarProps) {
-  const words = useWords().console;
-  const { arrivals } = useHouse();
+export function ConsoleToolbar({ store, tabs, active, open, standings, panel, onPick, onCollapse }: ConsoleToolbarProps) {
+  const messages = useMessages().console;
+  const { overlay } = useApp();
   const phone = useMedia(PHONE);
   return (
     <div className={styles.bar}>
-      <Tabs store={store} tabs={tabs} active={active} standings={standings} panel={panel} onPick={onPick} />
+      <SessionTabs store={store} tabs={tabs} active={active} standings={standings} panel={panel} onPick={onPick} />
       <div className={styles.right}>
-        <WaitingCall client={active} />
+        <PendingRequest client={active} />
         {open && !phone && (
           <button
             type="button"
             className={styles.go}
             data-action="go"
-            title={words.goTitle}
-            aria-label={words.goTitle}
-            onClick={() => arrivals.getState().open('go')}
+            title={messages.goTitle}
+            aria-label={messages.goTitle}
+            onClick={() => overlay.getState().open('go')}
           >
-            {words.go}
+            {messages.go}
           </button>
         )}
         {phone && open ? (
           <button type="button" className={styles.done} onClick={onCollapse}>
-            {words.done}
+            {messages.done}
           </button>
         ) : (
           <button
             type="button"
             className={styles.icon}
             data-turn={!open || undefined}
-            aria-label={open ? words.fold : words.open}
+            aria-label={open ? messages.fold : messages.open}
             aria-expanded={open}
             onClick={() => (open ? onCollapse() : store.getState().setOpen(true))}
           >

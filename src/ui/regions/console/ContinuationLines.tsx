@@ -9,7 +9,7 @@ interface ContinuationLinesProps {
   readonly prompt: string;
 }
 
-export function Begun({ id, begun, prompt }: ContinuationLinesProps) {
+export function ContinuationLines({ id, begun, prompt }: ContinuationLinesProps) {
   return (
     <div id={id}>
       {begun

@@ -1,27 +1,27 @@
 /** The menu that selects the member to which a console session sends its requests. */
 import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react';
-import { useWords } from '../../core/appContext.tsx';
-import { useDismiss } from '../../components/useDismiss.ts';
 import { Icon } from '../../components/Icon.tsx';
-import { useListPlace } from '../../components/popupPosition.ts';
+import { useDropdownPosition } from '../../components/popupPosition.ts';
+import { useDismiss } from '../../components/useDismiss.ts';
+import { useMessages } from '../../core/appContext.tsx';
 import styles from './EndpointMenu.module.css';
-import { RoleGlyph, roleName, type Standing } from './RoleGlyph.tsx';
+import { type MemberSummary, RoleGlyph, roleName } from './RoleGlyph.tsx';
 
 interface EndpointMenuProps {
-  readonly standings: readonly Standing[];
+  readonly standings: readonly MemberSummary[];
   /** Ordinal. */
   readonly member: number;
   readonly onChoose: (member: number) => void;
 }
 
 export function EndpointMenu({ standings, member, onChoose }: EndpointMenuProps) {
-  const words = useWords();
+  const messages = useMessages();
   const [open, setOpen] = useState(false);
   const container = useRef<HTMLDivElement>(null);
   const opener = useRef<HTMLButtonElement>(null);
   const list = useRef<HTMLDivElement>(null);
   const id = useId();
-  useListPlace(list, opener, open, false);
+  useDropdownPosition(list, opener, open, false);
 
   useEffect(() => {
     if (!open) return;
@@ -50,7 +50,7 @@ export function EndpointMenu({ standings, member, onChoose }: EndpointMenuProps)
         ref={opener}
         type="button"
         className={styles.opener}
-        aria-label={words.console.endpoint(standings[member - 1]?.name ?? '')}
+        aria-label={messages.console.endpoint(standings[member - 1]?.name ?? '')}
         aria-haspopup="menu"
         aria-expanded={open}
         aria-controls={open ? id : undefined}
@@ -65,7 +65,7 @@ export function EndpointMenu({ standings, member, onChoose }: EndpointMenuProps)
           id={id}
           role="menu"
           tabIndex={-1}
-          aria-label={words.console.endpoints}
+          aria-label={messages.console.endpoints}
           onKeyDown={onKeyDown}
         >
           {standings.map((status, at) => (
@@ -84,7 +84,7 @@ export function EndpointMenu({ standings, member, onChoose }: EndpointMenuProps)
             >
               <RoleGlyph standing={status} />
               <b>{status.name}</b>
-              <span className={styles.role}>{roleName(words, status)}</span>
+              <span className={styles.role}>{roleName(messages, status)}</span>
               <span className={styles.check}>{at + 1 === member && <Icon name="check" />}</span>
             </button>
           ))}

@@ -1,30 +1,30 @@
 /** A dialog that shows the console's last request as a Go program for etcd's client library. */
 import { useEffect, useRef, useState } from 'react';
 import { goProgram } from '../../../console/index.ts';
-import { goCodeWords } from '../../../i18n/index.ts';
+import { goCodeMessages } from '../../../i18n/index.ts';
 import { CopyButton } from '../../components/CopyButton.tsx';
-import { useHouse, useWords } from '../../core/appContext.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
-import { DialogHead } from '../../components/DialogHeader.tsx';
+import { DialogHeader } from '../../components/DialogHeader.tsx';
+import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useRun } from '../../core/hooks.ts';
 import styles from './GoCodeDialog.module.css';
-import { lastAsked } from './lastRequest.ts';
+import { lastRequest } from './lastRequest.ts';
 
 const SETUP_COMMAND = 'go mod init example && go get go.etcd.io/etcd/client/v3';
 
-export function GoDialog() {
-  const words = goCodeWords(useWords());
-  const { arrivals, sessions } = useHouse();
+export function GoCodeDialog() {
+  const messages = goCodeMessages(useMessages());
+  const { overlay, sessions } = useApp();
   const run = useRun();
   // Captured once, because playback may continue behind the dialog.
-  const [call] = useState(() => lastAsked(run, sessions(run)?.active));
+  const [call] = useState(() => lastRequest(run, sessions(run)?.active));
   const program = call && goProgram(call.request);
-  const close = () => arrivals.getState().open(undefined);
+  const close = () => overlay.getState().open(undefined);
   return (
     <Dialog labelledBy="go-title" size="page" onClose={close}>
-      <DialogHead id="go-title" title={words.title} close={words.close} onClose={close} />
+      <DialogHeader id="go-title" title={messages.title} close={messages.close} onClose={close} />
       <p className={styles.lead}>
-        {call === undefined ? words.nothing : (program === undefined ? words.noProgram : words.lead)(call.text)}
+        {call === undefined ? messages.nothing : (program === undefined ? messages.noProgram : messages.lead)(call.text)}
       </p>
       {program !== undefined && <Program text={program} />}
     </Dialog>
@@ -32,7 +32,7 @@ export function GoDialog() {
 }
 
 function Program({ text }: { readonly text: string }) {
-  const words = goCodeWords(useWords());
+  const messages = goCodeMessages(useMessages());
   const field = useRef<HTMLTextAreaElement>(null);
   const first = useRef<HTMLButtonElement>(null);
   useEffect(() => {
@@ -45,7 +45,7 @@ function Program({ text }: { readonly text: string }) {
       <textarea
         ref={field}
         className={styles.code}
-        aria-label={words.code}
+        aria-label={messages.code}
         readOnly
         spellCheck={false}
         wrap="off"
@@ -53,9 +53,9 @@ function Program({ text }: { readonly text: string }) {
         value={text.trimEnd()}
       />
       <div className={styles.foot}>
-        <CopyButton ref={first} field={field} words={words} />
+        <CopyButton ref={first} field={field} labels={messages} />
         <p>
-          {words.start} <code>{SETUP_COMMAND}</code>
+          {messages.start} <code>{SETUP_COMMAND}</code>
         </p>
       </div>
     </>

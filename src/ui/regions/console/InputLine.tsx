@@ -2,25 +2,25 @@
 import { type ClipboardEvent, type KeyboardEvent, useEffect, useLayoutEffect, useRef } from 'react';
 import {
   type Completion,
+  type CompletionData,
   complete,
-  inOneLine,
-  type Known,
-  type TypingShell,
+  encodeNewlines,
+  type MultilineShell,
   wantsInput,
   wantsSecret,
 } from '../../../console/index.ts';
 import type { ConsoleTab } from '../../core/stores/consoles.ts';
-import { editByControl, type Found, findEarlier, insert, type Line, lineOf } from './lineEditing.ts';
-import { applyCompletion, type Offer } from './Completions.tsx';
+import { applyCompletion, type CompletionList } from './Completions.tsx';
 import styles from './ConsolePane.module.css';
+import { type EditableLine, editByControl, type HistoryMatch, insert, lineOf, searchHistory } from './lineEditing.ts';
 
 export function InputLine(props: InputLineProps) {
   const { inputRef, tab, shell, label, above, placeholder, onOpen, onOffer, known, namesOf } = props;
   const { session, client, begun } = tab;
   const isTabbing = useTabbing();
   /** The caret or selection to restore once React has rendered the text. */
-  const caret = useRef<Pick<Line, 'from' | 'to'> | undefined>(undefined);
-  const found = useRef<Found | undefined>(undefined);
+  const caret = useRef<Pick<EditableLine, 'from' | 'to'> | undefined>(undefined);
+  const found = useRef<HistoryMatch | undefined>(undefined);
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: runs after each change of the text
   useLayoutEffect(() => {
@@ -31,26 +31,26 @@ export function InputLine(props: InputLineProps) {
     caret.current = undefined;
   }, [session.input]);
 
-  const write = (line: Line) => {
+  const write = (line: EditableLine) => {
     caret.current = line;
     shell?.edit(line.text);
     inputRef.current?.setSelectionRange(line.from, line.to);
   };
 
-  const acceptCompletion = (line: Line, completion: Completion): void => {
+  const acceptCompletion = (line: EditableLine, completion: Completion): void => {
     const next = applyCompletion(line, completion);
     if (next !== line) write(next);
     onOffer(completion.candidates.length > 1 ? { client, text: next.text, completion: { ...completion, to: next.to } } : undefined);
   };
 
-  const completeLine = (line: Line, names: Known): Completion => {
+  const completeLine = (line: EditableLine, names: CompletionData): Completion => {
     // After a trailing backslash, the line continues those above it.
     const above = begun.endsWith('\\\n') ? begun : '';
     const { from, to, ...completion } = complete(above + line.text, above.length + line.to, names);
     return { ...completion, from: from - above.length, to: to - above.length };
   };
 
-  const completeAtCaret = (line: Line): void => {
+  const completeAtCaret = (line: EditableLine): void => {
     const completion = completeLine(line, known);
     if (completion.wanted === undefined || completion.candidates.length > 0) {
       acceptCompletion(line, completion);
@@ -67,11 +67,11 @@ export function InputLine(props: InputLineProps) {
   };
 
   const search = (): void => {
-    const next = wantsInput(session) ? undefined : findEarlier(session.history, session.input, found.current);
+    const next = wantsInput(session) ? undefined : searchHistory(session.history, session.input, found.current);
     if (next === undefined) return;
     found.current = next;
     // After an empty search the match is selected, so that typing replaces it with a new search term.
-    write({ text: next.text, from: next.wanted === '' ? 0 : next.text.length, to: next.text.length });
+    write({ text: next.text, from: next.query === '' ? 0 : next.text.length, to: next.text.length });
   };
 
   const onKeyDown = (event: KeyboardEvent<HTMLInputElement>) => {
@@ -120,7 +120,7 @@ export function InputLine(props: InputLineProps) {
       ref={inputRef}
       className={styles.input}
       type={wantsSecret(session) ? 'password' : 'text'}
-      value={inOneLine(session.input)}
+      value={encodeNewlines(session.input)}
       aria-label={label}
       aria-describedby={above}
       placeholder={placeholder}
@@ -163,7 +163,7 @@ function useTabbing(): () => boolean {
 interface InputLineProps {
   readonly inputRef: React.RefObject<HTMLInputElement | null>;
   readonly tab: Pick<ConsoleTab, 'client' | 'session' | 'begun'>;
-  readonly shell: TypingShell | undefined;
+  readonly shell: MultilineShell | undefined;
   readonly label: string;
   /** DOM id of the earlier lines of a multi-line command. */
   readonly above: string | undefined;
@@ -171,11 +171,11 @@ interface InputLineProps {
   /** Called when the user is about to type. */
   readonly onOpen: () => void;
   /** Called with the candidates of an ambiguous completion, or with undefined to hide them. */
-  readonly onOffer: (offer: Offer | undefined) => void;
+  readonly onOffer: (offer: CompletionList | undefined) => void;
   /** Completion data that needs no lookup: the members' addresses. */
-  readonly known: Known;
+  readonly known: CompletionData;
   /** Looks up completion data at the session's member, with the keys that start with `prefix`. */
-  readonly namesOf: (prefix: string) => Promise<Omit<Known, 'endpoints' | 'peerUrls'>>;
+  readonly namesOf: (prefix: string) => Promise<Omit<CompletionData, 'endpoints' | 'peerUrls'>>;
 }
 
 /** Whether this is Ctrl-C with no text selected to copy. */

@@ -1,6 +1,6 @@
 /** Buttons beside the console's input: on-screen Ctrl-C and Ctrl-D, back to live, and a switch away from a removed member. */
 import { wantsInput } from '../../../console/index.ts';
-import { useHouse, useWords } from '../../core/appContext.tsx';
+import { useApp, useMessages } from '../../core/appContext.tsx';
 import type { ConsoleStore, ConsoleTab } from '../../core/stores/consoles.ts';
 import styles from './ConsolePane.module.css';
 
@@ -16,8 +16,8 @@ interface LineButtonsProps {
 }
 
 export function LineButtons({ tab, store, open, atLive, instead, onDone }: LineButtonsProps) {
-  const words = useWords().console;
-  const { runs } = useHouse();
+  const messages = useMessages().console;
+  const { runs } = useApp();
   const shell = store.getState().shell(tab.client);
   const button = (text: string, act: () => void, label?: string) => (
     <button
@@ -35,21 +35,22 @@ export function LineButtons({ tab, store, open, atLive, instead, onDone }: LineB
   if (!atLive)
     return (
       <button type="button" className={styles.small} onClick={() => runs.getState().run.backToLive()}>
-        {words.backToLive}
+        {messages.backToLive}
       </button>
     );
-  if (tab.begun !== '') return button(words.stop, () => shell?.interrupt(), words.dropLabel);
+  if (tab.begun !== '') return button(messages.stop, () => shell?.interrupt(), messages.dropLabel);
   if (tab.session.running !== undefined)
     return (
       <>
-        {wantsInput(tab.session) && button(words.endInput, () => shell?.endOfInput(), words.endInputLabel)}
-        {button(words.stop, () => shell?.interrupt(), words.stopLabel)}
+        {wantsInput(tab.session) && button(messages.endInput, () => shell?.endOfInput(), messages.endInputLabel)}
+        {button(messages.stop, () => shell?.interrupt(), messages.stopLabel)}
       </>
     );
-  if (instead !== undefined) return button(words.askInstead(instead.name), () => store.getState().ask(tab.client, instead.member));
+  if (instead !== undefined)
+    return button(messages.askInstead(instead.name), () => store.getState().setMember(tab.client, instead.member));
   return open ? undefined : (
     <span className={styles.keyHint} aria-hidden="true">
-      <kbd>/</kbd> {words.toType}
+      <kbd>/</kbd> {messages.toType}
     </span>
   );
 }

@@ -2,12 +2,12 @@
  * The oldest pending request, with its progress towards a quorum and its elapsed virtual time. The clock is updated outside React.
  */
 import { useRef } from 'react';
-import { callWords, countedDisks, type Frame, isDoomed, replacedBy } from '../../../view/index.ts';
-import { useHouse, useWords } from '../../core/appContext.tsx';
+import { countedDisks, type Frame, formatCallFrame, isDoomed, replacedBy } from '../../../view/index.ts';
+import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useFrame, usePainter } from '../../core/hooks.ts';
 import { writeText } from '../../core/rendering/domWrites.ts';
-import { Dots } from '../log/icons.tsx';
-import { same } from '../log/deepEqual.ts';
+import { deepEqual } from '../log/deepEqual.ts';
+import { QuorumDots } from '../log/icons.tsx';
 import styles from './PendingRequest.module.css';
 
 /** Shorter waits show no clock; virtual µs. */
@@ -28,13 +28,13 @@ interface Wait {
 }
 
 /** @param client this client's requests are shown in preference to others */
-export function WaitingCall({ client }: { readonly client: number }) {
-  const words = useWords().console;
-  const { selection } = useHouse();
-  const wait = useFrame((frame) => oldestWait(frame, client), same);
+export function PendingRequest({ client }: { readonly client: number }) {
+  const messages = useMessages().console;
+  const { selection } = useApp();
+  const wait = useFrame((frame) => oldestWait(frame, client), deepEqual);
   const clock = useRef<HTMLSpanElement>(null);
   usePainter((run) => {
-    if (wait !== undefined) writeText(clock.current, sayClock(words, run.playhead(), wait));
+    if (wait !== undefined) writeText(clock.current, formatWait(messages, run.playhead(), wait));
   });
   if (wait === undefined) return undefined;
   return (
@@ -48,9 +48,9 @@ export function WaitingCall({ client }: { readonly client: number }) {
       onPointerLeave={() => selection.getState().hover(undefined)}
     >
       <span className={styles.command}>{wait.text}</span>
-      <span>{wait.isLost ? words.overwritten : wait.isDoomed ? words.doomed : words.waiting}</span>
+      <span>{wait.isLost ? messages.overwritten : wait.isDoomed ? messages.doomed : messages.waiting}</span>
       {wait.needed > 0 && (
-        <Dots small have={wait.have} needed={wait.needed} term={wait.term} label={words.dots(wait.have, wait.needed)} />
+        <QuorumDots small have={wait.have} needed={wait.needed} term={wait.term} label={messages.dots(wait.have, wait.needed)} />
       )}
       <span ref={clock} className={styles.clock} />
     </span>
@@ -58,8 +58,8 @@ export function WaitingCall({ client }: { readonly client: number }) {
 }
 
 /** Formats the elapsed time as `1.6 of 5 s`; '' for a short wait. */
-export function sayClock(
-  words: { readonly of: (seconds: string, all: string) => string; readonly since: (seconds: string) => string },
+export function formatWait(
+  messages: { readonly of: (seconds: string, all: string) => string; readonly since: (seconds: string) => string },
   now: number,
   wait: Pick<Wait, 'begunAt' | 'deadline'>,
 ): string {
@@ -67,8 +67,8 @@ export function sayClock(
   if (waited < MIN_SHOWN_WAIT) return '';
   const seconds = (waited / 1_000_000).toFixed(1);
   return wait.deadline === 0
-    ? words.since(seconds)
-    : words.of(seconds, String(Math.round((wait.deadline - wait.begunAt) / 100_000) / 10));
+    ? messages.since(seconds)
+    : messages.of(seconds, String(Math.round((wait.deadline - wait.begunAt) / 100_000) / 10));
 }
 
 function oldestWait(frame: Frame, client: number): Wait | undefined {
@@ -80,7 +80,7 @@ function oldestWait(frame: Frame, client: number): Wait | undefined {
   const isEntry = call.index > 0 && !isGone;
   return {
     call: call.id,
-    text: callWords(call, Number.POSITIVE_INFINITY),
+    text: formatCallFrame(call, Number.POSITIVE_INFINITY),
     have: isEntry ? countedDisks(frame, call.term, call.index) : 0,
     needed: isEntry ? frame.quorum : 0,
     isLost,

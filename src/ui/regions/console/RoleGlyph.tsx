@@ -2,12 +2,12 @@
  * A member's role as a small icon in the stage's shapes: crowned disc (leader), ring (follower), split ring (candidate), dashes
  * (down).
  */
-import type { Words } from '../../../i18n/index.ts';
+import type { Messages } from '../../../i18n/index.ts';
 import type { Crown, Health, MemberState, Role } from '../../../view/index.ts';
 import { termHue } from '../../core/theme/termHue.ts';
 import styles from './RoleGlyph.module.css';
 
-export interface Standing {
+export interface MemberSummary {
   readonly name: string;
   readonly health: Health;
   readonly role: Role;
@@ -16,7 +16,7 @@ export interface Standing {
   readonly state: MemberState;
 }
 
-export function RoleGlyph({ standing }: { readonly standing: Standing }) {
+export function RoleGlyph({ standing }: { readonly standing: MemberSummary }) {
   const { health, role, term, crown } = standing;
   const look = health === 'up' ? role : 'stopped';
   const crowned = look === 'leader' && crown !== 'none';
@@ -31,6 +31,6 @@ export function RoleGlyph({ standing }: { readonly standing: Standing }) {
 }
 
 /** The translated name of a member's role or state. */
-export function roleName({ shell: { roles } }: Words, { state, crown }: Standing): string {
+export function roleName({ shell: { roles } }: Messages, { state, crown }: MemberSummary): string {
   return roles[state === 'leader' && crown === 'hollow' ? 'stale' : state];
 }

@@ -1,15 +1,15 @@
 /** The scrollback of one console session up to the playhead. It follows new output unless the user has scrolled up. */
 import { type KeyboardEvent, useLayoutEffect, useRef, useState } from 'react';
-import { isAside, type SessionLine, type SessionState } from '../../../console/index.ts';
-import { useHouse, useWords } from '../../core/appContext.tsx';
+import { isLogOrProgressLine, type SessionLine, type SessionState } from '../../../console/index.ts';
+import { useApp, useMessages } from '../../core/appContext.tsx';
 import { shallow, useFrame, useSelection } from '../../core/hooks.ts';
-import { type Lit, useLit } from '../log/highlight.ts';
-import { askedAt, type ConsoleTab, linesReadByCommands } from '../../core/stores/consoles.ts';
-import { becameOf, isOpenHint, type OpenHint, withBecame } from '../../core/stores/diagnoseHint.ts';
-import { sameThing, type Thing } from '../../core/stores/selection.ts';
-import { Begun } from './ContinuationLines.tsx';
+import { type ConsoleTab, linesReadByCommands, memberAtLine } from '../../core/stores/consoles.ts';
+import { isOpenHint, type OpenHint, settledIndexOf, withSettledIndex } from '../../core/stores/diagnoseHint.ts';
+import { isSameSelectable, type Selectable } from '../../core/stores/selection.ts';
+import { type Highlight, useHighlight } from '../log/highlight.ts';
+import { ContinuationLines } from './ContinuationLines.tsx';
 import styles from './Scrollback.module.css';
-import { formOf, hangOf, LineText } from './ScrollbackLine.tsx';
+import { hangingIndent, lineFormat, ScrollbackLine } from './ScrollbackLine.tsx';
 
 /** Number of lines rendered at first, and added each time the user asks for earlier ones. */
 const PAGE = 400;
@@ -26,13 +26,13 @@ interface ScrollbackProps {
   readonly begunId: string;
 }
 
-export function Lines({ tab, names, until, label, begunId }: ScrollbackProps) {
-  const words = useWords();
-  const { selection } = useHouse();
+export function Scrollback({ tab, names, until, label, begunId }: ScrollbackProps) {
+  const messages = useMessages();
+  const { selection } = useApp();
   const log = useRef<HTMLDivElement>(null);
   const [pages, setPages] = useState(1);
   const atEnd = useRef(true);
-  const lit = useLit();
+  const lit = useHighlight();
   const selected = useSelection((state) => state.selected);
   /** Number of the line that the arrow keys have reached. */
   const [cursor, setCursor] = useState<number | undefined>(undefined);
@@ -47,7 +47,7 @@ export function Lines({ tab, names, until, label, begunId }: ScrollbackProps) {
   const newest = shown.at(-1);
   const inputLines = linesReadByCommands(known);
   const unknownOutcomes = shown.filter(isUnknownOutcome);
-  const outcomes = useFrame((frame) => unknownOutcomes.map(({ hint }) => becameOf(frame, hint)), shallow);
+  const outcomes = useFrame((frame) => unknownOutcomes.map(({ hint }) => settledIndexOf(frame, hint)), shallow);
 
   const typed = shown.findLast((line) => line.kind === 'echo')?.number;
   // Entering a command resumes following, wherever the user had scrolled.
@@ -88,9 +88,9 @@ export function Lines({ tab, names, until, label, begunId }: ScrollbackProps) {
     return () => observer.disconnect();
   }, []);
 
-  const choose = (target: Thing | undefined) => {
+  const choose = (target: Selectable | undefined) => {
     const { select } = selection.getState();
-    if (target !== undefined) select(sameThing(selected, target) ? undefined : target);
+    if (target !== undefined) select(isSameSelectable(selected, target) ? undefined : target);
   };
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key === 'Enter')
@@ -141,13 +141,13 @@ export function Lines({ tab, names, until, label, begunId }: ScrollbackProps) {
     >
       {known.length > shown.length && (
         <button type="button" className={styles.earlier} onClick={() => setPages(pages + 1)}>
-          {words.console.earlier}
+          {messages.console.earlier}
         </button>
       )}
-      {shown.length === 0 && until === Number.POSITIVE_INFINITY && <p className={styles.empty}>{words.console.empty}</p>}
+      {shown.length === 0 && until === Number.POSITIVE_INFINITY && <p className={styles.empty}>{messages.console.empty}</p>}
       {shown.map((line) => {
         const target = targetOf(tab.session, line);
-        const aside = line.kind === 'stderr' && isAside(line.text);
+        const aside = line.kind === 'stderr' && isLogOrProgressLine(line.text);
         return (
           // biome-ignore lint/a11y/useKeyWithClickEvents: the scrollback handles the arrow keys and Enter for its lines
           // biome-ignore lint/a11y/noStaticElementInteractions: as above
@@ -157,11 +157,11 @@ export function Lines({ tab, names, until, label, begunId }: ScrollbackProps) {
             data-kind={line.kind === 'said' ? 'hint' : line.kind}
             data-aside={aside ? (opened.has(line.number) ? 'whole' : 'begun') : undefined}
             data-line={line.number}
-            data-form={formOf(line)}
-            style={hangOf(line)}
+            data-form={lineFormat(line)}
+            style={hangingIndent(line)}
             data-revision={target?.type === 'revision' ? target.revision : undefined}
             data-lit={isLineHighlighted(lit, tab.session, line) || undefined}
-            data-selected={(target !== undefined && sameThing(target, selected)) || undefined}
+            data-selected={(target !== undefined && isSameSelectable(target, selected)) || undefined}
             data-walked={line.number === cursor || undefined}
             onPointerEnter={() => selection.getState().hover(target)}
             onClick={() => {
@@ -171,17 +171,19 @@ export function Lines({ tab, names, until, label, begunId }: ScrollbackProps) {
               else choose(target);
             }}
           >
-            <LineText
+            <ScrollbackLine
               line={
-                isUnknownOutcome(line) ? { ...line, hint: withBecame(line.hint, outcomes[unknownOutcomes.indexOf(line)]) } : line
+                isUnknownOutcome(line)
+                  ? { ...line, hint: withSettledIndex(line.hint, outcomes[unknownOutcomes.indexOf(line)]) }
+                  : line
               }
-              prompt={inputLines.has(line.number) ? '' : `${names[askedAt(tab, line.number) - 1] ?? ''} $ `}
-              words={words}
+              prompt={inputLines.has(line.number) ? '' : `${names[memberAtLine(tab, line.number) - 1] ?? ''} $ `}
+              messages={messages}
             />
           </div>
         );
       })}
-      {tab.begun !== '' && <Begun id={begunId} begun={tab.begun} prompt={`${names[tab.member - 1] ?? ''} $ `} />}
+      {tab.begun !== '' && <ContinuationLines id={begunId} begun={tab.begun} prompt={`${names[tab.member - 1] ?? ''} $ `} />}
     </div>
   );
 }
@@ -213,14 +215,14 @@ function isUnknownOutcome(line: SessionLine): line is HintLine & { readonly hint
 }
 
 /** The item that a line selects: the revision of a watch event, or else its command's call. */
-function targetOf(session: SessionState, line: SessionLine | undefined): Thing | undefined {
+function targetOf(session: SessionState, line: SessionLine | undefined): Selectable | undefined {
   if (line === undefined) return undefined;
   if (line.kind === 'stdout' && line.revision !== undefined) return { type: 'revision', revision: line.revision };
   const call = callOf(session, line.command);
   return call === 0 ? undefined : { type: 'call', call };
 }
 
-function isLineHighlighted(lit: Lit, session: SessionState, line: SessionLine): boolean {
+function isLineHighlighted(lit: Highlight, session: SessionState, line: SessionLine): boolean {
   if (line.kind === 'stdout' && line.revision !== undefined && lit.revisions.includes(line.revision)) return true;
   return lit.calls.includes(callOf(session, line.command)); // no call has the id 0
 }

@@ -1,7 +1,7 @@
 /** Renders the text of one scrollback line, and classifies lines by how they wrap. */
 import type { CSSProperties } from 'react';
 import type { SessionLine } from '../../../console/index.ts';
-import { sayHint, type Words } from '../../../i18n/index.ts';
+import { formatHint, type Messages } from '../../../i18n/index.ts';
 import styles from './Scrollback.module.css';
 
 /** Lines with their own wrapping rules: rows and borders of etcdctl tables, JSON, and name-description pairs in help output. */
@@ -10,7 +10,15 @@ const FORMATS = { table: /^(\|.*\||\+[-+]+\+)$/, json: /^[[{]"/, help: /^ +(\S.*
 const TABS = /(\t+)/;
 
 /** @param prompt the prompt at which the line was typed; '' if a running command read it as input */
-export function LineText({ line, prompt, words }: { readonly line: SessionLine; readonly prompt: string; readonly words: Words }) {
+export function ScrollbackLine({
+  line,
+  prompt,
+  messages,
+}: {
+  readonly line: SessionLine;
+  readonly prompt: string;
+  readonly messages: Messages;
+}) {
   switch (line.kind) {
     case 'echo':
       return (
@@ -20,12 +28,12 @@ export function LineText({ line, prompt, words }: { readonly line: SessionLine; 
         </>
       );
     case 'stdout':
-      return line.text === '' ? <br /> : formOf(line) === 'help' ? <Help text={line.text} /> : line.text;
+      return line.text === '' ? <br /> : lineFormat(line) === 'help' ? <Help text={line.text} /> : line.text;
     case 'stderr':
     case 'said':
       return line.text;
     case 'hint':
-      return sayHint(words, line.hint);
+      return formatHint(messages, line.hint);
     case 'exit':
       return '^C';
   }
@@ -44,14 +52,14 @@ function Help({ text }: { readonly text: string }) {
 }
 
 /** The hanging indent of a help line: the column at which a terminal's tab stops would start its description. */
-export function hangOf(line: SessionLine): CSSProperties | undefined {
-  if (formOf(line) !== 'help' || !('text' in line)) return undefined;
+export function hangingIndent(line: SessionLine): CSSProperties | undefined {
+  if (lineFormat(line) !== 'help' || !('text' in line)) return undefined;
   const [name = '', tabs = ''] = line.text.split(TABS);
   const column = 8 * (Math.floor(name.length / 8) + tabs.length);
   return { '--hang': `${column}ch` } as CSSProperties; // React passes custom properties through, but its types omit them
 }
 
-export function formOf(line: SessionLine): keyof typeof FORMATS | undefined {
+export function lineFormat(line: SessionLine): keyof typeof FORMATS | undefined {
   if (line.kind !== 'stdout' && line.kind !== 'stderr') return undefined;
   if (FORMATS.json.test(line.text)) return 'json';
   return line.kind === 'stderr'

@@ -1,15 +1,15 @@
 /** The console's session tabs, each with its member or watch command and an indicator of unread output. */
 import type { KeyboardEvent } from 'react';
-import { useWords } from '../../core/appContext.tsx';
-import { useRunState } from '../../core/hooks.ts';
 import { Icon } from '../../components/Icon.tsx';
+import { useMessages } from '../../core/appContext.tsx';
+import { useRunState } from '../../core/hooks.ts';
 import type { ConsoleStore, ConsoleTab } from '../../core/stores/consoles.ts';
-import { EndpointMenu } from './EndpointMenu.tsx';
 import styles from './ConsolePane.module.css';
-import { RoleGlyph, type Standing } from './RoleGlyph.tsx';
+import { EndpointMenu } from './EndpointMenu.tsx';
+import { type MemberSummary, RoleGlyph } from './RoleGlyph.tsx';
 
-export function Tabs({ store, tabs, active, standings, panel, onPick }: SessionTabsProps) {
-  const words = useWords().console;
+export function SessionTabs({ store, tabs, active, standings, panel, onPick }: SessionTabsProps) {
+  const messages = useMessages().console;
   const atLive = useRunState((state) => state.atLive);
   const onKeyDown = (event: KeyboardEvent) => {
     const at = tabs.findIndex((tab) => tab.client === active);
@@ -23,7 +23,7 @@ export function Tabs({ store, tabs, active, standings, panel, onPick }: SessionT
   return (
     <div className={styles.tabs}>
       {/* A tablist may contain only tabs, so it owns them by id and the menu and close buttons stay outside it. */}
-      <div role="tablist" aria-label={words.sessions} aria-owns={tabs.map((tab) => `${panel}-${tab.client}`).join(' ')} />
+      <div role="tablist" aria-label={messages.sessions} aria-owns={tabs.map((tab) => `${panel}-${tab.client}`).join(' ')} />
       {tabs.map((tab) => {
         const standing = standings[tab.member - 1];
         const isActive = tab.client === active;
@@ -50,7 +50,7 @@ export function Tabs({ store, tabs, active, standings, panel, onPick }: SessionT
               <span className={styles.tabName}>{name}</span>
               {atLive && tab.session.nextLine > tab.seen && (
                 <span className={styles.unread}>
-                  <span className="visually-hidden">{words.news}</span>
+                  <span className="visually-hidden">{messages.news}</span>
                 </span>
               )}
             </button>
@@ -58,14 +58,14 @@ export function Tabs({ store, tabs, active, standings, panel, onPick }: SessionT
               <EndpointMenu
                 standings={standings}
                 member={tab.member}
-                onChoose={(member) => store.getState().ask(tab.client, member)}
+                onChoose={(member) => store.getState().setMember(tab.client, member)}
               />
             )}
             {isActive && tabs.length > 1 && (
               <button
                 type="button"
                 className={styles.close}
-                aria-label={words.close(name)}
+                aria-label={messages.close(name)}
                 onClick={() => store.getState().close(tab.client)}
               >
                 <Icon name="close" />
@@ -77,8 +77,8 @@ export function Tabs({ store, tabs, active, standings, panel, onPick }: SessionT
       <button
         type="button"
         className={styles.icon}
-        aria-label={words.add}
-        title={words.add}
+        aria-label={messages.add}
+        title={messages.add}
         onClick={() => {
           store.getState().add();
           onPick();
@@ -96,13 +96,13 @@ interface SessionTabsProps {
   readonly store: ConsoleStore;
   readonly tabs: readonly ConsoleTab[];
   readonly active: number;
-  readonly standings: readonly Standing[];
+  readonly standings: readonly MemberSummary[];
   readonly panel: string;
   readonly onPick: () => void;
 }
 
 /** A session that streams, such as a watch, is named after its command; any other after its member. */
-function tabName(tab: ConsoleTab, standing: Standing | undefined): string {
+function tabName(tab: ConsoleTab, standing: MemberSummary | undefined): string {
   const { running } = tab.session;
   if (running?.waiting?.for === 'stream') return plainLine(running.line);
   return standing?.name ?? '';

@@ -1,15 +1,15 @@
 /** When a script takes long, a notice that playback is slower than real time and where to change the speed. */
 import { useEffect, useState } from 'react';
 import type { SessionState } from '../../../console/index.ts';
-import { useWords } from '../../core/appContext.tsx';
+import { useMessages } from '../../core/appContext.tsx';
 import { useRunState } from '../../core/hooks.ts';
 import styles from './SlowPlaybackNotice.module.css';
 
 /** Real time that a script may run before the notice appears. */
 const NOTICE_DELAY_MS = 5000;
 
-export function Slow({ session }: { readonly session: SessionState }) {
-  const words = useWords();
+export function SlowPlaybackNotice({ session }: { readonly session: SessionState }) {
+  const messages = useMessages();
   const isSlow = useRunState(({ pace, playing, atLive }) => playing && atLive && (pace === 'auto' || pace < 1));
   const isAuto = useRunState(({ pace }) => pace === 'auto');
   const isSlowScript = isSlow && isScript(session);
@@ -24,7 +24,7 @@ export function Slow({ session }: { readonly session: SessionState }) {
   }, [isSlowScript]);
   return isLong ? (
     <p className={styles.slow} role="status">
-      {words.console.slow(words.shell.pace, isAuto ? words.shell.auto : words.shell.fixed)}
+      {messages.console.slow(messages.shell.pace, isAuto ? messages.shell.auto : messages.shell.fixed)}
     </p>
   ) : undefined;
 }

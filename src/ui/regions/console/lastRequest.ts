@@ -8,7 +8,7 @@ export type Call = Extract<Action, { readonly type: 'call' }>;
  *
  * @param client the active session; if it has sent nothing, any client's last request is returned
  */
-export function lastAsked(
+export function lastRequest(
   run: Pick<Run, 'journal' | 'undone' | 'playhead' | 'state'>,
   client: number | undefined,
 ): Call | undefined {

@@ -1,7 +1,7 @@
 /** Shell-style line editing as pure functions of text and selection: Ctrl-A, E, U, K and the Ctrl-R history search. */
-import { inLines } from '../../../console/index.ts';
+import { decodeNewlines } from '../../../console/index.ts';
 
-export interface Line {
+export interface EditableLine {
   readonly text: string;
   /** The selection; a caret if both ends are equal. */
   readonly from: number;
@@ -9,7 +9,7 @@ export interface Line {
 }
 
 /** Applies Ctrl-A, E, U or K as a shell does; undefined for any other key. */
-export function editByControl(key: string, line: Line): Line | undefined {
+export function editByControl(key: string, line: EditableLine): EditableLine | undefined {
   const { text, from, to } = line;
   switch (key.toLowerCase()) {
     case 'a':
@@ -26,28 +26,28 @@ export function editByControl(key: string, line: Line): Line | undefined {
 }
 
 /** A match of a history search, with its search term. */
-export interface Found {
-  readonly wanted: string;
+export interface HistoryMatch {
+  readonly query: string;
   /** Its index in the history. */
   readonly at: number;
   readonly text: string;
 }
 
 /** Ctrl-R: the newest history line that contains the typed text. Repeating it finds older ones. @param last the previous match */
-export function findEarlier(history: readonly string[], typed: string, last: Found | undefined): Found | undefined {
-  const { wanted, at: before } = last?.text === typed ? last : { wanted: typed, at: history.length };
-  const at = history.findLastIndex((line, i) => i < before && line !== typed && line.includes(wanted));
+export function searchHistory(history: readonly string[], typed: string, last: HistoryMatch | undefined): HistoryMatch | undefined {
+  const { query, at: before } = last?.text === typed ? last : { query: typed, at: history.length };
+  const at = history.findLastIndex((line, i) => i < before && line !== typed && line.includes(query));
   const text = history[at];
-  return text === undefined ? undefined : { wanted, at, text };
+  return text === undefined ? undefined : { query, at, text };
 }
 
 /** Replaces the selection with `inserted`. */
-export function insert(line: Line, inserted: string): Line {
+export function insert(line: EditableLine, inserted: string): EditableLine {
   const at = line.from + inserted.length;
   return { text: line.text.slice(0, line.from) + inserted + line.text.slice(line.to), from: at, to: at };
 }
 
 /** The text and selection of an input element. */
-export function lineOf({ value, selectionStart, selectionEnd }: HTMLInputElement): Line {
-  return { text: inLines(value), from: selectionStart ?? value.length, to: selectionEnd ?? value.length };
+export function lineOf({ value, selectionStart, selectionEnd }: HTMLInputElement): EditableLine {
+  return { text: decodeNewlines(value), from: selectionStart ?? value.length, to: selectionEnd ?? value.length };
 }

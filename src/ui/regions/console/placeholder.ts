@@ -1,21 +1,21 @@
 /** Chooses the placeholder of the console's input: an example command, or the status of the running one. */
-import { openQuoteIn, wantsInput, wantsSecret } from '../../../console/index.ts';
-import type { Words } from '../../../i18n/index.ts';
+import { unclosedQuoteIn, wantsInput, wantsSecret } from '../../../console/index.ts';
+import type { Messages } from '../../../i18n/index.ts';
 import type { ConsoleTab } from '../../core/stores/consoles.ts';
 import { plainLine } from './SessionTabs.tsx';
 
 /** @param room the available space: a phone's 'sheet' needs short texts, and its closed 'line' has no prompt sign either */
 export function placeholderOf(
-  words: Words,
+  messages: Messages,
   { session, begun }: Pick<ConsoleTab, 'session' | 'begun'>,
   time: 'live' | 'stands' | 'past',
   followedKey: string,
   room: 'desk' | 'sheet' | 'line',
 ): string {
-  const { console } = words;
+  const { console } = messages;
   if (time === 'past') return console.past;
   if (begun !== '') {
-    const quote = openQuoteIn(begun);
+    const quote = unclosedQuoteIn(begun);
     return quote === undefined ? console.goesOn : console.openQuote(quote);
   }
   const { running, queue } = session;

@@ -2,32 +2,32 @@
  * Subscribes to the console sessions of the current run. Creates the console registry on first use and keeps its language current.
  */
 import { useEffect, useSyncExternalStore } from 'react';
-import { useHouse, useWords } from '../../core/appContext.tsx';
-import { hamperedAt } from '../../core/run/pausesAndDelays.ts';
+import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useRun } from '../../core/hooks.ts';
+import { pausesAndDelaysAt } from '../../core/run/pausesAndDelays.ts';
+import { createConsoleRegistry } from '../../core/stores/consoleRegistry.ts';
 import type { ConsoleStore, Consoles } from '../../core/stores/consoles.ts';
-import { createConsoleShelf } from '../../core/stores/consoleRegistry.ts';
 
 export function useConsoles(): { readonly store: ConsoleStore; readonly consoles: Consoles } {
-  const words = useWords();
-  const { branches, consoles: getRegistry, desk, restoring, runs, scheduler, sessions } = useHouse();
+  const messages = useMessages();
+  const { branches, consoles: getRegistry, pageState, snapshotFile, runs, scheduler, sessions } = useApp();
   const run = useRun();
   const registry = getRegistry(() =>
-    createConsoleShelf({
-      followKey: (key) => desk.getState().followKey(key),
+    createConsoleRegistry({
+      followKey: (key) => pageState.getState().followKey(key),
       wake: () => scheduler.wake(),
-      keeps: (target) => desk.getState().guide?.keeps(target) === true,
-      isPaused: (target, member) => hamperedAt(target, target.live()).paused.has(member),
-      goOn: (act) =>
+      isReadOnly: (target) => pageState.getState().guide?.isReadOnly(target) === true,
+      isPaused: (target, member) => pausesAndDelaysAt(target, target.live()).paused.has(member),
+      runInNewBranch: (act) =>
         void branches
           .getState()
-          .futures()
-          .then((futures) => futures?.goOn(() => act(runs.getState().run))),
-      offerRestore: (file) => void restoring.getState().take(file),
-      kept: sessions,
+          .loadManager()
+          .then((futures) => futures?.startBranch(() => act(runs.getState().run))),
+      offerRestore: (file) => void snapshotFile.getState().load(file),
+      initialSessions: sessions,
     }),
   );
-  useEffect(() => registry.speak(words), [registry, words]);
-  const store = registry.of(run);
+  useEffect(() => registry.setMessages(messages), [registry, messages]);
+  const store = registry.storeFor(run);
   return { store, consoles: useSyncExternalStore(store.subscribe, store.getState) };
 }

@@ -1,11 +1,11 @@
 /** The roles and addresses of all members, for role icons and Tab completion. */
-import { type Known, NOTHING_KNOWN } from '../../../console/index.ts';
+import { type CompletionData, EMPTY_COMPLETION_DATA } from '../../../console/index.ts';
 import { crownOf, memberState } from '../../../view/index.ts';
 import { useFrame } from '../../core/hooks.ts';
-import { same } from '../log/deepEqual.ts';
-import type { Standing } from './RoleGlyph.tsx';
+import { deepEqual } from '../log/deepEqual.ts';
+import type { MemberSummary } from './RoleGlyph.tsx';
 
-export function useStandings(): readonly Standing[] {
+export function useMemberSummaries(): readonly MemberSummary[] {
   return useFrame(
     (frame) =>
       frame.members.map((member) => ({
@@ -16,15 +16,15 @@ export function useStandings(): readonly Standing[] {
         crown: crownOf(frame, member),
         state: memberState(member),
       })),
-    same,
+    deepEqual,
   );
 }
 
 /** The members' client and peer addresses, plus the peer URL of the next member to be added. */
-export function addressesOf(statuses: readonly Standing[]): Known {
+export function addressesOf(statuses: readonly MemberSummary[]): CompletionData {
   const names = statuses.map(({ name }) => name);
   return {
-    ...NOTHING_KNOWN,
+    ...EMPTY_COMPLETION_DATA,
     endpoints: names.map((name) => `${name}:2379`),
     peerUrls: [...names, `n${names.length + 1}`].map((name) => `http://${name}:2380`),
   };

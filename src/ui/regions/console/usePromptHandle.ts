@@ -1,16 +1,16 @@
 /** Registers the handle through which the rest of the page focuses the console, selects its member and runs commands in it. */
 import { useEffect } from 'react';
-import { useHouse } from '../../core/appContext.tsx';
+import { useApp } from '../../core/appContext.tsx';
 import { type ConsoleStore, onceFailed } from '../../core/stores/consoles.ts';
 
 export function usePromptHandle(store: ConsoleStore, input: React.RefObject<HTMLInputElement | null>): void {
-  const { desk } = useHouse();
+  const { pageState } = useApp();
   useEffect(() => {
     let focusRequest = 0;
     const handle = {
       focus: () => input.current?.focus(),
-      takeFree: () => {
-        store.getState().bringFree();
+      activateIdle: () => {
+        store.getState().activateIdle();
         const { tabs, active: client } = store.getState();
         return tabs.find((each) => each.client === client)?.member ?? 1;
       },
@@ -18,21 +18,21 @@ export function usePromptHandle(store: ConsoleStore, input: React.RefObject<HTML
         // The console stays collapsed, so that the user can watch a button's command on the stage.
         cancelAnimationFrame(focusRequest);
         // Switches to an idle session, since a busy one would only queue the command.
-        store.getState().bringFree();
+        store.getState().activateIdle();
         const { tabs, active: client } = store.getState();
         const command = tabs.find((each) => each.client === client)?.session.nextCommand;
         if (onFailed !== undefined && command !== undefined) onceFailed(store, client, command, onFailed);
         store.getState().submit(client, line);
       },
       follow: (member: number) => {
-        store.getState().bringFree(member);
+        store.getState().activateIdle(member);
         focusRequest = requestAnimationFrame(() => input.current?.focus());
       },
     };
-    desk.getState().setPrompt(handle);
+    pageState.getState().setPrompt(handle);
     return () => {
       cancelAnimationFrame(focusRequest);
-      if (desk.getState().prompt === handle) desk.getState().setPrompt(undefined);
+      if (pageState.getState().prompt === handle) pageState.getState().setPrompt(undefined);
     };
-  }, [desk, store, input]);
+  }, [pageState, store, input]);
 }

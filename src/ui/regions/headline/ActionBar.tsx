@@ -1,23 +1,23 @@
 /** The toolbar of common actions on the cluster (heal, start, crash, cut, split, put), for touch, keyboard and mouse alike. */
 
-import type { Words } from '../../../i18n/index.ts';
-import type { Acts } from '../../core/actions/appActions.ts';
-import { useHouse, useWords } from '../../core/appContext.tsx';
-import { PHONE, shallow, useFrame, useMedia, useRunState, useVerbs } from '../../core/hooks.ts';
-import { VerbIcon } from '../../components/Icon.tsx';
-import type { Verbs } from '../../core/stores/stageTool.ts';
+import type { Messages } from '../../../i18n/index.ts';
+import { ActionBarIcon } from '../../components/Icon.tsx';
+import type { AppActions } from '../../core/actions/appActions.ts';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { PHONE, shallow, useFrame, useMedia, useRunState, useStageTool } from '../../core/hooks.ts';
+import type { StageToolState } from '../../core/stores/stageTool.ts';
+import { type ActionBarItem, actionBarItems, undoesFault } from './actionBarItems.ts';
 import styles from './Headline.module.css';
-import { isWayBack, type Verb, verbsFor } from './actionBarItems.ts';
 
-export function VerbRow() {
-  const words = useWords();
-  const app = useHouse();
+export function ActionBar() {
+  const messages = useMessages();
+  const app = useApp();
   const brief = useMedia(PHONE);
   const atLive = useRunState((state) => state.atLive);
-  const mode = useVerbs((verbs) => verbs.mode);
-  const verbs = useFrame(verbsFor, sameItems);
+  const mode = useStageTool((verbs) => verbs.mode);
+  const verbs = useFrame(actionBarItems, sameItems);
   return (
-    <div className={styles.verbs} role="toolbar" aria-label={words.shell.verbs} data-past={!atLive}>
+    <div className={styles.verbs} role="toolbar" aria-label={messages.shell.verbs} data-past={!atLive}>
       {verbs.map((verb, i) => {
         const isDisabled = verb.type === 'stop' && verb.member === 0;
         const isActiveTool = verb.type === mode;
@@ -28,17 +28,17 @@ export function VerbRow() {
             className={styles.verb}
             data-verb={verb.type}
             data-member={verb.type === 'stop' || verb.type === 'start' ? verb.member : undefined}
-            data-way-back={isWayBack(verb) && i === 0}
-            data-tone={verb.type === 'put' || isWayBack(verb) ? 'ink' : 'fault'}
+            data-way-back={undoesFault(verb) && i === 0}
+            data-tone={verb.type === 'put' || undoesFault(verb) ? 'ink' : 'fault'}
             aria-pressed={verb.type === 'cut' || verb.type === 'split' ? isActiveTool : undefined}
             aria-disabled={isDisabled}
-            title={isDisabled ? words.shell.nobodyLeads : titleOf(words, verb)}
+            title={isDisabled ? messages.shell.nobodyLeads : titleOf(messages, verb)}
             onClick={() => {
-              if (!isDisabled) press(verb, app.acts, app.verbs.getState());
+              if (!isDisabled) press(verb, app.actions, app.stageTool.getState());
             }}
           >
-            <VerbIcon name={verb.type} />
-            {brief ? shortLabelOf(words, verb) : labelOf(words, verb)}
+            <ActionBarIcon name={verb.type} />
+            {brief ? shortLabelOf(messages, verb) : labelOf(messages, verb)}
           </button>
         );
       })}
@@ -49,32 +49,32 @@ export function VerbRow() {
 
 /** Shown while the playhead is in the past: starts a new branch there, without an action. */
 function BranchButton() {
-  const words = useWords().kept;
-  const { branches } = useHouse();
+  const messages = useMessages().kept;
+  const { branches } = useApp();
   return (
     <button
       type="button"
       className={styles.branchButton}
       data-action="goOn"
-      title={words.goOnTitle}
+      title={messages.goOnTitle}
       onClick={() =>
         void branches
           .getState()
-          .futures()
-          .then((futures) => futures?.goOn())
+          .loadManager()
+          .then((futures) => futures?.startBranch())
       }
     >
-      {words.goOn}
+      {messages.goOn}
     </button>
   );
 }
 
 /** Names the actions queued while playback is paused. */
 function PendingActions() {
-  const words = useWords();
+  const messages = useMessages();
   const waiting = useRunState((state) => state.waiting);
   const names = useFrame((frame) => frame.members.map((member) => member.name), shallow);
-  const { shell } = words;
+  const { shell } = messages;
   const [first] = waiting;
   if (first === undefined) return undefined;
   const name = (member: number) => names[member - 1] ?? `n${member}`;
@@ -110,23 +110,23 @@ function PendingActions() {
   );
 }
 
-function press(verb: Verb, acts: Acts, modes: Verbs): void {
+function press(verb: ActionBarItem, actions: AppActions, modes: StageToolState): void {
   switch (verb.type) {
     case 'heal':
       modes.leave();
-      acts.healAll();
+      actions.healAll();
       return;
     case 'start':
       modes.leave();
-      acts.start(verb.member);
+      actions.start(verb.member);
       return;
     case 'stop':
       modes.leave();
-      acts.stop(verb.member);
+      actions.stop(verb.member);
       return;
     case 'put':
       modes.leave();
-      acts.putNext();
+      actions.putNext();
       return;
     case 'cut':
       if (modes.mode === 'cut') modes.leave();
@@ -138,14 +138,14 @@ function press(verb: Verb, acts: Acts, modes: Verbs): void {
         return;
       }
       // A second press builds the wall that the stage suggests.
-      const plan = modes.offerSplit?.();
+      const plan = modes.suggestWall?.();
       modes.leave();
-      if (plan !== undefined) acts.buildWall(plan);
+      if (plan !== undefined) actions.buildWall(plan);
     }
   }
 }
 
-function labelOf({ shell }: Words, verb: Verb): string {
+function labelOf({ shell }: Messages, verb: ActionBarItem): string {
   switch (verb.type) {
     case 'heal':
       return shell.heal[verb.what];
@@ -162,7 +162,7 @@ function labelOf({ shell }: Words, verb: Verb): string {
   }
 }
 
-function shortLabelOf({ shell }: Words, verb: Verb): string {
+function shortLabelOf({ shell }: Messages, verb: ActionBarItem): string {
   switch (verb.type) {
     case 'heal':
       return shell.healShort;
@@ -179,7 +179,7 @@ function shortLabelOf({ shell }: Words, verb: Verb): string {
   }
 }
 
-function titleOf({ shell }: Words, verb: Verb): string {
+function titleOf({ shell }: Messages, verb: ActionBarItem): string {
   switch (verb.type) {
     case 'heal':
       return shell.healTitle;
@@ -196,6 +196,6 @@ function titleOf({ shell }: Words, verb: Verb): string {
   }
 }
 
-function sameItems(a: readonly Verb[], b: readonly Verb[]): boolean {
-  return a.length === b.length && a.every((verb, i) => shallow<Verb | undefined>(verb, b[i]));
+function sameItems(a: readonly ActionBarItem[], b: readonly ActionBarItem[]): boolean {
+  return a.length === b.length && a.every((verb, i) => shallow<ActionBarItem | undefined>(verb, b[i]));
 }

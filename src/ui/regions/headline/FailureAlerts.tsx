@@ -1,13 +1,14 @@
 /**
  * Alerts for internal errors (a member that threw, a failed run, a replay that diverged), with recovery buttons and stack traces.
  */
-import { useHouse, useWords } from '../../core/appContext.tsx';
+
 import controls from '../../components/controls.module.css';
+import { useApp, useMessages } from '../../core/appContext.tsx';
 import { shallow, useFrame, useRun, useRunState, useRuns } from '../../core/hooks.ts';
 import styles from './Headline.module.css';
 
-export function Failures() {
-  const words = useWords();
+export function FailureAlerts() {
+  const messages = useMessages();
   const thrown = useRunState((state) => state.thrown);
   const failure = useRunState((state) => state.failure);
   const differs = useRunState((state) => state.proof === 'differs');
@@ -18,12 +19,12 @@ export function Failures() {
       {failure !== '' && <RunFailure failure={failure} />}
       {differs && (
         <p className={styles.failure} data-failure="proof">
-          {words.shell.differs}
+          {messages.shell.differs}
         </p>
       )}
       {thrown.map(({ member, message, stack }) => (
         <details key={`${member} ${message}`} className={styles.failure} data-failure="member" data-member={member}>
-          <summary>{words.shell.memberThrew(names[member - 1] ?? `n${member}`, message)}</summary>
+          <summary>{messages.shell.memberThrew(names[member - 1] ?? `n${member}`, message)}</summary>
           <pre className={styles.stack}>{stack}</pre>
         </details>
       ))}
@@ -33,8 +34,8 @@ export function Failures() {
 
 /** The current run cannot continue. Offers a reload or reset, and a return to the previous run if there is one. */
 function RunFailure({ failure }: { readonly failure: string }) {
-  const { shell } = useWords();
-  const { acts } = useHouse();
+  const { shell } = useMessages();
+  const { actions } = useApp();
   const run = useRun();
   const isPartMissing = useRunState((state) => state.isPartMissing);
   const hasPreviousRun = useRuns((runs) => runs.before !== undefined);
@@ -50,12 +51,17 @@ function RunFailure({ failure }: { readonly failure: string }) {
             {shell.reload}
           </button>
         ) : (
-          <button type="button" className={controls.button} data-kind="primary" onClick={() => acts.restart(run.scenario.members)}>
+          <button
+            type="button"
+            className={controls.button}
+            data-kind="primary"
+            onClick={() => actions.restart(run.scenario.members)}
+          >
             {shell.reset}
           </button>
         )}
         {hasPreviousRun && (
-          <button type="button" className={controls.button} onClick={acts.goBack}>
+          <button type="button" className={controls.button} onClick={actions.goBack}>
             {shell.wentBack}
           </button>
         )}

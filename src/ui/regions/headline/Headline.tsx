@@ -6,48 +6,53 @@ import { m } from 'framer-motion';
 import { type ReactNode, useRef, useState } from 'react';
 import { type Explanation, explain, withTimersDue } from '../../../view/index.ts';
 import type { Mark } from '../../../workers/index.ts';
-import { useWords } from '../../core/appContext.tsx';
+import { GlossaryText } from '../../components/glossary/GlossaryText.tsx';
+import { useMessages } from '../../core/appContext.tsx';
+import { hasVisibleFrame, PHONE, useMedia, usePageState, usePainter, useRun, useRunState, useStageTool } from '../../core/hooks.ts';
+import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
 import { withPaused } from '../../core/run/pausesAndDelays.ts';
-import { hasPicture, PHONE, useDesk, useMedia, usePainter, useRun, useRunState, useVerbs } from '../../core/hooks.ts';
-import { onDemand } from '../../core/lazy/lazyComponent.tsx';
-import { useHere } from '../../features/annotations/useCurrentAnnotations.ts';
-import { useVeil } from '../../features/annotations/useHideExplanation.ts';
-import { Glossed } from '../../components/glossary/GlossaryText.tsx';
-import { Failures } from './FailureAlerts.tsx';
+import { useCurrentAnnotations } from '../../features/annotations/useCurrentAnnotations.ts';
+import { useHideExplanation } from '../../features/annotations/useHideExplanation.ts';
+import { ActionBar } from './ActionBar.tsx';
+import { FailureAlerts } from './FailureAlerts.tsx';
 import styles from './Headline.module.css';
-import { useFit } from './useFitText.ts';
-import { VerbRow } from './ActionBar.tsx';
+import { useFitText } from './useFitText.ts';
 
 /** The captions and questions at the playhead. Lazy-loaded when a run has annotations. */
-const LazyCaption = onDemand(() => import('../../features/annotations/Annotations.tsx').then((module) => module.Said), DefaultHeadline, CaptionPlaceholder);
+const LazyCaption = lazyComponent(
+  () => import('../../features/annotations/Annotations.tsx').then((module) => module.Annotations),
+  DefaultHeadline,
+  CaptionPlaceholder,
+);
 
 /** The start of the fade-in. It is already readable, in case the animation chunk fails to load. */
 const FADE_FROM = { opacity: 0.3, y: 4 };
 
-export function Statement() {
-  const words = useWords();
+export function Headline() {
+  const messages = useMessages();
   const explanation = useExplanation();
-  const mode = useVerbs((verbs) => verbs.mode);
+  const mode = useStageTool((verbs) => verbs.mode);
   const phone = useMedia(PHONE);
   const phase = useRunState((state) => state.phase);
   const run = useRun();
   const first = useRef<string>(undefined);
   const [headline, reason] = [useRef<HTMLHeadingElement>(null), useRef<HTMLParagraphElement>(null)];
-  const sentence = words.explain.statement(explanation);
-  const why = mode === 'none' ? words.explain.why(explanation.why) : (phone ? words.shell.modesByTouch : words.shell.modes)[mode];
-  const hasFrame = useRunState(() => hasPicture(run));
+  const sentence = messages.explain.statement(explanation);
+  const why =
+    mode === 'none' ? messages.explain.why(explanation.why) : (phone ? messages.shell.modesByTouch : messages.shell.modes)[mode];
+  const isDrawn = useRunState(() => hasVisibleFrame(run));
   const hasAnnotations = useRunState(({ about }) => about.marks.length > 0);
-  const here = useHere();
-  const isWriting = useDesk((desk) => desk.writing !== undefined);
-  const guide = useDesk((desk) => desk.guide);
-  const showsDefault = hasFrame && !isWriting && (guide === undefined ? here.length === 0 : guide.Words === undefined);
-  useFit(headline, showsDefault ? sentence : '', 0.7);
-  useFit(reason, showsDefault ? why : '', 0.78);
-  if (phase === 'starting' && !hasFrame) {
+  const here = useCurrentAnnotations();
+  const isWriting = usePageState((desk) => desk.editedAnnotation !== undefined);
+  const guide = usePageState((desk) => desk.guide);
+  const showsDefault = isDrawn && !isWriting && (guide === undefined ? here.length === 0 : guide.Words === undefined);
+  useFitText(headline, showsDefault ? sentence : '', 0.7);
+  useFitText(reason, showsDefault ? why : '', 0.78);
+  if (phase === 'starting' && !isDrawn) {
     return (
       <header className={styles.say} data-region="statement" data-said="starting">
-        <h2 className={styles.statement}>{run.isKept ? words.shell.returning : words.shell.starting}</h2>
-        <p className={styles.why}>{run.isKept ? words.shell.returningWhy : words.shell.startingWhy}</p>
+        <h2 className={styles.statement}>{run.isKept ? messages.shell.returning : messages.shell.starting}</h2>
+        <p className={styles.why}>{run.isKept ? messages.shell.returningWhy : messages.shell.startingWhy}</p>
         <div className={styles.verbsPlace} />
         {/* Preloads the chunk, so that a caption at the opening playhead appears without delay. */}
         {hasAnnotations && (
@@ -58,10 +63,10 @@ export function Statement() {
       </header>
     );
   }
-  if (!hasFrame) {
+  if (!isDrawn) {
     return (
       <header className={styles.say} data-region="statement" data-said="failed">
-        <Failures />
+        <FailureAlerts />
       </header>
     );
   }
@@ -69,7 +74,7 @@ export function Statement() {
   // A change of leadership fades in. Activity changes at once, because the stage already animates its cause.
   const key = JSON.stringify(said);
   first.current ??= key; // the first headline is not animated
-  const verbs = phase !== 'failed' && <VerbRow />;
+  const verbs = phase !== 'failed' && <ActionBar />;
   const page = mode === 'none' ? sentence : why;
   const usual = (
     <>
@@ -82,10 +87,10 @@ export function Statement() {
           animate={{ opacity: 1, y: 0 }}
           transition={{ duration: 0.18, ease: 'easeOut' }}
         >
-          <Glossed>{sentence}</Glossed>
+          <GlossaryText>{sentence}</GlossaryText>
         </m.h2>
         <p ref={reason} className={styles.why} data-mode={mode}>
-          {mode === 'none' ? <Glossed>{why}</Glossed> : why}
+          {mode === 'none' ? <GlossaryText>{why}</GlossaryText> : why}
         </p>
       </div>
       {verbs}
@@ -107,9 +112,9 @@ export function Statement() {
       ) : (
         <guide.Words page={page} verbs={verbs} />
       )}
-      <Failures />
+      <FailureAlerts />
       <p className="visually-hidden" aria-live="polite">
-        {words.explain.said(said)}
+        {messages.explain.said(said)}
       </p>
     </header>
   );
@@ -127,7 +132,7 @@ function DefaultHeadline({ usual }: CaptionFallbackProps) {
 /** Reserves the space while the chunk loads, but hides the headline, which may give away the answer to a question. */
 function CaptionPlaceholder({ marks, usual }: CaptionFallbackProps) {
   const place = useRef<HTMLDivElement>(null);
-  useVeil(place, marks.some(({ type }) => type === 'question') ? 'marks' : undefined);
+  useHideExplanation(place, marks.some(({ type }) => type === 'question') ? 'marks' : undefined);
   return (
     <div ref={place} className={styles.placeholder}>
       {usual}

@@ -1,7 +1,7 @@
 /** Chooses and orders the buttons of the action bar, as a pure function of the frame. Buttons that undo a fault come first. */
 import { cutPairs, type Frame, isPresent, type MemberFrame, presentOrdinals } from '../../../view/index.ts';
 
-export type Verb =
+export type ActionBarItem =
   | { readonly type: 'heal'; readonly what: 'split' | 'link' | 'links' }
   | { readonly type: 'start'; readonly member: number; readonly name: string }
   /** `named`: there are two leaders, so the label must name one. `member` is 0 if there is no leader. */
@@ -11,14 +11,14 @@ export type Verb =
   | { readonly type: 'put' };
 
 /** Of several crashed members, the start button targets the most recent one. */
-export function verbsFor(frame: Frame): readonly Verb[] {
+export function actionBarItems(frame: Frame): readonly ActionBarItem[] {
   const count = presentOrdinals(frame).length;
-  const items: Verb[] = [];
+  const items: ActionBarItem[] = [];
   const pairs = cutPairs(frame);
   const stopped = lastStopped(frame.members);
   const wallSince = Math.max(-1, ...frame.walls.map((wall) => wall.since));
-  const start: Verb[] = stopped === undefined ? [] : [{ type: 'start', member: stopped.ordinal, name: stopped.name }];
-  const heal: Verb[] =
+  const start: ActionBarItem[] = stopped === undefined ? [] : [{ type: 'start', member: stopped.ordinal, name: stopped.name }];
+  const heal: ActionBarItem[] =
     frame.walls.length > 0
       ? [{ type: 'heal', what: 'split' }]
       : pairs > 0
@@ -36,7 +36,7 @@ export function verbsFor(frame: Frame): readonly Verb[] {
   return items;
 }
 
-export function isWayBack(item: Verb): boolean {
+export function undoesFault(item: ActionBarItem): boolean {
   return item.type === 'heal' || item.type === 'start';
 }
 

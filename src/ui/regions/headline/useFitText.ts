@@ -1,6 +1,6 @@
 /** Shrinks text that is too long for its line, so that the layout below it does not shift. */
 import { type RefObject, useLayoutEffect, useRef } from 'react';
-import { letters } from '../../components/format/estimateTextWidth.ts';
+import { estimateTextWidth } from '../../components/format/estimateTextWidth.ts';
 
 /** Text whose estimated width is below this fraction of the line is assumed to fit. */
 const SAFE_FRACTION = 0.8;
@@ -19,13 +19,14 @@ interface Measurement {
  *
  * @param text '' while the element is not rendered
  */
-export function useFit(ref: RefObject<HTMLElement | null>, text: string, minScale: number): void {
+export function useFitText(ref: RefObject<HTMLElement | null>, text: string, minScale: number): void {
   const line = useRef<Measurement | undefined>(undefined);
   useLayoutEffect(() => {
     const element = ref.current;
     if (element === null) return;
     const { current } = line;
-    if (current !== undefined && letters(text) * current.letter < current.width * SAFE_FRACTION) write(element, '1', false);
+    if (current !== undefined && estimateTextWidth(text) * current.letter < current.width * SAFE_FRACTION)
+      write(element, '1', false);
     else line.current = fitIn(element, minScale);
   }, [ref, text, minScale]);
   const isRendered = text !== '';
@@ -53,7 +54,7 @@ function fitIn(element: HTMLElement, minScale: number): Measurement {
   // scrollWidth is never below clientWidth, so a Range measures text that is shorter than its line.
   const text = document.createRange();
   text.selectNodeContents(element);
-  const letter = text.getBoundingClientRect().width / Math.max(1, letters(element.textContent ?? ''));
+  const letter = text.getBoundingClientRect().width / Math.max(1, estimateTextWidth(element.textContent ?? ''));
   element.style.whiteSpace = '';
   if (scale < minScale) write(element, '1', true);
   else write(element, Math.min(1, scale * 0.995).toFixed(3), false);

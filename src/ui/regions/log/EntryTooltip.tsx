@@ -3,13 +3,13 @@
  */
 import { useLayoutEffect, useRef } from 'react';
 import type { LogCell } from '../../../view/index.ts';
-import { useWords } from '../../core/appContext.tsx';
+import { useMessages } from '../../core/appContext.tsx';
 import { useRun } from '../../core/hooks.ts';
 import styles from './EntryTooltip.module.css';
-import { describeEntry, sayFill } from './LogCell.tsx';
+import { describeEntry, describeFill } from './LogCell.tsx';
 
 /** A cell and its position in the window. */
-export interface TipPlace {
+export interface TooltipAnchor {
   readonly member: number;
   readonly index: number;
   readonly box: TooltipBox;
@@ -23,7 +23,7 @@ interface TooltipBox {
   readonly bottom: number;
 }
 
-export function tipBoxOf(cell: HTMLElement): TooltipBox {
+export function tooltipBoxOf(cell: HTMLElement): TooltipBox {
   const { left, width, top, bottom } = cell.getBoundingClientRect();
   const groups = [...(cell.closest('table')?.tBodies ?? [])].map((group) => group.getBoundingClientRect());
   return {
@@ -36,8 +36,8 @@ export function tipBoxOf(cell: HTMLElement): TooltipBox {
 
 const MARGIN = 8;
 
-export function EntryTip({ name, cell, box }: { readonly name: string; readonly cell: LogCell; readonly box: TooltipBox }) {
-  const words = useWords();
+export function EntryTooltip({ name, cell, box }: { readonly name: string; readonly cell: LogCell; readonly box: TooltipBox }) {
+  const messages = useMessages();
   const { exampleCalls } = useRun();
   const ref = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
@@ -52,15 +52,15 @@ export function EntryTip({ name, cell, box }: { readonly name: string; readonly 
   return (
     <div ref={ref} className={styles.tip} aria-hidden="true">
       {cell.fill === undefined ? (
-        <span>{words.log.absent(name, cell.index)}</span>
+        <span>{messages.log.absent(name, cell.index)}</span>
       ) : (
         <>
-          <b className={styles.command}>{describeEntry(words, cell)}</b>
+          <b className={styles.command}>{describeEntry(messages, cell)}</b>
           <span>
-            <span className={styles.place}>{words.log.place(cell.term, cell.index)}</span> · {sayFill(words, name, cell)}
+            <span className={styles.place}>{messages.log.place(cell.term, cell.index)}</span> · {describeFill(messages, name, cell)}
           </span>
-          {cell.call > 0 && cell.call <= exampleCalls && <span>{words.log.example}</span>}
-          {cell.replacedBy !== 0 && <span>{words.log.replacedBy(cell.replacedBy)}</span>}
+          {cell.call > 0 && cell.call <= exampleCalls && <span>{messages.log.example}</span>}
+          {cell.replacedBy !== 0 && <span>{messages.log.replacedBy(cell.replacedBy)}</span>}
         </>
       )}
     </div>

@@ -1,11 +1,11 @@
 /** The two-line legend of colours, shapes and cell fills. Drawn in the text colour, so that it suggests no particular term. */
-import { useWords } from '../../core/appContext.tsx';
+import { useMessages } from '../../core/appContext.tsx';
 import styles from './Legend.module.css';
 
 const FILLS = ['memory', 'disk', 'committed', 'applied'] as const;
 
 export function Legend() {
-  const { legend } = useWords().log;
+  const { legend } = useMessages().log;
   return (
     <section className={styles.legend} aria-label={legend.region} data-region="legend">
       <p className={styles.line}>

@@ -1,13 +1,13 @@
 /** One cell of the replicated log: a member's entry at one index, with the texts that describe it. */
 import { memo } from 'react';
-import type { Words } from '../../../i18n/index.ts';
+import type { Messages } from '../../../i18n/index.ts';
 import type { LogCell as Cell } from '../../../view/index.ts';
-import { useWords } from '../../core/appContext.tsx';
+import { useMessages } from '../../core/appContext.tsx';
 import { termHue } from '../../core/theme/termHue.ts';
+import { deepEqual } from './deepEqual.ts';
+import { EntryKindIcon, SnapshotIcon } from './icons.tsx';
 import styles from './LogCell.module.css';
 import { keyTail } from './layout.ts';
-import { KindGlyph, SnapshotMark } from './icons.tsx';
-import { same } from './deepEqual.ts';
 
 export interface LogCellProps {
   readonly cell: Cell;
@@ -23,7 +23,7 @@ export interface LogCellProps {
 
 /** Has no event handlers: the grid handles events by delegation. */
 export const LogCell = memo(function LogCell({ cell, member, name, lit, selected, tabbable, column }: LogCellProps) {
-  const words = useWords();
+  const messages = useMessages();
   return (
     // biome-ignore lint/a11y/useAriaPropsSupportedByRole: a cell of a grid is a gridcell, which can be selected
     <td
@@ -31,7 +31,7 @@ export const LogCell = memo(function LogCell({ cell, member, name, lit, selected
       tabIndex={tabbable ? 0 : -1}
       aria-colindex={column}
       aria-selected={selected}
-      aria-label={describeCell(words, name, cell)}
+      aria-label={describeCell(messages, name, cell)}
       data-member={member}
       data-index={cell.index}
       data-term={cell.term === 0 ? undefined : cell.term}
@@ -46,18 +46,18 @@ export const LogCell = memo(function LogCell({ cell, member, name, lit, selected
         <CellContent
           term={cell.term}
           kind={cell.kind}
-          text={cellText(words, cell)}
+          text={cellText(messages, cell)}
           applied={cell.fill === 'applied'}
           replacedBy={cell.replacedBy}
         />
       )}
-      {cell.compacted === 'last' && <SnapshotMark />}
+      {cell.compacted === 'last' && <SnapshotIcon />}
     </td>
   );
-}, same);
+}, deepEqual);
 
 /** An entry drawn like a cell, for use outside the grid. */
-export function EntryFace({
+export function EntryBadge({
   term,
   kind,
   entryKey,
@@ -68,13 +68,13 @@ export function EntryFace({
   readonly entryKey: string;
   readonly fill: NonNullable<Cell['fill']>;
 }) {
-  const words = useWords();
+  const messages = useMessages();
   return (
     <span className={styles.cell} data-fill={fill} data-hue={termHue(term)} data-term={term} aria-hidden="true">
       <CellContent
         term={term}
         kind={kind}
-        text={cellText(words, { kind, key: entryKey })}
+        text={cellText(messages, { kind, key: entryKey })}
         applied={fill === 'applied'}
         replacedBy={0}
       />
@@ -99,7 +99,7 @@ function CellContent({
     <>
       <span className={styles.head}>
         <span className={styles.term}>{term}</span>
-        {replacedBy === 0 && <KindGlyph kind={kind} />}
+        {replacedBy === 0 && <EntryKindIcon kind={kind} />}
         {applied && replacedBy === 0 && <i className={styles.dot} />}
       </span>
       <span className={styles.text}>{text}</span>
@@ -112,19 +112,22 @@ function CellContent({
   );
 }
 
-function cellText(words: Words, { kind, key }: Pick<Cell, 'kind' | 'key'>): string {
-  if (kind === 'other') return isInternal(key) ? words.log.own[key] : words.log.short.other;
-  return kind === 'put' || kind === 'delete' ? keyTail(key) : words.log.short[kind];
+function cellText(messages: Messages, { kind, key }: Pick<Cell, 'kind' | 'key'>): string {
+  if (kind === 'other') return isInternal(key) ? messages.log.own[key] : messages.log.short.other;
+  return kind === 'put' || kind === 'delete' ? keyTail(key) : messages.log.short[kind];
 }
 
 /** Whether `key` names one of etcd's internal entries, which no client requested. */
-function isInternal(key: string): key is keyof Words['log']['own'] {
+function isInternal(key: string): key is keyof Messages['log']['own'] {
   return key === 'memberAttributes' || key === 'clusterVersion';
 }
 
 /** The command of an entry in full. */
-export function describeEntry(words: Words, { kind, key, value, term }: Pick<Cell, 'kind' | 'key' | 'value' | 'term'>): string {
-  const { entry } = words.log;
+export function describeEntry(
+  messages: Messages,
+  { kind, key, value, term }: Pick<Cell, 'kind' | 'key' | 'value' | 'term'>,
+): string {
+  const { entry } = messages.log;
   switch (kind) {
     case 'put':
       return entry.put(key, value);
@@ -140,7 +143,11 @@ export function describeEntry(words: Words, { kind, key, value, term }: Pick<Cel
 }
 
 /** Describes the entry's state on this member, and its effect on the store once applied. */
-export function sayFill({ log }: Words, name: string, { fill, kind, revision }: Pick<Cell, 'fill' | 'kind' | 'revision'>): string {
+export function describeFill(
+  { log }: Messages,
+  name: string,
+  { fill, kind, revision }: Pick<Cell, 'fill' | 'kind' | 'revision'>,
+): string {
   if (fill === undefined) return '';
   const text = log.fill[fill](name);
   if (fill !== 'applied') return text;
@@ -149,10 +156,10 @@ export function sayFill({ log }: Words, name: string, { fill, kind, revision }: 
 }
 
 /** The accessible label of a cell. */
-export function describeCell(words: Words, name: string, cell: Cell): string {
-  if (cell.compacted !== 'no') return words.log.compacted(name, cell.index, cell.snapshot);
-  if (cell.fill === undefined) return words.log.absent(name, cell.index);
-  const parts = [describeEntry(words, cell), words.log.place(cell.term, cell.index), sayFill(words, name, cell)];
-  if (cell.replacedBy !== 0) parts.push(words.log.replacedBy(cell.replacedBy));
+export function describeCell(messages: Messages, name: string, cell: Cell): string {
+  if (cell.compacted !== 'no') return messages.log.compacted(name, cell.index, cell.snapshot);
+  if (cell.fill === undefined) return messages.log.absent(name, cell.index);
+  const parts = [describeEntry(messages, cell), messages.log.place(cell.term, cell.index), describeFill(messages, name, cell)];
+  if (cell.replacedBy !== 0) parts.push(messages.log.replacedBy(cell.replacedBy));
   return parts.join(' · ');
 }

@@ -1,11 +1,11 @@
 /** The log's scrollbar: the whole log as one bar coloured by term, with the visible range as a thumb for dragging or arrow keys. */
 import { type KeyboardEvent, type PointerEvent, useRef } from 'react';
 import { termRuns } from '../../../view/index.ts';
-import { useWords } from '../../core/appContext.tsx';
+import { useMessages } from '../../core/appContext.tsx';
 import { useFrame } from '../../core/hooks.ts';
 import { termHue } from '../../core/theme/termHue.ts';
+import { deepEqual } from './deepEqual.ts';
 import styles from './LogScrollbar.module.css';
-import { same } from './deepEqual.ts';
 
 interface LogScrollbarProps {
   readonly first: number;
@@ -19,9 +19,9 @@ interface LogScrollbarProps {
   readonly onScroll: (last: number) => void;
 }
 
-export function Overview({ first, last, end, flag, away, onScroll }: LogScrollbarProps) {
-  const words = useWords();
-  const runs = useFrame((frame) => termRuns(frame, 60), same);
+export function LogScrollbar({ first, last, end, flag, away, onScroll }: LogScrollbarProps) {
+  const messages = useMessages();
+  const runs = useFrame((frame) => termRuns(frame, 60), deepEqual);
   const track = useRef<HTMLDivElement>(null);
   const dragOffset = useRef(0);
   const columns = last - first + 1;
@@ -67,11 +67,11 @@ export function Overview({ first, last, end, flag, away, onScroll }: LogScrollba
         role="slider"
         tabIndex={0}
         className={styles.track}
-        aria-label={words.log.scroll}
+        aria-label={messages.log.scroll}
         aria-valuemin={1}
         aria-valuemax={Math.max(1, end - columns + 1)}
         aria-valuenow={first}
-        aria-valuetext={words.log.scrollValue(first, last, end)}
+        aria-valuetext={messages.log.scrollValue(first, last, end)}
         onPointerDown={onPointerDown}
         onPointerMove={onPointerMove}
         onKeyDown={onKeyDown}
@@ -90,7 +90,7 @@ export function Overview({ first, last, end, flag, away, onScroll }: LogScrollba
       </div>
       {away && (
         <button type="button" className={styles.latest} onClick={() => onScroll(end)}>
-          {words.log.latest}
+          {messages.log.latest}
         </button>
       )}
     </div>

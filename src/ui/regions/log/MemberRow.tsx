@@ -1,18 +1,18 @@
 /** One member's row of the replicated log: its name and role, a compact strip of older entries, and its cells. */
 import type { LogRow } from '../../../view/index.ts';
-import { useHouse, useWords } from '../../core/appContext.tsx';
-import type { Thing } from '../../core/stores/selection.ts';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import type { Selectable } from '../../core/stores/selection.ts';
+import type { CellPosition } from './gridNavigation.ts';
+import { type Highlight, isHighlighted } from './highlight.ts';
+import { CrownIcon, LearnerIcon } from './icons.tsx';
 import { LogCell } from './LogCell.tsx';
 import { type LogLayout, slotOf } from './layout.ts';
-import { isLit, type Lit } from './highlight.ts';
 import styles from './MemberRow.module.css';
-import { CrownMark, LearnerMark } from './icons.tsx';
-import type { Place } from './gridNavigation.ts';
-import { Strip } from './OlderEntriesStrip.tsx';
+import { OlderEntriesStrip } from './OlderEntriesStrip.tsx';
 
 export function MemberRow({ row, layout, label, phone, tabbable, lit, selected }: MemberRowProps) {
-  const words = useWords();
-  const { selection } = useHouse();
+  const messages = useMessages();
+  const { selection } = useApp();
   const isMemberLit = lit.member === row.member;
   const oldest = row.older[0];
   const newest = row.older.at(-1);
@@ -41,17 +41,21 @@ export function MemberRow({ row, layout, label, phone, tabbable, lit, selected }
           onPointerEnter={() => selection.getState().hover({ type: 'member', member: row.member })}
         >
           <b>{row.name}</b>
-          <CrownMark crown={row.crown} term={row.term} />
-          {row.crown !== 'none' && <span className="visually-hidden">{words.log.crown[row.crown]}</span>}
-          {row.standing === 'learner' && row.health === 'up' && <LearnerMark />}
-          {row.standing !== 'voter' && <span className="visually-hidden">{words.log.standing[row.standing]}</span>}
-          {phone && <small className={styles.role}>{roleOf(row, words.log)}</small>}
+          <CrownIcon crown={row.crown} term={row.term} />
+          {row.crown !== 'none' && <span className="visually-hidden">{messages.log.crown[row.crown]}</span>}
+          {row.standing === 'learner' && row.health === 'up' && <LearnerIcon />}
+          {row.standing !== 'voter' && <span className="visually-hidden">{messages.log.standing[row.standing]}</span>}
+          {phone && <small className={styles.role}>{roleOf(row, messages.log)}</small>}
         </button>
       </th>
       {layout.older > 0 && (
         <td className={styles.older} style={{ width: layout.cellsAt - label }}>
           {oldest !== undefined && newest !== undefined && (
-            <Strip cells={row.older} slots={layout.older} label={words.log.olderLabel(row.name, oldest.index, newest.index)} />
+            <OlderEntriesStrip
+              cells={row.older}
+              slots={layout.older}
+              label={messages.log.olderLabel(row.name, oldest.index, newest.index)}
+            />
           )}
         </td>
       )}
@@ -63,7 +67,7 @@ export function MemberRow({ row, layout, label, phone, tabbable, lit, selected }
           name={row.name}
           column={cell.index}
           tabbable={tabbable?.member === row.member && tabbable.index === cell.index}
-          lit={isLit(lit, cell)}
+          lit={isHighlighted(lit, cell)}
           selected={isSelected(selected, cell)}
         />
       ))}
@@ -76,14 +80,14 @@ interface MemberRowProps {
   readonly layout: LogLayout;
   readonly label: number;
   readonly phone: boolean;
-  readonly tabbable: Place | undefined;
-  readonly lit: Lit;
-  readonly selected: Thing | undefined;
+  readonly tabbable: CellPosition | undefined;
+  readonly lit: Highlight;
+  readonly selected: Selectable | undefined;
 }
 
-function roleOf(row: LogRow, words: ReturnType<typeof useWords>['log']): string {
-  if (row.standing !== 'voter') return words.standing[row.standing];
-  return row.catchingUp === undefined ? words.roles[roleKey(row)] : words.catchingUp;
+function roleOf(row: LogRow, messages: ReturnType<typeof useMessages>['log']): string {
+  if (row.standing !== 'voter') return messages.standing[row.standing];
+  return row.catchingUp === undefined ? messages.roles[roleKey(row)] : messages.catchingUp;
 }
 
 function roleKey(row: LogRow) {
@@ -91,6 +95,6 @@ function roleKey(row: LogRow) {
   return row.crown === 'hollow' ? ('stale' as const) : row.role;
 }
 
-function isSelected(target: Thing | undefined, cell: { readonly term: number; readonly index: number }): boolean {
+function isSelected(target: Selectable | undefined, cell: { readonly term: number; readonly index: number }): boolean {
   return target?.type === 'entry' && target.term === cell.term && target.index === cell.index;
 }

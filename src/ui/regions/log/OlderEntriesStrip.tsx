@@ -8,7 +8,7 @@ const HEIGHT = 12;
 const HEXAGON = 'M0 -5L4.33 -2.5V2.5L0 5L-4.33 2.5V-2.5Z';
 
 /** @param slots capacity of the strip; fewer cells are right-aligned, next to the columns */
-export function Strip({
+export function OlderEntriesStrip({
   cells,
   slots,
   label,

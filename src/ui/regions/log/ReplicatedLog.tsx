@@ -11,17 +11,17 @@ import {
   useState,
 } from 'react';
 import { type LogGrid, type LogRow, logGrid, newestIndex } from '../../../view/index.ts';
-import { useHouse, useWords } from '../../core/appContext.tsx';
+import { useApp, useMessages } from '../../core/appContext.tsx';
 import { PHONE, useFrame, useMedia, useSelection } from '../../core/hooks.ts';
-import type { Thing } from '../../core/stores/selection.ts';
-import { EntryTip, type TipPlace, tipBoxOf } from './EntryTooltip.tsx';
+import type { Selectable } from '../../core/stores/selection.ts';
+import { deepEqual } from './deepEqual.ts';
+import { EntryTooltip, type TooltipAnchor, tooltipBoxOf } from './EntryTooltip.tsx';
+import { activeCell, type CellPosition, moveCell } from './gridNavigation.ts';
+import { useHighlight } from './highlight.ts';
+import { LogScrollbar } from './LogScrollbar.tsx';
 import { CELL_GAP, type LogLayout, layoutLog, slotOf } from './layout.ts';
-import { useLit } from './highlight.ts';
 import { MemberRow } from './MemberRow.tsx';
-import { Overview } from './LogScrollbar.tsx';
-import { activePlace, movePlace, type Place } from './gridNavigation.ts';
 import styles from './ReplicatedLog.module.css';
-import { same } from './deepEqual.ts';
 
 /** Width of a row's header in px: name and crown, or with the role below where there is no strip of older entries. */
 const LABEL = 40;
@@ -33,8 +33,8 @@ const DENSE_ROWS = 5;
 const DENSEST_ROWS = 7;
 
 export function ReplicatedLog() {
-  const words = useWords();
-  const { selection } = useHouse();
+  const messages = useMessages();
+  const { selection } = useApp();
   const phone = useMedia(PHONE);
   const body = useRef<HTMLDivElement>(null);
   const { width, cell } = useSize(body);
@@ -43,16 +43,16 @@ export function ReplicatedLog() {
   const end = useFrame((frame) => Math.max(newestIndex(frame), frame.flag + 1));
   const layout = layoutLog(width, label, cell, end, !phone);
   const { columns, older } = layout;
-  const grid = useFrame((frame) => logGrid(frame, { columns, older, last }), same);
-  const lit = useLit();
+  const grid = useFrame((frame) => logGrid(frame, { columns, older, last }), deepEqual);
+  const lit = useHighlight();
   const selected = useSelection((state) => state.selected);
-  const [active, setActive] = useState<Place | undefined>(undefined);
-  const [tip, setTip] = useState<TipPlace | undefined>(undefined);
+  const [active, setActive] = useState<CellPosition | undefined>(undefined);
+  const [tip, setTip] = useState<TooltipAnchor | undefined>(undefined);
   const titleId = useId();
 
   const rows = grid.groups.flatMap((group) => group.rows);
   const scrollable = end > columns;
-  const tabbable = activePlace(active, rows, grid);
+  const tabbable = activeCell(active, rows, grid);
   const wantsFocus = useRef(false);
   /** The pointer position and last visible index at the start of a touch pan. */
   const pan = useRef<{ readonly x: number; readonly last: number } | undefined>(undefined);
@@ -76,7 +76,7 @@ export function ReplicatedLog() {
   /** The cell that contains an event's target, and its entry. */
   const cellOf = (
     target: EventTarget,
-  ): { readonly element: HTMLElement; readonly place: Place; readonly thing: Thing | undefined } | undefined => {
+  ): { readonly element: HTMLElement; readonly place: CellPosition; readonly thing: Selectable | undefined } | undefined => {
     const element = target instanceof Element ? target.closest('td[data-index]') : null;
     if (!(element instanceof HTMLElement)) return undefined;
     const place = { member: Number(element.dataset.member), index: Number(element.dataset.index) };
@@ -90,7 +90,7 @@ export function ReplicatedLog() {
     const found = cellOf(event.target);
     if (found === undefined || (tip?.member === found.place.member && tip.index === found.place.index)) return;
     selection.getState().hover(found.thing);
-    setTip({ ...found.place, box: tipBoxOf(found.element) });
+    setTip({ ...found.place, box: tooltipBoxOf(found.element) });
   };
 
   const leave = () => {
@@ -104,15 +104,15 @@ export function ReplicatedLog() {
     setActive(found.place);
     if (!found.element.matches(':focus-visible')) return;
     selection.getState().hover(found.thing);
-    setTip({ ...found.place, box: tipBoxOf(found.element) });
+    setTip({ ...found.place, box: tooltipBoxOf(found.element) });
   };
 
   const choose = (target: EventTarget) => {
     const found = cellOf(target);
     if (found?.thing === undefined) return;
     const { selected: now, select } = selection.getState();
-    select(same(now, found.thing) ? undefined : found.thing);
-    setTip({ ...found.place, box: tipBoxOf(found.element) });
+    select(deepEqual(now, found.thing) ? undefined : found.thing);
+    setTip({ ...found.place, box: tooltipBoxOf(found.element) });
   };
 
   const onKeyDown = (event: KeyboardEvent) => {
@@ -122,7 +122,7 @@ export function ReplicatedLog() {
       return;
     }
     if (tabbable === undefined) return;
-    const to = movePlace(event.key, tabbable, rows, end, columns);
+    const to = moveCell(event.key, tabbable, rows, end, columns);
     if (to === undefined) return;
     event.preventDefault();
     wantsFocus.current = true;
@@ -144,12 +144,19 @@ export function ReplicatedLog() {
     >
       <header className={styles.header}>
         <h2 id={titleId} className={styles.title}>
-          {words.log.title}
+          {messages.log.title}
         </h2>
         {scrollable ? (
-          <Overview first={grid.first} last={grid.last} end={end} flag={grid.flag} onScroll={scrollTo} away={last !== undefined} />
+          <LogScrollbar
+            first={grid.first}
+            last={grid.last}
+            end={end}
+            flag={grid.flag}
+            onScroll={scrollTo}
+            away={last !== undefined}
+          />
         ) : (
-          <small className={styles.note}>{words.log.perMember}</small>
+          <small className={styles.note}>{messages.log.perMember}</small>
         )}
       </header>
       <div
@@ -212,7 +219,7 @@ export function ReplicatedLog() {
           ))}
         </table>
         <CommitLine grid={grid} layout={layout} cell={cell} />
-        {grid.beyond > 0 && grid.flag <= grid.last && <span className={styles.beyond}>{words.log.beyond(grid.beyond)}</span>}
+        {grid.beyond > 0 && grid.flag <= grid.last && <span className={styles.beyond}>{messages.log.beyond(grid.beyond)}</span>}
       </div>
       {tip !== undefined && <CellTooltip tip={tip} rows={rows} />}
     </section>
@@ -221,16 +228,16 @@ export function ReplicatedLog() {
 
 /** The header row of indexes. */
 function Axis({ grid, layout, end }: { readonly grid: LogGrid; readonly layout: LogLayout; readonly end: number }) {
-  const words = useWords();
+  const messages = useMessages();
   const strip = layout.older > 0 && grid.first > 1;
   return (
     <thead>
       <tr className={styles.axis}>
         <th scope="col" className={styles.corner} style={{ width: layout.cellsAt }}>
-          <span className="visually-hidden">{words.log.member}</span>
+          <span className="visually-hidden">{messages.log.member}</span>
           {strip && (
             <span className={styles.olderIndexes} aria-hidden="true">
-              {words.log.older(Math.max(1, grid.first - layout.older), grid.first - 1)}
+              {messages.log.older(Math.max(1, grid.first - layout.older), grid.first - 1)}
             </span>
           )}
         </th>
@@ -239,7 +246,7 @@ function Axis({ grid, layout, end }: { readonly grid: LogGrid; readonly layout: 
             key={slotOf(index, layout)}
             scope="col"
             aria-colindex={index}
-            aria-label={words.log.index(index)}
+            aria-label={messages.log.index(index)}
             className={styles.index}
             data-next={(index === grid.flag + 1 && index < end) || undefined}
           >
@@ -253,21 +260,23 @@ function Axis({ grid, layout, end }: { readonly grid: LogGrid; readonly layout: 
 
 /** The commit line across all rows, after the highest commit index that any member has ever known. */
 function CommitLine({ grid, layout, cell }: { readonly grid: LogGrid; readonly layout: LogLayout; readonly cell: number }) {
-  const words = useWords();
+  const messages = useMessages();
   const pitch = cell + CELL_GAP;
   const at = Math.max(grid.first - 1, Math.min(grid.last, grid.flag));
   const side = grid.flag > grid.last ? 'after' : grid.flag < grid.first - 1 ? 'before' : 'at';
   return (
     <div className={styles.flag} data-side={side} style={{ left: layout.cellsAt + (at - grid.first + 1) * pitch - CELL_GAP / 2 }}>
-      <span className={styles.flagText}>{grid.flag === 0 ? words.log.nothingCommitted : words.log.committedTo(grid.flag)}</span>
+      <span className={styles.flagText}>
+        {grid.flag === 0 ? messages.log.nothingCommitted : messages.log.committedTo(grid.flag)}
+      </span>
     </div>
   );
 }
 
-function CellTooltip({ tip, rows }: { readonly tip: TipPlace; readonly rows: readonly LogRow[] }) {
+function CellTooltip({ tip, rows }: { readonly tip: TooltipAnchor; readonly rows: readonly LogRow[] }) {
   const row = rows.find((each) => each.member === tip.member);
   const cell = row?.cells.find((each) => each.index === tip.index);
-  return row === undefined || cell === undefined ? undefined : <EntryTip name={row.name} cell={cell} box={tip.box} />;
+  return row === undefined || cell === undefined ? undefined : <EntryTooltip name={row.name} cell={cell} box={tip.box} />;
 }
 
 /** Measures the width of a row, and reads that of a cell from the `--cell-w` token; px. */

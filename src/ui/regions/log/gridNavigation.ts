@@ -1,14 +1,14 @@
 /** Keyboard navigation in the log's grid: which cell is the tab stop, and where each key moves it. */
 import type { LogGrid, LogRow } from '../../../view/index.ts';
 
-export interface Place {
+export interface CellPosition {
   /** Ordinal. */
   readonly member: number;
   readonly index: number;
 }
 
 /** The tab stop: the last active cell, or else the first row at the commit line. Clamped to the visible columns. */
-export function activePlace(active: Place | undefined, rows: readonly LogRow[], grid: LogGrid): Place | undefined {
+export function activeCell(active: CellPosition | undefined, rows: readonly LogRow[], grid: LogGrid): CellPosition | undefined {
   const first = rows[0];
   if (first === undefined) return undefined;
   const member = active !== undefined && rows.some((row) => row.member === active.member) ? active.member : first.member;
@@ -17,7 +17,13 @@ export function activePlace(active: Place | undefined, rows: readonly LogRow[], 
 }
 
 /** The cell that a key moves to, possibly outside the visible columns. Undefined for other keys. */
-export function movePlace(key: string, from: Place, rows: readonly LogRow[], end: number, columns: number): Place | undefined {
+export function moveCell(
+  key: string,
+  from: CellPosition,
+  rows: readonly LogRow[],
+  end: number,
+  columns: number,
+): CellPosition | undefined {
   const at = rows.findIndex((row) => row.member === from.member);
   const inRow = (by: number) => rows[Math.max(0, Math.min(rows.length - 1, at + by))]?.member ?? from.member;
   const inLog = (index: number) => ({ ...from, index: Math.max(1, Math.min(end, index)) });

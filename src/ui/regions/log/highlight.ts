@@ -4,10 +4,10 @@
  */
 import { entryOfRevision, entryText, type Frame, logTerm, revisionOfEntry } from '../../../view/index.ts';
 import { useFrame, useSelection } from '../../core/hooks.ts';
-import type { Thing } from '../../core/stores/selection.ts';
-import { same } from './deepEqual.ts';
+import type { Selectable } from '../../core/stores/selection.ts';
+import { deepEqual } from './deepEqual.ts';
 
-export interface Lit {
+export interface Highlight {
   /** As `term/index`. */
   readonly entries: readonly string[];
   /** Ids of the calls that proposed the entries. */
@@ -20,17 +20,17 @@ export interface Lit {
   readonly member: number;
 }
 
-const NO_HIGHLIGHT: Lit = { entries: [], calls: [], revisions: [], keys: [], member: 0 };
+const NO_HIGHLIGHT: Highlight = { entries: [], calls: [], revisions: [], keys: [], member: 0 };
 /** Of a message with more entries than this, only the last ones are highlighted. */
 const MAX_ENTRIES = 64;
 
 /** The highlight for the hovered item, or else for the selected one. */
-export function useLit(): Lit {
+export function useHighlight(): Highlight {
   const target = useSelection((state) => state.hovered ?? state.selected);
-  return useFrame((frame) => litBy(frame, target), same);
+  return useFrame((frame) => highlightFor(frame, target), deepEqual);
 }
 
-export function litBy(frame: Frame, target: Thing | undefined): Lit {
+export function highlightFor(frame: Frame, target: Selectable | undefined): Highlight {
   switch (target?.type) {
     case 'entry':
       return highlightEntries(frame, [target]);
@@ -53,7 +53,10 @@ export function litBy(frame: Frame, target: Thing | undefined): Lit {
   }
 }
 
-export function isLit(highlight: Lit, cell: { readonly term: number; readonly index: number; readonly call: number }): boolean {
+export function isHighlighted(
+  highlight: Highlight,
+  cell: { readonly term: number; readonly index: number; readonly call: number },
+): boolean {
   if (cell.term === 0) return false;
   return highlight.calls.includes(cell.call) || highlight.entries.includes(`${cell.term}/${cell.index}`);
 }
@@ -63,7 +66,7 @@ interface EntryId {
   readonly index: number;
 }
 
-function highlightEntries(frame: Frame, ids: readonly EntryId[]): Lit {
+function highlightEntries(frame: Frame, ids: readonly EntryId[]): Highlight {
   const texts = ids.map(({ term, index }) => entryText(frame.texts, term, index));
   return {
     entries: ids.map(({ term, index }) => `${term}/${index}`),

@@ -16,7 +16,7 @@ const KIND_PATHS: Readonly<Record<EntryKind, string>> = {
   other: 'M6 5.6v.8',
 };
 
-export function KindGlyph({ kind }: { readonly kind: EntryKind }) {
+export function EntryKindIcon({ kind }: { readonly kind: EntryKind }) {
   return (
     <svg className={styles.kind} viewBox="0 0 12 12" aria-hidden="true">
       <path d={KIND_PATHS[kind]} />
@@ -25,7 +25,7 @@ export function KindGlyph({ kind }: { readonly kind: EntryKind }) {
 }
 
 /** A leader's crown beside its name. */
-export function CrownMark({ crown, term }: { readonly crown: Crown; readonly term: number }) {
+export function CrownIcon({ crown, term }: { readonly crown: Crown; readonly term: number }) {
   if (crown === 'none') return undefined;
   return (
     <svg className={styles.crown} data-crown={crown} data-hue={termHue(term)} viewBox="-7 -9 14 10" aria-hidden="true">
@@ -35,7 +35,7 @@ export function CrownMark({ crown, term }: { readonly crown: Crown; readonly ter
 }
 
 /** Marks the boundary between the snapshot and the entries after it. */
-export function SnapshotMark() {
+export function SnapshotIcon() {
   return (
     <svg className={styles.snapshot} viewBox="-12 -12 24 24" aria-hidden="true">
       <path d="M0 -10.5L9.1 -5.25V5.25L0 10.5L-9.1 5.25V-5.25Z" />
@@ -44,7 +44,7 @@ export function SnapshotMark() {
 }
 
 /** The dotted ring beside a learner's name. */
-export function LearnerMark() {
+export function LearnerIcon() {
   return (
     <svg className={styles.learner} viewBox="-6 -6 12 12" aria-hidden="true">
       <circle r={4.4} pathLength={10} />
@@ -53,7 +53,7 @@ export function LearnerMark() {
 }
 
 /** Progress towards a quorum: `needed` dots, of which `have` are filled. */
-export function Dots({ have, needed, term, label, small = false }: QuorumDotsProps) {
+export function QuorumDots({ have, needed, term, label, small = false }: QuorumDotsProps) {
   const filled = Math.min(have, needed);
   return (
     <span

@@ -1,5 +1,5 @@
 /** Computes how many columns of the log fit a width, and truncates keys to fit a cell. */
-import { visible } from '../../../base/index.ts';
+import { replaceControlChars } from '../../../base/index.ts';
 
 /** px between cells, and between rows. */
 export const CELL_GAP = 4;
@@ -46,7 +46,7 @@ export function slotOf(index: number, { columns }: LogLayout): number {
 
 /** Truncates a key to its last characters, with a leading ellipsis. A wide character counts as two. */
 export function keyTail(key: string, maxWidth = CELL_TEXT): string {
-  const characters = [...visible(key)];
+  const characters = [...replaceControlChars(key)];
   if (textWidth(characters) <= maxWidth) return characters.join('');
   let width = 1; // the ellipsis
   let from = characters.length;

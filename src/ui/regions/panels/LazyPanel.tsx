@@ -1,19 +1,19 @@
 /** Lazy-loads the chunk of all panels when the first one is opened, and shows an error if that fails. */
-import { useWords } from '../../core/appContext.tsx';
-import { onDemand } from '../../core/lazy/lazyComponent.tsx';
+import { useMessages } from '../../core/appContext.tsx';
+import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
 import type { PanelId } from '../../core/stores/panels.ts';
-import { Empty, Panel } from './parts/Panel.tsx';
+import { EmptyState, Panel } from './parts/Panel.tsx';
 
-export const LazyPanel = onDemand<{ readonly panel: PanelId }>(
-  () => import('./PanelById.tsx').then((module) => module.AnyPanel),
+export const LazyPanel = lazyComponent<{ readonly panel: PanelId }>(
+  () => import('./PanelById.tsx').then((module) => module.PanelById),
   LoadFailed,
 );
 
 function LoadFailed({ panel }: { readonly panel: PanelId }) {
-  const words = useWords().panels;
+  const messages = useMessages().panels;
   return (
     <Panel panel={panel}>
-      <Empty title={words.missing} />
+      <EmptyState title={messages.missing} />
     </Panel>
   );
 }

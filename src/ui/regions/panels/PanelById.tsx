@@ -7,7 +7,7 @@ import { MemberLogPanel } from './memberLog/MemberLogPanel.tsx';
 import { WatchesPanel } from './watches/WatchesPanel.tsx';
 
 /** All panels share one lazy-loaded chunk, since none is open at first: see `LazyPanel.tsx`. */
-export function AnyPanel({ panel }: { readonly panel: PanelId }) {
+export function PanelById({ panel }: { readonly panel: PanelId }) {
   switch (panel) {
     case 'keys':
       return <KeysPanel />;

@@ -1,5 +1,5 @@
 /** The panels on a phone: the keys panel has its own tab, and the others share the Inspect tab. */
-import { useHouse, useWords } from '../../core/appContext.tsx';
+import { useApp, useMessages } from '../../core/appContext.tsx';
 import { usePanels } from '../../core/hooks.ts';
 import { PANELS } from '../../core/stores/panels.ts';
 import { LazyPanel } from './LazyPanel.tsx';
@@ -12,13 +12,13 @@ export function KeysTab() {
 const INSPECTED = PANELS.filter((panel) => panel !== 'keys');
 
 export function InspectTab() {
-  const words = useWords().panels;
-  const { panels } = useHouse();
+  const messages = useMessages().panels;
+  const { panels } = useApp();
   const inspected = usePanels((state) => state.inspected);
   return (
     <div className={styles.inspect}>
       {INSPECTED.length > 1 && (
-        <fieldset className={styles.choice} aria-label={words.inspect}>
+        <fieldset className={styles.choice} aria-label={messages.inspect}>
           {INSPECTED.map((panel) => (
             <button
               key={panel}
@@ -27,7 +27,7 @@ export function InspectTab() {
               aria-pressed={panel === inspected}
               onClick={() => panels.getState().inspect(panel)}
             >
-              {words.names[panel]}
+              {messages.names[panel]}
             </button>
           ))}
         </fieldset>

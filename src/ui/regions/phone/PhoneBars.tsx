@@ -1,13 +1,13 @@
 /** The bars at the bottom of the phone layout: playback controls and the tab bar. */
 import { type KeyboardEvent, useRef } from 'react';
-import type { Words } from '../../../i18n/index.ts';
-import { useWords } from '../../core/appContext.tsx';
-import { useDesk } from '../../core/hooks.ts';
-import type { Tab } from '../../core/stores/pageState.ts';
-import { Live, Pace, Transport } from '../topbar/PlaybackControls.tsx';
+import type { Messages } from '../../../i18n/index.ts';
+import { useMessages } from '../../core/appContext.tsx';
+import { usePageState } from '../../core/hooks.ts';
+import type { PhoneTab } from '../../core/stores/pageState.ts';
+import { LiveIndicator, PlaybackButtons, SpeedMenu } from '../topbar/PlaybackControls.tsx';
 import styles from './PhoneBars.module.css';
 
-const TABS: readonly { readonly tab: Tab; readonly icon: string }[] = [
+const TABS: readonly { readonly tab: PhoneTab; readonly icon: string }[] = [
   {
     tab: 'stage',
     icon: 'M7.6 4.5a2.6 2.6 0 1 0 5.2 0a2.6 2.6 0 1 0 -5.2 0 M2 14.5a2.6 2.6 0 1 0 5.2 0a2.6 2.6 0 1 0 -5.2 0 M13 14.5a2.6 2.6 0 1 0 5.2 0a2.6 2.6 0 1 0 -5.2 0',
@@ -22,21 +22,21 @@ const TABS: readonly { readonly tab: Tab; readonly icon: string }[] = [
 ];
 
 export function PhoneTransport() {
-  const words = useWords();
+  const messages = useMessages();
   return (
-    <section className={styles.transport} data-region="transport" aria-label={words.shell.transport}>
-      <Transport />
-      <Pace withClock />
+    <section className={styles.transport} data-region="transport" aria-label={messages.shell.transport}>
+      <PlaybackButtons />
+      <SpeedMenu withClock />
       <span className={styles.space} />
-      <Live brief />
+      <LiveIndicator brief />
     </section>
   );
 }
 
-export function Tabs() {
-  const words = useWords();
-  const current = useDesk((desk) => desk.tab);
-  const setTab = useDesk((desk) => desk.setTab);
+export function PhoneTabBar() {
+  const messages = useMessages();
+  const current = usePageState((desk) => desk.tab);
+  const setTab = usePageState((desk) => desk.setTab);
   const list = useRef<HTMLDivElement>(null);
 
   function onKeyDown(event: KeyboardEvent): void {
@@ -50,8 +50,15 @@ export function Tabs() {
   }
 
   return (
-    <nav aria-label={words.shell.tabsLabel}>
-      <div className={styles.tabs} role="tablist" aria-label={words.shell.tabsLabel} ref={list} onKeyDown={onKeyDown} tabIndex={-1}>
+    <nav aria-label={messages.shell.tabsLabel}>
+      <div
+        className={styles.tabs}
+        role="tablist"
+        aria-label={messages.shell.tabsLabel}
+        ref={list}
+        onKeyDown={onKeyDown}
+        tabIndex={-1}
+      >
         {TABS.map(({ tab, icon }) => (
           <button
             key={tab}
@@ -68,7 +75,7 @@ export function Tabs() {
             <svg viewBox="0 0 20 20" width="20" height="20" aria-hidden="true" focusable="false">
               <path d={icon} fill="none" stroke="currentColor" strokeWidth={1.6} strokeLinecap="round" strokeLinejoin="round" />
             </svg>
-            {tabName(words, tab)}
+            {tabName(messages, tab)}
           </button>
         ))}
       </div>
@@ -76,7 +83,7 @@ export function Tabs() {
   );
 }
 
-function tabName(words: Words, tab: Tab): string {
-  if (tab === 'keys') return words.panels.names.keys;
-  return tab === 'inspect' ? words.panels.inspect : words.shell.tabs[tab];
+function tabName(messages: Messages, tab: PhoneTab): string {
+  if (tab === 'keys') return messages.panels.names.keys;
+  return tab === 'inspect' ? messages.panels.inspect : messages.shell.tabs[tab];
 }

@@ -1,69 +1,78 @@
 /** The quorum card for the next commit: which voters have persisted and acknowledged the entry, and how many more are needed. */
 import type { DiskState } from '../../../view/index.ts';
-import { Dots } from '../log/icons.tsx';
-import { Card, Say } from './QuorumCard.tsx';
-import type { Fact, FactProps, Said } from './cardProps.ts';
-import { JointBars, type Look } from './JointBars.tsx';
+import { QuorumDots } from '../log/icons.tsx';
+import type { Fact, FactProps, QuorumMessages } from './cardProps.ts';
+import { JointBars, type VoterAppearance } from './JointBars.tsx';
+import { CardText, QuorumCard } from './QuorumCard.tsx';
 import { VotersBar } from './VotersBar.tsx';
 
-export function CommitView({ fact, words }: FactProps<'commit'>) {
+export function CommitCard({ fact, messages }: FactProps<'commit'>) {
   const { index } = fact.entry;
-  const { bold, why } = sayCommit(fact, words);
+  const { bold, why } = describeCommit(fact, messages);
   return (
-    <Card
-      title={words.commit(index)}
-      dots={<Dots have={fact.have} needed={fact.needed} term={fact.entry.term} label={words.dots(fact.have, fact.needed)} />}
-      note={words.disks(fact.needed)}
+    <QuorumCard
+      title={messages.commit(index)}
+      dots={
+        <QuorumDots have={fact.have} needed={fact.needed} term={fact.entry.term} label={messages.dots(fact.have, fact.needed)} />
+      }
+      note={messages.disks(fact.needed)}
     >
       {fact.joint.length > 0 ? (
-        <JointBars halves={fact.joint} term={fact.entry.term} words={words} appearanceOf={diskAppearance} />
+        <JointBars halves={fact.joint} term={fact.entry.term} messages={messages} appearanceOf={diskAppearance} />
       ) : (
         <VotersBar
           term={fact.entry.term}
           needed={fact.needed}
-          mark={words.mark(fact.needed)}
-          voters={fact.voters.map((voter) => ({ ...voter, ...diskAppearance(voter.state, words) }))}
-          learners={fact.learners.map((learner) => ({ ...learner, ...diskAppearance(learner.state, words), words: words.learner }))}
+          mark={messages.mark(fact.needed)}
+          voters={fact.voters.map((voter) => ({ ...voter, ...diskAppearance(voter.state, messages) }))}
+          learners={fact.learners.map((learner) => ({
+            ...learner,
+            ...diskAppearance(learner.state, messages),
+            label: messages.learner,
+          }))}
         />
       )}
-      <Say bold={bold}>
+      <CardText bold={bold}>
         {why}
-        {fact.joint.length > 0 && ` ${words.jointBold}`}
-      </Say>
-    </Card>
+        {fact.joint.length > 0 && ` ${messages.jointBold}`}
+      </CardText>
+    </QuorumCard>
   );
 }
 
 /** The conclusion and explanation for the state of the next commit. Exported for tests. */
-export function sayCommit(fact: Fact<'commit'>, words: Said): { readonly bold: string; readonly why: string } {
+export function describeCommit(fact: Fact<'commit'>, messages: QuorumMessages): { readonly bold: string; readonly why: string } {
   const { leader, needed, have, voters } = fact;
   const { index } = fact.entry;
   const missing = needed - have;
   const withState = (...states: readonly DiskState[]) =>
     voters.filter((voter) => states.includes(voter.state)).map((voter) => voter.name);
-  const carried = fact.carries === 0 ? '' : ` ${words.carries(index - fact.carries, index - 1, fact.term)}`;
-  if (!fact.possible) return { bold: words.tooFew, why: words.tooFewWhy(leader, needed) + carried };
+  const carried = fact.carries === 0 ? '' : ` ${messages.carries(index - fact.carries, index - 1, fact.term)}`;
+  if (!fact.possible) return { bold: messages.tooFew, why: messages.tooFewWhy(leader, needed) + carried };
   const [landing] = withState('landsNext');
   const onDisk = withState('ownDisk', 'counted', 'landsNext', 'ackSent', 'onDisk', 'ackLost').length;
   if (missing === 1 && landing !== undefined) {
-    const only = onDisk > have + 1 ? `${words.onlyLanded(leader, onDisk, voters.length, index)} ` : '';
-    return { bold: words.nextAck, why: only + words.nextAckWhy(leader, landing, index, fact.asked) + carried };
+    const only = onDisk > have + 1 ? `${messages.onlyLanded(leader, onDisk, voters.length, index)} ` : '';
+    return { bold: messages.nextAck, why: only + messages.nextAckWhy(leader, landing, index, fact.asked) + carried };
   }
   const leaderWrites = voters.some((voter) => voter.name === leader && voter.state === 'inMemory');
   if (missing === 1 && leaderWrites)
-    return { bold: words.ownDisk(leader), why: (voters.length === 1 ? words.ownDiskAlone : words.ownDiskWhy(leader)) + carried };
+    return {
+      bold: messages.ownDisk(leader),
+      why: (voters.length === 1 ? messages.ownDiskAlone : messages.ownDiskWhy(leader)) + carried,
+    };
   // Persisted and acknowledged are counted separately: a copy counts only once the leader has received the acknowledgement.
-  const bold = words.moreDisks(needed - onDisk, onDisk);
+  const bold = messages.moreDisks(needed - onDisk, onDisk);
   const writing = withState('inMemory').filter((name) => name !== leader);
   const flying = withState('landsNext', 'ackSent');
   const sent = withState('appendSent');
   if (onDisk >= needed) {
-    return { bold: words.moreAcks(missing), why: words.onlyLanded(leader, onDisk, voters.length, index) + carried };
+    return { bold: messages.moreAcks(missing), why: messages.onlyLanded(leader, onDisk, voters.length, index) + carried };
   }
-  if (flying.length > 0) return { bold, why: words.flyingWhy(flying) + carried };
-  if (writing.length > 0) return { bold, why: words.writingWhy(writing) + carried };
-  if (sent.length > 0) return { bold, why: words.sentWhy(leader, sent) + carried };
-  return { bold, why: words.waitingWhy(leader) + carried };
+  if (flying.length > 0) return { bold, why: messages.flyingWhy(flying) + carried };
+  if (writing.length > 0) return { bold, why: messages.writingWhy(writing) + carried };
+  if (sent.length > 0) return { bold, why: messages.sentWhy(leader, sent) + carried };
+  return { bold, why: messages.waitingWhy(leader) + carried };
 }
 
 const DISK_STYLES = {
@@ -81,6 +90,6 @@ const DISK_STYLES = {
   joining: 'off',
 } as const;
 
-function diskAppearance(state: DiskState, words: Said): Look {
-  return { words: words.disk[state], look: DISK_STYLES[state] };
+function diskAppearance(state: DiskState, messages: QuorumMessages): VoterAppearance {
+  return { label: messages.disk[state], look: DISK_STYLES[state] };
 }

@@ -1,36 +1,36 @@
 /** The quorum card for a log conflict: entries of different terms at one index, each with its replica count and its fate. */
-import type { Claim, EntryName } from '../../../view/index.ts';
-import { useHouse, useWords } from '../../core/appContext.tsx';
-import { EntryFace } from '../log/LogCell.tsx';
-import { Dots } from '../log/icons.tsx';
-import { Card, Say } from './QuorumCard.tsx';
-import type { FactProps, Said } from './cardProps.ts';
+import type { ConflictingEntry, EntryName } from '../../../view/index.ts';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { QuorumDots } from '../log/icons.tsx';
+import { EntryBadge } from '../log/LogCell.tsx';
 import styles from './ConflictCard.module.css';
+import type { FactProps, QuorumMessages } from './cardProps.ts';
+import { CardText, QuorumCard } from './QuorumCard.tsx';
 
-export function TwiceView({ fact, words }: FactProps<'twice'>) {
+export function ConflictCard({ fact, messages }: FactProps<'twice'>) {
   const losers = fact.claims.filter((claim) => claim.fate === 'replaced');
   return (
-    <Card title={words.twice(fact.index)} note={words.twiceNote}>
+    <QuorumCard title={messages.twice(fact.index)} note={messages.twiceNote}>
       <ul className={styles.claims}>
         {fact.claims.map((claim) => (
-          <ConflictingEntry
+          <ConflictRow
             key={claim.entry.term}
             claim={claim}
             losers={losers}
             needed={fact.needed}
             leader={fact.leader}
-            words={words}
+            messages={messages}
           />
         ))}
       </ul>
-    </Card>
+    </QuorumCard>
   );
 }
 
-function ConflictingEntry({ claim, losers, needed, leader, words }: ConflictingEntryProps) {
+function ConflictRow({ claim, losers, needed, leader, messages }: ConflictRowProps) {
   const { entry, fate, fill, onDisk } = claim;
   const entryName = useEntryName(entry);
-  const { selection } = useHouse();
+  const { selection } = useApp();
   return (
     <li
       className={styles.claim}
@@ -39,52 +39,59 @@ function ConflictingEntry({ claim, losers, needed, leader, words }: ConflictingE
       onPointerEnter={() => selection.getState().hover({ type: 'entry', term: entry.term, index: entry.index })}
       onPointerLeave={() => selection.getState().hover(undefined)}
     >
-      <EntryFace term={entry.term} kind={entry.kind} entryKey={entry.key} fill={fill} />
-      <Dots
+      <EntryBadge term={entry.term} kind={entry.kind} entryKey={entry.key} fill={fill} />
+      <QuorumDots
         have={fate === 'committed' ? needed : onDisk}
         needed={needed}
         term={entry.term}
-        label={words.dots(Math.min(onDisk, needed), needed)}
+        label={messages.dots(Math.min(onDisk, needed), needed)}
       />
-      <Say bold={`${words.claim(entryName, entry.term)} ${fate === 'committed' ? words.claimCommitted : words.claimDisks(onDisk)}`}>
-        {describeFate(claim, losers, leader, words)}
-      </Say>
+      <CardText
+        bold={`${messages.claim(entryName, entry.term)} ${fate === 'committed' ? messages.claimCommitted : messages.claimDisks(onDisk)}`}
+      >
+        {describeFate(claim, losers, leader, messages)}
+      </CardText>
     </li>
   );
 }
 
-interface ConflictingEntryProps {
-  readonly claim: Claim;
-  readonly losers: readonly Claim[];
+interface ConflictRowProps {
+  readonly claim: ConflictingEntry;
+  readonly losers: readonly ConflictingEntry[];
   readonly needed: number;
   readonly leader: string;
-  readonly words: Said;
+  readonly messages: QuorumMessages;
 }
 
-function describeFate(claim: Claim, losers: readonly Claim[], leader: string, words: Said): string {
+function describeFate(
+  claim: ConflictingEntry,
+  losers: readonly ConflictingEntry[],
+  leader: string,
+  messages: QuorumMessages,
+): string {
   switch (claim.fate) {
     case 'open':
-      return words.fateOpen;
+      return messages.fateOpen;
     case 'lost':
-      return words.fateLost;
+      return messages.fateLost;
     case 'leads':
-      return claim.isSafe ? words.fateSafe : words.fateLeads(leader);
+      return claim.isSafe ? messages.fateSafe : messages.fateLeads(leader);
     case 'yields':
-      return words.fateYields(leader);
+      return messages.fateYields(leader);
     case 'replaced':
-      if (claim.asleep) return words.fateSleeping(claim.holders);
-      return claim.apart && claim.island !== '' ? words.fateIsland(claim.island) : words.fateNext;
+      if (claim.asleep) return messages.fateSleeping(claim.holders);
+      return claim.apart && claim.island !== '' ? messages.fateIsland(claim.island) : messages.fateNext;
     case 'committed': {
       const holders = losers.flatMap((loser) => loser.holders);
       if (holders.length === 0) return '';
-      if (losers.every((loser) => loser.asleep)) return words.winsSleeping(holders);
-      return losers.every((loser) => loser.apart) ? words.winsSplit(holders) : words.winsNext(holders);
+      if (losers.every((loser) => loser.asleep)) return messages.winsSleeping(holders);
+      return losers.every((loser) => loser.apart) ? messages.winsSplit(holders) : messages.winsNext(holders);
     }
   }
 }
 
 function useEntryName(entry: EntryName): string {
-  const { log } = useWords();
+  const { log } = useMessages();
   if (entry.kind === 'put') return log.needed.put(entry.key, entry.value);
   if (entry.kind === 'delete') return log.entry.delete(entry.key);
   return log.short[entry.kind] === '' ? log.entry.other : log.short[entry.kind];

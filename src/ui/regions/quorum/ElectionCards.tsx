@@ -1,80 +1,80 @@
 /** The quorum cards for elections: the votes or pre-votes that a candidate still needs, and a split vote. */
-import { useWords } from '../../core/appContext.tsx';
-import { Dots } from '../log/icons.tsx';
-import { Card, Say } from './QuorumCard.tsx';
-import type { FactProps, Said } from './cardProps.ts';
-import { JointBars, type Look } from './JointBars.tsx';
+import { useMessages } from '../../core/appContext.tsx';
+import { QuorumDots } from '../log/icons.tsx';
+import type { FactProps, QuorumMessages } from './cardProps.ts';
+import { JointBars, type VoterAppearance } from './JointBars.tsx';
+import { CardText, QuorumCard } from './QuorumCard.tsx';
 import { VotersBar } from './VotersBar.tsx';
 
-export function VotesView({ fact, words }: FactProps<'votes'>) {
+export function ElectionCard({ fact, messages }: FactProps<'votes'>) {
   const { candidate, term, rehearsal, needed, have, possible, rivals } = fact;
   const more = needed - have;
   const bold = !possible
     ? rehearsal
-      ? words.tooFewYeses(candidate)
-      : words.cannotWin(candidate, term)
+      ? messages.tooFewYeses(candidate)
+      : messages.cannotWin(candidate, term)
     : rehearsal
-      ? words.moreYes(more, candidate)
-      : words.moreVotes(more, candidate);
-  const { explain: all, hints } = useWords();
+      ? messages.moreYes(more, candidate)
+      : messages.moreVotes(more, candidate);
+  const { explain: all, hints } = useMessages();
   const { gap } = hints;
   const why =
     fact.refused !== undefined
-      ? [all.refused(fact.refused), ...(rehearsal ? [words.asksAgain] : [])].join(gap)
+      ? [all.refused(fact.refused), ...(rehearsal ? [messages.asksAgain] : [])].join(gap)
       : !possible
         ? rehearsal
-          ? words.asksAgain
-          : words.cannotWinWhy
+          ? messages.asksAgain
+          : messages.cannotWinWhy
         : rehearsal
-          ? words.yesWhy(term)
-          : words.votesWhy;
+          ? messages.yesWhy(term)
+          : messages.votesWhy;
   return (
-    <Card
-      title={rehearsal ? words.rehearsal(candidate) : words.term(term, candidate)}
-      dots={<Dots have={have} needed={needed} term={term} label={words.dots(have, needed)} />}
-      note={words.votes(needed)}
+    <QuorumCard
+      title={rehearsal ? messages.rehearsal(candidate) : messages.term(term, candidate)}
+      dots={<QuorumDots have={have} needed={needed} term={term} label={messages.dots(have, needed)} />}
+      note={messages.votes(needed)}
     >
       {fact.joint.length > 0 ? (
-        <JointBars halves={fact.joint} term={term} words={words} hollow={rehearsal} appearanceOf={ballotAppearance} />
+        <JointBars halves={fact.joint} term={term} messages={messages} hollow={rehearsal} appearanceOf={ballotAppearance} />
       ) : (
         <VotersBar
           term={term}
           needed={needed}
-          mark={words.mark(needed)}
+          mark={messages.mark(needed)}
           hollow={rehearsal}
-          voters={fact.voters.map((voter) => ({ ...voter, ...ballotAppearance(voter.state, words) }))}
+          voters={fact.voters.map((voter) => ({ ...voter, ...ballotAppearance(voter.state, messages) }))}
         />
       )}
-      <Say bold={bold}>
+      <CardText bold={bold}>
         {why}
-        {rivals.length > 0 && ` ${rehearsal ? words.alsoAsk(rivals) : words.rivals(rivals)}`}
-      </Say>
-    </Card>
+        {rivals.length > 0 && ` ${rehearsal ? messages.alsoAsk(rivals) : messages.rivals(rivals)}`}
+      </CardText>
+    </QuorumCard>
   );
 }
 
 /** Several candidates in one term: shows whom each member has voted for. */
-export function TieView({ fact, words }: FactProps<'tie'>) {
+export function SplitVoteCard({ fact, messages }: FactProps<'tie'>) {
   const { term, isOver, needed, best, next } = fact;
   return (
-    <Card
-      title={words.tie(term)}
-      dots={<Dots have={best} needed={needed} term={term} label={words.dots(best, needed)} />}
-      note={words.votes(needed)}
+    <QuorumCard
+      title={messages.tie(term)}
+      dots={<QuorumDots have={best} needed={needed} term={term} label={messages.dots(best, needed)} />}
+      note={messages.votes(needed)}
     >
       <VotersBar
         term={term}
         voters={fact.voters.map(({ vote, ...voter }) => ({
           ...voter,
-          words: voter.state === 'other' ? words.votedFor.other(vote) : words.votedFor[voter.state],
+          label: voter.state === 'other' ? messages.votedFor.other(vote) : messages.votedFor[voter.state],
           look: SPLIT_VOTE_STYLES[voter.state],
         }))}
       />
-      <Say bold={isOver ? words.tieOver(term) : words.tieBold}>
-        {words.tieWhy(needed, best)}
-        {isOver && next !== '' && ` ${words.tieNext(next)}`}
-      </Say>
-    </Card>
+      <CardText bold={isOver ? messages.tieOver(term) : messages.tieBold}>
+        {messages.tieWhy(needed, best)}
+        {isOver && next !== '' && ` ${messages.tieNext(next)}`}
+      </CardText>
+    </QuorumCard>
   );
 }
 
@@ -96,6 +96,6 @@ const BALLOT_STYLES = {
   joining: 'off',
 } as const;
 
-function ballotAppearance(state: keyof typeof BALLOT_STYLES, words: Said): Look {
-  return { words: words.ballot[state], look: BALLOT_STYLES[state] };
+function ballotAppearance(state: keyof typeof BALLOT_STYLES, messages: QuorumMessages): VoterAppearance {
+  return { label: messages.ballot[state], look: BALLOT_STYLES[state] };
 }

@@ -1,9 +1,9 @@
 /** The layout shared by all quorum cards: a title with quorum dots, a diagram, and a bold sentence with its explanation. */
 import { Children, type ReactNode, useId } from 'react';
-import { Glossed } from '../../components/glossary/GlossaryText.tsx';
+import { GlossaryText } from '../../components/glossary/GlossaryText.tsx';
 import styles from './QuorumCard.module.css';
 
-export function Card({
+export function QuorumCard({
   title,
   dots,
   note,
@@ -30,13 +30,13 @@ export function Card({
 }
 
 /** A bold conclusion followed by its explanation, with glossary terms linked. */
-export function Say({ bold, children }: { readonly bold: string; readonly children: ReactNode }) {
+export function CardText({ bold, children }: { readonly bold: string; readonly children: ReactNode }) {
   return (
     <p className={styles.text}>
       <b>
-        <Glossed>{bold}</Glossed>
+        <GlossaryText>{bold}</GlossaryText>
       </b>{' '}
-      {Children.map(children, (part) => (typeof part === 'string' ? <Glossed>{part}</Glossed> : part))}
+      {Children.map(children, (part) => (typeof part === 'string' ? <GlossaryText>{part}</GlossaryText> : part))}
     </p>
   );
 }

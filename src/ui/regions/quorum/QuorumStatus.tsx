@@ -1,97 +1,100 @@
 /** The quorum region: picks the card that explains what the next commit, election or read is waiting for, as `view` computes it. */
-import { sayTroubleNow } from '../../../i18n/index.ts';
-import { type Needed, neededNow, type StuckCall, withTimersDue } from '../../../view/index.ts';
-import { useWords } from '../../core/appContext.tsx';
-import { withPaused } from '../../core/run/pausesAndDelays.ts';
+import { formatCurrentDiagnosis } from '../../../i18n/index.ts';
+import { type QuorumStatusData, quorumStatusOf, type StuckCall, withTimersDue } from '../../../view/index.ts';
+import { useMessages } from '../../core/appContext.tsx';
 import { useFrame, useRun, useRunState } from '../../core/hooks.ts';
-import { Dots } from '../log/icons.tsx';
-import { same } from '../log/deepEqual.ts';
-import { Card, Say } from './QuorumCard.tsx';
-import { CommitView } from './CommitCard.tsx';
-import type { FactProps, Said } from './cardProps.ts';
-import { JointBars, type Look } from './JointBars.tsx';
+import { withPaused } from '../../core/run/pausesAndDelays.ts';
+import { deepEqual } from '../log/deepEqual.ts';
+import { QuorumDots } from '../log/icons.tsx';
+import { CommitCard } from './CommitCard.tsx';
+import { ConflictCard } from './ConflictCard.tsx';
+import type { FactProps, QuorumMessages } from './cardProps.ts';
+import { ElectionCard, SplitVoteCard } from './ElectionCards.tsx';
+import { JointBars, type VoterAppearance } from './JointBars.tsx';
+import { CardText, QuorumCard } from './QuorumCard.tsx';
 import styles from './QuorumStatus.module.css';
-import { TwiceView } from './ConflictCard.tsx';
 import { VotersBar } from './VotersBar.tsx';
-import { TieView, VotesView } from './ElectionCards.tsx';
 
-export function NeededNow() {
+export function QuorumStatus() {
   const waiting = useRunState((state) => state.waiting);
   const run = useRun();
-  const fact = useFrame((frame) => neededNow(withPaused(withTimersDue(frame, waiting), run)), same);
-  const words = useWords().log.needed;
+  const fact = useFrame((frame) => quorumStatusOf(withPaused(withTimersDue(frame, waiting), run)), deepEqual);
+  const messages = useMessages().log.needed;
   return (
-    <section className={styles.needed} aria-label={words.region} data-region="needed" data-needed={fact.type}>
-      <FactView fact={fact} words={words} />
+    <section className={styles.needed} aria-label={messages.region} data-region="needed" data-needed={fact.type}>
+      <FactCard fact={fact} messages={messages} />
     </section>
   );
 }
 
-export function FactView({ fact, words }: FactProps<Needed['type']>) {
+export function FactCard({ fact, messages }: FactProps<QuorumStatusData['type']>) {
   switch (fact.type) {
     case 'commit':
-      return <CommitView fact={fact} words={words} />;
+      return <CommitCard fact={fact} messages={messages} />;
     case 'votes':
-      return <VotesView fact={fact} words={words} />;
+      return <ElectionCard fact={fact} messages={messages} />;
     case 'tie':
-      return <TieView fact={fact} words={words} />;
+      return <SplitVoteCard fact={fact} messages={messages} />;
     case 'twice':
-      return <TwiceView fact={fact} words={words} />;
+      return <ConflictCard fact={fact} messages={messages} />;
     case 'spread':
-      return <CommitPropagationCard fact={fact} words={words} />;
+      return <CommitPropagationCard fact={fact} messages={messages} />;
     case 'catching':
-      return <CatchUpCard fact={fact} words={words} />;
+      return <CatchUpCard fact={fact} messages={messages} />;
     case 'silence':
       return (
-        <Card title={fact.stale === '' ? words.silence : words.silenceStale(fact.stale)} note={words.votes(fact.needed)}>
-          <Say bold={words.silenceBold(fact.first)}>{words.silenceWhy}</Say>
-        </Card>
+        <QuorumCard
+          title={fact.stale === '' ? messages.silence : messages.silenceStale(fact.stale)}
+          note={messages.votes(fact.needed)}
+        >
+          <CardText bold={messages.silenceBold(fact.first)}>{messages.silenceWhy}</CardText>
+        </QuorumCard>
       );
     case 'deaf':
       return (
-        <Card title={words.silenceStale(fact.leader)}>
-          <Say bold={words.deafBold}>{words.deafWhy}</Say>
-        </Card>
+        <QuorumCard title={messages.silenceStale(fact.leader)}>
+          <CardText bold={messages.deafBold}>{messages.deafWhy}</CardText>
+        </QuorumCard>
       );
     case 'noQuorum':
-      return <NoQuorumCard fact={fact} words={words} />;
+      return <NoQuorumCard fact={fact} messages={messages} />;
     case 'stuck':
-      return <StuckCallCard fact={fact} words={words} />;
+      return <StuckCallCard fact={fact} messages={messages} />;
     case 'read':
-      return <ReadIndexCard fact={fact} words={words} />;
+      return <ReadIndexCard fact={fact} messages={messages} />;
     case 'overwritten':
       return (
-        <Card title={words.stuck(describeCall(fact.call, words))}>
-          <Say bold={words.overwrittenBold(fact.index)}>{words.overwrittenWhy(fact.term, fact.by)}</Say>
-        </Card>
+        <QuorumCard title={messages.stuck(describeCall(fact.call, messages))}>
+          <CardText bold={messages.overwrittenBold(fact.index)}>{messages.overwrittenWhy(fact.term, fact.by)}</CardText>
+        </QuorumCard>
       );
     case 'transfer':
       return (
-        <Card title={words.transfer(fact.to)} note={words.transferNote(fact.term + 1)}>
-          <Say bold={words.transferBold(fact.leader, fact.to)}>{words.transferWhy}</Say>
-        </Card>
+        <QuorumCard title={messages.transfer(fact.to)} note={messages.transferNote(fact.term + 1)}>
+          <CardText bold={messages.transferBold(fact.leader, fact.to)}>{messages.transferWhy}</CardText>
+        </QuorumCard>
       );
     case 'joint':
       return (
-        <Card title={words.joint}>
-          <JointBars halves={fact.joint} term={fact.term} words={words} appearanceOf={reachAppearance} />
-          <Say bold={words.jointBold}>{words.jointWhy}</Say>
-        </Card>
+        <QuorumCard title={messages.joint}>
+          <JointBars halves={fact.joint} term={fact.term} messages={messages} appearanceOf={reachAppearance} />
+          <CardText bold={messages.jointBold}>{messages.jointWhy}</CardText>
+        </QuorumCard>
       );
     case 'calm':
-      return <IdleCard fact={fact} words={words} />;
+      return <IdleCard fact={fact} messages={messages} />;
     case 'starting':
       return (
-        <Card title={words.starting}>
-          <Say bold={words.startingBold}>{words.startingWhy}</Say>
-        </Card>
+        <QuorumCard title={messages.starting}>
+          <CardText bold={messages.startingBold}>{messages.startingWhy}</CardText>
+        </QuorumCard>
       );
   }
 }
 
-function reachAppearance(state: 'reached' | 'unreachable' | 'stopped' | 'joining', words: Said): Look {
-  if (state === 'reached') return { words: '', look: 'full' };
-  return { words: words.disk[state], look: 'off' };
+function reachAppearance(state: 'reached' | 'unreachable' | 'stopped' | 'joining', messages: QuorumMessages): VoterAppearance {
+  if (state === 'reached') return { label: '', look: 'full' };
+  return { label: messages.disk[state], look: 'off' };
 }
 
 const SPREAD_STYLES = {
@@ -103,124 +106,139 @@ const SPREAD_STYLES = {
   joining: 'off',
 } as const;
 
-function CommitPropagationCard({ fact, words }: FactProps<'spread'>) {
+function CommitPropagationCard({ fact, messages }: FactProps<'spread'>) {
   return (
-    <Card
-      title={words.spread(fact.entry.index)}
-      dots={<Dots have={fact.needed} needed={fact.needed} term={fact.entry.term} label={words.dots(fact.needed, fact.needed)} />}
-      note={words.spreadNote}
+    <QuorumCard
+      title={messages.spread(fact.entry.index)}
+      dots={
+        <QuorumDots
+          have={fact.needed}
+          needed={fact.needed}
+          term={fact.entry.term}
+          label={messages.dots(fact.needed, fact.needed)}
+        />
+      }
+      note={messages.spreadNote}
     >
       <VotersBar
         term={fact.entry.term}
-        voters={fact.voters.map((voter) => ({ ...voter, words: words.knows[voter.state], look: SPREAD_STYLES[voter.state] }))}
+        voters={fact.voters.map((voter) => ({ ...voter, label: messages.knows[voter.state], look: SPREAD_STYLES[voter.state] }))}
       />
-      <Say bold={words.spreadBold}>{words.spreadWhy(fact.leader)}</Say>
-    </Card>
+      <CardText bold={messages.spreadBold}>{messages.spreadWhy(fact.leader)}</CardText>
+    </QuorumCard>
   );
 }
 
-function CatchUpCard({ fact, words }: FactProps<'catching'>) {
+function CatchUpCard({ fact, messages }: FactProps<'catching'>) {
   const { leader, has, target, snapshot, begins } = fact;
   const [bold, why] = {
-    probe: [words.probingBold(leader), words.probingWhy],
-    replicate: [words.catchingBold(leader, Math.min(target, has + 1), target), words.catchingWhy],
-    snapshot: [words.snapshotBold, words.snapshotWhy(leader, begins, snapshot)],
+    probe: [messages.probingBold(leader), messages.probingWhy],
+    replicate: [messages.catchingBold(leader, Math.min(target, has + 1), target), messages.catchingWhy],
+    snapshot: [messages.snapshotBold, messages.snapshotWhy(leader, begins, snapshot)],
   }[fact.state];
   return (
-    <Card
-      title={words.catching(fact.member)}
-      note={fact.state === 'snapshot' ? words.snapshotNote(snapshot) : words.catchingNote(has, target)}
+    <QuorumCard
+      title={messages.catching(fact.member)}
+      note={fact.state === 'snapshot' ? messages.snapshotNote(snapshot) : messages.catchingNote(has, target)}
     >
       {fact.state !== 'snapshot' && (
-        <progress className={styles.progress} value={has} max={target} aria-label={words.catching(fact.member)} />
+        <progress className={styles.progress} value={has} max={target} aria-label={messages.catching(fact.member)} />
       )}
-      <Say bold={bold ?? ''}>
+      <CardText bold={bold ?? ''}>
         {why}
-        {fact.isLearner && ` ${words.learnerWhy}`}
-        {fact.others > 0 && ` ${words.alsoLate(fact.others)}`}
-      </Say>
-    </Card>
+        {fact.isLearner && ` ${messages.learnerWhy}`}
+        {fact.others > 0 && ` ${messages.alsoLate(fact.others)}`}
+      </CardText>
+    </QuorumCard>
   );
 }
 
-function ReadIndexCard({ fact, words }: FactProps<'read'>) {
+function ReadIndexCard({ fact, messages }: FactProps<'read'>) {
   const { leader, member, others, phase } = fact;
   const texts = {
-    asks: [words.readAsks(member, leader), words.readAsksWhy],
-    confirms: [words.readConfirms(leader), words.readConfirmsWhy(others)],
-    answers: [words.readAnswers(member, leader), words.readAnswersWhy],
+    asks: [messages.readAsks(member, leader), messages.readAsksWhy],
+    confirms: [messages.readConfirms(leader), messages.readConfirmsWhy(others)],
+    answers: [messages.readAnswers(member, leader), messages.readAnswersWhy],
   } as const;
   const [bold, why] = texts[phase];
   return (
-    <Card title={words.stuck(describeCall(fact.call, words))} note={words.readNote}>
-      <Say bold={bold}>{why}</Say>
-    </Card>
+    <QuorumCard title={messages.stuck(describeCall(fact.call, messages))} note={messages.readNote}>
+      <CardText bold={bold}>{why}</CardText>
+    </QuorumCard>
   );
 }
 
-function NoQuorumCard({ fact, words }: FactProps<'noQuorum'>) {
+function NoQuorumCard({ fact, messages }: FactProps<'noQuorum'>) {
   const { needed, have, stopped, split, call, asked } = fact;
   const missing = needed - have;
   const why = split
-    ? words.splitWhy(needed, have)
+    ? messages.splitWhy(needed, have)
     : missing === 1
-      ? words.stoppedWhy(needed, have, stopped)
-      : words.stoppedMoreWhy(needed, have, missing);
+      ? messages.stoppedWhy(needed, have, stopped)
+      : messages.stoppedMoreWhy(needed, have, missing);
   return (
-    <Card title={words.noQuorum} dots={<Dots have={have} needed={needed} term={0} label={words.dots(have, needed)} />}>
-      <Say bold={words.nothingCommits}>
+    <QuorumCard
+      title={messages.noQuorum}
+      dots={<QuorumDots have={have} needed={needed} term={0} label={messages.dots(have, needed)} />}
+    >
+      <CardText bold={messages.nothingCommits}>
         {why}
-        {call !== undefined && ` ${words.callWaits(describeCall(call, words), asked, call.deadline > 0)}`}
-      </Say>
-    </Card>
+        {call !== undefined && ` ${messages.callWaits(describeCall(call, messages), asked, call.deadline > 0)}`}
+      </CardText>
+    </QuorumCard>
   );
 }
 
-function StuckCallCard({ fact, words }: FactProps<'stuck'>) {
-  const all = useWords();
+function StuckCallCard({ fact, messages }: FactProps<'stuck'>) {
+  const all = useMessages();
   const reads = fact.call.kind !== 'put' && fact.call.kind !== 'delete';
   const { trouble, committed } = fact;
   const { hints } = all;
-  const open = [reads ? hints.afterRead : fact.isDoomed ? words.doomed : hints.now.afterWrite];
+  const open = [reads ? hints.afterRead : fact.isDoomed ? messages.doomed : hints.now.afterWrite];
   const after = trouble.is === 'stopped' || committed > 0 ? [] : open;
-  const bold = reads ? words.stuckRead(trouble.name) : words.stuckBold(trouble.name);
+  const bold = reads ? messages.stuckRead(trouble.name) : messages.stuckBold(trouble.name);
   return (
-    <Card
-      title={words.stuck(describeCall(fact.call, words))}
+    <QuorumCard
+      title={messages.stuck(describeCall(fact.call, messages))}
       dots={
         trouble.is === 'quorum' && (
-          <Dots have={trouble.reached} needed={trouble.needed} term={0} label={words.dots(trouble.reached, trouble.needed)} />
+          <QuorumDots
+            have={trouble.reached}
+            needed={trouble.needed}
+            term={0}
+            label={messages.dots(trouble.reached, trouble.needed)}
+          />
         )
       }
     >
-      <Say bold={committed > 0 ? words.stuckUnaware(committed, trouble.name) : bold}>
-        {[sayTroubleNow(all, trouble), ...after].join(hints.gap)}
-      </Say>
-    </Card>
+      <CardText bold={committed > 0 ? messages.stuckUnaware(committed, trouble.name) : bold}>
+        {[formatCurrentDiagnosis(all, trouble), ...after].join(hints.gap)}
+      </CardText>
+    </QuorumCard>
   );
 }
 
-function IdleCard({ fact, words }: FactProps<'calm'>) {
+function IdleCard({ fact, messages }: FactProps<'calm'>) {
   const { leader, index, agree, members, learners, spare, vital } = fact;
-  const title = index === 0 ? words.calmEmpty : agree === members ? words.calm(index) : words.calmSome(agree, members);
+  const title = index === 0 ? messages.calmEmpty : agree === members ? messages.calm(index) : messages.calmSome(agree, members);
   return (
-    <Card title={title} note={words.calmNote}>
-      <Say bold={words.calmSpare(spare, learners > 0)}>
-        {spare === 0 && members > 1 ? words.calmNoneWhy(leader, vital) : words.calmWhy(leader, members)}
-      </Say>
-    </Card>
+    <QuorumCard title={title} note={messages.calmNote}>
+      <CardText bold={messages.calmSpare(spare, learners > 0)}>
+        {spare === 0 && members > 1 ? messages.calmNoneWhy(leader, vital) : messages.calmWhy(leader, members)}
+      </CardText>
+    </QuorumCard>
   );
 }
 
-function describeCall(call: StuckCall, words: Said): string {
+function describeCall(call: StuckCall, messages: QuorumMessages): string {
   switch (call.kind) {
     case 'put':
-      return words.call.put(call.key, call.value);
+      return messages.call.put(call.key, call.value);
     case 'get':
-      return words.call.get(call.key);
+      return messages.call.get(call.key);
     case 'delete':
-      return words.call.delete(call.key);
+      return messages.call.delete(call.key);
     default:
-      return words.call.other;
+      return messages.call.other;
   }
 }

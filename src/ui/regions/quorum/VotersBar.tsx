@@ -1,5 +1,5 @@
 /** A row of voters, those that count first, with a line at the quorum size and each voter's state below it. */
-import { useHouse } from '../../core/appContext.tsx';
+import { useApp } from '../../core/appContext.tsx';
 import { termHue } from '../../core/theme/termHue.ts';
 import styles from './VotersBar.module.css';
 
@@ -7,7 +7,7 @@ export interface BarVoter {
   readonly member: number;
   readonly name: string;
   readonly state: string;
-  readonly words: string;
+  readonly label: string;
   /** Only 'full' and 'dotted' are drawn filled. */
   readonly look: 'full' | 'dotted' | 'tint' | 'dashed' | 'open' | 'crossed' | 'off';
 }
@@ -28,7 +28,7 @@ interface VotersBarProps {
 }
 
 export function VotersBar({ voters, learners = [], term, needed, mark, hollow = false, half = false }: VotersBarProps) {
-  const { selection } = useHouse();
+  const { selection } = useApp();
   const count = voters.length + learners.length;
   return (
     <ol
@@ -47,12 +47,12 @@ export function VotersBar({ voters, learners = [], term, needed, mark, hollow = 
           data-state={voter.state}
           data-look={voter.look}
           data-learner={at >= voters.length || undefined}
-          title={`${voter.name}: ${voter.words}`}
+          title={`${voter.name}: ${voter.label}`}
           onPointerEnter={() => selection.getState().hover({ type: 'member', member: voter.member })}
           onPointerLeave={() => selection.getState().hover(undefined)}
         >
           <span className={styles.box}>{voter.name}</span>
-          <span className={styles.words}>{voter.words}</span>
+          <span className={styles.words}>{voter.label}</span>
           {at + 1 === needed && at < voters.length && <i className={styles.mark} role="img" aria-label={mark} />}
         </li>
       ))}

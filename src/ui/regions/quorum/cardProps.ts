@@ -1,11 +1,11 @@
 /** The props of a quorum card: one variant of the fact that `view` computes, and the translated messages. */
-import type { Words } from '../../../i18n/index.ts';
-import type { Needed } from '../../../view/index.ts';
+import type { Messages } from '../../../i18n/index.ts';
+import type { QuorumStatusData } from '../../../view/index.ts';
 
-export type Fact<T extends Needed['type']> = Extract<Needed, { readonly type: T }>;
-export type Said = Words['log']['needed'];
+export type Fact<T extends QuorumStatusData['type']> = Extract<QuorumStatusData, { readonly type: T }>;
+export type QuorumMessages = Messages['log']['needed'];
 
-export interface FactProps<T extends Needed['type']> {
+export interface FactProps<T extends QuorumStatusData['type']> {
   readonly fact: Fact<T>;
-  readonly words: Said;
+  readonly messages: QuorumMessages;
 }

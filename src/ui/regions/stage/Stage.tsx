@@ -1,37 +1,37 @@
 /** The cluster diagram at the playhead: composes members, links, in-flight messages, walls and islands. See README.md. */
 import { memo, type ReactNode, useEffect, useMemo, useRef } from 'react';
 import { cutState, type Frame, followedKey as followedKeyOf } from '../../../view/index.ts';
-import { useHouse, useWords } from '../../core/appContext.tsx';
-import { hamperedAt } from '../../core/run/pausesAndDelays.ts';
-import { useDesk, useFrame, useRun, useRunState, useSelection, useSpokenFrame, useVerbs } from '../../core/hooks.ts';
-import { onDemand } from '../../core/lazy/lazyComponent.tsx';
-import { CallNote } from './canvas/CallLabel.tsx';
-import { Flights } from './canvas/StageCanvas.tsx';
-import { FlightTip, useFlightTip } from './canvas/FlightTooltip.tsx';
-import { chipOnLine, chipOnLink } from './geometry/hintPositions.ts';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useFrame, usePageState, useRun, useRunState, useScreenReaderFrame, useSelection, useStageTool } from '../../core/hooks.ts';
+import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
+import { pausesAndDelaysAt } from '../../core/run/pausesAndDelays.ts';
+import { CallLabel } from './canvas/CallLabel.tsx';
+import { FlightTooltip, useFlightTooltip } from './canvas/FlightTooltip.tsx';
+import { StageCanvas } from './canvas/StageCanvas.tsx';
+import { hintOnLine, hintOnLink } from './geometry/hintPositions.ts';
 import type { StageLayout } from './geometry/layout.ts';
 import type { Box, Segment } from './geometry/primitives.ts';
 import { useBox, useLayout } from './geometry/useLayout.ts';
 import { defaultWall, wallSegment } from './geometry/wallPosition.ts';
-import { FirstRunChip, useChip } from './members/FirstRunHint.tsx';
+import { FirstRunHint, useFirstRunHint } from './members/FirstRunHint.tsx';
 import { LinkLayer } from './members/LinkLayer.tsx';
 import { MemberLayer } from './members/MemberLayer.tsx';
 import { type Menus, useMenus } from './members/useMenus.ts';
 import styles from './Stage.module.css';
-import { Twin } from './StageA11y.tsx';
-import { DraftWall, IslandGrounds, IslandNames, Walls } from './walls/Walls.tsx';
+import { StageA11y } from './StageA11y.tsx';
+import { usePartitionViews } from './walls/usePartitionViews.ts';
 import { useWallDrag } from './walls/useWallDrag.ts';
-import { useGround } from './walls/usePartitionViews.ts';
+import { DraftWall, IslandLabels, IslandShading, Walls } from './walls/Walls.tsx';
 
 const NoMenus = () => undefined;
-const StageMenus = onDemand(() => import('./members/StageMenus.tsx').then((module) => module.StageMenus), NoMenus);
+const StageMenus = lazyComponent(() => import('./members/StageMenus.tsx').then((module) => module.StageMenus), NoMenus);
 
 /** Fills its container. Draws nothing until the container has been measured. */
 export function Stage() {
   const element = useRef<HTMLElement>(null);
   const box = useBox(element);
   return (
-    <section ref={element} className={styles.stage} data-region="stage" aria-label={useWords().stage.title}>
+    <section ref={element} className={styles.stage} data-region="stage" aria-label={useMessages().stage.title}>
       {box !== undefined && box.width > 40 && box.height > 40 && <Cluster box={box} />}
     </section>
   );
@@ -42,19 +42,19 @@ export function Stage() {
  * that ten updates a second do not re-render the whole stage.
  */
 function Cluster({ box }: { readonly box: Box }) {
-  const { acts, verbs } = useHouse();
-  const words = useWords().stage;
+  const { actions, stageTool } = useApp();
+  const messages = useMessages().stage;
   const atLive = useRunState((state) => state.atLive);
   const isReady = useRunState((state) => state.phase !== 'starting');
-  const mode = useVerbs((state) => state.mode);
+  const mode = useStageTool((state) => state.mode);
   const selected = useSelection((state) => state.selected);
   const isOverLink = useSelection((state) => state.hovered?.type === 'link');
   const layout = useLayout(box);
-  const partitions = useGround(layout);
+  const partitions = usePartitionViews(layout);
   const followedKey = useFollowedKey();
   const menus = useMenus(layout);
   const wall = useWallDrag(layout, partitions.walls);
-  const tip = useFlightTip(layout);
+  const tip = useFlightTooltip(layout);
   const offered = useSuggestedWall(layout, wall.draft !== undefined);
   const draft = wall.draft ?? offered;
   const showsTooltip = tip.flight !== undefined || tip.clicked !== undefined;
@@ -67,7 +67,7 @@ function Cluster({ box }: { readonly box: Box }) {
       data-mode={mode}
       data-past={!atLive}
       data-drawing={wall.draft !== undefined}
-      title={atLive ? undefined : words.past}
+      title={atLive ? undefined : messages.past}
       onPointerDown={(event) => {
         wall.start(event);
         tip.press(event);
@@ -87,7 +87,7 @@ function Cluster({ box }: { readonly box: Box }) {
         if (event.target instanceof Element && event.target.closest('[role=button],button,[role=menu],[role=toolbar]') === null) {
           menus.close(false);
           // Cut mode stays active, because the user may just have missed a link.
-          if (mode === 'split') verbs.getState().leave();
+          if (mode === 'split') stageTool.getState().leave();
         }
       }}
     >
@@ -98,7 +98,7 @@ function Cluster({ box }: { readonly box: Box }) {
         viewBox={`0 0 ${box.width} ${box.height}`}
         role="presentation"
       >
-        <IslandGrounds islands={partitions.islands} />
+        <IslandShading islands={partitions.islands} />
         <LinkLayer
           className={styles.links}
           layout={layout}
@@ -109,7 +109,7 @@ function Cluster({ box }: { readonly box: Box }) {
         />
         {draft !== undefined && <DraftWall segment={draft} is={wall.draft === undefined ? 'offered' : 'drawn'} />}
         <PendingWalls box={box} />
-        <Walls walls={partitions.walls} onRemove={acts.removeWall} onKey={wall.press} onBlur={wall.leave} />
+        <Walls walls={partitions.walls} onRemove={actions.removeWall} onKey={wall.press} onBlur={wall.leave} />
         <MemberLayer
           className={styles.members}
           layout={layout}
@@ -118,15 +118,15 @@ function Cluster({ box }: { readonly box: Box }) {
           sunk={partitions.sunkMembers}
         />
       </svg>
-      <Flights className={styles.canvas} layout={layout} sunk={partitions.sunk} lit={lit} />
-      <IslandNames islands={partitions.islands} narrow={layout.narrow} />
+      <StageCanvas className={styles.canvas} layout={layout} sunk={partitions.sunk} lit={lit} />
+      <IslandLabels islands={partitions.islands} narrow={layout.narrow} />
       {mode === 'none' && !isOverLink && (
         <WithFrame>
-          {(now) => <CallNote frame={now} layout={layout} captions={partitions.captions} walls={partitions.walls} />}
+          {(now) => <CallLabel frame={now} layout={layout} captions={partitions.captions} walls={partitions.walls} />}
         </WithFrame>
       )}
       {showsTooltip && wall.draft === undefined && (
-        <WithFrame>{(now) => <FlightTip tip={tip} frame={now} layout={layout} />}</WithFrame>
+        <WithFrame>{(now) => <FlightTooltip tip={tip} frame={now} layout={layout} />}</WithFrame>
       )}
       <StageHint layout={layout} menus={menus} drawn={wall.draft} offered={offered} />
       {isReady && <StageMenus layout={layout} menus={menus} followedKey={followedKey} />}
@@ -147,34 +147,34 @@ const A11yDescription = memo(function A11yDescription({
   readonly past: boolean;
   readonly followedKey: string;
 }) {
-  const frame = useSpokenFrame();
-  return <Twin frame={frame} hampered={hamperedAt(useRun(), frame.time)} past={past} followedKey={followedKey} />;
+  const frame = useScreenReaderFrame();
+  return <StageA11y frame={frame} hampered={pausesAndDelaysAt(useRun(), frame.time)} past={past} followedKey={followedKey} />;
 });
 
 /** The key whose value is shown beside every member: that of the newest put. The "Put a key" button writes it too. */
 function useFollowedKey(): string {
-  const { desk } = useHouse();
+  const { pageState } = useApp();
   const atLive = useRunState((state) => state.atLive);
-  const storedKey = useDesk((state) => state.followedKey);
+  const storedKey = usePageState((state) => state.followedKey);
   const key = useFrame(followedKeyOf) ?? storedKey;
   useEffect(() => {
-    if (atLive && key !== desk.getState().followedKey) desk.getState().followKey(key);
-  }, [atLive, key, desk]);
+    if (atLive && key !== pageState.getState().followedKey) pageState.getState().followKey(key);
+  }, [atLive, key, pageState]);
   return key;
 }
 
 /** The wall that the Split button would build. Also registers the callback that plans it, since only the stage has the layout. */
 function useSuggestedWall(layout: StageLayout, isDrawing: boolean): Segment | undefined {
-  const { verbs } = useHouse();
+  const { stageTool } = useApp();
   const run = useRun();
-  const mode = useVerbs((state) => state.mode);
+  const mode = useStageTool((state) => state.mode);
   useEffect(() => {
-    verbs.getState().setOfferSplit(() => {
+    stageTool.getState().setSuggestWall(() => {
       const offer = defaultWall(run.frame(), layout);
       return offer === undefined ? undefined : { line: offer.line, links: offer.links };
     });
-    return () => verbs.getState().setOfferSplit(undefined);
-  }, [verbs, run, layout]);
+    return () => stageTool.getState().setSuggestWall(undefined);
+  }, [stageTool, run, layout]);
   const frame = useFrame((current) => (mode === 'split' && !isDrawing ? current : undefined));
   return useMemo(() => {
     const offer = frame === undefined ? undefined : defaultWall(frame, layout);
@@ -205,13 +205,13 @@ function StageHint({ layout, menus, drawn, offered }: StageHintProps) {
   const hovered = useSelection((state) => state.hovered);
   const over = hovered?.type === 'link' && drawn === undefined && menus.link === undefined ? hovered : undefined;
   const isOpen = useFrame((frame) => over !== undefined && cutState(frame, over.a, over.b) === 'none');
-  const chip = useChip(!atLive ? undefined : offered !== undefined ? 'split' : isOpen ? 'cut' : undefined);
+  const chip = useFirstRunHint(!atLive ? undefined : offered !== undefined ? 'split' : isOpen ? 'cut' : undefined);
   const line = drawn ?? offered;
   const at =
     chip === 'cut' && over !== undefined
-      ? chipOnLink(layout, over.a, over.b)
+      ? hintOnLink(layout, over.a, over.b)
       : line === undefined
         ? layout.prompt
-        : chipOnLine(line, layout);
-  return <FirstRunChip chip={chip} at={at} />;
+        : hintOnLine(line, layout);
+  return <FirstRunHint chip={chip} at={at} />;
 }

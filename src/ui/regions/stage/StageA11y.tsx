@@ -1,27 +1,27 @@
 /** A visually hidden text version of the stage for screen readers and tests: members, links, islands, calls and message count. */
 import {
-  callWords,
+  appliedValue,
   catchUp,
   cutState,
   type Frame,
+  formatCallFrame,
   idleState,
   islandPower,
   isPresent,
-  keptValue,
   type MemberFrame,
+  membershipStatusOf,
   presentOrdinals,
-  standingOf,
   voteMarks,
 } from '../../../view/index.ts';
-import { useWords } from '../../core/appContext.tsx';
-import { type Hampered, slownessOf } from '../../core/run/pausesAndDelays.ts';
+import { useMessages } from '../../core/appContext.tsx';
+import { linkDelayOf, type PausesAndDelays } from '../../core/run/pausesAndDelays.ts';
 import { memberPairs } from './geometry/layout.ts';
-import { sayLink } from './members/linkView.ts';
-import type { StageWords } from './members/menuItems.ts';
+import { describeLink } from './members/linkView.ts';
+import type { StageMessages } from './members/menuItems.ts';
 
 interface StageA11yProps {
   readonly frame: Frame;
-  readonly hampered: Hampered;
+  readonly hampered: PausesAndDelays;
   readonly past: boolean;
   /** The key whose value is listed for each member. */
   readonly followedKey: string;
@@ -30,12 +30,12 @@ interface StageA11yProps {
 /** Only the newest calls are listed individually. */
 const MAX_CALLS = 6;
 
-export function Twin({ frame, hampered, past, followedKey }: StageA11yProps) {
-  const words = useWords().stage;
+export function StageA11y({ frame, hampered, past, followedKey }: StageA11yProps) {
+  const messages = useMessages().stage;
   const name = (ordinal: number) => frame.members[ordinal - 1]?.name ?? '';
   return (
     <div className="visually-hidden">
-      <ul aria-label={words.title} data-flights={frame.flights.length}>
+      <ul aria-label={messages.title} data-flights={frame.flights.length}>
         {frame.members.filter(isPresent).map((member) => (
           <li
             key={member.ordinal}
@@ -44,24 +44,24 @@ export function Twin({ frame, hampered, past, followedKey }: StageA11yProps) {
             data-term={member.term}
             data-health={member.health}
             data-paused={hampered.paused.has(member.ordinal)}
-            data-standing={standingOf(member)}
+            data-standing={membershipStatusOf(member)}
             data-catching={catchUp(frame, member)}
             data-first={member.firstIndex}
             data-commit={member.commitIndex}
             data-applied={member.appliedIndex}
             data-last={Math.max(0, member.log.end - 1)}
             data-leader={member.leader}
-            data-value={keptValue(frame, member, followedKey).value ?? ''}
+            data-value={appliedValue(frame, member, followedKey).value ?? ''}
             data-key={followedKey}
           >
-            {describeMember(frame, member, hampered, followedKey, words).join(words.comma)}
+            {describeMember(frame, member, hampered, followedKey, messages).join(messages.comma)}
           </li>
         ))}
         {memberPairs(presentOrdinals(frame))
-          .map(([a, b]) => ({ a, b, cut: cutState(frame, a, b), slowness: slownessOf(hampered, a, b) }))
+          .map(([a, b]) => ({ a, b, cut: cutState(frame, a, b), slowness: linkDelayOf(hampered, a, b) }))
           .filter(({ cut, slowness }) => cut !== 'none' || slowness !== undefined)
           .map((link) => (
-            <li key={`${link.a}-${link.b}`}>{sayLink(link, name, words).split(/[.。]/)[0]}</li>
+            <li key={`${link.a}-${link.b}`}>{describeLink(link, name, messages).split(/[.。]/)[0]}</li>
           ))}
         {frame.islands.length > 1 &&
           frame.islands.map((island) => (
@@ -71,7 +71,7 @@ export function Twin({ frame, hampered, past, followedKey }: StageA11yProps) {
               data-quorum={island.hasQuorum}
               data-members={island.members.join(' ')}
             >
-              {words.island(
+              {messages.island(
                 island.label,
                 island.members.map(name).join(', '),
                 Math.min(island.reached, island.needed),
@@ -80,18 +80,18 @@ export function Twin({ frame, hampered, past, followedKey }: StageA11yProps) {
               )}
             </li>
           ))}
-        {frame.calls.length > MAX_CALLS && <li>{words.earlierCalls(frame.calls.length - MAX_CALLS)}</li>}
+        {frame.calls.length > MAX_CALLS && <li>{messages.earlierCalls(frame.calls.length - MAX_CALLS)}</li>}
         {frame.calls.slice(-MAX_CALLS).map((call, at) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: under load calls change constantly, so elements are reused by position
           <li key={at} data-call={call.id} data-state={call.state} data-at={call.member}>
-            {words.call(callWords(call), name(call.member), words.callState[call.state])}
+            {messages.call(formatCallFrame(call), name(call.member), messages.callState[call.state])}
           </li>
         ))}
-        <li>{words.flights(frame.flights.length)}</li>
+        <li>{messages.flights(frame.flights.length)}</li>
       </ul>
-      <p id="stage-member-help">{words.memberHelp}</p>
-      <p id="stage-link-help">{words.linkHelp}</p>
-      <p id="stage-past">{past ? words.past : ''}</p>
+      <p id="stage-member-help">{messages.memberHelp}</p>
+      <p id="stage-link-help">{messages.linkHelp}</p>
+      <p id="stage-past">{past ? messages.past : ''}</p>
     </div>
   );
 }
@@ -100,23 +100,23 @@ export function Twin({ frame, hampered, past, followedKey }: StageA11yProps) {
 function describeMember(
   frame: Frame,
   member: MemberFrame,
-  { paused }: Hampered,
+  { paused }: PausesAndDelays,
   followedKey: string,
-  words: StageWords,
+  messages: StageMessages,
 ): readonly string[] {
   const { name, role, term, health, commitIndex, log } = member;
   const last = Math.max(0, log.end - 1);
-  const standing = standingOf(member);
+  const standing = membershipStatusOf(member);
   const parts =
     health === 'up'
-      ? [words.memberState(name, words.role[role], term, last, commitIndex)]
-      : [words.memberDown(name, health === 'stopped' ? words[idleState(member)] : words.threw, last)];
-  if (standing !== 'voter' && standing !== 'joining') parts.push(words[standing]); // voter is the default
-  if (health === 'up' && paused.has(member.ordinal)) parts.push(words.paused);
-  if (catchUp(frame, member) !== undefined) parts.push(words.catchingUp);
+      ? [messages.memberState(name, messages.role[role], term, last, commitIndex)]
+      : [messages.memberDown(name, health === 'stopped' ? messages[idleState(member)] : messages.threw, last)];
+  if (standing !== 'voter' && standing !== 'joining') parts.push(messages[standing]); // voter is the default
+  if (health === 'up' && paused.has(member.ordinal)) parts.push(messages.paused);
+  if (catchUp(frame, member) !== undefined) parts.push(messages.catchingUp);
   const votes = health === 'up' ? voteMarks(frame, member) : [];
-  if (votes.length > 0) parts.push(words.votes(votes.filter((vote) => vote === 'granted').length, frame.quorum));
+  if (votes.length > 0) parts.push(messages.votes(votes.filter((vote) => vote === 'granted').length, frame.quorum));
   if (health === 'up' && followedKey !== '')
-    parts.push(words.memberValue(followedKey, keptValue(frame, member, followedKey).value));
+    parts.push(messages.memberValue(followedKey, appliedValue(frame, member, followedKey).value));
   return parts;
 }

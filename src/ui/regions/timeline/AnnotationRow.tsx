@@ -1,16 +1,16 @@
 /** The row of annotations above the timeline's lanes. A click seeks to an annotation, and a drag moves it in time. */
 import { type PointerEvent, type RefObject, useEffect, useRef } from 'react';
-import { marksWords } from '../../../i18n/index.ts';
+import { annotationMessages } from '../../../i18n/index.ts';
 import type { Mark } from '../../../workers/index.ts';
-import { useHouse, useWords } from '../../core/appContext.tsx';
-import { useRun, useRunState } from '../../core/hooks.ts';
-import { goTo } from '../../core/run/annotationNavigation.ts';
-import { useHere } from '../../features/annotations/useCurrentAnnotations.ts';
-import { useLanguage } from '../../features/annotations/useLanguage.ts';
-import { sayIn, withMark } from '../../features/annotations/annotationHelpers.ts';
 import { formatClock } from '../../components/format/formatTime.ts';
-import { type Plot, timeOf, xOf } from './geometry.ts';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useRun, useRunState } from '../../core/hooks.ts';
+import { seekOrPlayTo } from '../../core/run/annotationNavigation.ts';
+import { localize, withAnnotation } from '../../features/annotations/annotationHelpers.ts';
+import { useCurrentAnnotations } from '../../features/annotations/useCurrentAnnotations.ts';
+import { useLanguage } from '../../features/annotations/useLanguage.ts';
 import styles from './AnnotationRow.module.css';
+import { type Plot, timeOf, xOf } from './geometry.ts';
 
 interface AnnotationRowProps {
   /** Receives the callback that the timeline calls whenever its plot changes. */
@@ -31,13 +31,13 @@ interface Drag {
   to: number | undefined;
 }
 
-export function MarkRow({ onPlot }: AnnotationRowProps) {
-  const words = marksWords(useWords());
+export function AnnotationRow({ onPlot }: AnnotationRowProps) {
+  const labels = annotationMessages(useMessages());
   const language = useLanguage();
-  const { acts, desk, scheduler } = useHouse();
+  const { actions, pageState, scheduler } = useApp();
   const run = useRun();
   const marks = useRunState((state) => state.about.marks);
-  const here = useHere();
+  const here = useCurrentAnnotations();
   const row = useRef<HTMLElement>(null);
   const plot = useRef<Plot>(undefined);
   const drag = useRef<Drag>(undefined);
@@ -54,8 +54,8 @@ export function MarkRow({ onPlot }: AnnotationRowProps) {
   }, [onPlot, scheduler, marks]);
 
   const seek = (time: number) => {
-    desk.getState().setTab('stage');
-    goTo(run, time);
+    pageState.getState().setTab('stage');
+    seekOrPlayTo(run, time);
     scheduler.wake();
   };
   const onDrag = (event: PointerEvent<HTMLButtonElement>) => {
@@ -73,13 +73,16 @@ export function MarkRow({ onPlot }: AnnotationRowProps) {
     const to = drag.current?.to;
     if (to === undefined) return;
     const [before, after] = [formatClock(mark.at), formatClock(to)];
-    acts.mark((messages) => marksWords(messages).moved(before, after), withMark(marks, { ...mark, at: to }, mark));
+    actions.setAnnotations(
+      (messages) => annotationMessages(messages).moved(before, after),
+      withAnnotation(marks, { ...mark, at: to }, mark),
+    );
   };
 
   return (
-    <nav ref={row} className={styles.row} aria-label={words.row}>
+    <nav ref={row} className={styles.row} aria-label={labels.row}>
       {marks.map((mark, i) => {
-        const text = sayIn(language, mark.text).slice(0, MAX_TEXT_LENGTH);
+        const text = localize(language, mark.text).slice(0, MAX_TEXT_LENGTH);
         return (
           <button
             // biome-ignore lint/suspicious/noArrayIndexKey: annotations are sorted by time and have no unique field
@@ -89,8 +92,8 @@ export function MarkRow({ onPlot }: AnnotationRowProps) {
             data-mark={mark.type}
             data-time={mark.at}
             aria-current={here.includes(mark) ? 'step' : undefined}
-            aria-label={words.goTo(formatClock(mark.at), text)}
-            title={words.goTitle}
+            aria-label={labels.goTo(formatClock(mark.at), text)}
+            title={labels.goTitle}
             onPointerDown={(event) => {
               if (event.button !== 0) return;
               event.currentTarget.setPointerCapture(event.pointerId);

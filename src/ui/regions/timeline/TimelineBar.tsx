@@ -1,27 +1,37 @@
 /** The timeline of the run: a canvas that acts as a slider for seeking and zooming, with a text version for screen readers. */
 import { type KeyboardEvent, type PointerEvent, useEffect, useMemo, useRef } from 'react';
-import type { Words } from '../../../i18n/index.ts';
+import type { Messages } from '../../../i18n/index.ts';
 import { memberState, type TimelineEvent } from '../../../view/index.ts';
 import type { Run } from '../../../workers/index.ts';
-import type { OnScale } from '../../features/branches/BranchTracks.tsx';
-import { useHouse, useWords } from '../../core/appContext.tsx';
 import controls from '../../components/controls.module.css';
-import { shallow, useBranches, useDesk, useFrame, usePainter, useRun, useRunState } from '../../core/hooks.ts';
-import { Icon } from '../../components/Icon.tsx';
-import { onDemand } from '../../core/lazy/lazyComponent.tsx';
 import { formatClock } from '../../components/format/formatTime.ts';
-import { type LeadUp, type Plot, SHORTEST, type Span, spanFor, type Target, targetAt, timeOf, xOf } from './geometry.ts';
-import { paintTimeline, type TimelineWords, WORDS_HEIGHT } from './paint.ts';
+import { Icon } from '../../components/Icon.tsx';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { shallow, useBranches, useFrame, usePageState, usePainter, useRun, useRunState } from '../../core/hooks.ts';
+import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
+import type { OnScale } from '../../features/branches/BranchTracks.tsx';
+import {
+  type MarkerTarget,
+  MIN_SPAN,
+  type Plot,
+  type Span,
+  spanFor,
+  type TimelineExcerpt,
+  targetAt,
+  timeOf,
+  xOf,
+} from './geometry.ts';
+import { LABELS_HEIGHT, paintTimeline, type TimelineLabels } from './paint.ts';
 import styles from './TimelineBar.module.css';
 
 /** Lazy-loaded with the first annotation. */
-const LazyAnnotationRow = onDemand(
-  () => import('./AnnotationRow.tsx').then((module) => module.MarkRow),
+const LazyAnnotationRow = lazyComponent(
+  () => import('./AnnotationRow.tsx').then((module) => module.AnnotationRow),
   () => undefined,
 );
 /** Lazy-loaded with the second branch. */
-const Tracks = onDemand(
-  () => import('../../features/branches/BranchTracks.tsx').then((module) => module.Tracks),
+const Tracks = lazyComponent(
+  () => import('../../features/branches/BranchTracks.tsx').then((module) => module.BranchTracks),
   () => undefined,
 );
 
@@ -37,15 +47,15 @@ const TOUCH_RADIUS = 12;
 interface TimelineBarProps {
   readonly tall?: boolean;
   /** Shows only this excerpt of the run. */
-  readonly lead?: LeadUp;
+  readonly lead?: TimelineExcerpt;
 }
 
 export function TimelineBar({ tall = false, lead }: TimelineBarProps) {
-  const words = useWords();
+  const messages = useMessages();
   const run = useRun();
-  const { acts, scheduler, tokens } = useHouse();
+  const { actions, scheduler, tokens } = useApp();
   // A lesson presents its annotations step by step, so the timeline must not reveal them.
-  const isInLesson = useDesk((desk) => desk.guide !== undefined);
+  const isInLesson = usePageState((desk) => desk.guide !== undefined);
   const hasAnnotations = useRunState((state) => state.about.marks.length > 0) && !isInLesson;
   const placeAnnotations = useRef<(plot: Plot) => void>(undefined);
   const names = useFrame((frame) => frame.members.map((member) => member.name), shallow);
@@ -58,12 +68,12 @@ export function TimelineBar({ tall = false, lead }: TimelineBarProps) {
   const plot = useRef<Plot>({ from: 0, to: 1, left: 0, right: 1 });
   const widths = useRef(new Map<string, number>());
   const last = useRef<PaintState | undefined>(undefined);
-  const targets = useRef<readonly Target[]>([]);
+  const targets = useRef<readonly MarkerTarget[]>([]);
   /** The x of a press on a marker, while the gesture is still a click. */
   const pressedAt = useRef<number | undefined>(undefined);
   const hasBranches = useBranches((branches) => branches.tree !== undefined);
   const onScale = useRef<OnScale>(undefined);
-  const labels = useMemo(() => timelineLabels(words, names), [words, names]);
+  const labels = useMemo(() => timelineLabels(messages, names), [messages, names]);
 
   useEffect(() => {
     const element = canvas.current;
@@ -110,7 +120,7 @@ export function TimelineBar({ tall = false, lead }: TimelineBarProps) {
         plot: plot.current,
         width,
         height,
-        words: labels,
+        messages: labels,
         widths: widths.current,
       },
       tokens,
@@ -145,10 +155,10 @@ export function TimelineBar({ tall = false, lead }: TimelineBarProps) {
     seek(timeOf(plot.current, pointerPosition(event).x));
   }
 
-  function targetUnder(event: PointerEvent<HTMLDivElement>): Target | undefined {
+  function targetUnder(event: PointerEvent<HTMLDivElement>): MarkerTarget | undefined {
     const { x, y } = pointerPosition(event);
     const reach = event.pointerType === 'touch' ? TOUCH_RADIUS : MOUSE_RADIUS;
-    return targetAt(targets.current, x, y < WORDS_HEIGHT, reach);
+    return targetAt(targets.current, x, y < LABELS_HEIGHT, reach);
   }
 
   function onKeyDown(event: KeyboardEvent): void {
@@ -171,7 +181,7 @@ export function TimelineBar({ tall = false, lead }: TimelineBarProps) {
       event.preventDefault();
       const length = plot.current.to - plot.current.from;
       const longest = Math.max(12 * SECOND, run.live() * 1.1);
-      zoom.current = Math.min(longest, Math.max(SHORTEST, length * Math.exp(event.deltaY * 0.0015)));
+      zoom.current = Math.min(longest, Math.max(MIN_SPAN, length * Math.exp(event.deltaY * 0.0015)));
       if (zoom.current === longest) zoom.current = undefined;
       scheduler.invalidate();
     };
@@ -190,10 +200,10 @@ export function TimelineBar({ tall = false, lead }: TimelineBarProps) {
           data-kind="quiet"
           data-icon="only"
           data-action="mark"
-          aria-label={words.kept.mark}
-          title={`${words.kept.mark} (M)`}
+          aria-label={messages.kept.mark}
+          title={`${messages.kept.mark} (M)`}
           onClick={() => {
-            acts.writeMark();
+            actions.editAnnotation();
             scheduler.wake();
           }}
         >
@@ -206,7 +216,7 @@ export function TimelineBar({ tall = false, lead }: TimelineBarProps) {
         className={styles.slider}
         role="slider"
         tabIndex={0}
-        aria-label={words.shell.timeline}
+        aria-label={messages.shell.timeline}
         aria-orientation="horizontal"
         aria-valuemin={0}
         aria-valuenow={0}
@@ -244,15 +254,15 @@ export function TimelineBar({ tall = false, lead }: TimelineBarProps) {
   function updateAriaValues(element: HTMLElement | null, playhead: number, live: number): void {
     if (element === null) return;
     const { revision, playing } = run.state();
-    const stamp = `${revision} ${missing?.percent} ${playing ? '' : playhead} ${words.shell.timeline}`;
+    const stamp = `${revision} ${missing?.percent} ${playing ? '' : playhead} ${messages.shell.timeline}`;
     if (element.dataset.stamp === stamp) return;
     element.dataset.stamp = stamp;
     const band = run.timeline().bands.findLast((candidate) => candidate.from <= playhead);
-    const text = band === undefined ? '' : words.shell.band(band.term, names[band.leader - 1] ?? '');
+    const text = band === undefined ? '' : messages.shell.band(band.term, names[band.leader - 1] ?? '');
     element.setAttribute('aria-valuemin', String(Math.round((missing?.until ?? 0) / 1000)));
     element.setAttribute('aria-valuemax', String(Math.round(live / 1000)));
     element.setAttribute('aria-valuenow', String(Math.round(playhead / 1000)));
-    element.setAttribute('aria-valuetext', words.shell.timelineValue(formatClock(playhead), text));
+    element.setAttribute('aria-valuetext', messages.shell.timelineValue(formatClock(playhead), text));
   }
 }
 
@@ -261,28 +271,28 @@ export function TimelineBar({ tall = false, lead }: TimelineBarProps) {
  * buttons.
  */
 function TimelineA11y({ seek }: { readonly seek: ((time: number) => void) | undefined }) {
-  const words = useWords();
+  const messages = useMessages();
   const run = useRun();
   const lanes = useFrame((frame) => frame.members.map((member) => `${member.name} ${memberState(member)} ${member.term}`), shallow);
   const names = useFrame((frame) => frame.members.map((member) => member.name), shallow);
   const count = useRunState(() => run.timeline().events.length);
   const events = run.timeline().events.slice(Math.max(0, count - MAX_LISTED_EVENTS), count);
-  const labels = timelineLabels(words, names);
+  const labels = timelineLabels(messages, names);
   const hiddenText = (
     <div className="visually-hidden">
-      <ul data-twin="lanes" aria-label={words.shell.timeline}>
+      <ul data-twin="lanes" aria-label={messages.shell.timeline}>
         {lanes.map((lane) => {
           const [name = '', role = '', term = '0'] = lane.split(' ');
-          const text = words.shell.roles[role as keyof typeof words.shell.roles]; // `lanes` was built from memberState above
+          const text = messages.shell.roles[role as keyof typeof messages.shell.roles]; // `lanes` was built from memberState above
           return (
             <li key={name} data-member={name} data-role={role} data-term={term}>
-              {words.shell.lane(name, text, Number(term))}
+              {messages.shell.lane(name, text, Number(term))}
             </li>
           );
         })}
       </ul>
       {seek === undefined && (
-        <ol data-twin="events" aria-label={words.shell.events}>
+        <ol data-twin="events" aria-label={messages.shell.events}>
           {events.map((event) => (
             <li key={keyOf(event)} data-kind={event.kind} data-fault={event.fault} data-time={event.time}>
               {`${formatClock(event.time)} ${labels.event(event)[0] ?? ''}`}
@@ -296,7 +306,7 @@ function TimelineA11y({ seek }: { readonly seek: ((time: number) => void) | unde
   return (
     <>
       {hiddenText}
-      <h2 className={styles.heading}>{words.shell.events}</h2>
+      <h2 className={styles.heading}>{messages.shell.events}</h2>
       <ol className={styles.events} data-twin="events">
         {[...events].reverse().map((event) => (
           <li key={keyOf(event)} data-kind={event.kind} data-fault={event.fault} data-time={event.time}>
@@ -317,7 +327,7 @@ function keyOf(event: TimelineEvent): string {
   return `${event.time} ${event.kind} ${event.members.join()} ${event.text}`;
 }
 
-function timelineLabels({ shell, kept }: Words, names: readonly string[]): TimelineWords {
+function timelineLabels({ shell, kept }: Messages, names: readonly string[]): TimelineLabels {
   const name = (ordinal: number) => names[ordinal - 1] ?? '';
   return {
     missing: kept.past,
@@ -360,10 +370,10 @@ function timelineLabels({ shell, kept }: Words, names: readonly string[]): Timel
 
 /** Labels for a command, from longest to shortest: the whole line, its first two words, its first word. */
 function shortened(text: string): readonly string[] {
-  const words = text.split(' ');
+  const messages = text.split(' ');
   const whole = text.length > 28 ? `${text.slice(0, 27)}…` : text;
-  const two = words.slice(0, 2).join(' ');
-  return [whole, two.length > 16 ? `${two.slice(0, 15)}…` : two, words[0] ?? ''];
+  const two = messages.slice(0, 2).join(' ');
+  return [whole, two.length > 16 ? `${two.slice(0, 15)}…` : two, messages[0] ?? ''];
 }
 
 /** The playhead and visible span of a paint. */

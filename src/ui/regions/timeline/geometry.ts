@@ -16,14 +16,14 @@ export interface Plot extends Span {
 }
 
 /** A fixed excerpt of the run that leads up to the playhead, for views that show only that. */
-export interface LeadUp {
+export interface TimelineExcerpt {
   readonly span: Span;
   /** The latest client request. It is labelled even if a fault happened at the same time. */
   readonly request: TimelineEvent | undefined;
 }
 
 /** The shortest span that can be zoomed to. */
-export const SHORTEST = 50_000;
+export const MIN_SPAN = 50_000;
 /** The shortest span without zooming. */
 const MIN_AUTO_SPAN = 5_000_000;
 /** The whole run is shown up to this length; after that the span scrolls with live time. */
@@ -63,7 +63,7 @@ export function timeOf(plot: Plot, x: number): number {
 }
 
 /** The clickable extent of an event's marker and label, px. */
-export interface Target {
+export interface MarkerTarget {
   readonly time: number;
   readonly x: number;
   /** The ends of the marker and its label in the row above the lanes. */
@@ -77,8 +77,13 @@ export interface Target {
  * @param isOnLabels the pointer is in the label row; within the lanes only a marker's line counts
  * @param reach hit tolerance, px
  */
-export function targetAt(targets: readonly Target[], x: number, isOnLabels: boolean, reach: number): Target | undefined {
-  let best: Target | undefined;
+export function targetAt(
+  targets: readonly MarkerTarget[],
+  x: number,
+  isOnLabels: boolean,
+  reach: number,
+): MarkerTarget | undefined {
+  let best: MarkerTarget | undefined;
   for (const target of targets) {
     const [left, right] = isOnLabels ? [target.left, target.right] : [target.x, target.x];
     if (x < left - reach || x > right + reach) continue;
@@ -108,7 +113,7 @@ export function tickText(time: number, step: number): string {
 }
 
 /** A label to be placed in the row above the lanes. */
-export interface Wish {
+export interface LabelRequest {
   readonly x: number;
   /** Alternative texts, from longest to shortest. */
   readonly texts: readonly string[];
@@ -120,8 +125,8 @@ export interface Wish {
   readonly gap: number;
 }
 
-export interface Placed {
-  readonly wish: number;
+export interface PlacedLabel {
+  readonly index: number;
   readonly text: string;
   /** Left end of the text. */
   readonly x: number;
@@ -136,16 +141,16 @@ const LABEL_GAP = 8;
  * Greedily gives each label a text and a side, in order of rank, so that none overlap. Labels that do not fit are omitted, and none
  * covers a marker of equal or higher rank. `taken` lists intervals that are already occupied.
  */
-export function placeWords(
-  labels: readonly Wish[],
+export function placeLabels(
+  labels: readonly LabelRequest[],
   measure: (text: string, label: number) => number,
   left: number,
   right: number,
   taken: readonly (readonly [number, number])[],
-): readonly Placed[] {
+): readonly PlacedLabel[] {
   const busy: (readonly [number, number])[] = [...taken];
   const order = labels.map((_, i) => i).sort((a, b) => (labels[b]?.rank ?? 0) - (labels[a]?.rank ?? 0) || b - a);
-  const placed: Placed[] = [];
+  const placed: PlacedLabel[] = [];
   for (const i of order) {
     const label = labels[i];
     if (label === undefined) continue;
@@ -156,7 +161,7 @@ export function placeWords(
   }
   return placed;
 
-  function place(label: Wish, i: number): Placed | undefined {
+  function place(label: LabelRequest, i: number): PlacedLabel | undefined {
     const sides = label.side === 'right' ? (['right', 'left'] as const) : (['left', 'right'] as const);
     for (const text of label.texts) {
       const width = measure(text, i);
@@ -165,7 +170,7 @@ export function placeWords(
         const free = busy.every(([from, to]) => x + width + LABEL_GAP <= from || x - LABEL_GAP >= to);
         if (x < left || x + width > right || !free) continue;
         const covers = labels.flatMap((other, j) => (j !== i && other.x > x - 6 && other.x < x + width + 6 ? [j] : []));
-        if (covers.every((j) => (labels[j]?.rank ?? 0) < label.rank)) return { wish: i, text, x, covers };
+        if (covers.every((j) => (labels[j]?.rank ?? 0) < label.rank)) return { index: i, text, x, covers };
       }
     }
     return undefined;

@@ -5,10 +5,19 @@
 import type { LaneSegment, Timeline, TimelineEvent } from '../../../view/index.ts';
 import type { RunState } from '../../../workers/index.ts';
 import type { Tokens } from '../../core/theme/cssTokens.ts';
-import { type Placed, type Plot, placeWords, type Target, ticksOf, tickText, type Wish, xOf } from './geometry.ts';
+import {
+  type LabelRequest,
+  type MarkerTarget,
+  type PlacedLabel,
+  type Plot,
+  placeLabels,
+  ticksOf,
+  tickText,
+  xOf,
+} from './geometry.ts';
 
 /** Translated labels. Lists hold alternatives, from longest to shortest. */
-export interface TimelineWords {
+export interface TimelineLabels {
   readonly band: (term: number, leader: number) => readonly string[];
   readonly event: (event: TimelineEvent) => readonly string[];
   /** Progress text for the part of the past that is still being replayed. */
@@ -25,24 +34,24 @@ export interface TimelineView {
   readonly plot: Plot;
   readonly width: number;
   readonly height: number;
-  readonly words: TimelineWords;
+  readonly messages: TimelineLabels;
   /** Cache of measured text widths by font and text, which the caller retains between frames. */
   readonly widths: Map<string, number>;
 }
 
 /** Height of the label row above the lanes, px. */
-export const WORDS_HEIGHT = 30;
+export const LABELS_HEIGHT = 30;
 /** Height of the axis below the lanes, px. */
 const AXIS_HEIGHT = 20;
 
 /** @returns the markers, for hit testing */
-export function paintTimeline(ctx: CanvasRenderingContext2D, view: TimelineView, tokens: Tokens): readonly Target[] {
+export function paintTimeline(ctx: CanvasRenderingContext2D, view: TimelineView, tokens: Tokens): readonly MarkerTarget[] {
   const { plot, height, timeline } = view;
   ctx.clearRect(0, 0, view.width, height);
   const lanes = {
-    top: WORDS_HEIGHT,
+    top: LABELS_HEIGHT,
     bottom: height - AXIS_HEIGHT,
-    pitch: (height - AXIS_HEIGHT - WORDS_HEIGHT) / view.names.length,
+    pitch: (height - AXIS_HEIGHT - LABELS_HEIGHT) / view.names.length,
   };
   ctx.textBaseline = 'alphabetic';
   const now = xOf(plot, timeline.live);
@@ -90,7 +99,7 @@ function drawRun(ctx: Context2D, view: TimelineView, lanes: Lanes, tokens: Token
   for (const band of timeline.bands) {
     if (band.to < plot.from || band.from > plot.to) continue;
     const x = Math.max(plot.left, xOf(plot, band.from));
-    ctx.fillStyle = tokens.mix(tokens.hue(band.term), panel, share);
+    ctx.fillStyle = tokens.mix(tokens.termColour(band.term), panel, share);
     ctx.fillRect(x, lanes.top, Math.max(1, Math.min(plot.right, xOf(plot, band.to)) - x), lanes.bottom - lanes.top);
   }
   for (const segment of timeline.segments) {
@@ -103,7 +112,7 @@ function drawSegment(ctx: Context2D, { plot }: TimelineView, lanes: Lanes, segme
   const from = Math.max(plot.left - 4, xOf(plot, segment.from));
   const to = Math.min(plot.right, xOf(plot, segment.to));
   const thick = Math.min(22, Math.max(6, Math.round(lanes.pitch * 0.6)));
-  ctx.fillStyle = ctx.strokeStyle = tokens.hue(segment.term);
+  ctx.fillStyle = ctx.strokeStyle = tokens.termColour(segment.term);
   ctx.setLineDash([]);
   switch (segment.role) {
     case 'leader':
@@ -181,9 +190,9 @@ function drawNames(ctx: Context2D, view: TimelineView, lanes: Lanes, tokens: Tok
 }
 
 /** Explains why part of the past cannot be reached yet, if the text fits. */
-function drawMissing(ctx: Context2D, { plot, words, missing }: TimelineView, lanes: Lanes, known: number, tokens: Tokens): void {
-  if (missing === undefined || words.missing === undefined) return;
-  const text = words.missing(missing.percent);
+function drawMissing(ctx: Context2D, { plot, messages, missing }: TimelineView, lanes: Lanes, known: number, tokens: Tokens): void {
+  if (missing === undefined || messages.missing === undefined) return;
+  const text = messages.missing(missing.percent);
   const { width } = ctx.measureText(text);
   const available = Math.min(plot.right, known) - plot.left;
   if (available < width + 16) return;
@@ -209,7 +218,7 @@ function drawAxis(ctx: Context2D, view: TimelineView, tokens: Tokens): void {
 
 interface Marker {
   readonly time: number;
-  readonly wish: Wish;
+  readonly wish: LabelRequest;
   readonly colour: string;
   readonly bold: boolean;
   readonly fault: boolean;
@@ -242,7 +251,7 @@ function thinMarkers(markers: Marker[]): void {
 interface LabelLayout {
   /** Left end of the playhead's time label. */
   readonly timeX: number;
-  readonly targets: readonly Target[];
+  readonly targets: readonly MarkerTarget[];
 }
 
 /** Draws the markers and labels of terms and user actions in one row. */
@@ -255,8 +264,8 @@ function drawMarkers(ctx: Context2D, view: TimelineView, lanes: Lanes, tokens: T
     const x = Math.max(plot.left, xOf(plot, band.from));
     markers.push({
       time: band.from,
-      wish: { x, texts: view.words.band(band.term, band.leader), rank: 3, side: 'right', gap: 6 },
-      colour: tokens.hue(band.term),
+      wish: { x, texts: view.messages.band(band.term, band.leader), rank: 3, side: 'right', gap: 6 },
+      colour: tokens.termColour(band.term),
       bold: true,
       fault: false,
       dot: false,
@@ -269,7 +278,7 @@ function drawMarkers(ctx: Context2D, view: TimelineView, lanes: Lanes, tokens: T
       time: event.time,
       wish: {
         x: xOf(plot, event.time),
-        texts: view.words.event(event),
+        texts: view.messages.event(event),
         // Nothing covers a fault; a term's label may cover any other marker.
         rank: event.fault ? 3 : event.kind === 'call' && event !== view.request ? 0 : 1,
         side: event.fault ? 'left' : 'right',
@@ -291,7 +300,7 @@ function drawMarkers(ctx: Context2D, view: TimelineView, lanes: Lanes, tokens: T
   const onLeft =
     crowded(head + 10, head + 12 + timeWidth) && !crowded(head - 12 - timeWidth, head - 10) && head - 12 - timeWidth > 0;
   const timeX = onLeft || head + 12 + timeWidth > view.width ? head - 12 - timeWidth : head + 12;
-  const placed = placeWords(
+  const placed = placeLabels(
     markers.map((marker) => marker.wish),
     (text, wish) => {
       const font = fontOf(markers[wish]?.bold ?? false);
@@ -301,14 +310,14 @@ function drawMarkers(ctx: Context2D, view: TimelineView, lanes: Lanes, tokens: T
     view.width,
     [[Math.min(head - 8, timeX), Math.max(head + 8, timeX + timeWidth - 4)]],
   );
-  const words = new Map<number, Placed>(placed.map((one) => [one.wish, one]));
+  const messages = new Map<number, PlacedLabel>(placed.map((one) => [one.index, one]));
   const covered = new Set(placed.flatMap((one) => one.covers));
   const requestIndex = markers.findIndex(({ time, wish }) => time === view.request?.time && wish.rank === 1);
   const requestX = markers[requestIndex]?.wish.x ?? Number.NaN;
   // Hides the request's dot if it would overlap another marker.
   if (markers.some(({ dot, wish }, i) => i !== requestIndex && dot && Math.abs(wish.x - requestX) < MIN_MARKER_GAP))
     covered.add(requestIndex);
-  const targets: Target[] = [];
+  const targets: MarkerTarget[] = [];
   markers.forEach((marker, i) => {
     ctx.globalAlpha = marker.late ? 0.45 : 1;
     const { x } = marker.wish;
@@ -334,7 +343,7 @@ function drawMarkers(ctx: Context2D, view: TimelineView, lanes: Lanes, tokens: T
       ctx.arc(x, 14, 3, 0, 2 * Math.PI);
       ctx.fill();
     }
-    const text = words.get(i);
+    const text = messages.get(i);
     const end = text && text.x + widthOf(ctx, fontOf(marker.bold), text.text, view.widths);
     targets.push({ time: marker.time, x, left: Math.min(x, text?.x ?? x), right: Math.max(x, end ?? x) });
     if (text !== undefined) {

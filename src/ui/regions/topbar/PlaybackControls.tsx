@@ -1,26 +1,26 @@
 /** The playback controls: step, play, clock, speed and live. Clock and speed change every frame and are written outside React. */
 import { type MouseEvent, useRef } from 'react';
 import type { Pace as PaceChoice } from '../../../workers/index.ts';
-import { useHouse, useWords } from '../../core/appContext.tsx';
 import controls from '../../components/controls.module.css';
-import { usePainter, useRun, useRunState } from '../../core/hooks.ts';
+import { formatClock, formatSpeed } from '../../components/format/formatTime.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { Menu } from '../../components/Menu.tsx';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { usePainter, useRun, useRunState } from '../../core/hooks.ts';
 import { writeText } from '../../core/rendering/domWrites.ts';
-import { formatClock, formatFactor } from '../../components/format/formatTime.ts';
 import styles from './TopBar.module.css';
 
 const SPEEDS: readonly PaceChoice[] = ['auto', 1 / 1000, 1 / 200, 1 / 50, 1 / 10, 1, 10];
 
-export function Transport() {
-  const messages = useWords();
+export function PlaybackButtons() {
+  const messages = useMessages();
   const run = useRun();
-  const { desk, scheduler } = useHouse();
+  const { pageState, scheduler } = useApp();
   const playing = useRunState((state) => state.playing);
   const atLive = useRunState((state) => state.atLive);
   const playLabel = playing ? messages.shell.pause : atLive ? messages.shell.play : messages.shell.showAgain;
   /** Lets an open lesson handle the button in its own steps. */
-  const isHandledByLesson = (way: 'back' | 'on' | 'play') => desk.getState().guide?.press(way) === true;
+  const isHandledByLesson = (way: 'back' | 'on' | 'play') => pageState.getState().guide?.navigate(way) === true;
   const press = (act: (event: MouseEvent) => void) => (event: MouseEvent) => {
     act(event);
     scheduler.wake();
@@ -66,7 +66,7 @@ export function Transport() {
 }
 
 export function Clock() {
-  const messages = useWords();
+  const messages = useMessages();
   const run = useRun();
   const digits = useRef<HTMLSpanElement>(null);
   usePainter((shown) => writeText(digits.current, formatClock(shown.playhead())));
@@ -80,16 +80,16 @@ export function Clock() {
 }
 
 /** Shows the automatic or fixed speed. On a phone the same button also shows the clock. */
-export function Pace({ withClock = false }: { readonly withClock?: boolean }) {
-  const messages = useWords();
+export function SpeedMenu({ withClock = false }: { readonly withClock?: boolean }) {
+  const messages = useMessages();
   const run = useRun();
-  const { scheduler } = useHouse();
+  const { scheduler } = useApp();
   const pace = useRunState((state) => state.pace);
   const factor = useRef<HTMLSpanElement>(null);
-  usePainter((shown) => writeText(factor.current, formatFactor(shown.state().factor)));
+  usePainter((shown) => writeText(factor.current, formatSpeed(shown.state().factor)));
   const choices = SPEEDS.map((choice) => ({
-    id: choice === 'auto' ? 'auto' : formatFactor(choice),
-    text: choice === 'auto' ? messages.shell.autoLong : messages.shell.speed(formatFactor(choice)),
+    id: choice === 'auto' ? 'auto' : formatSpeed(choice),
+    text: choice === 'auto' ? messages.shell.autoLong : messages.shell.speed(formatSpeed(choice)),
     chosen: choice === pace,
     choose: () => {
       run.setPace(choice);
@@ -107,7 +107,7 @@ export function Pace({ withClock = false }: { readonly withClock?: boolean }) {
           <span className={styles.pace} data-pace={pace === 'auto' ? 'auto' : 'fixed'}>
             <b>{pace === 'auto' ? messages.shell.auto : messages.shell.fixed}</b>
             <span className={styles.factor} ref={factor} data-factor>
-              {formatFactor(run.state().factor)}
+              {formatSpeed(run.state().factor)}
             </span>
             {!withClock && <Icon name="down" />}
           </span>
@@ -118,10 +118,10 @@ export function Pace({ withClock = false }: { readonly withClock?: boolean }) {
   );
 }
 
-export function Live({ brief = false }: { readonly brief?: boolean }) {
-  const messages = useWords();
+export function LiveIndicator({ brief = false }: { readonly brief?: boolean }) {
+  const messages = useMessages();
   const run = useRun();
-  const { scheduler } = useHouse();
+  const { scheduler } = useApp();
   const atLive = useRunState((state) => state.atLive);
   const playing = useRunState((state) => state.playing);
   return (

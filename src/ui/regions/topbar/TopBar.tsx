@@ -1,20 +1,30 @@
 /** The top bar: cluster menu, playback controls, toasts, and the share, language, theme and help buttons. */
 import { useState } from 'react';
 import { LANGUAGES } from '../../../i18n/index.ts';
-import { refusedUntil } from '../../../view/index.ts';
+import { reconfigAllowedAt } from '../../../view/index.ts';
 import { chooseFile } from '../../components/chooseFile.ts';
-import { useHouse, useWords } from '../../core/appContext.tsx';
 import controls from '../../components/controls.module.css';
-import { PHONE, useDesk, useFrame, useMedia, useMoment, useRecent, useRun, useRuns, useSettings } from '../../core/hooks.ts';
-import { Icon } from '../../components/Icon.tsx';
-import { type Choice, Menu } from '../../components/Menu.tsx';
-import { takeFile } from '../../persistence/importExport/openUserFile.ts';
-import type { ThemeChoice } from '../../core/stores/settings.ts';
-import { Toasts } from '../../components/Toasts.tsx';
+import { CLUSTER_SIZES } from '../../components/format/clusterSizes.ts';
 import { formatClock } from '../../components/format/formatTime.ts';
-import { SIZES } from '../../components/format/clusterSizes.ts';
+import { Icon } from '../../components/Icon.tsx';
+import { Menu, type MenuItem } from '../../components/Menu.tsx';
+import { Toasts } from '../../components/Toasts.tsx';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import {
+  PHONE,
+  useFrame,
+  useFrameValue,
+  useMedia,
+  usePageState,
+  useRecent,
+  useRun,
+  useRuns,
+  useSettings,
+} from '../../core/hooks.ts';
+import type { ThemeChoice } from '../../core/stores/settings.ts';
+import { openUserFile } from '../../persistence/importExport/openUserFile.ts';
+import { Clock, LiveIndicator, PlaybackButtons, SpeedMenu } from './PlaybackControls.tsx';
 import styles from './TopBar.module.css';
-import { Clock, Live, Pace, Transport } from './PlaybackControls.tsx';
 
 const THEMES: readonly ThemeChoice[] = ['light', 'dark', 'black', 'system'];
 
@@ -29,10 +39,10 @@ export function TopBar() {
       </div>
       {!phone && (
         <div className={styles.middle}>
-          <Transport />
+          <PlaybackButtons />
           <Clock />
-          <Pace />
-          <Live />
+          <SpeedMenu />
+          <LiveIndicator />
         </div>
       )}
       <div className={styles.right}>
@@ -45,65 +55,65 @@ export function TopBar() {
 }
 
 function ClusterMenu() {
-  const messages = useWords();
-  const app = useHouse();
-  const { acts } = app;
-  const [scenes, setScenes] = useState<readonly Choice[]>([]);
-  const [externalItems, setExternalItems] = useState<readonly Choice[]>([]);
+  const messages = useMessages();
+  const app = useApp();
+  const { actions } = app;
+  const [scenes, setScenes] = useState<readonly MenuItem[]>([]);
+  const [externalItems, setExternalItems] = useState<readonly MenuItem[]>([]);
   const canGoBack = useRuns((runs) => runs.before !== undefined);
   const { members } = useRun().scenario;
   const scene = messages.shell.scene(useFrame(({ config }) => config.voters.length + config.learners.length));
-  const until = useMoment((frame) => refusedUntil(frame, { type: 'add' }));
+  const until = useFrameValue((frame) => reconfigAllowedAt(frame, { type: 'add' }));
   const note = until === undefined ? undefined : messages.stage.notBefore(formatClock(until));
-  const sizes = SIZES.map(
-    (size): Choice => ({
+  const sizes = CLUSTER_SIZES.map(
+    (size): MenuItem => ({
       id: String(size),
       text: messages.shell.scene(size),
       chosen: size === members,
-      choose: () => acts.restart(size),
+      choose: () => actions.restart(size),
     }),
   );
   const additions = [true, false].map(
-    (learner): Choice => ({
+    (learner): MenuItem => ({
       id: learner ? 'addLearner' : 'addMember',
       text: learner ? messages.stage.addLearner : messages.stage.addMember,
       chosen: undefined,
-      choose: () => acts.addMember(learner),
+      choose: () => actions.addMember(learner),
       note,
       ...(learner ? { heading: messages.shell.thisCluster } : {}),
     }),
   );
-  const reset: Choice = { id: 'reset', text: messages.shell.reset, chosen: undefined, choose: () => acts.restart(members) };
-  const restore: Choice = {
+  const reset: MenuItem = { id: 'reset', text: messages.shell.reset, chosen: undefined, choose: () => actions.restart(members) };
+  const restore: MenuItem = {
     id: 'restore',
     text: messages.restore.choose,
     chosen: undefined,
-    choose: () => chooseFile((file) => void takeFile(app, file)),
+    choose: () => chooseFile((file) => void openUserFile(app, file)),
   };
-  const open: Choice = { ...restore, id: 'open', text: messages.kept.choose };
-  const library: Choice = {
+  const open: MenuItem = { ...restore, id: 'open', text: messages.kept.choose };
+  const library: MenuItem = {
     id: 'library',
     text: messages.kept.library,
     chosen: undefined,
-    choose: () => app.arrivals.getState().open('library'),
+    choose: () => app.overlay.getState().open('library'),
   };
-  const tutorial: Choice = {
+  const tutorial: MenuItem = {
     id: 'tutorial',
     text: messages.kept.tutorial,
     chosen: undefined,
-    choose: () => app.arrivals.getState().open('tutorial'),
+    choose: () => app.overlay.getState().open('tutorial'),
   };
-  const comparePreVote: Choice = {
+  const comparePreVote: MenuItem = {
     id: 'comparePreVote',
     text: messages.kept.comparePreVote,
     chosen: undefined,
     choose: () =>
       void app.branches
         .getState()
-        .futures()
+        .loadManager()
         .then((futures) => futures?.comparePreVote()),
   };
-  const goBack: Choice = { id: 'goBack', text: messages.shell.wentBack, chosen: undefined, choose: acts.goBack };
+  const goBack: MenuItem = { id: 'goBack', text: messages.shell.wentBack, chosen: undefined, choose: actions.goBack };
   return (
     <Menu
       name="scene"
@@ -125,14 +135,14 @@ function ClusterMenu() {
         comparePreVote,
         ...externalItems,
       ]}
-      beside={[tutorial, ...scenes]}
+      secondColumn={[tutorial, ...scenes]}
       onOpen={() =>
         void import('./sceneMenuItems.ts')
           .then((module) => {
-            setScenes(module.sceneChoices(app, messages));
-            return module.doorChoices(app, messages).then(setExternalItems);
+            setScenes(module.sceneMenuItems(app, messages));
+            return module.externalClientMenuItems(app, messages).then(setExternalItems);
           })
-          .catch(acts.missPart)
+          .catch(actions.reportChunkError)
       }
     />
   );
@@ -140,9 +150,9 @@ function ClusterMenu() {
 
 /** Appears once a run that the user worked in has been replaced. */
 function BackToMyRun() {
-  const label = useWords().kept.backToMyRun;
+  const label = useMessages().kept.backToMyRun;
   const key = useRecent((recent) => recent.previous);
-  const actions = useRecent((recent) => recent.actions);
+  const loadManager = useRecent((recent) => recent.loadManager);
   if (key === undefined) return undefined;
   return (
     <button
@@ -152,7 +162,7 @@ function BackToMyRun() {
       data-action="backToMyRun"
       aria-label={label}
       title={label}
-      onClick={() => void actions().then((loaded) => loaded?.open(key))}
+      onClick={() => void loadManager().then((loaded) => loaded?.open(key))}
     >
       <Icon name="undo" />
       <span>{label}</span>
@@ -161,15 +171,15 @@ function BackToMyRun() {
 }
 
 function LessonsButton() {
-  const messages = useWords().kept;
-  const { arrivals } = useHouse();
+  const messages = useMessages().kept;
+  const { overlay } = useApp();
   return (
     <button
       type="button"
       className={controls.button}
       data-kind="quiet"
       data-action="lessons"
-      onClick={() => arrivals.getState().open('lessons')}
+      onClick={() => overlay.getState().open('lessons')}
     >
       {messages.lessons}
     </button>
@@ -178,8 +188,8 @@ function LessonsButton() {
 
 /** The share, language, theme and help buttons. */
 function ToolButtons() {
-  const messages = useWords();
-  const { arrivals, desk } = useHouse();
+  const messages = useMessages();
+  const { overlay, pageState } = useApp();
   const language = useSettings((settings) => settings.language);
   const setLanguage = useSettings((settings) => settings.setLanguage);
   const other = LANGUAGES.find((candidate) => candidate.language !== language);
@@ -193,7 +203,7 @@ function ToolButtons() {
         data-action="send"
         aria-label={messages.kept.send}
         title={messages.kept.send}
-        onClick={() => arrivals.getState().open('send')}
+        onClick={() => overlay.getState().open('send')}
       >
         <Icon name="send" />
       </button>
@@ -226,7 +236,7 @@ function ToolButtons() {
         data-action="help"
         aria-label={messages.shell.help}
         title={`${messages.shell.help} (?)`}
-        onClick={() => desk.getState().setHelpOpen(true)}
+        onClick={() => pageState.getState().setHelpOpen(true)}
       >
         <Icon name="help" />
       </button>
@@ -236,13 +246,13 @@ function ToolButtons() {
 
 /** The same items in one menu, for phones. */
 function MoreMenu() {
-  const messages = useWords();
+  const messages = useMessages();
   const language = useSettings((settings) => settings.language);
   const setLanguage = useSettings((settings) => settings.setLanguage);
-  const setHelpOpen = useDesk((desk) => desk.setHelpOpen);
-  const { acts, arrivals } = useHouse();
+  const setHelpOpen = usePageState((desk) => desk.setHelpOpen);
+  const { actions, overlay } = useApp();
   const languages = LANGUAGES.map(
-    (candidate, i): Choice => ({
+    (candidate, i): MenuItem => ({
       id: candidate.language,
       text: candidate.name,
       chosen: candidate.language === language,
@@ -251,14 +261,14 @@ function MoreMenu() {
     }),
   );
   const themes = useThemeChoices().map((choice, i) => (i === 0 ? { ...choice, heading: messages.shell.theme } : choice));
-  const help: Choice = { id: 'help', text: messages.shell.help, chosen: undefined, choose: () => setHelpOpen(true) };
-  const send: Choice = {
+  const help: MenuItem = { id: 'help', text: messages.shell.help, chosen: undefined, choose: () => setHelpOpen(true) };
+  const send: MenuItem = {
     id: 'send',
     text: messages.kept.send,
     chosen: undefined,
-    choose: () => arrivals.getState().open('send'),
+    choose: () => overlay.getState().open('send'),
   };
-  const mark: Choice = { id: 'mark', text: messages.kept.mark, chosen: undefined, choose: acts.writeMark };
+  const mark: MenuItem = { id: 'mark', text: messages.kept.mark, chosen: undefined, choose: actions.editAnnotation };
   return (
     <Menu
       name="more"
@@ -271,28 +281,28 @@ function MoreMenu() {
   );
 }
 
-function useThemeChoices(): readonly Choice[] {
-  const messages = useWords();
-  const { arrivals } = useHouse();
+function useThemeChoices(): readonly MenuItem[] {
+  const messages = useMessages();
+  const { overlay } = useApp();
   const theme = useSettings((settings) => settings.theme);
   const setTheme = useSettings((settings) => settings.setTheme);
   const hall = useSettings((settings) => settings.hall);
-  const setHall = useSettings((settings) => settings.setHall);
+  const setHall = useSettings((settings) => settings.setPresentationMode);
   const phone = useMedia(PHONE);
   const themes = THEMES.map(
-    (choice): Choice => ({
+    (choice): MenuItem => ({
       id: choice,
       text: messages.shell.themes[choice],
       chosen: choice === theme,
       choose: () => setTheme(choice),
     }),
   );
-  const large: Choice = { id: 'hall', text: messages.shell.hall, chosen: hall, alone: true, choose: () => setHall(!hall) };
-  const inClass: Choice = {
+  const large: MenuItem = { id: 'hall', text: messages.shell.hall, chosen: hall, isToggle: true, choose: () => setHall(!hall) };
+  const inClass: MenuItem = {
     id: 'class',
     text: messages.shell.inClass,
     chosen: undefined,
-    choose: () => arrivals.getState().open('class'),
+    choose: () => overlay.getState().open('class'),
   };
   return phone ? themes : [...themes, large, inClass];
 }

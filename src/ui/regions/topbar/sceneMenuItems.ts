@@ -1,41 +1,42 @@
 /** The lazy-loaded items of the cluster menu: example scenes, and the toggle for external clients. */
-import { outsideWords, tutorialWords, type Words } from '../../../i18n/index.ts';
+import { externalClientsMessages, type Messages, tutorialMessages } from '../../../i18n/index.ts';
 import { loadScene, SCENES } from '../../../lessons/index.ts';
-import type { House } from '../../core/appContext.tsx';
-import type { Choice } from '../../components/Menu.tsx';
-import { arrive } from '../../persistence/importExport/importRun.ts';
-import { isLocal } from '../../persistence/importExport/runLink.ts';
-import { sayIn } from '../../features/annotations/annotationHelpers.ts';
-import { hasDoor, openDoor } from '../../features/externalClients/portBridge.ts';
+import type { MenuItem } from '../../components/Menu.tsx';
+import type { AppServices } from '../../core/appContext.tsx';
+import { localize } from '../../features/annotations/annotationHelpers.ts';
+import { canOpenPorts, openPortBridge } from '../../features/externalClients/portBridge.ts';
+import { importRun } from '../../persistence/importExport/importRun.ts';
+import { isLocalHost } from '../../persistence/importExport/runLink.ts';
 
-export function sceneChoices(app: House, messages: Words): readonly Choice[] {
+export function sceneMenuItems(app: AppServices, messages: Messages): readonly MenuItem[] {
   const { language } = app.settings.getState();
   return SCENES.map(({ id, title, text }, i) => ({
     id,
-    text: sayIn(language, title),
-    note: sayIn(language, text).replaceAll('`', ''),
+    text: localize(language, title),
+    note: localize(language, text).replaceAll('`', ''),
     chosen: undefined,
-    choose: () => void openScene(app, id, sayIn(language, title)),
-    ...(i === 0 ? { heading: tutorialWords(messages).scenes } : {}),
+    choose: () => void openScene(app, id, localize(language, title)),
+    ...(i === 0 ? { heading: tutorialMessages(messages).scenes } : {}),
   }));
 }
 
 /** Empty unless the page is served by the local server. */
-export async function doorChoices(app: House, messages: Words): Promise<readonly Choice[]> {
-  const { open, openNote } = outsideWords(messages);
+export async function externalClientMenuItems(app: AppServices, messages: Messages): Promise<readonly MenuItem[]> {
+  const { open, openNote } = externalClientsMessages(messages);
   // A hosted page has no local server, so it does not probe for one.
-  if (!isLocal(window.location.hostname) || !(await hasDoor())) return [];
-  const { outside } = app.desk.getState();
-  const choose = () => (outside === undefined ? void openDoor(app).catch(app.acts.missPart) : outside.close());
-  return [{ id: 'outside', text: open, note: openNote, chosen: outside !== undefined, alone: true, choose }];
+  if (!isLocalHost(window.location.hostname) || !(await canOpenPorts())) return [];
+  const { portBridge } = app.pageState.getState();
+  const choose = () =>
+    portBridge === undefined ? void openPortBridge(app).catch(app.actions.reportChunkError) : portBridge.close();
+  return [{ id: 'outside', text: open, note: openNote, chosen: portBridge !== undefined, isToggle: true, choose }];
 }
 
 /** Replaces the current run with a scene, with Undo. */
-export async function openScene(app: House, id: string, title: string, isGuided = false): Promise<void> {
+export async function openScene(app: AppServices, id: string, title: string, isGuided = false): Promise<void> {
   try {
     const run = { ...(await loadScene(id)), title };
-    arrive(app, '', { ok: true, value: { run, ignored: [] } }, isGuided);
+    importRun(app, '', { ok: true, value: { run, ignored: [] } }, isGuided);
   } catch {
-    app.acts.missPart();
+    app.actions.reportChunkError();
   }
 }

@@ -4,23 +4,23 @@
  */
 import {
   type Channel,
+  EXTERNAL_CLIENT,
   type MemberState,
   serveTarget,
   TAB,
   type TabGreeting,
-  type TabNews,
   type TabPorts,
-  VISITOR,
+  type TabUpdate,
 } from '../../../channel/index.ts';
-import { openRoom, type Room } from './requestBudget.ts';
-import { openOutsideTime } from './realTimeDriver.ts';
 import type { Pace, Run } from '../run.ts';
-import { openVisitor, type Visitor } from './clientProxy.ts';
+import { type ClientProxy, createClientProxy } from './clientProxy.ts';
+import { createRealTimeDriver } from './realTimeDriver.ts';
+import { type BudgetLevel, trackRequestBudget } from './requestBudget.ts';
 
 /** Client numbers below this are left to the consoles, which count from 1. */
 const FIRST_CLIENT = 100;
 
-export interface OutsideState {
+export interface ClientBridgeState {
   /** By ordinal - 1, including members that have yet to join. Empty while the ports are being opened. */
   readonly ports: readonly number[];
   /** Whether any client is connected. The number of programs is unknown: etcdctl alone opens two connections to each member. */
@@ -30,23 +30,23 @@ export interface OutsideState {
   /** Number of requests that are waiting for playback to resume. */
   readonly waiting: number;
   /** How much of the run's request budget is left. At `none`, requests wait until the page shows another run. */
-  readonly room: Room;
+  readonly room: BudgetLevel;
   /** The connection to the local server was lost unexpectedly. */
   readonly isLost: boolean;
 }
 
-export interface Outside {
+export interface ClientBridge {
   /** Switches to another run and disconnects the clients of the previous one. */
   serve(run: Run): void;
   /** Call when the result of `isOpen` may have changed. */
-  look(): void;
+  refresh(): void;
   /** Turns automatic speed on or off; it slows time enough to watch requests in flight. */
   watch(isWatched: boolean): void;
   /** Closes the ports. */
   close(): void;
 }
 
-export interface OutsideNeeds {
+export interface ClientBridgeOptions {
   /** The members' ports before the page was reloaded; empty = any free ports. */
   readonly ports: readonly number[];
   /** The `pace` of the state before the page was reloaded. */
@@ -55,55 +55,55 @@ export interface OutsideNeeds {
   readonly isOpen: (run: Run) => boolean;
   /** Restarts the page's animation loop. */
   readonly wake: () => void;
-  readonly tell: (state: OutsideState) => void;
+  readonly onChange: (state: ClientBridgeState) => void;
 }
 
-export function openOutside(
+export function openClientBridge(
   channel: Channel,
   first: Run,
-  { ports: previousPorts, pace, isOpen, wake, tell: onChange }: OutsideNeeds,
-): Outside {
-  const proxies = new Map<number, Visitor>();
-  let state: OutsideState = { ports: [], isVisited: false, pace, waiting: 0, room: 'ample', isLost: false };
+  { ports: previousPorts, pace, isOpen, wake, onChange }: ClientBridgeOptions,
+): ClientBridge {
+  const proxies = new Map<number, ClientProxy>();
+  let state: ClientBridgeState = { ports: [], isVisited: false, pace, waiting: 0, room: 'ample', isLost: false };
   let run = first;
   let memberStates = trackMemberStates(run);
-  let budget = openRoom(run.journal);
+  let budget = trackRequestBudget(run.journal);
   let cluster = memberStates();
-  let time = openOutsideTime(run, wake, pace);
+  let time = createRealTimeDriver(run, wake, pace);
   /** Open calls whose clients have disconnected; undefined until they have been looked up. */
   let orphanedCalls: number[] | undefined;
   let unsubscribe = run.subscribe(refresh);
   let isClosed = false;
 
   const line = channel.open(TAB, { ports: previousPorts, cluster } satisfies TabGreeting, {
-    take: (message) => update({ ports: (message as TabPorts).ports }), // the server sends nothing else on this line
-    ended: () => {
+    onMessage: (message) => update({ ports: (message as TabPorts).ports }), // the server sends nothing else on this line
+    onEnd: () => {
       proxies.clear();
       update({ isLost: true, isVisited: false, waiting: 0 });
       end();
     },
   });
-  const send = (news: TabNews) => line.send(news);
+  const send = (news: TabUpdate) => line.send(news);
 
-  channel.offer(VISITOR, (_greeting, connection) => {
+  channel.offer(EXTERNAL_CLIENT, (_greeting, connection) => {
     const servedRun = run;
     const client = freeClient();
-    const proxy = openVisitor(
+    const proxy = createClientProxy(
       servedRun.target(client),
       servedRun.scenario,
       state.ports,
       () => isOpen(servedRun) && budget() !== 'none',
       changed,
     );
-    const { take, ended } = serveTarget(proxy.target, connection);
+    const { onMessage, onEnd } = serveTarget(proxy.target, connection);
     proxies.set(client, proxy);
     changed();
     return {
-      take,
-      ended(why) {
+      onMessage,
+      onEnd(why) {
         if (proxies.get(client) === proxy) proxies.delete(client);
         // A run that is no longer shown is paused. Its open calls are cancelled when it is shown again.
-        if (servedRun === run) ended(why);
+        if (servedRun === run) onEnd(why);
         changed();
       },
     };
@@ -116,9 +116,9 @@ export function openOutside(
     return client;
   }
 
-  function update(changes: Partial<OutsideState>): void {
+  function update(changes: Partial<ClientBridgeState>): void {
     const next = { ...state, ...changes };
-    if (Object.entries(next).every(([key, value]) => state[key as keyof OutsideState] === value)) return;
+    if (Object.entries(next).every(([key, value]) => state[key as keyof ClientBridgeState] === value)) return;
     state = next;
     onChange(next);
   }
@@ -129,8 +129,8 @@ export function openOutside(
     // Pause when the budget runs out, so that nothing changes (no lease expires) until the user decides how to continue.
     if (left === 'none' && state.room !== 'none') run.pause();
     const isBlocked = !run.state().playing || !isOpen(run) || left === 'none';
-    const pending = [...proxies.values()].reduce((sum, proxy) => sum + proxy.asked(), 0);
-    time.heed(proxies.size > 0, pending > 0);
+    const pending = [...proxies.values()].reduce((sum, proxy) => sum + proxy.pendingCount(), 0);
+    time.setActivity(proxies.size > 0, pending > 0);
     update({ isVisited: proxies.size > 0, pace: time.chosen(), waiting: isBlocked ? pending : 0, room: left });
   }
 
@@ -139,7 +139,7 @@ export function openOutside(
     if (run.state().atLive) sendMemberStates();
     if (isOpen(run)) {
       cancelOrphanedCalls();
-      for (const proxy of proxies.values()) proxy.goOn();
+      for (const proxy of proxies.values()) proxy.flush();
     }
     changed();
   }
@@ -178,14 +178,14 @@ export function openOutside(
       orphanedCalls = undefined;
       proxies.clear();
       memberStates = trackMemberStates(run);
-      budget = openRoom(run.journal);
+      budget = trackRequestBudget(run.journal);
       cluster = memberStates();
-      time = openOutsideTime(run, wake, isWatched ? 'auto' : undefined);
+      time = createRealTimeDriver(run, wake, isWatched ? 'auto' : undefined);
       unsubscribe = run.subscribe(refresh);
       send({ cluster });
       refresh();
     },
-    look: refresh,
+    refresh,
     watch(isWatched) {
       time.watch(isWatched);
       changed();

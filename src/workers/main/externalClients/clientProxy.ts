@@ -7,12 +7,12 @@ import { addressOf, MAX_MEMBERS, type Scenario } from '../../../sim/index.ts';
 
 type Outcome = Parameters<Parameters<ConsoleTarget['request']>[1]>[0];
 
-export interface Visitor {
+export interface ClientProxy {
   readonly target: ConsoleTarget;
   /** Number of requests without a response. Watch streams do not count. */
-  asked(): number;
+  pendingCount(): number;
   /** Sends the queued requests if the run accepts actions. */
-  goOn(): void;
+  flush(): void;
 }
 
 /**
@@ -21,13 +21,13 @@ export interface Visitor {
  * @param isOpen whether the run accepts actions now
  * @param changed called when a request starts or ends
  */
-export function openVisitor(
+export function createClientProxy(
   client: ConsoleTarget,
   scenario: Scenario,
   ports: readonly number[],
   isOpen: () => boolean,
   changed: () => void,
-): Visitor {
+): ClientProxy {
   const addresses = createAddressMap(scenario, ports);
   const pending = new Set<object>();
   const queued = new Set<() => void>();
@@ -85,8 +85,8 @@ export function openVisitor(
         whenOpen(() => client.openStream({ ...stream, endpoints: stream.endpoints.map(addresses.inside) }, onEvent, onFailed)),
       sleep: client.sleep,
     },
-    asked: () => pending.size,
-    goOn() {
+    pendingCount: () => pending.size,
+    flush() {
       for (const start of [...queued]) if (isOpen() && queued.delete(start)) start();
     },
   };

@@ -2,16 +2,17 @@
  * Keeps virtual time advancing while an external client is connected, even in a hidden tab, because the client's timeouts run on
  * the wall clock.
  */
-import { type OutsidePace, openOutsidePace } from './speedOverride.ts';
+
 import type { Pace, Run } from '../run.ts';
+import { createSpeedOverride, type SpeedOverride } from './speedOverride.ts';
 
 /** Real time continues this long after the last disconnect, so that consecutive commands count as one session; ms. */
 const LINGER_MS = 2_000;
 const TICKS_PER_FRAME = 4;
 
-export interface OutsideTime extends Pick<OutsidePace, 'watch' | 'chosen'> {
+export interface RealTimeDriver extends Pick<SpeedOverride, 'watch' | 'chosen'> {
   /** Reports whether any client is connected, and whether any awaits a response. */
-  heed(hasClients: boolean, isResponseAwaited: boolean): void;
+  setActivity(hasClients: boolean, isResponseAwaited: boolean): void;
   /** Stops the ticker and restores the run's own speed. */
   end(): void;
 }
@@ -20,8 +21,8 @@ export interface OutsideTime extends Pick<OutsidePace, 'watch' | 'chosen'> {
  * @param wake restarts the page's animation loop
  * @param before the speed that the user had chosen for external clients
  */
-export function openOutsideTime(run: Run, wake: () => void, before: Pace | undefined): OutsideTime {
-  const pace = openOutsidePace(run, before);
+export function createRealTimeDriver(run: Run, wake: () => void, before: Pace | undefined): RealTimeDriver {
+  const pace = createSpeedOverride(run, before);
   let lingerTimer: ReturnType<typeof setTimeout> | undefined;
   let ticker: Worker | undefined;
   let ticks = 0;
@@ -44,7 +45,7 @@ export function openOutsideTime(run: Run, wake: () => void, before: Pace | undef
   }
 
   return {
-    heed(hasClients, hasPending) {
+    setActivity(hasClients, hasPending) {
       isResponseAwaited = hasPending;
       if (!hasClients) {
         if (ticker !== undefined) lingerTimer ??= setTimeout(end, LINGER_MS);

@@ -4,7 +4,7 @@
  */
 import type { Pace, RunState } from '../run.ts';
 
-export interface OutsidePace {
+export interface SpeedOverride {
   /** Call when the first client connects. */
   begin(): void;
   /** Call when no client is connected any more. */
@@ -21,7 +21,7 @@ interface SpeedControl {
 }
 
 /** @param before the user's choice before the page was reloaded */
-export function openOutsidePace(run: SpeedControl, before: Pace | undefined): OutsidePace {
+export function createSpeedOverride(run: SpeedControl, before: Pace | undefined): SpeedOverride {
   let isWatched = before === 'auto';
   let hasClients = false;
   /** The current speed of 1 was set here, not by the user. */

@@ -1,20 +1,20 @@
 /** The page's glossary has the rows of GLOSSARY.md in both languages, and finds their terms in the page's sentences. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { bound, createFinder, sectionsIn } from '../../../../src/ui/components/glossary/glossary.ts';
+import { attachPunctuation, createTermFinder, glossarySections } from '../../../../src/ui/components/glossary/glossary.ts';
 
 const found = (language: 'en' | 'zh', text: string) =>
-  createFinder(language)(text).flatMap(({ text, term }) => (term === undefined ? [] : [[text, term.title]]));
+  createTermFinder(language)(text).flatMap(({ text, term }) => (term === undefined ? [] : [[text, term.title]]));
 
 test('has a name and a definition for every row except those for contributors', () => {
   const [met = ''] = readFileSync('GLOSSARY.md', 'utf8').split('## In the code');
   const rows = met.match(/^\| (?!English|---)/gm) ?? [];
   expect(rows.length).toBeGreaterThan(90);
   for (const language of ['en', 'zh'] as const) {
-    const terms = sectionsIn(language).flatMap((section) => section.terms);
+    const terms = glossarySections(language).flatMap((section) => section.terms);
     expect(terms.length).toBe(rows.length);
     expect(
-      terms.filter((term) => term.names.length === 0 || term.meaning === '' || /[◊`*|⌊]/.test(term.title + term.meaning)),
+      terms.filter((term) => term.names.length === 0 || term.definition === '' || /[◊`*|⌊]/.test(term.title + term.definition)),
     ).toEqual([]);
   }
 });
@@ -42,7 +42,7 @@ describe('terms in a sentence', () => {
   ])('%s', (text, expected) => {
     expect(found('en', text)).toEqual(expected);
     expect(
-      createFinder('en')(text)
+      createTermFinder('en')(text)
         .map((piece) => piece.text)
         .join(''),
     ).toBe(text);
@@ -58,9 +58,9 @@ describe('terms in a sentence', () => {
 });
 
 test('attaches adjacent punctuation to a term exactly once', () => {
-  const find = createFinder('en');
+  const find = createTermFinder('en');
   for (const text of ['A quorum.', 'It resigns (CheckQuorum), then: leader/follower.', '(quorum)', 'No word at all (here).']) {
-    const pieces = bound(find(text));
+    const pieces = attachPunctuation(find(text));
     expect(pieces.map(({ before, text, after }) => `${before}${text}${after}`).join('')).toBe(text);
     for (const [i, { term }] of pieces.entries())
       if (term !== undefined) {

@@ -1,7 +1,7 @@
 /** Paused members and slow links at a given time, derived from the journal by the same rules as in the simulation. */
 import { describe, expect, test } from 'vitest';
 import { ENGLISH } from '../../../../src/i18n/index.ts';
-import { hamperedAt, slowAgain, slownessOf, withPaused } from '../../../../src/ui/core/run/pausesAndDelays.ts';
+import { actionsToRestoreDelays, linkDelayOf, pausesAndDelaysAt, withPaused } from '../../../../src/ui/core/run/pausesAndDelays.ts';
 import { explain } from '../../../../src/view/index.ts';
 import type { Action, JournalEntry } from '../../../../src/workers/index.ts';
 import { quietFrame } from '../../../view/buildFrame.ts';
@@ -12,7 +12,7 @@ function journalOf(...actions: readonly Action[]): JournalEntry[] {
 }
 
 const pausedAt = (journal: readonly JournalEntry[], second: number) => [
-  ...hamperedAt({ journal: () => journal }, second * 1_000_000).paused,
+  ...pausesAndDelaysAt({ journal: () => journal }, second * 1_000_000).paused,
 ];
 
 describe('a paused member', () => {
@@ -50,10 +50,10 @@ test('a link has the latency of its slower direction, which can be restored', ()
     { type: 'slow', links: [[2, 1]], latency: 200_000 },
     { type: 'slow', links: [[2, 1]] },
   );
-  const at = (second: number) => hamperedAt({ journal: () => journal }, second * 1_000_000);
-  expect([0, 1, 2, 3].map((second) => slownessOf(at(second), 1, 2))).toEqual([undefined, 50_000, 200_000, 50_000]);
+  const at = (second: number) => pausesAndDelaysAt({ journal: () => journal }, second * 1_000_000);
+  expect([0, 1, 2, 3].map((second) => linkDelayOf(at(second), 1, 2))).toEqual([undefined, 50_000, 200_000, 50_000]);
   expect(
-    slowAgain(at(3), [
+    actionsToRestoreDelays(at(3), [
       [1, 2],
       [2, 1],
     ]),

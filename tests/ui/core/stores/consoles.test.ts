@@ -1,7 +1,7 @@
 /** The store of console sessions: clients, members, unread output and failures. Requests go to a fake target that holds them. */
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { ConsoleTarget, TargetCall } from '../../../../src/console/index.ts';
-import { askedAt, type ConsoleStore, createConsoles, onceFailed } from '../../../../src/ui/core/stores/consoles.ts';
+import { type ConsoleStore, createConsoles, memberAtLine, onceFailed } from '../../../../src/ui/core/stores/consoles.ts';
 import { createFakeRun } from '../../../scenes/fakeRun.ts';
 
 interface Held {
@@ -52,7 +52,14 @@ beforeEach(() => {
   });
   store = createConsoles(
     { ...createFakeRun('open', 1), target },
-    { followKey: (key) => followed.push(key), wake: () => {}, goOn: () => {}, save: () => {}, helpWords: () => '', firstClient: 1 },
+    {
+      followKey: (key) => followed.push(key),
+      wake: () => {},
+      runInNewBranch: () => {},
+      save: () => {},
+      helpText: () => '',
+      firstClient: 1,
+    },
   );
 });
 
@@ -101,11 +108,11 @@ describe('sessions', () => {
   it('keep the member name in old prompts after the member is changed', () => {
     store.getState().submit(1, 'put a 1');
     held[0]?.answer(true);
-    store.getState().ask(1, 4);
+    store.getState().setMember(1, 4);
     store.getState().submit(1, 'put b 2');
     const tab = store.getState().tabs[0];
     if (tab === undefined) throw new Error('the first tab is there');
-    expect(tab.session.lines.map((line) => askedAt(tab, line.number))).toEqual([1, 1, 4]);
+    expect(tab.session.lines.map((line) => memberAtLine(tab, line.number))).toEqual([1, 1, 4]);
     expect(held[1]?.call.endpoints).toEqual(['n4:2379']);
   });
 
@@ -120,13 +127,13 @@ describe('sessions', () => {
   });
 
   it('are skipped while waiting or watching when an idle one is requested', () => {
-    store.getState().bringFree(3);
+    store.getState().activateIdle(3);
     expect([store.getState().active, store.getState().tabs[0]?.member]).toEqual([1, 3]);
     store.getState().submit(1, 'put a 1');
-    store.getState().bringFree();
+    store.getState().activateIdle();
     expect([store.getState().active, store.getState().tabs[1]?.member]).toEqual([2, 2]);
     store.getState().submit(2, 'put b 2');
-    store.getState().bringFree(5);
+    store.getState().activateIdle(5);
     expect(store.getState().tabs.map((tab) => [tab.client, tab.member])).toEqual([
       [1, 3],
       [2, 2],

@@ -1,10 +1,10 @@
 /** Selection of the annotations at the playhead. */
 import { expect, it } from 'vitest';
-import { marksAt } from '../../../../src/ui/core/run/annotationNavigation.ts';
+import { annotationsAt } from '../../../../src/ui/core/run/annotationNavigation.ts';
 import type { Mark } from '../../../../src/workers/index.ts';
 
 const marks = [5, 5, 6, 9].map((at, i): Mark => ({ type: 'caption', at, text: `${i}` }));
-const said = (playhead: number) => marksAt(marks, playhead).map(({ text }) => text);
+const said = (playhead: number) => annotationsAt(marks, playhead).map(({ text }) => text);
 
 it('returns all annotations at the time, and none earlier or much later', () => {
   expect([4, 5, 6, 8, 9].map(said)).toEqual([[], ['0', '1'], ['2'], [], ['3']]);

@@ -3,14 +3,14 @@
 import { act } from 'react';
 import { createRoot } from 'react-dom/client';
 import { expect, it } from 'vitest';
-import { createHouse, HouseProvider } from '../../../../src/ui/core/appContext.tsx';
-import { useHere } from '../../../../src/ui/features/annotations/useCurrentAnnotations.ts';
+import { AppProvider, createAppServices } from '../../../../src/ui/core/appContext.tsx';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
+import { useCurrentAnnotations } from '../../../../src/ui/features/annotations/useCurrentAnnotations.ts';
 import type { Run, RunState } from '../../../../src/workers/index.ts';
 import { createFakeRun } from '../../../scenes/fakeRun.ts';
 
 function Spoken() {
-  return useHere().map(({ text }) => String(text));
+  return useCurrentAnnotations().map(({ text }) => String(text));
 }
 
 it('shows no annotation until the run reaches its opening time, then shows it synchronously', () => {
@@ -28,14 +28,14 @@ it('shows no annotation until the run reaches its opening time, then shows it sy
       return () => void listeners.delete(listener);
     },
   };
-  const app = createHouse(document.documentElement, createSettings(undefined), run, () => run);
+  const app = createAppServices(document.documentElement, createSettings(undefined), run, () => run);
   const page = document.createElement('div');
   const root = createRoot(page);
   act(() =>
     root.render(
-      <HouseProvider app={app}>
+      <AppProvider app={app}>
         <Spoken />
-      </HouseProvider>,
+      </AppProvider>,
     ),
   );
   expect(page.textContent).toBe('');

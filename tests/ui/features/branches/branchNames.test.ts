@@ -1,8 +1,8 @@
 /** A branch is named by its first action, or else by the other branch's action that it omits. */
 import { expect, test } from 'vitest';
-import { ENGLISH, loadWords } from '../../../../src/i18n/index.ts';
+import { ENGLISH, loadMessages } from '../../../../src/i18n/index.ts';
 import { differenceOf } from '../../../../src/ui/features/branches/branchDifference.ts';
-import { distinctNames, nameOf } from '../../../../src/ui/features/branches/branchNames.ts';
+import { branchName, distinctNames } from '../../../../src/ui/features/branches/branchNames.ts';
 import type { Action, JournalEntry } from '../../../../src/workers/index.ts';
 
 const links = [
@@ -12,10 +12,10 @@ const links = [
 const put = (text: string) => ({ type: 'call', text }) as Action; // no other field is read
 const at = (seconds: number, action: Action): JournalEntry => ({ at: seconds * 1_000_000, order: 0, action });
 
-function namesOf(own: readonly JournalEntry[], other: readonly JournalEntry[], words = ENGLISH): readonly string[] {
+function namesOf(own: readonly JournalEntry[], other: readonly JournalEntry[], messages = ENGLISH): readonly string[] {
   const from = 5_000_000;
   const name = (a: readonly JournalEntry[], b: readonly JournalEntry[]) =>
-    nameOf(words, { name: '', forkAt: from, difference: differenceOf(a, b, from) });
+    branchName(messages, { name: '', forkAt: from, difference: differenceOf(a, b, from) });
   return [name(own, other), name(other, own)];
 }
 
@@ -53,7 +53,7 @@ test('every kind of action has a name in both languages', async () => {
     { type: 'heal', cause: 'all', links: [...links, [1, 3]] },
     put('put a 1'),
   ];
-  const said = (words = ENGLISH) => deeds.map((deed) => namesOf([], [at(6, deed)], words)[0]);
+  const said = (messages = ENGLISH) => deeds.map((deed) => namesOf([], [at(6, deed)], messages)[0]);
   expect(said()).toEqual([
     'n3 not started',
     'n3 not paused',
@@ -66,7 +66,7 @@ test('every kind of action has a name in both languages', async () => {
     'not healed',
     'without put a 1',
   ]);
-  expect(said(await loadWords('zh'))).toEqual([
+  expect(said(await loadMessages('zh'))).toEqual([
     'n3 未启动',
     'n3 未暂停',
     'n3 未继续运行',

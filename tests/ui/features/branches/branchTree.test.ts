@@ -1,8 +1,15 @@
 /** Checks the branch tree against a naive model that stores each branch's full history, under random forks and deletions. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { rowsOf } from '../../../../src/ui/features/branches/trackLayout.ts';
-import { alone, branchOf, forked, partingOf, switched, without } from '../../../../src/ui/features/branches/branchTree.ts';
+import {
+  branchOf,
+  divergenceTime,
+  forkBranch,
+  removeBranch,
+  singleBranchTree,
+  switchBranch,
+} from '../../../../src/ui/features/branches/branchTree.ts';
+import { layoutTracks } from '../../../../src/ui/features/branches/trackLayout.ts';
 
 /** For each second of a branch's history, the branch that created it. */
 type Story = readonly number[];
@@ -18,15 +25,15 @@ const step = fc.record({
 test('branches diverge where their histories do, even after others were deleted', () => {
   fc.assert(
     fc.property(fc.array(step, { maxLength: 25 }), (steps) => {
-      let tree = alone();
+      let tree = singleBranchTree();
       const stories = new Map<number, Story>([[1, Array.from({ length: LENGTH }, () => 1)]]);
       for (const { is, which, at } of steps) {
         const { id = 0 } = tree.branches[which % tree.branches.length] ?? {};
-        if (is === 'switch') tree = switched(tree, id);
-        else if (is === 'delete') tree = without(tree, id);
+        if (is === 'switch') tree = switchBranch(tree, id);
+        else if (is === 'delete') tree = removeBranch(tree, id);
         else {
           const before = stories.get(tree.present) ?? [];
-          tree = forked(tree, at);
+          tree = forkBranch(tree, at);
           stories.set(tree.present, [...before.slice(0, at), ...Array.from({ length: LENGTH - at }, () => tree.present)]);
         }
       }
@@ -34,7 +41,7 @@ test('branches diverge where their histories do, even after others were deleted'
         for (const b of tree.branches) {
           if (a === b) continue;
           const [one, other] = [stories.get(a.id) ?? [], stories.get(b.id) ?? []];
-          expect(partingOf(tree, a.id, b.id)).toBe(one.findIndex((writer, second) => writer !== other[second]));
+          expect(divergenceTime(tree, a.id, b.id)).toBe(one.findIndex((writer, second) => writer !== other[second]));
         }
       expect(branchOf(tree, tree.present)).toBeDefined();
     }),
@@ -45,12 +52,12 @@ test('branches diverge where their histories do, even after others were deleted'
 test('no fork runs through another branch', () => {
   fc.assert(
     fc.property(fc.array(step, { maxLength: 12 }), (steps) => {
-      let tree = alone();
+      let tree = singleBranchTree();
       for (const { is, which, at } of steps) {
         const { id = 0 } = tree.branches[which % tree.branches.length] ?? {};
-        tree = is === 'fork' ? forked(tree, at) : is === 'switch' ? switched(tree, id) : without(tree, id);
+        tree = is === 'fork' ? forkBranch(tree, at) : is === 'switch' ? switchBranch(tree, id) : removeBranch(tree, id);
       }
-      const rows = rowsOf(tree);
+      const rows = layoutTracks(tree);
       expect(rows.map(({ branch }) => branch.id).sort((a, b) => a - b)).toEqual(tree.branches.map(({ id }) => id));
       rows.forEach(({ branch, up }, at) => {
         expect(rows[at - up]?.branch.id).toBe(branch.from ?? branch.id);

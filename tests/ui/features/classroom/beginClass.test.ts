@@ -1,9 +1,9 @@
 /** Starting a class reveals no earlier answers. */
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { beginClass } from '../../../../src/ui/features/classroom/classroomController.ts';
-import { holdClass } from '../../../../src/ui/features/classroom/storedClass.ts';
-import { createDesk } from '../../../../src/ui/core/stores/pageState.ts';
+import { createPageState } from '../../../../src/ui/core/stores/pageState.ts';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
+import { beginClass } from '../../../../src/ui/features/classroom/classroomController.ts';
+import { saveClass } from '../../../../src/ui/features/classroom/storedClass.ts';
 import type { Mark } from '../../../../src/workers/index.ts';
 
 const question: Mark = { type: 'question', at: 20, text: 'really?', answers: [{ text: 'yes', isRight: true, why: '' }] };
@@ -19,17 +19,17 @@ beforeEach(() => {
 afterEach(() => vi.unstubAllGlobals());
 
 it('clears the answers of another class, and keeps those of the same class', () => {
-  const app = { desk: createDesk(), settings: createSettings(undefined) };
-  const answered = () => app.desk.getState().answered.get(question);
-  app.desk.getState().answer(question, 0);
+  const app = { pageState: createPageState(), settings: createSettings(undefined) };
+  const answered = () => app.pageState.getState().answered.get(question);
+  app.pageState.getState().answer(question, 0);
   const first = beginClass(app, 45);
   expect(answered()).toBeUndefined();
 
-  app.desk.getState().answer(question, 0);
+  app.pageState.getState().answer(question, 0);
   expect(beginClass(app, 60)).toBe(first);
   expect(answered()).toEqual([0]);
 
-  holdClass(undefined);
+  saveClass(undefined);
   expect(beginClass(app, 45)).not.toBe(first);
   expect(answered()).toBeUndefined();
 });

@@ -1,9 +1,9 @@
 /** Classroom logic: parsing votes, the remaining time, and the position shown in the presenter notes. */
 import { describe, expect, it, test } from 'vitest';
 import { LESSONS } from '../../../../src/lessons/index.ts';
-import { favourite, readHands, shareOf } from '../../../../src/ui/features/classroom/voteCounts.ts';
-import { momentInLesson, momentOf, nameOf } from '../../../../src/ui/features/classroom/presentationPosition.ts';
-import { minutesOf, readMinutes } from '../../../../src/ui/features/classroom/classDuration.ts';
+import { minutesOf, parseMinutes } from '../../../../src/ui/features/classroom/classDuration.ts';
+import { positionInLesson, positionInRun, questionKey } from '../../../../src/ui/features/classroom/presentationPosition.ts';
+import { mostVotedAnswer, parseVoteCounts, shareOf } from '../../../../src/ui/features/classroom/voteCounts.ts';
 import { stepsOf } from '../../../../src/ui/features/lessons/steps.ts';
 import type { Mark } from '../../../../src/workers/index.ts';
 
@@ -19,7 +19,7 @@ describe('vote counts', () => {
     ['-3', 'words'],
     ['3.5', 'words'],
     ['123456', 'words'],
-  ] as const)('%j', (text, hands) => expect(readHands(text, 4)).toEqual(hands));
+  ] as const)('%j', (text, hands) => expect(parseVoteCounts(text, 4)).toEqual(hands));
 
   it('are compared by share, because totals differ between rounds', () => {
     expect(shareOf([10, 30], 1)).toBe(0.75);
@@ -28,16 +28,16 @@ describe('vote counts', () => {
   });
 
   it('give the most voted answer of the last round with votes', () => {
-    expect(favourite([])).toBeUndefined();
-    expect(favourite([[0, 0]])).toBeUndefined();
+    expect(mostVotedAnswer([])).toBeUndefined();
+    expect(mostVotedAnswer([[0, 0]])).toBeUndefined();
     expect(
-      favourite([
+      mostVotedAnswer([
         [9, 1],
         [2, 8],
       ]),
     ).toBe(1);
     expect(
-      favourite([
+      mostVotedAnswer([
         [9, 1],
         [0, 0],
       ]),
@@ -50,7 +50,7 @@ test('minutes left become negative in overtime, and a clock set back subtracts n
   expect(minutesOf(begun, 1_000_000 + 59_999)).toEqual({ gone: 0, left: 45 });
   expect(minutesOf(begun, 1_000_000 + 46 * 60_000)).toEqual({ gone: 46, left: -1 });
   expect(minutesOf(begun, 0)).toEqual({ gone: 0, left: 45 });
-  expect(['45', ' 90 ', '0', '601', '', '4.5', '1e2'].map(readMinutes)).toEqual([45, 90, ...Array(5).fill(undefined)]);
+  expect(['45', ' 90 ', '0', '601', '', '4.5', '1e2'].map(parseMinutes)).toEqual([45, 90, ...Array(5).fill(undefined)]);
 });
 
 describe('the position in the presenter notes', () => {
@@ -65,7 +65,7 @@ describe('the position in the presenter notes', () => {
   ];
   const [, question] = marks as [Mark, Mark, Mark];
   const at = (playhead: number, isPlaying = false, given: readonly number[] = []) =>
-    momentOf(marks, playhead, isPlaying, new Map([[question, given]]));
+    positionInRun(marks, playhead, isPlaying, new Map([[question, given]]));
 
   it('has the current and the next annotation, and the progress', () => {
     expect(at(20)).toMatchObject({ here: [question], next: marks[2], past: 2, all: 3, isAnswered: false });
@@ -87,7 +87,7 @@ describe('the position in the presenter notes', () => {
     const steps = stepsOf({ scenes: [{ marks, scenario: { seed: 1 } } as Parameters<typeof stepsOf>[0]['scenes'][number]] });
     const [, asked] = steps;
     const inLesson = (at: number, where: 'step' | 'between' = 'step') =>
-      momentInLesson({ lesson: { id: 'L01' }, steps, at, where }, false);
+      positionInLesson({ lesson: { id: 'L01' }, steps, at, where }, false);
     expect(inLesson(1)).toMatchObject({
       here: [asked?.type === 'ask' && asked.mark],
       next: marks[2],
@@ -98,11 +98,13 @@ describe('the position in the presenter notes', () => {
     expect(inLesson(2)).toMatchObject({ isAnswered: true, next: marks[2] });
     expect(inLesson(1, 'between').here).toEqual([]);
     expect(inLesson(4)).toMatchObject({ here: [], next: undefined, after: LESSONS[1]?.title });
-    expect(momentInLesson({ lesson: { id: LESSONS.at(-1)?.id ?? '' }, steps, at: 4, where: 'step' }, false).after).toBe('nothing');
+    expect(positionInLesson({ lesson: { id: LESSONS.at(-1)?.id ?? '' }, steps, at: 4, where: 'step' }, false).after).toBe(
+      'nothing',
+    );
   });
 
   it('gives a question the same key after a reload', () => {
-    expect(nameOf(structuredClone(question))).toBe(nameOf(question));
-    expect(nameOf({ ...question, at: 21 })).not.toBe(nameOf(question));
+    expect(questionKey(structuredClone(question))).toBe(questionKey(question));
+    expect(questionKey({ ...question, at: 21 })).not.toBe(questionKey(question));
   });
 });

@@ -16,9 +16,16 @@ import {
   type Scenario,
   SECOND,
 } from '../../../../src/sim/index.ts';
-import { differingNow, firstDifference } from '../../../../src/ui/features/compare/runDifferences.ts';
-import { chronicle, createChronicle, createProjector, createRecording, project, record } from '../../../../src/view/index.ts';
-import { openingOf } from '../../../../src/workers/shared/runSetup.ts';
+import { differencesAtPlayhead, firstDifference } from '../../../../src/ui/features/compare/runDifferences.ts';
+import {
+  createProjector,
+  createRecording,
+  createTimelineBuilder,
+  project,
+  record,
+  updateTimeline,
+} from '../../../../src/view/index.ts';
+import { freshRunSetup } from '../../../../src/workers/shared/runSetup.ts';
 
 const NAMES = ['n1', 'n2', 'n3', 'n4', 'n5'];
 const LENGTH = 5 * SECOND;
@@ -29,8 +36,8 @@ function play(scenario: Scenario, journal: readonly JournalEntry[]) {
   const released = advanceInline(run, LENGTH);
   const recording = createRecording(5);
   record(recording, { ...released, rows: packRows(released.rows) }, LENGTH);
-  const history = createChronicle(5);
-  chronicle(history, recording);
+  const history = createTimelineBuilder(5);
+  updateTimeline(history, recording);
   const projector = createProjector(recording, NAMES);
   return { timeline: history.timeline, projector, frame: () => projector.frame, journal: () => journal };
 }
@@ -51,14 +58,14 @@ test.each([1, 2, 3, 4, 5, 6])('seed %i', (seed) => {
     project(other.projector, time);
     if (JSON.stringify(lives(one)) !== JSON.stringify(lives(other))) expect([time, lives(one)]).toEqual([time, lives(other)]);
   }
-  const acts = ({ timeline }: typeof one) => timeline.events.filter(({ time }) => time <= first);
+  const actions = ({ timeline }: typeof one) => timeline.events.filter(({ time }) => time <= first);
   project(one.projector, first);
   project(other.projector, first);
-  expect([acts(one), lives(one)]).not.toEqual([acts(other), lives(other)]);
-  expect(acts(one).filter(({ time }) => time < first)).toEqual(acts(other).filter(({ time }) => time < first));
+  expect([actions(one), lives(one)]).not.toEqual([actions(other), lives(other)]);
+  expect(actions(one).filter(({ time }) => time < first)).toEqual(actions(other).filter(({ time }) => time < first));
   project(one.projector, fork - 1);
   project(other.projector, fork - 1);
-  expect(differingNow(one, other)).toEqual(SAME);
+  expect(differencesAtPlayhead(one, other)).toEqual(SAME);
 });
 
 test('a run does not differ from itself', () => {
@@ -75,7 +82,7 @@ test('a run does not differ from itself', () => {
 
 test('two frames differ right after an action, before any member has noticed it', () => {
   const at = 2 * SECOND;
-  const scenario: Scenario = { ...openingOf(5, 1).scenario };
+  const scenario: Scenario = { ...freshRunSetup(5, 1).scenario };
   const after = (...actions: readonly Action[]) => {
     const run = play(
       scenario,
@@ -84,14 +91,17 @@ test('two frames differ right after an action, before any member has noticed it'
     project(run.projector, at);
     return run;
   };
-  const put = openingOf(5, 1).journal[0]?.action as Action;
+  const put = freshRunSetup(5, 1).journal[0]?.action as Action;
   const line = { x1: 0, y1: 0, x2: 1, y2: 1 };
   const cut: Action = { type: 'cut', cause: 'wall:1', links: [[1, 2]], wall: line };
-  expect(differingNow(after(), after())).toEqual(SAME);
-  expect(differingNow(after(), after(cut))).toEqual({ ...SAME, areLinks: true });
-  expect(differingNow(after(cut), after({ ...cut, wall: { ...line, x2: 0.5 } }))).toEqual({ ...SAME, areLinks: true });
-  expect(differingNow(after(), after(put))).toEqual({ ...SAME, areCalls: true });
-  expect(differingNow(after(), after({ type: 'crash', member: 3 }))).toEqual({ ...SAME, members: ['n3'] });
-  expect(differingNow(after(), after({ type: 'pause', member: 3 }))).toEqual({ ...SAME, members: ['n3'] });
-  expect(differingNow(after(), after({ type: 'slow', links: [[1, 2]], latency: 50_000 }))).toEqual({ ...SAME, areLinks: true });
+  expect(differencesAtPlayhead(after(), after())).toEqual(SAME);
+  expect(differencesAtPlayhead(after(), after(cut))).toEqual({ ...SAME, areLinks: true });
+  expect(differencesAtPlayhead(after(cut), after({ ...cut, wall: { ...line, x2: 0.5 } }))).toEqual({ ...SAME, areLinks: true });
+  expect(differencesAtPlayhead(after(), after(put))).toEqual({ ...SAME, areCalls: true });
+  expect(differencesAtPlayhead(after(), after({ type: 'crash', member: 3 }))).toEqual({ ...SAME, members: ['n3'] });
+  expect(differencesAtPlayhead(after(), after({ type: 'pause', member: 3 }))).toEqual({ ...SAME, members: ['n3'] });
+  expect(differencesAtPlayhead(after(), after({ type: 'slow', links: [[1, 2]], latency: 50_000 }))).toEqual({
+    ...SAME,
+    areLinks: true,
+  });
 });

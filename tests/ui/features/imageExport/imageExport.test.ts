@@ -1,10 +1,17 @@
 /** Image export: canvas calls are recorded as a display list, any text gives a well-formed SVG, and the timeline is cropped. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { arcPath, boxPath, colourOf, type Drawn, IDENTITY, type Picture } from '../../../../src/ui/features/imageExport/displayList.ts';
-import { leadUp, timelineUntil } from '../../../../src/ui/features/imageExport/timelineExcerpt.ts';
-import { createRecorder } from '../../../../src/ui/features/imageExport/canvasRecorder.ts';
+import { createCanvasRecorder } from '../../../../src/ui/features/imageExport/canvasRecorder.ts';
+import {
+  arcPath,
+  boxPath,
+  type DisplayItem,
+  type DisplayList,
+  IDENTITY,
+  parseColour,
+} from '../../../../src/ui/features/imageExport/displayList.ts';
 import { toSvg } from '../../../../src/ui/features/imageExport/svg.ts';
+import { timelineExcerpt, timelineUntil } from '../../../../src/ui/features/imageExport/timelineExcerpt.ts';
 import { createPainter, type Paintable } from '../../../../src/ui/regions/stage/canvas/painter.ts';
 import { layoutStage, linkSegment } from '../../../../src/ui/regions/stage/geometry/layout.ts';
 import type { FlightKind, Timeline, TimelineEvent } from '../../../../src/view/index.ts';
@@ -12,7 +19,7 @@ import { flightOf, quietFrame } from '../../../view/buildFrame.ts';
 
 const INK = { hex: '#1b2126', alpha: 1 };
 const FACE = { family: '"Inter Variable", Inter, "Noto Sans CJK SC"', size: 12, weight: '600', spacing: 0 };
-const say = (text: string): Drawn => ({
+const say = (text: string): DisplayItem => ({
   type: 'words',
   text,
   x: 1,
@@ -23,7 +30,13 @@ const say = (text: string): Drawn => ({
   fill: INK,
   stroke: undefined,
 });
-const pictureOf = (parts: readonly Drawn[], title = ''): Picture => ({ width: 1280, height: 720, ground: INK, parts, title });
+const pictureOf = (parts: readonly DisplayItem[], title = ''): DisplayList => ({
+  width: 1280,
+  height: 720,
+  background: INK,
+  parts,
+  title,
+});
 
 describe('the recording canvas', () => {
   const layout = layoutStage(5, { width: 832, height: 424 });
@@ -33,12 +46,12 @@ describe('the recording canvas', () => {
     ...{ fault: '#ff0000', rule: '#333333', rule2: '#444444', ui: 'Inter', mono: 'JetBrains Mono' },
   };
   /** Records the stage painter's output at a device pixel ratio of 2. */
-  const drawn = (kinds: readonly FlightKind[], lostAt?: number): readonly Drawn[] => {
-    const recorder = createRecorder({ font: '', measureText: () => ({ width: 1 }) as TextMetrics });
-    const painter = createPainter({ width: 0, height: 0, getContext: () => recorder.pen } satisfies Paintable);
-    painter.look({ layout, colours, sunk: [], lit: 0, paused: [], scale: 2 });
+  const drawn = (kinds: readonly FlightKind[], lostAt?: number): readonly DisplayItem[] => {
+    const recorder = createCanvasRecorder({ font: '', measureText: () => ({ width: 1 }) as TextMetrics });
+    const painter = createPainter({ width: 0, height: 0, getContext: () => recorder.context } satisfies Paintable);
+    painter.setOptions({ layout, colours, sunk: [], lit: 0, paused: [], scale: 2 });
     const flights = kinds.map((kind, id) => flightOf({ id: id + 1, kind, term: 3, count: 7, lostAt }));
-    painter.show({ flights: { come: flights, gone: [] }, members: quietFrame(5, 1).members });
+    painter.update({ flights: { come: flights, gone: [] }, members: quietFrame(5, 1).members });
     painter.paint(1_000);
     painter.paint(6_000);
     return recorder.parts();
@@ -47,9 +60,9 @@ describe('the recording canvas', () => {
   it('records each message at its position, in the colour of its term, with its number as text', () => {
     const parts = drawn(['append']);
     const { from, to } = linkSegment(layout, 1, 3);
-    const words = parts.filter((part) => part.type === 'words');
-    expect(words.map(({ text, fill }) => [text, fill?.hex])).toEqual([['7', '#ffffff']]);
-    const [, , , , x, y] = words[0]?.matrix ?? IDENTITY;
+    const messages = parts.filter((part) => part.type === 'words');
+    expect(messages.map(({ text, fill }) => [text, fill?.hex])).toEqual([['7', '#ffffff']]);
+    const [, , , , x, y] = messages[0]?.matrix ?? IDENTITY;
     expect(x / 2).toBeCloseTo((from.x + to.x) / 2);
     expect(y / 2).toBeCloseTo((from.y + to.y) / 2);
     expect(parts.some((part) => part.type === 'shape' && part.fill?.hex === '#000003')).toBe(true);
@@ -79,10 +92,10 @@ describe('paths and colours', () => {
 
   it('parses the colour notations that browsers return', () => {
     const blue = { hex: '#3355c4', alpha: 1 };
-    for (const said of ['#3355c4', 'rgb(51, 85, 196)', 'color(srgb 0.2 0.33333 0.76863)']) expect(colourOf(said)).toEqual(blue);
-    expect(colourOf('rgba(51, 85, 196, 0.5)', 0.5)).toEqual({ ...blue, alpha: 0.25 });
-    expect(colourOf('#fff')).toEqual({ hex: '#ffffff', alpha: 1 });
-    for (const said of ['none', 'transparent', '', 'rgba(0, 0, 0, 0)']) expect(colourOf(said)).toBeUndefined();
+    for (const said of ['#3355c4', 'rgb(51, 85, 196)', 'color(srgb 0.2 0.33333 0.76863)']) expect(parseColour(said)).toEqual(blue);
+    expect(parseColour('rgba(51, 85, 196, 0.5)', 0.5)).toEqual({ ...blue, alpha: 0.25 });
+    expect(parseColour('#fff')).toEqual({ hex: '#ffffff', alpha: 1 });
+    for (const said of ['none', 'transparent', '', 'rgba(0, 0, 0, 0)']) expect(parseColour(said)).toBeUndefined();
   });
 });
 
@@ -142,7 +155,7 @@ describe('the timeline excerpt', () => {
     const then = timelineUntil(run, 23_000_000);
     expect([then.live, then.segments[0]?.to, then.bands.map(({ to }) => to)]).toEqual([23_000_000, 23_000_000, [23_000_000]]);
     expect(then.events.map(({ kind }) => kind)).toEqual(['crash', 'restart', 'call', 'cut']);
-    const { span, request } = leadUp(then);
+    const { span, request } = timelineExcerpt(then);
     expect(request?.text).toBe('put a 1');
     expect(span.from).toBeLessThan(18_000_000);
     // Only a small margin follows the playhead.
@@ -150,10 +163,10 @@ describe('the timeline excerpt', () => {
   });
 
   it('includes recent events but not much older ones', () => {
-    const from = (seconds: number) => leadUp(timelineUntil(run, seconds * 1_000_000)).span.from / 1_000_000;
+    const from = (seconds: number) => timelineExcerpt(timelineUntil(run, seconds * 1_000_000)).span.from / 1_000_000;
     expect(from(95)).toBeLessThan(18);
     expect(from(19)).toBeGreaterThan(10);
     expect(from(19)).toBeLessThan(18);
-    expect(leadUp({ live: 0, segments: [], bands: [], events: [] }).span.to).toBeGreaterThan(0);
+    expect(timelineExcerpt({ live: 0, segments: [], bands: [], events: [] }).span.to).toBeGreaterThan(0);
   });
 });

@@ -1,11 +1,11 @@
 // Estimates how long lessons take in class: reading aloud, a vote on each question, and playback between steps.
 import { expect, it } from 'vitest';
-import { LANGUAGES, type Language, lessonWords, loadWords } from '../../../../src/i18n/index.ts';
+import { LANGUAGES, type Language, lessonMessages, loadMessages } from '../../../../src/i18n/index.ts';
 import { LESSONS, loadLesson } from '../../../../src/lessons/index.ts';
-import { LONGEST_WAY } from '../../../../src/ui/features/lessons/speedUp.ts';
 import { readingTime } from '../../../../src/ui/features/lessons/readingTime.ts';
+import { MAX_STEP_WAIT_MS } from '../../../../src/ui/features/lessons/speedUp.ts';
+import { stepPlainText } from '../../../../src/ui/features/lessons/stepPlainText.ts';
 import { stepsOf } from '../../../../src/ui/features/lessons/steps.ts';
-import { textOf } from '../../../../src/ui/features/lessons/stepPlainText.ts';
 
 /** To think, to raise hands and to count them, ms. */
 const VOTE = 30_000;
@@ -13,15 +13,15 @@ const MINUTE = 60_000;
 
 async function timeFor(id: string, language: Language): Promise<number> {
   const lesson = await loadLesson(id);
-  const words = lessonWords(await loadWords(language));
+  const messages = lessonMessages(await loadMessages(language));
   const steps = stepsOf(lesson);
   // Assume a wrong answer, which takes longest to explain.
   const chosen = new Map(
     steps.flatMap((step, i) => (step.type === 'ask' ? [[i, step.mark.answers.findIndex(({ isRight }) => !isRight)] as const] : [])),
   );
   return steps.reduce((sum, step, at) => {
-    const way = step.at === steps[at - 1]?.at ? 0 : LONGEST_WAY;
-    const text = textOf({ lesson, steps, at, chosen }, words, language);
+    const way = step.at === steps[at - 1]?.at ? 0 : MAX_STEP_WAIT_MS;
+    const text = stepPlainText({ lesson, steps, at, chosen }, messages, language);
     return sum + way + readingTime(text) + (step.type === 'ask' ? VOTE : 0);
   }, 0);
 }

@@ -1,13 +1,13 @@
 /** A lesson's run is recognized by its actions wherever it was opened, and no longer once the user has acted. */
 import { expect, test } from 'vitest';
 import { LESSONS, loadLesson } from '../../../../src/lessons/index.ts';
-import type { KeptRun } from '../../../../src/runs/index.ts';
+import type { SavedRun } from '../../../../src/runs/index.ts';
 import type { JournalEntry } from '../../../../src/sim/index.ts';
-import { isPath, type Known, openedAt } from '../../../../src/ui/features/lessons/sceneRun.ts';
+import { type ComparableRun, isUnmodifiedScene, sceneUpTo } from '../../../../src/ui/features/lessons/sceneRun.ts';
 import type { RunState } from '../../../../src/workers/index.ts';
 
 /** A stub of the scene's run at time `at`. */
-function known({ scenario, marks, journal }: KeptRun, planned: readonly JournalEntry[]): Known {
+function known({ scenario, marks, journal }: SavedRun, planned: readonly JournalEntry[]): ComparableRun {
   return {
     scenario,
     journal: () => journal,
@@ -22,14 +22,14 @@ test('each scene is recognized at every annotation, and modified runs are not', 
     const { scenes } = await loadLesson(id);
     for (const scene of scenes)
       for (const { at } of scene.marks) {
-        const { kept, examples } = openedAt(scene, at);
-        expect(kept.journal.length + examples.planned.length).toBe(scene.journal.length);
-        expect(kept.journal.every((entry) => entry.at < at)).toBe(true);
+        const { run, examples } = sceneUpTo(scene, at);
+        expect(run.journal.length + examples.planned.length).toBe(scene.journal.length);
+        expect(run.journal.every((entry) => entry.at < at)).toBe(true);
         // Renumbered, as after a reload.
-        const again = { ...kept, journal: kept.journal.map((entry, order) => ({ ...entry, order: order + 7 })) };
-        expect(isPath(known(again, examples.planned), scene)).toBe(true);
+        const again = { ...run, journal: run.journal.map((entry, order) => ({ ...entry, order: order + 7 })) };
+        expect(isUnmodifiedScene(known(again, examples.planned), scene)).toBe(true);
         const done: JournalEntry = { at, order: 99, action: { type: 'crash', member: 1 } };
-        expect(isPath(known({ ...kept, journal: [...kept.journal, done] }, []), scene)).toBe(false);
+        expect(isUnmodifiedScene(known({ ...run, journal: [...run.journal, done] }, []), scene)).toBe(false);
       }
   }
 });

@@ -1,8 +1,15 @@
 /** Step order, navigation from any playhead position and answer shuffling, on a synthetic lesson. */
 import { expect, test } from 'vitest';
-import type { KeptRun } from '../../../../src/runs/index.ts';
+import type { SavedRun } from '../../../../src/runs/index.ts';
 import { freshScenario } from '../../../../src/sim/index.ts';
-import { mixed, type Step, stepAfter, stepAt, stepBefore, stepsOf } from '../../../../src/ui/features/lessons/steps.ts';
+import {
+  type Step,
+  stepAfter,
+  stepAt,
+  stepBefore,
+  stepsOf,
+  withShuffledAnswers,
+} from '../../../../src/ui/features/lessons/steps.ts';
 
 const caption = (at: number) => ({ type: 'caption' as const, at, text: `said at ${at}` });
 const question = (at: number, answers: number) => ({
@@ -12,7 +19,7 @@ const question = (at: number, answers: number) => ({
   answers: Array.from({ length: answers }, (_, i) => ({ text: `answer ${i}`, isRight: i === 0, why: `why ${i}` })),
 });
 
-function scene(seed: number, marks: KeptRun['marks']): KeptRun {
+function scene(seed: number, marks: SavedRun['marks']): SavedRun {
   return {
     title: '',
     scenario: freshScenario(3, seed),
@@ -72,7 +79,7 @@ test('between two steps, forward goes to the later and back to the earlier', () 
 
 test('answers are shuffled by the seed: the correct one can be anywhere, and is stable for a seed', () => {
   const places = Array.from({ length: 40 }, (_, seed) => {
-    const [once, again] = [0, 1].map(() => mixed(scene(seed, [question(1, 3)])).marks[0]);
+    const [once, again] = [0, 1].map(() => withShuffledAnswers(scene(seed, [question(1, 3)])).marks[0]);
     expect(again).toEqual(once);
     if (once?.type !== 'question') throw new Error('a question stays one');
     expect(once.answers.map(({ text }) => text).toSorted()).toEqual(['answer 0', 'answer 1', 'answer 2']);

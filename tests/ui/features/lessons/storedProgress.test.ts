@@ -1,6 +1,6 @@
 /** Lesson progress is persisted, and invalid stored data is ignored. */
 import { expect, test } from 'vitest';
-import { noteProgress, readProgress } from '../../../../src/ui/features/lessons/storedProgress.ts';
+import { readProgress, saveProgress } from '../../../../src/ui/features/lessons/storedProgress.ts';
 
 function shelfWith(kept: string | null) {
   let value = kept;
@@ -14,9 +14,9 @@ function shelfWith(kept: string | null) {
 
 test('completion is never reset, and each lesson has its own position', () => {
   const shelf = shelfWith(null);
-  noteProgress(shelf, 'L01', { step: 4, isDone: true });
-  noteProgress(shelf, 'L01', { step: 0 });
-  noteProgress(shelf, 'L02', { step: 2, isMet: true });
+  saveProgress(shelf, 'L01', { step: 4, isDone: true });
+  saveProgress(shelf, 'L01', { step: 0 });
+  saveProgress(shelf, 'L02', { step: 2, isMet: true });
   expect(readProgress(shelf)).toEqual({
     L01: { step: 0, isDone: true, isMet: false },
     L02: { step: 2, isDone: false, isMet: true },
@@ -33,5 +33,5 @@ test('ignores unreadable records', () => {
       throw new Error('full');
     },
   };
-  expect(() => noteProgress(full, 'L01', { step: 1 })).not.toThrow();
+  expect(() => saveProgress(full, 'L01', { step: 1 })).not.toThrow();
 });

@@ -2,15 +2,15 @@
 /** Recent runs over scripted clusters: what counts as work, the limits, the way back, and the records of release 7237d82. Without IndexedDB, all records stay in the write queue. */
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { ENGLISH } from '../../../../src/i18n/index.ts';
-import { createFutures } from '../../../../src/ui/features/branches/branchManager.ts';
-import { readTree, writeTree } from '../../../../src/ui/persistence/branchDb.ts';
-import { leaveUnwritten, takeUnwritten } from '../../../../src/ui/persistence/branchUnloadBuffer.ts';
-import { createHouse, type House } from '../../../../src/ui/core/appContext.tsx';
-import { sessionsOf } from '../../../../src/ui/persistence/importExport/importSessions.ts';
-import { loadRecent, recordReplacedRuns } from '../../../../src/ui/features/recentRuns/loadManager.ts';
-import { RECENT_LIMIT } from '../../../../src/ui/features/recentRuns/retentionPolicy.ts';
-import { deleteRecent, historyOf, listRecent } from '../../../../src/ui/features/recentRuns/records.ts';
+import { type AppServices, createAppServices } from '../../../../src/ui/core/appContext.tsx';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
+import { createBranchManager } from '../../../../src/ui/features/branches/branchManager.ts';
+import { loadRecentManager, recordReplacedRuns } from '../../../../src/ui/features/recentRuns/loadManager.ts';
+import { deleteRecent, historyOf, listRecent } from '../../../../src/ui/features/recentRuns/records.ts';
+import { RECENT_LIMIT } from '../../../../src/ui/features/recentRuns/retentionPolicy.ts';
+import { readTree, writeTree } from '../../../../src/ui/persistence/branchDb.ts';
+import { stashPendingWrites, takeStashedWrites } from '../../../../src/ui/persistence/branchUnloadBuffer.ts';
+import { importSessions } from '../../../../src/ui/persistence/importExport/importSessions.ts';
 import type { Run } from '../../../../src/workers/index.ts';
 import { createFakeRun } from '../../../scenes/fakeRun.ts';
 
@@ -18,11 +18,11 @@ import { createFakeRun } from '../../../scenes/fakeRun.ts';
 const fresh = (): Run => ({ ...createFakeRun('single', 1), journal: () => [] });
 
 async function openPage() {
-  const app = createHouse(document.documentElement, createSettings(undefined), fresh(), fresh);
-  const futures = createFutures(app);
-  app.branches.setState({ futures: async () => futures });
+  const app = createAppServices(document.documentElement, createSettings(undefined), fresh(), fresh);
+  const futures = createBranchManager(app);
+  app.branches.setState({ loadManager: async () => futures });
   recordReplacedRuns(app);
-  await loadRecent(app);
+  await loadRecentManager(app);
   const run = () => app.runs.getState().run;
   return {
     app,
@@ -35,7 +35,7 @@ async function openPage() {
     async replace(isGuided = false) {
       const next = fresh();
       app.recent.getState().track(next, { isGuided });
-      app.acts.open(next, '', []);
+      app.actions.open(next, '', []);
       await settle();
     },
   };
@@ -43,9 +43,9 @@ async function openPage() {
 
 const settle = () => vi.advanceTimersByTimeAsync(0);
 const titles = async () => (await listRecent()).map(({ title }) => title).sort();
-const previousTitle = async ({ recent }: House) =>
+const previousTitle = async ({ recent }: AppServices) =>
   (await listRecent()).find(({ key }) => key === recent.getState().previous)?.title;
-const toast = ({ toasts }: House) => toasts.getState().current?.say(ENGLISH);
+const toast = ({ toasts }: AppServices) => toasts.getState().current?.text(ENGLISH);
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(async () => {
@@ -54,11 +54,11 @@ afterEach(async () => {
 });
 
 describe('a replaced run', { tags: 'long' }, () => {
-  const typed = sessionsOf({ tabs: [{ client: 1, member: 1, history: ['echo hi'], lines: [] }], front: 0 });
-  const edits: Readonly<Record<string, (app: House, run: Run) => unknown>> = {
+  const typed = importSessions({ tabs: [{ client: 1, member: 1, history: ['echo hi'], lines: [] }], front: 0 });
+  const edits: Readonly<Record<string, (app: AppServices, run: Run) => unknown>> = {
     'an action': (_, run) => run.act({ type: 'crash', member: 1 }),
     'a note': (_, run) => run.describe({ title: '', marks: [{ type: 'caption', at: 1, text: 'look' }] }),
-    'a command that asks no member': (app, run) => app.bringSessions({ run, sessions: typed }),
+    'a command that asks no member': (app, run) => app.attachSessions({ run, sessions: typed }),
   };
   it.each(Object.entries(edits))('is kept after %s, and untouched runs are not', async (_, edit) => {
     const { app, run, replace } = await openPage();
@@ -74,7 +74,7 @@ describe('a replaced run', { tags: 'long' }, () => {
     await replace();
     work('b');
     for (const expected of ['b', 'a', 'b']) {
-      app.acts.goBack();
+      app.actions.goBack();
       await settle();
       expect(await previousTitle(app)).toBe(expected);
     }
@@ -107,7 +107,7 @@ describe('a replaced run', { tags: 'long' }, () => {
 
   it('comes back on leaving a lesson even if untouched, unless the user has begun another run', async () => {
     const { app, run, work, replace } = await openPage();
-    const leave = async () => (await loadRecent(app))?.returnFromGuide();
+    const leave = async () => (await loadRecentManager(app))?.returnFromGuide();
     const first = run();
     await replace(true);
     await leave();
@@ -144,9 +144,9 @@ describe('records of release 7237d82', { tags: 'long' }, () => {
       'etcdscope.branches.tail',
       JSON.stringify({ tab: 't', tree: kept?.tree, left: [...(kept?.left ?? [])] }),
     );
-    const pending = new Map(takeUnwritten()).set('deleted', undefined);
+    const pending = new Map(takeStashedWrites()).set('deleted', undefined);
     expect(pending.get('t')).toEqual({ ...kept, savedAt: Date.now() });
-    leaveUnwritten(pending);
-    expect(takeUnwritten()).toEqual(pending);
+    stashPendingWrites(pending);
+    expect(takeStashedWrites()).toEqual(pending);
   });
 });

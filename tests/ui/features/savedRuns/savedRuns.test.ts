@@ -3,10 +3,10 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { utf8Encode } from '../../../../src/base/index.ts';
 import { readRunFile, toRunFile, writeRunFile } from '../../../../src/runs/index.ts';
-import { wholeOf } from '../../../../src/ui/persistence/importExport/exportRun.ts';
+import { thumbnailDataOf } from '../../../../src/ui/core/stores/thumbnailData.ts';
+import { exportWholeRun } from '../../../../src/ui/persistence/importExport/exportRun.ts';
 import { fileNameOf } from '../../../../src/ui/persistence/importExport/runFile.ts';
-import { MOST_NAME, readNote, tidyName } from '../../../../src/ui/persistence/savedRunSummary.ts';
-import { sketchOf } from '../../../../src/ui/core/stores/thumbnailData.ts';
+import { MAX_NAME_LENGTH, normalizeName, parseSavedRunSummary } from '../../../../src/ui/persistence/savedRunSummary.ts';
 import { preparedState } from '../../../runs/lectures.ts';
 import { createFakeRun } from '../../../scenes/fakeRun.ts';
 
@@ -16,10 +16,10 @@ describe('a name', () => {
   it('is normalized to one line that fits a title', { tags: 'long' }, () => {
     fc.assert(
       fc.property(anyText, (typed) => {
-        const title = tidyName(typed);
+        const title = normalizeName(typed);
         expect(title).toBe(title.trim());
-        expect([...title].length).toBeLessThanOrEqual(MOST_NAME);
-        expect(tidyName(title)).toBe(title);
+        expect([...title].length).toBeLessThanOrEqual(MAX_NAME_LENGTH);
+        expect(normalizeName(title)).toBe(title);
         // It round-trips through the run format.
         const file = toRunFile({ ...preparedState(1), title });
         expect(file.ok && readRunFile(file.value)).toMatchObject({
@@ -29,7 +29,7 @@ describe('a name', () => {
       }),
       { seed: 1, numRuns: 300 },
     );
-    expect(tidyName('  Two\tleaders\n at once ')).toBe('Two leaders at once');
+    expect(normalizeName('  Two\tleaders\n at once ')).toBe('Two leaders at once');
   });
 
   it('gives a file name that is valid on every system', { tags: 'long' }, () => {
@@ -42,38 +42,45 @@ describe('a name', () => {
       }),
       { seed: 2, numRuns: 1_000 },
     );
-    expect([about('../../../多数派: why?'), about(' .. ')]).toEqual(['多数派 why.etcdscope.json', '3-members-01m05s.etcdscope.json']);
+    expect([about('../../../多数派: why?'), about(' .. ')]).toEqual([
+      '多数派 why.etcdscope.json',
+      '3-members-01m05s.etcdscope.json',
+    ]);
   });
 });
 
 describe('a record', () => {
-  const sketch = sketchOf(createFakeRun('partition', 1).frame());
+  const sketch = thumbnailDataOf(createFakeRun('partition', 1).frame());
   const note = { id: 4, name: 'Split', savedAt: 5, length: 6, members: 5, sketch };
 
   it('is read back unchanged', () => {
-    expect(readNote(structuredClone(note))).toEqual(note);
+    expect(parseSavedRunSummary(structuredClone(note))).toEqual(note);
     expect(sketch.members.map(({ is }) => is)).toContain('leader');
     expect(sketch.cut.length).toBeGreaterThan(0);
   });
 
   it('is listed even if partly invalid, so that its run can be opened or deleted', () => {
     const bare = { id: 4, name: '', savedAt: 0, length: 0, members: 0, sketch: undefined };
-    expect(readNote({ id: 4 })).toEqual(bare);
-    expect(readNote({ id: 4, name: 7, savedAt: 'now', length: -1, members: Number.NaN, sketch: 'a' })).toEqual(bare);
+    expect(parseSavedRunSummary({ id: 4 })).toEqual(bare);
+    expect(parseSavedRunSummary({ id: 4, name: 7, savedAt: 'now', length: -1, members: Number.NaN, sketch: 'a' })).toEqual(bare);
     for (const broken of [
       { members: [{ term: 1, is: 'king' }], cut: [] },
       { members: [], cut: [[0, 1]] },
       { members: [null], cut: [] },
     ])
-      expect(readNote({ ...note, sketch: broken })).toEqual({ ...note, sketch: undefined });
-    expect([readNote(undefined), readNote('a'), readNote({ name: 'a' })]).toEqual([undefined, undefined, undefined]);
+      expect(parseSavedRunSummary({ ...note, sketch: broken })).toEqual({ ...note, sketch: undefined });
+    expect([parseSavedRunSummary(undefined), parseSavedRunSummary('a'), parseSavedRunSummary({ name: 'a' })]).toEqual([
+      undefined,
+      undefined,
+      undefined,
+    ]);
   });
 });
 
 describe('a saved run', () => {
   it('includes everything after the playhead, and opens at the playhead', { tags: 'long' }, () => {
     const run = createFakeRun('past', 1);
-    const { end, place } = wholeOf(run, undefined);
+    const { end, place } = exportWholeRun(run, undefined);
     expect(end).toBe(run.live());
     expect(place.at).toBe(run.playhead());
     expect(place.at).toBeLessThan(end);

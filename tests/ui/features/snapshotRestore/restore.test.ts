@@ -5,9 +5,9 @@
 import { describe, expect, it } from 'vitest';
 import { ZERO_ID } from '../../../../src/base/index.ts';
 import { encodeSnapshotFile, type StateSnapshot } from '../../../../src/engine/server/index.ts';
-import { ENGLISH, loadWords } from '../../../../src/i18n/index.ts';
-import { sayRefusal } from '../../../../src/ui/features/snapshotRestore/RestoreDialog.tsx';
-import { createRestoring, type Refusal } from '../../../../src/ui/core/stores/snapshotFile.ts';
+import { ENGLISH, loadMessages } from '../../../../src/i18n/index.ts';
+import { createSnapshotFileStore, type SnapshotFileError } from '../../../../src/ui/core/stores/snapshotFile.ts';
+import { formatSnapshotError } from '../../../../src/ui/features/snapshotRestore/RestoreDialog.tsx';
 
 const ID = '0000000000000001' as never; // an id
 const pair = (key: string, modRevision: number, version: number) => {
@@ -36,8 +36,8 @@ function fileOf(bytes: string): File {
 }
 
 async function take(bytes: string) {
-  const restoring = createRestoring();
-  await restoring.getState().take(fileOf(bytes));
+  const restoring = createSnapshotFileStore();
+  await restoring.getState().load(fileOf(bytes));
   const { given } = restoring.getState();
   if (given === undefined) throw new Error('nothing was read');
   return given;
@@ -68,8 +68,8 @@ describe('a file', () => {
         throw new Error('the whole of it is not asked for');
       },
     });
-    const restoring = createRestoring();
-    await restoring.getState().take(film);
+    const restoring = createSnapshotFileStore();
+    await restoring.getState().load(film);
     expect(restoring.getState().given?.outcome).toMatchObject({ ok: false, error: { code: 'foreign' } });
     expect(read).toBe(0);
   });
@@ -109,30 +109,30 @@ describe('a file', () => {
       };
       return { name: 'huge.db', size, slice: bytes, arrayBuffer: () => Promise.reject(new Error('too much')) } as unknown as File; // no other member is used
     };
-    const restoring = createRestoring();
-    await restoring.getState().take(hugeFile(FILE.slice(0, 25)));
+    const restoring = createSnapshotFileStore();
+    await restoring.getState().load(hugeFile(FILE.slice(0, 25)));
     expect(restoring.getState().given?.outcome).toEqual({
       ok: false,
       error: { code: 'size', at: 21, said: FILE.length, size: 300_000_000 },
     });
     const body = 300_000_000 - 57;
     const length = String.fromCharCode(body >>> 24, (body >>> 16) & 255, (body >>> 8) & 255, body & 255);
-    await restoring.getState().take(hugeFile(`${FILE.slice(0, 21)}${length}`));
+    await restoring.getState().load(hugeFile(`${FILE.slice(0, 21)}${length}`));
     expect(restoring.getState().given?.outcome).toMatchObject({ ok: false, error: { code: 'large', size: 300_000_000 } });
   });
 
   it('that cannot be read is rejected with the browser’s error, and the last of several wins', async () => {
-    const restoring = createRestoring();
+    const restoring = createSnapshotFileStore();
     const gone = {
       name: 'gone.db',
       size: 5,
       slice: () => ({ arrayBuffer: () => Promise.reject(new Error('gone')) }),
     } as unknown as File; // no other member is used
-    const first = restoring.getState().take(gone);
-    const second = restoring.getState().take(fileOf(FILE));
+    const first = restoring.getState().load(gone);
+    const second = restoring.getState().load(fileOf(FILE));
     await Promise.all([first, second]);
     expect(restoring.getState().given?.name).toBe('s.db');
-    await restoring.getState().take(gone);
+    await restoring.getState().load(gone);
     expect(restoring.getState().given?.outcome).toEqual({ ok: false, error: { code: 'unreadable', message: 'gone' } });
     restoring.getState().dismiss();
     expect(restoring.getState().given).toBeUndefined();
@@ -141,18 +141,18 @@ describe('a file', () => {
 
 it('the etcdutl command is labelled as not for this file, which a real etcd cannot read', async () => {
   expect(ENGLISH.restore.command('n1')).toContain('it cannot read this one');
-  expect((await loadWords('zh')).restore.command('n1')).toContain('它读不了本文件');
+  expect((await loadMessages('zh')).restore.command('n1')).toContain('它读不了本文件');
 });
 
 describe('an error message', () => {
-  const refusalOf = async (bytes: string): Promise<Refusal> => {
+  const refusalOf = async (bytes: string): Promise<SnapshotFileError> => {
     const { outcome } = await take(bytes);
     if (outcome.ok) throw new Error('it was taken');
     return outcome.error;
   };
 
   it('says what is wrong and where', async () => {
-    const said = async (bytes: string) => sayRefusal(ENGLISH, await refusalOf(bytes));
+    const said = async (bytes: string) => formatSnapshotError(ENGLISH, await refusalOf(bytes));
     const size = FILE.length;
     expect(await said('')).toEqual({ why: 'The file is empty.', where: '' });
     expect((await said('\x89PNG\r\n\x1a\n and more')).where).toBe('\ufffdPNG···· and more');
@@ -164,11 +164,11 @@ describe('an error message', () => {
   });
 
   it('is translated into Chinese', async () => {
-    const words = await loadWords('zh');
+    const messages = await loadMessages('zh');
     const files = ['', 'x', FILE.slice(0, -1), `${FILE}!`, FILE.replace('"kv"', '"kw"'), FILE.replaceAll('\n', '\r')];
     for (const refusal of [...(await Promise.all(files.map(refusalOf))), { code: 'large', size: 9, most: 8 } as const]) {
-      expect(sayRefusal(words, refusal).why).toMatch(/\p{Script=Han}/u);
-      expect(sayRefusal(words, refusal).why).not.toBe(sayRefusal(ENGLISH, refusal).why);
+      expect(formatSnapshotError(messages, refusal).why).toMatch(/\p{Script=Han}/u);
+      expect(formatSnapshotError(messages, refusal).why).not.toBe(formatSnapshotError(ENGLISH, refusal).why);
     }
   });
 });

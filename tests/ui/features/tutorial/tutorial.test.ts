@@ -3,23 +3,26 @@
  */
 import { describe, expect, it, test } from 'vitest';
 import { utf8Decode } from '../../../../src/base/index.ts';
-import { type Done, Terminal } from '../../../../src/cli/shell/terminal.ts';
+import { type CommandResult, Terminal } from '../../../../src/cli/shell/terminal.ts';
 import { loadLesson, SCENES } from '../../../../src/lessons/index.ts';
 import { readRun } from '../../../../src/runs/index.ts';
 import { stepsOf } from '../../../../src/ui/features/lessons/steps.ts';
-import { isFound, numberOf } from '../../../../src/ui/features/tutorial/searchRows.ts';
-import type { PageGoal } from '../../../../src/ui/features/tutorial/rowTarget.ts';
 import { preparedRun } from '../../../../src/ui/features/tutorial/preparedRun.ts';
-import { noteVisit, readProgress } from '../../../../src/ui/features/tutorial/storedProgress.ts';
+import type { PageTarget } from '../../../../src/ui/features/tutorial/rowTarget.ts';
+import { matchesSearch, numberOf } from '../../../../src/ui/features/tutorial/searchRows.ts';
+import { readProgress, saveVisit } from '../../../../src/ui/features/tutorial/storedProgress.ts';
 import { ROWS, type Row, SECTIONS } from '../../../../src/ui/features/tutorial/tutorialRows.ts';
 
-const pages = ROWS.flatMap(({ opens }, i): readonly (readonly [number, PageGoal])[] =>
+const pages = ROWS.flatMap(({ opens }, i): readonly (readonly [number, PageTarget])[] =>
   opens.type === 'page' ? [[i + 1, opens]] : [],
 );
 
 it('has 56 rows, and each text in both languages', () => {
   expect(ROWS).toHaveLength(56);
-  const sayings = [...SECTIONS.map(({ title }) => title), ...ROWS.flatMap(({ says, see, care }) => [says, see, care ?? says])];
+  const sayings = [
+    ...SECTIONS.map(({ title }) => title),
+    ...ROWS.flatMap(({ claim, task, correction }) => [claim, task, correction ?? claim]),
+  ];
   for (const saying of sayings) expect(saying).toEqual({ en: expect.stringMatching(/\S/), zh: expect.stringMatching(/\S/) });
 });
 
@@ -37,10 +40,14 @@ test.each(pages)('line %i has a cluster that can be opened', (_, goal) => {
 
 describe('a prepared command', { tags: 'long' }, () => {
   /** The command's output in the prepared cluster. */
-  async function run({ members = 3, has = [], command = '' }: PageGoal): Promise<{ readonly text: string; readonly exit: number }> {
-    const done: Done[] = [];
+  async function run({
+    members = 3,
+    puts = [],
+    command = '',
+  }: PageTarget): Promise<{ readonly text: string; readonly exit: number }> {
+    const done: CommandResult[] = [];
     const terminal = new Terminal({ members, onDone: (each) => done.push(each) });
-    for (const [key, value] of has) await terminal.enter(`put ${key} '${value}'`, 1_000_000);
+    for (const [key, value] of puts) await terminal.enter(`put ${key} '${value}'`, 1_000_000);
     await terminal.enter(command, 1_000_000);
     const last = done.at(-1);
     if (last === undefined) throw new Error('a command ends');
@@ -54,7 +61,7 @@ describe('a prepared command', { tags: 'long' }, () => {
     expect((await run(goal)).exit).toBe(goal.command?.startsWith('watch') ? 130 : 0);
   });
 
-  const at = (number: number) => ROWS[number - 1]?.opens as PageGoal; // the rows below are page targets
+  const at = (number: number) => ROWS[number - 1]?.opens as PageTarget; // the rows below are page targets
 
   test.each([
     [35, 'job10\n\njob2\n\n'],
@@ -67,7 +74,7 @@ describe('a prepared command', { tags: 'long' }, () => {
 });
 
 test('a search finds rows by words of both languages, by commands and by numbers', () => {
-  const found = (search: string) => ROWS.filter((row: Row) => isFound(row, search)).map(numberOf);
+  const found = (search: string) => ROWS.filter((row: Row) => matchesSearch(row, search)).map(numberOf);
   expect(found('')).toHaveLength(56);
   expect(found('Kubernetes')).toEqual([5]);
   expect(found('抽屉')).toEqual([8]);
@@ -85,7 +92,7 @@ test('visits are persisted, and invalid stored data is ignored', () => {
     },
   };
   expect(readProgress(undefined, 56)).toEqual({ visited: [], last: 0 });
-  for (const row of [3, 1, 3]) noteVisit(shelf, 56, row);
+  for (const row of [3, 1, 3]) saveVisit(shelf, 56, row);
   expect(readProgress(shelf, 56)).toEqual({ visited: [1, 3], last: 3 });
   expect(readProgress(shelf, 2)).toEqual({ visited: [1], last: 0 });
   for (const other of ['{', '7', '{"visited":["1",0,99],"last":"x"}']) {

@@ -1,7 +1,7 @@
 // The live page derives member state from Status responses, and shows members that do not respond as unknown.
 import { expect, test } from 'vitest';
 import type { MemberInfo, StatusResponse } from '../../../../src/console/index.ts';
-import { seeCluster } from '../../../../src/ui/pages/live/clusterStatus.ts';
+import { clusterStatusOf } from '../../../../src/ui/pages/live/clusterStatus.ts';
 
 const member = (id: string, port: number): MemberInfo =>
   ({ id, name: `m${id}`, peerUrls: [], clientUrls: [`http://10.0.0.1:${port}`], isLearner: false }) as unknown as MemberInfo; // ids are short here
@@ -20,7 +20,7 @@ const status = (memberId: string, raftIndex: number, raftAppliedIndex: number) =
 test('lag is measured from the highest index that any member reports', () => {
   const listed = [member('1', 1), member('2', 2), member('3', 3)];
   const refused = { ok: false, error: { code: 'connectionRefused' } } as const;
-  const { members, revision } = seeCluster(listed, [
+  const { members, revision } = clusterStatusOf(listed, [
     ['somewhere:2379', status('1', 90, 90)],
     ['10.0.0.1:2', status('2', 80, 78)],
     ['http://10.0.0.1:3', refused],
@@ -35,6 +35,6 @@ test('lag is measured from the highest index that any member reports', () => {
 });
 
 test('without a member list, the responding endpoints are the members', () => {
-  const { members } = seeCluster([], [['m1:2379', status('1', 5, 5)]]);
+  const { members } = clusterStatusOf([], [['m1:2379', status('1', 5, 5)]]);
   expect(members).toMatchObject([{ name: 'm1:2379', status: { raftIndex: 5 } }]);
 });

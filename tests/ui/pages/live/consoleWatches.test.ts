@@ -1,8 +1,8 @@
 // A watch opened in the live console is listed until it ends, whether the client or the server ends it.
 import { expect, test } from 'vitest';
 import { createStore } from 'zustand/vanilla';
-import { type ConsoleTarget, type StreamEvent, watchOf } from '../../../../src/console/index.ts';
-import { noteWatches, type TypedWatch } from '../../../../src/ui/pages/live/consoleWatches.ts';
+import { type ConsoleTarget, defaultWatch, type StreamEvent } from '../../../../src/console/index.ts';
+import { type ConsoleWatch, trackWatches } from '../../../../src/ui/pages/live/consoleWatches.ts';
 
 test('a console watch is listed while it is open', () => {
   const tellers: ((event: StreamEvent) => void)[] = [];
@@ -12,10 +12,13 @@ test('a console watch is listed while it is open', () => {
       return { id: undefined, cancel() {} };
     },
   } as unknown as ConsoleTarget; // it is asked for nothing else
-  const open = createStore<readonly TypedWatch[]>()(() => []);
-  const noted = noteWatches(target, open);
+  const open = createStore<readonly ConsoleWatch[]>()(() => []);
+  const noted = trackWatches(target, open);
   const watch = (key: string, rangeEnd: string) =>
-    noted.openStream({ endpoints: [], request: watchOf(key, rangeEnd, 0), requireLeader: true, token: undefined }, () => undefined);
+    noted.openStream(
+      { endpoints: [], request: defaultWatch(key, rangeEnd, 0), requireLeader: true, token: undefined },
+      () => undefined,
+    );
   const [first] = [watch('a', ''), watch('a', 'b'), watch('a', '\0'), watch('a', 'c'), watch('\0', '\0')];
   const listed = () => open.getState().map(({ text }) => text);
   expect(listed()).toEqual(['a', 'a --prefix', 'a --from-key', 'a c', '--prefix']);

@@ -1,14 +1,14 @@
 // The live console renders the newest output up to a size limit, and shows the size of a truncated line.
 import { expect, it } from 'vitest';
 import type { SessionLine } from '../../../../src/console/index.ts';
-import { drawable } from '../../../../src/ui/pages/live/limitScrollback.ts';
+import { limitScrollback } from '../../../../src/ui/pages/live/limitScrollback.ts';
 
 const lineOf = (text: string, number: number): SessionLine => ({
   ...{ number, command: 1, at: 0, kind: 'stdout', open: false },
   ...{ text, data: text },
 });
 const textsOf = (texts: readonly string[], most: number) =>
-  drawable(texts.map(lineOf), most).map((line) => ('text' in line ? line.text : ''));
+  limitScrollback(texts.map(lineOf), most).map((line) => ('text' in line ? line.text : ''));
 
 it('keeps the newest lines and truncates one that is too long', () => {
   expect(textsOf(['one', 'two', 'three'], 100)).toEqual(['one', 'two', 'three']);

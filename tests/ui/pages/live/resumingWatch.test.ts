@@ -1,7 +1,7 @@
 // The live page's watch, against a scripted cluster: it resumes at its next revision and reports missed and compacted events.
 import { expect, test } from 'vitest';
 import type { ConsoleTarget, StreamEvent, TargetStream } from '../../../../src/console/index.ts';
-import { beginWatch, type Watching } from '../../../../src/ui/pages/live/resumingWatch.ts';
+import { startResumingWatch, type WatchState } from '../../../../src/ui/pages/live/resumingWatch.ts';
 
 const HEADER = { clusterId: '1', memberId: '1', raftTerm: 2 } as const;
 
@@ -39,8 +39,8 @@ function message(revision: number, part: object, ...changed: readonly number[]):
 test('a watch resumes at its next revision and lists the missed events after the gap', () => {
   const { target, streams, sleepers } = scripted();
   let now = 1_000;
-  let seen: Watching | undefined;
-  const end = beginWatch(
+  let seen: WatchState | undefined;
+  const end = startResumingWatch(
     target,
     ['m1:2379'],
     { key: 'a', rangeEnd: '' },
@@ -79,8 +79,8 @@ test('a watch resumes at its next revision and lists the missed events after the
 
 test('events compacted during a gap are reported as lost', () => {
   const { target, streams, sleepers } = scripted();
-  let seen: Watching | undefined;
-  beginWatch(
+  let seen: WatchState | undefined;
+  startResumingWatch(
     target,
     ['m1:2379'],
     { key: 'a', rangeEnd: '' },

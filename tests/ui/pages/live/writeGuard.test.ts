@@ -4,13 +4,13 @@
 
 import fc from 'fast-check';
 import { beforeEach, expect, test } from 'vitest';
-import { createStage, type Stage } from '../../../../src/cli/transcript/inlineDriver.ts';
+import { createInlineDriver, type InlineDriver } from '../../../../src/cli/transcript/inlineDriver.ts';
 import { type ConsoleTarget, collectRun, etcdctl } from '../../../../src/console/index.ts';
 import { advanceInline, createInlineRun, freshScenario, SECOND } from '../../../../src/sim/index.ts';
-import { guard, isRead } from '../../../../src/ui/pages/live/writeGuard.ts';
+import { isReadOnly, withWriteGuard } from '../../../../src/ui/pages/live/writeGuard.ts';
 import { anyRequest } from '../../../runs/anyRequest.ts';
 
-let stage: Stage;
+let stage: InlineDriver;
 let target: ConsoleTarget;
 let mayWrite: boolean;
 let isMeant: boolean;
@@ -19,11 +19,11 @@ let counts: number[];
 beforeEach(() => {
   const run = createInlineRun(freshScenario(1, 1));
   advanceInline(run, 5 * SECOND);
-  stage = createStage(run, () => 1);
+  stage = createInlineDriver(run, () => 1);
   [mayWrite, isMeant, counts] = [true, true, []];
-  target = guard(stage.createTarget(), {
+  target = withWriteGuard(stage.createTarget(), {
     mayWrite: () => mayWrite,
-    say: (what) => what,
+    errorText: (what) => what,
     async confirm(count) {
       counts.push(count);
       return isMeant;
@@ -67,9 +67,9 @@ test('a range delete asks for confirmation with the number of keys', async () =>
 test('cancelling a command withdraws its confirmation', async () => {
   await run('put a1 x');
   let withdrawn: AbortSignal | undefined;
-  const waiting = guard(stage.createTarget(), {
+  const waiting = withWriteGuard(stage.createTarget(), {
     mayWrite: () => true,
-    say: (what) => what,
+    errorText: (what) => what,
     confirm(_count, _removals, signal) {
       withdrawn = signal;
       return new Promise(() => undefined);
@@ -111,7 +111,7 @@ test('requests classified as reads leave the cluster unchanged', () => {
   const types = new Set(
     fc.sample(anyRequest, { numRuns: 3_000, seed: 1 }).flatMap((request) => {
       if (request.type === 'watch' || request.type === 'snapshot') return [];
-      return isRead(request) ? request.type : [];
+      return isReadOnly(request) ? request.type : [];
     }),
   );
   for (const type of [

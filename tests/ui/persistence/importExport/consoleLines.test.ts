@@ -2,12 +2,12 @@
 import { expect, test } from 'vitest';
 import { utf8Encode } from '../../../../src/base/index.ts';
 import { createSession, type SessionAction, type SessionState, stepSession } from '../../../../src/console/index.ts';
-import { ENGLISH, sayHint } from '../../../../src/i18n/index.ts';
-import { fromAddress, type KeptRun, readRunFile, toAddress, writeRunFile } from '../../../../src/runs/index.ts';
-import { momentOf, wholeOf } from '../../../../src/ui/persistence/importExport/exportRun.ts';
-import { sessionsOf } from '../../../../src/ui/persistence/importExport/importSessions.ts';
-import { MOST_CODED, shortLink } from '../../../../src/ui/features/share/shareLink.ts';
-import { askedAt, type ConsoleTab, type Sessions } from '../../../../src/ui/core/stores/consoles.ts';
+import { ENGLISH, formatHint } from '../../../../src/i18n/index.ts';
+import { decodeRunLink, encodeRunLink, readRunFile, type SavedRun, writeRunFile } from '../../../../src/runs/index.ts';
+import { type ConsoleTab, memberAtLine, type Sessions } from '../../../../src/ui/core/stores/consoles.ts';
+import { buildShareLink, MAX_QR_LENGTH } from '../../../../src/ui/features/share/shareLink.ts';
+import { exportToPlayhead, exportWholeRun } from '../../../../src/ui/persistence/importExport/exportRun.ts';
+import { importSessions } from '../../../../src/ui/persistence/importExport/importSessions.ts';
 import type { Run } from '../../../../src/workers/index.ts';
 import { createFakeRun } from '../../../scenes/fakeRun.ts';
 
@@ -64,46 +64,46 @@ const asked = [
 const TAB: ConsoleTab = { client: 1, member: 3, session: SESSION, begun: '', asked, seen: 0 };
 const SESSIONS: Sessions = { tabs: [TAB], active: 1, open: true };
 
-function throughFile(run: KeptRun): ConsoleTab | undefined {
+function throughFile(run: SavedRun): ConsoleTab | undefined {
   const read = readRunFile(writeRunFile(run));
-  return read.ok ? sessionsOf(read.value.run.consoles)?.tabs[0] : undefined;
+  return read.ok ? importSessions(read.value.run.consoles)?.tabs[0] : undefined;
 }
 
 /** The lines as displayed. */
 function readIn(tab: ConsoleTab | undefined) {
   return tab?.session.lines.map((line) => {
-    const text = line.kind === 'hint' ? sayHint(ENGLISH, line.hint) : line.kind === 'exit' ? line.exit : line.text;
-    return [line.at, line.kind === 'said' ? 'hint' : line.kind, text, askedAt(tab, line.number)];
+    const text = line.kind === 'hint' ? formatHint(ENGLISH, line.hint) : line.kind === 'exit' ? line.exit : line.text;
+    return [line.at, line.kind === 'said' ? 'hint' : line.kind, text, memberAtLine(tab, line.number)];
   });
 }
 
 test('a file has all scrollback, and the calls of each command', () => {
-  const back = throughFile(momentOf(runAt(LIVE), SESSIONS));
+  const back = throughFile(exportToPlayhead(runAt(LIVE), SESSIONS));
   expect(readIn(back)).toEqual(readIn(TAB));
   expect(back?.session.finished).toEqual(SESSION.finished);
   expect(back?.session.lines.filter((line) => 'revision' in line)).toHaveLength(3);
   // It also survives being saved again.
-  expect(readIn(throughFile(momentOf(runAt(LIVE), back && { ...SESSIONS, tabs: [back] })))).toEqual(readIn(TAB));
+  expect(readIn(throughFile(exportToPlayhead(runAt(LIVE), back && { ...SESSIONS, tabs: [back] })))).toEqual(readIn(TAB));
 });
 
 test('a password that was typed is in no file', () => {
-  const file = writeRunFile(wholeOf(runAt(LIVE), SESSIONS));
+  const file = writeRunFile(exportWholeRun(runAt(LIVE), SESSIONS));
   expect(file).toContain('User bob created');
   expect(file).not.toContain('hunter2');
 });
 
 test('an export to the playhead omits later lines; a whole run includes them', () => {
-  const times = (run: KeptRun) => throughFile(run)?.session.lines.map(({ at }) => at);
-  expect(times(momentOf(runAt(199), SESSIONS))).toEqual([100]);
-  expect(times(momentOf(runAt(200), SESSIONS))).toEqual([100, 200, 200, 200]);
-  expect(times(wholeOf(runAt(200), SESSIONS))).toEqual(SESSION.lines.map(({ at }) => at));
+  const times = (run: SavedRun) => throughFile(run)?.session.lines.map(({ at }) => at);
+  expect(times(exportToPlayhead(runAt(199), SESSIONS))).toEqual([100]);
+  expect(times(exportToPlayhead(runAt(200), SESSIONS))).toEqual([100, 200, 200, 200]);
+  expect(times(exportWholeRun(runAt(200), SESSIONS))).toEqual(SESSION.lines.map(({ at }) => at));
 });
 
 test('omits the lines of a command that will be resumed', () => {
   const watching = play([type('watch b', 600), { type: 'started', id: 8 }, say('stdout', 'PUT\nb\n2\n', 700)], SESSION);
   const call = { type: 'call', client: 1, call: 8 } as never; // no other field is read
   const run = { ...runAt(LIVE), journal: () => [{ at: 600, order: 0, action: call }] };
-  const [tab] = momentOf(run, { ...SESSIONS, tabs: [{ ...TAB, session: watching }] }).consoles.tabs;
+  const [tab] = exportToPlayhead(run, { ...SESSIONS, tabs: [{ ...TAB, session: watching }] }).consoles.tabs;
   expect(tab?.running).toEqual({ line: 'watch b', calls: [8] });
   expect(tab?.lines.every(({ at }) => at < 600)).toBe(true);
 });
@@ -118,8 +118,12 @@ test('a link has the newest lines, and none of the logs that a client writes', (
     end(1, 700),
   ];
   const session = play([...puts.flat(), ...failing], SESSION);
-  const link = shortLink({ toAddress }, momentOf(runAt(LIVE), { ...SESSIONS, tabs: [{ ...TAB, session }] }), (address) => address);
-  const read = fromAddress(link ?? '');
+  const link = buildShareLink(
+    { encodeRunLink: encodeRunLink },
+    exportToPlayhead(runAt(LIVE), { ...SESSIONS, tabs: [{ ...TAB, session }] }),
+    (address) => address,
+  );
+  const read = decodeRunLink(link ?? '');
   const lines = read.ok ? read.value.run.consoles.tabs[0]?.lines : undefined;
   expect(lines).toHaveLength(12);
   expect(lines?.slice(-4)).toMatchObject([
@@ -131,12 +135,13 @@ test('a link has the newest lines, and none of the logs that a client writes', (
 });
 
 test('lines never make a link too long for a QR code', () => {
-  const run = momentOf(runAt(LIVE), SESSIONS);
+  const run = exportToPlayhead(runAt(LIVE), SESSIONS);
   const bare = { ...run, consoles: { ...run.consoles, tabs: run.consoles.tabs.map((tab) => ({ ...tab, lines: [] })) } };
-  const address = toAddress(bare);
+  const address = encodeRunLink(bare);
   // The page's own URL leaves just this much space.
-  const page = 'x'.repeat(MOST_CODED - (address.ok ? address.value.length : 0));
-  const linkOf = (kept: KeptRun, before: string) => shortLink({ toAddress }, kept, (after) => before + after);
+  const page = 'x'.repeat(MAX_QR_LENGTH - (address.ok ? address.value.length : 0));
+  const linkOf = (kept: SavedRun, before: string) =>
+    buildShareLink({ encodeRunLink: encodeRunLink }, kept, (after) => before + after);
   expect(linkOf(run, '')).not.toBe(linkOf(bare, ''));
   expect(linkOf(run, page)).toBe(linkOf(bare, page));
 });

@@ -1,10 +1,10 @@
 /** A shared run contains everything up to the playhead, and nothing later. */
 import { expect, test } from 'vitest';
 import { createSession, type SessionState } from '../../../../src/console/index.ts';
-import { isLocal, linkTo, runIn } from '../../../../src/ui/persistence/importExport/runLink.ts';
-import { momentOf } from '../../../../src/ui/persistence/importExport/exportRun.ts';
-import { sessionsOf } from '../../../../src/ui/persistence/importExport/importSessions.ts';
 import type { Sessions } from '../../../../src/ui/core/stores/consoles.ts';
+import { exportToPlayhead } from '../../../../src/ui/persistence/importExport/exportRun.ts';
+import { importSessions } from '../../../../src/ui/persistence/importExport/importSessions.ts';
+import { isLocalHost, runLinkUrl, runParamOf } from '../../../../src/ui/persistence/importExport/runLink.ts';
 import type { Action, JournalEntry, Run } from '../../../../src/workers/index.ts';
 import { createFakeRun } from '../../../scenes/fakeRun.ts';
 
@@ -35,14 +35,14 @@ const tab = { client: 2, member: 2, session: SESSION, begun: '', asked: [], seen
 const SESSIONS: Sessions = { tabs: [{ ...tab, client: 1 }, tab], active: 2, open: true };
 
 test('at the live edge it includes pending actions', () => {
-  const { journal, end, place } = momentOf(runAt(90, true), undefined);
+  const { journal, end, place } = exportToPlayhead(runAt(90, true), undefined);
   expect(journal.map(({ at, order }) => [at, order])).toEqual([10, 20, 50, 60, 90].map((at, order) => [at, order]));
   expect(journal.at(-1)?.action).toEqual(stop(3));
   expect([end, place]).toEqual([90, { at: 90, isPlaying: false }]);
 });
 
 test('in the past it ends at the playhead, with the command that was running', () => {
-  const { journal, end, consoles } = momentOf(runAt(50, false), SESSIONS);
+  const { journal, end, consoles } = exportToPlayhead(runAt(50, false), SESSIONS);
   expect([journal.length, end]).toEqual([3, 51]);
   expect(consoles.front).toBe(1);
   expect(consoles.tabs[1]).toMatchObject({
@@ -51,36 +51,36 @@ test('in the past it ends at the playhead, with the command that was running', (
     history: SESSION.history,
     running: { line: 'watch a', calls: [4, 5] },
   });
-  expect(momentOf(runAt(20, false), SESSIONS).consoles.tabs[1]?.running?.calls).toEqual([4]);
+  expect(exportToPlayhead(runAt(20, false), SESSIONS).consoles.tabs[1]?.running?.calls).toEqual([4]);
 });
 
 test('a running script is omitted, because it cannot be resumed', () => {
   const calls = Array.from({ length: 1_001 }, (_, i) => i + 1);
   const run = { ...runAt(90, true), journal: () => calls.map((number, order) => entry(10, order, call(number))) };
   const script = { ...tab, session: { ...SESSION, running: { command: 2, line: 'for …', since: 10, waiting: undefined, calls } } };
-  const { consoles } = momentOf(run, { tabs: [script], active: 2, open: true });
+  const { consoles } = exportToPlayhead(run, { tabs: [script], active: 2, open: true });
   expect(consoles.tabs).toEqual([{ client: 2, member: 2, history: SESSION.history, lines: [] }]);
 });
 
 test('sessions are restored with their history and the active tab', () => {
-  const sessions = sessionsOf(momentOf(runAt(50, false), SESSIONS).consoles);
+  const sessions = importSessions(exportToPlayhead(runAt(50, false), SESSIONS).consoles);
   expect([sessions?.active, sessions?.tabs.map(({ client }) => client)]).toEqual([2, [1, 2]]);
   expect(sessions?.tabs[1]?.session).toMatchObject({ history: SESSION.history, running: { line: 'watch a', calls: [4, 5] } });
-  expect(sessionsOf({ tabs: [], front: 0 })).toBeUndefined();
+  expect(importSessions({ tabs: [], front: 0 })).toBeUndefined();
 });
 
 test('a link points to this page, whatever its path, and local hosts are recognized', () => {
   const place = { origin: 'https://example.org', hostname: 'example.org', pathname: '/raft/' };
-  const link = linkTo(place, '1abc', 'https://example.com/');
+  const link = runLinkUrl(place, '1abc', 'https://example.com/');
   expect(link).toBe('https://example.org/raft/#run=1abc');
   // Other machines cannot reach this host.
   const own = { origin: 'http://localhost:8080', hostname: 'localhost', pathname: '/' };
-  expect(linkTo(own, '1abc', 'https://example.com/raft/')).toBe('https://example.com/raft/#run=1abc');
-  expect(linkTo(own, '1abc', undefined)).toBe('http://localhost:8080/#run=1abc');
-  expect(linkTo({ origin: 'null', hostname: '', pathname: '/home/a.html' }, '1abc', undefined)).toBe(
+  expect(runLinkUrl(own, '1abc', 'https://example.com/raft/')).toBe('https://example.com/raft/#run=1abc');
+  expect(runLinkUrl(own, '1abc', undefined)).toBe('http://localhost:8080/#run=1abc');
+  expect(runLinkUrl({ origin: 'null', hostname: '', pathname: '/home/a.html' }, '1abc', undefined)).toBe(
     'file:///home/a.html#run=1abc',
   );
-  expect([runIn(new URL(link).hash), runIn('#top'), runIn('')]).toEqual(['1abc', undefined, undefined]);
+  expect([runParamOf(new URL(link).hash), runParamOf('#top'), runParamOf('')]).toEqual(['1abc', undefined, undefined]);
   const names = [
     'localhost',
     '127.0.0.1',
@@ -92,5 +92,5 @@ test('a link points to this page, whatever its path, and local hosts are recogni
     'example.org',
     'localhost.org',
   ];
-  expect(names.filter(isLocal)).toEqual(names.slice(0, 6));
+  expect(names.filter(isLocalHost)).toEqual(names.slice(0, 6));
 });

@@ -3,13 +3,13 @@
 import { act } from 'react';
 import { createRoot, type Root } from 'react-dom/client';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { Prompt } from '../../../../src/ui/regions/console/ConsolePane.tsx';
-import { createHouse, type House, HouseProvider } from '../../../../src/ui/core/appContext.tsx';
+import { AppProvider, type AppServices, createAppServices } from '../../../../src/ui/core/appContext.tsx';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
+import { ConsolePane } from '../../../../src/ui/regions/console/ConsolePane.tsx';
 import type { Run } from '../../../../src/workers/index.ts';
 import { createFakeRun } from '../../../scenes/fakeRun.ts';
 
-let app: House;
+let app: AppServices;
 let run: Run;
 let root: Root;
 let page: HTMLElement;
@@ -19,13 +19,13 @@ beforeEach(async () => {
   page = document.createElement('div');
   document.body.append(page);
   run = createFakeRun('open', 1);
-  app = createHouse(document.documentElement, createSettings(undefined), run, (members) => createFakeRun('open', 2, members));
+  app = createAppServices(document.documentElement, createSettings(undefined), run, (members) => createFakeRun('open', 2, members));
   root = createRoot(page);
   await act(async () =>
     root.render(
-      <HouseProvider app={app}>
-        <Prompt />
-      </HouseProvider>,
+      <AppProvider app={app}>
+        <ConsolePane />
+      </AppProvider>,
     ),
   );
 });
@@ -60,7 +60,7 @@ it('runs an entered command, follows its key, and supports Ctrl-C and history', 
   await act(async () => input().focus());
   await type('put name raft');
   await press('Enter');
-  expect(app.desk.getState().followedKey).toBe('name');
+  expect(app.pageState.getState().followedKey).toBe('name');
   expect(output()).toEqual(['n1 $ put name raft']);
   expect(input().value).toBe('');
   expect(input().dataset.waiting).toBe('true');
@@ -117,7 +117,7 @@ it('marks unread output on a background tab, but only at live time', async () =>
   });
   const tab = () => page.querySelector<HTMLElement>('[role="tab"][data-client="2"]');
   expect(tab()?.textContent).toBe('n2');
-  await act(async () => shelf.of(run).getState().submit(2, 'version'));
+  await act(async () => shelf.storeFor(run).getState().submit(2, 'version'));
   expect(tab()?.textContent).toBe('n2new lines');
   await act(async () => run.seek(1_000_000));
   expect(tab()?.textContent).toBe('n2');

@@ -4,9 +4,9 @@ import { act } from 'react';
 import { createRoot } from 'react-dom/client';
 import { expect, it } from 'vitest';
 import { createSession } from '../../../../src/console/index.ts';
-import { Lines } from '../../../../src/ui/regions/console/Scrollback.tsx';
-import { createHouse, HouseProvider } from '../../../../src/ui/core/appContext.tsx';
+import { AppProvider, createAppServices } from '../../../../src/ui/core/appContext.tsx';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
+import { Scrollback } from '../../../../src/ui/regions/console/Scrollback.tsx';
 import type { Frame } from '../../../../src/view/index.ts';
 import { createFakeRun } from '../../../scenes/fakeRun.ts';
 import { frameOf, memberOf } from '../../../view/buildFrame.ts';
@@ -22,7 +22,7 @@ it('shows the outcome of a write as of the playhead', { tags: 'long' }, async ()
     return () => listeners.delete(listener);
   };
   const run = { ...createFakeRun('open', 1), told: () => frame, subscribe };
-  const app = createHouse(document.documentElement, createSettings(undefined), run, () => run);
+  const app = createAppServices(document.documentElement, createSettings(undefined), run, () => run);
   const hint = { code: 'refused', error: 'timeout', outcome: 'open', open: { call: 7 } } as const;
   const session = { ...createSession([]), lines: [{ number: 0, command: 0, at: 0, kind: 'hint', hint } as const] };
   const tab = { client: 1, member: 1, session, begun: '', asked: [], seen: 0 };
@@ -30,9 +30,9 @@ it('shows the outcome of a write as of the playhead', { tags: 'long' }, async ()
   const root = createRoot(page);
   await act(async () =>
     root.render(
-      <HouseProvider app={app}>
-        <Lines tab={tab} names={['n1']} until={1} label="" begunId="" />
-      </HouseProvider>,
+      <AppProvider app={app}>
+        <Scrollback tab={tab} names={['n1']} until={1} label="" begunId="" />
+      </AppProvider>,
     ),
   );
   const look = async (at: Frame) => {

@@ -1,17 +1,17 @@
 /** Hints for failed requests name the link or member at fault, using the frame at the playhead. The frames are built by hand. */
 import { expect, it } from 'vitest';
 import type { Hint } from '../../../../src/console/index.ts';
-import { ENGLISH, loadWords, sayHint } from '../../../../src/i18n/index.ts';
-import { becameOf, informHint, isOpenHint, withBecame } from '../../../../src/ui/core/stores/diagnoseHint.ts';
+import { ENGLISH, formatHint, loadMessages } from '../../../../src/i18n/index.ts';
+import { diagnoseHint, isOpenHint, settledIndexOf, withSettledIndex } from '../../../../src/ui/core/stores/diagnoseHint.ts';
 import type { Frame } from '../../../../src/view/index.ts';
 import { callOf, changesOf, cutBetween, cutLinks, flightOf, frameOf, memberOf, quietFrame } from '../../../view/buildFrame.ts';
 
 /** A request, by default a put, that got no response from these members within 5 s. */
 function timeout(frame: Frame, endpoints: readonly string[], more: Partial<Extract<Hint, { code: 'deadline' }>> = {}): Hint {
-  return informHint(frame, { code: 'deadline', request: 'put', endpoints, timeout: 5_000_000, ...more }, 'n2:2379');
+  return diagnoseHint(frame, { code: 'deadline', request: 'put', endpoints, timeout: 5_000_000, ...more }, 'n2:2379');
 }
 
-const say = (hint: Hint) => sayHint(ENGLISH, hint);
+const say = (hint: Hint) => formatHint(ENGLISH, hint);
 const WRITE = ' Whether the write survives was still open.';
 
 it('names a cut link to the leader, although all members are connected indirectly', async () => {
@@ -19,7 +19,7 @@ it('names a cut link to the leader, although all members are connected indirectl
   expect(say(timeout(frame, ['n2:2379']))).toBe(
     `n2 did not reach the leader, n3. It would have helped to heal that link, or to ask n1.${WRITE}`,
   );
-  expect(sayHint(await loadWords('zh'), timeout(frame, ['n2:2379']))).toMatch(
+  expect(formatHint(await loadMessages('zh'), timeout(frame, ['n2:2379']))).toMatch(
     /^当时 n2 联系不到 Leader n3，可以修复这条链路，或改连 n1。/,
   );
   // localhost is resolved to its member.
@@ -71,7 +71,7 @@ it('explains a member that is stopped, was removed or never existed', async () =
   expect(say(timeout(stopped, ['n1:2379']))).toBe('No process ran at n1. It would have helped to start it, or to ask n3.');
   const removed = frameOf([{ ...memberOf(1, '1', 1), ...first, health: 'stopped', isVoter: false }, ...others]);
   expect(say(timeout(removed, ['n1:2379']))).toBe('n1 had been removed from the cluster. It would have helped to ask n3.');
-  expect(sayHint(await loadWords('zh'), timeout(removed, ['n1:2379']))).toBe('当时 n1 已从集群中移除，可以改连 n3。');
+  expect(formatHint(await loadMessages('zh'), timeout(removed, ['n1:2379']))).toBe('当时 n1 已从集群中移除，可以改连 n3。');
   expect(say(timeout(quietFrame(2, 1), ['10.0.0.7:2379']))).toBe(
     'Nobody listens at 10.0.0.7:2379. The members are at n1:2379, n2:2379.',
   );
@@ -86,7 +86,7 @@ it('explains a fault that is over, a missing leader and a very short timeout', (
 
 it('explains errors for a lost leader or quorum in the same way, and a premature membership change', async () => {
   const frame = quietFrame(3, 3, { cut: cutBetween([2], [3]) });
-  const inform = (hint: Hint) => informHint(frame, hint, undefined);
+  const inform = (hint: Hint) => diagnoseHint(frame, hint, undefined);
   const endpoints = ['n2:2379'];
   expect(say(inform({ code: 'refused', error: 'timeout', endpoints }))).toMatch(
     /^n2 did not reach the leader, n3.* survives was still open/,
@@ -97,20 +97,20 @@ it('explains errors for a lost leader or quorum in the same way, and a premature
   const early = { code: 'unhealthy', request: 'memberAdd', endpoints } as const;
   expect(say(early)).toMatch(/connected for 5 s\. Let 5 s .* pass/);
   expect(say(inform(early))).toMatch(/connected for 5 s\. The link to n3 was cut\.$/);
-  expect(sayHint(await loadWords('zh'), inform(early))).toMatch(/5 秒.*到 n3 的链路已切断。$/);
+  expect(formatHint(await loadMessages('zh'), inform(early))).toMatch(/5 秒.*到 n3 的链路已切断。$/);
 });
 
 it('notes that a key missing at an old revision may exist now', () => {
   const hint = { code: 'nothingFound', range: { is: 'key', key: 'k' }, revision: 1, isFiltered: false, isOwnStore: false } as const;
   const then = (value: string | undefined) => quietFrame(1, 1, { changes: changesOf([4, 'k', 'v'], [5, 'k', value]) });
-  expect(say(informHint(then('w'), hint, undefined))).toBe('k did not exist at revision 1: it does now.');
-  expect(say(informHint(then(undefined), hint, undefined))).toBe('k did not exist at revision 1, and does not now.');
+  expect(say(diagnoseHint(then('w'), hint, undefined))).toBe('k did not exist at revision 1: it does now.');
+  expect(say(diagnoseHint(then(undefined), hint, undefined))).toBe('k did not exist at revision 1, and does not now.');
 });
 
 it('reports the outcome of a write without a response, according to the log', () => {
   const call = { ...callOf(2), index: 4, term: 1, state: 'timeout' as const };
   const told = (frame: Frame) =>
-    say(informHint(frame, { code: 'deadline', request: 'put', endpoints: ['n2:2379'], timeout: 1 }, undefined, 1));
+    say(diagnoseHint(frame, { code: 'deadline', request: 'put', endpoints: ['n2:2379'], timeout: 1 }, undefined, 1));
   const [first, ...others] = quietFrame(3, 1, { calls: [call] }).members;
   const with4 = (terms: string, commit: number) =>
     frameOf([memberOf(1, terms, commit, { ...{ role: first?.role ?? 'leader' } }), ...others], { calls: [call] });
@@ -127,9 +127,9 @@ it('reports an unknown outcome as soon as it is decided, and not before', async 
       calls: [call],
       entryOfCall,
     });
-  const hint = informHint(then('1 1 1', 3), { code: 'refused', error: 'timeout' }, undefined, 1);
+  const hint = diagnoseHint(then('1 1 1', 3), { code: 'refused', error: 'timeout' }, undefined, 1);
   if (!isOpenHint(hint)) throw new Error('nothing was open');
-  const told = (frame: Frame) => say(withBecame(hint, becameOf(frame, hint)));
+  const told = (frame: Frame) => say(withSettledIndex(hint, settledIndexOf(frame, hint)));
   const open = 'Whether the write survives was still open.';
   expect(told(then('1 1 1', 3))).toMatch(new RegExp(`${open}$`));
   // Another leader may still lose its own entry.
@@ -138,7 +138,7 @@ it('reports an unknown outcome as soon as it is decided, and not before', async 
   expect(told(then('1 1 1 1 1', 5))).toMatch(new RegExp(`${open} Since then it was committed: entry 5\\.$`));
   // Nothing has overwritten it, but a newer term has committed at a lower index.
   expect(told(then('1 1 1 2', 4))).toMatch(/Since then it was lost for good\.$/);
-  expect(sayHint(await loadWords('zh'), withBecame(hint, 4))).toMatch(/后来它已提交：条目 4。$/);
+  expect(formatHint(await loadMessages('zh'), withSettledIndex(hint, 4))).toMatch(/后来它已提交：条目 4。$/);
 });
 
 it('a member that crashed during a write may have persisted it, unlike one that was never running', () => {
@@ -150,7 +150,7 @@ it('a member that crashed during a write may have persisted it, unlike one that 
       health: 'stopped' as const,
     };
     const frame = frameOf([stopped, ...others], { calls: [{ ...callOf(1), index, term: index > 0 ? 1 : 0 }] });
-    return say(informHint(frame, { code: 'deadline', request: 'put', endpoints: ['n1:2379'], timeout: 1 }, undefined, 1));
+    return say(diagnoseHint(frame, { code: 'deadline', request: 'put', endpoints: ['n1:2379'], timeout: 1 }, undefined, 1));
   };
   expect(told(0)).toBe('No process ran at n1. It would have helped to start it, or to ask n3.');
   expect(told(4)).toMatch(/Whether the write survives was still open\.$/);
@@ -161,7 +161,7 @@ it('a write whose leader crashed is not lost while a message still carries it', 
   const [first, ...others] = quietFrame(3, 1).members;
   const told = (flights: Frame['flights']) => {
     const members = [{ ...memberOf(1, '1 1 1', 3), ...first, role: 'follower' as const, health: 'stopped' as const }, ...others];
-    return say(informHint(frameOf(members, { calls, flights }), { code: 'refused', error: 'connectionLost' }, undefined, 1));
+    return say(diagnoseHint(frameOf(members, { calls, flights }), { code: 'refused', error: 'connectionLost' }, undefined, 1));
   };
   expect(told([flightOf()])).toMatch(/Whether the write survives was still open\.$/);
   expect(told([flightOf({ lostAt: 6_000 })])).toMatch(/The write is lost for good\.$/);
@@ -174,7 +174,7 @@ it('a write forwarded to a paused leader is not lost, since the leader reads it 
   const members = [{ ...first, passed: { id: 9, sentAt: 0, arrivesAt: 10_000 } }, ...others];
   const frame = frameOf(members, { calls: [callOf(1)], time: 300_000 });
   const told = (paused: number) =>
-    say(informHint(frame, { code: 'refused', error: 'timeout' }, undefined, 1, (member) => member === paused));
+    say(diagnoseHint(frame, { code: 'refused', error: 'timeout' }, undefined, 1, (member) => member === paused));
   expect(told(2)).toMatch(/Whether the write survives was still open\.$/);
   expect(told(3)).toMatch(/The write is lost for good\.$/);
 });
@@ -190,7 +190,7 @@ it('after a partition, suggests healing the partition rather than one of its lin
   expect(say(timeout(apart, ['n2:2379']))).toBe(
     `n2 did not reach the leader, n3. It would have helped to heal the split, or to ask n4.${WRITE}`,
   );
-  expect(sayHint(await loadWords('zh'), timeout(apart, ['n2:2379']))).toMatch(
+  expect(formatHint(await loadMessages('zh'), timeout(apart, ['n2:2379']))).toMatch(
     /^当时 n2 联系不到 Leader n3，可以修复分区，或改连 n4。/,
   );
   // Its leader has no quorum because of the partition.

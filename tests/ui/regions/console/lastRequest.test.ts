@@ -1,10 +1,10 @@
 /** Which request the Go code dialog shows: the active session's latest, up to the playhead. */
 import { expect, it } from 'vitest';
-import { type Call, lastAsked } from '../../../../src/ui/regions/console/lastRequest.ts';
+import { type Call, lastRequest } from '../../../../src/ui/regions/console/lastRequest.ts';
 import type { JournalEntry } from '../../../../src/workers/index.ts';
-import { openingOf } from '../../../../src/workers/shared/runSetup.ts';
+import { freshRunSetup } from '../../../../src/workers/shared/runSetup.ts';
 
-const [example] = openingOf(3, 1)
+const [example] = freshRunSetup(3, 1)
   .journal.map(({ action }) => action)
   .filter((action) => action.type === 'call');
 
@@ -15,7 +15,7 @@ function asked(at: number, client: number, text: string): JournalEntry {
 /** A fake run at `playhead`, with its queued actions. */
 function runAt(playhead: number, waiting: readonly JournalEntry[] = []) {
   const journal = [asked(10, 1, 'put a 1'), asked(20, 2, 'get a'), asked(30, 90, ''), asked(40, 1, 'del a')];
-  const state = { atLive: waiting.length > 0 } as ReturnType<Parameters<typeof lastAsked>[0]['state']>; // only atLive is read
+  const state = { atLive: waiting.length > 0 } as ReturnType<Parameters<typeof lastRequest>[0]['state']>; // only atLive is read
   return {
     journal: () => journal,
     undone: () => waiting.map(({ action }) => action),
@@ -25,12 +25,12 @@ function runAt(playhead: number, waiting: readonly JournalEntry[] = []) {
 }
 
 it('is the last request of the active session up to the playhead', () => {
-  expect(lastAsked(runAt(50), 1)?.text).toBe('del a');
-  expect(lastAsked(runAt(39), 1)?.text).toBe('put a 1');
-  expect(lastAsked(runAt(50, [asked(50, 1, 'get b')]), 1)?.text).toBe('get b');
+  expect(lastRequest(runAt(50), 1)?.text).toBe('del a');
+  expect(lastRequest(runAt(39), 1)?.text).toBe('put a 1');
+  expect(lastRequest(runAt(50, [asked(50, 1, 'get b')]), 1)?.text).toBe('get b');
 });
 
 it('falls back to any session, but never to a lookup by the page', () => {
-  expect(lastAsked(runAt(35), 3)?.text).toBe('get a');
-  expect(lastAsked(runAt(5), 1)).toBeUndefined();
+  expect(lastRequest(runAt(35), 3)?.text).toBe('get a');
+  expect(lastRequest(runAt(5), 1)).toBeUndefined();
 });

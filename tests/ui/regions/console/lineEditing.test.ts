@@ -1,10 +1,10 @@
 /** Shell-style line editing, the followed key of a command, and the texts of hints, waits and help. */
 import { describe, expect, it } from 'vitest';
 import { helpKeys } from '../../../../src/console/index.ts';
-import { describeHelp, ENGLISH, loadWords, sayHint } from '../../../../src/i18n/index.ts';
-import { editByControl, type Found, findEarlier, insert } from '../../../../src/ui/regions/console/lineEditing.ts';
-import { sayClock } from '../../../../src/ui/regions/console/PendingRequest.tsx';
-import { keyOf } from '../../../../src/ui/core/stores/followedKey.ts';
+import { describeHelp, ENGLISH, formatHint, loadMessages } from '../../../../src/i18n/index.ts';
+import { followedKeyOf } from '../../../../src/ui/core/stores/followedKey.ts';
+import { editByControl, type HistoryMatch, insert, searchHistory } from '../../../../src/ui/regions/console/lineEditing.ts';
+import { formatWait } from '../../../../src/ui/regions/console/PendingRequest.tsx';
 
 describe('line editing', () => {
   const line = { text: 'put color red', from: 4, to: 9 };
@@ -20,9 +20,9 @@ describe('line editing', () => {
   it('Ctrl-R steps through earlier lines that contain the typed text', () => {
     const history = ['put color red', 'get color', 'put name etcd', 'get name'];
     const search = (typed: string, times: number): string[] => {
-      const found: Found[] = [];
+      const found: HistoryMatch[] = [];
       for (let time = 0; time < times; time++) {
-        const next = findEarlier(history, found.at(-1)?.text ?? typed, found.at(-1));
+        const next = searchHistory(history, found.at(-1)?.text ?? typed, found.at(-1));
         if (next !== undefined) found.push(next);
       }
       return found.map(({ text }) => text);
@@ -31,7 +31,7 @@ describe('line editing', () => {
     expect(search('', 2)).toEqual(['get name', 'put name etcd']);
     expect(search('watch', 1)).toEqual([]);
     // Editing the line starts a new search.
-    expect(findEarlier(history, 'color', { wanted: 'put', at: 2, text: 'put name etcd' })?.text).toBe('get color');
+    expect(searchHistory(history, 'color', { query: 'put', at: 2, text: 'put name etcd' })?.text).toBe('get color');
   });
 
   it('inserted text replaces the selection', () => {
@@ -41,38 +41,38 @@ describe('line editing', () => {
 
 describe('the followed key', () => {
   it('is the key of a put, get or del', () => {
-    expect(keyOf('etcdctl put "a key" 1')).toBe('a key');
-    expect(keyOf('get --rev 3 color')).toBe('color');
-    expect(keyOf('get -w json --consistency=s color')).toBe('color');
-    expect(keyOf('del -- -dash')).toBe('-dash');
-    expect(keyOf('put a 1\nput b 2\nversion')).toBe('b');
-    expect(keyOf('del --range color')).toBe('color');
+    expect(followedKeyOf('etcdctl put "a key" 1')).toBe('a key');
+    expect(followedKeyOf('get --rev 3 color')).toBe('color');
+    expect(followedKeyOf('get -w json --consistency=s color')).toBe('color');
+    expect(followedKeyOf('del -- -dash')).toBe('-dash');
+    expect(followedKeyOf('put a 1\nput b 2\nversion')).toBe('b');
+    expect(followedKeyOf('del --range color')).toBe('color');
   });
 
   it('is undefined for ranges, other commands and unparsable lines', () => {
     const many = ['get a --prefix', 'get a z', 'del --from-key a', 'del --range a z'];
     for (const text of [...many, 'watch a', 'member list', 'put', 'get ""', 'put "a', 'get --help a', 'get --prefx a', ''])
-      expect(keyOf(text)).toBeUndefined();
+      expect(followedKeyOf(text)).toBeUndefined();
   });
 });
 
 it('rejected requests and unclosed input have hint texts', () => {
-  expect(sayHint(ENGLISH, { code: 'refused', error: 'canceled' })).toBe('The member refused.');
-  expect(sayHint(ENGLISH, { code: 'unclosedQuote', quote: '"', at: 0 })).toBe(
+  expect(formatHint(ENGLISH, { code: 'refused', error: 'canceled' })).toBe('The member refused.');
+  expect(formatHint(ENGLISH, { code: 'unclosedQuote', quote: '"', at: 0 })).toBe(
     'Close it with another ", or put a backslash before it: \\"',
   );
 });
 
 it('a pending request shows its elapsed time only above a threshold', () => {
   const wait = { begunAt: 1_000_000, deadline: 6_000_000 };
-  expect(sayClock(ENGLISH.console, 1_300_000, wait)).toBe('');
-  expect(sayClock(ENGLISH.console, 2_600_000, wait)).toBe('1.6 of 5 s');
-  expect(sayClock(ENGLISH.console, 2_600_000, { ...wait, deadline: 0 })).toBe('1.6 s');
+  expect(formatWait(ENGLISH.console, 1_300_000, wait)).toBe('');
+  expect(formatWait(ENGLISH.console, 2_600_000, wait)).toBe('1.6 of 5 s');
+  expect(formatWait(ENGLISH.console, 2_600_000, { ...wait, deadline: 0 })).toBe('1.6 s');
 });
 
 it('every help topic is described in both languages', async () => {
-  for (const words of [ENGLISH, await loadWords('zh')]) {
-    const bare = helpKeys().filter((key) => describeHelp(words, key) === (key.kind === 'flag' ? key.flag : key.command));
+  for (const messages of [ENGLISH, await loadMessages('zh')]) {
+    const bare = helpKeys().filter((key) => describeHelp(messages, key) === (key.kind === 'flag' ? key.flag : key.command));
     expect(bare).toEqual([]);
   }
 });

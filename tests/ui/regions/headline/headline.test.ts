@@ -3,7 +3,7 @@
  * every frame of every scene gets a complete sentence and explanation in both languages.
  */
 import { describe, expect, it } from 'vitest';
-import { ENGLISH, loadWords } from '../../../../src/i18n/index.ts';
+import { ENGLISH, loadMessages } from '../../../../src/i18n/index.ts';
 import { explain } from '../../../../src/view/index.ts';
 import { createFakeRun, type Scene } from '../../../scenes/fakeRun.ts';
 
@@ -110,19 +110,19 @@ describe('headline texts', () => {
   it('count no members when none is running', async () => {
     const why = { type: 'tooFew', reached: 0, members: 3, needed: 2 } as const;
     expect(ENGLISH.explain.why(why)).toContain('Two of three must agree, but none of them runs.');
-    expect((await loadWords('zh')).explain.why(why)).toContain('三个成员中需要两个同意，但它们都没有运行。');
+    expect((await loadMessages('zh')).explain.why(why)).toContain('三个成员中需要两个同意，但它们都没有运行。');
   });
 
   it('are complete in both languages at every moment of every scene', { tags: 'long' }, async () => {
-    const chinese = await loadWords('zh');
+    const chinese = await loadMessages('zh');
     let sentences = 0;
     for (const scene of SCENES) {
       const run = createFakeRun(scene, 1);
       for (let time = 0; time <= run.live(); time += 7_001) {
         run.seek(time);
         const explanation = explain(run.frame());
-        for (const words of [ENGLISH, chinese]) {
-          const text = `${words.explain.statement(explanation)} ${words.explain.why(explanation.why)}`;
+        for (const messages of [ENGLISH, chinese]) {
+          const text = `${messages.explain.statement(explanation)} ${messages.explain.why(explanation.why)}`;
           expect(text).not.toMatch(/undefined|NaN|\[object|\s{2}| ,|\.\./);
           expect(text.length).toBeGreaterThan(12);
           sentences++;

@@ -3,12 +3,12 @@
 import { act } from 'react';
 import { createRoot, type Root } from 'react-dom/client';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { createHouse, type House, HouseProvider } from '../../../../src/ui/core/appContext.tsx';
-import { ReplicatedLog } from '../../../../src/ui/regions/log/ReplicatedLog.tsx';
+import { AppProvider, type AppServices, createAppServices } from '../../../../src/ui/core/appContext.tsx';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
+import { ReplicatedLog } from '../../../../src/ui/regions/log/ReplicatedLog.tsx';
 import { createFakeRun } from '../../../scenes/fakeRun.ts';
 
-let app: House;
+let app: AppServices;
 let root: Root;
 let page: HTMLElement;
 
@@ -16,15 +16,15 @@ beforeEach(async () => {
   Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
   page = document.createElement('div');
   document.body.append(page);
-  app = createHouse(document.documentElement, createSettings(undefined), createFakeRun('partition', 1), (members) =>
+  app = createAppServices(document.documentElement, createSettings(undefined), createFakeRun('partition', 1), (members) =>
     createFakeRun('open', 2, members),
   );
   root = createRoot(page);
   await act(async () =>
     root.render(
-      <HouseProvider app={app}>
+      <AppProvider app={app}>
         <ReplicatedLog />
-      </HouseProvider>,
+      </AppProvider>,
     ),
   );
 });

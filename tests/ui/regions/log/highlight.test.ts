@@ -1,6 +1,6 @@
 /** Linked highlighting: which log entries are highlighted when a message, entry, call or revision is hovered. */
 import { expect, it } from 'vitest';
-import { isLit, litBy } from '../../../../src/ui/regions/log/highlight.ts';
+import { highlightFor, isHighlighted } from '../../../../src/ui/regions/log/highlight.ts';
 import type { EntryText, Flight } from '../../../../src/view/index.ts';
 import { committedOf, frameOf, memberOf } from '../../../view/buildFrame.ts';
 
@@ -22,19 +22,19 @@ const frame = frameOf([memberOf(1, '1 1 1 2', 3, { role: 'leader' }), memberOf(2
 });
 
 it('highlights the entries of a MsgApp or an acknowledgement, and none for a heartbeat', () => {
-  expect(litBy(frame, { type: 'flight', flight: 7 }).entries).toEqual(['1/3', '2/4']);
-  expect(litBy(frame, { type: 'flight', flight: 8 }).entries).toEqual(['1/2']);
-  expect(litBy(frame, { type: 'flight', flight: 9 }).entries).toEqual([]);
-  expect(litBy(frame, { type: 'flight', flight: 99 }).entries).toEqual([]);
+  expect(highlightFor(frame, { type: 'flight', flight: 7 }).entries).toEqual(['1/3', '2/4']);
+  expect(highlightFor(frame, { type: 'flight', flight: 8 }).entries).toEqual(['1/2']);
+  expect(highlightFor(frame, { type: 'flight', flight: 9 }).entries).toEqual([]);
+  expect(highlightFor(frame, { type: 'flight', flight: 99 }).entries).toEqual([]);
 });
 
 it('highlights the same entry on every member and the entry of a call, but never an empty cell', () => {
   const cell = { term: 2, index: 4, call: 5 };
-  expect(isLit(litBy(frame, { type: 'entry', term: 2, index: 4 }), cell)).toBe(true);
-  expect(isLit(litBy(frame, { type: 'entry', term: 1, index: 4 }), cell)).toBe(false);
-  expect(isLit(litBy(frame, { type: 'call', call: 5 }), cell)).toBe(true);
-  expect(isLit(litBy(frame, { type: 'call', call: 5 }), { ...cell, term: 0 })).toBe(false);
-  expect(isLit(litBy(frame, undefined), { term: 0, index: 4, call: 0 })).toBe(false);
+  expect(isHighlighted(highlightFor(frame, { type: 'entry', term: 2, index: 4 }), cell)).toBe(true);
+  expect(isHighlighted(highlightFor(frame, { type: 'entry', term: 1, index: 4 }), cell)).toBe(false);
+  expect(isHighlighted(highlightFor(frame, { type: 'call', call: 5 }), cell)).toBe(true);
+  expect(isHighlighted(highlightFor(frame, { type: 'call', call: 5 }), { ...cell, term: 0 })).toBe(false);
+  expect(isHighlighted(highlightFor(frame, undefined), { term: 0, index: 4, call: 0 })).toBe(false);
 });
 
 it('gives the same highlight for a command, its entry and its revision', () => {
@@ -47,14 +47,14 @@ it('gives the same highlight for a command, its entry and its revision', () => {
     entryOfCall: new Map([[5, text]]),
   });
   const together = { entries: ['2/4'], calls: [5], revisions: [7], keys: ['color'], member: 0 };
-  expect(litBy(applied, { type: 'entry', term: 2, index: 4 })).toEqual(together);
-  expect(litBy(applied, { type: 'call', call: 5 })).toEqual(together);
-  expect(litBy(applied, { type: 'revision', revision: 7 })).toEqual(together);
+  expect(highlightFor(applied, { type: 'entry', term: 2, index: 4 })).toEqual(together);
+  expect(highlightFor(applied, { type: 'call', call: 5 })).toEqual(together);
+  expect(highlightFor(applied, { type: 'revision', revision: 7 })).toEqual(together);
   // An uncommitted entry has no revision, a watch has no entry, and a restored store has revisions without entries.
   const unaware = members.map((member) => ({ ...member, commitIndex: Math.min(3, member.commitIndex) }));
   const before = { ...applied, flag: 3, committed: committedOf(unaware), members: unaware };
-  expect(litBy(before, { type: 'entry', term: 2, index: 4 })).toEqual({ ...together, revisions: [] });
+  expect(highlightFor(before, { type: 'entry', term: 2, index: 4 })).toEqual({ ...together, revisions: [] });
   const nothing = { entries: [], calls: [], revisions: [], keys: [], member: 0 };
-  expect(litBy(applied, { type: 'call', call: 9 })).toEqual({ ...nothing, calls: [9] });
-  expect(litBy(applied, { type: 'revision', revision: 3 })).toEqual({ ...nothing, revisions: [3] });
+  expect(highlightFor(applied, { type: 'call', call: 9 })).toEqual({ ...nothing, calls: [9] });
+  expect(highlightFor(applied, { type: 'revision', revision: 3 })).toEqual({ ...nothing, revisions: [3] });
 });

@@ -1,7 +1,7 @@
 /** Column counts and key truncation in the log, at the sidebar widths of 384, 440, 480 and 520 px and a phone's 390. */
 import { describe, expect, it } from 'vitest';
+import { deepEqual } from '../../../../src/ui/regions/log/deepEqual.ts';
 import { keyTail, layoutLog } from '../../../../src/ui/regions/log/layout.ts';
-import { same } from '../../../../src/ui/regions/log/deepEqual.ts';
 
 describe('columns', () => {
   const inner = (column: number) => column - 32;
@@ -42,8 +42,8 @@ it('key truncation keeps the end, counts wide characters twice and never breaks 
 });
 
 it('deep equality compares plain data by value', () => {
-  expect(same({ a: [1, { b: undefined }] }, { a: [1, { b: undefined }] })).toBe(true);
-  expect(same({ a: [1, 2] }, { a: [1] })).toBe(false);
-  expect(same({ a: undefined }, { b: undefined })).toBe(false);
-  expect(same([], {})).toBe(false);
+  expect(deepEqual({ a: [1, { b: undefined }] }, { a: [1, { b: undefined }] })).toBe(true);
+  expect(deepEqual({ a: [1, 2] }, { a: [1] })).toBe(false);
+  expect(deepEqual({ a: undefined }, { b: undefined })).toBe(false);
+  expect(deepEqual([], {})).toBe(false);
 });

@@ -1,12 +1,12 @@
 // @vitest-environment happy-dom
 /** The revision ruler's scale, the throttle of history queries, and opening and closing panels by keyboard. */
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { createHouse } from '../../../../src/ui/core/appContext.tsx';
-import { pressPageKey } from '../../../../src/ui/core/keyboardShortcuts.ts';
-import { revisionAt, revisionScale, rulerMarks, slotAt } from '../../../../src/ui/regions/panels/keys/revisionScale.ts';
-import { createInquirer } from '../../../../src/ui/regions/panels/parts/useHistoryQuery.ts';
+import { createAppServices } from '../../../../src/ui/core/appContext.tsx';
+import { handleShortcut } from '../../../../src/ui/core/keyboardShortcuts.ts';
 import { createPanels, PANELS } from '../../../../src/ui/core/stores/panels.ts';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
+import { revisionAt, revisionScale, rulerTicks, slotAt } from '../../../../src/ui/regions/panels/keys/revisionScale.ts';
+import { createQueryThrottle } from '../../../../src/ui/regions/panels/parts/useHistoryQuery.ts';
 import { createFakeRun } from '../../../scenes/fakeRun.ts';
 
 describe('revision scale', () => {
@@ -26,7 +26,7 @@ describe('revision scale', () => {
 
   it('labels round revisions without overlap', () => {
     const scale = revisionScale(340, 2, 5000, undefined, 5000);
-    const marks = rulerMarks(scale);
+    const marks = rulerTicks(scale);
     expect(marks.length).toBeGreaterThan(2);
     for (let i = 1; i < marks.length; i++)
       expect(slotAt(scale, marks[i] ?? 0) - slotAt(scale, marks[i - 1] ?? 0)).toBeGreaterThan(35);
@@ -42,7 +42,7 @@ describe('query throttle', () => {
     let reason = 0;
     const asked: number[] = [];
     const used: number[] = [];
-    const inquirer = createInquirer(async () => {
+    const inquirer = createQueryThrottle(async () => {
       const now = reason;
       asked.push(now);
       await new Promise((resolve) => setTimeout(resolve, 30));
@@ -50,7 +50,7 @@ describe('query throttle', () => {
     });
     for (let at = 0; at < 1000; at += 10) {
       reason = at;
-      inquirer.want();
+      inquirer.request();
       await vi.advanceTimersByTimeAsync(10);
     }
     await vi.advanceTimersByTimeAsync(1000);
@@ -62,12 +62,12 @@ describe('query throttle', () => {
 
   it('discards a result that arrives after disposal', async () => {
     const use = vi.fn();
-    const inquirer = createInquirer(async () => {
+    const inquirer = createQueryThrottle(async () => {
       await new Promise((resolve) => setTimeout(resolve, 30));
       return use;
     });
-    inquirer.want();
-    inquirer.end();
+    inquirer.request();
+    inquirer.dispose();
     await vi.advanceTimersByTimeAsync(500);
     expect(use).not.toHaveBeenCalled();
   });
@@ -76,9 +76,9 @@ describe('query throttle', () => {
 describe('panels', () => {
   it('open by number key and close by Esc, newest first, after any selection is cleared', () => {
     const run = createFakeRun('open', 1);
-    const app = createHouse(document.documentElement, createSettings(undefined), run, () => createFakeRun('open', 2));
+    const app = createAppServices(document.documentElement, createSettings(undefined), run, () => createFakeRun('open', 2));
     const press = (key: string) =>
-      pressPageKey(app, { key, shiftKey: false, ctrlKey: false, metaKey: false, altKey: false, target: document.body });
+      handleShortcut(app, { key, shiftKey: false, ctrlKey: false, metaKey: false, altKey: false, target: document.body });
     expect(app.panels.getState().open).toEqual([]);
     expect(press('1')).toBe(true);
     expect(press('2')).toBe(true);
@@ -98,7 +98,7 @@ describe('panels', () => {
     const panels = createPanels();
     for (const panel of ['keys', 'watches', 'leases'] as const) panels.getState().toggle(panel);
     expect(panels.getState().open).toEqual(['watches', 'leases']);
-    expect(panels.getState().entering).toBe('leases');
+    expect(panels.getState().focusTarget).toBe('leases');
     // A narrow window shows one. Toggling the hidden panel brings it to the front instead of closing it.
     panels.getState().setWide(false);
     panels.getState().toggle('watches');

@@ -1,11 +1,11 @@
 /** The text of the commit card, given its facts. The facts themselves are tested in tests/view. */
 import { expect, it } from 'vitest';
 import { ENGLISH } from '../../../../src/i18n/index.ts';
-import { sayCommit } from '../../../../src/ui/regions/quorum/CommitCard.tsx';
-import type { DiskState, Needed } from '../../../../src/view/index.ts';
+import { describeCommit } from '../../../../src/ui/regions/quorum/CommitCard.tsx';
+import type { DiskState, QuorumStatusData } from '../../../../src/view/index.ts';
 
-function say(have: number, states: readonly DiskState[], more: Partial<Extract<Needed, { type: 'commit' }>> = {}) {
-  const fact: Extract<Needed, { type: 'commit' }> = {
+function say(have: number, states: readonly DiskState[], more: Partial<Extract<QuorumStatusData, { type: 'commit' }>> = {}) {
+  const fact: Extract<QuorumStatusData, { type: 'commit' }> = {
     type: 'commit',
     leader: 'n1',
     term: 2,
@@ -21,7 +21,7 @@ function say(have: number, states: readonly DiskState[], more: Partial<Extract<N
     possible: true,
     ...more,
   };
-  const { bold, why } = sayCommit(fact, ENGLISH.log.needed);
+  const { bold, why } = describeCommit(fact, ENGLISH.log.needed);
   return `${bold} ${why}`;
 }
 

@@ -1,7 +1,7 @@
 /** The deltas sent to the painter worker, its interpolation of the playhead, and the rings around members. */
 import { describe, expect, test } from 'vitest';
-import { createGlide, REACH } from '../../../../src/ui/regions/stage/canvas/playheadInterpolator.ts';
-import { pictureSince, withNews } from '../../../../src/ui/regions/stage/canvas/canvasState.ts';
+import { applyCanvasDelta, canvasDelta } from '../../../../src/ui/regions/stage/canvas/canvasState.ts';
+import { createPlayheadInterpolator, MAX_EXTRAPOLATION_MS } from '../../../../src/ui/regions/stage/canvas/playheadInterpolator.ts';
 import { paintRings } from '../../../../src/ui/regions/stage/canvas/rings.ts';
 import type { Pen } from '../../../../src/ui/regions/stage/canvas/shapes.ts';
 import { layoutStage } from '../../../../src/ui/regions/stage/geometry/layout.ts';
@@ -9,17 +9,17 @@ import { flightOf, quietFrame } from '../../../view/buildFrame.ts';
 
 describe('playhead interpolation', () => {
   /** Sends an update every 33 ms, at a thousandth of real time. */
-  const steady = (words: number) => {
-    const glide = createGlide();
-    for (let word = 0; word <= words; word++) glide.hear(33 * word, 33 * word, true);
+  const steady = (messages: number) => {
+    const glide = createPlayheadInterpolator();
+    for (let word = 0; word <= messages; word++) glide.update(33 * word, 33 * word, true);
     return glide;
   };
 
   test('advances evenly and never passes the last update', () => {
-    const glide = createGlide();
+    const glide = createPlayheadInterpolator();
     const shown: number[] = [];
     for (let ms = 0; ms < 660; ms++) {
-      if (ms % 33 === 0) glide.hear(ms, ms, true);
+      if (ms % 33 === 0) glide.update(ms, ms, true);
       shown.push(glide.at(ms));
       expect(glide.at(ms)).toBeLessThanOrEqual(ms - (ms % 33) + 0.001);
     }
@@ -27,12 +27,13 @@ describe('playhead interpolation', () => {
   });
 
   test('advances in every frame, almost evenly, when updates are irregular', () => {
-    const glide = createGlide();
-    const words = Array.from({ length: 200 }, (_, i) => 33 * i + ([0, 7, -5, 12, 3, -8][i % 6] ?? 0));
+    const glide = createPlayheadInterpolator();
+    const messages = Array.from({ length: 200 }, (_, i) => 33 * i + ([0, 7, -5, 12, 3, -8][i % 6] ?? 0));
     const shown: number[] = [];
     for (let frame = 0, word = 0; frame < 300; frame++) {
       const now = frame * 16.7;
-      for (; (words[word] ?? Number.POSITIVE_INFINITY) <= now; word++) glide.hear(words[word] ?? 0, words[word] ?? 0, true);
+      for (; (messages[word] ?? Number.POSITIVE_INFINITY) <= now; word++)
+        glide.update(messages[word] ?? 0, messages[word] ?? 0, true);
       shown.push(glide.at(now));
     }
     const steps = shown.slice(1).map((time, i) => time - (shown[i] ?? 0));
@@ -42,24 +43,24 @@ describe('playhead interpolation', () => {
   test('extrapolates at the last speed while updates are late, up to a limit', () => {
     const glide = steady(10);
     expect(glide.at(330 + 133)).toBeCloseTo(330 + 100, 5);
-    expect(glide.at(330 + 5_000)).toBe(glide.at(330 + REACH));
-    expect([glide.moves(330 + 133), glide.moves(330 + REACH)]).toEqual([true, false]);
+    expect(glide.at(330 + 5_000)).toBe(glide.at(330 + MAX_EXTRAPOLATION_MS));
+    expect([glide.moves(330 + 133), glide.moves(330 + MAX_EXTRAPOLATION_MS)]).toEqual([true, false]);
   });
 
   test('shows the exact time after a pause or a seek', () => {
     const glide = steady(10);
-    glide.hear(335, 340, false);
+    glide.update(335, 340, false);
     expect([glide.at(400), glide.moves(341)]).toEqual([335, false]);
-    glide.hear(50, 500, true);
+    glide.update(50, 500, true);
     expect(glide.at(550)).toBe(50);
   });
 });
 
 test('a delta holds only what changed, and only the drawn fields of a call', () => {
   const first = quietFrame(3, 1);
-  const all = pictureSince(undefined, first);
+  const all = canvasDelta(undefined, first);
   expect(Object.keys(all ?? {}).sort()).toEqual(['calls', 'cut', 'flights', 'members', 'rings', 'walls']);
-  expect(pictureSince(first, { ...first, time: first.time + 1 })).toBeUndefined();
+  expect(canvasDelta(first, { ...first, time: first.time + 1 })).toBeUndefined();
 });
 
 test('applying deltas of added, changed and removed messages reproduces the messages in flight', () => {
@@ -67,12 +68,12 @@ test('applying deltas of added, changed and removed messages reproduces the mess
   const [a, b, c, d] = [flight(1), flight(2), flight(3), flight(4)] as const;
   const lost = { ...b, lostAt: 5 };
   const frames = [[], [a, b, c], [b, c], [lost, c, d], [d], []].map((flights) => ({ ...quietFrame(3, 1), flights }));
-  let picture = withNews({ flights: [], calls: [], walls: [], cut: [], members: [], rings: [] }, {});
+  let picture = applyCanvasDelta({ flights: [], calls: [], walls: [], cut: [], members: [], rings: [] }, {});
   const sent: unknown[] = [];
   for (const [i, frame] of frames.entries()) {
-    const news = pictureSince(frames[i - 1], frame) ?? {};
+    const news = canvasDelta(frames[i - 1], frame) ?? {};
     sent.push(news.flights);
-    picture = withNews(picture, news);
+    picture = applyCanvasDelta(picture, news);
     expect(picture.flights).toEqual(frame.flights);
   }
   expect(sent[3]).toEqual({ come: [lost, d], gone: [] });

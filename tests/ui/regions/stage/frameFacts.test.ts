@@ -3,18 +3,18 @@
  */
 import { describe, expect, test } from 'vitest';
 import {
+  appliedValue,
   cutState,
   ELECTION_TIMEOUT,
   type EntryText,
   followedKey,
-  heardOfLate,
   isWalled,
-  keptValue,
   type MemberFrame,
-  membershipVerbs,
+  membershipOptions,
   miniCells,
   newestWindow,
-  roleWord,
+  recentlyHeard,
+  roleLabelOf,
   timerLeft,
   voteMarks,
 } from '../../../../src/view/index.ts';
@@ -32,7 +32,7 @@ describe('role labels', () => {
     const frame = quietFrame(3, 1, {
       members: [three(1, { role: 'leader', term: 2 }), three(2, { role: 'leader', term: 3 }), three(3, { term: 3, leader: 2 })],
     });
-    expect(frame.members.map((member) => roleWord(frame, member)?.type)).toEqual(['oldLeader', 'leader', undefined]);
+    expect(frame.members.map((member) => roleLabelOf(frame, member)?.type)).toEqual(['oldLeader', 'leader', undefined]);
   });
 
   test('a member without a leader shows its vote, and a crashed or failed member shows its state', () => {
@@ -43,9 +43,9 @@ describe('role labels', () => {
         three(3, { vote: 2, leader: 0 }),
       ],
     });
-    expect(roleWord(frame, frame.members[0] as never)).toEqual({ type: 'threw' });
-    expect(roleWord(frame, frame.members[1] as never)).toEqual({ type: 'candidate' });
-    expect(roleWord(frame, frame.members[2] as never)).toEqual({ type: 'voted', name: 'n2' });
+    expect(roleLabelOf(frame, frame.members[0] as never)).toEqual({ type: 'threw' });
+    expect(roleLabelOf(frame, frame.members[1] as never)).toEqual({ type: 'candidate' });
+    expect(roleLabelOf(frame, frame.members[2] as never)).toEqual({ type: 'voted', name: 'n2' });
   });
 });
 
@@ -57,7 +57,7 @@ test('a voter shows whom it rejected until it receives the next request', () => 
   const asks = flightOf({ kind: 'vote', from: 4, to: 3, term: 3 });
   const word = (more: Partial<MemberFrame>, flights: Parameters<typeof quietFrame>[2] = {}) => {
     const frame = quietFrame(4, 1, { ...flights, members: members.map((one) => (one === second ? { ...one, ...more } : one)) });
-    return roleWord(frame, frame.members[2] as MemberFrame); // of four
+    return roleLabelOf(frame, frame.members[2] as MemberFrame); // of four
   };
   expect(word({}, { flights: [asks] })).toEqual({ type: 'refused', name: 'n2' });
   expect(word({ votes: ['waiting', 'waiting', 'granted', 'granted'] })).toBeUndefined();
@@ -124,7 +124,7 @@ describe('the followed key', () => {
   test('is read at the applied index of each member, whether a put, a transaction or a lease expiry changed it', () => {
     const changes = changesOf([2, 'color', 'red'], [3, 'color', 'green'], [4, 'color', undefined], [5, 'name', 'etcd']);
     const frame = quietFrame(1, 1, { texts, changes });
-    const at = (appliedIndex: number, key = 'color') => keptValue(frame, { ...one, appliedIndex }, key);
+    const at = (appliedIndex: number, key = 'color') => appliedValue(frame, { ...one, appliedIndex }, key);
     expect(at(1)).toEqual({ value: undefined, index: 0 });
     expect(at(2)).toEqual({ value: 'red', index: 2 });
     expect(at(3)).toEqual({ value: 'green', index: 3 });
@@ -145,7 +145,7 @@ test('values of an initial store hold until they are changed', () => {
   const texts = entries([2, 4, 'noop', '', ''], [2, 5, 'put', 'color', 'green']);
   const one = memberOf(1, '1 1 1 2 2', 3, { firstIndex: 4 });
   const frame = quietFrame(1, 1, { members: [one], texts, begun, changes: changesOf([5, 'color', 'green']) });
-  const at = (appliedIndex: number, key: string) => keptValue(frame, { ...one, appliedIndex }, key).value;
+  const at = (appliedIndex: number, key: string) => appliedValue(frame, { ...one, appliedIndex }, key).value;
   expect([at(3, 'color'), at(4, 'color'), at(5, 'color'), at(5, 'name'), at(5, 'other')]).toEqual([
     'red',
     'red',
@@ -168,8 +168,8 @@ test('an election timer runs down, and is absent where none is running', () => {
 
 test('a leader counts the members it has heard from within an election timeout', () => {
   const leader = three(2, { role: 'leader', heardAt: [500_000, 0, 0, 1_400_000] });
-  expect(heardOfLate(leader, [1, 2, 3, 4], 500_000 + ELECTION_TIMEOUT)).toEqual([false, false, true]);
-  expect(heardOfLate(leader, [1, 2, 3, 4], 499_999 + ELECTION_TIMEOUT)).toEqual([true, false, true]);
+  expect(recentlyHeard(leader, [1, 2, 3, 4], 500_000 + ELECTION_TIMEOUT)).toEqual([false, false, true]);
+  expect(recentlyHeard(leader, [1, 2, 3, 4], 499_999 + ELECTION_TIMEOUT)).toEqual([true, false, true]);
 });
 
 describe('membership', () => {
@@ -184,15 +184,15 @@ describe('membership', () => {
     const removed = three(3, { isVoter: false });
     const candidate = three(1, { role: 'candidate', votes: ['granted', 'waiting', 'waiting', 'waiting'] });
     const frame = quietFrame(4, 1, { members: [candidate, three(2), removed, learner] });
-    expect(roleWord(frame, learner)).toEqual({ type: 'learner' });
-    expect(roleWord(frame, removed)).toEqual({ type: 'removed' });
+    expect(roleLabelOf(frame, learner)).toEqual({ type: 'learner' });
+    expect(roleLabelOf(frame, removed)).toEqual({ type: 'removed' });
     expect(voteMarks(frame, candidate)).toEqual(['granted', 'waiting']);
   });
 
   test('a learner can be promoted once it has nine tenths of the log (etcd: readyPercentThreshold)', () => {
     const against = (match: number) => {
       const frame = quietFrame(4, 1, { members: [leading(match), three(2), three(3), learner] });
-      return membershipVerbs(frame, learner).map((verb) => [verb.id, verb.against?.type]);
+      return membershipOptions(frame, learner).map((verb) => [verb.id, verb.against?.type]);
     };
     expect(against(17)).toEqual([
       ['promote', 'behind'],
@@ -209,20 +209,20 @@ describe('membership', () => {
     cut[0 * 3 + 2] = true;
     const members = [three(1, { role: 'leader' }), three(2, { health: 'stopped' }), three(3)];
     const frame = quietFrame(3, 1, { members, cut });
-    const against = (at: number) => membershipVerbs(frame, members[at] as never).map((verb) => verb.against?.type);
+    const against = (at: number) => membershipOptions(frame, members[at] as never).map((verb) => verb.against?.type);
     expect([against(0), against(1), against(2)]).toEqual([
       [undefined, undefined],
       ['notRunning', undefined, undefined],
       ['unreachable', undefined, undefined],
     ]);
-    const verbs = (at: number) => membershipVerbs(frame, members[at] as never).map((verb) => verb.id);
+    const verbs = (at: number) => membershipOptions(frame, members[at] as never).map((verb) => verb.id);
     expect([verbs(0), verbs(1)]).toEqual([
       ['replace', 'remove'],
       ['makeLeader', 'replace', 'remove'],
     ]);
     // Nor to the leader itself, when the frame is slightly newer than the menu.
-    expect(membershipVerbs(frame, three(1, { role: 'leader' })).map((verb) => verb.id)).toEqual(['replace', 'remove']);
+    expect(membershipOptions(frame, three(1, { role: 'leader' })).map((verb) => verb.id)).toEqual(['replace', 'remove']);
     const alone = quietFrame(1, 1);
-    expect(membershipVerbs(alone, alone.members[0] as never).map((verb) => verb.against?.type)).toEqual(['lastVoter']);
+    expect(membershipOptions(alone, alone.members[0] as never).map((verb) => verb.against?.type)).toEqual(['lastVoter']);
   });
 });

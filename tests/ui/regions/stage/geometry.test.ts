@@ -3,10 +3,18 @@
  * sides, islands get the right areas and labels, and message positions follow their times.
  */
 import { describe, expect, test } from 'vitest';
-import { notePlace } from '../../../../src/ui/regions/stage/canvas/callLabelPosition.ts';
-import { FADE, flightPlace } from '../../../../src/ui/regions/stage/geometry/flightPosition.ts';
+import { callLabelPosition } from '../../../../src/ui/regions/stage/canvas/callLabelPosition.ts';
+import { FADE, flightPosition } from '../../../../src/ui/regions/stage/geometry/flightPosition.ts';
+import { latencyLabelRect } from '../../../../src/ui/regions/stage/geometry/latencyLabel.ts';
+import {
+  interpolateLayout,
+  isPlaced,
+  layoutStage,
+  linkSegment,
+  memberPairs,
+  positionOf,
+} from '../../../../src/ui/regions/stage/geometry/layout.ts';
 import { footprint } from '../../../../src/ui/regions/stage/geometry/memberBounds.ts';
-import { hasPlace, layoutBetween, layoutStage, linkSegment, memberPairs, placeOf } from '../../../../src/ui/regions/stage/geometry/layout.ts';
 import {
   along,
   corners,
@@ -14,15 +22,25 @@ import {
   distanceTo,
   gapBetween,
   inside,
-  meets,
   nearestOn,
   type Rect,
+  rectsOverlap,
   type Segment,
   sideOf,
 } from '../../../../src/ui/regions/stage/geometry/primitives.ts';
-import { slowRect } from '../../../../src/ui/regions/stage/geometry/latencyLabel.ts';
-import { crossedLinks, defaultWall, standingWall, wallLine, wallSegment } from '../../../../src/ui/regions/stage/geometry/wallPosition.ts';
-import { islandGrounds, partedIslands, wallLabelPlace, wallLabelSize } from '../../../../src/ui/regions/stage/walls/islandLayout.ts';
+import {
+  crossedLinks,
+  defaultWall,
+  placeWall,
+  wallLine,
+  wallSegment,
+} from '../../../../src/ui/regions/stage/geometry/wallPosition.ts';
+import {
+  islandAreas,
+  separatedIslands,
+  wallLabelPosition,
+  wallLabelSize,
+} from '../../../../src/ui/regions/stage/walls/islandLayout.ts';
 import { flightOf, quietFrame } from '../../../view/buildFrame.ts';
 
 const BOXES = [
@@ -46,8 +64,8 @@ describe.each(BOXES)('on a stage of %s', (_, width, height, base) => {
       }
     }
     for (const [a, b] of memberPairs(count)) {
-      const p = placeOf(layout, a);
-      const q = placeOf(layout, b);
+      const p = positionOf(layout, a);
+      const q = positionOf(layout, b);
       expect(Math.hypot(p.x - q.x, p.y - q.y), `n${a} and n${b}`).toBeGreaterThan(2 * layout.outer);
       // No label overlaps another member's label or disc.
       for (const [one, other] of [
@@ -98,24 +116,26 @@ describe.each([
   ['a hall with an open console', 1180, 330, 84, 1],
   ['a phone on its side', 460, 280, 42, 1],
   ['a phone with an open console', 390, 330, 42, 1],
-] as const)('on a low stage, %s', (_, width, height, base, letter) => {
+] as const)('on a low stage, %s', (_, width, height, base, charWidth) => {
   test.each([3, 4, 5, 6, 7])('%i members have space for role and term, and no link passes behind one', (count) => {
-    const layout = layoutStage(count, { width, height }, base, letter);
+    const layout = layoutStage(count, { width, height }, base, charWidth);
     for (const place of layout.members) {
-      const [, words] = footprint(layout, place);
-      if (words === undefined) throw new Error(`n${place.ordinal} has no words`);
-      expect(words.x, `words of n${place.ordinal}`).toBeGreaterThanOrEqual(0);
-      expect(words.y).toBeGreaterThanOrEqual(0);
-      expect(words.x + words.width).toBeLessThanOrEqual(width);
-      expect(words.y + words.height).toBeLessThanOrEqual(height);
+      const [, messages] = footprint(layout, place);
+      if (messages === undefined) throw new Error(`n${place.ordinal} has no words`);
+      expect(messages.x, `words of n${place.ordinal}`).toBeGreaterThanOrEqual(0);
+      expect(messages.y).toBeGreaterThanOrEqual(0);
+      expect(messages.x + messages.width).toBeLessThanOrEqual(width);
+      expect(messages.y + messages.height).toBeLessThanOrEqual(height);
       for (const other of layout.members.filter((each) => each !== place)) {
-        expect(distanceTo(words, other), `words of n${place.ordinal} on n${other.ordinal}`).toBeGreaterThanOrEqual(layout.radius);
+        expect(distanceTo(messages, other), `words of n${place.ordinal} on n${other.ordinal}`).toBeGreaterThanOrEqual(
+          layout.radius,
+        );
         const [, theirs] = footprint(layout, other);
-        expect(theirs && meets(words, theirs), `words of n${place.ordinal} and n${other.ordinal}`).toBe(false);
+        expect(theirs && rectsOverlap(messages, theirs), `words of n${place.ordinal} and n${other.ordinal}`).toBe(false);
       }
     }
     for (const [a, b] of memberPairs(count)) {
-      const link = { from: placeOf(layout, a), to: placeOf(layout, b) };
+      const link = { from: positionOf(layout, a), to: positionOf(layout, b) };
       for (const place of layout.members.filter(({ ordinal }) => ordinal !== a && ordinal !== b)) {
         const near = nearestOn(link, place);
         const distance = Math.hypot(near.x - place.x, near.y - place.y);
@@ -142,7 +162,7 @@ test.each([
   for (const leader of leaders) {
     const wall = defaultWall(quietFrame(count, leader), layout);
     const line = wallSegment(wall?.line ?? { x1: 0, y1: 0, x2: 0, y2: 0 }, layout.box);
-    const label = wallLabelPlace(line, wallLabelSize('split A | B', layout), [], layout);
+    const label = wallLabelPosition(line, wallLabelSize('split A | B', layout), [], layout);
     for (const [a, b] of wall?.links ?? []) {
       const link = linkSegment(layout, a, b);
       const lost = along(link, crossing(link, line) ?? 0);
@@ -192,14 +212,14 @@ describe('a drawn wall', () => {
   test('stays in place if it is clear of all members', () => {
     const drawn = { x1: 0.4, y1: 0.01, x2: 0.36, y2: 0.99 };
     const links = crossedLinks(desk, wallSegment(drawn, desk.box));
-    expect(standingWall({ line: drawn, links }, desk)).toEqual(wallSegment(drawn, desk.box));
+    expect(placeWall({ line: drawn, links }, desk)).toEqual(wallSegment(drawn, desk.box));
   });
 
   test('moves off a disc and separates the same members', () => {
-    const n4 = placeOf(desk, 4);
+    const n4 = positionOf(desk, 4);
     const over = wallLine({ from: { x: n4.x + 20, y: 4 }, to: { x: n4.x + 20, y: 518 } }, desk.box);
     const links = crossedLinks(desk, wallSegment(over, desk.box));
-    const stands = standingWall({ line: over, links }, desk);
+    const stands = placeWall({ line: over, links }, desk);
     expect(pairs(desk, stands)).toEqual(links.map(String).sort());
     for (const place of desk.members) expect(Math.abs(sideOf(stands, place))).toBeGreaterThan(desk.radius);
   });
@@ -209,7 +229,7 @@ describe('a drawn wall', () => {
     for (let leader = 1; leader <= 5; leader++) {
       const wall = defaultWall(quietFrame(5, leader), desk);
       if (wall === undefined) throw new Error('five members can be parted');
-      expect(pairs(phone, standingWall(wall, phone))).toEqual(wall.links.map(String).sort());
+      expect(pairs(phone, placeWall(wall, phone))).toEqual(wall.links.map(String).sort());
     }
   });
 });
@@ -226,7 +246,7 @@ describe('islands', () => {
   ];
 
   test('a wall gives each its side of the stage', () => {
-    const [a, b] = islandGrounds(islands, [line], layout);
+    const [a, b] = islandAreas(islands, [line], layout);
     expect([a?.walled, b?.walled]).toEqual([true, true]);
     for (const place of layout.members) {
       expect(inside(a?.polygon ?? [], place)).toBe(minority.includes(place.ordinal));
@@ -235,7 +255,7 @@ describe('islands', () => {
   });
 
   test('labels lie in their own area and cover no member', () => {
-    const grounds = islandGrounds(islands, [line], layout);
+    const grounds = islandAreas(islands, [line], layout);
     for (const ground of grounds) {
       const { name } = ground;
       for (const corner of corners(name)) expect(inside(ground.polygon, corner)).toBe(true);
@@ -256,7 +276,7 @@ describe('islands', () => {
     const parted = (left: string, right: string, wall: Segment) => {
       const { x } = along(wall, 0.5);
       const on = (isLeft: boolean) => layout.members.filter((place) => place.x < x === isLeft).map(({ ordinal }) => ordinal);
-      return partedIslands(
+      return separatedIslands(
         wall,
         [
           { label: left, members: on(true) },
@@ -278,24 +298,24 @@ describe('islands', () => {
       { label: 'A', members: lower },
       { label: 'B', members: upper },
     ];
-    expect(partedIslands(level, islands, layout)).toBe('B | A');
-    expect(partedIslands(level, [{ label: 'A', members: [1, 2, 3, 4, 5] }], layout)).toBe('');
+    expect(separatedIslands(level, islands, layout)).toBe('B | A');
+    expect(separatedIslands(level, [{ label: 'A', members: [1, 2, 3, 4, 5] }], layout)).toBe('');
   });
 
   test('a wall that separates no islands does not bound one', () => {
     // Runs between n1 and its neighbours, yet n1 still reaches them through n3.
     const other = { from: { x: 200, y: 150 }, to: { x: 700, y: 150 } };
     const all = [{ label: 'A', members: [1, 2, 3, 5], needed: 3, reached: 0, hasQuorum: true, leader: 1 }];
-    const [ground] = islandGrounds(
+    const [ground] = islandAreas(
       [...all, { label: 'B', members: [4], needed: 3, reached: 0, hasQuorum: false, leader: 0 }],
       [other],
       layout,
     );
-    for (const member of [1, 2, 3, 5]) expect(inside(ground?.polygon ?? [], placeOf(layout, member)), `n${member}`).toBe(true);
+    for (const member of [1, 2, 3, 5]) expect(inside(ground?.polygon ?? [], positionOf(layout, member)), `n${member}`).toBe(true);
   });
 
   test('an isolated member has its own area even without a wall', () => {
-    const grounds = islandGrounds(
+    const grounds = islandAreas(
       [
         { label: 'A', members: [1, 2, 3, 5], needed: 3, reached: 0, hasQuorum: true, leader: 1 },
         { label: 'B', members: [4], needed: 3, reached: 0, hasQuorum: false, leader: 0 },
@@ -323,10 +343,10 @@ describe.each([
         const hasQuorum = members.length >= needed;
         return { label: 'ABC'.charAt(i), members, needed, reached: Math.min(needed, members.length), hasQuorum, leader: 0 };
       });
-      for (const [i, { name, label }] of islandGrounds(islands, [], layout).entries()) {
+      for (const [i, { name, label }] of islandAreas(islands, [], layout).entries()) {
         const gapTo = (isOwn: boolean) => {
           const members = all.filter((member) => islands[i]?.members.includes(member) === isOwn);
-          const rects = members.flatMap((member) => footprint(layout, placeOf(layout, member)));
+          const rects = members.flatMap((member) => footprint(layout, positionOf(layout, member)));
           return Math.min(...rects.map((rect) => gapBetween(name, rect)));
         };
         expect(gapTo(true), `${label} of ${JSON.stringify(lost)}`).toBeLessThan(gapTo(false));
@@ -353,9 +373,9 @@ describe.each(BOXES)('island and wall labels on a stage of %s', (_, width, heigh
         { label: 'A', members: wall.minority, needed, reached: 0, hasQuorum: false, leader },
         { label: 'B', members: rest, needed, reached: 0, hasQuorum: true, leader: 0 },
       ];
-      const line = standingWall({ line: wall.line, links: wall.links }, layout);
-      const names = islandGrounds(islands, [line], layout).map((ground) => ground.name);
-      const label = wallLabelPlace(line, wallLabelSize('split A | B', layout), names, layout);
+      const line = placeWall({ line: wall.line, links: wall.links }, layout);
+      const names = islandAreas(islands, [line], layout).map((ground) => ground.name);
+      const label = wallLabelPosition(line, wallLabelSize('split A | B', layout), names, layout);
       for (const rect of [...names, label]) {
         expect(rect.x).toBeGreaterThanOrEqual(0);
         expect(rect.x + rect.width).toBeLessThanOrEqual(width);
@@ -386,7 +406,7 @@ describe('on a small stage', () => {
       ] as const) {
         const layout = layoutStage(count, { width, height });
         for (const [a, b] of memberPairs(count)) {
-          const [p, q] = [placeOf(layout, a), placeOf(layout, b)];
+          const [p, q] = [positionOf(layout, a), positionOf(layout, b)];
           expect(Math.hypot(p.x - q.x, p.y - q.y), `${count} in ${width}×${height}`).toBeGreaterThan(2 * layout.radius);
         }
       }
@@ -401,24 +421,24 @@ describe('a message', () => {
 
   test('travels in a straight line at constant speed, from ring to ring', () => {
     const flight = flightOf();
-    expect(flightPlace(flight, 999, layout, [], false)).toBeUndefined();
-    expect(flightPlace(flight, 1_000, layout, [], false)).toMatchObject({ ...from, flown: 0, fate: 'flies' });
-    const middle = flightPlace(flight, 6_000, layout, [], false);
+    expect(flightPosition(flight, 999, layout, [], false)).toBeUndefined();
+    expect(flightPosition(flight, 1_000, layout, [], false)).toMatchObject({ ...from, flown: 0, fate: 'flies' });
+    const middle = flightPosition(flight, 6_000, layout, [], false);
     expect(middle?.x).toBeCloseTo(half.x);
     expect(middle?.y).toBeCloseTo(half.y);
-    expect(flightPlace(flight, 11_000, layout, [], false)?.x).toBeCloseTo(to.x);
-    expect(flightPlace(flight, 11_001, layout, [], false)).toBeUndefined();
+    expect(flightPosition(flight, 11_000, layout, [], false)?.x).toBeCloseTo(to.x);
+    expect(flightPosition(flight, 11_001, layout, [], false)).toBeUndefined();
   });
 
   test('stops where it was lost and fades over 150 virtual ms', () => {
     const flight = flightOf({ lostAt: 7_000 });
-    expect(flightPlace(flight, 5_000, layout, [], false)?.fate).toBe('doomed');
-    expect(flightPlace(flight, 5_000, layout, [], true)?.fate).toBe('flies');
-    const dead = flightPlace(flight, 7_000 + FADE / 2, layout, [], false);
+    expect(flightPosition(flight, 5_000, layout, [], false)?.fate).toBe('doomed');
+    expect(flightPosition(flight, 5_000, layout, [], true)?.fate).toBe('flies');
+    const dead = flightPosition(flight, 7_000 + FADE / 2, layout, [], false);
     expect(dead?.fate).toBe('dead');
     expect(dead?.x).toBeCloseTo(from.x + (to.x - from.x) * 0.6);
-    expect(dead?.strength).toBeCloseTo(0.5);
-    expect(flightPlace(flight, 7_000 + FADE, layout, [], false)).toBeUndefined();
+    expect(dead?.opacity).toBeCloseTo(0.5);
+    expect(flightPosition(flight, 7_000 + FADE, layout, [], false)).toBeUndefined();
   });
 
   test('sent on a cut link is lost at the wall or the cut bars', () => {
@@ -426,7 +446,7 @@ describe('a message', () => {
     const segment = { from: { x: near.x - 40, y: near.y }, to: { x: near.x + 40, y: near.y } };
     const wall = { segment, since: 500, links: [[1, 3]] as readonly (readonly [number, number])[] };
     const flown = (lostAt: number, walls: readonly (typeof wall)[]) => {
-      const place = flightPlace(flightOf({ lostAt }), 12_000, layout, walls, true);
+      const place = flightPosition(flightOf({ lostAt }), 12_000, layout, walls, true);
       expect(place?.fate).toBe('dead');
       return (place?.flown ?? 0) / Math.hypot(to.x - from.x, to.y - from.y);
     };
@@ -449,23 +469,23 @@ test('after a removal the remaining members animate to distinct positions, and t
   const before = layoutStage([1, 2, 3, 4, 5], box);
   const after = layoutStage([1, 2, 4, 5, 6], box);
   expect(after.members.map((place) => place.ordinal)).toEqual([1, 2, 4, 5, 6]);
-  expect(hasPlace(after, 3)).toBe(false);
-  const half = layoutBetween(before, after, 0.5);
-  const n4 = [before, half, after].map((layout) => placeOf(layout, 4).x);
+  expect(isPlaced(after, 3)).toBe(false);
+  const half = interpolateLayout(before, after, 0.5);
+  const n4 = [before, half, after].map((layout) => positionOf(layout, 4).x);
   expect(n4[1]).toBeCloseTo(((n4[0] ?? 0) + (n4[2] ?? 0)) / 2);
   expect(n4[0]).not.toBe(n4[2]);
-  expect(placeOf(half, 6)).toEqual(placeOf(after, 6)); // a new member starts at its final position
+  expect(positionOf(half, 6)).toEqual(positionOf(after, 6)); // a new member starts at its final position
   expect(half.callPaths).toHaveLength(5);
-  expect(flightPlace(flightOf({ from: 1, to: 3 }), 5_000, after, [], false)).toBeUndefined();
+  expect(flightPosition(flightOf({ from: 1, to: 3 }), 5_000, after, [], false)).toBeUndefined();
 });
 
 test('a call label avoids latency labels, also on the smaller stage of an exported image', () => {
   const layout = layoutStage(3, { width: 752, height: 440 });
-  const slow = memberPairs([1, 2, 3]).map(([a, b]) => slowRect(linkSegment(layout, a, b), layout, false));
+  const slow = memberPairs([1, 2, 3]).map(([a, b]) => latencyLabelRect(linkSegment(layout, a, b), layout, false));
   for (const member of [1, 2, 3]) {
-    const place = notePlace(layout, member, 240, { captions: slow, walls: [], others: [] });
+    const place = callLabelPosition(layout, member, 240, { captions: slow, walls: [], others: [] });
     expect(place, `at n${member}`).toBeDefined();
-    const words = { ...(place ?? { x: 0, y: 0 }), width: 240, height: 36 * layout.scale };
-    expect(slow.some((other) => meets(words, other))).toBe(false);
+    const messages = { ...(place ?? { x: 0, y: 0 }), width: 240, height: 36 * layout.scale };
+    expect(slow.some((other) => rectsOverlap(messages, other))).toBe(false);
   }
 });

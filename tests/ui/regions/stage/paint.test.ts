@@ -1,12 +1,12 @@
 /** Paints the stage's canvas into a recording context and checks glyphs, positions, bundling and lost messages. */
 import { describe, expect, test } from 'vitest';
-import type { GlyphStore } from '../../../../src/ui/regions/stage/canvas/glyphCache.ts';
+import type { GlyphCache } from '../../../../src/ui/regions/stage/canvas/glyphCache.ts';
 import { drawGlyph } from '../../../../src/ui/regions/stage/canvas/glyphs.ts';
 import {
-  BUNDLE_OVER,
   callPath,
-  callPlace,
-  DOTS_OVER,
+  callPosition,
+  MAX_GLYPHS,
+  MAX_GLYPHS_PER_LANE,
   paintStage,
   type StagePen,
   type StageScene,
@@ -55,7 +55,7 @@ function sceneOf({ frame, ...change }: Partial<StageScene> & Pick<StageScene, 't
   readonly stamped: string[];
 } {
   const stamped: string[] = [];
-  const glyphs: GlyphStore = {
+  const glyphs: GlyphCache = {
     bitmap: (kind, _size, count, ink) => {
       stamped.push(`${kind} ${count} ${ink.colour}`);
       return undefined;
@@ -125,17 +125,17 @@ describe('messages', () => {
       paintStage(pen, scene);
       return { stamped: stamped.length, texts: calls.filter((call) => call.name === 'fillText').map((call) => call.args[0]) };
     };
-    expect(painted(BUNDLE_OVER).stamped).toBe(BUNDLE_OVER);
-    expect(painted(BUNDLE_OVER + 3)).toEqual({ stamped: 1, texts: [`×${BUNDLE_OVER + 3}`] });
+    expect(painted(MAX_GLYPHS_PER_LANE).stamped).toBe(MAX_GLYPHS_PER_LANE);
+    expect(painted(MAX_GLYPHS_PER_LANE + 3)).toEqual({ stamped: 1, texts: [`×${MAX_GLYPHS_PER_LANE + 3}`] });
   });
 
   test('more than three hundred in all are dots only', () => {
-    const flights = Array.from({ length: DOTS_OVER + 1 }, (_, i) => flightOf({ id: i, to: 2 + (i % 4) }));
+    const flights = Array.from({ length: MAX_GLYPHS + 1 }, (_, i) => flightOf({ id: i, to: 2 + (i % 4) }));
     const { pen, calls } = recordingPen();
     const { scene, stamped } = sceneOf({ frame: quietFrame(5, 1, { flights }), time: 6_000 });
     paintStage(pen, scene);
     expect(stamped).toEqual([]);
-    expect(calls.filter((call) => call.name === 'arc')).toHaveLength(DOTS_OVER + 1);
+    expect(calls.filter((call) => call.name === 'arc')).toHaveLength(MAX_GLYPHS + 1);
   });
 });
 
@@ -189,23 +189,23 @@ describe('a call', () => {
   const path = callPath(layout, 1);
 
   test('travels from the prompt, waits at its member, and returns as a response', () => {
-    expect(callPlace(call, 999, layout, 0)).toBeUndefined();
-    expect(callPlace(call, 1_000, layout, 0)).toMatchObject({ kind: 'request', ...path.from, waits: false });
-    expect(callPlace(call, 50_000, layout, 0)).toMatchObject({ kind: 'request', ...path.to, waits: true });
+    expect(callPosition(call, 999, layout, 0)).toBeUndefined();
+    expect(callPosition(call, 1_000, layout, 0)).toMatchObject({ kind: 'request', ...path.from, waits: false });
+    expect(callPosition(call, 50_000, layout, 0)).toMatchObject({ kind: 'request', ...path.to, waits: true });
     const answered: CallFrame = { ...call, state: 'ok', endedAt: 61_000, answer: { sentAt: 60_000, arrivesAt: 61_000, ok: true } };
-    expect(callPlace(answered, 60_000, layout, 0)).toMatchObject({ kind: 'answer', ...path.to });
-    expect(callPlace(answered, 61_000, layout, 0)).toMatchObject({ kind: 'answer', ...path.from });
-    expect(callPlace(answered, 61_001, layout, 0)).toBeUndefined();
+    expect(callPosition(answered, 60_000, layout, 0)).toMatchObject({ kind: 'answer', ...path.to });
+    expect(callPosition(answered, 61_000, layout, 0)).toMatchObject({ kind: 'answer', ...path.from });
+    expect(callPosition(answered, 61_001, layout, 0)).toBeUndefined();
     const refused: CallFrame = { ...answered, answer: { sentAt: 60_000, arrivesAt: 61_000, ok: false } };
-    expect(callPlace(refused, 60_500, layout, 0)?.kind).toBe('error');
-    expect(callPlace({ ...call, state: 'timeout', endedAt: 70_000 }, 70_000, layout, 0)).toBeUndefined();
+    expect(callPosition(refused, 60_500, layout, 0)?.kind).toBe('error');
+    expect(callPosition({ ...call, state: 'timeout', endedAt: 70_000 }, 70_000, layout, 0)).toBeUndefined();
   });
 
   test('a watch and its events are drawn as eyes', () => {
     const watch: CallFrame = { ...call, kind: 'watch', answer: { sentAt: 60_000, arrivesAt: 61_000, ok: true } };
-    expect(callPlace(watch, 50_000, layout, 0)).toMatchObject({ kind: 'watch', waits: true });
-    expect(callPlace(watch, 60_500, layout, 0)).toMatchObject({ kind: 'watch', waits: false });
-    expect(callPlace(watch, 90_000, layout, 0)).toMatchObject({ kind: 'watch', waits: true });
+    expect(callPosition(watch, 50_000, layout, 0)).toMatchObject({ kind: 'watch', waits: true });
+    expect(callPosition(watch, 60_500, layout, 0)).toMatchObject({ kind: 'watch', waits: false });
+    expect(callPosition(watch, 90_000, layout, 0)).toMatchObject({ kind: 'watch', waits: true });
   });
 
   test('its path crosses no other member', () => {

@@ -4,8 +4,17 @@
  */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { type Plot, placeWords, spanFor, ticksOf, tickText, timeOf, type Wish, xOf } from '../../../../src/ui/regions/timeline/geometry.ts';
-import { formatClock, formatFactor } from '../../../../src/ui/components/format/formatTime.ts';
+import { formatClock, formatSpeed } from '../../../../src/ui/components/format/formatTime.ts';
+import {
+  type LabelRequest,
+  type Plot,
+  placeLabels,
+  spanFor,
+  ticksOf,
+  tickText,
+  timeOf,
+  xOf,
+} from '../../../../src/ui/regions/timeline/geometry.ts';
 
 const WIDTH = 600;
 const measure = (text: string) => text.length * 7;
@@ -23,7 +32,7 @@ describe('label placement', () => {
     fc.assert(
       fc.property(fc.array(wish, { maxLength: 25 }), fc.integer({ min: 0, max: WIDTH - 90 }), (wishes, head) => {
         const taken = [head, head + 80] as const;
-        const placed = placeWords(wishes, measure, 0, WIDTH, [taken]);
+        const placed = placeLabels(wishes, measure, 0, WIDTH, [taken]);
         const stretches = [...placed.map(({ x, text }) => [x, x + measure(text)] as const), taken];
         stretches.forEach(([from, to], i) => {
           expect(from).toBeGreaterThanOrEqual(0);
@@ -37,11 +46,11 @@ describe('label placement', () => {
   it('covers only markers of a lower rank, and reports which', () => {
     fc.assert(
       fc.property(fc.array(wish, { maxLength: 25 }), (wishes) => {
-        for (const { wish: mine, x, text, covers } of placeWords(wishes, measure, 0, WIDTH, [])) {
+        for (const { index: mine, x, text, covers } of placeLabels(wishes, measure, 0, WIDTH, [])) {
           wishes.forEach((other, i) => {
             if (i === mine || other.x < x || other.x > x + measure(text)) return;
             expect(covers).toContain(i);
-            expect(other.rank).toBeLessThan((wishes[mine] as Wish).rank); // every placed label has a request
+            expect(other.rank).toBeLessThan((wishes[mine] as LabelRequest).rank); // every placed label has a request
           });
         }
       }),
@@ -49,16 +58,16 @@ describe('label placement', () => {
   });
 
   it('tries shorter texts and the other side before omitting a label', () => {
-    const crowded: Wish[] = [
+    const crowded: LabelRequest[] = [
       { x: 100, texts: ['fourteen chars', 'seven!!'], rank: 1, side: 'right', gap: 8 },
       { x: 180, texts: ['one'], rank: 1, side: 'right', gap: 8 },
     ];
     expect(
-      placeWords(crowded, measure, 0, WIDTH, [])
+      placeLabels(crowded, measure, 0, WIDTH, [])
         .map(({ text }) => text)
         .sort(),
     ).toEqual(['one', 'seven!!']);
-    const [left] = placeWords([{ x: 590, texts: ['fourteen chars'], rank: 1, side: 'right', gap: 8 }], measure, 0, WIDTH, []);
+    const [left] = placeLabels([{ x: 590, texts: ['fourteen chars'], rank: 1, side: 'right', gap: 8 }], measure, 0, WIDTH, []);
     expect(left?.x).toBe(590 - 8 - 14 * 7);
   });
 });
@@ -114,6 +123,6 @@ describe('axis and numbers', () => {
   it('formats the clock and the speed factor', () => {
     expect(formatClock(12_222_900)).toBe('00:12.222');
     expect(formatClock(3_661_005_000)).toBe('61:01.005');
-    expect([1 / 50, 1 / 1000, 1 / 10, 1, 10, 0.0233].map(formatFactor)).toEqual(['1/50', '1/1000', '1/10', '1', '10', '1/43']);
+    expect([1 / 50, 1 / 1000, 1 / 10, 1, 10, 0.0233].map(formatSpeed)).toEqual(['1/50', '1/1000', '1/10', '1', '10', '1/43']);
   });
 });

@@ -1,11 +1,11 @@
 // A run whose request budget is used up pauses, and external clients wait; the run that replaces it answers them. Runs are faked.
 // @module-tag long
 import { expect, it, vi } from 'vitest';
-import { openTarget, TAB, VISITOR } from '../../../../src/channel/index.ts';
+import { EXTERNAL_CLIENT, openRemoteTarget, TAB } from '../../../../src/channel/index.ts';
 import { type ConsoleTarget, rangeRequest } from '../../../../src/console/index.ts';
 import { freshScenario, type JournalEntry } from '../../../../src/sim/index.ts';
-import { type OutsideState, openOutside } from '../../../../src/workers/main/externalClients/clientBridge.ts';
-import { MOST_REQUESTS } from '../../../../src/workers/main/externalClients/requestBudget.ts';
+import { type ClientBridgeState, openClientBridge } from '../../../../src/workers/main/externalClients/clientBridge.ts';
+import { MAX_EXTERNAL_REQUESTS } from '../../../../src/workers/main/externalClients/requestBudget.ts';
 import type { Run } from '../../../../src/workers/main/run.ts';
 import { connectEnds } from '../../../channel/pair.ts';
 
@@ -46,20 +46,20 @@ it('makes clients wait when the request budget is used up', async () => {
     },
   );
   const [page, server] = connectEnds();
-  server.offer(TAB, () => ({ take() {}, ended() {} }));
-  const [full, next] = [runWith(MOST_REQUESTS), runWith(0)];
-  let state: OutsideState | undefined;
-  const outside = openOutside(page, full.run, {
+  server.offer(TAB, () => ({ onMessage() {}, onEnd() {} }));
+  const [full, next] = [runWith(MAX_EXTERNAL_REQUESTS), runWith(0)];
+  let state: ClientBridgeState | undefined;
+  const outside = openClientBridge(page, full.run, {
     ports: [],
     pace: 1,
     isOpen: () => true,
     wake: () => undefined,
-    tell: (now) => {
+    onChange: (now) => {
       state = now;
     },
   });
   const ask = async () => {
-    const { target } = openTarget(server, VISITOR, undefined);
+    const { target } = openRemoteTarget(server, EXTERNAL_CLIENT, undefined);
     target.request({ endpoints: [], request: GET, timeout: undefined, token: undefined }, () => undefined);
     await settled();
   };

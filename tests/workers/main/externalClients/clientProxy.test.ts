@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import type { ConsoleTarget, TargetCall } from '../../../../src/console/index.ts';
 import { freshScenario } from '../../../../src/sim/index.ts';
-import { openVisitor } from '../../../../src/workers/main/externalClients/clientProxy.ts';
+import { createClientProxy } from '../../../../src/workers/main/externalClients/clientProxy.ts';
 
 const PORTS = [4001, 4002, 4003, 4004];
 const put = (key: string): TargetCall => ({
@@ -34,7 +34,7 @@ function setUp() {
     sleep: () => ({ id: undefined, cancel() {} }),
   };
   let isOpen = false;
-  const visitor = openVisitor(
+  const visitor = createClientProxy(
     client,
     freshScenario(3, 1),
     PORTS,
@@ -43,7 +43,7 @@ function setUp() {
   );
   const open = () => {
     isOpen = true;
-    visitor.goOn();
+    visitor.flush();
   };
   return { asked, answers, visitor, open };
 }
@@ -53,12 +53,12 @@ it('sends a queued request once, to the member’s simulated address', () => {
   const heard: unknown[] = [];
   visitor.target.request(put('a'), (outcome) => heard.push(outcome));
   visitor.target.request(put('b'), (outcome) => heard.push(outcome)).cancel();
-  expect([asked.length, visitor.asked()]).toEqual([0, 1]);
+  expect([asked.length, visitor.pendingCount()]).toEqual([0, 1]);
   open();
-  visitor.goOn();
+  visitor.flush();
   expect(asked.map(({ endpoints }) => endpoints)).toEqual([['n2:2379']]);
   answers[0]?.({ ok: true, response: { type: 'put' } as never });
-  expect([heard.length, visitor.asked()]).toEqual([1, 0]);
+  expect([heard.length, visitor.pendingCount()]).toEqual([1, 0]);
 });
 
 it('reports members with their local ports', () => {

@@ -1,6 +1,6 @@
 // While external clients are connected a run plays in real time, unless the user has chosen another speed.
 import { expect, test } from 'vitest';
-import { openOutsidePace } from '../../../../src/workers/main/externalClients/speedOverride.ts';
+import { createSpeedOverride } from '../../../../src/workers/main/externalClients/speedOverride.ts';
 import type { Pace } from '../../../../src/workers/main/run.ts';
 
 function runAt(first: Pace) {
@@ -15,7 +15,7 @@ function runAt(first: Pace) {
 
 test('switches to real time while a client is connected, and back when it has gone', () => {
   const run = runAt('auto');
-  const pace = openOutsidePace(run, undefined);
+  const pace = createSpeedOverride(run, undefined);
   pace.begin();
   expect([run.state().pace, pace.chosen()]).toEqual([1, undefined]);
   pace.end();
@@ -24,7 +24,7 @@ test('switches to real time while a client is connected, and back when it has go
 
 test('a subscriber does not mistake the reset after a disconnect for the user’s choice', () => {
   const run = runAt('auto');
-  const pace = openOutsidePace({ ...run, setPace: (next) => [run.setPace(next), pace.chosen()] }, undefined);
+  const pace = createSpeedOverride({ ...run, setPace: (next) => [run.setPace(next), pace.chosen()] }, undefined);
   pace.begin();
   pace.end();
   pace.begin();
@@ -35,7 +35,7 @@ test.each(['button', 'menu'])(
   'automatic speed chosen with the %s persists for the next client, until the user turns it off',
   (by) => {
     const run = runAt('auto');
-    const pace = openOutsidePace(run, undefined);
+    const pace = createSpeedOverride(run, undefined);
     pace.begin();
     if (by === 'button') pace.watch(true);
     else run.setPace('auto');
@@ -49,11 +49,11 @@ test.each(['button', 'menu'])(
 
 test.each<Pace>([0.1, 1, 'auto'])('%s, chosen by hand, is there after a reload while a program is connected', (chosen) => {
   const before = runAt('auto');
-  const pace = openOutsidePace(before, undefined);
+  const pace = createSpeedOverride(before, undefined);
   pace.begin();
   pace.watch(true);
   before.setPace(chosen);
   const run = runAt('auto');
-  openOutsidePace(run, pace.chosen()).begin();
+  createSpeedOverride(run, pace.chosen()).begin();
   expect(run.state().pace).toBe(chosen);
 });

@@ -1,10 +1,10 @@
 /** The table of keys, values and revisions in a member's store at one revision. */
 import type { KeyRow } from '../../../../view/index.ts';
-import { useHouse, useWords } from '../../../core/appContext.tsx';
+import { useApp, useMessages } from '../../../core/appContext.tsx';
 import shared from '../parts/List.module.css';
-import { Revision } from '../parts/RevisionButton.tsx';
+import { RevisionButton } from '../parts/RevisionButton.tsx';
 import styles from './Keys.module.css';
-import { useIsLit, useMadeBy } from './revisionHooks.ts';
+import { useRevisionEntries, useRevisionHighlight } from './revisionHooks.ts';
 
 interface KeyTableProps {
   /** In byte order. */
@@ -17,32 +17,32 @@ interface KeyTableProps {
 }
 
 export function KeyTable({ rows, revision, isNewest, followed, onFollow }: KeyTableProps) {
-  const words = useWords().panels.keys;
-  const { selection } = useHouse();
-  const entries = useMadeBy(rows.map((row) => row.version.modRevision));
-  const highlightOf = useIsLit();
+  const messages = useMessages().panels.keys;
+  const { selection } = useApp();
+  const entries = useRevisionEntries(rows.map((row) => row.version.modRevision));
+  const highlightOf = useRevisionHighlight();
   const hasLeases = rows.some((row) => row.version.lease !== '');
-  if (rows.length === 0) return <p className={shared.aside}>{words.notYet(revision)}</p>;
+  if (rows.length === 0) return <p className={shared.aside}>{messages.notYet(revision)}</p>;
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reached by the keyboard
-    <section className={styles.tableHolder} aria-label={words.columns.valueAt(revision)} tabIndex={0}>
+    <section className={styles.tableHolder} aria-label={messages.columns.valueAt(revision)} tabIndex={0}>
       <table className={styles.table}>
         <thead>
           <tr>
-            <th scope="col">{words.columns.key}</th>
-            <th scope="col">{isNewest ? words.columns.value : words.columns.valueAt(revision)}</th>
+            <th scope="col">{messages.columns.key}</th>
+            <th scope="col">{isNewest ? messages.columns.value : messages.columns.valueAt(revision)}</th>
             <th scope="col" data-number>
-              {words.columns.version}
+              {messages.columns.version}
             </th>
             <th scope="col" data-number>
-              {words.columns.created}
+              {messages.columns.created}
             </th>
             <th scope="col" data-number>
-              {words.columns.modified}
+              {messages.columns.modified}
             </th>
             {hasLeases && (
               <th scope="col" data-lease>
-                {words.columns.lease}
+                {messages.columns.lease}
               </th>
             )}
           </tr>
@@ -63,17 +63,21 @@ export function KeyTable({ rows, revision, isNewest, followed, onFollow }: KeyTa
                 onPointerLeave={() => selection.getState().hover(undefined)}
               >
                 <th scope="row">
-                  <button type="button" className={styles.key} title={words.follow(key)} onClick={() => onFollow(key)}>
+                  <button type="button" className={styles.key} title={messages.follow(key)} onClick={() => onFollow(key)}>
                     {key}
                   </button>
                 </th>
                 <td className={styles.cellValue} title={isDeleted ? undefined : version.value}>
-                  {isDeleted ? <span className={styles.cellDeleted}>{words.deletedAt(version.modRevision)}</span> : version.value}
+                  {isDeleted ? (
+                    <span className={styles.cellDeleted}>{messages.deletedAt(version.modRevision)}</span>
+                  ) : (
+                    version.value
+                  )}
                 </td>
                 <td data-number>{version.version}</td>
                 <td data-number>{isDeleted ? '–' : version.createRevision}</td>
                 <td data-number>
-                  <Revision revision={version.modRevision} term={entry?.term ?? 0} selected={lit === 'selected'} />
+                  <RevisionButton revision={version.modRevision} term={entry?.term ?? 0} selected={lit === 'selected'} />
                 </td>
                 {hasLeases && (
                   <td data-lease title={version.lease}>

@@ -1,16 +1,16 @@
 /** The keys panel: the version history of every key in one member's store, and the store's contents at any revision. */
 import { useDeferredValue, useState } from 'react';
 import { keyRows, oldestReadable, type PastLease, type PastStore } from '../../../../view/index.ts';
-import { useHouse, useWords } from '../../../core/appContext.tsx';
 import controls from '../../../components/controls.module.css';
-import { useDesk, useFrame, useRunState } from '../../../core/hooks.ts';
+import { useApp, useMessages } from '../../../core/appContext.tsx';
+import { useFrame, usePageState, useRunState } from '../../../core/hooks.ts';
 import shared from '../parts/List.module.css';
-import { MemberChoice, usePanelMember } from '../parts/MemberSelect.tsx';
-import { Empty, Panel } from '../parts/Panel.tsx';
-import { useInquiry } from '../parts/useHistoryQuery.ts';
+import { MemberSelect, usePanelMember } from '../parts/MemberSelect.tsx';
+import { EmptyState, Panel } from '../parts/Panel.tsx';
+import { useHistoryQuery } from '../parts/useHistoryQuery.ts';
 import styles from './Keys.module.css';
 import { KeyTable } from './KeyTable.tsx';
-import { Ribbons } from './VersionChart.tsx';
+import { VersionChart } from './VersionChart.tsx';
 
 /** With more keys than this, a prefix filter is shown. */
 const FILTER_THRESHOLD = 8;
@@ -18,7 +18,7 @@ const FILTER_THRESHOLD = 8;
 const NO_LEASES: readonly PastLease[] = [];
 
 export function KeysPanel() {
-  const words = useWords().panels;
+  const messages = useMessages().panels;
   const member = usePanelMember();
   const [prefix, setPrefix] = useState('');
   const deferredPrefix = useDeferredValue(prefix);
@@ -27,7 +27,7 @@ export function KeysPanel() {
     const of = frame.members[member - 1];
     return of === undefined ? '' : `${of.health} ${of.since} ${of.appliedIndex}`;
   });
-  const result = useInquiry(`${member} ${state} ${deferredPrefix}`, async (run, time) => ({
+  const result = useHistoryQuery(`${member} ${state} ${deferredPrefix}`, async (run, time) => ({
     member,
     prefix: deferredPrefix,
     store: await run.storeAt(member, time, deferredPrefix),
@@ -36,18 +36,18 @@ export function KeysPanel() {
   // Lease renewals create no log entry, so leases are queried on every state change, but only if a key has one.
   const revision = useRunState((state) => state.revision);
   const hasLeases = store?.keys.some((key) => (key.versions.at(-1)?.lease ?? '') !== '') === true;
-  const leases = useInquiry(hasLeases ? `${revision}` : '', async (run, time) =>
+  const leases = useHistoryQuery(hasLeases ? `${revision}` : '', async (run, time) =>
     hasLeases ? (await run.leasesAt(time)).leases : [],
   );
   const showsFilter = prefix !== '' || (store?.keyCount ?? 0) > FILTER_THRESHOLD;
   return (
     <Panel
       panel="keys"
-      tools={<MemberChoice member={member} />}
+      tools={<MemberSelect member={member} />}
       note={
         store?.isUp === true && (
           <span data-revision={store.revision} data-of={result?.member}>
-            {words.keys.at(store.revision)}
+            {messages.keys.at(store.revision)}
           </span>
         )
       }
@@ -57,14 +57,14 @@ export function KeysPanel() {
           className={styles.find}
           type="search"
           value={prefix}
-          placeholder={words.keys.findShort}
-          aria-label={words.keys.find}
+          placeholder={messages.keys.findShort}
+          aria-label={messages.keys.find}
           spellCheck={false}
           autoComplete="off"
           onChange={(event) => setPrefix(event.target.value)}
         />
       )}
-      {result === undefined ? <p className={shared.aside}>{words.asking}</p> : <Body {...result} leases={leases ?? NO_LEASES} />}
+      {result === undefined ? <p className={shared.aside}>{messages.asking}</p> : <Body {...result} leases={leases ?? NO_LEASES} />}
     </Panel>
   );
 }
@@ -77,39 +77,39 @@ interface BodyProps {
 }
 
 function Body({ member, prefix, store, leases }: BodyProps) {
-  const words = useWords().panels;
-  const { acts, panels, desk } = useHouse();
+  const messages = useMessages().panels;
+  const { actions, panels, pageState } = useApp();
   /** The revision at which the store is shown; undefined follows the latest. */
   const [pinned, setPinned] = useState<number | undefined>(undefined);
-  const followed = useDesk((state) => state.followedKey);
+  const followed = usePageState((state) => state.followedKey);
   const name = useFrame((frame) => frame.members[member - 1]?.name ?? `n${member}`);
   const hasStarted = useFrame((frame) => frame.members[member - 1]?.hasStarted ?? true);
   const other = useFrame((frame) => frame.members.find((each) => each.health === 'up' && each.ordinal !== member));
 
   if (!store.isUp) {
     return (
-      <Empty
-        title={hasStarted ? words.stopped(name) : words.joining(name)}
-        why={hasStarted ? words.stoppedWhy(name) : words.joiningWhy}
+      <EmptyState
+        title={hasStarted ? messages.stopped(name) : messages.joining(name)}
+        why={hasStarted ? messages.stoppedWhy(name) : messages.joiningWhy}
         act={
           other !== undefined && (
             <button type="button" className={controls.button} onClick={() => panels.getState().showMember(other.ordinal)}>
-              {words.showOther(other.name)}
+              {messages.showOther(other.name)}
             </button>
           )
         }
       />
     );
   }
-  if (store.keys.length === 0 && prefix !== '') return <p className={shared.aside}>{words.keys.nothing(prefix)}</p>;
+  if (store.keys.length === 0 && prefix !== '') return <p className={shared.aside}>{messages.keys.nothing(prefix)}</p>;
   if (store.keys.length === 0) {
     return (
-      <Empty
-        title={words.keys.emptyTitle}
-        why={words.keys.emptyWhy}
+      <EmptyState
+        title={messages.keys.emptyTitle}
+        why={messages.keys.emptyWhy}
         act={
-          <button type="button" className={controls.button} onClick={() => acts.putNext()}>
-            {words.keys.emptyAct}
+          <button type="button" className={controls.button} onClick={() => actions.putNext()}>
+            {messages.keys.emptyAct}
           </button>
         }
       />
@@ -117,10 +117,10 @@ function Body({ member, prefix, store, leases }: BodyProps) {
   }
   const oldest = Math.min(store.revision, oldestReadable(store));
   const revision = Math.max(oldest, Math.min(store.revision, pinned ?? store.revision));
-  const follow = (key: string) => desk.getState().followKey(key);
+  const follow = (key: string) => pageState.getState().followKey(key);
   return (
     <>
-      <Ribbons
+      <VersionChart
         store={store}
         leases={leases}
         oldest={oldest}
@@ -135,7 +135,9 @@ function Body({ member, prefix, store, leases }: BodyProps) {
         followed={followed}
         onFollow={follow}
       />
-      {store.keyCount > store.keys.length && <p className={shared.aside}>{words.keys.more(store.keys.length, store.keyCount)}</p>}
+      {store.keyCount > store.keys.length && (
+        <p className={shared.aside}>{messages.keys.more(store.keys.length, store.keyCount)}</p>
+      )}
     </>
   );
 }

@@ -1,14 +1,21 @@
 /** Version history chart: a ribbon per key with a bar per version, above a ruler that selects the revision to show. */
 import { type KeyboardEvent, type PointerEvent, useLayoutEffect, useRef, useState } from 'react';
-import { type KeyRibbon, keyRibbon, type MadeBy, type PastLease, type PastStore, type RibbonBar } from '../../../../view/index.ts';
-import { useHouse, useWords } from '../../../core/appContext.tsx';
+import {
+  type KeyRibbon,
+  keyRibbon,
+  type PastLease,
+  type PastStore,
+  type RevisionOrigin,
+  type RibbonBar,
+} from '../../../../view/index.ts';
+import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { PHONE, useMedia } from '../../../core/hooks.ts';
 import { termHue } from '../../../core/theme/termHue.ts';
 import { keyTail } from '../../log/layout.ts';
 import { LeaseRing } from '../leases/LeaseRing.tsx';
 import styles from './Keys.module.css';
-import { type RevisionScale, revisionAt, revisionScale, rulerMarks, slotAt } from './revisionScale.ts';
-import { useIsLit, useMadeBy } from './revisionHooks.ts';
+import { useRevisionEntries, useRevisionHighlight } from './revisionHooks.ts';
+import { type RevisionScale, revisionAt, revisionScale, rulerTicks, slotAt } from './revisionScale.ts';
 
 /** Width of the key column and heights of a row, px. */
 const LABEL = 72;
@@ -46,8 +53,8 @@ interface VersionChartProps {
   readonly onRevision: (revision: number) => void;
 }
 
-export function Ribbons({ store, leases, oldest, revision, followed, onRevision }: VersionChartProps) {
-  const words = useWords().panels.keys;
+export function VersionChart({ store, leases, oldest, revision, followed, onRevision }: VersionChartProps) {
+  const messages = useMessages().panels.keys;
   const phone = useMedia(PHONE);
   const rows = useRef<HTMLDivElement>(null);
   const [size, setSize] = useState({ width: 340, height: 176 });
@@ -70,7 +77,7 @@ export function Ribbons({ store, leases, oldest, revision, followed, onRevision 
   const from = Math.max(0, Math.floor(scrolled / row) - OVERSCAN);
   const to = Math.min(store.keys.length, Math.ceil((scrolled + size.height) / row) + OVERSCAN);
   const ribbons = store.keys.slice(from, to).map((key) => keyRibbon(key, store, scale.first, scale.last));
-  const made = useMadeBy(ribbons.flatMap((ribbon) => ribbon.bars.map((bar) => bar.from)));
+  const made = useRevisionEntries(ribbons.flatMap((ribbon) => ribbon.bars.map((bar) => bar.from)));
 
   // Scrolls the followed key into view only when it changes, so that the user's own scrolling is not undone.
   const at = store.keys.findIndex((key) => key.key === followed);
@@ -101,10 +108,10 @@ export function Ribbons({ store, leases, oldest, revision, followed, onRevision 
             data-compacted={store.compactRevision}
             style={textBeside(LABEL + compactedAt, size.width + LABEL)}
           >
-            {words.compacted(store.compactRevision)}
+            {messages.compacted(store.compactRevision)}
           </b>
         )}
-        {!isCompacted && <span className={styles.hueNote}>{words.hue}</span>}
+        {!isCompacted && <span className={styles.hueNote}>{messages.hue}</span>}
       </p>
       {/* biome-ignore lint/a11y/noStaticElementInteractions: handles the wheel, and arrow keys for the buttons inside */}
       <div
@@ -120,7 +127,7 @@ export function Ribbons({ store, leases, oldest, revision, followed, onRevision 
       >
         <div className={styles.sheet} style={{ height: store.keys.length * row }}>
           {isCompacted && <i className={styles.hatch} style={{ left: LABEL, width: Math.max(0, compactedAt) }} />}
-          <ul aria-label={words.ribbons}>
+          <ul aria-label={messages.ribbons}>
             {ribbons.map((ribbon, i) => (
               <Ribbon
                 key={ribbon.key}
@@ -158,15 +165,15 @@ interface RibbonProps {
   readonly ribbon: KeyRibbon;
   readonly top: number;
   readonly scale: RevisionScale;
-  readonly made: ReadonlyMap<number, MadeBy>;
+  readonly made: ReadonlyMap<number, RevisionOrigin>;
   readonly leases: readonly PastLease[];
   readonly isFollowed: boolean;
 }
 
 function Ribbon({ ribbon, top, scale, made, leases, isFollowed }: RibbonProps) {
-  const words = useWords().panels.keys;
-  const { desk } = useHouse();
-  const highlightOf = useIsLit();
+  const messages = useMessages().panels.keys;
+  const { pageState } = useApp();
+  const highlightOf = useRevisionHighlight();
   const current = ribbon.bars.at(-1);
   const leaseId = current?.isCurrent === true && current.kind === 'value' ? current.version.lease : '';
   const isAtEnd = current !== undefined && current.to === scale.last + 1;
@@ -175,7 +182,7 @@ function Ribbon({ ribbon, top, scale, made, leases, isFollowed }: RibbonProps) {
   return (
     <li
       className={styles.ribbon}
-      aria-label={words.ribbon(ribbon.key)}
+      aria-label={messages.ribbon(ribbon.key)}
       style={{ top }}
       data-key={ribbon.key}
       data-followed={isFollowed || undefined}
@@ -184,8 +191,8 @@ function Ribbon({ ribbon, top, scale, made, leases, isFollowed }: RibbonProps) {
         type="button"
         className={styles.label}
         tabIndex={-1}
-        title={words.follow(ribbon.key)}
-        onClick={() => desk.getState().followKey(ribbon.key)}
+        title={messages.follow(ribbon.key)}
+        onClick={() => pageState.getState().followKey(ribbon.key)}
       >
         {keyTail(ribbon.key, KEY_TEXT)}
       </button>
@@ -213,15 +220,15 @@ interface BarProps {
   readonly bar: RibbonBar;
   readonly ribbonKey: string;
   readonly scale: RevisionScale;
-  readonly made: MadeBy | undefined;
+  readonly made: RevisionOrigin | undefined;
   readonly lit: 'selected' | 'lit' | undefined;
   /** Width at its end that is kept free of text, px. */
   readonly reserved: number;
 }
 
 function Bar({ bar, ribbonKey, scale, made, lit, reserved }: BarProps) {
-  const words = useWords().panels.keys;
-  const { selection } = useHouse();
+  const messages = useMessages().panels.keys;
+  const { selection } = useApp();
   const begins = bar.from >= scale.first;
   const left = slotAt(scale, Math.max(bar.from, scale.first));
   const right = slotAt(scale, Math.min(bar.to, scale.last + 1));
@@ -230,7 +237,9 @@ function Bar({ bar, ribbonKey, scale, made, lit, reserved }: BarProps) {
   const { value, version } = bar.version;
   const target = { type: 'revision' as const, revision: bar.from };
   const label =
-    bar.kind === 'deleted' ? words.deletion(ribbonKey, bar.from, term) : words.value(ribbonKey, value, version, bar.from, term);
+    bar.kind === 'deleted'
+      ? messages.deletion(ribbonKey, bar.from, term)
+      : messages.value(ribbonKey, value, version, bar.from, term);
   return (
     <button
       type="button"
@@ -258,13 +267,13 @@ function Bar({ bar, ribbonKey, scale, made, lit, reserved }: BarProps) {
       onBlur={() => selection.getState().hover(undefined)}
     >
       {bar.kind === 'deleted' ? (
-        width >= MIN_DELETED_WIDTH && <span className={styles.deleted}>{words.deleted}</span>
+        width >= MIN_DELETED_WIDTH && <span className={styles.deleted}>{messages.deleted}</span>
       ) : (
         <>
           {width >= MIN_VALUE_WIDTH && <b className={styles.value}>{valueHead(value, width - BAR_PADDING - reserved)}</b>}
           {width >= MIN_VERSION_WIDTH && (
             <span className={styles.version}>
-              {width - reserved >= MIN_TERM_WIDTH ? words.version(version, term) : words.versionShort(version)}
+              {width - reserved >= MIN_TERM_WIDTH ? messages.version(version, term) : messages.versionShort(version)}
             </span>
           )}
         </>
@@ -285,7 +294,7 @@ interface RulerProps {
 }
 
 function Ruler({ scale, revision, oldest, newest, at, onRevision, children }: RulerProps) {
-  const words = useWords().panels.keys;
+  const messages = useMessages().panels.keys;
   const track = useRef<HTMLDivElement>(null);
   const width = slotAt(scale, scale.last + 1);
 
@@ -316,11 +325,11 @@ function Ruler({ scale, revision, oldest, newest, at, onRevision, children }: Ru
       role="slider"
       tabIndex={0}
       data-arrows="own"
-      aria-label={words.ruler}
+      aria-label={messages.ruler}
       aria-valuemin={oldest}
       aria-valuemax={newest}
       aria-valuenow={revision}
-      aria-valuetext={words.rulerValue(revision, newest)}
+      aria-valuetext={messages.rulerValue(revision, newest)}
       onPointerDown={(event) => {
         if (event.button !== 0) return;
         event.currentTarget.setPointerCapture(event.pointerId);
@@ -331,9 +340,9 @@ function Ruler({ scale, revision, oldest, newest, at, onRevision, children }: Ru
       }}
       onKeyDown={onKeyDown}
     >
-      <span className={styles.rulerName}>{words.revision}</span>
+      <span className={styles.rulerName}>{messages.revision}</span>
       <i className={styles.axis} style={{ left: LABEL, width }} />
-      {rulerMarks(scale)
+      {rulerTicks(scale)
         .filter((tick) => Math.abs(tick - revision) * scale.slot >= 4) /* the handle shows its own number */
         .map((tick) => (
           <span key={tick} className={styles.mark} style={{ left: LABEL + slotAt(scale, tick) + scale.slot / 2 }}>
@@ -347,12 +356,12 @@ function Ruler({ scale, revision, oldest, newest, at, onRevision, children }: Ru
       </span>
       {(isNewest || at > SPACE_BEFORE) && (
         <span className={styles.handleText} data-side="before" style={{ left: LABEL + at }}>
-          {isNewest ? words.drag : words.asItWas}
+          {isNewest ? messages.drag : messages.asItWas}
         </span>
       )}
       {!isNewest && width - at > SPACE_AFTER && (
         <span className={styles.handleText} data-side="after" style={{ left: LABEL + at }}>
-          {words.ofNewest(newest)}
+          {messages.ofNewest(newest)}
         </span>
       )}
     </div>

@@ -49,7 +49,7 @@ export function revisionAt(scale: RevisionScale, x: number): number {
 }
 
 /** The revisions to label: round numbers, as dense as possible without touching. */
-export function rulerMarks({ first, last, slot }: RevisionScale): readonly number[] {
+export function rulerTicks({ first, last, slot }: RevisionScale): readonly number[] {
   const labelWidth = String(last).length * 7.3 + 10;
   const every = [1, 2, 5, 10, 20, 50, 100].find((step) => step * slot >= labelWidth) ?? 200;
   const ticks: number[] = [];

@@ -3,39 +3,39 @@
  */
 import { useRef } from 'react';
 import { leaseClock, type PastLease } from '../../../../view/index.ts';
-import { useHouse, useWords } from '../../../core/appContext.tsx';
 import controls from '../../../components/controls.module.css';
-import { useDesk, useFrame, usePainter, useRun, useRunState } from '../../../core/hooks.ts';
+import { useApp, useMessages } from '../../../core/appContext.tsx';
+import { useFrame, usePageState, usePainter, useRun, useRunState } from '../../../core/hooks.ts';
 import { writeAttribute, writeText } from '../../../core/rendering/domWrites.ts';
 import shared from '../parts/List.module.css';
-import { Empty, Panel } from '../parts/Panel.tsx';
-import { useInquiry } from '../parts/useHistoryQuery.ts';
+import { EmptyState, Panel } from '../parts/Panel.tsx';
+import { useHistoryQuery } from '../parts/useHistoryQuery.ts';
 import { LeaseRing } from './LeaseRing.tsx';
 import styles from './Leases.module.css';
 
 export function LeasesPanel() {
-  const words = useWords().panels;
-  const { acts } = useHouse();
+  const messages = useMessages().panels;
+  const { actions } = useApp();
   const revision = useRunState((state) => state.revision);
-  const leases = useInquiry(`${revision}`, (run, time) => run.leasesAt(time));
+  const leases = useHistoryQuery(`${revision}`, (run, time) => run.leasesAt(time));
   const clockOf = useFrame((frame) => frame.members[(leases?.clock ?? 0) - 1]?.name ?? '');
   if (leases === undefined) {
     return (
       <Panel panel="leases">
-        <p className={shared.aside}>{words.asking}</p>
+        <p className={shared.aside}>{messages.asking}</p>
       </Panel>
     );
   }
   return (
-    <Panel panel="leases" note={<span data-leases={leases.leases.length}>{words.leases.note(leases.leases.length)}</span>}>
+    <Panel panel="leases" note={<span data-leases={leases.leases.length}>{messages.leases.note(leases.leases.length)}</span>}>
       <div className={shared.body}>
         {leases.leases.length === 0 && (
-          <Empty
-            title={words.leases.emptyTitle}
-            why={words.leases.emptyWhy}
+          <EmptyState
+            title={messages.leases.emptyTitle}
+            why={messages.leases.emptyWhy}
             act={
-              <button type="button" className={controls.button} onClick={() => acts.enter('lease grant 60')}>
-                {words.leases.emptyAct}
+              <button type="button" className={controls.button} onClick={() => actions.runCommand('lease grant 60')}>
+                {messages.leases.emptyAct}
               </button>
             }
           />
@@ -51,10 +51,10 @@ export function LeasesPanel() {
 }
 
 function Lease({ lease, clockOf }: { readonly lease: PastLease; readonly clockOf: string }) {
-  const words = useWords().panels.leases;
-  const { desk } = useHouse();
+  const messages = useMessages().panels.leases;
+  const { pageState } = useApp();
   const run = useRun();
-  const followed = useDesk((state) => state.followedKey);
+  const followed = usePageState((state) => state.followedKey);
   const item = useRef<HTMLLIElement>(null);
   const left = useRef<HTMLElement>(null);
   const why = useRef<HTMLSpanElement>(null);
@@ -63,10 +63,10 @@ function Lease({ lease, clockOf }: { readonly lease: PastLease; readonly clockOf
     if (clock.type === 'running') {
       const seconds = String(clock.seconds);
       // An extended lease may exceed its granted TTL, and "11 of 10 s" would look like a bug.
-      if (lease.isExtended) return [words.leftAnew(seconds), words.leftAnewWhy(clockOf)];
-      return [words.left(seconds, String(lease.ttl)), words.leftWhy(clockOf)];
+      if (lease.isExtended) return [messages.leftAnew(seconds), messages.leftAnewWhy(clockOf)];
+      return [messages.left(seconds, String(lease.ttl)), messages.leftWhy(clockOf)];
     }
-    return clock.type === 'paused' ? [words.paused, words.pausedWhy] : [words.expired, words.expiredWhy];
+    return clock.type === 'paused' ? [messages.paused, messages.pausedWhy] : [messages.expired, messages.expiredWhy];
   };
   usePainter((shown) => {
     const [title, note] = describeAt(shown.playhead());
@@ -78,10 +78,10 @@ function Lease({ lease, clockOf }: { readonly lease: PastLease; readonly clockOf
   return (
     <li ref={item} className={shared.item} data-lease={lease.id} data-clock={leaseClock(lease, run.playhead()).type}>
       <LeaseRing lease={lease} />
-      <div className={shared.words}>
+      <div className={shared.messages}>
         <p className={shared.first}>
           <b className={shared.name}>{lease.id}</b>
-          <span className={shared.note}>{words.keys(lease.keyCount)}</span>
+          <span className={shared.note}>{messages.keys(lease.keyCount)}</span>
         </p>
         <p>
           <b ref={left}>{title}</b>{' '}
@@ -97,7 +97,7 @@ function Lease({ lease, clockOf }: { readonly lease: PastLease; readonly clockOf
                 type="button"
                 className={styles.key}
                 aria-pressed={key === followed}
-                onClick={() => desk.getState().followKey(key)}
+                onClick={() => pageState.getState().followKey(key)}
               >
                 {key}
               </button>

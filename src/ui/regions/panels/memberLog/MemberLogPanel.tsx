@@ -10,24 +10,24 @@ import {
   type PastLines,
   prettyField,
 } from '../../../../view/index.ts';
-import { useHouse, useWords } from '../../../core/appContext.tsx';
 import controls from '../../../components/controls.module.css';
-import { useFrame, useRun, useRunState } from '../../../core/hooks.ts';
+import { formatClock } from '../../../components/format/formatTime.ts';
+import { formatTimestamp } from '../../../components/format/formatTimestamp.ts';
 import { Icon } from '../../../components/Icon.tsx';
 import { Menu } from '../../../components/Menu.tsx';
-import { formatClock } from '../../../components/format/formatTime.ts';
-import { stamp } from '../../../components/format/formatTimestamp.ts';
+import { useApp, useMessages } from '../../../core/appContext.tsx';
+import { useFrame, useRun, useRunState } from '../../../core/hooks.ts';
 import shared from '../parts/List.module.css';
-import { MemberChoice, usePanelMember } from '../parts/MemberSelect.tsx';
+import { MemberSelect, usePanelMember } from '../parts/MemberSelect.tsx';
 import { Panel } from '../parts/Panel.tsx';
-import { useInquiry } from '../parts/useHistoryQuery.ts';
+import { useHistoryQuery } from '../parts/useHistoryQuery.ts';
 import styles from './MemberLog.module.css';
 
 /** Within this distance of the bottom, the list keeps scrolling to new lines; px. */
 const AT_END = 24;
 
 export function MemberLogPanel() {
-  const words = useWords().panels;
+  const messages = useMessages().panels;
   const member = usePanelMember();
   const [level, setLevel] = useState<LineLevel>('info');
   const [text, setText] = useState('');
@@ -39,20 +39,20 @@ export function MemberLogPanel() {
     const of = frame.members[member - 1];
     return of === undefined || of.health === 'up' ? undefined : of.since;
   });
-  const answer = useInquiry(`${member} ${level} ${deferredText} ${stoppedAt ?? revision}`, async (run, time) => ({
+  const answer = useHistoryQuery(`${member} ${level} ${deferredText} ${stoppedAt ?? revision}`, async (run, time) => ({
     member,
     ...(await run.linesAt(member, stoppedAt ?? time, { level, text: deferredText })),
   }));
   return (
     <Panel
       panel="memberLog"
-      tools={<MemberChoice member={member} />}
-      note={answer !== undefined && answer.earlier > 0 && words.memberLog.earlier(answer.earlier)}
+      tools={<MemberSelect member={member} />}
+      note={answer !== undefined && answer.earlier > 0 && messages.memberLog.earlier(answer.earlier)}
     >
       <div className={styles.tools}>
         <Menu
           name="lineLevel"
-          label={words.memberLog.level}
+          label={messages.memberLog.level}
           kind="plain"
           button={
             <>
@@ -71,13 +71,13 @@ export function MemberLogPanel() {
           className={styles.find}
           type="search"
           value={text}
-          placeholder={words.memberLog.findShort}
-          aria-label={words.memberLog.find}
+          placeholder={messages.memberLog.findShort}
+          aria-label={messages.memberLog.find}
           spellCheck={false}
           autoComplete="off"
           onChange={(event) => setText(event.target.value)}
         />
-        <fieldset className={controls.group} aria-label={words.memberLog.form}>
+        <fieldset className={controls.group} aria-label={messages.memberLog.form}>
           {[false, true].map((json) => (
             <button
               key={String(json)}
@@ -86,13 +86,13 @@ export function MemberLogPanel() {
               aria-pressed={isJson === json}
               onClick={() => setJson(json)}
             >
-              {json ? words.memberLog.json : words.memberLog.pretty}
+              {json ? messages.memberLog.json : messages.memberLog.pretty}
             </button>
           ))}
         </fieldset>
       </div>
       {answer === undefined ? (
-        <p className={shared.aside}>{words.asking}</p>
+        <p className={shared.aside}>{messages.asking}</p>
       ) : (
         <Lines key={answer.member} answer={answer} isJson={isJson} isFiltered={deferredText !== ''} />
       )}
@@ -107,9 +107,9 @@ interface LinesProps {
 }
 
 function Lines({ answer, isJson, isFiltered }: LinesProps) {
-  const words = useWords().panels.memberLog;
+  const messages = useMessages().panels.memberLog;
   const run = useRun();
-  const { scheduler } = useHouse();
+  const { scheduler } = useApp();
   const list = useRef<HTMLOListElement>(null);
   const atEnd = useRef(true);
   const newest = answer.lines.at(-1)?.number;
@@ -120,12 +120,12 @@ function Lines({ answer, isJson, isFiltered }: LinesProps) {
     if (element !== null && atEnd.current) element.scrollTop = element.scrollHeight;
   }, [newest, isJson]);
 
-  if (answer.lines.length === 0) return <p className={shared.aside}>{isFiltered ? words.none : words.empty}</p>;
+  if (answer.lines.length === 0) return <p className={shared.aside}>{isFiltered ? messages.none : messages.empty}</p>;
   return (
     <ol
       ref={list}
       className={styles.lines}
-      aria-label={words.lines}
+      aria-label={messages.lines}
       data-form={isJson ? 'json' : 'pretty'}
       // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reached by the keyboard
       tabIndex={0}
@@ -140,13 +140,17 @@ function Lines({ answer, isJson, isFiltered }: LinesProps) {
             type="button"
             className={styles.go}
             tabIndex={-1}
-            title={words.go}
+            title={messages.go}
             onClick={() => {
               run.seek(line.time);
               scheduler.wake();
             }}
           >
-            {isJson ? jsonLine(line, stamp(run.scenario.epoch, line.time)) : <PrettyLine line={line} names={answer.names} />}
+            {isJson ? (
+              jsonLine(line, formatTimestamp(run.scenario.epoch, line.time))
+            ) : (
+              <PrettyLine line={line} names={answer.names} />
+            )}
           </button>
         </li>
       ))}

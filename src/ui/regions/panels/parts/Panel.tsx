@@ -1,9 +1,9 @@
 /** The frame of every panel: title, tools and close button. Takes the focus on opening and restores it on closing. */
 import { type ReactNode, useId, useLayoutEffect, useRef } from 'react';
-import { useHouse, useWords } from '../../../core/appContext.tsx';
 import controls from '../../../components/controls.module.css';
-import { PHONE, useMedia } from '../../../core/hooks.ts';
 import { Icon } from '../../../components/Icon.tsx';
+import { useApp, useMessages } from '../../../core/appContext.tsx';
+import { PHONE, useMedia } from '../../../core/hooks.ts';
 import type { PanelId } from '../../../core/stores/panels.ts';
 import styles from './Panel.module.css';
 
@@ -17,8 +17,8 @@ export interface PanelProps {
 }
 
 export function Panel({ panel, tools, note, children }: PanelProps) {
-  const words = useWords().panels;
-  const { panels } = useHouse();
+  const messages = useMessages().panels;
+  const { panels } = useApp();
   const phone = useMedia(PHONE);
   const titleId = useId();
   const root = useRef<HTMLElement>(null);
@@ -26,8 +26,8 @@ export function Panel({ panel, tools, note, children }: PanelProps) {
   useLayoutEffect(() => {
     const element = root.current;
     const opener = document.activeElement;
-    if (panels.getState().entering === panel) {
-      panels.getState().settle();
+    if (panels.getState().focusTarget === panel) {
+      panels.getState().clearFocusTarget();
       element?.focus({ preventScroll: true });
     }
     return () => {
@@ -53,7 +53,7 @@ export function Panel({ panel, tools, note, children }: PanelProps) {
     >
       <header className={styles.header}>
         <h2 id={titleId} className={styles.title}>
-          {words.names[panel]}
+          {messages.names[panel]}
         </h2>
         {tools}
         <span className={styles.note}>{note}</span>
@@ -63,7 +63,7 @@ export function Panel({ panel, tools, note, children }: PanelProps) {
             className={`${controls.button} ${styles.close}`}
             data-kind="quiet"
             data-icon="only"
-            aria-label={words.close(words.names[panel])}
+            aria-label={messages.close(messages.names[panel])}
             onClick={() => panels.getState().close(panel)}
           >
             <Icon name="close" />
@@ -76,7 +76,7 @@ export function Panel({ panel, tools, note, children }: PanelProps) {
 }
 
 /** An empty state, with an optional explanation and button. */
-export function Empty({ title, why, act }: { readonly title: string; readonly why?: string; readonly act?: ReactNode }) {
+export function EmptyState({ title, why, act }: { readonly title: string; readonly why?: string; readonly act?: ReactNode }) {
   return (
     <div className={styles.empty} data-empty>
       <b>{title}</b>

@@ -1,5 +1,5 @@
 /** A revision number as a button. Hovering or selecting it highlights the related items across the page. */
-import { useHouse, useWords } from '../../../core/appContext.tsx';
+import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { termHue } from '../../../core/theme/termHue.ts';
 import styles from './RevisionButton.module.css';
 
@@ -10,9 +10,9 @@ interface RevisionButtonProps {
   readonly selected: boolean;
 }
 
-export function Revision({ revision, term, selected }: RevisionButtonProps) {
-  const words = useWords().panels.keys;
-  const { selection } = useHouse();
+export function RevisionButton({ revision, term, selected }: RevisionButtonProps) {
+  const messages = useMessages().panels.keys;
+  const { selection } = useApp();
   const target = { type: 'revision' as const, revision };
   return (
     <button
@@ -20,7 +20,7 @@ export function Revision({ revision, term, selected }: RevisionButtonProps) {
       className={styles.revision}
       data-revision={revision}
       data-hue={termHue(term)}
-      aria-label={words.select(revision)}
+      aria-label={messages.select(revision)}
       aria-pressed={selected}
       onClick={() => selection.getState().select(selected ? undefined : target)}
       onPointerOver={(event) => {

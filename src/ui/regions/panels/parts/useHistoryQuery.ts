@@ -2,7 +2,7 @@
 import { useEffect, useRef, useState } from 'react';
 import type { Run } from '../../../../workers/index.ts';
 import { useRun, useRunState } from '../../../core/hooks.ts';
-import { same } from '../../log/deepEqual.ts';
+import { deepEqual } from '../../log/deepEqual.ts';
 
 /** Minimum real time between two queries of one panel. */
 const THROTTLE_MS = 200;
@@ -14,42 +14,42 @@ const THROTTLE_MS = 200;
  * @param query is passed the time just after the playhead, so that the result includes events at the playhead
  * @returns undefined until the first result
  */
-export function useInquiry<T>(key: string, query: (run: Run, time: number) => Promise<T>): T | undefined {
+export function useHistoryQuery<T>(key: string, query: (run: Run, time: number) => Promise<T>): T | undefined {
   const run = useRun();
   const phase = useRunState((state) => state.phase);
   const [result, setResult] = useState<T | undefined>(undefined);
   const latestQuery = useRef(query);
   latestQuery.current = query;
-  const throttle = useRef<Inquirer | undefined>(undefined);
+  const throttle = useRef<QueryThrottle | undefined>(undefined);
 
   useEffect(() => {
-    const created = createInquirer(async () => {
+    const created = createQueryThrottle(async () => {
       const next = await latestQuery.current(run, run.playhead() + 1);
-      return () => setResult((before) => (same(before, next) ? before : next));
+      return () => setResult((before) => (deepEqual(before, next) ? before : next));
     });
     throttle.current = created;
     return () => {
       throttle.current = undefined;
-      created.end();
+      created.dispose();
     };
   }, [run]);
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: queries again for each key, and for each run's new throttle
   useEffect(() => {
-    if (phase === 'ready') throttle.current?.want();
+    if (phase === 'ready') throttle.current?.request();
   }, [key, phase, run]);
   return result;
 }
 
-export interface Inquirer {
+export interface QueryThrottle {
   /** Runs the query now, or as soon as the throttle allows. */
-  want(): void;
+  request(): void;
   /** Stops querying and discards a pending result. */
-  end(): void;
+  dispose(): void;
 }
 
 /** @param query resolves to a callback that applies the result, which is skipped if the throttle has been disposed meanwhile */
-export function createInquirer(query: () => Promise<() => void>): Inquirer {
+export function createQueryThrottle(query: () => Promise<() => void>): QueryThrottle {
   let isRequested = false;
   let isBusy = false;
   let isDisposed = false;
@@ -76,11 +76,11 @@ export function createInquirer(query: () => Promise<() => void>): Inquirer {
   }
 
   return {
-    want() {
+    request() {
       isRequested = true;
       if (timer === undefined) runQuery();
     },
-    end() {
+    dispose() {
       isDisposed = true;
       clearTimeout(timer);
     },

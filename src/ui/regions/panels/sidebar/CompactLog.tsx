@@ -1,21 +1,21 @@
 /** A compact replicated log without text, shown below a panel that has taken the full log's place. */
 import { useLayoutEffect, useRef, useState } from 'react';
 import { logGrid, newestIndex } from '../../../../view/index.ts';
-import { useHouse, useWords } from '../../../core/appContext.tsx';
+import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useFrame } from '../../../core/hooks.ts';
 import { termHue } from '../../../core/theme/termHue.ts';
+import { deepEqual } from '../../log/deepEqual.ts';
+import { isHighlighted, useHighlight } from '../../log/highlight.ts';
 import { describeCell } from '../../log/LogCell.tsx';
-import { isLit, useLit } from '../../log/highlight.ts';
-import { same } from '../../log/deepEqual.ts';
 import styles from './CompactLog.module.css';
 
 /** Widths of a cell with its gap and of a member's name, px. */
 const PITCH = 18;
 const LABEL = 34;
 
-export function FoldedLog() {
-  const words = useWords();
-  const { selection } = useHouse();
+export function CompactLog() {
+  const messages = useMessages();
+  const { selection } = useApp();
   const body = useRef<HTMLDivElement>(null);
   const [width, setWidth] = useState(484);
   useLayoutEffect(() => {
@@ -29,19 +29,19 @@ export function FoldedLog() {
   }, []);
   const columns = Math.max(1, Math.floor((width - LABEL) / PITCH));
   const end = useFrame((frame) => Math.max(newestIndex(frame), frame.flag + 1));
-  const grid = useFrame((frame) => logGrid(frame, { columns: Math.min(columns, end), older: 0, last: undefined }), same);
-  const lit = useLit();
+  const grid = useFrame((frame) => logGrid(frame, { columns: Math.min(columns, end), older: 0, last: undefined }), deepEqual);
+  const lit = useHighlight();
   const commitLineX = LABEL + (Math.max(grid.first - 1, Math.min(grid.last, grid.flag)) - grid.first + 1) * PITCH - 1.5;
 
   return (
-    <section className={styles.log} aria-label={words.log.title} data-region="log" data-folded data-flag={grid.flag}>
+    <section className={styles.log} aria-label={messages.log.title} data-region="log" data-folded data-flag={grid.flag}>
       <header className={styles.header}>
-        <h2 className={styles.title}>{words.log.title}</h2>
-        <small>{words.panels.foldedLog(grid.first, grid.last)}</small>
+        <h2 className={styles.title}>{messages.log.title}</h2>
+        <small>{messages.panels.foldedLog(grid.first, grid.last)}</small>
       </header>
       <div ref={body} className={styles.body}>
         <div className={styles.flag} style={{ left: commitLineX }} data-end={commitLineX > 130 || undefined}>
-          <span>{grid.flag === 0 ? words.log.nothingCommitted : words.log.committedTo(grid.flag)}</span>
+          <span>{grid.flag === 0 ? messages.log.nothingCommitted : messages.log.committedTo(grid.flag)}</span>
         </div>
         {grid.groups.map((group, at) => (
           <ul key={group.label} className={styles.group} data-walled={at > 0 || undefined}>
@@ -55,11 +55,11 @@ export function FoldedLog() {
                     className={styles.cell}
                     tabIndex={-1}
                     disabled={cell.term === 0}
-                    aria-label={describeCell(words, row.name, cell)}
-                    title={describeCell(words, row.name, cell)}
+                    aria-label={describeCell(messages, row.name, cell)}
+                    title={describeCell(messages, row.name, cell)}
                     data-fill={cell.fill ?? 'none'}
                     data-hue={cell.term === 0 ? undefined : termHue(cell.term)}
-                    data-lit={isLit(lit, cell) || undefined}
+                    data-lit={isHighlighted(lit, cell) || undefined}
                     onClick={() => selection.getState().select({ type: 'entry', term: cell.term, index: cell.index })}
                     onPointerEnter={() => selection.getState().hover({ type: 'entry', term: cell.term, index: cell.index })}
                     onPointerLeave={() => selection.getState().hover(undefined)}

@@ -1,17 +1,17 @@
 /** The rail at the right edge: a toggle button for each panel, with its name and keyboard shortcut. */
-import { useHouse, useWords } from '../../../core/appContext.tsx';
+import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { PANELS } from '../../../core/stores/panels.ts';
 import { PanelIcon } from './PanelIcon.tsx';
 import styles from './PanelRail.module.css';
 import { useShownPanels } from './useShownPanels.ts';
 
-export function Rail() {
-  const words = useWords().panels;
-  const { panels } = useHouse();
+export function PanelRail() {
+  const messages = useMessages().panels;
+  const { panels } = useApp();
   const shown = useShownPanels();
 
   return (
-    <nav className={styles.rail} aria-label={words.rail} data-region="rail">
+    <nav className={styles.rail} aria-label={messages.rail} data-region="rail">
       {PANELS.map((panel, at) => (
         <button
           key={panel}
@@ -20,7 +20,7 @@ export function Rail() {
           data-panel={panel}
           aria-expanded={shown.includes(panel)}
           aria-keyshortcuts={String(at + 1)}
-          title={words.open(words.names[panel], String(at + 1))}
+          title={messages.open(messages.names[panel], String(at + 1))}
           onClick={(event) => {
             panels.getState().toggle(panel);
             // Drops the focus after a pointer click closes the panel, so that Space toggles playback instead of reopening it.
@@ -28,7 +28,7 @@ export function Rail() {
           }}
         >
           <PanelIcon panel={panel} />
-          <span className={styles.name}>{words.short[panel]}</span>
+          <span className={styles.name}>{messages.short[panel]}</span>
           <kbd>{at + 1}</kbd>
         </button>
       ))}

@@ -1,33 +1,33 @@
 /** The sidebar right of the stage: the log, the quorum region and the open panels, arranged according to the window's width. */
 import { useLayoutEffect } from 'react';
-import { useBehindPicture } from '../../../core/lazy/afterFirstPaint.ts';
-import { useHouse } from '../../../core/appContext.tsx';
-import { Edge } from '../../../components/ResizeHandle.tsx';
+import { ResizeHandle } from '../../../components/ResizeHandle.tsx';
+import { useApp } from '../../../core/appContext.tsx';
+import { useAfterFirstPaint } from '../../../core/lazy/afterFirstPaint.ts';
+import type { PanelId } from '../../../core/stores/panels.ts';
 import { Legend } from '../../log/Legend.tsx';
 import { ReplicatedLog } from '../../log/ReplicatedLog.tsx';
-import { NeededNow } from '../../quorum/QuorumStatus.tsx';
+import { QuorumStatus } from '../../quorum/QuorumStatus.tsx';
 import { LazyPanel } from '../LazyPanel.tsx';
-import type { PanelId } from '../../../core/stores/panels.ts';
-import { FoldedLog } from './CompactLog.tsx';
+import { CompactLog } from './CompactLog.tsx';
 import styles from './Sidebar.module.css';
-import { type SideLayout, useShownPanels, useSideLayout } from './useShownPanels.ts';
+import { type SidebarLayout, useShownPanels, useSidebarLayout } from './useShownPanels.ts';
 
-export function Side() {
-  const layout = useSideLayout();
+export function Sidebar() {
+  const layout = useSidebarLayout();
   const shown = useShownPanels();
-  const isAfterFirstPaint = useBehindPicture();
-  const { panels: store } = useHouse();
+  const isAfterFirstPaint = useAfterFirstPaint();
+  const { panels: store } = useApp();
   useLayoutEffect(() => store.getState().setWide(layout === 'beside'), [store, layout]);
   const panels = shown.length > 0 && <PanelStack panels={shown} />;
   return (
     <>
       <aside className={styles.column}>
-        <Edge region={layout === 'instead' && panels !== false ? 'panels' : 'column'} side="left" />
+        <ResizeHandle region={layout === 'instead' && panels !== false ? 'panels' : 'column'} side="left" />
         {isAfterFirstPaint && <Column layout={layout} panels={panels} />}
       </aside>
       {layout === 'beside' && panels !== false && (
         <div className={styles.column}>
-          <Edge region="panels" side="left" />
+          <ResizeHandle region="panels" side="left" />
           {panels}
         </div>
       )}
@@ -35,12 +35,12 @@ export function Side() {
   );
 }
 
-function Column({ layout, panels }: { readonly layout: SideLayout; readonly panels: React.ReactNode }) {
+function Column({ layout, panels }: { readonly layout: SidebarLayout; readonly panels: React.ReactNode }) {
   if (layout === 'beside' || panels === false) {
     return (
       <>
         <ReplicatedLog />
-        <NeededNow />
+        <QuorumStatus />
         <Legend />
       </>
     );
@@ -53,7 +53,7 @@ function Column({ layout, panels }: { readonly layout: SideLayout; readonly pane
   ) : (
     <>
       {panels}
-      <FoldedLog />
+      <CompactLog />
     </>
   );
 }

@@ -4,7 +4,7 @@ import { shallow, useMedia, usePanels, useSettings } from '../../../core/hooks.t
 import type { PanelId } from '../../../core/stores/panels.ts';
 
 /** Where open panels go in the desktop layout. */
-export type SideLayout =
+export type SidebarLayout =
   /** In place of the log's column, with a compact log below. */
   | 'instead'
   /** In the log's column, below the log. */
@@ -13,7 +13,7 @@ export type SideLayout =
   | 'beside';
 
 /** Chooses the layout by the window's width. */
-export function useSideLayout(): SideLayout {
+export function useSidebarLayout(): SidebarLayout {
   const isPresenting = useSettings((settings) => settings.hall);
   // Presentation mode enlarges everything, so its breakpoints are larger too.
   const beside = useMedia(isPresenting ? '(min-width: 2400px)' : '(min-width: 1600px)');
@@ -23,5 +23,5 @@ export function useSideLayout(): SideLayout {
 
 /** The open panels that fit, the most recently opened last. */
 export function useShownPanels(): readonly PanelId[] {
-  return usePanels((state) => state.open.slice(-state.room), shallow);
+  return usePanels((state) => state.open.slice(-state.maxShown), shallow);
 }

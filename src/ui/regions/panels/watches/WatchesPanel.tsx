@@ -1,58 +1,58 @@
 /** The watches panel: each watch's key range, member and progress, including reconnecting and recently ended watches. */
 
-import type { Words } from '../../../../i18n/index.ts';
+import type { Messages } from '../../../../i18n/index.ts';
 import {
-  type AwayWatch,
+  type DetachedWatch,
   entryOfRevision,
   type OpenWatch,
   type PastEndedWatch,
   type PastWatch,
-  watchConcerns,
+  watchCoversKey,
   watchPosition,
 } from '../../../../view/index.ts';
-import { useHouse, useWords } from '../../../core/appContext.tsx';
 import controls from '../../../components/controls.module.css';
-import { useDesk, useFrame, useRunState } from '../../../core/hooks.ts';
-import { useLit } from '../../log/highlight.ts';
-import { same } from '../../log/deepEqual.ts';
-import { useIsLit } from '../keys/revisionHooks.ts';
+import { useApp, useMessages } from '../../../core/appContext.tsx';
+import { useFrame, usePageState, useRunState } from '../../../core/hooks.ts';
+import { deepEqual } from '../../log/deepEqual.ts';
+import { useHighlight } from '../../log/highlight.ts';
+import { useRevisionHighlight } from '../keys/revisionHooks.ts';
 import shared from '../parts/List.module.css';
-import { Empty, Panel } from '../parts/Panel.tsx';
-import { Revision } from '../parts/RevisionButton.tsx';
-import { useInquiry } from '../parts/useHistoryQuery.ts';
+import { EmptyState, Panel } from '../parts/Panel.tsx';
+import { RevisionButton } from '../parts/RevisionButton.tsx';
+import { useHistoryQuery } from '../parts/useHistoryQuery.ts';
 import styles from './Watches.module.css';
 
 /** Only the most recently ended watches are listed. */
 const MAX_ENDED = 5;
 
 export function WatchesPanel() {
-  const words = useWords();
-  const { acts } = useHouse();
-  const followed = useDesk((state) => state.followedKey);
+  const messages = useMessages();
+  const { actions } = useApp();
+  const followed = usePageState((state) => state.followedKey);
   const revision = useRunState((state) => state.revision);
-  const watches = useInquiry(`${revision}`, (run, time) => run.watchesAt(time));
-  const names = useFrame((frame) => frame.members.map((member) => member.name), same);
+  const watches = useHistoryQuery(`${revision}`, (run, time) => run.watchesAt(time));
+  const names = useFrame((frame) => frame.members.map((member) => member.name), deepEqual);
   /** Watches with an event in flight to their client. */
   const receiving = useFrame(
     (frame) =>
       frame.calls
         .filter((call) => call.kind === 'watch' && call.answer !== undefined && call.answer.arrivesAt > frame.time)
         .map((call) => call.id),
-    same,
+    deepEqual,
   );
   const isLit = useIsWatchHighlighted();
   if (watches === undefined) return <Panel panel="watches">{undefined}</Panel>;
   const ended = watches.ended.slice(-MAX_ENDED).reverse();
-  const t = words.panels.watches;
+  const t = messages.panels.watches;
   return (
     <Panel panel="watches" note={<span data-open-watches={watches.open.length}>{t.note(watches.open.length)}</span>}>
       <div className={shared.body}>
         {watches.open.length + watches.away.length === 0 && (
-          <Empty
+          <EmptyState
             title={t.emptyTitle}
             why={t.emptyWhy}
             act={
-              <button type="button" className={controls.button} onClick={() => acts.enter(`watch ${followed}`)}>
+              <button type="button" className={controls.button} onClick={() => actions.runCommand(`watch ${followed}`)}>
                 {t.emptyAct(followed)}
               </button>
             }
@@ -89,8 +89,8 @@ export function WatchesPanel() {
 
 /** Whether a watch is related to the hovered or selected item: the watch itself, or a change to a key in its range. */
 function useIsWatchHighlighted(): (watch: PastWatch) => boolean {
-  const { calls, keys } = useLit();
-  return (watch) => calls.includes(watch.call) || keys.some((key) => watchConcerns(watch, key));
+  const { calls, keys } = useHighlight();
+  return (watch) => calls.includes(watch.call) || keys.some((key) => watchCoversKey(watch, key));
 }
 
 interface OpenWatchItemProps {
@@ -101,15 +101,15 @@ interface OpenWatchItemProps {
 }
 
 function OpenWatchItem({ watch, name, isReceiving, lit }: OpenWatchItemProps) {
-  const words = useWords();
-  const t = words.panels.watches;
-  const { selection } = useHouse();
+  const messages = useMessages();
+  const t = messages.panels.watches;
+  const { selection } = useApp();
   const position = watchPosition(watch);
-  const [title, why] = describePosition(words, position);
+  const [title, why] = describePosition(messages, position);
   /** All events up to this revision have been sent. */
   const at = 'at' in position ? position.at : position.revision;
   const term = useFrame((frame) => entryOfRevision(frame, at)?.term ?? 0);
-  const selected = useIsLit()(at) === 'selected';
+  const selected = useRevisionHighlight()(at) === 'selected';
   return (
     <li
       className={shared.item}
@@ -121,7 +121,7 @@ function OpenWatchItem({ watch, name, isReceiving, lit }: OpenWatchItemProps) {
       onPointerLeave={() => selection.getState().hover(undefined)}
     >
       <WatchIcon state={watch.state === 'synced' ? 'synced' : 'behind'} />
-      <div className={shared.words}>
+      <div className={shared.messages}>
         <p className={shared.first}>
           <b className={shared.name}>{t.range(watch)}</b>
           <span className={shared.note}>{`${name} · ${t.tab(watch.client)}`}</span>
@@ -129,24 +129,24 @@ function OpenWatchItem({ watch, name, isReceiving, lit }: OpenWatchItemProps) {
         <p>
           <b>{title}</b> <span className={shared.why}>{why}</span>
         </p>
-        <p className={shared.why}>{[t.from(watch.startRevision), ...describeOptions(words, watch)].join(' · ')}</p>
+        <p className={shared.why}>{[t.from(watch.startRevision), ...describeOptions(messages, watch)].join(' · ')}</p>
         {isReceiving && <p className={styles.receiving}>{t.under}</p>}
       </div>
-      {at > 1 && <Revision revision={at} term={term} selected={selected} />}
+      {at > 1 && <RevisionButton revision={at} term={term} selected={selected} />}
     </li>
   );
 }
 
 /** A watch whose client is reconnecting. */
-function ReconnectingWatchItem({ watch, lit }: { readonly watch: AwayWatch; readonly lit: boolean }) {
-  const t = useWords().panels.watches;
+function ReconnectingWatchItem({ watch, lit }: { readonly watch: DetachedWatch; readonly lit: boolean }) {
+  const t = useMessages().panels.watches;
   return (
     <DetachedWatchItem watch={watch} state="away" mark="behind" lit={lit} title={t.away} why={t.awayWhy(watch.nextRevision)} />
   );
 }
 
 function EndedWatchItem({ watch, lit }: { readonly watch: PastEndedWatch; readonly lit: boolean }) {
-  const t = useWords().panels.watches;
+  const t = useMessages().panels.watches;
   const isByServer = watch.compactRevision > 0 || watch.reason !== '';
   const why = watch.compactRevision > 0 ? t.compactedWhy(watch.compactRevision) : watch.reason !== '' ? watch.reason : t.endedWhy;
   const [state, title] = isByServer ? (['cancelled', t.cancelled] as const) : (['ended', t.ended] as const);
@@ -164,8 +164,8 @@ interface DetachedWatchItemProps {
 
 /** A watch that is not registered at any member. */
 function DetachedWatchItem({ watch, state, mark, lit, title, why }: DetachedWatchItemProps) {
-  const t = useWords().panels.watches;
-  const { selection } = useHouse();
+  const t = useMessages().panels.watches;
+  const { selection } = useApp();
   return (
     <li
       className={shared.item}
@@ -176,7 +176,7 @@ function DetachedWatchItem({ watch, state, mark, lit, title, why }: DetachedWatc
       onPointerLeave={() => selection.getState().hover(undefined)}
     >
       <WatchIcon state={mark} />
-      <div className={shared.words}>
+      <div className={shared.messages}>
         <p className={shared.first}>
           <b className={shared.name}>{t.range(watch)}</b>
           <span className={shared.note}>{t.tab(watch.client)}</span>
@@ -189,8 +189,8 @@ function DetachedWatchItem({ watch, state, mark, lit, title, why }: DetachedWatc
   );
 }
 
-function describePosition(words: Words, position: ReturnType<typeof watchPosition>): readonly [string, string] {
-  const t = words.panels.watches;
+function describePosition(messages: Messages, position: ReturnType<typeof watchPosition>): readonly [string, string] {
+  const t = messages.panels.watches;
   switch (position.type) {
     case 'synced':
       return [t.synced, t.syncedWhy(position.revision)];
@@ -203,8 +203,8 @@ function describePosition(words: Words, position: ReturnType<typeof watchPositio
   }
 }
 
-function describeOptions(words: Words, watch: PastWatch): readonly string[] {
-  const t = words.panels.watches;
+function describeOptions(messages: Messages, watch: PastWatch): readonly string[] {
+  const t = messages.panels.watches;
   const options: string[] = [];
   if (watch.noDelete && !watch.noPut) options.push(t.only.put);
   if (watch.noPut && !watch.noDelete) options.push(t.only.delete);

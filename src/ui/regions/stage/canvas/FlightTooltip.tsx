@@ -1,9 +1,9 @@
 /** Hit testing and tooltip for the hovered or clicked in-flight message: its kind, sender, receiver and term. */
 import { type PointerEvent, useRef, useState } from 'react';
-import { type Flight, type Frame, refusalIn, refusalsOf } from '../../../../view/index.ts';
-import { useHouse, useWords } from '../../../core/appContext.tsx';
+import { type Flight, type Frame, refusalsOf, toVoteRejection } from '../../../../view/index.ts';
+import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useRun, useSelection } from '../../../core/hooks.ts';
-import { type FlightPlace, flightPlace, standingWalls } from '../geometry/flightPosition.ts';
+import { type FlightPosition, flightPosition, placeWalls } from '../geometry/flightPosition.ts';
 import { linkSegment, type StageLayout } from '../geometry/layout.ts';
 import { along } from '../geometry/primitives.ts';
 import styles from './FlightTooltip.module.css';
@@ -11,7 +11,7 @@ import styles from './FlightTooltip.module.css';
 /** A message and its position at the time of the hit test. */
 interface FlightHit {
   readonly flight: Flight;
-  readonly at: FlightPlace;
+  readonly at: FlightPosition;
 }
 
 interface FlightTooltipState {
@@ -27,9 +27,9 @@ interface FlightTooltipState {
   readonly click: () => boolean;
 }
 
-export function useFlightTip(layout: StageLayout): FlightTooltipState {
+export function useFlightTooltip(layout: StageLayout): FlightTooltipState {
   const run = useRun();
-  const { selection } = useHouse();
+  const { selection } = useApp();
   const [flight, setFlight] = useState<number | undefined>(undefined);
   const [clicked, setClicked] = useState<FlightHit | undefined>(undefined);
   const pressed = useRef<FlightHit | undefined>(undefined);
@@ -78,11 +78,11 @@ const CONTROLS_SELECTOR = '[data-stage-member], [data-wall], [data-offer], butto
 
 /** The nearest message within `reach` px of the point. */
 function hitTest(frame: Frame, time: number, layout: StageLayout, x: number, y: number, reach: number): FlightHit | undefined {
-  const walls = standingWalls(frame.walls, layout);
+  const walls = placeWalls(frame.walls, layout);
   let best: FlightHit | undefined;
   let bestDistance = reach;
   for (const flight of frame.flights) {
-    const at = flightPlace(flight, time, layout, walls, false);
+    const at = flightPosition(flight, time, layout, walls, false);
     const distance = at === undefined ? Number.POSITIVE_INFINITY : Math.hypot(at.x - x, at.y - y);
     if (at === undefined || distance >= bestDistance) continue;
     best = { flight, at };
@@ -97,11 +97,11 @@ interface FlightTooltipProps {
   readonly layout: StageLayout;
 }
 
-export function FlightTip({ tip, frame, layout }: FlightTooltipProps) {
-  const { stage: words, explain } = useWords();
+export function FlightTooltip({ tip, frame, layout }: FlightTooltipProps) {
+  const { stage: messages, explain } = useMessages();
   const run = useRun();
   const flight = frame.flights.find((flying) => flying.id === tip.flight);
-  const place = flight && flightPlace(flight, run.playhead(), layout, standingWalls(frame.walls, layout), false);
+  const place = flight && flightPosition(flight, run.playhead(), layout, placeWalls(frame.walls, layout), false);
   const hit = flight === undefined || place === undefined ? tip.clicked : { flight, at: place };
   // The user may have rewound to before the message was sent.
   if (hit === undefined || frame.time < hit.flight.sentAt) return undefined;
@@ -112,33 +112,33 @@ export function FlightTip({ tip, frame, layout }: FlightTooltipProps) {
   const left = at.x > layout.box.width - 240;
   return (
     <p className={styles.tip} data-left={left} role="tooltip" style={{ left: at.x, top: at.y - layout.glyph }}>
-      <b>{describeFlight(hit.flight, words.flight)}</b>
-      <span>{words.flightWay(name(from), name(to), term)}</span>
+      <b>{describeFlight(hit.flight, messages.flight)}</b>
+      <span>{messages.flightWay(name(from), name(to), term)}</span>
       {refused !== undefined && <span>{explain.refused(refused)}</span>}
-      {at.fate === 'dead' && <span>{words.lost}</span>}
+      {at.fate === 'dead' && <span>{messages.lost}</span>}
     </p>
   );
 }
 
 /** The reason for the rejection, if this message rejects a vote or pre-vote. */
-function refusalOn(frame: Frame, { kind, from, to }: Flight): ReturnType<typeof refusalIn> | undefined {
+function refusalOn(frame: Frame, { kind, from, to }: Flight): ReturnType<typeof toVoteRejection> | undefined {
   const candidate = frame.members[to - 1];
   if (candidate === undefined || (kind !== 'voteRefused' && kind !== 'preVoteRefused')) return undefined;
   const refusal = refusalsOf(frame, candidate).find(({ voter }) => voter === from);
-  return refusal === undefined ? undefined : refusalIn(frame, candidate, refusal);
+  return refusal === undefined ? undefined : toVoteRejection(frame, candidate, refusal);
 }
 
-function describeFlight(flight: Flight, words: ReturnType<typeof useWords>['stage']['flight']): string {
+function describeFlight(flight: Flight, messages: ReturnType<typeof useMessages>['stage']['flight']): string {
   switch (flight.kind) {
     case 'append':
-      return words.append(flight.count, flight.index);
+      return messages.append(flight.count, flight.index);
     case 'ack':
-      return words.ack(flight.index);
+      return messages.ack(flight.index);
     case 'reject':
-      return words.reject(flight.index);
+      return messages.reject(flight.index);
     case 'heartbeat':
-      return flight.carriesRead ? words.readHeartbeat : words.heartbeat;
+      return flight.carriesRead ? messages.readHeartbeat : messages.heartbeat;
     default:
-      return words[flight.kind];
+      return messages[flight.kind];
   }
 }

@@ -4,15 +4,15 @@
 import { type RefObject, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import type { Frame } from '../../../../view/index.ts';
 import type { Run } from '../../../../workers/index.ts';
-import { behindPicture } from '../../../core/lazy/afterFirstPaint.ts';
-import { useHouse } from '../../../core/appContext.tsx';
-import { hamperedAt } from '../../../core/run/pausesAndDelays.ts';
+import { useApp } from '../../../core/appContext.tsx';
 import { shallow, useFrame, usePainter, useRun, useRunState } from '../../../core/hooks.ts';
+import { afterFirstPaint } from '../../../core/lazy/afterFirstPaint.ts';
+import { pausesAndDelaysAt } from '../../../core/run/pausesAndDelays.ts';
 import type { Tokens } from '../../../core/theme/cssTokens.ts';
 import type { StageLayout } from '../geometry/layout.ts';
 import type { Point } from '../geometry/primitives.ts';
-import { farHand, type Hand, nearHand } from './painterClient.ts';
-import { pictureSince, type StageColours, type StageLook } from './canvasState.ts';
+import { canvasDelta, type PaintOptions, type StageColours } from './canvasState.ts';
+import { mainThreadPainter, type PainterClient, workerPainter } from './painterClient.ts';
 
 interface StageCanvasProps {
   readonly className: string | undefined;
@@ -25,23 +25,23 @@ interface StageCanvasProps {
 
 /** The painter, and the state last sent to it. */
 interface SentState {
-  readonly client: Hand;
-  look?: StageLook;
+  readonly client: PainterClient;
+  look?: PaintOptions;
   colours?: { readonly version: number; readonly colours: StageColours };
   frame?: Frame;
 }
 
-export function Flights({ className, layout, sunk, lit }: StageCanvasProps) {
-  const { tokens, scheduler } = useHouse();
+export function StageCanvas({ className, layout, sunk, lit }: StageCanvasProps) {
+  const { tokens, scheduler } = useApp();
   const canvas = useRef<HTMLCanvasElement>(null);
   const sent = useRef<SentState | undefined>(undefined);
   const worker = usePaintingWorker(canvas);
   const shown = useRun();
-  const paused = useFrame((frame) => [...hamperedAt(shown, frame.time).paused], shallow);
+  const paused = useFrame((frame) => [...pausesAndDelaysAt(shown, frame.time).paused], shallow);
   useLayoutEffect(() => {
     const element = canvas.current;
     if (element === null) return;
-    sent.current = { client: worker === undefined ? nearHand(element) : farHand(worker, element) };
+    sent.current = { client: worker === undefined ? mainThreadPainter(element) : workerPainter(worker, element) };
     scheduler.invalidate();
   }, [worker, scheduler]);
 
@@ -52,13 +52,13 @@ export function Flights({ className, layout, sunk, lit }: StageCanvasProps) {
     const version = tokens.version();
     if (current.colours?.version !== version) current.colours = { version, colours: readColours(tokens) };
     const { colours } = current.colours;
-    const look: StageLook = { layout, colours, sunk, lit, paused, scale: devicePixelRatio };
+    const look: PaintOptions = { layout, colours, sunk, lit, paused, scale: devicePixelRatio };
     const isUnchanged = shallow(look, before);
     const frame = run.frame();
-    const picture = pictureSince(last, frame);
+    const picture = canvasDelta(last, frame);
     current.look = look;
     current.frame = frame;
-    client.tell({
+    client.send({
       ...(isUnchanged ? {} : { look }),
       ...(picture === undefined ? {} : { picture }),
       time: run.playhead(),
@@ -96,7 +96,7 @@ function usePaintingWorker(canvas: RefObject<HTMLCanvasElement | null>): Worker 
     if (!isWanted || canvas.current === null || !('transferControlToOffscreen' in canvas.current)) return;
     let end: (() => void) | undefined;
     let isDisposed = false;
-    const loaded = behindPicture().then(() => import('./startPainter.ts'));
+    const loaded = afterFirstPaint().then(() => import('./startPainter.ts'));
     loaded.then(
       ({ startPainter }) => {
         if (!isDisposed) end = startPainter(setWorker);
@@ -115,7 +115,7 @@ const HUES = 8;
 
 function readColours(tokens: Tokens): StageColours {
   return {
-    hues: Array.from({ length: HUES + 1 }, (_, hue) => tokens.hue(hue)),
+    hues: Array.from({ length: HUES + 1 }, (_, hue) => tokens.termColour(hue)),
     ink: tokens.text('--ink'),
     ink2: tokens.text('--ink-2'),
     on: tokens.text('--on'),

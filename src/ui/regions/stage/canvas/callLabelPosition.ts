@@ -1,7 +1,8 @@
 /** Finds a free position for the label of a client call by scoring candidates along the call's path. */
-import { covered } from '../geometry/memberBounds.ts';
+
 import { linkSegment, memberPairs, placedOrdinals, type StageLayout } from '../geometry/layout.ts';
-import { grow, meets, onCurve, type Point, type Rect, rectMeets, type Segment } from '../geometry/primitives.ts';
+import { tightFootprint } from '../geometry/memberBounds.ts';
+import { grow, onCurve, type Point, type Rect, rectCrossesSegment, rectsOverlap, type Segment } from '../geometry/primitives.ts';
 import { callPath } from './paint.ts';
 
 interface Obstacles {
@@ -14,14 +15,14 @@ interface Obstacles {
 }
 
 /** Top left corner of the label, where it covers no member and no other label. Undefined if there is no such position. */
-export function notePlace(
+export function callLabelPosition(
   layout: StageLayout,
   member: number,
   width: number,
   { captions, walls, others }: Obstacles,
 ): Point | undefined {
   const path = callPath(layout, member);
-  const taken = [...layout.members.flatMap((place) => covered(layout, place)), ...captions];
+  const taken = [...layout.members.flatMap((place) => tightFootprint(layout, place)), ...captions];
   const height = 36 * layout.scale;
   // Keeps clear of the request's glyph anywhere on the path.
   const beside = Math.max(16, layout.glyph / 2 + 5);
@@ -38,14 +39,18 @@ export function notePlace(
       const x = side === 0 ? on.x - width / 2 : side > 0 ? on.x + beside : on.x - beside - width;
       const rect: Rect = { x, y: on.y - height / 2, width, height };
       if (rect.x < 4 || rect.x + width > layout.box.width - 4 || rect.y + height > layout.box.height - 2) continue;
-      if (taken.some((other) => meets(rect, other)) || walls.some(({ segment }) => rectMeets(grow(rect, 5), segment))) continue;
+      if (
+        taken.some((other) => rectsOverlap(rect, other)) ||
+        walls.some(({ segment }) => rectCrossesSegment(grow(rect, 5), segment))
+      )
+        continue;
       // Prefers the right of the path, then the left, then the path itself; and positions near the prompt.
       const crossed = otherPathPoints.some((point) => contains(rect, point));
       const cost =
         (side < 0 ? 8 : side === 0 ? 200 : 0) +
         Math.abs(step - 6) +
         (crossed ? 20 : 0) +
-        4 * links.filter((link) => rectMeets(rect, link)).length;
+        4 * links.filter((link) => rectCrossesSegment(rect, link)).length;
       if (cost < bestCost) {
         bestCost = cost;
         best = { x: Math.round(rect.x), y: Math.round(rect.y) };

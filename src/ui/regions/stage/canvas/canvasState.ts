@@ -2,12 +2,20 @@
  * The state of the stage's canvas as plain data, and the deltas that are posted to the painter worker. It holds only what is drawn,
  * so large request values are never copied to the worker.
  */
-import { type CallFrame, type Flight, type Frame, type MemberFrame, standingOf, voteMarks, votersOf } from '../../../../view/index.ts';
+import {
+  type CallFrame,
+  type Flight,
+  type Frame,
+  type MemberFrame,
+  membershipStatusOf,
+  voteMarks,
+  votersOf,
+} from '../../../../view/index.ts';
 import type { StageLayout } from '../geometry/layout.ts';
 import type { Point } from '../geometry/primitives.ts';
 
 /** The fields of a call that are needed to draw it. */
-export type FlyingCall = Pick<CallFrame, 'kind' | 'member' | 'sentAt' | 'arrivesAt' | 'answer' | 'state' | 'endedAt'>;
+export type CanvasCall = Pick<CallFrame, 'kind' | 'member' | 'sentAt' | 'arrivesAt' | 'answer' | 'state' | 'endedAt'>;
 
 /** The ring around a member. A leader's shows which voters it has recently heard from; any other shows the election timer. */
 export interface Ring extends Pick<MemberFrame, 'ordinal' | 'term' | 'health' | 'timerFrom' | 'timerAt' | 'heardAt'> {
@@ -17,15 +25,15 @@ export interface Ring extends Pick<MemberFrame, 'ordinal' | 'term' | 'health' | 
 }
 
 /** The cluster state that the canvas draws. */
-export interface StagePicture extends Pick<Frame, 'flights' | 'walls' | 'cut'> {
-  readonly calls: readonly FlyingCall[];
+export interface CanvasState extends Pick<Frame, 'flights' | 'walls' | 'cut'> {
+  readonly calls: readonly CanvasCall[];
   /** By ordinal - 1. */
   readonly members: readonly Pick<MemberFrame, 'health'>[];
   readonly rings: readonly Ring[];
 }
 
 /** Paint options, which change with the window, the theme and the pointer. */
-export interface StageLook {
+export interface PaintOptions {
   readonly layout: StageLayout;
   readonly colours: StageColours;
   /** Areas of the islands without a quorum, which are shaded. */
@@ -55,7 +63,7 @@ export interface StageColours {
 }
 
 /** The changed parts of a `CanvasState`. Messages are diffed individually, since only a few of hundreds change at a time. */
-export interface PictureNews extends Partial<Omit<StagePicture, 'flights'>> {
+export interface CanvasDelta extends Partial<Omit<CanvasState, 'flights'>> {
   readonly flights?: {
     /** Added or changed messages; each replaces the one with the same id. */
     readonly come: readonly Flight[];
@@ -64,8 +72,8 @@ export interface PictureNews extends Partial<Omit<StagePicture, 'flights'>> {
 }
 
 /** The delta from `before` to `frame`; undefined if nothing that is drawn has changed. */
-export function pictureSince(before: Frame | undefined, frame: Frame): PictureNews | undefined {
-  const delta: { -readonly [K in keyof PictureNews]?: PictureNews[K] } = {};
+export function canvasDelta(before: Frame | undefined, frame: Frame): CanvasDelta | undefined {
+  const delta: { -readonly [K in keyof CanvasDelta]?: CanvasDelta[K] } = {};
   if (frame.flights !== before?.flights) delta.flights = diffFlights(before?.flights ?? [], frame.flights);
   if (frame.walls !== before?.walls) delta.walls = frame.walls;
   if (frame.cut !== before?.cut) delta.cut = frame.cut;
@@ -77,7 +85,7 @@ export function pictureSince(before: Frame | undefined, frame: Frame): PictureNe
   return Object.keys(delta).length === 0 ? undefined : delta;
 }
 
-function diffFlights(before: readonly Flight[], flights: readonly Flight[]): NonNullable<PictureNews['flights']> {
+function diffFlights(before: readonly Flight[], flights: readonly Flight[]): NonNullable<CanvasDelta['flights']> {
   const known = new Set(before);
   const ids = new Set(flights.map((flight) => flight.id));
   return {
@@ -86,7 +94,7 @@ function diffFlights(before: readonly Flight[], flights: readonly Flight[]): Non
   };
 }
 
-export function withNews(picture: StagePicture, { flights: delta, ...rest }: PictureNews): StagePicture {
+export function applyCanvasDelta(picture: CanvasState, { flights: delta, ...rest }: CanvasDelta): CanvasState {
   if (delta === undefined) return { ...picture, ...rest };
   const flights = new Map(picture.flights.map((flight) => [flight.id, flight]));
   for (const id of delta.gone) flights.delete(id);
@@ -94,7 +102,7 @@ export function withNews(picture: StagePicture, { flights: delta, ...rest }: Pic
   return { ...picture, ...rest, flights: [...flights.values()] };
 }
 
-function flyingCall({ kind, member, sentAt, arrivesAt, answer, state, endedAt }: CallFrame): FlyingCall {
+function flyingCall({ kind, member, sentAt, arrivesAt, answer, state, endedAt }: CallFrame): CanvasCall {
   return { kind, member, sentAt, arrivesAt, answer, state, endedAt };
 }
 
@@ -102,7 +110,7 @@ function flyingCall({ kind, member, sentAt, arrivesAt, answer, state, endedAt }:
 function ringsOf(frame: Frame): readonly Ring[] {
   const voters = votersOf(frame).map((voter) => voter.ordinal);
   return frame.members
-    .filter((member) => member.health === 'up' && standingOf(member) === 'voter' && voteMarks(frame, member).length < 2)
+    .filter((member) => member.health === 'up' && membershipStatusOf(member) === 'voter' && voteMarks(frame, member).length < 2)
     .map(({ ordinal, term, health, timerFrom, timerAt, heardAt, role }) => ({
       ordinal,
       term,

@@ -1,11 +1,11 @@
 /** Caches message glyphs as bitmaps, because copying hundreds of bitmaps is cheaper than drawing hundreds of paths. */
-import { drawGlyph, type GlyphKind, glyphExtent, type Ink } from './glyphs.ts';
+import { drawGlyph, type GlyphKind, type GlyphStyle, glyphExtent } from './glyphs.ts';
 import type { Pen } from './shapes.ts';
 
 /** Bitmaps are created on first use. Clear the cache when colours or sizes may have changed. */
-export interface GlyphStore {
+export interface GlyphCache {
   /** A bitmap `glyphSide(size)` px square. Undefined without OffscreenCanvas: the caller then draws the glyph directly. */
-  bitmap(kind: GlyphKind, size: number, count: number, ink: Ink, scale: number): CanvasImageSource | undefined;
+  bitmap(kind: GlyphKind, size: number, count: number, ink: GlyphStyle, scale: number): CanvasImageSource | undefined;
   clear(): void;
 }
 
@@ -15,7 +15,7 @@ export function glyphSide(size: number): number {
 }
 
 /** Draws a glyph on a disc of the background colour, which hides the link behind it. */
-export function drawOnGround(pen: Pen, kind: GlyphKind, size: number, count: number, ink: Ink): void {
+export function drawGlyphWithBackdrop(pen: Pen, kind: GlyphKind, size: number, count: number, ink: GlyphStyle): void {
   pen.fillStyle = ink.ground;
   pen.beginPath();
   pen.arc(0, 0, ((glyphExtent(kind) + 1) * size) / 24, 0, 2 * Math.PI);
@@ -23,7 +23,7 @@ export function drawOnGround(pen: Pen, kind: GlyphKind, size: number, count: num
   drawGlyph(pen, kind, size, count, ink);
 }
 
-export function createGlyphStore(): GlyphStore {
+export function createGlyphCache(): GlyphCache {
   const bitmaps = new Map<string, OffscreenCanvas>();
   return {
     bitmap(kind, size, count, ink, scale) {
@@ -38,7 +38,7 @@ export function createGlyphStore(): GlyphStore {
         if (pen === null) return undefined;
         pen.scale(scale, scale);
         pen.translate(side / 2, side / 2);
-        drawOnGround(pen, kind, size, count, ink);
+        drawGlyphWithBackdrop(pen, kind, size, count, ink);
         bitmaps.set(key, bitmap);
       }
       return bitmap;

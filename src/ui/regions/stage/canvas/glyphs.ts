@@ -4,7 +4,7 @@ import { arrow, box, bubble, circle, cross, crown, diamond, hexagon, line, type 
 
 export type GlyphKind = FlightKind | 'readHeartbeat' | 'request' | 'answer' | 'error' | 'watch';
 
-export interface Ink {
+export interface GlyphStyle {
   /** Main colour: the term's hue, or the text colour for client calls. */
   readonly colour: string;
   /** Colour of details drawn on top of `colour`. */
@@ -30,7 +30,7 @@ export function glyphExtent(kind: GlyphKind): number {
  * @param size side of its box in px; under 23 a count becomes up to three pips
  * @param count entries carried, for appends; shown from 1
  */
-export function drawGlyph(pen: Pen, kind: GlyphKind, size: number, count: number, ink: Ink): void {
+export function drawGlyph(pen: Pen, kind: GlyphKind, size: number, count: number, ink: GlyphStyle): void {
   pen.save();
   pen.scale(size / 24, size / 24);
   pen.lineCap = 'round';

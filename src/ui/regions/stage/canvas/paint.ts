@@ -2,12 +2,12 @@
  * Paints in-flight messages, client calls and timer rings on the stage's canvas, as a pure function of frame, playhead and layout.
  */
 import { type Flight, isCut } from '../../../../view/index.ts';
-import { type FlightPlace, flightPlace, standingWalls } from '../geometry/flightPosition.ts';
-import { hasPlace, linkSegment, placeOf, type StageLayout } from '../geometry/layout.ts';
+import { type FlightPosition, flightPosition, placeWalls } from '../geometry/flightPosition.ts';
+import { isPlaced, linkSegment, positionOf, type StageLayout } from '../geometry/layout.ts';
 import { along, type Curve, curveUpTo, onCurve, type Point } from '../geometry/primitives.ts';
-import { drawOnGround, type GlyphStore, glyphSide } from './glyphCache.ts';
-import { drawGlyph, drawHalo, drawSlash, type GlyphKind, glyphExtent, glyphKind, type Ink } from './glyphs.ts';
-import type { FlyingCall, StagePicture } from './canvasState.ts';
+import type { CanvasCall, CanvasState } from './canvasState.ts';
+import { drawGlyphWithBackdrop, type GlyphCache, glyphSide } from './glyphCache.ts';
+import { drawGlyph, drawHalo, drawSlash, type GlyphKind, type GlyphStyle, glyphExtent, glyphKind } from './glyphs.ts';
 import { paintRings } from './rings.ts';
 import type { Pen } from './shapes.ts';
 
@@ -16,7 +16,7 @@ export type StagePen = Pen &
   Pick<CanvasRenderingContext2D, 'strokeText' | 'setTransform' | 'clearRect'> &
   Partial<Pick<CanvasRenderingContext2D, 'drawImage'>>;
 
-export interface StageInk {
+export interface StagePalette {
   /** Colour of a term. */
   hue(term: number): string;
   readonly ink: string;
@@ -32,11 +32,11 @@ export interface StageInk {
 }
 
 export interface StageScene {
-  readonly picture: StagePicture;
+  readonly picture: CanvasState;
   readonly time: number;
   readonly layout: StageLayout;
-  readonly ink: StageInk;
-  readonly glyphs: GlyphStore;
+  readonly ink: StagePalette;
+  readonly glyphs: GlyphCache;
   /** Device pixels per px. */
   readonly scale: number;
   /** Id of the highlighted message; 0 = none. */
@@ -46,9 +46,9 @@ export interface StageScene {
 }
 
 /** Above this many messages of one lane (sender, receiver, kind and term), they become dots and a pill shows their count. */
-export const BUNDLE_OVER = 6;
+export const MAX_GLYPHS_PER_LANE = 6;
 /** Above this many messages in total, all are drawn as dots. */
-export const DOTS_OVER = 300;
+export const MAX_GLYPHS = 300;
 /** Length of a trail, px. */
 const TRAIL = 28;
 
@@ -61,13 +61,13 @@ export function paintStage(pen: StagePen, scene: StageScene): void {
 /** Paints the messages between members. */
 function paintFlights(pen: StagePen, scene: StageScene): void {
   const { picture, layout } = scene;
-  const walls = standingWalls(picture.walls, layout);
-  const placed: { readonly flight: Flight; readonly at: FlightPlace }[] = [];
+  const walls = placeWalls(picture.walls, layout);
+  const placed: { readonly flight: Flight; readonly at: FlightPosition }[] = [];
   for (const flight of picture.flights) {
-    const at = flightPlace(flight, scene.time, layout, walls, isLossExplained(picture, flight));
+    const at = flightPosition(flight, scene.time, layout, walls, isLossExplained(picture, flight));
     if (at !== undefined) placed.push({ flight, at });
   }
-  if (placed.length > DOTS_OVER) {
+  if (placed.length > MAX_GLYPHS) {
     for (const { flight, at } of placed) paintDot(pen, scene, flight, at, 5);
     return;
   }
@@ -77,7 +77,7 @@ function paintFlights(pen: StagePen, scene: StageScene): void {
   for (const { flight, at } of placed) {
     const lane = laneOf(flight);
     const count = lanes.get(lane) ?? 0;
-    if (count <= BUNDLE_OVER || at.fate === 'dead') {
+    if (count <= MAX_GLYPHS_PER_LANE || at.fate === 'dead') {
       paintFlight(pen, scene, flight, at);
       continue;
     }
@@ -119,20 +119,20 @@ function laneOf(flight: Flight): string {
 }
 
 /** Whether a cut link or a crashed receiver already shows why the message will be lost. */
-function isLossExplained(picture: StagePicture, flight: Flight): boolean {
+function isLossExplained(picture: CanvasState, flight: Flight): boolean {
   return isCut(picture, flight.from, flight.to) || picture.members[flight.to - 1]?.health !== 'up';
 }
 
-function inkAt(scene: StageScene, colour: string, at: Point): Ink {
+function inkAt(scene: StageScene, colour: string, at: Point): GlyphStyle {
   return { colour, on: scene.ink.on, ground: scene.ground(at), text: scene.ink.ink, mono: scene.ink.mono };
 }
 
-function paintFlight(pen: StagePen, scene: StageScene, flight: Flight, at: FlightPlace): void {
+function paintFlight(pen: StagePen, scene: StageScene, flight: Flight, at: FlightPosition): void {
   const kind = glyphKind(flight);
   const ink = inkAt(scene, scene.ink.hue(flight.term), at);
   pen.save();
   pen.translate(at.x, at.y);
-  pen.globalAlpha = at.strength;
+  pen.globalAlpha = at.opacity;
   const k = scene.layout.glyph / 24;
   if (at.fate !== 'dead') paintTrail(pen, at, (glyphExtent(kind) + 2) * k, ink.colour, k);
   if (kind === 'snapshot') drawGlyph(pen, kind, scene.layout.glyph * 1.25, percentSent(flight, scene.time), ink);
@@ -156,7 +156,7 @@ export function percentSent(flight: Flight, time: number): number {
 }
 
 /** The trail is limited to the distance travelled, so that it never reaches into the sender's ring. */
-function paintTrail(pen: StagePen, at: FlightPlace, start: number, colour: string, k: number): void {
+function paintTrail(pen: StagePen, at: FlightPosition, start: number, colour: string, k: number): void {
   const end = Math.min(start + TRAIL, at.flown);
   if (end <= start + 1) return;
   pen.beginPath();
@@ -168,9 +168,9 @@ function paintTrail(pen: StagePen, at: FlightPlace, start: number, colour: strin
   pen.stroke();
 }
 
-function paintGlyph(pen: StagePen, scene: StageScene, kind: GlyphKind, size: number, count: number, ink: Ink): void {
+function paintGlyph(pen: StagePen, scene: StageScene, kind: GlyphKind, size: number, count: number, ink: GlyphStyle): void {
   const bitmap = pen.drawImage && scene.glyphs.bitmap(kind, size, count, ink, scene.scale);
-  if (bitmap === undefined) drawOnGround(pen, kind, size, count, ink);
+  if (bitmap === undefined) drawGlyphWithBackdrop(pen, kind, size, count, ink);
   else {
     const side = glyphSide(size);
     pen.drawImage?.(bitmap, -side / 2, -side / 2, side, side);
@@ -178,8 +178,8 @@ function paintGlyph(pen: StagePen, scene: StageScene, kind: GlyphKind, size: num
 }
 
 /** @param aside offset to the right of the direction of travel, px, which separates the two directions */
-function paintDot(pen: StagePen, scene: StageScene, flight: Flight, at: FlightPlace, aside: number): void {
-  pen.globalAlpha = at.strength;
+function paintDot(pen: StagePen, scene: StageScene, flight: Flight, at: FlightPosition, aside: number): void {
+  pen.globalAlpha = at.opacity;
   pen.fillStyle = at.fate === 'dead' ? scene.ink.fault : scene.ink.hue(flight.term);
   pen.beginPath();
   pen.arc(at.x - at.dy * aside, at.y + at.dx * aside, 2.6, 0, 2 * Math.PI);
@@ -229,19 +229,19 @@ function capsule(pen: Pen, width: number, height: number): void {
 }
 
 /** Position and kind of a call's glyph. */
-export interface CallPlace {
+export interface CallPosition {
   readonly kind: GlyphKind;
   readonly x: number;
   readonly y: number;
   /** Fraction of the path between the prompt and the glyph, 0 … 1. */
-  readonly gone: number;
+  readonly progress: number;
   /** The request waits at its member. */
   readonly waits: boolean;
 }
 
 /** The path of client calls from the prompt to a member's ring. */
 export function callPath(layout: StageLayout, member: number): Curve {
-  const path = layout.callPaths[layout.members.indexOf(placeOf(layout, member))];
+  const path = layout.callPaths[layout.members.indexOf(positionOf(layout, member))];
   if (path === undefined) throw new Error(`no way to member ${member}`);
   return path;
 }
@@ -252,19 +252,19 @@ export function callPath(layout: StageLayout, member: number): Curve {
  *
  * @param rank position among the calls that wait side by side at the same member: 0, 1, …
  */
-export function callPlace(call: FlyingCall, time: number, layout: StageLayout, rank: number): CallPlace | undefined {
-  if (!hasPlace(layout, call.member)) return undefined;
+export function callPosition(call: CanvasCall, time: number, layout: StageLayout, rank: number): CallPosition | undefined {
+  if (!isPlaced(layout, call.member)) return undefined;
   const path = callPath(layout, call.member);
   if (time < call.sentAt) return undefined;
   const { answer } = call;
   if (answer !== undefined && time >= answer.sentAt && time <= answer.arrivesAt) {
     const back = (time - answer.sentAt) / Math.max(1, answer.arrivesAt - answer.sentAt);
     const kind = call.kind === 'watch' ? 'watch' : answer.ok ? 'answer' : 'error';
-    return { kind, ...onCurve(path, 1 - back), gone: 1 - back, waits: false };
+    return { kind, ...onCurve(path, 1 - back), progress: 1 - back, waits: false };
   }
   if (time < call.arrivesAt) {
     const out = (time - call.sentAt) / Math.max(1, call.arrivesAt - call.sentAt);
-    return { kind: 'request', ...onCurve(path, out), gone: out, waits: false };
+    return { kind: 'request', ...onCurve(path, out), progress: out, waits: false };
   }
   const over = call.state !== 'open' && time >= call.endedAt;
   if (over || (answer !== undefined && call.kind !== 'watch' && time > answer.arrivesAt)) return undefined;
@@ -275,7 +275,7 @@ export function callPlace(call: FlyingCall, time: number, layout: StageLayout, r
     kind: call.kind === 'watch' ? 'watch' : 'request',
     x: to.x + ((to.y - control.y) / length) * -aside,
     y: to.y + ((to.x - control.x) / length) * aside,
-    gone: 1,
+    progress: 1,
     waits: true,
   };
 }
@@ -291,11 +291,11 @@ const MAX_WAITING_BUBBLES = 2;
 function paintCalls(pen: StagePen, scene: StageScene): void {
   const { picture, layout, ink } = scene;
   const size = Math.round(layout.glyph * 1.06);
-  const flying: CallPlace[] = [];
-  const waiting = new Map<string, FlyingCall[]>();
-  const paths = new Map<number, CallPlace>();
+  const flying: CallPosition[] = [];
+  const waiting = new Map<string, CanvasCall[]>();
+  const paths = new Map<number, CallPosition>();
   for (const call of picture.calls) {
-    const at = callPlace(call, scene.time, layout, 0);
+    const at = callPosition(call, scene.time, layout, 0);
     if (at === undefined) continue;
     if (at.waits) {
       const group = `${call.member}${at.kind}`;
@@ -313,7 +313,7 @@ function paintCalls(pen: StagePen, scene: StageScene): void {
     for (const call of shown) {
       const rank = ranks.get(call.member) ?? 0;
       ranks.set(call.member, rank + 1);
-      const at = callPlace(call, scene.time, layout, rank);
+      const at = callPosition(call, scene.time, layout, rank);
       if (at === undefined) continue;
       paintBubble(pen, scene, at, call.kind === 'watch' ? Math.round(size * 0.8) : size);
       if (calls.length > MAX_WAITING_BUBBLES) paintCount(pen, scene, at, size, calls.length);
@@ -330,7 +330,7 @@ function paintCalls(pen: StagePen, scene: StageScene): void {
   }
 }
 
-function paintBubble(pen: StagePen, scene: StageScene, at: CallPlace, size: number): void {
+function paintBubble(pen: StagePen, scene: StageScene, at: CallPosition, size: number): void {
   pen.save();
   pen.translate(at.x, at.y);
   paintGlyph(pen, scene, at.kind, size, 0, { ...inkAt(scene, scene.ink.ink, at), on: scene.ink.paper });
@@ -345,9 +345,9 @@ function paintCount(pen: StagePen, scene: StageScene, at: Point, size: number, c
   pen.fillText(`×${count}`, at.x + size * 0.6, at.y);
 }
 
-function paintPath(pen: StagePen, path: Curve, at: CallPlace, clearance: number, ink: StageInk): void {
+function paintPath(pen: StagePen, path: Curve, at: CallPosition, clearance: number, ink: StagePalette): void {
   const length = Math.max(1, Math.hypot(path.to.x - path.from.x, path.to.y - path.from.y));
-  const end = at.gone - clearance / length;
+  const end = at.progress - clearance / length;
   if (end <= 0) return;
   const part = curveUpTo(path, end);
   pen.beginPath();

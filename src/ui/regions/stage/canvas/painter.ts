@@ -1,14 +1,14 @@
 /** Holds the latest state and options of the stage's canvas and paints them. Runs on the main thread or in the painter worker. */
 import { termHue } from '../../../core/theme/termHue.ts';
 import { inside } from '../geometry/primitives.ts';
-import { createGlyphStore } from './glyphCache.ts';
-import { paintStage, type StageInk, type StagePen } from './paint.ts';
-import { type PictureNews, type StageColours, type StageLook, type StagePicture, withNews } from './canvasState.ts';
+import { applyCanvasDelta, type CanvasDelta, type CanvasState, type PaintOptions, type StageColours } from './canvasState.ts';
+import { createGlyphCache } from './glyphCache.ts';
+import { paintStage, type StagePalette, type StagePen } from './paint.ts';
 
 export interface Painter {
-  look(look: StageLook): void;
+  setOptions(look: PaintOptions): void;
   /** Applies a change to the canvas state. */
-  show(delta: PictureNews): void;
+  update(delta: CanvasDelta): void;
   paint(time: number): void;
 }
 
@@ -20,21 +20,21 @@ export interface Paintable {
 }
 
 export function createPainter(canvas: Paintable): Painter {
-  const glyphs = createGlyphStore();
+  const glyphs = createGlyphCache();
   const pen = canvas.getContext('2d');
-  let look: StageLook | undefined;
-  let ink: StageInk | undefined;
-  let picture: StagePicture = { flights: [], calls: [], walls: [], cut: [], members: [], rings: [] };
+  let look: PaintOptions | undefined;
+  let ink: StagePalette | undefined;
+  let picture: CanvasState = { flights: [], calls: [], walls: [], cut: [], members: [], rings: [] };
   return {
-    look(next) {
+    setOptions(next) {
       if (look?.colours !== next.colours || look.scale !== next.scale) {
         glyphs.clear();
         ink = inkOf(next.colours);
       }
       look = next;
     },
-    show(delta) {
-      picture = withNews(picture, delta);
+    update(delta) {
+      picture = applyCanvasDelta(picture, delta);
     },
     paint(time) {
       if (look === undefined || ink === undefined || pen === null) return;
@@ -61,6 +61,6 @@ export function createPainter(canvas: Paintable): Painter {
   };
 }
 
-function inkOf(colours: StageColours): StageInk {
+function inkOf(colours: StageColours): StagePalette {
   return { ...colours, hue: (term) => colours.hues[termHue(term)] ?? colours.ink2 };
 }

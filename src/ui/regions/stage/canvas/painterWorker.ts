@@ -1,35 +1,35 @@
 /**
  * Worker entry that paints the stage's OffscreenCanvas in every animation frame during playback, however busy the main thread is.
  */
-import { type Letters, loadFaces } from '../../../core/fonts/loadFontFaces.ts';
-import { createGlide } from './playheadInterpolator.ts';
+import { loadFontFaces, type WebFont } from '../../../core/fonts/loadFontFaces.ts';
+import type { CanvasDelta, PaintOptions } from './canvasState.ts';
 import { createPainter, type Paintable, type Painter } from './painter.ts';
-import type { PictureNews, StageLook } from './canvasState.ts';
+import { createPlayheadInterpolator } from './playheadInterpolator.ts';
 
 /** A message from the main thread. The first one transfers the canvas. */
-export interface PainterNews {
+export interface PainterUpdate {
   readonly canvas?: OffscreenCanvas;
-  readonly look?: StageLook;
-  readonly picture?: PictureNews;
+  readonly look?: PaintOptions;
+  readonly picture?: CanvasDelta;
   readonly time?: number;
   /** Whether playback is running. */
   readonly moves?: boolean;
   /** Fonts that the page has loaded. A worker has its own font set and must load them again. */
-  readonly letters?: readonly Letters[];
+  readonly letters?: readonly WebFont[];
 }
 
 /** A message to the main thread: 'ready' once, then the number of `PaintOptions` updates that have been painted. */
-export type PainterSays = 'ready' | number;
+export type PainterReply = 'ready' | number;
 
 /** The part of the worker's global scope that is used here. */
 interface PainterScope {
   readonly fonts?: { add(face: FontFace): void };
-  postMessage(message: PainterSays): void;
-  addEventListener(type: 'message', listener: (event: MessageEvent<PainterNews>) => void): void;
+  postMessage(message: PainterReply): void;
+  addEventListener(type: 'message', listener: (event: MessageEvent<PainterUpdate>) => void): void;
 }
 
 const scope = self as unknown as PainterScope; // the DOM library types `self` as a window
-const interpolator = createGlide();
+const interpolator = createPlayheadInterpolator();
 let painter: Painter | undefined;
 let isScheduled = false;
 /** The virtual time last painted; undefined after an update that needs a repaint. */
@@ -41,12 +41,12 @@ let optionsAcknowledged = 0;
 scope.addEventListener('message', ({ data }) => {
   if (data.canvas !== undefined) painter = createPainter(data.canvas as unknown as Paintable); // its 2D context implements StagePen
   if (data.look !== undefined) {
-    painter?.look(data.look);
+    painter?.setOptions(data.look);
     optionsReceived++;
   }
-  if (data.picture !== undefined) painter?.show(data.picture);
+  if (data.picture !== undefined) painter?.update(data.picture);
   if (data.letters !== undefined) void loadWorkerFonts(data.letters);
-  if (data.time !== undefined) interpolator.hear(data.time, performance.now(), data.moves ?? false);
+  if (data.time !== undefined) interpolator.update(data.time, performance.now(), data.moves ?? false);
   if (data.look !== undefined || data.picture !== undefined) paintedTime = undefined;
   scheduleDraw();
 });
@@ -74,8 +74,8 @@ function draw(): void {
   if (interpolator.moves(now)) scheduleDraw();
 }
 
-async function loadWorkerFonts(letters: readonly Letters[]): Promise<void> {
-  for (const face of await loadFaces(letters)) scope.fonts?.add(face);
+async function loadWorkerFonts(letters: readonly WebFont[]): Promise<void> {
+  for (const face of await loadFontFaces(letters)) scope.fonts?.add(face);
   paintedTime = undefined;
   scheduleDraw();
 }

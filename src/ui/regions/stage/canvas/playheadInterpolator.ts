@@ -6,7 +6,7 @@
  */
 
 /** How long the playhead is extrapolated without an update, ms. */
-export const REACH = 250;
+export const MAX_EXTRAPOLATION_MS = 250;
 /** Weight of the newest sample in the moving averages of speed and update interval. */
 const SMOOTHING = 0.25;
 /** Fraction of the remaining error corrected in each frame, which smooths out irregular updates. */
@@ -14,16 +14,16 @@ const CORRECTION_RATE = 0.15;
 /** An error above this many ms of real time is corrected in one jump. */
 const JUMP_THRESHOLD_MS = 50;
 
-export interface Glide {
+export interface PlayheadInterpolator {
   /** Records a playhead update from the main thread. @param moves whether playback is running */
-  hear(time: number, nowMs: number, moves: boolean): void;
+  update(time: number, nowMs: number, moves: boolean): void;
   /** The virtual time to draw now. */
   at(nowMs: number): number;
   /** Whether the time may change in the next frame. */
   moves(nowMs: number): boolean;
 }
 
-export function createGlide(): Glide {
+export function createPlayheadInterpolator(): PlayheadInterpolator {
   let last = { time: 0, nowMs: Number.NEGATIVE_INFINITY, moves: false };
   /** Virtual µs per real ms. */
   let speed = 0;
@@ -31,9 +31,9 @@ export function createGlide(): Glide {
   let intervalMs = 0;
   let shown = { time: 0, nowMs: 0 };
   return {
-    hear(time, nowMs, moves) {
+    update(time, nowMs, moves) {
       const elapsedMs = nowMs - last.nowMs;
-      if (!moves || !last.moves || time < last.time || elapsedMs > REACH) {
+      if (!moves || !last.moves || time < last.time || elapsedMs > MAX_EXTRAPOLATION_MS) {
         speed = 0;
         shown = { time, nowMs };
       } else if (elapsedMs > 0) {
@@ -45,7 +45,7 @@ export function createGlide(): Glide {
       last = { time, nowMs, moves };
     },
     at(nowMs) {
-      const sinceUpdateMs = Math.min(REACH, nowMs - last.nowMs);
+      const sinceUpdateMs = Math.min(MAX_EXTRAPOLATION_MS, nowMs - last.nowMs);
       const due = last.time + speed * (sinceUpdateMs - intervalMs);
       const next = shown.time + speed * (nowMs - shown.nowMs);
       // Never moves backwards, nor past both the last update and the extrapolated time.
@@ -53,6 +53,6 @@ export function createGlide(): Glide {
       shown = { time: Math.abs(due - shown.time) > speed * JUMP_THRESHOLD_MS ? due : near, nowMs };
       return shown.time;
     },
-    moves: (nowMs) => last.moves && nowMs - last.nowMs < REACH,
+    moves: (nowMs) => last.moves && nowMs - last.nowMs < MAX_EXTRAPOLATION_MS,
   };
 }

@@ -1,6 +1,6 @@
 /** Paints the rings around members at the playhead: election timers, and a leader's recent contact with each voter. */
-import { heardOfLate, timerLeft } from '../../../../view/index.ts';
-import { hasPlace, placeOf, type StageLayout } from '../geometry/layout.ts';
+import { recentlyHeard, timerLeft } from '../../../../view/index.ts';
+import { isPlaced, positionOf, type StageLayout } from '../geometry/layout.ts';
 import { polar } from '../geometry/primitives.ts';
 import type { Ring } from './canvasState.ts';
 import type { Pen } from './shapes.ts';
@@ -20,8 +20,8 @@ export function paintRings(pen: Pen, rings: readonly Ring[], time: number, layou
   if (layout.small) return;
   const width = Math.max(2.5, layout.radius * 0.062);
   for (const ring of rings) {
-    if (!hasPlace(layout, ring.ordinal)) continue;
-    const { x, y } = placeOf(layout, ring.ordinal);
+    if (!isPlaced(layout, ring.ordinal)) continue;
+    const { x, y } = positionOf(layout, ring.ordinal);
     pen.save();
     pen.translate(x, y);
     if (ring.leads) paintVoterContact(pen, ring, time, layout.outer, width, ink);
@@ -32,7 +32,7 @@ export function paintRings(pen: Pen, rings: readonly Ring[], time: number, layou
 
 /** One arc per other voter: solid if the leader has heard from it within an election timeout, otherwise dashed. */
 function paintVoterContact(pen: Pen, ring: Ring, time: number, outer: number, width: number, ink: RingInk): void {
-  const heard = heardOfLate(ring, ring.voters, time);
+  const heard = recentlyHeard(ring, ring.voters, time);
   const span = (SPAN - GAP * (heard.length - 1)) / Math.max(1, heard.length);
   heard.forEach((isHeard, i) => {
     const from = FIRST + i * (span + GAP);

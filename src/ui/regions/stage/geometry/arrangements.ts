@@ -1,10 +1,10 @@
 /** Arrangements of members on the stage: fixed tables for the usual cluster sizes, otherwise points on an ellipse. */
 
 /** Member centres in the unit square, in ordinal order. */
-export type Unit = readonly (readonly [number, number])[];
+export type Arrangement = readonly (readonly [number, number])[];
 
 /** Symmetric, with the middle free for call paths and no three members in a line, so that no two links coincide. */
-const ARRANGEMENTS: Readonly<Record<number, Unit>> = {
+const ARRANGEMENTS: Readonly<Record<number, Arrangement>> = {
   1: [[0.5, 0.4]],
   2: [
     [0.2, 0.45],
@@ -63,7 +63,7 @@ const ARRANGEMENTS: Readonly<Record<number, Unit>> = {
 };
 
 /** For phones: rows are further apart, because labels do not fit side by side. */
-const NARROW_ARRANGEMENTS: Readonly<Record<number, Unit>> = {
+const NARROW_ARRANGEMENTS: Readonly<Record<number, Arrangement>> = {
   5: [
     [0.5, 0],
     [1, 0.33],
@@ -86,7 +86,7 @@ const NARROW_ARRANGEMENTS: Readonly<Record<number, Unit>> = {
  * Fallbacks for tight stages. On a narrow one, the lower members move away from the labels at the sides. On a short one, neighbours
  * move clear of the links.
  */
-const TIGHT_ARRANGEMENTS: Readonly<Record<number, Unit>> = {
+const TIGHT_ARRANGEMENTS: Readonly<Record<number, Arrangement>> = {
   6: [
     [0.5, 0],
     [0.84, 0.25],
@@ -105,15 +105,15 @@ const TIGHT_ARRANGEMENTS: Readonly<Record<number, Unit>> = {
 };
 
 /** The arrangements for `count` members, in order of preference. */
-export function drawings(count: number, narrow: boolean): readonly Unit[] {
+export function arrangements(count: number, narrow: boolean): readonly Arrangement[] {
   const [wide, tight, tall] = [ARRANGEMENTS[count], TIGHT_ARRANGEMENTS[count], NARROW_ARRANGEMENTS[count]];
   const drawn = (narrow ? [tall, wide] : [wide, tight, tall]).filter((units) => units !== undefined);
-  return drawn.length === 0 ? [ellipsePlaces(count)] : drawn;
+  return drawn.length === 0 ? [ellipseArrangement(count)] : drawn;
 }
 
 /** The arrangements for small members. Includes those of a larger stage, so that members do not jump when the console opens. */
-export function smallDrawings(count: number, narrow: boolean): readonly Unit[] {
-  return [ellipsePlaces(count), ...drawings(count, narrow)];
+export function smallArrangements(count: number, narrow: boolean): readonly Arrangement[] {
+  return [ellipseArrangement(count), ...arrangements(count, narrow)];
 }
 
 /**
@@ -121,7 +121,7 @@ export function smallDrawings(count: number, narrow: boolean): readonly Unit[] {
  *
  * @param turn rotation, as a fraction of the angle between two corners
  */
-export function ellipsePlaces(count: number, turn = 0): Unit {
+export function ellipseArrangement(count: number, turn = 0): Arrangement {
   const corners = Array.from({ length: count }, (_, i) => {
     const angle = (((i + turn) / count) * 360 - 90) * (Math.PI / 180);
     return [Math.cos(angle), Math.sin(angle)] as const;

@@ -2,8 +2,8 @@
  * Chooses the side of each member on which its text overlaps no other member and the fewest links. Members too small for a label
  * get a two-line caption with role and term. Space is reserved for the longest role name, so nothing moves when a role changes.
  */
-import type { MemberPlace, Places } from './layoutTypes.ts';
-import { type Box, distanceTo, meets, nearestOn, type Rect, rectMeets } from './primitives.ts';
+import type { BaseLayout, MemberPosition } from './layoutTypes.ts';
+import { type Box, distanceTo, nearestOn, type Rect, rectCrossesSegment, rectsOverlap } from './primitives.ts';
 
 /** px at scale 1. */
 export const CAPTION = { width: 92, line: 15, size: 13 } as const;
@@ -12,20 +12,23 @@ const RING_GAP = 3;
 const CROWN = 12;
 
 /** Candidate placements, in order of preference. */
-type Placements = readonly Pick<MemberPlace, 'side' | 'isLevel'>[];
-export const CAPTION_WAYS: Placements = (['right', 'left', 'below', 'above'] as const).map((side) => ({ side, isLevel: true }));
-export const LABEL_WAYS: Placements = [
+type Placements = readonly Pick<MemberPosition, 'side' | 'isLevel'>[];
+export const CAPTION_PLACEMENTS: Placements = (['right', 'left', 'below', 'above'] as const).map((side) => ({
+  side,
+  isLevel: true,
+}));
+export const LABEL_PLACEMENTS: Placements = [
   { side: 'right', isLevel: true },
   { side: 'left', isLevel: true },
   { side: 'right', isLevel: false },
 ];
 
-export function captionSize({ scale, letter }: Pick<Places, 'scale' | 'letter'>): Box {
-  return { width: CAPTION.width * letter * scale, height: 2 * CAPTION.line * scale };
+export function captionSize({ scale, charWidth }: Pick<BaseLayout, 'scale' | 'charWidth'>): Box {
+  return { width: CAPTION.width * charWidth * scale, height: 2 * CAPTION.line * scale };
 }
 
 /** The space reserved for a member's caption. */
-export function captionRect(layout: Places, { x, y, side }: MemberPlace): Rect {
+export function captionRect(layout: BaseLayout, { x, y, side }: MemberPosition): Rect {
   const { width, height } = captionSize(layout);
   const off = layout.outer + RING_GAP;
   switch (side) {
@@ -47,12 +50,12 @@ export function captionRect(layout: Places, { x, y, side }: MemberPlace): Rect {
  * @param rectsOf the rectangle of a member's text at a placement, followed by any others that accompany it
  * @param maxFaults skips the search if the discs and links alone score more than this
  */
-export function withWords(
-  layout: Places,
+export function chooseLabelSides(
+  layout: BaseLayout,
   placements: Placements,
-  rectsOf: (layout: Places, place: MemberPlace) => readonly [Rect, ...Rect[]],
+  rectsOf: (layout: BaseLayout, place: MemberPosition) => readonly [Rect, ...Rect[]],
   maxFaults: number,
-): { readonly layout: Places; readonly faults: number } {
+): { readonly layout: BaseLayout; readonly faults: number } {
   const { box, outer } = layout;
   const links = layout.members.flatMap((from, i) => layout.members.slice(i + 1).map((to) => ({ from, to })));
   // Overlapping members are the worst fault.
@@ -63,15 +66,15 @@ export function withWords(
   const faults = close + 10 * hiddenLinks(layout); // an unclickable link is worse than touching text
   if (faults > maxFaults) return { layout, faults };
   let members = layout.members;
-  const costOf = (place: MemberPlace) => {
+  const costOf = (place: MemberPosition) => {
     const own = rectsOf(layout, place);
     const others = members.filter(({ ordinal }) => ordinal !== place.ordinal);
     const isOutside = own.some(({ x, y, width, height }) => x < 2 || y < 0 || x + width > box.width - 2 || y + height > box.height);
     const covers = others.filter((other) => {
       const theirs = rectsOf(layout, other);
-      return own.some((text) => distanceTo(text, other) < outer + 2 || theirs.some((rect) => meets(text, rect)));
+      return own.some((text) => distanceTo(text, other) < outer + 2 || theirs.some((rect) => rectsOverlap(text, rect)));
     }).length;
-    return (Number(isOutside) + covers) * OVERLAP_COST + links.filter((link) => rectMeets(own[0], link)).length;
+    return (Number(isOutside) + covers) * OVERLAP_COST + links.filter((link) => rectCrossesSegment(own[0], link)).length;
   };
   // The second round takes the other members' new placements into account.
   for (let round = 0; round < 2; round++) {
@@ -89,13 +92,13 @@ export function withWords(
 }
 
 /** Counts the links that pass behind an unrelated member and so appear to end there. */
-export function hiddenLinks({ members, radius, small }: Places): number {
+export function hiddenLinks({ members, radius, small }: BaseLayout): number {
   // A link that passes close to a small member is hard to click.
   const clear = radius + (small ? 7 : 2);
   let hidden = 0;
   for (const [i, from] of members.entries()) {
     for (const to of members.slice(i + 1)) {
-      const isBehind = (place: MemberPlace) => {
+      const isBehind = (place: MemberPosition) => {
         if (place === from || place === to) return false;
         const near = nearestOn({ from, to }, place);
         return Math.hypot(near.x - place.x, near.y - place.y) < clear;

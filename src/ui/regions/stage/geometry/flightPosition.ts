@@ -1,10 +1,10 @@
 /** Computes the position of an in-flight message at a given time, and the point at which a lost message stops. */
 import type { Flight, WallFrame } from '../../../../view/index.ts';
-import { hasPlace, linkSegment, placeOf, type StageLayout } from './layout.ts';
+import { isPlaced, linkSegment, positionOf, type StageLayout } from './layout.ts';
 import { along, crossing, type Segment } from './primitives.ts';
-import { standingWall } from './wallPosition.ts';
+import { placeWall } from './wallPosition.ts';
 
-export interface FlightPlace {
+export interface FlightPosition {
   readonly x: number;
   readonly y: number;
   /** Direction of travel, as a unit vector. */
@@ -14,19 +14,19 @@ export interface FlightPlace {
   readonly flown: number;
   readonly fate: 'flies' | 'doomed' | 'dead';
   /** Opacity: fades from 1 to 0 in the 150 ms after the message is lost. */
-  readonly strength: number;
+  readonly opacity: number;
 }
 
 /** A wall with its position on this stage. */
-export interface StandingWall {
+export interface PlacedWall {
   readonly segment: Segment;
   readonly since: number;
   /** Directed links that it cuts. */
   readonly links: readonly (readonly [number, number])[];
 }
 
-export function standingWalls(walls: readonly WallFrame[], layout: StageLayout): readonly StandingWall[] {
-  return walls.map((wall) => ({ segment: standingWall(wall, layout), since: wall.since, links: wall.links }));
+export function placeWalls(walls: readonly WallFrame[], layout: StageLayout): readonly PlacedWall[] {
+  return walls.map((wall) => ({ segment: placeWall(wall, layout), since: wall.since, links: wall.links }));
 }
 
 /** Virtual time for which a lost message stays visible, µs. */
@@ -38,20 +38,20 @@ export const FADE = 150_000;
  *
  * @param isLossExplained the link is cut or the receiver is down at the playhead, so the message needs no halo
  */
-export function flightPlace(
+export function flightPosition(
   flight: Flight,
   time: number,
   layout: StageLayout,
-  walls: readonly StandingWall[],
+  walls: readonly PlacedWall[],
   isLossExplained: boolean,
-): FlightPlace | undefined {
-  if (!hasPlace(layout, flight.from) || !hasPlace(layout, flight.to)) return undefined; // the member has been removed
+): FlightPosition | undefined {
+  if (!isPlaced(layout, flight.from) || !isPlaced(layout, flight.to)) return undefined; // the member has been removed
   const segment = linkSegment(layout, flight.from, flight.to);
   const length = Math.max(1, Math.hypot(segment.to.x - segment.from.x, segment.to.y - segment.from.y));
   const duration = Math.max(1, flight.arrivesAt - flight.sentAt);
   let progress = (time - flight.sentAt) / duration;
   if (progress < 0) return undefined;
-  let fate: FlightPlace['fate'] = 'flies';
+  let fate: FlightPosition['fate'] = 'flies';
   let strength = 1;
   if (flight.lostAt === undefined) {
     if (progress > 1) return undefined;
@@ -73,16 +73,16 @@ export function flightPlace(
     dy: (segment.to.y - segment.from.y) / length,
     flown: progress * length,
     fate,
-    strength,
+    opacity: strength,
   };
 }
 
 /** How far a lost message travels, 0 … 1 of its link. `half` is half a glyph's width: it stops before the wall, not on it. */
-function lossFraction(flight: Flight, layout: StageLayout, segment: Segment, walls: readonly StandingWall[], half: number): number {
+function lossFraction(flight: Flight, layout: StageLayout, segment: Segment, walls: readonly PlacedWall[], half: number): number {
   for (const wall of walls) {
     // A message that was in flight when the wall was built is lost where it was.
     if (wall.since > flight.sentAt || !wall.links.some(([from, to]) => from === flight.from && to === flight.to)) continue;
-    const centres = { from: placeOf(layout, flight.from), to: placeOf(layout, flight.to) };
+    const centres = { from: positionOf(layout, flight.from), to: positionOf(layout, flight.to) };
     const at = crossing(centres, wall.segment);
     if (at === undefined) continue;
     const { from, to } = segment;

@@ -2,25 +2,36 @@
  * Lays out the stage: positions of members and labels, and the paths of client calls. Units are px, with the origin at the top
  * left. The layout depends only on the membership and the box, so members do not move when the leader changes.
  */
-import { CAPTION_WAYS, captionRect, captionSize, hiddenLinks, LABEL_WAYS, withWords } from './captions.ts';
-import { drawings, ellipsePlaces, smallDrawings, type Unit } from './arrangements.ts';
+
+import { type Arrangement, arrangements, ellipseArrangement, smallArrangements } from './arrangements.ts';
+import { CAPTION_PLACEMENTS, captionRect, captionSize, chooseLabelSides, hiddenLinks, LABEL_PLACEMENTS } from './captions.ts';
+import type { BaseLayout, MemberPosition } from './layoutTypes.ts';
 import {
   BELOW_LABEL,
   BESIDE_LABEL,
-  dotsRect,
   footprint,
   labelRect,
+  MIN_TERM_TEXT_RADIUS,
   MINI_LOG,
+  ROLE_LINE,
+  tallyRect,
   VALUE_LINE,
-  WORD_LINE,
-  WORD_RADIUS,
 } from './memberBounds.ts';
-import type { MemberPlace, Places } from './layoutTypes.ts';
-import { type Box, type Curve, distanceTo, meets, nearestOn, onCurve, type Point, type Rect, type Segment } from './primitives.ts';
+import {
+  type Box,
+  type Curve,
+  distanceTo,
+  nearestOn,
+  onCurve,
+  type Point,
+  type Rect,
+  rectsOverlap,
+  type Segment,
+} from './primitives.ts';
 
-export type { MemberPlace, Places } from './layoutTypes.ts';
+export type { BaseLayout, MemberPosition } from './layoutTypes.ts';
 
-export interface StageLayout extends Places {
+export interface StageLayout extends BaseLayout {
   /** The path of client calls to each of `members`. */
   readonly callPaths: readonly Curve[];
 }
@@ -38,20 +49,20 @@ const MIN_RADIUS = 11;
  * @param who 1 … 9 ordinals, ascending; a number n means 1 … n
  * @param base member radius in a cluster of three to five: the token `--member`, 56 px on a desktop, 42 on a phone, 84 in
  * presentation mode
- * @param letter see {@link BaseLayout}
+ * @param charWidth see {@link BaseLayout}
  */
-export function layoutStage(who: number | readonly number[], box: Box, base = 56, letter = 1): StageLayout {
+export function layoutStage(who: number | readonly number[], box: Box, base = 56, charWidth = 1): StageLayout {
   const ordinals = ordinalsOf(who);
   const count = ordinals.length;
   const narrow = box.width < 520;
   const scale = base > 64 ? base / 56 : 1;
   const preferredRadius = memberRadius(count, box, base, narrow);
-  const params = { box, base, scale, letter, narrow };
+  const params = { box, base, scale, charWidth, narrow };
   const minRadius = MIN_LABEL_RADIUS * scale;
   const layoutWithLabelsBelow = (mayHide: boolean) => {
     for (let radius = preferredRadius; radius >= minRadius; radius -= 2) {
-      for (const units of drawings(count, narrow)) {
-        const layout = placeMembers({ ...params, words: 'hanging' }, ordinals, units, radius);
+      for (const units of arrangements(count, narrow)) {
+        const layout = placeMembers({ ...params, messages: 'hanging' }, ordinals, units, radius);
         if (isClear(layout) && (mayHide || hiddenLinks(layout) === 0)) return layout;
       }
     }
@@ -62,13 +73,13 @@ export function layoutStage(who: number | readonly number[], box: Box, base = 56
   const beside =
     below !== undefined && below.radius > preferredRadius * 0.75
       ? undefined
-      : layoutWithSideLabels(params, ordinals, preferredRadius, WORD_RADIUS * scale);
+      : layoutWithSideLabels(params, ordinals, preferredRadius, MIN_TERM_TEXT_RADIUS * scale);
   const best = beside === undefined || (below !== undefined && below.radius >= beside.radius) ? below : beside;
   return withCallPaths(
     best ??
       layoutWithLabelsBelow(true) ??
       layoutWithCaptions(params, ordinals, preferredRadius) ??
-      placeMembers({ ...params, words: 'caption beside' }, ordinals, ellipsePlaces(count), MIN_RADIUS),
+      placeMembers({ ...params, messages: 'caption beside' }, ordinals, ellipseArrangement(count), MIN_RADIUS),
   );
 }
 
@@ -78,12 +89,17 @@ function layoutWithSideLabels(
   ordinals: readonly number[],
   preferredRadius: number,
   minRadius: number,
-): Places | undefined {
-  const rectsOf = (layout: Places, place: MemberPlace) => [labelRect(layout, place), dotsRect(layout, place)] as const;
+): BaseLayout | undefined {
+  const rectsOf = (layout: BaseLayout, place: MemberPosition) => [labelRect(layout, place), tallyRect(layout, place)] as const;
   return uprightOrRotated(ordinals.length, params.narrow, (units, above) => {
     for (let radius = preferredRadius; radius >= Math.max(minRadius, above); radius -= 2) {
       for (const unit of units) {
-        const found = withWords(placeMembers({ ...params, words: 'beside' }, ordinals, unit, radius), LABEL_WAYS, rectsOf, 0);
+        const found = chooseLabelSides(
+          placeMembers({ ...params, messages: 'beside' }, ordinals, unit, radius),
+          LABEL_PLACEMENTS,
+          rectsOf,
+          0,
+        );
         if (found.faults === 0) return found;
       }
     }
@@ -92,8 +108,8 @@ function layoutWithSideLabels(
 }
 
 /** A layout with captions: the largest one without overlaps or hidden links, or else the one with the fewest. */
-function layoutWithCaptions(params: LayoutParams, ordinals: readonly number[], preferredRadius: number): Places | undefined {
-  const rectsOf = (layout: Places, place: MemberPlace) => [captionRect(layout, place)] as const;
+function layoutWithCaptions(params: LayoutParams, ordinals: readonly number[], preferredRadius: number): BaseLayout | undefined {
+  const rectsOf = (layout: BaseLayout, place: MemberPosition) => [captionRect(layout, place)] as const;
   return uprightOrRotated(ordinals.length, params.narrow, (units, above) => {
     let best: Candidate | undefined;
     for (
@@ -101,10 +117,15 @@ function layoutWithCaptions(params: LayoutParams, ordinals: readonly number[], p
       radius >= Math.max(MIN_RADIUS, above);
       radius--
     ) {
-      for (const words of ['caption beside', 'caption below', 'caption anywhere'] as const) {
+      for (const messages of ['caption beside', 'caption below', 'caption anywhere'] as const) {
         for (const unit of units) {
           const maxFaults = best === undefined ? Number.POSITIVE_INFINITY : best.faults - 1;
-          const found = withWords(placeMembers({ ...params, words }, ordinals, unit, radius), CAPTION_WAYS, rectsOf, maxFaults);
+          const found = chooseLabelSides(
+            placeMembers({ ...params, messages }, ordinals, unit, radius),
+            CAPTION_PLACEMENTS,
+            rectsOf,
+            maxFaults,
+          );
           if (found.faults === 0) return found;
           if (best === undefined || found.faults < best.faults) best = found;
         }
@@ -114,7 +135,7 @@ function layoutWithCaptions(params: LayoutParams, ordinals: readonly number[], p
   })?.layout;
 }
 
-type Candidate = ReturnType<typeof withWords>;
+type Candidate = ReturnType<typeof chooseLabelSides>;
 
 /**
  * Rotating the polygon so that an edge is on top suits a short stage but moves every member, so it is chosen only for a large gain.
@@ -122,31 +143,31 @@ type Candidate = ReturnType<typeof withWords>;
 function uprightOrRotated(
   count: number,
   narrow: boolean,
-  find: (units: readonly Unit[], above: number) => Candidate | undefined,
+  find: (units: readonly Arrangement[], above: number) => Candidate | undefined,
 ): Candidate | undefined {
-  const upright = find(smallDrawings(count, narrow), 0);
-  const rotated = find([ellipsePlaces(count, 0.5)], upright?.faults === 0 ? upright.layout.radius * 1.3 : 0);
+  const upright = find(smallArrangements(count, narrow), 0);
+  const rotated = find([ellipseArrangement(count, 0.5)], upright?.faults === 0 ? upright.layout.radius * 1.3 : 0);
   if (upright === undefined || rotated === undefined) return upright ?? rotated;
   const isBetter =
     rotated.faults === upright.faults ? rotated.layout.radius > upright.layout.radius * 1.3 : rotated.faults < upright.faults;
   return isBetter ? rotated : upright;
 }
 
-type LayoutParams = Pick<Places, 'box' | 'scale' | 'letter' | 'narrow'> & { readonly base: number };
+type LayoutParams = Pick<BaseLayout, 'box' | 'scale' | 'charWidth' | 'narrow'> & { readonly base: number };
 
 /** The kind and position of the members' text, which decides the stage's margins. */
 type TextPlacement = 'hanging' | 'beside' | 'caption beside' | 'caption below' | 'caption anywhere';
 
 /** Distances from the edges of the stage to the outermost member centres, px. */
-function margins(words: TextPlacement, { scale, letter, narrow }: LayoutParams, radius: number, outer: number) {
-  const caption = captionSize({ scale, letter });
+function margins(messages: TextPlacement, { scale, charWidth, narrow }: LayoutParams, radius: number, outer: number) {
+  const caption = captionSize({ scale, charWidth });
   const rising = Math.max(radius * 1.48 + 8, BESIDE_LABEL * scale - radius * 0.2 + 4);
-  switch (words) {
+  switch (messages) {
     case 'hanging':
       return {
         side: Math.max(outer + 6, (MINI_LOG.total / 2) * scale + 6) + (narrow ? 0 : 22),
         top: rising,
-        bottom: radius + (BELOW_LABEL + WORD_LINE + MINI_LOG.height + VALUE_LINE + 13) * scale,
+        bottom: radius + (BELOW_LABEL + ROLE_LINE + MINI_LOG.height + VALUE_LINE + 13) * scale,
       };
     case 'beside':
       // A candidate's vote tally is below its ring.
@@ -161,16 +182,16 @@ function margins(words: TextPlacement, { scale, letter, narrow }: LayoutParams, 
 }
 
 function placeMembers(
-  { words, ...params }: LayoutParams & { readonly words: TextPlacement },
+  { messages, ...params }: LayoutParams & { readonly messages: TextPlacement },
   ordinals: readonly number[],
-  units: Unit,
+  units: Arrangement,
   radius: number,
-): Places {
-  const { box, base, scale, letter, narrow } = params;
-  const small = words.startsWith('caption');
+): BaseLayout {
+  const { box, base, scale, charWidth, narrow } = params;
+  const small = messages.startsWith('caption');
   const outer = radius + Math.max(5, radius * 0.15);
   const gap = outer + Math.max(5, radius * 0.16);
-  const { side, top, bottom } = margins(words, params, radius, outer);
+  const { side, top, bottom } = margins(messages, params, radius, outer);
   // Spread any further, the members no longer look like one cluster, so large stages get margins instead.
   const freeWidth = Math.min(Math.max(1, box.width - 2 * side), base * 18);
   const freeHeight = Math.min(Math.max(1, box.height - top - bottom), base * 11);
@@ -179,7 +200,7 @@ function placeMembers(
   const prompt = { x: Math.round(box.width / 2), y: box.height };
   const glyph = Math.max(18, Math.min(32 * scale, Math.round(radius * 0.57)));
   const members = units.map(
-    ([x, y], i): MemberPlace => ({
+    ([x, y], i): MemberPosition => ({
       ordinal: ordinals[i] ?? i + 1,
       x: Math.round(left + x * freeWidth),
       y: Math.round(upper + y * freeHeight),
@@ -187,14 +208,14 @@ function placeMembers(
       isLevel: false,
     }),
   );
-  return { box, radius, outer, gap, small, scale, letter, glyph, members, prompt, narrow };
+  return { box, radius, outer, gap, small, scale, charWidth, glyph, members, prompt, narrow };
 }
 
 /** Minimum visible length of a link, in member radii. */
 const MIN_LINK_LENGTH = 0.7;
 
 /** Whether every member is inside the box and no label overlaps another member's ring or label. */
-function isClear(layout: Places): boolean {
+function isClear(layout: BaseLayout): boolean {
   const { members, radius, outer, box, narrow } = layout;
   // On a phone a role name may touch the timer ring, which is better than losing the mini logs.
   const clear = narrow ? radius : outer;
@@ -208,13 +229,13 @@ function isClear(layout: Places): boolean {
       const theirs = labels[j] ?? [];
       return (
         Math.hypot(place.x - other.x, place.y - other.y) > 2 * outer + MIN_LINK_LENGTH * radius &&
-        own.every((label) => distanceTo(label, other) >= clear && !theirs.some((rect) => meets(label, rect)))
+        own.every((label) => distanceTo(label, other) >= clear && !theirs.some((rect) => rectsOverlap(label, rect)))
       );
     });
   });
 }
 
-function withCallPaths(layout: Places): StageLayout {
+function withCallPaths(layout: BaseLayout): StageLayout {
   const { members, prompt, gap, outer, glyph } = layout;
   const labels = members.flatMap((place) => footprint(layout, place).slice(1));
   const callPaths = members.map((place) =>
@@ -224,7 +245,12 @@ function withCallPaths(layout: Places): StageLayout {
 }
 
 /** Moves the end of a call path around the member, by the smallest angle at which a waiting request covers no label. */
-function avoidLabels(curve: Curve, place: MemberPlace, labels: readonly Rect[], { members, outer, glyph, box }: Places): Curve {
+function avoidLabels(
+  curve: Curve,
+  place: MemberPosition,
+  labels: readonly Rect[],
+  { members, outer, glyph, box }: BaseLayout,
+): Curve {
   const stop = Math.hypot(curve.to.x - place.x, curve.to.y - place.y);
   const ahead = Math.atan2(curve.to.y - place.y, curve.to.x - place.x);
   for (let turn = 0; turn <= 24; turn++) {
@@ -234,7 +260,7 @@ function avoidLabels(curve: Curve, place: MemberPlace, labels: readonly Rect[], 
       const request = { x: to.x - glyph / 2, y: to.y - glyph / 2, width: glyph, height: glyph };
       const isInside = request.x >= 0 && request.y >= 0 && to.x + glyph / 2 <= box.width && to.y + glyph / 2 <= box.height;
       const isFree = members.every((other) => other === place || distanceTo(request, other) >= outer);
-      if (isInside && isFree && !labels.some((label) => meets(label, request))) return { ...curve, to };
+      if (isInside && isFree && !labels.some((label) => rectsOverlap(label, request))) return { ...curve, to };
     }
   }
   return curve;
@@ -244,7 +270,7 @@ function avoidLabels(curve: Curve, place: MemberPlace, labels: readonly Rect[], 
  * Interpolates between the layouts before and after a membership change; `share` is 0 … 1. New members start at their final
  * position.
  */
-export function layoutBetween(from: StageLayout, to: StageLayout, share: number): StageLayout {
+export function interpolateLayout(from: StageLayout, to: StageLayout, share: number): StageLayout {
   const mix = (a: number, b: number) => a + (b - a) * share;
   return withCallPaths({
     ...to,
@@ -269,7 +295,7 @@ function ordinalsOf(who: number | readonly number[]): readonly number[] {
  *
  * @param stop distance from the member's centre at which the path ends, px
  */
-function callCurve(place: MemberPlace, members: readonly MemberPlace[], prompt: Point, stop: number, clear: number): Curve {
+function callCurve(place: MemberPosition, members: readonly MemberPosition[], prompt: Point, stop: number, clear: number): Curve {
   const from = { x: prompt.x, y: prompt.y - 2 };
   const middle = { x: (from.x + place.x) / 2, y: (from.y + place.y) / 2 };
   const length = Math.max(1, Math.hypot(place.x - from.x, place.y - from.y));
@@ -311,20 +337,20 @@ function memberRadius(count: number, box: Box, base: number, narrow: boolean): n
 }
 
 /** The position of a member. Throws for an ordinal that is not in the layout. */
-export function placeOf(layout: StageLayout, ordinal: number): MemberPlace {
+export function positionOf(layout: StageLayout, ordinal: number): MemberPosition {
   const place = layout.members.find((each) => each.ordinal === ordinal);
   if (place === undefined) throw new Error(`no member ${ordinal} on a stage of ${layout.members.length}`);
   return place;
 }
 
-export function hasPlace(layout: StageLayout, ordinal: number): boolean {
+export function isPlaced(layout: StageLayout, ordinal: number): boolean {
   return layout.members.some((each) => each.ordinal === ordinal);
 }
 
 /** The line between two members, from ring to ring. */
 export function linkSegment(layout: StageLayout, a: number, b: number): Segment {
-  const p = placeOf(layout, a);
-  const q = placeOf(layout, b);
+  const p = positionOf(layout, a);
+  const q = positionOf(layout, b);
   const length = Math.max(1, Math.hypot(q.x - p.x, q.y - p.y));
   const gap = Math.min(layout.gap, length / 2 - 1);
   const ux = (q.x - p.x) / length;

@@ -1,7 +1,7 @@
 /** Types for the member positions and sizes that `layout.ts` computes. */
 import type { Box, Point } from './primitives.ts';
 
-export interface MemberPlace {
+export interface MemberPosition {
   readonly ordinal: number;
   /** Centre. */
   readonly x: number;
@@ -13,7 +13,7 @@ export interface MemberPlace {
 }
 
 /** The stage's layout without the call paths. Lengths are px. */
-export interface Places {
+export interface BaseLayout {
   readonly box: Box;
   /** Radius of every member's disc or ring. */
   readonly radius: number;
@@ -26,11 +26,11 @@ export interface Places {
   /** Scale of labels: 1, or more in presentation mode. */
   readonly scale: number;
   /** Character width of the page's font relative to Inter, for which all widths here are given. */
-  readonly letter: number;
+  readonly charWidth: number;
   /** Side length of a message glyph. */
   readonly glyph: number;
   /** Ascending by ordinal; excludes removed members. */
-  readonly members: readonly MemberPlace[];
+  readonly members: readonly MemberPosition[];
   /** Where client requests start: the middle of the bottom edge. */
   readonly prompt: Point;
   readonly narrow: boolean;

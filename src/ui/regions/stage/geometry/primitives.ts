@@ -178,17 +178,17 @@ export function grow(rect: Rect, by: number): Rect {
   return { x: rect.x - by, y: rect.y - by, width: rect.width + 2 * by, height: rect.height + 2 * by };
 }
 
-export function meets(a: Rect, b: Rect): boolean {
+export function rectsOverlap(a: Rect, b: Rect): boolean {
   return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 }
 
-export function overlap(a: Rect, b: Rect): number {
+export function overlapArea(a: Rect, b: Rect): number {
   const w = Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x);
   const h = Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y);
   return w > 0 && h > 0 ? w * h : 0;
 }
 
-export function rectMeets(rect: Rect, segment: Segment): boolean {
+export function rectCrossesSegment(rect: Rect, segment: Segment): boolean {
   const c = corners(rect);
   if (inside(c, segment.from) || inside(c, segment.to)) return true;
   return c.some((from, i) => crossing({ from, to: c[(i + 1) % 4] ?? from }, segment) !== undefined);

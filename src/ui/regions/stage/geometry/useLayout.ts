@@ -1,11 +1,11 @@
 /** Hooks that measure the stage and compute its layout. */
 import { useLayoutEffect, useMemo, useState } from 'react';
 import { presentOrdinals } from '../../../../view/index.ts';
-import { useHouse } from '../../../core/appContext.tsx';
+import { useApp } from '../../../core/appContext.tsx';
 import { useFrame } from '../../../core/hooks.ts';
 import { layoutStage, type StageLayout } from './layout.ts';
 import type { Box } from './primitives.ts';
-import { useReflow } from './useLayoutTransition.ts';
+import { useLayoutTransition } from './useLayoutTransition.ts';
 
 /** Tracks the size of an element; undefined until it has been measured. */
 export function useBox(element: { readonly current: HTMLElement | null }): Box | undefined {
@@ -34,13 +34,13 @@ function firstPaintBox(): Box | undefined {
 }
 
 export function useLayout(box: Box): StageLayout {
-  const { tokens } = useHouse();
+  const { tokens } = useApp();
   const ordinalsKey = useFrame((frame) => presentOrdinals(frame).join(' '));
   const tokenVersion = tokens.version();
   // biome-ignore lint/correctness/useExhaustiveDependencies: `tokenVersion` changes when the token values do
   const target = useMemo(
-    () => layoutStage(ordinalsKey.split(' ').map(Number), box, tokens.px('--member') || 56, tokens.letter()),
+    () => layoutStage(ordinalsKey.split(' ').map(Number), box, tokens.px('--member') || 56, tokens.fontWidthFactor()),
     [ordinalsKey, box, tokens, tokenVersion],
   );
-  return useReflow(target);
+  return useLayoutTransition(target);
 }

@@ -1,15 +1,15 @@
 /** Animates members to their new positions when one is added or removed. */
 import { useLayoutEffect, useMemo, useRef, useState } from 'react';
-import { useHouse } from '../../../core/appContext.tsx';
-import { layoutBetween, type StageLayout } from './layout.ts';
+import { useApp } from '../../../core/appContext.tsx';
+import { interpolateLayout, type StageLayout } from './layout.ts';
 
 /** The layout in transition to `target`, so that everything positioned by it moves together. A resize applies without animation. */
-export function useReflow(target: StageLayout): StageLayout {
-  const { tokens, scheduler } = useHouse();
+export function useLayoutTransition(target: StageLayout): StageLayout {
+  const { tokens, scheduler } = useApp();
   const [transition, setTransition] = useState<Transition | undefined>(undefined);
   const shown = useRef(target);
   const layout = useMemo(
-    () => (transition?.to === target ? layoutBetween(transition.from, target, transition.share) : target),
+    () => (transition?.to === target ? interpolateLayout(transition.from, target, transition.share) : target),
     [transition, target],
   );
   useLayoutEffect(() => {

@@ -3,9 +3,20 @@
  */
 import { type Frame, topLeader, type WallFrame } from '../../../../view/index.ts';
 import type { WallLine } from '../../../../workers/index.ts';
-import { footprint, leanLabel } from './memberBounds.ts';
-import { hasPlace, memberPairs, placedOrdinals, placeOf, type StageLayout } from './layout.ts';
-import { type Box, corners, crossing, extendToBox, hull, nearestOn, type Point, polar, type Segment, sideOf } from './primitives.ts';
+import { isPlaced, memberPairs, placedOrdinals, positionOf, type StageLayout } from './layout.ts';
+import { footprint, labelWithoutRole } from './memberBounds.ts';
+import {
+  type Box,
+  corners,
+  crossing,
+  extendToBox,
+  hull,
+  nearestOn,
+  type Point,
+  polar,
+  type Segment,
+  sideOf,
+} from './primitives.ts';
 
 /** A wall's line in pixels of this box. */
 export function wallSegment(line: WallLine, box: Box): Segment {
@@ -16,10 +27,10 @@ export function wallSegment(line: WallLine, box: Box): Segment {
  * The position of a wall in this layout. Its line may come from a stage of another size (a phone, a shared link). If it does not
  * separate the same members here, or passes over a member's disc, it is moved between the two groups.
  */
-export function standingWall(wall: Pick<WallFrame, 'line' | 'links'>, layout: StageLayout): Segment {
+export function placeWall(wall: Pick<WallFrame, 'line' | 'links'>, layout: StageLayout): Segment {
   const drawn = wallSegment(wall.line, layout.box);
   // Ignores members that have been removed since.
-  const links = wall.links.filter(([a, b]) => hasPlace(layout, a) && hasPlace(layout, b));
+  const links = wall.links.filter(([a, b]) => isPlaced(layout, a) && isPlaced(layout, b));
   const cut = new Set(links.map(([a, b]) => (a < b ? `${a}-${b}` : `${b}-${a}`)));
   const crossed = new Set(crossedLinks(layout, drawn).map(([a, b]) => (a < b ? `${a}-${b}` : `${b}-${a}`)));
   const same = cut.size === crossed.size && [...cut].every((link) => crossed.has(link));
@@ -79,7 +90,7 @@ export function wallLine(segment: Segment, box: Box): WallLine {
 /** Both directions of each peer link that the line crosses, measured between member centres. Client connections are never cut. */
 export function crossedLinks(layout: StageLayout, line: Segment): readonly (readonly [number, number])[] {
   return memberPairs(placedOrdinals(layout))
-    .filter(([a, b]) => crossing({ from: placeOf(layout, a), to: placeOf(layout, b) }, line) !== undefined)
+    .filter(([a, b]) => crossing({ from: positionOf(layout, a), to: positionOf(layout, b) }, line) !== undefined)
     .flatMap(([a, b]) => [[a, b] as const, [b, a] as const]);
 }
 
@@ -122,7 +133,7 @@ export function defaultWall(frame: Frame, layout: StageLayout): DefaultWall | un
 }
 
 function disc(layout: StageLayout, ordinal: number): readonly Point[] {
-  const place = placeOf(layout, ordinal);
+  const place = positionOf(layout, ordinal);
   return Array.from({ length: 16 }, (_, i) => {
     const [x, y] = polar(layout.outer + 4, i * 22.5);
     return { x: place.x + x, y: place.y + y };
@@ -130,16 +141,16 @@ function disc(layout: StageLayout, ordinal: number): readonly Point[] {
 }
 
 function discAndLabel(layout: StageLayout, ordinal: number): readonly Point[] {
-  return [...disc(layout, ordinal), ...footprint(layout, placeOf(layout, ordinal)).slice(1).flatMap(corners)];
+  return [...disc(layout, ordinal), ...footprint(layout, positionOf(layout, ordinal)).slice(1).flatMap(corners)];
 }
 
 /** The disc and the label without its role line, which is the usual case below a member. */
 function discAndShortLabel(layout: StageLayout, ordinal: number): readonly Point[] {
-  return [...disc(layout, ordinal), ...leanLabel(layout, placeOf(layout, ordinal)).flatMap(corners)];
+  return [...disc(layout, ordinal), ...labelWithoutRole(layout, positionOf(layout, ordinal)).flatMap(corners)];
 }
 
 function centre(layout: StageLayout, ordinal: number): readonly Point[] {
-  return [placeOf(layout, ordinal)];
+  return [positionOf(layout, ordinal)];
 }
 
 /** The line that separates two sets of points with the widest margin, or undefined when none separates them. */

@@ -1,27 +1,27 @@
 /** First-run hints for cutting a link and drawing a wall. Each is retired once the user has done it, or after the third visit. */
 import { AnimatePresence, m } from 'framer-motion';
-import { useHouse, useWords } from '../../../core/appContext.tsx';
+import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useMedia, useSettings } from '../../../core/hooks.ts';
-import type { Chip } from '../../../core/stores/settings.ts';
+import type { FirstRunHintId } from '../../../core/stores/settings.ts';
 import type { Point } from '../geometry/primitives.ts';
 import styles from './FirstRunHint.module.css';
 
 const MAX_VISITS = 3;
 
-type StageHint = Exclude<Chip, 'type'>;
+type StageHint = Exclude<FirstRunHintId, 'type'>;
 
 /** The hint to show for the hovered element or the active tool. Undefined once it is retired, and on touch screens. */
-export function useChip(at: StageHint | undefined): StageHint | undefined {
+export function useFirstRunHint(at: StageHint | undefined): StageHint | undefined {
   const isPointer = useMedia('(hover: hover)');
   const isNew = useSettings(({ visits, chipsDone }) => visits <= MAX_VISITS && at !== undefined && !chipsDone.includes(at));
   return isPointer && isNew ? at : undefined;
 }
 
 /** @param at the point that the hint's arrow touches */
-export function FirstRunChip({ chip, at }: { readonly chip: StageHint | undefined; readonly at: Point }) {
-  const words = useWords().stage;
-  const { tokens } = useHouse();
-  const text = { cut: words.chipCut, split: words.chipSplit };
+export function FirstRunHint({ chip, at }: { readonly chip: StageHint | undefined; readonly at: Point }) {
+  const messages = useMessages().stage;
+  const { tokens } = useApp();
+  const text = { cut: messages.chipCut, split: messages.chipSplit };
   return (
     <AnimatePresence>
       {chip !== undefined && (

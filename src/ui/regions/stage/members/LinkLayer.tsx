@@ -1,13 +1,13 @@
 /** The SVG layer of all links, with the handlers that cut and heal them. */
 import { useCallback } from 'react';
 import { cutState } from '../../../../view/index.ts';
-import { useHouse, useWords } from '../../../core/appContext.tsx';
-import { hamperedAt } from '../../../core/run/pausesAndDelays.ts';
+import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { shallow, useFrame, useRun, useRunState, useSelection } from '../../../core/hooks.ts';
+import { pausesAndDelaysAt } from '../../../core/run/pausesAndDelays.ts';
 import { memberPairs, type StageLayout } from '../geometry/layout.ts';
 import type { Segment } from '../geometry/primitives.ts';
-import { LinkMark, LinkOffer } from './PeerLink.tsx';
-import { type LinkView, linkView, sayLink, waitingFor } from './linkView.ts';
+import { describeLink, type LinkView, linkView, pendingLinkAction } from './linkView.ts';
+import { LinkControls, PeerLink } from './PeerLink.tsx';
 import type { Menus } from './useMenus.ts';
 
 interface LinkLayerProps {
@@ -23,8 +23,8 @@ interface LinkLayerProps {
 }
 
 export function LinkLayer({ className, layout, menus, draft, isDrawing, sunk }: LinkLayerProps) {
-  const { acts, selection, verbs } = useHouse();
-  const words = useWords().stage;
+  const { actions, selection, stageTool } = useApp();
+  const messages = useMessages().stage;
   const run = useRun();
   const waiting = useRunState((state) => state.waiting);
   const hovered = useSelection((state) => state.hovered);
@@ -33,7 +33,7 @@ export function LinkLayer({ className, layout, menus, draft, isDrawing, sunk }: 
   const showsControls = (a: number, b: number) =>
     !isDrawing && ((hovered?.type === 'link' && hovered.a === a && hovered.b === b) || (link?.a === a && link.b === b));
   const views = useFrame((frame) => {
-    const hampered = hamperedAt(run, frame.time);
+    const hampered = pausesAndDelaysAt(run, frame.time);
     return memberPairs(layout.members.map((place) => place.ordinal)).map(([a, b]) =>
       linkView(frame, a, b, { layout, hampered, offered: showsControls(a, b), draft, waiting, sunk }),
     );
@@ -42,13 +42,13 @@ export function LinkLayer({ className, layout, menus, draft, isDrawing, sunk }: 
     (a: number, b: number) => {
       leaveLink(a, b);
       // While playback is paused, a click toggles the latest pending action.
-      const next = waitingFor(run.state().waiting, a, b);
+      const next = pendingLinkAction(run.state().waiting, a, b);
       const isOpen = next === 'nothing' ? cutState(run.frame(), a, b) === 'none' : next === 'heal';
-      if (isOpen) acts.cutLink(a, b);
-      else acts.healLink(a, b);
-      if (verbs.getState().mode === 'cut') verbs.getState().leave();
+      if (isOpen) actions.cutLink(a, b);
+      else actions.healLink(a, b);
+      if (stageTool.getState().mode === 'cut') stageTool.getState().leave();
     },
-    [acts, run, verbs, leaveLink],
+    [actions, run, stageTool, leaveLink],
   );
   const onHover = useCallback(
     (over: { readonly a: number; readonly b: number } | undefined) =>
@@ -59,25 +59,25 @@ export function LinkLayer({ className, layout, menus, draft, isDrawing, sunk }: 
   const onMenu = useCallback(
     (a: number, b: number, x: number, y: number) => {
       // The menu takes over from the Cut tool.
-      if (verbs.getState().mode === 'cut') verbs.getState().leave();
+      if (stageTool.getState().mode === 'cut') stageTool.getState().leave();
       openLink(a, b, x, y);
     },
-    [openLink, verbs],
+    [openLink, stageTool],
   );
   const onMove = useCallback((a: number, b: number, pressed: string) => roving.move(`${a}-${b}`, pressed), [roving.move]);
   const name = (member: number) => names[member - 1] ?? '';
   return (
     // biome-ignore lint/a11y/useSemanticElements: SVG has no fieldset
     // biome-ignore lint/a11y/noInteractiveElementToNoninteractiveRole: a <g> is not interactive
-    <g role="group" aria-label={words.links} className={className}>
+    <g role="group" aria-label={messages.links} className={className}>
       {views.map((view) => (
-        <LinkMark
+        <PeerLink
           key={`${view.a}-${view.b}`}
           view={view}
           layout={layout}
           tabbable={roving.tabbable === `${view.a}-${view.b}`}
-          label={sayLink(view, name, words)}
-          buttonRef={roving.keep(`${view.a}-${view.b}`)}
+          label={describeLink(view, name, messages)}
+          buttonRef={roving.refFor(`${view.a}-${view.b}`)}
           onPress={onPress}
           onMenu={onMenu}
           onHover={onHover}
@@ -86,8 +86,8 @@ export function LinkLayer({ className, layout, menus, draft, isDrawing, sunk }: 
       ))}
       {views.map(
         (view) =>
-          view.offered && (
-            <LinkOffer
+          view.showsControls && (
+            <LinkControls
               key={`offer ${view.a}-${view.b}`}
               view={view}
               layout={layout}

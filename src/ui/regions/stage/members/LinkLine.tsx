@@ -1,11 +1,11 @@
 /** Draws the line of an open or cut link along the x axis. Uses no hooks, so that the first-paint placeholder can draw it too. */
 import type { CutState } from '../../../../view/index.ts';
-import { round } from '../geometry/svgPaths.ts';
 import type { Segment } from '../geometry/primitives.ts';
+import { round } from '../geometry/svgPaths.ts';
 import styles from './PeerLink.module.css';
 
 /** The SVG `transform` that maps the x axis onto a link. */
-export function ontoLink({ from, to }: Segment): string {
+export function linkTransform({ from, to }: Segment): string {
   const angle = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI;
   return `translate(${round(from.x)} ${round(from.y)}) rotate(${round(angle * 10) / 10})`;
 }
@@ -16,7 +16,7 @@ export function lengthOf({ from, to }: Segment): number {
 }
 
 /** The line from x = 0, where member a is, to `length`. */
-export function Line({
+export function LinkLine({
   cut,
   walled,
   length,

@@ -1,18 +1,18 @@
 /** The two-line caption, role above term, that replaces a member's label on a small stage. */
 import { CAPTION } from '../geometry/captions.ts';
-import type { MemberPlace, StageLayout } from '../geometry/layout.ts';
+import type { MemberPosition, StageLayout } from '../geometry/layout.ts';
 import { round } from '../geometry/svgPaths.ts';
 import styles from './MemberLabel.module.css';
 
 interface CaptionProps {
   readonly layout: StageLayout;
-  readonly side: MemberPlace['side'];
+  readonly side: MemberPosition['side'];
   /** The role name; '' = none. */
   readonly word: string;
   readonly term: string;
 }
 
-export function Caption({ layout, side, word, term }: CaptionProps) {
+export function MemberCaption({ layout, side, word, term }: CaptionProps) {
   const { scale, outer } = layout;
   const [line, size] = [CAPTION.line * scale, CAPTION.size * scale];
   const lines = word === '' ? [term] : [word, term];

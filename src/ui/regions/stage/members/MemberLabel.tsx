@@ -1,10 +1,10 @@
 /** The label beside or below a member: its role, vote tally, mini log and its value of the followed key. */
 import { useRef } from 'react';
+import { estimateTextWidth } from '../../../components/format/estimateTextWidth.ts';
 import { usePainter } from '../../../core/hooks.ts';
 import { writeAttribute } from '../../../core/rendering/domWrites.ts';
-import { letters } from '../../../components/format/estimateTextWidth.ts';
-import { labelOrigin, MINI_LOG, WORD_LINE } from '../geometry/memberBounds.ts';
-import type { MemberPlace, StageLayout } from '../geometry/layout.ts';
+import type { MemberPosition, StageLayout } from '../geometry/layout.ts';
+import { labelOrigin, MINI_LOG, ROLE_LINE } from '../geometry/memberBounds.ts';
 import { round } from '../geometry/svgPaths.ts';
 import styles from './MemberLabel.module.css';
 import { MiniLog } from './MiniLog.tsx';
@@ -13,16 +13,16 @@ import type { MemberView } from './memberView.ts';
 /** Virtual time for which a changed value stays underlined, µs. */
 const UNDERLINE_DURATION = 20_000;
 
-export function Label({
+export function MemberLabel({
   view,
   layout,
   place,
 }: {
   readonly view: MemberView;
   readonly layout: StageLayout;
-  readonly place: MemberPlace;
+  readonly place: MemberPosition;
 }) {
-  const { scale, letter, radius } = layout;
+  const { scale, charWidth, radius } = layout;
   const granted = view.votes.filter((vote) => vote === 'granted').length;
   const pill = view.votes.length > 1;
   // On a crowded phone stage the role line would overlap a neighbour; the split ring and the tally show the role anyway.
@@ -32,7 +32,7 @@ export function Label({
   const origin = labelOrigin(layout, place, pill && isBelow);
   const anchor = isBelow ? 'middle' : side === 'left' ? 'end' : 'start';
   const textX = isBelow ? (MINI_LOG.total / 2) * scale : side === 'left' ? MINI_LOG.total * scale : 0;
-  const wordY = word === '' ? 0 : WORD_LINE * scale;
+  const wordY = word === '' ? 0 : ROLE_LINE * scale;
   const text = pairText(view.followedKey, view.value ?? '–');
   const value = useRef<SVGTextElement>(null);
   const seen = useRef({ index: view.valueIndex, at: Number.NEGATIVE_INFINITY, time: 0 });
@@ -47,7 +47,7 @@ export function Label({
     const since = time - seen.current.at;
     writeAttribute(value.current, 'data-fresh', String(since >= 0 && since < UNDERLINE_DURATION));
   });
-  const beside = (letters(word) * 7.6 * letter + 8) * scale + pillWidth(view.needed, scale) / 2;
+  const beside = (estimateTextWidth(word) * 7.6 * charWidth + 8) * scale + pillWidth(view.needed, scale) / 2;
   const dots = side === 'right' && !isLevel ? { x: origin.x + beside, y: origin.y + 8 * scale } : { x: 0, y: radius + 13 * scale };
   return (
     <>
@@ -58,7 +58,7 @@ export function Label({
       )}
       <g
         className={styles.label}
-        transform={`translate(${round(origin.x)} ${round(origin.y + (isLevel && word === '' ? (WORD_LINE / 2) * scale : 0))})`}
+        transform={`translate(${round(origin.x)} ${round(origin.y + (isLevel && word === '' ? (ROLE_LINE / 2) * scale : 0))})`}
       >
         {word !== '' && (
           <text className={styles.word} x={textX} y={round(13 * scale)} textAnchor={anchor} fontSize={14 * scale}>

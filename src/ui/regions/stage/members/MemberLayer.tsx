@@ -1,13 +1,13 @@
 /** The SVG layer of all members at the playhead. */
 import { useCallback } from 'react';
 import { isPresent, newestWindow } from '../../../../view/index.ts';
-import { useHouse, useWords } from '../../../core/appContext.tsx';
-import { hamperedAt } from '../../../core/run/pausesAndDelays.ts';
+import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useFrame, useRun, useRunState, useSelection } from '../../../core/hooks.ts';
+import { pausesAndDelaysAt } from '../../../core/run/pausesAndDelays.ts';
+import { isPlaced, positionOf, type StageLayout } from '../geometry/layout.ts';
 import { MINI_LOG } from '../geometry/memberBounds.ts';
-import { hasPlace, placeOf, type StageLayout } from '../geometry/layout.ts';
-import { MemberMark } from './MemberNode.tsx';
-import { type MemberView, memberView, sameView, sayRole, sayWaiting, stateOf } from './memberView.ts';
+import { MemberNode } from './MemberNode.tsx';
+import { describePendingAction, describeState, type MemberView, memberView, roleLabel, sameView } from './memberView.ts';
 import type { Menus } from './useMenus.ts';
 
 interface MemberLayerProps {
@@ -21,14 +21,14 @@ interface MemberLayerProps {
 }
 
 export function MemberLayer({ className, layout, menus, followedKey, sunk }: MemberLayerProps) {
-  const { selection } = useHouse();
-  const words = useWords().stage;
+  const { selection } = useApp();
+  const messages = useMessages().stage;
   const run = useRun();
   const waiting = useRunState((state) => state.waiting);
   const hovered = useSelection((state) => state.hovered);
   const views = useFrame((frame) => {
     const window = newestWindow(frame, MINI_LOG.cells);
-    const { paused } = hamperedAt(run, frame.time);
+    const { paused } = pausesAndDelaysAt(run, frame.time);
     return frame.members.filter(isPresent).map((member) => {
       const isPaused = paused.has(member.ordinal);
       return memberView(frame, member, {
@@ -36,7 +36,8 @@ export function MemberLayer({ className, layout, menus, followedKey, sunk }: Mem
         window,
         sunk: sunk.has(member.ordinal),
         isPaused,
-        word: (word) => sayWaiting(waiting, member.ordinal, words) ?? (isPaused ? words.paused : sayRole(word, words)),
+        word: (word) =>
+          describePendingAction(waiting, member.ordinal, messages) ?? (isPaused ? messages.paused : roleLabel(word, messages)),
       });
     });
   }, sameViews);
@@ -49,22 +50,25 @@ export function MemberLayer({ className, layout, menus, followedKey, sunk }: Mem
   return (
     // biome-ignore lint/a11y/useSemanticElements: SVG has no fieldset
     // biome-ignore lint/a11y/noInteractiveElementToNoninteractiveRole: a <g> is not interactive
-    <g role="group" aria-label={words.members} className={className}>
+    <g role="group" aria-label={messages.members} className={className}>
       {views
-        .filter((view) => hasPlace(layout, view.ordinal))
+        .filter((view) => isPlaced(layout, view.ordinal))
         .map((view) => (
-          <MemberMark
+          <MemberNode
             key={view.ordinal}
             view={view}
-            place={placeOf(layout, view.ordinal)}
+            place={positionOf(layout, view.ordinal)}
             layout={layout}
             selected={chosen === view.ordinal}
             hovered={hovered?.type === 'member' && hovered.member === view.ordinal}
             tabbable={roving.tabbable === String(view.ordinal)}
-            label={[view.name, stateOf(view, words), ...(view.isPaused ? [words.paused] : []), words.term(view.term)].join(
-              words.comma,
-            )}
-            buttonRef={roving.keep(String(view.ordinal))}
+            label={[
+              view.name,
+              describeState(view, messages),
+              ...(view.isPaused ? [messages.paused] : []),
+              messages.term(view.term),
+            ].join(messages.comma)}
+            buttonRef={roving.refFor(String(view.ordinal))}
             onSelect={openMember}
             onHover={onHover}
             onMove={onMove}

@@ -1,24 +1,24 @@
 /** One interactive member on the stage, with its badges and label. Shape shows the role and hue shows the term. */
 import { AnimatePresence, m } from 'framer-motion';
 import { type KeyboardEvent, memo, type Ref, useRef } from 'react';
-import { useHouse, useWords } from '../../../core/appContext.tsx';
+import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { usePainter } from '../../../core/hooks.ts';
-import { termHue } from '../../../core/theme/termHue.ts';
 import { writeText } from '../../../core/rendering/domWrites.ts';
+import { termHue } from '../../../core/theme/termHue.ts';
 import { percentSent } from '../canvas/paint.ts';
-import { labelRect, WORD_RADIUS } from '../geometry/memberBounds.ts';
-import type { MemberPlace, StageLayout } from '../geometry/layout.ts';
+import type { MemberPosition, StageLayout } from '../geometry/layout.ts';
+import { labelRect, MIN_TERM_TEXT_RADIUS } from '../geometry/memberBounds.ts';
 import { round } from '../geometry/svgPaths.ts';
-import { Body } from './MemberShape.tsx';
-import { Caption } from './MemberCaption.tsx';
 import { Crown, Name } from './CrownAndName.tsx';
-import { Label } from './MemberLabel.tsx';
+import { MemberCaption } from './MemberCaption.tsx';
+import { MemberLabel } from './MemberLabel.tsx';
 import styles from './MemberNode.module.css';
+import { MemberShape } from './MemberShape.tsx';
 import { type MemberView, sameView } from './memberView.ts';
 
 interface MemberNodeProps {
   readonly view: MemberView;
-  readonly place: MemberPlace;
+  readonly place: MemberPosition;
   readonly layout: StageLayout;
   readonly selected: boolean;
   readonly hovered: boolean;
@@ -30,14 +30,14 @@ interface MemberNodeProps {
   readonly onMove: (ordinal: number, key: string) => void;
 }
 
-export const MemberMark = memo(function MemberMark(props: MemberNodeProps) {
+export const MemberNode = memo(function MemberMark(props: MemberNodeProps) {
   const { view, place, layout, selected, hovered, tabbable, label, buttonRef, onSelect, onHover, onMove } = props;
-  const words = useWords().stage;
+  const messages = useMessages().stage;
   const { radius, outer, small } = layout;
   const leads = view.role === 'leader' && view.health === 'up';
   // Text is at least 16 px in presentation mode.
   const termSize = Math.max(layout.scale === 1 ? 12 : 13 * layout.scale, radius * 0.25);
-  const term = view.health === 'up' ? words.term(view.term) : view.standing === 'joining' ? words.joining : words.stopped;
+  const term = view.health === 'up' ? messages.term(view.term) : view.standing === 'joining' ? messages.joining : messages.stopped;
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key === 'Enter' || event.key === ' ') {
       event.preventDefault();
@@ -82,11 +82,11 @@ export const MemberMark = memo(function MemberMark(props: MemberNodeProps) {
       <circle className={styles.halo} r={small ? radius + 5 : outer + 6} />
       <circle className={styles.focus} r={small ? radius + 6 : outer + 8} />
       <AnimatedCrown leads={leads} crown={view.crown} layout={layout} />
-      <Body view={view} layout={layout} />
+      <MemberShape view={view} layout={layout} />
       <Name view={view} layout={layout} />
       {!small && (
         <text className={styles.term} y={round(radius * 0.06 + termSize * 1.32)} fontSize={termSize}>
-          {view.health === 'up' && radius < WORD_RADIUS * layout.scale ? view.term : term}
+          {view.health === 'up' && radius < MIN_TERM_TEXT_RADIUS * layout.scale ? view.term : term}
         </text>
       )}
       {view.isPaused && <PausedBadge layout={layout} />}
@@ -94,9 +94,9 @@ export const MemberMark = memo(function MemberMark(props: MemberNodeProps) {
         <CatchUpBadge ordinal={view.ordinal} how={view.catchingUp} layout={layout} />
       )}
       {small ? (
-        <Caption layout={layout} side={place.side} word={view.word} term={term} />
+        <MemberCaption layout={layout} side={place.side} word={view.word} term={term} />
       ) : (
-        <Label view={view} layout={layout} place={place} />
+        <MemberLabel view={view} layout={layout} place={place} />
       )}
     </g>
   );
@@ -124,7 +124,7 @@ interface AnimatedCrownProps extends Pick<MemberView, 'crown'> {
 
 /** Memoized separately: the crown's animation is the costliest part of a member, which re-renders on every log change. */
 const AnimatedCrown = memo(function AnimatedCrown({ leads, crown, layout }: AnimatedCrownProps) {
-  const { tokens } = useHouse();
+  const { tokens } = useApp();
   const away = { y: -layout.radius * 0.35, opacity: 0 };
   return (
     <AnimatePresence initial={false}>
@@ -144,7 +144,7 @@ const AnimatedCrown = memo(function AnimatedCrown({ leads, crown, layout }: Anim
 });
 
 /** Extends the member's hit area to a label at its side. */
-function LabelHitArea({ place, layout }: { readonly place: MemberPlace; readonly layout: StageLayout }) {
+function LabelHitArea({ place, layout }: { readonly place: MemberPosition; readonly layout: StageLayout }) {
   const { x, y, width, height } = labelRect(layout, place);
   return <rect className={styles.target} x={round(x - place.x)} y={round(y - place.y)} width={width} height={height} />;
 }

@@ -4,7 +4,7 @@ import controls from '../../../components/controls.module.css';
 import { Icon } from '../../../components/Icon.tsx';
 import styles from './MenuPopover.module.css';
 
-export interface Choice {
+export interface MemberPickerSpec {
   readonly title: string;
   /** All are selected initially. */
   readonly members: readonly { readonly ordinal: number; readonly name: string }[];
@@ -16,7 +16,7 @@ export interface Choice {
   };
 }
 
-export function ChoiceCard({ choice }: { readonly choice: Choice }) {
+export function MemberPicker({ choice }: { readonly choice: MemberPickerSpec }) {
   const [deselected, setDeselected] = useState<readonly number[]>([]);
   const confirmButton = useRef<HTMLButtonElement>(null);
   useEffect(() => confirmButton.current?.focus(), []); // the menu item that had the focus is gone

@@ -2,15 +2,15 @@
  * Draws a member's role as a shape: a disc (leader), a ring (follower), a split ring (candidate), dots (learner) or dashes (down).
  */
 import type { StageLayout } from '../geometry/layout.ts';
-import { arcPath, round } from '../geometry/svgPaths.ts';
 import { polar } from '../geometry/primitives.ts';
+import { arcPath, round } from '../geometry/svgPaths.ts';
 import styles from './MemberShape.module.css';
 import type { MemberView } from './memberView.ts';
 
 /** The fields that decide a member's shape. */
-export type Shape = Pick<MemberView, 'name' | 'health' | 'standing' | 'role' | 'votes'>;
+export type ShapeView = Pick<MemberView, 'name' | 'health' | 'standing' | 'role' | 'votes'>;
 
-export function Body({ view, layout }: { readonly view: Shape; readonly layout: StageLayout }) {
+export function MemberShape({ view, layout }: { readonly view: ShapeView; readonly layout: StageLayout }) {
   const { radius, small } = layout;
   const ring = small ? 3 : Math.max(3, radius * 0.107);
   if (view.health !== 'up') {
@@ -39,7 +39,7 @@ function SplitRing({
   ring,
   small,
 }: {
-  readonly view: Shape;
+  readonly view: ShapeView;
   readonly radius: number;
   readonly ring: number;
   readonly small: boolean;

@@ -4,15 +4,15 @@
  */
 import { AnimatePresence, m, useIsPresent } from 'framer-motion';
 import { type KeyboardEvent, type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react';
-import { useHouse } from '../../../core/appContext.tsx';
+import { clampToWindow, windowSize } from '../../../components/popupPosition.ts';
 import { useDismiss } from '../../../components/useDismiss.ts';
+import { useApp } from '../../../core/appContext.tsx';
 import { useMedia } from '../../../core/hooks.ts';
-import { insideWindow, windowSize } from '../../../components/popupPosition.ts';
 import type { Box, Point, Rect } from '../geometry/primitives.ts';
-import { type Choice, ChoiceCard } from './MemberPicker.tsx';
+import { MemberPicker, type MemberPickerSpec } from './MemberPicker.tsx';
 import styles from './MenuPopover.module.css';
 
-export interface Verb {
+export interface StageMenuItem {
   readonly id: string;
   readonly text: string;
   readonly icon:
@@ -36,11 +36,11 @@ export interface Verb {
   readonly fault: boolean;
   readonly act: () => void;
   /** If set, the item opens this member picker in place of the menu, and `act` is not called. */
-  readonly choice?: Choice | undefined;
+  readonly choice?: MemberPickerSpec | undefined;
   /** The expected effect, shown below the text. */
   readonly note?: string | undefined;
   /** Why the item is disabled. Pressing it shows this reason. */
-  readonly against?: string | undefined;
+  readonly disabledReason?: string | undefined;
 }
 
 interface PopoverProps {
@@ -49,7 +49,7 @@ interface PopoverProps {
   /** 'menu' for a link, 'toolbar' for a member. */
   readonly kind: 'menu' | 'toolbar';
   /** Groups of related items, separated by rules. */
-  readonly verbs: readonly (readonly Verb[])[];
+  readonly verbs: readonly (readonly StageMenuItem[])[];
   readonly box: Box;
   /** The popover opens beside this rectangle without covering it. */
   readonly anchor: Rect;
@@ -58,9 +58,9 @@ interface PopoverProps {
   readonly onClose: (back: boolean) => void;
 }
 
-export function Popover(props: PopoverProps) {
+export function MenuPopover(props: PopoverProps) {
   const { open, anchor, box, kind, label, verbs, takesFocus, onClose } = props;
-  const { tokens } = useHouse();
+  const { tokens } = useApp();
   return (
     <AnimatePresence>
       {open && (
@@ -124,9 +124,9 @@ function positionBeside(anchor: Rect, size: Box, window: Box): Point {
   const margin = 8;
   const middleY = anchor.y + anchor.height / 2 - size.height / 2;
   const right = anchor.x + anchor.width + margin;
-  if (right + size.width <= window.width - margin) return insideWindow({ x: right, y: middleY }, size, window);
+  if (right + size.width <= window.width - margin) return clampToWindow({ x: right, y: middleY }, size, window);
   const left = anchor.x - margin - size.width;
-  if (left >= margin) return insideWindow({ x: left, y: middleY }, size, window);
+  if (left >= margin) return clampToWindow({ x: left, y: middleY }, size, window);
   return positionBelowOrAbove(anchor, size, window);
 }
 
@@ -136,7 +136,7 @@ function positionBelowOrAbove(anchor: Rect, size: Box, window: Box): Point {
   const x = anchor.x + anchor.width / 2 - size.width / 2;
   const below = anchor.y + anchor.height + margin;
   const fits = below + size.height <= window.height - margin;
-  return insideWindow({ x, y: fits ? below : anchor.y - margin - size.height }, size, window);
+  return clampToWindow({ x, y: fits ? below : anchor.y - margin - size.height }, size, window);
 }
 
 function ItemList({
@@ -167,7 +167,7 @@ function ItemList({
     // biome-ignore lint/a11y/noStaticElementInteractions: its role is `menu` or `toolbar`
     // biome-ignore lint/a11y/useAriaPropsSupportedByRole: both roles have an orientation
     <div ref={list} role={kind} aria-label={label} aria-orientation="vertical" className={styles.card} onKeyDown={onKeyDown}>
-      {choice !== undefined && <ChoiceCard choice={choice} />}
+      {choice !== undefined && <MemberPicker choice={choice} />}
       {(choice === undefined ? verbs : []).map((group) => (
         // biome-ignore lint/a11y/useSemanticElements: a fieldset would be announced, but the grouping is only visual
         <div key={group[0]?.id} role="group" className={styles.group}>
@@ -179,8 +179,8 @@ function ItemList({
               className={styles.verb}
               data-verb={item.id}
               data-fault={item.fault}
-              aria-disabled={item.against !== undefined}
-              title={item.against}
+              aria-disabled={item.disabledReason !== undefined}
+              title={item.disabledReason}
               onClick={() => (item.choice === undefined ? item.act() : setPickerId(item.id))}
             >
               <svg viewBox="0 0 18 18" aria-hidden="true">
@@ -198,7 +198,7 @@ function ItemList({
   );
 }
 
-const ICONS: Readonly<Record<Verb['icon'], ReactNode>> = {
+const ICONS: Readonly<Record<StageMenuItem['icon'], ReactNode>> = {
   stop: <path d="M9 2.5V8.5M5.2 4.8A6 6 0 1 0 12.8 4.8" />,
   start: <path d="M9 2.5V8.5M5.2 4.8A6 6 0 1 0 12.8 4.8" />,
   pause: <path d="M6.2 3.8V14.2M11.8 3.8V14.2" />,

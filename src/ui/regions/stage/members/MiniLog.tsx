@@ -1,14 +1,14 @@
 /** The mini log in a member's label: six entries, each shown as missing, in memory, on disk, committed, applied or compacted. */
 import type { MiniCell } from '../../../../view/index.ts';
-import { useHouse } from '../../../core/appContext.tsx';
+import { useApp } from '../../../core/appContext.tsx';
+import { isSameSelectable } from '../../../core/stores/selection.ts';
 import { termHue } from '../../../core/theme/termHue.ts';
-import { useLit } from '../../log/highlight.ts';
-import { sameThing } from '../../../core/stores/selection.ts';
+import { useHighlight } from '../../log/highlight.ts';
 import { MINI_LOG } from '../geometry/memberBounds.ts';
 import styles from './MiniLog.module.css';
 
 export function MiniLog({ cells }: { readonly cells: readonly MiniCell[] }) {
-  const lit = useLit();
+  const lit = useHighlight();
   return (
     <>
       <rect className={styles.clear} x={-4} y={-3} width={MINI_LOG.total + 8} height={MINI_LOG.height + 6} rx={4} />
@@ -33,7 +33,7 @@ interface CellProps {
 }
 
 function Cell({ cell, x, lit }: CellProps) {
-  const { selection } = useHouse();
+  const { selection } = useApp();
   const { term, index } = cell;
   const entry = term === 0 ? undefined : ({ type: 'entry', term, index } as const);
   return (
@@ -55,7 +55,7 @@ function Cell({ cell, x, lit }: CellProps) {
         if (entry === undefined || (event.nativeEvent instanceof PointerEvent && event.nativeEvent.pointerType === 'touch')) return;
         event.stopPropagation();
         const { selected, select } = selection.getState();
-        select(sameThing(selected, entry) ? undefined : entry);
+        select(isSameSelectable(selected, entry) ? undefined : entry);
       }}
     >
       {lit && <rect className={styles.lit} x={-1.4} y={-1.4} width={18.8} height={14.8} rx={4.5} />}

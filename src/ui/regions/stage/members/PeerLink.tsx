@@ -1,13 +1,13 @@
 /** One interactive link between two members. A click cuts or heals it; the arrow beside the scissors opens its menu. */
 import { type KeyboardEvent, type MouseEvent, memo, type PointerEvent, type Ref, useRef } from 'react';
-import { useWords } from '../../../core/appContext.tsx';
+import { useMessages } from '../../../core/appContext.tsx';
+import { latencyLabelPosition } from '../geometry/latencyLabel.ts';
 import { linkSegment, nearestLink, type StageLayout } from '../geometry/layout.ts';
-import { round } from '../geometry/svgPaths.ts';
 import { along, type Point, type Segment } from '../geometry/primitives.ts';
-import { slowPlace } from '../geometry/latencyLabel.ts';
-import { Line, lengthOf, ontoLink } from './LinkLine.tsx';
-import styles from './PeerLink.module.css';
+import { round } from '../geometry/svgPaths.ts';
+import { LinkLine, lengthOf, linkTransform } from './LinkLine.tsx';
 import type { LinkView } from './linkView.ts';
+import styles from './PeerLink.module.css';
 
 interface PeerLinkProps {
   readonly view: LinkView;
@@ -24,10 +24,10 @@ interface PeerLinkProps {
 /** A touch held this long opens the menu. */
 const LONG_PRESS_MS = 500;
 
-export const LinkMark = memo(function LinkMark(props: PeerLinkProps) {
+export const PeerLink = memo(function LinkMark(props: PeerLinkProps) {
   const { view, layout, tabbable, label, buttonRef, onPress, onMenu, onHover, onMove } = props;
   const { a, b, cut } = view;
-  const { stage } = useWords();
+  const { stage } = useMessages();
   const longPressTimer = useRef<ReturnType<typeof setTimeout> | undefined>(undefined);
   const opened = useRef(false);
   const segment = linkSegment(layout, a, b);
@@ -83,7 +83,7 @@ export const LinkMark = memo(function LinkMark(props: PeerLinkProps) {
       data-link={`${a}-${b}`}
       data-cut={cut}
       data-leads={view.leads}
-      data-offered={view.offered}
+      data-offered={view.showsControls}
       data-threatened={view.threatened}
       data-waiting={view.waiting}
       data-sunk={view.sunk}
@@ -108,9 +108,9 @@ export const LinkMark = memo(function LinkMark(props: PeerLinkProps) {
       onFocus={() => onHover({ a, b })}
       onBlur={() => onHover(undefined)}
     >
-      <g transform={ontoLink(segment)}>
-        {view.offered && <path className={styles.under} d={`M0 0H${round(length)}`} />}
-        <Line cut={cut} walled={view.walled} length={length} offered={view.offered} />
+      <g transform={linkTransform(segment)}>
+        {view.showsControls && <path className={styles.under} d={`M0 0H${round(length)}`} />}
+        <LinkLine cut={cut} walled={view.walled} length={length} offered={view.showsControls} />
         {view.waiting === 'cut' && cut === 'none' && (
           <path className={styles.pendingCut} d={`M${round(length / 2 - 8)} -8V8m16 -16V8`} />
         )}
@@ -145,8 +145,8 @@ function sameProps(a: PeerLinkProps, b: PeerLinkProps): boolean {
 }
 
 /** The latency label lies beside the middle of the link, or below the hover controls while they are shown. */
-function latencyTextPosition({ cut, offered }: LinkView, segment: Segment, layout: StageLayout): Point {
-  if (!offered) return slowPlace(segment, layout, cut !== 'none');
+function latencyTextPosition({ cut, showsControls }: LinkView, segment: Segment, layout: StageLayout): Point {
+  if (!showsControls) return latencyLabelPosition(segment, layout, cut !== 'none');
   const { x, y } = along(segment, 0.5);
   return { x, y: y + 26 * layout.scale };
 }
@@ -160,8 +160,8 @@ interface LinkControlsProps {
 }
 
 /** A hovered link's cut or heal icon and menu button. Drawn above all links, so that no other link takes the pointer first. */
-export function LinkOffer({ view, layout, onPress, onMenu, onHover }: LinkControlsProps) {
-  const { linkMore } = useWords().stage;
+export function LinkControls({ view, layout, onPress, onMenu, onHover }: LinkControlsProps) {
+  const { linkMore } = useMessages().stage;
   const { a, b, cut } = view;
   const middle = along(linkSegment(layout, a, b), 0.5);
   return (

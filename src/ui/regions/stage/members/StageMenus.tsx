@@ -1,12 +1,12 @@
 /** The popover menus of members and links. A lazy-loaded chunk, since they are not needed before the cluster is running. */
-import { useHouse, useWords } from '../../../core/appContext.tsx';
-import { hamperedAt } from '../../../core/run/pausesAndDelays.ts';
-import { useDesk, useFrame, useMoment, useRun } from '../../../core/hooks.ts';
+import { useApp, useMessages } from '../../../core/appContext.tsx';
+import { useFrame, useFrameValue, usePageState, useRun } from '../../../core/hooks.ts';
+import { pausesAndDelaysAt } from '../../../core/run/pausesAndDelays.ts';
 import type { StageLayout } from '../geometry/layout.ts';
 import type { Rect } from '../geometry/primitives.ts';
-import { Popover } from './MenuPopover.tsx';
+import { MenuPopover } from './MenuPopover.tsx';
+import { linkMenuItems, memberMenuItems, membershipGateKey } from './menuItems.ts';
 import type { Menus } from './useMenus.ts';
-import { changesOpen, linkVerbs, memberVerbs } from './menuItems.ts';
 
 interface MenuProps {
   readonly layout: StageLayout;
@@ -24,29 +24,29 @@ export function StageMenus({ layout, menus, followedKey }: MenuProps & { readonl
 }
 
 function MemberMenu({ layout, menus, followedKey }: MenuProps & { readonly followedKey: string }) {
-  const { acts } = useHouse();
-  const words = useWords().stage;
+  const { actions } = useApp();
+  const messages = useMessages().stage;
   const run = useRun();
-  const prompt = useDesk((desk) => desk.prompt);
-  const { chosen, verbsOpen, link, byKeyboard, close } = menus;
-  const open = chosen !== undefined && verbsOpen && link === undefined;
+  const prompt = usePageState((desk) => desk.prompt);
+  const { chosen, isMemberMenuOpen, link, byKeyboard, close } = menus;
+  const open = chosen !== undefined && isMemberMenuOpen && link === undefined;
   const frame = useFrame((current) => (open ? current : undefined));
   // Time alone can make etcd accept a membership change, so re-render when that happens.
-  useMoment((now) => (open ? changesOpen(now, chosen) : ''));
+  useFrameValue((now) => (open ? membershipGateKey(now, chosen) : ''));
   const member = frame?.members[(chosen ?? 0) - 1];
   return (
-    <Popover
+    <MenuPopover
       open={open}
       kind="toolbar"
-      label={member === undefined ? '' : words.memberVerbs(member.name)}
+      label={member === undefined ? '' : messages.memberVerbs(member.name)}
       verbs={
         member === undefined
           ? []
-          : memberVerbs(member, {
+          : memberMenuItems(member, {
               frame: run.frame(),
-              words,
-              acts,
-              hampered: hamperedAt(run, run.playhead()),
+              messages,
+              actions,
+              hampered: pausesAndDelaysAt(run, run.playhead()),
               run,
               prompt,
               followedKey,
@@ -62,25 +62,25 @@ function MemberMenu({ layout, menus, followedKey }: MenuProps & { readonly follo
 }
 
 function LinkMenu({ layout, menus }: MenuProps) {
-  const { acts } = useHouse();
-  const words = useWords().stage;
+  const { actions } = useApp();
+  const messages = useMessages().stage;
   const run = useRun();
   const { link, close } = menus;
   const frame = useFrame((current) => (link === undefined ? undefined : current));
   const name = (member: number) => frame?.members[member - 1]?.name ?? '';
   return (
-    <Popover
+    <MenuPopover
       open={link !== undefined}
       kind="menu"
-      label={link === undefined ? '' : words.linkMenu(name(link.a), name(link.b))}
+      label={link === undefined ? '' : messages.linkMenu(name(link.a), name(link.b))}
       verbs={
         link === undefined || frame === undefined
           ? []
-          : linkVerbs(link.a, link.b, {
+          : linkMenuItems(link.a, link.b, {
               frame,
-              words,
-              acts,
-              hampered: hamperedAt(run, run.playhead()),
+              messages,
+              actions,
+              hampered: pausesAndDelaysAt(run, run.playhead()),
               onDone: () => close(true),
             })
       }

@@ -1,10 +1,10 @@
 /** The view model of a link, its accessible label and its pending action. */
-import { type CutState, cutState, type Frame, isWalled, leadsNow } from '../../../../view/index.ts';
+import { type CutState, cutState, type Frame, isLeaderNow, isWalled } from '../../../../view/index.ts';
 import type { Action } from '../../../../workers/index.ts';
-import { type Hampered, slownessOf } from '../../../core/run/pausesAndDelays.ts';
-import { placeOf, type StageLayout } from '../geometry/layout.ts';
+import { linkDelayOf, type PausesAndDelays } from '../../../core/run/pausesAndDelays.ts';
+import { positionOf, type StageLayout } from '../geometry/layout.ts';
 import { crossing, type Segment } from '../geometry/primitives.ts';
-import type { StageWords } from './menuItems.ts';
+import type { StageMessages } from './menuItems.ts';
 
 export interface LinkView {
   /** a < b, ordinals. */
@@ -18,7 +18,7 @@ export interface LinkView {
   /** The link is open, both members are up and one is the leader. */
   readonly leads: boolean;
   /** Shows the hover controls for cutting or healing. */
-  readonly offered: boolean;
+  readonly showsControls: boolean;
   /** The wall that is being drawn would cut it. */
   readonly threatened: boolean;
   /** An action queued while playback is paused, which takes effect on play. */
@@ -28,7 +28,7 @@ export interface LinkView {
 
 interface LinkViewOptions {
   readonly layout: StageLayout;
-  readonly hampered: Hampered;
+  readonly hampered: PausesAndDelays;
   readonly offered: boolean;
   /** The wall that is being drawn. */
   readonly draft: Segment | undefined;
@@ -45,41 +45,43 @@ export function linkView(frame: Frame, a: number, b: number, options: LinkViewOp
     b,
     cut,
     // A fully cut link carries nothing, so its latency is not shown.
-    slowness: cut === 'both' ? undefined : slownessOf(hampered, a, b),
+    slowness: cut === 'both' ? undefined : linkDelayOf(hampered, a, b),
     walled: cut === 'both' && isWalled(frame, a, b),
     leads:
       cut === 'none' &&
-      [a, b].some((end) => leadsNow(frame, end)) &&
+      [a, b].some((end) => isLeaderNow(frame, end)) &&
       [a, b].every((end) => frame.members[end - 1]?.health === 'up'),
-    offered,
+    showsControls: offered,
     threatened:
-      draft !== undefined && crossing({ from: placeOf(layout, a), to: placeOf(layout, b) }, draft) !== undefined && cut !== 'both',
-    waiting: waitingFor(waiting, a, b),
+      draft !== undefined &&
+      crossing({ from: positionOf(layout, a), to: positionOf(layout, b) }, draft) !== undefined &&
+      cut !== 'both',
+    waiting: pendingLinkAction(waiting, a, b),
     sunk: sunk.has(a) && sunk.has(b),
   };
 }
 
 /** The accessible label of a link: whether it is open, cut or slow. */
-export function sayLink(
+export function describeLink(
   { a, b, cut, slowness }: Pick<LinkView, 'a' | 'b' | 'cut' | 'slowness'>,
   name: (member: number) => string,
-  words: StageWords,
+  messages: StageMessages,
 ): string {
   const ms = slowness === undefined ? undefined : slowness / 1_000;
   switch (cut) {
     case 'none':
-      return ms === undefined ? words.linkOpen(name(a), name(b)) : words.linkSlow(name(a), name(b), ms);
+      return ms === undefined ? messages.linkOpen(name(a), name(b)) : messages.linkSlow(name(a), name(b), ms);
     case 'both':
-      return words.linkCut(name(a), name(b));
+      return messages.linkCut(name(a), name(b));
     case 'forward':
-      return words.linkCutOneWay(name(a), name(b), ms);
+      return messages.linkCutOneWay(name(a), name(b), ms);
     case 'backward':
-      return words.linkCutOneWay(name(b), name(a), ms);
+      return messages.linkCutOneWay(name(b), name(a), ms);
   }
 }
 
 /** The last queued cut or heal of this link, which decides its state after play. */
-export function waitingFor(waiting: readonly Action[], a: number, b: number): LinkView['waiting'] {
+export function pendingLinkAction(waiting: readonly Action[], a: number, b: number): LinkView['waiting'] {
   let result: LinkView['waiting'] = 'nothing';
   for (const action of waiting) {
     if (action.type !== 'cut' && action.type !== 'heal') continue;

@@ -1,23 +1,23 @@
 /** The view model of a member, and the texts for its role, state and pending action. */
 import {
+  appliedValue,
   catchUp,
   crownOf,
   type Frame,
   type Health,
-  keptValue,
   type MemberFrame,
+  type MembershipStatus,
   type MiniCell,
+  membershipStatusOf,
   miniCells,
   type Role,
-  type RoleWord,
-  roleWord,
-  type Standing,
-  standingOf,
+  type RoleLabel,
+  roleLabelOf,
   type VoteMark,
   voteMarks,
 } from '../../../../view/index.ts';
 import type { Action } from '../../../../workers/index.ts';
-import type { StageWords } from './menuItems.ts';
+import type { StageMessages } from './menuItems.ts';
 
 /** Everything that React draws of a member. It re-renders only when one of these fields changes. */
 export interface MemberView {
@@ -40,7 +40,7 @@ export interface MemberView {
   readonly valueIndex: number;
   /** It is in an island without a quorum, whose background is shaded. */
   readonly sunk: boolean;
-  readonly standing: Standing;
+  readonly standing: MembershipStatus;
   /** How the member is catching up, if it is far behind. */
   readonly catchingUp: 'snapshot' | 'log' | undefined;
 }
@@ -51,11 +51,11 @@ interface MemberViewOptions {
   readonly sunk: boolean;
   /** Defaults to false. */
   readonly isPaused?: boolean;
-  readonly word: (word: RoleWord | undefined) => string;
+  readonly word: (word: RoleLabel | undefined) => string;
 }
 
 export function memberView(frame: Frame, member: MemberFrame, options: MemberViewOptions): MemberView {
-  const stored = keptValue(frame, member, options.key);
+  const stored = appliedValue(frame, member, options.key);
   const { isPaused = false } = options;
   return {
     ordinal: member.ordinal,
@@ -65,10 +65,10 @@ export function memberView(frame: Frame, member: MemberFrame, options: MemberVie
     role: member.role,
     term: member.term,
     crown: crownOf(frame, member),
-    word: options.word(roleWord(frame, member)),
+    word: options.word(roleLabelOf(frame, member)),
     votes: member.health === 'up' ? voteMarks(frame, member) : [],
     needed: frame.quorum,
-    standing: standingOf(member),
+    standing: membershipStatusOf(member),
     catchingUp: catchUp(frame, member),
     cells: miniCells(member, options.window),
     followedKey: options.key,
@@ -91,24 +91,24 @@ export function sameView(a: MemberView, b: MemberView): boolean {
   );
 }
 
-export function sayRole(word: RoleWord | undefined, words: StageWords): string {
+export function roleLabel(word: RoleLabel | undefined, messages: StageMessages): string {
   if (word === undefined) return '';
-  return 'name' in word ? words[word.type](word.name) : words[word.type];
+  return 'name' in word ? messages[word.type](word.name) : messages[word.type];
 }
 
 /** A member's role, health or membership status, in one word. */
-export function stateOf(view: MemberView, words: StageWords): string {
-  if (view.standing !== 'voter') return words[view.standing];
-  return view.health === 'up' ? words.role[view.role] : words[view.health];
+export function describeState(view: MemberView, messages: StageMessages): string {
+  if (view.standing !== 'voter') return messages[view.standing];
+  return view.health === 'up' ? messages.role[view.role] : messages[view.health];
 }
 
 /** Describes the action queued for a member while playback is paused; undefined if there is none. */
-export function sayWaiting(waiting: readonly Action[], member: number, words: StageWords): string | undefined {
+export function describePendingAction(waiting: readonly Action[], member: number, messages: StageMessages): string | undefined {
   for (const action of waiting) {
-    if (action.type === 'crash' && action.member === member) return words.willStop;
-    if (action.type === 'restart' && action.member === member) return words.willStart;
-    if (action.type === 'pause' && action.member === member) return words.willPause;
-    if (action.type === 'resume' && action.member === member) return words.willResume;
+    if (action.type === 'crash' && action.member === member) return messages.willStop;
+    if (action.type === 'restart' && action.member === member) return messages.willStart;
+    if (action.type === 'pause' && action.member === member) return messages.willPause;
+    if (action.type === 'resume' && action.member === member) return messages.willResume;
   }
   return undefined;
 }

@@ -1,10 +1,10 @@
 /** Tracks which member or link menu is open on the stage, and restores the focus when it closes. */
 import { useCallback, useMemo, useState } from 'react';
-import { useHouse } from '../../../core/appContext.tsx';
+import { useApp } from '../../../core/appContext.tsx';
 import { useSelection } from '../../../core/hooks.ts';
-import { hasPlace, memberPairs, type StageLayout } from '../geometry/layout.ts';
+import { isPlaced, memberPairs, type StageLayout } from '../geometry/layout.ts';
 import type { Point } from '../geometry/primitives.ts';
-import { useWalk, type Walk } from './useRovingFocus.ts';
+import { type RovingFocus, useRovingFocus } from './useRovingFocus.ts';
 
 interface LinkMenu {
   readonly a: number;
@@ -13,14 +13,14 @@ interface LinkMenu {
 }
 
 export interface Menus {
-  readonly members: Walk;
-  readonly links: Walk;
+  readonly members: RovingFocus;
+  readonly links: RovingFocus;
   /** The link whose menu is open. */
   readonly link: LinkMenu | undefined;
   /** Ordinal of the selected member. */
   readonly chosen: number | undefined;
   /** The selected member's menu is open. */
-  readonly verbsOpen: boolean;
+  readonly isMemberMenuOpen: boolean;
   /** That menu was opened by keyboard. */
   readonly byKeyboard: boolean;
   readonly openMember: (member: number, byKeyboard: boolean) => void;
@@ -31,14 +31,14 @@ export interface Menus {
 }
 
 export function useMenus(layout: StageLayout): Menus {
-  const { selection } = useHouse();
+  const { selection } = useApp();
   const selected = useSelection((state) => state.selected);
   const [link, setLink] = useState<LinkMenu | undefined>(undefined);
   const [byKeyboard, setByKeyboard] = useState(false);
-  const [verbsOpen, setVerbsOpen] = useState(false);
+  const [isMemberMenuOpen, setMemberMenuOpen] = useState(false);
   const ordinals = layout.members.map((place) => place.ordinal);
-  const members = useWalk(ordinals.join(' '));
-  const links = useWalk(
+  const members = useRovingFocus(ordinals.join(' '));
+  const links = useRovingFocus(
     memberPairs(ordinals)
       .map((pair) => pair.join('-'))
       .join(' '),
@@ -46,12 +46,12 @@ export function useMenus(layout: StageLayout): Menus {
   const openMember = useCallback(
     (member: number, keyboard: boolean) => {
       setLink(undefined);
-      members.stay(String(member));
+      members.setTabStop(String(member));
       setByKeyboard(keyboard);
-      setVerbsOpen(true);
+      setMemberMenuOpen(true);
       selection.getState().select({ type: 'member', member });
     },
-    [selection, members.stay],
+    [selection, members.setTabStop],
   );
   const openLink = useCallback(
     (a: number, b: number, x: number, y: number) => {
@@ -62,15 +62,15 @@ export function useMenus(layout: StageLayout): Menus {
   );
   const leaveLink = useCallback(
     (a: number, b: number) => {
-      links.stay(`${a}-${b}`);
+      links.setTabStop(`${a}-${b}`);
       setLink(undefined);
     },
-    [links.stay],
+    [links.setTabStop],
   );
   const close = useCallback(
     (restoreFocus: boolean) => {
       setLink(undefined);
-      setVerbsOpen(false);
+      setMemberMenuOpen(false);
       if (link === undefined) selection.getState().select(undefined);
       if (!restoreFocus) return;
       if (link === undefined) members.focus(members.tabbable);
@@ -78,9 +78,9 @@ export function useMenus(layout: StageLayout): Menus {
     },
     [link, selection, members.focus, members.tabbable, links.focus],
   );
-  const chosen = selected?.type === 'member' && hasPlace(layout, selected.member) ? selected.member : undefined;
+  const chosen = selected?.type === 'member' && isPlaced(layout, selected.member) ? selected.member : undefined;
   return useMemo(
-    () => ({ members, links, link, chosen, verbsOpen, byKeyboard, openMember, openLink, leaveLink, close }),
-    [members, links, link, chosen, verbsOpen, byKeyboard, openMember, openLink, leaveLink, close],
+    () => ({ members, links, link, chosen, isMemberMenuOpen, byKeyboard, openMember, openLink, leaveLink, close }),
+    [members, links, link, chosen, isMemberMenuOpen, byKeyboard, openMember, openLink, leaveLink, close],
   );
 }

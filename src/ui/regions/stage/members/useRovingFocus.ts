@@ -1,20 +1,20 @@
 /** Roving tabindex (WAI-ARIA APG): a group of SVG elements is one tab stop, and the arrow keys move the focus within it. */
 import { useMemo, useRef, useState } from 'react';
 
-export interface Walk {
+export interface RovingFocus {
   /** Id of the current tab stop; undefined if the group is empty. */
   readonly tabbable: string | undefined;
   /** Makes this element the tab stop. */
-  readonly stay: (id: string) => void;
+  readonly setTabStop: (id: string) => void;
   /** Moves the focus as an arrow, Home or End key directs, wrapping around. */
   readonly move: (from: string, key: string) => void;
   readonly focus: (id: string | undefined) => void;
   /** A `ref` callback for the element with this id. */
-  readonly keep: (id: string) => (element: SVGGElement | null) => void;
+  readonly refFor: (id: string) => (element: SVGGElement | null) => void;
 }
 
 /** @param ids space-separated, in focus order */
-export function useWalk(ids: string): Walk {
+export function useRovingFocus(ids: string): RovingFocus {
   const all = useMemo(() => (ids === '' ? [] : ids.split(' ')), [ids]);
   const [current, setCurrent] = useState(all[0]);
   const elements = useRef(new Map<string, SVGGElement>());
@@ -22,13 +22,13 @@ export function useWalk(ids: string): Walk {
     const focus = (id: string | undefined) => elements.current.get(id ?? '')?.focus();
     return {
       focus,
-      stay: (id: string) => setCurrent(id),
+      setTabStop: (id: string) => setCurrent(id),
       move: (from: string, key: string) => {
         const next = all[neighbour(all.indexOf(from), all.length, key)] ?? from;
         setCurrent(next);
         focus(next);
       },
-      keep: (id: string) => (element: SVGGElement | null) => {
+      refFor: (id: string) => (element: SVGGElement | null) => {
         if (element === null) elements.current.delete(id);
         else elements.current.set(id, element);
       },

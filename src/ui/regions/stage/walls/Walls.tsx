@@ -1,11 +1,11 @@
 /** Draws partitions: the shading and labels of islands, and walls with their remove buttons. */
 import { AnimatePresence, m } from 'framer-motion';
 import type { IslandPower } from '../../../../view/index.ts';
-import { useHouse, useWords } from '../../../core/appContext.tsx';
+import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { termHue } from '../../../core/theme/termHue.ts';
-import { polygonPath, round, roundedPath } from '../geometry/svgPaths.ts';
 import type { Rect, Segment } from '../geometry/primitives.ts';
-import type { IslandGround } from './islandLayout.ts';
+import { polygonPath, round, roundedPath } from '../geometry/svgPaths.ts';
+import type { IslandArea } from './islandLayout.ts';
 import styles from './Walls.module.css';
 
 export interface IslandView {
@@ -18,12 +18,12 @@ export interface IslandView {
   readonly power: IslandPower;
   /** The highest term in the island, which gives its dots their hue. */
   readonly term: number;
-  readonly ground: IslandGround;
+  readonly ground: IslandArea;
 }
 
 /** Shades the islands that have no quorum. */
-export function IslandGrounds({ islands }: { readonly islands: readonly IslandView[] }) {
-  const { tokens } = useHouse();
+export function IslandShading({ islands }: { readonly islands: readonly IslandView[] }) {
+  const { tokens } = useApp();
   return (
     <AnimatePresence>
       {islands
@@ -44,8 +44,8 @@ export function IslandGrounds({ islands }: { readonly islands: readonly IslandVi
 }
 
 /** Labels each island with its letter, its quorum dots and whether it can commit. */
-export function IslandNames({ islands, narrow }: { readonly islands: readonly IslandView[]; readonly narrow: boolean }) {
-  const words = useWords().stage;
+export function IslandLabels({ islands, narrow }: { readonly islands: readonly IslandView[]; readonly narrow: boolean }) {
+  const messages = useMessages().stage;
   return islands.map((island) => (
     <div
       key={island.label}
@@ -66,7 +66,7 @@ export function IslandNames({ islands, narrow }: { readonly islands: readonly Is
           ))}
         </span>
       )}{' '}
-      {island.ground.form !== 'brief' && <b className={styles.can}>{words.power[island.power]}</b>}
+      {island.ground.form !== 'brief' && <b className={styles.can}>{messages.power[island.power]}</b>}
     </div>
   ));
 }
@@ -92,13 +92,13 @@ export function Walls({
   readonly onKey: (id: number, key: string) => boolean;
   readonly onBlur: () => void;
 }) {
-  const words = useWords().stage;
-  const { tokens } = useHouse();
+  const messages = useMessages().stage;
+  const { tokens } = useApp();
   const duration = tokens.px('--dur-wall') / 1000;
   return (
     <AnimatePresence>
       {walls.map((wall) => {
-        const text = wall.sides === '' ? words.wall : words.split(wall.sides);
+        const text = wall.sides === '' ? messages.wall : messages.split(wall.sides);
         const { x, y, width, height } = wall.label;
         const middle = { x: x + width / 2, y: y + height / 2 };
         const k = wall.scale;
@@ -118,7 +118,7 @@ export function Walls({
               role="button"
               tabIndex={0}
               aria-keyshortcuts="ArrowLeft ArrowRight ArrowUp ArrowDown"
-              aria-label={words.removeWall(wall.sides)}
+              aria-label={messages.removeWall(wall.sides)}
               initial={{ opacity: 0 }}
               animate={{ opacity: 1 }}
               exit={{ opacity: 0 }}

@@ -2,9 +2,9 @@
  * Computes the area of each island and finds free positions for island and wall labels. Pure functions of the layout and the walls.
  */
 import type { Island } from '../../../../view/index.ts';
-import { letters } from '../../../components/format/estimateTextWidth.ts';
-import { covered, footprint, fullLabel } from '../geometry/memberBounds.ts';
-import { linkSegment, memberPairs, placedOrdinals, placeOf, type StageLayout } from '../geometry/layout.ts';
+import { estimateTextWidth } from '../../../components/format/estimateTextWidth.ts';
+import { linkSegment, memberPairs, placedOrdinals, positionOf, type StageLayout } from '../geometry/layout.ts';
+import { footprint, fullLabel, tightFootprint } from '../geometry/memberBounds.ts';
 import {
   along,
   type Box,
@@ -16,11 +16,11 @@ import {
   grow,
   hull,
   inside,
-  meets,
-  overlap,
+  overlapArea,
   type Point,
   type Rect,
-  rectMeets,
+  rectCrossesSegment,
+  rectsOverlap,
   type Segment,
   sideOf,
 } from '../geometry/primitives.ts';
@@ -29,27 +29,27 @@ import {
  * Formats of an island's label, from widest to most compact: one line, two lines, without the dots, and with the text wrapped. All
  * say whether the island can commit, except 'brief', which has only the dots and is used when the text would overlap something.
  */
-export type NameForm = 'line' | 'stacked' | 'plain' | 'folded' | 'brief';
+export type IslandLabelFormat = 'line' | 'stacked' | 'plain' | 'folded' | 'brief';
 
 /** In order of preference. */
-const FORMS: readonly [NameForm, ...NameForm[]] = ['line', 'stacked', 'plain', 'folded', 'brief'];
+const FORMS: readonly [IslandLabelFormat, ...IslandLabelFormat[]] = ['line', 'stacked', 'plain', 'folded', 'brief'];
 
 /** The area of an island and the position of its label. */
-export interface IslandGround {
+export interface IslandArea {
   readonly label: string;
   readonly polygon: readonly Point[];
   /** The area is bounded by walls; otherwise it is a hull around the members. */
   readonly walled: boolean;
   /** The space reserved for its label, clear of members. */
   readonly name: Rect;
-  readonly form: NameForm;
+  readonly form: IslandLabelFormat;
 }
 
 /** Size of an island's label: its letter, one dot per member of a quorum and its status. Smaller on a phone. */
-function labelSize(form: NameForm, { narrow, scale, letter }: StageLayout, { hasQuorum, needed }: Island): Box {
+function labelSize(form: IslandLabelFormat, { narrow, scale, charWidth }: StageLayout, { hasQuorum, needed }: Island): Box {
   const [head, dot, gap, line] = narrow ? [18, 14, 6, 20] : [20, 16, 10, 24];
-  const textWidth = (narrow ? (hasQuorum ? 76 : 96) : hasQuorum ? 94 : 124) * letter;
-  const longest = (narrow ? 50 : 66) * letter;
+  const textWidth = (narrow ? (hasQuorum ? 76 : 96) : hasQuorum ? 94 : 124) * charWidth;
+  const longest = (narrow ? 50 : 66) * charWidth;
   const width = {
     line: head + needed * dot + gap + textWidth,
     stacked: Math.max(head + needed * dot, textWidth),
@@ -64,13 +64,13 @@ function labelSize(form: NameForm, { narrow, scale, letter }: StageLayout, { has
  * The area and label position of each island. The area is the stage clipped by every wall that clears all members and has the whole
  * island on one side. An island without such a wall gets the convex hull of its members.
  */
-export function islandGrounds(islands: readonly Island[], walls: readonly Segment[], layout: StageLayout): readonly IslandGround[] {
+export function islandAreas(islands: readonly Island[], walls: readonly Segment[], layout: StageLayout): readonly IslandArea[] {
   const { box } = layout;
   const links = memberPairs(placedOrdinals(layout)).map(([a, b]) => linkSegment(layout, a, b));
   const stage = corners({ x: 8, y: 4, width: box.width - 16, height: box.height - 6 });
   const lines = walls.filter((wall) => layout.members.every((place) => Math.abs(sideOf(wall, place)) > layout.radius * 0.8));
   const areas = islands.map((island) => {
-    const places = island.members.map((m) => placeOf(layout, m));
+    const places = island.members.map((m) => positionOf(layout, m));
     const first = places[0];
     let polygon: readonly Point[] = stage;
     let walled = false;
@@ -93,7 +93,7 @@ export function islandGrounds(islands: readonly Island[], walls: readonly Segmen
     if (!walled) polygon = hull(footprints.flatMap((rect) => corners(grow(rect, 10))));
     return { island, polygon, walled, footprints };
   });
-  const names = new Map<Island, LabelCandidate & { readonly form: NameForm }>();
+  const names = new Map<Island, LabelCandidate & { readonly form: IslandLabelFormat }>();
   // Small islands choose first, since they have the fewest positions for a label.
   for (const area of [...areas].sort((a, b) => a.island.members.length - b.island.members.length)) {
     const others = areas.filter((other) => other !== area);
@@ -124,15 +124,15 @@ function obstaclesOf(layout: StageLayout, names: readonly Rect[]): Obstacles {
   const half = glyph / 2;
   // A label where requests wait would have to move with every call.
   const requests = callPaths.map(({ to }) => ({ x: to.x - half, y: to.y - half, width: glyph, height: glyph }));
-  const taken = [...members.flatMap((place) => covered(layout, place)), ...requests, ...names];
+  const taken = [...members.flatMap((place) => tightFootprint(layout, place)), ...requests, ...names];
   // Space for a role name or a vote tally that may appear later has a lower cost.
   const soft = members.flatMap((place) => fullLabel(layout, place));
   return {
     score(rect) {
-      const covers = taken.reduce((sum, other) => sum + overlap(rect, other), 0);
+      const covers = taken.reduce((sum, other) => sum + overlapArea(rect, other), 0);
       // The rectangles that approximate a disc miss parts of its edge.
       const onRings = members.reduce((sum, place) => sum + Math.max(0, outer + 3 - distanceTo(rect, place)), 0);
-      const near = soft.reduce((sum, other) => sum + overlap(rect, other), 0);
+      const near = soft.reduce((sum, other) => sum + overlapArea(rect, other), 0);
       return { cost: covers * 10 + onRings * 2_000 + near * (narrow ? 4 : 0.5), isClear: covers + onRings + near === 0 };
     },
   };
@@ -146,7 +146,7 @@ function bestLabel(
   place: (size: Box) => LabelCandidate,
   layout: StageLayout,
   island: Island,
-): LabelCandidate & { readonly form: NameForm } {
+): LabelCandidate & { readonly form: IslandLabelFormat } {
   const [first, ...shorter] = FORMS;
   let best = { ...place(labelSize(first, layout, island)), form: first };
   for (const form of shorter) {
@@ -237,7 +237,7 @@ function findLabelPosition({
       const { cost: covers, isClear: coversNothing } = obstacles.score(rect);
       cost += covers;
       if (cost >= bestCost) continue;
-      const crossed = links.filter((link) => rectMeets(rect, link)).length;
+      const crossed = links.filter((link) => rectCrossesSegment(rect, link)).length;
       cost += crossed * 40;
       if (cost < bestCost) {
         bestCost = cost;
@@ -251,11 +251,15 @@ function findLabelPosition({
 }
 
 /** The islands on either side of a wall as `A | B`, in screen order; '' if it separates none. */
-export function partedIslands(wall: Segment, islands: readonly Pick<Island, 'label' | 'members'>[], layout: StageLayout): string {
+export function separatedIslands(
+  wall: Segment,
+  islands: readonly Pick<Island, 'label' | 'members'>[],
+  layout: StageLayout,
+): string {
   const sides = [1, -1].map((sign) => {
     const there = islands.flatMap(({ label, members }) =>
       members
-        .map((member) => ({ label, place: placeOf(layout, member) }))
+        .map((member) => ({ label, place: positionOf(layout, member) }))
         .filter(({ place }) => sideOf(wall, place) > 0 === sign > 0),
     );
     const middle = (axis: 'x' | 'y') => there.reduce((sum, { place }) => sum + place[axis], 0) / there.length;
@@ -270,15 +274,15 @@ export function partedIslands(wall: Segment, islands: readonly Pick<Island, 'lab
 }
 
 /** Size of a wall's label, including its ×. */
-export function wallLabelSize(text: string, { scale, letter }: Pick<StageLayout, 'scale' | 'letter'>): Box {
-  return { width: (letters(text) * 7.6 * letter + 44) * scale, height: 28 * scale };
+export function wallLabelSize(text: string, { scale, charWidth }: Pick<StageLayout, 'scale' | 'charWidth'>): Box {
+  return { width: (estimateTextWidth(text) * 7.6 * charWidth + 44) * scale, height: 28 * scale };
 }
 
 /** Candidate offsets of a wall's label from the wall, as fractions of the label's width and height. */
 const SHIFTS = [0, -0.2, 0.2, -0.4, 0.4].flatMap((across) => [0, -0.5, 0.5].map((down) => [across, down] as const));
 
 /** The position on a wall, preferably near its upper end, where its label covers least. Clamped to the stage. */
-export function wallLabelPlace(segment: Segment, { width, height }: Box, names: readonly Rect[], layout: StageLayout): Rect {
+export function wallLabelPosition(segment: Segment, { width, height }: Box, names: readonly Rect[], layout: StageLayout): Rect {
   const box = { x: 4, y: 4, width: layout.box.width - 8, height: layout.box.height - 8 };
   const obstacles = obstaclesOf(layout, names);
   const half = layout.glyph / 2;
@@ -301,7 +305,7 @@ export function wallLabelPlace(segment: Segment, { width, height }: Box, names: 
       const y = Math.max(box.y + height / 2, Math.min(on.y + down * height, box.y + box.height - height / 2));
       const rect = { x: x - width / 2, y: y - height / 2, width, height };
       const { cost: covers } = obstacles.score(rect);
-      const inTheWay = losses.filter((marks) => marks.some((mark) => meets(rect, mark))).length;
+      const inTheWay = losses.filter((marks) => marks.some((mark) => rectsOverlap(rect, mark))).length;
       const cost = covers + inTheWay * 40 + Math.hypot(x - on.x, y - on.y) * 2 + step;
       if (cost < bestCost) {
         bestCost = cost;

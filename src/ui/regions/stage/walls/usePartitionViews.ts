@@ -1,15 +1,15 @@
 /** Derives the view models of islands and walls from the frame, memoized because placing their labels is expensive. */
 import { useMemo } from 'react';
 import { type Frame, type Island, islandPower } from '../../../../view/index.ts';
-import { useWords } from '../../../core/appContext.tsx';
+import { useMessages } from '../../../core/appContext.tsx';
 import { useFrame } from '../../../core/hooks.ts';
 import type { StageLayout } from '../geometry/layout.ts';
 import type { Point, Rect } from '../geometry/primitives.ts';
-import { standingWall } from '../geometry/wallPosition.ts';
-import { type IslandGround, islandGrounds, partedIslands, wallLabelPlace, wallLabelSize } from './islandLayout.ts';
+import { placeWall } from '../geometry/wallPosition.ts';
+import { type IslandArea, islandAreas, separatedIslands, wallLabelPosition, wallLabelSize } from './islandLayout.ts';
 import type { IslandView, WallView } from './Walls.tsx';
 
-export interface Ground {
+export interface PartitionViews {
   readonly islands: readonly IslandView[];
   readonly walls: readonly WallView[];
   /** Rectangles of the island and wall labels, which other text must avoid. */
@@ -19,12 +19,12 @@ export interface Ground {
   readonly sunkMembers: ReadonlySet<number>;
 }
 
-export function useGround(layout: StageLayout): Ground {
-  const words = useWords().stage;
+export function usePartitionViews(layout: StageLayout): PartitionViews {
+  const messages = useMessages().stage;
   const frame = useFrame((current) => current, isSamePartitioning);
   const areas = useIslandAreas(frame, layout);
   const islands = useIslands(frame, areas);
-  const walls = useWalls(frame, layout, areas, words.wall, words.split);
+  const walls = useWalls(frame, layout, areas, messages.wall, messages.split);
   return useMemo(() => {
     const withoutQuorum = islands.filter((island) => !island.hasQuorum);
     return {
@@ -43,7 +43,7 @@ function isSamePartitioning(a: Frame, b: Frame): boolean {
   return a.walls === b.walls && (isWhole || (a.islands === b.islands && a.members === b.members && a.cut === b.cut));
 }
 
-type IslandsWithArea = readonly (Island & { readonly ground: IslandGround })[];
+type IslandsWithArea = readonly (Island & { readonly ground: IslandArea })[];
 
 /** Recomputed only when the islands' composition changes, since `frame.members` changes with every message. */
 function useIslandAreas({ islands, walls }: Frame, layout: StageLayout): IslandsWithArea {
@@ -53,8 +53,8 @@ function useIslandAreas({ islands, walls }: Frame, layout: StageLayout): Islands
   // biome-ignore lint/correctness/useExhaustiveDependencies: `islandsKey` covers the fields of `islands` that matter here
   return useMemo(() => {
     if (islands.length < 2) return [];
-    const lines = walls.map((wall) => standingWall(wall, layout));
-    return islandGrounds(islands, lines, layout).map((ground, i) => ({ ...(islands[i] as Island), ground })); // same order
+    const lines = walls.map((wall) => placeWall(wall, layout));
+    return islandAreas(islands, lines, layout).map((ground, i) => ({ ...(islands[i] as Island), ground })); // same order
   }, [islandsKey, walls, layout]);
 }
 
@@ -90,10 +90,10 @@ function useWalls(
   return useMemo(() => {
     const captions = islands.map((island) => island.ground.name);
     return walls.map((wall): WallView => {
-      const segment = standingWall(wall, layout);
-      const sides = partedIslands(segment, islands, layout);
+      const segment = placeWall(wall, layout);
+      const sides = separatedIslands(segment, islands, layout);
       const size = wallLabelSize(sides === '' ? plain : split(sides), layout);
-      const label = wallLabelPlace(segment, size, captions, layout);
+      const label = wallLabelPosition(segment, size, captions, layout);
       captions.push(label);
       return { id: wall.id, segment, sides, scale: layout.scale, label };
     });

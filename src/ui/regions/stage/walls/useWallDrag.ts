@@ -1,6 +1,6 @@
 /** Pointer and keyboard gestures for walls: drag across the stage to draw one; drag its label or use the arrow keys to move it. */
 import { type PointerEvent, useEffect, useRef, useState } from 'react';
-import { useHouse, useWords } from '../../../core/appContext.tsx';
+import { useApp, useMessages } from '../../../core/appContext.tsx';
 import type { StageLayout } from '../geometry/layout.ts';
 import { extendToBox, type Point, type Segment } from '../geometry/primitives.ts';
 import { crossedLinks, wallLine } from '../geometry/wallPosition.ts';
@@ -43,8 +43,8 @@ interface Drag {
 
 /** A drag may begin on a link, never on a member or a button. */
 export function useWallDrag(layout: StageLayout, walls: readonly WallView[]): WallDrag {
-  const { acts, verbs } = useHouse();
-  const { nothingCut } = useWords().shell;
+  const { actions, stageTool } = useApp();
+  const { nothingCut } = useMessages().shell;
   const [draft, setDraft] = useState<Segment | undefined>(undefined);
   const drag = useRef<Drag | undefined>(undefined);
   const dragged = useRef(false);
@@ -76,8 +76,8 @@ export function useWallDrag(layout: StageLayout, walls: readonly WallView[]): Wa
   const moveTo = (id: number, line: Segment) => {
     const plan = planOf(line);
     // Moving a wall off all links removes it.
-    if (plan.links.length === 0) acts.removeWall(id);
-    else acts.moveWall(id, plan);
+    if (plan.links.length === 0) actions.removeWall(id);
+    else actions.moveWall(id, plan);
   };
   return {
     draft,
@@ -107,12 +107,12 @@ export function useWallDrag(layout: StageLayout, walls: readonly WallView[]): Wa
       const line = lineTo(at(event), held);
       if (held.wall !== undefined) return moveTo(held.wall.id, line);
       const plan = planOf(line);
-      const isSplitMode = verbs.getState().mode === 'split';
+      const isSplitMode = stageTool.getState().mode === 'split';
       if (plan.links.length === 0) {
-        if (isSplitMode) acts.refuse(nothingCut);
+        if (isSplitMode) actions.refuse(nothingCut);
       } else if (isSplitMode || Math.hypot(line.to.x - line.from.x, line.to.y - line.from.y) >= MIN_WALL_LENGTH) {
-        acts.buildWall(plan);
-        verbs.getState().leave();
+        actions.buildWall(plan);
+        stageTool.getState().leave();
       }
     },
     cancel,
