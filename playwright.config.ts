@@ -19,7 +19,8 @@ function withoutUndefined(env: NodeJS.ProcessEnv): Record<string, string> {
 }
 
 /** Specs that use browser storage or open further tabs, and so need a fresh browser context. */
-const STORAGE_SPECS = /(branches|embed|kept|library|lost|marks|offline|outside|recent|released)\.spec\.ts$/;
+const STORAGE_SPECS =
+  /(annotations|branches|embed|externalClients|offline|recent|released|savedRuns|shareAndAutosave|tabCrash)\.spec\.ts$/;
 
 export default defineConfig({
   testDir: 'tests/e2e',

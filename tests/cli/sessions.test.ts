@@ -65,7 +65,7 @@ test.each(names)('%s', (name) => {
   logged += text.split('retrying of unary invoker failed').length - 1;
 });
 
-/** Sessions recorded for the page's console (tests/e2e/topics.spec.ts types some of them), without the client's log lines. */
+/** Sessions recorded for the page's console (tests/e2e/recordedSessions.spec.ts types some of them), without the client's log lines. */
 const typed = new URL('../e2e/typed/', import.meta.url);
 
 test.each(readdirSync(typed).sort())('typed: %s', (name) => {

@@ -4,7 +4,7 @@
  */
 import AxeBuilder from '@axe-core/playwright';
 import { expect, type Page, test } from '@playwright/test';
-import { advanceBy, openPage, prompt, runLine, stageMember } from './page.ts';
+import { advanceBy, openPage, prompt, runLine, stageMember } from './helpers.ts';
 
 /** @param rules left out: all */
 async function expectAccessible(page: Page, rules?: readonly string[]): Promise<void> {

@@ -3,7 +3,7 @@
  * by digests of all members' whole states.
  */
 import { expect, type Page, test } from '@playwright/test';
-import { advanceBy, holdStore, inPage, keysOf, openPage, pause, runLine, SECOND, standing } from './page.ts';
+import { advanceBy, holdStore, inPage, keysOf, openPage, pause, runLine, SECOND, standing } from './helpers.ts';
 
 const digests = (page: Page) => inPage(page, async (run) => ({ live: run.live(), members: await run.digests() }));
 

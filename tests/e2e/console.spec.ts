@@ -1,6 +1,6 @@
 // The console in the page: what a person types, sees and must not see. What etcdctl prints word for word is checked without a browser.
 import { expect, test } from '@playwright/test';
-import { advanceBy, advanceUntilAnswered, consoleLines, inPage, openPage, prompt, runLine, SECOND, typeLine } from './page.ts';
+import { advanceBy, advanceUntilAnswered, consoleLines, inPage, openPage, prompt, runLine, SECOND, typeLine } from './helpers.ts';
 
 // Tests share a context.
 test.afterEach(({ context }) => context.setOffline(false));

@@ -3,9 +3,9 @@
 import { expect, type Page, test } from '@playwright/test';
 import type { Bytes, Id64 } from '../../src/base/index.ts';
 import type { JournalEntry, Pacing, Scenario } from '../../src/sim/index.ts';
-import { type Outcome, rerun } from './inline.ts';
-import { troubledJournal, unevenScenario } from './journal.ts';
-import { advanceBy, advanceUntil, inPage, memberWorkers, openPage, SECOND, twin } from './page.ts';
+import { advanceBy, advanceUntil, inPage, memberWorkers, openPage, SECOND, twin } from './helpers.ts';
+import { troubledJournal, unevenScenario } from './randomJournal.ts';
+import { type Outcome, rerun } from './replayInNode.ts';
 
 const MINUTE = 60 * SECOND;
 

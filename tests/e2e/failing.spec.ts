@@ -7,7 +7,7 @@ import type { AddressInfo } from 'node:net';
 import { extname, join } from 'node:path';
 import AxeBuilder from '@axe-core/playwright';
 import { expect, type Page, test } from '@playwright/test';
-import { advanceBy, advanceUntilAnswered, inPage, pause, prompt, ready, SECOND, typeLine } from './page.ts';
+import { advanceBy, advanceUntilAnswered, inPage, pause, prompt, ready, SECOND, typeLine } from './helpers.ts';
 
 /** A site whose files can go away while a page is open. */
 interface Site {

@@ -12,7 +12,7 @@ import {
   prompt,
   SECOND,
   twin,
-} from './page.ts';
+} from './helpers.ts';
 
 /** Goes by Tab until the focus stands on something; it has to be seen there. */
 async function tabTo(page: Page, thing: Locator, key: 'Tab' | 'Shift+Tab' = 'Tab'): Promise<void> {

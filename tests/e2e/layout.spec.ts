@@ -12,8 +12,8 @@ import {
   pause,
   prompt,
   runLine,
-} from './page.ts';
-import { coveredChoices, coveredThings, expectRoom, SMALLEST_IN_HALL, watchCanvases } from './room.ts';
+} from './helpers.ts';
+import { coveredChoices, coveredThings, expectRoom, SMALLEST_IN_HALL, watchCanvases } from './layoutChecks.ts';
 
 /** Two islands, a wall with its label, a new leader beside the old one or what has become of it: the fullest stage there is. */
 async function splitUntilLed(page: Page): Promise<void> {

@@ -3,7 +3,7 @@
  * is told, with a reload in the middle. What they teach is tested without a browser.
  */
 import { expect, type Page, test } from '@playwright/test';
-import { inPage, openPlainly, ready } from './page.ts';
+import { inPage, openPlainly, ready } from './helpers.ts';
 
 const next = (page: Page) => page.getByRole('button', { name: /^(Next|Skip)$/ });
 const answers = (page: Page) => page.getByRole('group', { name: 'Answers' });

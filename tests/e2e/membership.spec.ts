@@ -18,7 +18,7 @@ import {
   stageMember,
   twin,
   typeLine,
-} from './page.ts';
+} from './helpers.ts';
 
 /** etcd lets nobody join before its members have been connected for five seconds (strict-reconfig-check). */
 const HEALTHY = 5 * SECOND;

@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
 import { serve } from '../../src/cli/page/serve.ts';
-import { ready } from './page.ts';
+import { ready } from './helpers.ts';
 
 test.use({ serviceWorkers: 'allow' });
 

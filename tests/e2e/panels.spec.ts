@@ -2,7 +2,7 @@
 // linked with the log, the stage and the console; accessible at every layout.
 import AxeBuilder from '@axe-core/playwright';
 import { expect, type Page, test } from '@playwright/test';
-import { advanceBy, advanceUntil, advanceUntilAnswered, inPage, openPage, prompt, runLine, SECOND, typeLine } from './page.ts';
+import { advanceBy, advanceUntil, advanceUntilAnswered, inPage, openPage, prompt, runLine, SECOND, typeLine } from './helpers.ts';
 
 const panel = (page: Page, name: string) => page.getByRole('region', { name, exact: true });
 const bar = (page: Page, key: string, revision: number) =>

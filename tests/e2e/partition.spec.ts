@@ -1,7 +1,6 @@
 // The story this page is for: a split, a stale leader, a heal, a crash, a restart, a look back. Everything is done by pointer and prompt,
 // and in the end the same journal run inline in Node comes to the same members, to the bit.
 import { expect, test } from '@playwright/test';
-import { rerun } from './inline.ts';
 import {
   advanceBy,
   advanceUntil,
@@ -20,8 +19,9 @@ import {
   stageMember,
   twin,
   typeLine,
-} from './page.ts';
-import { wallBetween } from './stage.ts';
+} from './helpers.ts';
+import { rerun } from './replayInNode.ts';
+import { wallBetween } from './wallGeometry.ts';
 
 test('a partition, a stale leader, a crash, a restart, and the past', async ({ page }) => {
   test.setTimeout(120_000);

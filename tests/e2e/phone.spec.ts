@@ -1,7 +1,7 @@
 // On a phone: one view at a time, everything by finger.
 import { expect, type Locator, test } from '@playwright/test';
-import { advanceBy, inPage, openPage, prompt, sessionTab, twin, typeLine } from './page.ts';
-import { coveredChoices } from './room.ts';
+import { advanceBy, inPage, openPage, prompt, sessionTab, twin, typeLine } from './helpers.ts';
+import { coveredChoices } from './layoutChecks.ts';
 
 test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 

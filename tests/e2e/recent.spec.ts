@@ -7,7 +7,7 @@ import { readFileSync } from 'node:fs';
 import { expect, type Page, test } from '@playwright/test';
 import { below, createPrng } from '../../src/base/index.ts';
 import { encodeRunLink, readRunFile } from '../../src/runs/index.ts';
-import { closeToast, consoleLines, drop, inPage, keysOf, openPlainly, prompt, ready, runLine, standing } from './page.ts';
+import { closeToast, consoleLines, drop, inPage, keysOf, openPlainly, prompt, ready, runLine, standing } from './helpers.ts';
 
 const SMALL_RUN = JSON.stringify({ format: 'etcdscope run 1', scenario: { members: 1 }, place: { at: 3 } });
 

@@ -16,7 +16,7 @@ import {
   SECOND,
   standing,
   typeLine,
-} from './page.ts';
+} from './helpers.ts';
 
 /** Runs a line that may ask several times, and reads what etcdctl printed. */
 async function ask(page: Page, line: string): Promise<readonly string[]> {

@@ -1,7 +1,7 @@
 // Scripts in the page: pasted as people copy them, in the built page under its Content-Security-Policy. What they print is checked without a browser.
 import { readFileSync } from 'node:fs';
 import { expect, type Page, test } from '@playwright/test';
-import { advanceBy, advanceUntilAnswered, consoleLines, openPage, prompt, SECOND, typeLine } from './page.ts';
+import { advanceBy, advanceUntilAnswered, consoleLines, openPage, prompt, SECOND, typeLine } from './helpers.ts';
 
 /** Pastes into the line, as Ctrl-V does. */
 async function paste(page: Page, text: string): Promise<void> {

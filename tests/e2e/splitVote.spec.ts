@@ -1,6 +1,6 @@
 // A split vote at the first try: from a quiet cluster to several candidates of whom none can win, by pointer, by finger and by keyboard.
 import { expect, type Page, test } from '@playwright/test';
-import { advanceBy, advanceUntil, leaderOf, openPage, stageMember } from './page.ts';
+import { advanceBy, advanceUntil, leaderOf, openPage, stageMember } from './helpers.ts';
 
 const deed = (page: Page) => page.getByRole('button', { name: /^Stop n\d, let them run out$/ });
 

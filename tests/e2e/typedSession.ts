@@ -5,7 +5,7 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { quoteWord } from '../../src/console/index.ts';
 import { advanceInline, clusterOf, createInlineRun, freshScenario, leaderInline, type Scenario } from '../../src/sim/index.ts';
-import { advanceBy, advanceUntil, askMember, inPage, prompt, ready, SECOND, typeLine } from './page.ts';
+import { advanceBy, advanceUntil, askMember, inPage, prompt, ready, SECOND, typeLine } from './helpers.ts';
 
 const MS = 1_000;
 

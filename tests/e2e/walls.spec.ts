@@ -1,6 +1,6 @@
 // A wall that stands is moved at its label: it parts others then, Undo puts it back, and whoever drags it off the members takes it away.
 import { expect, type Page, test } from '@playwright/test';
-import { advanceBy, advanceUntilAnswered, inPage, leaderOf, openPage } from './page.ts';
+import { advanceBy, advanceUntilAnswered, inPage, leaderOf, openPage } from './helpers.ts';
 
 async function dragLabel(page: Page, by: { readonly x: number; readonly y: number }): Promise<void> {
   // One that was moved fades where it stood, for a moment.

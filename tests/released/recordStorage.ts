@@ -13,7 +13,7 @@ import { fileURLToPath } from 'node:url';
 import { chromium, type Page } from '@playwright/test';
 import { CHROMIUM_ARGS, obtainChromium } from '../../scripts/test/findChromium.ts';
 import { serve } from '../../src/cli/page/serve.ts';
-import { advanceBy, inPage, openPlainly, pause, runLine, SECOND } from '../e2e/page.ts';
+import { advanceBy, inPage, openPlainly, pause, runLine, SECOND } from '../e2e/helpers.ts';
 
 const checkout = process.argv[2] ?? '';
 const files = fileURLToPath(new URL('recorded/7237d82/', import.meta.url));

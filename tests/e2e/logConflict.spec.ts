@@ -1,6 +1,6 @@
 // The sentence that decides is read whole: what becomes of the entry that loses, where two stand at one index.
 import { expect, test } from '@playwright/test';
-import { advanceBy, advanceUntil, inPage, openPage } from './page.ts';
+import { advanceBy, advanceUntil, inPage, openPage } from './helpers.ts';
 
 for (const { width, height, hall } of [
   { width: 1920, height: 1080, hall: true },

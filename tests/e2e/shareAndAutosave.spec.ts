@@ -20,7 +20,7 @@ import {
   runLine,
   SECOND,
   typeLine,
-} from './page.ts';
+} from './helpers.ts';
 
 /** A link that somebody has prepared: three members, of whom one was stopped, at six seconds. */
 function prepared(): string {

@@ -1,6 +1,16 @@
 // For somebody who knows nothing: words say what they mean, what the page wrote itself is called an example, and the help has a first step.
 import { expect, test } from '@playwright/test';
-import { advanceBy, advanceUntil, advanceUntilAnswered, inPage, leaderOf, openPage, runLine, SECOND, stageMember } from './page.ts';
+import {
+  advanceBy,
+  advanceUntil,
+  advanceUntilAnswered,
+  inPage,
+  leaderOf,
+  openPage,
+  runLine,
+  SECOND,
+  stageMember,
+} from './helpers.ts';
 
 test('a word, the example on its way, and a first step', async ({ page }) => {
   await openPage(page);

@@ -3,7 +3,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { expect, type Page, test } from '@playwright/test';
-import { advanceBy, drop, inPage, openPlainly, ready, SECOND } from './page.ts';
+import { advanceBy, drop, inPage, openPlainly, ready, SECOND } from './helpers.ts';
 
 /** A mark at the moment shown. */
 async function say(page: Page, text: string): Promise<void> {

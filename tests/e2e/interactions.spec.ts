@@ -10,7 +10,7 @@ import {
   prompt,
   SECOND,
   stageMember,
-} from './page.ts';
+} from './helpers.ts';
 
 /** Opens the page in a quiet cluster: a leader, no command, time stands. */
 async function openQuiet(page: Page): Promise<void> {

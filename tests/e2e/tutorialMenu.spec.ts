@@ -3,7 +3,7 @@
  * their own kind. Whether every line's goal exists is seen without a page (tests/ui/features/tutorial).
  */
 import { expect, test } from '@playwright/test';
-import { advanceBy, advanceUntilAnswered, inPage, openPage, ready, SECOND } from './page.ts';
+import { advanceBy, advanceUntilAnswered, inPage, openPage, ready, SECOND } from './helpers.ts';
 
 test('the tutorial is gone through from top to bottom', async ({ page }) => {
   await openPage(page);

@@ -2,7 +2,7 @@
 import { expect, test } from '@playwright/test';
 import { networkAddresses } from '../../src/cli/page/networkAddresses.ts';
 import { serve } from '../../src/cli/page/serve.ts';
-import { openPlainly } from './page.ts';
+import { openPlainly } from './helpers.ts';
 
 test('a server on all interfaces lists its network URLs, and one on loopback lists none', async ({ request }) => {
   const server = await serve({ root: 'dist', host: '0.0.0.0', base: '/class/' });

@@ -1,7 +1,7 @@
 // The first picture is the cluster. Each frame of the browser is looked at just before it is painted, from the first that has any content until
 // the workers have taken over: the members stand in it, nobody moves, and what is seen is what the run then tells.
 import { devices, expect, type Page, test } from '@playwright/test';
-import { inPage, pause } from './page.ts';
+import { inPage, pause } from './helpers.ts';
 
 interface Seen {
   /** Where the members stood, and how the page looked: an entry for each change. */

@@ -1,7 +1,7 @@
 // The tutorial's session, typed key by key, answers to the letter as etcdctl does; and so with keys and values drawn from a seed.
 import { expect, type Page, test } from '@playwright/test';
 import { below, createPrng } from '../../src/base/index.ts';
-import { advanceBy, advanceUntil, advanceUntilAnswered, consoleLines, openPage, runLine, sessionTab, typeLine } from './page.ts';
+import { advanceBy, advanceUntil, advanceUntilAnswered, consoleLines, openPage, runLine, sessionTab, typeLine } from './helpers.ts';
 
 interface Session {
   readonly name: string;

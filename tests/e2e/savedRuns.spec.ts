@@ -4,7 +4,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { expect, type Page, test } from '@playwright/test';
-import { advanceBy, advanceUntil, consoleLines, inPage, openPage, ready, runLine, SECOND } from './page.ts';
+import { advanceBy, advanceUntil, consoleLines, inPage, openPage, ready, runLine, SECOND } from './helpers.ts';
 
 async function openLibrary(page: Page): Promise<void> {
   await page.getByRole('button', { name: /^Cluster: / }).click();

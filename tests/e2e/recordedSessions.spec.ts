@@ -6,7 +6,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
-import { advanceBy, consoleLines, openPage, prompt, SECOND, typeLine } from './page.ts';
+import { advanceBy, consoleLines, openPage, prompt, SECOND, typeLine } from './helpers.ts';
 import { openCluster, type TypedRecord, type TypedSession, typeSession } from './typedSession.ts';
 
 const folder = new URL('typed/', import.meta.url);

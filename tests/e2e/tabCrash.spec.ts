@@ -1,6 +1,6 @@
 // What a browser does to a page without asking: its process ends, its disk is full.
 import { expect, type Page, test } from '@playwright/test';
-import { advanceBy, advanceUntilAnswered, inPage, ready, runLine, SECOND, standing } from './page.ts';
+import { advanceBy, advanceUntilAnswered, inPage, ready, runLine, SECOND, standing } from './helpers.ts';
 
 async function open(page: Page): Promise<void> {
   await page.goto('./');

@@ -1,7 +1,7 @@
 // The page brings its own letters: they are there before anything is drawn, on canvases too, and nothing jumps for them. Where they come late
 // or not at all the page starts all the same, and keeps the face in which it was first seen.
 import { expect, type Page, test } from '@playwright/test';
-import { openPage } from './page.ts';
+import { openPage } from './helpers.ts';
 
 declare global {
   interface Window {

@@ -1,6 +1,6 @@
 // Time is the visitor's: it stands still when told to, goes by steps, and can be gone back in; what stood there later is hidden.
 import { expect, test } from '@playwright/test';
-import { advanceBy, consoleLines, inPage, openPage, prompt, runLine, SECOND } from './page.ts';
+import { advanceBy, consoleLines, inPage, openPage, prompt, runLine, SECOND } from './helpers.ts';
 
 test('paused, nothing is drawn; steps go to decisions and to rows, and back', async ({ page }) => {
   await openPage(page);

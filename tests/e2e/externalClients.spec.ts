@@ -5,7 +5,7 @@ import { TAB } from '../../src/channel/index.ts';
 import { type Server, serve } from '../../src/cli/page/serve.ts';
 import { tabPorts } from '../../src/cli/serve/tab.ts';
 import { dial, type GrpcClient } from '../cli/serve/grpcClient.ts';
-import { inPage, openPlainly } from './page.ts';
+import { inPage, openPlainly } from './helpers.ts';
 
 const PUT = '/etcdserverpb.KV/Put';
 const RANGE = '/etcdserverpb.KV/Range';
