@@ -1,12 +1,13 @@
 import { createHash } from 'node:crypto';
 import { fileURLToPath } from 'node:url';
 import react from '@vitejs/plugin-react';
-import { build, defineConfig, type InlineConfig, type Plugin, runnerImport } from 'vite';
+import { build, defineConfig, type InlineConfig, normalizePath, type Plugin } from 'vite';
 import project from './package.json' with { type: 'json' };
 import { engineIdOfSources } from './scripts/build/engineId.ts';
 import { firstViewChunk } from './scripts/build/firstViewChunkPlugin.ts';
 import { thirdPartyNotices } from './scripts/build/noticesPlugin.ts';
 import { offline } from './scripts/build/offlinePlugin.ts';
+import { precomputed } from './scripts/build/precomputedPlugin.ts';
 
 /**
  * What the built page may load: its own files and nothing else. No inline script, no eval, no other origin.
@@ -64,35 +65,13 @@ function engineId(): Plugin {
 }
 
 /** Modules that are evaluated at build time. They hold the data that the page shows before any worker has started. */
-const PRECOMPUTED = [
-  'src/workers/prebuilt/prebuiltBatch.ts',
-  'src/workers/prebuilt/prebuiltBusState.ts',
-  'src/ui/app/firstPaint/prebuiltMemberViews.ts',
-].map(pathOf);
-
-/** Replaces each of these modules by its exported values, which keeps the engine out of the page's bundle. */
-function precompute(): Plugin {
-  return {
-    name: 'precompute',
-    apply: 'build',
-    load: {
-      filter: { id: PRECOMPUTED },
-      async handler(id) {
-        const { module } = await runnerImport<Record<string, unknown>>(id);
-        const values = Object.entries(module).map(([name, value]) => `export const ${name} = ${sourceOf(value)};`);
-        return values.join('\n');
-      },
-    },
-  };
-}
-
-/** Serializes plain data and typed arrays as JavaScript source. */
-function sourceOf(value: unknown): string {
-  if (ArrayBuffer.isView(value)) return `new ${value.constructor.name}([${value}])`;
-  if (Array.isArray(value)) return `[${value.map(sourceOf)}]`;
-  if (typeof value !== 'object' || value === null) return JSON.stringify(value) ?? 'undefined';
-  return `{${Object.entries(value).map(([key, each]) => `${JSON.stringify(key)}:${sourceOf(each)}`)}}`;
-}
+const precompute = precomputed(
+  [
+    'src/workers/prebuilt/prebuiltBatch.ts',
+    'src/workers/prebuilt/prebuiltBusState.ts',
+    'src/ui/app/firstPaint/prebuiltMemberViews.ts',
+  ].map((file) => normalizePath(pathOf(file))),
+);
 
 /**
  * Builds the first-paint script, which is small enough to arrive together with the styles. It is a separate build, because chunks
@@ -109,7 +88,7 @@ function firstPaintScript(): Plugin {
         logLevel: 'error',
         publicDir: false,
         resolve: { alias: { 'react/jsx-runtime': pathOf('src/ui/app/firstPaint/staticJsxRuntime.ts') } },
-        plugins: [react(), precompute()],
+        plugins: [react(), precompute],
         build: {
           write: false,
           cssCodeSplit: false, // the page's stylesheet covers it
@@ -157,7 +136,7 @@ const TARGET = project.browserslist.map((browser) => browser.replace('ios_saf', 
 const sharedConfig = (): InlineConfig => ({
   // The shell's gzip imports it, and browsers do not have it.
   resolve: { alias: { 'node:zlib': pathOf('src/shell/noZlib.ts') } },
-  plugins: [react(), engineId(), precompute()],
+  plugins: [react(), engineId(), precompute],
   build: { target: TARGET },
 });
 
@@ -178,7 +157,7 @@ export default defineConfig({
     offline(pathOf('src/ui/app/offline/serviceWorker.ts'), TARGET),
   ],
   // With the default format a worker's dynamic imports are silently inlined.
-  worker: { format: 'es', plugins: () => [precompute(), notices.collect()] },
+  worker: { format: 'es', plugins: () => [precompute, notices.collect()] },
   build: {
     target: TARGET,
     // A file inlined as a data: address would be refused by the policy.
