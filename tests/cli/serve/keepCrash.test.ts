@@ -1,8 +1,9 @@
 // Fault injection for the keep file: a kill or a full disk at every file operation in turn, compared with what was acknowledged.
 // @module-tag long
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import fs, { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { syncBuiltinESMExports } from 'node:module';
 import { join } from 'node:path';
-import { afterEach, describe, expect, test, vi } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest';
 import { FileError, saveRun } from '../../../src/cli/serve/files.ts';
 import { readKeepFile } from '../../../src/cli/serve/keepReader.ts';
 import { createKeepWriter } from '../../../src/cli/serve/keepWriter.ts';
@@ -12,25 +13,56 @@ import { dial } from './grpcClient.ts';
 import { compaction, keptRun, memberOf, newRun, put, send, temporaryFolders } from './keepSupport.ts';
 
 /** Operation number `at` fails; a write gets half of its bytes through first. After a kill, no later operation happens either. */
-const fault = vi.hoisted(() => ({ at: Number.POSITIVE_INFINITY, isKill: false, operations: [] as string[] })); // starts empty
+const fault = { at: Number.POSITIVE_INFINITY, isKill: false, operations: [] as string[] }; // starts empty
 
-vi.mock('node:fs', async (importOriginal) => {
-  const fs = await importOriginal<typeof import('node:fs')>();
-  const names = ['open', 'write', 'writeFile', 'fsync', 'close', 'rename', 'rm', 'fchmod', 'fchown', 'ftruncate'] as const;
-  const wrap =
-    (name: (typeof names)[number]) =>
-    (...args: unknown[]) => {
-      const number = fault.operations.push(name) - 1;
-      const call = (values: unknown[]) => Reflect.apply(fs[`${name}Sync`], fs, values);
-      if (number < fault.at || (number > fault.at && !fault.isKill)) return call(args);
-      // The header is overwritten within one sector, which is atomic.
-      const isPartial = name === 'write' && number === fault.at && args[4] !== 0;
-      if (isPartial) call(args.with(3, Math.floor(Number(args[3]) / 2)));
-      if (name === 'close') call(args);
-      throw Object.assign(new Error('ENOSPC: no space left on device'), { code: 'ENOSPC' });
-    };
-  return { ...fs, ...Object.fromEntries(names.map((name) => [`${name}Sync`, wrap(name)])) };
-});
+/** Node's `writeFileSync` and `readFileSync` call `openSync` and others. Those inner calls are not counted. */
+let depth = 0;
+
+const OPERATIONS = [
+  'readFile',
+  'open',
+  'write',
+  'writeFile',
+  'fsync',
+  'close',
+  'rename',
+  'rm',
+  'fchmod',
+  'fchown',
+  'ftruncate',
+] as const;
+const originals = Object.fromEntries(OPERATIONS.map((name) => [`${name}Sync`, fs[`${name}Sync`]]));
+
+function withFaults(name: (typeof OPERATIONS)[number]): (...args: unknown[]) => unknown {
+  const original = fs[`${name}Sync`];
+  const call = (args: unknown[]) => {
+    depth++;
+    try {
+      return Reflect.apply(original, fs, args);
+    } finally {
+      depth--;
+    }
+  };
+  return (...args) => {
+    if (depth > 0 || name === 'readFile') return call(args);
+    const number = fault.operations.push(name) - 1;
+    if (number < fault.at || (number > fault.at && !fault.isKill)) return call(args);
+    // The header is overwritten within one sector, which is atomic.
+    const isPartial = name === 'write' && number === fault.at && args[4] !== 0;
+    if (isPartial) call(args.with(3, Math.floor(Number(args[3]) / 2)));
+    if (name === 'close') call(args);
+    throw Object.assign(new Error('ENOSPC: no space left on device'), { code: 'ENOSPC' });
+  };
+}
+
+/** Unlike `vi.mock`, this also reaches modules that an earlier test file has already loaded. */
+function patchFs(functions: object): void {
+  Object.assign(fs, functions);
+  syncBuiltinESMExports();
+}
+
+beforeAll(() => patchFs(Object.fromEntries(OPERATIONS.map((name) => [`${name}Sync`, withFaults(name)]))));
+afterAll(() => patchFs(originals));
 
 const newFolder = temporaryFolders();
 
