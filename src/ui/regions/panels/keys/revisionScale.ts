@@ -1,5 +1,7 @@
 /** Maps revisions to px on the ruler and back. Each revision occupies a slot rather than a point. */
 
+/** Width of the key column left of the plot, px. */
+export const KEY_COLUMN = 72;
 /** Limits of a slot's width, px. The ruler shows as many revisions as fit at the minimum. */
 const MIN_SLOT = 16;
 const MAX_SLOT = 96;
