@@ -4,15 +4,15 @@ import type { Messages } from './en/messages.ts';
 
 /** Present tense, for a fault that still lasts. */
 export function formatCurrentDiagnosis(
-  { hints }: Messages,
+  { diagnoses }: Messages,
   trouble: Extract<Diagnosis, { readonly is: 'quorum' | 'link' | 'stopped' }>,
 ): string {
-  return formatDiagnosis({ ...hints, trouble: { ...hints.trouble, ...hints.now } }, trouble) ?? '';
+  return formatDiagnosis({ ...diagnoses, trouble: { ...diagnoses.trouble, ...diagnoses.now } }, trouble) ?? '';
 }
 
 /** Past tense, for the scrollback. Returns undefined if the cause is unknown or already over. */
 export function formatDiagnosis(
-  { trouble: texts, gap }: Pick<Messages['hints'], 'trouble' | 'gap'>,
+  { trouble: texts, gap }: Pick<Messages['diagnoses'], 'trouble' | 'gap'>,
   trouble: Diagnosis | undefined,
 ): string | undefined {
   switch (trouble?.is) {

@@ -1,15 +1,15 @@
 /** Formats the console's structured hints (`Hint`) as translated sentences. */
 import type { Hint, OpenWrite, WriteOutcome } from '../console/index.ts';
-import { advice as english } from './en/consoleHints.ts';
+import { consoleHintMessages } from './en/consoleHints.ts';
 import type { LazyMessages, Messages } from './en/messages.ts';
 import { formatDiagnosis } from './formatDiagnosis.ts';
 
 /** The console's lazy-loaded advice, merged with the member diagnoses that the rest of the page also uses. */
-type Hints = LazyMessages['advice'] & Messages['hints'];
+type Hints = LazyMessages['consoleHints'] & Messages['diagnoses'];
 
 /** Returns the one or two sentences shown beside an error or an empty result. */
 export function formatHint(messages: Messages, hint: Hint): string {
-  const hints: Hints = { ...(messages.advice ?? english), ...messages.hints };
+  const hints: Hints = { ...consoleHintMessages(messages), ...messages.diagnoses };
   switch (hint.code) {
     case 'noTls':
     case 'uncheckedTls':
@@ -85,7 +85,7 @@ export function formatHint(messages: Messages, hint: Hint): string {
     case 'etcdctlPanics':
       return hints.etcdctlPanics;
     case 'restoreHere':
-      return hints.restoreHere(messages.restore.choose);
+      return hints.restoreHere(messages.snapshotRestore.choose);
     case 'noSuchKey':
       return hints.noSuchKey(hint.key);
     case 'nothingFound':

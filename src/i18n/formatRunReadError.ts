@@ -2,7 +2,7 @@
 import { unreachable } from '../base/index.ts';
 import type { Problem, RunReadError } from '../runs/index.ts';
 import type { LazyMessages, Messages } from './en/messages.ts';
-import { runs as english } from './en/runReadErrors.ts';
+import { runReadErrorMessages } from './en/runReadErrors.ts';
 
 export interface FormattedRunReadError {
   readonly why: string;
@@ -10,59 +10,60 @@ export interface FormattedRunReadError {
   readonly where: string;
 }
 
-export function formatRunReadError({ runs = english }: Messages, refusal: RunReadError): FormattedRunReadError {
+export function formatRunReadError(messages: Messages, refusal: RunReadError): FormattedRunReadError {
+  const texts = runReadErrorMessages(messages);
   switch (refusal.code) {
     case 'encoding': {
       const { encoding, line, byte } = refusal.flaw;
-      return { why: runs.encoding(encoding), where: runs.byte(line, byte) };
+      return { why: texts.encoding(encoding), where: texts.byte(line, byte) };
     }
     case 'syntax': {
       const { found, line, column } = refusal;
-      return { why: found === '' ? runs.ends : runs.syntax(found), where: runs.column(line, column) };
+      return { why: found === '' ? texts.ends : texts.syntax(found), where: texts.column(line, column) };
     }
     case 'foreign':
     case 'damaged':
-      return { why: runs[refusal.code], where: '' };
+      return { why: texts[refusal.code], where: '' };
     case 'newer':
-      return { why: runs.newer(refusal.version, refusal.known), where: '' };
+      return { why: texts.newer(refusal.version, refusal.known), where: '' };
     case 'long':
-      return { why: runs.long[refusal.unit](refusal.most), where: '' };
+      return { why: texts.long[refusal.unit](refusal.most), where: '' };
     case 'content': {
       const { problem, line, path } = refusal;
-      return { why: formatProblem(runs, problem), where: line === 0 ? path : `${runs.line(line)}, ${path}` };
+      return { why: formatProblem(texts, problem), where: line === 0 ? path : `${texts.line(line)}, ${path}` };
     }
     default:
       return unreachable(refusal);
   }
 }
 
-function formatProblem(runs: LazyMessages['runs'], problem: Problem): string {
+function formatProblem(texts: LazyMessages['runReadErrors'], problem: Problem): string {
   switch (problem.code) {
     case 'unknown':
-      return problem.suggestion === undefined ? runs.unknown : runs.misspelled(problem.suggestion);
+      return problem.suggestion === undefined ? texts.unknown : texts.misspelled(problem.suggestion);
     case 'missing':
     case 'order':
     case 'latency':
     case 'logs':
     case 'snapshot':
     case 'answer':
-      return runs[problem.code];
+      return texts[problem.code];
     case 'kind':
-      return runs.kind[problem.expected];
+      return texts.kind[problem.expected];
     case 'range':
-      return runs.range(problem.least, problem.most);
+      return texts.range(problem.least, problem.most);
     case 'long':
-      return runs.longest(problem.most);
+      return texts.longest(problem.most);
     case 'short':
-      return runs.shortest(problem.least);
+      return texts.shortest(problem.least);
     case 'word':
-      return runs.word(problem.words);
+      return texts.word(problem.words);
     case 'act':
-      return runs.act(problem.words);
+      return texts.act(problem.words);
     case 'twice':
-      return runs.twice(String(problem.value));
+      return texts.twice(String(problem.value));
     case 'flags':
-      return runs.flags(problem.why);
+      return texts.flags(problem.why);
     default:
       return unreachable(problem);
   }

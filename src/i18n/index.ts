@@ -3,23 +3,23 @@ import { en } from './en/index.ts';
 import type { Messages } from './en/messages.ts';
 
 export type Language = 'en' | 'zh';
-export { annotationMessages } from './annotations.ts';
-export { branchMessages } from './branches.ts';
-export { classroomMessages } from './classroom.ts';
-export { compareMessages } from './compare.ts';
 export { describeHelp } from './describeHelp.ts';
-export { externalClientsMessages } from './externalClients.ts';
-export { externalClientsBarMessages } from './externalClientsBar.ts';
+export { annotationMessages } from './en/annotations.ts';
+export { branchMessages } from './en/branches.ts';
+export { classroomMessages } from './en/classroom.ts';
+export { compareMessages } from './en/compare.ts';
+export { externalClientsMessages } from './en/externalClients.ts';
+export { externalClientsBarMessages } from './en/externalClientsBar.ts';
+export { goCodeMessages } from './en/goCode.ts';
+export { imageExportMessages } from './en/imageExport.ts';
+export { lessonMessages } from './en/lessons.ts';
+export { liveMessages } from './en/live.ts';
+export { savedRunsMessages } from './en/savedRuns.ts';
+export { shareMessages } from './en/share.ts';
+export { tutorialMessages } from './en/tutorial.ts';
 export { formatCurrentDiagnosis } from './formatDiagnosis.ts';
 export { formatHint } from './formatHint.ts';
 export { type FormattedRunReadError, formatRunReadError } from './formatRunReadError.ts';
-export { goCodeMessages } from './goCode.ts';
-export { imageExportMessages } from './imageExport.ts';
-export { lessonMessages } from './lessons.ts';
-export { liveMessages } from './live.ts';
-export { savedRunsMessages } from './savedRuns.ts';
-export { shareMessages } from './share.ts';
-export { tutorialMessages } from './tutorial.ts';
 export type { Messages };
 
 /** Available synchronously. */

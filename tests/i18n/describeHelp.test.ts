@@ -1,7 +1,7 @@
 /** Every language has help text for every etcdctl command and flag, and none for commands or flags that do not exist. */
 import { describe, expect, test } from 'vitest';
 import { type HelpKey, helpKeys } from '../../src/console/index.ts';
-import { etcdctl as english } from '../../src/i18n/en/etcdctlHelp.ts';
+import { etcdctlHelpMessages } from '../../src/i18n/en/etcdctlHelp.ts';
 import { LANGUAGES, loadMessages } from '../../src/i18n/index.ts';
 
 /** The message keys under which a description may be found, most specific first. */
@@ -27,14 +27,14 @@ function placesOf(
 
 describe.each(LANGUAGES)('$name', ({ language }) => {
   test('describes every command and flag', async () => {
-    const { etcdctl = english } = await loadMessages(language);
+    const etcdctl = etcdctlHelpMessages(await loadMessages(language));
     const needed = helpKeys().filter(({ kind }) => kind !== 'remark' || language !== 'en'); // in English they are etcdctl's own
     const gaps = needed.filter((key) => !placesOf(key).some(([area, name]) => (etcdctl[area][name] ?? '') !== ''));
     expect(gaps).toEqual([]);
   });
 
   test('has no unused descriptions', async () => {
-    const { etcdctl = english } = await loadMessages(language);
+    const etcdctl = etcdctlHelpMessages(await loadMessages(language));
     const used = new Set(helpKeys().flatMap((key) => placesOf(key).map(([area, name]) => `${area} ${name}`)));
     const there = (['commands', 'descriptions', 'examples', 'flags', 'remarks'] as const).flatMap((area) =>
       Object.keys(etcdctl[area]).map((name) => `${area} ${name}`),

@@ -28,7 +28,7 @@ function frameOf({ run, rows, entries }: Cluster): Frame {
 
 /** The line below the headline. */
 function why(cluster: Cluster): string {
-  return ENGLISH.explain.why(explain(frameOf(cluster)).why);
+  return ENGLISH.headline.why(explain(frameOf(cluster)).why);
 }
 
 test('a member that cannot hear its leader campaigns forever, and those that can hear it ignore the requests', () => {

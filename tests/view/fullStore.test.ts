@@ -38,7 +38,7 @@ function openRun() {
   return { run, pass, ask, put };
 }
 
-const statementOf = (frame: Frame) => ENGLISH.explain.statement(explain(frame));
+const statementOf = (frame: Frame) => ENGLISH.headline.statement(explain(frame));
 /** The hint next to a put that was rejected for lack of space. */
 const hintIn = (frame: Frame) => formatHint(ENGLISH, diagnoseHint(frame, { code: 'refused', error: 'noSpace' }, undefined, 1));
 

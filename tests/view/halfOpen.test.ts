@@ -4,7 +4,7 @@ import { ENGLISH, formatCurrentDiagnosis } from '../../src/i18n/index.ts';
 import { diagnoseMember, explain, type Frame } from '../../src/view/index.ts';
 import { cutBetween, cutLinks, quietFrame } from './buildFrame.ts';
 
-const whyOf = (frame: Frame) => ENGLISH.explain.why(explain(frame).why);
+const whyOf = (frame: Frame) => ENGLISH.headline.why(explain(frame).why);
 
 /** The hint for a call that waits at this member. */
 function troubleAt(frame: Frame, member: number): string {

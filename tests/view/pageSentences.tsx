@@ -38,7 +38,7 @@ const NOTHING = { paused: new Set<number>(), slow: new Map<string, number>() };
 const PLACES = {
   statement(frame: Frame) {
     const explanation = explain(frame);
-    return sentencesOf(`${ENGLISH.explain.statement(explanation)} ${ENGLISH.explain.why(explanation.why)}`);
+    return sentencesOf(`${ENGLISH.headline.statement(explanation)} ${ENGLISH.headline.why(explanation.why)}`);
   },
   needed(frame: Frame) {
     const fact = quorumStatusOf(frame);
@@ -51,7 +51,7 @@ const PLACES = {
   menu: (frame: Frame) => frame.members.filter(isPresent).flatMap((member) => menuOf(frame, member)),
   refusal: (frame: Frame) =>
     frame.members.flatMap((candidate) =>
-      refusalsOf(frame, candidate).map((refusal) => ENGLISH.explain.refused(toVoteRejection(frame, candidate, refusal))),
+      refusalsOf(frame, candidate).map((refusal) => ENGLISH.headline.refused(toVoteRejection(frame, candidate, refusal))),
     ),
   log: (frame: Frame) =>
     logGrid(frame, { columns: 2, older: 0, last: undefined }).groups.flatMap(({ rows }) =>

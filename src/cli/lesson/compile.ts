@@ -122,7 +122,7 @@ async function playSteps(player: ScenePlayer, steps: readonly Step[], report: Re
   const marks: Mark[] = [];
   for (const step of steps) {
     const log = (text: string, isFailure = false) => {
-      const headline = ENGLISH.explain.statement(explain(player.seen().frame));
+      const headline = ENGLISH.headline.statement(explain(player.seen().frame));
       report.push({ line: step.node.line, at: player.at, text, notes: [headline, ...player.commands.takeOutput()], isFailure });
     };
     switch (step.type) {

@@ -1,5 +1,7 @@
 /** Messages for annotations (captions and questions) and their editor. */
-export const marks = {
+import { lazyGroup } from '../lazyGroup.ts';
+
+export const annotations = {
   row: 'Marks',
   goTo: (clock: string, text: string) => `${clock}: ${text}`,
   goTitle: 'Go there (Page Up, Page Down); drag it to another moment',
@@ -29,3 +31,5 @@ export const marks = {
   moved: (from: string, to: string) => `Moved from ${from} to ${to}`,
   removed: (clock: string) => `Deleted what was said at ${clock}`,
 };
+
+export const annotationMessages = lazyGroup('annotations', annotations);

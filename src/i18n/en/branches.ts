@@ -1,4 +1,6 @@
 /** Messages for a run's branches: generated names and branch commands. */
+import { lazyGroup } from '../lazyGroup.ts';
+
 export const branches = {
   tree: 'Futures of this run',
   /** Names a branch after an action taken in it. @param who the member names as one string, or '' for the whole cluster */
@@ -40,3 +42,5 @@ export const branches = {
   delete: 'Delete',
   deleted: (name: string) => `Deleted: ${name}`,
 };
+
+export const branchMessages = lazyGroup('branches', branches);

@@ -2,7 +2,7 @@
 
 const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
 
-export const shell = {
+export const chrome = {
   scene: (members: number) => (members === 1 ? 'One member' : `${capitalize(NUMBERS[members] ?? String(members))} members`),
   stopped: (name: string) => `${name} stopped`,
   started: (name: string) => `${name} started`,

@@ -1,4 +1,6 @@
 /** Messages of classroom mode: the presenter notes window and the projected page. */
+import { lazyGroup } from '../lazyGroup.ts';
+
 export const classroom = {
   title: 'In class',
   lead: 'This window becomes large and loses its controls: it is for the projector. A second one opens for you, with the buttons for next, back and reveal. It has the answers: with one screen, or a mirrored one, close it, and the buttons come here.',
@@ -44,3 +46,5 @@ export const classroom = {
   again: 'Open them again',
   keys: 'Keys: → next, ← back, Enter reveal',
 };
+
+export const classroomMessages = lazyGroup('classroom', classroom);

@@ -1,5 +1,7 @@
 /** Messages of the side-by-side comparison of two runs. */
-export const beside = {
+import { lazyGroup } from '../lazyGroup.ts';
+
+export const compare = {
   title: 'Side by side',
   preVote: (has: boolean): string => (has ? 'With PreVote' : 'Without PreVote'),
   present: 'The run on the page',
@@ -16,3 +18,5 @@ export const beside = {
   links: 'links',
   calls: 'requests',
 };
+
+export const compareMessages = lazyGroup('compare', compare);

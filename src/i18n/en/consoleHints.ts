@@ -1,4 +1,5 @@
 /** Console hints shown beside an error or an empty result: the cause and what to try, in one or two short sentences. */
+import { lazyGroup } from '../lazyGroup.ts';
 
 /** Alternatives to shell constructs that the console does not support. */
 const INSTEAD: Readonly<Record<string, string>> = {
@@ -8,7 +9,7 @@ const INSTEAD: Readonly<Record<string, string>> = {
   '||': 'Type one command a line.',
 };
 
-export const advice = {
+export const consoleHints = {
   unknownCommand: (suggestions: readonly string[]) =>
     suggestions.length === 0 ? 'help lists every command.' : `Did you mean ${suggestions.join(' or ')}?`,
   unknownFlag: (command: string, suggestion: string | undefined) =>
@@ -181,3 +182,5 @@ export const advice = {
     other: 'The member refused.',
   },
 };
+
+export const consoleHintMessages = lazyGroup('consoleHints', consoleHints);

@@ -26,7 +26,7 @@ function remedies(stopped: readonly string[], cut: readonly string[], missing: n
   ];
 }
 
-export const hints = {
+export const diagnoses = {
   /** Separator between two sentences. */
   gap: ' ',
   /** Why a member did not respond. `ask` names a member that would. */

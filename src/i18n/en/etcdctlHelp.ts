@@ -2,7 +2,9 @@
  * Descriptions for etcdctl's help, written for this project. Layout, names, flags and defaults are etcdctl's own. A flag is looked
  * up as `command --flag` first, then as `--flag`.
  */
-export const etcdctl = {
+import { lazyGroup } from '../lazyGroup.ts';
+
+export const etcdctlHelp = {
   commands: {
     '': 'a command line for etcd, version 3',
     get: 'reads one key, or all keys of a range',
@@ -161,3 +163,5 @@ export const etcdctl = {
     '--listen': 'only watch',
   } as Readonly<Record<string, string>>,
 };
+
+export const etcdctlHelpMessages = lazyGroup('etcdctlHelp', etcdctlHelp);

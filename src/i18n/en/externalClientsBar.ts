@@ -1,5 +1,7 @@
 /** Messages of the status bar shown while ports are open for external clients. */
-export const outsideBar = {
+import { lazyGroup } from '../lazyGroup.ts';
+
+export const externalClientsBar = {
   title: 'Programs outside',
   opening: 'Opening the members’ ports …',
   line: 'For the shell from which they start',
@@ -28,3 +30,5 @@ export const outsideBar = {
   /** @param start the command that restarts the server at this page's address */
   lost: (start: string) => `The local server has stopped, and the ports are closed. Type ${start}, and load this page anew.`,
 };
+
+export const externalClientsBarMessages = lazyGroup('externalClientsBar', externalClientsBar);

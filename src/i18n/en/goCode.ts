@@ -1,4 +1,6 @@
 /** Messages of the dialog that shows the last console command as Go code. */
+import { lazyGroup } from '../lazyGroup.ts';
+
 export const goCode = {
   title: 'The same in Go',
   lead: (line: string) => `${line}, as a program asks it by etcd’s own client library.`,
@@ -10,3 +12,5 @@ export const goCode = {
   noProgram: (line: string) => `${line} has no short program: it is for the command line.`,
   close: 'Close',
 };
+
+export const goCodeMessages = lazyGroup('goCode', goCode);

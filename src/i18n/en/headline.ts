@@ -4,7 +4,7 @@ import type { ClientOperation, ClusterActivity, Explanation, LeaderStatus, Ratio
 
 const NUMBERS = ['none', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
 
-export const explain = {
+export const headline = {
   statement: ({ said: status, note }: Explanation) =>
     note === undefined ? describeLeader(status) : `${describeLeader(status)} ${describeActivity(note, status)}`,
   /** The first half of the headline only: the leader status. */

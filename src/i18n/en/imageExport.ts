@@ -1,5 +1,7 @@
 /** Messages of the image export dialog. */
-export const pictures = {
+import { lazyGroup } from '../lazyGroup.ts';
+
+export const imageExport = {
   part: 'What',
   parts: { whole: 'Whole view', stage: 'Stage', log: 'Log', timeline: 'Timeline' },
   theme: 'Theme',
@@ -13,3 +15,5 @@ export const pictures = {
   failed: 'This browser has no room for a picture of that size.',
   close: 'Close',
 };
+
+export const imageExportMessages = lazyGroup('imageExport', imageExport);

@@ -1,4 +1,6 @@
 /** Messages of the lesson player and the lesson list. The lessons' own text is in `src/lessons/`. */
+import { lazyGroup } from '../lazyGroup.ts';
+
 export const lessons = {
   list: 'Lessons',
   lead: 'Short stories on a real cluster. First you say what will happen, then it happens.',
@@ -35,3 +37,5 @@ export const lessons = {
   nextLesson: (title: string) => `Next: ${title}`,
   last: 'That was the last lesson. Everything else is yours to find out.',
 };
+
+export const lessonMessages = lazyGroup('lessons', lessons);

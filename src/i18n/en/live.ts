@@ -1,4 +1,6 @@
 /** Messages of the live page, which shows a real etcd cluster. */
+import { lazyGroup } from '../lazyGroup.ts';
+
 export const live = {
   title: 'etcdscope: live',
   name: 'Live',
@@ -92,3 +94,5 @@ export const live = {
     empty: 'Type an etcdctl command. It asks the real cluster.',
   },
 };
+
+export const liveMessages = lazyGroup('live', live);

@@ -1,5 +1,5 @@
 /** Messages about saving, opening and sharing runs that belong in the main bundle, such as menu items and toasts. */
-export const kept = {
+export const persistence = {
   choose: 'Open a run',
   picture: 'A picture',
   library: 'My runs',

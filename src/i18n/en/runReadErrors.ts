@@ -1,6 +1,7 @@
 /** Error messages for invalid run files and links. Field paths and the format's keywords are not translated. */
+import { lazyGroup } from '../lazyGroup.ts';
 
-export const runs = {
+export const runReadErrors = {
   encoding: (encoding: string) => `The file is no text: these bytes are not ${encoding}.`,
   syntax: (found: string) => `This is no JSON: “${found}” cannot stand here.`,
   ends: 'This is no JSON: the text ends too early.',
@@ -46,3 +47,5 @@ export const runs = {
   snapshot: 'No cluster can start from this snapshot.',
   answer: 'None of the answers is right.',
 };
+
+export const runReadErrorMessages = lazyGroup('runReadErrors', runReadErrors);

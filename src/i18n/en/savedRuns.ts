@@ -1,5 +1,7 @@
 /** Messages of the dialog that lists the runs saved in this browser. */
-export const library = {
+import { lazyGroup } from '../lazyGroup.ts';
+
+export const savedRuns = {
   lead: 'Save the run on the page',
   name: 'Name',
   save: 'Save',
@@ -38,3 +40,5 @@ export const library = {
   autosaveResumed: 'Autosave works again',
   gone: (name: string) => `${name} is no longer there: another tab may have deleted it.`,
 };
+
+export const savedRunsMessages = lazyGroup('savedRuns', savedRuns);

@@ -1,5 +1,7 @@
 /** Messages of the dialogs that share a run and open a shared one. */
-export const sending = {
+import { lazyGroup } from '../lazyGroup.ts';
+
+export const share = {
   opening: 'Playing the run up to its moment',
   openingAt: (at: string, goal: string) => `${at} of ${goal}`,
   giveUp: 'Cancel',
@@ -32,3 +34,5 @@ export const sending = {
   refused: (file: string) => `${file} cannot be opened`,
   unchanged: 'The page goes on as it would without it.',
 };
+
+export const shareMessages = lazyGroup('share', share);

@@ -1,5 +1,5 @@
 /** Messages of the dialog that restores a new cluster from a snapshot file. Byte positions count from 1. */
-export const restore = {
+export const snapshotRestore = {
   choose: 'Restore a snapshot',
   drop: 'Drop a run to open it, or a snapshot: a new cluster starts from it',
   title: (file: string) => `A new cluster from ${file}`,

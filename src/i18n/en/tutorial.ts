@@ -1,4 +1,6 @@
 /** Messages of the tutorial checklist. */
+import { lazyGroup } from '../lazyGroup.ts';
+
 export const tutorial = {
   title: 'Follow the tutorial',
   lead: 'The beginner’s page “Etcd入门使用”, line by line: a click opens the place where it can be seen and done.',
@@ -21,3 +23,5 @@ export const tutorial = {
   next: 'The next line',
   leave: 'Leave the tutorial',
 };
+
+export const tutorialMessages = lazyGroup('tutorial', tutorial);

@@ -1,7 +1,7 @@
 /** Chinese messages for annotations (captions and questions) and their editor. */
-import type { marks as english } from '../en/annotations.ts';
+import type { annotations as english } from '../en/annotations.ts';
 
-export const marks: typeof english = {
+export const annotations: typeof english = {
   row: '标记',
   goTo: (clock, text) => `${clock}：${text}`,
   goTitle: '跳到这里（Page Up、Page Down）；拖动可移到别的时刻',

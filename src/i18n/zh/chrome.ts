@@ -1,9 +1,9 @@
 /** Chinese messages of the page chrome: top bar, playback controls, action bar, timeline and toasts. */
-import type { shell as english } from '../en/chrome.ts';
+import type { chrome as english } from '../en/chrome.ts';
 
 const NUMBERS = ['零', '一', '两', '三', '四', '五', '六', '七', '八', '九'];
 
-export const shell: typeof english = {
+export const chrome: typeof english = {
   scene: (members) => `${NUMBERS[members] ?? members}个成员`,
   stopped: (name) => `${name} 已停止`,
   started: (name) => `${name} 已启动`,

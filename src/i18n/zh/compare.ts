@@ -1,7 +1,7 @@
 /** Chinese messages of the side-by-side comparison of two runs. */
-import type { beside as english } from '../en/compare.ts';
+import type { compare as english } from '../en/compare.ts';
 
-export const beside: typeof english = {
+export const compare: typeof english = {
   title: '并排比较',
   preVote: (has) => (has ? '有预投票（PreVote）' : '没有预投票（PreVote）'),
   present: '页面上的运行',

@@ -1,5 +1,5 @@
 /** Chinese messages for the console hints shown beside an error or an empty result. */
-import type { advice as english } from '../en/consoleHints.ts';
+import type { consoleHints as english } from '../en/consoleHints.ts';
 
 const INSTEAD: Readonly<Record<string, string>> = {
   '&': '用 + 打开第二个控制台，就能与这一个同时运行。',
@@ -8,7 +8,7 @@ const INSTEAD: Readonly<Record<string, string>> = {
   '||': '请一行输入一条命令。',
 };
 
-export const advice: typeof english = {
+export const consoleHints: typeof english = {
   unknownCommand: (suggestions) => (suggestions.length === 0 ? 'help 列出所有命令。' : `是不是想用 ${suggestions.join(' 或 ')}？`),
   unknownFlag: (command, suggestion) =>
     suggestion === undefined ? `${command} --help 列出它的选项。` : `是不是想用 ${suggestion}？`,

@@ -1,5 +1,5 @@
 /** Chinese messages that explain why a member does not respond. */
-import type { hints as english } from '../en/diagnoses.ts';
+import type { diagnoses as english } from '../en/diagnoses.ts';
 
 function orAsk(name: string | undefined, before = '，或'): string {
   return name === undefined ? '' : `${before}改连 ${name}`;
@@ -24,7 +24,7 @@ function remedies(stopped: readonly string[], cut: readonly string[], missing: n
   ];
 }
 
-export const hints: typeof english = {
+export const diagnoses: typeof english = {
   gap: '',
   trouble: {
     nowhere: (address, members) => `${address} 不是成员的地址。成员的地址是 ${members.join('、')}。`,

@@ -1,7 +1,7 @@
 /** Chinese messages for etcdctl's help. */
-import type { etcdctl as english } from '../en/etcdctlHelp.ts';
+import type { etcdctlHelp as english } from '../en/etcdctlHelp.ts';
 
-export const etcdctl: typeof english = {
+export const etcdctlHelp: typeof english = {
   commands: {
     '': 'etcd（第 3 版）的命令行',
     get: '读一个键，或一个区间里的所有键',

@@ -1,7 +1,7 @@
 /** Chinese messages of the status bar for external clients. */
-import type { outsideBar as english } from '../en/externalClientsBar.ts';
+import type { externalClientsBar as english } from '../en/externalClientsBar.ts';
 
-export const outsideBar: typeof english = {
+export const externalClientsBar: typeof english = {
   title: '外部程序',
   opening: '正在打开各成员的端口……',
   line: '在启动程序的 shell 里执行',

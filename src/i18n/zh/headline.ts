@@ -1,12 +1,12 @@
 /** Chinese messages of the headline, which describes the cluster's state and explains it. */
 import { unreachable } from '../../base/index.ts';
 import type { ClientOperation, ClusterActivity, Explanation, LeaderStatus, Rationale, VoteRejection } from '../../view/explain.ts';
-import type { explain as english } from '../en/headline.ts';
+import type { headline as english } from '../en/headline.ts';
 
 const NUMBERS = ['零', '一', '两', '三', '四', '五', '六', '七', '八', '九'];
 const WORK: Readonly<Record<ClientOperation, string>> = { put: '写入', delete: '删除', read: '读取' };
 
-export const explain: typeof english = {
+export const headline: typeof english = {
   statement: ({ said: status, note }: Explanation) =>
     note === undefined ? describeLeader(status) : `${describeLeader(status)}${describeActivity(note, status)}`,
   said: describeLeader,

@@ -1,7 +1,7 @@
 /** Chinese messages of the image export dialog. */
-import type { pictures as english } from '../en/imageExport.ts';
+import type { imageExport as english } from '../en/imageExport.ts';
 
-export const pictures: typeof english = {
+export const imageExport: typeof english = {
   part: '内容',
   parts: { whole: '整个视图', stage: '集群图', log: '日志', timeline: '时间线' },
   theme: '主题',

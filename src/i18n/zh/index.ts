@@ -1,57 +1,57 @@
 /** All Chinese messages, lazy-loaded as one chunk. */
 import type { Messages } from '../en/messages.ts';
-import { marks } from './annotations.ts';
+import { annotations } from './annotations.ts';
 import { branches } from './branches.ts';
-import { shell } from './chrome.ts';
+import { chrome } from './chrome.ts';
 import { classroom } from './classroom.ts';
-import { beside } from './compare.ts';
+import { compare } from './compare.ts';
 import { console } from './console.ts';
-import { advice } from './consoleHints.ts';
-import { hints } from './diagnoses.ts';
-import { etcdctl } from './etcdctlHelp.ts';
-import { outside } from './externalClients.ts';
-import { outsideBar } from './externalClientsBar.ts';
+import { consoleHints } from './consoleHints.ts';
+import { diagnoses } from './diagnoses.ts';
+import { etcdctlHelp } from './etcdctlHelp.ts';
+import { externalClients } from './externalClients.ts';
+import { externalClientsBar } from './externalClientsBar.ts';
 import { goCode } from './goCode.ts';
-import { explain } from './headline.ts';
+import { headline } from './headline.ts';
 import { help } from './help.ts';
-import { pictures } from './imageExport.ts';
+import { imageExport } from './imageExport.ts';
 import { lessons } from './lessons.ts';
 import { live } from './live.ts';
 import { log } from './log.ts';
 import { panels } from './panels.ts';
-import { kept } from './persistence.ts';
-import { runs } from './runReadErrors.ts';
-import { library } from './savedRuns.ts';
-import { sending } from './share.ts';
-import { restore } from './snapshotRestore.ts';
+import { persistence } from './persistence.ts';
+import { runReadErrors } from './runReadErrors.ts';
+import { savedRuns } from './savedRuns.ts';
+import { share } from './share.ts';
+import { snapshotRestore } from './snapshotRestore.ts';
 import { stage } from './stage.ts';
 import { tutorial } from './tutorial.ts';
 
 export const zh: Messages = {
-  advice,
-  beside,
+  consoleHints,
+  compare,
   branches,
   classroom,
   stage,
-  shell,
+  chrome,
   log,
   console,
-  etcdctl,
-  explain,
+  etcdctlHelp,
+  headline,
   goCode,
-  hints,
+  diagnoses,
   help,
   panels,
-  restore,
-  kept,
+  snapshotRestore,
+  persistence,
   lessons,
-  library,
-  outside,
-  outsideBar,
+  savedRuns,
+  externalClients,
+  externalClientsBar,
   live,
-  pictures,
-  runs,
-  sending,
-  marks,
+  imageExport,
+  runReadErrors,
+  share,
+  annotations,
   tutorial,
 };

@@ -1,7 +1,7 @@
 /** Chinese messages about saving, opening and sharing runs. */
-import type { kept as english } from '../en/persistence.ts';
+import type { persistence as english } from '../en/persistence.ts';
 
-export const kept: typeof english = {
+export const persistence: typeof english = {
   choose: '打开保存的运行',
   picture: '图片',
   library: '我的运行记录',

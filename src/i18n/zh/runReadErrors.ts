@@ -1,7 +1,7 @@
 /** Chinese messages for invalid run files and links. */
-import type { runs as english } from '../en/runReadErrors.ts';
+import type { runReadErrors as english } from '../en/runReadErrors.ts';
 
-export const runs: typeof english = {
+export const runReadErrors: typeof english = {
   encoding: (encoding) => `文件不是文本：这些字节不是 ${encoding}。`,
   syntax: (found) => `这不是 JSON：这里不能出现“${found}”。`,
   ends: '这不是 JSON：文本提前结束了。',

@@ -1,7 +1,7 @@
 /** Chinese messages of the saved runs dialog. */
-import type { library as english } from '../en/savedRuns.ts';
+import type { savedRuns as english } from '../en/savedRuns.ts';
 
-export const library: typeof english = {
+export const savedRuns: typeof english = {
   lead: '保存本页上的运行',
   name: '名称',
   save: '保存',

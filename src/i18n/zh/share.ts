@@ -1,7 +1,7 @@
 /** Chinese messages of the dialogs that share a run and open a shared one. */
-import type { sending as english } from '../en/share.ts';
+import type { share as english } from '../en/share.ts';
 
-export const sending: typeof english = {
+export const share: typeof english = {
   opening: '正在重放到保存的时刻',
   openingAt: (at, goal) => `${at} / ${goal}`,
   giveUp: '取消',

@@ -1,7 +1,7 @@
 /** Chinese messages of the snapshot restore dialog. */
-import type { restore as english } from '../en/snapshotRestore.ts';
+import type { snapshotRestore as english } from '../en/snapshotRestore.ts';
 
-export const restore: typeof english = {
+export const snapshotRestore: typeof english = {
   choose: '从快照恢复',
   drop: '放下保存的运行即可打开；放下快照文件则用它启动新集群',
   title: (file) => `用 ${file} 启动新集群`,

@@ -22,7 +22,7 @@ interface EdgeProps {
 }
 
 export function ResizeHandle({ region, side }: EdgeProps) {
-  const messages = useMessages().shell;
+  const messages = useMessages().chrome;
   const { settings } = useApp();
   const edge = useRef<HTMLHRElement>(null);
   const [size, setSize] = useState(MIN_SIZE[region]);

@@ -66,10 +66,10 @@ export function Toasts() {
                 undo?.();
               }}
             >
-              {toast.button?.(messages) ?? messages.shell.undo}
+              {toast.button?.(messages) ?? messages.chrome.undo}
             </button>
           )}
-          <button type="button" className={styles.close} aria-label={messages.shell.dismiss} onClick={dismiss}>
+          <button type="button" className={styles.close} aria-label={messages.chrome.dismiss} onClick={dismiss}>
             <Icon name="close" />
           </button>
         </m.div>

@@ -18,9 +18,9 @@ export async function registerServiceWorker(app: AppServices): Promise<void> {
       waiting.postMessage('begin');
     };
     app.toasts.getState().show({
-      text: (messages) => messages.kept.newVersion,
+      text: (messages) => messages.persistence.newVersion,
       undo: activate,
-      button: (messages) => messages.kept.takeVersion,
+      button: (messages) => messages.persistence.takeVersion,
       tone: 'done',
     });
   };

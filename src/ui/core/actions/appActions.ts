@@ -122,9 +122,9 @@ export function createAppActions({ runs, recent, toasts, pageState, settings, sc
     ...annotationActions(dispatcher, pageState, undoStack),
     refuse: (reason) => dispatcher.showError(() => reason),
     reportChunkError: () => dispatcher.showError((messages) => messages.panels.missing),
-    reportStorageUnavailable: () => dispatcher.showError((messages) => messages.kept.unkept),
+    reportStorageUnavailable: () => dispatcher.showError((messages) => messages.persistence.unkept),
     undo() {
-      if (!undoStack.undo()) dispatcher.showError((messages) => messages.shell.nothingToUndo);
+      if (!undoStack.undo()) dispatcher.showError((messages) => messages.chrome.nothingToUndo);
     },
   };
 }
@@ -146,7 +146,7 @@ function memberActions({ run, name, dispatch }: Dispatcher): MemberActs {
       const leads = run().frame().members[member - 1]?.role === 'leader';
       const lost = leads ? 'lead' : 'memory';
       dispatch(
-        (messages) => messages.shell.stopped(name(member)),
+        (messages) => messages.chrome.stopped(name(member)),
         [{ type: 'crash', member }],
         [{ type: 'restart', member }],
         lost,
@@ -154,7 +154,7 @@ function memberActions({ run, name, dispatch }: Dispatcher): MemberActs {
     },
     start(member) {
       dispatch(
-        (messages) => messages.shell.started(name(member)),
+        (messages) => messages.chrome.started(name(member)),
         [{ type: 'restart', member }],
         [{ type: 'crash', member }],
         'since',
@@ -162,7 +162,7 @@ function memberActions({ run, name, dispatch }: Dispatcher): MemberActs {
     },
     pause(member) {
       dispatch(
-        (messages) => messages.shell.paused(name(member)),
+        (messages) => messages.chrome.paused(name(member)),
         [{ type: 'pause', member }],
         [{ type: 'resume', member }],
         'meanwhile',
@@ -170,7 +170,7 @@ function memberActions({ run, name, dispatch }: Dispatcher): MemberActs {
     },
     resume(member) {
       dispatch(
-        (messages) => messages.shell.resumed(name(member)),
+        (messages) => messages.chrome.resumed(name(member)),
         [{ type: 'resume', member }],
         [{ type: 'pause', member }],
         'meanwhile',
@@ -178,7 +178,7 @@ function memberActions({ run, name, dispatch }: Dispatcher): MemberActs {
     },
     triggerElectionTimeout(members, stopped = []) {
       dispatch(
-        (messages) => messages.shell.timedOut(members.map(name), stopped.map(name)),
+        (messages) => messages.chrome.timedOut(members.map(name), stopped.map(name)),
         [...stopped.map((member): Action => ({ type: 'crash', member })), { type: 'electionTimeout', members }],
         stopped.map((member): Action => ({ type: 'restart', member })),
         'term',
@@ -202,13 +202,13 @@ function linkActions({ run, name, dispatch, cancelPending, showToast }: Dispatch
       const wasCancelled = cancelPendingAt(a, b);
       const links: Links = oneWay ? [[a, b]] : bothWays([[a, b]]);
       const text = (messages: Messages) =>
-        oneWay ? messages.shell.cutOneWay(name(a), name(b)) : messages.shell.cutBothWays(name(a), name(b));
+        oneWay ? messages.chrome.cutOneWay(name(a), name(b)) : messages.chrome.cutBothWays(name(a), name(b));
       const cut: Action = { type: 'cut', cause: 'hand', links };
       const heal: Action = { type: 'heal', cause: 'hand', links: links.filter(([from, to]) => !isCut(run().frame(), from, to)) };
       // A one-way cut heals the opposite direction.
       const back: Links = oneWay && isCut(run().frame(), b, a) ? [[b, a]] : [];
       if (wasCancelled && heal.links.length + back.length === 0)
-        return showToast((messages) => messages.shell.undone(messages.shell.healedLink(name(a), name(b))), undefined);
+        return showToast((messages) => messages.chrome.undone(messages.chrome.healedLink(name(a), name(b))), undefined);
       const open: readonly Action[] = back.length === 0 ? [] : [{ type: 'heal', cause: 'all', links: back }];
       dispatch(
         text,
@@ -221,18 +221,18 @@ function linkActions({ run, name, dispatch, cancelPending, showToast }: Dispatch
     healLink(a, b) {
       const links = bothWays([[a, b]]);
       if (cancelPendingAt(a, b) && !links.some(([from, to]) => isCut(run().frame(), from, to)))
-        return showToast((messages) => messages.shell.undone(messages.shell.cutBothWays(name(a), name(b))), undefined);
-      uncut((messages) => messages.shell.healedLink(name(a), name(b)), links);
+        return showToast((messages) => messages.chrome.undone(messages.chrome.cutBothWays(name(a), name(b))), undefined);
+      uncut((messages) => messages.chrome.healedLink(name(a), name(b)), links);
     },
     slowLink(a, b) {
       const links = bothWays([[a, b]]);
       const slow: Action = { type: 'slow', links, latency: SLOW_LATENCY };
-      dispatch((messages) => messages.shell.slowed(name(a), name(b)), [slow], actionsToRestoreDelays(now(), links), 'meanwhile');
+      dispatch((messages) => messages.chrome.slowed(name(a), name(b)), [slow], actionsToRestoreDelays(now(), links), 'meanwhile');
     },
     restoreLinkSpeed(a, b) {
       const links = bothWays([[a, b]]);
       dispatch(
-        (messages) => messages.shell.quickened(name(a), name(b)),
+        (messages) => messages.chrome.quickened(name(a), name(b)),
         [{ type: 'slow', links }],
         actionsToRestoreDelays(now(), links),
         'meanwhile',
@@ -242,14 +242,14 @@ function linkActions({ run, name, dispatch, cancelPending, showToast }: Dispatch
       const links = linksOf(run().frame(), member);
       const cause = `isolate:${member}` as const;
       dispatch(
-        (messages) => messages.shell.isolated(name(member)),
+        (messages) => messages.chrome.isolated(name(member)),
         [{ type: 'cut', cause, links }],
         [{ type: 'heal', cause, links }],
         'messages',
       );
     },
-    rejoin: (member) => uncut((messages) => messages.shell.rejoined(name(member)), linksOf(run().frame(), member)),
-    healAll: () => uncut((messages) => messages.shell.healedAll, allLinks(run().frame())),
+    rejoin: (member) => uncut((messages) => messages.chrome.rejoined(name(member)), linksOf(run().frame(), member)),
+    healAll: () => uncut((messages) => messages.chrome.healedAll, allLinks(run().frame())),
   };
 }
 
@@ -275,12 +275,12 @@ function wallActions({ run, name, dispatch, showError }: Dispatcher): WallActs {
     const open = links.filter(([from, to]) => !isCut(frame, from, to));
     const [first, ...others] = links.filter(([a, b]) => a < b && cutState(frame, a, b) !== 'both');
     if (first === undefined) {
-      showError(({ shell }) => shell.nothingCut);
+      showError(({ chrome }) => chrome.nothingCut);
       return;
     }
     const [a, b] = first.map(name);
-    const text = ({ shell }: Messages) =>
-      others.length === 0 ? shell.cutBothWays(a ?? '', b ?? '') : shell.cutLinks(others.length + 1);
+    const text = ({ chrome }: Messages) =>
+      others.length === 0 ? chrome.cutBothWays(a ?? '', b ?? '') : chrome.cutLinks(others.length + 1);
     dispatch(
       text,
       [{ type: 'cut', cause: 'hand', links: open }],
@@ -298,21 +298,21 @@ function wallActions({ run, name, dispatch, showError }: Dispatcher): WallActs {
       }
       const cause = nextWall();
       const cut: Action = { type: 'cut', cause, links, wall: line };
-      dispatch((messages) => messages.shell.split, [cut], [{ type: 'heal', cause, links }], 'messages', 'split');
+      dispatch((messages) => messages.chrome.split, [cut], [{ type: 'heal', cause, links }], 'messages', 'split');
     },
     removeWall(id) {
       const wall = wallById(id);
       if (wall === undefined) return;
       const cause = `wall:${id}` as const;
       const again: Action = { type: 'cut', cause, links: wall.links, wall: wall.line };
-      dispatch((messages) => messages.shell.healedSplit, [{ type: 'heal', cause, links: wall.links }], [again], 'since');
+      dispatch((messages) => messages.chrome.healedSplit, [{ type: 'heal', cause, links: wall.links }], [again], 'since');
     },
     moveWall(id, { line, links }) {
       const wall = wallById(id);
       if (wall === undefined) return;
       const [before, cause] = [`wall:${id}` as const, nextWall()];
       dispatch(
-        (messages) => messages.shell.movedWall,
+        (messages) => messages.chrome.movedWall,
         // Cut before healing, so that no message slips through on links that both walls cross.
         [
           { type: 'cut', cause, links, wall: line },
@@ -332,7 +332,7 @@ function clusterActions({ showToast }: Dispatcher, runs: RunStore, recent: Recen
   /** Swaps the current and the previous run. Its toast's Undo swaps them again. */
   function swap(): boolean {
     runs.getState().goBack();
-    showToast((messages) => messages.shell.wentBack, swap);
+    showToast((messages) => messages.chrome.wentBack, swap);
     return true;
   }
 
@@ -352,23 +352,23 @@ function clusterActions({ showToast }: Dispatcher, runs: RunStore, recent: Recen
   return {
     restart(members) {
       runs.getState().restart(members);
-      tellOfChange((messages) => messages.shell.fresh(members));
+      tellOfChange((messages) => messages.chrome.fresh(members));
     },
     restore(members, restored, file) {
       runs.getState().restart(members, restored);
-      tellOfChange((messages) => messages.shell.restored(file));
+      tellOfChange((messages) => messages.chrome.restored(file));
     },
     open(run, title, ignored) {
       runs.getState().open(run);
-      tellOfChange((messages) => messages.kept.opened(title, ignored));
+      tellOfChange((messages) => messages.persistence.opened(title, ignored));
     },
     announceOpened(title, ignored) {
-      if (title !== '' || ignored.length > 0) showToast((messages) => messages.kept.opened(title, ignored), undefined);
+      if (title !== '' || ignored.length > 0) showToast((messages) => messages.persistence.opened(title, ignored), undefined);
     },
     cancelOpening(again) {
       runs.getState().discard();
       showToast(
-        (messages) => messages.kept.gaveUp,
+        (messages) => messages.persistence.gaveUp,
         () => runs.getState().open(again()),
       );
     },
@@ -389,7 +389,7 @@ function annotationActions({ run, showToast }: Dispatcher, desk: PageStateStore,
       const { about } = at.state();
       const undo = () => {
         at.describe({ ...at.state().about, marks: about.marks });
-        showToast((messages) => messages.shell.undone(text(messages)), undefined);
+        showToast((messages) => messages.chrome.undone(text(messages)), undefined);
         return true;
       };
       at.describe({ ...about, marks });

@@ -82,7 +82,7 @@ export function createClusterRequests({
   function refused(reason: string, need: RequestNeed): void {
     const until = reconfigAllowedAt(run().frame(), need);
     showError((messages) =>
-      until === undefined ? messages.shell.refused(reason) : messages.shell.refusedUntil(reason, formatClock(until)),
+      until === undefined ? messages.chrome.refused(reason) : messages.chrome.refusedUntil(reason, formatClock(until)),
     );
   }
 
@@ -116,7 +116,7 @@ export function createClusterRequests({
         if (run() !== at) return;
         const members = outcome.ok && outcome.response.type === 'memberList' ? outcome.response.members : [];
         const found = members.find(({ peerUrls }) => peerUrls.includes(`http://${name(member)}:2380`));
-        if (found === undefined) showError((messages) => messages.shell.noAnswer);
+        if (found === undefined) showError((messages) => messages.chrome.noAnswer);
         else then(found.id, endpoints);
       },
     );
@@ -139,15 +139,15 @@ export function createClusterRequests({
       }
       const to = `n${slot}`;
       submit(`member add ${to} --peer-urls=http://${to}:2380${isLearner ? ' --learner' : ''}`, { type: 'add' }, (messages) =>
-        isLearner ? messages.shell.addedLearner(to) : messages.shell.addedMember(to),
+        isLearner ? messages.chrome.addedLearner(to) : messages.chrome.addedMember(to),
       );
     },
     promote(member) {
-      withId(member, (id) => submit(`member promote ${id}`, { type: 'any' }, (messages) => messages.shell.promoted(name(member))));
+      withId(member, (id) => submit(`member promote ${id}`, { type: 'any' }, (messages) => messages.chrome.promoted(name(member))));
     },
     remove(member) {
       withId(member, (id) =>
-        submit(`member remove ${id}`, { type: 'remove', member }, (messages) => messages.shell.removed(name(member))),
+        submit(`member remove ${id}`, { type: 'remove', member }, (messages) => messages.chrome.removed(name(member))),
       );
     },
     replace(member) {
@@ -172,14 +172,16 @@ export function createClusterRequests({
             );
             refused(reason, need);
           });
-        const text: LocalizedText = (messages) => messages.shell.replaced(name(member), `n${slot}`);
+        const text: LocalizedText = (messages) => messages.chrome.replaced(name(member), `n${slot}`);
         recordIrreversible(text);
         announce(before, text, undefined);
       });
     },
     transferLeadership(member) {
       // etcdctl looks for the leader among its endpoints, and fails if none of them is the leader.
-      withId(member, (id) => submit(`move-leader ${id}`, { type: 'lead' }, (messages) => messages.shell.movedLeader(name(member))));
+      withId(member, (id) =>
+        submit(`move-leader ${id}`, { type: 'lead' }, (messages) => messages.chrome.movedLeader(name(member))),
+      );
     },
   };
 }

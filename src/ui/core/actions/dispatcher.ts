@@ -9,7 +9,7 @@ import type { LocalizedText } from './clusterRequests.ts';
 import type { UndoStack } from './undoStack.ts';
 
 /** Names the effect that an inverse action cannot reverse. */
-export type UndoCaveat = keyof Messages['shell']['lost'];
+export type UndoCaveat = keyof Messages['chrome']['lost'];
 
 export interface Dispatcher {
   /** The current run. */
@@ -57,14 +57,14 @@ export function createDispatcher({ runs, toasts, settings, scheduler, undoStack 
     const before = at.state().waiting;
     if (!perform(actions)) return;
     if (chip !== undefined) settings.getState().completeHint(chip);
-    const undone: LocalizedText = (messages) => messages.shell.undone(text(messages));
+    const undone: LocalizedText = (messages) => messages.chrome.undone(text(messages));
     const undo = () => {
       // Undo applies at the live edge, wherever the playhead is.
       if (!at.state().atLive) at.backToLive();
       const waiting = at.state().waiting;
       if (at.takeBack(actions)) show(undone, undefined);
       else if (inverse.length === 0) refuse(text, caveat);
-      else if (perform(inverse)) tell(waiting, (messages) => `${undone(messages)} ${messages.shell.lost[caveat]}`, undefined);
+      else if (perform(inverse)) tell(waiting, (messages) => `${undone(messages)} ${messages.chrome.lost[caveat]}`, undefined);
       return true;
     };
     const takeBack = undoStack.add({ run: at, isReplacement: false, actions, undo });
@@ -72,7 +72,7 @@ export function createDispatcher({ runs, toasts, settings, scheduler, undoStack 
   }
 
   function refuse(text: LocalizedText, caveat: UndoCaveat): void {
-    deny((messages) => `${messages.shell.cannotUndo(text(messages))} ${messages.shell.lost[caveat]}`);
+    deny((messages) => `${messages.chrome.cannotUndo(text(messages))} ${messages.chrome.lost[caveat]}`);
   }
 
   function tell(before: readonly Action[], text: LocalizedText, undo: (() => void) | undefined): void {
@@ -82,7 +82,7 @@ export function createDispatcher({ runs, toasts, settings, scheduler, undoStack 
       show(text, undo);
       return;
     }
-    show((messages) => messages.shell.onPlay(text(messages)), undo);
+    show((messages) => messages.chrome.onPlay(text(messages)), undo);
     const shown = toasts.getState().current;
     const stop = at.subscribe(() => {
       if (waiting.some((action) => at.state().waiting.includes(action))) return;

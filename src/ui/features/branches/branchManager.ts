@@ -93,7 +93,7 @@ export function createBranchManager(app: AppServices): BranchManager {
       if (runs.getState().before !== before) return false;
       const now = { run: runs.getState().run, tree: family.tree };
       makeCurrent(before, family, tree);
-      announce((messages) => messages.kept.backInFuture, family, now.run, now.tree);
+      announce((messages) => messages.persistence.backInFuture, family, now.run, now.tree);
       return true;
     });
   }
@@ -139,7 +139,7 @@ export function createBranchManager(app: AppServices): BranchManager {
     family.tree = withDifferences(family.tree, before.present, entriesOf(old), entriesOf(run), from.live);
     publish(run);
     announce(
-      (messages) => messages.kept.branched(done === undefined || done === toastBefore ? '' : done.text(messages)),
+      (messages) => messages.persistence.branched(done === undefined || done === toastBefore ? '' : done.text(messages)),
       family,
       old,
       before,

@@ -110,12 +110,12 @@ function PlaybackControls({ opened: { playback, first } }: { readonly opened: Co
   const differing = differencesAtPlayhead(left, right);
   return (
     <>
-      <fieldset className={controls.group} aria-label={allMessages.shell.transport}>
+      <fieldset className={controls.group} aria-label={allMessages.chrome.transport}>
         <button
           type="button"
           className={controls.button}
           data-icon="only"
-          aria-label={allMessages.shell.stepBack}
+          aria-label={allMessages.chrome.stepBack}
           onClick={playback.stepBack}
         >
           <Icon name="back" />
@@ -128,13 +128,13 @@ function PlaybackControls({ opened: { playback, first } }: { readonly opened: Co
           onClick={() => (isPlaying ? playback.pause() : playback.play())}
         >
           <Icon name={isPlaying ? 'pause' : 'play'} />
-          {isPlaying ? allMessages.shell.pause : allMessages.shell.play}
+          {isPlaying ? allMessages.chrome.pause : allMessages.chrome.play}
         </button>
         <button
           type="button"
           className={controls.button}
           data-icon="only"
-          aria-label={allMessages.shell.step}
+          aria-label={allMessages.chrome.step}
           onClick={playback.step}
         >
           <Icon name="step" />
@@ -154,7 +154,7 @@ function PlaybackControls({ opened: { playback, first } }: { readonly opened: Co
       <input
         className={styles.slider}
         type="range"
-        aria-label={allMessages.shell.timeline}
+        aria-label={allMessages.chrome.timeline}
         aria-valuetext={formatClock(now)}
         min={0}
         max={playback.end}

@@ -42,7 +42,7 @@ function PaneContent({ name }: { readonly name: string }) {
   const messages = useMessages();
   const phone = useMedia(PHONE);
   const run = useRun();
-  const sentence = useFrame((frame) => messages.explain.statement(explain(withPaused(frame, run))));
+  const sentence = useFrame((frame) => messages.headline.statement(explain(withPaused(frame, run))));
   const committed = useFrame((frame) => frame.flag);
   return (
     <section className={styles.half} aria-label={name} data-half>

@@ -84,7 +84,7 @@ export function HelpDialog() {
 
 /** Suggests a first action to new users, with a button that stops the leader. */
 function FirstStep() {
-  const { help, shell } = useMessages();
+  const { help, chrome } = useMessages();
   const { actions, pageState, scheduler } = useApp();
   const run = useRun();
   const leader = useFrame((frame) => topLeader(frame)?.ordinal);
@@ -100,7 +100,7 @@ function FirstStep() {
       <span className={styles.step}>{help.first}</span>
       {mayAct && (
         <button type="button" className={controls.button} data-kind="primary" onClick={stopLeader}>
-          {shell.stopLeader}
+          {chrome.stopLeader}
         </button>
       )}
     </HelpItem>
@@ -109,7 +109,7 @@ function FirstStep() {
 
 /** Opens the tutorial checklist, for users who follow the tutorial in another tab. */
 function TutorialItem() {
-  const { kept } = useMessages();
+  const { persistence } = useMessages();
   const { overlay, pageState } = useApp();
   const open = () => {
     pageState.getState().setHelpOpen(false);
@@ -118,7 +118,7 @@ function TutorialItem() {
   return (
     <HelpItem mark={<Icon name="check" />}>
       <button type="button" className={controls.button} onClick={open}>
-        {kept.tutorial}
+        {persistence.tutorial}
       </button>
     </HelpItem>
   );

@@ -24,7 +24,7 @@ const WIDTHS = [1920, 2560, 3840] as const;
 export function ImageExportDialog({ parts }: { readonly parts: PageRegions }) {
   const allMessages = useMessages();
   const messages = imageExportMessages(allMessages);
-  const title = allMessages.kept.picture;
+  const title = allMessages.persistence.picture;
   const { overlay } = useApp();
   const run = useRun();
   // Frozen, because playback may continue while the dialog is open.
@@ -61,7 +61,7 @@ export function ImageExportDialog({ parts }: { readonly parts: PageRegions }) {
           legend={messages.theme}
           options={THEMES}
           chosen={theme}
-          labelOf={(each) => allMessages.shell.themes[each]}
+          labelOf={(each) => allMessages.chrome.themes[each]}
           onChoose={setTheme}
         />
         <RadioGroup

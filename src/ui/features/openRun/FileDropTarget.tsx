@@ -8,7 +8,7 @@ import { openUserFile } from '../../persistence/importExport/openUserFile.ts';
 import styles from './FileDropTarget.module.css';
 
 export function FileDropTarget() {
-  const messages = useMessages().restore;
+  const messages = useMessages().snapshotRestore;
   const app = useApp();
   const [over, setOver] = useState(false);
   useEffect(() => {

@@ -18,7 +18,7 @@ export function OpenErrorDialog() {
   const { name, refusal } = refused;
   const { why, where } =
     refusal.code === 'unreadable'
-      ? { why: messages.restore.unreadable, where: refusal.message }
+      ? { why: messages.snapshotRestore.unreadable, where: refusal.message }
       : formatRunReadError(messages, refusal);
   const another = () =>
     chooseFile((file) => {
@@ -41,7 +41,7 @@ export function OpenErrorDialog() {
         <footer className={styles.foot}>
           {name !== '' && (
             <button type="button" className={controls.button} onClick={another}>
-              {messages.restore.another}
+              {messages.snapshotRestore.another}
             </button>
           )}
           <button type="button" className={controls.button} data-kind="primary" onClick={close}>

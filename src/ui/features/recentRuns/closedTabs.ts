@@ -38,7 +38,12 @@ export async function offerClosedTab(app: AppServices, db: AutosaveDb, manager: 
     };
     app.toasts
       .getState()
-      .show({ text: (messages) => messages.kept.left, undo: accept, button: (messages) => messages.kept.takeLeft, tone: 'done' });
+      .show({
+        text: (messages) => messages.persistence.left,
+        undo: accept,
+        button: (messages) => messages.persistence.takeLeft,
+        tone: 'done',
+      });
     return;
   }
 }

@@ -128,7 +128,7 @@ export function createRecentManager(app: AppServices, branchManager: BranchManag
     async open(key) {
       const request = requestCount + 1;
       if (await restore((all) => all.find((each) => each.key === key)))
-        actions.announceReplacement((messages) => messages.kept.returned);
+        actions.announceReplacement((messages) => messages.persistence.returned);
       else if (request === requestCount) {
         toasts.getState().show({ text: (messages) => savedRunsMessages(messages).unreadable, undo: undefined, tone: 'refused' });
         scheduleRefresh();

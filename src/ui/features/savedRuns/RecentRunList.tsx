@@ -22,7 +22,7 @@ export function RecentRunList({ library }: { readonly library: SavedRuns }) {
       <p>{messages.recentLimit(RECENT_LIMIT)}</p>
       <ul className={styles.list} aria-labelledby="recent-runs">
         {library.recent.map((run) => {
-          const name = run.title || (run.kind === 'exercise' ? messages.exercise : all.shell.scene(run.members));
+          const name = run.title || (run.kind === 'exercise' ? messages.exercise : all.chrome.scene(run.members));
           return (
             <li key={run.key} className={styles.run}>
               <button type="button" className={styles.open} onClick={() => void library.openRecent(run)}>

@@ -16,7 +16,7 @@ import { type SavedRuns as Saved, type SavedRunsError, useSavedRuns } from './us
 
 export function SavedRunsDialog() {
   const app = useApp();
-  const title = useMessages().kept.library;
+  const title = useMessages().persistence.library;
   const messages = savedRunsMessages(useMessages());
   const library = useSavedRuns(app);
   const { summaries, add, close } = library;
@@ -72,7 +72,9 @@ function SaveForm({ library }: { readonly library: Saved }) {
   const run = useRun();
   const [name, setName] = useState(() => {
     const { members } = run.scenario;
-    return run.state().about.title || messages.suggested(all.shell.scene(members), formatClock(run.playhead()).replace(/\..*/, ''));
+    return (
+      run.state().about.title || messages.suggested(all.chrome.scene(members), formatClock(run.playhead()).replace(/\..*/, ''))
+    );
   });
   const field = useRef<HTMLInputElement>(null);
   useEffect(() => {

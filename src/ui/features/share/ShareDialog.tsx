@@ -25,7 +25,7 @@ const DIGEST_TIMEOUT_MS = { link: 700, file: 5_000 };
 export function ShareDialog() {
   const allMessages = useMessages();
   const messages = useShareMessages();
-  const title = allMessages.kept.send;
+  const title = allMessages.persistence.send;
   const { actions, overlay, sessions } = useApp();
   const run = useRun();
   // Captured when the dialog opens, because playback may continue.

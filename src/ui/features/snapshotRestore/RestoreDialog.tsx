@@ -54,7 +54,7 @@ function RestoreForm({
   const [marks, setMarks] = useState(false);
   const bumpInput = useRef<HTMLInputElement>(null);
   const options = readRestoreOptions(bump.trim(), marks, store.revision);
-  const said = messages.restore;
+  const said = messages.snapshotRestore;
   const urls = Array.from({ length: members }, (_, i) => `n${i + 1}=http://n${i + 1}:2380`).join(',');
   const flags = `${bump.trim() === '' ? '' : ` \\\n  --bump-revision=${bump.trim()}`}${marks ? ' \\\n  --mark-compacted' : ''}`;
   return (
@@ -157,7 +157,7 @@ interface InvalidFileProps {
 function InvalidFile({ given, refusal, onClose }: InvalidFileProps) {
   const messages = useMessages();
   const app = useApp();
-  const said = messages.restore;
+  const said = messages.snapshotRestore;
   const { why, where } = formatSnapshotError(messages, refusal);
   return (
     <div data-refusal={refusal.code}>
@@ -185,31 +185,31 @@ function InvalidFile({ given, refusal, onClose }: InvalidFileProps) {
 
 /** The cause of the error, and details of where in the file it is. */
 export function formatSnapshotError(
-  { restore }: Messages,
+  { snapshotRestore: texts }: Messages,
   refusal: SnapshotFileError,
 ): { readonly why: string; readonly where: string } {
   switch (refusal.code) {
     case 'foreign': {
-      if (refusal.isDatabase) return { why: restore.database, where: '' };
-      if (refusal.begins === '') return { why: restore.empty, where: '' };
-      return { why: restore.foreign, where: restore.begins(readable(refusal.begins)) };
+      if (refusal.isDatabase) return { why: texts.database, where: '' };
+      if (refusal.begins === '') return { why: texts.empty, where: '' };
+      return { why: texts.foreign, where: texts.begins(readable(refusal.begins)) };
     }
     case 'size': {
       const { at, said, size } = refusal;
-      return { why: size < said ? restore.cutShort : restore.tooLong, where: restore.sizes(at + 1, at + 4, said, size) };
+      return { why: size < said ? texts.cutShort : texts.tooLong, where: texts.sizes(at + 1, at + 4, said, size) };
     }
     case 'hash': {
       const { at, said, is } = refusal;
-      return { why: restore.changed, where: restore.hashes(at, said, is) };
+      return { why: texts.changed, where: texts.hashes(at, said, is) };
     }
     case 'large':
-      return { why: restore.large(refusal.size, refusal.most), where: '' };
+      return { why: texts.large(refusal.size, refusal.most), where: '' };
     case 'edited':
-      return { why: restore.edited(restore.editedAs[refusal.as]), where: '' };
+      return { why: texts.edited(texts.editedAs[refusal.as]), where: '' };
     case 'state':
-      return { why: restore.strange, where: refusal.path };
+      return { why: texts.strange, where: refusal.path };
     case 'unreadable':
-      return { why: restore.unreadable, where: refusal.message };
+      return { why: texts.unreadable, where: refusal.message };
   }
 }
 

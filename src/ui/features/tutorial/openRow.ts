@@ -26,7 +26,7 @@ export async function openRow(app: AppServices, number: number, title: string): 
     if (opens.type === 'lesson') {
       const replaced = runs.getState().run;
       await openLesson(app, opens.id, opens.step);
-      if (!isOnPage(app, replaced)) actions.announceReplacement((messages) => messages.kept.opened(title, []));
+      if (!isOnPage(app, replaced)) actions.announceReplacement((messages) => messages.persistence.opened(title, []));
       return;
     }
     pageState.getState().guide?.close();

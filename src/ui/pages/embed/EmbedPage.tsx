@@ -76,7 +76,7 @@ function OpenInAppButton() {
   return (
     <button type="button" className={controls.button} data-kind="quiet" data-action="whole" disabled={isOpening} onClick={open}>
       <Icon name="send" />
-      {messages.kept.whole}
+      {messages.persistence.whole}
     </button>
   );
 }

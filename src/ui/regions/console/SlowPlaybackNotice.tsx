@@ -24,7 +24,7 @@ export function SlowPlaybackNotice({ session }: { readonly session: SessionState
   }, [isSlowScript]);
   return isLong ? (
     <p className={styles.slow} role="status">
-      {messages.console.slow(messages.shell.pace, isAuto ? messages.shell.auto : messages.shell.fixed)}
+      {messages.console.slow(messages.chrome.pace, isAuto ? messages.chrome.auto : messages.chrome.fixed)}
     </p>
   ) : undefined;
 }

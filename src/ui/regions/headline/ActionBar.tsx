@@ -17,7 +17,7 @@ export function ActionBar() {
   const mode = useStageTool((verbs) => verbs.mode);
   const verbs = useFrame(actionBarItems, sameItems);
   return (
-    <div className={styles.verbs} role="toolbar" aria-label={messages.shell.verbs} data-past={!atLive}>
+    <div className={styles.verbs} role="toolbar" aria-label={messages.chrome.verbs} data-past={!atLive}>
       {verbs.map((verb, i) => {
         const isDisabled = verb.type === 'stop' && verb.member === 0;
         const isActiveTool = verb.type === mode;
@@ -32,7 +32,7 @@ export function ActionBar() {
             data-tone={verb.type === 'put' || undoesFault(verb) ? 'ink' : 'fault'}
             aria-pressed={verb.type === 'cut' || verb.type === 'split' ? isActiveTool : undefined}
             aria-disabled={isDisabled}
-            title={isDisabled ? messages.shell.nobodyLeads : titleOf(messages, verb)}
+            title={isDisabled ? messages.chrome.nobodyLeads : titleOf(messages, verb)}
             onClick={() => {
               if (!isDisabled) press(verb, app.actions, app.stageTool.getState());
             }}
@@ -49,7 +49,7 @@ export function ActionBar() {
 
 /** Shown while the playhead is in the past: starts a new branch there, without an action. */
 function BranchButton() {
-  const messages = useMessages().kept;
+  const messages = useMessages().persistence;
   const { branches } = useApp();
   return (
     <button
@@ -74,38 +74,38 @@ function PendingActions() {
   const messages = useMessages();
   const waiting = useRunState((state) => state.waiting);
   const names = useFrame((frame) => frame.members.map((member) => member.name), shallow);
-  const { shell } = messages;
+  const { chrome } = messages;
   const [first] = waiting;
   if (first === undefined) return undefined;
   const name = (member: number) => names[member - 1] ?? `n${member}`;
   const describe = () => {
     switch (first.type) {
       case 'crash':
-        return shell.waitStop(name(first.member));
+        return chrome.waitStop(name(first.member));
       case 'restart':
-        return shell.waitStart(name(first.member));
+        return chrome.waitStart(name(first.member));
       case 'pause':
-        return shell.waitPause(name(first.member));
+        return chrome.waitPause(name(first.member));
       case 'resume':
-        return shell.waitResume(name(first.member));
+        return chrome.waitResume(name(first.member));
       case 'electionTimeout':
-        return shell.waitTimeout(first.members.map(name));
+        return chrome.waitTimeout(first.members.map(name));
       case 'cut':
-        return first.wall === undefined ? shell.waitCut : shell.waitSplit;
+        return first.wall === undefined ? chrome.waitCut : chrome.waitSplit;
       case 'heal':
-        return shell.waitHeal;
+        return chrome.waitHeal;
       case 'slow':
-        return shell.eventSlow;
+        return chrome.eventSlow;
       case 'call':
-        return first.text === '' ? shell.waitCall : first.text;
+        return first.text === '' ? chrome.waitCall : first.text;
       case 'cancel':
-        return shell.waitCancel;
+        return chrome.waitCancel;
     }
   };
-  const text = shell.waitFor(describe(), waiting.length - 1);
+  const text = chrome.waitFor(describe(), waiting.length - 1);
   return (
-    <span className={styles.waiting} data-waiting={waiting.length} role="status" title={`${shell.waiting} ${text}`}>
-      <span>{shell.waiting}</span> <span>{text}</span>
+    <span className={styles.waiting} data-waiting={waiting.length} role="status" title={`${chrome.waiting} ${text}`}>
+      <span>{chrome.waiting}</span> <span>{text}</span>
     </span>
   );
 }
@@ -145,54 +145,54 @@ function press(verb: ActionBarItem, actions: AppActions, modes: StageToolState):
   }
 }
 
-function labelOf({ shell }: Messages, verb: ActionBarItem): string {
+function labelOf({ chrome }: Messages, verb: ActionBarItem): string {
   switch (verb.type) {
     case 'heal':
-      return shell.heal[verb.what];
+      return chrome.heal[verb.what];
     case 'start':
-      return shell.start(verb.name);
+      return chrome.start(verb.name);
     case 'stop':
-      return verb.named ? shell.stopNamed(verb.name) : shell.stopLeader;
+      return verb.named ? chrome.stopNamed(verb.name) : chrome.stopLeader;
     case 'cut':
-      return shell.cutLink;
+      return chrome.cutLink;
     case 'split':
-      return shell.splitVerb;
+      return chrome.splitVerb;
     case 'put':
-      return shell.putKey;
+      return chrome.putKey;
   }
 }
 
-function shortLabelOf({ shell }: Messages, verb: ActionBarItem): string {
+function shortLabelOf({ chrome }: Messages, verb: ActionBarItem): string {
   switch (verb.type) {
     case 'heal':
-      return shell.healShort;
+      return chrome.healShort;
     case 'start':
-      return shell.start(verb.name);
+      return chrome.start(verb.name);
     case 'stop':
-      return verb.member === 0 ? shell.stopShort : shell.stop(verb.name);
+      return verb.member === 0 ? chrome.stopShort : chrome.stop(verb.name);
     case 'cut':
-      return shell.cutShort;
+      return chrome.cutShort;
     case 'split':
-      return shell.splitVerb;
+      return chrome.splitVerb;
     case 'put':
-      return shell.putShort;
+      return chrome.putShort;
   }
 }
 
-function titleOf({ shell }: Messages, verb: ActionBarItem): string {
+function titleOf({ chrome }: Messages, verb: ActionBarItem): string {
   switch (verb.type) {
     case 'heal':
-      return shell.healTitle;
+      return chrome.healTitle;
     case 'start':
-      return shell.startTitle;
+      return chrome.startTitle;
     case 'stop':
-      return shell.stopTitle;
+      return chrome.stopTitle;
     case 'cut':
-      return shell.cutTitle;
+      return chrome.cutTitle;
     case 'split':
-      return shell.splitTitle;
+      return chrome.splitTitle;
     case 'put':
-      return shell.putTitle;
+      return chrome.putTitle;
   }
 }
 

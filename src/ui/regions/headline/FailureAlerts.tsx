@@ -19,12 +19,12 @@ export function FailureAlerts() {
       {failure !== '' && <RunFailure failure={failure} />}
       {differs && (
         <p className={styles.failure} data-failure="proof">
-          {messages.shell.differs}
+          {messages.chrome.differs}
         </p>
       )}
       {thrown.map(({ member, message, stack }) => (
         <details key={`${member} ${message}`} className={styles.failure} data-failure="member" data-member={member}>
-          <summary>{messages.shell.memberThrew(names[member - 1] ?? `n${member}`, message)}</summary>
+          <summary>{messages.chrome.memberThrew(names[member - 1] ?? `n${member}`, message)}</summary>
           <pre className={styles.stack}>{stack}</pre>
         </details>
       ))}
@@ -34,21 +34,21 @@ export function FailureAlerts() {
 
 /** The current run cannot continue. Offers a reload or reset, and a return to the previous run if there is one. */
 function RunFailure({ failure }: { readonly failure: string }) {
-  const { shell } = useMessages();
+  const { chrome } = useMessages();
   const { actions } = useApp();
   const run = useRun();
   const isPartMissing = useRunState((state) => state.isPartMissing);
   const hasPreviousRun = useRuns((runs) => runs.before !== undefined);
   return (
     <div className={styles.failure} data-failure="run" data-missing={isPartMissing}>
-      <h2 className={styles.statement}>{isPartMissing ? shell.partMissing : shell.runFailed}</h2>
+      <h2 className={styles.statement}>{isPartMissing ? chrome.partMissing : chrome.runFailed}</h2>
       <p>
-        {isPartMissing ? shell.partMissingWhy : shell.runFailedWhy} {run.live() > 0 && shell.pastStays}
+        {isPartMissing ? chrome.partMissingWhy : chrome.runFailedWhy} {run.live() > 0 && chrome.pastStays}
       </p>
       <div className={styles.recovery}>
         {isPartMissing ? (
           <button type="button" className={controls.button} data-kind="primary" onClick={() => window.location.reload()}>
-            {shell.reload}
+            {chrome.reload}
           </button>
         ) : (
           <button
@@ -57,17 +57,17 @@ function RunFailure({ failure }: { readonly failure: string }) {
             data-kind="primary"
             onClick={() => actions.restart(run.scenario.members)}
           >
-            {shell.reset}
+            {chrome.reset}
           </button>
         )}
         {hasPreviousRun && (
           <button type="button" className={controls.button} onClick={actions.goBack}>
-            {shell.wentBack}
+            {chrome.wentBack}
           </button>
         )}
       </div>
       <details>
-        <summary>{shell.failureDetails}</summary>
+        <summary>{chrome.failureDetails}</summary>
         <pre className={styles.stack}>{failure}</pre>
       </details>
     </div>

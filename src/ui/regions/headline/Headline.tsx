@@ -37,9 +37,9 @@ export function Headline() {
   const run = useRun();
   const first = useRef<string>(undefined);
   const [headline, reason] = [useRef<HTMLHeadingElement>(null), useRef<HTMLParagraphElement>(null)];
-  const sentence = messages.explain.statement(explanation);
+  const sentence = messages.headline.statement(explanation);
   const why =
-    mode === 'none' ? messages.explain.why(explanation.why) : (phone ? messages.shell.modesByTouch : messages.shell.modes)[mode];
+    mode === 'none' ? messages.headline.why(explanation.why) : (phone ? messages.chrome.modesByTouch : messages.chrome.modes)[mode];
   const isDrawn = useRunState(() => hasVisibleFrame(run));
   const hasAnnotations = useRunState(({ about }) => about.marks.length > 0);
   const here = useCurrentAnnotations();
@@ -51,8 +51,8 @@ export function Headline() {
   if (phase === 'starting' && !isDrawn) {
     return (
       <header className={styles.say} data-region="statement" data-said="starting">
-        <h2 className={styles.statement}>{run.isKept ? messages.shell.returning : messages.shell.starting}</h2>
-        <p className={styles.why}>{run.isKept ? messages.shell.returningWhy : messages.shell.startingWhy}</p>
+        <h2 className={styles.statement}>{run.isKept ? messages.chrome.returning : messages.chrome.starting}</h2>
+        <p className={styles.why}>{run.isKept ? messages.chrome.returningWhy : messages.chrome.startingWhy}</p>
         <div className={styles.verbsPlace} />
         {/* Preloads the chunk, so that a caption at the opening playhead appears without delay. */}
         {hasAnnotations && (
@@ -114,7 +114,7 @@ export function Headline() {
       )}
       <FailureAlerts />
       <p className="visually-hidden" aria-live="polite">
-        {messages.explain.said(said)}
+        {messages.headline.said(said)}
       </p>
     </header>
   );

@@ -24,7 +24,7 @@ const TABS: readonly { readonly tab: PhoneTab; readonly icon: string }[] = [
 export function PhoneTransport() {
   const messages = useMessages();
   return (
-    <section className={styles.transport} data-region="transport" aria-label={messages.shell.transport}>
+    <section className={styles.transport} data-region="transport" aria-label={messages.chrome.transport}>
       <PlaybackButtons />
       <SpeedMenu withClock />
       <span className={styles.space} />
@@ -50,11 +50,11 @@ export function PhoneTabBar() {
   }
 
   return (
-    <nav aria-label={messages.shell.tabsLabel}>
+    <nav aria-label={messages.chrome.tabsLabel}>
       <div
         className={styles.tabs}
         role="tablist"
-        aria-label={messages.shell.tabsLabel}
+        aria-label={messages.chrome.tabsLabel}
         ref={list}
         onKeyDown={onKeyDown}
         tabIndex={-1}
@@ -85,5 +85,5 @@ export function PhoneTabBar() {
 
 function tabName(messages: Messages, tab: PhoneTab): string {
   if (tab === 'keys') return messages.panels.names.keys;
-  return tab === 'inspect' ? messages.panels.inspect : messages.shell.tabs[tab];
+  return tab === 'inspect' ? messages.panels.inspect : messages.chrome.tabs[tab];
 }

@@ -16,8 +16,8 @@ export function ElectionCard({ fact, messages }: FactProps<'votes'>) {
     : rehearsal
       ? messages.moreYes(more, candidate)
       : messages.moreVotes(more, candidate);
-  const { explain: all, hints } = useMessages();
-  const { gap } = hints;
+  const { headline: all, diagnoses } = useMessages();
+  const { gap } = diagnoses;
   const why =
     fact.refused !== undefined
       ? [all.refused(fact.refused), ...(rehearsal ? [messages.asksAgain] : [])].join(gap)

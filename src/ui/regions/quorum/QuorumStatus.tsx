@@ -193,8 +193,8 @@ function StuckCallCard({ fact, messages }: FactProps<'stuck'>) {
   const all = useMessages();
   const reads = fact.call.kind !== 'put' && fact.call.kind !== 'delete';
   const { trouble, committed } = fact;
-  const { hints } = all;
-  const open = [reads ? hints.afterRead : fact.isDoomed ? messages.doomed : hints.now.afterWrite];
+  const { diagnoses } = all;
+  const open = [reads ? diagnoses.afterRead : fact.isDoomed ? messages.doomed : diagnoses.now.afterWrite];
   const after = trouble.is === 'stopped' || committed > 0 ? [] : open;
   const bold = reads ? messages.stuckRead(trouble.name) : messages.stuckBold(trouble.name);
   return (
@@ -212,7 +212,7 @@ function StuckCallCard({ fact, messages }: FactProps<'stuck'>) {
       }
     >
       <CardText bold={committed > 0 ? messages.stuckUnaware(committed, trouble.name) : bold}>
-        {[formatCurrentDiagnosis(all, trouble), ...after].join(hints.gap)}
+        {[formatCurrentDiagnosis(all, trouble), ...after].join(diagnoses.gap)}
       </CardText>
     </QuorumCard>
   );

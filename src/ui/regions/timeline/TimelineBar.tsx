@@ -200,8 +200,8 @@ export function TimelineBar({ tall = false, lead }: TimelineBarProps) {
           data-kind="quiet"
           data-icon="only"
           data-action="mark"
-          aria-label={messages.kept.mark}
-          title={`${messages.kept.mark} (M)`}
+          aria-label={messages.persistence.mark}
+          title={`${messages.persistence.mark} (M)`}
           onClick={() => {
             actions.editAnnotation();
             scheduler.wake();
@@ -216,7 +216,7 @@ export function TimelineBar({ tall = false, lead }: TimelineBarProps) {
         className={styles.slider}
         role="slider"
         tabIndex={0}
-        aria-label={messages.shell.timeline}
+        aria-label={messages.chrome.timeline}
         aria-orientation="horizontal"
         aria-valuemin={0}
         aria-valuenow={0}
@@ -254,15 +254,15 @@ export function TimelineBar({ tall = false, lead }: TimelineBarProps) {
   function updateAriaValues(element: HTMLElement | null, playhead: number, live: number): void {
     if (element === null) return;
     const { revision, playing } = run.state();
-    const stamp = `${revision} ${missing?.percent} ${playing ? '' : playhead} ${messages.shell.timeline}`;
+    const stamp = `${revision} ${missing?.percent} ${playing ? '' : playhead} ${messages.chrome.timeline}`;
     if (element.dataset.stamp === stamp) return;
     element.dataset.stamp = stamp;
     const band = run.timeline().bands.findLast((candidate) => candidate.from <= playhead);
-    const text = band === undefined ? '' : messages.shell.band(band.term, names[band.leader - 1] ?? '');
+    const text = band === undefined ? '' : messages.chrome.band(band.term, names[band.leader - 1] ?? '');
     element.setAttribute('aria-valuemin', String(Math.round((missing?.until ?? 0) / 1000)));
     element.setAttribute('aria-valuemax', String(Math.round(live / 1000)));
     element.setAttribute('aria-valuenow', String(Math.round(playhead / 1000)));
-    element.setAttribute('aria-valuetext', messages.shell.timelineValue(formatClock(playhead), text));
+    element.setAttribute('aria-valuetext', messages.chrome.timelineValue(formatClock(playhead), text));
   }
 }
 
@@ -280,19 +280,19 @@ function TimelineA11y({ seek }: { readonly seek: ((time: number) => void) | unde
   const labels = timelineLabels(messages, names);
   const hiddenText = (
     <div className="visually-hidden">
-      <ul data-twin="lanes" aria-label={messages.shell.timeline}>
+      <ul data-twin="lanes" aria-label={messages.chrome.timeline}>
         {lanes.map((lane) => {
           const [name = '', role = '', term = '0'] = lane.split(' ');
-          const text = messages.shell.roles[role as keyof typeof messages.shell.roles]; // `lanes` was built from memberState above
+          const text = messages.chrome.roles[role as keyof typeof messages.chrome.roles]; // `lanes` was built from memberState above
           return (
             <li key={name} data-member={name} data-role={role} data-term={term}>
-              {messages.shell.lane(name, text, Number(term))}
+              {messages.chrome.lane(name, text, Number(term))}
             </li>
           );
         })}
       </ul>
       {seek === undefined && (
-        <ol data-twin="events" aria-label={messages.shell.events}>
+        <ol data-twin="events" aria-label={messages.chrome.events}>
           {events.map((event) => (
             <li key={keyOf(event)} data-kind={event.kind} data-fault={event.fault} data-time={event.time}>
               {`${formatClock(event.time)} ${labels.event(event)[0] ?? ''}`}
@@ -306,7 +306,7 @@ function TimelineA11y({ seek }: { readonly seek: ((time: number) => void) | unde
   return (
     <>
       {hiddenText}
-      <h2 className={styles.heading}>{messages.shell.events}</h2>
+      <h2 className={styles.heading}>{messages.chrome.events}</h2>
       <ol className={styles.events} data-twin="events">
         {[...events].reverse().map((event) => (
           <li key={keyOf(event)} data-kind={event.kind} data-fault={event.fault} data-time={event.time}>
@@ -327,11 +327,11 @@ function keyOf(event: TimelineEvent): string {
   return `${event.time} ${event.kind} ${event.members.join()} ${event.text}`;
 }
 
-function timelineLabels({ shell, kept }: Messages, names: readonly string[]): TimelineLabels {
+function timelineLabels({ chrome, persistence }: Messages, names: readonly string[]): TimelineLabels {
   const name = (ordinal: number) => names[ordinal - 1] ?? '';
   return {
-    missing: kept.past,
-    band: (term, leader) => [shell.band(term, name(leader)), shell.bandShort(term), String(term)],
+    missing: persistence.past,
+    band: (term, leader) => [chrome.band(term, name(leader)), chrome.bandShort(term), String(term)],
     event: (event) => eventTexts(event),
   };
 
@@ -339,31 +339,31 @@ function timelineLabels({ shell, kept }: Messages, names: readonly string[]): Ti
     const [first = 0, second = 0] = event.members;
     switch (event.kind) {
       case 'crash':
-        return [shell.eventStop(name(first)), name(first)];
+        return [chrome.eventStop(name(first)), name(first)];
       case 'restart':
-        return [shell.eventStart(name(first)), name(first)];
+        return [chrome.eventStart(name(first)), name(first)];
       case 'pause':
-        return [shell.eventPause(name(first)), name(first)];
+        return [chrome.eventPause(name(first)), name(first)];
       case 'resume':
-        return [shell.eventResume(name(first)), name(first)];
+        return [chrome.eventResume(name(first)), name(first)];
       case 'timeout':
-        return event.members.length === 1 ? [shell.eventTimeout(name(first)), name(first)] : [shell.eventTimeouts];
+        return event.members.length === 1 ? [chrome.eventTimeout(name(first)), name(first)] : [chrome.eventTimeouts];
       case 'cut':
-        return event.members.length === 2 ? [shell.eventCut(name(first), name(second)), shell.eventCuts] : [shell.eventCuts];
+        return event.members.length === 2 ? [chrome.eventCut(name(first), name(second)), chrome.eventCuts] : [chrome.eventCuts];
       case 'heal':
-        return [shell.eventHeal];
+        return [chrome.eventHeal];
       case 'wall':
-        return [shell.eventWall];
+        return [chrome.eventWall];
       case 'unwall':
-        return [shell.eventUnwall, shell.eventHeal];
+        return [chrome.eventUnwall, chrome.eventHeal];
       case 'slow':
-        return [shell.eventSlow];
+        return [chrome.eventSlow];
       case 'call':
         return shortened(event.text);
       case 'threw':
-        return [shell.eventThrew(name(first)), name(first)];
+        return [chrome.eventThrew(name(first)), name(first)];
       case 'reset':
-        return [shell.eventReset];
+        return [chrome.eventReset];
     }
   }
 }

@@ -18,7 +18,7 @@ export function PlaybackButtons() {
   const { pageState, scheduler } = useApp();
   const playing = useRunState((state) => state.playing);
   const atLive = useRunState((state) => state.atLive);
-  const playLabel = playing ? messages.shell.pause : atLive ? messages.shell.play : messages.shell.showAgain;
+  const playLabel = playing ? messages.chrome.pause : atLive ? messages.chrome.play : messages.chrome.showAgain;
   /** Lets an open lesson handle the button in its own steps. */
   const isHandledByLesson = (way: 'back' | 'on' | 'play') => pageState.getState().guide?.navigate(way) === true;
   const press = (act: (event: MouseEvent) => void) => (event: MouseEvent) => {
@@ -26,14 +26,14 @@ export function PlaybackButtons() {
     scheduler.wake();
   };
   return (
-    <fieldset className={controls.group} aria-label={messages.shell.transport}>
+    <fieldset className={controls.group} aria-label={messages.chrome.transport}>
       <button
         type="button"
         className={controls.button}
         data-icon="only"
         data-action="stepBack"
-        aria-label={messages.shell.stepBack}
-        title={`${messages.shell.stepBack} (←)`}
+        aria-label={messages.chrome.stepBack}
+        title={`${messages.chrome.stepBack} (←)`}
         onClick={press(() => isHandledByLesson('back') || run.stepBack())}
       >
         <Icon name="back" />
@@ -44,7 +44,7 @@ export function PlaybackButtons() {
         data-kind="primary"
         data-action="play"
         data-playing={playing}
-        title={`${playLabel} (${messages.shell.space})`}
+        title={`${playLabel} (${messages.chrome.space})`}
         onClick={press(() => (playing ? run.pause() : isHandledByLesson('play') || run.play()))}
       >
         <Icon name={playing ? 'pause' : 'play'} />
@@ -55,8 +55,8 @@ export function PlaybackButtons() {
         className={controls.button}
         data-icon="only"
         data-action="step"
-        aria-label={messages.shell.step}
-        title={messages.shell.stepTitle}
+        aria-label={messages.chrome.step}
+        title={messages.chrome.stepTitle}
         onClick={press(({ shiftKey }) => (!shiftKey && isHandledByLesson('on')) || run.step(shiftKey ? 'row' : 'decision'))}
       >
         <Icon name="step" />
@@ -71,7 +71,7 @@ export function Clock() {
   const digits = useRef<HTMLSpanElement>(null);
   usePainter((shown) => writeText(digits.current, formatClock(shown.playhead())));
   return (
-    <time className={styles.clock} title={messages.shell.clock} data-clock>
+    <time className={styles.clock} title={messages.chrome.clock} data-clock>
       <span className={styles.digits} ref={digits} suppressHydrationWarning>
         {formatClock(run.playhead())}
       </span>
@@ -89,7 +89,7 @@ export function SpeedMenu({ withClock = false }: { readonly withClock?: boolean 
   usePainter((shown) => writeText(factor.current, formatSpeed(shown.state().factor)));
   const choices = SPEEDS.map((choice) => ({
     id: choice === 'auto' ? 'auto' : formatSpeed(choice),
-    text: choice === 'auto' ? messages.shell.autoLong : messages.shell.speed(formatSpeed(choice)),
+    text: choice === 'auto' ? messages.chrome.autoLong : messages.chrome.speed(formatSpeed(choice)),
     chosen: choice === pace,
     choose: () => {
       run.setPace(choice);
@@ -99,13 +99,13 @@ export function SpeedMenu({ withClock = false }: { readonly withClock?: boolean 
   return (
     <Menu
       name="pace"
-      label={messages.shell.pace}
+      label={messages.chrome.pace}
       kind={withClock ? 'quiet' : 'plain'}
       button={
         <span className={styles.paceHolder}>
           {withClock && <Clock />}
           <span className={styles.pace} data-pace={pace === 'auto' ? 'auto' : 'fixed'}>
-            <b>{pace === 'auto' ? messages.shell.auto : messages.shell.fixed}</b>
+            <b>{pace === 'auto' ? messages.chrome.auto : messages.chrome.fixed}</b>
             <span className={styles.factor} ref={factor} data-factor>
               {formatSpeed(run.state().factor)}
             </span>
@@ -127,24 +127,24 @@ export function LiveIndicator({ brief = false }: { readonly brief?: boolean }) {
   return (
     <div className={styles.live} data-live={atLive}>
       {atLive ? (
-        <span className={styles.now} data-runs={playing} title={playing ? undefined : messages.shell.stands}>
+        <span className={styles.now} data-runs={playing} title={playing ? undefined : messages.chrome.stands}>
           <i className={styles.dot} />
-          {messages.shell.live}
+          {messages.chrome.live}
         </span>
       ) : (
         <button
           type="button"
           className={controls.button}
           data-action="live"
-          aria-label={messages.shell.backToLive}
-          title={`${messages.shell.backToLive} (L)`}
+          aria-label={messages.chrome.backToLive}
+          title={`${messages.chrome.backToLive} (L)`}
           onClick={() => {
             run.backToLive();
             scheduler.wake();
           }}
         >
           <Icon name="live" />
-          {brief ? messages.shell.live : messages.shell.backToLive}
+          {brief ? messages.chrome.live : messages.chrome.backToLive}
         </button>
       )}
     </div>

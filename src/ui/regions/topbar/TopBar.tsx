@@ -62,13 +62,13 @@ function ClusterMenu() {
   const [externalItems, setExternalItems] = useState<readonly MenuItem[]>([]);
   const canGoBack = useRuns((runs) => runs.before !== undefined);
   const { members } = useRun().scenario;
-  const scene = messages.shell.scene(useFrame(({ config }) => config.voters.length + config.learners.length));
+  const scene = messages.chrome.scene(useFrame(({ config }) => config.voters.length + config.learners.length));
   const until = useFrameValue((frame) => reconfigAllowedAt(frame, { type: 'add' }));
   const note = until === undefined ? undefined : messages.stage.notBefore(formatClock(until));
   const sizes = CLUSTER_SIZES.map(
     (size): MenuItem => ({
       id: String(size),
-      text: messages.shell.scene(size),
+      text: messages.chrome.scene(size),
       chosen: size === members,
       choose: () => actions.restart(size),
     }),
@@ -80,32 +80,32 @@ function ClusterMenu() {
       chosen: undefined,
       choose: () => actions.addMember(learner),
       note,
-      ...(learner ? { heading: messages.shell.thisCluster } : {}),
+      ...(learner ? { heading: messages.chrome.thisCluster } : {}),
     }),
   );
-  const reset: MenuItem = { id: 'reset', text: messages.shell.reset, chosen: undefined, choose: () => actions.restart(members) };
+  const reset: MenuItem = { id: 'reset', text: messages.chrome.reset, chosen: undefined, choose: () => actions.restart(members) };
   const restore: MenuItem = {
     id: 'restore',
-    text: messages.restore.choose,
+    text: messages.snapshotRestore.choose,
     chosen: undefined,
     choose: () => chooseFile((file) => void openUserFile(app, file)),
   };
-  const open: MenuItem = { ...restore, id: 'open', text: messages.kept.choose };
+  const open: MenuItem = { ...restore, id: 'open', text: messages.persistence.choose };
   const library: MenuItem = {
     id: 'library',
-    text: messages.kept.library,
+    text: messages.persistence.library,
     chosen: undefined,
     choose: () => app.overlay.getState().open('library'),
   };
   const tutorial: MenuItem = {
     id: 'tutorial',
-    text: messages.kept.tutorial,
+    text: messages.persistence.tutorial,
     chosen: undefined,
     choose: () => app.overlay.getState().open('tutorial'),
   };
   const comparePreVote: MenuItem = {
     id: 'comparePreVote',
-    text: messages.kept.comparePreVote,
+    text: messages.persistence.comparePreVote,
     chosen: undefined,
     choose: () =>
       void app.branches
@@ -113,11 +113,11 @@ function ClusterMenu() {
         .loadManager()
         .then((futures) => futures?.comparePreVote()),
   };
-  const goBack: MenuItem = { id: 'goBack', text: messages.shell.wentBack, chosen: undefined, choose: actions.goBack };
+  const goBack: MenuItem = { id: 'goBack', text: messages.chrome.wentBack, chosen: undefined, choose: actions.goBack };
   return (
     <Menu
       name="scene"
-      label={messages.shell.sceneMenu(scene)}
+      label={messages.chrome.sceneMenu(scene)}
       button={
         <>
           {scene}
@@ -150,7 +150,7 @@ function ClusterMenu() {
 
 /** Appears once a run that the user worked in has been replaced. */
 function BackToMyRun() {
-  const label = useMessages().kept.backToMyRun;
+  const label = useMessages().persistence.backToMyRun;
   const key = useRecent((recent) => recent.previous);
   const loadManager = useRecent((recent) => recent.loadManager);
   if (key === undefined) return undefined;
@@ -171,7 +171,7 @@ function BackToMyRun() {
 }
 
 function LessonsButton() {
-  const messages = useMessages().kept;
+  const messages = useMessages().persistence;
   const { overlay } = useApp();
   return (
     <button
@@ -201,8 +201,8 @@ function ToolButtons() {
         data-kind="quiet"
         data-icon="only"
         data-action="send"
-        aria-label={messages.kept.send}
-        title={messages.kept.send}
+        aria-label={messages.persistence.send}
+        title={messages.persistence.send}
         onClick={() => overlay.getState().open('send')}
       >
         <Icon name="send" />
@@ -214,7 +214,7 @@ function ToolButtons() {
           data-kind="quiet"
           data-action="language"
           lang={other.language}
-          title={messages.shell.language}
+          title={messages.chrome.language}
           onClick={() => setLanguage(other.language)}
         >
           {other.name}
@@ -222,7 +222,7 @@ function ToolButtons() {
       )}
       <Menu
         name="theme"
-        label={messages.shell.theme}
+        label={messages.chrome.theme}
         button={<Icon name="theme" />}
         iconOnly
         align="end"
@@ -234,8 +234,8 @@ function ToolButtons() {
         data-kind="quiet"
         data-icon="only"
         data-action="help"
-        aria-label={messages.shell.help}
-        title={`${messages.shell.help} (?)`}
+        aria-label={messages.chrome.help}
+        title={`${messages.chrome.help} (?)`}
         onClick={() => pageState.getState().setHelpOpen(true)}
       >
         <Icon name="help" />
@@ -257,22 +257,22 @@ function MoreMenu() {
       text: candidate.name,
       chosen: candidate.language === language,
       choose: () => setLanguage(candidate.language),
-      ...(i === 0 ? { heading: messages.shell.language } : {}),
+      ...(i === 0 ? { heading: messages.chrome.language } : {}),
     }),
   );
-  const themes = useThemeChoices().map((choice, i) => (i === 0 ? { ...choice, heading: messages.shell.theme } : choice));
-  const help: MenuItem = { id: 'help', text: messages.shell.help, chosen: undefined, choose: () => setHelpOpen(true) };
+  const themes = useThemeChoices().map((choice, i) => (i === 0 ? { ...choice, heading: messages.chrome.theme } : choice));
+  const help: MenuItem = { id: 'help', text: messages.chrome.help, chosen: undefined, choose: () => setHelpOpen(true) };
   const send: MenuItem = {
     id: 'send',
-    text: messages.kept.send,
+    text: messages.persistence.send,
     chosen: undefined,
     choose: () => overlay.getState().open('send'),
   };
-  const mark: MenuItem = { id: 'mark', text: messages.kept.mark, chosen: undefined, choose: actions.editAnnotation };
+  const mark: MenuItem = { id: 'mark', text: messages.persistence.mark, chosen: undefined, choose: actions.editAnnotation };
   return (
     <Menu
       name="more"
-      label={messages.shell.more}
+      label={messages.chrome.more}
       button={<Icon name="more" />}
       iconOnly
       align="end"
@@ -292,15 +292,15 @@ function useThemeChoices(): readonly MenuItem[] {
   const themes = THEMES.map(
     (choice): MenuItem => ({
       id: choice,
-      text: messages.shell.themes[choice],
+      text: messages.chrome.themes[choice],
       chosen: choice === theme,
       choose: () => setTheme(choice),
     }),
   );
-  const large: MenuItem = { id: 'hall', text: messages.shell.hall, chosen: hall, isToggle: true, choose: () => setHall(!hall) };
+  const large: MenuItem = { id: 'hall', text: messages.chrome.hall, chosen: hall, isToggle: true, choose: () => setHall(!hall) };
   const inClass: MenuItem = {
     id: 'class',
-    text: messages.shell.inClass,
+    text: messages.chrome.inClass,
     chosen: undefined,
     choose: () => overlay.getState().open('class'),
   };

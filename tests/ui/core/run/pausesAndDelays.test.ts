@@ -19,7 +19,7 @@ describe('a paused member', () => {
   test('is reported as unresponsive, whether it is the leader or not', () => {
     const frame = quietFrame(3, 1, { time: 1_000_000, lastLeader: 1 });
     const told = (member: number) =>
-      ENGLISH.explain.statement(explain(withPaused(frame, { journal: () => journalOf({ type: 'pause', member }) })));
+      ENGLISH.headline.statement(explain(withPaused(frame, { journal: () => journalOf({ type: 'pause', member }) })));
     expect(told(1)).toContain('n1, the leader, is paused.');
     expect(told(2)).toBe('n1 leads term 1. n2 is paused.');
   });

@@ -140,8 +140,8 @@ describe('a file', () => {
 });
 
 it('the etcdutl command is labelled as not for this file, which a real etcd cannot read', async () => {
-  expect(ENGLISH.restore.command('n1')).toContain('it cannot read this one');
-  expect((await loadMessages('zh')).restore.command('n1')).toContain('它读不了本文件');
+  expect(ENGLISH.snapshotRestore.command('n1')).toContain('it cannot read this one');
+  expect((await loadMessages('zh')).snapshotRestore.command('n1')).toContain('它读不了本文件');
 });
 
 describe('an error message', () => {

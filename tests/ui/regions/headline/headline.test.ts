@@ -109,8 +109,8 @@ describe('explain', () => {
 describe('headline texts', () => {
   it('count no members when none is running', async () => {
     const why = { type: 'tooFew', reached: 0, members: 3, needed: 2 } as const;
-    expect(ENGLISH.explain.why(why)).toContain('Two of three must agree, but none of them runs.');
-    expect((await loadMessages('zh')).explain.why(why)).toContain('三个成员中需要两个同意，但它们都没有运行。');
+    expect(ENGLISH.headline.why(why)).toContain('Two of three must agree, but none of them runs.');
+    expect((await loadMessages('zh')).headline.why(why)).toContain('三个成员中需要两个同意，但它们都没有运行。');
   });
 
   it('are complete in both languages at every moment of every scene', { tags: 'long' }, async () => {
@@ -122,7 +122,7 @@ describe('headline texts', () => {
         run.seek(time);
         const explanation = explain(run.frame());
         for (const messages of [ENGLISH, chinese]) {
-          const text = `${messages.explain.statement(explanation)} ${messages.explain.why(explanation.why)}`;
+          const text = `${messages.headline.statement(explanation)} ${messages.headline.why(explanation.why)}`;
           expect(text).not.toMatch(/undefined|NaN|\[object|\s{2}| ,|\.\./);
           expect(text.length).toBeGreaterThan(12);
           sentences++;

@@ -98,7 +98,7 @@ interface FlightTooltipProps {
 }
 
 export function FlightTooltip({ tip, frame, layout }: FlightTooltipProps) {
-  const { stage: messages, explain } = useMessages();
+  const { stage: messages, headline } = useMessages();
   const run = useRun();
   const flight = frame.flights.find((flying) => flying.id === tip.flight);
   const place = flight && flightPosition(flight, run.playhead(), layout, placeWalls(frame.walls, layout), false);
@@ -114,7 +114,7 @@ export function FlightTooltip({ tip, frame, layout }: FlightTooltipProps) {
     <p className={styles.tip} data-left={left} role="tooltip" style={{ left: at.x, top: at.y - layout.glyph }}>
       <b>{describeFlight(hit.flight, messages.flight)}</b>
       <span>{messages.flightWay(name(from), name(to), term)}</span>
-      {refused !== undefined && <span>{explain.refused(refused)}</span>}
+      {refused !== undefined && <span>{headline.refused(refused)}</span>}
       {at.fate === 'dead' && <span>{messages.lost}</span>}
     </p>
   );

@@ -44,7 +44,7 @@ interface Drag {
 /** A drag may begin on a link, never on a member or a button. */
 export function useWallDrag(layout: StageLayout, walls: readonly WallView[]): WallDrag {
   const { actions, stageTool } = useApp();
-  const { nothingCut } = useMessages().shell;
+  const { nothingCut } = useMessages().chrome;
   const [draft, setDraft] = useState<Segment | undefined>(undefined);
   const drag = useRef<Drag | undefined>(undefined);
   const dragged = useRef(false);
