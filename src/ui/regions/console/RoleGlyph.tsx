@@ -31,6 +31,6 @@ export function RoleGlyph({ standing }: { readonly standing: MemberSummary }) {
 }
 
 /** The translated name of a member's role or state. */
-export function roleName({ shell: { roles } }: Messages, { state, crown }: MemberSummary): string {
+export function roleName({ chrome: { roles } }: Messages, { state, crown }: MemberSummary): string {
   return roles[state === 'leader' && crown === 'hollow' ? 'stale' : state];
 }
