@@ -21,8 +21,9 @@ import {
   timeOf,
   xOf,
 } from './geometry.ts';
-import { LABELS_HEIGHT, paintTimeline, type TimelineLabels } from './paint.ts';
+import { LABELS_HEIGHT, paintTimeline } from './paint.ts';
 import styles from './TimelineBar.module.css';
+import type { TimelineLabels } from './timelineView.ts';
 
 /** Lazy-loaded with the first annotation. */
 const LazyAnnotationRow = lazyComponent(

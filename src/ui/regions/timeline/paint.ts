@@ -2,42 +2,11 @@
  * Paints the timeline: a labelled band per term, a lane per member (thickness and pattern show the role, colour the term), markers
  * for the user's actions, and the playhead. The run is faded between a past playhead and live time, and dotted beyond live time.
  */
-import type { LaneSegment, Timeline, TimelineEvent } from '../../../view/index.ts';
-import type { RunState } from '../../../workers/index.ts';
+import type { LaneSegment } from '../../../view/index.ts';
 import type { Tokens } from '../../core/theme/cssTokens.ts';
-import {
-  type LabelRequest,
-  type MarkerTarget,
-  type PlacedLabel,
-  type Plot,
-  placeLabels,
-  ticksOf,
-  tickText,
-  xOf,
-} from './geometry.ts';
-
-/** Translated labels. Lists hold alternatives, from longest to shortest. */
-export interface TimelineLabels {
-  readonly band: (term: number, leader: number) => readonly string[];
-  readonly event: (event: TimelineEvent) => readonly string[];
-  /** Progress text for the part of the past that is still being replayed. */
-  readonly missing?: (percent: number) => string;
-}
-
-export interface TimelineView {
-  readonly timeline: Timeline;
-  readonly names: readonly string[];
-  readonly playhead: number;
-  readonly missing?: RunState['missing'];
-  /** This event is labelled in preference to other requests. */
-  readonly request?: TimelineEvent | undefined;
-  readonly plot: Plot;
-  readonly width: number;
-  readonly height: number;
-  readonly messages: TimelineLabels;
-  /** Cache of measured text widths by font and text, which the caller retains between frames. */
-  readonly widths: Map<string, number>;
-}
+import { type MarkerTarget, ticksOf, tickText, xOf } from './geometry.ts';
+import { drawMarkers, drawPlayhead } from './paintMarkers.ts';
+import type { Context2D, Lanes, TimelineView } from './timelineView.ts';
 
 /** Height of the label row above the lanes, px. */
 export const LABELS_HEIGHT = 30;
@@ -72,14 +41,6 @@ export function paintTimeline(ctx: CanvasRenderingContext2D, view: TimelineView,
   drawPlayhead(ctx, view, lanes, head, tokens, timeX);
   return targets;
 }
-
-interface Lanes {
-  readonly top: number;
-  readonly bottom: number;
-  readonly pitch: number;
-}
-
-type Context2D = CanvasRenderingContext2D;
 
 function drawClipped(ctx: Context2D, view: TimelineView, from: number, to: number, alpha: number, draw: () => void): void {
   if (to <= from) return;
@@ -214,194 +175,6 @@ function drawAxis(ctx: Context2D, view: TimelineView, tokens: Tokens): void {
     ctx.fillText(tickText(time, step), x, view.height - 5);
   }
   ctx.textAlign = 'left';
-}
-
-interface Marker {
-  readonly time: number;
-  readonly wish: LabelRequest;
-  readonly colour: string;
-  readonly bold: boolean;
-  readonly fault: boolean;
-  readonly dot: boolean;
-  /** Later than the playhead. */
-  readonly late: boolean;
-}
-
-/** Request markers closer than this are dropped, so that thousands of calls become one row of dots; px. */
-const MIN_MARKER_GAP = 7;
-
-/** Removes overlapping request markers in place, and sorts the list by x. Markers of terms and faults always stay. */
-function thinMarkers(markers: Marker[]): void {
-  markers.sort((a, b) => a.wish.x - b.wish.x || b.wish.rank - a.wish.rank);
-  const strong = markers.filter((marker) => marker.dot && marker.wish.rank > 0).map((marker) => marker.wish.x);
-  let last = Number.NEGATIVE_INFINITY;
-  let next = 0;
-  let kept = 0;
-  for (const marker of markers) {
-    const { x, rank } = marker.wish;
-    while ((strong[next] ?? Number.POSITIVE_INFINITY) < x - MIN_MARKER_GAP) next++;
-    const near = x - last < MIN_MARKER_GAP || Math.abs((strong[next] ?? Number.POSITIVE_INFINITY) - x) < MIN_MARKER_GAP;
-    if (rank === 0 && near) continue;
-    if (rank === 0) last = x;
-    markers[kept++] = marker;
-  }
-  markers.length = kept;
-}
-
-interface LabelLayout {
-  /** Left end of the playhead's time label. */
-  readonly timeX: number;
-  readonly targets: readonly MarkerTarget[];
-}
-
-/** Draws the markers and labels of terms and user actions in one row. */
-function drawMarkers(ctx: Context2D, view: TimelineView, lanes: Lanes, tokens: Tokens): LabelLayout {
-  const { plot, timeline } = view;
-  const isVisible = (time: number) => time >= plot.from && time <= plot.to;
-  const markers: Marker[] = [];
-  for (const band of timeline.bands) {
-    if (band.to < plot.from || band.from > plot.to) continue;
-    const x = Math.max(plot.left, xOf(plot, band.from));
-    markers.push({
-      time: band.from,
-      wish: { x, texts: view.messages.band(band.term, band.leader), rank: 3, side: 'right', gap: 6 },
-      colour: tokens.termColour(band.term),
-      bold: true,
-      fault: false,
-      dot: false,
-      late: band.from > view.playhead,
-    });
-  }
-  for (const event of timeline.events) {
-    if (!isVisible(event.time)) continue;
-    markers.push({
-      time: event.time,
-      wish: {
-        x: xOf(plot, event.time),
-        texts: view.messages.event(event),
-        // Nothing covers a fault; a term's label may cover any other marker.
-        rank: event.fault ? 3 : event.kind === 'call' && event !== view.request ? 0 : 1,
-        side: event.fault ? 'left' : 'right',
-        gap: 9,
-      },
-      colour: event.fault ? tokens.text('--fault') : tokens.text('--ink-2'),
-      bold: event.fault,
-      fault: event.fault,
-      dot: true,
-      late: event.time > view.playhead,
-    });
-  }
-  thinMarkers(markers);
-  const fontOf = (bold: boolean) => `${bold ? 600 : 400} ${tokens.text('--fs-0')} ${tokens.text('--font-ui')}`;
-  const head = xOf(plot, view.playhead);
-  const timeWidth = widthOf(ctx, timeFont(tokens), playheadText(view).replace(/\d/g, '0'), view.widths); // digits are tabular
-  // The time goes right of the playhead, unless a marker is there and the left is free.
-  const crowded = (from: number, to: number) => to > view.width || markers.some(({ wish }) => wish.x > from - 5 && wish.x < to + 5);
-  const onLeft =
-    crowded(head + 10, head + 12 + timeWidth) && !crowded(head - 12 - timeWidth, head - 10) && head - 12 - timeWidth > 0;
-  const timeX = onLeft || head + 12 + timeWidth > view.width ? head - 12 - timeWidth : head + 12;
-  const placed = placeLabels(
-    markers.map((marker) => marker.wish),
-    (text, wish) => {
-      const font = fontOf(markers[wish]?.bold ?? false);
-      return widthOf(ctx, font, text, view.widths);
-    },
-    plot.left,
-    view.width,
-    [[Math.min(head - 8, timeX), Math.max(head + 8, timeX + timeWidth - 4)]],
-  );
-  const messages = new Map<number, PlacedLabel>(placed.map((one) => [one.index, one]));
-  const covered = new Set(placed.flatMap((one) => one.covers));
-  const requestIndex = markers.findIndex(({ time, wish }) => time === view.request?.time && wish.rank === 1);
-  const requestX = markers[requestIndex]?.wish.x ?? Number.NaN;
-  // Hides the request's dot if it would overlap another marker.
-  if (markers.some(({ dot, wish }, i) => i !== requestIndex && dot && Math.abs(wish.x - requestX) < MIN_MARKER_GAP))
-    covered.add(requestIndex);
-  const targets: MarkerTarget[] = [];
-  markers.forEach((marker, i) => {
-    ctx.globalAlpha = marker.late ? 0.45 : 1;
-    const { x } = marker.wish;
-    ctx.strokeStyle = marker.dot && !marker.fault ? tokens.text('--ink-3') : marker.colour;
-    ctx.lineWidth = marker.fault ? 1.75 : marker.dot ? 1 : 1.5;
-    ctx.beginPath();
-    ctx.moveTo(x, covered.has(i) ? lanes.top : marker.dot ? 14 : 8);
-    ctx.lineTo(x, lanes.bottom);
-    ctx.stroke();
-    if (covered.has(i)) {
-      // Another marker's label covers this one, so only its line is drawn.
-    } else if (marker.fault) {
-      ctx.lineWidth = 2.2;
-      ctx.beginPath();
-      ctx.moveTo(x - 4, 10);
-      ctx.lineTo(x + 4, 18);
-      ctx.moveTo(x + 4, 10);
-      ctx.lineTo(x - 4, 18);
-      ctx.stroke();
-    } else if (marker.dot) {
-      ctx.fillStyle = marker.colour;
-      ctx.beginPath();
-      ctx.arc(x, 14, 3, 0, 2 * Math.PI);
-      ctx.fill();
-    }
-    const text = messages.get(i);
-    const end = text && text.x + widthOf(ctx, fontOf(marker.bold), text.text, view.widths);
-    targets.push({ time: marker.time, x, left: Math.min(x, text?.x ?? x), right: Math.max(x, end ?? x) });
-    if (text !== undefined) {
-      ctx.font = fontOf(marker.bold);
-      ctx.fillStyle = marker.colour;
-      ctx.fillText(text.text, text.x, 18.2);
-    }
-  });
-  ctx.globalAlpha = 1;
-  return { timeX, targets };
-}
-
-function drawPlayhead(ctx: Context2D, view: TimelineView, lanes: Lanes, x: number, tokens: Tokens, timeX: number): void {
-  const ink = tokens.text('--ink');
-  ctx.strokeStyle = ctx.fillStyle = ink;
-  ctx.lineWidth = 2;
-  ctx.beginPath();
-  ctx.moveTo(x, 8);
-  ctx.lineTo(x, lanes.bottom + 4);
-  ctx.stroke();
-  ctx.beginPath();
-  ctx.moveTo(x - 7, 5);
-  ctx.lineTo(x + 7, 5);
-  ctx.lineTo(x + 7, 12);
-  ctx.lineTo(x, 19);
-  ctx.lineTo(x - 7, 12);
-  ctx.closePath();
-  ctx.fill();
-  ctx.font = timeFont(tokens);
-  const text = playheadText(view);
-  const width = widthOf(ctx, timeFont(tokens), text.replace(/\d/g, '0'), view.widths);
-  ctx.fillStyle = tokens.text('--panel');
-  ctx.fillRect(timeX - 3, 4, width + 6, 17);
-  ctx.fillStyle = ink;
-  ctx.fillText(text, timeX, 16.5);
-}
-
-/** The width cache is cleared when it exceeds this many entries. */
-const MAX_CACHED_WIDTHS = 2000;
-
-function widthOf(ctx: Context2D, font: string, text: string, widths: Map<string, number>): number {
-  const key = `${font} ${text}`;
-  const known = widths.get(key);
-  if (known !== undefined) return known;
-  if (widths.size > MAX_CACHED_WIDTHS) widths.clear();
-  ctx.font = font;
-  const { width } = ctx.measureText(text);
-  widths.set(key, width);
-  return width;
-}
-
-/** Seconds with three decimals, rounded down like the clock. */
-function playheadText(view: TimelineView): string {
-  return (Math.floor(view.playhead / 1000) / 1000).toFixed(3);
-}
-
-function timeFont(tokens: Tokens): string {
-  return `600 ${tokens.text('--fs-0')} ${tokens.text('--font-mono')}`;
 }
 
 function monoFont(tokens: Tokens): string {
