@@ -26,7 +26,7 @@ export interface BusClient {
   dispose(): void;
 }
 
-interface Listener {
+export interface BusListener {
   onBatch(batch: Batch): void;
   onFailure(failure: WorkerFailure): void;
   /** Called after each response; the client may now be idle. */
@@ -37,7 +37,7 @@ interface Listener {
  * @param worker the bus worker, just started
  * @param examples calls up to this number write the page's example data
  */
-export function createBusClient(worker: Worker, examples: number, { onBatch, onFailure, onResponse }: Listener): BusClient {
+export function createBusClient(worker: Worker, examples: number, { onBatch, onFailure, onResponse }: BusListener): BusClient {
   const control = new MessageChannel();
   const rows = new MessageChannel();
   const bus: Remote<BusControl> = wrap<BusControl>(control.port1);

@@ -11,7 +11,7 @@ import { plannedEntries, type RunSetup } from '../shared/runSetup.ts';
 import { failureOf } from '../shared/workerFailure.ts';
 import { createActionSender } from './actionSender.ts';
 import { nextAnnotationTime, previousAnnotationTime } from './annotationStops.ts';
-import { createBusClient } from './busClient.ts';
+import { type BusClient, type BusListener, createBusClient } from './busClient.ts';
 import { createHistorianClient } from './historianClient.ts';
 import { clampToDeadline, createClock, displayFactor, frameBudget, resetFrameTiming } from './playbackClock.ts';
 import type { ResumedRun } from './resumeFromCheckpoint.ts';
@@ -30,8 +30,13 @@ const MAX_STEP = 10_000_000;
  * Starts the workers of a run.
  *
  * @param startWorker starts a worker with the given role
+ * @param connectBus tests pass a bus that runs in their own thread
  */
-export function openPageRun(setup: RunSetup, startWorker: (role: WorkerRole) => Worker): Run {
+export function openPageRun(
+  setup: RunSetup,
+  startWorker: (role: WorkerRole) => Worker,
+  connectBus = (listener: BusListener): BusClient => createBusClient(startWorker('bus'), setup.exampleCalls, listener),
+): Run {
   const { scenario } = setup;
   // Includes members that have yet to join.
   const addresses = Array.from({ length: MAX_MEMBERS }, (_, i) => addressOf(scenario, i + 1));
@@ -51,7 +56,7 @@ export function openPageRun(setup: RunSetup, startWorker: (role: WorkerRole) => 
   const idleWaiters: (() => void)[] = [];
   const workerWaiters = new Set<() => void>();
 
-  const bus = createBusClient(startWorker('bus'), setup.exampleCalls, {
+  const bus = connectBus({
     onBatch: handleBatch,
     onFailure: fail,
     onResponse() {

@@ -14,7 +14,7 @@ import { createSettings } from '../../../src/ui/core/stores/settings.ts';
 import { mixColours } from '../../../src/ui/core/theme/cssTokens.ts';
 import { actionBarItems } from '../../../src/ui/regions/headline/actionBarItems.ts';
 import type { Action, Run } from '../../../src/workers/index.ts';
-import { createFakeRun, type Scene } from '../../scenes/fakeRun.ts';
+import { createSceneRun, type Scene } from '../inlineRun.ts';
 
 /** Animation frames driven by the test. A sleep ends after the next frame. */
 function manualFrames(): FrameSource & { run(count: number): number; rests(): number } {
@@ -53,12 +53,12 @@ function manualFrames(): FrameSource & { run(count: number): number; rests(): nu
   };
 }
 
-function houseOf(scene: Scene, playing = true) {
-  const run = createFakeRun(scene, 1);
+function appOf(scene: Scene, playing = true) {
+  const run = createSceneRun(scene);
   if (playing) run.play();
   const acted: Action[] = [];
   const watched: Run = { ...run, act: (action) => run.act(action) && acted.push(action) > 0 };
-  const app = createAppServices(document.documentElement, createSettings(undefined), watched, () => createFakeRun('open', 2));
+  const app = createAppServices(document.documentElement, createSettings(undefined), watched, () => createSceneRun('open'));
   return { app, run: watched, acted };
 }
 
@@ -68,7 +68,7 @@ describe('scheduler', () => {
     const scheduler = createScheduler(frames);
     const paint = vi.fn();
     scheduler.register(paint);
-    scheduler.attach(createFakeRun('open', 1));
+    scheduler.attach(createSceneRun('open'));
     expect(frames.run(1000)).toBeLessThan(100); // lingers for less than a second, then goes idle
     expect(paint).toHaveBeenCalledTimes(1);
     scheduler.invalidate();
@@ -79,7 +79,7 @@ describe('scheduler', () => {
   it('paints each frame while the run plays, and stops with it', () => {
     const frames = manualFrames();
     const scheduler = createScheduler(frames);
-    const run = createFakeRun('open', 1);
+    const run = createSceneRun('open');
     scheduler.attach(run);
     const paint = vi.fn();
     const stop = scheduler.register(paint, 'frame');
@@ -97,7 +97,7 @@ describe('paint rates', () => {
   it('let the loop sleep every second frame, unless a painter needs every frame or something was invalidated', () => {
     const frames = manualFrames();
     const scheduler = createScheduler(frames);
-    const run = createFakeRun('open', 1);
+    const run = createSceneRun('open');
     scheduler.attach(run);
     const paint = vi.fn();
     scheduler.register(paint, 'second');
@@ -119,7 +119,7 @@ describe('paint rates', () => {
   it('call painters every second frame or a frame after each publish tick, and all of them when invalidated or paused', () => {
     const frames = manualFrames();
     const scheduler = createScheduler(frames);
-    const run = createFakeRun('open', 1);
+    const run = createSceneRun('open');
     scheduler.attach(run);
     let painted: string[] = [];
     scheduler.register(() => undefined, 'frame');
@@ -192,7 +192,7 @@ describe('settings', () => {
 
 describe('actions', () => {
   it('offer their inverse as Undo', () => {
-    const { app, acted } = houseOf('open');
+    const { app, acted } = appOf('open');
     app.actions.stop(1);
     app.toasts.getState().current?.undo?.();
     app.actions.cutLink(2, 3);
@@ -208,7 +208,7 @@ describe('actions', () => {
   });
 
   it('pause and resume a member', () => {
-    const { app, acted } = houseOf('open');
+    const { app, acted } = appOf('open');
     app.actions.pause(3);
     expect(app.toasts.getState().current?.text(ENGLISH)).toBe('n3 paused');
     app.toasts.getState().current?.undo?.();
@@ -219,7 +219,7 @@ describe('actions', () => {
   });
 
   it('slow a link in both directions, and restore it', () => {
-    const { app, acted } = houseOf('open');
+    const { app, acted } = appOf('open');
     const links = [
       [2, 3],
       [3, 2],
@@ -234,7 +234,7 @@ describe('actions', () => {
   });
 
   it('are undone one by one, each once, except requests in the log', () => {
-    const { app, run, acted } = houseOf('open');
+    const { app, run, acted } = appOf('open');
     const said = () => app.toasts.getState().current?.text(ENGLISH);
     app.actions.stop(1);
     app.actions.cutLink(2, 3);
@@ -260,7 +260,7 @@ describe('actions', () => {
   });
 
   it('cancel a pending change to a link while paused', () => {
-    const { app, run } = houseOf('open', false);
+    const { app, run } = appOf('open', false);
     const waiting = () => run.state().waiting.map((action) => action.type === 'cut' && action.links);
     app.actions.cutLink(2, 3);
     app.actions.cutLink(2, 3, true);
@@ -272,7 +272,7 @@ describe('actions', () => {
   });
 
   it('heal a wall, and build the same wall again', () => {
-    const { app, run, acted } = houseOf('partition');
+    const { app, run, acted } = appOf('partition');
     const [wall] = run.frame().walls;
     app.actions.healAll();
     app.toasts.getState().current?.undo?.();
@@ -282,7 +282,7 @@ describe('actions', () => {
   });
 
   it('announce a pending action as pending until it has run', () => {
-    const { app, run } = houseOf('open', false);
+    const { app, run } = appOf('open', false);
     const said = () => app.toasts.getState().current?.text(ENGLISH);
     app.actions.cutLink(2, 3);
     expect(said()).toBe('On play: Cut n2 – n3');
@@ -300,7 +300,7 @@ describe('actions', () => {
   });
 
   it('report what a line has cut: only a partition creates a wall', () => {
-    const { app, acted } = houseOf('open');
+    const { app, acted } = appOf('open');
     const said = () => app.toasts.getState().current?.text(ENGLISH);
     const line = { x1: 0.3, y1: 0, x2: 0.4, y2: 1 };
     const across = (...pairs: readonly (readonly [number, number])[]) =>
@@ -320,7 +320,7 @@ describe('actions', () => {
   });
 
   it('move a wall without letting anything through, and back', () => {
-    const { app, run, acted } = houseOf('partition');
+    const { app, run, acted } = appOf('partition');
     const [wall] = run.frame().walls;
     if (wall === undefined) throw new Error('there is a wall');
     const plan = { line: { x1: 0.1, y1: 0, x2: 0.2, y2: 1 }, links: wall.links.slice(2) };
@@ -338,7 +338,7 @@ describe('actions', () => {
   });
 
   it('start a branch when performed in the past', () => {
-    const { app, run, acted } = houseOf('past', false);
+    const { app, run, acted } = appOf('past', false);
     const asked: (() => void)[] = [];
     const actions = createAppActions({ ...app, runInNewBranch: (act) => asked.push(act) });
     actions.stop(1);
@@ -349,7 +349,7 @@ describe('actions', () => {
   });
 
   it('put a value that the key does not have', () => {
-    const { app } = houseOf('open');
+    const { app } = appOf('open');
     const lines: string[] = [];
     app.pageState.getState().setPrompt({ focus: () => undefined, activateIdle: () => 1, submit: (line) => lines.push(line) });
     app.actions.putNext();
@@ -357,7 +357,7 @@ describe('actions', () => {
   });
 
   it('go to a member that can answer, named by --endpoints', () => {
-    const { app, run } = houseOf('open');
+    const { app, run } = appOf('open');
     const lines: string[] = [];
     app.pageState.getState().setPrompt({ focus: () => undefined, activateIdle: () => 2, submit: (line) => lines.push(line) });
     const leader = run.frame().members.find((member) => member.role === 'leader')?.name;
@@ -376,11 +376,11 @@ describe('actions', () => {
 
 describe('replacing the cluster', () => {
   it('keeps the previous run for going back, and disposes of older ones', () => {
-    const { app, run } = houseOf('open');
+    const { app, run } = appOf('open');
     const started: { run: Run; members: number; snapshot: string | undefined }[] = [];
     const ended: Run[] = [];
     const runs = createRuns({ ...run, dispose: () => ended.push(run) }, (members, restored) => {
-      const fresh = createFakeRun('open', 2);
+      const fresh = createSceneRun('open');
       const next = { ...fresh, dispose: () => void ended.push(fresh) };
       started.push({ run: fresh, members, snapshot: restored?.snapshot });
       return next;
@@ -407,7 +407,7 @@ describe('replacing the cluster', () => {
   });
 
   it('offers Undo in a toast, and clears the selection', () => {
-    const { app, run } = houseOf('open');
+    const { app, run } = appOf('open');
     app.selection.getState().select({ type: 'member', member: 2 });
     app.stageTool.getState().enter('cut');
     app.panels.getState().showMember(4);
@@ -432,7 +432,7 @@ describe('keyboard shortcuts', () => {
   });
 
   it('play, step, go back and return', () => {
-    const { app, run } = houseOf('open', false);
+    const { app, run } = appOf('open', false);
     expect(handleShortcut(app, key(' '))).toBe(true);
     expect(run.state().playing).toBe(true);
     handleShortcut(app, key('ArrowLeft'));
@@ -442,7 +442,7 @@ describe('keyboard shortcuts', () => {
   });
 
   it('undo, but not in a field where something is typed', () => {
-    const { app, run } = houseOf('open', false);
+    const { app, run } = appOf('open', false);
     app.actions.stop(1);
     const input = document.body.appendChild(document.createElement('input'));
     input.value = 'put';
@@ -455,7 +455,7 @@ describe('keyboard shortcuts', () => {
   });
 
   it('cancel the stage tool first, then the selection', () => {
-    const { app } = houseOf('open', false);
+    const { app } = appOf('open', false);
     app.selection.getState().select({ type: 'member', member: 2 });
     app.stageTool.getState().enter('cut');
     handleShortcut(app, key('Escape'));
@@ -466,7 +466,7 @@ describe('keyboard shortcuts', () => {
   });
 
   it('return to live: at once from the timeline, otherwise after closing the panels', () => {
-    const { app, run } = houseOf('open', false);
+    const { app, run } = appOf('open', false);
     const timeline = document.body.appendChild(document.createElement('footer'));
     timeline.dataset.region = 'timeline';
     run.seek(run.live() - 1_000);
@@ -482,7 +482,7 @@ describe('keyboard shortcuts', () => {
   });
 
   it('close the help while its chunk is still loading', () => {
-    const { app } = houseOf('open', false);
+    const { app } = appOf('open', false);
     handleShortcut(app, key('?'));
     expect(app.pageState.getState().helpOpen).toBe(true);
     handleShortcut(app, key('Escape'));
@@ -490,7 +490,7 @@ describe('keyboard shortcuts', () => {
   });
 
   it('belong to a field that has the focus', () => {
-    const { app, run } = houseOf('open', false);
+    const { app, run } = appOf('open', false);
     const input = document.body.appendChild(document.createElement('input'));
     expect([' ', 'l', '/', '?', 'ArrowLeft'].map((name) => handleShortcut(app, key(name, input)))).toEqual(Array(5).fill(false));
     expect(run.state().playing).toBe(false);
@@ -499,7 +499,7 @@ describe('keyboard shortcuts', () => {
 });
 
 describe('action bar items', () => {
-  const typesIn = (scene: Scene) => actionBarItems(createFakeRun(scene, 1).frame()).map((verb) => verb.type);
+  const typesIn = (scene: Scene) => actionBarItems(createSceneRun(scene).frame()).map((verb) => verb.type);
 
   it('are in a fixed order, with those that undo a fault first', () => {
     expect(typesIn('open')).toEqual(['stop', 'cut', 'split', 'put']);
@@ -509,8 +509,8 @@ describe('action bar items', () => {
   });
 
   it('restart the member that crashed last, and name the leader when there are two', () => {
-    expect(actionBarItems(createFakeRun('noquorum', 1).frame())[0]).toMatchObject({ type: 'start', name: 'n1' });
-    expect(actionBarItems(createFakeRun('partition', 1).frame())[1]).toMatchObject({ type: 'stop', name: 'n4', named: true });
+    expect(actionBarItems(createSceneRun('noquorum').frame())[0]).toMatchObject({ type: 'start', name: 'n1' });
+    expect(actionBarItems(createSceneRun('partition').frame())[1]).toMatchObject({ type: 'stop', name: 'n4', named: true });
   });
 });
 

@@ -2,7 +2,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { ConsoleTarget, TargetCall } from '../../../../src/console/index.ts';
 import { type ConsoleStore, createConsoles, memberAtLine, onceFailed } from '../../../../src/ui/core/stores/consoles.ts';
-import { createFakeRun } from '../../../scenes/fakeRun.ts';
+import { createSceneRun } from '../../inlineRun.ts';
 
 interface Held {
   readonly client: number;
@@ -51,7 +51,7 @@ beforeEach(() => {
     sleep: () => ({ id: undefined, cancel() {} }),
   });
   store = createConsoles(
-    { ...createFakeRun('open', 1), target },
+    { ...createSceneRun('open'), target },
     {
       followKey: (key) => followed.push(key),
       wake: () => {},

@@ -7,7 +7,7 @@ import { AppProvider, createAppServices } from '../../../../src/ui/core/appConte
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
 import { useCurrentAnnotations } from '../../../../src/ui/features/annotations/useCurrentAnnotations.ts';
 import type { Run, RunState } from '../../../../src/workers/index.ts';
-import { createFakeRun } from '../../../scenes/fakeRun.ts';
+import { createSceneRun } from '../../inlineRun.ts';
 
 function Spoken() {
   return useCurrentAnnotations().map(({ text }) => String(text));
@@ -15,7 +15,7 @@ function Spoken() {
 
 it('shows no annotation until the run reaches its opening time, then shows it synchronously', () => {
   Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
-  const fake = createFakeRun('partition', 1);
+  const fake = createSceneRun('partition');
   const listeners = new Set<() => void>();
   const answers = [{ text: 'yes', isRight: true, why: '' }];
   const marks = [{ type: 'question' as const, at: fake.playhead(), text: 'really?', answers }];

@@ -12,10 +12,10 @@ import { readTree, writeTree } from '../../../../src/ui/persistence/branchDb.ts'
 import { stashPendingWrites, takeStashedWrites } from '../../../../src/ui/persistence/branchUnloadBuffer.ts';
 import { importSessions } from '../../../../src/ui/persistence/importExport/importSessions.ts';
 import type { Run } from '../../../../src/workers/index.ts';
-import { createFakeRun } from '../../../scenes/fakeRun.ts';
+import { createSceneRun } from '../../inlineRun.ts';
 
 /** A run with no actions of its own. */
-const fresh = (): Run => ({ ...createFakeRun('single', 1), journal: () => [] });
+const fresh = (): Run => ({ ...createSceneRun('single'), journal: () => [] });
 
 async function openPage() {
   const app = createAppServices(document.documentElement, createSettings(undefined), fresh(), fresh);

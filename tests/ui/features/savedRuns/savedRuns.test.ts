@@ -8,7 +8,7 @@ import { exportWholeRun } from '../../../../src/ui/persistence/importExport/expo
 import { fileNameOf } from '../../../../src/ui/persistence/importExport/runFile.ts';
 import { MAX_NAME_LENGTH, normalizeName, parseSavedRunSummary } from '../../../../src/ui/persistence/savedRunSummary.ts';
 import { preparedState } from '../../../runs/lectures.ts';
-import { createFakeRun } from '../../../scenes/fakeRun.ts';
+import { createSceneRun } from '../../inlineRun.ts';
 
 const anyText = fc.oneof(fc.string({ unit: 'binary', maxLength: 300 }), fc.string({ unit: 'grapheme', maxLength: 300 }));
 
@@ -50,7 +50,7 @@ describe('a name', () => {
 });
 
 describe('a record', () => {
-  const sketch = thumbnailDataOf(createFakeRun('partition', 1).frame());
+  const sketch = thumbnailDataOf(createSceneRun('partition').frame());
   const note = { id: 4, name: 'Split', savedAt: 5, length: 6, members: 5, sketch };
 
   it('is read back unchanged', () => {
@@ -79,7 +79,7 @@ describe('a record', () => {
 
 describe('a saved run', () => {
   it('includes everything after the playhead, and opens at the playhead', { tags: 'long' }, () => {
-    const run = createFakeRun('past', 1);
+    const run = createSceneRun('past');
     const { end, place } = exportWholeRun(run, undefined);
     expect(end).toBe(run.live());
     expect(place.at).toBe(run.playhead());

@@ -9,13 +9,13 @@ import { buildShareLink, MAX_QR_LENGTH } from '../../../../src/ui/features/share
 import { exportToPlayhead, exportWholeRun } from '../../../../src/ui/persistence/importExport/exportRun.ts';
 import { importSessions } from '../../../../src/ui/persistence/importExport/importSessions.ts';
 import type { Run } from '../../../../src/workers/index.ts';
-import { createFakeRun } from '../../../scenes/fakeRun.ts';
+import { createSceneRun } from '../../inlineRun.ts';
 
 const LIVE = 900;
 const DEADLINE = { code: 'deadline', request: 'put', endpoints: ['n1:2379'], timeout: 5_000_000 } as const;
 
 function runAt(playhead: number): Run {
-  const run = createFakeRun('open', 1);
+  const run = createSceneRun('open');
   const state = () => ({ ...run.state(), atLive: playhead === LIVE, playing: false });
   return { ...run, state, live: () => LIVE, playhead: () => playhead, journal: () => [], undone: () => [] };
 }

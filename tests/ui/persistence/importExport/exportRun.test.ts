@@ -6,14 +6,14 @@ import { exportToPlayhead } from '../../../../src/ui/persistence/importExport/ex
 import { importSessions } from '../../../../src/ui/persistence/importExport/importSessions.ts';
 import { isLocalHost, runLinkUrl, runParamOf } from '../../../../src/ui/persistence/importExport/runLink.ts';
 import type { Action, JournalEntry, Run } from '../../../../src/workers/index.ts';
-import { createFakeRun } from '../../../scenes/fakeRun.ts';
+import { createSceneRun } from '../../inlineRun.ts';
 
 const stop = (member: number): Action => ({ type: 'crash', member });
 const call = (number: number) => ({ type: 'call', client: 2, call: number }) as Action; // no other field is read
 const entry = (at: number, order: number, action: Action): JournalEntry => ({ at, order, action });
 
 function runAt(playhead: number, atLive: boolean): Run {
-  const run = createFakeRun('open', 1);
+  const run = createSceneRun('open');
   return {
     ...run,
     state: () => ({ ...run.state(), atLive, playing: false }),

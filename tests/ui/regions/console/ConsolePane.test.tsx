@@ -7,7 +7,7 @@ import { AppProvider, type AppServices, createAppServices } from '../../../../sr
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
 import { ConsolePane } from '../../../../src/ui/regions/console/ConsolePane.tsx';
 import type { Run } from '../../../../src/workers/index.ts';
-import { createFakeRun } from '../../../scenes/fakeRun.ts';
+import { createSceneRun } from '../../inlineRun.ts';
 
 let app: AppServices;
 let run: Run;
@@ -18,8 +18,8 @@ beforeEach(async () => {
   Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
   page = document.createElement('div');
   document.body.append(page);
-  run = createFakeRun('open', 1);
-  app = createAppServices(document.documentElement, createSettings(undefined), run, (members) => createFakeRun('open', 2, members));
+  run = createSceneRun('open');
+  app = createAppServices(document.documentElement, createSettings(undefined), run, () => createSceneRun('open'));
   root = createRoot(page);
   await act(async () =>
     root.render(

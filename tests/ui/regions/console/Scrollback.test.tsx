@@ -8,8 +8,8 @@ import { AppProvider, createAppServices } from '../../../../src/ui/core/appConte
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
 import { Scrollback } from '../../../../src/ui/regions/console/Scrollback.tsx';
 import type { Frame } from '../../../../src/view/index.ts';
-import { createFakeRun } from '../../../scenes/fakeRun.ts';
 import { frameOf, memberOf } from '../../../view/buildFrame.ts';
+import { createSceneRun } from '../../inlineRun.ts';
 
 it('shows the outcome of a write as of the playhead', { tags: 'long' }, async () => {
   Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
@@ -21,7 +21,7 @@ it('shows the outcome of a write as of the playhead', { tags: 'long' }, async ()
     listeners.add(listener);
     return () => listeners.delete(listener);
   };
-  const run = { ...createFakeRun('open', 1), told: () => frame, subscribe };
+  const run = { ...createSceneRun('open'), told: () => frame, subscribe };
   const app = createAppServices(document.documentElement, createSettings(undefined), run, () => run);
   const hint = { code: 'refused', error: 'timeout', outcome: 'open', open: { call: 7 } } as const;
   const session = { ...createSession([]), lines: [{ number: 0, command: 0, at: 0, kind: 'hint', hint } as const] };

@@ -5,23 +5,23 @@
 import { describe, expect, it } from 'vitest';
 import { ENGLISH, loadMessages } from '../../../../src/i18n/index.ts';
 import { explain } from '../../../../src/view/index.ts';
-import { createFakeRun, type Scene } from '../../../scenes/fakeRun.ts';
+import { createSceneRun, type Scene } from '../../inlineRun.ts';
 
-const SCENES: readonly Scene[] = ['open', 'election', 'partition', 'stopped', 'noquorum', 'single', 'threw', 'healed', 'past'];
+const SCENES: readonly Scene[] = ['booting', 'open', 'election', 'partition', 'stopped', 'noquorum', 'single', 'healed', 'past'];
 
 describe('explain', () => {
   it('names the leader and what a put still needs', () => {
-    const { said, note, why } = explain(createFakeRun('open', 1).frame());
+    const { said, note, why } = explain(createSceneRun('open').frame());
     expect(said).toEqual({ type: 'leads', leader: 'n1', term: 2 });
     expect(note).toEqual({ type: 'copied', work: 'put' });
     expect(why).toEqual({ type: 'counting', leader: 'n1', counted: 1, needed: 3, spare: 2 });
   });
 
-  it('follows a put from the prompt to its response', () => {
-    const run = createFakeRun('open', 1);
+  it('follows a put from the prompt to its response', async () => {
+    const run = createSceneRun('open');
+    await run.advanceTo(3_060_000);
     const notes: string[] = [];
-    for (let time = 12.2; time < 12.26; time += 0.0002) {
-      void run.advanceTo(Math.round(time * 1_000_000));
+    for (let time = 3.0002; time < 3.06; time += 0.0002) {
       run.seek(Math.round(time * 1_000_000));
       const type = explain(run.frame()).note?.type ?? 'calm';
       if (notes.at(-1) !== type) notes.push(type);
@@ -30,17 +30,17 @@ describe('explain', () => {
   });
 
   it('names the candidate and the votes in flight', () => {
-    const { said, note, why } = explain(createFakeRun('election', 1).frame());
+    const { said, note, why } = explain(createSceneRun('election').frame());
     expect(said).toEqual({ type: 'nobody', stopped: 'n1', isPaused: false });
     expect(note).toEqual({ type: 'campaigns', candidate: 'n4', term: 3 });
-    expect(why).toEqual({ type: 'votes', candidate: 'n4', granted: 2, needed: 3, coming: ['n2', 'n3'], unaware: [] });
+    expect(why).toEqual({ type: 'votes', candidate: 'n4', granted: 1, needed: 3, coming: ['n2', 'n3', 'n5'], unaware: [] });
   });
 
-  it('goes from election timers through PreVote to the vote', { tags: 'long' }, () => {
-    const run = createFakeRun('election', 1);
+  it('goes from election timers through PreVote to the vote', { tags: 'long' }, async () => {
+    const run = createSceneRun('election');
+    await run.advanceTo(3_400_000);
     const notes: string[] = [];
-    for (let time = 10.6; time < 11.9; time += 0.001) {
-      void run.advanceTo(Math.round(time * 1_000_000));
+    for (let time = 2.06; time < 3.4; time += 0.001) {
       run.seek(Math.round(time * 1_000_000));
       const type = explain(run.frame()).note?.type ?? 'calm';
       if (notes.at(-1) !== type) notes.push(type);
@@ -49,21 +49,21 @@ describe('explain', () => {
   });
 
   it('distinguishes two leaders, and reports how long the stale one has had no contact', () => {
-    const { said, note, why } = explain(createFakeRun('partition', 1).frame());
+    const { said, note, why } = explain(createSceneRun('partition').frame());
     expect(said).toEqual({ type: 'twoLeaders', leaders: 2, current: 'n4', able: true });
     expect(note).toBeUndefined();
-    expect(why).toEqual({ type: 'resigns', old: 'n1', silence: 1_400_000, soon: true, current: 'n4' });
+    expect(why).toEqual({ type: 'resigns', old: 'n1', silence: 1_300_000, soon: true, current: 'n4' });
   });
 
   it('reports that a healed link ends the older term', () => {
-    const run = createFakeRun('healed', 1);
-    run.seek(12_301_000);
+    const run = createSceneRun('healed');
+    run.seek(3_551_000);
     expect(explain(run.frame()).why).toEqual({ type: 'learns', old: 'n1', from: 'n4', term: 3 });
   });
 
   it('reports a leader without a quorum before another is elected', () => {
-    const run = createFakeRun('partition', 1);
-    run.seek(10_900_000);
+    const run = createSceneRun('partition');
+    run.seek(2_500_000);
     const { said, note, why } = explain(run.frame());
     expect(said).toEqual({ type: 'cutOffLeader', leader: 'n1', term: 2 });
     expect(note).toEqual({ type: 'waits', work: 'put' });
@@ -71,38 +71,40 @@ describe('explain', () => {
   });
 
   it('reports the entries that are overwritten after a heal', () => {
-    const run = createFakeRun('healed', 1);
+    const run = createSceneRun('healed');
     const seen = new Set<string>();
-    for (let time = 12_300_000; time < 12_420_000; time += 500) {
+    for (let time = 3_550_000; time < 3_800_000; time += 500) {
       run.seek(time);
       const { note } = explain(run.frame());
       if (note?.type === 'replaces') seen.add(`${note.index} on ${note.members.join()}`);
     }
-    expect([...seen]).toContain('6 on n1,n2');
+    expect([...seen]).toContain('14 on n1,n2');
   });
 
   it('says that no quorum is left', () => {
-    const { said, why } = explain(createFakeRun('noquorum', 1).frame());
+    const { said, why } = explain(createSceneRun('noquorum').frame());
     expect(said).toEqual({ type: 'noQuorum' });
     expect(why).toEqual({ type: 'tooFew', reached: 2, members: 5, needed: 3 });
   });
 
   it('counts how many more members may fail', () => {
-    const run = createFakeRun('stopped', 1);
-    run.seek(11_000_000);
+    const run = createSceneRun('stopped');
+    run.seek(2_800_000);
     const { note, why } = explain(run.frame());
     expect(note).toEqual({ type: 'stopped', members: ['n5'] });
     expect(why).toMatchObject({ type: 'spare', running: 4, members: 5, needed: 3, spare: 1 });
   });
 
   it('reports a member that threw', () => {
-    expect(explain(createFakeRun('threw', 1).frame()).note).toEqual({ type: 'threw', members: ['n2'] });
+    const run = createSceneRun('stopped');
+    run.seek(2_800_000);
+    const members = run.frame().members.map((member) => (member.ordinal === 5 ? { ...member, health: 'threw' as const } : member));
+    expect(explain({ ...run.frame(), members }).note).toEqual({ type: 'threw', members: ['n5'] });
   });
 
   it('reports no leader before the first election', () => {
-    const run = createFakeRun('open', 1);
-    run.seek(500_000);
-    expect(explain(run.frame())).toMatchObject({ said: { type: 'nobodyYet' }, note: { type: 'timersRun' }, why: { member: 'n3' } });
+    const run = createSceneRun('booting');
+    expect(explain(run.frame())).toMatchObject({ said: { type: 'nobodyYet' }, note: { type: 'timersRun' }, why: { member: 'n1' } });
   });
 });
 
@@ -117,8 +119,8 @@ describe('headline texts', () => {
     const chinese = await loadMessages('zh');
     let sentences = 0;
     for (const scene of SCENES) {
-      const run = createFakeRun(scene, 1);
-      for (let time = 0; time <= run.live(); time += 7_001) {
+      const run = createSceneRun(scene);
+      for (let time = 0; time <= run.live(); time += 2_003) {
         run.seek(time);
         const explanation = explain(run.frame());
         for (const messages of [ENGLISH, chinese]) {

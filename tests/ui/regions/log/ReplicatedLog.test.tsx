@@ -6,7 +6,7 @@ import { afterEach, beforeEach, expect, it } from 'vitest';
 import { AppProvider, type AppServices, createAppServices } from '../../../../src/ui/core/appContext.tsx';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
 import { ReplicatedLog } from '../../../../src/ui/regions/log/ReplicatedLog.tsx';
-import { createFakeRun } from '../../../scenes/fakeRun.ts';
+import { createSceneRun } from '../../inlineRun.ts';
 
 let app: AppServices;
 let root: Root;
@@ -16,8 +16,8 @@ beforeEach(async () => {
   Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
   page = document.createElement('div');
   document.body.append(page);
-  app = createAppServices(document.documentElement, createSettings(undefined), createFakeRun('partition', 1), (members) =>
-    createFakeRun('open', 2, members),
+  app = createAppServices(document.documentElement, createSettings(undefined), createSceneRun('partition'), () =>
+    createSceneRun('open'),
   );
   root = createRoot(page);
   await act(async () =>

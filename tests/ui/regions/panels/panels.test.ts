@@ -7,7 +7,7 @@ import { createPanels, PANELS } from '../../../../src/ui/core/stores/panels.ts';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
 import { revisionAt, revisionScale, rulerTicks, slotAt } from '../../../../src/ui/regions/panels/keys/revisionScale.ts';
 import { createQueryThrottle } from '../../../../src/ui/regions/panels/parts/useHistoryQuery.ts';
-import { createFakeRun } from '../../../scenes/fakeRun.ts';
+import { createSceneRun } from '../../inlineRun.ts';
 
 describe('revision scale', () => {
   it('shows all revisions if they fit, otherwise the newest', () => {
@@ -75,8 +75,8 @@ describe('query throttle', () => {
 
 describe('panels', () => {
   it('open by number key and close by Esc, newest first, after any selection is cleared', () => {
-    const run = createFakeRun('open', 1);
-    const app = createAppServices(document.documentElement, createSettings(undefined), run, () => createFakeRun('open', 2));
+    const run = createSceneRun('open');
+    const app = createAppServices(document.documentElement, createSettings(undefined), run, () => createSceneRun('open'));
     const press = (key: string) =>
       handleShortcut(app, { key, shiftKey: false, ctrlKey: false, metaKey: false, altKey: false, target: document.body });
     expect(app.panels.getState().open).toEqual([]);
