@@ -1,7 +1,7 @@
 /**
  * Enforces the architecture (scripts/checks/layers.ts, ARCHITECTURE.md): imports point down and go through a layer's index, files and
- * folders form no cycles, deterministic layers use nothing nondeterministic, exports are named, long files give a reason, and cited
- * paths exist. Prints each violation as `file:line reason`, then a count.
+ * folders form no cycles, deterministic layers use nothing nondeterministic, exports are named, long files give a reason, cited
+ * paths exist, and only `ui/persistence` accesses browser storage. Prints each violation as `file:line reason`, then a count.
  *
  *     npm run tidy
  */
@@ -89,6 +89,14 @@ const NONDETERMINISTIC_METHODS = new Map([
   ['toLocaleUpperCase', 'depends on the locale'],
 ]);
 
+/** The browser's storage APIs, and the only file that may use each. */
+const STORAGE_OWNERS = new Map([
+  ['localStorage', 'src/ui/persistence/storage.ts'],
+  ['sessionStorage', 'src/ui/persistence/storage.ts'],
+  ['indexedDB', 'src/ui/persistence/openDatabase.ts'],
+  ['openDB', 'src/ui/persistence/openDatabase.ts'],
+]);
+
 function listSources(folder: string): string[] {
   const found: string[] = [];
   for (const entry of readdirSync(folder, { withFileTypes: true })) {
@@ -114,7 +122,7 @@ function readSource(root: string, path: string): Source {
       ? 'has a default export: use named exports'
       : deterministic
         ? nondeterminismOf(node, parent, field)
-        : undefined;
+        : storageAccessOf(node, file);
     if (why !== undefined) misuses.push({ file, line: lineAt(node.start), why });
   });
   if (isTooLong(text)) misuses.push({ file, line: MAX_LINES + 1, why: 'is over 400 lines long, and its header does not say why' });
@@ -129,6 +137,11 @@ function isTooLong(text: string): boolean {
 function isDefaultExport(node: Node): boolean {
   if (node.type === 'ExportDefaultDeclaration') return true;
   return node.type === 'ExportSpecifier' && isNode(node.exported) && node.exported.name === 'default';
+}
+
+function storageAccessOf(node: Node, file: string): string | undefined {
+  const owner = node.type === 'Identifier' ? STORAGE_OWNERS.get(String(node.name)) : undefined;
+  return owner === undefined || owner === file ? undefined : `uses ${node.name}: go through ${owner}`;
 }
 
 /** Why a syntax node is forbidden in a deterministic layer; undefined if it is allowed. */

@@ -4,8 +4,10 @@ import { expect, test } from 'vitest';
 import type { UnaryRequest } from '../../src/engine/server/index.ts';
 import { SECOND } from '../../src/sim/index.ts';
 import { createSettings } from '../../src/ui/core/stores/settings.ts';
+import { WEB_STORAGE } from '../../src/ui/persistence/storage.ts';
 import { readSnapshot } from '../../src/workers/main/readSnapshot.ts';
 import { ask, createLedCluster, endOf, pass } from '../sim/support.ts';
+import { stubWebStorage } from '../ui/persistence/stubWebStorage.ts';
 
 const fileOf = (name: string) => readFileSync(new URL(`recorded/fed9a07/${name}`, import.meta.url), 'latin1');
 
@@ -27,15 +29,7 @@ test('a snapshot of fed9a07 restores a cluster with all its data', () => {
 });
 
 test('settings of fed9a07 are loaded', () => {
-  const requestedKeys: string[] = [];
-  const storage = {
-    getItem: (key: string) => {
-      requestedKeys.push(key);
-      return fileOf('settings.json');
-    },
-    setItem: () => undefined,
-  };
+  stubWebStorage('localStorage').set('etcdscope.settings', fileOf('settings.json'));
   const { visits, ...stored } = JSON.parse(fileOf('settings.json')) as { visits: number };
-  expect(createSettings(storage).getState()).toMatchObject({ ...stored, visits: visits + 1 });
-  expect(new Set(requestedKeys)).toEqual(new Set(['etcdscope.settings']));
+  expect(createSettings(WEB_STORAGE.settings).getState()).toMatchObject({ ...stored, visits: visits + 1 });
 });

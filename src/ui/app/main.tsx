@@ -11,9 +11,9 @@ import { installFonts } from '../core/fonts/webFonts.ts';
 import { afterFirstPaint } from '../core/lazy/afterFirstPaint.ts';
 import { type StartRun, whenStarted } from '../core/stores/runs.ts';
 import { loadClass } from '../features/classroom/storedClass.ts';
-import { isInLesson } from '../features/lessons/isInLesson.ts';
 import { recordReplacedRuns } from '../features/recentRuns/loadManager.ts';
 import { runParamOf } from '../persistence/importExport/runLink.ts';
+import { WEB_STORAGE } from '../persistence/storage.ts';
 import { browserSettings, mount } from './mount.tsx';
 import { createScriptingApi } from './scriptingApi.ts';
 import { enableAutosave, loadInitialRun, openLinksOnHashChange } from './startup.ts';
@@ -50,7 +50,7 @@ else if (canStart) {
     if (embed === undefined) recordReplacedRuns(app);
     openLinksOnHashChange(app);
     if (loadClass() !== undefined) app.pageState.setState({ isClassroom: true });
-    if (embed === undefined && isInLesson())
+    if (embed === undefined && WEB_STORAGE.lessonPosition.read() !== undefined)
       import('../features/lessons/openLesson.ts').then(
         ({ resumeLesson }) => resumeLesson(app, hasLink),
         app.actions.reportChunkError,

@@ -7,10 +7,11 @@ import { ENGLISH, loadMessages } from '../../i18n/index.ts';
 import type { Run } from '../../workers/index.ts';
 import { type AppServices, createAppServices } from '../core/appContext.tsx';
 import type { StartRun } from '../core/stores/runs.ts';
-import { browserStorage, createSettings, type SettingsStore } from '../core/stores/settings.ts';
+import { createSettings, type SettingsStore } from '../core/stores/settings.ts';
 import { applyFontWidth, applyLanguage, applyRegionSizes, applyTheme } from '../core/theme/applyTheme.ts';
 import { installBranchLoader } from '../features/branches/loadBranchManager.ts';
 import type { EmbedOptions } from '../pages/embed/embedParams.ts';
+import { WEB_STORAGE } from '../persistence/storage.ts';
 import { App } from './App.tsx';
 
 /**
@@ -45,10 +46,10 @@ export function mount(
 
 /** Settings persisted in localStorage; the language defaults to the browser's. @param embed overrides them without saving */
 export function browserSettings(embed?: EmbedOptions): SettingsStore {
-  const storage = browserStorage();
+  const storage = WEB_STORAGE.settings;
   const language = navigator.language.toLowerCase().startsWith('zh') ? 'zh' : 'en';
   if (embed === undefined) return createSettings(storage, {}, language);
   const { theme, language: given } = embed;
   const fixed = { ...(theme && { theme }), ...(given && { language: given }) };
-  return createSettings(storage && { getItem: (key) => storage.getItem(key), setItem: () => undefined }, fixed, language);
+  return createSettings({ ...storage, write: () => undefined }, fixed, language);
 }

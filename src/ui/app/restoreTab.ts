@@ -2,18 +2,17 @@
 
 import type { AppServices } from '../core/appContext.tsx';
 import { loadPorts } from '../features/externalClients/persistedPorts.ts';
-import { isInLesson } from '../features/lessons/isInLesson.ts';
 import { archiveClosedTabs, offerClosedTab } from '../features/recentRuns/closedTabs.ts';
 import { loadRecentManager } from '../features/recentRuns/loadManager.ts';
 import { historyOf } from '../features/recentRuns/records.ts';
 import { autosave } from '../persistence/autosave.ts';
 import { openAutosaveDb } from '../persistence/autosaveDb.ts';
 import { readTree } from '../persistence/branchDb.ts';
-import { storedTreeKey } from '../persistence/branchTreeKey.ts';
 import { isOtherEngine } from '../persistence/digestSampler.ts';
 import type { OpenedRun } from '../persistence/importExport/importRun.ts';
 import { warnIfReplayDiffers } from '../persistence/importExport/resultDigests.ts';
 import { reopenRun } from '../persistence/reopenRun.ts';
+import { WEB_STORAGE } from '../persistence/storage.ts';
 import { acquireTabName } from '../persistence/tabName.ts';
 import { reportUnavailable } from '../persistence/writeStatus.ts';
 
@@ -38,9 +37,9 @@ export async function restoreTab(before: string | undefined): Promise<RestoredTa
     ]);
     const shelf = await openAutosaveDb(mine);
     const shelved = before === undefined ? undefined : await shelf.read(before);
-    const treeKey = shelved && storedTreeKey();
+    const treeKey = shelved && WEB_STORAGE.branchTreeKey.read();
     const tree = treeKey === undefined ? undefined : await readTree(treeKey);
-    const history = shelved && historyOf(before ?? mine, shelved, isInLesson());
+    const history = shelved && historyOf(before ?? mine, shelved, WEB_STORAGE.lessonPosition.read() !== undefined);
     const arrived = shelved && reopenRun(shelved);
     if (arrived !== undefined) shelf.markAsStored(arrived.run);
     return {

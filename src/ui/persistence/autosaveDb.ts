@@ -2,15 +2,17 @@
  * The IndexedDB database of autosaved runs, one per tab. A run is split across object stores so that writes are incremental, and
  * each write is one transaction.
  */
-import { type DBSchema, type IDBPDatabase, type IDBPTransaction, openDB } from 'idb';
+import type { DBSchema, IDBPDatabase, IDBPTransaction } from 'idb';
 import { type Checkpoint, type JournalEntry, plannedEntries, type Run, type Scenario } from '../../workers/index.ts';
 import type { ConsoleTab, Sessions } from '../core/stores/consoles.ts';
 import type { SerializedRun } from '../core/stores/serializedRun.ts';
 import { commitAll } from './atomicTransaction.ts';
 import type { AutosaveDelta, TabHistory, TabRecord } from './autosaveRecords.ts';
-import { stashDelta, takeStashedDelta } from './autosaveUnloadBuffer.ts';
 import type { StoredDigests } from './digestSampler.ts';
+import { openDatabase } from './openDatabase.ts';
+import { WEB_STORAGE } from './storage.ts';
 import { tabsInUse } from './tabName.ts';
+import { createUnloadBuffer } from './unloadBuffer.ts';
 
 interface Schema extends DBSchema {
   readonly places: { key: string; value: TabRecord; indexes: { savedAt: number } };
@@ -24,7 +26,6 @@ interface Schema extends DBSchema {
   readonly plans: { key: string; value: readonly JournalEntry[] };
 }
 
-const VERSION = 3;
 const STORES = ['places', 'scenarios', 'journals', 'sessions', 'checkpoints', 'plans'] as const;
 
 export interface TabRun extends SerializedRun, Pick<TabRecord, 'meant'> {
@@ -86,22 +87,19 @@ const MAX_CHECKPOINTS = 2;
 /** Larger checkpoints are not stored. */
 const MAX_CHECKPOINT_BYTES = 64_000_000;
 
-async function connect(): Promise<IDBPDatabase<Schema>> {
-  const db = await openDB<Schema>('etcdscope', VERSION, {
-    upgrade(db, before) {
-      if (before < 1) {
-        db.createObjectStore('places', { keyPath: 'tab' }).createIndex('savedAt', 'savedAt');
-        db.createObjectStore('scenarios');
-        db.createObjectStore('journals');
-        db.createObjectStore('sessions');
-      }
-      if (before < 2) db.createObjectStore('checkpoints');
-      if (before < 3) db.createObjectStore('plans');
-    },
-    // Let a newer release in another tab upgrade the database.
-    blocking: () => db.close(),
+const unloadBuffer = createUnloadBuffer<AutosaveDelta>(WEB_STORAGE.pendingAutosave);
+
+function connect(): Promise<IDBPDatabase<Schema>> {
+  return openDatabase<Schema>('autosave', (db, oldVersion) => {
+    if (oldVersion < 1) {
+      db.createObjectStore('places', { keyPath: 'tab' }).createIndex('savedAt', 'savedAt');
+      db.createObjectStore('scenarios');
+      db.createObjectStore('journals');
+      db.createObjectStore('sessions');
+    }
+    if (oldVersion < 2) db.createObjectStore('checkpoints');
+    if (oldVersion < 3) db.createObjectStore('plans');
   });
-  return db;
 }
 
 /** @param mine this tab's name */
@@ -205,9 +203,9 @@ export async function openAutosaveDb(mine: string): Promise<AutosaveDb> {
 
   return {
     async read(tab) {
-      const tail = takeStashedDelta(tab);
+      const tail = unloadBuffer.take();
       const stored = await readStored(tab);
-      const isNewer = tail !== undefined && tail.place.savedAt >= (stored.place?.savedAt ?? 0);
+      const isNewer = tail?.place.tab === tab && tail.place.savedAt >= (stored.place?.savedAt ?? 0);
       const serialized = runOf(isNewer ? withDelta(stored, tail) : stored);
       // If the tail cannot be stored now, the next write stores the whole run.
       const isStored =
@@ -248,7 +246,7 @@ export async function openAutosaveDb(mine: string): Promise<AutosaveDb> {
     },
     writeOnUnload(run, context) {
       const change = deltaOf(run, context, isMerging);
-      stashDelta(change);
+      unloadBuffer.stash(change);
       // sessionStorage is lost when the tab is closed, so also try the write: the browser may still complete it.
       put(change).catch(() => undefined);
     },

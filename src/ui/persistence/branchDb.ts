@@ -2,11 +2,14 @@
  * The branch store: runs with their branches, by key. A key is a tab's name (its other branches), `saved <id>` (a saved run), or the key of a
  * recent run, which also has a summary. Writes are queued and retried; reads see queued writes.
  */
-import { type DBSchema, type IDBPDatabase, openDB } from 'idb';
+import type { DBSchema, IDBPDatabase } from 'idb';
 import type { SerializedTree } from '../core/stores/branches.ts';
 import type { RecentRun } from '../core/stores/recentRuns.ts';
 import { commitAll } from './atomicTransaction.ts';
-import { type StoredRecord, type StoredTree, stashPendingWrites, takeStashedWrites } from './branchUnloadBuffer.ts';
+import { type BufferedWrites, parseWrites, type StoredRecord, type StoredTree, serializeWrites } from './branchRecords.ts';
+import { openDatabase } from './openDatabase.ts';
+import { WEB_STORAGE } from './storage.ts';
+import { createUnloadBuffer } from './unloadBuffer.ts';
 import { type Batch, createWriteQueue, type WriteQueue } from './writeQueue.ts';
 
 interface Schema extends DBSchema {
@@ -21,10 +24,7 @@ const ORPHAN_LIFETIME_MS = 24 * 3_600_000;
 export const savedKey = (id: number): string => `saved ${id}`;
 
 async function withDatabase<T>(work: (db: IDBPDatabase<Schema>) => Promise<T>): Promise<T> {
-  const db = await openDB<Schema>('etcdscope.branches', 1, {
-    upgrade: (fresh) => void fresh.createObjectStore('trees').createIndex('savedAt', 'savedAt'),
-  });
-  // Another tab may need to upgrade it.
+  const db = await openDatabase<Schema>('branches', (fresh) => fresh.createObjectStore('trees').createIndex('savedAt', 'savedAt'));
   return work(db).finally(() => db.close());
 }
 
@@ -45,8 +45,9 @@ let onSettled = (_failureCount: number): void => {};
 function writes(): WriteQueue<StoredRecord> {
   if (queue !== undefined) return queue;
   const created = createWriteQueue(commit, (failureCount) => onSettled(failureCount));
-  for (const [key, value] of takeStashedWrites()) created.write(key, value);
-  window.addEventListener('pagehide', () => stashPendingWrites(created.pending));
+  const unloadBuffer = createUnloadBuffer<BufferedWrites>(WEB_STORAGE.pendingBranches);
+  for (const [key, value] of parseWrites(unloadBuffer.take())) created.write(key, value);
+  window.addEventListener('pagehide', () => unloadBuffer.stash(serializeWrites(created.pending)));
   queue = created;
   return created;
 }

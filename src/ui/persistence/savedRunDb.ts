@@ -2,9 +2,10 @@
  * The IndexedDB database of saved runs. Each is stored as the bytes of its run file, which every later release can read, with a
  * summary for the list.
  */
-import { type DBSchema, openDB } from 'idb';
+import type { DBSchema } from 'idb';
 import type { Bytes } from '../../base/index.ts';
 import { commitAll } from './atomicTransaction.ts';
+import { openDatabase } from './openDatabase.ts';
 import { parseSavedRunSummary, type SavedRunSummary } from './savedRunSummary.ts';
 
 interface Schema extends DBSchema {
@@ -36,13 +37,9 @@ function newSavedId(): number {
 
 /** Rejects if IndexedDB is unavailable. */
 export async function openSavedRunDb(): Promise<SavedRunDb> {
-  const db = await openDB<Schema>('etcdscope.saved', 1, {
-    upgrade(db) {
-      db.createObjectStore('notes', { keyPath: 'id' });
-      db.createObjectStore('files');
-    },
-    // Let a newer release in another tab upgrade the database.
-    blocking: () => db.close(),
+  const db = await openDatabase<Schema>('savedRuns', (fresh) => {
+    fresh.createObjectStore('notes', { keyPath: 'id' });
+    fresh.createObjectStore('files');
   });
   return {
     async list() {

@@ -3,10 +3,9 @@
  * new one. Web Locks detect that; on plain http, which has none, a flag in sessionStorage and a BroadcastChannel do.
  */
 import { randomId } from '../core/stores/recentRuns.ts';
+import { WEB_STORAGE } from './storage.ts';
 
-const KEY = 'etcdscope.tab';
-/** Present while a page uses the name. A reload finds it removed; a duplicate inherits it, even from a tab too busy to answer a ping. */
-const IN_USE_KEY = 'etcdscope.tab.inUse';
+const { tabName, tabNameInUse } = WEB_STORAGE;
 const LOCK_PREFIX = 'etcdscope tab ';
 const CHANNEL = 'etcdscope.tabs';
 const PING = 'ping';
@@ -16,7 +15,7 @@ const PING_TIMEOUT_MS = 200;
 
 /** The name that this tab had before the reload. Undefined: it is a new tab, or sessionStorage is forbidden. */
 export function previousTabName(): string | undefined {
-  return readItem(KEY);
+  return tabName.read();
 }
 
 let announce: (name: string) => void;
@@ -45,11 +44,11 @@ export async function tabsInUse(): Promise<ReadonlySet<string>> {
 export async function acquireTabName(before: string | undefined): Promise<string> {
   const locks = webLocks();
   const isFree = async (name: string) =>
-    locks === undefined ? readItem(IN_USE_KEY) === undefined && !(await tabsInUse()).has(name) : await lock(locks, name);
+    locks === undefined ? tabNameInUse.read() === undefined && !(await tabsInUse()).has(name) : await lock(locks, name);
   const name = before !== undefined && (await isFree(before)) ? before : randomId();
   if (locks === undefined) holdWithoutLocks(name);
   else if (name !== before) void lock(locks, name);
-  writeItem(KEY, name);
+  tabName.write(name);
   announce(name);
   return name;
 }
@@ -73,24 +72,7 @@ function lock(locks: LockManager, name: string): Promise<boolean> {
 function holdWithoutLocks(name: string): void {
   const channel = new BroadcastChannel(CHANNEL);
   channel.addEventListener('message', ({ data }) => data === PING && channel.postMessage(name));
-  writeItem(IN_USE_KEY, name);
-  window.addEventListener('pagehide', () => writeItem(IN_USE_KEY, undefined));
-  window.addEventListener('pageshow', () => writeItem(IN_USE_KEY, name));
-}
-
-function readItem(key: string): string | undefined {
-  try {
-    return window.sessionStorage.getItem(key) ?? undefined;
-  } catch {
-    return undefined; // forbidden
-  }
-}
-
-function writeItem(key: string, value: string | undefined): void {
-  try {
-    if (value === undefined) window.sessionStorage.removeItem(key);
-    else window.sessionStorage.setItem(key, value);
-  } catch {
-    // Forbidden or full: a reload starts a fresh cluster.
-  }
+  tabNameInUse.write(name);
+  window.addEventListener('pagehide', () => tabNameInUse.write(undefined));
+  window.addEventListener('pageshow', () => tabNameInUse.write(name));
 }

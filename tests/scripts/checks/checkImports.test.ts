@@ -247,3 +247,12 @@ describe('exports', () => {
     expect(violations()).toEqual([expect.stringMatching(/^src\/ui\/planted\.ts:1 does not parse: /)]);
   });
 });
+
+it('allows each browser storage API in one file only', () => {
+  write('src/ui/persistence/storage.ts', 'export const areas = [localStorage, sessionStorage];\n');
+  write('src/ui/planted.ts', "// localStorage\nwindow.sessionStorage.clear();\nindexedDB.open('x');\n");
+  expect(violations()).toEqual([
+    'src/ui/planted.ts:2 uses sessionStorage: go through src/ui/persistence/storage.ts',
+    'src/ui/planted.ts:3 uses indexedDB: go through src/ui/persistence/openDatabase.ts',
+  ]);
+});

@@ -12,9 +12,11 @@ import { createScheduler, type FrameSource } from '../../../src/ui/core/renderin
 import { createRuns } from '../../../src/ui/core/stores/runs.ts';
 import { createSettings } from '../../../src/ui/core/stores/settings.ts';
 import { mixColours } from '../../../src/ui/core/theme/cssTokens.ts';
+import { WEB_STORAGE } from '../../../src/ui/persistence/storage.ts';
 import { actionBarItems } from '../../../src/ui/regions/headline/actionBarItems.ts';
 import type { Action, Run } from '../../../src/workers/index.ts';
 import { createSceneRun, type Scene } from '../inlineRun.ts';
+import { stubWebStorage } from '../persistence/stubWebStorage.ts';
 
 /** Animation frames driven by the test. A sleep ends after the next frame. */
 function manualFrames(): FrameSource & { run(count: number): number; rests(): number } {
@@ -149,36 +151,21 @@ describe('paint rates', () => {
 
 describe('settings', () => {
   it('are persisted, and count the visits', () => {
-    const shelf = new Map<string, string>();
-    const store = {
-      getItem: (key: string) => shelf.get(key) ?? null,
-      setItem: (key: string, value: string) => void shelf.set(key, value),
-    };
-    const first = createSettings(store).getState();
+    stubWebStorage('localStorage');
+    const first = createSettings(WEB_STORAGE.settings).getState();
     first.setTheme('black');
     first.setPresentationMode(true);
     first.resize('column', 500);
     first.resize('console', 300);
     first.resize('console', undefined);
-    const again = createSettings(store).getState();
+    const again = createSettings(WEB_STORAGE.settings).getState();
     expect([again.theme, again.hall, again.visits, again.sizes]).toEqual(['black', true, 2, { column: 500 }]);
   });
 
-  it('tolerate storage that throws or holds invalid data', () => {
-    const broken = {
-      getItem: () => {
-        throw new Error('forbidden');
-      },
-      setItem: () => {
-        throw new Error('full');
-      },
-    };
-    const store = createSettings(broken);
-    store.getState().setLanguage('zh');
-    expect(store.getState().language).toBe('zh');
+  it('ignore invalid stored fields', () => {
     const nonsense = {
-      getItem: () => '{"theme":7,"hall":1,"visits":-1,"chipsDone":["x","cut"],"sizes":{"column":"wide","stage":9,"console":400}}',
-      setItem: () => undefined,
+      read: () => ({ theme: 7, hall: 1, visits: -1, chipsDone: ['x', 'cut'], sizes: { column: 'wide', stage: 9, console: 400 } }),
+      write: () => undefined,
     };
     expect(createSettings(nonsense).getState()).toMatchObject({
       theme: 'system',

@@ -4,11 +4,12 @@
  */
 
 import { prestartBus } from '../../../workers/index.ts';
-import { browserStorage, readStoredSettings } from '../../core/stores/settings.ts';
+import { parseSettings } from '../../core/stores/settings.ts';
 import { applyRegionSizes, applyTheme } from '../../core/theme/applyTheme.ts';
 import { createTokens } from '../../core/theme/cssTokens.ts';
 import { PHONE } from '../../core/theme/mediaQueries.ts';
 import { termHue } from '../../core/theme/termHue.ts';
+import { WEB_STORAGE } from '../../persistence/storage.ts';
 import headline from '../../regions/headline/Headline.module.css';
 import rail from '../../regions/panels/sidebar/PanelRail.module.css';
 import side from '../../regions/panels/sidebar/Sidebar.module.css';
@@ -60,7 +61,7 @@ function predictCluster(): InitialCluster {
 }
 
 function draw(root: HTMLElement, { members, isDefaultRun }: InitialCluster): void {
-  const { theme = 'system', hall = false, sizes = {} } = readStoredSettings(browserStorage());
+  const { theme = 'system', hall = false, sizes = {} } = parseSettings(WEB_STORAGE.settings.read());
   const tokens = createTokens(root);
   applyTheme(root, { theme, hall }, tokens);
   applyRegionSizes(root, sizes);

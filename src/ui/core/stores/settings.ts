@@ -27,25 +27,17 @@ export interface Settings {
   setPresentationMode(hall: boolean): void;
   setLanguage(language: Language): void;
   /** Hides a hint permanently. */
-  completeHint(chip: FirstRunHintId): void;
+  completeHint(hint: FirstRunHintId): void;
   /** @param size px; undefined restores the default */
   resize(region: ResizableRegion, size: number | undefined): void;
 }
 
 export type SettingsStore = StoreApi<Settings>;
 
-const KEY = 'etcdscope.settings';
-
-/** Both methods may throw, in private windows or when the disk is full. */
-export type KeyValueStorage = Pick<Storage, 'getItem' | 'setItem'>;
-
-/** localStorage, or undefined if it is unavailable. */
-export function browserStorage(): KeyValueStorage | undefined {
-  try {
-    return window.localStorage; // Throws where storage is forbidden.
-  } catch {
-    return undefined;
-  }
+/** `WEB_STORAGE.settings`. It is passed in because `persistence` imports `core`. */
+interface SettingsStorage {
+  read(): unknown;
+  write(settings: StoredSettings): void;
 }
 
 interface StoredSettings {
@@ -63,11 +55,11 @@ interface StoredSettings {
  * @param language the default if the user has never chosen one
  */
 export function createSettings(
-  storage: KeyValueStorage | undefined,
+  storage: SettingsStorage | undefined,
   fixed: Partial<StoredSettings> = {},
   language: Language = 'en',
 ): SettingsStore {
-  const stored = { language, ...readStoredSettings(storage), ...fixed };
+  const stored = { language, ...parseSettings(storage?.read()), ...fixed };
   const store = createStore<Settings>()((set, get) => ({
     theme: stored.theme ?? 'system',
     hall: stored.hall ?? false,
@@ -78,8 +70,8 @@ export function createSettings(
     setTheme: (theme) => set({ theme }),
     setPresentationMode: (hall) => set({ hall }),
     setLanguage: (language) => set({ language }),
-    completeHint: (chip) => {
-      if (!get().chipsDone.includes(chip)) set({ chipsDone: [...get().chipsDone, chip] });
+    completeHint: (hint) => {
+      if (!get().chipsDone.includes(hint)) set({ chipsDone: [...get().chipsDone, hint] });
     },
     resize: (region, size) => {
       const { [region]: _, ...others } = get().sizes;
@@ -87,29 +79,24 @@ export function createSettings(
     },
   }));
   const save = ({ theme, hall, language, visits, chipsDone, sizes }: Settings) =>
-    writeSettings(storage, { theme, hall, language, visits, chipsDone, sizes });
+    storage?.write({ theme, hall, language, visits, chipsDone, sizes });
   save(store.getState());
   store.subscribe(save);
   return store;
 }
 
 /** The stored settings, without invalid fields. */
-export function readStoredSettings(storage: KeyValueStorage | undefined): Partial<StoredSettings> {
-  try {
-    const value: unknown = JSON.parse(storage?.getItem(KEY) ?? '{}');
-    if (typeof value !== 'object' || value === null) return {};
-    const { theme, hall, language, visits, chipsDone, sizes } = value as Record<string, unknown>; // checked above to be an object
-    return {
-      ...(theme === 'light' || theme === 'dark' || theme === 'black' || theme === 'system' ? { theme } : {}),
-      ...(typeof hall === 'boolean' ? { hall } : {}),
-      ...(language === 'en' || language === 'zh' ? { language } : {}),
-      ...(typeof visits === 'number' && Number.isSafeInteger(visits) && visits >= 0 ? { visits } : {}),
-      ...(Array.isArray(chipsDone) ? { chipsDone: chipsDone.filter(isChip) } : {}),
-      ...(typeof sizes === 'object' && sizes !== null ? { sizes: readSizes(sizes) } : {}),
-    };
-  } catch {
-    return {}; // Unreadable or not JSON: use the defaults.
-  }
+export function parseSettings(value: unknown): Partial<StoredSettings> {
+  if (typeof value !== 'object' || value === null) return {};
+  const { theme, hall, language, visits, chipsDone, sizes } = value as Record<string, unknown>; // checked above to be an object
+  return {
+    ...(theme === 'light' || theme === 'dark' || theme === 'black' || theme === 'system' ? { theme } : {}),
+    ...(typeof hall === 'boolean' ? { hall } : {}),
+    ...(language === 'en' || language === 'zh' ? { language } : {}),
+    ...(typeof visits === 'number' && Number.isSafeInteger(visits) && visits >= 0 ? { visits } : {}),
+    ...(Array.isArray(chipsDone) ? { chipsDone: chipsDone.filter(isHintId) } : {}),
+    ...(typeof sizes === 'object' && sizes !== null ? { sizes: readSizes(sizes) } : {}),
+  };
 }
 
 function readSizes(stored: object): RegionSizes {
@@ -118,14 +105,6 @@ function readSizes(stored: object): RegionSizes {
   return Object.fromEntries(Object.entries(stored).filter(isSize));
 }
 
-function isChip(value: unknown): value is FirstRunHintId {
+function isHintId(value: unknown): value is FirstRunHintId {
   return value === 'cut' || value === 'split' || value === 'type';
-}
-
-function writeSettings(storage: KeyValueStorage | undefined, stored: StoredSettings): void {
-  try {
-    storage?.setItem(KEY, JSON.stringify(stored));
-  } catch {
-    // The page works without persisted settings.
-  }
 }

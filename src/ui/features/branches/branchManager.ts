@@ -10,9 +10,9 @@ import type { BranchManager, BranchTree, ComparedRun, SerializedTree } from '../
 import { whenStarted } from '../../core/stores/runs.ts';
 import type { SerializedRun } from '../../core/stores/serializedRun.ts';
 import { writeTree } from '../../persistence/branchDb.ts';
-import { setStoredTreeKey, storedTreeKey } from '../../persistence/branchTreeKey.ts';
 import type { OpenedRun } from '../../persistence/importExport/importRun.ts';
 import { hasReplayed, reopenRun, sourceOf } from '../../persistence/reopenRun.ts';
+import { WEB_STORAGE } from '../../persistence/storage.ts';
 import { ownTabName } from '../../persistence/tabName.ts';
 import { differenceOf } from './branchDifference.ts';
 import { branchOf, forkBranch, removeBranch, singleBranchTree, switchBranch, updateBranch } from './branchTree.ts';
@@ -74,8 +74,9 @@ export function createBranchManager(app: AppServices): BranchManager {
     void Promise.all([ownTabName, whenStarted(run)]).then(([tab]) => {
       if (runs.getState().run !== run || !hasReplayed(run)) return;
       const family = branchedFamily(run);
-      if (family !== undefined || storedTreeKey() !== undefined) writeTree(tab, family && serializeFamily(family), true);
-      setStoredTreeKey(family && tab);
+      if (family !== undefined || WEB_STORAGE.branchTreeKey.read() !== undefined)
+        writeTree(tab, family && serializeFamily(family), true);
+      WEB_STORAGE.branchTreeKey.write(family && tab);
     });
   }
 

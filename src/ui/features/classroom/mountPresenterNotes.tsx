@@ -4,15 +4,16 @@ import '../../components/styles/tokens.css';
 import '../../components/styles/base.css';
 import { loadFontFaces } from '../../core/fonts/loadFontFaces.ts';
 import { WEB_FONTS } from '../../core/fonts/webFonts.ts';
-import { browserStorage, readStoredSettings } from '../../core/stores/settings.ts';
+import { parseSettings } from '../../core/stores/settings.ts';
 import { applyLanguage, applyTheme } from '../../core/theme/applyTheme.ts';
 import { createTokens } from '../../core/theme/cssTokens.ts';
+import { WEB_STORAGE } from '../../persistence/storage.ts';
 import { PresenterNotes } from './PresenterNotes.tsx';
 
 /** @param name the class's channel name */
 export function mountPresenterNotes(element: HTMLElement, name: string): void {
   const page = document.documentElement;
-  const { theme = 'system', language = 'en' } = readStoredSettings(browserStorage());
+  const { theme = 'system', language = 'en' } = parseSettings(WEB_STORAGE.settings.read());
   applyTheme(page, { theme, hall: false }, createTokens(page));
   applyLanguage(page, language);
   void loadFontFaces(WEB_FONTS).then((faces) => faces.forEach((face) => void document.fonts.add(face)));

@@ -1,7 +1,7 @@
 /** Persists the tab's class in sessionStorage, so that it survives a reload. Read at startup, so it must stay small. */
-import type { VoteCounts } from './voteCounts.ts';
 
-const KEY = 'etcdscope.class';
+import { WEB_STORAGE } from '../../persistence/storage.ts';
+import type { VoteCounts } from './voteCounts.ts';
 
 export interface StoredClass {
   /** Name of the channel to the presenter notes. */
@@ -17,19 +17,9 @@ export interface StoredClass {
 
 /** Undefined: there is no class, or storage is unavailable. */
 export function loadClass(): StoredClass | undefined {
-  try {
-    const stored = sessionStorage.getItem(KEY);
-    return stored === null ? undefined : (JSON.parse(stored) as StoredClass); // only `saveClass` writes this key
-  } catch {
-    return undefined;
-  }
+  return WEB_STORAGE.classroom.read() as StoredClass | undefined; // only `saveClass` writes this item
 }
 
 export function saveClass(stored: StoredClass | undefined): void {
-  try {
-    if (stored === undefined) sessionStorage.removeItem(KEY);
-    else sessionStorage.setItem(KEY, JSON.stringify(stored));
-  } catch {
-    // Forbidden or full: a reload ends the class.
-  }
+  WEB_STORAGE.classroom.write(stored);
 }

@@ -7,7 +7,6 @@ import { Dialog } from '../../components/Dialog.tsx';
 import { DialogHeader } from '../../components/DialogHeader.tsx';
 import { GlossaryText } from '../../components/glossary/GlossaryText.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { browserStorage } from '../../core/stores/settings.ts';
 import { localize } from '../annotations/annotationHelpers.ts';
 import { useLanguage } from '../annotations/useLanguage.ts';
 import styles from './LessonListDialog.module.css';
@@ -19,7 +18,7 @@ export function LessonListDialog() {
   const messages = lessonMessages(all);
   const language = useLanguage();
   const app = useApp();
-  const [progress] = useState(() => readProgress(browserStorage()));
+  const [progress] = useState(readProgress);
   const close = () => app.overlay.getState().open(undefined);
   const open = (id: string, step: number) => {
     close();

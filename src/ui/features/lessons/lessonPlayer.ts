@@ -10,7 +10,6 @@ import type { AppServices } from '../../core/appContext.tsx';
 import type { LessonControls } from '../../core/stores/pageState.ts';
 import type { PanelId } from '../../core/stores/panels.ts';
 import { whenStarted } from '../../core/stores/runs.ts';
-import { browserStorage } from '../../core/stores/settings.ts';
 import { importSessions } from '../../persistence/importExport/importSessions.ts';
 import { localize } from '../annotations/annotationHelpers.ts';
 import { createLessonStore, type LessonState, type LessonStore } from './lessonState.ts';
@@ -52,7 +51,6 @@ export function createLessonPlayer(
 ): LessonPlayer {
   const { actions, branches, pageState, panels, recent, runs, scheduler, settings } = app;
   const store = createLessonStore();
-  const storage = browserStorage();
   /** The panels that were open before the first lesson. */
   let panelsBefore: readonly PanelId[] = [];
   let unsubscribe = (): void => {};
@@ -80,7 +78,7 @@ export function createLessonPlayer(
   function persist({ lesson, steps, at, chosen, where, isMet }: LessonState): void {
     const step = where === 'challenge' ? 'challenge' : at;
     saveLessonPosition({ id: lesson.id, step, chosen: [...chosen], isAway: where === 'away' });
-    saveProgress(storage, lesson.id, { step: at, isDone: steps[at]?.type === 'end', isMet });
+    saveProgress(lesson.id, { step: at, isDone: steps[at]?.type === 'end', isMet });
   }
 
   function keeps(run: Run): boolean {

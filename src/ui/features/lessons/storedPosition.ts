@@ -1,5 +1,5 @@
 /** Persists the tab's position in a lesson in sessionStorage, so that a reload resumes there. */
-import { LESSON_POSITION_KEY } from './isInLesson.ts';
+import { WEB_STORAGE } from '../../persistence/storage.ts';
 
 export interface LessonPosition {
   readonly id: string;
@@ -18,27 +18,14 @@ interface StoredPosition extends LessonPosition {
 
 /** Undefined: the tab is not in a lesson. */
 export function loadLessonPosition(): LessonPosition | undefined {
-  try {
-    // Written by `saveLessonPosition`. A record with another shape is ignored.
-    const position = JSON.parse(window.sessionStorage.getItem(LESSON_POSITION_KEY) ?? 'null') as Partial<StoredPosition> | null;
-    if (typeof position?.id !== 'string' || position.step === undefined || !Array.isArray(position.chosen)) return undefined;
-    const { search } = window.location;
-    const isAway = position.isAway === true || (position.search ?? search) !== search;
-    return { id: position.id, step: position.step, chosen: position.chosen, isAway };
-  } catch {
-    return undefined; // forbidden, or not JSON
-  }
+  // Written by `saveLessonPosition`. A record with another shape is ignored.
+  const position = WEB_STORAGE.lessonPosition.read() as Partial<StoredPosition> | undefined;
+  if (typeof position?.id !== 'string' || position.step === undefined || !Array.isArray(position.chosen)) return undefined;
+  const { search } = window.location;
+  const isAway = position.isAway === true || (position.search ?? search) !== search;
+  return { id: position.id, step: position.step, chosen: position.chosen, isAway };
 }
 
 export function saveLessonPosition(position: LessonPosition | undefined): void {
-  try {
-    if (position === undefined) window.sessionStorage.removeItem(LESSON_POSITION_KEY);
-    else
-      window.sessionStorage.setItem(
-        LESSON_POSITION_KEY,
-        JSON.stringify({ ...position, search: window.location.search } satisfies StoredPosition),
-      );
-  } catch {
-    // Forbidden or full: after a reload the user reopens the lesson from the list.
-  }
+  WEB_STORAGE.lessonPosition.write(position && ({ ...position, search: window.location.search } satisfies StoredPosition));
 }

@@ -1,8 +1,5 @@
 /** Persists lesson progress in localStorage. It never leaves the browser. */
-import type { KeyValueStorage } from '../../core/stores/settings.ts';
-
-/** A new format gets a new number. */
-const KEY = 'etcdscope.lessons.1';
+import { WEB_STORAGE } from '../../persistence/storage.ts';
 
 export interface Progress {
   /** The step seen last, from 0. */
@@ -16,26 +13,18 @@ export interface Progress {
 export type ProgressByLesson = Readonly<Record<string, Progress>>;
 
 /** Invalid records are ignored. */
-export function readProgress(storage: KeyValueStorage | undefined): ProgressByLesson {
-  try {
-    const value: unknown = JSON.parse(storage?.getItem(KEY) ?? '{}');
-    if (typeof value !== 'object' || value === null) return {};
-    return Object.fromEntries(Object.entries(value).filter((entry): entry is [string, Progress] => isProgress(entry[1])));
-  } catch {
-    return {};
-  }
+export function readProgress(): ProgressByLesson {
+  const value = WEB_STORAGE.lessonProgress.read();
+  if (typeof value !== 'object' || value === null) return {};
+  return Object.fromEntries(Object.entries(value).filter((entry): entry is [string, Progress] => isProgress(entry[1])));
 }
 
 /** `isDone` and `isMet` never go back to false. */
-export function saveProgress(storage: KeyValueStorage | undefined, id: string, now: Partial<Progress>): void {
-  const all = readProgress(storage);
+export function saveProgress(id: string, now: Partial<Progress>): void {
+  const all = readProgress();
   const { step = 0, isDone = false, isMet = false } = all[id] ?? {};
   const next: Progress = { step: now.step ?? step, isDone: isDone || now.isDone === true, isMet: isMet || now.isMet === true };
-  try {
-    storage?.setItem(KEY, JSON.stringify({ ...all, [id]: next }));
-  } catch {
-    // Forbidden or full: the lesson works without it.
-  }
+  WEB_STORAGE.lessonProgress.write({ ...all, [id]: next });
 }
 
 function isProgress(value: unknown): value is Progress {

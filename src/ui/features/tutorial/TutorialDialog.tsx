@@ -7,7 +7,6 @@ import { Dialog } from '../../components/Dialog.tsx';
 import { DialogHeader } from '../../components/DialogHeader.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { browserStorage } from '../../core/stores/settings.ts';
 import { localize } from '../annotations/annotationHelpers.ts';
 import { useLanguage } from '../annotations/useLanguage.ts';
 import { openRow } from './openRow.ts';
@@ -21,7 +20,7 @@ export function TutorialDialog() {
   const messages = tutorialMessages(useMessages());
   const language = useLanguage();
   const app = useApp();
-  const [{ visited, last }] = useState(() => readProgress(browserStorage(), ROWS.length));
+  const [{ visited, last }] = useState(() => readProgress(ROWS.length));
   const [search, setSearch] = useState('');
   const list = useRef<HTMLDivElement>(null);
   const close = () => app.overlay.getState().open(undefined);

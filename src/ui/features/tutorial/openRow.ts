@@ -3,7 +3,6 @@ import { loadRunFormat, openSavedRun, type Run } from '../../../workers/index.ts
 import type { AppServices } from '../../core/appContext.tsx';
 import type { Sessions } from '../../core/stores/consoles.ts';
 import { whenStarted } from '../../core/stores/runs.ts';
-import { browserStorage } from '../../core/stores/settings.ts';
 import { PHONE } from '../../core/theme/mediaQueries.ts';
 import { importSessions } from '../../persistence/importExport/importSessions.ts';
 import { openScene } from '../../regions/topbar/sceneMenuItems.ts';
@@ -18,7 +17,7 @@ export async function openRow(app: AppServices, number: number, title: string): 
   const row = ROWS[number - 1];
   if (row === undefined) return;
   const { actions, overlay, pageState, runs } = app;
-  saveVisit(browserStorage(), ROWS.length, number);
+  saveVisit(ROWS.length, number);
   overlay.getState().open(undefined);
   pageState.setState({ tutorial: number });
   const { opens } = row;

@@ -3,17 +3,18 @@ import type { Root } from 'react-dom/client';
 import { ENGLISH, loadMessages } from '../../../i18n/index.ts';
 import { loadFontFaces } from '../../core/fonts/loadFontFaces.ts';
 import { WEB_FONTS } from '../../core/fonts/webFonts.ts';
-import { browserStorage, readStoredSettings } from '../../core/stores/settings.ts';
+import { parseSettings } from '../../core/stores/settings.ts';
 import { applyTheme } from '../../core/theme/applyTheme.ts';
 import { createTokens } from '../../core/theme/cssTokens.ts';
+import { WEB_STORAGE } from '../../persistence/storage.ts';
 import { LivePage } from './LivePage.tsx';
 import { createLiveCluster } from './liveCluster.ts';
 
 /** @param root created by the caller, so that React and the styles loaded with it stay in one chunk */
 export function mountLivePage(root: Root): void {
   const page = document.documentElement;
-  const { theme = 'system', language = navigator.language.toLowerCase().startsWith('zh') ? 'zh' : 'en' } = readStoredSettings(
-    browserStorage(),
+  const { theme = 'system', language = navigator.language.toLowerCase().startsWith('zh') ? 'zh' : 'en' } = parseSettings(
+    WEB_STORAGE.settings.read(),
   );
   applyTheme(page, { theme, hall: false }, createTokens(page));
   void loadFontFaces(WEB_FONTS).then((fonts) => fonts.forEach((font) => void document.fonts.add(font)));

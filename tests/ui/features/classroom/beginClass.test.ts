@@ -1,22 +1,15 @@
 /** Starting a class reveals no earlier answers. */
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import { createPageState } from '../../../../src/ui/core/stores/pageState.ts';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
 import { beginClass } from '../../../../src/ui/features/classroom/classroomController.ts';
 import { saveClass } from '../../../../src/ui/features/classroom/storedClass.ts';
 import type { Mark } from '../../../../src/workers/index.ts';
+import { stubWebStorage } from '../../persistence/stubWebStorage.ts';
 
 const question: Mark = { type: 'question', at: 20, text: 'really?', answers: [{ text: 'yes', isRight: true, why: '' }] };
 
-beforeEach(() => {
-  const kept = new Map<string, string>();
-  vi.stubGlobal('sessionStorage', {
-    getItem: (key: string) => kept.get(key) ?? null,
-    setItem: (key: string, value: string) => kept.set(key, value),
-    removeItem: (key: string) => kept.delete(key),
-  });
-});
-afterEach(() => vi.unstubAllGlobals());
+beforeEach(() => void stubWebStorage('sessionStorage'));
 
 it('clears the answers of another class, and keeps those of the same class', () => {
   const app = { pageState: createPageState(), settings: createSettings(undefined) };

@@ -9,7 +9,7 @@ import { loadRecentManager, recordReplacedRuns } from '../../../../src/ui/featur
 import { deleteRecent, historyOf, listRecent } from '../../../../src/ui/features/recentRuns/records.ts';
 import { RECENT_LIMIT } from '../../../../src/ui/features/recentRuns/retentionPolicy.ts';
 import { readTree, writeTree } from '../../../../src/ui/persistence/branchDb.ts';
-import { stashPendingWrites, takeStashedWrites } from '../../../../src/ui/persistence/branchUnloadBuffer.ts';
+import { parseWrites, serializeWrites } from '../../../../src/ui/persistence/branchRecords.ts';
 import { importSessions } from '../../../../src/ui/persistence/importExport/importSessions.ts';
 import type { Run } from '../../../../src/workers/index.ts';
 import { createSceneRun } from '../../inlineRun.ts';
@@ -140,13 +140,9 @@ describe('records of release 7237d82', { tags: 'long' }, () => {
   it('pending branch writes survive an unload, in the old format and in the new one', async () => {
     const { futures, run } = await openPage();
     const kept = futures.snapshot(run());
-    sessionStorage.setItem(
-      'etcdscope.branches.tail',
-      JSON.stringify({ tab: 't', tree: kept?.tree, left: [...(kept?.left ?? [])] }),
-    );
-    const pending = new Map(takeStashedWrites()).set('deleted', undefined);
+    const throughJson = (buffered: unknown) => parseWrites(JSON.parse(JSON.stringify(buffered)));
+    const pending = new Map(throughJson({ tab: 't', tree: kept?.tree, left: [...(kept?.left ?? [])] })).set('deleted', undefined);
     expect(pending.get('t')).toEqual({ ...kept, savedAt: Date.now() });
-    stashPendingWrites(pending);
-    expect(takeStashedWrites()).toEqual(pending);
+    expect(throughJson(serializeWrites(pending))).toEqual(pending);
   });
 });

@@ -12,6 +12,7 @@ import type { PageTarget } from '../../../../src/ui/features/tutorial/rowTarget.
 import { matchesSearch, numberOf } from '../../../../src/ui/features/tutorial/searchRows.ts';
 import { readProgress, saveVisit } from '../../../../src/ui/features/tutorial/storedProgress.ts';
 import { ROWS, type Row, SECTIONS } from '../../../../src/ui/features/tutorial/tutorialRows.ts';
+import { stubWebStorage } from '../../persistence/stubWebStorage.ts';
 
 const pages = ROWS.flatMap(({ opens }, i): readonly (readonly [number, PageTarget])[] =>
   opens.type === 'page' ? [[i + 1, opens]] : [],
@@ -84,19 +85,13 @@ test('a search finds rows by words of both languages, by commands and by numbers
 });
 
 test('visits are persisted, and invalid stored data is ignored', () => {
-  let kept: string | null = null;
-  const shelf = {
-    getItem: () => kept,
-    setItem: (_: string, value: string) => {
-      kept = value;
-    },
-  };
-  expect(readProgress(undefined, 56)).toEqual({ visited: [], last: 0 });
-  for (const row of [3, 1, 3]) saveVisit(shelf, 56, row);
-  expect(readProgress(shelf, 56)).toEqual({ visited: [1, 3], last: 3 });
-  expect(readProgress(shelf, 2)).toEqual({ visited: [1], last: 0 });
+  const items = stubWebStorage('localStorage');
+  expect(readProgress(56)).toEqual({ visited: [], last: 0 });
+  for (const row of [3, 1, 3]) saveVisit(56, row);
+  expect(readProgress(56)).toEqual({ visited: [1, 3], last: 3 });
+  expect(readProgress(2)).toEqual({ visited: [1], last: 0 });
   for (const other of ['{', '7', '{"visited":["1",0,99],"last":"x"}']) {
-    kept = other;
-    expect(readProgress(shelf, 56)).toEqual({ visited: [], last: 0 });
+    items.set('etcdscope.tutorial', other);
+    expect(readProgress(56)).toEqual({ visited: [], last: 0 });
   }
 });

@@ -1,0 +1,74 @@
+/**
+ * Lists everything that the page stores in the browser, and is the only file that accesses web storage. The names and record formats
+ * are released: a new format needs a migration or a new name. The first paint loads this file, so it imports nothing.
+ */
+
+/** The IndexedDB databases and their versions; see `openDatabase`. A new version locks out open tabs that run an earlier release. */
+export const DATABASES = {
+  /** The current run of each tab (autosaveDb.ts). */
+  autosave: { name: 'etcdscope', version: 3 },
+  /** Branch trees and recent runs (branchDb.ts). */
+  branches: { name: 'etcdscope.branches', version: 1 },
+  /** The runs that the user has saved (savedRunDb.ts). */
+  savedRuns: { name: 'etcdscope.saved', version: 1 },
+} as const;
+
+/** One key of web storage. Neither method throws: the page works without storage. */
+export interface StorageItem<T = unknown> {
+  /** Undefined: the key is missing, its JSON is invalid, or storage is unavailable. */
+  read(): T | undefined;
+  /** Undefined removes the key. Does nothing if storage is full or unavailable. */
+  write(value: T | undefined): void;
+}
+
+export const WEB_STORAGE = {
+  settings: jsonItem('localStorage', 'etcdscope.settings'),
+  lessonProgress: jsonItem('localStorage', 'etcdscope.lessons.1'),
+  tutorialProgress: jsonItem('localStorage', 'etcdscope.tutorial'),
+
+  /** The name under which this tab's run is autosaved. */
+  tabName: textItem('sessionStorage', 'etcdscope.tab'),
+  /** Present while a page uses the tab name. A reload finds it removed; a duplicate inherits it, even from a tab too busy to answer a ping. */
+  tabNameInUse: textItem('sessionStorage', 'etcdscope.tab.inUse'),
+  /** The key of this tab's branch tree, if it has one, so that a reload knows without opening the branch database. */
+  branchTreeKey: textItem('sessionStorage', 'etcdscope.branches'),
+  /** The unload buffers of autosave and of the branch database (unloadBuffer.ts). */
+  pendingAutosave: jsonItem('sessionStorage', 'etcdscope.tail'),
+  pendingBranches: jsonItem('sessionStorage', 'etcdscope.branches.tail'),
+  /** Present while the tab is in a lesson. */
+  lessonPosition: jsonItem('sessionStorage', 'etcdscope.lesson'),
+  /** The class in progress, with its votes. */
+  classroom: jsonItem('sessionStorage', 'etcdscope.class'),
+  /** The ports opened for external clients, and the speed chosen for them. */
+  clientPorts: jsonItem('sessionStorage', 'etcdscope.ports'),
+  clientSpeed: jsonItem('sessionStorage', 'etcdscope.ports.pace'),
+} as const;
+
+type Area = 'localStorage' | 'sessionStorage';
+
+function jsonItem(area: Area, key: string): StorageItem {
+  return item<unknown>(area, key, JSON.parse, JSON.stringify);
+}
+
+function textItem(area: Area, key: string): StorageItem<string> {
+  return item<string>(area, key, String, String);
+}
+
+function item<T>(area: Area, key: string, parse: (text: string) => T, serialize: (value: T) => string): StorageItem<T> {
+  function attempt<R>(access: (storage: Storage) => R): R | undefined {
+    try {
+      return access(globalThis[area]); // Where storage is blocked, reading the global already throws.
+    } catch {
+      return undefined;
+    }
+  }
+  return {
+    read: () =>
+      attempt((storage) => {
+        const text = storage.getItem(key);
+        return text === null ? undefined : parse(text);
+      }),
+    write: (value) =>
+      attempt((storage) => (value === undefined ? storage.removeItem(key) : storage.setItem(key, serialize(value)))),
+  };
+}
