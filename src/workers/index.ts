@@ -15,12 +15,11 @@ export type { Action, CutCause, JournalEntry, Scenario, WallLine } from '../sim/
 export type { ClientBridgeState } from './main/externalClients/clientBridge.ts';
 export { prestartBus } from './main/prestartBus.ts';
 export type { EditedAs, SnapshotReadError, SnapshotSummary } from './main/readSnapshot.ts';
-export type { Pace, Run, RunState } from './main/run.ts';
+export type { Pace, Run, RunActions, RunCheckpoints, RunHistory, RunPlayback, RunState } from './main/run.ts';
 export { openPlannedRun, openRestoredRun, openRun, openSavedRun, type RunPlan } from './openRun.ts';
 export { PREBUILT_BATCH } from './prebuilt/prebuiltBatch.ts';
 export type { Checkpoint } from './shared/checkpoint.ts';
 export { ENGINE_ID } from './shared/engineId.ts';
-export type { PastMember } from './shared/protocol.ts';
 export { DEFAULT_RUN, type ExampleCalls, plannedEntries, type RunAnnotations } from './shared/runSetup.ts';
 
 /** Lazy-loads the reader for files written by `snapshot save`. */

@@ -3,8 +3,8 @@
  * within a bound of virtual time; how long the machine takes for that does not matter.
  */
 import { expect, type Locator, type Page } from '@playwright/test';
+import type { ScriptedRun as Run } from '../../src/ui/app/scriptAliases.ts';
 import type {} from '../../src/ui/app/scriptingApi.ts';
-import type { Run } from '../../src/workers/index.ts';
 
 export const SECOND = 1_000_000;
 

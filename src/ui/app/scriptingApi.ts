@@ -5,14 +5,15 @@
  *     await run.advanceTo(run.live() + 5_000_000); // five virtual seconds, then it pauses
  *     run.frame().members.map((member) => member.role);
  */
-import { openPlannedRun, type Run, type RunPlan } from '../../workers/index.ts';
+import { openPlannedRun, type RunPlan } from '../../workers/index.ts';
 import type { AppServices } from '../core/appContext.tsx';
+import { type ScriptedRun, withScriptAliases } from './scriptAliases.ts';
 
 export interface ScriptingApi {
   /** The current run. Reset replaces it. */
-  run(): Run;
+  run(): ScriptedRun;
   /** Replaces the current run with one built from a scenario and a journal, and plays it. */
-  open(plan: RunPlan): Run;
+  open(plan: RunPlan): ScriptedRun;
   /** Wakes the frame scheduler, which is idle while the run is paused, so that changes made by a script are drawn. */
   wake(): void;
   /** Number of frames painted since the page was opened. It does not grow while the page is idle. */
@@ -31,11 +32,11 @@ export function createScriptingApi({ runs, scheduler }: AppServices): ScriptingA
     paints++;
   });
   return {
-    run: () => runs.getState().run,
+    run: () => withScriptAliases(runs.getState().run),
     open(plan) {
       const run = openPlannedRun(plan);
       runs.getState().replace(run);
-      return run;
+      return withScriptAliases(run);
     },
     wake: () => scheduler.wake(),
     paints: () => paints,

@@ -65,7 +65,7 @@ export function useFrame<T>(select: (frame: Frame) => T, equal?: Equal<T>): T {
   const run = useRun();
   return useSelected(
     useCallback((listener: () => void) => run.subscribe(listener), [run]),
-    run.told,
+    run.publishedFrame,
     select,
     equal,
   );
@@ -128,7 +128,7 @@ export function usePainter(painter: Painter, rate: PaintRate = 'words'): void {
  */
 export function useScreenReaderFrame(): Frame {
   const run = useRun();
-  const [frame, setFrame] = useState(() => run.told());
+  const [frame, setFrame] = useState(() => run.publishedFrame());
   const spokenAt = useRef(Number.NEGATIVE_INFINITY);
   usePainter((shown, nowMs) => {
     if (shown.state().playing && nowMs - spokenAt.current < SCREEN_READER_INTERVAL_MS) return;

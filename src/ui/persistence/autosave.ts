@@ -57,7 +57,18 @@ export function autosave(app: AppServices, db: AutosaveDb, isRestored: boolean):
     const context = contextOf(run);
     const { sessions, history } = context;
     if (!playing || performance.now() - writtenAt > TIME_INTERVAL_MS) time = [run.live(), run.playhead()];
-    const now = [run, phase, playing, about, run.journal().length, run.undone(), sessions, history.info, history.keys, ...time];
+    const now = [
+      run,
+      phase,
+      playing,
+      about,
+      run.journal().length,
+      run.pendingActions(),
+      sessions,
+      history.info,
+      history.keys,
+      ...time,
+    ];
     const isSame = now.every((each, i) => each === before[i]) && !checkpoints.hasNew();
     if (isWriting || !hasReplayed(run) || performance.now() < retryAt) return;
     if (phase === 'ready' && run === app.runs.getState().run) sampleDigests(run);

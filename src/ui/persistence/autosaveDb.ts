@@ -151,7 +151,7 @@ export async function openAutosaveDb(mine: string): Promise<AutosaveDb> {
       live: run.live(),
       playhead: run.playhead(),
       isPlaying: run.state().playing,
-      undone: run.undone(),
+      undone: run.pendingActions(),
       examples: { exampleCalls, planned: [] },
       hasActed: run.hasActed(),
       about: run.state().about,

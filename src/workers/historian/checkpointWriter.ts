@@ -55,7 +55,7 @@ export function createCheckpointWriter(
   onRelease?: (released: ReleasedOutput) => void,
 ): CheckpointWriter {
   const parts = from && readCheckpoint(from);
-  const pageState = pageStateOf(parts?.told() ?? { picture: createViewCheckpoint(scenario.members), news: [], thrown: [] });
+  const pageState = pageStateOf(parts?.page() ?? { picture: createViewCheckpoint(scenario.members), news: [], thrown: [] });
   const context = createViewCheckpointContext(pageState.picture, (order) => history.run.kernel.journal[order]?.action);
   const copies = new Map<SimTime, PageState>();
   const observer: HistoryObserver = {

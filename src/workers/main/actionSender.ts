@@ -22,7 +22,7 @@ export interface ActionSender {
   takeBack(actions: readonly Action[]): boolean;
   markExecuted(entries: readonly JournalEntry[]): void;
   waiting(): readonly Action[];
-  undone(): readonly Action[];
+  unexecuted(): readonly Action[];
   /** Whether an action has been sent, which cancels the remaining example puts. */
   hasActed(): boolean;
 }
@@ -69,7 +69,7 @@ export function createActionSender({ clock, publisher, bus, afterOpening }: Depe
     takeBack,
     markExecuted: pending.markExecuted,
     waiting: pending.waiting,
-    undone: pending.unexecuted,
+    unexecuted: pending.unexecuted,
     hasActed: () => hasActed,
   };
 }

@@ -4,6 +4,7 @@
  */
 import { type Remote, releaseProxy, wrap } from 'comlink';
 import type { JournalEntry, RowBatch, Scenario, SimTime } from '../../sim/index.ts';
+import type { QueryArgs, QueryName, QueryResult } from '../historian/queries.ts';
 import type { Checkpoint } from '../shared/checkpoint.ts';
 import type { Batch, HistorianControl, WorkerFailure, WorkerInit } from '../shared/protocol.ts';
 import { failureOf, failureOfEvent } from '../shared/workerFailure.ts';
@@ -12,12 +13,8 @@ import type { Run, RunState } from './run.ts';
 /** Real time between two syncs with the historian, ms. */
 const SYNC_INTERVAL_MS = 500;
 
-type Queries = Pick<
-  Run,
-  'checkpointAt' | 'memberAt' | 'storeAt' | 'watchesAt' | 'leasesAt' | 'namesAt' | 'linesAt' | 'digestsAt' | 'meaningAt'
->;
-
-export interface HistorianClient {
+/** `query` and `checkpointAt` sync first, so they also cover the latest events. */
+export interface HistorianClient extends Pick<Run, 'query' | 'checkpointAt'> {
   /** Makes the historian start from a checkpoint. Call before any other method. */
   startFrom(checkpoint: Checkpoint): void;
   /** Resolves when the part before the checkpoint has been replayed; immediately if there is no checkpoint. */
@@ -34,8 +31,6 @@ export interface HistorianClient {
   syncThrottled(nowMs: number): void;
   /** Replays the next slice of the run before the checkpoint. Slices must be requested in order. */
   backfill(entries: readonly JournalEntry[], until: SimTime): Promise<RowBatch>;
-  /** Each query syncs first, so it also covers the latest events. */
-  readonly queries: Queries;
   dispose(): void;
 }
 
@@ -86,17 +81,17 @@ export function createHistorianClient(
   }
 
   function historian(): Connection {
-    if (hasEnded) throw new Error('a run that has ended has no historian');
+    if (isDisposed) throw new Error('the run has been disposed');
     opened ??= open();
     return opened;
   }
 
   let entries: JournalEntry[] = [];
   let newest: { readonly now: number; readonly hash: string } | undefined;
-  let followed = 0;
+  let replayedUntil = 0;
   let syncing: Promise<void> | undefined;
   let lastSyncMs: number | undefined;
-  let hasEnded = false;
+  let isDisposed = false;
 
   /** Rejects if the worker fails first. `Promise.race` against one shared promise would retain every response forever. */
   function unlessFailed<T>(response: Promise<T>): Promise<T> {
@@ -108,16 +103,16 @@ export function createHistorianClient(
   }
 
   /** Replays the events since the last sync and compares the two digests. */
-  async function follow(): Promise<void> {
+  async function replayQueued(): Promise<void> {
     const goal = newest;
-    if (goal === undefined || goal.now <= followed) return;
+    if (goal === undefined || goal.now <= replayedUntil) return;
     const replayed = entries;
     entries = [];
     const { control, started } = historian();
     await started;
     const hash = await unlessFailed(control.replay(replayed, goal.now));
-    followed = goal.now;
-    if (!hasEnded) reportProof(hash === goal.hash);
+    replayedUntil = goal.now;
+    if (!isDisposed) reportProof(hash === goal.hash);
   }
 
   function reportProof(isSame: boolean): void {
@@ -127,21 +122,20 @@ export function createHistorianClient(
   }
 
   function sync(): Promise<void> {
-    syncing = (syncing ?? Promise.resolve()).then(follow).catch((error: unknown) => onFailure(failureOf(error)));
+    syncing = (syncing ?? Promise.resolve()).then(replayQueued).catch((error: unknown) => onFailure(failureOf(error)));
     return syncing;
   }
 
-  /** Syncs, then runs a query at `time`, clamped to the time that the historian has reached. */
-  async function query<T>(time: number, send: (control: Remote<HistorianControl>, time: number) => Promise<T>): Promise<T> {
+  /** Syncs, then sends a request for `time`, clamped to the time that the historian has reached. */
+  async function requestAt<T>(time: number, send: (control: Remote<HistorianControl>, time: number) => Promise<T>): Promise<T> {
     await sync();
-    if (from !== undefined && time < from.at) await backfilled;
-    return unlessFailed(send(historian().control, Math.min(time, followed)));
+    return unlessFailed(send(historian().control, Math.min(time, replayedUntil)));
   }
 
   return {
     startFrom(checkpoint) {
       from = checkpoint;
-      followed = from.at;
+      replayedUntil = from.at;
       isVerified = false;
       backfilled = new Promise((resolve) => {
         markBackfilled = resolve;
@@ -170,26 +164,11 @@ export function createHistorianClient(
       lastSyncMs = nowMs;
       void sync();
     },
-    queries: {
-      checkpointAt: (time, calls = []) => query(time, (control, at) => control.checkpointAt(at, calls)),
-      memberAt: (member, time) => query(time, (control, at) => control.memberAt(member, at)),
-      storeAt: (member, time, prefix) => query(time, (control, at) => control.storeAt(member, at, prefix)),
-      watchesAt: (time) => query(time, (control, at) => control.watchesAt(at)),
-      leasesAt: (time) => query(time, (control, at) => control.leasesAt(at)),
-      namesAt: (member, time, prefix) => query(time, (control, at) => control.namesAt(member, at, prefix)),
-      async linesAt(member, time, filter) {
-        // Debug lines need a separate replay from the start of the run.
-        if (filter.level === 'debug') await backfilled;
-        return query(time, (control, at) => control.linesAt(member, at, filter));
-      },
-      digestsAt: (time) => query(time, (control, at) => control.digestsAt(at)),
-      async meaningAt(time) {
-        await backfilled; // the digest covers all client responses since the start
-        return query(time, (control, at) => control.meaningAt(at));
-      },
-    },
+    checkpointAt: (time, calls = []) => requestAt(time, (control, at) => control.checkpointAt(at, calls)),
+    query: <N extends QueryName>(name: N, time: number, ...args: QueryArgs<N>) =>
+      requestAt(time, (control, at) => control.query(name, at, args)) as Promise<QueryResult<N>>, // the historian runs that query
     dispose() {
-      hasEnded = true;
+      isDisposed = true;
       opened?.control[releaseProxy]();
       opened?.worker.terminate();
     },

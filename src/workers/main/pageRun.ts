@@ -220,15 +220,15 @@ export function openPageRun(
     scenario,
     exampleCalls: setup.exampleCalls,
     openAt: setup.openAt,
-    isKept: setup.place !== undefined,
+    isReopened: setup.place !== undefined,
     state,
     subscribe: trace.publisher.subscribe,
     playhead: trace.playhead,
     live: () => recording.live,
     rows: () => recording.count,
     frame: () => projector.frame,
-    told: trace.publisher.publishedFrame,
-    beats: trace.publisher.tickCount,
+    publishedFrame: trace.publisher.publishedFrame,
+    publishTicks: trace.publisher.tickCount,
     timeline: () => history.timeline,
     animate(nowMs) {
       trace.publisher.onAnimationFrame(nowMs);
@@ -268,7 +268,7 @@ export function openPageRun(
       pause();
       seekTo(Math.round(time));
     },
-    describe: (about) => update({ about }),
+    setAnnotations: (about) => update({ about }),
     backToLive: () => seekTo(recording.live),
     setPace(pace) {
       clock.pace = pace;
@@ -298,9 +298,10 @@ export function openPageRun(
       }
     },
     digests: bus.digests,
-    ...historian.queries,
+    query: historian.query,
+    checkpointAt: historian.checkpointAt,
     journal: () => journal,
-    undone: actions.undone,
+    pendingActions: actions.unexecuted,
     planned: () => plannedEntries(setup, recording.live, actions.hasActed()),
     hasActed: actions.hasActed,
     traceHash: () => traceHash,
@@ -308,7 +309,7 @@ export function openPageRun(
       await historian.whenBackfilled();
       await historian.sync();
     },
-    again: () => openPageRun(setup, startWorker),
+    recreate: () => openPageRun(setup, startWorker),
     dispose() {
       isDisposed = true;
       update({ playing: false });

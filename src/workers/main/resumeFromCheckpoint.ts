@@ -68,7 +68,7 @@ export async function resumeFromCheckpoint(
   if (!checkpointMatches(from, ENGINE_ID, setup)) return undefined;
   const { scenario, journal, pacing } = setup;
   const executed = journal.slice(0, from.done);
-  const read = async () => readCheckpoint(from).told();
+  const read = async () => readCheckpoint(from).page();
   const [initialStore, page] = await Promise.all([bus.start(scenario, journal.slice(from.done), pacing, from), read()]);
   projector.recording.begun = initialStore;
   restoreRecording(projector, history, page.picture, executed, from.at);

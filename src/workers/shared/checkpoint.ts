@@ -66,7 +66,7 @@ export function writeCheckpoint(run: InlineRun, page: PagePart, history: History
 export function readCheckpoint({ parts, members }: Checkpoint) {
   const read = unpack(parts);
   return {
-    told: () => read(PAGE) as PagePart,
+    page: () => read(PAGE) as PagePart,
     kernel: () => read(KERNEL) as SerializedKernel,
     history: () => read(HISTORY) as HistoryPart,
     host: (member: number) => read(FIRST_MEMBER + members.indexOf(member)) as SerializedHost,

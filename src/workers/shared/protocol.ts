@@ -1,6 +1,5 @@
 /** All messages between the main thread, the bus, the members and the historian. They must survive structured cloning. */
 import type { Packed } from '../../base/index.ts';
-import type { CompletionData } from '../../console/index.ts';
 import type { DiskRecord } from '../../engine/server/index.ts';
 import type {
   Action,
@@ -20,7 +19,6 @@ import type {
   StopAt,
   StoreNote,
 } from '../../sim/index.ts';
-import type { LineFilter, PastLeases, PastLines, PastStore, PastWatches } from '../../view/index.ts';
 import type { Checkpoint } from './checkpoint.ts';
 
 /** A worker's role, passed as its name. */
@@ -96,40 +94,9 @@ export interface HistorianControl {
    *
    * @param calls the calls whose console commands will be resumed
    */
-  checkpointAt(time: SimTime, calls: readonly number[]): Checkpoint;
-  /** A member's state at any time that has been replayed. */
-  memberAt(member: number, time: SimTime): PastMember;
-  /** A member's keys that start with `prefix`, with their uncompacted versions, just before `time`. */
-  storeAt(member: number, time: SimTime, prefix: string): PastStore;
-  /** The watches of all members just before `time`, and those that had ended. */
-  watchesAt(time: SimTime): PastWatches;
-  /** The leases just before `time`. */
-  leasesAt(time: SimTime): PastLeases;
-  /** The keys that start with `prefix`, leases, members, users and roles that a member knows just before `time`. */
-  namesAt(member: number, time: SimTime, prefix: string): PastNames;
-  /** The latest lines of a member's server log that pass the filter, just before `time`. */
-  linesAt(member: number, time: SimTime, filter: LineFilter): PastLines;
-  /** Each member's digest just before `time`, by ordinal - 1; '' for a stopped one. */
-  digestsAt(time: SimTime): readonly string[];
-  /** The run's state digest just before `time`, as `runs` defines it. */
-  meaningAt(time: SimTime): string;
-}
-
-/** The names that existed at a past moment, each list sorted; ids are formatted as etcdctl prints them. */
-export type PastNames = Omit<CompletionData, 'endpoints' | 'peerUrls'>;
-
-/** A member's store at a past moment. */
-export interface PastMember {
-  readonly isUp: boolean;
-  readonly revision: number;
-  /** In byte order of the key; keys and values are decoded as UTF-8. */
-  readonly pairs: readonly {
-    readonly key: string;
-    readonly value: string;
-    readonly modRevision: number;
-    readonly version: number;
-  }[];
-  readonly digest: string;
+  checkpointAt(time: SimTime, calls: readonly number[]): Promise<Checkpoint>;
+  /** Runs a query of `src/workers/historian/queries.ts`, which has the types of its arguments and its result. */
+  query(name: string, time: SimTime, args: readonly unknown[]): Promise<unknown>;
 }
 
 /** A host's config without its rules, which are functions and cannot be cloned. A worker always uses etcd's rules. */

@@ -129,12 +129,12 @@ describe('paint rates', () => {
     scheduler.register(() => painted.push('words'), 'words');
     run.play();
     frames.run(1);
-    let beats = run.beats();
+    let beats = run.publishTicks();
     const turns = Array.from({ length: 60 }, () => {
       painted = [];
       frames.run(1);
-      const isBeat = run.beats() !== beats;
-      beats = run.beats();
+      const isBeat = run.publishTicks() !== beats;
+      beats = run.publishTicks();
       return { painted, isBeat };
     });
     expect(turns.filter(({ painted }) => painted.includes('second'))).toHaveLength(30);

@@ -20,7 +20,7 @@ const END = 15 * SECOND;
 /** A checkpoint's content, independent of its packing. */
 function contentOf(checkpoint: Checkpoint): unknown {
   const { parts: _parts, ...rest } = checkpoint;
-  const { picture, news, thrown } = readCheckpoint(checkpoint).told();
+  const { picture, news, thrown } = readCheckpoint(checkpoint).page();
   const { fold, entries, changes, turns } = picture;
   return { ...rest, news, thrown, position: fold.position, calls: fold.calls, counts: [entries.end, changes.end, turns.end] };
 }

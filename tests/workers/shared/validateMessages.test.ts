@@ -186,7 +186,7 @@ describe('a historian', () => {
     const { port1, port2 } = channel();
     startHistorian({ control: port2 });
     const historian: Remote<HistorianControl> = wrap<HistorianControl>(port1);
-    await expect(historian.digestsAt(0)).rejects.toThrow('started');
+    await expect(historian.query('digests', 0, [])).rejects.toThrow('started');
     const scenario = freshScenario(3, 5);
     await historian.start(scenario);
     const run = createInlineRun(scenario);
@@ -197,9 +197,9 @@ describe('a historian', () => {
     for (const [what, a, b] of questions) {
       const question =
         what === 'memberAt'
-          ? historian.memberAt(a as number, b as number)
+          ? historian.query('member', b as number, [a])
           : what === 'digestsAt'
-            ? historian.digestsAt(a as number)
+            ? historian.query('digests', a as number, [])
             : historian.replay(a as never, b as number);
       await question.catch((error: Error) => {
         refused++;
@@ -211,7 +211,7 @@ describe('a historian', () => {
     advanceInline(run, 3 * SECOND);
     expect(await historian.replay([], 2 * SECOND)).toBe(hash);
     await historian.replay(run.kernel.journal, 3 * SECOND);
-    expect((await historian.digestsAt(3 * SECOND))[0]).toBe('');
+    expect(await historian.query('digests', 3 * SECOND, [])).toHaveProperty('0', '');
   });
 });
 

@@ -388,11 +388,11 @@ function annotationActions({ run, showToast }: Dispatcher, desk: PageStateStore,
       const at = run();
       const { about } = at.state();
       const undo = () => {
-        at.describe({ ...at.state().about, marks: about.marks });
+        at.setAnnotations({ ...at.state().about, marks: about.marks });
         showToast((messages) => messages.chrome.undone(text(messages)), undefined);
         return true;
       };
-      at.describe({ ...about, marks });
+      at.setAnnotations({ ...about, marks });
       showToast(text, undoStack.add({ run: at, isReplacement: false, actions: [], undo }));
     },
   };

@@ -1,10 +1,10 @@
 /** Chooses the value that the Put button writes. */
-import type { Run } from '../../../workers/index.ts';
+import type { RunPlayback } from '../../../workers/index.ts';
 
 const VALUES = ['green', 'blue', 'amber', 'violet', 'red'];
 
 /** The value that follows the key's newest one in {@link VALUES}. */
-export function nextPutValue(run: Run, key: string): string {
+export function nextPutValue(run: RunPlayback, key: string): string {
   let newest = { index: 0, value: run.frame().begun.values.get(key) ?? '' };
   for (const text of run.frame().texts.values()) {
     if (text.kind === 'put' && text.key === key && text.index > newest.index) newest = text;

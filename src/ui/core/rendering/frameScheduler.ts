@@ -94,8 +94,8 @@ export function createScheduler(frames: FrameSource = BROWSER_FRAMES): Scheduler
       invalid = false;
       isSecond = maySleep() || !isSecond;
       const isDue = { frame: true, second: isSecond, words: beat !== written };
-      written = all ? run.beats() : beat;
-      beat = run.beats();
+      written = all ? run.publishTicks() : beat;
+      beat = run.publishTicks();
       for (const [paint, rate] of painters) if (all || isDue[rate]) paint(run, nowMs);
     }
     if (!dirty && run.state().playing && maySleep()) rest(run.state().factor < SLOW_SPEED ? LONG_SLEEP_MS : SLEEP_MS);

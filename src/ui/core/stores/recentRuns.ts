@@ -84,7 +84,7 @@ export function createRecent(runs: RunStore, sessionsOf: (run: Run) => Sessions 
   function infoOf(run: Run): RunInfo {
     const entry = tracked.get(run) ?? track(run);
     const hasChanged = run.state().about.marks !== entry.marks || countCommands(run) > entry.commandCount;
-    if (!entry.info.isEdited && (hasChanged || run.hasActed() || run.undone().length > 0))
+    if (!entry.info.isEdited && (hasChanged || run.hasActed() || run.pendingActions().length > 0))
       entry.info = { ...entry.info, isEdited: true };
     return entry.info;
   }

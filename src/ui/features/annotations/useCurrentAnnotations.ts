@@ -1,6 +1,6 @@
 /** Hook that returns the annotations at the playhead. */
 import { useState } from 'react';
-import type { Mark, Run } from '../../../workers/index.ts';
+import type { Mark, RunPlayback } from '../../../workers/index.ts';
 import { shallow, usePainter, useRun, useRunState } from '../../core/hooks.ts';
 import { annotationsAt } from '../../core/run/annotationNavigation.ts';
 
@@ -16,7 +16,7 @@ export function useCurrentAnnotations(): readonly Mark[] {
   return annotations;
 }
 
-function annotationsAtPlayhead(run: Run): readonly Mark[] {
+function annotationsAtPlayhead(run: RunPlayback): readonly Mark[] {
   const { about, playing, phase } = run.state();
   return playing || phase === 'starting' ? [] : annotationsAt(about.marks, run.playhead());
 }

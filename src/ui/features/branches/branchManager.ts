@@ -264,7 +264,7 @@ function serializeFamily({ tree, left }: Family): SerializedTree {
 /** A run's journal, followed by its pending actions. */
 function entriesOf(run: Run): readonly JournalEntry[] {
   const journal = run.journal();
-  return [...journal, ...run.undone().map((action, i) => ({ at: run.live(), order: journal.length + i, action }))];
+  return [...journal, ...run.pendingActions().map((action, i) => ({ at: run.live(), order: journal.length + i, action }))];
 }
 
 /** Records how the new and the previous branch differ, which gives them their generated names. */

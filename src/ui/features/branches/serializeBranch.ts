@@ -12,7 +12,7 @@ export function serializeBranch(run: Run, sessions: Sessions | undefined): Seria
     live: run.live(),
     playhead: run.playhead(),
     isPlaying: run.state().playing,
-    undone: run.undone(),
+    undone: run.pendingActions(),
     examples: { exampleCalls: run.exampleCalls, planned: run.planned() },
     about: run.state().about,
     sessions: sessions && { tabs: sessions.tabs, active: sessions.active, open: sessions.open },

@@ -44,7 +44,7 @@ export function useComparison(
         return setOpened(undefined);
       const first = firstDifference(left.timeline(), right.timeline());
       const marks = first === undefined ? [] : [{ type: 'caption' as const, at: first, text: caption.current }];
-      for (const run of runs) run.describe({ title: '', marks });
+      for (const run of runs) run.setAnnotations({ title: '', marks });
       const together = createSyncedPlayback([left, right], end, first ?? end);
       stop = together.pause;
       setOpened({ playback: together, first });

@@ -14,7 +14,7 @@ export function freezeRun(run: Run): Run {
     playhead: () => playhead,
     live: () => live,
     frame: () => frame,
-    told: () => frame,
+    publishedFrame: () => frame,
     timeline: () => timeline,
     animate: () => false,
     play: () => undefined,

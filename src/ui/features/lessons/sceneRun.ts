@@ -23,7 +23,7 @@ export function sceneUpTo(scene: SavedRun, at: number): OpenedScene {
 }
 
 /** The parts of a run that are compared with a scene. */
-export type ComparableRun = Pick<Run, 'scenario' | 'journal' | 'planned' | 'undone' | 'state'>;
+export type ComparableRun = Pick<Run, 'scenario' | 'journal' | 'planned' | 'pendingActions' | 'state'>;
 
 /** Whether a run is this scene or a branch of it. */
 export function isOfScene(run: Pick<ComparableRun, 'scenario'>, scene: SavedRun): boolean {
@@ -35,7 +35,7 @@ export function isUnmodifiedScene(run: ComparableRun, scene: SavedRun): boolean 
   const done = [...run.journal(), ...run.planned()];
   return (
     isOfScene(run, scene) &&
-    run.undone().length === 0 &&
+    run.pendingActions().length === 0 &&
     run.state().about.marks.length === scene.marks.length &&
     isSameData(done.map(withoutOrder), scene.journal.map(withoutOrder))
   );

@@ -18,7 +18,7 @@ export function ReplayProgress() {
   const shown = useRun();
   const run = coming?.run ?? shown;
   const again = () => {
-    const arrived = { run: run.again(), sessions: sessions(run) };
+    const arrived = { run: run.recreate(), sessions: sessions(run) };
     attachSessions(arrived);
     return arrived.run;
   };

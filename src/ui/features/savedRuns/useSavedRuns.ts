@@ -179,7 +179,7 @@ export function useSavedRuns(app: AppServices): SavedRuns {
       if (kept === undefined || file === undefined) return;
       const { title: name, end: length } = kept;
       const { run } = runs.getState();
-      run.describe({ ...run.state().about, title: name });
+      run.setAnnotations({ ...run.state().about, title: name });
       const saved = await write({ name, savedAt: Date.now(), length, members: sketch?.members.length ?? 0, sketch }, file);
       const { tree, loadManager } = branches.getState();
       if (saved !== undefined && tree !== undefined) writeTree(savedKey(saved.id), (await loadManager())?.snapshot(run));

@@ -42,7 +42,14 @@ type RunData = Pick<SerializedRun, 'scenario' | 'journal' | 'undone' | 'live' | 
 
 function dataOf(run: Run): RunData {
   const { playing, about } = run.state();
-  return { scenario: run.scenario, journal: run.journal(), undone: run.undone(), live: run.live(), isPlaying: playing, about };
+  return {
+    scenario: run.scenario,
+    journal: run.journal(),
+    undone: run.pendingActions(),
+    live: run.live(),
+    isPlaying: playing,
+    about,
+  };
 }
 
 /** Formats hints with the outcomes that the run knows by now. */

@@ -3,20 +3,20 @@
  * differently.
  */
 import { shareMessages } from '../../../i18n/index.ts';
-import type { Run, SavedRun } from '../../../workers/index.ts';
+import type { Run, RunHistory, SavedRun } from '../../../workers/index.ts';
 import { formatClock } from '../../components/format/formatTime.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 
 type Digest = SavedRun['digests'][number];
 
 /** @param timeoutMs see {@link computeDigests} */
-export async function addResultDigests(run: Pick<Run, 'meaningAt'>, saved: SavedRun, timeoutMs: number): Promise<SavedRun> {
+export async function addResultDigests(run: Pick<RunHistory, 'query'>, saved: SavedRun, timeoutMs: number): Promise<SavedRun> {
   return { ...saved, digests: await computeDigests(run, saved, timeoutMs) };
 }
 
 /** The digests at the annotations and the end, in time order. The end is computed first; those not done in time are omitted. */
 export async function computeDigests(
-  run: Pick<Run, 'meaningAt'>,
+  run: Pick<RunHistory, 'query'>,
   { end, marks }: Pick<SavedRun, 'end' | 'marks'>,
   timeoutMs: number,
 ): Promise<readonly Digest[]> {
@@ -24,7 +24,7 @@ export async function computeDigests(
   let isOver = false;
   const compute = async () => {
     for (const at of new Set([end, ...marks.map((mark) => mark.at)])) {
-      const digest = await run.meaningAt(at);
+      const digest = await run.query('resultDigest', at);
       if (isOver) return;
       found.push({ at, digest });
     }
@@ -40,10 +40,10 @@ export async function computeDigests(
  *
  * @returns the time of the last match before the first mismatch, 0 if the first digest differs, undefined if none differs
  */
-export async function lastMatchingTime(run: Pick<Run, 'meaningAt'>, digests: readonly Digest[]): Promise<number | undefined> {
+export async function lastMatchingTime(run: Pick<RunHistory, 'query'>, digests: readonly Digest[]): Promise<number | undefined> {
   let same = 0;
   for (const { at, digest } of digests) {
-    const now = await run.meaningAt(at);
+    const now = await run.query('resultDigest', at);
     if (versionOf(now) !== versionOf(digest)) continue;
     if (now !== digest) return same;
     same = at;

@@ -57,7 +57,7 @@ export function CommandLine({ inputRef, store, tab, open, standings, name, begun
         onOpen={() => store.getState().setOpen(true)}
         onOffer={onOffer}
         known={addressesOf(standings)}
-        namesOf={(prefix) => run.namesAt(tab.member, run.playhead() + 1, prefix)}
+        namesOf={(prefix) => run.query('names', run.playhead() + 1, tab.member, prefix)}
       />
       <LineButtons
         tab={tab}

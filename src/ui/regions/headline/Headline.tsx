@@ -51,8 +51,8 @@ export function Headline() {
   if (phase === 'starting' && !isDrawn) {
     return (
       <header className={styles.say} data-region="statement" data-said="starting">
-        <h2 className={styles.statement}>{run.isKept ? messages.chrome.returning : messages.chrome.starting}</h2>
-        <p className={styles.why}>{run.isKept ? messages.chrome.returningWhy : messages.chrome.startingWhy}</p>
+        <h2 className={styles.statement}>{run.isReopened ? messages.chrome.returning : messages.chrome.starting}</h2>
+        <p className={styles.why}>{run.isReopened ? messages.chrome.returningWhy : messages.chrome.startingWhy}</p>
         <div className={styles.verbsPlace} />
         {/* Preloads the chunk, so that a caption at the opening playhead appears without delay. */}
         {hasAnnotations && (

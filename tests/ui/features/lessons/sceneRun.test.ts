@@ -12,7 +12,7 @@ function known({ scenario, marks, journal }: SavedRun, planned: readonly Journal
     scenario,
     journal: () => journal,
     planned: () => planned,
-    undone: () => [],
+    pendingActions: () => [],
     state: () => ({ about: { title: '', marks } }) as unknown as RunState, // no other field is read
   };
 }

@@ -29,7 +29,7 @@ async function openPage() {
     futures,
     run,
     work(title: string) {
-      run().describe({ ...run().state().about, title });
+      run().setAnnotations({ ...run().state().about, title });
       run().act({ type: 'crash', member: 1 });
     },
     async replace(isGuided = false) {
@@ -57,7 +57,7 @@ describe('a replaced run', { tags: 'long' }, () => {
   const typed = importSessions({ tabs: [{ client: 1, member: 1, history: ['echo hi'], lines: [] }], front: 0 });
   const edits: Readonly<Record<string, (app: AppServices, run: Run) => unknown>> = {
     'an action': (_, run) => run.act({ type: 'crash', member: 1 }),
-    'a note': (_, run) => run.describe({ title: '', marks: [{ type: 'caption', at: 1, text: 'look' }] }),
+    'a note': (_, run) => run.setAnnotations({ title: '', marks: [{ type: 'caption', at: 1, text: 'look' }] }),
     'a command that asks no member': (app, run) => app.attachSessions({ run, sessions: typed }),
   };
   it.each(Object.entries(edits))('is kept after %s, and untouched runs are not', async (_, edit) => {

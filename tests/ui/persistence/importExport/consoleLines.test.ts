@@ -17,7 +17,7 @@ const DEADLINE = { code: 'deadline', request: 'put', endpoints: ['n1:2379'], tim
 function runAt(playhead: number): Run {
   const run = createSceneRun('open');
   const state = () => ({ ...run.state(), atLive: playhead === LIVE, playing: false });
-  return { ...run, state, live: () => LIVE, playhead: () => playhead, journal: () => [], undone: () => [] };
+  return { ...run, state, live: () => LIVE, playhead: () => playhead, journal: () => [], pendingActions: () => [] };
 }
 
 function play(actions: readonly SessionAction[], from: SessionState = createSession(['n1:2379'])): SessionState {

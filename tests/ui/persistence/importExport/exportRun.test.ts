@@ -20,7 +20,7 @@ function runAt(playhead: number, atLive: boolean): Run {
     live: () => 90,
     playhead: () => playhead,
     journal: () => [entry(10, 0, stop(1)), entry(20, 1, call(4)), entry(50, 2, call(5)), entry(60, 3, stop(2))],
-    undone: () => [stop(3)],
+    pendingActions: () => [stop(3)],
   };
 }
 

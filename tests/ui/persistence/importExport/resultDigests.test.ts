@@ -3,40 +3,46 @@ import { expect, it } from 'vitest';
 import { decodeRunLink, encodeRunLink, type SavedRun } from '../../../../src/runs/index.ts';
 import { buildShareLink } from '../../../../src/ui/features/share/shareLink.ts';
 import { addResultDigests, lastMatchingTime } from '../../../../src/ui/persistence/importExport/resultDigests.ts';
+import type { RunHistory } from '../../../../src/workers/index.ts';
 import { longDemo, preparedState } from '../../../runs/lectures.ts';
 
+/** A stub run that answers `resultDigest`, the only query that the code under test sends. */
+const answering = (digestAt: (at: number) => Promise<string>) => ({ query: ((_name, at) => digestAt(at)) as RunHistory['query'] });
 /** A stub run whose digests differ from a given time on. */
-const meant = (from = Number.POSITIVE_INFINITY, version = 1) => ({
-  meaningAt: async (at: number) => `${version}:${at < from ? 'as it was' : 'otherwise'} ${at}`,
-});
+const stubRun = (from = Number.POSITIVE_INFINITY, version = 1) =>
+  answering(async (at) => `${version}:${at < from ? 'same' : 'changed'} ${at}`);
 const marked: SavedRun = {
   ...preparedState(1),
   marks: [3_000_000, 3_000_000, 5_000_000].map((at) => ({ type: 'caption', at, text: 'Look' })),
 };
 
 it('computes digests at annotations and at the end, each once and in order', async () => {
-  const { digests } = await addResultDigests(meant(), marked, 1_000);
+  const { digests } = await addResultDigests(stubRun(), marked, 1_000);
   expect(digests.map(({ at }) => at)).toEqual([3_000_000, 5_000_000, marked.end]);
 });
 
 it('omits digests that time out, and those of a failed run', async () => {
-  const never = { meaningAt: () => new Promise<string>(() => undefined) };
+  const never = answering(() => new Promise<string>(() => undefined));
   expect((await addResultDigests(never, marked, 1)).digests).toEqual([]);
-  const failed = { meaningAt: () => Promise.reject(new Error('gone')) };
+  const failed = answering(() => Promise.reject(new Error('gone')));
   expect((await addResultDigests(failed, marked, 1_000)).digests).toEqual([]);
 });
 
 it('reports the last time at which the digests match', async () => {
-  const { digests } = await addResultDigests(meant(), marked, 1_000);
-  const after = (from: number) => lastMatchingTime(meant(from), digests);
+  const { digests } = await addResultDigests(stubRun(), marked, 1_000);
+  const after = (from: number) => lastMatchingTime(stubRun(from), digests);
   expect(await Promise.all([1, 3_000_001, 5_000_001, marked.end + 1].map(after))).toEqual([0, 3_000_000, 5_000_000, undefined]);
   // Digests of another version are not compared.
-  expect(await lastMatchingTime(meant(1, 2), digests)).toBeUndefined();
+  expect(await lastMatchingTime(stubRun(1, 2), digests)).toBeUndefined();
 });
 
 it('adds digests to a link only while its QR code gets no denser', { tags: 'long' }, async () => {
   const digestsIn = async (run: SavedRun) => {
-    const whole = await addResultDigests({ meaningAt: async (at) => `1:${'0123456789abcdef'.slice(at % 7)}${at}` }, run, 1_000);
+    const whole = await addResultDigests(
+      answering(async (at) => `1:${'0123456789abcdef'.slice(at % 7)}${at}`),
+      run,
+      1_000,
+    );
     const link = buildShareLink({ encodeRunLink: encodeRunLink }, whole, (address) => address);
     const read = decodeRunLink(link ?? '');
     return read.ok ? read.value.run.digests.length : undefined;

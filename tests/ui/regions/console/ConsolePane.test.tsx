@@ -143,10 +143,11 @@ it('Tab completes a unique match and lists ambiguous ones', { tags: 'long' }, as
 
 it('Tab completes names from the member, and addresses without a lookup', async () => {
   const asked: string[] = [];
-  run.namesAt = (member, _time, prefix) => {
+  const names = (_name: string, _time: number, member: number, prefix: string) => {
     asked.push(`${member} ${prefix}`);
     return Promise.resolve({ keys: ['color'], leases: ['694d77aa9e38260f'], members: [], users: ['alice'], roles: [] });
   };
+  Object.assign(run, { query: names });
   await act(async () => input().focus());
   const tab = async (text: string) => {
     await type(text);

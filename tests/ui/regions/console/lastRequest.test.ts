@@ -18,7 +18,7 @@ function runAt(playhead: number, waiting: readonly JournalEntry[] = []) {
   const state = { atLive: waiting.length > 0 } as ReturnType<Parameters<typeof lastRequest>[0]['state']>; // only atLive is read
   return {
     journal: () => journal,
-    undone: () => waiting.map(({ action }) => action),
+    pendingActions: () => waiting.map(({ action }) => action),
     playhead: () => playhead,
     state: () => state,
   };

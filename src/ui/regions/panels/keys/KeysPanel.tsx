@@ -30,14 +30,14 @@ export function KeysPanel() {
   const result = useHistoryQuery(`${member} ${state} ${deferredPrefix}`, async (run, time) => ({
     member,
     prefix: deferredPrefix,
-    store: await run.storeAt(member, time, deferredPrefix),
+    store: await run.query('store', time, member, deferredPrefix),
   }));
   const store = result?.store;
   // Lease renewals create no log entry, so leases are queried on every state change, but only if a key has one.
   const revision = useRunState((state) => state.revision);
   const hasLeases = store?.keys.some((key) => (key.versions.at(-1)?.lease ?? '') !== '') === true;
   const leases = useHistoryQuery(hasLeases ? `${revision}` : '', async (run, time) =>
-    hasLeases ? (await run.leasesAt(time)).leases : [],
+    hasLeases ? (await run.query('leases', time)).leases : [],
   );
   const showsFilter = prefix !== '' || (store?.keyCount ?? 0) > FILTER_THRESHOLD;
   return (

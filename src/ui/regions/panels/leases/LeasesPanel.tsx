@@ -17,7 +17,7 @@ export function LeasesPanel() {
   const messages = useMessages().panels;
   const { actions } = useApp();
   const revision = useRunState((state) => state.revision);
-  const leases = useHistoryQuery(`${revision}`, (run, time) => run.leasesAt(time));
+  const leases = useHistoryQuery(`${revision}`, (run, time) => run.query('leases', time));
   const clockOf = useFrame((frame) => frame.members[(leases?.clock ?? 0) - 1]?.name ?? '');
   if (leases === undefined) {
     return (

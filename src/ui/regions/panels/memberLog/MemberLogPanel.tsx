@@ -41,7 +41,7 @@ export function MemberLogPanel() {
   });
   const answer = useHistoryQuery(`${member} ${level} ${deferredText} ${stoppedAt ?? revision}`, async (run, time) => ({
     member,
-    ...(await run.linesAt(member, stoppedAt ?? time, { level, text: deferredText })),
+    ...(await run.query('logLines', stoppedAt ?? time, member, { level, text: deferredText })),
   }));
   return (
     <Panel

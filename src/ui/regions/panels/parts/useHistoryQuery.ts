@@ -1,6 +1,6 @@
 /** Queries the historian at the playhead, throttled and with one request in flight at a time. */
 import { useEffect, useRef, useState } from 'react';
-import type { Run } from '../../../../workers/index.ts';
+import type { RunHistory } from '../../../../workers/index.ts';
 import { useRun, useRunState } from '../../../core/hooks.ts';
 import { deepEqual } from '../../log/deepEqual.ts';
 
@@ -14,7 +14,7 @@ const THROTTLE_MS = 200;
  * @param query is passed the time just after the playhead, so that the result includes events at the playhead
  * @returns undefined until the first result
  */
-export function useHistoryQuery<T>(key: string, query: (run: Run, time: number) => Promise<T>): T | undefined {
+export function useHistoryQuery<T>(key: string, query: (run: RunHistory, time: number) => Promise<T>): T | undefined {
   const run = useRun();
   const phase = useRunState((state) => state.phase);
   const [result, setResult] = useState<T | undefined>(undefined);

@@ -30,7 +30,7 @@ export function WatchesPanel() {
   const { actions } = useApp();
   const followed = usePageState((state) => state.followedKey);
   const revision = useRunState((state) => state.revision);
-  const watches = useHistoryQuery(`${revision}`, (run, time) => run.watchesAt(time));
+  const watches = useHistoryQuery(`${revision}`, (run, time) => run.query('watches', time));
   const names = useFrame((frame) => frame.members.map((member) => member.name), deepEqual);
   /** Watches with an event in flight to their client. */
   const receiving = useFrame(

@@ -1,0 +1,29 @@
+/** The names that scripts use for members of `Run` that the source calls differently. They are public API (`docs/scripting.md`). */
+import type { LineFilter } from '../../view/index.ts';
+import type { Run } from '../../workers/index.ts';
+
+export type ScriptedRun = Run & ReturnType<typeof aliasesOf> & { again(): ScriptedRun };
+
+/** Adds the aliases to the run itself. The page keys its stores by a run's identity, so a wrapper would count as another run. */
+export function withScriptAliases(run: Run): ScriptedRun {
+  if ('again' in run) return run as ScriptedRun; // only this function adds `again`
+  return Object.assign(run, aliasesOf(run), { again: () => withScriptAliases(run.recreate()) });
+}
+
+function aliasesOf(run: Run) {
+  return {
+    isKept: run.isReopened,
+    told: run.publishedFrame,
+    beats: run.publishTicks,
+    describe: run.setAnnotations,
+    undone: run.pendingActions,
+    memberAt: (member: number, time: number) => run.query('member', time, member),
+    storeAt: (member: number, time: number, prefix: string) => run.query('store', time, member, prefix),
+    watchesAt: (time: number) => run.query('watches', time),
+    leasesAt: (time: number) => run.query('leases', time),
+    namesAt: (member: number, time: number, prefix: string) => run.query('names', time, member, prefix),
+    linesAt: (member: number, time: number, filter: LineFilter) => run.query('logLines', time, member, filter),
+    digestsAt: (time: number) => run.query('digests', time),
+    meaningAt: (time: number) => run.query('resultDigest', time),
+  };
+}

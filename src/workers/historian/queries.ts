@@ -1,0 +1,201 @@
+/**
+ * The table of history queries. The historian dispatches to it by name, and `RunHistory.query` takes its types from it, so a new
+ * query is one new entry. The main thread imports only the types.
+ */
+import { type Bytes, formatHex, utf8Decode, utf8Encode, ZERO_ID } from '../../base/index.ts';
+import type { CompletionData } from '../../console/index.ts';
+import type { WatchRequest } from '../../engine/server/index.ts';
+import {
+  digestsAt,
+  type History,
+  leasesAt,
+  linesAt,
+  memberAt,
+  memberNames,
+  namesAt,
+  type SimTime,
+  storeAt,
+  watchesAt,
+} from '../../sim/index.ts';
+import {
+  type LineFilter,
+  type PastLeases,
+  type PastLines,
+  type PastStore,
+  type PastVersion,
+  type PastWatch,
+  type PastWatches,
+  passesFilter,
+} from '../../view/index.ts';
+import type { DigestTracker } from './digestTracker.ts';
+
+/** Limit on the keys in a response; the user finds others by prefix. */
+const MAX_KEYS = 400;
+const MAX_VERSIONS = 400;
+/** Values are truncated to this length; a `get` returns the whole value. */
+const MAX_VALUE_LENGTH = 400;
+
+const MAX_LEASE_KEYS = 20;
+const MAX_LINES = 300;
+
+/** The historian's state, as queries read it. */
+export interface QueryContext {
+  /** Covers the queried time. In a run that resumed from a checkpoint, it may not reach back to time 0 yet. */
+  readonly history: History;
+  readonly digests: DigestTracker;
+  /** Resolves when `history` reaches back to time 0. A query that reads anything before its own time awaits this first. */
+  whenBackfilled(): Promise<void>;
+  /** The same run replayed with --log-level debug. Needs a backfilled history. */
+  debugHistory(): History;
+}
+
+/** Reports the state just before `time`. Its further arguments and its result must survive structured cloning. */
+type Query = (context: QueryContext, time: SimTime, ...args: never[]) => unknown;
+
+const QUERIES = {
+  /** A member's keys and its state digest. */
+  member({ history }, time, member: number): PastMember {
+    const { isUp, revision, pairs, digest } = memberAt(history, member, time);
+    return {
+      isUp,
+      revision,
+      digest,
+      pairs: pairs.map(({ key, value, modRevision, version }) => ({
+        key: utf8Decode(key),
+        value: utf8Decode(value),
+        modRevision,
+        version,
+      })),
+    };
+  },
+  /** A member's keys that start with `prefix`, with their uncompacted versions. */
+  store({ history }, time, member: number, prefix: string): PastStore {
+    const limits = { prefix: utf8Encode(prefix), maxKeys: MAX_KEYS, maxVersions: MAX_VERSIONS };
+    const { histories, ...store } = storeAt(history, member, time, limits);
+    const keys = histories.map(({ key, versions, isCut }) => ({
+      key: utf8Decode(key),
+      versions: versions.map(
+        ({ createRevision, modRevision, version, value, lease }): PastVersion => ({
+          createRevision,
+          modRevision,
+          version,
+          value: utf8Decode(value.slice(0, MAX_VALUE_LENGTH)),
+          lease: lease === ZERO_ID ? '' : formatHex(lease),
+        }),
+      ),
+      isCut,
+    }));
+    return { ...store, keys };
+  },
+  /** The watches that the members hold, and those that have ended. */
+  watches({ history }, time): PastWatches {
+    const { open, away, ended } = watchesAt(history, time);
+    return { open: open.map(displayWatch), away: away.map(displayWatch), ended: ended.map(displayWatch) };
+  },
+  /** The leases, by the leader's clock. */
+  leases({ history }, time): PastLeases {
+    const { clock, leases } = leasesAt(history, time);
+    return {
+      clock,
+      leases: leases.map(({ id, ttl, endsAt, isExtended, keys }) => ({
+        id: formatHex(id),
+        ttl,
+        endsAt,
+        isExtended,
+        keys: keys.slice(0, MAX_LEASE_KEYS).map(utf8Decode),
+        keyCount: keys.length,
+      })),
+    };
+  },
+  /** The keys that start with `prefix`, leases, members, users and roles that a member knows. */
+  names({ history }, time, member: number, prefix: string): PastNames {
+    const { keys, leases, members, users, roles } = namesAt(history, member, time, utf8Encode(prefix), MAX_KEYS);
+    return {
+      keys: keys.map(utf8Decode),
+      // Formatted as etcdctl prints them: lease ids keep their leading zeros.
+      leases: [...leases],
+      members: members.map(formatHex),
+      memberNames: namesById(history),
+      users: users.map(utf8Decode),
+      roles: roles.map(utf8Decode),
+    };
+  },
+  /** The latest lines of a member's server log that pass the filter, from the process that was running then. */
+  async logLines({ history, whenBackfilled, debugHistory }, time, member: number, filter: LineFilter): Promise<PastLines> {
+    const isDebug = filter.level === 'debug';
+    if (isDebug) await whenBackfilled();
+    const names = namesById(history);
+    const passing = linesAt(isDebug ? debugHistory() : history, member, time).filter((line) => passesFilter(line, filter, names));
+    return { lines: passing.slice(-MAX_LINES), earlier: Math.max(0, passing.length - MAX_LINES), names };
+  },
+  /** Each member's state digest, by ordinal - 1; '' for a stopped one. */
+  digests: ({ history }, time): readonly string[] => digestsAt(history, time),
+  /** The digest of the stores and of all client responses so far, for comparing a run across releases. */
+  async resultDigest({ history, digests, whenBackfilled }, time): Promise<string> {
+    await whenBackfilled();
+    return digests.at(history, time);
+  },
+} satisfies Record<string, Query>;
+
+type Queries = typeof QUERIES;
+export type QueryName = keyof Queries;
+/** A query's arguments after the time. */
+export type QueryArgs<N extends QueryName> = Parameters<Queries[N]> extends [QueryContext, SimTime, ...infer Args] ? Args : never;
+export type QueryResult<N extends QueryName> = Awaited<ReturnType<Queries[N]>>;
+
+/** Throws if there is no such query. */
+export function runQuery(context: QueryContext, name: string, time: SimTime, args: readonly unknown[]): unknown {
+  if (!Object.hasOwn(QUERIES, name)) throw new Error(`unknown history query: ${name}`);
+  const query: Query = QUERIES[name as QueryName]; // checked above
+  return query(context, time, ...(args as never[])); // `RunHistory.query` checks the types of the arguments
+}
+
+/** The names that existed at a past moment, each list sorted; ids are formatted as etcdctl prints them. */
+export type PastNames = Omit<CompletionData, 'endpoints' | 'peerUrls'>;
+
+/** A member's store at a past moment. */
+export interface PastMember {
+  readonly isUp: boolean;
+  readonly revision: number;
+  /** In byte order of the key; keys and values are decoded as UTF-8. */
+  readonly pairs: readonly {
+    readonly key: string;
+    readonly value: string;
+    readonly modRevision: number;
+    readonly version: number;
+  }[];
+  readonly digest: string;
+}
+
+function namesById(history: History): Map<string, string> {
+  return new Map([...memberNames(history)].map(([id, name]) => [formatHex(id), name]));
+}
+
+/** Replaces a watch's request with display fields. */
+function displayWatch<W extends { readonly request: WatchRequest }>({
+  request,
+  ...watch
+}: W): Omit<W, 'request'> & WatchDisplayFields {
+  const { key, rangeEnd, startRevision, noPut, noDelete, prevKv } = request;
+  return {
+    ...watch,
+    key: utf8Decode(key),
+    range: rangeKind(key, rangeEnd),
+    rangeEnd: utf8Decode(rangeEnd),
+    startRevision,
+    noPut,
+    noDelete,
+    prevKv,
+  };
+}
+
+type WatchDisplayFields = Pick<PastWatch, 'key' | 'range' | 'rangeEnd' | 'startRevision' | 'noPut' | 'noDelete' | 'prevKv'>;
+
+/** Classifies a range as etcdctl's flags express it; etcd itself only has a key and a range end. */
+function rangeKind(key: Bytes, rangeEnd: Bytes): PastWatch['range'] {
+  if (rangeEnd === '') return 'key';
+  if (rangeEnd === '\0') return key === '\0' || key === '' ? 'all' : 'from';
+  const last = key.length - 1;
+  const isPrefix = key !== '' && rangeEnd === key.slice(0, last) + String.fromCharCode(key.charCodeAt(last) + 1);
+  return isPrefix ? 'prefix' : 'range';
+}

@@ -1,0 +1,31 @@
+/** The part of a run that changes the cluster: faults, client requests, and the journal that records them. */
+import type { ConsoleTarget } from '../../../console/index.ts';
+import type { Action, JournalEntry } from '../../../sim/index.ts';
+
+export interface RunActions {
+  /** Performs an action at live. Returns false, and does nothing, while the playhead is in the past. */
+  act(action: Action): boolean;
+  /** Removes actions that are waiting for playback. Returns false, and removes none, if any of them has already been sent. */
+  takeBack(actions: readonly Action[]): boolean;
+  /** The target through which a console session sends its requests; one per client. */
+  target(client: number): ConsoleTarget;
+  /**
+   * Resumes a console command that was running when the run was saved.
+   *
+   * @param calls the calls that the command had made
+   * @param begin restarts the command
+   * @returns false if the command did not repeat all of those calls, and so cannot continue
+   */
+  resume(client: number, calls: readonly number[], begin: () => void): boolean;
+
+  /** All actions executed up to live, in order. With the scenario, they reproduce the run on any machine. */
+  journal(): readonly JournalEntry[];
+  /** Actions that were accepted but have not been executed yet, in order. */
+  pendingActions(): readonly Action[];
+  /** The example puts that the page has yet to perform. */
+  planned(): readonly JournalEntry[];
+  /** Whether the user has acted, which cancels the remaining example puts. */
+  hasActed(): boolean;
+  /** Calls up to this number are the page's example puts; 0 = none. */
+  readonly exampleCalls: number;
+}

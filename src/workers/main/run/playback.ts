@@ -1,0 +1,79 @@
+/** The part of a run that shows it: its state, the frame at the playhead, and the controls that move the playhead. */
+import type { Action } from '../../../sim/index.ts';
+import type { Frame, Timeline } from '../../../view/index.ts';
+import type { RunAnnotations } from '../../shared/runSetup.ts';
+
+/** Playback speed: 'auto' adapts to the cluster's activity; a number is virtual seconds per real second (1/1000 … 10). */
+export type Pace = 'auto' | number;
+
+/** The run state that changes in discrete steps, suitable for rendering with React. */
+export interface RunState {
+  readonly phase: 'starting' | 'ready' | 'failed';
+  /** The worker's error message if the run failed; otherwise ''. */
+  readonly failure: string;
+  /** The run failed because a code chunk could not be loaded; reloading the page helps. */
+  readonly isPartMissing: boolean;
+  readonly playing: boolean;
+  /** The playhead is at the latest instant. Actions are only possible then. */
+  readonly atLive: boolean;
+  readonly pace: Pace;
+  /** Virtual seconds per real second right now. */
+  readonly factor: number;
+  /** Actions that were accepted while paused and run on play or step. */
+  readonly waiting: readonly Action[];
+  /** Members that threw: their message and stack. */
+  readonly thrown: readonly { readonly member: number; readonly message: string; readonly stack: string }[];
+  /** Whether the historian's replay from seed and journal produced the same trace. */
+  readonly proof: 'pending' | 'same' | 'differs';
+  /** Title and annotations. Playback pauses at each annotation. */
+  readonly about: RunAnnotations;
+  /** Set while a run resumed from a checkpoint is being backfilled: nothing before `until` can be shown yet. */
+  readonly missing?: { readonly until: number; readonly percent: number } | undefined;
+  /** Counts discrete changes of the frame at the playhead (role, term, commit, links, calls, …): a cheap dependency. */
+  readonly revision: number;
+}
+
+export interface RunPlayback {
+  /** Current state; the same object until something in it changes. */
+  state(): RunState;
+  /** Calls the listener after every change of {@link RunState}. Returns the unsubscribe function. */
+  subscribe(listener: () => void): () => void;
+  /** Virtual time shown, µs. Changes every frame while playing. */
+  playhead(): number;
+  /** The latest simulated virtual time, µs. */
+  live(): number;
+  /** The frame at the playhead. Unchanged parts keep their object identity. */
+  frame(): Frame;
+  /** The frame last published to subscribers. Text is rendered from it, so that it is stable between two publishes. */
+  publishedFrame(): Frame;
+  /** Counts publish ticks: several per second during playback, one per animation frame while paused. */
+  publishTicks(): number;
+  /** The whole run up to live; the same object until it grows. */
+  timeline(): Timeline;
+
+  /** Call once per animation frame: advances the clock and requests rows. True if anything on screen may have changed. */
+  animate(nowMs: number): boolean;
+  /** Advances the clock between two animation frames, for an external client that awaits a response. */
+  passTime(nowMs: number): void;
+
+  play(): void;
+  pause(): void;
+  /**
+   * Steps to the next decision, or to the next heartbeat in an idle cluster; with 'row', to the next trace row. In the past it
+   * steps through the recorded trace and also stops at user actions.
+   */
+  step(unit: 'decision' | 'row'): void;
+  /** Steps back to the previous decision, or to the start of a write or another action. */
+  stepBack(): void;
+  /** Shows any moment between 0 and live; pauses. */
+  seek(time: number): void;
+  backToLive(): void;
+  setPace(pace: Pace): void;
+  /** Sets the title and annotations, without affecting the simulation. */
+  setAnnotations(about: RunAnnotations): void;
+
+  /** Resolves when no request to the bus is outstanding; for tests. */
+  whenIdle(): Promise<void>;
+  /** Pauses, then advances to `time`; for tests and scripted scenes. */
+  advanceTo(time: number): Promise<void>;
+}
