@@ -2,7 +2,7 @@
  * Writes the keep file of `serve --keep`: every applied entry is appended before any client gets a response. When the log has outgrown the
  * store, the file is replaced atomically by a snapshot of the applied state. docs/durability.md has the format and the guarantees.
  */
-import { closeSync, fsyncSync, ftruncateSync, openSync, writeSync } from 'node:fs';
+import { closeSync, fstatSync, fsyncSync, ftruncateSync, openSync, renameSync, statSync, writeSync } from 'node:fs';
 import { assert } from '../../base/index.ts';
 import { confStateOf, type Entry, raftEntryAt, raftTermAt } from '../../engine/raft/index.ts';
 import { captureState, type Member } from '../../engine/server/index.ts';
@@ -40,21 +40,42 @@ export function newestMember({ hosts }: InlineRun): Member | undefined {
   return newest;
 }
 
-export function createKeepWriter(path: string): KeepWriter {
-  const target = followLinks(path);
+/** @param warn called when the file had to be written again because another program changed it */
+export function createKeepWriter(path: string, warn: (message: string) => void = () => undefined): KeepWriter {
+  let target = followLinks(path);
   let file: number | undefined;
   let tail: Tail = { size: 0, lines: 0, crc: 0 };
   let snapshotIndex = 0;
   let keptIndex = 0;
+  let keptMember: Member | undefined;
   /** The size limit, and the compaction that had finished when the store was measured for it. */
   let limit = { bytes: 0, compaction: 0 };
 
   function keep(member: Member): void {
     if (member.appliedIndex < keptIndex) return; // the members that were ahead have stopped
     const entries = file === undefined ? undefined : appliedEntriesAfter(member, keptIndex);
-    if (file !== undefined && entries !== undefined && entries.length > 0) append(file, entries);
-    if (entries === undefined || member.appliedIndex - snapshotIndex > MAX_ENTRIES || hasOutgrownStore(member)) rewrite(member);
+    if (entries?.length === 0 || !recreateIfChanged(member)) {
+      if (file !== undefined && entries !== undefined && entries.length > 0) append(file, entries);
+      if (entries === undefined || member.appliedIndex - snapshotIndex > MAX_ENTRIES || hasOutgrownStore(member)) rewrite(member);
+    }
     keptIndex = member.appliedIndex;
+    keptMember = member;
+  }
+
+  /** If the path no longer leads to the open file as it was written, the next start would not see an append. @returns whether it rewrote */
+  function recreateIfChanged(member: Member): boolean {
+    if (file === undefined) return false;
+    const open = fstatSync(file, { bigint: true });
+    const found = statSync(path, { bigint: true, throwIfNoEntry: false });
+    if (found?.dev === open.dev && found.ino === open.ino && found.size === BigInt(tail.size)) return false;
+    release();
+    target = followLinks(path);
+    const aside = `${target}.replaced-${Date.now()}`;
+    if (found !== undefined) renameSync(target, aside);
+    rewrite(member);
+    const change = found === undefined ? 'deleted or moved' : `changed by another program (its version is in ${aside})`;
+    warn(`${path} was ${change}, and has been written again from the running store`);
+    return true;
   }
 
   function append(open: number, entries: readonly Entry[]): void {
@@ -112,6 +133,7 @@ export function createKeepWriter(path: string): KeepWriter {
     persist: (member) => guarded(() => keep(member)),
     close: () =>
       guarded(() => {
+        if (keptMember !== undefined) recreateIfChanged(keptMember);
         if (file !== undefined) fsyncSync(file);
         release();
       }),

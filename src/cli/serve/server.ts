@@ -111,7 +111,7 @@ async function openServer(options: ServerOptions): Promise<Server> {
   function begin(run: InlineRun, restored?: StateSnapshot): Instance {
     const lastCall = run.kernel.journal.reduce((last, { action }) => Math.max(last, action.type === 'call' ? action.call : 0), 0);
     const recorder = createRecorder(run, restored !== undefined && exceedsRunFile(restored) ? restored : undefined);
-    const keeper = keep === undefined ? undefined : createKeepWriter(keep);
+    const keeper = keep === undefined ? undefined : createKeepWriter(keep, options.warn ?? print);
     const persist = () => {
       const member = keeper && newestMember(run);
       if (member !== undefined) keeper?.persist(member);

@@ -57,11 +57,13 @@ export function send(run: InlineRun, request: Request) {
 
 /** A run whose requests are persisted before `write` returns, as in `serve`. */
 export function keptRun(path: string, run = newRun()) {
-  const keeper = createKeepWriter(path);
+  const warnings: string[] = [];
+  const keeper = createKeepWriter(path, (message) => warnings.push(message));
   keeper.persist(memberOf(run));
   return {
     run,
     keeper,
+    warnings,
     write(request: Request): void {
       send(run, request);
       keeper.persist(memberOf(run));

@@ -1,6 +1,17 @@
 // Writing the keep file: the store that comes back, the size bound, symbolic links, modes and leftovers.
 // @module-tag long
-import { chmodSync, lstatSync, mkdirSync, readdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  chmodSync,
+  lstatSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { toId64 } from '../../../src/base/index.ts';
@@ -144,5 +155,41 @@ describe('the path', () => {
     const keep = join(newFolder(), 'link');
     symlinkSync(target, keep);
     await expect(startServer({ members: 1, port: 0, seed: 1, keep })).rejects.toThrow(message);
+  });
+});
+
+describe('a file that another program changes', () => {
+  function replace(path: string, content: string): void {
+    writeFileSync(`${path}.bak`, content);
+    renameSync(`${path}.bak`, path);
+  }
+
+  test.each([
+    ['deleted', (path: string) => rmSync(path), false],
+    ['replaced by a copy', (path: string) => replace(path, readFileSync(path, 'utf8')), true],
+    ['replaced by another file', (path: string) => replace(path, 'notes'), true],
+    ['truncated in place', (path: string) => writeFileSync(path, ''), true],
+  ])('%s is written again before the next response, and at exit', (_, change, isSetAside) => {
+    for (const isWritten of [true, false]) {
+      const folder = newFolder();
+      const path = join(folder, 'kept');
+      const { write, keeper, warnings } = keptRun(path);
+      write(put('a', '1'));
+      change(path);
+      const foreign = isSetAside ? [readFileSync(path, 'utf8')] : [];
+      if (isWritten) for (const key of ['b', 'c']) write(put(key, '2'));
+      else keeper.close();
+      expect(keysIn(path)).toEqual(isWritten ? ['a', 'b', 'c'] : ['a']);
+      expect(warnings).toEqual([expect.stringContaining('written again')]);
+      const others = readdirSync(folder).filter((name) => name !== 'kept');
+      expect(others.map((name) => readFileSync(join(folder, name), 'utf8'))).toEqual(foreign);
+    }
+  });
+
+  test('fails the write if its folder was deleted', () => {
+    const folder = newFolder();
+    const { write } = keptRun(join(folder, 'kept'));
+    rmSync(folder, { recursive: true });
+    expect(() => write(put('a', '1'))).toThrow('cannot write');
   });
 });
