@@ -4,7 +4,7 @@ import heads from './compiled/heads.json';
 import type { Lesson, LessonHead, SceneHead } from './lesson.ts';
 
 export { compileCondition, describeUnknown, type Scope, type Signature } from './conditions/check.ts';
-export { actualValue, type Expression, holds, type Value, type Vocabulary } from './conditions/evaluate.ts';
+export { describeActual, type Expression, holds, type Value, type Vocabulary } from './conditions/evaluate.ts';
 export { CLUSTER_FUNCTIONS, factsOf, type RunMoment } from './conditions/facts.ts';
 export { isReached } from './conditions/goal.ts';
 export type { BilingualText, Challenge, Lesson, LessonHead, Miss, SceneHead } from './lesson.ts';

@@ -17,8 +17,10 @@ export function createBash(
   unmade: MissingValues,
   files: readonly (readonly [path: string, data: Bytes, written: Date])[],
   clock: Clock,
+  reportsHiddenErrors: boolean,
 ): ScriptShell & Pick<Scripts, 'save' | 'read' | 'hasFolder'> {
   const home = new SessionState(functions, unmade, clock);
+  home.reportsHiddenErrors = reportsHiddenErrors;
   for (const [path, data, written] of files) home.save(path, data, written);
   return {
     createPasteChecker: (env) => home.judgePaste(env),

@@ -6,8 +6,12 @@ import { Clock } from './system/clock.ts';
 import { isShellName } from './system/commandNames.ts';
 import { absolutePath, FOLDERS, foldersOf, HOME } from './system/paths.ts';
 
-/** Files, functions and the working directory last as long as the returned object. */
-export function createScripts(): Scripts {
+/**
+ * Files, functions and the working directory last as long as the returned object.
+ *
+ * @param options.reportsHiddenErrors emits the hint about a missing program even if its stderr is redirected
+ */
+export function createScripts({ reportsHiddenErrors = false } = {}): Scripts {
   /** Files that commands saved before the shell was loaded. */
   const files: [path: string, data: string, written: Date][] = [];
   let source = (): number => 0;
@@ -29,7 +33,7 @@ export function createScripts(): Scripts {
     load: async () => {
       if (shell !== undefined) return shell;
       const { createBash } = await import('./bash.ts');
-      shell ??= createBash(functions, unmade, files, clock);
+      shell ??= createBash(functions, unmade, files, clock, reportsHiddenErrors);
       return shell;
     },
     save: (path, data) => {

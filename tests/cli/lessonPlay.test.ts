@@ -83,6 +83,25 @@ it('rejects an action on a member whose member add has not succeeded', async () 
   );
 });
 
+it('has no value for the store of a stopped member, or for a member whose member add failed', async () => {
+  const { report } = await play(
+    '- do: [n1$ put x 1, wait 200ms, stop n3, pause n2, n1$ member add n4 --peer-urls=http://n4:2380, wait 200ms]',
+    '- expect: ["kv(n2, x) == 1", last(n3) == 2, "kv(n3, x) != 1", role(n4) != leader]',
+  );
+  expect(failuresOf(report)).toEqual([
+    '6: expected kv(n3, x) != 1, and found no value: n3 is stopped',
+    '6: expected role(n4) != leader, and found no value: n4 is not a member',
+  ]);
+});
+
+it('ends a scene whose last command loops forever', async () => {
+  expect(failuresOf((await play('- do: n1$ while true; do sleep 5000; done')).report)).toEqual([]);
+});
+
+it('names a YAML comment that cuts a quoted text in a condition', () => {
+  expect(() => play('- expect: kv(n1, x) == "a # b"')).toThrow('FILE:5: expect: “# b"” is a YAML comment');
+});
+
 it('treats an error from etcd and a grep without a match as results', async () => {
   const { report } = await play(
     '- do: [a = n1$ get x --rev=9, b = n1$ get x | grep y, c = n1$ get x --rev=9 | cat, d = n1$ false, wait 200ms]',
@@ -104,6 +123,13 @@ it.each([
   ['get x | sort --bogus | cat', 'sort: '],
   ['cat missing | wc -l', 'No such file'],
   ['get x |', 'syntax error'],
+  ['sleep 30; frobnicate', 'frobnicate'],
+  ['sleep 2; sleep 2; get x --prefx', 'unknown flag'],
+  ['timeout 3 etcdctl watch x; frobnicate', 'frobnicate'],
+  ['nosuch 2>/dev/null | cat', 'nosuch'],
+  ['nosuch >log 2>&1', 'nosuch'],
+  ['put x 1 --endpoints=n7:2379', 'no member listens at n7:2379'],
+  ['watch x --endpoints=n1:2739 | cat', 'no member listens at n1:2739'],
 ])('fails the lesson because %j cannot run', async (command, reason) => {
   const playing = play(`- do: n1$ ${command}`);
   await expect(playing).rejects.toThrow(`FILE:5: do: cannot run “${command}”`);

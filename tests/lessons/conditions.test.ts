@@ -1,7 +1,7 @@
 /** Parsing, type checking and evaluation of lesson conditions, on a hand-built frame. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { actualValue, CLUSTER_FUNCTIONS, compileCondition, factsOf, holds, isReached } from '../../src/lessons/index.ts';
+import { CLUSTER_FUNCTIONS, compileCondition, describeActual, factsOf, holds, isReached } from '../../src/lessons/index.ts';
 import { frameOf, memberOf } from '../view/buildFrame.ts';
 
 const members = [memberOf(1, '1 1 2', 2, { role: 'leader' }), memberOf(2, '1 1', 1), memberOf(3, '1', 1, { health: 'stopped' })];
@@ -36,6 +36,8 @@ it.each([
   'kv(n1, owner) == n2 && kv(n1, ttl) == 5s && kv(n1, flag) == true',
   'kv(n1, code) == 007 && kv(n1, code) != 7 && kv(n1, code) > 6 && kv(n1, code) + 1 == 8',
   'keys(n1, e) == 1',
+  'last(n3) == 1 && term(n3) == 1',
+  '(commit(n3) > 0 || commit(n1) > 0) && !(commit(n3) > 0 && false)',
   'all(n => n < 3) && any(n => n == n2) && !any(n => n == n3)',
   'count(n => true) == 2 && count(n => false) == 0 && all(a => any(b => a != b))',
   'did(stop) == 1 && did(start) == 0 && did(timeout) == 0',
@@ -92,17 +94,41 @@ it.each([
   expect(String(evaluate(text)).slice(0, message.length)).toBe(message);
 });
 
-it('finds the value that makes a condition false', () => {
-  const actual = (text: string) => {
-    const condition = compile(text);
-    return condition.ok && actualValue(condition.value, facts);
-  };
-  expect(actual('last(n1) == 4')).toBe(3);
-  expect(actual('last(n1) == 3 && kv(n1, x) == y')).toBe('new');
+function actual(text: string): string | false {
+  const condition = compile(text);
+  return condition.ok && describeActual(condition.value, facts);
+}
+
+it.each([
+  ['last(n1) == 4', '3'],
+  ['4 == last(n1)', '3'],
+  ['last(n1) == 3 && kv(n1, x) == y', '“new”'],
+  ['kv(n1, absent) < 5', '“”'],
+  ['0 >= kv(n1, absent)', '“”'],
+  ['since() + 3s < 100ms', '3s'],
+  ['since() + 45.5ms > 1s', '45.5ms'],
+])('reports the value that makes %s false', (text, value) => {
+  expect([evaluate(text), actual(text)]).toEqual([false, value]);
+});
+
+it.each([
+  ['kv(n3, x) != 1', 'n3 is stopped'],
+  ['keys(n3, x) == 0', 'n3 is stopped'],
+  ['commit(n3) == 0 && true', 'n3 is stopped'],
+  ['false || applied(n3) < applied(n1)', 'n3 is stopped'],
+  ['all(n => commit(n) >= commit(n3))', 'n3 is stopped'],
+  ['count(n => match(n3, n) > 0) == 0', 'n3 is stopped'],
+  ['match(n2, n1) == 0', 'n2 is not a leader'],
+  ['term(vote(n1)) == 0', 'term was called with no member (0)'],
+  ['kv(n1, absent) + 1 == 1', '“” is not a number below 2^53'],
+  ['7587869753155614981 >= 7587869753155614985', 'numbers beyond 2^53 cannot be compared exactly'],
+])('neither %s nor its negation holds', (text, reason) => {
+  expect([evaluate(text), evaluate(`!(${text})`), actual(text)]).toEqual([false, false, `no value: ${reason}`]);
 });
 
 it('evaluates a goal for the page', () => {
   expect([isReached('leader() == n1', seen), isReached('leader() == n2', seen)]).toEqual([true, false]);
+  expect(isReached('commit(n3) == 0', seen)).toBe(false);
 });
 
 it('fuzz: any text is rejected at a position inside it, or evaluates without an exception', () => {
@@ -129,7 +155,9 @@ it('fuzz: any text is rejected at a position inside it, or evaluates without an 
     counts[condition.ok ? 'accepted' : 'rejected']++;
     if (!condition.ok) return condition.error.at >= 0 && condition.error.at <= text.length;
     const negated = compile(`!(${text})`);
-    return negated.ok && holds(negated.value, facts) !== holds(condition.value, facts);
+    if (!negated.ok) return false;
+    const hasValue = !describeActual(negated.value, facts).startsWith('no value');
+    return Number(holds(negated.value, facts)) + Number(holds(condition.value, facts)) === Number(hasValue);
   });
   fc.assert(property, { seed: 1, numRuns: 1_000 });
   expect(Math.min(counts.accepted, counts.rejected)).toBeGreaterThan(10);

@@ -4,7 +4,7 @@
  */
 import { setImmediate } from 'node:timers/promises';
 import { type Bytes, utf8Decode } from '../../base/index.ts';
-import { createSession, createShell, type Hint, type SessionAction, type Shell } from '../../console/index.ts';
+import { type ConsoleTarget, createSession, createShell, type Hint, type SessionAction, type Shell } from '../../console/index.ts';
 import { snapshotStatus } from '../../engine/server/index.ts';
 import { describeHelp, ENGLISH, formatHint } from '../../i18n/index.ts';
 import type { Signature, Value } from '../../lessons/index.ts';
@@ -41,6 +41,8 @@ interface Command {
   exit: { readonly isOk: boolean; readonly at: SimTime };
   hasSentRequest: boolean;
   mistake: Hint | undefined;
+  /** The endpoints of a request, if none of them belongs to a member. */
+  unknownEndpoints?: readonly string[];
   /** Numbers of lines that `takeOutput` has returned. */
   readonly reported: { stdout: number; stderr: number };
 }
@@ -48,7 +50,8 @@ interface Command {
 export class CommandRunner {
   readonly #callers: Callers;
   readonly #epochMs: number;
-  readonly #scripts = createScripts();
+  readonly #isMember: (endpoint: string) => boolean;
+  readonly #scripts = createScripts({ reportsHiddenErrors: true });
   /** The latest command of each name. */
   readonly #byName = new Map<string, Command>();
   /** Commands that have done something since they were last checked. */
@@ -59,14 +62,25 @@ export class CommandRunner {
   #clients = 0;
 
   /** @param epochMs wall time at the start of the run */
-  constructor(callers: Callers, epochMs: number) {
+  constructor(callers: Callers, epochMs: number, isMember: (endpoint: string) => boolean) {
+    this.#isMember = isMember;
     this.#callers = callers;
     this.#epochMs = epochMs;
   }
 
   /** Starts a command; call {@link settle} next. @param memberIds hex ids by member name, for `$n1` */
   start(line: CommandLine, memberIds: Readonly<Record<string, string>>): void {
-    const target = this.#callers.of(++this.#clients);
+    const caller = this.#callers.of(++this.#clients);
+    const checked = <Call extends { readonly endpoints: readonly string[] }>(call: Call): Call => {
+      if (!call.endpoints.some(this.#isMember)) command.unknownEndpoints ??= call.endpoints;
+      this.#changed.add(command);
+      return call;
+    };
+    const target: ConsoleTarget = {
+      ...caller,
+      request: (call, ...callbacks) => caller.request(checked(call), ...callbacks),
+      openStream: (stream, ...callbacks) => caller.openStream(checked(stream), ...callbacks),
+    };
     const endpoints = [`n${line.member}:2379`];
     const printedIds = [...this.#byName]
       .filter(([name]) => /^\w+$/.test(name))
@@ -128,6 +142,11 @@ export class CommandRunner {
     return this.#running.size > 0;
   }
 
+  /** Whether a running command line may still start another command. */
+  hasRunningScript(): boolean {
+    return [...this.#running].some(({ line }) => /[;&|\n]|\.sh\b/.test(line.command));
+  }
+
   /** Evaluates one of {@link COMMAND_FUNCTIONS}; undefined for any other function. */
   call(functionName: string, commandName: string, now: SimTime): Value | undefined {
     const command = this.#byName.get(commandName);
@@ -178,6 +197,7 @@ export class CommandRunner {
     const { line, shell, mistake, exit, hasSentRequest } = command;
     const errors = linesOf(command.stderr);
     if (mistake !== undefined) return [errors[0], formatHint(ENGLISH, mistake)].filter(Boolean).join('; ');
+    if (command.unknownEndpoints !== undefined) return `no member listens at ${command.unknownEndpoints.join(', ')}`;
     if (shell.state().running?.waiting?.for === 'input')
       return 'it waits for typed input; pass an argument, a pipe or a here-document';
     // For `lease` or `lease grnat`, etcdctl prints its help and exits with 0.

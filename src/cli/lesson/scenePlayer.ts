@@ -4,7 +4,7 @@
  */
 import { formatHex } from '../../base/index.ts';
 import { memberAt } from '../../console/index.ts';
-import { actualValue, factsOf, holds, type RunMoment, type Vocabulary } from '../../lessons/index.ts';
+import { describeActual, factsOf, holds, type RunMoment, type Vocabulary } from '../../lessons/index.ts';
 import {
   actInline,
   advanceInline,
@@ -34,6 +34,9 @@ import type { Condition } from './steps.ts';
 const NAMES = Array.from({ length: MAX_MEMBERS }, (_, i) => `n${i + 1}`);
 /** Enough for several round trips. */
 const DRAIN_TIME = SECOND;
+/** Limits on following a script's sleeps and timeouts past the end of its scene, because it may loop forever. */
+const MAX_DRAIN_TIMERS = 100;
+const MAX_DRAIN_TIME = 3_600 * SECOND;
 
 export class ScenePlayer {
   readonly run: InlineRun;
@@ -67,7 +70,7 @@ export class ScenePlayer {
       ordinalOf: (endpoint) => memberAt(endpoint, NAMES),
       firstCall: 1,
     });
-    this.commands = new CommandRunner(this.#callers, scenario.epoch);
+    this.commands = new CommandRunner(this.#callers, scenario.epoch, (endpoint) => this.#isMember(memberAt(endpoint, NAMES)));
   }
 
   seen(): RunMoment {
@@ -108,8 +111,13 @@ export class ScenePlayer {
 
   /** Plays on after the scene's end, so that a mistake in one of its last commands is still found. */
   async drainCommands(): Promise<void> {
-    const end = this.at + DRAIN_TIME;
-    while (this.commands.hasRunning() && this.run.kernel.now <= end) await this.#step(end + 1);
+    const { kernel } = this.run;
+    let end = this.at + DRAIN_TIME;
+    for (let timers = 0; timers < MAX_DRAIN_TIMERS && end <= this.at + MAX_DRAIN_TIME; timers++) {
+      while (this.commands.hasRunning() && kernel.now <= end) await this.#step(end + 1);
+      if (!this.commands.hasRunningScript()) return;
+      end = this.#callers.nextWake(Number.NEGATIVE_INFINITY) + DRAIN_TIME;
+    }
   }
 
   holds(condition: Condition): boolean {
@@ -118,8 +126,7 @@ export class ScenePlayer {
 
   /** The value that makes a condition false, for the report. */
   describeActual(condition: Condition): string {
-    const value = actualValue(condition.expression, this.#vocabulary());
-    return typeof value === 'string' ? `“${value}”` : String(value);
+    return describeActual(condition.expression, this.#vocabulary());
   }
 
   /** Violated Raft invariants. Any of them is a bug in the engine. */
@@ -129,15 +136,19 @@ export class ScenePlayer {
   }
 
   async #performLine(line: CommandLine | FaultLine): Promise<void> {
-    const { members, places } = this.run.kernel;
+    const { members } = this.run.kernel;
     // The reader assumed that every earlier `member add` succeeds.
-    const missing = membersIn(line).find((member) => ![...places.values()].includes(member));
+    const missing = membersIn(line).find((member) => !this.#isMember(member));
     if (missing !== undefined) line.node.refuse(`n${missing} is not a member: no member add for it has succeeded yet`);
     if (line.type === 'fault') for (const action of actionsOf(line, members.length)) actInline(this.run, action);
     else {
       this.commands.start(line, Object.fromEntries(members.map(({ ordinal, id }) => [`n${ordinal}`, formatHex(id)])));
       await this.commands.settle();
     }
+  }
+
+  #isMember(ordinal: number): boolean {
+    return [...this.run.kernel.places.values()].includes(ordinal);
   }
 
   #vocabulary(): Vocabulary {

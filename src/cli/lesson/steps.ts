@@ -130,6 +130,9 @@ export function readCondition(node: YamlNode, scope: Scope): Condition {
   const compiled = compileCondition(text, scope);
   if (compiled.ok) return { node, text, expression: compiled.value };
   const { at, message } = compiled.error;
+  const comment = node.comment();
+  if (comment !== undefined && /['"]/.test(text.charAt(at)) && !text.includes(text.charAt(at), at + 1))
+    return node.refuse(`“${comment}” is a YAML comment, even after a quote: put the whole condition in quotes`);
   const where = at === text.length ? `the end of “${text.slice(-30)}”` : `“${text.slice(at, at + 30)}”`;
   return node.refuse(`${describeFullWidth(text.charAt(at)) ?? message}, at ${where.replace(/\s+/g, ' ')}`);
 }

@@ -88,12 +88,17 @@ export class YamlNode {
 
   /** A text for the reader. `Rule #1` is rejected, because YAML would drop `#1` as a comment. */
   prose(): string {
-    const node = this.#node;
-    const after = isScalar(node) && node.type === 'PLAIN' ? this.#file.text.slice(node.range?.[1]) : '';
-    const [, comment] = /^[ \t]+(#[^\s#]\S*)/.exec(after) ?? [];
+    const [comment] = /^#[^\s#]\S*/.exec(this.comment() ?? '') ?? [];
     if (comment !== undefined)
       this.refuse(`“${comment}” starts a YAML comment: ${QUOTE_HINT}, or add a space after # for a comment`);
     return this.text();
+  }
+
+  /** The comment that ends an unquoted text, with its `#`. */
+  comment(): string | undefined {
+    const node = this.#node;
+    if (!isScalar(node) || node.type !== 'PLAIN') return undefined;
+    return /^[ \t]+(#.*)/.exec(this.#file.text.slice(node.range?.[1]))?.[1];
   }
 
   items(name = ''): readonly YamlNode[] {

@@ -160,7 +160,10 @@ class Checker {
     const isBound = type === 'member' && second.type === 'number' && (!isEquality || second.text === '0');
     const other = this.#expect(second, isBound ? 'number' : type);
     const [left, right] = isSwapped ? [other, known.expression] : [known.expression, other];
-    return { expression: { type: 'binary', operator, left, right }, result: isArithmetic ? type : 'boolean' };
+    return {
+      expression: { type: 'binary', operator, left, right, isTime: type === 'time' },
+      result: isArithmetic ? type : 'boolean',
+    };
   }
 
   #expect(node: Syntax, type: ValueType): Expression {

@@ -5,6 +5,14 @@ import type { Operator } from './parse.ts';
 /** A member is its ordinal (0 = none), and a time is in µs. */
 export type Value = number | string | boolean;
 
+/**
+ * The result of a call that has no answer, such as `commit(n3)` while n3 is stopped. It propagates as in three-valued logic: neither a
+ * condition that depends on it nor its negation holds.
+ */
+export interface NoValue {
+  readonly reason: string;
+}
+
 /** A condition after type checking: every word and literal is resolved. */
 export type Expression =
   | { readonly type: 'constant'; readonly value: Value }
@@ -12,10 +20,19 @@ export type Expression =
   | { readonly type: 'call'; readonly name: string; readonly args: readonly Expression[] }
   | { readonly type: 'all' | 'any' | 'count'; readonly parameter: string; readonly body: Expression }
   | { readonly type: 'not'; readonly operand: Expression }
-  | { readonly type: 'binary'; readonly operator: Operator; readonly left: Expression; readonly right: Expression };
+  | Binary;
+
+interface Binary {
+  readonly type: 'binary';
+  readonly operator: Operator;
+  readonly left: Expression;
+  readonly right: Expression;
+  /** The operands are times. */
+  readonly isTime?: boolean;
+}
 
 export interface Vocabulary {
-  call(name: string, args: readonly Value[]): Value;
+  call(name: string, args: readonly Value[]): Value | NoValue;
   /** Ordinals of the running members, over which `all`, `any` and `count` range. */
   readonly running: readonly number[];
 }
@@ -23,72 +40,102 @@ export interface Vocabulary {
 type Bindings = ReadonlyMap<string, Value>;
 
 export function holds(expression: Expression, vocabulary: Vocabulary): boolean {
-  return Boolean(evaluate(expression, vocabulary, new Map()));
+  return toBoolean(evaluate(expression, vocabulary, new Map())) === true;
 }
 
-/** The left side of the first comparison that fails, for "expected …, and found …". */
-export function actualValue(expression: Expression, vocabulary: Vocabulary): Value {
-  if (expression.type === 'binary' && expression.operator === '&&')
-    return actualValue(holds(expression.left, vocabulary) ? expression.right : expression.left, vocabulary);
-  return evaluate(expression.type === 'binary' ? expression.left : expression, vocabulary, new Map());
+/** The computed side of the first comparison that fails, for "expected …, and found …". */
+export function describeActual(expression: Expression, vocabulary: Vocabulary): string {
+  const binary = expression.type === 'binary' ? expression : undefined;
+  if (binary?.operator === '&&') return describeActual(holds(binary.left, vocabulary) ? binary.right : binary.left, vocabulary);
+  const whole = evaluate(expression, vocabulary, new Map());
+  const side = binary?.left.type === 'constant' ? binary.right : binary?.left;
+  const value = side === undefined || isNoValue(whole) ? whole : evaluate(side, vocabulary, new Map());
+  if (isNoValue(value)) return `no value: ${value.reason}`;
+  if (typeof value === 'string') return `“${value}”`;
+  if (binary?.isTime !== true) return String(value);
+  return Math.abs(Number(value)) < 1e6 ? `${Number(value) / 1e3}ms` : `${Number(value) / 1e6}s`;
 }
 
-function evaluate(expression: Expression, vocabulary: Vocabulary, bindings: Bindings): Value {
+function isNoValue(value: Value | NoValue): value is NoValue {
+  return typeof value === 'object';
+}
+
+function toBoolean(value: Value | NoValue): boolean | NoValue {
+  return isNoValue(value) ? value : Boolean(value);
+}
+
+/** A disjunction if `decisive` is true, a conjunction if it is false. */
+function combine(values: readonly (boolean | NoValue)[], decisive: boolean): boolean | NoValue {
+  return values.includes(decisive) ? decisive : (values.find(isNoValue) ?? !decisive);
+}
+
+function evaluate(expression: Expression, vocabulary: Vocabulary, bindings: Bindings): Value | NoValue {
   switch (expression.type) {
     case 'constant':
       return expression.value;
     case 'variable':
       return bindings.get(expression.name) ?? 0;
-    case 'not':
-      return !evaluate(expression.operand, vocabulary, bindings);
-    case 'call':
-      return vocabulary.call(
-        expression.name,
-        expression.args.map((arg) => evaluate(arg, vocabulary, bindings)),
+    case 'not': {
+      const operand = evaluate(expression.operand, vocabulary, bindings);
+      return isNoValue(operand) ? operand : !operand;
+    }
+    case 'call': {
+      const args = expression.args.map((arg) => evaluate(arg, vocabulary, bindings));
+      return (
+        args.find(isNoValue) ??
+        vocabulary.call(
+          expression.name,
+          args.flatMap((arg) => (isNoValue(arg) ? [] : [arg])),
+        )
       );
+    }
     case 'all':
     case 'any':
     case 'count': {
       const { type, parameter, body } = expression;
-      const { running } = vocabulary;
-      const { length } = running.filter((member) => evaluate(body, vocabulary, new Map([...bindings, [parameter, member]])));
-      return type === 'count' ? length : type === 'all' ? length === running.length : length > 0;
+      const results = vocabulary.running.map((member) =>
+        toBoolean(evaluate(body, vocabulary, new Map([...bindings, [parameter, member]]))),
+      );
+      return type === 'count' ? (results.find(isNoValue) ?? results.filter(Boolean).length) : combine(results, type === 'any');
     }
-    case 'binary':
-      return evaluateBinary(expression, vocabulary, bindings);
+    case 'binary': {
+      const { operator, left, right } = expression;
+      const [a, b] = [evaluate(left, vocabulary, bindings), evaluate(right, vocabulary, bindings)];
+      if (operator === '&&' || operator === '||') return combine([toBoolean(a), toBoolean(b)], operator === '||');
+      return isNoValue(a) ? a : isNoValue(b) ? b : applyOperator(operator, a, b);
+    }
     default:
       return unreachable(expression);
   }
 }
 
-function evaluateBinary(
-  { operator, left, right }: Extract<Expression, { type: 'binary' }>,
-  vocabulary: Vocabulary,
-  bindings: Bindings,
-): Value {
-  const a = evaluate(left, vocabulary, bindings);
-  if (operator === '&&') return Boolean(a && evaluate(right, vocabulary, bindings));
-  if (operator === '||') return Boolean(a || evaluate(right, vocabulary, bindings));
-  const b = evaluate(right, vocabulary, bindings);
+function applyOperator(operator: Exclude<Operator, '&&' | '||'>, left: Value, right: Value): Value | NoValue {
+  // A stored value is a string and may be compared with a computed number.
+  if (operator === '==' || operator === '!=') return (String(left) === String(right)) === (operator === '==');
+  const [a, b] = [toNumber(left), toNumber(right)];
+  if (Math.min(Math.abs(a), Math.abs(b)) > Number.MAX_SAFE_INTEGER && a === b)
+    return { reason: 'numbers beyond 2^53 cannot be compared exactly' };
   switch (operator) {
-    // A stored value is a string and may be compared with a computed number.
-    case '==':
-      return String(a) === String(b);
-    case '!=':
-      return String(a) !== String(b);
     case '<':
-      return Number(a) < Number(b);
+      return a < b;
     case '<=':
-      return Number(a) <= Number(b);
+      return a <= b;
     case '>':
-      return Number(a) > Number(b);
+      return a > b;
     case '>=':
-      return Number(a) >= Number(b);
+      return a >= b;
     case '+':
-      return Number(a) + Number(b);
-    case '-':
-      return Number(a) - Number(b);
+    case '-': {
+      const invalid = [left, right].find((operand) => !(Math.abs(toNumber(operand)) <= Number.MAX_SAFE_INTEGER));
+      if (invalid !== undefined) return { reason: `“${invalid}” is not a number below 2^53` };
+      return operator === '+' ? a + b : a - b;
+    }
     default:
       return unreachable(operator);
   }
+}
+
+/** NaN for an absent key or an empty output, which is then neither less nor greater than any number. */
+function toNumber(value: Value): number {
+  return String(value).trim() === '' ? Number.NaN : Number(value);
 }

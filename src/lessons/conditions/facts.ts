@@ -1,7 +1,16 @@
 /** The functions that conditions can call on a cluster. They read only the current frame and the journal, so the page can evaluate them. */
 import { assert } from '../../base/index.ts';
 import type { JournalEntry } from '../../sim/index.ts';
-import { type CallFrame, committedTerm, type Frame, logEnd, logTerm, type MemberFrame, topLeader } from '../../view/index.ts';
+import {
+  type CallFrame,
+  committedTerm,
+  type Frame,
+  isPresent,
+  logEnd,
+  logTerm,
+  type MemberFrame,
+  topLeader,
+} from '../../view/index.ts';
 import type { Signature } from './check.ts';
 import type { Value, Vocabulary } from './evaluate.ts';
 
@@ -108,10 +117,27 @@ export function factsOf(seen: RunMoment): Vocabulary {
     call(name, args) {
       const fn = functions[name];
       assert(fn !== undefined, 'a condition is type-checked before it is evaluated', { name });
-      return fn(seen, ...args);
+      const reason = whyNoValue(seen, name, args);
+      return reason === undefined ? fn(seen, ...args) : { reason };
     },
     running: running(seen.frame).map(({ ordinal }) => ordinal),
   };
+}
+
+/** The functions that read a member's volatile state. Its term, vote and log are on its disk, and can be read while it is stopped. */
+const VOLATILE: ReadonlySet<string> = new Set(['commit', 'applied', 'match', 'kv', 'keys']);
+
+function whyNoValue(seen: RunMoment, name: string, args: readonly Value[]): string | undefined {
+  const signatures: Readonly<Record<string, Signature>> = CLUSTER_FUNCTIONS;
+  for (const ordinal of args.filter((_, i) => signatures[name]?.parameters[i] === 'member')) {
+    if (ordinal === 0) return `${name} was called with no member (0)`;
+    const member = memberOf(seen, ordinal);
+    if (member === undefined || !(member.hasStarted || isPresent(member))) return `n${ordinal} is not a member`;
+  }
+  const member = VOLATILE.has(name) ? memberOf(seen, args[0] ?? 0) : undefined;
+  if (member === undefined) return undefined;
+  if (member.health !== 'up' && member.health !== 'paused') return `n${member.ordinal} is stopped`;
+  return name === 'match' && member.role !== 'leader' ? `n${member.ordinal} is not a leader` : undefined;
 }
 
 function isFaultOrRepair({ type }: JournalEntry['action']): boolean {

@@ -82,7 +82,8 @@ export function commandsOf(
   const miss = (words: string[], context: Context): ExecResult => {
     const hint = hintForProgram(words);
     // `nohup ./etcd > etcd.log 2>&1 &`: show the hint that etcd is already running even if stderr is redirected.
-    if (hint.code === 'notHere' && hint.shownBy === 'start' && host.streamsOf(context).includes('e')) host.io.hint(hint);
+    const isAlwaysShown = host.session.reportsHiddenErrors || (hint.code === 'notHere' && hint.shownBy === 'start');
+    if (isAlwaysShown && host.streamsOf(context).includes('e')) host.io.hint(hint);
     return host.show({ stdout: '', stderr: formatMissingProgram(words), exitCode: 127 }, host.streamsOf(context), hint);
   };
 

@@ -61,6 +61,8 @@ export class SessionState {
   readonly traps = this.allTraps.of('');
   /** `set -E`: functions and subshells inherit the ERR trap. */
   sharesErrorTrap = false;
+  /** See `createScripts`. */
+  reportsHiddenErrors = false;
   folder = HOME;
   readonly #parser: Bash;
 
