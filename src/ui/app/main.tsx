@@ -49,7 +49,7 @@ else if (canStart) {
     window.etcdscope = createScriptingApi(app);
     if (embed === undefined) recordReplacedRuns(app);
     openLinksOnHashChange(app);
-    if (loadClass() !== undefined) app.pageState.setState({ isClassroom: true });
+    if (loadClass() !== undefined) app.overlay.getState().open('projector');
     if (embed === undefined && WEB_STORAGE.lessonPosition.read() !== undefined)
       import('../features/lessons/openLesson.ts').then(
         ({ resumeLesson }) => resumeLesson(app, hasLink),

@@ -15,7 +15,6 @@ import { createRecent, type RecentStore } from './stores/recentRuns.ts';
 import { createRuns, type RunStore, type StartRun } from './stores/runs.ts';
 import { createSelection, type SelectionStore } from './stores/selection.ts';
 import type { SettingsStore } from './stores/settings.ts';
-import { createSnapshotFileStore, type SnapshotFileStore } from './stores/snapshotFile.ts';
 import { createStageToolStore, type StageToolStore } from './stores/stageTool.ts';
 import { createToasts, type ToastStore } from './stores/toasts.ts';
 import { createTokens, type Tokens } from './theme/cssTokens.ts';
@@ -40,12 +39,10 @@ export interface AppServices {
   readonly branches: BranchStore;
   /** Which runs hold the user's work, and the way back to those that were replaced. */
   readonly recent: RecentStore;
-  /** Which dialog is open, and the error from opening a link or a file. */
+  /** Which dialogs and banners are open. */
   readonly overlay: OverlayStore;
   /** Which panels are open, and which member they show. */
   readonly panels: PanelStore;
-  /** The snapshot file that the restore dialog shows. */
-  readonly snapshotFile: SnapshotFileStore;
   /** `matchMedia` of the window that contains the page. */
   readonly media: (query: string) => MediaQueryList;
 }
@@ -54,7 +51,7 @@ export interface AppServices {
 export function createAppServices(root: HTMLElement, settings: SettingsStore, first: Run, start: StartRun): AppServices {
   const runs = createRuns(first, start);
   const toasts = createToasts();
-  const verbs = createStageToolStore();
+  const stageTool = createStageToolStore();
   const pageState = createPageState();
   const scheduler = createScheduler();
   scheduler.attach(first);
@@ -65,7 +62,7 @@ export function createAppServices(root: HTMLElement, settings: SettingsStore, fi
   runs.subscribe(({ generation }, before) => {
     if (generation === before.generation) return;
     selection.getState().clear();
-    verbs.getState().leave();
+    stageTool.getState().leave();
     panels.getState().showMember(0);
     pageState.getState().setEditedAnnotation(undefined);
     // Its Undo would apply to the wrong run.
@@ -73,22 +70,22 @@ export function createAppServices(root: HTMLElement, settings: SettingsStore, fi
     if (toast?.undo !== undefined && toast.button === undefined) toasts.getState().dismiss(toast.id);
   });
   const branches = createBranches();
-  const goOn = (act: () => void) =>
+  const runInNewBranch = (act: () => void) =>
     void branches
       .getState()
       .loadManager()
-      .then((futures) => futures?.startBranch(act));
+      .then((manager) => manager?.startBranch(act));
   let registry: ConsoleRegistry | undefined;
   const attached = new WeakMap<Run, Sessions>();
   // While a run replays its journal, its consoles have not resumed yet.
   const sessions = (run: Run) => (run.state().phase === 'starting' ? undefined : registry?.sessionsOf(run)) ?? attached.get(run);
   const recent = createRecent(runs, sessions);
-  const actions = createAppActions({ runs, recent, toasts, pageState, settings, scheduler, runInNewBranch: goOn });
+  const actions = createAppActions({ runs, recent, toasts, pageState, settings, scheduler, runInNewBranch });
   return {
     settings,
     selection,
     toasts,
-    stageTool: verbs,
+    stageTool,
     pageState,
     runs,
     scheduler,
@@ -106,29 +103,28 @@ export function createAppServices(root: HTMLElement, settings: SettingsStore, fi
     recent,
     overlay: createOverlayStore(),
     panels,
-    snapshotFile: createSnapshotFileStore(),
     media: (query) => (root.ownerDocument.defaultView ?? window).matchMedia(query),
   };
 }
 
-const HouseContext = createContext<AppServices | undefined>(undefined);
-const WordsContext = createContext<Messages>(ENGLISH);
+const AppContext = createContext<AppServices | undefined>(undefined);
+const MessagesContext = createContext<Messages>(ENGLISH);
 
 export function AppProvider({ app, children }: { readonly app: AppServices; readonly children: ReactNode }) {
-  return <HouseContext value={app}>{children}</HouseContext>;
+  return <AppContext value={app}>{children}</AppContext>;
 }
 
 export function MessagesProvider({ messages, children }: { readonly messages: Messages; readonly children: ReactNode }) {
-  return <WordsContext value={messages}>{children}</WordsContext>;
+  return <MessagesContext value={messages}>{children}</MessagesContext>;
 }
 
 export function useApp(): AppServices {
-  const app = useContext(HouseContext);
+  const app = useContext(AppContext);
   assert(app !== undefined, 'components are rendered inside the app context provider', {});
   return app;
 }
 
 /** The translations in the user's language: `useMessages().stage.leader`. */
 export function useMessages(): Messages {
-  return useContext(WordsContext);
+  return useContext(MessagesContext);
 }

@@ -13,7 +13,6 @@ import type { Recent } from './stores/recentRuns.ts';
 import type { Runs } from './stores/runs.ts';
 import type { Selection } from './stores/selection.ts';
 import type { Settings } from './stores/settings.ts';
-import type { SnapshotFileState } from './stores/snapshotFile.ts';
 import type { StageToolState } from './stores/stageTool.ts';
 import type { Toasts } from './stores/toasts.ts';
 
@@ -83,19 +82,15 @@ export function useToasts<T>(select: (toasts: Toasts) => T, equal?: Equal<T>): T
   return useStore(useApp().toasts, select, equal);
 }
 
-export function useStageTool<T>(select: (verbs: StageToolState) => T, equal?: Equal<T>): T {
+export function useStageTool<T>(select: (tool: StageToolState) => T, equal?: Equal<T>): T {
   return useStore(useApp().stageTool, select, equal);
 }
 
-export function usePageState<T>(select: (desk: PageState) => T, equal?: Equal<T>): T {
+export function usePageState<T>(select: (page: PageState) => T, equal?: Equal<T>): T {
   return useStore(useApp().pageState, select, equal);
 }
 
-export function useSnapshotFile<T>(select: (restoring: SnapshotFileState) => T, equal?: Equal<T>): T {
-  return useStore(useApp().snapshotFile, select, equal);
-}
-
-export function useOverlay<T>(select: (arrivals: OverlayState) => T, equal?: Equal<T>): T {
+export function useOverlay<T>(select: (overlay: OverlayState) => T, equal?: Equal<T>): T {
   return useStore(useApp().overlay, select, equal);
 }
 

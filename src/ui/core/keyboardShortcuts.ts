@@ -126,11 +126,11 @@ export function handleShortcut(app: AppServices, event: ShortcutEvent, reached =
       app.pageState.getState().prompt?.focus();
       return true;
     case '?':
-      app.pageState.getState().setHelpOpen(true);
+      app.overlay.getState().open('help');
       return true;
     case 'Escape':
       // The help dialog was requested, but its chunk has not loaded yet.
-      if (app.pageState.getState().helpOpen) app.pageState.getState().setHelpOpen(false);
+      if (app.overlay.getState().opened.help) app.overlay.getState().close('help');
       else if (app.stageTool.getState().mode !== 'none') app.stageTool.getState().leave();
       else if (app.selection.getState().selected !== undefined) app.selection.getState().select(undefined);
       // Return to live before closing a panel if the timeline has the focus.

@@ -471,9 +471,9 @@ describe('keyboard shortcuts', () => {
   it('close the help while its chunk is still loading', () => {
     const { app } = appOf('open', false);
     handleShortcut(app, key('?'));
-    expect(app.pageState.getState().helpOpen).toBe(true);
+    expect('help' in app.overlay.getState().opened).toBe(true);
     handleShortcut(app, key('Escape'));
-    expect(app.pageState.getState().helpOpen).toBe(false);
+    expect('help' in app.overlay.getState().opened).toBe(false);
   });
 
   it('belong to a field that has the focus', () => {

@@ -87,8 +87,6 @@ export interface Branches {
   /** Undefined: the run has only one branch. */
   readonly tree: BranchTree | undefined;
   readonly pending: PendingBranch | undefined;
-  /** The two runs in the compare dialog. */
-  readonly compared: readonly [ComparedRun, ComparedRun] | undefined;
   /** Lazy-loads the branch manager. Undefined: its chunk failed to load. */
   readonly loadManager: () => Promise<BranchManager | undefined>;
 }
@@ -99,7 +97,6 @@ export function createBranches(): BranchStore {
   return createStore<Branches>()(() => ({
     tree: undefined,
     pending: undefined,
-    compared: undefined,
     loadManager: async () => undefined,
   }));
 }

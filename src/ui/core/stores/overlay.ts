@@ -1,35 +1,64 @@
-/** The overlay store: which dialog is open, and the error from a run link or file that could not be opened. */
+/** The overlay store: which dialogs and banners are open, and their props. src/ui/app/overlayTable.tsx has their components. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { RunReadError } from '../../../workers/index.ts';
+import type { Result } from '../../../base/index.ts';
+import type { RunReadError, SnapshotReadError, SnapshotSummary } from '../../../workers/index.ts';
+import type { ComparedRun } from './branches.ts';
 
-export interface RunOpenError {
-  /** The file's name; '' for a link. */
-  readonly name: string;
-  readonly refusal: RunReadError | { readonly code: 'unreadable'; readonly message: string };
+/** The dialogs that a button or menu opens. Opening one closes the others; all other overlays stay open. */
+const EXCLUSIVE_DIALOGS = ['share', 'savedRuns', 'lessons', 'imageExport', 'goCode', 'startClass', 'tutorial', 'help'] as const;
+
+type OverlayWithoutProps = (typeof EXCLUSIVE_DIALOGS)[number] | 'projector' | 'externalClientsBar' | 'replayProgress';
+
+/** The props of each overlay's component. */
+export interface OverlayProps extends Readonly<Record<OverlayWithoutProps, object>> {
+  /** `number` is the tutorial's current row, counted from 1. */
+  readonly tutorialBar: { readonly number: number };
+  readonly compare: { readonly pair: readonly [ComparedRun, ComparedRun] };
+  /** A run link or file could not be opened. `name` is the file's name; '' for a link. */
+  readonly openError: { readonly name: string; readonly error: RunReadError | UnreadableFile };
+  readonly restore: { readonly file: SnapshotFile };
 }
 
-/**
- * 'send': share. 'library': saved runs. 'lessons': the lesson list. 'picture': image export. 'go': the last command as Go code.
- * 'class': start a class. 'tutorial': the tutorial's rows.
- */
-export type DialogId = 'send' | 'library' | 'lessons' | 'picture' | 'go' | 'class' | 'tutorial';
+export type OverlayId = keyof OverlayProps;
+
+/** The browser could not read a file. */
+interface UnreadableFile {
+  readonly code: 'unreadable';
+  readonly message: string;
+}
+
+export type SnapshotFileError = SnapshotReadError | UnreadableFile;
+
+export interface SnapshotFile {
+  readonly name: string;
+  /** Bytes. */
+  readonly size: number;
+  readonly outcome: Result<SnapshotSummary, SnapshotFileError>;
+}
 
 export interface OverlayState {
-  /** Set until the user closes the error dialog. */
-  readonly openError: RunOpenError | undefined;
-  readonly dialog: DialogId | undefined;
-  setOpenError(refused: RunOpenError | undefined): void;
-  /** Replaces the open dialog; undefined closes it. */
-  open(dialog: DialogId | undefined): void;
+  readonly opened: Partial<OverlayProps>;
+  open(id: OverlayWithoutProps): void;
+  /** Replaces the props if the overlay is open already. */
+  open<Id extends OverlayId>(id: Id, props: OverlayProps[Id]): void;
+  close(id: OverlayId): void;
 }
 
 export type OverlayStore = StoreApi<OverlayState>;
 
 export function createOverlayStore(): OverlayStore {
-  return createStore<OverlayState>()((set) => ({
-    openError: undefined,
-    dialog: undefined,
-    setOpenError: (refused) => set({ openError: refused }),
-    open: (dialog) => set({ dialog }),
-  }));
+  return createStore<OverlayState>()((set, get) => {
+    const without = (ids: readonly string[]) =>
+      Object.fromEntries(Object.entries(get().opened).filter(([id]) => !ids.includes(id)));
+    return {
+      opened: {},
+      open(id: OverlayId, props: object = {}) {
+        const isExclusive = EXCLUSIVE_DIALOGS.some((dialog) => dialog === id);
+        set({ opened: { ...without(isExclusive ? EXCLUSIVE_DIALOGS : []), [id]: props } });
+      },
+      close(id) {
+        if (id in get().opened) set({ opened: without([id]) });
+      },
+    };
+  });
 }

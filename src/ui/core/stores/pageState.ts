@@ -1,5 +1,5 @@
 /**
- * Transient page state (phone tab, open modes, answers), and the handles through which console, lesson and port bridge are
+ * Transient page state (phone tab, followed key, answers), and the handles through which console, lesson and port bridge are
  * controlled.
  */
 import type { ComponentType, ReactNode } from 'react';
@@ -45,7 +45,6 @@ export interface PortBridge extends ClientBridgeState {
 
 export interface PageState {
   readonly tab: PhoneTab;
-  readonly helpOpen: boolean;
   /** Undefined while no console is mounted. */
   readonly prompt: PromptHandle | undefined;
   /** The key whose value is shown under each member. */
@@ -54,19 +53,14 @@ export interface PageState {
   readonly editedAnnotation: Mark | 'new' | undefined;
   /** The indexes of the answers chosen for each question, in order. */
   readonly answered: ReadonlyMap<Mark, readonly number[]>;
-  /** Classroom mode: large, and without controls. */
-  readonly isClassroom: boolean;
   /** Undefined: no lesson is open. */
   readonly guide: LessonControls | undefined;
-  /** Number of the tutorial's current row. Undefined: the tutorial is closed. */
-  readonly tutorial: number | undefined;
   /** Undefined: the ports are closed. */
   readonly portBridge: PortBridge | undefined;
   setTab(tab: PhoneTab): void;
-  setHelpOpen(open: boolean): void;
   setPrompt(prompt: PromptHandle | undefined): void;
   followKey(key: string): void;
-  setEditedAnnotation(writing: Mark | 'new' | undefined): void;
+  setEditedAnnotation(annotation: Mark | 'new' | undefined): void;
   answer(question: Mark, answer: number): void;
 }
 
@@ -75,20 +69,16 @@ export type PageStateStore = StoreApi<PageState>;
 export function createPageState(): PageStateStore {
   return createStore<PageState>()((set) => ({
     tab: 'stage',
-    helpOpen: false,
     prompt: undefined,
     followedKey: 'color',
     editedAnnotation: undefined,
     answered: new Map(),
-    isClassroom: false,
     guide: undefined,
-    tutorial: undefined,
     portBridge: undefined,
     setTab: (tab) => set({ tab }),
-    setHelpOpen: (helpOpen) => set({ helpOpen }),
     setPrompt: (prompt) => set({ prompt }),
     followKey: (followedKey) => set({ followedKey }),
-    setEditedAnnotation: (writing) => set({ editedAnnotation: writing }),
+    setEditedAnnotation: (editedAnnotation) => set({ editedAnnotation }),
     answer: (question, answer) =>
       set(({ answered }) => ({ answered: new Map(answered).set(question, [...(answered.get(question) ?? []), answer]) })),
   }));

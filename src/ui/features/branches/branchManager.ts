@@ -171,7 +171,7 @@ export function createBranchManager(app: AppServices): BranchManager {
     await run.whenIdle();
     const left = serializeBranch(run, undefined);
     const right = other(left);
-    if (right !== undefined) branches.setState({ compared: [comparedRun(name, left), right] });
+    if (right !== undefined) app.overlay.getState().open('compare', { pair: [comparedRun(name, left), right] });
   }
 
   function compareBranch(id: number, names: readonly [string, string]): void {

@@ -22,7 +22,7 @@ export function ProjectorView() {
   const [controller, setController] = useState<ClassroomController>();
   useEffect(() => {
     const stored = loadClass();
-    if (stored === undefined) return app.pageState.setState({ isClassroom: false });
+    if (stored === undefined) return app.overlay.getState().close('projector');
     const opened = createClassroomController(app, stored);
     setController(opened);
     document.documentElement.dataset.class = '';

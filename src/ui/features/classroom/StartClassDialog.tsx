@@ -22,7 +22,7 @@ export function StartClassDialog() {
   const [minutes, setMinutes] = useState(String(DEFAULT_MINUTES));
   const [blocked, setBlocked] = useState<string>();
   const hasMarks = useRunState((state) => state.about.marks.length > 0);
-  const close = () => app.overlay.getState().open(undefined);
+  const close = () => app.overlay.getState().close('startClass');
   const begin = () => {
     if (!hasMarks) void openLesson(app, LESSONS[0]?.id ?? '');
     const name = beginClass(app, parseMinutes(minutes) ?? DEFAULT_MINUTES);

@@ -159,7 +159,7 @@ export function createClassroomController(app: AppServices, stored: StoredClass)
         saveClass(undefined);
         send({ type: 'over' });
         settings.getState().setPresentationMode(now.wasLarge);
-        pageState.setState({ isClassroom: false });
+        app.overlay.getState().close('projector');
         return;
     }
     scheduler.wake();
@@ -183,7 +183,10 @@ export function createClassroomController(app: AppServices, stored: StoredClass)
 }
 
 /** Starts a class in this tab. @returns its channel name, for the URL of the notes */
-export function beginClass({ pageState, settings }: Pick<AppServices, 'pageState' | 'settings'>, minutes: number): string {
+export function beginClass(
+  { overlay, pageState, settings }: Pick<AppServices, 'overlay' | 'pageState' | 'settings'>,
+  minutes: number,
+): string {
   const before = loadClass();
   const { hall, setPresentationMode } = settings.getState();
   const stored: StoredClass = before ?? {
@@ -196,6 +199,7 @@ export function beginClass({ pageState, settings }: Pick<AppServices, 'pageState
   saveClass({ ...stored, minutes });
   setPresentationMode(true);
   // Answers from a rehearsal or from another class must not be revealed to this one.
-  pageState.setState({ isClassroom: true, ...(before === undefined && { answered: new Map() }) });
+  if (before === undefined) pageState.setState({ answered: new Map() });
+  overlay.getState().open('projector');
   return stored.name;
 }

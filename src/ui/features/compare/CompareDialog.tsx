@@ -5,26 +5,20 @@ import controls from '../../components/controls.module.css';
 import { formatClock } from '../../components/format/formatTime.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useBranches } from '../../core/hooks.ts';
-import type { ComparedRun } from '../../core/stores/branches.ts';
+import type { OverlayProps } from '../../core/stores/overlay.ts';
 import styles from './CompareDialog.module.css';
 import { ComparePane } from './ComparePane.tsx';
 import { differencesAtPlayhead, type FrameDifferences } from './runDifferences.ts';
 import type { SyncedPlayback } from './syncedPlayback.ts';
 import { type Comparison, useComparison } from './useComparison.ts';
 
-export function CompareDialog() {
-  const pair = useBranches((branches) => branches.compared);
-  return pair && <ComparisonView pair={pair} />;
-}
-
-function ComparisonView({ pair }: { readonly pair: readonly [ComparedRun, ComparedRun] }) {
+export function CompareDialog({ pair }: OverlayProps['compare']) {
   const allMessages = useMessages();
   const messages = compareMessages(allMessages);
-  const { branches } = useApp();
+  const { overlay } = useApp();
   const dialog = useRef<HTMLDialogElement>(null);
   const opened = useComparison(pair, messages.firstMark);
-  const close = () => branches.setState({ compared: undefined });
+  const close = () => overlay.getState().close('compare');
   useEffect(() => dialog.current?.showModal(), []);
   const isOpen = typeof opened === 'object';
   return (

@@ -11,7 +11,7 @@ export async function canOpenPorts(): Promise<boolean> {
 }
 
 /** Rejects if a lazy-loaded chunk fails to load. */
-export async function openPortBridge({ runs, pageState, scheduler, toasts }: AppServices): Promise<void> {
+export async function openPortBridge({ runs, overlay, pageState, scheduler, toasts }: AppServices): Promise<void> {
   if (pageState.getState().portBridge?.isLost === false) return;
   const [{ connectLocalServer }, { openClientBridge }] = await Promise.all([loadLocalServer(), loadExternalClients()]);
   const channel = await connectLocalServer();
@@ -25,6 +25,7 @@ export async function openPortBridge({ runs, pageState, scheduler, toasts }: App
   pageState.setState({
     portBridge: { ports: [], isVisited: false, pace, waiting: 0, room: 'ample', isLost: false, setSlowMotion: watch, close },
   });
+  overlay.getState().open('externalClientsBar');
   const outside = openClientBridge(channel, runs.getState().run, {
     ports: loadPorts() ?? [],
     pace,
@@ -53,6 +54,7 @@ export async function openPortBridge({ runs, pageState, scheduler, toasts }: App
     unsubscribeAll();
     outside.close();
     persistPorts(undefined, undefined);
+    overlay.getState().close('externalClientsBar');
     pageState.setState({ portBridge: undefined });
   }
 }

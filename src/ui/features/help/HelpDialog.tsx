@@ -7,14 +7,15 @@ import { GlossaryList } from '../../components/glossary/GlossaryList.tsx';
 import { GlossaryText } from '../../components/glossary/GlossaryText.tsx';
 import { ActionBarIcon, type ActionBarIconName, Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useFrame, usePageState, useRun, useRunState } from '../../core/hooks.ts';
+import { useFrame, useRun, useRunState } from '../../core/hooks.ts';
 import styles from './HelpDialog.module.css';
 
 export function HelpDialog() {
   const { help } = useMessages();
-  const setOpen = usePageState((desk) => desk.setHelpOpen);
+  const { overlay } = useApp();
+  const close = () => overlay.getState().close('help');
   return (
-    <Dialog labelledBy="help-title" size="page" onClose={() => setOpen(false)}>
+    <Dialog labelledBy="help-title" size="page" onClose={close}>
       <header className={styles.head}>
         <h2 id="help-title" className={styles.title}>
           {help.title}
@@ -25,7 +26,7 @@ export function HelpDialog() {
           data-kind="quiet"
           data-icon="only"
           aria-label={help.close}
-          onClick={() => setOpen(false)}
+          onClick={close}
         >
           <Icon name="close" />
         </button>
@@ -85,12 +86,12 @@ export function HelpDialog() {
 /** Suggests a first action to new users, with a button that stops the leader. */
 function FirstStep() {
   const { help, chrome } = useMessages();
-  const { actions, pageState, scheduler } = useApp();
+  const { actions, overlay, scheduler } = useApp();
   const run = useRun();
   const leader = useFrame((frame) => topLeader(frame)?.ordinal);
   const mayAct = useRunState((state) => state.phase === 'ready') && leader !== undefined;
   const stopLeader = () => {
-    pageState.getState().setHelpOpen(false);
+    overlay.getState().close('help');
     if (run.state().atLive) run.play();
     if (leader !== undefined) actions.stop(leader);
     scheduler.wake();
@@ -110,14 +111,10 @@ function FirstStep() {
 /** Opens the tutorial checklist, for users who follow the tutorial in another tab. */
 function TutorialItem() {
   const { persistence } = useMessages();
-  const { overlay, pageState } = useApp();
-  const open = () => {
-    pageState.getState().setHelpOpen(false);
-    overlay.getState().open('tutorial');
-  };
+  const { overlay } = useApp();
   return (
     <HelpItem mark={<Icon name="check" />}>
-      <button type="button" className={controls.button} onClick={open}>
+      <button type="button" className={controls.button} onClick={() => overlay.getState().open('tutorial')}>
         {persistence.tutorial}
       </button>
     </HelpItem>

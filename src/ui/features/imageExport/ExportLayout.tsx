@@ -1,7 +1,12 @@
 /** Lays out the page's regions for an exported image, without their interactive controls. */
-import { type ComponentType, useMemo } from 'react';
+import { useMemo } from 'react';
 import { useRun } from '../../core/hooks.ts';
-import type { TimelineExcerpt } from '../../regions/timeline/geometry.ts';
+import { Headline } from '../../regions/headline/Headline.tsx';
+import { Legend } from '../../regions/log/Legend.tsx';
+import { ReplicatedLog } from '../../regions/log/ReplicatedLog.tsx';
+import { QuorumStatus } from '../../regions/quorum/QuorumStatus.tsx';
+import { Stage } from '../../regions/stage/Stage.tsx';
+import { TimelineBar } from '../../regions/timeline/TimelineBar.tsx';
 import { useCurrentAnnotations } from '../annotations/useCurrentAnnotations.ts';
 import { AnnotationLabel } from './AnnotationLabel.tsx';
 import styles from './ExportLayout.module.css';
@@ -9,11 +14,6 @@ import { timelineExcerpt } from './timelineExcerpt.ts';
 
 export const IMAGE_LAYOUTS = ['whole', 'stage', 'log', 'timeline'] as const;
 export type ImageLayout = (typeof IMAGE_LAYOUTS)[number];
-
-/** Passed in as props: importing these components from this lazy chunk would make the bundler split the main chunk. */
-export type PageRegions = Readonly<Record<'Stage' | 'Statement' | 'ReplicatedLog' | 'NeededNow' | 'Legend', ComponentType>> & {
-  readonly TimelineBar: ComponentType<{ readonly lead: TimelineExcerpt }>;
-};
 
 /**
  * The viewport for each layout, in px: a slide's size, or the most legible width for regions without a fixed height. A smaller
@@ -26,13 +26,7 @@ export const VIEWPORT_SIZES: Readonly<Record<ImageLayout, { readonly width: numb
   timeline: { width: 1024, height: 640 },
 };
 
-interface ExportLayoutProps {
-  readonly part: ImageLayout;
-  readonly parts: PageRegions;
-}
-
-export function ExportLayout({ part, parts }: ExportLayoutProps) {
-  const { Stage, Statement, ReplicatedLog, NeededNow, Legend, TimelineBar } = parts;
+export function ExportLayout({ part }: { readonly part: ImageLayout }) {
   const run = useRun();
   const lead = useMemo(() => timelineExcerpt(run.timeline()), [run]);
   const hasAnnotation = useCurrentAnnotations().length > 0;
@@ -41,21 +35,21 @@ export function ExportLayout({ part, parts }: ExportLayoutProps) {
       {part === 'whole' && (
         <>
           <div className={styles.left}>
-            <Statement />
+            <Headline />
             <div className={styles.stage}>
               <Stage />
             </div>
           </div>
           <div className={styles.column}>
             <ReplicatedLog />
-            <NeededNow />
+            <QuorumStatus />
             <Legend />
           </div>
         </>
       )}
       {part === 'stage' && (
         <div className={styles.left}>
-          {hasAnnotation && <Statement />}
+          {hasAnnotation && <Headline />}
           <div className={styles.stage}>
             <Stage />
           </div>

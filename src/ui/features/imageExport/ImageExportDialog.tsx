@@ -9,7 +9,7 @@ import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useRun, useSettings } from '../../core/hooks.ts';
 import { downloadBlob } from '../../core/stores/download.ts';
 import type { DisplayList } from './displayList.ts';
-import { IMAGE_LAYOUTS, type ImageLayout, type PageRegions } from './ExportLayout.tsx';
+import { IMAGE_LAYOUTS, type ImageLayout } from './ExportLayout.tsx';
 import { fetchFonts } from './fetchFonts.ts';
 import { freezeRun } from './freezeRun.ts';
 import styles from './ImageExportDialog.module.css';
@@ -21,7 +21,7 @@ const THEMES: readonly ImageTheme[] = ['light', 'dark', 'black'];
 /** Image widths in px: for a projector, a high-resolution screen, and print. */
 const WIDTHS = [1920, 2560, 3840] as const;
 
-export function ImageExportDialog({ parts }: { readonly parts: PageRegions }) {
+export function ImageExportDialog() {
   const allMessages = useMessages();
   const messages = imageExportMessages(allMessages);
   const title = allMessages.persistence.picture;
@@ -34,7 +34,7 @@ export function ImageExportDialog({ parts }: { readonly parts: PageRegions }) {
   const [theme, setTheme] = useState<ImageTheme>(() => themeOf(document.documentElement));
   const [outputWidth, setOutputWidth] = useState<number>(WIDTHS[0]);
   const [picture, setPicture] = useState<DisplayList>();
-  const close = () => overlay.getState().open(undefined);
+  const close = () => overlay.getState().close('imageExport');
   const heightAt = (width: number) => Math.round(picture === undefined ? 0 : (picture.height / picture.width) * width);
   return (
     <Dialog labelledBy="picture-title" size="page" onClose={close}>
@@ -46,7 +46,6 @@ export function ImageExportDialog({ parts }: { readonly parts: PageRegions }) {
         part={part}
         theme={theme}
         language={language}
-        parts={parts}
         onTaken={setPicture}
       />
       <div className={styles.choices}>

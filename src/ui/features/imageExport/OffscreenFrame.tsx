@@ -14,7 +14,7 @@ import { type CanvasRecorder, createCanvasRecorder } from './canvasRecorder.ts';
 import { type CaptureContext, captureDom } from './captureDom.ts';
 import { type DisplayList, parseColour } from './displayList.ts';
 import styles from './ExportLayout.module.css';
-import { ExportLayout, type ImageLayout, type PageRegions, VIEWPORT_SIZES } from './ExportLayout.tsx';
+import { ExportLayout, type ImageLayout, VIEWPORT_SIZES } from './ExportLayout.tsx';
 
 export type ImageTheme = 'light' | 'dark' | 'black';
 
@@ -24,7 +24,6 @@ interface OffscreenFrameProps {
   readonly part: ImageLayout;
   readonly theme: ImageTheme;
   readonly language: Language;
-  readonly parts: PageRegions;
   readonly onTaken: (picture: DisplayList) => void;
 }
 
@@ -37,7 +36,7 @@ interface PreparedFrame extends CaptureContext {
 const SETTLE_FRAMES = 4;
 
 /** Captures one image per mount. Change its React `key` to capture another. */
-export function OffscreenFrame({ run, part, theme, language, parts, onTaken }: OffscreenFrameProps) {
+export function OffscreenFrame({ run, part, theme, language, onTaken }: OffscreenFrameProps) {
   const frame = useRef<HTMLIFrameElement>(null);
   const [prepared, setPrepared] = useState<PreparedFrame>();
   const onCapture = useRef(onTaken);
@@ -81,7 +80,7 @@ export function OffscreenFrame({ run, part, theme, language, parts, onTaken }: O
       {prepared !== undefined &&
         createPortal(
           <AppProvider app={prepared.app}>
-            <ExportLayout part={part} parts={parts} />
+            <ExportLayout part={part} />
           </AppProvider>,
           prepared.body,
         )}

@@ -1,6 +1,6 @@
 /** Fetches the page's fonts as base64, to embed them in an exported SVG. */
 import { WEB_FONTS } from '../../core/fonts/webFonts.ts';
-import { bytesOfFile } from '../../core/stores/snapshotFile.ts';
+import { bytesOfFile } from '../../persistence/importExport/snapshotFile.ts';
 import type { EmbeddedFont } from './svg.ts';
 
 /** Skips fonts that fail to load. The SVG then falls back to an installed font. */

@@ -19,11 +19,11 @@ export function LessonListDialog() {
   const language = useLanguage();
   const app = useApp();
   const [progress] = useState(readProgress);
-  const close = () => app.overlay.getState().open(undefined);
+  const close = () => app.overlay.getState().close('lessons');
   const open = (id: string, step: number) => {
     close();
     // Choosing a lesson here ends the tutorial.
-    app.pageState.setState({ tutorial: undefined });
+    app.overlay.getState().close('tutorialBar');
     void openLesson(app, id, step);
   };
   const next = LESSONS.find(({ id }) => progress[id]?.isDone !== true);
@@ -73,7 +73,7 @@ export function LessonListDialog() {
         className={controls.button}
         data-kind="quiet"
         data-action="class"
-        onClick={() => app.overlay.getState().open('class')}
+        onClick={() => app.overlay.getState().open('startClass')}
       >
         {messages.inClass}
       </button>

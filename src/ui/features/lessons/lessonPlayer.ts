@@ -229,7 +229,7 @@ export function createLessonPlayer(
     const step = now.steps[now.at];
     if (now.where === 'step' && step?.type === 'ask' && !now.chosen.has(now.at) && !now.isAutoplay && !mayPass) {
       // An unanswered question blocks advancing. In a class, the vote takes the place of the answer buttons.
-      if (!pageState.getState().isClassroom) document.querySelector<HTMLElement>('[data-answer]')?.focus();
+      if (!app.overlay.getState().opened.projector) document.querySelector<HTMLElement>('[data-answer]')?.focus();
       return;
     }
     const to = stepAfter(now.steps, now.at, run.playhead());

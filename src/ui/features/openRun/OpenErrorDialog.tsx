@@ -5,21 +5,18 @@ import controls from '../../components/controls.module.css';
 import { Dialog } from '../../components/Dialog.tsx';
 import styles from '../../components/dialogContent.module.css';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useOverlay } from '../../core/hooks.ts';
+import type { OverlayProps } from '../../core/stores/overlay.ts';
 import { openUserFile } from '../../persistence/importExport/openUserFile.ts';
 
-export function OpenErrorDialog() {
+export function OpenErrorDialog({ name, error }: OverlayProps['openError']) {
   const messages = useMessages();
   const text = shareMessages(messages);
   const app = useApp();
-  const refused = useOverlay((arrivals) => arrivals.openError);
-  const close = () => app.overlay.getState().setOpenError(undefined);
-  if (refused === undefined) return undefined;
-  const { name, refusal } = refused;
+  const close = () => app.overlay.getState().close('openError');
   const { why, where } =
-    refusal.code === 'unreadable'
-      ? { why: messages.snapshotRestore.unreadable, where: refusal.message }
-      : formatRunReadError(messages, refusal);
+    error.code === 'unreadable'
+      ? { why: messages.snapshotRestore.unreadable, where: error.message }
+      : formatRunReadError(messages, error);
   const another = () =>
     chooseFile((file) => {
       close();
@@ -27,7 +24,7 @@ export function OpenErrorDialog() {
     });
   return (
     <Dialog labelledBy="refused-title" size="text" onClose={close}>
-      <div data-refusal={refusal.code}>
+      <div data-refusal={error.code}>
         <h2 id="refused-title" className={styles.title}>
           {name === '' ? text.refusedLink : text.refused(name)}
         </h2>

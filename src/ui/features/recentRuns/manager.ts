@@ -97,7 +97,7 @@ export function createRecentManager(app: AppServices, branchManager: BranchManag
     if (request !== requestCount || summary === undefined || serialized === undefined || shelved === undefined) return false;
     const { id, key, kind } = summary;
     pageState.getState().guide?.close();
-    pageState.setState({ tutorial: undefined });
+    app.overlay.getState().close('tutorialBar');
     // Another tab's run continues here as a copy: that tab may still write to the record.
     const isOwn = key === recentKey(tab, id);
     if (!isOwn) recent.setState(({ keys }) => ({ keys: keys.filter((other) => other !== key) }));

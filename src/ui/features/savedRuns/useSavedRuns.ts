@@ -6,7 +6,6 @@ import { loadRunFormat, type RunReadError } from '../../../workers/index.ts';
 import { type AppServices, useMessages } from '../../core/appContext.tsx';
 import { download } from '../../core/stores/download.ts';
 import type { RecentRun } from '../../core/stores/recentRuns.ts';
-import { bytesOfFile } from '../../core/stores/snapshotFile.ts';
 import { thumbnailDataOf } from '../../core/stores/thumbnailData.ts';
 import { readTree, savedKey, setTemporary, writeTree } from '../../persistence/branchDb.ts';
 import { exportSerializedRun, exportWholeRun } from '../../persistence/importExport/exportRun.ts';
@@ -14,6 +13,7 @@ import { importRun } from '../../persistence/importExport/importRun.ts';
 import { isRunFile, openUserFile } from '../../persistence/importExport/openUserFile.ts';
 import { addResultDigests } from '../../persistence/importExport/resultDigests.ts';
 import { encodeRunFile, fileNameOf } from '../../persistence/importExport/runFile.ts';
+import { bytesOfFile } from '../../persistence/importExport/snapshotFile.ts';
 import { openSavedRunDb, type SavedRunDb } from '../../persistence/savedRunDb.ts';
 import { normalizeName, type SavedRunSummary } from '../../persistence/savedRunSummary.ts';
 import { loadRecentManager } from '../recentRuns/loadManager.ts';
@@ -165,7 +165,7 @@ export function useSavedRuns(app: AppServices): SavedRuns {
     (...given: A) =>
       work(...given).catch(() => setTrouble({ is: 'full' }));
 
-  const close = useCallback(() => overlay.getState().open(undefined), [overlay]);
+  const close = useCallback(() => overlay.getState().close('savedRuns'), [overlay]);
 
   return {
     summaries: notes,
@@ -209,7 +209,7 @@ export function useSavedRuns(app: AppServices): SavedRuns {
       const file = await fileOf(note);
       if (file === undefined) return;
       const read = (await loadRunFormat()).readRunFile(file);
-      if (!read.ok) return app.overlay.getState().setOpenError({ name: note.name, refusal: read.error });
+      if (!read.ok) return app.overlay.getState().open('openError', { name: note.name, error: read.error });
       close();
       (await branches.getState().loadManager())?.compareWith(read.value.run, note.name);
     }),
@@ -253,7 +253,7 @@ export function useSavedRuns(app: AppServices): SavedRuns {
         }
         const data = await bytesOfFile(file);
         const read = (await loadRunFormat()).readRunFile(data);
-        if (!read.ok) return overlay.getState().setOpenError({ name: file.name, refusal: read.error });
+        if (!read.ok) return overlay.getState().open('openError', { name: file.name, error: read.error });
         const { title, end: length, scenario } = read.value.run;
         const name = normalizeName(title === '' ? file.name.replace(/(\.etcdscope)?\.json$/, '') : title);
         await write({ name, savedAt: Date.now(), length, members: scenario.members, sketch: undefined }, data);

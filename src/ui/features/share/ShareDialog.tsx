@@ -40,7 +40,7 @@ export function ShareDialog() {
   const [chosenUrl, chooseUrl] = useState<string>();
   const networkUrl = chosenUrl ?? networkUrls?.[0];
   useEffect(() => void fetchNetworkUrls().then(setNetworkUrls), []);
-  const close = () => overlay.getState().open(undefined);
+  const close = () => overlay.getState().close('share');
   useEffect(() => {
     if (networkUrls === undefined) return;
     Promise.all([loadRunFormat(), addResultDigests(run, moment, DIGEST_TIMEOUT_MS.link)]).then(
@@ -49,7 +49,7 @@ export function ShareDialog() {
         setLink(buildShareLink(format, digested, linkWith) ?? 'tooLong');
       },
       () => {
-        overlay.getState().open(undefined);
+        overlay.getState().close('share');
         actions.reportChunkError();
       },
     );
@@ -75,7 +75,7 @@ export function ShareDialog() {
             )}
             {link !== 'tooLong' && <LinkField link={link} />}
             <SaveFileButton moment={isWhole ? fromStart : whole} />
-            <button type="button" className={controls.button} onClick={() => overlay.getState().open('picture')}>
+            <button type="button" className={controls.button} onClick={() => overlay.getState().open('imageExport')}>
               {messages.picture}
             </button>
           </div>

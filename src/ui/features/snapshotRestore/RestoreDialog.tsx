@@ -12,26 +12,25 @@ import { Dialog } from '../../components/Dialog.tsx';
 import notice from '../../components/dialogContent.module.css';
 import { CLUSTER_SIZES } from '../../components/format/clusterSizes.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useRun, useSnapshotFile } from '../../core/hooks.ts';
-import type { SnapshotFile, SnapshotFileError } from '../../core/stores/snapshotFile.ts';
+import { useRun } from '../../core/hooks.ts';
+import type { OverlayProps, SnapshotFile, SnapshotFileError } from '../../core/stores/overlay.ts';
 import { openUserFile } from '../../persistence/importExport/openUserFile.ts';
 import styles from './RestoreDialog.module.css';
 
-export function RestoreDialog() {
-  const { snapshotFile } = useApp();
-  const given = useSnapshotFile((state) => state.given);
+export function RestoreDialog({ file: given }: OverlayProps['restore']) {
+  const { overlay } = useApp();
   const content = useRef<HTMLDivElement>(null);
   // Focus the primary button; a modal dialog would focus its first control.
   // biome-ignore lint/correctness/useExhaustiveDependencies: runs again for each file
   useEffect(() => content.current?.querySelector<HTMLElement>('[data-kind="primary"]')?.focus(), [given]);
-  const dismiss = () => snapshotFile.getState().dismiss();
+  const dismiss = () => overlay.getState().close('restore');
   return (
     <Dialog labelledBy="restore-title" size="text" onClose={dismiss}>
       <div ref={content}>
-        {given?.outcome.ok === true && (
+        {given.outcome.ok && (
           <RestoreForm key={given.outcome.value.token} given={given} store={given.outcome.value} onDone={dismiss} />
         )}
-        {given?.outcome.ok === false && <InvalidFile given={given} refusal={given.outcome.error} onClose={dismiss} />}
+        {!given.outcome.ok && <InvalidFile given={given} refusal={given.outcome.error} onClose={dismiss} />}
       </div>
     </Dialog>
   );

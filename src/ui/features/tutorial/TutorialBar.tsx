@@ -3,18 +3,17 @@ import { tutorialMessages } from '../../../i18n/index.ts';
 import controls from '../../components/controls.module.css';
 import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { usePageState } from '../../core/hooks.ts';
+import type { OverlayProps } from '../../core/stores/overlay.ts';
 import { localize } from '../annotations/annotationHelpers.ts';
 import { useLanguage } from '../annotations/useLanguage.ts';
 import { openRow } from './openRow.ts';
 import styles from './TutorialBar.module.css';
 import { ROWS } from './tutorialRows.ts';
 
-export function TutorialBar() {
+export function TutorialBar({ number }: OverlayProps['tutorialBar']) {
   const messages = tutorialMessages(useMessages());
   const language = useLanguage();
   const app = useApp();
-  const number = usePageState((desk) => desk.tutorial) ?? 0;
   const row = ROWS[number - 1];
   if (row === undefined) return undefined;
   const navButton = (to: number, label: string, icon: React.ReactNode) => (
@@ -55,7 +54,7 @@ export function TutorialBar() {
           data-icon="only"
           aria-label={messages.leave}
           title={messages.leave}
-          onClick={() => app.pageState.setState({ tutorial: undefined })}
+          onClick={() => app.overlay.getState().close('tutorialBar')}
         >
           <Icon name="close" />
         </button>

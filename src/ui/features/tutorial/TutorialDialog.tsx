@@ -23,7 +23,7 @@ export function TutorialDialog() {
   const [{ visited, last }] = useState(() => readProgress(ROWS.length));
   const [search, setSearch] = useState('');
   const list = useRef<HTMLDivElement>(null);
-  const close = () => app.overlay.getState().open(undefined);
+  const close = () => app.overlay.getState().close('tutorial');
   const open = (number: number) => void openRow(app, number, messages.run(number));
   const sections = SECTIONS.map((section) => ({
     ...section,

@@ -18,8 +18,8 @@ export async function openRow(app: AppServices, number: number, title: string): 
   if (row === undefined) return;
   const { actions, overlay, pageState, runs } = app;
   saveVisit(ROWS.length, number);
-  overlay.getState().open(undefined);
-  pageState.setState({ tutorial: number });
+  overlay.getState().close('tutorial');
+  overlay.getState().open('tutorialBar', { number });
   const { opens } = row;
   try {
     if (opens.type === 'lesson') {

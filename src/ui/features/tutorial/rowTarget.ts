@@ -27,5 +27,5 @@ export interface PageTarget {
   readonly panel?: PanelId;
   /** The tab that a phone shows. Default: the stage, or the panel. */
   readonly tab?: 'log';
-  readonly dialog?: 'go';
+  readonly dialog?: 'goCode';
 }

@@ -511,7 +511,7 @@ export const SECTIONS: readonly Section[] = [
         'Any command that you type is here as a program: “Go” above the prompt.',
         '你输入的任何命令都能变成程序：提示符上方的 Go。',
       ),
-      opens: { ...page({ puts: NAME, command: 'get name' }), dialog: 'go' },
+      opens: { ...page({ puts: NAME, command: 'get name' }), dialog: 'goCode' },
     },
   ]),
 ];

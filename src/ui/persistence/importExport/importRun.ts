@@ -3,10 +3,10 @@ import type { Result } from '../../../base/index.ts';
 import { loadRunFormat, openSavedRun, type ReadRun, type Run, type RunReadError } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import type { Sessions } from '../../core/stores/consoles.ts';
-import { bytesOfFile } from '../../core/stores/snapshotFile.ts';
 import { PHONE } from '../../core/theme/mediaQueries.ts';
 import { importSessions } from './importSessions.ts';
 import { warnIfReplayDiffers } from './resultDigests.ts';
+import { bytesOfFile } from './snapshotFile.ts';
 
 export { warnIfReplayDiffers };
 
@@ -41,7 +41,7 @@ export async function importRunFile(app: AppServices, file: File): Promise<void>
   } catch (error) {
     // For example, the file has been deleted.
     const message = error instanceof Error ? error.message : String(error);
-    app.overlay.getState().setOpenError({ name: file.name, refusal: { code: 'unreadable', message } });
+    app.overlay.getState().open('openError', { name: file.name, error: { code: 'unreadable', message } });
   }
 }
 
@@ -52,7 +52,7 @@ export async function importRunFile(app: AppServices, file: File): Promise<void>
  */
 export function importRun(app: AppServices, name: string, read: Result<ReadRun, RunReadError>, isGuided = false): Run | undefined {
   if (!read.ok) {
-    app.overlay.getState().setOpenError({ name, refusal: read.error });
+    app.overlay.getState().open('openError', { name, error: read.error });
     return undefined;
   }
   const opened = startImportedRun(read.value);

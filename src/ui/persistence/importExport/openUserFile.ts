@@ -1,5 +1,6 @@
 /** Opens a dropped or chosen file, as a run or as a snapshot. */
 import type { AppServices } from '../../core/appContext.tsx';
+import { offerRestore } from './snapshotFile.ts';
 
 /** The start of a JSON object in UTF-8 or UTF-16, with or without a BOM. */
 const RUN = /^(?:\xef\xbb\xbf|\xff\xfe|\xfe\xff)?[\s\0]*\{/;
@@ -12,7 +13,7 @@ export async function openUserFile(app: AppServices, file: File): Promise<void> 
       ({ importRunFile }) => importRunFile(app, file),
       () => app.actions.reportChunkError(),
     );
-  } else await app.snapshotFile.getState().load(file);
+  } else await offerRestore(app.overlay, file);
 }
 
 /** Whether the file's name or first bytes suggest a run. It may still be invalid. */

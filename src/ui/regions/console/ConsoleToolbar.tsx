@@ -38,7 +38,7 @@ export function ConsoleToolbar({ store, tabs, active, open, standings, panel, on
             data-action="go"
             title={messages.goTitle}
             aria-label={messages.goTitle}
-            onClick={() => overlay.getState().open('go')}
+            onClick={() => overlay.getState().open('goCode')}
           >
             {messages.go}
           </button>

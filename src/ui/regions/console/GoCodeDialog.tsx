@@ -19,7 +19,7 @@ export function GoCodeDialog() {
   // Captured once, because playback may continue behind the dialog.
   const [call] = useState(() => lastRequest(run, sessions(run)?.active));
   const program = call && goProgram(call.request);
-  const close = () => overlay.getState().open(undefined);
+  const close = () => overlay.getState().close('goCode');
   return (
     <Dialog labelledBy="go-title" size="page" onClose={close}>
       <DialogHeader id="go-title" title={messages.title} close={messages.close} onClose={close} />

@@ -7,10 +7,11 @@ import { useRun } from '../../core/hooks.ts';
 import { pausesAndDelaysAt } from '../../core/run/pausesAndDelays.ts';
 import { createConsoleRegistry } from '../../core/stores/consoleRegistry.ts';
 import type { ConsoleStore, Consoles } from '../../core/stores/consoles.ts';
+import { offerRestore } from '../../persistence/importExport/snapshotFile.ts';
 
 export function useConsoles(): { readonly store: ConsoleStore; readonly consoles: Consoles } {
   const messages = useMessages();
-  const { branches, consoles: getRegistry, pageState, snapshotFile, runs, scheduler, sessions } = useApp();
+  const { branches, consoles: getRegistry, overlay, pageState, runs, scheduler, sessions } = useApp();
   const run = useRun();
   const registry = getRegistry(() =>
     createConsoleRegistry({
@@ -23,7 +24,7 @@ export function useConsoles(): { readonly store: ConsoleStore; readonly consoles
           .getState()
           .loadManager()
           .then((futures) => futures?.startBranch(() => act(runs.getState().run))),
-      offerRestore: (file) => void snapshotFile.getState().load(file),
+      offerRestore: (file) => void offerRestore(overlay, file),
       initialSessions: sessions,
     }),
   );

@@ -10,17 +10,7 @@ import { Icon } from '../../components/Icon.tsx';
 import { Menu, type MenuItem } from '../../components/Menu.tsx';
 import { Toasts } from '../../components/Toasts.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import {
-  PHONE,
-  useFrame,
-  useFrameValue,
-  useMedia,
-  usePageState,
-  useRecent,
-  useRun,
-  useRuns,
-  useSettings,
-} from '../../core/hooks.ts';
+import { PHONE, useFrame, useFrameValue, useMedia, useRecent, useRun, useRuns, useSettings } from '../../core/hooks.ts';
 import type { ThemeChoice } from '../../core/stores/settings.ts';
 import { openUserFile } from '../../persistence/importExport/openUserFile.ts';
 import { Clock, LiveIndicator, PlaybackButtons, SpeedMenu } from './PlaybackControls.tsx';
@@ -95,7 +85,7 @@ function ClusterMenu() {
     id: 'library',
     text: messages.persistence.library,
     chosen: undefined,
-    choose: () => app.overlay.getState().open('library'),
+    choose: () => app.overlay.getState().open('savedRuns'),
   };
   const tutorial: MenuItem = {
     id: 'tutorial',
@@ -189,7 +179,7 @@ function LessonsButton() {
 /** The share, language, theme and help buttons. */
 function ToolButtons() {
   const messages = useMessages();
-  const { overlay, pageState } = useApp();
+  const { overlay } = useApp();
   const language = useSettings((settings) => settings.language);
   const setLanguage = useSettings((settings) => settings.setLanguage);
   const other = LANGUAGES.find((candidate) => candidate.language !== language);
@@ -203,7 +193,7 @@ function ToolButtons() {
         data-action="send"
         aria-label={messages.persistence.send}
         title={messages.persistence.send}
-        onClick={() => overlay.getState().open('send')}
+        onClick={() => overlay.getState().open('share')}
       >
         <Icon name="send" />
       </button>
@@ -236,7 +226,7 @@ function ToolButtons() {
         data-action="help"
         aria-label={messages.chrome.help}
         title={`${messages.chrome.help} (?)`}
-        onClick={() => pageState.getState().setHelpOpen(true)}
+        onClick={() => overlay.getState().open('help')}
       >
         <Icon name="help" />
       </button>
@@ -249,7 +239,6 @@ function MoreMenu() {
   const messages = useMessages();
   const language = useSettings((settings) => settings.language);
   const setLanguage = useSettings((settings) => settings.setLanguage);
-  const setHelpOpen = usePageState((desk) => desk.setHelpOpen);
   const { actions, overlay } = useApp();
   const languages = LANGUAGES.map(
     (candidate, i): MenuItem => ({
@@ -261,12 +250,17 @@ function MoreMenu() {
     }),
   );
   const themes = useThemeChoices().map((choice, i) => (i === 0 ? { ...choice, heading: messages.chrome.theme } : choice));
-  const help: MenuItem = { id: 'help', text: messages.chrome.help, chosen: undefined, choose: () => setHelpOpen(true) };
+  const help: MenuItem = {
+    id: 'help',
+    text: messages.chrome.help,
+    chosen: undefined,
+    choose: () => overlay.getState().open('help'),
+  };
   const send: MenuItem = {
     id: 'send',
     text: messages.persistence.send,
     chosen: undefined,
-    choose: () => overlay.getState().open('send'),
+    choose: () => overlay.getState().open('share'),
   };
   const mark: MenuItem = { id: 'mark', text: messages.persistence.mark, chosen: undefined, choose: actions.editAnnotation };
   return (
@@ -302,7 +296,7 @@ function useThemeChoices(): readonly MenuItem[] {
     id: 'class',
     text: messages.chrome.inClass,
     chosen: undefined,
-    choose: () => overlay.getState().open('class'),
+    choose: () => overlay.getState().open('startClass'),
   };
   return phone ? themes : [...themes, large, inClass];
 }

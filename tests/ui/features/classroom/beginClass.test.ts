@@ -1,4 +1,5 @@
 /** Starting a class reveals no earlier answers. */
+import { createOverlayStore } from '../../../../src/ui/core/stores/overlay.ts';
 import { beforeEach, expect, it } from 'vitest';
 import { createPageState } from '../../../../src/ui/core/stores/pageState.ts';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
@@ -12,7 +13,7 @@ const question: Mark = { type: 'question', at: 20, text: 'really?', answers: [{ 
 beforeEach(() => void stubWebStorage('sessionStorage'));
 
 it('clears the answers of another class, and keeps those of the same class', () => {
-  const app = { pageState: createPageState(), settings: createSettings(undefined) };
+  const app = { overlay: createOverlayStore(), pageState: createPageState(), settings: createSettings(undefined) };
   const answered = () => app.pageState.getState().answered.get(question);
   app.pageState.getState().answer(question, 0);
   const first = beginClass(app, 45);

@@ -6,8 +6,9 @@ import { describe, expect, it } from 'vitest';
 import { ZERO_ID } from '../../../../src/base/index.ts';
 import { encodeSnapshotFile, type StateSnapshot } from '../../../../src/engine/server/index.ts';
 import { ENGLISH, loadMessages } from '../../../../src/i18n/index.ts';
-import { createSnapshotFileStore, type SnapshotFileError } from '../../../../src/ui/core/stores/snapshotFile.ts';
+import { createOverlayStore, type SnapshotFileError } from '../../../../src/ui/core/stores/overlay.ts';
 import { formatSnapshotError } from '../../../../src/ui/features/snapshotRestore/RestoreDialog.tsx';
+import { offerRestore } from '../../../../src/ui/persistence/importExport/snapshotFile.ts';
 
 const ID = '0000000000000001' as never; // an id
 const pair = (key: string, modRevision: number, version: number) => {
@@ -36,9 +37,9 @@ function fileOf(bytes: string): File {
 }
 
 async function take(bytes: string) {
-  const restoring = createSnapshotFileStore();
-  await restoring.getState().load(fileOf(bytes));
-  const { given } = restoring.getState();
+  const overlay = createOverlayStore();
+  await offerRestore(overlay, fileOf(bytes));
+  const given = overlay.getState().opened.restore?.file;
   if (given === undefined) throw new Error('nothing was read');
   return given;
 }
@@ -68,9 +69,9 @@ describe('a file', () => {
         throw new Error('the whole of it is not asked for');
       },
     });
-    const restoring = createSnapshotFileStore();
-    await restoring.getState().load(film);
-    expect(restoring.getState().given?.outcome).toMatchObject({ ok: false, error: { code: 'foreign' } });
+    const overlay = createOverlayStore();
+    await offerRestore(overlay, film);
+    expect(overlay.getState().opened.restore?.file?.outcome).toMatchObject({ ok: false, error: { code: 'foreign' } });
     expect(read).toBe(0);
   });
 
@@ -109,33 +110,38 @@ describe('a file', () => {
       };
       return { name: 'huge.db', size, slice: bytes, arrayBuffer: () => Promise.reject(new Error('too much')) } as unknown as File; // no other member is used
     };
-    const restoring = createSnapshotFileStore();
-    await restoring.getState().load(hugeFile(FILE.slice(0, 25)));
-    expect(restoring.getState().given?.outcome).toEqual({
+    const overlay = createOverlayStore();
+    await offerRestore(overlay, hugeFile(FILE.slice(0, 25)));
+    expect(overlay.getState().opened.restore?.file?.outcome).toEqual({
       ok: false,
       error: { code: 'size', at: 21, said: FILE.length, size: 300_000_000 },
     });
     const body = 300_000_000 - 57;
     const length = String.fromCharCode(body >>> 24, (body >>> 16) & 255, (body >>> 8) & 255, body & 255);
-    await restoring.getState().load(hugeFile(`${FILE.slice(0, 21)}${length}`));
-    expect(restoring.getState().given?.outcome).toMatchObject({ ok: false, error: { code: 'large', size: 300_000_000 } });
+    await offerRestore(overlay, hugeFile(`${FILE.slice(0, 21)}${length}`));
+    expect(overlay.getState().opened.restore?.file?.outcome).toMatchObject({
+      ok: false,
+      error: { code: 'large', size: 300_000_000 },
+    });
   });
 
   it('that cannot be read is rejected with the browser’s error, and the last of several wins', async () => {
-    const restoring = createSnapshotFileStore();
+    const overlay = createOverlayStore();
     const gone = {
       name: 'gone.db',
       size: 5,
       slice: () => ({ arrayBuffer: () => Promise.reject(new Error('gone')) }),
     } as unknown as File; // no other member is used
-    const first = restoring.getState().load(gone);
-    const second = restoring.getState().load(fileOf(FILE));
+    const first = offerRestore(overlay, gone);
+    const second = offerRestore(overlay, fileOf(FILE));
     await Promise.all([first, second]);
-    expect(restoring.getState().given?.name).toBe('s.db');
-    await restoring.getState().load(gone);
-    expect(restoring.getState().given?.outcome).toEqual({ ok: false, error: { code: 'unreadable', message: 'gone' } });
-    restoring.getState().dismiss();
-    expect(restoring.getState().given).toBeUndefined();
+    expect(overlay.getState().opened.restore?.file?.name).toBe('s.db');
+    await offerRestore(overlay, gone);
+    expect(overlay.getState().opened.restore?.file?.outcome).toEqual({ ok: false, error: { code: 'unreadable', message: 'gone' } });
+    const cancelled = offerRestore(overlay, fileOf(FILE));
+    overlay.getState().close('restore');
+    await cancelled;
+    expect(overlay.getState().opened.restore?.file).toBeUndefined();
   });
 });
 

@@ -1,0 +1,50 @@
+/** The table of overlays. Each has its own chunk, and the table with its lists of chunks is itself kept out of the first view. */
+import { type ComponentType, createElement, useEffect } from 'react';
+import { useApp } from '../core/appContext.tsx';
+import { useOverlay } from '../core/hooks.ts';
+import { lazyComponent } from '../core/lazy/lazyComponent.tsx';
+import type { OverlayId, OverlayProps } from '../core/stores/overlay.ts';
+
+/** In document order. */
+const OVERLAYS: { readonly [Id in OverlayId]: () => Promise<ComponentType<OverlayProps[Id]>> } = {
+  replayProgress: () => import('../features/openRun/ReplayProgress.tsx').then((m) => m.ReplayProgress),
+  share: () => import('../features/share/ShareDialog.tsx').then((m) => m.ShareDialog),
+  savedRuns: () => import('../features/savedRuns/SavedRunsDialog.tsx').then((m) => m.SavedRunsDialog),
+  lessons: () => import('../features/lessons/LessonListDialog.tsx').then((m) => m.LessonListDialog),
+  imageExport: () => import('../features/imageExport/ImageExportDialog.tsx').then((m) => m.ImageExportDialog),
+  goCode: () => import('../regions/console/GoCodeDialog.tsx').then((m) => m.GoCodeDialog),
+  startClass: () => import('../features/classroom/StartClassDialog.tsx').then((m) => m.StartClassDialog),
+  tutorial: () => import('../features/tutorial/TutorialDialog.tsx').then((m) => m.TutorialDialog),
+  tutorialBar: () => import('../features/tutorial/TutorialBar.tsx').then((m) => m.TutorialBar),
+  externalClientsBar: () => import('../features/externalClients/ExternalClientsBar.tsx').then((m) => m.ExternalClientsBar),
+  projector: () => import('../features/classroom/ProjectorView.tsx').then((m) => m.ProjectorView),
+  compare: () => import('../features/compare/CompareDialog.tsx').then((m) => m.CompareDialog),
+  openError: () => import('../features/openRun/OpenErrorDialog.tsx').then((m) => m.OpenErrorDialog),
+  help: () => import('../features/help/HelpDialog.tsx').then((m) => m.HelpDialog),
+  restore: () => import('../features/snapshotRestore/RestoreDialog.tsx').then((m) => m.RestoreDialog),
+};
+
+// The table's type allows no other keys.
+const SLOTS = (Object.keys(OVERLAYS) as OverlayId[]).map((id) => createElement(createSlot(id), { key: id }));
+
+export function OpenOverlays() {
+  return SLOTS;
+}
+
+/** A component that renders an overlay while it is open. If the overlay's chunk fails to load, it closes and a toast says so. */
+function createSlot<Id extends OverlayId>(id: Id): ComponentType {
+  function LoadFailed() {
+    const { actions, overlay } = useApp();
+    useEffect(() => {
+      overlay.getState().close(id);
+      // A replay continues without its progress bar.
+      if (id !== 'replayProgress') actions.reportChunkError();
+    }, [actions, overlay]);
+    return undefined;
+  }
+  const Overlay = lazyComponent<OverlayProps[Id]>(OVERLAYS[id], LoadFailed);
+  return function Slot() {
+    const props: OverlayProps[Id] | undefined = useOverlay(({ opened }) => opened[id]);
+    return props && createElement(Overlay, props);
+  };
+}

@@ -1,0 +1,39 @@
+/** Reads and validates a snapshot file for the restore dialog. */
+import { type Bytes, fail } from '../../../base/index.ts';
+import { loadSnapshotReader } from '../../../workers/index.ts';
+import type { OverlayStore, SnapshotFile } from '../../core/stores/overlay.ts';
+
+const lastOffered = new WeakMap<OverlayStore, File>();
+
+/** Reads a file and opens the restore dialog with it, unless another file was offered or that dialog was closed meanwhile. */
+export async function offerRestore(overlay: OverlayStore, file: File): Promise<void> {
+  lastOffered.set(overlay, file);
+  const shown = overlay.getState().opened.restore;
+  const outcome = await read(file);
+  if (lastOffered.get(overlay) !== file) return;
+  lastOffered.delete(overlay);
+  const { opened, open } = overlay.getState();
+  if (opened.restore === shown) open('restore', { file: { name: file.name, size: file.size, outcome } });
+}
+
+async function read(file: Blob): Promise<SnapshotFile['outcome']> {
+  try {
+    const { PRECHECK_BYTES, readSnapshot, precheckSnapshot } = await loadSnapshotReader();
+    const [head, tail] = await Promise.all([bytesOfFile(file.slice(0, PRECHECK_BYTES)), bytesOfFile(file.slice(-PRECHECK_BYTES))]);
+    const refusal = precheckSnapshot(head, tail, file.size);
+    return refusal === undefined ? readSnapshot(await bytesOfFile(file)) : fail(refusal);
+  } catch (error) {
+    // A folder, a deleted file, or a chunk that failed to load.
+    return fail({ code: 'unreadable', message: error instanceof Error ? error.message : String(error) });
+  }
+}
+
+export async function bytesOfFile(file: Blob): Promise<Bytes> {
+  const data = new Uint8Array(await file.arrayBuffer());
+  const parts: string[] = [];
+  const size = 0x8000; // an argument count that every JavaScript engine accepts
+  // Spreading uses an iterator and is eight times slower. `apply` accepts any array-like, although its type requires an array.
+  for (let at = 0; at < data.length; at += size)
+    parts.push(String.fromCharCode.apply(undefined, data.subarray(at, at + size) as unknown as number[]));
+  return parts.join('');
+}
