@@ -1,21 +1,5 @@
 /** Messages of the help dialog. */
 
-/** Keyboard shortcuts as [keys separated by spaces, description]. */
-const keyList: readonly (readonly [string, string])[] = [
-  ['Space', 'play, pause'],
-  ['← →', 'back or on to the next decision'],
-  ['Shift →', 'the next thing that happens at all'],
-  ['PgUp PgDn', 'to the mark before or the next; in the timeline a second back or on'],
-  ['M', 'say something at this moment'],
-  ['← ↑ ↓ →', 'at a split’s label: move it, Enter puts it there'],
-  ['/', 'type a command'],
-  ['1 – 4', 'open and close the panels at the right'],
-  ['L', 'back to live'],
-  ['Ctrl Z', 'undo what was done last'],
-  ['Esc', 'leave what waits for a click, or the past'],
-  ['?', 'this page'],
-];
-
 export const help = {
   title: 'etcd and Raft, reimplemented in this tab',
   etcd: 'etcd is a small store of keys and values that other programs rely on: Kubernetes keeps its whole state in one. Several members hold the same data, so the store goes on when a few of them fail. One of them, the leader, puts all changes in order, and a change is committed once a quorum has it on disk.',
@@ -35,7 +19,21 @@ export const help = {
   type: 'Type etcdctl commands: put, get, del, watch.',
   time: 'Drag in the timeline to see any moment again, also before a crash.',
   keys: 'Keys',
-  keyList,
+  /** Descriptions of the rows of src/ui/core/shortcutTable.ts. */
+  shortcuts: {
+    play: 'play, pause',
+    step: 'back or on to the next decision',
+    stepEvent: 'the next thing that happens at all',
+    goToAnnotation: 'to the mark before or the next; in the timeline a second back or on',
+    annotate: 'say something at this moment',
+    moveWall: 'at a split’s label: move it, Enter puts it there',
+    focusConsole: 'type a command',
+    togglePanel: 'open and close the panels at the right',
+    backToLive: 'back to live',
+    undo: 'undo what was done last',
+    leave: 'leave what waits for a click, or the past',
+    help: 'this page',
+  },
   words: 'What the words mean',
   close: 'Close',
 };

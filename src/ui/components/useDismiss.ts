@@ -1,11 +1,14 @@
 /** Closes a menu or popover on Esc, wherever the focus is, or on a press outside it. That press has no other effect. */
+
 import { type RefObject, useEffect, useRef } from 'react';
+import { useShortcut } from '../core/keyboardShortcuts.ts';
 
 /**
  * @param inside presses in this element do not close it
  * @param close closes it and returns the focus to its opener
  */
 export function useDismiss(isOpen: boolean, inside: RefObject<Element | null>, close: () => void): void {
+  useShortcut('closeMenu', close, isOpen);
   const newest = useRef(close);
   useEffect(() => {
     newest.current = close;
@@ -18,18 +21,8 @@ export function useDismiss(isOpen: boolean, inside: RefObject<Element | null>, c
       if (event.button === 0) swallowPress(event);
       newest.current();
     };
-    const leave = (event: KeyboardEvent) => {
-      if (event.key !== 'Escape' || event.defaultPrevented || event.isComposing) return;
-      event.preventDefault();
-      event.stopPropagation();
-      newest.current();
-    };
     window.addEventListener('pointerdown', press, true);
-    window.addEventListener('keydown', leave, true);
-    return () => {
-      window.removeEventListener('pointerdown', press, true);
-      window.removeEventListener('keydown', leave, true);
-    };
+    return () => window.removeEventListener('pointerdown', press, true);
   }, [isOpen, inside]);
 }
 
@@ -39,7 +32,9 @@ const PRESS_EVENTS = ['mousedown', 'pointerup', 'mouseup', 'click'] as const;
 /** Keeps the rest of a press from reaching the elements under it. */
 function swallowPress(event: PointerEvent): void {
   event.stopPropagation();
-  const swallow = (part: Event) => {
+  const swallow = (part: MouseEvent) => {
+    // A click without a count comes from the keyboard, after a press that ended without a click.
+    if (part.type === 'click' && part.detail === 0) return end();
     part.preventDefault(); // also keeps the focus in place
     part.stopPropagation();
     if (part.type === 'click') end();
@@ -47,10 +42,8 @@ function swallowPress(event: PointerEvent): void {
   const end = () => {
     for (const type of PRESS_EVENTS) window.removeEventListener(type, swallow, true);
     window.removeEventListener('pointerdown', end, true);
-    window.removeEventListener('keydown', end, true);
   };
   for (const type of PRESS_EVENTS) window.addEventListener(type, swallow, true);
   // A press that becomes a drag has no click, so stop at the next press too.
   window.addEventListener('pointerdown', end, true);
-  window.addEventListener('keydown', end, true);
 }

@@ -1,159 +1,100 @@
-/** Global keyboard shortcuts. They do not apply in a focused field, an open menu or a dialog. */
-import { useEffect } from 'react';
+/**
+ * Dispatches key presses to the table of shortcuts. It is the only keyboard listener on `window`, and sees each press twice: before
+ * and after the focused element. Its state is per module, like the window that it listens on.
+ */
+import { useLayoutEffect, useRef } from 'react';
 import { type AppServices, useApp } from './appContext.tsx';
-import { goToAnnotation } from './run/annotationNavigation.ts';
+import { isKeyboardFocus, recordKeyPress, trackFocusOrigin } from './focusOrigin.ts';
+import { type ComponentShortcut, isOnPage, type KeyPress, SHORTCUTS, type Shortcut } from './shortcutTable.ts';
 
-/** Listens on the window while the component is mounted. */
+/** Undefined on the pages without a cluster (live page, presenter notes), which have only their components' shortcuts. */
+let mountedApp: AppServices | undefined;
+/** The newest first. */
+let bindings: readonly { readonly id: ComponentShortcut; readonly handle: (press: KeyPress) => unknown }[] = [];
+let heldKey: string | undefined;
+
+/** Enables the shortcuts that act on the app while the component is mounted. */
 export function useKeyboardShortcuts(): void {
   const app = useApp();
-  useEffect(() => {
-    const focus = trackFocusOrigin();
-    /** Playback keys go to playback even if a clicked control still has the focus, as a presenter expects. */
-    const onKeyCapture = (event: KeyboardEvent) => {
-      if (!focus.reached && PLAYBACK_KEYS.test(event.key) && handleShortcut(app, event, false)) {
-        event.preventDefault();
-        event.stopPropagation();
-      } else focus.press(event);
-    };
-    const press = (event: KeyboardEvent) => {
-      if (!event.defaultPrevented && handleShortcut(app, event)) event.preventDefault();
-    };
-    for (const type of POINTER_EVENTS) window.addEventListener(type, focus.point, true);
-    window.addEventListener('focusin', focus.arrive);
-    window.addEventListener('keydown', onKeyCapture, true);
-    window.addEventListener('keydown', press);
+  useLayoutEffect(() => {
+    listen();
+    mountedApp = app;
     return () => {
-      for (const type of POINTER_EVENTS) window.removeEventListener(type, focus.point, true);
-      window.removeEventListener('focusin', focus.arrive);
-      window.removeEventListener('keydown', onKeyCapture, true);
-      window.removeEventListener('keydown', press);
+      mountedApp = undefined;
     };
   }, [app]);
 }
 
-/** Play or pause, step back, step forward. */
-const PLAYBACK_KEYS = /^( |ArrowLeft|ArrowRight)$/;
-/** The pointer events during which the focus may move. */
-const POINTER_EVENTS = ['pointerdown', 'mousedown', 'click'] as const;
-/** Keys that move the focus. */
-const NAVIGATION_KEYS = /^(Tab|Arrow.*|Home|End)$/;
-
-/** Tracks whether the focused element was reached by keyboard (`reached`). If it was clicked, keys are not meant for it. */
-function trackFocusOrigin() {
-  /** What is moving the focus right now. Undefined: a navigation key or a script. */
-  let cause: 'pointer' | 'key' | undefined;
-  /** Sets `cause` until the event and its default action are over. */
-  const during = (now: typeof cause) => {
-    cause = now;
-    setTimeout(() => {
-      cause = undefined;
-    });
-  };
-  const focus = {
-    reached: true,
-    point() {
-      focus.reached = false;
-      during('pointer');
-    },
-    press({ key }: { readonly key: string }) {
-      during(NAVIGATION_KEYS.test(key) ? undefined : 'key');
-    },
-    arrive({ target, relatedTarget }: Pick<FocusEvent, 'target' | 'relatedTarget'>) {
-      // Keep the previous value if a key opened or closed something, or if a dialog took or restored the focus.
-      if (cause === 'key' || (cause === undefined && (isInDialog(target) || isInDialog(relatedTarget)))) return;
-      focus.reached = cause === undefined;
-    },
-  };
-  return focus;
+/** Supplies a shortcut's handler while `isEnabled`. Returning false passes the key on. The latest `handler` is called. */
+export function useShortcut(id: ComponentShortcut, handler: (press: KeyPress) => unknown, isEnabled = true): void {
+  const latest = useRef(handler);
+  useLayoutEffect(() => {
+    latest.current = handler;
+  });
+  useLayoutEffect(() => {
+    if (!isEnabled) return;
+    listen();
+    const binding = { id, handle: (press: KeyPress) => latest.current(press) };
+    bindings = [binding, ...bindings];
+    return () => {
+      bindings = bindings.filter((other) => other !== binding);
+    };
+  }, [id, isEnabled]);
 }
 
-function isInDialog(target: EventTarget | null): boolean {
-  return target instanceof Element && target.closest('dialog') !== null;
+/** Returns a function that says whether `key` is down. */
+export function useHeldKey(key: string): () => boolean {
+  useLayoutEffect(listen, []);
+  return () => heldKey === key;
+}
+
+/** Idempotent, because the browser ignores a listener that it has already. */
+function listen(): void {
+  trackFocusOrigin();
+  window.addEventListener('keydown', onKeyDown, true);
+  window.addEventListener('keydown', onKeyDown);
+  window.addEventListener('keyup', onKeyUp, true);
+}
+
+function onKeyDown(event: KeyboardEvent): void {
+  const isCapturing = event.eventPhase === Event.CAPTURING_PHASE;
+  if (isCapturing) {
+    heldKey = event.key;
+    recordKeyPress(event.key);
+  }
+  if (event.defaultPrevented || !handleShortcut(mountedApp, event, isCapturing)) return;
+  event.preventDefault();
+  event.stopPropagation();
+}
+
+function onKeyUp(): void {
+  heldKey = undefined;
 }
 
 /** The relevant part of a keyboard event; a plain object in tests. */
-export type ShortcutEvent = Pick<KeyboardEvent, 'key' | 'shiftKey' | 'ctrlKey' | 'metaKey' | 'altKey' | 'target'>;
+export type ShortcutEvent = Pick<KeyboardEvent, 'key' | 'shiftKey' | 'ctrlKey' | 'metaKey' | 'altKey' | 'target'> & {
+  readonly isComposing?: boolean;
+};
 
-/**
- * Runs the shortcut for a key. Returns whether there is one.
- *
- * @param reached the target was focused by keyboard, so Space activates it
- */
-export function handleShortcut(app: AppServices, event: ShortcutEvent, reached = true): boolean {
+/** Runs the first shortcut that accepts the key in this phase of the event. Returns whether there is one. */
+export function handleShortcut(app: AppServices | undefined, event: ShortcutEvent, isCapturing = false): boolean {
+  if (event.altKey) return false;
+  const { key, shiftKey, isComposing = false } = event;
   const target = event.target instanceof Element ? event.target : undefined;
-  if (isUndo(event)) {
-    // A field with text has its own undo, and a dialog would hide the effect.
-    const isTyped = target instanceof HTMLInputElement ? target.value !== '' : target?.closest('textarea, dialog') != null;
-    if (!isTyped) app.actions.undo();
-    return !isTyped;
-  }
-  if (event.ctrlKey || event.metaKey || event.altKey) return false;
-  if (target?.closest('input, textarea, select, [contenteditable="true"], dialog') != null) return false;
-  if (target?.closest('[role="menu"]') != null && (reached || event.key !== ' ')) return false;
-  const { run } = app.runs.getState();
-  const { guide } = app.pageState.getState();
-  const done = () => {
-    app.scheduler.wake();
-    return true;
-  };
-  switch (event.key) {
-    case ' ':
-      if (reached && target?.closest('button, a, summary, [role="button"], [role="tab"], [role="option"]') != null) return false;
-      if (run.state().playing) run.pause();
-      else if (!guide?.navigate('play')) run.play();
-      return done();
-    case 'ArrowLeft':
-      if (usesArrowKeys(target)) return false;
-      if (!guide?.navigate('back')) run.stepBack();
-      return done();
-    case 'ArrowRight':
-      if (usesArrowKeys(target)) return false;
-      if (event.shiftKey || !guide?.navigate('on')) run.step(event.shiftKey ? 'row' : 'decision');
-      return done();
-    case 'PageUp':
-    case 'PageDown':
-      return (guide?.navigate(event.key === 'PageUp' ? 'back' : 'on') || goToAnnotation(run, event.key === 'PageUp')) && done();
-    case 'm':
-    case 'M':
-      app.actions.editAnnotation();
-      return done();
-    case 'l':
-    case 'L':
-      run.backToLive();
-      return done();
-    case '/':
-      app.pageState.getState().setTab('stage');
-      app.pageState.getState().prompt?.focus();
-      return true;
-    case '?':
-      app.overlay.getState().open('help');
-      return true;
-    case 'Escape':
-      // The help dialog was requested, but its chunk has not loaded yet.
-      if (app.overlay.getState().opened.help) app.overlay.getState().close('help');
-      else if (app.stageTool.getState().mode !== 'none') app.stageTool.getState().leave();
-      else if (app.selection.getState().selected !== undefined) app.selection.getState().select(undefined);
-      // Return to live before closing a panel if the timeline has the focus.
-      else if (
-        !run.state().atLive &&
-        (target?.closest('[data-region="timeline"]') != null || app.panels.getState().open.length === 0)
-      ) {
-        run.backToLive();
-        return done();
-      } else app.panels.getState().closeNewest();
-      return true;
-    default:
-      return app.panels.getState().toggleByKey(event.key);
-  }
-}
-
-function isUndo({ key, ctrlKey, metaKey, altKey, shiftKey }: ShortcutEvent): boolean {
-  return (ctrlKey || metaKey) && !altKey && !shiftKey && key.toLowerCase() === 'z';
-}
-
-/** Whether the target is in a widget that uses the arrow keys itself. */
-function usesArrowKeys(target: Element | undefined): boolean {
-  return (
-    target?.closest('[role="grid"], [role="tablist"], [role="listbox"], [role="group"][data-walk], [data-arrows="own"]') != null
+  const press = { key, shiftKey, isComposing, target, isKeyboardFocus: isKeyboardFocus() };
+  return SHORTCUTS.some(
+    ({ key: pattern, ctrl = false, when = isOnPage, capture, run }) =>
+      pattern?.test(key) &&
+      ctrl === (event.ctrlKey || event.metaKey) &&
+      (!isCapturing || capture?.(press)) &&
+      when(press) &&
+      runHandler(run, app, press),
   );
+}
+
+function runHandler(run: Shortcut['run'], app: AppServices | undefined, press: KeyPress): boolean {
+  if (typeof run !== 'function') return bindings.some(({ id, handle }) => id === run && handle(press) !== false);
+  if (app === undefined || run(app, press) === false) return false;
+  app.scheduler.wake();
+  return true;
 }

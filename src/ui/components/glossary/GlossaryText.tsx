@@ -1,8 +1,10 @@
 /** Turns the glossary terms in a text into buttons that show a definition. The text is plain until the glossary has lazy-loaded. */
+
 import { type ReactNode, useEffect, useId, useLayoutEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import type { Language } from '../../../i18n/index.ts';
 import { useSettings } from '../../core/hooks.ts';
+import { useShortcut } from '../../core/keyboardShortcuts.ts';
 import { afterFirstPaint } from '../../core/lazy/afterFirstPaint.ts';
 import styles from './GlossaryText.module.css';
 import type { GlossaryTerm, PunctuatedSegment } from './glossary.ts';
@@ -56,24 +58,17 @@ function TermButton({ text, term }: { readonly text: string; readonly term: Glos
   const id = useId();
   const button = useRef<HTMLButtonElement>(null);
   const [isOpen, setOpen] = useState(false);
+  useShortcut('closeTooltip', () => setOpen(false), isOpen);
   useEffect(() => {
     if (!isOpen) return;
     const close = (event: Event) => {
       if (event.target !== button.current) setOpen(false);
     };
-    const onKey = (event: KeyboardEvent) => {
-      if (event.key !== 'Escape') return;
-      event.preventDefault(); // keeps an enclosing dialog open
-      event.stopPropagation();
-      setOpen(false);
-    };
     window.addEventListener('pointerdown', close, true);
     window.addEventListener('scroll', close, true);
-    window.addEventListener('keydown', onKey, true);
     return () => {
       window.removeEventListener('pointerdown', close, true);
       window.removeEventListener('scroll', close, true);
-      window.removeEventListener('keydown', onKey, true);
     };
   }, [isOpen]);
   return (

@@ -1,10 +1,12 @@
 /** The presenter notes: the correct answer and its explanation, the next annotation, the time left, and the class controls. */
+
 import { useEffect, useState } from 'react';
 import { classroomMessages, ENGLISH, loadMessages, type Messages } from '../../../i18n/index.ts';
 import type { Mark } from '../../../workers/index.ts';
 import controls from '../../components/controls.module.css';
 import { formatClock } from '../../components/format/formatTime.ts';
 import { MessagesProvider, useMessages } from '../../core/appContext.tsx';
+import { useShortcut } from '../../core/keyboardShortcuts.ts';
 import { applyLanguage } from '../../core/theme/applyTheme.ts';
 import { answerLetter } from '../annotations/annotationHelpers.ts';
 import type { PresenterCommand, ProjectorState } from './channelProtocol.ts';
@@ -28,7 +30,9 @@ export function PresenterNotes({ name }: { readonly name: string }) {
 
 function Page({ hall: { state, isOver, press } }: { readonly hall: ProjectorConnection }) {
   const messages = classroomMessages(useMessages());
-  useKeys(press);
+  useShortcut('notesNext', () => press({ type: 'on' }));
+  useShortcut('notesBack', () => press({ type: 'back' }));
+  useShortcut('notesReveal', () => press({ type: 'reveal' }));
   useEffect(() => {
     document.title = messages.notesTitle;
   }, [messages]);
@@ -169,30 +173,6 @@ function Buttons({ told, press }: PartProps) {
       {button('end', messages.end, 'quiet')}
     </footer>
   );
-}
-
-const KEYS: Readonly<Record<string, 'on' | 'back' | 'reveal'>> = {
-  ArrowRight: 'on',
-  PageDown: 'on',
-  ArrowLeft: 'back',
-  PageUp: 'back',
-  Enter: 'reveal',
-};
-
-/** Handles the keys that presentation clickers send, except in a field and for Enter on a button. */
-function useKeys(press: Press): void {
-  useEffect(() => {
-    const listen = (event: KeyboardEvent) => {
-      const type = KEYS[event.key];
-      const target = event.target instanceof Element ? event.target : undefined;
-      if (type === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
-      if (target?.closest('input') != null || (type === 'reveal' && target?.closest('button') != null)) return;
-      event.preventDefault();
-      press({ type });
-    };
-    window.addEventListener('keydown', listen);
-    return () => window.removeEventListener('keydown', listen);
-  }, [press]);
 }
 
 /** Loads the messages in the projector's language. */

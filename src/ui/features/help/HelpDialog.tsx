@@ -1,4 +1,5 @@
 /** The help dialog: introduction, first steps, a legend of the stage, available actions, keyboard shortcuts and the glossary. */
+
 import type { ReactNode } from 'react';
 import { topLeader } from '../../../view/index.ts';
 import controls from '../../components/controls.module.css';
@@ -8,7 +9,10 @@ import { GlossaryText } from '../../components/glossary/GlossaryText.tsx';
 import { ActionBarIcon, type ActionBarIconName, Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useFrame, useRun, useRunState } from '../../core/hooks.ts';
+import { SHORTCUTS } from '../../core/shortcutTable.ts';
 import styles from './HelpDialog.module.css';
+
+const LISTED_SHORTCUTS = SHORTCUTS.flatMap(({ help }) => (help === undefined ? [] : [help]));
 
 export function HelpDialog() {
   const { help } = useMessages();
@@ -64,14 +68,14 @@ export function HelpDialog() {
       </div>
       <h3 className={styles.heading}>{help.keys}</h3>
       <dl className={styles.keys}>
-        {help.keyList.map(([keys, description]) => (
-          <div key={description} className={styles.key}>
+        {LISTED_SHORTCUTS.map(([keys, text]) => (
+          <div key={text} className={styles.key}>
             <dt>
               {keys.split(' ').map((key) => (
                 <kbd key={key}>{key}</kbd>
               ))}
             </dt>
-            <dd>{description}</dd>
+            <dd>{help.shortcuts[text]}</dd>
           </div>
         ))}
       </dl>

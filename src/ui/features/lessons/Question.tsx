@@ -1,8 +1,10 @@
 /** A lesson question: the user locks in an answer, playback shows the result, and only then is it explained. */
-import { useEffect, useRef } from 'react';
+
+import { useRef } from 'react';
 import { lessonMessages } from '../../../i18n/index.ts';
 import type { Mark } from '../../../workers/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
+import { useShortcut } from '../../core/keyboardShortcuts.ts';
 import answers from '../annotations/AnswerButtons.module.css';
 import { VerdictIcon } from '../annotations/AnswerButtons.tsx';
 import { answerLetter, localize } from '../annotations/annotationHelpers.ts';
@@ -77,15 +79,8 @@ export function AnswerExplanation({ led, question }: QuestionProps) {
 
 /** The keys A, B, … choose an answer. */
 function useLetterKeys(count: number, choose: (answer: number) => void): void {
-  useEffect(() => {
-    const press = (event: KeyboardEvent) => {
-      const answer = event.key.length === 1 ? event.key.toUpperCase().charCodeAt(0) - 65 : -1;
-      const isTyped = event.target instanceof Element && event.target.closest('input, textarea, select, dialog') !== null;
-      if (answer < 0 || answer >= count || isTyped || event.ctrlKey || event.metaKey || event.altKey) return;
-      event.preventDefault();
-      choose(answer);
-    };
-    window.addEventListener('keydown', press);
-    return () => window.removeEventListener('keydown', press);
-  }, [count, choose]);
+  useShortcut('chooseAnswer', ({ key }) => {
+    const answer = key.toUpperCase().charCodeAt(0) - 'A'.charCodeAt(0);
+    return answer < count && choose(answer);
+  });
 }

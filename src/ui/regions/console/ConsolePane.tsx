@@ -16,7 +16,6 @@ import { useConsoles } from './useConsoles.ts';
 import { useMemberSummaries } from './useMemberSummaries.ts';
 import { usePromptHandle } from './usePromptHandle.ts';
 import { useSheetHeight } from './useSheetHeight.ts';
-import { useSlashKey } from './useSlashKey.ts';
 
 export function ConsolePane() {
   const messages = useMessages().console;
@@ -34,7 +33,6 @@ export function ConsolePane() {
   const id = useId();
 
   usePromptHandle(store, input);
-  useSlashKey(input);
   useSheetHeight(root, phone && open);
 
   const collapse = useCallback(() => {

@@ -1,5 +1,6 @@
 /** The console's text input, with shell key bindings, history and Tab completion. Enter or a multi-line paste runs the command. */
-import { type ClipboardEvent, type KeyboardEvent, useEffect, useLayoutEffect, useRef } from 'react';
+
+import { type ClipboardEvent, type KeyboardEvent, useLayoutEffect, useRef } from 'react';
 import {
   type Completion,
   type CompletionData,
@@ -9,6 +10,7 @@ import {
   wantsInput,
   wantsSecret,
 } from '../../../console/index.ts';
+import { useHeldKey } from '../../core/keyboardShortcuts.ts';
 import type { ConsoleTab } from '../../core/stores/consoles.ts';
 import { applyCompletion, type CompletionList } from './Completions.tsx';
 import styles from './ConsolePane.module.css';
@@ -17,7 +19,7 @@ import { type EditableLine, editByControl, type HistoryMatch, insert, lineOf, se
 export function InputLine(props: InputLineProps) {
   const { inputRef, tab, shell, label, above, placeholder, onOpen, onOffer, known, namesOf } = props;
   const { session, client, begun } = tab;
-  const isTabbing = useTabbing();
+  const isTabbing = useHeldKey('Tab');
   /** The caret or selection to restore once React has rendered the text. */
   const caret = useRef<Pick<EditableLine, 'from' | 'to'> | undefined>(undefined);
   const found = useRef<HistoryMatch | undefined>(undefined);
@@ -141,23 +143,6 @@ export function InputLine(props: InputLineProps) {
       onPaste={onPaste}
     />
   );
-}
-
-/** Whether the Tab key is down, which tells that a focus event came from tabbing. */
-function useTabbing(): () => boolean {
-  const isDown = useRef(false);
-  useEffect(() => {
-    const onKey = (event: globalThis.KeyboardEvent) => {
-      isDown.current = event.type === 'keydown' && event.key === 'Tab';
-    };
-    window.addEventListener('keydown', onKey, true);
-    window.addEventListener('keyup', onKey, true);
-    return () => {
-      window.removeEventListener('keydown', onKey, true);
-      window.removeEventListener('keyup', onKey, true);
-    };
-  }, []);
-  return () => isDown.current;
 }
 
 interface InputLineProps {

@@ -1,11 +1,12 @@
 /** Registers the handle through which the rest of the page focuses the console, selects its member and runs commands in it. */
-import { useEffect } from 'react';
+import { useLayoutEffect } from 'react';
 import { useApp } from '../../core/appContext.tsx';
 import { type ConsoleStore, onceFailed } from '../../core/stores/consoles.ts';
 
 export function usePromptHandle(store: ConsoleStore, input: React.RefObject<HTMLInputElement | null>): void {
   const { pageState } = useApp();
-  useEffect(() => {
+  // A layout effect, so that the `/` shortcut works from the first paint.
+  useLayoutEffect(() => {
     let focusRequest = 0;
     const handle = {
       focus: () => input.current?.focus(),

@@ -1,9 +1,11 @@
 // @vitest-environment happy-dom
 /** The console rendered in a DOM and driven by role and label: focus, running commands, tabs, rewinding and completion. */
+
 import { act } from 'react';
 import { createRoot, type Root } from 'react-dom/client';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { AppProvider, type AppServices, createAppServices } from '../../../../src/ui/core/appContext.tsx';
+import { useKeyboardShortcuts } from '../../../../src/ui/core/keyboardShortcuts.ts';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
 import { ConsolePane } from '../../../../src/ui/regions/console/ConsolePane.tsx';
 import type { Run } from '../../../../src/workers/index.ts';
@@ -13,6 +15,11 @@ let app: AppServices;
 let run: Run;
 let root: Root;
 let page: HTMLElement;
+
+function ConsoleWithShortcuts() {
+  useKeyboardShortcuts();
+  return <ConsolePane />;
+}
 
 beforeEach(async () => {
   Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
@@ -24,7 +31,7 @@ beforeEach(async () => {
   await act(async () =>
     root.render(
       <AppProvider app={app}>
-        <ConsolePane />
+        <ConsoleWithShortcuts />
       </AppProvider>,
     ),
   );

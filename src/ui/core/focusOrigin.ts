@@ -1,0 +1,46 @@
+/** Tracks whether the focused element was reached by keyboard. If it was clicked, the playback keys are not meant for it. */
+
+/** Keys that move the focus. */
+const NAVIGATION_KEYS = /^(Tab|Arrow.*|Home|End)$/;
+
+let isByKeyboard = true;
+/** What is moving the focus right now. Undefined: a navigation key or a script. */
+let cause: 'pointer' | 'key' | undefined;
+
+export function isKeyboardFocus(): boolean {
+  return isByKeyboard;
+}
+
+/** Starts to follow the pointer and the focus. Keys are reported through {@link recordKeyPress}. Idempotent. */
+export function trackFocusOrigin(): void {
+  for (const type of ['pointerdown', 'mousedown', 'click']) window.addEventListener(type, onPointer, true);
+  window.addEventListener('focusin', onFocus);
+}
+
+export function recordKeyPress(key: string): void {
+  // After a click, Space controls playback and does not operate the focused element.
+  if (isByKeyboard || key !== ' ') setCause(NAVIGATION_KEYS.test(key) ? undefined : 'key');
+}
+
+function onPointer(): void {
+  isByKeyboard = false;
+  setCause('pointer');
+}
+
+function onFocus({ target, relatedTarget }: FocusEvent): void {
+  // Keep the previous value if a key opened or closed something, or if a dialog took or restored the focus.
+  if (cause === 'key' || (cause === undefined && (isInDialog(target) || isInDialog(relatedTarget)))) return;
+  isByKeyboard = cause === undefined;
+}
+
+/** Sets `cause` until the event and its default action are over. */
+function setCause(now: typeof cause): void {
+  cause = now;
+  setTimeout(() => {
+    cause = undefined;
+  });
+}
+
+function isInDialog(target: EventTarget | null): boolean {
+  return target instanceof Element && target.closest('dialog') !== null;
+}

@@ -1,0 +1,133 @@
+/** The table of all keyboard shortcuts that do not belong to one focused widget. The help dialog lists its labelled rows. */
+import type { Messages } from '../../i18n/index.ts';
+import type { AppServices } from './appContext.tsx';
+import { goToAnnotation } from './run/annotationNavigation.ts';
+import { PANELS } from './stores/panels.ts';
+
+export interface KeyPress {
+  readonly key: string;
+  readonly shiftKey: boolean;
+  readonly isComposing: boolean;
+  readonly target: Element | undefined;
+  /** The target was focused by keyboard, not by a click. */
+  readonly isKeyboardFocus: boolean;
+}
+
+/** The shortcuts whose handler a component supplies, with `useShortcut`. */
+export type ComponentShortcut = 'closeTooltip' | 'closeMenu' | 'chooseAnswer' | 'notesNext' | 'notesBack' | 'notesReveal';
+
+export interface Shortcut {
+  /** Matches `KeyboardEvent.key`. Omitted: a widget handles the keys itself, and the row is only listed in the help. */
+  readonly key?: RegExp;
+  /** Needs Ctrl or Cmd. All other shortcuts need Ctrl, Cmd and Alt to be up. */
+  readonly ctrl?: true;
+  /** Default: {@link isOnPage}. */
+  readonly when?: (press: KeyPress) => boolean;
+  /** Whether it runs before the focused element, which then never sees the key. Default: after it, unless it used the key. */
+  readonly capture?: (press: KeyPress) => boolean;
+  /** The keys separated by spaces, and the name of their description. */
+  readonly help?: readonly [keys: string, text: keyof Messages['help']['shortcuts']];
+  /** Returning false passes the key on to the next row. */
+  readonly run?: ComponentShortcut | ((app: AppServices, press: KeyPress) => unknown);
+}
+
+const ESCAPE = /^Escape$/;
+
+/** By priority: a key goes to the first row that matches and does not return false. */
+export const SHORTCUTS: readonly Shortcut[] = [
+  { key: /^ $/, when: isSpaceFree, capture: isClicked, help: ['Space', 'play'], run: togglePlayback },
+  { key: /^ArrowLeft$/, when: areArrowsFree, capture: isClicked, help: ['← →', 'step'], run: stepBack },
+  { key: /^ArrowRight$/, when: areArrowsFree, capture: isClicked, help: ['Shift →', 'stepEvent'], run: stepForward },
+  { key: /^Page(Up|Down)$/, help: ['PgUp PgDn', 'goToAnnotation'], run: turnPage },
+  { key: /^m$/i, help: ['M', 'annotate'], run: (app) => app.actions.editAnnotation() },
+  { help: ['← ↑ ↓ →', 'moveWall'] },
+  { key: /^\/$/, when: (press) => !isTyping(press), help: ['/', 'focusConsole'], run: focusConsole },
+  { key: /^\d$/, help: [`1 – ${PANELS.length}`, 'togglePanel'], run: (app, { key }) => app.panels.getState().toggleByKey(key) },
+  { key: /^l$/i, help: ['L', 'backToLive'], run: (app) => app.runs.getState().run.backToLive() },
+  { key: /^z$/i, ctrl: true, when: isUndoFree, help: ['Ctrl Z', 'undo'], run: (app) => app.actions.undo() },
+  { key: /^[a-z]$/i, when: (press) => !isTyping(press), run: 'chooseAnswer' },
+
+  // Esc leaves one thing at a time. An open dialog closes by itself, after its tooltips and menus.
+  { key: ESCAPE, when: () => true, capture: () => true, run: 'closeTooltip' },
+  { key: ESCAPE, when: ({ isComposing }) => !isComposing, capture: () => true, run: 'closeMenu' },
+  // The help was requested, but its chunk has not loaded yet.
+  { key: ESCAPE, run: ({ overlay }) => 'help' in overlay.getState().opened && overlay.getState().close('help') },
+  { key: ESCAPE, run: ({ stageTool }) => stageTool.getState().mode !== 'none' && stageTool.getState().leave() },
+  { key: ESCAPE, run: ({ selection }) => selection.getState().selected !== undefined && selection.getState().select(undefined) },
+  { key: ESCAPE, help: ['Esc', 'leave'], run: leavePast },
+  { key: ESCAPE, run: (app) => app.panels.getState().closeNewest() },
+
+  { key: /^\?$/, help: ['?', 'help'], run: (app) => app.overlay.getState().open('help') },
+
+  // The presenter notes, with the keys that presentation clickers send.
+  { key: /^(ArrowRight|PageDown)$/, run: 'notesNext' },
+  { key: /^(ArrowLeft|PageUp)$/, run: 'notesBack' },
+  { key: /^Enter$/, when: (press) => !isIn(press, 'input, button'), run: 'notesReveal' },
+];
+
+function isIn({ target }: KeyPress, selector: string): boolean {
+  return target?.closest(selector) != null;
+}
+
+function isTyping(press: KeyPress): boolean {
+  return isIn(press, 'input, textarea, select, [contenteditable="true"], dialog');
+}
+
+/** The focus is not in a field, a dialog or a menu. */
+export function isOnPage(press: KeyPress): boolean {
+  return !isTyping(press) && !isIn(press, '[role="menu"]');
+}
+
+/** Playback keys go to playback even if a clicked control still has the focus, as a presenter expects. */
+function isClicked(press: KeyPress): boolean {
+  return !press.isKeyboardFocus;
+}
+
+function isSpaceFree(press: KeyPress): boolean {
+  const controls = 'button, a, summary, [role="button"], [role="tab"], [role="option"], [role="menu"]';
+  return !isTyping(press) && (isClicked(press) || !isIn(press, controls));
+}
+
+function areArrowsFree(press: KeyPress): boolean {
+  const widgets = '[role="grid"], [role="tablist"], [role="listbox"], [role="group"][data-walk], [data-arrows="own"]';
+  return isOnPage(press) && !isIn(press, widgets);
+}
+
+/** A field with text has its own undo, and a dialog would hide the effect. */
+function isUndoFree(press: KeyPress): boolean {
+  const { target, shiftKey } = press;
+  return !shiftKey && (target instanceof HTMLInputElement ? target.value === '' : !isIn(press, 'textarea, dialog'));
+}
+
+function togglePlayback({ runs, pageState }: AppServices): void {
+  const { run } = runs.getState();
+  if (run.state().playing) run.pause();
+  else if (!pageState.getState().guide?.navigate('play')) run.play();
+}
+
+function stepBack({ runs, pageState }: AppServices): void {
+  if (!pageState.getState().guide?.navigate('back')) runs.getState().run.stepBack();
+}
+
+function stepForward({ runs, pageState }: AppServices, { shiftKey }: KeyPress): void {
+  if (shiftKey || !pageState.getState().guide?.navigate('on')) runs.getState().run.step(shiftKey ? 'row' : 'decision');
+}
+
+/** Goes to the previous or next lesson step or annotation, if there is one. */
+function turnPage({ runs, pageState }: AppServices, { key }: KeyPress): boolean {
+  const isBack = key === 'PageUp';
+  return pageState.getState().guide?.navigate(isBack ? 'back' : 'on') || goToAnnotation(runs.getState().run, isBack);
+}
+
+function focusConsole({ pageState }: AppServices): void {
+  pageState.getState().setTab('stage');
+  pageState.getState().prompt?.focus();
+}
+
+/** Returns to live, but lets an open panel close first unless the timeline has the focus. */
+function leavePast({ runs, panels }: AppServices, press: KeyPress): boolean {
+  const { run } = runs.getState();
+  if (run.state().atLive || (panels.getState().open.length > 0 && !isIn(press, '[data-region="timeline"]'))) return false;
+  run.backToLive();
+  return true;
+}
