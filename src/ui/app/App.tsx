@@ -1,13 +1,15 @@
 /** The root component: applies theme and language, and picks the layout (desktop with all regions, phone with tabs, or embed). */
+
 import { LazyMotion, MotionConfig } from 'framer-motion';
 import { useEffect, useState } from 'react';
-import { loadMessages, type Messages } from '../../i18n/index.ts';
+import type { Messages } from '../../i18n/index.ts';
 import { useApplyRegionSizes } from '../components/ResizeHandle.tsx';
 import { AppProvider, type AppServices, MessagesProvider, useApp, useMessages } from '../core/appContext.tsx';
 import { hasVisibleFrame, PHONE, useGeneration, useMedia, usePageState, useRun, useRunState, useSettings } from '../core/hooks.ts';
 import { useKeyboardShortcuts } from '../core/keyboardShortcuts.ts';
 import { lazyComponent } from '../core/lazy/lazyComponent.tsx';
-import { applyFontWidth, applyLanguage, applyTheme } from '../core/theme/applyTheme.ts';
+import { useLoadedMessages } from '../core/lazy/useLoadedMessages.ts';
+import { applyFontWidth, applyTheme } from '../core/theme/applyTheme.ts';
 import { DARK } from '../core/theme/mediaQueries.ts';
 import { useDoubleClickGuard } from '../core/useDoubleClickGuard.ts';
 import { FileDropTarget } from '../features/openRun/FileDropTarget.tsx';
@@ -28,10 +30,13 @@ import { Overlays } from './Overlays.tsx';
 import { readUrlParams } from './urlParams.ts';
 
 /** Lazy-loaded: the shell and etcdctl are large, and are not needed until the cluster is on screen. */
-const Prompt = lazyComponent(() => import('../regions/console/ConsolePane.tsx').then((module) => module.ConsolePane), ChunkError);
+const ConsolePane = lazyComponent(
+  () => import('../regions/console/ConsolePane.tsx').then((module) => module.ConsolePane),
+  ChunkError,
+);
 
 /** Lazy-loaded: few pages are embedded. */
-const Embedded = lazyComponent(() => import('../pages/embed/EmbedPage.tsx').then((module) => module.EmbedPage), ChunkError);
+const EmbedPage = lazyComponent(() => import('../pages/embed/EmbedPage.tsx').then((module) => module.EmbedPage), ChunkError);
 
 /** Loads framer-motion's animation features after the first paint. */
 const loadMotion = () => import('../core/lazy/motionFeatures.ts').then((module) => module.domAnimation);
@@ -47,7 +52,8 @@ export function App({ app, messages }: { readonly app: AppServices; readonly mes
 
 /** Applies the settings and installs the global listeners, then renders the layout that fits the window. */
 function Layout({ first }: { readonly first: Messages }) {
-  const messages = useLoadedMessages(first);
+  const language = useSettings((settings) => settings.language);
+  const messages = useLoadedMessages(language, first);
   useAppliedTheme();
   useApplyRegionSizes();
   useKeyboardShortcuts();
@@ -61,7 +67,7 @@ function Layout({ first }: { readonly first: Messages }) {
       <LazyMotion features={loadMotion} strict>
         <MotionConfig reducedMotion="user">
           {embed !== undefined ? (
-            <Embedded key={generation} embed={embed} />
+            <EmbedPage key={generation} embed={embed} />
           ) : phone ? (
             <Phone key={generation} />
           ) : (
@@ -94,7 +100,7 @@ function Desktop() {
 }
 
 function Phone() {
-  const tab = usePageState((desk) => desk.tab);
+  const tab = usePageState((page) => page.tab);
   const starting = useStarting();
   return (
     <div className={styles.phone} data-starting={starting}>
@@ -129,7 +135,7 @@ function StageArea() {
         <Stage />
       </div>
       <div className={styles.prompt}>
-        <Prompt />
+        <ConsolePane />
       </div>
     </section>
   );
@@ -146,26 +152,6 @@ function ChunkError() {
 function useStarting(): boolean {
   const run = useRun();
   return useRunState(() => !hasVisibleFrame(run));
-}
-
-function useLoadedMessages(first: Messages): Messages {
-  const language = useSettings((settings) => settings.language);
-  const [messages, setWords] = useState(first);
-  useEffect(() => {
-    let current = true;
-    applyLanguage(document.documentElement, language);
-    loadMessages(language).then(
-      (loaded) => {
-        if (current) setWords(loaded);
-      },
-      // The chunk failed to load (offline): keep the current messages.
-      (error: unknown) => console.warn('etcdscope: translations could not be loaded', error),
-    );
-    return () => {
-      current = false;
-    };
-  }, [language]);
-  return messages;
 }
 
 function useAppliedTheme(): void {

@@ -62,7 +62,7 @@ export function openLinksOnHashChange(app: AppServices): void {
     removeLinkFromUrl();
     import('../persistence/importExport/importRun.ts')
       .then(({ importRunLink }) => importRunLink(app, link))
-      .catch(() => app.actions.reportChunkError());
+      .catch(app.actions.reportChunkError);
   });
 }
 

@@ -6,6 +6,7 @@ import type { Language } from '../../../i18n/index.ts';
 import { useSettings } from '../../core/hooks.ts';
 import { useShortcut } from '../../core/keyboardShortcuts.ts';
 import { afterFirstPaint } from '../../core/lazy/afterFirstPaint.ts';
+import { useLazyValue } from '../../core/lazy/useLazyValue.ts';
 import styles from './GlossaryText.module.css';
 import type { GlossaryTerm, PunctuatedSegment } from './glossary.ts';
 
@@ -32,25 +33,17 @@ export function GlossaryText({ children: text }: { readonly children: string }):
 
 function useFinder(): Find | undefined {
   const language = useSettings((settings) => settings.language);
-  const [, setLoaded] = useState<Language>();
-  const isLoaded = finders.has(language);
-  useEffect(() => {
-    if (isLoaded) return;
-    let isCurrent = true;
-    afterFirstPaint()
-      .then(() => import('./glossary.ts'))
-      .then(
-        ({ attachPunctuation, createTermFinder }) => {
-          const find = createTermFinder(language);
-          if (!finders.has(language)) finders.set(language, (text) => attachPunctuation(find(text)));
-          if (isCurrent) setLoaded(language);
-        },
-        () => undefined, // the text is still readable without the glossary
-      );
-    return () => {
-      isCurrent = false;
-    };
-  }, [language, isLoaded]);
+  useLazyValue(finders.has(language) ? undefined : language, loadFinder, undefined);
+  return finders.get(language);
+}
+
+async function loadFinder(language: Language): Promise<Find | undefined> {
+  await afterFirstPaint();
+  const { attachPunctuation, createTermFinder } = await import('./glossary.ts');
+  if (!finders.has(language)) {
+    const find = createTermFinder(language);
+    finders.set(language, (text) => attachPunctuation(find(text)));
+  }
   return finders.get(language);
 }
 

@@ -1,16 +1,10 @@
 /** Installs the lazy loader of the branch manager, which most visits never need. */
+
 import type { AppServices } from '../../core/appContext.tsx';
-import type { BranchManager } from '../../core/stores/branches.ts';
+import { lazyService } from '../../core/lazy/lazyService.ts';
+
+const loadBranchManager = lazyService(async (app) => (await import('./branchManager.ts')).createBranchManager(app));
 
 export function installBranchLoader(app: AppServices): void {
-  let opened: Promise<BranchManager> | undefined;
-  const futures = () => {
-    opened ??= import('./branchManager.ts').then(({ createBranchManager }) => createBranchManager(app));
-    return opened.catch(() => {
-      opened = undefined;
-      app.actions.reportChunkError();
-      return undefined;
-    });
-  };
-  app.branches.setState({ loadManager: futures });
+  app.branches.setState({ loadManager: () => loadBranchManager(app) });
 }

@@ -1,13 +1,13 @@
 /** The presenter notes: the correct answer and its explanation, the next annotation, the time left, and the class controls. */
 
-import { useEffect, useState } from 'react';
-import { classroomMessages, ENGLISH, loadMessages, type Messages } from '../../../i18n/index.ts';
+import { useEffect } from 'react';
+import { classroomMessages, ENGLISH } from '../../../i18n/index.ts';
 import type { Mark } from '../../../workers/index.ts';
 import controls from '../../components/controls.module.css';
 import { formatClock } from '../../components/format/formatTime.ts';
 import { MessagesProvider, useMessages } from '../../core/appContext.tsx';
 import { useShortcut } from '../../core/keyboardShortcuts.ts';
-import { applyLanguage } from '../../core/theme/applyTheme.ts';
+import { useLoadedMessages } from '../../core/lazy/useLoadedMessages.ts';
 import { answerLetter } from '../annotations/annotationHelpers.ts';
 import type { PresenterCommand, ProjectorState } from './channelProtocol.ts';
 import styles from './PresenterNotes.module.css';
@@ -22,7 +22,7 @@ type Press = (command: PresenterCommand) => void;
 export function PresenterNotes({ name }: { readonly name: string }) {
   const hall = useProjector(name);
   return (
-    <MessagesProvider messages={useMessagesIn(hall.state?.language)}>
+    <MessagesProvider messages={useLoadedMessages(hall.state?.language, ENGLISH)}>
       <Page hall={hall} />
     </MessagesProvider>
   );
@@ -173,24 +173,4 @@ function Buttons({ told, press }: PartProps) {
       {button('end', messages.end, 'quiet')}
     </footer>
   );
-}
-
-/** Loads the messages in the projector's language. */
-function useMessagesIn(language: ProjectorState['language'] | undefined): Messages {
-  const [messages, setWords] = useState(ENGLISH);
-  useEffect(() => {
-    if (language === undefined) return;
-    applyLanguage(document.documentElement, language);
-    let current = true;
-    loadMessages(language).then(
-      (loaded) => {
-        if (current) setWords(loaded);
-      },
-      () => undefined, // offline: keep the current messages
-    );
-    return () => {
-      current = false;
-    };
-  }, [language]);
-  return messages;
 }

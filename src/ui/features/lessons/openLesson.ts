@@ -1,25 +1,10 @@
 /** The entry points for opening and resuming lessons. They lazy-load the lesson player. */
+
 import type { AppServices } from '../../core/appContext.tsx';
-import type { LessonPlayer } from './lessonPlayer.ts';
+import { lazyService } from '../../core/lazy/lazyService.ts';
 import { loadLessonPosition } from './storedPosition.ts';
 
-const PLAYERS = new WeakMap<AppServices, Promise<LessonPlayer | undefined>>();
-
-/** Undefined: its chunk failed to load, which has been reported. */
-export function loadLessonPlayer(app: AppServices): Promise<LessonPlayer | undefined> {
-  const known = PLAYERS.get(app);
-  if (known !== undefined) return known;
-  const loaded = import('./bindLessonPlayer.tsx').then(
-    ({ bindLessonPlayer }) => bindLessonPlayer(app),
-    () => {
-      PLAYERS.delete(app);
-      app.actions.reportChunkError();
-      return undefined;
-    },
-  );
-  PLAYERS.set(app, loaded);
-  return loaded;
-}
+export const loadLessonPlayer = lazyService(async (app) => (await import('./bindLessonPlayer.tsx')).bindLessonPlayer(app));
 
 /** Resolves when the lesson is on screen. @param id e.g. L05 @param step counted from 0 */
 export async function openLesson(app: AppServices, id: string, step = 0): Promise<void> {
@@ -32,5 +17,5 @@ export async function openLesson(app: AppServices, id: string, step = 0): Promis
 export function resumeLesson(app: AppServices, hasLink: boolean): void {
   const position = loadLessonPosition();
   if (position !== undefined)
-    void loadLessonPlayer(app).then((leader) => leader?.resume({ ...position, isAway: position.isAway || hasLink }));
+    void loadLessonPlayer(app).then((player) => player?.resume({ ...position, isAway: position.isAway || hasLink }));
 }

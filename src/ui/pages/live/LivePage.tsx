@@ -1,11 +1,12 @@
 /** Layout of the live page: members and console on the left; keys, watches and leases on the right. Phones show one at a time. */
+
 import { type KeyboardEvent, useEffect, useId, useState } from 'react';
 import { useStore } from 'zustand/react';
 import type { Bytes } from '../../../base/index.ts';
-import { LANGUAGES, type Language, liveMessages, loadMessages, type Messages } from '../../../i18n/index.ts';
+import { LANGUAGES, type Language, liveMessages, type Messages } from '../../../i18n/index.ts';
 import controls from '../../components/controls.module.css';
 import { MessagesProvider, useMessages } from '../../core/appContext.tsx';
-import { applyLanguage } from '../../core/theme/applyTheme.ts';
+import { useLoadedMessages } from '../../core/lazy/useLoadedMessages.ts';
 import { ConfirmDeleteDialog } from './ConfirmDeleteDialog.tsx';
 import { KeysTab } from './KeysTab.tsx';
 import { LeasesTab } from './LeasesTab.tsx';
@@ -23,11 +24,7 @@ interface LiveProps extends LiveClusterProps {
 
 export function LivePage({ live, language: chosen, first }: LiveProps) {
   const [language, setLanguage] = useState(chosen);
-  const [messages, setMessages] = useState(first);
-  useEffect(() => {
-    applyLanguage(document.documentElement, language);
-    loadMessages(language).then(setMessages, () => undefined); // on failure, keep the current messages
-  }, [language]);
+  const messages = useLoadedMessages(language, first);
   useEffect(() => {
     live.setMessages(messages);
     document.title = liveMessages(messages).title;

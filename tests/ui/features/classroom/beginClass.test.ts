@@ -1,6 +1,7 @@
 /** Starting a class reveals no earlier answers. */
-import { createOverlayStore } from '../../../../src/ui/core/stores/overlay.ts';
+
 import { beforeEach, expect, it } from 'vitest';
+import { createOverlayStore } from '../../../../src/ui/core/stores/overlay.ts';
 import { createPageState } from '../../../../src/ui/core/stores/pageState.ts';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
 import { beginClass } from '../../../../src/ui/features/classroom/classroomController.ts';
