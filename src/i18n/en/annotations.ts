@@ -1,5 +1,5 @@
 /** Messages for annotations (captions and questions) and their editor. */
-import { lazyGroup } from '../lazyGroup.ts';
+import { lazyGroup } from './lazyGroup.ts';
 
 export const annotations = {
   row: 'Marks',

@@ -1,5 +1,5 @@
 /** Messages for a run's branches: generated names and branch commands. */
-import { lazyGroup } from '../lazyGroup.ts';
+import { lazyGroup } from './lazyGroup.ts';
 
 export const branches = {
   tree: 'Futures of this run',

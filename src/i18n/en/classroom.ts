@@ -1,5 +1,5 @@
 /** Messages of classroom mode: the presenter notes window and the projected page. */
-import { lazyGroup } from '../lazyGroup.ts';
+import { lazyGroup } from './lazyGroup.ts';
 
 export const classroom = {
   title: 'In class',

@@ -1,5 +1,5 @@
 /** Messages of the side-by-side comparison of two runs. */
-import { lazyGroup } from '../lazyGroup.ts';
+import { lazyGroup } from './lazyGroup.ts';
 
 export const compare = {
   title: 'Side by side',

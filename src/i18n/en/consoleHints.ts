@@ -1,5 +1,5 @@
 /** Console hints shown beside an error or an empty result: the cause and what to try, in one or two short sentences. */
-import { lazyGroup } from '../lazyGroup.ts';
+import { lazyGroup } from './lazyGroup.ts';
 
 /** Alternatives to shell constructs that the console does not support. */
 const INSTEAD: Readonly<Record<string, string>> = {

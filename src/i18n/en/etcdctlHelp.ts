@@ -2,7 +2,7 @@
  * Descriptions for etcdctl's help, written for this project. Layout, names, flags and defaults are etcdctl's own. A flag is looked
  * up as `command --flag` first, then as `--flag`.
  */
-import { lazyGroup } from '../lazyGroup.ts';
+import { lazyGroup } from './lazyGroup.ts';
 
 export const etcdctlHelp = {
   commands: {

@@ -1,5 +1,5 @@
 /** Messages of the menu item that opens ports for external clients. */
-import { lazyGroup } from '../lazyGroup.ts';
+import { lazyGroup } from './lazyGroup.ts';
 
 export const externalClients = {
   open: 'Let programs in',

@@ -1,5 +1,5 @@
 /** Messages of the status bar shown while ports are open for external clients. */
-import { lazyGroup } from '../lazyGroup.ts';
+import { lazyGroup } from './lazyGroup.ts';
 
 export const externalClientsBar = {
   title: 'Programs outside',

@@ -1,5 +1,5 @@
 /** Messages of the dialog that shows the last console command as Go code. */
-import { lazyGroup } from '../lazyGroup.ts';
+import { lazyGroup } from './lazyGroup.ts';
 
 export const goCode = {
   title: 'The same in Go',

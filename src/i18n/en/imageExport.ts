@@ -1,5 +1,5 @@
 /** Messages of the image export dialog. */
-import { lazyGroup } from '../lazyGroup.ts';
+import { lazyGroup } from './lazyGroup.ts';
 
 export const imageExport = {
   part: 'What',

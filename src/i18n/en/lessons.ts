@@ -1,5 +1,5 @@
 /** Messages of the lesson player and the lesson list. The lessons' own text is in `src/lessons/`. */
-import { lazyGroup } from '../lazyGroup.ts';
+import { lazyGroup } from './lazyGroup.ts';
 
 export const lessons = {
   list: 'Lessons',

@@ -1,5 +1,5 @@
 /** Messages of the live page, which shows a real etcd cluster. */
-import { lazyGroup } from '../lazyGroup.ts';
+import { lazyGroup } from './lazyGroup.ts';
 
 export const live = {
   title: 'etcdscope: live',

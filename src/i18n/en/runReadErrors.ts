@@ -1,5 +1,5 @@
 /** Error messages for invalid run files and links. Field paths and the format's keywords are not translated. */
-import { lazyGroup } from '../lazyGroup.ts';
+import { lazyGroup } from './lazyGroup.ts';
 
 export const runReadErrors = {
   encoding: (encoding: string) => `The file is no text: these bytes are not ${encoding}.`,

@@ -1,5 +1,5 @@
 /** Messages of the dialog that lists the runs saved in this browser. */
-import { lazyGroup } from '../lazyGroup.ts';
+import { lazyGroup } from './lazyGroup.ts';
 
 export const savedRuns = {
   lead: 'Save the run on the page',

@@ -1,5 +1,5 @@
 /** Messages of the dialogs that share a run and open a shared one. */
-import { lazyGroup } from '../lazyGroup.ts';
+import { lazyGroup } from './lazyGroup.ts';
 
 export const share = {
   opening: 'Playing the run up to its moment',

@@ -1,5 +1,5 @@
 /** Messages of the tutorial checklist. */
-import { lazyGroup } from '../lazyGroup.ts';
+import { lazyGroup } from './lazyGroup.ts';
 
 export const tutorial = {
   title: 'Follow the tutorial',
