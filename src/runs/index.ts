@@ -7,4 +7,6 @@ export * from './model/limits.ts';
 export * from './model/savedRun.ts';
 export { hashResponses, type ResponseHashes, resultDigest } from './resultDigest.ts';
 export { runSchema } from './schema.ts';
-export { type Json, type JsonObject, keysOf, pathOf } from './shape/shape.ts';
+export { dictionary, type Field, type Fields, list, optional, record, required, withDefault } from './shape/containers.ts';
+export { type Json, type JsonObject, type JsonPath, keysOf, pathOf, type Shape, type ShapeError } from './shape/shape.ts';
+export { flag, integer, pattern, word } from './shape/values.ts';

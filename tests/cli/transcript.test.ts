@@ -210,6 +210,17 @@ test('warns about fields and steps that have no effect, and still reads the sess
   ]);
 });
 
+test('null stands for the default of a field, and is sent as an HTTP body', () => {
+  const steps = [{ args: [], stdin: null, timeoutMs: null, background: null }, { http: { path: '/', method: null, body: null } }];
+  expect(readSession(fileOf(JSON.stringify({ members: 1, name: null, steps })))).toMatchObject({
+    name: '',
+    steps: [
+      { type: 'run', stdin: '', timeoutMs: 20_000 },
+      { method: 'POST', body: 'null' },
+    ],
+  });
+});
+
 describe('a broken file', () => {
   test.each<[string, string]>([
     ['', ':1:1: not JSON: it ends too early'],
@@ -223,7 +234,7 @@ describe('a broken file', () => {
     ['[]', ': the whole is not an object'],
     ['{}', ': members is missing'],
     ['{"members": 0, "steps": []}', ': members is not an integer from 1 to 9'],
-    ['{"members": "1", "steps": []}', ': members is not an integer from 1 to 9'],
+    ['{"members": "1", "steps": []}', ': members is not an integer'],
     ['{"members": 1, "quota": 0, "steps": []}', ': quota is not an integer from 1 to 9007199254740991'],
     ['{"members": 1}', ': steps is missing'],
     ['{"members": 1, "steps": {}}', ': steps is not a list'],
@@ -235,10 +246,14 @@ describe('a broken file', () => {
     ['{"members": 1, "steps": [{"args": [], "env": {"A": 1}}]}', ': steps[0].env.A is not a text'],
     ['{"members": 1, "steps": [{"args": [], "capture": {"A": "("}}]}', ': steps[0].capture.A is not a regular expression'],
     ['{"members": 1, "steps": [{"args": [], "background": true}]}', ': steps[0].name is missing'],
-    ['{"members": 1, "steps": [{"args": [], "endpoints": 1}]}', ': steps[0].endpoints is neither a text nor a member from 0 to 0'],
+    ['{"members": 1, "steps": [{"args": [], "endpoints": 1}]}', ': steps[0].endpoints is not an integer from 0 to 0'],
     ['{"members": 1, "steps": [{"args": [], "stdinRepeat": ["a"]}]}', ': steps[0].stdinRepeat is not [text, times]'],
     ['{"members": 1, "steps": [{"member": 0, "do": "burn"}]}', ': steps[0].do is none of pause, resume, kill, start'],
-    ['{"members": 1, "steps": [{"member": 1, "do": "kill"}]}', ': steps[0].member is none of "leader", "followers", an index'],
+    ['{"members": 1, "steps": [{"member": 1, "do": "kill"}]}', ': steps[0].member is not an integer from 0 to 0'],
+    ['{"members": 1, "steps": [{"member": [0, 1], "do": "kill"}]}', ': steps[0].member[1] is not an integer from 0 to 0'],
+    ['{"members": 1, "steps": [{"member": "all", "do": "kill"}]}', ': steps[0].member is none of leader, followers'],
+    ['{"members": 1, "steps": [{"args": [], "stdinRepeat": [1, 1]}]}', ': steps[0].stdinRepeat[0] is not a text'],
+    ['{"members": 1, "steps": [{"http": {"path": "/", "raw": true, "body": {}}}]}', ': steps[0].http.body is not a text'],
     ['{"members": 1, "steps": [{"http": {}}]}', ': steps[0].http.path is missing'],
     ['{"membres": 1, "steps": []}', ': membres is an unknown field: did you mean "members"?'],
     ['{"members": 1, "qouta": 9, "steps": []}', ': qouta is an unknown field: did you mean "quota"?'],

@@ -1,7 +1,8 @@
 /** Reads and validates a session file (tests/recorded/etcdctl/README.md). Errors name the path of the field. */
-import { suggestName } from '../../base/index.ts';
 import { optionsError } from '../../engine/server/index.ts';
-import { readJson, UsageError } from '../shared/options.ts';
+import { dictionary, flag, integer, type Json, list, optional, required, word } from '../../runs/index.ts';
+import { readJson } from '../shared/options.ts';
+import { anyJson, byType, createReader, orDefault, type Reader, string } from './reader.ts';
 
 /** Which members a command talks to. */
 export type EndpointChoice = string | number | undefined;
@@ -76,241 +77,131 @@ export interface Session {
   readonly warnings: readonly string[];
 }
 
-/** Upper limit of any wait or timeout. */
-const MAX_WAIT_MS = 24 * 3_600_000;
+/** A wait or timeout in ms, up to a day. */
+const duration = integer(0, 24 * 3_600_000);
+const MAX_REPEATED_CHARACTERS = 100_000_000;
+const anyList = list(anyJson, { most: Number.POSITIVE_INFINITY });
+const stringsByName = orDefault(dictionary(string), {});
 
-/** Documentation and recorded results: accepted anywhere, and not needed to play a session. */
-const INERT_FIELDS = ['note', 'head', 'records'];
-const SESSION_FIELDS = ['name', 'members', 'quota', 'authToken', 'steps'];
-const STEP_FIELDS = [
-  ...['args', 'stdin', 'stdinRepeat', 'env', 'endpoints', 'capture', 'timed', 'timeoutMs', 'retry'],
-  ...['background', 'name', 'stdinOpen', 'waitMs', 'write', 'stop', 'signal', 'closeStdin', 'await'],
-  ...['sleepMs', 'member', 'do', 'http'],
-];
-const HTTP_FIELDS = ['method', 'path', 'body', 'raw', 'headers', 'token', 'streamMs'];
+/** The fields that decide the type of a step. */
+const STEP_KEYS = ['args', 'write', 'stop', 'await', 'sleepMs', 'member', 'http'];
 
-/** Reads a session file. Throws {@link UsageError} with the file and the place of what is wrong. */
-export function readSession(path: string): Session {
-  const fields = new Fields(readJson(path), path, '', SESSION_FIELDS);
-  const members = fields.integer('members', undefined, 1, 9);
+/** Reads a session file. Throws a `UsageError` with the file and the path of the invalid field. */
+export function readSession(file: string): Session {
   const warnings: string[] = [];
+  const reader = createReader(file, readJson(file) as Json, warnings); // the result of JSON.parse
+  const session = reader.read({
+    members: required(integer(1, 9)),
+    steps: required(anyList),
+    quota: optional(integer(1, Number.MAX_SAFE_INTEGER)),
+    authToken: optional(string),
+    name: orDefault(string, ''),
+  });
+  const { members, authToken } = session;
+  const error = optionsError(authToken === undefined ? {} : { authToken });
+  if (error !== undefined) reader.at('authToken').reject(`is not what --auth-token takes: ${error}`);
   const started = new Set<string>();
-  const steps = fields.list('steps').map((json, i) => {
-    const stepFields = new Fields(json, path, `steps[${i}]`, STEP_FIELDS);
-    const step = readStep(stepFields, members);
-    warnings.push(...stepFields.unusedFieldWarnings());
+  const steps = session.steps.map((_, i) => {
+    const step = readStep(reader.at('steps').at(i), members);
     if (step.type === 'start') started.add(step.name);
     else if ('name' in step && !started.has(step.name))
-      warnings.push(`${path}: steps[${i}] has no effect: no earlier step starts "${step.name}" in the background`);
+      warnings.push(`${file}: steps[${i}] has no effect: no earlier step starts "${step.name}" in the background`);
     return step;
   });
-  const quota = fields.has('quota') ? fields.integer('quota', undefined, 1, Number.MAX_SAFE_INTEGER) : undefined;
-  const authToken = fields.has('authToken') ? fields.text('authToken') : undefined;
-  const fault = optionsError(authToken === undefined ? {} : { authToken });
-  if (fault !== undefined) fields.refuse('authToken', `is not what --auth-token takes: ${fault}`);
-  const name = fields.text('name', '');
-  return { file: path, name, members, quota, authToken, steps, warnings: [...fields.unusedFieldWarnings(), ...warnings] };
+  return { ...session, file, steps, warnings };
 }
 
-function readStep(step: Fields, members: number): Step {
-  if (step.has('sleepMs')) return { type: 'sleep', ms: step.integer('sleepMs', undefined, 0, MAX_WAIT_MS) };
-  if (step.has('member')) return readFault(step, members);
-  if (step.has('http')) return readHttp(step.record('http', HTTP_FIELDS), readCapture(step));
-  if (step.has('write')) {
-    const waitMs = step.integer('waitMs', 300, 0, MAX_WAIT_MS);
-    return { type: 'write', name: step.text('write'), stdin: step.text('stdin'), waitMs };
+function readStep(step: Reader, members: number): Step {
+  const has = (name: string) => step.at(name).json !== undefined;
+  const memberIndex = integer(0, members - 1);
+  const waitMs = orDefault(duration, 300);
+  const timeoutMs = orDefault(duration, 8_000);
+  if (has('sleepMs')) return { type: 'sleep', ms: step.read({ sleepMs: required(duration) }).sleepMs };
+  if (has('member')) {
+    const indexes = list(memberIndex, { most: Number.POSITIVE_INFINITY });
+    const { member, do: verb } = step.read({
+      do: required(word('pause', 'resume', 'kill', 'start')),
+      member: required(byType(word('leader', 'followers'), memberIndex, indexes)),
+    });
+    return { type: 'fault', members: typeof member === 'number' ? [member] : member, verb };
   }
-  if (step.has('stop')) {
-    return {
-      type: 'stop',
-      name: step.text('stop'),
-      signal: step.text('signal', 'SIGINT'),
-      waitMs: step.integer('waitMs', 300, 0, MAX_WAIT_MS),
-      closeStdin: step.flag('closeStdin'),
-      timeoutMs: step.integer('timeoutMs', 8_000, 0, MAX_WAIT_MS),
-    };
+  if (has('http')) {
+    const { capture } = step.read({ http: required(anyJson), capture: stringsByName });
+    return readHttp(step.at('http'), compileCapture(step, capture));
   }
-  if (step.has('await')) {
-    const waitMs = step.integer('waitMs', 300, 0, MAX_WAIT_MS);
-    return { type: 'await', name: step.text('await'), waitMs, timeoutMs: step.integer('timeoutMs', 8_000, 0, MAX_WAIT_MS) };
+  if (has('write')) {
+    const { write: name, ...rest } = step.read({ write: required(string), stdin: required(string), waitMs });
+    return { type: 'write', name, ...rest };
   }
-  if (step.has('args')) return readCommand(step, members);
-  return step.refuse('', 'is none of args, write, stop, await, sleepMs, member, http');
+  if (has('stop')) {
+    const fields = { signal: orDefault(string, 'SIGINT'), closeStdin: orDefault(flag, false), waitMs, timeoutMs };
+    const { stop: name, ...rest } = step.read({ stop: required(string), ...fields });
+    return { type: 'stop', name, ...rest };
+  }
+  if (has('await')) {
+    const { await: name, ...rest } = step.read({ await: required(string), waitMs, timeoutMs });
+    return { type: 'await', name, ...rest };
+  }
+  if (has('args')) return readCommand(step, members);
+  step.read(Object.fromEntries(STEP_KEYS.map((key) => [key, optional(anyJson)]))); // rejects a misspelled key
+  return step.reject(`is none of ${STEP_KEYS.join(', ')}`);
 }
 
-function readCommand(step: Fields, members: number): Step {
-  const fields: CommandFields = {
-    args: step.texts('args'),
-    stdin: step.text('stdin', '') + readRepeated(step),
-    env: step.textsByName('env'),
-    endpoints: readEndpoints(step, members),
-    capture: readCapture(step),
-    note: step.has('note') ? step.text('note') : undefined,
+function readCommand(step: Reader, members: number): Step {
+  const common = {
+    args: required(list(string, { most: Number.POSITIVE_INFINITY })),
+    stdin: orDefault(string, ''),
+    stdinRepeat: optional(anyList),
+    env: stringsByName,
+    endpoints: optional(byType(string, integer(0, members - 1))),
+    capture: stringsByName,
+    note: optional(string),
+    background: orDefault(flag, false),
   };
-  if (step.flag('background')) {
-    const waitMs = step.integer('waitMs', 400, 0, MAX_WAIT_MS);
-    return { type: 'start', ...fields, name: step.text('name'), stdinOpen: step.flag('stdinOpen'), waitMs };
-  }
-  const timeoutMs = step.integer('timeoutMs', 20_000, 0, MAX_WAIT_MS);
-  return { type: 'run', ...fields, timed: step.flag('timed'), timeoutMs, retry: step.integer('retry', 0, 0, 1_000) };
-}
-
-function readRepeated(step: Fields): string {
-  if (!step.has('stdinRepeat')) return '';
-  const [text, times, ...rest] = step.list('stdinRepeat');
-  if (typeof text !== 'string' || !isIntegerIn(times, 0, 10_000_000) || rest.length > 0) {
-    return step.refuse('stdinRepeat', 'is not [text, times]');
-  }
-  if (text.length * times > 100_000_000) return step.refuse('stdinRepeat', 'is more than 100 million characters');
-  return text.repeat(times);
-}
-
-function readCapture(step: Fields): Capture {
-  return Object.fromEntries(
-    Object.entries(step.textsByName('capture')).map(([name, pattern]) => [name, readPattern(step, name, pattern)]),
-  );
-}
-
-function readPattern(step: Fields, name: string, pattern: string): RegExp {
-  try {
-    return new RegExp(pattern, 'm');
-  } catch {
-    return step.refuse(`capture.${name}`, 'is not a regular expression');
-  }
-}
-
-function readEndpoints(step: Fields, members: number): EndpointChoice {
-  const value = step.get('endpoints');
-  if (value === undefined || typeof value === 'string') return value;
-  if (!isIntegerIn(value, 0, members - 1))
-    return step.refuse('endpoints', `is neither a text nor a member from 0 to ${members - 1}`);
-  return value;
-}
-
-function readFault(step: Fields, members: number): Step {
-  const verb = step.text('do');
-  if (verb !== 'pause' && verb !== 'resume' && verb !== 'kill' && verb !== 'start') {
-    return step.refuse('do', 'is none of pause, resume, kill, start');
-  }
-  const who = step.get('member');
-  if (who === 'leader' || who === 'followers') return { type: 'fault', members: who, verb };
-  const indexes: readonly unknown[] = Array.isArray(who) ? who : [who];
-  return {
-    type: 'fault',
-    verb,
-    members: indexes.map((index) =>
-      isIntegerIn(index, 0, members - 1)
-        ? index
-        : step.refuse('member', `is none of "leader", "followers", an index from 0 to ${members - 1}, a list of those`),
-    ),
+  const inBackground = { name: required(string), stdinOpen: orDefault(flag, false), waitMs: orDefault(duration, 400) };
+  const inForeground = {
+    timed: orDefault(flag, false),
+    timeoutMs: orDefault(duration, 20_000),
+    retry: orDefault(integer(0, 1_000), 0),
   };
+  const {
+    background: _,
+    stdinRepeat,
+    ...command
+  } = step.at('background').json === true
+    ? { type: 'start' as const, ...step.read({ ...common, ...inBackground }) }
+    : { type: 'run' as const, ...step.read({ ...common, ...inForeground }) };
+  const repeated = stdinRepeat === undefined ? '' : expandRepeat(step.at('stdinRepeat'), stdinRepeat);
+  return { ...command, stdin: command.stdin + repeated, capture: compileCapture(step, command.capture) };
 }
 
-function readHttp(http: Fields, capture: Capture): Step {
-  const body = http.get('body');
-  const text = body === undefined ? undefined : http.flag('raw') ? http.text('body') : JSON.stringify(body);
-  return {
-    type: 'http',
-    method: http.text('method', 'POST'),
-    path: http.text('path'),
-    body: text,
-    headers: http.textsByName('headers'),
-    token: http.has('token') ? http.text('token') : undefined,
-    streamMs: http.has('streamMs') ? http.integer('streamMs', undefined, 0, MAX_WAIT_MS) : undefined,
-    capture,
-  };
+function expandRepeat(repeat: Reader, { length }: readonly Json[]): string {
+  if (length !== 2) return repeat.reject('is not [text, times]');
+  const [text, times] = [repeat.at(0).parse(string), repeat.at(1).parse(integer(0, 10_000_000))];
+  return text.length * times > MAX_REPEATED_CHARACTERS ? repeat.reject('is more than 100 million characters') : text.repeat(times);
 }
 
-function isIntegerIn(value: unknown, min: number, max: number): value is number {
-  return typeof value === 'number' && Number.isSafeInteger(value) && value >= min && value <= max;
-}
-
-/** Typed access to the fields of one JSON object. Errors include the object's path. */
-class Fields {
-  readonly #record: Readonly<Record<string, unknown>>;
-  readonly #file: string;
-  readonly #place: string;
-  readonly #used = new Set(INERT_FIELDS);
-  readonly #children: Fields[] = [];
-
-  /** Rejects a likely misspelling of one of the `known` names. */
-  constructor(value: unknown, file: string, place: string, known: readonly string[]) {
-    this.#file = file;
-    this.#place = place;
-    if (typeof value !== 'object' || value === null || Array.isArray(value)) this.refuse('', 'is not an object');
-    this.#record = value as Readonly<Record<string, unknown>>; // checked above
-    const absent = known.filter((name) => !Object.hasOwn(this.#record, name));
-    for (const name of this.names()) {
-      const suggestion = known.includes(name) || INERT_FIELDS.includes(name) ? undefined : suggestName(name, absent);
-      if (suggestion !== undefined) this.refuse(name, `is an unknown field: did you mean "${suggestion}"?`);
+function compileCapture(step: Reader, patterns: Readonly<Record<string, string>>): Capture {
+  const compile = (name: string, pattern: string) => {
+    try {
+      return new RegExp(pattern, 'm');
+    } catch {
+      return step.at('capture').at(name).reject('is not a regular expression');
     }
-  }
+  };
+  return Object.fromEntries(Object.entries(patterns).map(([name, pattern]) => [name, compile(name, pattern)]));
+}
 
-  /** Call after reading: reports the fields of this object and of nested ones that were never read. */
-  unusedFieldWarnings(): readonly string[] {
-    const unused = this.names().filter((name) => !this.#used.has(name));
-    return [
-      ...unused.map((name) => `${this.#file}: ${this.#pathOf(name)} has no effect here and is ignored`),
-      ...this.#children.flatMap((child) => child.unusedFieldWarnings()),
-    ];
-  }
-
-  refuse(name: string, why: string): never {
-    const place = this.#pathOf(name);
-    throw new UsageError(`${this.#file}: ${place === '' ? 'the whole' : place} ${why}`);
-  }
-
-  get(name: string): unknown {
-    this.#used.add(name);
-    return Object.hasOwn(this.#record, name) ? this.#record[name] : undefined;
-  }
-
-  has(name: string): boolean {
-    return this.get(name) !== undefined;
-  }
-
-  text(name: string, fallback?: string): string {
-    const value = this.get(name) ?? fallback;
-    return typeof value === 'string' ? value : this.refuse(name, value === undefined ? 'is missing' : 'is not a text');
-  }
-
-  flag(name: string): boolean {
-    const value = this.get(name) ?? false;
-    return typeof value === 'boolean' ? value : this.refuse(name, 'is neither true nor false');
-  }
-
-  integer(name: string, fallback: number | undefined, min: number, max: number): number {
-    const value = this.get(name) ?? fallback;
-    if (value === undefined) return this.refuse(name, 'is missing');
-    return isIntegerIn(value, min, max) ? value : this.refuse(name, `is not an integer from ${min} to ${max}`);
-  }
-
-  list(name: string): readonly unknown[] {
-    const value = this.get(name);
-    return Array.isArray(value) ? value : this.refuse(name, value === undefined ? 'is missing' : 'is not a list');
-  }
-
-  texts(name: string): readonly string[] {
-    return this.list(name).map((item, i) => (typeof item === 'string' ? item : this.refuse(`${name}[${i}]`, 'is not a text')));
-  }
-
-  textsByName(name: string): Readonly<Record<string, string>> {
-    if (!this.has(name)) return {};
-    const record = this.record(name, []);
-    return Object.fromEntries(record.names().map((key) => [key, record.text(key)]));
-  }
-
-  record(name: string, known: readonly string[]): Fields {
-    const child = new Fields(this.get(name), this.#file, this.#pathOf(name), known);
-    this.#children.push(child);
-    return child;
-  }
-
-  names(): readonly string[] {
-    return Object.keys(this.#record);
-  }
-
-  #pathOf(name: string): string {
-    return [this.#place, name].filter((part) => part !== '').join('.');
-  }
+function readHttp(http: Reader, capture: Capture): Step {
+  const { body, raw, ...request } = http.read({
+    method: orDefault(string, 'POST'),
+    path: required(string),
+    body: optional(anyJson),
+    raw: orDefault(flag, false),
+    headers: stringsByName,
+    token: optional(string),
+    streamMs: optional(duration),
+  });
+  const text = body === undefined ? undefined : raw ? http.at('body').parse(string) : JSON.stringify(body);
+  return { type: 'http', ...request, body: text, capture };
 }

@@ -22,6 +22,21 @@ export function list<T>(
   };
 }
 
+/** An object with arbitrary keys. */
+export function dictionary<T>(each: Shape<T>): Shape<Readonly<Record<string, T>>> {
+  const mapValues = <A, B>(values: Readonly<Record<string, A>>, convert: (value: A) => B) =>
+    Object.fromEntries(Object.entries(values).map(([name, value]) => [name, convert(value)]));
+  return {
+    check(json, context) {
+      if (!isObject(json)) return errorAt(context, { code: 'kind', expected: 'object' });
+      return Object.entries(json).flatMap(([name, item]) => each.check(item, inside(context, name)) ?? [])[0];
+    },
+    read: (json) => mapValues(json as JsonObject, each.read), // as checked
+    write: (values) => mapValues(values, each.write),
+    schema: { type: 'object', additionalProperties: each.schema },
+  };
+}
+
 /** A field of a record. */
 export interface Field<T> {
   /** The default; undefined for a required field. */
