@@ -1,4 +1,7 @@
-/** Synchronous bcrypt password hashing with a caller-supplied salt, compatible with Go's golang.org/x/crypto/bcrypt. */
+/**
+ * Synchronous bcrypt password hashing with a caller-supplied salt, compatible with Go's golang.org/x/crypto/bcrypt. The `bcryptjs`
+ * package cannot replace it: it takes only text and encodes it as UTF-8, while etcd hashes arbitrary bytes.
+ */
 import { assert } from './assert.ts';
 import type { Bytes } from './bytes.ts';
 
@@ -26,7 +29,7 @@ const BOX_WORDS = 1024;
  * @param salt 16 bytes
  */
 export function bcryptHash(password: Bytes, cost: number, salt: Bytes): Bytes {
-  assert(password.length <= BCRYPT_MAX_PASSWORD, 'bcrypt takes so many bytes of a password', { length: password.length });
+  assert(password.length <= BCRYPT_MAX_PASSWORD, 'a password has at most 72 bytes', { length: password.length });
   assert(cost >= BCRYPT_MIN_COST && cost <= BCRYPT_MAX_COST, 'bcrypt has a cost between 4 and 31', { cost });
   assert(salt.length === SALT_SIZE, 'a salt has 16 bytes', { length: salt.length });
   const key = wordsOf(`${password}\0`, SUBKEYS);

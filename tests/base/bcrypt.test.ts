@@ -12,6 +12,8 @@ test('known hashes', () => {
   expect(bcryptMatches('$2a$05$CCCCCCCCCCCCCCCCCCCCC.E5YPO9kmyuRGyh0XouQYb4YMJKvyOeW', 'U*U')).toBe(true);
   expect(bcryptMatches('$2a$05$CCCCCCCCCCCCCCCCCCCCC.VGOzA784oUp/Z0DY336zx7pLYAy0lwK', 'U*U*')).toBe(true);
   expect(bcryptMatches('$2a$05$CCCCCCCCCCCCCCCCCCCCC.7uG0VCzI2bS7j6ymqJi9CdcdxiRTWNy', '')).toBe(true);
+  // A password that is not valid UTF-8
+  expect(bcryptMatches('$2a$05$/OK.fbVrR/bpIqNJ5ianF.Sa7shbm4.OzKpvFnX1pQLmQW96oUlCq', '\xa3')).toBe(true);
 });
 
 test('verifies hashes from a real etcd, with its default cost of 10', { tags: 'long' }, () => {
@@ -32,5 +34,5 @@ test('matches the hashed password and no other', () => {
   }
   expect(bcryptHash('a', 4, SALT)).toBe(bcryptHash('a', 4, SALT));
   expect(bcryptHash('a', 4, SALT.replace('\x10', '\x11'))).not.toBe(bcryptHash('a', 4, SALT));
-  expect(() => bcryptHash('x'.repeat(73), 4, SALT)).toThrow(/so many bytes/);
+  expect(() => bcryptHash('x'.repeat(73), 4, SALT)).toThrow(/at most 72 bytes/);
 });
