@@ -57,7 +57,7 @@ export function useRunState<T>(select: (state: RunState) => T, equal?: Equal<T>)
 
 /**
  * Selects from the frame at the playhead whenever the run publishes its state (`revision` counts discrete changes).
- * For values that change every animation frame use {@link usePainter}. Pass `equal` (e.g. {@link shallow}) if `select` builds
+ * For values that change every animation frame use {@link usePainter}. Pass `equal` (e.g. zustand's `shallow`) if `select` builds
  * objects.
  */
 export function useFrame<T>(select: (frame: Frame) => T, equal?: Equal<T>): T {
@@ -141,16 +141,6 @@ export function useFrameValue<T extends number | string | undefined>(select: (fr
   const [, setSeen] = useState<T>();
   usePainter((shown) => setSeen(select(shown.frame())));
   return select(run.frame());
-}
-
-/** Shallow equality of objects or arrays. */
-export function shallow<T>(a: T, b: T): boolean {
-  if (Object.is(a, b)) return true;
-  if (Array.isArray(a) && Array.isArray(b)) return a.length === b.length && a.every((item, i) => Object.is(item, b[i]));
-  if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
-  const left = Object.entries(a);
-  const right = new Map(Object.entries(b));
-  return left.length === right.size && left.every(([key, value]) => right.has(key) && Object.is(value, right.get(key)));
 }
 
 /** Subscribes to a media query. */

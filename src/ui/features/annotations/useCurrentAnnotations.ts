@@ -1,7 +1,8 @@
 /** Hook that returns the annotations at the playhead. */
 import { useState } from 'react';
+import { shallow } from 'zustand/vanilla/shallow';
 import type { Mark, RunPlayback } from '../../../workers/index.ts';
-import { shallow, usePainter, useRun, useRunState } from '../../core/hooks.ts';
+import { usePainter, useRun, useRunState } from '../../core/hooks.ts';
 import { annotationsAt } from '../../core/run/annotationNavigation.ts';
 
 /** Empty during playback, and while a run is still replaying to the time at which it opens. */

@@ -1,11 +1,12 @@
 /** Status bar shown while ports are open for external clients: their endpoints, the connection state and waiting requests. */
 import { useRef } from 'react';
+import { shallow } from 'zustand/vanilla/shallow';
 import { externalClientsBarMessages } from '../../../i18n/index.ts';
 import { CopyButton } from '../../components/CopyButton.tsx';
 import controls from '../../components/controls.module.css';
 import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { shallow, useFrame, usePageState, useRunState } from '../../core/hooks.ts';
+import { useFrame, usePageState, useRunState } from '../../core/hooks.ts';
 import type { PortBridge } from '../../core/stores/pageState.ts';
 import styles from './ExternalClientsBar.module.css';
 import { restartFromSnapshot } from './restartFromSnapshot.ts';

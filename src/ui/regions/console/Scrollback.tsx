@@ -1,8 +1,9 @@
 /** The scrollback of one console session up to the playhead. It follows new output unless the user has scrolled up. */
 import { type KeyboardEvent, useLayoutEffect, useRef, useState } from 'react';
+import { shallow } from 'zustand/vanilla/shallow';
 import { isLogOrProgressLine, type SessionLine, type SessionState } from '../../../console/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { shallow, useFrame, useSelection } from '../../core/hooks.ts';
+import { useFrame, useSelection } from '../../core/hooks.ts';
 import { type ConsoleTab, linesReadByCommands, memberAtLine } from '../../core/stores/consoles.ts';
 import { isOpenHint, type OpenHint, settledIndexOf, withSettledIndex } from '../../core/stores/diagnoseHint.ts';
 import { isSameSelectable, type Selectable } from '../../core/stores/selection.ts';

@@ -1,10 +1,11 @@
 /** The toolbar of common actions on the cluster (heal, start, crash, cut, split, put), for touch, keyboard and mouse alike. */
 
+import { shallow } from 'zustand/vanilla/shallow';
 import type { Messages } from '../../../i18n/index.ts';
 import { ActionBarIcon } from '../../components/Icon.tsx';
 import type { AppActions } from '../../core/actions/appActions.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { PHONE, shallow, useFrame, useMedia, useRunState, useStageTool } from '../../core/hooks.ts';
+import { PHONE, useFrame, useMedia, useRunState, useStageTool } from '../../core/hooks.ts';
 import type { StageToolState } from '../../core/stores/stageTool.ts';
 import { type ActionBarItem, actionBarItems, undoesFault } from './actionBarItems.ts';
 import styles from './Headline.module.css';

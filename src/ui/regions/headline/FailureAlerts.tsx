@@ -2,9 +2,10 @@
  * Alerts for internal errors (a member that threw, a failed run, a replay that diverged), with recovery buttons and stack traces.
  */
 
+import { shallow } from 'zustand/vanilla/shallow';
 import controls from '../../components/controls.module.css';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { shallow, useFrame, useRun, useRunState, useRuns } from '../../core/hooks.ts';
+import { useFrame, useRun, useRunState, useRuns } from '../../core/hooks.ts';
 import styles from './Headline.module.css';
 
 export function FailureAlerts() {

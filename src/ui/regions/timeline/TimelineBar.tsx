@@ -1,5 +1,6 @@
 /** The timeline of the run: a canvas that acts as a slider for seeking and zooming, with a text version for screen readers. */
 import { type KeyboardEvent, type PointerEvent, useEffect, useMemo, useRef } from 'react';
+import { shallow } from 'zustand/vanilla/shallow';
 import type { Messages } from '../../../i18n/index.ts';
 import { memberState, type TimelineEvent } from '../../../view/index.ts';
 import type { Run } from '../../../workers/index.ts';
@@ -7,7 +8,7 @@ import controls from '../../components/controls.module.css';
 import { formatClock } from '../../components/format/formatTime.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { shallow, useBranches, useFrame, usePageState, usePainter, useRun, useRunState } from '../../core/hooks.ts';
+import { useBranches, useFrame, usePageState, usePainter, useRun, useRunState } from '../../core/hooks.ts';
 import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
 import type { OnScale } from '../../features/branches/BranchTracks.tsx';
 import {

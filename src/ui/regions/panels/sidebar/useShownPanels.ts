@@ -1,6 +1,7 @@
 /** Hooks that decide where open panels go at the current window width, and which of them fit. */
 
-import { shallow, useMedia, usePanels, useSettings } from '../../../core/hooks.ts';
+import { shallow } from 'zustand/vanilla/shallow';
+import { useMedia, usePanels, useSettings } from '../../../core/hooks.ts';
 import type { PanelId } from '../../../core/stores/panels.ts';
 
 /** Where open panels go in the desktop layout. */

@@ -2,10 +2,11 @@
  * The canvas over the stage, for in-flight messages and timer rings. Sends updates to the painter; `StageA11y` is its text version.
  */
 import { type RefObject, useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { shallow } from 'zustand/vanilla/shallow';
 import type { Frame } from '../../../../view/index.ts';
 import type { Run } from '../../../../workers/index.ts';
 import { useApp } from '../../../core/appContext.tsx';
-import { shallow, useFrame, usePainter, useRun, useRunState } from '../../../core/hooks.ts';
+import { useFrame, usePainter, useRun, useRunState } from '../../../core/hooks.ts';
 import { afterFirstPaint } from '../../../core/lazy/afterFirstPaint.ts';
 import { pausesAndDelaysAt } from '../../../core/run/pausesAndDelays.ts';
 import type { Tokens } from '../../../core/theme/cssTokens.ts';

@@ -1,8 +1,9 @@
 /** The SVG layer of all links, with the handlers that cut and heal them. */
 import { useCallback } from 'react';
+import { shallow } from 'zustand/vanilla/shallow';
 import { cutState } from '../../../../view/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
-import { shallow, useFrame, useRun, useRunState, useSelection } from '../../../core/hooks.ts';
+import { useFrame, useRun, useRunState, useSelection } from '../../../core/hooks.ts';
 import { pausesAndDelaysAt } from '../../../core/run/pausesAndDelays.ts';
 import { memberPairs, type StageLayout } from '../geometry/layout.ts';
 import type { Segment } from '../geometry/primitives.ts';
