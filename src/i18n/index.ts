@@ -17,6 +17,7 @@ export { liveMessages } from './en/live.ts';
 export { savedRunsMessages } from './en/savedRuns.ts';
 export { shareMessages } from './en/share.ts';
 export { tutorialMessages } from './en/tutorial.ts';
+export { formatAction } from './formatAction.ts';
 export { formatCurrentDiagnosis } from './formatDiagnosis.ts';
 export { formatHint } from './formatHint.ts';
 export { type FormattedRunReadError, formatRunReadError } from './formatRunReadError.ts';

@@ -57,7 +57,7 @@ export {
   type Work,
   withdrawCalls,
 } from './kernel/index.ts';
-export type * from './run/action.ts';
+export * from './run/action.ts';
 export { callText } from './run/callText.ts';
 export * from './run/initialCluster.ts';
 export * from './run/scenario.ts';

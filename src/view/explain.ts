@@ -10,6 +10,7 @@ import { explainTolerance } from './explain/faultTolerance.ts';
 import { explainFaults, explainJoint, explainLag, explainLogConflict, explainTransfer } from './explain/members.ts';
 import { quorumSilence } from './explain/quorumSilence.ts';
 import { explainFailedCampaign, mainVoteRejection } from './explain/voteRejections.ts';
+import { withPausedHealth } from './faults.ts';
 import { alarmAt } from './frame/alarms.ts';
 import { isCampaigning } from './frame/election.ts';
 import type { Frame, MemberFrame } from './frame/frame.ts';
@@ -29,7 +30,8 @@ export type {
 const STEP_DOWN_WARNING = 700_000;
 
 /** The headline for a frame. Silence durations are rounded down to 100 ms. */
-export function explain(frame: Frame): Explanation {
+export function explain(current: Frame): Explanation {
+  const frame = withPausedHealth(current);
   const leaders = frame.members.filter((member) => member.health === 'up' && member.role === 'leader');
   leaders.sort((a, b) => b.term - a.term);
   const [leader, older] = leaders;

@@ -1,10 +1,10 @@
 /** Folds (reduces) trace rows into the view state, one row at a time and forward only. */
-import { isLinked, linkIndex, MESSAGE_CODE, PEER_TIMEOUT, pairIndex, ROW_KIND, type Row } from '../sim/index.ts';
+import { isFault, isLinked, linkIndex, MESSAGE_CODE, PEER_TIMEOUT, pairIndex, ROW_KIND, type Row } from '../sim/index.ts';
+import { foldFault } from './faults.ts';
 import { beginCall, callState, settleCalls, updateCall } from './fold/calls.ts';
 import { foldSend, settleFlights } from './fold/flights.ts';
 import { foldMember, foldRefusal, resetVote } from './fold/members.ts';
 import type { Fold, FoldContext } from './fold/state.ts';
-import type { WallFrame } from './frame/frame.ts';
 
 /** Applies the next row. */
 export function foldRow(fold: Fold, row: Row, context: FoldContext): void {
@@ -71,11 +71,6 @@ function foldLink(fold: Fold, { a, b, p, time }: Row): void {
 function foldAction(fold: Fold, row: Row, context: FoldContext): void {
   const action = context.actions.get(row.ref);
   if (action === undefined) return;
-  if (action.type === 'cut' && action.wall !== undefined) {
-    const id = Number(action.cause.slice('wall:'.length));
-    fold.walls = [...fold.walls, { id, line: action.wall, links: action.links, since: row.time }];
-  } else if (action.type === 'heal') {
-    const isWhole = (wall: WallFrame) => wall.links.every(([from, to]) => action.links.some(([f, t]) => f === from && t === to));
-    fold.walls = fold.walls.filter((wall) => !(action.cause === `wall:${wall.id}` || (action.cause === 'all' && isWhole(wall))));
-  } else if (action.type === 'call') beginCall(fold, action, row.time);
+  if (isFault(action)) foldFault(fold, action, row.time);
+  else if (action.type === 'call') beginCall(fold, action, row.time);
 }

@@ -1,5 +1,6 @@
 /** Builds the timeline (member lanes, term bands and user actions) incrementally from the recorded rows. */
-import { type Action, ROW_KIND, type Row } from '../sim/index.ts';
+import { type Action, type Fault, ROW_KIND, type Row } from '../sim/index.ts';
+import { describeAction, isHarmful, membersOf } from './faults.ts';
 import type { LaneSegment, Role, TermBand, Timeline, TimelineEvent } from './frame/frame.ts';
 import { type Recording, recordedRow } from './recording.ts';
 
@@ -104,37 +105,16 @@ function updateTermBands(state: TimelineBuilder, row: Row): void {
 }
 
 function eventOf(action: Action, time: number): TimelineEvent | undefined {
-  switch (action.type) {
-    case 'crash':
-      return { time, kind: 'crash', fault: true, members: [action.member], text: '' };
-    case 'restart':
-      return { time, kind: 'restart', fault: false, members: [action.member], text: '' };
-    case 'pause':
-    case 'resume':
-      return { time, kind: action.type, fault: action.type === 'pause', members: [action.member], text: '' };
-    case 'electionTimeout':
-      return { time, kind: 'timeout', fault: false, members: action.members, text: '' };
-    case 'cut':
-      return { time, kind: action.wall === undefined ? 'cut' : 'wall', fault: true, members: membersOf(action.links), text: '' };
-    case 'heal':
-      return {
-        time,
-        kind: action.cause.startsWith('wall') ? 'unwall' : 'heal',
-        fault: false,
-        members: membersOf(action.links),
-        text: '',
-      };
-    case 'slow':
-      return { time, kind: 'slow', fault: action.latency !== undefined, members: membersOf(action.links), text: '' };
-    case 'call':
-      return action.text === ''
-        ? undefined
-        : { time, kind: 'call', fault: false, members: [...action.endpoints], text: action.text };
-    case 'cancel':
-      return undefined;
-  }
+  const description = describeAction(action);
+  if (description === undefined || action.type === 'cancel') return undefined;
+  const event = { time, action: description, text: description.text };
+  if (action.type === 'call') return { ...event, kind: 'call', fault: false, members: action.endpoints };
+  const members = 'links' in action ? membersOf(action.links) : description.members;
+  return { ...event, kind: kindOf(action), fault: isHarmful(action), members };
 }
 
-function membersOf(links: readonly (readonly [number, number])[]): number[] {
-  return [...new Set(links.flat())].sort((a, b) => a - b);
+function kindOf(fault: Fault): TimelineEvent['kind'] {
+  if (fault.type === 'cut' && fault.wall !== undefined) return 'wall';
+  if (fault.type === 'heal' && fault.cause.startsWith('wall')) return 'unwall';
+  return fault.type === 'electionTimeout' ? 'timeout' : fault.type;
 }

@@ -11,7 +11,7 @@ export type {
   SavedRun,
 } from '../runs/index.ts';
 export { MAX_ANSWERS } from '../runs/index.ts';
-export type { Action, CutCause, JournalEntry, Scenario, WallLine } from '../sim/index.ts';
+export type { Action, CutCause, Fault, JournalEntry, Links, Scenario, WallLine } from '../sim/index.ts';
 export type { ClientBridgeState } from './main/externalClients/clientBridge.ts';
 export { prestartBus } from './main/prestartBus.ts';
 export type { EditedAs, SnapshotReadError, SnapshotSummary } from './main/readSnapshot.ts';

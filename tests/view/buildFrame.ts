@@ -10,6 +10,7 @@ import {
   type Island,
   initialConfig,
   type MemberFrame,
+  NO_FAULTS,
 } from '../../src/view/index.ts';
 
 export function logOf(terms: string): Chunks<number> {
@@ -62,6 +63,7 @@ export function frameOf(members: readonly MemberFrame[], more: Partial<Frame> = 
     partedAt: linkTable(() => 0),
     rejoinedAt: linkTable(() => 0),
     walls: [],
+    faults: NO_FAULTS,
     flights: [],
     calls: [],
     flag: Math.max(0, ...members.map((member) => member.commitIndex)),

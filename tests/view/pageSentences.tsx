@@ -31,9 +31,6 @@ import {
 /** The only members that these components read. */
 const app = { selection: createSelection(), settings: createSettings(undefined) } as unknown as AppServices;
 
-/** No member is paused, and no link is slow. */
-const NOTHING = { paused: new Set<number>(), slow: new Map<string, number>() };
-
 /** The regions that show sentences. */
 const PLACES = {
   statement(frame: Frame) {
@@ -89,7 +86,7 @@ function StageInWords({ frame }: { readonly frame: Frame }) {
     .map((member) => memberView(frame, member, { key, window: [], sunk: false, word }));
   return (
     <>
-      <StageA11y frame={frame} hampered={NOTHING} past={false} followedKey={key} />
+      <StageA11y frame={frame} past={false} followedKey={key} />
       <ul>
         {members
           .filter((member) => member.word !== '')
@@ -106,7 +103,7 @@ function StageInWords({ frame }: { readonly frame: Frame }) {
 /** The hints in a member's menu: what an action will do, or why it is unavailable. */
 function menuOf(frame: Frame, member: MemberFrame): readonly string[] {
   const run = { scenario: { checkQuorum: true } };
-  const needs = { frame, messages: ENGLISH.stage, hampered: NOTHING, run } as unknown as MemberMenuContext; // nothing is pressed
+  const needs = { frame, messages: ENGLISH.stage, run } as unknown as MemberMenuContext; // nothing is pressed
   return memberMenuItems(member, needs)
     .flat()
     .flatMap(({ text, note, disabledReason, choice }) => {

@@ -1,5 +1,6 @@
 /** The English messages that are part of the main bundle. */
 
+import { actions } from './actions.ts';
 import { chrome } from './chrome.ts';
 import { console } from './console.ts';
 import { diagnoses } from './diagnoses.ts';
@@ -11,4 +12,4 @@ import { persistence } from './persistence.ts';
 import { snapshotRestore } from './snapshotRestore.ts';
 import { stage } from './stage.ts';
 
-export const en = { stage, chrome, log, console, headline, diagnoses, help, panels, snapshotRestore, persistence };
+export const en = { actions, stage, chrome, log, console, headline, diagnoses, help, panels, snapshotRestore, persistence };

@@ -1,5 +1,6 @@
 /** All Chinese messages, lazy-loaded as one chunk. */
 import type { Messages } from '../en/messages.ts';
+import { actions } from './actions.ts';
 import { annotations } from './annotations.ts';
 import { branches } from './branches.ts';
 import { chrome } from './chrome.ts';
@@ -28,6 +29,7 @@ import { stage } from './stage.ts';
 import { tutorial } from './tutorial.ts';
 
 export const zh: Messages = {
+  actions,
   consoleHints,
   compare,
   branches,

@@ -14,7 +14,11 @@ export interface WallLine {
   readonly y2: number;
 }
 
-export type Action =
+/** Directed links, as [from, to] ordinals. */
+export type Links = readonly (readonly [number, number])[];
+
+/** A fault or a repair. Each has a row in `runs/faults/table.ts` and in `view/faults.ts`. */
+export type Fault =
   /** Kills the process: memory is lost, synced writes remain. No effect on a member that is not running. */
   | { readonly type: 'crash'; readonly member: number }
   /**
@@ -35,13 +39,18 @@ export type Action =
   | {
       readonly type: 'cut';
       readonly cause: CutCause;
-      readonly links: readonly (readonly [number, number])[];
+      readonly links: Links;
       readonly wall?: WallLine;
     }
   /** Removes one cause from the links; `'all'` removes every cause. */
-  | { readonly type: 'heal'; readonly cause: CutCause | 'all'; readonly links: readonly (readonly [number, number])[] }
+  | { readonly type: 'heal'; readonly cause: CutCause | 'all'; readonly links: Links }
   /** Sets the latency of these directed links, ± the scenario's jitter. Omitted: resets it to the scenario's latency. */
-  | { readonly type: 'slow'; readonly links: readonly (readonly [number, number])[]; readonly latency?: SimTime }
+  | { readonly type: 'slow'; readonly links: Links; readonly latency?: SimTime };
+
+export type FaultOf<Type extends Fault['type']> = Extract<Fault, { readonly type: Type }>;
+
+export type Action =
+  | Fault
   /**
    * A client request. `endpoints` are member ordinals in the client's order (0 = an address without a member). `timeout` is in µs;
    * undefined = none.
@@ -67,6 +76,10 @@ export type Action =
     }
   /** The client cancels a call (Ctrl-C, or the end of a watch). */
   | { readonly type: 'cancel'; readonly call: number };
+
+export function isFault(action: Action): action is Fault {
+  return action.type !== 'call' && action.type !== 'cancel';
+}
 
 /** Actions of the same instant are executed by `order`, before the members' events of that time. */
 export interface JournalEntry {

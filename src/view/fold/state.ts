@@ -1,6 +1,7 @@
 /** The accumulator of the fold: the view state after a number of rows, as plain data. */
 import { type Chunks, chunkPush, cloneChunks, createChunks } from '../../base/index.ts';
 import { type Action, linkTable, MAX_MEMBERS } from '../../sim/index.ts';
+import { type ActiveFaults, NO_FAULTS } from '../frame/faultTypes.ts';
 import type {
   CallFrame,
   ConfigFrame,
@@ -36,6 +37,8 @@ export interface FoldedMember {
   passed: Pick<Flight, 'id' | 'sentAt' | 'arrivesAt'> | undefined;
   changedAt: number;
   since: number;
+  /** When it was last told to start; undefined after a crash. */
+  startedAt: number | undefined;
   /** Incremented on every change. */
   version: number;
 }
@@ -53,6 +56,7 @@ export interface Fold {
   readonly partedAt: number[];
   readonly rejoinedAt: number[];
   walls: readonly WallFrame[];
+  faults: ActiveFaults;
   readonly flights: Map<number, Flight>;
   readonly calls: Map<number, CallFrame>;
   flag: number;
@@ -78,7 +82,7 @@ export function createFold(members: number): Fold {
     position: 0,
     count: members,
     config: initialConfig(members),
-    members: Array.from({ length: MAX_MEMBERS }, () => ({
+    members: Array.from({ length: MAX_MEMBERS }, (_, i) => ({
       health: 'stopped' as const,
       role: 'follower' as const,
       term: 0,
@@ -99,12 +103,14 @@ export function createFold(members: number): Fold {
       passed: undefined,
       changedAt: 0,
       since: 0,
+      startedAt: i < members ? 0 : undefined,
       version: 0,
     })),
     cut: linkTable(() => false),
     partedAt: linkTable(() => 0),
     rejoinedAt: linkTable(() => 0),
     walls: [],
+    faults: NO_FAULTS,
     flights: new Map(),
     calls: new Map(),
     flag: 0,

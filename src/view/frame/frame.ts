@@ -3,11 +3,12 @@
  * are all that the UI renders from. Members are identified by ordinal (1, 2, …; 0 = none); times are virtual µs.
  */
 import type { Chunks } from '../../base/index.ts';
-import type { ChangeNote, InitialStore, StoreNote } from '../../sim/index.ts';
+import type { Action, ChangeNote, InitialStore, StoreNote } from '../../sim/index.ts';
+import type { ActionDescription, ActiveFaults } from './faultTypes.ts';
 
 export type Role = 'follower' | 'preCandidate' | 'candidate' | 'leader';
 
-/** 'stopped': crashed by the user, or not started; 'threw': ended by an exception, which is a bug. */
+/** 'stopped': crashed, or not started; 'threw': ended by an exception, which is a bug; 'paused': see `withPausedHealth`. */
 export type Health = 'up' | 'stopped' | 'threw' | 'paused';
 
 /** One voter's response, as the candidate knows it. */
@@ -220,6 +221,7 @@ export interface Frame {
   readonly partedAt: readonly number[];
   readonly rejoinedAt: readonly number[];
   readonly walls: readonly WallFrame[];
+  readonly faults: ActiveFaults;
   /** Oldest first. */
   readonly flights: readonly Flight[];
   /** Open and just ended calls, oldest first. */
@@ -255,20 +257,10 @@ export interface Frame {
 /** An event marker on the timeline. */
 export interface TimelineEvent {
   readonly time: number;
-  readonly kind:
-    | 'crash'
-    | 'restart'
-    | 'pause'
-    | 'resume'
-    | 'timeout'
-    | 'cut'
-    | 'heal'
-    | 'wall'
-    | 'unwall'
-    | 'slow'
-    | 'call'
-    | 'threw'
-    | 'reset';
+  /** For scripts: the action's type, except for `timeout`, and `wall` and `unwall` for a partition. `threw`: a member failed. */
+  readonly kind: Exclude<Action['type'], 'electionTimeout' | 'cancel'> | 'timeout' | 'wall' | 'unwall' | 'threw';
+  /** Absent for `threw`. */
+  readonly action?: ActionDescription;
   /** Whether it is a fault, which is drawn in red. */
   readonly fault: boolean;
   /** Members concerned, by ordinal. */

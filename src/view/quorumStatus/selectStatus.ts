@@ -2,6 +2,7 @@
  * Selects the quorum status of a frame by priority: an election, a log conflict, the next commit, a blocked call, a member catching
  * up, or a healthy cluster.
  */
+import { withPausedHealth } from '../faults.ts';
 import type { Frame } from '../frame/frame.ts';
 import { leaderWithQuorum } from '../frame/reachability.ts';
 import { blockedCallStatus, leaderlessStatus, noQuorumStatus, oneWayLeaderStatus, overwrittenCallStatus } from './blocked.ts';
@@ -14,7 +15,8 @@ import { readIndexStatus } from './readIndex.ts';
 import type { QuorumStatusData } from './types.ts';
 
 /** The most important status. Decisions in progress come first; a lasting fault is shown again once they are over. */
-export function quorumStatusOf(frame: Frame): QuorumStatusData {
+export function quorumStatusOf(current: Frame): QuorumStatusData {
+  const frame = withPausedHealth(current);
   const leader = leaderWithQuorum(frame);
   return (
     splitVoteStatus(frame) ??

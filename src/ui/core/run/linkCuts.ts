@@ -1,22 +1,6 @@
-/** Helpers for lists of directed links, and the actions that restore their cuts on undo. */
+/** Helpers for lists of directed links. */
 import { type Frame, isCut, presentOrdinals } from '../../../view/index.ts';
-import type { Action } from '../../../workers/index.ts';
-
-export type Links = readonly (readonly [number, number])[];
-
-/** The actions that recreate the current cuts on these links, with the same causes. */
-export function actionsToRestoreCuts(frame: Frame, links: Links): readonly Action[] {
-  const again: Action[] = [];
-  const behindWalls = new Set<string>();
-  for (const wall of frame.walls) {
-    const touched = wall.links.filter(([from, to]) => links.some(([a, b]) => a === from && b === to));
-    for (const [from, to] of touched) behindWalls.add(`${from}>${to}`);
-    if (touched.length > 0) again.push({ type: 'cut', cause: `wall:${wall.id}`, links: touched, wall: wall.line });
-  }
-  const byHand = links.filter(([from, to]) => isCut(frame, from, to) && !behindWalls.has(`${from}>${to}`));
-  if (byHand.length > 0) again.push({ type: 'cut', cause: 'hand', links: byHand });
-  return again;
-}
+import type { Action, Links } from '../../../workers/index.ts';
 
 /** Whether cutting these links leaves the ends of one of them with no path between them, not even through other members. */
 export function causesPartition(frame: Frame, links: Links): boolean {

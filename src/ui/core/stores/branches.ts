@@ -1,16 +1,11 @@
 /** The branch tree of the current run, and the types of the branch manager. One branch is running; the others are serialized. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Messages } from '../../../i18n/index.ts';
+import type { ActionDescription } from '../../../view/index.ts';
 import type { ExampleCalls, Run, SavedRun } from '../../../workers/index.ts';
 import type { SerializedRun } from './serializedRun.ts';
 
-/** The parts of an action that a branch name needs. */
-export interface ActionSummary {
-  readonly is: 'stop' | 'start' | 'pause' | 'resume' | 'timeout' | 'cut' | 'isolate' | 'split' | 'heal' | 'slow' | 'call';
-  /** Ordinals; none: the whole cluster. */
-  readonly members: readonly number[];
-  /** The command line of a call. */
-  readonly text: string;
+export interface ActionSummary extends ActionDescription {
   /** Virtual µs. */
   readonly at: number;
 }

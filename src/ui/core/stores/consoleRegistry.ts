@@ -18,8 +18,6 @@ export interface ConsoleRegistryOptions {
   readonly wake: () => void;
   /** Whether commands in a run start a branch even at the live edge. */
   readonly isReadOnly: (run: Run) => boolean;
-  /** Whether a member is paused now. */
-  readonly isPaused: (run: Run, member: number) => boolean;
   /** Starts a branch at the playhead and calls `act` with its run. */
   readonly runInNewBranch: (act: (run: Run) => void) => void;
   /** Offers to start a cluster from a snapshot that a command has restored. */

@@ -75,8 +75,6 @@ export interface ConsoleOptions {
   readonly offerRestore?: NonNullable<ShellOptions['offerRestore']>;
   /** Whether commands start a branch even at the live edge. Default: false. */
   readonly isReadOnly?: (run: Run) => boolean;
-  /** Whether a member is paused now. Default: false. */
-  readonly isPaused?: (run: Run, member: number) => boolean;
   /** Starts a branch at the playhead and calls `act` with that branch's consoles. */
   readonly runInNewBranch: (act: (consoles: Consoles) => void) => void;
   /** The first client number for sessions; lower ones belong to the initial journal. */
@@ -116,8 +114,7 @@ export function createConsoles(run: Run, options: ConsoleOptions, kept?: Session
           ...(options.readSnapshot === undefined ? {} : { readSnapshot: options.readSnapshot }),
           ...(options.offerRestore === undefined ? {} : { offerRestore: options.offerRestore }),
           timestampOf: (at) => formatTimestamp(run.scenario.epoch, at),
-          enrichHint: (hint, own) =>
-            diagnoseHint(run.frame(), hint, own, client, (member) => options.isPaused?.(run, member) === true),
+          enrichHint: (hint, own) => diagnoseHint(run.frame(), hint, own, client),
           initialState: before && { ...requeueRunningCommand(before.session), endpoints: endpointsOf(run, member) },
         },
         (session) => {

@@ -17,32 +17,24 @@ import {
   finalFateOf,
   forwardingStateOf,
   isDoomed,
+  isPaused,
   isPresent,
   nextSpaceRecoveryStep,
   type SpaceRecoveryStep,
   unreachableVoters,
 } from '../../../view/index.ts';
 
-/**
- * @param own the address that localhost resolves to @param client the client that sent the request @param isPaused needed because
- * the frame does not record pauses
- */
-export function diagnoseHint(
-  frame: Frame,
-  hint: Hint,
-  own: string | undefined,
-  client = 0,
-  isPaused: (member: number) => boolean = () => false,
-): Hint {
+/** @param own the address that localhost resolves to @param client the client that sent the request */
+export function diagnoseHint(frame: Frame, hint: Hint, own: string | undefined, client = 0): Hint {
   switch (hint.code) {
     case 'deadline':
-      return { ...hint, trouble: diagnoseEndpoints(frame, hint.endpoints, own), ...outcomeFor(frame, client, isPaused) };
+      return { ...hint, trouble: diagnoseEndpoints(frame, hint.endpoints, own), ...outcomeFor(frame, client) };
     case 'watchWithoutLeader':
       return { ...hint, trouble: diagnoseEndpoints(frame, hint.endpoints, own) };
     case 'refused': {
       const trouble = hint.endpoints === undefined ? undefined : diagnoseEndpoints(frame, hint.endpoints, own);
       const room = hint.error === 'noSpace' ? spaceRecoveryFor(frame, client) : undefined;
-      return { ...hint, trouble, ...outcomeFor(frame, client, isPaused), ...(room === undefined ? {} : { room }) };
+      return { ...hint, trouble, ...outcomeFor(frame, client), ...(room === undefined ? {} : { room }) };
     }
     case 'unhealthy': {
       const [member = 0] = ordinalsOf(frame, hint.endpoints, own);
@@ -74,24 +66,20 @@ export function withSettledIndex(hint: OpenHint, became: number | undefined): Hi
 }
 
 /** The outcome of this client's latest request, if the frame still has it. */
-function outcomeFor(
-  frame: Frame,
-  client: number,
-  isPaused: (member: number) => boolean,
-): { readonly outcome?: WriteOutcome; readonly open?: OpenWrite } {
+function outcomeFor(frame: Frame, client: number): { readonly outcome?: WriteOutcome; readonly open?: OpenWrite } {
   const call = frame.calls.findLast((each) => each.client === client && each.kind !== 'watch');
   if (call === undefined) return {};
-  const outcome = outcomeOf(frame, call, isPaused);
+  const outcome = outcomeOf(frame, call);
   return outcome === 'open' ? { outcome, open: { call: call.id } } : { outcome };
 }
 
-function outcomeOf(frame: Frame, call: CallFrame, isPaused: (member: number) => boolean): WriteOutcome {
+function outcomeOf(frame: Frame, call: CallFrame): WriteOutcome {
   if (call.kind === 'get' || call.kind === 'memberList') return 'none';
   if (call.index === 0) {
     const asked = frame.members[call.member - 1];
     const way = asked === undefined ? 'ahead' : forwardingStateOf(frame, asked, call);
     // A paused leader reads the forwarded proposal as soon as it resumes.
-    if (way === 'flies' || (way === 'lost' && isPaused(asked?.leader ?? 0))) return 'open';
+    if (way === 'flies' || (way === 'lost' && isPaused(frame, asked?.leader ?? 0))) return 'open';
     // A member that never received it wrote nothing; a proposal that waits for a leader is dropped when its client gives up.
     return asked?.health === 'up' ? 'lost' : 'none';
   }

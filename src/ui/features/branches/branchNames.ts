@@ -1,5 +1,5 @@
 /** Names a branch: by the user's name for it, or by the action that distinguishes it. */
-import { branchMessages, type Messages } from '../../../i18n/index.ts';
+import { branchMessages, formatAction, type Messages } from '../../../i18n/index.ts';
 import type { Branch } from '../../core/stores/branches.ts';
 
 export function branchName(
@@ -10,9 +10,8 @@ export function branchName(
   const text = branchMessages(messages);
   if (difference === undefined) return text.same(secondsOf(forkAt));
   const { done, isLeftOut } = difference;
-  const subject =
-    done.is === 'call' ? truncate(done.text) : done.members.map((member) => `n${member}`).join(done.is === 'timeout' ? ', ' : '–');
-  return isLeftOut ? text.leftOut[done.is](subject) : text.at(text.done[done.is](subject), secondsOf(done.at));
+  const action = formatAction(messages, { ...done, text: truncate(done.text) }, (member) => `n${member}`);
+  return isLeftOut ? action.leftOut : text.at(action.branch, secondsOf(done.at));
 }
 
 /** The names of a tree's branches by id. Duplicate generated names get a number. */

@@ -3,8 +3,7 @@ import { useEffect, useMemo } from 'react';
 import { explain } from '../../../view/index.ts';
 import type { Run } from '../../../workers/index.ts';
 import { AppProvider, createAppServices, useApp, useMessages } from '../../core/appContext.tsx';
-import { PHONE, useFrame, useMedia, useRun } from '../../core/hooks.ts';
-import { withPaused } from '../../core/run/pausesAndDelays.ts';
+import { PHONE, useFrame, useMedia } from '../../core/hooks.ts';
 import { Stage } from '../../regions/stage/Stage.tsx';
 import { TimelineBar } from '../../regions/timeline/TimelineBar.tsx';
 import styles from './CompareDialog.module.css';
@@ -41,8 +40,7 @@ export function ComparePane({ name, run, together }: ComparePaneProps) {
 function PaneContent({ name }: { readonly name: string }) {
   const messages = useMessages();
   const phone = useMedia(PHONE);
-  const run = useRun();
-  const sentence = useFrame((frame) => messages.headline.statement(explain(withPaused(frame, run))));
+  const sentence = useFrame((frame) => messages.headline.statement(explain(frame)));
   const committed = useFrame((frame) => frame.flag);
   return (
     <section className={styles.half} aria-label={name} data-half>

@@ -1,7 +1,6 @@
 /** Pure functions that find the visible differences between two runs: when they first diverge, and how they differ now. */
-import { type Frame, isCut, logEnd, memberState, type Timeline } from '../../../view/index.ts';
+import { type Frame, isCut, isPaused, logEnd, memberState, type Timeline } from '../../../view/index.ts';
 import type { Run } from '../../../workers/index.ts';
-import { type PausesAndDelays, pausesAndDelaysAt } from '../../core/run/pausesAndDelays.ts';
 
 /** The first time, in µs, at which the runs differ in an action or in a member's role or term. Undefined if they never do. */
 export function firstDifference(a: Timeline, b: Timeline): number | undefined {
@@ -28,8 +27,7 @@ function firstMismatch<T>(a: readonly T[], b: readonly T[], timeOf: (item: T) =>
   return Number.POSITIVE_INFINITY;
 }
 
-type ComparedRun = Pick<Run, 'frame' | 'journal'>;
-type FrameWithFaults = Frame & PausesAndDelays;
+type ComparedRun = Pick<Run, 'frame'>;
 
 /** The differences between two frames. */
 export interface FrameDifferences {
@@ -43,31 +41,26 @@ export interface FrameDifferences {
 
 /** Compares the runs' frames at their playheads. */
 export function differencesAtPlayhead(left: ComparedRun, right: ComparedRun): FrameDifferences {
-  const [a, b] = [frameWithFaults(left), frameWithFaults(right)];
-  const fingerprint = ({ members, paused }: FrameWithFaults, at: number) => {
-    const member = members[at];
+  const [a, b] = [left.frame(), right.frame()];
+  const fingerprint = (frame: Frame, at: number) => {
+    const member = frame.members[at];
     if (member === undefined) return undefined;
     const { health, ordinal, term, commitIndex, log } = member;
-    return [memberState(member), health, paused.has(ordinal), term, commitIndex, logEnd(log)].join();
+    return [memberState(member), health, isPaused(frame, ordinal), term, commitIndex, logEnd(log)].join();
   };
   const longer = a.members.length >= b.members.length ? a : b;
   const members = longer.members.filter((_, i) => fingerprint(a, i) !== fingerprint(b, i)).map(({ name }) => name);
-  const differ = (of: (frame: FrameWithFaults) => unknown) => JSON.stringify(of(a)) !== JSON.stringify(of(b));
+  const differ = (of: (frame: Frame) => unknown) => JSON.stringify(of(a)) !== JSON.stringify(of(b));
   const ordinals = longer.members.map(({ ordinal }) => ordinal);
   return {
     members,
     linksDiffer: differ((frame) => [
       ordinals.flatMap((from) => ordinals.filter((to) => to !== from && isCut(frame, from, to)).map((to) => [from, to])),
       frame.walls.map(({ line }) => line),
-      [...frame.slow].sort(),
+      Object.entries(frame.faults.latencies).sort(),
     ]),
     callsDiffer: differ(({ calls }) =>
       calls.filter(({ state }) => state === 'open').map(({ member, kind, key, value }) => [member, kind, key, value]),
     ),
   };
-}
-
-function frameWithFaults(run: ComparedRun): FrameWithFaults {
-  const frame = run.frame();
-  return { ...frame, ...pausesAndDelaysAt(run, frame.time) };
 }

@@ -4,7 +4,6 @@
 import { useEffect, useSyncExternalStore } from 'react';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useRun } from '../../core/hooks.ts';
-import { pausesAndDelaysAt } from '../../core/run/pausesAndDelays.ts';
 import { createConsoleRegistry } from '../../core/stores/consoleRegistry.ts';
 import type { ConsoleStore, Consoles } from '../../core/stores/consoles.ts';
 import { offerRestore } from '../../persistence/importExport/snapshotFile.ts';
@@ -18,7 +17,6 @@ export function useConsoles(): { readonly store: ConsoleStore; readonly consoles
       followKey: (key) => pageState.getState().followKey(key),
       wake: () => scheduler.wake(),
       isReadOnly: (target) => pageState.getState().guide?.isReadOnly(target) === true,
-      isPaused: (target, member) => pausesAndDelaysAt(target, target.live()).paused.has(member),
       runInNewBranch: (act) =>
         void branches
           .getState()

@@ -1,7 +1,8 @@
 /** The toolbar of common actions on the cluster (heal, start, crash, cut, split, put), for touch, keyboard and mouse alike. */
 
 import { shallow } from 'zustand/vanilla/shallow';
-import type { Messages } from '../../../i18n/index.ts';
+import { formatAction, type Messages } from '../../../i18n/index.ts';
+import { describeAction } from '../../../view/index.ts';
 import { ActionBarIcon } from '../../components/Icon.tsx';
 import type { AppActions } from '../../core/actions/appActions.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
@@ -79,31 +80,10 @@ function PendingActions() {
   const [first] = waiting;
   if (first === undefined) return undefined;
   const name = (member: number) => names[member - 1] ?? `n${member}`;
-  const describe = () => {
-    switch (first.type) {
-      case 'crash':
-        return chrome.waitStop(name(first.member));
-      case 'restart':
-        return chrome.waitStart(name(first.member));
-      case 'pause':
-        return chrome.waitPause(name(first.member));
-      case 'resume':
-        return chrome.waitResume(name(first.member));
-      case 'electionTimeout':
-        return chrome.waitTimeout(first.members.map(name));
-      case 'cut':
-        return first.wall === undefined ? chrome.waitCut : chrome.waitSplit;
-      case 'heal':
-        return chrome.waitHeal;
-      case 'slow':
-        return chrome.eventSlow;
-      case 'call':
-        return first.text === '' ? chrome.waitCall : first.text;
-      case 'cancel':
-        return chrome.waitCancel;
-    }
-  };
-  const text = chrome.waitFor(describe(), waiting.length - 1);
+  const description = describeAction(first);
+  const unlabelled = first.type === 'cancel' ? chrome.waitCancel : chrome.waitCall;
+  const action = description === undefined ? unlabelled : formatAction(messages, description, name).pending;
+  const text = chrome.waitFor(action, waiting.length - 1);
   return (
     <span className={styles.waiting} data-waiting={waiting.length} role="status" title={`${chrome.waiting} ${text}`}>
       <span>{chrome.waiting}</span> <span>{text}</span>

@@ -10,7 +10,6 @@ import { GlossaryText } from '../../components/glossary/GlossaryText.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import { hasVisibleFrame, PHONE, useMedia, usePageState, usePainter, useRun, useRunState, useStageTool } from '../../core/hooks.ts';
 import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
-import { withPaused } from '../../core/run/pausesAndDelays.ts';
 import { useCurrentAnnotations } from '../../features/annotations/useCurrentAnnotations.ts';
 import { useHideExplanation } from '../../features/annotations/useHideExplanation.ts';
 import { ActionBar } from './ActionBar.tsx';
@@ -146,7 +145,7 @@ function CaptionPlaceholder({ marks, usual }: CaptionFallbackProps) {
  */
 function useExplanation(): Explanation {
   const run = useRun();
-  const compute = () => explain(withPaused(withTimersDue(run.frame(), run.state().waiting), run));
+  const compute = () => explain(withTimersDue(run.frame(), run.state().waiting));
   const [explanation, setExplanation] = useState(compute);
   const seen = useRef({ text: '', stamp: '' });
   usePainter((shown) => {

@@ -2,8 +2,7 @@
 import { formatCurrentDiagnosis } from '../../../i18n/index.ts';
 import { type QuorumStatusData, quorumStatusOf, type StuckCall, withTimersDue } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
-import { useFrame, useRun, useRunState } from '../../core/hooks.ts';
-import { withPaused } from '../../core/run/pausesAndDelays.ts';
+import { useFrame, useRunState } from '../../core/hooks.ts';
 import { deepEqual } from '../log/deepEqual.ts';
 import { QuorumDots } from '../log/icons.tsx';
 import { CommitCard } from './CommitCard.tsx';
@@ -17,8 +16,7 @@ import { VotersBar } from './VotersBar.tsx';
 
 export function QuorumStatus() {
   const waiting = useRunState((state) => state.waiting);
-  const run = useRun();
-  const fact = useFrame((frame) => quorumStatusOf(withPaused(withTimersDue(frame, waiting), run)), deepEqual);
+  const fact = useFrame((frame) => quorumStatusOf(withTimersDue(frame, waiting)), deepEqual);
   const messages = useMessages().log.needed;
   return (
     <section className={styles.needed} aria-label={messages.region} data-region="needed" data-needed={fact.type}>

@@ -4,7 +4,6 @@ import { cutState, type Frame, followedKey as followedKeyOf } from '../../../vie
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useFrame, usePageState, useRun, useRunState, useScreenReaderFrame, useSelection, useStageTool } from '../../core/hooks.ts';
 import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
-import { pausesAndDelaysAt } from '../../core/run/pausesAndDelays.ts';
 import { CallLabel } from './canvas/CallLabel.tsx';
 import { FlightTooltip, useFlightTooltip } from './canvas/FlightTooltip.tsx';
 import { StageCanvas } from './canvas/StageCanvas.tsx';
@@ -148,7 +147,7 @@ const A11yDescription = memo(function A11yDescription({
   readonly followedKey: string;
 }) {
   const frame = useScreenReaderFrame();
-  return <StageA11y frame={frame} hampered={pausesAndDelaysAt(useRun(), frame.time)} past={past} followedKey={followedKey} />;
+  return <StageA11y frame={frame} past={past} followedKey={followedKey} />;
 });
 
 /** The key whose value is shown beside every member: that of the newest put. The "Put a key" button writes it too. */

@@ -7,21 +7,21 @@ import {
   formatCallFrame,
   idleState,
   islandPower,
+  isPaused,
   isPresent,
+  linkDelayOf,
   type MemberFrame,
   membershipStatusOf,
   presentOrdinals,
   voteMarks,
 } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
-import { linkDelayOf, type PausesAndDelays } from '../../core/run/pausesAndDelays.ts';
 import { memberPairs } from './geometry/layout.ts';
 import { describeLink } from './members/linkView.ts';
 import type { StageMessages } from './members/menuItems.ts';
 
 interface StageA11yProps {
   readonly frame: Frame;
-  readonly hampered: PausesAndDelays;
   readonly past: boolean;
   /** The key whose value is listed for each member. */
   readonly followedKey: string;
@@ -30,7 +30,7 @@ interface StageA11yProps {
 /** Only the newest calls are listed individually. */
 const MAX_CALLS = 6;
 
-export function StageA11y({ frame, hampered, past, followedKey }: StageA11yProps) {
+export function StageA11y({ frame, past, followedKey }: StageA11yProps) {
   const messages = useMessages().stage;
   const name = (ordinal: number) => frame.members[ordinal - 1]?.name ?? '';
   return (
@@ -43,7 +43,7 @@ export function StageA11y({ frame, hampered, past, followedKey }: StageA11yProps
             data-role={member.role}
             data-term={member.term}
             data-health={member.health}
-            data-paused={hampered.paused.has(member.ordinal)}
+            data-paused={isPaused(frame, member.ordinal)}
             data-standing={membershipStatusOf(member)}
             data-catching={catchUp(frame, member)}
             data-first={member.firstIndex}
@@ -54,11 +54,11 @@ export function StageA11y({ frame, hampered, past, followedKey }: StageA11yProps
             data-value={appliedValue(frame, member, followedKey).value ?? ''}
             data-key={followedKey}
           >
-            {describeMember(frame, member, hampered, followedKey, messages).join(messages.comma)}
+            {describeMember(frame, member, followedKey, messages).join(messages.comma)}
           </li>
         ))}
         {memberPairs(presentOrdinals(frame))
-          .map(([a, b]) => ({ a, b, cut: cutState(frame, a, b), slowness: linkDelayOf(hampered, a, b) }))
+          .map(([a, b]) => ({ a, b, cut: cutState(frame, a, b), slowness: linkDelayOf(frame, a, b) }))
           .filter(({ cut, slowness }) => cut !== 'none' || slowness !== undefined)
           .map((link) => (
             <li key={`${link.a}-${link.b}`}>{describeLink(link, name, messages).split(/[.。]/)[0]}</li>
@@ -97,13 +97,7 @@ export function StageA11y({ frame, hampered, past, followedKey }: StageA11yProps
 }
 
 /** The phrases that describe a member. */
-function describeMember(
-  frame: Frame,
-  member: MemberFrame,
-  { paused }: PausesAndDelays,
-  followedKey: string,
-  messages: StageMessages,
-): readonly string[] {
+function describeMember(frame: Frame, member: MemberFrame, followedKey: string, messages: StageMessages): readonly string[] {
   const { name, role, term, health, commitIndex, log } = member;
   const last = Math.max(0, log.end - 1);
   const standing = membershipStatusOf(member);
@@ -112,7 +106,7 @@ function describeMember(
       ? [messages.memberState(name, messages.role[role], term, last, commitIndex)]
       : [messages.memberDown(name, health === 'stopped' ? messages[idleState(member)] : messages.threw, last)];
   if (standing !== 'voter' && standing !== 'joining') parts.push(messages[standing]); // voter is the default
-  if (health === 'up' && paused.has(member.ordinal)) parts.push(messages.paused);
+  if (isPaused(frame, member.ordinal)) parts.push(messages.paused);
   if (catchUp(frame, member) !== undefined) parts.push(messages.catchingUp);
   const votes = health === 'up' ? voteMarks(frame, member) : [];
   if (votes.length > 0) parts.push(messages.votes(votes.filter((vote) => vote === 'granted').length, frame.quorum));

@@ -1,7 +1,7 @@
 /** The timeline of the run: a canvas that acts as a slider for seeking and zooming, with a text version for screen readers. */
 import { type KeyboardEvent, type PointerEvent, useEffect, useMemo, useRef } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
-import type { Messages } from '../../../i18n/index.ts';
+import { formatAction, type Messages } from '../../../i18n/index.ts';
 import { memberState, type TimelineEvent } from '../../../view/index.ts';
 import type { Run } from '../../../workers/index.ts';
 import controls from '../../components/controls.module.css';
@@ -329,53 +329,25 @@ function keyOf(event: TimelineEvent): string {
   return `${event.time} ${event.kind} ${event.members.join()} ${event.text}`;
 }
 
-function timelineLabels({ chrome, persistence }: Messages, names: readonly string[]): TimelineLabels {
+function timelineLabels(messages: Messages, names: readonly string[]): TimelineLabels {
+  const { chrome, persistence } = messages;
   const name = (ordinal: number) => names[ordinal - 1] ?? '';
   return {
     missing: persistence.past,
     band: (term, leader) => [chrome.band(term, name(leader)), chrome.bandShort(term), String(term)],
-    event: (event) => eventTexts(event),
+    event({ kind, action, text, members: [member = 0] }) {
+      if (kind === 'call') return shortened(text);
+      return action === undefined ? [chrome.eventThrew(name(member)), name(member)] : formatAction(messages, action, name).label;
+    },
   };
-
-  function eventTexts(event: TimelineEvent): readonly string[] {
-    const [first = 0, second = 0] = event.members;
-    switch (event.kind) {
-      case 'crash':
-        return [chrome.eventStop(name(first)), name(first)];
-      case 'restart':
-        return [chrome.eventStart(name(first)), name(first)];
-      case 'pause':
-        return [chrome.eventPause(name(first)), name(first)];
-      case 'resume':
-        return [chrome.eventResume(name(first)), name(first)];
-      case 'timeout':
-        return event.members.length === 1 ? [chrome.eventTimeout(name(first)), name(first)] : [chrome.eventTimeouts];
-      case 'cut':
-        return event.members.length === 2 ? [chrome.eventCut(name(first), name(second)), chrome.eventCuts] : [chrome.eventCuts];
-      case 'heal':
-        return [chrome.eventHeal];
-      case 'wall':
-        return [chrome.eventWall];
-      case 'unwall':
-        return [chrome.eventUnwall, chrome.eventHeal];
-      case 'slow':
-        return [chrome.eventSlow];
-      case 'call':
-        return shortened(event.text);
-      case 'threw':
-        return [chrome.eventThrew(name(first)), name(first)];
-      case 'reset':
-        return [chrome.eventReset];
-    }
-  }
 }
 
 /** Labels for a command, from longest to shortest: the whole line, its first two words, its first word. */
 function shortened(text: string): readonly string[] {
-  const messages = text.split(' ');
+  const words = text.split(' ');
   const whole = text.length > 28 ? `${text.slice(0, 27)}…` : text;
-  const two = messages.slice(0, 2).join(' ');
-  return [whole, two.length > 16 ? `${two.slice(0, 15)}…` : two, messages[0] ?? ''];
+  const two = words.slice(0, 2).join(' ');
+  return [whole, two.length > 16 ? `${two.slice(0, 15)}…` : two, words[0] ?? ''];
 }
 
 /** The playhead and visible span of a paint. */

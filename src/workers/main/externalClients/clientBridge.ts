@@ -12,6 +12,7 @@ import {
   type TabPorts,
   type TabUpdate,
 } from '../../../channel/index.ts';
+import { isPaused } from '../../../view/index.ts';
 import type { Pace, Run } from '../run.ts';
 import { type ClientProxy, createClientProxy } from './clientProxy.ts';
 import { createRealTimeDriver } from './realTimeDriver.ts';
@@ -66,9 +67,8 @@ export function openClientBridge(
   const proxies = new Map<number, ClientProxy>();
   let state: ClientBridgeState = { ports: [], isVisited: false, pace, waiting: 0, room: 'ample', isLost: false };
   let run = first;
-  let memberStates = trackMemberStates(run);
   let budget = trackRequestBudget(run.journal);
-  let cluster = memberStates();
+  let cluster = memberStatesOf(run);
   let time = createRealTimeDriver(run, wake, pace);
   /** Open calls whose clients have disconnected; undefined until they have been looked up. */
   let orphanedCalls: number[] | undefined;
@@ -145,7 +145,7 @@ export function openClientBridge(
   }
 
   function sendMemberStates(): void {
-    const now = memberStates();
+    const now = memberStatesOf(run);
     for (const [i, member] of now.entries()) if (member !== cluster[i]) send({ member: i + 1, state: member });
     cluster = now;
   }
@@ -177,9 +177,8 @@ export function openClientBridge(
       run = next;
       orphanedCalls = undefined;
       proxies.clear();
-      memberStates = trackMemberStates(run);
       budget = trackRequestBudget(run.journal);
-      cluster = memberStates();
+      cluster = memberStatesOf(run);
       time = createRealTimeDriver(run, wake, isWatched ? 'auto' : undefined);
       unsubscribe = run.subscribe(refresh);
       send({ cluster });
@@ -197,22 +196,12 @@ export function openClientBridge(
   };
 }
 
-/** Returns a getter for the members' states at live. While the run is still opening, members count as up and respond later. */
-function trackMemberStates(run: Run): () => readonly MemberState[] {
-  const paused = new Set<number>();
-  /** Number of journal entries processed. */
-  let read = 0;
-  return () => {
-    const journal = run.journal();
-    for (; read < journal.length; read++) {
-      const action = journal[read]?.action;
-      if (action?.type === 'pause') paused.add(action.member);
-      else if (action?.type === 'resume' || action?.type === 'crash') paused.delete(action.member);
-    }
-    const isReady = run.state().phase === 'ready';
-    return run.frame().members.map(({ health, ordinal }) => {
-      if (isReady && health !== 'up') return 'down';
-      return paused.has(ordinal) ? 'paused' : 'up';
-    });
-  };
+/** While the run is still opening, members count as up and respond later. */
+function memberStatesOf(run: Run): readonly MemberState[] {
+  const isReady = run.state().phase === 'ready';
+  const frame = run.frame();
+  return frame.members.map(({ health, ordinal }) => {
+    if (isReady && health !== 'up') return 'down';
+    return isPaused(frame, ordinal) ? 'paused' : 'up';
+  });
 }

@@ -29,7 +29,7 @@ import { freshRunSetup } from '../../../../src/workers/shared/runSetup.ts';
 
 const NAMES = ['n1', 'n2', 'n3', 'n4', 'n5'];
 const LENGTH = 5 * SECOND;
-const SAME = { members: [], areLinks: false, areCalls: false };
+const SAME = { members: [], linksDiffer: false, callsDiffer: false };
 
 function play(scenario: Scenario, journal: readonly JournalEntry[]) {
   const run = createInlineRun(scenario, { journal });
@@ -95,13 +95,13 @@ test('two frames differ right after an action, before any member has noticed it'
   const line = { x1: 0, y1: 0, x2: 1, y2: 1 };
   const cut: Action = { type: 'cut', cause: 'wall:1', links: [[1, 2]], wall: line };
   expect(differencesAtPlayhead(after(), after())).toEqual(SAME);
-  expect(differencesAtPlayhead(after(), after(cut))).toEqual({ ...SAME, areLinks: true });
-  expect(differencesAtPlayhead(after(cut), after({ ...cut, wall: { ...line, x2: 0.5 } }))).toEqual({ ...SAME, areLinks: true });
-  expect(differencesAtPlayhead(after(), after(put))).toEqual({ ...SAME, areCalls: true });
+  expect(differencesAtPlayhead(after(), after(cut))).toEqual({ ...SAME, linksDiffer: true });
+  expect(differencesAtPlayhead(after(cut), after({ ...cut, wall: { ...line, x2: 0.5 } }))).toEqual({ ...SAME, linksDiffer: true });
+  expect(differencesAtPlayhead(after(), after(put))).toEqual({ ...SAME, callsDiffer: true });
   expect(differencesAtPlayhead(after(), after({ type: 'crash', member: 3 }))).toEqual({ ...SAME, members: ['n3'] });
   expect(differencesAtPlayhead(after(), after({ type: 'pause', member: 3 }))).toEqual({ ...SAME, members: ['n3'] });
   expect(differencesAtPlayhead(after(), after({ type: 'slow', links: [[1, 2]], latency: 50_000 }))).toEqual({
     ...SAME,
-    areLinks: true,
+    linksDiffer: true,
   });
 });

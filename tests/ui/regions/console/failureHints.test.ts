@@ -174,7 +174,14 @@ it('a write forwarded to a paused leader is not lost, since the leader reads it 
   const members = [{ ...first, passed: { id: 9, sentAt: 0, arrivesAt: 10_000 } }, ...others];
   const frame = frameOf(members, { calls: [callOf(1)], time: 300_000 });
   const told = (paused: number) =>
-    say(diagnoseHint(frame, { code: 'refused', error: 'timeout' }, undefined, 1, (member) => member === paused));
+    say(
+      diagnoseHint(
+        { ...frame, faults: { ...frame.faults, paused: [paused] } },
+        { code: 'refused', error: 'timeout' },
+        undefined,
+        1,
+      ),
+    );
   expect(told(2)).toMatch(/Whether the write survives was still open\.$/);
   expect(told(3)).toMatch(/The write is lost for good\.$/);
 });

@@ -4,6 +4,7 @@ import { expect, it, vi } from 'vitest';
 import { EXTERNAL_CLIENT, openRemoteTarget, TAB } from '../../../../src/channel/index.ts';
 import { type ConsoleTarget, rangeRequest } from '../../../../src/console/index.ts';
 import { freshScenario, type JournalEntry } from '../../../../src/sim/index.ts';
+import { NO_FAULTS } from '../../../../src/view/index.ts';
 import { type ClientBridgeState, openClientBridge } from '../../../../src/workers/main/externalClients/clientBridge.ts';
 import { MAX_EXTERNAL_REQUESTS } from '../../../../src/workers/main/externalClients/requestBudget.ts';
 import type { Run } from '../../../../src/workers/main/run.ts';
@@ -28,7 +29,7 @@ function runWith(requests: number) {
   const run = {
     scenario: freshScenario(1, 1),
     state: () => ({ phase: 'ready', playing: true, atLive: true, pace: 1 }),
-    frame: () => ({ members: [{ health: 'up', ordinal: 1 }], calls: [] }),
+    frame: () => ({ members: [{ health: 'up', ordinal: 1 }], calls: [], faults: NO_FAULTS }),
     journal: () => journal,
     subscribe: () => () => undefined,
     target: () => target as unknown as ConsoleTarget,

@@ -1,10 +1,9 @@
 /** Labels the newest client call with its command and status, beside the call's dotted path. */
 import { useMemo } from 'react';
-import { cutState, type Frame, formatCallFrame, labelledCall } from '../../../../view/index.ts';
+import { cutState, type Frame, formatCallFrame, labelledCall, linkDelayOf } from '../../../../view/index.ts';
 import { estimateTextWidth } from '../../../components/format/estimateTextWidth.ts';
 import { useMessages } from '../../../core/appContext.tsx';
 import { useRun } from '../../../core/hooks.ts';
-import { linkDelayOf, pausesAndDelaysAt } from '../../../core/run/pausesAndDelays.ts';
 import { latencyLabelRect } from '../geometry/latencyLabel.ts';
 import { isPlaced, linkSegment, memberPairs, placedOrdinals, type StageLayout } from '../geometry/layout.ts';
 import type { Point, Rect, Segment } from '../geometry/primitives.ts';
@@ -22,12 +21,10 @@ interface CallLabelProps {
 
 export function CallLabel({ frame, layout, captions, walls }: CallLabelProps) {
   const messages = useMessages().stage;
-  const run = useRun();
-  const { exampleCalls } = run;
+  const { exampleCalls } = useRun();
   const call = labelledCall(frame);
-  const hampered = pausesAndDelaysAt(run, frame.time);
   const slow = memberPairs(placedOrdinals(layout))
-    .filter(([a, b]) => linkDelayOf(hampered, a, b) !== undefined && cutState(frame, a, b) !== 'both')
+    .filter(([a, b]) => linkDelayOf(frame, a, b) !== undefined && cutState(frame, a, b) !== 'both')
     .map(([a, b]) => `${a} ${b} ${cutState(frame, a, b)}`);
   const places = useLabelPositions(layout, captions, walls, slow.join());
   if (call === undefined || !isPlaced(layout, call.member)) return undefined;

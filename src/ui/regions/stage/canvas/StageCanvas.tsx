@@ -8,7 +8,6 @@ import type { Run } from '../../../../workers/index.ts';
 import { useApp } from '../../../core/appContext.tsx';
 import { useFrame, usePainter, useRun, useRunState } from '../../../core/hooks.ts';
 import { afterFirstPaint } from '../../../core/lazy/afterFirstPaint.ts';
-import { pausesAndDelaysAt } from '../../../core/run/pausesAndDelays.ts';
 import type { Tokens } from '../../../core/theme/cssTokens.ts';
 import type { StageLayout } from '../geometry/layout.ts';
 import type { Point } from '../geometry/primitives.ts';
@@ -38,7 +37,7 @@ export function StageCanvas({ className, layout, sunk, lit }: StageCanvasProps) 
   const sent = useRef<SentState | undefined>(undefined);
   const worker = usePaintingWorker(canvas);
   const shown = useRun();
-  const paused = useFrame((frame) => [...pausesAndDelaysAt(shown, frame.time).paused], shallow);
+  const paused = useFrame((frame) => frame.faults.paused, shallow);
   useLayoutEffect(() => {
     const element = canvas.current;
     if (element === null) return;

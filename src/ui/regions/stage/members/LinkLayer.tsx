@@ -4,7 +4,6 @@ import { shallow } from 'zustand/vanilla/shallow';
 import { cutState } from '../../../../view/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useFrame, useRun, useRunState, useSelection } from '../../../core/hooks.ts';
-import { pausesAndDelaysAt } from '../../../core/run/pausesAndDelays.ts';
 import { memberPairs, type StageLayout } from '../geometry/layout.ts';
 import type { Segment } from '../geometry/primitives.ts';
 import { describeLink, type LinkView, linkView, pendingLinkAction } from './linkView.ts';
@@ -33,12 +32,13 @@ export function LinkLayer({ className, layout, menus, draft, isDrawing, sunk }: 
   const { link, links: roving, leaveLink } = menus;
   const showsControls = (a: number, b: number) =>
     !isDrawing && ((hovered?.type === 'link' && hovered.a === a && hovered.b === b) || (link?.a === a && link.b === b));
-  const views = useFrame((frame) => {
-    const hampered = pausesAndDelaysAt(run, frame.time);
-    return memberPairs(layout.members.map((place) => place.ordinal)).map(([a, b]) =>
-      linkView(frame, a, b, { layout, hampered, offered: showsControls(a, b), draft, waiting, sunk }),
-    );
-  }, sameViews);
+  const views = useFrame(
+    (frame) =>
+      memberPairs(layout.members.map((place) => place.ordinal)).map(([a, b]) =>
+        linkView(frame, a, b, { layout, offered: showsControls(a, b), draft, waiting, sunk }),
+      ),
+    sameViews,
+  );
   const onPress = useCallback(
     (a: number, b: number) => {
       leaveLink(a, b);

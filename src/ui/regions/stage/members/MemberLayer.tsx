@@ -1,9 +1,8 @@
 /** The SVG layer of all members at the playhead. */
 import { useCallback } from 'react';
-import { isPresent, newestWindow } from '../../../../view/index.ts';
+import { isPaused, isPresent, newestWindow } from '../../../../view/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
-import { useFrame, useRun, useRunState, useSelection } from '../../../core/hooks.ts';
-import { pausesAndDelaysAt } from '../../../core/run/pausesAndDelays.ts';
+import { useFrame, useRunState, useSelection } from '../../../core/hooks.ts';
 import { isPlaced, positionOf, type StageLayout } from '../geometry/layout.ts';
 import { MINI_LOG } from '../geometry/memberBounds.ts';
 import { MemberNode } from './MemberNode.tsx';
@@ -23,23 +22,20 @@ interface MemberLayerProps {
 export function MemberLayer({ className, layout, menus, followedKey, sunk }: MemberLayerProps) {
   const { selection } = useApp();
   const messages = useMessages().stage;
-  const run = useRun();
   const waiting = useRunState((state) => state.waiting);
   const hovered = useSelection((state) => state.hovered);
   const views = useFrame((frame) => {
     const window = newestWindow(frame, MINI_LOG.cells);
-    const { paused } = pausesAndDelaysAt(run, frame.time);
-    return frame.members.filter(isPresent).map((member) => {
-      const isPaused = paused.has(member.ordinal);
-      return memberView(frame, member, {
+    return frame.members.filter(isPresent).map((member) =>
+      memberView(frame, member, {
         key: followedKey,
         window,
         sunk: sunk.has(member.ordinal),
-        isPaused,
         word: (word) =>
-          describePendingAction(waiting, member.ordinal, messages) ?? (isPaused ? messages.paused : roleLabel(word, messages)),
-      });
-    });
+          describePendingAction(waiting, member.ordinal, messages) ??
+          (isPaused(frame, member.ordinal) ? messages.paused : roleLabel(word, messages)),
+      }),
+    );
   }, sameViews);
   const onHover = useCallback(
     (member: number | undefined) => selection.getState().hover(member === undefined ? undefined : { type: 'member', member }),

@@ -1,7 +1,6 @@
 /** The popover menus of members and links. A lazy-loaded chunk, since they are not needed before the cluster is running. */
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useFrame, useFrameValue, usePageState, useRun } from '../../../core/hooks.ts';
-import { pausesAndDelaysAt } from '../../../core/run/pausesAndDelays.ts';
 import type { StageLayout } from '../geometry/layout.ts';
 import type { Rect } from '../geometry/primitives.ts';
 import { MenuPopover } from './MenuPopover.tsx';
@@ -46,7 +45,6 @@ function MemberMenu({ layout, menus, followedKey }: MenuProps & { readonly follo
               frame: run.frame(),
               messages,
               actions,
-              hampered: pausesAndDelaysAt(run, run.playhead()),
               run,
               prompt,
               followedKey,
@@ -64,7 +62,6 @@ function MemberMenu({ layout, menus, followedKey }: MenuProps & { readonly follo
 function LinkMenu({ layout, menus }: MenuProps) {
   const { actions } = useApp();
   const messages = useMessages().stage;
-  const run = useRun();
   const { link, close } = menus;
   const frame = useFrame((current) => (link === undefined ? undefined : current));
   const name = (member: number) => frame?.members[member - 1]?.name ?? '';
@@ -80,7 +77,6 @@ function LinkMenu({ layout, menus }: MenuProps) {
               frame,
               messages,
               actions,
-              hampered: pausesAndDelaysAt(run, run.playhead()),
               onDone: () => close(true),
             })
       }

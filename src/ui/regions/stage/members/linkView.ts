@@ -1,7 +1,6 @@
 /** The view model of a link, its accessible label and its pending action. */
-import { type CutState, cutState, type Frame, isLeaderNow, isWalled } from '../../../../view/index.ts';
+import { type CutState, cutState, type Frame, isLeaderNow, isWalled, linkDelayOf } from '../../../../view/index.ts';
 import type { Action } from '../../../../workers/index.ts';
-import { linkDelayOf, type PausesAndDelays } from '../../../core/run/pausesAndDelays.ts';
 import { positionOf, type StageLayout } from '../geometry/layout.ts';
 import { crossing, type Segment } from '../geometry/primitives.ts';
 import type { StageMessages } from './menuItems.ts';
@@ -28,7 +27,6 @@ export interface LinkView {
 
 interface LinkViewOptions {
   readonly layout: StageLayout;
-  readonly hampered: PausesAndDelays;
   readonly offered: boolean;
   /** The wall that is being drawn. */
   readonly draft: Segment | undefined;
@@ -38,14 +36,14 @@ interface LinkViewOptions {
 }
 
 export function linkView(frame: Frame, a: number, b: number, options: LinkViewOptions): LinkView {
-  const { layout, hampered, offered, draft, waiting, sunk } = options;
+  const { layout, offered, draft, waiting, sunk } = options;
   const cut = cutState(frame, a, b);
   return {
     a,
     b,
     cut,
     // A fully cut link carries nothing, so its latency is not shown.
-    slowness: cut === 'both' ? undefined : linkDelayOf(hampered, a, b),
+    slowness: cut === 'both' ? undefined : linkDelayOf(frame, a, b),
     walled: cut === 'both' && isWalled(frame, a, b),
     leads:
       cut === 'none' &&

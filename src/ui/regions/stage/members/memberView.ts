@@ -5,6 +5,7 @@ import {
   crownOf,
   type Frame,
   type Health,
+  isPaused,
   type MemberFrame,
   type MembershipStatus,
   type MiniCell,
@@ -49,19 +50,16 @@ interface MemberViewOptions {
   readonly key: string;
   readonly window: readonly number[];
   readonly sunk: boolean;
-  /** Defaults to false. */
-  readonly isPaused?: boolean;
   readonly word: (word: RoleLabel | undefined) => string;
 }
 
 export function memberView(frame: Frame, member: MemberFrame, options: MemberViewOptions): MemberView {
   const stored = appliedValue(frame, member, options.key);
-  const { isPaused = false } = options;
   return {
     ordinal: member.ordinal,
     name: member.name,
     health: member.health,
-    isPaused: isPaused && member.health === 'up',
+    isPaused: isPaused(frame, member.ordinal),
     role: member.role,
     term: member.term,
     crown: crownOf(frame, member),

@@ -3,8 +3,10 @@ import {
   cutState,
   type Frame,
   freeSlot,
+  isPaused,
   isPresent,
   leaderHeardByOthers,
+  linkDelayOf,
   type MemberFrame,
   membershipOptions,
   memberWithNewestLog,
@@ -17,9 +19,9 @@ import {
 import type { Run } from '../../../../workers/index.ts';
 import { formatClock } from '../../../components/format/formatTime.ts';
 import type { AppActions } from '../../../core/actions/appActions.ts';
+import { SLOW_LATENCY } from '../../../core/actions/faultActions.ts';
 import { nextPutValue } from '../../../core/actions/nextPutValue.ts';
 import type { useMessages } from '../../../core/appContext.tsx';
-import { linkDelayOf, type PausesAndDelays, SLOW_LATENCY } from '../../../core/run/pausesAndDelays.ts';
 import type { PromptHandle } from '../../../core/stores/pageState.ts';
 import type { MemberPickerSpec } from './MemberPicker.tsx';
 import type { StageMenuItem } from './MenuPopover.tsx';
@@ -30,7 +32,6 @@ export interface MenuContext {
   readonly frame: Frame;
   readonly messages: StageMessages;
   readonly actions: AppActions;
-  readonly hampered: PausesAndDelays;
   /** Called after an item's action, to close the popover. */
   readonly onDone: () => void;
 }
@@ -54,14 +55,13 @@ export function memberMenuItems(member: MemberFrame, context: MemberMenuContext)
 
 /** Crash, pause and isolate, or their reversals. */
 function faultItems({ ordinal, name, health }: MemberFrame, context: MemberMenuContext): readonly StageMenuItem[] {
-  const { frame, messages, actions, hampered, onDone } = context;
+  const { frame, messages, actions, onDone } = context;
   const list: StageMenuItem[] = [];
   const add = (id: string, text: string, icon: StageMenuItem['icon'], fault: boolean, act: () => void, note?: string) =>
     list.push({ id, text, icon, fault, act: chain(act, onDone), note });
   if (health === 'up') add('stop', messages.stop(name), 'stop', true, () => actions.stop(ordinal));
   else add('start', messages.start(name), 'start', false, () => actions.start(ordinal));
-  if (health === 'up' && hampered.paused.has(ordinal))
-    add('resume', messages.resume(name), 'resume', false, () => actions.resume(ordinal));
+  if (isPaused(frame, ordinal)) add('resume', messages.resume(name), 'resume', false, () => actions.resume(ordinal));
   else if (health === 'up') add('pause', messages.pause(name), 'pause', true, () => actions.pause(ordinal), messages.pauseWhy);
   const others = frame.members.filter((other) => isPresent(other) && other.ordinal !== ordinal);
   if (others.length === 0) return list;
@@ -74,9 +74,9 @@ function faultItems({ ordinal, name, health }: MemberFrame, context: MemberMenuC
 /** Triggers an election timeout on this member, or on several at once to provoke a split vote. */
 function electionItems(
   member: MemberFrame,
-  { frame, messages, actions, run, hampered, onDone }: MemberMenuContext,
+  { frame, messages, actions, run, onDone }: MemberMenuContext,
 ): readonly StageMenuItem[] {
-  if (!member.isVoter || member.health !== 'up' || hampered.paused.has(member.ordinal)) return [];
+  if (!member.isVoter || member.health !== 'up' || isPaused(frame, member.ordinal)) return [];
   const list: StageMenuItem[] = [];
   const heard = run.scenario.checkQuorum ? leaderHeardByOthers(frame, member) : undefined;
   if (member.role !== 'leader') {
@@ -191,7 +191,7 @@ function consoleItems(
 export function linkMenuItems(
   a: number,
   b: number,
-  { frame, messages, actions, hampered, onDone }: MenuContext,
+  { frame, messages, actions, onDone }: MenuContext,
 ): readonly (readonly StageMenuItem[])[] {
   const cut = cutState(frame, a, b);
   const name = (member: number) => frame.members[member - 1]?.name ?? '';
@@ -207,7 +207,7 @@ export function linkMenuItems(
       add(`cut-${from}-${to}`, messages.cutOneWay(name(from), name(to)), 'cut', () => actions.cutLink(from, to, true));
   }
   if (cut !== 'none') add('heal', messages.heal, 'heal', () => actions.healLink(a, b));
-  if (linkDelayOf(hampered, a, b) !== undefined) add('quicken', messages.quicken, 'timer', () => actions.restoreLinkSpeed(a, b));
+  if (linkDelayOf(frame, a, b) !== undefined) add('quicken', messages.quicken, 'timer', () => actions.restoreLinkSpeed(a, b));
   else if (cut !== 'both') add('slow', messages.slow(SLOW_LATENCY / 1_000), 'slow', () => actions.slowLink(a, b));
   return [list];
 }

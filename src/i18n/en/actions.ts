@@ -1,0 +1,91 @@
+/** The texts of each kind of action, for the timeline, toasts and branch names. */
+import type { ActionDescription } from '../../view/index.ts';
+
+/** An `ActionDescription` with the members' names. `who` is the first name; '' if there is none. */
+export interface ActionSubject extends Pick<ActionDescription, 'text' | 'variant'> {
+  readonly names: readonly string[];
+  readonly who: string;
+  /** `n1–n2`; '' unless there are exactly two members. */
+  readonly link: string;
+}
+
+export interface ActionTexts {
+  /** Labels on the timeline, from longest to shortest. */
+  label(subject: ActionSubject): readonly string[];
+  /** While it waits for playback. Default: the longest label. */
+  pending?(subject: ActionSubject): string;
+  /** The toast. */
+  done(subject: ActionSubject): string;
+  /** The name of a branch that has the action. Default: the toast. */
+  branch?(subject: ActionSubject): string;
+  /** The name of a branch that lacks it. */
+  leftOut(subject: ActionSubject): string;
+}
+
+export const actions: Readonly<Record<ActionDescription['is'], ActionTexts>> = {
+  stop: {
+    label: ({ who }) => [`stop ${who}`, who],
+    done: ({ who }) => `${who} stopped`,
+    leftOut: ({ who }) => `${who} not stopped`,
+  },
+  start: {
+    label: ({ who }) => [`start ${who}`, who],
+    done: ({ who }) => `${who} started`,
+    leftOut: ({ who }) => `${who} not started`,
+  },
+  pause: {
+    label: ({ who }) => [`pause ${who}`, who],
+    done: ({ who }) => `${who} paused`,
+    leftOut: ({ who }) => `${who} not paused`,
+  },
+  resume: {
+    label: ({ who }) => [`resume ${who}`, who],
+    done: ({ who }) => `${who} resumed`,
+    leftOut: ({ who }) => `${who} not resumed`,
+  },
+  timeout: {
+    label: ({ names, who }) => (names.length === 1 ? [`${who} timed out`, who] : ['timeouts']),
+    pending: ({ names }) => `${names.length === 1 ? 'timer' : 'timers'} of ${names.join(', ')}`,
+    done: ({ names, who }) => (names.length === 1 ? `${who} timed out` : `${names.length} timers ran out together`),
+    branch: ({ names }) => `${names.join(', ')} timed out`,
+    leftOut: ({ names }) => `${names.join(', ')} not timed out`,
+  },
+  cut: {
+    label: ({ link }) => (link === '' ? ['cut'] : [`cut ${link}`, 'cut']),
+    done: ({ names, variant }) => `Cut ${names.join(variant === 'oneWay' ? ' → ' : ' – ') || 'links'}`,
+    branch: ({ link }) => `${link || 'links'} cut`,
+    leftOut: ({ link }) => `${link || 'links'} not cut`,
+  },
+  isolate: {
+    label: () => ['cut'],
+    pending: ({ who }) => `cut off ${who}`,
+    done: ({ who }) => `${who} cut off`,
+    leftOut: ({ who }) => `${who} not cut off`,
+  },
+  split: {
+    label: () => ['split'],
+    done: () => 'Split in two',
+    branch: () => 'split in two',
+    leftOut: () => 'not split',
+  },
+  heal: {
+    label: ({ variant }) => (variant === 'split' ? ['heal split', 'heal'] : ['heal']),
+    done: ({ names, variant }) => (variant === 'split' ? 'Split healed' : `Healed ${names.join(' – ') || 'links'}`),
+    branch: ({ link }) => `${link} healed`.trim(),
+    leftOut: ({ link }) => `${link} not healed`.trim(),
+  },
+  slow: {
+    label: () => ['new latency'],
+    done({ names, variant }) {
+      const link = names.join(' – ');
+      return variant === 'reset' ? `${link || 'Links'} as fast as before` : `Slowed ${link || 'links'}`;
+    },
+    branch: ({ link }) => `new latency ${link}`.trim(),
+    leftOut: ({ link }) => `old latency ${link}`.trim(),
+  },
+  call: {
+    label: ({ text }) => [text],
+    done: ({ text }) => text,
+    leftOut: ({ text }) => `without ${text}`,
+  },
+};

@@ -1,0 +1,182 @@
+/** The user's faults and repairs. Their toasts and inverses come from `view/faults.ts`, unless an action combines several faults. */
+import { formatAction } from '../../../i18n/index.ts';
+import { cutState, describeFault, isCut, undoFault } from '../../../view/index.ts';
+import type { Fault, Links } from '../../../workers/index.ts';
+import { allLinks, bothWays, causesPartition, linksOf, pendingOnLink } from '../run/linkCuts.ts';
+import type { FirstRunHintId } from '../stores/settings.ts';
+import type { WallPlan } from '../stores/stageTool.ts';
+import type { LocalizedText } from './clusterRequests.ts';
+import type { Dispatcher, UndoCaveat } from './dispatcher.ts';
+
+/** Latency of a link that the user slows down, µs: far more than usual, but less than an election timeout. */
+export const SLOW_LATENCY = 200_000;
+
+interface MemberActions {
+  /** Crashes a member's process, like `kill -9`. */
+  stop(member: number): void;
+  /** Restarts it from its disk. */
+  start(member: number): void;
+  /** Suspends a member's process, like `kill -STOP`. */
+  pause(member: number): void;
+  /** Resumes it with its memory intact. */
+  resume(member: number): void;
+  /** Crashes the members in `stopped`, then fires the election timers of `members` at the same instant. */
+  triggerElectionTimeout(members: readonly number[], stopped?: readonly number[]): void;
+}
+
+interface LinkActions {
+  /** Cuts the link from a to b, and back unless `oneWay`. */
+  cutLink(a: number, b: number, oneWay?: boolean): void;
+  /** Removes every cut from the link between a and b, whatever its cause. */
+  healLink(a: number, b: number): void;
+  /** Raises the latency between a and b; the next method restores it. */
+  slowLink(a: number, b: number): void;
+  restoreLinkSpeed(a: number, b: number): void;
+  /** Cuts a member from all others. */
+  isolate(member: number): void;
+  rejoin(member: number): void;
+  /** Removes every wall and every cut. */
+  healAll(): void;
+}
+
+interface WallActions {
+  /** Cuts the links that the line crosses. A wall is created only if that partitions the cluster. */
+  buildWall(plan: WallPlan): void;
+  removeWall(wall: number): void;
+  /** Moves an existing wall. */
+  moveWall(wall: number, plan: WallPlan): void;
+}
+
+export interface FaultActions extends MemberActions, LinkActions, WallActions {
+  /** Applies any fault or repair, with its toast and Undo. */
+  inject(fault: Fault): void;
+}
+
+interface Injector extends Dispatcher {
+  toastOf(fault: Fault): LocalizedText;
+  /** Applies the faults in order. The toast describes the first, unless `text` is given. */
+  inject(
+    faults: readonly [Fault, ...Fault[]],
+    caveat: UndoCaveat,
+    options?: { readonly text?: LocalizedText | undefined; readonly hint?: FirstRunHintId },
+  ): void;
+}
+
+export function createFaultActions(dispatcher: Dispatcher): FaultActions {
+  const injector: Injector = {
+    ...dispatcher,
+    toastOf: (fault) => (messages) => formatAction(messages, describeFault(fault), dispatcher.name).done,
+    inject(faults, caveat, { text = injector.toastOf(faults[0]), hint } = {}) {
+      const frame = dispatcher.run().frame();
+      const inverse = faults.toReversed().flatMap((fault) => undoFault(fault, frame));
+      dispatcher.dispatch(text, faults, inverse, caveat, hint);
+    },
+  };
+  return {
+    inject: (fault) => injector.inject([fault], 'meanwhile'),
+    ...memberActions(injector),
+    ...linkActions(injector),
+    ...wallActions(injector),
+  };
+}
+
+function memberActions({ run, name, inject, toastOf, dispatch }: Injector): MemberActions {
+  return {
+    stop(member) {
+      const isLeader = run().frame().members[member - 1]?.role === 'leader';
+      inject([{ type: 'crash', member }], isLeader ? 'lead' : 'memory');
+    },
+    start: (member) => inject([{ type: 'restart', member }], 'since'),
+    pause: (member) => inject([{ type: 'pause', member }], 'meanwhile'),
+    resume: (member) => inject([{ type: 'resume', member }], 'meanwhile'),
+    triggerElectionTimeout(members, stopped = []) {
+      const timeout: Fault = { type: 'electionTimeout', members };
+      const crashes = stopped.map((member): Fault => ({ type: 'crash', member }));
+      const text = toastOf(timeout);
+      dispatch(
+        stopped.length === 0 ? text : (messages) => messages.chrome.afterStopping(stopped.map(name), text(messages)),
+        [...crashes, timeout],
+        crashes.flatMap((crash) => undoFault(crash, run().frame())),
+        'term',
+      );
+    },
+  };
+}
+
+function linkActions({ run, name, inject, toastOf, cancelPending, showToast }: Injector): LinkActions {
+  const cut = (links: Links): Fault => ({ type: 'cut', cause: 'hand', links });
+  const heal = (links: Links): Fault => ({ type: 'heal', cause: 'all', links });
+  const isCutNow = ([from, to]: Links[number]) => isCut(run().frame(), from, to);
+  const cancelPendingOn = (a: number, b: number) => cancelPending(pendingOnLink(run().state().waiting, a, b));
+  const showUndone = (fault: Fault) => showToast((messages) => messages.chrome.undone(toastOf(fault)(messages)), undefined);
+  return {
+    cutLink(a, b, oneWay = false) {
+      const both = bothWays([[a, b]]);
+      const links: Links = oneWay ? [[a, b]] : both;
+      // A one-way cut heals the opposite direction.
+      const opposite = oneWay && isCutNow([b, a]) ? [heal([[b, a]])] : [];
+      if (cancelPendingOn(a, b) && links.every(isCutNow) && opposite.length === 0) showUndone(heal(both));
+      else inject([cut(links), ...opposite], 'messages', { hint: 'cut' });
+    },
+    healLink(a, b) {
+      const links = bothWays([[a, b]]);
+      if (cancelPendingOn(a, b) && !links.some(isCutNow)) showUndone(cut(links));
+      else inject([heal(links)], 'since');
+    },
+    slowLink: (a, b) => inject([{ type: 'slow', links: bothWays([[a, b]]), latency: SLOW_LATENCY }], 'meanwhile'),
+    restoreLinkSpeed: (a, b) => inject([{ type: 'slow', links: bothWays([[a, b]]) }], 'meanwhile'),
+    isolate: (member) => inject([{ type: 'cut', cause: `isolate:${member}`, links: linksOf(run().frame(), member) }], 'messages'),
+    rejoin(member) {
+      inject([heal(linksOf(run().frame(), member))], 'since', { text: ({ chrome }) => chrome.rejoined(name(member)) });
+    },
+    healAll: () => inject([heal(allLinks(run().frame()))], 'since', { text: ({ chrome }) => chrome.healedAll }),
+  };
+}
+
+function wallActions({ run, inject, showError }: Injector): WallActions {
+  let lastId = 0;
+
+  function newWall({ line, links }: WallPlan): Fault {
+    const { walls } = run().frame();
+    lastId = Math.max(lastId, ...walls.map(({ id }) => id)) + 1;
+    return { type: 'cut', cause: `wall:${lastId}`, links, wall: line };
+  }
+
+  /** Undefined if the wall no longer exists. */
+  function removalOf(id: number): Fault | undefined {
+    const { walls } = run().frame();
+    const wall = walls.find((each) => each.id === id);
+    return wall && { type: 'heal', cause: `wall:${id}`, links: wall.links };
+  }
+
+  /** A line that does not partition the cluster cuts the links that it crosses as individual cuts. */
+  function cutAcross(links: Links): void {
+    const frame = run().frame();
+    const crossed = links.filter(([a, b]) => a < b && cutState(frame, a, b) !== 'both');
+    if (crossed.length === 0) {
+      showError(({ chrome }) => chrome.nothingCut);
+      return;
+    }
+    const open = links.filter(([from, to]) => !isCut(frame, from, to));
+    inject([{ type: 'cut', cause: 'hand', links: open }], 'messages', {
+      text: crossed.length === 1 ? undefined : ({ chrome }) => chrome.cutLinks(crossed.length),
+      hint: 'split',
+    });
+  }
+
+  return {
+    buildWall(plan) {
+      if (causesPartition(run().frame(), plan.links)) inject([newWall(plan)], 'messages', { hint: 'split' });
+      else cutAcross(plan.links);
+    },
+    removeWall(id) {
+      const removal = removalOf(id);
+      if (removal !== undefined) inject([removal], 'since');
+    },
+    moveWall(id, plan) {
+      const removal = removalOf(id);
+      // Cut before healing, so that no message slips through on links that both walls cross.
+      if (removal !== undefined) inject([newWall(plan), removal], 'messages', { text: ({ chrome }) => chrome.movedWall });
+    },
+  };
+}

@@ -1,0 +1,23 @@
+/** The types for faults in frames and on the timeline. `../faults.ts` computes them. */
+
+/** Immutable: frames, keyframes and checkpoints share it. */
+export interface ActiveFaults {
+  /** Ordinals of the members whose process is paused. Query it with `isPaused`. */
+  readonly paused: readonly number[];
+  /** Latency in µs by `from>to`. Other links have the scenario's latency. */
+  readonly latencies: Readonly<Record<string, number>>;
+}
+
+export const NO_FAULTS: ActiveFaults = { paused: [], latencies: {} };
+
+/** The facts from which timeline labels, toasts and branch names are worded. Branches store it, so names and values must stay. */
+export interface ActionDescription {
+  /** The key of its texts in `i18n`. */
+  readonly is: 'stop' | 'start' | 'pause' | 'resume' | 'timeout' | 'cut' | 'isolate' | 'split' | 'heal' | 'slow' | 'call';
+  /** The members that it names, or the two ends of its link. Empty if it affects several links. */
+  readonly members: readonly number[];
+  /** The command line of a call. */
+  readonly text: string;
+  /** `oneWay`: a cut from the first member to the second. `split`: a heal that removes a wall. `reset`: the usual latency. */
+  readonly variant?: 'oneWay' | 'split' | 'reset';
+}
