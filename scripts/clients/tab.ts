@@ -5,16 +5,17 @@
 import { chromium } from 'playwright';
 import { TAB } from '../../src/channel/index.ts';
 import { serve } from '../../src/cli/page/serve.ts';
-import type { ControlContext } from '../../src/cli/serve/controlContext.ts';
 import { parseControlLine } from '../../src/cli/serve/controlLines.ts';
 import { type ControlResponse, openControl } from '../../src/cli/serve/controlPort.ts';
 import type { Server } from '../../src/cli/serve/server.ts';
 import { tabPorts } from '../../src/cli/serve/tab.ts';
+import type { FaultContext } from '../../src/runs/index.ts';
 import { MAX_MEMBERS } from '../../src/sim/index.ts';
 import { CHROMIUM_ARGS, obtainChromium } from '../test/findChromium.ts';
 
 /** Accepts every member number: only the page knows which members exist. */
-const PERMISSIVE_CONTEXT: ControlContext = {
+const PERMISSIVE_CONTEXT: FaultContext = {
+  dialect: 'serve',
   members: Array.from({ length: MAX_MEMBERS }, (_, i) => i + 1),
   leader: 0,
   isCut: () => true,

@@ -1,5 +1,8 @@
+export { checkAction } from './actionShape.ts';
+export { type FaultContext, parseDuration } from './faults/operands.ts';
+export { FAULTS } from './faults/table.ts';
+export { FAULT_HELP, FAULT_WORDS, type FaultLine, faultsOfLine, parseFaultLine } from './faults/text.ts';
 export { type ReadRun, readRunFile, toRunFile, writeRunFile } from './file.ts';
-export { type Links, linksIn } from './format/links.ts';
 export { readRun, writeRun } from './format/run.ts';
 export { decodeRunLink, encodeRunLink } from './link.ts';
 export type * from './model/errors.ts';

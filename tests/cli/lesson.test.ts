@@ -120,9 +120,9 @@ it.each<[string, string]>([
   ['- do: |\n    stop n1\n    n12$ get x', '5: do: unknown member n12'],
   ['- do: n1$ move-leader $n5', '3: do: unknown member n5'],
   ['- do: isolat n1', '3: do: unknown action isolat; did you mean isolate?'],
-  ['- do: cut 1-1', '3: do.cut: Links are expected here'],
+  ['- do: cut 1-1', '3: do: cannot read “cut 1-1”; an example is “cut 1-3”'],
   ['- do: stop', '3: do: cannot read “stop”'],
-  ['- do: slow 1-3 80', '3: do: expected a time with the unit ms or s'],
+  ['- do: slow 1-3 80', '3: do: cannot read “slow 1-3 80”; an example is “slow 1-3 200ms”'],
   ['- do: wait 2', '3: do: expected a time with the unit ms or s'],
   ['- until: leader()\n  within: soon', '4: within: expected a time'],
   ['- do: wait 100000s', '3: do: the scene is too long'],
@@ -152,14 +152,6 @@ it.each<[string, string]>([
   ['steps: []\nchallenge:\n  text: a\n  goal: ok(w)', '5: goal: unknown function ok'],
 ])('rejects the file %j', (text, message) => {
   expect(errorOf(`title: t\n${text}`)).toContain(`FILE:${message}`);
-});
-
-it.each([
-  ['slow 1-3 2s', 2_000_000],
-  ['slow n1>n2 0.5 s', 500_000],
-  ['slow 1-2 2-3 7 ms', 7_000],
-])('reads the latency of %s', (line, latency) => {
-  expect(lastStep(`- do: ${line}`)).toMatchObject({ lines: [{ verb: 'slow', latency }] });
 });
 
 it('knows a member after member add', () => {

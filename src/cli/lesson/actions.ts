@@ -1,10 +1,10 @@
 /** Parses the lines of a `do` step: commands (`n1$ put x 1`), faults (`stop n2`) and `wait`. */
 import { lookalikeIn } from '../../console/index.ts';
 import { describeUnknown } from '../../lessons/index.ts';
-import type { JsonObject } from '../../runs/index.ts';
-import { type Action, MILLISECOND, SECOND, type SimTime } from '../../sim/index.ts';
+import { FAULT_WORDS, type FaultLine, faultsOfLine, parseDuration, parseFaultLine } from '../../runs/index.ts';
+import type { Action, InlineRun, SimTime } from '../../sim/index.ts';
+import { controlContextOf } from '../serve/controlContext.ts';
 import { describeFullWidth } from './fullWidth.ts';
-import { readRunPart } from './runPart.ts';
 import type { YamlNode } from './yaml.ts';
 
 export interface CommandLine {
@@ -16,36 +16,16 @@ export interface CommandLine {
   readonly command: string;
 }
 
-export interface FaultLine {
+export interface LessonFault {
   readonly type: 'fault';
   readonly node: YamlNode;
-  readonly verb: keyof typeof EXAMPLES;
-  /** Members or links as in a run file, without the `n`: `2,3`, `1-3`, `1,2|3`. */
-  readonly operand: string;
-  /** Of `slow`. */
-  readonly latency: SimTime | undefined;
+  readonly fault: FaultLine;
 }
 
-export type ActionLine = CommandLine | FaultLine | { readonly type: 'wait'; readonly node: YamlNode; readonly duration: SimTime };
+export type ActionLine = CommandLine | LessonFault | { readonly type: 'wait'; readonly node: YamlNode; readonly duration: SimTime };
 
-const EXAMPLES = {
-  stop: 'stop n1,n2',
-  start: 'start n1,n2',
-  pause: 'pause n1,n2',
-  resume: 'resume n1,n2',
-  timeout: 'timeout n2,n3',
-  isolate: 'isolate n3',
-  rejoin: 'rejoin n3',
-  split: 'split 1,2 | 3,4,5',
-  cut: 'cut 1-3',
-  heal: 'heal 1-3',
-  slow: 'slow 1-3 80ms',
-};
-const VERBS = Object.keys(EXAMPLES) as FaultLine['verb'][]; // its own keys
+const WORDS = [...FAULT_WORDS, 'wait'];
 const COMMAND = /^(?:(\w+) *= *)?n(\d+)\$ *(.*)$/s;
-const MEMBERS = '\\d+(?:,\\d+)*';
-/** A vertical line through the stage; the page moves it between the two sides. */
-const WALL = [0.5, 0, 0.5, 1];
 
 export function readActionLines(step: YamlNode): readonly ActionLine[] {
   return step.oneOrMore().flatMap(splitLines).map(readActionLine);
@@ -58,7 +38,7 @@ function splitLines(node: YamlNode): readonly YamlNode[] {
   for (const [offset, line] of node.text().split('\n').entries()) {
     const text = line.trim();
     const last = parts.at(-1);
-    const startsAction = COMMAND.test(text) || ['wait', ...VERBS].includes(text.split(' ')[0] ?? '');
+    const startsAction = COMMAND.test(text) || WORDS.includes(text.split(' ')[0] ?? '');
     const continues = heredocEnd !== undefined || (!startsAction && /^(\s+\S|(done|fi|esac)\b|\})/.test(line));
     if (last !== undefined && COMMAND.test(last.text) && continues) last.text += `\n${line}`;
     else if (text !== '' && !text.startsWith('#')) parts.push({ text, offset });
@@ -83,58 +63,29 @@ function readActionLine(node: YamlNode): ActionLine {
   }
   const [, word = '', rest = ''] = /^([A-Za-z]*) *(.*)$/s.exec(text) ?? [];
   if (word === 'wait') return { type: 'wait', node, duration: readDuration(node, rest) };
-  const verb = VERBS.find((candidate) => candidate === word);
-  if (verb === undefined) {
-    const unknown = describeUnknown('action', text.split(' ')[0] ?? '', [...VERBS, 'wait']);
+  const fault = parseFaultLine(text);
+  if (fault === undefined) {
+    const unknown = describeUnknown('action', text.split(' ')[0] ?? '', WORDS);
     return node.refuseSyntax(`${unknown}; a command starts with its member: n1$ put x 1`);
   }
-  const compact = rest.replace(/\bn(?=\d)/g, '').replace(/ *([,|]) */g, '$1');
-  const [, operand = compact, time] = (verb === 'slow' && /^(.*?) +([\d.]+ ?[a-z]*)$/.exec(compact)) || [];
-  const isLinks = verb === 'cut' || verb === 'heal' || verb === 'slow';
-  const form = isLinks ? /^(all|\d[\d,> -]*)$/ : new RegExp(verb === 'split' ? `^${MEMBERS}\\|${MEMBERS}$` : `^${MEMBERS}$`);
-  if (!form.test(operand)) node.refuseSyntax(`cannot read “${text}”; an example is “${EXAMPLES[verb]}”`);
-  return { type: 'fault', node, verb, operand, latency: time === undefined ? undefined : readDuration(node, time) };
+  return fault.ok ? { type: 'fault', node, fault: fault.value } : node.refuseSyntax(fault.error);
 }
 
 /** Reads `300ms` or `1.5s`, which is all or part of the node's text. */
 export function readDuration(node: YamlNode, text = node.text()): SimTime {
-  const [, number, unit] = /^(\d+(?:\.\d+)?) ?(ms|s)$/.exec(text) ?? [];
-  if (number === undefined) node.refuseSyntax(`expected a time with the unit ms or s, such as 300ms or 5s, not “${text}”`);
-  return Math.round(Number(number) * (unit === 's' ? SECOND : MILLISECOND));
+  return parseDuration(text) ?? node.refuseSyntax(`expected a time with the unit ms or s, such as 300ms or 5s, not “${text}”`);
 }
 
 /** Ordinals of the members that a line names, including the variables `$n1` to `$n9` of a command. */
-export function membersIn(line: CommandLine | FaultLine): readonly number[] {
-  if (line.type === 'fault') return (line.operand.match(/\d+/g) ?? []).map(Number);
+export function membersIn(line: CommandLine | LessonFault): readonly number[] {
+  if (line.type === 'fault') return line.fault.members;
   const variables = line.command.replace(/'[^']*'/g, '').matchAll(/\$\{?n(\d)\b/g);
   return [line.member, ...[...variables].map(([, ordinal]) => Number(ordinal))];
 }
 
-/** The simulation's actions for a fault. Rejects invalid links. @param memberCount the highest ordinal in the cluster */
-export function actionsOf(line: FaultLine, memberCount: number): readonly Action[] {
-  const journal = journalOf(line, memberCount).map((entry) => ({ at: 0, ...entry }));
-  return readRunPart(line.node, { journal }, 2).journal.map(({ action }) => action);
-}
-
-function journalOf({ verb, operand, latency }: FaultLine, memberCount: number): readonly JsonObject[] {
-  const members = operand.split(',').map(Number);
-  const others = (member: number) => Array.from({ length: memberCount }, (_, i) => i + 1).filter((other) => other !== member);
-  switch (verb) {
-    case 'timeout':
-      return [{ electionTimeout: members }];
-    case 'isolate':
-      return members.map((member) => ({ cut: `${member}-${others(member)}`, cause: `isolate:${member}` }));
-    case 'rejoin':
-      return members.map((member) => ({ heal: `${member}-${others(member)}` }));
-    case 'split':
-      return [{ cut: operand.replace('|', '-'), cause: 'wall:1', wall: WALL }];
-    case 'slow':
-      return [{ slow: operand, ...(latency !== undefined && { latency: latency / SECOND }) }];
-    case 'cut':
-      return [{ cut: operand }];
-    case 'heal':
-      return [{ heal: operand === 'all' ? String(others(0)) : operand }];
-    default:
-      return members.map((member) => ({ [verb]: member }));
-  }
+/** The simulation's actions for a fault, at the run's current state. */
+export function actionsOf({ node, fault }: LessonFault, run: InlineRun): readonly Action[] {
+  const members = run.kernel.members.map(({ ordinal }) => ordinal);
+  const actions = faultsOfLine(fault, { ...controlContextOf(run), dialect: 'lesson', members });
+  return actions.ok ? actions.value : node.refuse(actions.error);
 }

@@ -1,4 +1,4 @@
-/** Validates the parts of a lesson that use the run file format (scenario, marks, journal), and reports errors at their YAML line. */
+/** Validates the parts of a lesson that use the run file format (scenario, marks), and reports errors at their YAML line. */
 import { assert } from '../../base/index.ts';
 import { ENGLISH, formatRunReadError } from '../../i18n/index.ts';
 import { type JsonObject, keysOf, readRun, type SavedRun } from '../../runs/index.ts';

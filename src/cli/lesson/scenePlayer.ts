@@ -27,7 +27,7 @@ import {
   type Violation,
 } from '../../sim/index.ts';
 import { createProjector, createRecording, type Projector, project, record } from '../../view/index.ts';
-import { type ActionLine, actionsOf, type CommandLine, type FaultLine, membersIn } from './actions.ts';
+import { type ActionLine, actionsOf, type CommandLine, type LessonFault, membersIn } from './actions.ts';
 import { CommandRunner } from './commands.ts';
 import type { Condition } from './steps.ts';
 
@@ -135,12 +135,12 @@ export class ScenePlayer {
     return [...this.#exceptions, ...this.#safety.violations, ...checkLogs(members, this.at), ...checkStores(members, this.at)];
   }
 
-  async #performLine(line: CommandLine | FaultLine): Promise<void> {
+  async #performLine(line: CommandLine | LessonFault): Promise<void> {
     const { members } = this.run.kernel;
     // The reader assumed that every earlier `member add` succeeds.
     const missing = membersIn(line).find((member) => !this.#isMember(member));
     if (missing !== undefined) line.node.refuse(`n${missing} is not a member: no member add for it has succeeded yet`);
-    if (line.type === 'fault') for (const action of actionsOf(line, members.length)) actInline(this.run, action);
+    if (line.type === 'fault') for (const action of actionsOf(line, this.run)) actInline(this.run, action);
     else {
       this.commands.start(line, Object.fromEntries(members.map(({ ordinal, id }) => [`n${ordinal}`, formatHex(id)])));
       await this.commands.settle();

@@ -2,7 +2,7 @@
 import { CLUSTER_FUNCTIONS, compileCondition, describeUnknown, type Expression, type Scope } from '../../lessons/index.ts';
 import type { Json, JsonObject, Mark, MarkText } from '../../runs/index.ts';
 import { MAX_MEMBERS, SECOND, type SimTime } from '../../sim/index.ts';
-import { type ActionLine, actionsOf, membersIn, readActionLines, readDuration } from './actions.ts';
+import { type ActionLine, membersIn, readActionLines, readDuration } from './actions.ts';
 import { COMMAND_FUNCTIONS } from './commands.ts';
 import { describeFullWidth } from './fullWidth.ts';
 import { readRunPart } from './runPart.ts';
@@ -104,8 +104,7 @@ export class StepReader {
       return line;
     }
     for (const member of membersIn(line)) checkMember(line.node, member, this.members);
-    if (line.type === 'fault') actionsOf(line, MAX_MEMBERS);
-    else {
+    if (line.type === 'command') {
       this.#commands.add(line.name);
       for (const member of membersAddedBy(line.command)) this.members.add(member);
     }

@@ -1,22 +1,14 @@
 /** The cluster state that control lines refer to: members, leader, and cut or slowed links. */
+import type { FaultContext } from '../../runs/index.ts';
 import { type InlineRun, type Kernel, leaderInline } from '../../sim/index.ts';
 
 type Link = Kernel['network']['links'][number];
 
-export interface ControlContext {
-  /** Ordinals of the cluster's members, running or not. */
-  readonly members: readonly number[];
-  /** 0: there is no leader. */
-  readonly leader: number;
-  isCut(from: number, to: number): boolean;
-  /** Whether the link's latency differs from the scenario's. */
-  isSlowed(from: number, to: number): boolean;
-}
-
-export function controlContextOf(run: InlineRun): ControlContext {
+export function controlContextOf(run: InlineRun): FaultContext {
   const { roster, places, network, scenario } = run.kernel;
   const linkOf = (from: number, to: number) => network.links.find((link) => link.from === from && link.to === to);
   return {
+    dialect: 'serve',
     members: roster.members.map(({ id }) => places.get(id) ?? 0).filter((place) => place > 0),
     leader: leaderInline(run),
     isCut: (from, to) => (linkOf(from, to)?.causes.length ?? 0) > 0,

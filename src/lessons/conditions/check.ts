@@ -3,6 +3,7 @@
  * `kv(n2, x) == n1`. The result is an `Expression` in which all literals are resolved.
  */
 import { fail, ok, type Result, suggestName, unreachable, utf8Encode } from '../../base/index.ts';
+import { FAULTS } from '../../runs/index.ts';
 import type { Expression, Value } from './evaluate.ts';
 import { type ConditionError, type Literal, parseCondition, type Syntax } from './parse.ts';
 
@@ -27,7 +28,7 @@ export interface Scope {
 }
 
 const ROLES = ['follower', 'preCandidate', 'candidate', 'leader', 'stopped'];
-const ACTIONS = ['stop', 'start', 'pause', 'resume', 'cut', 'heal', 'slow', 'timeout', 'electionTimeout', 'call', 'cancel'];
+const ACTIONS = [...Object.values(FAULTS).map(({ key }) => key), 'timeout', 'call', 'cancel'];
 const QUANTIFIERS = ['all', 'any', 'count'] as const;
 
 const TYPE_NAMES: Readonly<Record<ValueType, string>> = {

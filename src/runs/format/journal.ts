@@ -1,7 +1,6 @@
 /** Converts between the journal and its compact entries in a file, omitting defaults. */
-import { unreachable } from '../../base/index.ts';
 import type { ApiRequest } from '../../engine/server/index.ts';
-import { type Action, callText, type JournalEntry, SECOND } from '../../sim/index.ts';
+import { type Action, callText, isFault, type JournalEntry, SECOND } from '../../sim/index.ts';
 import { MAX_JOURNAL_ENTRIES } from '../model/limits.ts';
 import { list } from '../shape/containers.ts';
 import { type CheckContext, errorAt, inside, type Json, type Shape, type ShapeError } from '../shape/shape.ts';
@@ -58,23 +57,9 @@ function hasNumber(act: Json | undefined): boolean {
 
 /** @param nextCall the default call number */
 function actionOf(entry: CompactEntry, nextCall: number): Action {
-  const { stop, start, pause, resume, electionTimeout, cut, heal, wall, slow, latency, cancel } = entry;
-  if (stop !== undefined) return { type: 'crash', member: stop };
-  if (start !== undefined) return { type: 'restart', member: start };
-  if (pause !== undefined) return { type: 'pause', member: pause };
-  if (resume !== undefined) return { type: 'resume', member: resume };
-  if (electionTimeout !== undefined) return { type: 'electionTimeout', members: electionTimeout };
-  if (heal !== undefined) return { type: 'heal', cause: entry.cause ?? 'all', links: heal };
-  if (cut !== undefined) {
-    const { cause = 'hand' } = entry;
-    const [x1 = 0, y1 = 0, x2 = 0, y2 = 0] = wall ?? [];
-    // Validation has already rejected `all` as the cause of a cut.
-    const how = { type: 'cut', cause: cause === 'all' ? 'hand' : cause, links: cut } as const;
-    return wall === undefined ? how : { ...how, wall: { x1, y1, x2, y2 } };
-  }
-  if (slow !== undefined) return { type: 'slow', links: slow, ...(latency !== undefined && { latency }) };
+  if (entry.fault !== undefined) return entry.fault;
   const request = entry.ask ?? entry.put ?? entry.get ?? entry.del ?? entry.watch;
-  return request === undefined ? { type: 'cancel', call: cancel ?? 0 } : callOf(entry, request, nextCall);
+  return request === undefined ? { type: 'cancel', call: entry.cancel ?? 0 } : callOf(entry, request, nextCall);
 }
 
 function callOf(entry: CompactEntry, request: ApiRequest, nextCall: number): Call {
@@ -95,35 +80,11 @@ function callOf(entry: CompactEntry, request: ApiRequest, nextCall: number): Cal
 }
 
 function entryOf(action: Action, nextCall: number): Omit<CompactEntry, 'at'> {
-  switch (action.type) {
-    case 'crash':
-      return { stop: action.member };
-    case 'restart':
-      return { start: action.member };
-    case 'pause':
-      return { pause: action.member };
-    case 'resume':
-      return { resume: action.member };
-    case 'electionTimeout':
-      return { electionTimeout: action.members };
-    case 'cut': {
-      const { cause, links, wall } = action;
-      return { cut: links, cause: unless(cause, 'hand'), wall: wall && [wall.x1, wall.y1, wall.x2, wall.y2] };
-    }
-    case 'heal':
-      return { heal: action.links, cause: unless(action.cause, 'all') };
-    case 'slow':
-      return { slow: action.links, latency: action.latency };
-    case 'cancel':
-      return { cancel: action.call };
-    case 'call':
-      return sayCall(action, nextCall);
-    default:
-      return unreachable(action);
-  }
+  if (isFault(action)) return { fault: action };
+  return action.type === 'cancel' ? { cancel: action.call } : callEntryOf(action, nextCall);
 }
 
-function sayCall(call: Call, nextCall: number): Omit<CompactEntry, 'at'> {
+function callEntryOf(call: Call, nextCall: number): Omit<CompactEntry, 'at'> {
   const { request, endpoints, token, login, once } = call;
   return {
     [shorthandKeyOf(request) ?? 'ask']: request,

@@ -1,31 +1,21 @@
 /** The compact form of a journal entry in a file: `{"at": 4.2, "stop": 2}`. */
-import type { Bytes } from '../../base/index.ts';
+import { assert, type Bytes } from '../../base/index.ts';
 import type { ApiRequest } from '../../engine/server/index.ts';
-import { type CutCause, MAX_MEMBERS, type SimTime } from '../../sim/index.ts';
+import { type Fault, MAX_MEMBERS, type SimTime } from '../../sim/index.ts';
+import { FAULT_ENTRIES } from '../faults/shapes.ts';
+import { FAULTS } from '../faults/table.ts';
 import { list, optional, record, required, withDefault } from '../shape/containers.ts';
-import { errorAt, inside, isObject, type Json, type Shape, unknownField } from '../shape/shape.ts';
-import { flag, fraction, integer, pattern } from '../shape/values.ts';
-import { LINKS, type Links } from './links.ts';
+import { errorAt, inside, isObject, type JsonObject, type Shape, unknownField } from '../shape/shape.ts';
+import { flag, integer } from '../shape/values.ts';
 import { REQUEST } from './requests.ts';
 import { type ShorthandKey, shorthand } from './shorthand.ts';
-import { BYTES, CALL, CLIENT, duration, MEMBER, MOMENT, TEXT } from './units.ts';
+import { BYTES, CALL, CLIENT, duration, ENTRY_TIME, TEXT } from './units.ts';
 
-/** Has exactly one key of {@link ACTS}, plus that action's options. Omitted options have their defaults. */
+/** Has exactly one of `fault`, `cancel` and the keys of requests. Omitted options have their defaults. */
 export interface CompactEntry extends CallOptions, Partial<Readonly<Record<ShorthandKey | 'ask', ApiRequest | undefined>>> {
   readonly at: SimTime;
-  readonly stop?: number | undefined;
-  readonly start?: number | undefined;
-  readonly pause?: number | undefined;
-  readonly resume?: number | undefined;
-  readonly electionTimeout?: readonly number[] | undefined;
-  readonly cut?: Links | undefined;
-  readonly heal?: Links | undefined;
-  readonly cause?: CutCause | 'all' | undefined;
-  /** Two points: x, y, x, y. */
-  readonly wall?: readonly number[] | undefined;
-  readonly slow?: Links | undefined;
-  /** New one-way latency of the `slow` links. */
-  readonly latency?: SimTime | undefined;
+  /** Written as the table of faults says. */
+  readonly fault?: Fault | undefined;
   readonly cancel?: number | undefined;
 }
 
@@ -42,9 +32,7 @@ interface CallOptions {
   readonly text?: string | undefined;
 }
 
-type ActionKey = Exclude<keyof CompactEntry, keyof CallOptions | 'at' | 'cause' | 'wall' | 'latency'>;
-
-const at = required(MOMENT, 'Seconds since the start');
+const at = ENTRY_TIME;
 const callFields = {
   client: optional(CLIENT, 'Client number; default: 1'),
   to: optional(
@@ -60,38 +48,7 @@ const callFields = {
   text: optional(TEXT, 'Label on the timeline; default: the command'),
 };
 
-/** The shape of each action, by its key. */
-const ACTS: { readonly [Name in ActionKey]: Shape<CompactEntry> } = {
-  stop: record({ at, stop: required(MEMBER, 'Crashes this member; only synced data survives') }),
-  start: record({ at, start: required(MEMBER, 'Starts this member from its disk') }),
-  pause: record({ at, pause: required(MEMBER, 'Stops this member’s process as SIGSTOP does') }),
-  resume: record({ at, resume: required(MEMBER, 'Resumes a paused member') }),
-  electionTimeout: record({
-    at,
-    electionTimeout: required(list(MEMBER, { most: MAX_MEMBERS }), 'Members whose election timeouts are triggered'),
-  }),
-  cut: record({
-    at,
-    cut: required(LINKS, 'Links that drop all messages: "1-3", "1>3" one way, "1,2-3,4,5" between groups'),
-    cause: optional(pattern<CutCause>('cause', /^(hand|isolate:[1-9]|wall:[0-9]{1,9})$/), 'Default: hand'),
-    wall: optional(
-      list(fraction(-10, 10), { least: 4, most: 4 }),
-      'Line that draws the partition: x, y, x, y as fractions of the stage',
-    ),
-  }),
-  heal: record({
-    at,
-    heal: required(LINKS, 'Links to restore: "all", or as for cut'),
-    cause: optional(
-      pattern<CutCause | 'all'>('cause', /^(all|hand|isolate:[1-9]|wall:[0-9]{1,9})$/),
-      'The cause to remove; default: all',
-    ),
-  }),
-  slow: record({
-    at,
-    slow: required(LINKS, 'Links whose latency changes'),
-    latency: optional(duration(1), 'One way, in seconds; default: the scenario’s latency'),
-  }),
+const CALL_ENTRIES: Readonly<Record<ShorthandKey | 'ask' | 'cancel', Shape<CompactEntry>>> = {
   put: record({ at, put: required(shorthand('put'), 'Key and value'), ...callFields }),
   get: record({ at, get: required(shorthand('get'), 'A key'), ...callFields }),
   del: record({ at, del: required(shorthand('del'), 'A key'), ...callFields }),
@@ -99,7 +56,10 @@ const ACTS: { readonly [Name in ActionKey]: Shape<CompactEntry> } = {
   ask: record({ at, ask: required(REQUEST, 'Any other request'), ...callFields }),
   cancel: record({ at, cancel: required(CALL, 'Number of the call to cancel') }),
 };
-const ACTION_KEYS = Object.keys(ACTS) as ActionKey[]; // its own names
+
+/** The shape of each entry, by its key. */
+const ENTRIES = new Map<string, Shape<CompactEntry>>([...FAULT_ENTRIES, ...Object.entries(CALL_ENTRIES)]);
+const ACTION_KEYS = [...ENTRIES.keys()];
 
 export const COMPACT_ENTRY: Shape<CompactEntry> = {
   check(json, spot) {
@@ -110,16 +70,21 @@ export const COMPACT_ENTRY: Shape<CompactEntry> = {
       if (problem.suggestion !== undefined) return errorAt(inside(spot, name), problem);
     }
     if (word === undefined || another !== undefined) return errorAt(spot, { code: 'act', words: ACTION_KEYS });
-    return ACTS[word].check(json, spot);
+    return shapeOf(word).check(json, spot);
   },
-  read: (json) => ACTS[actionKeyOf(json as Partial<Record<ActionKey, Json>>)].read(json), // as checked
-  write: (entry) => ACTS[actionKeyOf(entry)].write(entry),
-  schema: { type: 'object', oneOf: ACTION_KEYS.map((word) => ACTS[word].schema) },
+  read: (json) => shapeOf(actionKeyOf(json as JsonObject)).read(json), // as checked
+  write: (entry) => shapeOf(entry.fault === undefined ? actionKeyOf(entry) : FAULTS[entry.fault.type].key).write(entry),
+  schema: { type: 'object', oneOf: [...ENTRIES.values()].map(({ schema }) => schema) },
 };
 
-/** The action's key; the entry must have passed `check`. */
-function actionKeyOf(entry: Partial<Readonly<Record<ActionKey, unknown>>>): ActionKey {
-  return ACTION_KEYS.find((word) => entry[word] !== undefined) ?? 'cancel';
+function actionKeyOf(entry: object): string {
+  return Object.entries(entry).find(([key, value]) => value !== undefined && ENTRIES.has(key))?.[0] ?? '';
+}
+
+function shapeOf(key: string): Shape<CompactEntry> {
+  const shape = ENTRIES.get(key);
+  assert(shape !== undefined, 'a valid entry has the key of an action', { key });
+  return shape;
 }
 
 /** A list of numbers; a single one is written without brackets. */

@@ -2,10 +2,8 @@
  * Parses and prints sets of directed links: `1-3` is both directions, `1>3` one direction, `1,2-3,4,5` all links between two groups,
  * `1,2,3` all links within a group, and `all` every possible link. Parts are separated by spaces.
  */
-import { MAX_MEMBERS } from '../../sim/index.ts';
+import { type Links, MAX_MEMBERS } from '../../sim/index.ts';
 import { errorAt, type Shape } from '../shape/shape.ts';
-
-export type Links = readonly (readonly [number, number])[];
 
 const PART = '([1-9](,[1-9])*[->][1-9](,[1-9])*|[1-9](,[1-9])+)';
 const FORM = new RegExp(`^(all|${PART}( ${PART})*)?$`);

@@ -1,7 +1,7 @@
 /** Shapes that many fields share. */
 import { MAX_MEMBERS, SECOND, type SimTime } from '../../sim/index.ts';
 import { MAX_RUN_TIME, MAX_TEXT_LENGTH } from '../model/limits.ts';
-import { named } from '../shape/containers.ts';
+import { named, required } from '../shape/containers.ts';
 import type { Shape } from '../shape/shape.ts';
 import { bytes, integer, scaled, text } from '../shape/values.ts';
 
@@ -15,5 +15,8 @@ export const CLIENT = integer(1, 1_000_000);
 export const CALL = integer(1, Number.MAX_SAFE_INTEGER);
 /** Virtual time since the run's start, in seconds. */
 export const MOMENT: Shape<SimTime> = scaled(SECOND, 0, MAX_RUN_TIME);
-/** In seconds, up to a century, so that a double still resolves microseconds. @param least µs */
-export const duration = (least: SimTime): Shape<SimTime> => scaled(SECOND, least, 100 * 365 * 24 * 3600 * SECOND);
+export const ENTRY_TIME = required(MOMENT, 'Seconds since the start');
+/** A century, so that a double in seconds still resolves microseconds. */
+export const MAX_DURATION: SimTime = 100 * 365 * 24 * 3600 * SECOND;
+/** In seconds. @param least µs */
+export const duration = (least: SimTime): Shape<SimTime> => scaled(SECOND, least, MAX_DURATION);

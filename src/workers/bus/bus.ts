@@ -12,7 +12,6 @@ import {
   type JournalEntry,
   type Kernel,
   loadJournal,
-  MAX_MEMBERS,
   memberCount,
   type Pacing,
   packRows,
@@ -112,7 +111,7 @@ export function startBus(startWorker: (role: WorkerRole) => Worker): (greeting: 
     },
     act: (action) =>
       enqueue((kernel) => {
-        const problem = validateAction(action, MAX_MEMBERS);
+        const problem = validateAction(action);
         if (problem !== undefined) throw new Error(problem);
         return act(kernel, action);
       }),

@@ -1,10 +1,11 @@
 // Parsing of control lines, and the errors for invalid ones.
 import { expect, test } from 'vitest';
-import type { ControlContext } from '../../../src/cli/serve/controlContext.ts';
 import { CONTROL_HELP, parseControlLine } from '../../../src/cli/serve/controlLines.ts';
+import type { FaultContext } from '../../../src/runs/index.ts';
 
 /** Three members; the link from n1 to n2 is cut, and the one back is slow. */
-const SCENE: ControlContext = {
+const SCENE: FaultContext = {
+  dialect: 'serve',
   members: [1, 2, 3],
   leader: 3,
   isCut: (from, to) => from === 1 && to === 2,
@@ -75,14 +76,15 @@ test.each([
   'stop',
   'stop 12',
   'stop 4',
-  'stop 1,2',
   'cut 1-4',
   'split 1,2|3,4,5',
   'cut',
   'cut 1-1',
   'split 1,2',
   'split 1|1',
-  'slow 2',
+  'slow',
+  'slow 2 0ms',
+  'cut leader-3',
   'slow 2 fast',
   'slow 2 2h',
   'time fast',

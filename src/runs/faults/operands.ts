@@ -1,0 +1,92 @@
+/** The operands of fault lines (`1,2`, `1-3`, `1,2|3`, `200ms`), and the type of a line's form. */
+import { type Fault, type Links, MILLISECOND, SECOND, type SimTime } from '../../sim/index.ts';
+import { linksIn } from '../format/links.ts';
+import { MAX_DURATION } from '../format/units.ts';
+
+/** The cluster that a line applies to. */
+export interface FaultContext {
+  /** `serve` and lessons were released with different meanings for `all`, `heal` and `split`, and each keeps its own. */
+  readonly dialect: 'serve' | 'lesson';
+  /** Ordinals of the cluster's members, running or not. */
+  readonly members: readonly number[];
+  /** 0: there is no leader. */
+  readonly leader: number;
+  isCut(from: number, to: number): boolean;
+  /** Whether the link's latency differs from the scenario's. */
+  isSlowed(from: number, to: number): boolean;
+}
+
+export interface Operand<T> {
+  /** A regular expression without capturing groups. The `n` of `n2` and spaces around `,` and `|` have been removed. */
+  readonly pattern: string;
+  /** Its numbers are members, and `leader` may stand for one. */
+  readonly namesMembers?: boolean;
+  /** The text that is assumed if the operand is omitted. Without it, the operand is required. */
+  readonly default?: string;
+  /** Undefined if the text is invalid. `leader` has been replaced by its ordinal. */
+  read(text: string, context: FaultContext): T | undefined;
+}
+
+/** One way to write a line. A word may have several forms; the first that matches is used. */
+export interface LineForm<Values extends readonly unknown[] = readonly unknown[]> {
+  /** Starts with the line's word. */
+  readonly example: string;
+  readonly help: string;
+  readonly operands: { readonly [I in keyof Values]: Operand<Values[I]> };
+  faults(values: Values, context: FaultContext): readonly Fault[];
+}
+
+/** Infers the types of `values` from the operands. */
+export function lineForm<const Values extends readonly unknown[]>(form: LineForm<Values>): LineForm {
+  return form;
+}
+
+const MEMBER_LIST = '(?:\\d+|leader)(?:,(?:\\d+|leader))*';
+
+export const MEMBERS: Operand<readonly number[]> = {
+  pattern: MEMBER_LIST,
+  namesMembers: true,
+  read: (text) => text.split(',').map(Number),
+};
+
+/** Two or more disjoint groups of members. */
+export const GROUPS: Operand<readonly (readonly number[])[]> = {
+  pattern: `${MEMBER_LIST}(?:\\|${MEMBER_LIST})+`,
+  namesMembers: true,
+  read(text) {
+    const groups = text.split('|').map((group) => [...new Set(group.split(',').map(Number))]);
+    return new Set(groups.flat()).size === groups.flat().length ? groups : undefined;
+  },
+};
+
+/** As in a run file (`format/links.ts`); also a single member, for all of its links. */
+export const LINKS: Operand<Links> = {
+  pattern: 'all|(?:leader|[\\d,> -])+?',
+  namesMembers: true,
+  read(text, { dialect, members }) {
+    // In a lesson, `all` includes the links of members that join later.
+    if (text === 'all' && dialect === 'lesson') return linksIn(text);
+    const member = /^\d$/.test(text) ? Number(text) : undefined;
+    return linksIn(member === undefined ? text : 'all')?.filter(
+      (link) => link.every((end) => members.includes(end)) && (member === undefined || link.includes(member)),
+    );
+  },
+};
+
+export const LINKS_OR_ALL: Operand<Links> = { ...LINKS, default: 'all' };
+
+const UNITS: Readonly<Record<string, SimTime>> = { us: 1, ms: MILLISECOND, s: SECOND };
+
+export const DURATION: Operand<SimTime> = {
+  pattern: '[\\d.]+ ?[mu]?s',
+  read(text) {
+    const time = parseDuration(text) ?? 0;
+    return time >= 1 && time <= MAX_DURATION ? time : undefined;
+  },
+};
+
+/** Parses `500us`, `300ms` or `1.5 s`. */
+export function parseDuration(text: string): SimTime | undefined {
+  const [, amount, unit = ''] = /^(\d+(?:\.\d+)?) ?(us|ms|s)$/.exec(text) ?? [];
+  return amount === undefined ? undefined : Math.round(Number(amount) * (UNITS[unit] ?? 0));
+}
